@@ -8,6 +8,8 @@ import { productsViews } from './audit/views.ts'
 import { type ProductsCommand, services } from './calls.ts'
 import { pausePartners } from './consortium/roster.ts'
 import { productsFeed } from './feed.ts'
+import { postponeReleases, releaseDue } from './ledger/releases.ts'
+import { restoreLedger } from './ledger/restored.ts'
 import { enterSlot, skipNumbers } from './numbers.ts'
 import { markMoreItems } from './office/marking.ts'
 import { restoreOrders } from './orders/cancel.ts'
@@ -38,21 +40,29 @@ export function productsApplication(currency: string, group = 1): Application<Pr
     translations: [...commands.gate, ...translations],
     prefetch: commands.prefetch,
     apply: applyInGroup(group),
-    // Only offers to stores expire. Reservations wait for a confirm or a release.
+    // Offers to stores and holding times end. Reservations wait for a confirm or a release.
     async groupTimeMoved(tables, groupTimeMs) {
       await keepCounterInMemory(tables)
-      const routing = await routeDueOrders(tables, groupTimeMs)
-      return (await markMoreItems(tables)) === 'more' ? 'more' : routing
+      const left = [
+        await routeDueOrders(tables, groupTimeMs),
+        await markMoreItems(tables),
+        await releaseDue(tables, groupTimeMs),
+      ]
+      return left.includes('more') ? 'more' : 'done'
     },
-    groupTimeCorrected: postpone,
+    async groupTimeCorrected(tables, byMs) {
+      await postpone(tables, byMs)
+      await postponeReleases(tables, byMs)
+    },
     audit: productsViews,
-    async restored(tables, { gap }) {
+    async restored(tables, { gap, atMs }) {
       await enterSlot(group, tables)
       await skipNumbers(gap, tables)
       await restoreStores(gap, tables)
       await pausePartners(tables)
       await restoreOrders(tables)
       await restoreMails(gap, tables)
+      await restoreLedger({ gap, atMs }, tables)
     },
     feed: productsFeed(currency),
   }

@@ -17,6 +17,12 @@ import type { Routes, Unrouted } from './groups/route.ts'
 import { creationCalls } from './items/create.ts'
 import { editCalls } from './items/edit.ts'
 import { itemQueries } from './items/queries.ts'
+import { balanceQueries } from './ledger/balances.ts'
+import { partnerPaymentCalls } from './ledger/partners.ts'
+import { payeeCalls } from './ledger/payees.ts'
+import { payoutCalls } from './ledger/payouts.ts'
+import { receiptQueries } from './ledger/receipts.ts'
+import { runQueries } from './ledger/runs.ts'
 import { mailCalls } from './mail/calls.ts'
 import { hidingCalls } from './office/calls.ts'
 import { managedItemQueries } from './office/items.ts'
@@ -66,6 +72,12 @@ export const productsCalls = {
   ...copyCalls,
   ...sharedOrderQueries,
   ...tradedRefundCalls,
+  ...balanceQueries,
+  ...receiptQueries,
+  ...payeeCalls,
+  ...payoutCalls,
+  ...runQueries,
+  ...partnerPaymentCalls,
   ...mailCalls,
   ...deletionCalls,
   ...voteCalls,

@@ -1,4 +1,5 @@
 /** The variables of the products groups: for their replicas, and for processes that call them. */
+import { parsePercent } from '../common/ledger/rates.ts'
 import {
   groupNumbers,
   productDbsVariable,
@@ -14,6 +15,7 @@ import {
   readMembers,
   replicaConfig,
 } from '../replication/replica/config.ts'
+import type { SaleTerms } from './ledger/worth.ts'
 
 export function productsGroupConfig(read: ConfigReader) {
   const membersOf = (number: number) =>
@@ -39,5 +41,17 @@ export function productsReplicaConfig(read: ConfigReader) {
     ...replicaConfig(read),
     ...raftConfig(read),
     ...currencyConfig(read),
+    saleTerms: saleTermsConfig(read),
   }
+}
+
+const DAY_MS = 86_400_000
+
+function saleTermsConfig(read: ConfigReader): SaleTerms {
+  const commissionPpm = parsePercent(read.optional('COMMISSION_PERCENT') ?? '0')
+  if (commissionPpm === undefined) {
+    read.refuse('COMMISSION_PERCENT', 'a number from 0 to 100 with at most four decimals')
+  }
+  const holdMs = Math.round(read.fraction('PAYOUT_HOLD_DAYS', 7, [0, 365]) * DAY_MS)
+  return { commissionPpm: commissionPpm ?? 0, holdMs }
 }

@@ -4,12 +4,14 @@
  */
 import { declarersFor } from '../replication/replica/declarations.ts'
 import type { Route } from './groups/route.ts'
+import type { SaleTerms } from './ledger/worth.ts'
 import type { IndexFollower } from './search/follower.ts'
 
 /** What shapes, replies and answers know besides the rows. Effects must do without it. */
 export type Context = {
   /** Of all prices. The rows hold only amounts. */
   readonly currency: string
+  readonly terms: SaleTerms
   /** Group time at this replica, Unix ms. */
   groupTimeMs(): number
   /** The data version in which the group writes commands. */

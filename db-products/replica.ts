@@ -39,7 +39,7 @@ export function productsReplica(
     prices: { config, exampleSql: examplePriceSql },
     application: productsApplication(currency, number),
     openProtocol: (seat) => openRaft(group, seat, config),
-    service: (parts) => productsService(parts, currency, number),
+    service: (parts) => productsService(parts, { currency, terms: config.saleTerms }, number),
     readSettings,
     protoFiles: [productsProto, portalsGroupProto, consortiumProto],
   }

@@ -394,3 +394,98 @@ CREATE TABLE IF NOT EXISTS state.traded_refunds (
   cancelled    bigint NOT NULL,
   opened_at_ms bigint NOT NULL
 );
+
+-- What the marketplace owes its sellers. ledger/tables.ts explains this table and all below it.
+CREATE TABLE IF NOT EXISTS state.ledger (
+  id        bigint PRIMARY KEY,
+  seller_id bigint NOT NULL,
+  at_ms     bigint NOT NULL,
+  kind      text COLLATE "C" NOT NULL,
+  order_id  bigint,
+  reference text COLLATE "C" NOT NULL,
+  note      text COLLATE "C" NOT NULL,
+  change    jsonb NOT NULL,
+  totals    jsonb NOT NULL
+);
+CREATE INDEX IF NOT EXISTS ledger_by_seller ON state.ledger (seller_id, at_ms, id);
+
+CREATE TABLE IF NOT EXISTS state.balances (
+  seller_id bigint PRIMARY KEY,
+  totals    jsonb NOT NULL
+) WITH (fillfactor = 50);
+
+CREATE TABLE IF NOT EXISTS state.payees (
+  seller_id      bigint PRIMARY KEY,
+  commission_ppm integer,
+  bank           jsonb,
+  has_bounced    boolean NOT NULL,
+  legal          jsonb
+);
+
+CREATE TABLE IF NOT EXISTS state.order_books (
+  order_id       bigint PRIMARY KEY,
+  commissions    jsonb NOT NULL,
+  hold_ms        bigint NOT NULL,
+  receipt_number text COLLATE "C" NOT NULL,
+  issuer         jsonb,
+  shipments      integer NOT NULL,
+  released       integer NOT NULL,
+  credited       jsonb NOT NULL,
+  booked         jsonb NOT NULL
+) WITH (fillfactor = 80);
+
+CREATE TABLE IF NOT EXISTS state.releases (
+  order_id  bigint NOT NULL,
+  shipment  integer NOT NULL,
+  due_at_ms bigint NOT NULL,
+  PRIMARY KEY (order_id, shipment)
+);
+CREATE INDEX IF NOT EXISTS releases_due ON state.releases (due_at_ms, order_id, shipment);
+
+CREATE TABLE IF NOT EXISTS state.credit_notes (
+  order_id     bigint NOT NULL,
+  entry_id     bigint NOT NULL,
+  number       text COLLATE "C" NOT NULL,
+  issued_at_ms bigint NOT NULL,
+  lines        jsonb NOT NULL,
+  postage      bigint NOT NULL,
+  tax          bigint NOT NULL,
+  PRIMARY KEY (order_id, entry_id)
+);
+
+CREATE TABLE IF NOT EXISTS state.payout_runs (
+  id              text COLLATE "C" PRIMARY KEY,
+  made_at_ms      bigint NOT NULL,
+  groups          integer NOT NULL,
+  minimum         bigint NOT NULL,
+  after_seller_id bigint,
+  series          bigint
+);
+CREATE INDEX IF NOT EXISTS payout_runs_by_time ON state.payout_runs (made_at_ms, id);
+
+CREATE TABLE IF NOT EXISTS state.payouts (
+  run_id       text COLLATE "C" NOT NULL,
+  seller_id    bigint NOT NULL,
+  amount       bigint NOT NULL CHECK (amount > 0),
+  state        text COLLATE "C" NOT NULL,
+  bank         jsonb,
+  reference    text COLLATE "C" NOT NULL,
+  reason       text COLLATE "C" NOT NULL,
+  made_at_ms   bigint NOT NULL,
+  marked_at_ms bigint,
+  PRIMARY KEY (run_id, seller_id)
+);
+CREATE INDEX IF NOT EXISTS payouts_by_time ON state.payouts (made_at_ms, run_id, seller_id);
+CREATE INDEX IF NOT EXISTS payouts_by_run ON state.payouts (run_id, made_at_ms, seller_id);
+CREATE INDEX IF NOT EXISTS payouts_by_seller ON state.payouts (seller_id, made_at_ms, run_id);
+CREATE INDEX IF NOT EXISTS payouts_open ON state.payouts (made_at_ms, run_id, seller_id)
+  WHERE state = 'open';
+
+CREATE TABLE IF NOT EXISTS state.partner_payments (
+  id             text COLLATE "C" PRIMARY KEY,
+  partner        text COLLATE "C" NOT NULL,
+  month          text COLLATE "C" NOT NULL,
+  amount         bigint NOT NULL,
+  reference      text COLLATE "C" NOT NULL,
+  recorded_at_ms bigint NOT NULL
+);

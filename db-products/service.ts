@@ -11,12 +11,13 @@ import { IndexFollower } from './search/follower.ts'
 
 export function productsService(
   replica: ServiceContext<ProductsCommand>,
-  currency: string,
+  { currency, terms }: Pick<Context, 'currency' | 'terms'>,
   group = 1,
 ): ReplicaService {
   const follower = new IndexFollower(replica.reads, slotStart(group))
   const context: Context = {
     currency,
+    terms,
     follower,
     groupTimeMs: () => replica.groupTimeMs(),
     groupVersion: () => replica.groupVersion(),

@@ -178,6 +178,7 @@ export const translations: readonly Translation<ProductsCommand>[] = [
   { from: 12, back: withoutReturnsAndCodes },
   { from: 12, back: withoutOrders },
   { from: 12, back: withoutSharedOrders },
+  { from: 14, back: withoutLedger },
   // A detail needs no entry of its own: its rule says since when it exists.
   ...detailNames.map((name) => ({
     from: detailRules[name].since,
@@ -225,6 +226,18 @@ function withoutSharedOrders(command: ProductsCommand): ProductsCommand {
       return { ...command, postageOf: undefined }
     case 'countRefund':
       return { ...command, tellsPartners: undefined }
+    default:
+      return command
+  }
+}
+
+/** Sales cannot wait for the upgrade. They count as older than the ledger. */
+function withoutLedger(command: ProductsCommand): ProductsCommand {
+  switch (command.type) {
+    case 'confirm':
+    case 'bookSale':
+    case 'settleHold':
+      return { ...command, terms: undefined }
     default:
       return command
   }

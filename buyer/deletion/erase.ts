@@ -84,7 +84,7 @@ export class Eraser {
   async #hasOpenBusiness(account: AccountKey): Promise<boolean> {
     const asked = { context: {}, account: inProducts(account) }
     const open = await this.#options.groups.products.getOpenBusiness(asked, soon())
-    return open.orderIds.length > 0 || open.holdsUnits
+    return open.orderIds.length > 0 || open.holdsUnits || open.hasBalance
   }
 
   /** This reads all stored results. The claim only keeps the other servers from doing so, too. */

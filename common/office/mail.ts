@@ -33,6 +33,9 @@ export type LinkKind = 'confirm' | 'reset'
  * | order        | seller | the order   |                                       |
  * | return       | seller | the order   | number: of the return, from 1         |
  * | hidden       | seller | the item    | text: the reason                      |
+ * | bank         | seller | its ending  |                                       |
+ * | payout       | seller | its id      |                                       |
+ * | bounce       | seller | the payout  |                                       |
  */
 export type MailKind =
   | LinkKind
@@ -44,6 +47,9 @@ export type MailKind =
   | 'order'
   | 'return'
   | 'hidden'
+  | 'bank'
+  | 'payout'
+  | 'bounce'
 
 /** It has only what the sender could not look up later. */
 export type MailCause = {

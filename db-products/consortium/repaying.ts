@@ -86,7 +86,7 @@ async function oweInCopies(
       copy.postage > 0 &&
       postage.some(({ sellerId }) => senderOf(sellerId, partner) === copy.origin?.sender)
     const owing = withRefund(copy, { lines, isRestocked: false, reason }, withPostage)
-    if (owing !== copy) putOrder(owing, tables)
+    if (owing !== copy) await putOrder(owing, tables)
   }
   const inCopies = copies.flatMap((copy) => copy.lines)
   return owed.filter((one) => minus([one], inCopies).length > 0)

@@ -23,11 +23,12 @@ import { findItem } from '../items/rows.ts'
 import { type ItemRow, items } from '../items/tables.ts'
 import { asOffered } from '../office/hidden.ts'
 import {
-  type Confirmation,
   confirm,
   hold,
+  makingOrders,
   release,
   reservedLine,
+  type Selling,
   shortfallOf,
   type Wanted,
 } from '../reservations/holds.ts'
@@ -67,7 +68,7 @@ const settlement = ofTrade.extend({
   postageOf: tradeShapes.postageOf.optional(),
 })
 
-type Settlement = z.output<typeof settlement> & Pick<Confirmation, 'makesOrders'>
+type Settlement = z.output<typeof settlement> & Selling
 
 /** `withdraws`: its items, too. */
 const revocation = z.object({ partner, withdraws: z.boolean() })
@@ -89,7 +90,7 @@ export const sellingCalls = {
   settleHold: command('settleHold', {
     since: 9,
     callers: ['buyers'],
-    shape: fromJson(settlement).transform((told): Settlement => ({ ...told, makesOrders: true })),
+    shape: (context) => fromJson(settlement).transform(makingOrders(context)),
     apply: settleHold,
     reply: asJson,
   }),
@@ -229,14 +230,14 @@ async function settleHold(
   return succeed(tradeView(await tradeAt(key, tables)))
 }
 
-type Ending = Pick<Settlement, 'makesOrders'> & {
+type Ending = Selling & {
   readonly outcome: TradeOutcome
   readonly evidence?: string
 }
 
 async function end(
   trade: TradeRow,
-  { outcome, evidence, makesOrders }: Ending,
+  { outcome, evidence, makesOrders, terms }: Ending,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<void> {
@@ -245,7 +246,7 @@ async function end(
   await nextNumber(heldBy(trade.partner), tables, -unitsIn(trade.lines))
   const purchaseId = reservationIdOf(trade.partner, trade.purchase_id)
   const settled = await (outcome === 'sold'
-    ? confirm({ purchaseId, makesOrders }, tables, groupTimeMs)
+    ? confirm({ purchaseId, makesOrders, terms }, tables, groupTimeMs)
     : release({ purchaseId }, tables, groupTimeMs))
   assert(settled.ok, 'a trade that is held has a reservation that is held')
 }

@@ -27,13 +27,16 @@ const openOrdersSql = (owner: string): string => `
 
 /** One statement each, so that units cannot slip through while a hold becomes an order. */
 const openBusinessSql = {
-  buyer: `SELECT *, false AS "holdsUnits" FROM (${openOrdersSql('buyer_id')}) AS orders`,
+  buyer: `SELECT *, false AS "holdsUnits", false AS "hasBalance" FROM (${openOrdersSql('buyer_id')}) AS orders`,
   seller: `
     SELECT *, "orderIds" = '[]' AND (
       EXISTS (SELECT FROM state.items WHERE seller_id = $1 AND held > 0) OR EXISTS (
         SELECT FROM state.store_orders
         WHERE seller_id = $1 AND state IN ('waiting', 'offered', 'accepted', 'warehouse')
-      )) AS "holdsUnits"
+      )) AS "holdsUnits", EXISTS (
+        SELECT FROM state.balances
+        WHERE seller_id = $1 AND totals ?| '{pending,available,inTransit}'
+      ) AS "hasBalance"
     FROM (${openOrdersSql('seller_id')}) AS orders`,
 } as const
 
@@ -82,5 +85,6 @@ async function inAllGroups(
   return {
     orderIds: all.flatMap(({ orderIds }) => orderIds),
     holdsUnits: all.some(({ holdsUnits }) => holdsUnits),
+    hasBalance: all.some(({ hasBalance }) => hasBalance),
   }
 }

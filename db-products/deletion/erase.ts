@@ -1,12 +1,13 @@
 /**
  * Erases the words of a deleted account from the rows of this group: from its orders, and a seller's
- * stores and places of pickup. It may have very many, so each command does a part.
+ * stores, places of pickup and bank accounts. It may have very many, so each command does a part.
  */
 import { isDeepStrictEqual } from 'node:util'
 import { z } from 'zod'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { type Addressee, dropMailsOf } from '../../replication/mail/rows.ts'
 import { lastNumber } from '../../replication/state-machine/counters.ts'
+import { erasePayee } from '../ledger/payees.ts'
 import { type SellerOrderRow, sellerOrders } from '../orders/tables.ts'
 import { reservations } from '../reservations/tables.ts'
 import { shipping } from '../shipping/tables.ts'
@@ -51,7 +52,9 @@ export async function eraseWords(
   const last = orders[ORDERS_MAX - 1]
   if (last !== undefined) return `o${last.placed_at_ms}-${last.id}`
   await dropMailsOf(account, tables)
-  return account.role === 'seller' ? await eraseStores(account.id, tables) : ''
+  if (account.role === 'buyer') return ''
+  await erasePayee(account.id, tables)
+  return await eraseStores(account.id, tables)
 }
 
 async function eraseStores(seller_id: number, tables: TableSession): Promise<string> {

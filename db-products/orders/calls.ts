@@ -89,7 +89,7 @@ async function shipOrder(
   await sendUnits(placed, lines, tables)
   const sent = { lines, carrier, trackingNumber, store: null, atMs: groupTimeMs }
   await notePickupChanged(order, tables)
-  const shipped = putOrder(withShipment(order, sent), tables)
+  const shipped = await putOrder(withShipment(order, sent), tables)
   await mailChanges(order, shipped, tables)
   return await viewOf(shipped, tables)
 }
@@ -106,7 +106,7 @@ async function cancelOrder(
   const lines = choose(order, wanted, { units: openOf(order), verb: 'cancelled' })
   if (typeof lines === 'string') return notOpen(order, lines)
   if (sharing?.side === 'buying') {
-    return await viewOf(askOwner({ ...order, sharing }, { lines, reason }, tables), tables)
+    return await viewOf(await askOwner({ ...order, sharing }, { lines, reason }, tables), tables)
   }
   if (order.refunds.length >= orderLimits.dueRefunds) {
     const message = `Too many refunds of order ${order.id} are waiting. Try again in a minute.`

@@ -43,7 +43,7 @@ export async function restoreOrders(tables: TableSession): Promise<void> {
     const { sharing } = order
     // The owner of a copy knows what has become of it.
     if (sharing?.side === 'buying')
-      putOrder({ ...order, sharing: { ...sharing, mustAsk: true, isBehind } }, tables)
+      await putOrder({ ...order, sharing: { ...sharing, mustAsk: true, isBehind } }, tables)
     else tables.put(sellerOrders, { ...order, is_restored: order.origin === null })
   }
 }
@@ -60,15 +60,15 @@ export async function cancelForBuyer(
   for (const { state, store_id } of asked.length > 0 ? placed.parts : []) {
     if (state === 'accepted' && store_id !== null) await updateStore(store_id, () => ({}), tables)
   }
-  return putOrder(withRequest(order, asked, reason), tables)
+  return await putOrder(withRequest(order, asked, reason), tables)
 }
 
 /** For a copy. Its owner decides, when it hears of this. */
-export function askOwner(
+export async function askOwner(
   copy: SellerOrderRow & { readonly sharing: Following },
   { lines, reason }: CancelRequest,
   tables: TableSession,
-): SellerOrderRow {
+): Promise<SellerOrderRow> {
   const asked = withRequest(copy, plus(copy.cancel_request?.lines ?? [], lines), reason)
   const cancelled = unitsBy(copy.lines, (line) => line.cancelled)
   const wish = {
@@ -76,7 +76,7 @@ export function askOwner(
     lines: plus(cancelled, asked.cancel_request?.lines ?? []),
     reason,
   }
-  return putOrder({ ...asked, sharing: { ...copy.sharing, wish } }, tables)
+  return await putOrder({ ...asked, sharing: { ...copy.sharing, wish } }, tables)
 }
 
 /** For an order of which a store has just given up a part. That is how a till agrees. */

@@ -8,6 +8,8 @@ import { nextNumber } from '../../replication/state-machine/counters.ts'
 import type { TradeParcel } from '../consortium/tables.ts'
 import { buyingKey, sellingKeyOf, tradeAt } from '../consortium/trades.ts'
 import { itemAt } from '../items/tables.ts'
+import { openBooks } from '../ledger/orders.ts'
+import type { SaleTerms } from '../ledger/worth.ts'
 import { mailNewOrder } from '../mail/orders.ts'
 import type { ReservationLine, ReservationRow } from '../reservations/tables.ts'
 import type { SaleRow } from '../sales/tables.ts'
@@ -15,12 +17,16 @@ import { isFromBeforeRestore, placeParts } from '../stores/orders.ts'
 import { putOrder } from './rows.ts'
 import type { Following, OrderLine, SellerOrderRow } from './tables.ts'
 
-/** One for each seller, and copies of the partners' orders. `sold`: the sales of our own lines. */
+type Sold = {
+  readonly reservation: ReservationRow
+  /** The sales of our own lines. */
+  readonly sold: readonly SaleRow[]
+  readonly terms: SaleTerms | undefined
+}
+
+/** One for each seller, and copies of the partners' orders. */
 export async function placeOrders(
-  {
-    reservation,
-    sold,
-  }: { readonly reservation: ReservationRow; readonly sold: readonly SaleRow[] },
+  { reservation, sold, terms }: Sold,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<void> {
@@ -36,8 +42,9 @@ export async function placeOrders(
     const order = await newOrder(reservation, tables, groupTimeMs)
     const address_id = pickup === null ? order.address_id : null
     const shared = await forPartner(reservation, seller_id, tables)
-    const placed = { ...order, seller_id, lines, postage, pickup, address_id, ...shared }
-    await mailNewOrder(putOrder(placed, tables), tables)
+    const placed = { ...order, lines, postage, pickup, address_id, ...shared, seller_id }
+    if (terms) await openBooks(placed, terms, tables)
+    await mailNewOrder(await putOrder(placed, tables), tables)
     await placeParts({ sold: sales, heldAtMs, orderId: order.id }, tables, groupTimeMs)
   }
   for (const [partner, lines] of groupBy(reservation.lines, ({ origin }) => origin?.partner)) {
@@ -46,7 +53,7 @@ export async function placeOrders(
       parcels?.findIndex(({ itemIds }) => itemIds.includes(origin?.itemId ?? '')) ?? -1
     for (const [place, own] of groupBy(lines, placeOf)) {
       const order = await newOrder(reservation, tables, groupTimeMs)
-      putOrder(
+      await putOrder(
         await asCopy(order, { partner, parcel: parcels?.[place], lines: own }, tables),
         tables,
       )

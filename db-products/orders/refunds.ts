@@ -34,7 +34,7 @@ export const orderRefundCalls = {
       const { orderId: id = 0 } = parseOrderRefundId(refundId) ?? {}
       const order = await tables.get(sellerOrders, { id })
       const refunds = order?.refunds.filter((due) => due.id !== refundId) ?? []
-      if (order !== undefined) putOrder({ ...order, refunds }, tables)
+      if (order !== undefined) await putOrder({ ...order, refunds }, tables)
       return succeed({})
     },
     reply: () => ({}),

@@ -92,7 +92,7 @@ async function requestReturn(
   const lines = choose(order, wanted, { units, verb: 'returned' })
   if (typeof lines === 'string') return no(lines)
   const added = { state: 'requested', lines, reason, answer: '', atMs: groupTimeMs } as const
-  const asked = putOrder({ ...order, returns: [...order.returns, added] }, tables)
+  const asked = await putOrder({ ...order, returns: [...order.returns, added] }, tables)
   await mailChanges(order, asked, tables)
   return await viewOf(asked, tables)
 }

@@ -9,6 +9,7 @@ import { senderOf } from '../../common/orders/shipping.ts'
 import { partnerOfReservation } from '../../common/trades.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { cancelUnits } from '../consortium/trades.ts'
+import { bookChanges, showIfEarlier } from '../ledger/orders.ts'
 import { mailChanges } from '../mail/orders.ts'
 import { countInSale } from '../sales/restock.ts'
 import { updateStore } from '../stores/units.ts'
@@ -28,8 +29,11 @@ export async function orderAt(id: number, tables: TableSession): Promise<SellerO
   return order
 }
 
-/** Works out the columns that follow from others. Returns the new row. */
-export function putOrder(order: SellerOrderRow, tables: TableSession): SellerOrderRow {
+/** Works out the columns that follow from others, and the seller's ledger. Returns the new row. */
+export async function putOrder(
+  order: SellerOrderRow,
+  tables: TableSession,
+): Promise<SellerOrderRow> {
   assert(
     order.lines.every((line) => openUnits(line) >= 0 && line.returned <= line.shipped),
     'a unit is either shipped or cancelled, and comes back only if it has left',
@@ -42,6 +46,7 @@ export function putOrder(order: SellerOrderRow, tables: TableSession): SellerOrd
     ...sharingOf(order),
   }
   tables.put(sellerOrders, row)
+  await bookChanges(row, tables)
   return row
 }
 
@@ -66,7 +71,7 @@ export async function notePartMoved(
   tables: TableSession,
 ): Promise<void> {
   if (order_id === null || partnerOfReservation(purchase_id) === undefined) return
-  putOrder(await orderAt(order_id, tables), tables)
+  await putOrder(await orderAt(order_id, tables), tables)
 }
 
 /** The till of a pickup shows what else the buyer gets, so it needs news when that changes. */
@@ -85,20 +90,24 @@ export async function putOwing(
   const { purchase_id, refunds } = order
   await notePickupChanged(order, tables)
   if (refunds.length === 0 || partnerOfReservation(purchase_id) === undefined) {
-    return putOrder(order, tables)
+    return await putOrder(order, tables)
   }
   const units = refunds.flatMap(({ lines }) => lines)
   const lines = order.lines.map(({ category, serial, sale }) => {
     return { itemId: itemId(category, serial), sale, quantity: countOf(serial, units) }
   })
   for (const { sale, quantity } of lines) {
-    if (sale !== null && quantity > 0) await countInSale(sale, quantity, tables)
+    if (sale === null || quantity === 0) continue
+    await showIfEarlier({ ...(await countInSale(sale, quantity, tables)), quantity }, order, tables)
   }
   const hasPostage = refunds.some(({ withPostage }) => withPostage)
   const postageOf = hasPostage ? [order.seller_id ?? 0] : []
   await cancelUnits(purchase_id, { lines, postageOf }, tables)
   const postage_state = hasPostage ? 'refunded' : order.postage_state
-  return putOrder({ ...counting(order, 'refunded', units), refunds: [], postage_state }, tables)
+  return await putOrder(
+    { ...counting(order, 'refunded', units), refunds: [], postage_state },
+    tables,
+  )
 }
 
 export const senderOfOrder = ({ origin, seller_id }: SellerOrderRow): string =>

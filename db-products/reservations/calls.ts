@@ -13,6 +13,7 @@ import * as field from '../fields.ts'
 import type { ReservationReply__Output } from '../gen/index.ts'
 import { findItem, itemNotFound, prefetchItem } from '../items/rows.ts'
 import { items } from '../items/tables.ts'
+import { balances, payees } from '../ledger/tables.ts'
 import { asOffered } from '../office/hidden.ts'
 import { sellers } from '../sellers/tables.ts'
 import { wantedDelivery } from '../shipping/fields.ts'
@@ -21,9 +22,9 @@ import { shipping } from '../shipping/tables.ts'
 import { beforeRestore } from '../stores/tables.ts'
 import { bought } from '../votes/tables.ts'
 import {
-  type Confirmation,
   confirm,
   hold,
+  makingOrders,
   release,
   reservedLine,
   shortfallOf,
@@ -69,10 +70,6 @@ const purchase = ({ currency }: Context) =>
 
 const byPurchaseId = z.object({ purchaseId: field.purchaseId })
 
-const makingOrders = <Fields extends object>(
-  fields: Fields,
-): Fields & Pick<Confirmation, 'makesOrders'> => ({ ...fields, makesOrders: true })
-
 const reserving = command('reserve', {
   since: 1,
   callers: ['sellers', 'buyers'],
@@ -109,7 +106,7 @@ export const reservationCalls = {
     callers: ['sellers', 'buyers'],
     route: 'chosen',
     refusals: ['PURCHASE_NOT_FOUND', 'ILLEGAL_TRANSITION'],
-    shape: byPurchaseId.transform(makingOrders),
+    shape: (context) => byPurchaseId.transform(makingOrders(context)),
     prefetch({ purchaseId }, keys) {
       keys.add(reservations, { purchase_id: purchaseId })
       keys.add(counters, { name: 'sale_serial' }, { name: 'store_order' })
@@ -122,6 +119,8 @@ export const reservationCalls = {
         keys.add(items, { serial })
         if (held.buyer_id === null) continue
         keys.add(sellers, { seller_id: sellerId })
+        keys.add(balances, { seller_id: sellerId })
+        keys.add(payees, { seller_id: sellerId })
         keys.add(bought, { buyer_id: held.buyer_id, serial })
       }
     },
@@ -135,7 +134,7 @@ export const reservationCalls = {
     callers: [],
     route: 'chosen',
     refusals: ['ITEM_NOT_FOUND', 'OUT_OF_STOCK', 'PARTNER_UNAVAILABLE', 'ILLEGAL_TRANSITION'],
-    shape: (context) => purchase(context).transform(makingOrders),
+    shape: (context) => purchase(context).transform(makingOrders(context)),
     apply: bookSale,
     reply: reservationReply,
   }),

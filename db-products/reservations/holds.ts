@@ -8,11 +8,14 @@
  */
 import { assert } from '../../common/assert.ts'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
+import { groupBy } from '../../common/group-by.ts'
 import { monthOf } from '../../common/trades.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
 import { endTrades, wordsHashOf } from '../consortium/trades.ts'
 import { itemAt, type ItemRow, items } from '../items/tables.ts'
+import { showInLedger } from '../ledger/book.ts'
+import type { SaleTerms } from '../ledger/worth.ts'
 import { placeOrders } from '../orders/place.ts'
 import { type SaleRow, sales } from '../sales/tables.ts'
 import { countForSeller } from '../sellers/counts.ts'
@@ -87,8 +90,22 @@ export function reservedLine(item: ItemRow, quantity: number): ReservationLine {
   }
 }
 
-/** `makesOrders`: not for the portals, and not while a replica lacks orders. */
-export type Confirmation = { readonly purchaseId: string; readonly makesOrders?: true | undefined }
+/** The portals make no orders. Each of these is missing while a replica lacks orders, or the ledger. */
+export type Selling = {
+  readonly makesOrders?: true | undefined
+  readonly terms?: SaleTerms | undefined
+}
+
+export type Confirmation = Selling & { readonly purchaseId: string }
+
+/** For the shape of a command that sells. */
+export function makingOrders({ terms }: { readonly terms: SaleTerms }) {
+  return <Fields extends object>(fields: Fields): Fields & Selling => ({
+    ...fields,
+    makesOrders: true,
+    terms,
+  })
+}
 
 /** Records the sales, who has bought what, and who must deliver it. */
 export async function confirm(
@@ -109,9 +126,19 @@ export async function confirm(
   await allowVotes(reservation, tables)
   await endTrades(reservation, 'sold', tables)
   const heldAtMs = reservation.changed_at_ms
-  if (command.makesOrders) await placeOrders({ reservation, sold }, tables, groupTimeMs)
+  const { makesOrders, terms } = command
+  if (makesOrders) await placeOrders({ reservation, sold, terms }, tables, groupTimeMs)
   else await placeParts({ sold, heldAtMs, orderId: null }, tables, groupTimeMs)
+  if (command.purchaseId.startsWith('order:')) await showOnAccount(sold, tables)
   return succeed(put(reservation, 'confirmed', tables, groupTimeMs))
+}
+
+/** A business pays the invoice for an order at a portal. That money does not pass through Agora. */
+async function showOnAccount(sold: readonly SaleRow[], tables: TableSession): Promise<void> {
+  for (const [seller_id, lines] of groupBy(sold, (sale) => sale.seller_id)) {
+    const reference = lines[0]?.purchase_id ?? ''
+    await showInLedger({ seller_id, kind: 'on_account', reference, lines, sign: 1 }, tables)
+  }
 }
 
 async function recordSale(

@@ -28,7 +28,7 @@ type LostSale = Confirmation & {
 
 /** All lines or none. If the purchase has a reservation, it only confirms that. */
 export async function bookSale(
-  { purchaseId, buyerId, lines: sold, delivery: paid, makesOrders }: LostSale,
+  { purchaseId, buyerId, lines: sold, delivery: paid, makesOrders, terms }: LostSale,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<ReservationView>> {
@@ -48,7 +48,7 @@ export async function bookSale(
     const reservation = { purchase_id: purchaseId, buyer_id: buyerId, lines, delivery }
     await hold(reservation, tables, HELD_AT_LOST_TIME)
   }
-  return await confirm({ purchaseId, makesOrders }, tables, groupTimeMs)
+  return await confirm({ purchaseId, makesOrders, terms }, tables, groupTimeMs)
 }
 
 async function asPaid(

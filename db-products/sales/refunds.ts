@@ -10,6 +10,7 @@ import { countInTrades } from '../consortium/repaying.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { itemAt, items } from '../items/tables.ts'
+import { showIfEarlier } from '../ledger/orders.ts'
 import { type Counted, countInOrders, type Repaid } from '../orders/refunds.ts'
 import { openOf } from '../orders/rows.ts'
 import { countOf, minus } from '../orders/units.ts'
@@ -99,6 +100,7 @@ export async function countUnits(
     if (found === undefined) continue
     const sale = await countInSale(found.sale_serial, quantity, tables)
     const { order, moved = [] } = orders.find((one) => one.order.seller_id === sale.seller_id) ?? {}
+    await showIfEarlier({ ...sale, quantity }, order, tables)
     const units = quantity - countOf(serial, moved)
     if (units === 0) continue
     const open = order && countOf(serial, openOf(order))

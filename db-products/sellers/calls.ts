@@ -4,6 +4,7 @@ import { findRows, type ReadSource } from '../../platform/postgres/tables/commit
 import { counters } from '../../replication/state-machine/counters.ts'
 import { query } from '../declare.ts'
 import * as field from '../fields.ts'
+import { balances, payees } from '../ledger/tables.ts'
 import { standings } from '../office/tables.ts'
 import { shipping } from '../shipping/tables.ts'
 import { newSeller } from './counts.ts'
@@ -33,7 +34,9 @@ export const sellerCalls = {
       const [opened] = await findRows(source, counters, [{ name: `stores of ${sellerId}` }])
       const [terms] = await findRows(source, shipping, [{ seller_id: sellerId }])
       const [standing] = await findRows(source, standings, [{ seller_id: sellerId }])
-      return { isKnown: [opened, terms, standing].some((row) => row !== undefined) }
+      const [payee] = await findRows(source, payees, [{ seller_id: sellerId }])
+      const [balance] = await findRows(source, balances, [{ seller_id: sellerId }])
+      return { isKnown: [opened, terms, standing, payee, balance].some((row) => row !== undefined) }
     },
   }),
 }

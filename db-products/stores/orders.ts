@@ -248,7 +248,7 @@ export async function putDelivered(
   const lines = unitsBy(part.lines, ({ quantity }) => quantity)
   const shipment = { lines, carrier: '', trackingNumber: '', store, atMs: groupTimeMs }
   const before = await orderAt(part.order_id, tables)
-  const order = putOrder(withShipment(before, shipment), tables)
+  const order = await putOrder(withShipment(before, shipment), tables)
   await mailChanges(before, order, tables)
   await notePickupChanged(order, tables)
 }

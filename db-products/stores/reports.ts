@@ -13,6 +13,7 @@ import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { findItem } from '../items/rows.ts'
 import { items } from '../items/tables.ts'
+import { showInLedger } from '../ledger/book.ts'
 import { grantRequest } from '../orders/cancel.ts'
 import { notePartMoved } from '../orders/rows.ts'
 import { serialNumber, tillsStore, wrongKey } from './access.ts'
@@ -141,7 +142,7 @@ async function takeOnce(report: Report, context: Context): Promise<void> {
   const known = await tables.get(reports, { store_id, number, id })
   // Before the upgrade, the till has sent a count in its place.
   if (known?.kind === 'count' && takesBack(report)) {
-    return tables.put(reports, { ...known, kind, sold: await takeBack(report, true, context) })
+    return await putReport({ ...known, kind, sold: await takeBack(report, true, context) }, tables)
   }
   if (known) return
 
@@ -162,7 +163,15 @@ async function takeOnce(report: Report, context: Context): Promise<void> {
   if (kind === 'sale') sold = await sell(kept, context)
   else if (takesBack(report)) sold = await takeBack(report, false, context)
   else await carryOut(report, lines, context)
-  tables.put(reports, { store_id, number, id, kind, at_ms, sold })
+  await putReport({ store_id, number, id, kind, at_ms, sold }, tables)
+}
+
+async function putReport(report: ReportRow, tables: TableSession): Promise<void> {
+  const { store_id, number, kind, sold: lines } = report
+  tables.put(reports, report)
+  const { seller_id } = await storeAt(store_id, tables)
+  const entry = { seller_id, kind: 'counter', reference: `${store_id}/${number}`, lines } as const
+  await showInLedger({ ...entry, sign: kind === 'sale' ? 1 : -1 }, tables)
 }
 
 /** Returns the lines of the receipt. */

@@ -168,3 +168,5 @@ export class Group<Body extends { readonly type: string }> {
     return { outcome, replayed: false }
   }
 }
+
+export const saleTerms = { commissionPpm: 100_000, holdMs: 0 }

@@ -21,6 +21,7 @@ import { TOKEN } from '../../roles/testing/serve.ts'
 import { customersAnswers, productsAnswers } from './answers.ts'
 import { applyToCustomers, applyToProducts, type Carry, Group } from './group.ts'
 import { createPaymentsModel } from './payments.ts'
+import { saleTerms } from './group.ts'
 
 export const card: Card = {
   name: 'Ada',
@@ -56,7 +57,7 @@ export async function openMarket(options: MarketOptions = {}) {
     ...shared,
     apply: applyToProducts,
     answers: productsAnswers,
-    service: (parts) => productsService(parts, 'USD'),
+    service: (parts) => productsService(parts, { currency: 'USD', terms: saleTerms }),
   })
   const payments = createPaymentsModel({ isCardGood: () => isCardGood })
   await fillCart(customers, products)

@@ -20,6 +20,7 @@ import { settlePortalOrder } from '../../operator/settle/portal-order.ts'
 import { counters } from '../../replication/state-machine/counters.ts'
 import { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
 import { applyInGroup, type Carry, Group } from './group.ts'
+import { saleTerms } from './group.ts'
 
 const unitsPutUp = 8
 const products = groupNumbers(3).map((group) => `item:0-${slotStart(group) + 1}`)
@@ -40,7 +41,8 @@ async function openMarket() {
               .filter((row) => row.due_at_ms <= Number(nowMs) && row.purchase_id > String(after)),
         },
         groupTimeMs: () => clock.nowMs,
-        service: (context) => productsService(context, 'USD', number),
+        service: (context) =>
+          productsService(context, { currency: 'USD', terms: saleTerms }, number),
         complain: (problem) => expect.fail(problem),
       }),
   )

@@ -24,6 +24,7 @@ import { cartOf, reviewSeconds, type Scenario } from './scenario.ts'
 import { Stores } from './stores/stores.ts'
 import { VirtualTime } from './virtual-time.ts'
 import { type Owners, Watch } from './watch.ts'
+import { saleTerms } from './group.ts'
 
 /** Group time is Unix time; any moment will do. */
 const epochMs = 1_700_000_000_000
@@ -95,7 +96,7 @@ export function createWorld(scenario: Scenario, { bug, onSold }: WorldOptions): 
       answers: productsAnswers,
       groupTimeMs,
       forgets,
-      service: (parts) => productsService(parts, 'USD', number),
+      service: (parts) => productsService(parts, { currency: 'USD', terms: saleTerms }, number),
       applied(body, outcome) {
         watch.productsApplied(body, outcome)
         stores.check(body)

@@ -49,7 +49,7 @@ async function takeNews(
     .filter(isCopy)
     .find(({ sharing }) => sharing.partner === partner && sharing.sellerId === sellerId)
   if (found === undefined || news === null) {
-    if (found) putOrder(givenUp(found), tables)
+    if (found) await putOrder(givenUp(found), tables)
     // The owner need not tell us again.
     return succeed({ revision: 0, shipments: SHIPMENTS_MAX })
   }
@@ -60,9 +60,9 @@ async function takeNews(
   if (news.revision > known) {
     const changed = withNews({ ...asked, shipments }, news)
     const copy = found.sharing.isErased ? withoutWords(changed, 'buyer') : changed
-    putOrder(followingRefunds(copy), tables)
+    await putOrder(followingRefunds(copy), tables)
     await refundAsTold(copy, news, tables)
-  } else putOrder({ ...asked, shipments }, tables)
+  } else await putOrder({ ...asked, shipments }, tables)
   if (!found.sharing.isBehind) await mailChanges(found, await orderAt(found.id, tables), tables)
   return succeed({ revision: Math.max(known, news.revision), shipments: shipments.length })
 }

@@ -103,7 +103,7 @@ async function takeCancellation(
     return
   }
   const declined = { state: 'declined', by: 'buyer', reason } as const
-  putOrder(wanted.length > 0 ? { ...order, cancellation: declined } : order, tables)
+  await putOrder(wanted.length > 0 ? { ...order, cancellation: declined } : order, tables)
 }
 
 /** Both sides number the returns alike. So one that is not possible is kept, as declined. */
@@ -126,7 +126,7 @@ async function takeReturn(
           answer: isGone ? sellerIsGone : 'These units are refunded, or were not shipped.',
         }
   const added = { ...decision, reason, atMs: groupTimeMs }
-  const asked = putOrder({ ...order, returns: [...order.returns, added] }, tables)
+  const asked = await putOrder({ ...order, returns: [...order.returns, added] }, tables)
   await mailChanges(order, asked, tables)
 }
 

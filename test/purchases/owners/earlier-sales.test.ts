@@ -8,6 +8,7 @@ import { sales } from '../../../db-products/sales/tables.ts'
 import { productsService } from '../../../db-products/service.ts'
 import { productsAnswers } from '../answers.ts'
 import { applyToProducts, Group } from '../group.ts'
+import { saleTerms } from '../group.ts'
 
 const trade = { partner: 'sud', purchaseId: 'p1', evidence: '{}' }
 const sold = { type: 'settleHold', ...trade, outcome: 'sold' } as const
@@ -17,7 +18,7 @@ async function withEarlierSale(): Promise<Group<ProductsCommand>> {
     apply: applyToProducts,
     answers: productsAnswers,
     groupTimeMs: () => 1_000,
-    service: (parts) => productsService(parts, 'USD'),
+    service: (parts) => productsService(parts, { currency: 'USD', terms: saleTerms }),
     complain: expect.fail,
   })
   const thing = { name: 'thing', category: 3, keywords: [], quantity: 5, price: 10 }

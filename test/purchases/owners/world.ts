@@ -33,6 +33,7 @@ import type { PlantedBug } from './bugs.ts'
 import { Killer, MortalServer } from './killer.ts'
 import { withLie } from './lies.ts'
 import { groupCounts, type Name, names, type Scenario } from './scenario.ts'
+import { saleTerms } from '../group.ts'
 
 const identities = new Map(names.map((name) => [name, identityOf(name, `the secret of ${name}`)]))
 
@@ -99,7 +100,7 @@ export class World {
           ...shared,
           apply: this.#applyIn(name, number),
           answers: productsAnswers,
-          service: (parts) => productsService(parts, 'USD', number),
+          service: (parts) => productsService(parts, { currency: 'USD', terms: saleTerms }, number),
           applied: (body): void => {
             if (body.type === 'holdUnits') this.#checks.checkLimit(this, name)
             audit(body)

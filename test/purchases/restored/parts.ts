@@ -30,6 +30,7 @@ import type { Customers, ProductGroup } from '../../../roles/server/groups.ts'
 import { customersAnswers, productsAnswers } from '../answers.ts'
 import { applyInGroup, applyToCustomers, Group } from '../group.ts'
 import { createPaymentsModel, type PaymentsModel } from '../payments.ts'
+import { saleTerms } from '../group.ts'
 
 export const id = 'p1' as PurchaseId
 export const addressId = 'home'
@@ -58,7 +59,7 @@ export class Parts {
         ...this.#shared,
         apply: applyInGroup(number),
         answers: productsAnswers,
-        service: (context) => productsService(context, 'USD'),
+        service: (context) => productsService(context, { currency: 'USD', terms: saleTerms }),
         applied: () => this.remember(number),
       }),
   )

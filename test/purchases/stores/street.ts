@@ -26,6 +26,7 @@ import { Till } from '../../../till/till.ts'
 import { productsAnswers } from '../answers.ts'
 import { applyToProducts, Group } from '../group.ts'
 import { MemoryDisk } from './tills.ts'
+import { saleTerms } from '../group.ts'
 
 const keyHash = 'a'.repeat(64)
 const sellerId = 1
@@ -193,7 +194,7 @@ export class Street {
       },
       answers: productsAnswers,
       groupTimeMs: () => this.#nowMs,
-      service: (parts) => productsService(parts, 'USD'),
+      service: (parts) => productsService(parts, { currency: 'USD', terms: saleTerms }),
       complain: (problem) => expect.fail(problem),
     })
     group.tables.put(extent, { ...theOne, epoch: this.#nowMs, first: 1, last: 0, characters: 0 })

@@ -1,0 +1,60 @@
+/** Payouts: their ids and states, and what a seller tells about its bank and its business. */
+
+/**
+ *   open ──▶ paid ──▶ bounced
+ *     ├──────────────────▲
+ *     └──▶ cancelled
+ */
+export const payoutStates = ['open', 'paid', 'bounced', 'cancelled'] as const
+export type PayoutState = (typeof payoutStates)[number]
+
+export const payoutTransitions: Readonly<Record<PayoutState, readonly PayoutState[]>> = {
+  open: ['paid', 'bounced', 'cancelled'],
+  // A bank may send money back after days.
+  paid: ['bounced'],
+  bounced: [],
+  cancelled: [],
+}
+
+/** Whoever begins a run draws its id. It ends up on bank statements, which have few characters. */
+export const runIdPattern = /^[A-Z0-9]{10}$/
+
+export type PayoutKey = { readonly runId: string; readonly sellerId: number }
+
+/** A run pays each seller at most once, so these two name a payout for ever. */
+export const payoutIdOf = ({ runId, sellerId }: PayoutKey): string => `${runId}-${sellerId}`
+
+/** Undefined: `id` is not that of a payout. */
+export function parsePayoutId(id: string): PayoutKey | undefined {
+  const [, runId = '', sellerId] = /^(\w+)-([1-9]\d{0,14})$/.exec(id) ?? []
+  return runIdPattern.test(runId) ? { runId, sellerId: Number(sellerId) } : undefined
+}
+
+/** Why a run leaves a seller out. `bounced`: until the seller has entered an account again. */
+export const payoutObstacles = ['no_bank_account', 'bounced', 'suspended'] as const
+export type PayoutObstacle = (typeof payoutObstacles)[number]
+
+export type BankAccount = {
+  readonly holder: string
+  /** An IBAN, or the number at its bank. */
+  readonly number: string
+  /** A BIC, a routing number or a sort code. Empty: none. */
+  readonly bankCode: string
+}
+
+export const HOLDER_LENGTH_MAX = 70
+/** Capitals and digits, without the spaces and hyphens that people type. */
+export const accountNumberPattern = /^[A-Z0-9]{4,34}$/
+export const bankCodePattern = /^[A-Z0-9]{0,20}$/
+
+/** Who issues a receipt. */
+export type LegalDetails = {
+  readonly name: string
+  readonly addressLines: readonly string[]
+  /** Empty: none. */
+  readonly taxId: string
+  /** The rate that prices and postage include. */
+  readonly taxPpm: number
+}
+
+export const legalLimits = { name: 200, lines: 6, lineLength: 100, taxId: 40 } as const

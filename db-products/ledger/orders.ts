@@ -1,0 +1,122 @@
+/**
+ * Keeps the ledger in step with an order, in the command that changes the order. It also issues the
+ * receipt and the credit notes.
+ */
+import { addAmounts, allOf, type SomeAmounts } from '../../common/ledger/entries.ts'
+import { shareOf, taxIn, WHOLE_PPM } from '../../common/ledger/rates.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { counters, lastNumber } from '../../replication/state-machine/counters.ts'
+import type { SellerOrderRow } from '../orders/tables.ts'
+import type { SaleRow } from '../sales/tables.ts'
+import { book, findPayee, itemsNote, showInLedger } from './book.ts'
+import { drawDocumentNumber } from './restored.ts'
+import { creditNotes, type OrderBooksRow, orderBooks, releases } from './tables.ts'
+import { type SaleTerms, worthOf } from './worth.ts'
+
+type OwnOrder = SellerOrderRow & { readonly seller_id: number }
+
+/** For a new order. */
+export async function openBooks(
+  order: OwnOrder,
+  terms: SaleTerms,
+  tables: TableSession,
+): Promise<void> {
+  const { id: order_id, seller_id, lines } = order
+  const { commission_ppm, legal } = await findPayee(seller_id, tables)
+  const ppm = commission_ppm ?? terms.commissionPpm
+  const commissions = lines.map(({ price, quantity }) => shareOf(price * quantity, ppm, WHOLE_PPM))
+  const reference = await drawDocumentNumber('receipt', seller_id, tables)
+  const booked = worthOf(order, { commissions, released: 0 })
+  tables.put(orderBooks, {
+    ...{ order_id, commissions, hold_ms: terms.holdMs, receipt_number: reference, issuer: legal },
+    ...{ shipments: 0, released: 0, credited: lines.map(() => 0), booked },
+  })
+  const note = itemsNote(lines)
+  await book({ seller_id, kind: 'sale', order_id, reference, note, change: booked }, tables)
+}
+
+/** Call it after every change of an order. `ended`: the holding time of this shipment. */
+export async function bookChanges(
+  { seller_id, ...rest }: SellerOrderRow,
+  tables: TableSession,
+  ended?: { readonly shipment: number; readonly atMs: number },
+): Promise<void> {
+  const before =
+    seller_id === null ? undefined : await tables.get(orderBooks, { order_id: rest.id })
+  if (seller_id === null || before === undefined) return
+  const order = { ...rest, seller_id }
+  const shipments = order.shipments.length
+  await beginHoldingTimes(order, before, tables)
+  const released =
+    before.hold_ms === 0 ? shipments : Math.max(before.released, ended?.shipment ?? 0)
+  const moved = { ...before, shipments, released }
+  const booked = worthOf(order, moved)
+  const change = addAmounts(booked, before.booked, -1)
+  const isChanged = Object.keys(change).length > 0
+  if (!isChanged && shipments === before.shipments && released === before.released) return
+  const credited = order.lines.map(({ refunded }) => refunded)
+  tables.put(orderBooks, { ...moved, credited, booked })
+  if (change.goods || change.postage) await bookRefund(order, { before, change }, tables)
+  else if (isChanged) {
+    const kind = allOf(change).available > 0 ? 'release' : 'hold'
+    const about = { order_id: order.id, reference: before.receipt_number }
+    await book({ seller_id, kind, ...about, change, ...(ended && { at_ms: ended.atMs }) }, tables)
+  }
+}
+
+/** The earliest due time in `releases`, or 0. With it, an idle group runs no SQL to find none. */
+export const nextRelease = 'next release'
+
+async function beginHoldingTimes(
+  { id: order_id, shipments }: OwnOrder,
+  { hold_ms, shipments: known }: OrderBooksRow,
+  tables: TableSession,
+): Promise<void> {
+  for (const [place, { atMs }] of hold_ms > 0 ? shipments.slice(known).entries() : []) {
+    const due_at_ms = atMs + hold_ms
+    tables.put(releases, { order_id, shipment: known + place + 1, due_at_ms })
+    const earliest = (await lastNumber(nextRelease, tables)) || Infinity
+    if (due_at_ms < earliest) tables.put(counters, { name: nextRelease, value: due_at_ms })
+  }
+}
+
+async function bookRefund(
+  { id: order_id, seller_id, lines: all }: OwnOrder,
+  { before, change }: { readonly before: OrderBooksRow; readonly change: SomeAmounts },
+  tables: TableSession,
+): Promise<void> {
+  const lines = all
+    .map((line, place) => ({ ...line, quantity: line.refunded - (before.credited[place] ?? 0) }))
+    .filter(({ quantity }) => quantity > 0)
+  const number = await drawDocumentNumber('credit note', seller_id, tables)
+  const note = itemsNote(lines)
+  const entry = await book(
+    { seller_id, kind: 'refund', order_id, reference: number, note, change },
+    tables,
+  )
+  const after = addAmounts(before.booked, change)
+  const taxOf = ({ goods = 0, postage = 0 }: SomeAmounts): number =>
+    taxIn(goods + postage, before.issuer?.taxPpm ?? 0)
+  tables.put(creditNotes, {
+    ...{ order_id, entry_id: entry.id, number, issued_at_ms: entry.at_ms },
+    lines: lines.map(({ serial, quantity }) => ({ serial, quantity })),
+    postage: allOf(before.booked).postage - allOf(after).postage,
+    // As a difference, so that all credit notes together have the tax of the receipt.
+    tax: taxOf(before.booked) - taxOf(after),
+  })
+}
+
+/**
+ * The ledger has never owed anything for an older sale, so its refund is only shown. `refunded`: the
+ * sale, with the units of this refund. A sale of 0.2.0 has no order.
+ */
+export async function showIfEarlier(
+  refunded: SaleRow,
+  order: SellerOrderRow | undefined,
+  tables: TableSession,
+): Promise<void> {
+  if (order && (await tables.get(orderBooks, { order_id: order.id }))) return
+  const { seller_id, purchase_id: reference } = refunded
+  const entry = { seller_id, kind: 'earlier_refund', reference, sign: -1 } as const
+  await showInLedger({ ...entry, lines: [refunded] }, tables)
+}

@@ -1,0 +1,109 @@
+/** What a seller tells about its bank and its business, and what the operator decides for it. */
+import { z } from 'zod'
+import { succeed } from '../../common/errors.ts'
+import { NOTE_LENGTH_MAX } from '../../common/ledger/entries.ts'
+import {
+  accountNumberPattern,
+  bankCodePattern,
+  HOLDER_LENGTH_MAX,
+  legalLimits,
+} from '../../common/ledger/payouts.ts'
+import { WHOLE_PPM } from '../../common/ledger/rates.ts'
+import { AMOUNT_MAX } from '../../common/money.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { writeMail } from '../../replication/mail/rows.ts'
+import { onlyOperator } from '../../replication/replica/declarations.ts'
+import { integer } from '../../replication/replica/requests.ts'
+import { command } from '../declare.ts'
+import * as field from '../fields.ts'
+import { unlessOfHouse } from '../orders/access.ts'
+import { book, findPayee } from './book.ts'
+import { type PayeeRow, payees, payouts } from './tables.ts'
+
+const rate = integer(0, WHOLE_PPM)
+
+const bank = z.object({
+  holder: field.text(HOLDER_LENGTH_MAX),
+  number: z.string().regex(accountNumberPattern),
+  bankCode: z.string().regex(bankCodePattern),
+})
+
+const legal = z.object({
+  name: field.text(legalLimits.name),
+  addressLines: z.array(field.text(legalLimits.lineLength)).min(1).max(legalLimits.lines),
+  taxId: field.textOrNone(legalLimits.taxId),
+  taxPpm: rate,
+})
+
+export const signedAmount = integer(-AMOUNT_MAX, AMOUNT_MAX).refine((amount) => amount !== 0, {
+  error: 'must not be 0',
+})
+
+export const changedReply = (_: object, replayed: boolean) => ({ replayed })
+
+async function change(sellerId: number, fields: Partial<PayeeRow>, tables: TableSession) {
+  tables.put(payees, { ...(await findPayee(sellerId, tables)), ...fields })
+  return succeed({})
+}
+
+export const payeeCalls = {
+  /** The server has checked the password. */
+  setBankAccount: command('setBankAccount', {
+    since: 14,
+    callers: ['sellers'],
+    route: 'seller',
+    shape: z.object({ sellerId: field.accountId, bank }),
+    async apply({ sellerId, bank }, tables, setAtMs) {
+      const cause = { kind: 'bank', about: bank.number.slice(-4) } as const
+      await writeMail({ role: 'seller', id: sellerId }, cause, tables, setAtMs)
+      return await change(sellerId, { bank: { ...bank, setAtMs }, has_bounced: false }, tables)
+    },
+    reply: changedReply,
+  }),
+
+  setLegalDetails: command('setLegalDetails', {
+    since: 14,
+    callers: ['sellers'],
+    callersWith: unlessOfHouse,
+    route: 'seller',
+    shape: z.object({ sellerId: field.sellerId, legal }),
+    apply: ({ sellerId, legal }, tables) => change(sellerId, { legal }, tables),
+    reply: changedReply,
+  }),
+
+  setCommission: command('setCommission', {
+    since: 14,
+    callers: onlyOperator,
+    route: 'seller',
+    shape: z.object({ sellerId: field.accountId, commissionPpm: rate.optional() }),
+    apply: ({ sellerId, commissionPpm }, tables) =>
+      change(sellerId, { commission_ppm: commissionPpm ?? null }, tables),
+    reply: changedReply,
+  }),
+
+  adjustBalance: command('adjustBalance', {
+    since: 14,
+    callers: onlyOperator,
+    route: 'seller',
+    shape: z.object({
+      sellerId: field.accountId,
+      amount: signedAmount,
+      note: field.text(NOTE_LENGTH_MAX),
+    }),
+    async apply({ sellerId: seller_id, amount, note }, tables) {
+      const added = { adjusted: amount, available: amount }
+      await book({ seller_id, kind: 'adjustment', note, change: added }, tables)
+      return succeed({})
+    },
+    reply: changedReply,
+  }),
+}
+
+export const eraseBankSql = 'UPDATE state.payouts SET bank = NULL WHERE seller_id = $1'
+
+/** For a deleted account. Its ledger and its receipts stay, because they are the books. */
+export async function erasePayee(seller_id: number, tables: TableSession): Promise<void> {
+  if ((await tables.get(payees, { seller_id })) === undefined) return
+  await change(seller_id, { bank: null, legal: null }, tables)
+  await tables.execute(eraseBankSql, [seller_id], [payouts])
+}

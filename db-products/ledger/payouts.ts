@@ -1,0 +1,236 @@
+/**
+ * The commands about payouts: hold, then settle. A run moves what is available into payouts, in the
+ * command that reads the balance. So no two runs can have the same money. The operator then says
+ * what the bank has done with each.
+ */
+import { z } from 'zod'
+import { type Outcome, refuse, succeed } from '../../common/errors.ts'
+import { HOUSE_SELLER } from '../../common/ids.ts'
+import { addAmounts, NOTE_LENGTH_MAX } from '../../common/ledger/entries.ts'
+import {
+  payoutIdOf,
+  type PayoutObstacle,
+  type PayoutState,
+  payoutTransitions,
+  runIdPattern,
+} from '../../common/ledger/payouts.ts'
+import { AMOUNT_MAX } from '../../common/money.ts'
+import { SLOTS } from '../../common/product-groups.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { writeMail } from '../../replication/mail/rows.ts'
+import { onlyOperator } from '../../replication/replica/declarations.ts'
+import { integer } from '../../replication/replica/requests.ts'
+import { counters, lastNumber } from '../../replication/state-machine/counters.ts'
+import { command } from '../declare.ts'
+import * as field from '../fields.ts'
+import type { Payout__Output, PayoutReply__Output } from '../gen/index.ts'
+import { stateOfSeller } from '../office/hidden.ts'
+import type { Rows } from '../shipping/quote.ts'
+import { book, findPayee } from './book.ts'
+import { changedReply } from './payees.ts'
+import { lockCounter, seriesCounter } from './restored.ts'
+import { type BalanceRow, type PayeeRow, payees, type PayoutRow, payouts, runs } from './tables.ts'
+
+export const runId = z.string().regex(runIdPattern)
+const ofPayout = z.object({ runId, sellerId: field.accountId })
+const note = field.textOrNone(NOTE_LENGTH_MAX)
+
+const newRun = z.object({ runId, groups: integer(1, SLOTS), minimum: integer(1, AMOUNT_MAX) })
+const marking = ofPayout
+  .extend({ state: z.enum(['paid', 'bounced', 'cancelled']), note })
+  .refine(({ state, note }) => state !== 'paid' || note !== '', {
+    path: ['note'],
+    error: 'must have the reference of the bank',
+  })
+const lostPayout = ofPayout.extend({ amount: integer(1, AMOUNT_MAX), reference: note })
+
+export const payoutCalls = {
+  advanceRun: command('advanceRun', {
+    since: 14,
+    callers: onlyOperator,
+    route: 'chosen',
+    refusals: ['PAYOUTS_LOCKED'],
+    shape: newRun,
+    apply: advanceRun,
+    reply: ({ isComplete }) => ({ isComplete }),
+  }),
+
+  markPayout: command('markPayout', {
+    since: 14,
+    callers: onlyOperator,
+    route: 'seller',
+    refusals: ['PAYOUT_NOT_FOUND', 'PAYOUT_REFUSED'],
+    shape: marking,
+    apply: markPayout,
+    reply: payoutReply,
+  }),
+
+  enterPayout: command('enterPayout', {
+    since: 14,
+    callers: onlyOperator,
+    route: 'seller',
+    refusals: ['PAYOUT_REFUSED'],
+    shape: lostPayout,
+    apply: enterPayout,
+    reply: payoutReply,
+  }),
+
+  unlockPayouts: command('unlockPayouts', {
+    since: 14,
+    callers: onlyOperator,
+    route: 'chosen',
+    shape: z.object({}),
+    async apply(_, tables) {
+      tables.remove(counters, { name: lockCounter })
+      return succeed({})
+    },
+    reply: changedReply,
+  }),
+}
+
+export async function obstacleOf(payee: PayeeRow, rows: Rows): Promise<PayoutObstacle | undefined> {
+  if ((await stateOfSeller(payee.seller_id, rows)) === 'suspended') return 'suspended'
+  if (payee.bank === null) return 'no_bank_account'
+  return payee.has_bounced ? 'bounced' : undefined
+}
+
+const isLocked = async (tables: TableSession): Promise<boolean> =>
+  (await lastNumber(lockCounter, tables)) > 0
+
+/** Every other command waits meanwhile. */
+const SELLERS_AT_ONCE = 200
+
+export const balancesAfterSql =
+  'SELECT * FROM state.balances WHERE seller_id > $1 ORDER BY seller_id LIMIT $2'
+
+/** A run looks at each seller once, and gets no more payouts when it is complete. */
+async function advanceRun(
+  { runId: id, groups, minimum }: z.output<typeof newRun>,
+  tables: TableSession,
+  made_at_ms: number,
+): Promise<Outcome<{ readonly isComplete: boolean }>> {
+  if (await isLocked(tables)) return refuse('PAYOUTS_LOCKED')
+  const series = await lastNumber(seriesCounter, tables)
+  const begun = { id, made_at_ms, groups, minimum, after_seller_id: HOUSE_SELLER, series }
+  const run = (await tables.get(runs, { id })) ?? begun
+  if (run.after_seller_id === null || run.series !== series) return succeed({ isComplete: true })
+  const { rows } = await tables.select(balancesAfterSql, [run.after_seller_id, SELLERS_AT_ONCE])
+  const next = rows as BalanceRow[]
+  await tables.prefetch(payees, next)
+  for (const { seller_id, totals } of next) {
+    const amount = Math.min(totals.available ?? 0, AMOUNT_MAX)
+    const payee = await findPayee(seller_id, tables)
+    if (amount < run.minimum || (await obstacleOf(payee, tables))) continue
+    await open({ run_id: id, seller_id, amount, bank: payee.bank, made_at_ms }, tables)
+  }
+  const after_seller_id = next[SELLERS_AT_ONCE - 1]?.seller_id ?? null
+  tables.put(runs, { ...run, after_seller_id })
+  return succeed({ isComplete: after_seller_id === null })
+}
+
+const idOf = ({ run_id, seller_id }: Pick<PayoutRow, 'run_id' | 'seller_id'>): string =>
+  payoutIdOf({ runId: run_id, sellerId: seller_id })
+
+/** Where the money of a payout is. */
+const placeOf = {
+  open: 'inTransit',
+  paid: 'paidOut',
+  bounced: 'available',
+  cancelled: 'available',
+} as const satisfies Record<PayoutState, string>
+
+async function open(
+  given: Pick<PayoutRow, 'run_id' | 'seller_id' | 'amount' | 'bank' | 'made_at_ms'>,
+  tables: TableSession,
+): Promise<PayoutRow> {
+  const { seller_id, amount } = given
+  const payout: PayoutRow = {
+    ...given,
+    state: 'open',
+    reference: '',
+    reason: '',
+    marked_at_ms: null,
+  }
+  tables.put(payouts, payout)
+  const change = { available: -amount, inTransit: amount }
+  await book({ seller_id, kind: 'payout', reference: idOf(payout), change }, tables)
+  return payout
+}
+
+type Mark = Pick<z.output<typeof marking>, 'state' | 'note'> & { readonly atMs: number }
+
+async function mark(
+  before: PayoutRow,
+  { state, note, atMs }: Mark,
+  tables: TableSession,
+): Promise<PayoutRow> {
+  const { seller_id, amount } = before
+  const words = state === 'paid' ? { reference: note } : { reason: note }
+  const payout = { ...before, ...words, state, marked_at_ms: atMs }
+  tables.put(payouts, payout)
+  const change = addAmounts({ [placeOf[state]]: amount }, { [placeOf[before.state]]: amount }, -1)
+  await book({ seller_id, kind: state, reference: idOf(payout), note, change }, tables)
+  return payout
+}
+
+type Marked = { readonly payout: Omit<PayoutRow, 'bank'>; readonly isChanged: boolean }
+
+/** It is a stored result, which must not outlast the bank account of a deleted seller. */
+const marked = ({ bank: _, ...payout }: PayoutRow, isChanged: boolean): Outcome<Marked> =>
+  succeed({ payout, isChanged })
+
+async function markPayout(
+  { runId: run_id, sellerId: seller_id, state, note }: z.output<typeof marking>,
+  tables: TableSession,
+  atMs: number,
+): Promise<Outcome<Marked>> {
+  const id = idOf({ run_id, seller_id })
+  const before = await tables.get(payouts, { run_id, seller_id })
+  if (!before) return refuse('PAYOUT_NOT_FOUND', { message: `There is no payout ${id}.` })
+  if (before.state === state) return marked(before, false)
+  if (!payoutTransitions[before.state].includes(state)) {
+    return refuse('PAYOUT_REFUSED', { message: `Payout ${id} is marked as ${before.state}.` })
+  }
+  const payee = await findPayee(seller_id, tables)
+  // Otherwise the next run would pay to the same account again.
+  const isSameAccount = (payee.bank?.setAtMs ?? Infinity) <= before.made_at_ms
+  if (state === 'bounced' && isSameAccount) tables.put(payees, { ...payee, has_bounced: true })
+  if (state !== 'cancelled') {
+    const cause = { kind: state === 'paid' ? 'payout' : 'bounce', about: id } as const
+    await writeMail({ role: 'seller', id: seller_id }, cause, tables, atMs)
+  }
+  return marked(await mark(before, { state, note, atMs }, tables), true)
+}
+
+/** Its sales may be lost, too. Then the balance becomes negative. */
+async function enterPayout(
+  { runId: run_id, sellerId: seller_id, amount, reference }: z.output<typeof lostPayout>,
+  tables: TableSession,
+  atMs: number,
+): Promise<Outcome<Marked>> {
+  const known = await tables.get(payouts, { run_id, seller_id })
+  const no = (message: string): Outcome<never> => refuse('PAYOUT_REFUSED', { message })
+  if (known && known.amount !== amount) return no(`Payout ${idOf(known)} has another amount.`)
+  if (known && known.state !== 'open') return marked(known, false)
+  if (!(await isLocked(tables))) return no('Payouts can only be entered while they are locked.')
+  if ((await tables.get(runs, { id: run_id })) === undefined) {
+    const lost = { groups: 0, minimum: 1, after_seller_id: null, series: null }
+    tables.put(runs, { id: run_id, made_at_ms: atMs, ...lost })
+  }
+  const payout =
+    known ?? (await open({ run_id, seller_id, amount, bank: null, made_at_ms: atMs }, tables))
+  return marked(await mark(payout, { state: 'paid', note: reference, atMs }, tables), true)
+}
+
+export function payoutMessage(payout: PayoutRow): Payout__Output {
+  const { amount, state, bank, reference, reason, marked_at_ms: markedAtMs } = payout
+  return {
+    ...{ id: idOf(payout), runId: payout.run_id, sellerId: payout.seller_id },
+    ...{ amount, state, bank, reference, reason, madeAtMs: payout.made_at_ms },
+    ...(markedAtMs !== null && { markedAtMs }),
+  }
+}
+
+function payoutReply({ payout, isChanged }: Marked, replayed: boolean): PayoutReply__Output {
+  return { payout: payoutMessage({ ...payout, bank: null }), isChanged, replayed }
+}
