@@ -1,6 +1,7 @@
 /** The records of the views that a products group shows to `./agora audit`. */
 import type { TradeRow } from '../consortium/tables.ts'
 import type { ItemRow } from '../items/tables.ts'
+import type { OrderBooksRow } from '../ledger/tables.ts'
 import type { SellerOrderRow, Shipment } from '../orders/tables.ts'
 import type { OrderRow, RevisionRow } from '../portals/tables.ts'
 import type { ReservationRow } from '../reservations/tables.ts'
@@ -28,6 +29,7 @@ export const audited = {
     'refund_count',
     'is_restored',
   ],
+  orderBooks: ['order_id', 'commissions', 'released', 'booked'],
   items: ['category', 'price', 'quantity', 'held', 'put_up', 'stores'],
   shelves: ['store_id', 'own', 'online', 'promised', 'sold', 'corrected'],
 } as const
@@ -58,6 +60,8 @@ export type ProductsRecords = {
     readonly storeOrders: readonly (Audited<StoreOrderRow, 'storeOrders'> &
       Partial<Pick<StoreOrderRow, 'order_id'>>)[]
     readonly sellerOrders?: readonly AuditedOrder[]
+    /** Of those orders that are in the ledger. Versions before 14 lack it. */
+    readonly orderBooks?: readonly Audited<OrderBooksRow, 'orderBooks'>[]
     readonly order: Audited<OrderRow, 'orders'> | null
     /** While other groups have yet to hear of that order. */
     readonly revision?: Pick<RevisionRow, 'due_at_ms'> | null

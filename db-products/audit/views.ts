@@ -42,6 +42,11 @@ const reservations: View = {
        ) AS shipments
        FROM state.seller_orders WHERE purchase_id = asked.key ORDER BY id`,
     ),
+    orderBooks: allRows(
+      `SELECT ${audited.orderBooks} FROM state.order_books
+       WHERE order_id IN (SELECT id FROM state.seller_orders WHERE purchase_id = asked.key)
+       ORDER BY order_id`,
+    ),
     order: oneRow(
       `SELECT ${audited.orders} FROM state.orders WHERE purchase_id = asked.key ORDER BY id LIMIT 1`,
     ),
