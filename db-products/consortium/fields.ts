@@ -94,8 +94,7 @@ export const tradeShapes = {
   )
     .refine((lines) => lines.length > 0, 'must not be empty')
     .refine(
-      (lines) =>
-        Number.isSafeInteger(lines.reduce((sum, one) => sum + one.quantity * one.ceiling, 0)),
+      (lines) => lines.reduce((sum, one) => sum + one.quantity * one.ceiling, 0) <= AMOUNT_MAX,
       'have a total that is too large',
     ),
   held: linesOf(z.object({ itemId, quantity: field.lineQuantity, price })),
