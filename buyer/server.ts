@@ -119,6 +119,7 @@ const app = createShopApp({ ...shop, readiness, others }, (api) =>
     buy,
     awaitOutcome: createOutcomes(ports),
     quoteAt: consortium.quote,
+    receiptAt: consortium.receipt,
   }),
 )
 

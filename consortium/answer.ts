@@ -12,6 +12,7 @@ import * as messages from './messages.ts'
 import { offeredItem, olderOffer } from './offers.ts'
 import { answerNews, answerWishes } from './trade/orders.ts'
 import { answerQuote } from './trade/quote.ts'
+import { answerReceipt } from './trade/receipts.ts'
 import { type Answer, claimedSigner, isSignedBy, type Request, signAnswer } from './signatures.ts'
 import { readStatementPage } from './statement.ts'
 
@@ -44,6 +45,8 @@ const operations: Readonly<Record<string, (asked: Asked) => Promise<object>>> = 
     answerWishes(aboutOrder(asked), parse(messages.wishesRequest, asked.body)),
   'PUT /orders/{id}/news': (asked) =>
     answerNews(aboutOrder(asked), parse(messages.newsRequest, asked.body)),
+  'POST /receipts/{id}': (asked) =>
+    answerReceipt(aboutOrder(asked), parse(messages.receiptRequest, asked.body)),
   'GET /statements/{id}': ({ home, partner, id, cursor, deadline }) =>
     readStatementPage(
       home,

@@ -1,10 +1,12 @@
 /** A buyer server's part in the consortium: what its purchases call, and what runs beside them. */
 import { AppError } from '../common/errors.ts'
+import type { ReceiptAtPartner } from '../roles/server/receipts.ts'
 import { Follower } from './follow.ts'
 import { type Granted, type Hold, holdAt } from './trade/hold.ts'
 import { deadlineOf, firstBooks, type Home, Link, type Shop } from './link.ts'
 import { eraseAddresses } from './trade/orders.ts'
 import { type PartnerQuote, quoteAt, type QuoteRequest } from './trade/quote.ts'
+import { receiptAt } from './trade/receipts.ts'
 import {
   keepSettling,
   type OpenRefund,
@@ -28,6 +30,7 @@ export type QuoteAtPartner = (partner: string, request: QuoteRequest) => Promise
 
 export type Consortium = PartnerOwners & {
   readonly quote: QuoteAtPartner
+  readonly receipt: ReceiptAtPartner
   /** Follows the catalogues and settles what is due, until `signal` is aborted. */
   run(options: { server: string; shop: Shop; openRefund: OpenRefund; signal: AbortSignal }): void
 }
@@ -52,6 +55,7 @@ export function joinConsortium(home: Home): Consortium {
       const link = links.get(partner)
       return link && (await quoteAt(link, request))
     },
+    receipt: (order) => receiptAt(links.get(order.partner), order),
     run({ server, shop, ...options }) {
       const followers = [...links.values()].map((link) => {
         const follower = new Follower(home, link, server)

@@ -6,7 +6,7 @@ import type { Home } from './link.ts'
 import { RosterWatch } from './roster.ts'
 
 export type Membership = PartnerOwners &
-  Pick<Consortium, 'quote'> & {
+  Pick<Consortium, 'quote' | 'receipt'> & {
     /** With the present partners. See RosterWatch. */
     readonly watch: Pick<RosterWatch, 'home' | 'known'>
   }
@@ -43,6 +43,11 @@ export function startMembership(
       const isKnown = watch.home.partners.some(({ name }) => name === partner)
       if (!isKnown) await watch.refresh().catch(failed)
       return await joined.quote(partner, request)
+    },
+    async receipt(order) {
+      const isKnown = watch.home.partners.some(({ name }) => name === order.partner)
+      if (!isKnown) await watch.refresh()
+      return await joined.receipt(order)
     },
     tell: (partner, told) => joined.tell(partner, told),
   }

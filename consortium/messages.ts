@@ -3,9 +3,12 @@
  */
 import { z } from 'zod'
 import { parsePurchaseId } from '../common/ids.ts'
+import { itemLimits } from '../common/listings.ts'
+import { CREDIT_NOTES_SHOWN_MAX } from '../common/ledger/payouts.ts'
 import { type Currency, impliedDecimals } from '../common/money.ts'
 import { holdRefusals } from '../common/trades.ts'
-import { sharedOrderShapes, tradeShapes as shape } from '../db-products/api.ts'
+import { textProblem } from '../common/unicode.ts'
+import { legalDetails, sharedOrderShapes, tradeShapes as shape } from '../db-products/api.ts'
 import type { Partner } from './config.ts'
 
 export const basePath = '/consortium/v1'
@@ -115,6 +118,29 @@ export const wishesAnswer = z.object({ news: sharedOrderShapes.news.nullable() }
 
 /** `PUT /orders/{purchase}/news` */
 export const { news: newsRequest, receipt: newsAnswer } = sharedOrderShapes
+
+const amount = z.int().min(0)
+const itemName = z.string().refine((name) => !textProblem(name, 1, itemLimits.itemNameMax))
+const document = z.object({
+  number: z.string().regex(/^[\w-]{1,64}$/),
+  issuedAtMs: z.int().min(0).max(Date.UTC(9999, 0)),
+  lines: z
+    .array(z.object({ name: itemName, quantity: z.int().min(1), price: shape.price }))
+    .max(100),
+  ...{ postage: amount, total: amount, tax: amount },
+})
+
+/** `POST /receipts/{purchase}`: that of the order with this item. Null: it has none. */
+export const receiptRequest = z.object({ itemId: shape.itemId })
+export const receiptAnswer = z.object({
+  issued: z
+    .object({
+      issuer: legalDetails.nullable(),
+      receipt: document,
+      creditNotes: z.array(document).max(CREDIT_NOTES_SHOWN_MAX),
+    })
+    .nullable(),
+})
 
 /**
  * `GET /statements/{month}?cursor=`. A purchase may be in several entries, each with some lines.

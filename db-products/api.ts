@@ -41,6 +41,8 @@ export { PortalOrders } from './groups/portal-orders.ts'
 export type { ProductGroup } from './groups/route.ts'
 export type { Products } from './groups/router.ts'
 export { fitsVersion9 } from './items/new-item.ts'
+export { legalDetails } from './ledger/payees.ts'
+export { worthOf } from './ledger/worth.ts'
 
 export const productsProto = 'db-products/products.proto'
 

@@ -2,6 +2,7 @@
 import type { QuoteAtPartner } from '../../consortium/consortium.ts'
 import type { ProcessConfig } from '../../platform/config.ts'
 import type { RoleOptions } from '../../roles/server/process.ts'
+import type { ReceiptAtPartner } from '../../roles/server/receipts.ts'
 import type { BuyerConfig } from '../config.ts'
 import type { Buy } from '../purchase/buy.ts'
 import type { AwaitOutcome } from '../purchase/outcomes.ts'
@@ -13,4 +14,5 @@ export type BuyerOptions = RoleOptions<ProcessConfig & BuyerConfig> & {
   readonly sellerName: SellerName
   /** Without it, the postage of partners cannot be had. */
   readonly quoteAt?: QuoteAtPartner
+  readonly receiptAt?: ReceiptAtPartner
 }

@@ -58,3 +58,6 @@ export type LegalDetails = {
 }
 
 export const legalLimits = { name: 200, lines: 6, lineLength: 100, taxId: 40 } as const
+
+/** For one order, so that they fit into a message. The ledger has all refunds. */
+export const CREDIT_NOTES_SHOWN_MAX = 1_000

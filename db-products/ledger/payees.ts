@@ -28,7 +28,7 @@ const bank = z.object({
   bankCode: z.string().regex(bankCodePattern),
 })
 
-const legal = z.object({
+export const legalDetails = z.object({
   name: field.text(legalLimits.name),
   addressLines: z.array(field.text(legalLimits.lineLength)).min(1).max(legalLimits.lines),
   taxId: field.textOrNone(legalLimits.taxId),
@@ -66,7 +66,7 @@ export const payeeCalls = {
     callers: ['sellers'],
     callersWith: unlessOfHouse,
     route: 'seller',
-    shape: z.object({ sellerId: field.sellerId, legal }),
+    shape: z.object({ sellerId: field.sellerId, legal: legalDetails }),
     apply: ({ sellerId, legal }, tables) => change(sellerId, { legal }, tables),
     reply: changedReply,
   }),

@@ -4,14 +4,16 @@
  */
 import { addAmounts, type SomeAmounts } from '../../common/ledger/entries.ts'
 import { shareOf } from '../../common/ledger/rates.ts'
-import type { OrderLine, SellerOrderRow } from '../orders/tables.ts'
+import type { OrderLine, SellerOrderRow, Shipment } from '../orders/tables.ts'
 import { countOf } from '../orders/units.ts'
 import type { OrderBooksRow } from './tables.ts'
 
 /** From the variables of the replica that gets the call. They travel in the command that sells. */
 export type SaleTerms = { readonly commissionPpm: number; readonly holdMs: number }
 
-type Order = Pick<SellerOrderRow, 'lines' | 'postage' | 'postage_state' | 'shipments'>
+type Order = Pick<SellerOrderRow, 'lines' | 'postage' | 'postage_state'> & {
+  readonly shipments: readonly Pick<Shipment, 'lines'>[]
+}
 
 export function worthOf(
   order: Order,

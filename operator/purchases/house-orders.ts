@@ -10,6 +10,7 @@ import type { OrderBody } from '../../roles/api/orders.ts'
 import type { OrderContext } from '../../roles/cli/orders/commands.ts'
 import type { WriteContext } from '../../roles/server/groups.ts'
 import { orderBody, orderIn, readRecipients } from '../../roles/server/order-bodies.ts'
+import { readReceipt } from '../../roles/server/receipts.ts'
 import type { Shipper } from '../../seller/cli/orders.ts'
 import { type Desk, soon } from './desk.ts'
 
@@ -31,6 +32,7 @@ export function houseOrders(desk: Desk): OrderContext<Shipper> {
 type Write = { readonly context: WriteContext; readonly sellerId: number; readonly orderId: number }
 
 function shipperAt({ customers, products, call }: Desk): Shipper {
+  const name = 'The marketplace'
   const bodiesOf = async (orders: readonly Order__Output[]): Promise<OrderBody[]> => {
     const ids = orders.map(({ addressId }) => addressId)
     const recipients = await readRecipients(customers, ids, soon().deadline)
@@ -51,7 +53,7 @@ function shipperAt({ customers, products, call }: Desk): Shipper {
     )
   }
   return {
-    me: async () => ({ name: 'The marketplace' }),
+    me: async () => ({ name }),
     async listOrders({ returns, state = '', purchaseId = '', cursor = '', limit = 20 } = {}) {
       const asked = { context: {}, sellerId, state, purchaseId, cursor, limit }
       const page = await products.listSellerOrders({ ...asked, hasOpenReturn: !!returns }, soon())
@@ -59,6 +61,11 @@ function shipperAt({ customers, products, call }: Desk): Shipper {
       return { items: await bodiesOf(page.orders), next }
     },
     getOrder: (orderId) => bodyOf(products.getOrder({ context: {}, sellerId, orderId }, soon())),
+    receipt(orderId) {
+      const { currency } = call().office.config
+      const sources = { products, currency, sellerName: async () => name }
+      return readReceipt(sources, { sellerId, orderId }, soon().deadline)
+    },
     async shipOrder(id, body = {}) {
       const { lines = [], ...told } = checked(shipment, body)
       return await change('ship order', id, (write) =>

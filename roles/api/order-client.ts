@@ -4,6 +4,7 @@ import type { WriteOptions } from './account-client.ts'
 import type { PageBody, PageQuery } from './bodies.ts'
 import { type ApiClient, pathWithQuery } from './http-client.ts'
 import type { OrderBody, OrderUnits } from './orders.ts'
+import type { OrderReceiptBody } from './receipts.ts'
 
 export type OrderQuery = PageQuery & {
   /** From the `next` of the page before. */
@@ -26,6 +27,8 @@ export function orderMethods(api: ApiClient) {
       api.call({ method: 'get', path: pathWithQuery('/v1/orders', query), waitsForUpgrade: false }),
     /** ORDER_NOT_FOUND */
     getOrder: (id: number): Promise<OrderBody> => api.get(`/v1/orders/${id}`),
+    /** ORDER_NOT_FOUND, RECEIPT_NOT_FOUND; for the order of a partner, PARTNER_UNAVAILABLE. */
+    receipt: (id: number): Promise<OrderReceiptBody> => api.get(`/v1/orders/${id}/receipt`),
     /** The refund follows within seconds. A buyer's may only be `requested`. ORDER_NOT_OPEN. */
     cancelOrder: (
       id: number,

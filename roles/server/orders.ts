@@ -6,14 +6,22 @@ import type { RouteReply } from '../../platform/http/route.ts'
 import { page } from '../api/bodies.ts'
 import { cancellation, orderFilters, orderParams } from '../api/order-fields.ts'
 import { order, type OrderBody } from '../api/orders.ts'
+import { receipt } from '../api/receipts.ts'
 import { orderBody, orderIn, readRecipients } from './order-bodies.ts'
 import type { RoleOptions } from './process.ts'
+import { readReceipt, type ReceiptAtPartner, type ReceiptSources } from './receipts.ts'
 import { pageBody } from './wire.ts'
-import { beginWrite } from './writes.ts'
+import { beginWrite, sessionOf } from './writes.ts'
 
 export type OrderOptions = RoleOptions & {
   /** Turns the seller's view of an order into that of this role. */
   readonly adapt?: (body: OrderBody, deadline: Deadline) => Promise<OrderBody>
+  /** These two are for buyers. */
+  readonly sellerName?: (
+    seller: Pick<OrderBody, 'sellerId' | 'soldBy'>,
+    by: Deadline,
+  ) => Promise<string>
+  readonly receiptAt?: ReceiptAtPartner
 }
 
 async function bodiesOf(
@@ -43,6 +51,7 @@ const ownerOf = ({ sessions }: OrderOptions, id: number) =>
 export function addOrders(api: Api, options: OrderOptions): void {
   addList(api, options)
   addShow(api, options)
+  addReceipt(api, options)
   addCancellation(api, options)
 }
 
@@ -90,6 +99,34 @@ function addShow(api: Api, options: OrderOptions): void {
         groups.products.getOrder({ context: {}, orderId, ...ownerOf(options, id) }, { deadline }),
       )
       return await replyWithOrder(reply, options, deadline)
+    },
+  )
+}
+
+function addReceipt(api: Api, options: OrderOptions): void {
+  const { groups, sessions, config, receiptAt } = options
+  const ofPartners = sessions.role === 'BUYER' ? (['PARTNER_UNAVAILABLE'] as const) : []
+  api.operation(
+    {
+      method: 'get',
+      path: '/v1/orders/{id}/receipt',
+      id: 'showReceipt',
+      tag: 'Orders',
+      summary: 'Show the receipt of an order, and a credit note for each refund',
+      session: true,
+      params: orderParams,
+      replies: { 200: { description: 'The receipt', schema: receipt } },
+      problems: ['ORDER_NOT_FOUND', 'RECEIPT_NOT_FOUND', ...ofPartners],
+    },
+    async ({ request, params: { id: orderId }, deadline }) => {
+      const { account } = await sessionOf({ request, deadline }, sessions)
+      const sources: ReceiptSources = {
+        ...{ products: groups.products, currency: config.currency, receiptAt },
+        sellerName: async (seller) =>
+          (await options.sellerName?.(seller, deadline)) ?? account.name,
+      }
+      const named = { orderId, ...ownerOf(options, account.id) }
+      return { body: await readReceipt(sources, named, deadline) }
     },
   )
 }

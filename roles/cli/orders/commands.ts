@@ -1,4 +1,4 @@
-/** The commands below `orders` that sellers, buyers and the operator share: list, show and cancel. */
+/** The commands below `orders` that sellers, buyers and the operator share: list, show, receipt, cancel. */
 import { type Command, Option } from 'commander'
 import { type OrderState, orderStates } from '../../../common/orders/orders.ts'
 import { wrap } from '../../../platform/terminal/fit.ts'
@@ -12,6 +12,7 @@ import { limitOption } from '../lists.ts'
 import { printResult, printTable, type ShownColumn, say, shownTime } from '../output.ts'
 import { wholeNumber } from '../program.ts'
 import type { SeenIds } from '../seen-ids.ts'
+import { describeReceipt } from './receipt.ts'
 import { describeOrder, stateText, unitsText } from './show.ts'
 import { namedUnits, unitsOf, unitsOperand } from './units.ts'
 
@@ -119,6 +120,16 @@ export function addListAndShow(orders: Command, run: WithOrders, list: OrderList
         const order = await context.client.getOrder(id)
         context.seen?.add('order', String(id))
         printResult(context, order, describeOrder(order, context.currencyDecimals))
+      }),
+    )
+  orders
+    .command('receipt')
+    .argument(...orderOperand)
+    .description('print the receipt of an order, and its credit notes')
+    .action((id: number) =>
+      run(async (context) => {
+        const receipt = await context.client.receipt(id)
+        printResult(context, receipt, describeReceipt(receipt, context.currencyDecimals))
       }),
     )
 }

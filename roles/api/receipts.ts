@@ -1,0 +1,47 @@
+/** The receipt of an order, with its credit notes. Sellers, buyers and the office see the same. */
+import { z } from 'zod'
+import { fromOne, money, orNull, purchaseId, soldBy, time } from './bodies.ts'
+
+const text = (example: string) => z.string().meta({ examples: [example] })
+
+const issuer = z
+  .object({
+    name: text('Sole Traders Ltd'),
+    addressLines: z.array(text('12 Main Street')),
+    taxId: text('GB123456789').nullable(),
+    taxPercent: z.number().meta({ examples: [20] }),
+  })
+  .meta({ id: 'Issuer' })
+
+const document = z.object({
+  number: text('7-000042'),
+  issuedAt: time,
+  lines: z.array(
+    z.object({
+      name: text('Red shoe'),
+      quantity: fromOne,
+      price: money.meta({ description: 'Per unit.' }),
+    }),
+  ),
+  postage: money,
+  total: money.meta({ description: 'Of the lines and the postage.' }),
+  tax: money.meta({ description: "What the total includes at the issuer's rate." }),
+})
+
+export const receipt = document
+  .extend({
+    orderId: fromOne,
+    purchaseId,
+    sellerName: text('Sole Traders').meta({ description: 'The name in the shop, as it is today.' }),
+    soldBy,
+    issuer: orNull(issuer).meta({
+      description: 'As it was at the sale. Null: the seller had not entered legal details.',
+    }),
+    creditNotes: z.array(document.meta({ id: 'CreditNote' })).meta({
+      description: 'One for each refund, oldest first. Their amounts are positive.',
+    }),
+  })
+  .meta({ id: 'OrderReceipt' })
+
+export type DocumentBody = z.output<typeof document>
+export type OrderReceiptBody = z.output<typeof receipt>
