@@ -82,6 +82,30 @@ export type Statement = {
   readonly purchases: readonly Omit<Difference, 'theirs'>[]
 }
 
+/** Money that has moved for a statement. `amount`: what we have paid. Negative: what we have got. */
+export type PartnerPayment = {
+  readonly id: string
+  readonly amount: number
+  readonly reference: string
+  readonly recordedAt: string
+}
+
+/** `paid` is the sum of the payments. `left` is what we still owe. Negative: the partner does. */
+export type PaidStatement = Statement & {
+  readonly payments: readonly PartnerPayment[]
+  readonly paid: number
+  readonly left: number
+}
+
+/** Undefined without payments. `money` writes an amount. */
+export function paidText(statement: PaidStatement, money: (amount: number) => string) {
+  const { partner, payments, paid, left } = statement
+  if (payments.length === 0) return undefined
+  const moved = `${paid < 0 ? `${partner} has` : 'We have'} paid ${money(Math.abs(paid))}.`
+  if (left === 0) return `${moved} Nothing is left.`
+  return `${moved} That leaves ${money(Math.abs(left))} for ${left > 0 ? 'us' : partner} to pay.`
+}
+
 /** Undefined without postage. `money` writes an amount. */
 export function postageText({ ours, partner }: Statement, money: (amount: number) => string) {
   const { buying, selling } = ours

@@ -1,23 +1,23 @@
 /** The typed client of the office. It also runs in a browser. */
 import type { Tier } from '../../common/fair-queue.ts'
-import type { Freed, Overview as PartnersOverview, Statement } from '../../consortium/views.ts'
+import type {
+  Freed,
+  Overview as PartnersOverview,
+  PaidStatement,
+  PartnerPayment,
+} from '../../consortium/views.ts'
 import type { WriteOptions } from '../../roles/api/account-client.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
 import type { LoginRequest, PageBody, PasswordRequest, RefundBody } from '../../roles/api/bodies.ts'
-import {
-  type ApiClient,
-  type ApiRequest,
-  type ClientOptions,
-  createApiClient,
-} from '../../roles/api/http-client.ts'
+import { type ApiClient, type ClientOptions, createApiClient } from '../../roles/api/http-client.ts'
 import type * as body from './bodies.ts'
 import type * as marketplace from './marketplace-bodies.ts'
+import { balanceMethods, payoutMethods, providerMethods, runMethods } from './money/client.ts'
+import type { PartnerPaymentRequest } from './money/requests.ts'
 import type * as asked from './requests.ts'
+import { slow, writer } from './writer.ts'
 
 export type OfficeClient = ReturnType<typeof createOfficeClient>
-
-/** For hashing a password, and for what waits for a partner. */
-const slow = { attemptTimeoutMs: 20_000 } as const
 
 const part = encodeURIComponent
 
@@ -41,16 +41,15 @@ export function createOfficeClient(options: ClientOptions) {
     ...purchaseMethods(api),
     ...marketplaceMethods(api),
     ...partnerMethods(api),
+    ...balanceMethods(api),
+    ...runMethods(api),
+    ...payoutMethods(api),
+    ...providerMethods(api),
     /** `next` comes from the page before. */
     nextPage: <Entry>(next: string): Promise<PageBody<Entry>> => api.get(next),
     /** Closes idle connections. */
     close: (): void => api.close(),
   }
-}
-
-function writer(api: ApiClient, method: ApiRequest['method'], more: Partial<ApiRequest> = {}) {
-  return <Body>(path: string, body?: unknown, options?: WriteOptions): Promise<Body> =>
-    api.call({ method, path, body, waitsForUpgrade: false, ...more, ...options })
 }
 
 function operatorMethods(api: ApiClient) {
@@ -193,8 +192,15 @@ function partnerMethods(api: ApiClient) {
   return {
     listPartners: (): Promise<PartnersOverview> =>
       api.call({ method: 'get', path: '/v1/partners', ...slow }),
-    getStatement: (name: string, month: string): Promise<Statement> =>
+    getStatement: (name: string, month: string): Promise<PaidStatement> =>
       api.call({ method: 'get', path: `${pathOf(name)}/statements/${part(month)}`, ...slow }),
+    /** Money that has moved for the statement of that month. */
+    recordPartnerPayment: (
+      { name, month }: { readonly name: string; readonly month: string },
+      request: PartnerPaymentRequest,
+      options?: WriteOptions,
+    ): Promise<PartnerPayment> =>
+      post(`${pathOf(name)}/statements/${part(month)}/payments`, request, options),
     /** What partners need to add this marketplace. Null until it has a name. */
     getOwnLine: (): Promise<{ readonly line: string | null }> => api.get('/v1/line'),
     nameMarketplace: (name: string): Promise<{ readonly name: string }> =>

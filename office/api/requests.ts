@@ -12,12 +12,12 @@ import * as field from '../../roles/api/fields.ts'
 import { orderUnits, typed } from '../../roles/api/order-fields.ts'
 
 /** Paths, queries and command lines have numbers as text. Only one spelling counts. */
-const asNumber = (value: unknown): unknown =>
+export const asNumber = (value: unknown): unknown =>
   typeof value === 'string' && /^(0|[1-9]\d{0,14})$/.test(value) ? Number(value) : value
 
-const id = z.preprocess(asNumber, field.integer(1, Number.MAX_SAFE_INTEGER))
+export const id = z.preprocess(asNumber, field.integer(1, Number.MAX_SAFE_INTEGER))
 const role = z.enum(['seller', 'buyer'], { error: 'must be seller or buyer' })
-const flag = z.boolean({ error: 'must be true or false' })
+export const flag = z.boolean({ error: 'must be true or false' })
 
 const oneOf = <const Word extends string>(...words: [Word, ...Word[]]) =>
   z.enum(words, { error: `must be one of: ${words.join(', ')}` }).default(words[0] as never)
@@ -186,7 +186,7 @@ export const passwordChange = z.strictObject({
 })
 
 /** What has a default may be left out. */
-type Asked<Shape extends z.ZodType> = {
+export type Asked<Shape extends z.ZodType> = {
   readonly [Name in keyof z.input<Shape>]: z.output<Shape>[Name & keyof z.output<Shape>] | undefined
 }
 

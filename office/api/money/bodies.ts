@@ -1,0 +1,229 @@
+/** The office's response bodies about balances, payouts, and problems at the payment provider. */
+import { z } from 'zod'
+import { payoutObstacles, payoutStates } from '../../../common/ledger/payouts.ts'
+import { fromOne, fromZero, money, orNull, purchaseId, time } from '../../../roles/api/bodies.ts'
+import { accountName, missing } from '../bodies.ts'
+
+const signedMoney = z
+  .object({ ...money.shape, amount: z.int().meta({ examples: [-1999] }) })
+  .meta({ description: 'In minor units. It may be negative.' })
+
+const percent = z
+  .number()
+  .min(0)
+  .max(100)
+  .meta({ examples: [7.5] })
+
+const seller = orNull(accountName).meta({
+  description: 'Null: the marketplace itself, or an account that a restore has lost.',
+})
+
+const totals = z
+  .object({
+    pending: signedMoney,
+    available: signedMoney,
+    inTransit: signedMoney.meta({ description: 'In payouts that are open.' }),
+    owed: signedMoney.meta({ description: 'The sum of these three.' }),
+    paidOut: signedMoney,
+    commission: signedMoney.meta({ description: 'What the marketplace has kept.' }),
+    adjusted: signedMoney.meta({ description: 'What operators have added or taken.' }),
+  })
+  .meta({ id: 'LedgerTotals' })
+
+const bankAccount = z.object({
+  holder: z.string(),
+  number: z.string(),
+  bankCode: z.string().meta({ description: 'It may be empty.' }),
+  setAt: time,
+})
+
+export const legalDetails = z.object({
+  name: z.string(),
+  addressLines: z.array(z.string()),
+  taxId: z.string(),
+  taxPercent: percent,
+})
+
+export const houseDetails = z.object({
+  legal: legalDetails.nullable().meta({ description: 'Null: they have not been entered.' }),
+})
+
+export const balance = z
+  .object({
+    sellerId: fromZero.meta({ description: '0: the marketplace itself.' }),
+    seller,
+    ...totals.shape,
+    commissionPercent: percent.meta({ description: 'Of the next sale.' }),
+    hasOwnCommission: z.boolean(),
+    bank: bankAccount.nullable(),
+    legal: legalDetails.nullable(),
+    obstacle: z.enum(payoutObstacles).nullable().meta({ description: 'Why runs leave it out.' }),
+  })
+  .meta({ id: 'ManagedBalance' })
+
+const leftOut = z
+  .array(
+    z.object({
+      sellerId: fromOne,
+      seller,
+      available: money,
+      why: z.enum([...payoutObstacles, 'below_minimum']),
+    }),
+  )
+  .meta({ description: 'Sellers with available money whom a run does not pay. The first 100.' })
+
+export const sums = z.object({
+  sellers: totals,
+  house: signedMoney.meta({ description: "What the marketplace's own items have earned." }),
+  payable: money.meta({ description: 'What a run without a minimum would pay now,' }),
+  payableSellers: fromZero.meta({ description: 'and to how many.' }),
+  leftOut,
+  commissionPercent: percent.meta({ description: 'Of sellers without a rate of their own.' }),
+  holdDays: z.number().min(0),
+  isLocked: z.boolean().meta({ description: 'Payouts are locked since a restore.' }),
+  missing,
+})
+
+export const payout = z
+  .object({
+    id: z.string().meta({ examples: ['R7K2M9XQ4T-7'] }),
+    runId: z.string(),
+    sellerId: fromOne,
+    seller,
+    amount: money,
+    state: z.enum(payoutStates),
+    bank: bankAccount.nullable().meta({
+      description: 'As it was at the run. Null: it is erased, or the payout was entered later.',
+    }),
+    reference: z.string().meta({ description: 'Of the bank, once it is paid.' }),
+    reason: z.string().meta({ description: 'Why it has bounced or was cancelled.' }),
+    madeAt: time,
+    markedAt: time.nullable(),
+  })
+  .meta({ id: 'ManagedPayout' })
+
+const count = z.object({ payouts: fromZero, amount: money })
+
+export const run = z
+  .object({
+    id: z.string().meta({ examples: ['R7K2M9XQ4T'] }),
+    madeAt: time,
+    minimum: money,
+    isComplete: z.boolean().meta({ description: 'False: it was interrupted. Finish it.' }),
+    isBeforeRestore: z.boolean().meta({
+      description: 'It has no file and cannot be finished. Its payouts may have been sent.',
+    }),
+    total: count,
+    counts: z.object({ open: count, paid: count, bounced: count, cancelled: count }),
+  })
+  .meta({ id: 'PayoutRun' })
+
+export const runList = z.object({ items: z.array(run).meta({ description: 'Newest first.' }) })
+
+const fetched = z.object({
+  serial: fromOne.meta({ description: 'Of its entry in the record.' }),
+  at: time,
+  operator: z.string().nullable().meta({ description: 'Null: the command line.' }),
+})
+
+const warnings = z
+  .array(
+    z.object({
+      payoutId: z.string(),
+      seller,
+      why: z.enum(['recently_changed', 'changed_since_run']),
+      changedAt: time,
+    }),
+  )
+  .meta({ description: 'Open payouts whose seller has changed the bank account.' })
+
+export const runDetail = z.object({
+  run,
+  fetches: z.array(fetched).meta({ description: 'Who has asked for its file. Newest first.' }),
+  warnings,
+})
+
+export const runMade = z.object({
+  run,
+  nothingToPay: z.string().nullable().meta({ description: 'Why it has no payouts, if so.' }),
+  leftOut,
+  missing,
+})
+
+export const bankFile = z.object({
+  name: z.string().meta({ examples: ['payouts-R7K2M9XQ4T.csv'] }),
+  text: z.string().meta({ description: 'CSV. Save it as UTF-8.' }),
+  ...count.shape,
+  warnings,
+})
+
+export const runPaid = z.object({
+  run,
+  marked: fromZero.meta({ description: 'How many payouts this request has marked.' }),
+})
+
+export const payoutMarked = z.object({
+  payout,
+  isChanged: z.boolean().meta({ description: 'False: it was so already.' }),
+})
+
+export const lock = z.object({
+  isLocked: z.boolean(),
+  reason: z.string().nullable().meta({ description: 'Null unless payouts are locked.' }),
+  runsInDoubt: z.array(run).meta({
+    description: 'Those from before a restore with open payouts. Only the bank knows their fate.',
+  }),
+  advice: z.string().nullable().meta({ description: 'What to do about these runs, if any.' }),
+})
+
+export const payoutsEntered = z.object({
+  entered: count.meta({ description: 'Those that are now booked as paid.' }),
+  known: fromZero.meta({ description: 'How many were booked as paid already.' }),
+  problems: z
+    .array(z.object({ line: fromOne, payoutId: z.string(), problem: z.string() }))
+    .meta({ description: 'The lines that were not entered.' }),
+})
+
+const paymentProblem = z
+  .object({
+    id: z.string().meta({ description: 'Of the refund or the dispute, at Stripe.' }),
+    kind: z.enum(['refund_pending', 'refund_failed', 'refund_foreign', 'dispute']),
+    purchaseId: purchaseId.nullable().meta({ description: 'Null: Stripe does not name one.' }),
+    amount: money,
+    at: time,
+    detail: z.string().meta({ description: "Stripe's status or reason." }),
+    dueAt: time.nullable().meta({ description: 'Until when a dispute can be answered.' }),
+    advice: z.string().meta({ description: 'What to do.' }),
+    url: z.string().meta({ description: "The payment in Stripe's dashboard." }),
+  })
+  .meta({ id: 'PaymentProblem' })
+
+export const paymentProblems = z.object({
+  provider: z.enum(['mock', 'stripe']),
+  items: z.array(paymentProblem).meta({ description: 'Newest first.' }),
+})
+
+export const refundPaidAgain = z.object({
+  id: z.string().meta({ description: 'Of the new refund, at Stripe.' }),
+  status: z.string().meta({ examples: ['succeeded'] }),
+})
+
+export type TotalsBody = z.infer<typeof totals>
+export type ManagedBalanceBody = z.infer<typeof balance>
+export type HouseDetailsBody = z.infer<typeof houseDetails>
+export type LeftOutBody = z.infer<typeof leftOut>[number]
+export type SumsBody = z.infer<typeof sums>
+export type ManagedPayoutBody = z.infer<typeof payout>
+export type RunBody = z.infer<typeof run>
+export type FetchBody = z.infer<typeof fetched>
+export type BankWarningBody = z.infer<typeof warnings>[number]
+export type RunDetailBody = z.infer<typeof runDetail>
+export type RunMadeBody = z.infer<typeof runMade>
+export type BankFileBody = z.infer<typeof bankFile>
+export type RunPaidBody = z.infer<typeof runPaid>
+export type PayoutMarkedBody = z.infer<typeof payoutMarked>
+export type LockBody = z.infer<typeof lock>
+export type PayoutsEnteredBody = z.infer<typeof payoutsEntered>
+export type PaymentProblemBody = z.infer<typeof paymentProblem>
+export type PaymentProblemsBody = z.infer<typeof paymentProblems>
+export type RefundPaidAgainBody = z.infer<typeof refundPaidAgain>

@@ -1,0 +1,126 @@
+/** The input of the office's views and actions about money. Amounts are minor units. */
+import { z } from 'zod'
+import { NOTE_LENGTH_MAX } from '../../../common/ledger/entries.ts'
+import {
+  legalLimits,
+  parsePayoutId,
+  payoutStates,
+  runIdPattern,
+} from '../../../common/ledger/payouts.ts'
+import { parsePercent } from '../../../common/ledger/rates.ts'
+import { AMOUNT_MAX } from '../../../common/money.ts'
+import { monthPattern } from '../../../common/trades.ts'
+import * as field from '../../../roles/api/fields.ts'
+import { typed } from '../../../roles/api/order-fields.ts'
+import { type Asked, asNumber, flag, id, page } from '../requests.ts'
+
+const amount = field.integer(1, AMOUNT_MAX).meta({ description: 'In minor units.' })
+const reference = typed([1, NOTE_LENGTH_MAX], 'Transfer 2026-0412')
+const reason = typed([1, NOTE_LENGTH_MAX], 'The account is closed.').meta({
+  description: 'The seller sees it.',
+})
+
+const percent = z
+  .number({ error: 'must be a number' })
+  .refine((value) => parsePercent(String(value)) !== undefined, {
+    error: 'must be from 0 to 100, with at most 4 decimals',
+  })
+  .meta({ minimum: 0, maximum: 100, examples: [7.5] })
+
+/** People copy these ids from bank statements, where they may be in small letters. */
+const capitals = z.string(field.notText).overwrite((text) => text.trim().toUpperCase())
+const runId = capitals.regex(runIdPattern, { error: 'must be a run, such as R7K2M9XQ4T' })
+const payoutId = capitals.refine((text) => parsePayoutId(text) !== undefined, {
+  error: 'must be a payout, such as R7K2M9XQ4T-7',
+})
+
+export const month = z
+  .string(field.notText)
+  .regex(monthPattern, { error: 'must be a month such as 2026-03' })
+
+/** 0 is the marketplace itself. */
+export const balanceKey = z.strictObject({
+  id: z.preprocess(asNumber, field.integer(0, Number.MAX_SAFE_INTEGER)),
+})
+export const statementKey = balanceKey.extend({ month })
+export const runKey = z.strictObject({ id: runId })
+export const payoutKey = z.strictObject({ id: payoutId })
+export const problemKey = z.strictObject({
+  id: z.string().regex(/^\w{1,100}$/, { error: 'must be the id of a refund at Stripe' }),
+})
+
+export const commission = z.strictObject({ percent })
+
+export const adjustment = z.strictObject({
+  amount: field
+    .integer(-AMOUNT_MAX, AMOUNT_MAX)
+    .refine((value) => value !== 0, { error: 'must not be 0' })
+    .meta({ description: 'In minor units. Negative: the seller gets less.' }),
+  reason,
+})
+
+export const legalDetails = z.strictObject({
+  name: typed([1, legalLimits.name], 'Riverside Market Ltd'),
+  addressLines: z
+    .array(typed([1, legalLimits.lineLength], '12 Main Street'), { error: 'must be a list' })
+    .min(1, { error: 'must not be empty' })
+    .max(legalLimits.lines, { error: `must have at most ${legalLimits.lines} lines` }),
+  taxId: typed([0, legalLimits.taxId], 'GB123456789').default(''),
+  taxPercent: percent.default(0),
+})
+
+export const runs = page.pick({ limit: true })
+export const newRun = z.strictObject({
+  minimum: amount.default(1).meta({ description: 'Smaller balances wait for a later run.' }),
+})
+
+export const fetching = z.strictObject({
+  lastFetch: id.optional().meta({
+    description: 'To fetch it again: the serial of the newest of its `fetches`.',
+  }),
+})
+
+export const payouts = page.extend({
+  runId: runId.optional(),
+  sellerId: id.optional(),
+  state: z.enum(payoutStates, { error: `must be one of: ${payoutStates.join(', ')}` }).optional(),
+})
+
+export const paying = z.strictObject({ reference })
+export const bouncing = z.strictObject({ reason })
+export const cancelling = z.strictObject({
+  reason,
+  isUnsent: flag.default(false).meta({
+    description: 'Confirms that the bank never got it. Needed once its file may be out.',
+  }),
+})
+
+export const lostPayout = z.strictObject({ id: payoutId, amount, reference })
+export const lostFile = z.strictObject({
+  base64: z.base64({ error: 'must be the bytes of the file, in Base64' }),
+  reference,
+})
+export const unlocking = z.strictObject({
+  isConfirmed: z.literal(true, { error: 'must be true' }).meta({
+    description: 'All payouts that were made after the backup are entered, or there were none.',
+  }),
+})
+
+export const partnerPayment = z.strictObject({
+  direction: z.enum(['paid', 'received'], { error: 'must be paid or received' }),
+  amount,
+  reference,
+})
+
+export type AdjustmentRequest = z.input<typeof adjustment>
+export type LegalDetailsRequest = z.input<typeof legalDetails>
+export type RunsQuery = Asked<typeof runs>
+export type NewRunRequest = z.input<typeof newRun>
+export type FetchingRequest = Asked<typeof fetching>
+export type PayoutsQuery = Asked<typeof payouts>
+export type PayingRequest = z.input<typeof paying>
+export type BouncingRequest = z.input<typeof bouncing>
+export type CancellingRequest = z.input<typeof cancelling>
+export type LostPayoutRequest = z.input<typeof lostPayout>
+export type LostFileRequest = z.input<typeof lostFile>
+export type PartnerPaymentRequest = z.input<typeof partnerPayment>

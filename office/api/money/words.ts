@@ -1,0 +1,27 @@
+/** What the pages and the command line say about balances and payouts. */
+import type { BankWarningBody, LeftOutBody, PaymentProblemBody } from './bodies.ts'
+
+/** A bank account that was entered so shortly before a run is worth a second look. */
+export const RECENT_CHANGE_DAYS = 7
+
+/** Of a file for the bank that is read back. It has room for about 40,000 payouts. */
+export const BANK_FILE_MAX_BYTES = 4 * 2 ** 20
+
+export const leftOutTexts: Readonly<Record<LeftOutBody['why'], string>> = {
+  no_bank_account: 'no bank account',
+  bounced: 'a payout to this account has bounced',
+  suspended: 'suspended',
+  below_minimum: 'below the minimum',
+}
+
+export const warningTexts: Readonly<Record<BankWarningBody['why'], string>> = {
+  recently_changed: `The bank account was entered in the ${RECENT_CHANGE_DAYS} days before the run.`,
+  changed_since_run: 'The bank account has changed since the run. The payout goes to the old one.',
+}
+
+export const problemTexts: Readonly<Record<PaymentProblemBody['kind'], string>> = {
+  refund_pending: 'refund pending',
+  refund_failed: 'refund failed',
+  refund_foreign: 'refund made at Stripe',
+  dispute: 'dispute',
+}
