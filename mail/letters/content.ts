@@ -32,7 +32,7 @@ export type Sources = {
   readonly groups: Groups
   readonly settings: Settings
   readonly sellerName: (seller: Seller, deadline: Deadline) => Promise<string>
-  readonly config: Pick<ShopConfig, 'clusterSecret' | 'currencyDecimals'>
+  readonly config: Pick<ShopConfig, 'clusterSecret' | 'currency' | 'currencyDecimals'>
   readonly origins: Origins
 }
 

@@ -7,6 +7,7 @@ import { confirmMail, hiddenMail, resetMail, standingMail } from './accounts.ts'
 import { isolated, oneLine, type Sources, type Writer } from './content.ts'
 import { asHtml, asText, type Page } from './layout.ts'
 import { cancellationMail, orderMail, returnMail, shipmentMail } from './orders.ts'
+import { bankMail, bounceMail, payoutMail } from './payouts.ts'
 import { purchaseMail, refundMail } from './purchases.ts'
 
 /** The accent of web/kit/style.css. */
@@ -23,6 +24,9 @@ const writers: Readonly<Record<MailKind, Writer>> = {
   shipment: shipmentMail,
   cancellation: cancellationMail,
   return: returnMail,
+  bank: bankMail,
+  payout: payoutMail,
+  bounce: bounceMail,
 }
 
 /** Rejects if a group does not answer, or lacks what the mail is about. */

@@ -14,6 +14,7 @@ export type Scene = {
   /** Of the marketplace, the seller, the carrier and the account. */
   readonly name?: string
   readonly colour?: string
+  readonly obstacle?: string
   readonly order?: Partial<Order__Output>
 }
 
@@ -40,6 +41,10 @@ function sourcesOf({ itemNames = ['Desk Lamp', 'Linen Shade'], name, ...scene }:
     delivery: { pickup: pickup ? [pickup.storeId] : [] },
   }
   const refund = { purchaseId: 'p1', lines: one, postage, total: usd(4_990), reason: name ?? '' }
+  const payout = {
+    ...{ id: 'K7M2Q9XW4B-7', amount: 16_164, bank: { number: 'DE89370400440532013000' } },
+    ...{ reference: name ?? 'SEPA 4711', reason: name ?? 'The account is closed.' },
+  }
   const groups = {
     customers: { getPurchase: async () => ({ purchase }), getRefund: async () => ({ refund }) },
     products: {
@@ -48,6 +53,8 @@ function sourcesOf({ itemNames = ['Desk Lamp', 'Linen Shade'], name, ...scene }:
         return { order }
       },
       listBuyerOrders: async () => ({ orders: [order] }),
+      listSellerPayouts: async () => ({ payouts: [payout] }),
+      getBalance: async () => ({ obstacle: scene.obstacle ?? '' }),
       getItems: async () => ({ items: lines }),
     },
   }
@@ -56,7 +63,7 @@ function sourcesOf({ itemNames = ['Desk Lamp', 'Linen Shade'], name, ...scene }:
     groups: groups as unknown as Sources['groups'],
     settings: { current: async () => ({ ...brand, pages: [], categoryNames: {} }) },
     sellerName: async () => soldBy || (name ?? 'Sam’s Lights'),
-    config: { clusterSecret: secret, currencyDecimals: 2 },
+    config: { clusterSecret: secret, currency: 'USD', currencyDecimals: 2 },
     origins: { buyer: 'https://shop.example', seller: 'https://desk.example' },
   }
 }
@@ -77,6 +84,9 @@ export const samples = {
   cancelledByBuyer: { ...cancelled, by: 'buyer', role: 'seller', text: 'It flickers' },
   order: { kind: 'order', role: 'seller' },
   return: { kind: 'return', role: 'seller' },
+  bank: { kind: 'bank', about: '3000', role: 'seller' },
+  payout: { kind: 'payout', about: 'K7M2Q9XW4B-7', role: 'seller' },
+  bounce: { kind: 'bounce', about: 'K7M2Q9XW4B-7', role: 'seller' },
 } as const satisfies Record<string, Partial<Mail>>
 
 export async function letterOf(fields: Partial<Mail>, scene: Scene = {}): Promise<Letter> {
