@@ -1,5 +1,5 @@
 /** Writes items as CSV in Agora's own layout, which `readCatalogue` reads back unchanged. */
-import { stringify } from 'csv-stringify/sync'
+import { asText, csvHeader, csvOf } from '../../common/csv.ts'
 import { detailNames } from '../../common/item-details.ts'
 import { OPTIONS_MAX } from '../../common/listings.ts'
 import { formatAmount } from '../../common/money.ts'
@@ -31,27 +31,14 @@ const columns: readonly (readonly [string, Cell])[] = [
   ['exported', ({ exported }) => asText(exported)],
 ]
 
-/** The start of the file. Excel needs the byte order mark to read it as UTF-8. */
+/** The start of the file. */
 export function exportHeader(): string {
-  return `\ufeff${csvOf([columns.map(([name]) => name)])}`
+  return csvHeader(columns.map(([name]) => name))
 }
 
 /** The lines of some items. A file is the header, followed by any number of these. */
 export function exportRows(items: readonly ExportedItem[], options: ExportOptions): string {
   return csvOf(items.map((item) => columns.map(([, cell]) => cell(item, options))))
-}
-
-/** A spreadsheet that splits at semicolons must not find a formula behind one. */
-function csvOf(rows: string[][]): string {
-  return stringify(rows, { record_delimiter: 'windows', quoted_match: /[\n;]/ })
-}
-
-/** Formulas, and what a spreadsheet would rewrite as a number, a date or a truth value. */
-const notKeptAsText = /^[=+\-@＝＋－＠'\s]|\s$|^[\d.,][\d\s.,:/%e+-]*$|^(true|false)$/i
-
-/** An apostrophe in front keeps a cell text. The reader takes one off. */
-function asText(text = ''): string {
-  return notKeptAsText.test(text) ? `'${text}` : text
 }
 
 function asList(entries: readonly string[] = []): string {

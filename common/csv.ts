@@ -1,0 +1,23 @@
+/** Writes CSV for spreadsheets, which must take no text for a formula, a number or a date. */
+import { stringify } from 'csv-stringify/sync'
+
+/** The first line of a file. Excel needs the byte order mark to read it as UTF-8. */
+export function csvHeader(names: readonly string[]): string {
+  return `\ufeff${csvOf([[...names]])}`
+}
+
+/** A spreadsheet that splits at semicolons must not find a formula behind one. */
+export function csvOf(rows: string[][]): string {
+  return stringify(rows, { record_delimiter: 'windows', quoted_match: /[\r\n;]/ })
+}
+
+/** Formulas, and what a spreadsheet would rewrite as a number, a date or a truth value. */
+const notKeptAsText = /^[=+\-@＝＋－＠'\s]|\s$|^[\d.,][\d\s.,:/%e+-]*$|^(true|false)$/i
+/** `March 2026`, `1-Mar` */
+const namedMonth =
+  /^(?=.*\d)[\d\s.,/-]*(jan(uary)?|feb(ruary)?|mar(ch)?|apr(il)?|may|june?|july?|aug(ust)?|sep(t|tember)?|oct(ober)?|(nov|dec)(ember)?)[\d\s.,/-]*$/i
+
+/** For every cell with words or an id. An apostrophe in front keeps it text. */
+export function asText(text = ''): string {
+  return notKeptAsText.test(text) || namedMonth.test(text) ? `'${text}` : text
+}
