@@ -20,3 +20,4 @@ export type { CategoryBody, ItemBody, PageBody, PageQuery, RefundBody } from './
 export type { ClientOptions, ServerChange } from './roles/api/http-client.ts'
 export type { CancellationRequest, OrderQuery } from './roles/api/order-client.ts'
 export type { OrderBody, ShippingTermsBody } from './roles/api/orders.ts'
+export type { OrderReceiptBody } from './roles/api/receipts.ts'

@@ -8,6 +8,7 @@ import { type MarketplaceClient, marketplaceMethods } from '../roles/api/marketp
 import type { SellerBody } from './api/bodies.ts'
 import { changeMethods } from './api/changes.ts'
 import { itemMethods } from './api/items.ts'
+import { moneyMethods } from './api/money.ts'
 import { sellerOrderMethods } from './api/orders.ts'
 import { saleMethods } from './api/sales.ts'
 import { storeMethods } from './api/stores.ts'
@@ -16,6 +17,16 @@ export type { CatalogueItem, SaleBody, SellerBody } from './api/bodies.ts'
 export type { ChangesQuery } from './api/changes.ts'
 export type { BatchEdit, ItemEdit, ItemRequest } from './api/item-requests.ts'
 export type { EditOptions, ItemVersion } from './api/items.ts'
+export type {
+  AmountsBody,
+  BalanceBody,
+  BalanceDayBody,
+  BankAccountBody,
+  LedgerEntryBody,
+  LegalDetailsBody,
+  SellerPayoutBody,
+} from './api/money-bodies.ts'
+export type { BankAccountRequest, LegalDetailsRequest } from './api/money.ts'
 export type { ReturnDecision, ShipmentRequest, ShippingRequest } from './api/orders.ts'
 export type { RefundRequest } from './api/sales.ts'
 
@@ -24,6 +35,7 @@ export type SellerClient = AccountClient<SellerBody> &
   ReturnType<typeof itemMethods> &
   ReturnType<typeof saleMethods> &
   ReturnType<typeof sellerOrderMethods> &
+  ReturnType<typeof moneyMethods> &
   ReturnType<typeof storeMethods> &
   ReturnType<typeof changeMethods>
 
@@ -35,6 +47,7 @@ export function createSellerClient(options: ClientOptions): SellerClient {
     ...itemMethods(api),
     ...saleMethods(api),
     ...sellerOrderMethods(api),
+    ...moneyMethods(api),
     ...storeMethods(api),
     ...changeMethods(api),
   })

@@ -1,0 +1,31 @@
+/** What the desk and the command line call the things of a ledger. */
+import type { EntryKind } from '../../common/ledger/entries.ts'
+import type { PayoutObstacle, PayoutState } from '../../common/ledger/payouts.ts'
+
+export const entryWords: Readonly<Record<EntryKind, string>> = {
+  sale: 'sale',
+  release: 'now available',
+  hold: 'held for a refund',
+  refund: 'refund',
+  payout: 'payout made',
+  paid: 'payout paid',
+  bounced: 'payout bounced',
+  cancelled: 'payout cancelled',
+  adjustment: 'adjustment',
+  counter: 'at the counter',
+  on_account: 'on account',
+  earlier_refund: 'refund of an older sale',
+}
+
+export const payoutWords: Readonly<Record<PayoutState, string>> = {
+  open: 'in transit',
+  paid: 'paid',
+  bounced: 'bounced',
+  cancelled: 'cancelled',
+}
+
+export const obstacleWords: Readonly<Record<PayoutObstacle, string>> = {
+  no_bank_account: 'You get no payout until you have entered a bank account.',
+  bounced: 'A payout has come back. You get no other until you enter your bank account again.',
+  suspended: 'You get no payout while your account is suspended.',
+}

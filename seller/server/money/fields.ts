@@ -1,0 +1,101 @@
+/** The fields of requests about bank accounts, legal details and statements. */
+import { z } from 'zod'
+import { assert } from '../../../common/assert.ts'
+import {
+  accountNumberPattern,
+  bankCodePattern,
+  HOLDER_LENGTH_MAX,
+  legalLimits,
+} from '../../../common/ledger/payouts.ts'
+import { parsePercent } from '../../../common/ledger/rates.ts'
+import { isCountry } from '../../../common/orders/countries.ts'
+import { monthOf, monthPattern } from '../../../common/trades.ts'
+import type { LegalDetails__Output } from '../../../db-products/api.ts'
+import * as field from '../../../roles/api/fields.ts'
+import { typed, typedIfAny } from '../../../roles/api/order-fields.ts'
+
+/** Banks print numbers in groups, and text that is copied from them has invisible characters. */
+const compact = (text: string): string =>
+  text
+    .normalize('NFKC')
+    .replace(/[\s.\p{Pd}\p{Cf}]/gu, '')
+    .replace(/[a-z]/g, (letter) => letter.toUpperCase())
+
+/** Norway has the shortest. */
+const IBAN_LENGTH_MIN = 15
+
+/** ISO 13616: with its first four characters moved to the end and A = 10, it leaves 1 modulo 97. */
+function isIban(number: string): boolean {
+  const digits = [...number.slice(4), ...number.slice(0, 4)].map((one) => Number.parseInt(one, 36))
+  return number.length >= IBAN_LENGTH_MIN && BigInt(digits.join('')) % 97n === 1n
+}
+
+function numberProblem(number: string): string | undefined {
+  if (!accountNumberPattern.test(number)) return 'must have 4 to 34 letters and digits'
+  const beginsLikeIban = /^[A-Z]{2}\d{2}/.test(number) && isCountry(number.slice(0, 2))
+  if (!beginsLikeIban || isIban(number)) return undefined
+  return 'is not a valid IBAN. Look for a wrong or missing character'
+}
+
+export const newBankAccount = z.strictObject({
+  holder: typed([1, HOLDER_LENGTH_MAX], 'Ada Lovelace'),
+  number: z
+    .string(field.notText)
+    .overwrite((text) => compact(text).replace(/^IBAN:?/, ''))
+    .refine(...field.without(numberProblem))
+    .meta({
+      description: 'An IBAN, or the number at its bank. Spaces, dots and hyphens do not count.',
+      examples: ['DE89 3704 0044 0532 0130 00'],
+    }),
+  bankCode: z
+    .string(field.notText)
+    .overwrite(compact)
+    .refine((code) => bankCodePattern.test(code), {
+      error: 'must have at most 20 letters and digits',
+    })
+    .meta({ description: 'A BIC, a routing number or a sort code.', examples: ['COBADEFFXXX'] })
+    .default(''),
+  password: field.presentPassword,
+})
+
+export const newLegalDetails = z.strictObject({
+  name: typed([1, legalLimits.name], 'Lovelace Lamps Ltd'),
+  addressLines: z
+    .array(typed([1, legalLimits.lineLength], '12 Main Street', ', '), { error: 'must be a list' })
+    .min(1, { error: 'must not be empty' })
+    .max(legalLimits.lines, { error: `must have at most ${legalLimits.lines} lines` }),
+  taxId: typedIfAny(legalLimits.taxId, 'GB123456789'),
+  taxPercent: z
+    .number({ error: 'must be a number' })
+    .refine(...field.without(percentProblem))
+    .meta({
+      description: 'The rate that your prices and postage include. At most four decimals.',
+      ...{ minimum: 0, maximum: 100, examples: [20] },
+    }),
+})
+
+function percentProblem(text: string): string | undefined {
+  return parsePercent(text) === undefined
+    ? 'must be from 0 to 100, with at most four decimals'
+    : undefined
+}
+
+export function legalMessage({
+  taxPercent,
+  ...details
+}: z.output<typeof newLegalDetails>): LegalDetails__Output {
+  // From its digits, because 8.2 × 10000 is not 82000 in floating point.
+  const taxPpm = parsePercent(String(taxPercent))
+  assert(taxPpm !== undefined, 'the schema has checked the rate')
+  return { ...details, taxPpm }
+}
+
+function monthProblem(text: string): string | undefined {
+  if (!monthPattern.test(text) || text < '2000') return 'must be a month, as in 2026-03'
+  return text > monthOf(Date.now()) ? 'has not begun yet in UTC' : undefined
+}
+
+export const month = z
+  .string(field.notText)
+  .refine(...field.without(monthProblem))
+  .meta({ pattern: monthPattern.source, description: 'In UTC.', examples: ['2026-03'] })

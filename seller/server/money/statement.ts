@@ -1,0 +1,80 @@
+/**
+ * Writes a month of a ledger as CSV, one page of entries at a time. The first and the last row have
+ * only the balance, so the sum of any other column is what the month has changed.
+ */
+import { asText, csvHeader, csvOf } from '../../../common/csv.ts'
+import type { Deadline } from '../../../common/deadline.ts'
+import { type Amounts, owedIn } from '../../../common/ledger/entries.ts'
+import { type Currency, formatAmount } from '../../../common/money.ts'
+import type { LedgerEntry__Output } from '../../../db-products/api.ts'
+import type { Products } from '../../../roles/server/groups.ts'
+import { timeOf } from '../../../roles/server/wire.ts'
+import { amountsIn } from './messages.ts'
+
+export type StatementSource = Currency & {
+  readonly products: Pick<Products, 'getPastTotals' | 'listEntries'>
+  /** The options of a call. A long statement outlasts any one deadline. */
+  readonly soon: () => { readonly deadline: Deadline }
+}
+
+const PAGE_LENGTH = 500
+
+const amountTitles: Readonly<Record<keyof Amounts, string>> = {
+  goods: 'goods',
+  postage: 'postage',
+  adjusted: 'adjusted',
+  commission: 'commission',
+  pending: 'pending',
+  available: 'available',
+  inTransit: 'in transit',
+  paidOut: 'paid out',
+  atCounter: 'at counter',
+  onAccount: 'on account',
+  earlierRefunds: 'earlier refunds',
+}
+const amountColumns = Object.keys(amountTitles) as readonly (keyof Amounts)[]
+
+const header = csvHeader([
+  ...['time (UTC)', 'kind', 'entry', 'order', 'reference', 'note', 'currency', 'balance'],
+  ...Object.values(amountTitles),
+])
+
+type Row = Pick<LedgerEntry__Output, 'atMs' | 'kind'> & Partial<LedgerEntry__Output>
+
+function cellsOf(row: Row, { currency, currencyDecimals }: Currency): string[] {
+  const { kind, id, orderId, reference, note, change } = row
+  const decimal = (amount: number): string => formatAmount(amount, currencyDecimals)
+  return [
+    // Spreadsheets read this form as a time, and that of ISO 8601 as text.
+    timeOf(row.atMs).slice(0, 19).replace('T', ' '),
+    ...[kind, String(id ?? ''), String(orderId ?? ''), asText(reference), asText(note)],
+    ...[currency, decimal(owedIn(amountsIn(row.totals)))],
+    ...amountColumns.map((name) => (change ? decimal(change[name]) : '')),
+  ]
+}
+
+/** `month`: `2026-03`. The closing row comes last, and only if all entries came before it. */
+export async function* statementOf(
+  { sellerId, month }: { readonly sellerId: number; readonly month: string },
+  source: StatementSource,
+): AsyncGenerator<string> {
+  const { products, soon } = source
+  const lines = (rows: readonly Row[]): string => csvOf(rows.map((row) => cellsOf(row, source)))
+  const fromMs = Date.parse(`${month}-01T00:00:00Z`)
+  const beforeMs = new Date(fromMs).setUTCMonth(Number(month.slice(-2)))
+  const hasEnded = Date.now() >= beforeMs
+  const past = await products.getPastTotals({ context: {}, sellerId, beforeMs: [fromMs] }, soon())
+  let totals = amountsIn(past.totals[0])
+  yield header + lines([{ atMs: fromMs, kind: 'opening', totals }])
+  const asked = { context: {}, sellerId, fromMs, beforeMs, limit: PAGE_LENGTH }
+  let cursor = ''
+  do {
+    const { entries, nextCursor } = await products.listEntries({ ...asked, cursor }, soon())
+    totals = entries.at(-1)?.totals ?? totals
+    yield lines(entries)
+    cursor = nextCursor
+  } while (cursor !== '')
+  const atMs = Math.min(Date.now(), beforeMs - 1)
+  const note = hasEnded ? '' : 'The month has not ended.'
+  yield lines([{ atMs, kind: 'closing', note, totals }])
+}
