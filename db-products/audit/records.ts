@@ -1,7 +1,8 @@
 /** The records of the views that a products group shows to `./agora audit`. */
+import type { Amounts, SomeAmounts } from '../../common/ledger/entries.ts'
 import type { TradeRow } from '../consortium/tables.ts'
 import type { ItemRow } from '../items/tables.ts'
-import type { OrderBooksRow } from '../ledger/tables.ts'
+import type { EntryRow, OrderBooksRow, PartnerPaymentRow } from '../ledger/tables.ts'
 import type { SellerOrderRow, Shipment } from '../orders/tables.ts'
 import type { OrderRow, RevisionRow } from '../portals/tables.ts'
 import type { ReservationRow } from '../reservations/tables.ts'
@@ -30,6 +31,9 @@ export const audited = {
     'is_restored',
   ],
   orderBooks: ['order_id', 'commissions', 'released', 'booked'],
+  booked: ['goods', 'postage', 'commission', 'pending'],
+  entries: ['seller_id', 'at_ms', 'kind', 'order_id', 'reference', 'change', 'totals'],
+  partnerPayments: ['partner', 'month', 'amount'],
   items: ['category', 'price', 'quantity', 'held', 'put_up', 'stores'],
   shelves: ['store_id', 'own', 'online', 'promised', 'sold', 'corrected'],
 } as const
@@ -94,4 +98,26 @@ export type ProductsRecords = {
   }
   /** By id. What the seller's row says, and what the rows of sales and items add up to. */
   readonly sellers: { readonly counted: SellerCounts | null; readonly found: SellerCounts }
+  /** By id. Versions before 14 lack this view, and the next two. */
+  readonly entries: {
+    readonly entry:
+      | (Audited<EntryRow, 'entries'> & {
+          /** Those of the seller's entry before it. */
+          readonly totals_before: SomeAmounts | null
+          /** The amount of the payout that it names. */
+          readonly payout: number | null
+        })
+      | null
+  }
+  /** By the id of the seller. `latest`: the totals of the latest entry. The others are sums. */
+  readonly ledgers: {
+    readonly balance: SomeAmounts | null
+    readonly latest: SomeAmounts | null
+    readonly booked: Audited<Amounts, 'booked'>
+    readonly payouts: Pick<Amounts, 'inTransit' | 'paidOut'>
+  }
+  /** By id. */
+  readonly partnerPayments: {
+    readonly payment: Audited<PartnerPaymentRow, 'partnerPayments'> | null
+  }
 }

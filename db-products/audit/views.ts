@@ -3,6 +3,7 @@
  * compared, so a field that the older one lacks must be null or empty for the rows that both have.
  */
 import { allRows, oneRow, sumOf, type View } from '../../replication/audit/views.ts'
+import { entries, ledgers, partnerPayments } from './ledger.ts'
 import { audited, type ProductsRecords } from './records.ts'
 
 const serialOfLine = "(line ->> 'serial')::bigint"
@@ -130,4 +131,7 @@ export const productsViews: Readonly<Record<keyof ProductsRecords, View>> = {
   holds,
   stores,
   sellers,
+  entries,
+  ledgers,
+  partnerPayments,
 }

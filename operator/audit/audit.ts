@@ -5,6 +5,7 @@
 import type { Cluster } from '../../cluster/cluster.ts'
 import { replicaGroups } from '../../cluster/plan.ts'
 import type { Difference } from './difference.ts'
+import { ownShareIn, type Terms, unexplainedIn } from './equation.ts'
 import { type AuditOptions, Findings } from './findings.ts'
 import { AuditedGroup } from './group.ts'
 import { type AuditedLedger, openLedger } from './ledger.ts'
@@ -16,6 +17,12 @@ export type AuditReport = {
   readonly differences: readonly (Difference & { readonly id: string })[]
   /** How many purchases, payments, items and so on were checked. */
   readonly covered: Readonly<Record<string, number>>
+  /** The terms of the money equation, in minor units. `unexplained` is 0 without differences. */
+  readonly money: Terms & {
+    readonly currency: string
+    readonly ownShare: number
+    readonly unexplained: number
+  }
   /** By group: how many replicas were compared. */
   readonly replicas: Readonly<Record<string, number>>
   /** A sentence for each replica and each partner that could not be read. */
@@ -43,9 +50,12 @@ export async function audit(
   for (const [name, why] of groups.flatMap(({ leftOut }) => leftOut)) {
     skipped.add(`${name} was not compared: ${why}`)
   }
+  const { terms } = findings
+  const sums = { ownShare: ownShareIn(terms), unexplained: unexplainedIn(terms) }
   return {
     differences: [...findings.differences].map(([id, difference]) => ({ id, ...difference })),
     covered: findings.covered,
+    money: { currency: sources.currency, ...terms, ...sums },
     replicas: Object.fromEntries(groups.map(({ name, copies }) => [name, copies])),
     skipped: [...skipped].sort(),
   }

@@ -7,7 +7,7 @@ It changes nothing, and trade goes on meanwhile. See docs/operating/audit.md.
 Exit codes: 0 no difference, 5 differences, 7 a group or the payment service does not answer.`
 
 export function addAuditCommand(program: Command): void {
-  addClusterCommand(program, 'audit', 'check that payments, purchases and stock agree')
+  addClusterCommand(program, 'audit', 'check that payments, purchases, balances and stock agree')
     .option('--json', 'print the result as JSON')
     .addHelpText('after', help)
     .action(async (flags) => {

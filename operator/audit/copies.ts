@@ -1,6 +1,6 @@
 /** Compares the copies that the replicas of a group have of one record. */
 import { groupBy } from '../../common/group-by.ts'
-import type { Difference, Differences } from './difference.ts'
+import { type Difference, type Differences, identityOf } from './difference.ts'
 import type { Copies } from './group.ts'
 
 export type Version<Found> = { readonly record: Found; readonly replicas: readonly string[] }
@@ -15,7 +15,7 @@ export function versionsIn<Found>(copies: Copies): [Version<Found>, ...Version<F
 }
 
 /** One for each value, so that a wrong price shows even while the units keep changing. */
-export function* unequalValues(
+function* unequalValues(
   versions: readonly Version<unknown>[],
   about: { readonly noun: string; readonly subject: string },
 ): Differences {
@@ -59,6 +59,42 @@ function* leavesOf(value: unknown, path: readonly string[]): Generator<[string, 
 }
 
 /** For a difference that only the rows of some replicas have. */
-export function onlyIn({ replicas }: Version<unknown>, difference: Difference): Difference {
+function onlyIn({ replicas }: Version<unknown>, difference: Difference): Difference {
   return { ...difference, sentence: `In ${replicas.join(', ')}: ${difference.sentence}` }
+}
+
+/**
+ * `sources`: the versions of each record that `check` needs. It checks those of most replicas, and
+ * then each other version in their place.
+ */
+export function differencesIn(
+  sources: readonly (readonly Version<unknown>[])[],
+  check: (records: readonly unknown[]) => Difference[],
+  about: { readonly noun: string; readonly subject: string },
+): Difference[] {
+  const usual = sources.map(([first]) => first?.record)
+  const found = checkSafely(() => check(usual), about)
+  for (const [place, versions] of sources.entries()) {
+    for (const version of versions.slice(1)) {
+      const known = new Set(found.map(identityOf))
+      const own = checkSafely(() => check(usual.with(place, version.record)), about)
+      found.push(...own.flatMap((one) => (known.has(identityOf(one)) ? [] : onlyIn(version, one))))
+    }
+    found.push(...unequalValues(versions, about))
+  }
+  return found
+}
+
+/** A row that no command could have written must not hide the differences in all others. */
+function checkSafely(
+  check: () => Difference[],
+  { noun, subject }: { readonly noun: string; readonly subject: string },
+): Difference[] {
+  try {
+    return check()
+  } catch (error) {
+    if (!(error instanceof TypeError || error instanceof RangeError)) throw error
+    const sentence = `The rows of ${noun} ${subject} are malformed, and cannot be checked.`
+    return [{ kind: 'malformed', subject, part: noun, facts: { error: error.message }, sentence }]
+  }
 }

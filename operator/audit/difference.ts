@@ -27,6 +27,8 @@ type PurchaseKind =
   | 'order-address'
   | 'order-refunded'
   | 'order-unrefunded'
+  | 'order-books'
+  | 'money-sum'
   | 'store-order'
   | 'undelivered-units'
   | 'portal-order'
@@ -36,10 +38,13 @@ type PurchaseKind =
 /** Their subject is the id of an item. */
 type ItemKind = 'item-units' | 'item-held' | 'item-in-stores' | 'shelf-promised' | 'shelf-sold'
 
+/** Their subject is the id of a seller. */
+type LedgerKind = 'ledger-entry' | 'balance' | 'ledger-orders' | 'ledger-payouts' | 'payout'
+
 type OtherKind = 'seller-count' | 'buyer-count' | 'replicas' | 'ledger-file' | 'malformed'
 
 export type Difference = {
-  readonly kind: PurchaseKind | ItemKind | OtherKind
+  readonly kind: PurchaseKind | ItemKind | LedgerKind | OtherKind
   readonly subject: string
   /** If the subject can have several of this kind: the refund, item, store or group. */
   readonly part?: string

@@ -7,6 +7,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { pageKeysMax } from '../../replication/audit/service.ts'
 import { type Difference, identityOf } from './difference.ts'
+import { addTerms, noTerms, type Terms, unexplainedIn } from './equation.ts'
 import type { Look, Subject } from './subjects.ts'
 
 export type AuditOptions = {
@@ -36,6 +37,8 @@ export class Findings {
   readonly differences = new Map<string, Difference>()
   readonly covered: Record<string, number> = { purchases: 0, payments: 0, refunds: 0, items: 0 }
   readonly statements = new Set<string>()
+  /** Of the money equation. */
+  terms: Terms = noTerms
   readonly #options: AuditOptions
   /** Of performance.now(). All keys of a subject share the wait. */
   #patientUntilMs: number | undefined
@@ -55,6 +58,7 @@ export class Findings {
       for (const look of await subject.look(keys)) {
         this.#count(look)
         if (look.differences.length > 0) doubtful.push(look)
+        else this.#addUp(look)
       }
       this.#options.onProgress?.(this.covered)
       if (doubtful.length >= pageKeysMax) {
@@ -76,10 +80,18 @@ export class Findings {
       const before = new Set(found().map(markOf))
       looks = (await subject.look(looks.map(({ key }) => key))).flatMap((look) => {
         const differences = look.differences.filter((one) => before.has(markOf(one)))
-        return differences.length > 0 ? { ...look, differences } : []
+        if (differences.length > 0) return { ...look, differences }
+        // Otherwise its records are of different moments, so it counts as under way.
+        if (unexplainedIn(look.terms ?? noTerms) === 0) this.#addUp(look)
+        return []
       })
     }
     this.add(found())
+    for (const look of looks) this.#addUp(look)
+  }
+
+  #addUp({ terms }: Look): void {
+    if (terms !== undefined) this.terms = addTerms([this.terms, terms])
   }
 
   #isPatient(): boolean {

@@ -98,7 +98,7 @@ export class AuditedGroup {
   async #ask<Answer>(call: Call<Answer>): Promise<Map<string, Answer>> {
     for (const giveUpAtMs = performance.now() + patienceMs; ; await sleep(retryMs)) {
       const { answers, failures } = await this.#askOnce(call)
-      if (answers.size > 0) {
+      if (answers.size > 0 || failures.length === 0) {
         for (const [name, { message }] of failures) this.#silent.set(name, message)
         return answers
       }
@@ -122,6 +122,7 @@ export class AuditedGroup {
         answers.set(replica.name, answer)
         replica.hasAnswered = true
       } catch (error) {
+        if (isViewUnknown(error)) return
         if (!(error instanceof AppError && isRetryable(error))) throw error
         const isWorthRepeating =
           attempt < attemptsMax && performance.now() - startedAtMs < patienceMs
@@ -134,6 +135,11 @@ export class AuditedGroup {
     else for (const replica of asked) if (answers.size === 0) await askOne(replica)
     return { answers: new Map([...answers].sort(([a], [b]) => (a < b ? -1 : 1))), failures }
   }
+}
+
+/** A replica of an older version has no rows of such a view. */
+function isViewUnknown(error: unknown): boolean {
+  return error instanceof AppError && error.fields.some(({ path }) => path === 'view')
 }
 
 type Call<Answer> = (replica: Replica, deadline: () => { atUnixMs: number }) => Promise<Answer>

@@ -1,11 +1,13 @@
 /** Runs an audit, and tells people or programs what it has found. */
 import { operatorCluster } from '../../cluster/cluster.ts'
 import { AppError, isRetryable } from '../../common/errors.ts'
+import { formatMoney } from '../../common/money.ts'
 import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { progress } from '../../platform/terminal/progress.ts'
 import { oneLine } from '../../platform/terminal/style.ts'
 import { printResult, say } from '../../roles/cli/output.ts'
 import { audit, type AuditReport } from './audit.ts'
+import { ownShareParts } from './equation.ts'
 
 type Flags = { readonly dataDir?: string; readonly json?: boolean }
 
@@ -18,7 +20,7 @@ export async function printAudit({ dataDir, json = false }: Flags): Promise<Exit
       soFar = `: ${purchases} purchases, ${items} items`
     }
     const report = await audit(cluster, { onProgress })
-    printResult({ json }, report, textOf(report))
+    printResult({ json }, report, textOf(report, cluster.config.currencyDecimals))
     return report.differences.length > 0 ? exitCodes.conflict : exitCodes.ok
   } catch (error) {
     if (!(error instanceof AppError)) throw error
@@ -35,7 +37,37 @@ function counted(count: number, name: string): string {
   return `${count.toLocaleString('en')} ${count === 1 ? words.slice(0, -1) : words}`
 }
 
-function textOf({ differences, covered, replicas, skipped }: AuditReport): string {
+const ownShareWords: Readonly<Record<(typeof ownShareParts)[number], string>> = {
+  ownItems: "the marketplace's own items",
+  earlierSales: 'sales from before the ledger',
+  adjustments: 'adjustments of balances',
+  refundsForPartners: 'refunds that partners have not taken over',
+  owedToBuyers: 'refunds that buyers have yet to get',
+  lostInRestores: 'left of what restores have lost',
+}
+
+/** Terms that most marketplaces lack are shown only if they are not 0. */
+function equationLines(money: AuditReport['money'], decimals: number | undefined): string[] {
+  type Row = readonly [words: string, amount: number]
+  const unlessZero = (...rows: Row[]): Row[] => rows.filter(([, amount]) => amount !== 0)
+  const rows: Row[] = [
+    ['  charged', money.charged],
+    ['- refunded', money.refunded],
+    ['= balances of sellers', money.balances],
+    ['+ paid out to sellers', money.paidToSellers],
+    ...unlessZero(['+ paid to partners', money.paidToPartners]),
+    ['+ commission', money.commission],
+    ...unlessZero(['+ net debt to partners', money.debtToPartners]),
+    ...unlessZero(...ownShareParts.map((part): Row => [`+ ${ownShareWords[part]}`, money[part]])),
+    ...unlessZero(['+ under way', money.underWay], ['+ unexplained', money.unexplained]),
+  ]
+  const texts = rows.map(([, amount]) => formatMoney({ ...money, amount }, decimals))
+  const width = Math.max(...rows.map(([words], place) => `${words}  ${texts[place]}`.length))
+  return rows.map(([words], place) => words + texts[place]?.padStart(width - words.length))
+}
+
+function textOf(report: AuditReport, decimals: number | undefined): string {
+  const { differences, covered, money, replicas, skipped } = report
   const things = Object.entries(covered).flatMap(([name, count]) =>
     count > 0 ? counted(count, name) : [],
   )
@@ -49,6 +81,8 @@ function textOf({ differences, covered, replicas, skipped }: AuditReport): strin
   return [
     ...differences.map(({ sentence }) => oneLine(sentence)),
     ...(differences.length > 0 ? [''] : []),
+    ...equationLines(money, decimals),
+    '',
     `Checked ${things.join(', ') || 'an empty marketplace'}.`,
     `Read ${copies.join(', ')}.`,
     ...skipped.map((sentence) => oneLine(sentence)),

@@ -3,13 +3,21 @@ import { itemId } from '../../common/ids.ts'
 import type { CustomersRecords } from '../../db-customers/api.ts'
 import type { ProductsRecords } from '../../db-products/api.ts'
 import { pageKeysMax } from '../../replication/audit/service.ts'
-import { type GroupBooks, ordersIn, type PurchaseBooks } from './checks/books.ts'
+import { type Denomination, type GroupBooks, ordersIn, type PurchaseBooks } from './checks/books.ts'
 import { checkHolds, checkItem, checkStore } from './checks/items.ts'
+import { checkEntry, checkLedger } from './checks/money.ts'
 import { checkBuyer, checkSeller } from './checks/people.ts'
 import { checkPurchase } from './checks/purchase.ts'
 import { neededAddresses } from './checks/seller-orders.ts'
-import { onlyIn, unequalValues, type Version, versionsIn } from './copies.ts'
-import { type Difference, type Differences, identityOf } from './difference.ts'
+import { differencesIn, versionsIn } from './copies.ts'
+import type { Difference, Differences } from './difference.ts'
+import {
+  isSettled,
+  type Terms,
+  termsOfPartnerPayment,
+  termsOfPurchase,
+  termsOfSeller,
+} from './equation.ts'
 import type { Copies, GroupViews } from './group.ts'
 import type { AuditedLedger } from './ledger.ts'
 
@@ -28,6 +36,8 @@ export type Look = {
   readonly counts: Readonly<Record<string, number>>
   /** Each as the name of the partner and the month, with a space between them. */
   readonly statements?: readonly string[]
+  /** Its piece of the money equation. */
+  readonly terms?: Terms | undefined
   /** Of a purchase, as most replicas have them. */
   readonly books?: PurchaseBooks
 }
@@ -45,48 +55,98 @@ export function subjectsOf(sources: Sources): Subject[] {
     item === null ? undefined : itemId(item.category, serial)
   return [
     purchases(sources),
-    numbered(customers, 'buyers', { noun: 'buyer', check: checkBuyer }),
+    byKey(customers, 'buyers', { noun: 'buyer', check: checkBuyer }),
     ...products.flatMap((group) => [
-      numbered(group, 'items', { noun: 'item', check: checkItem, idOf: ofItem }),
-      numbered(group, 'holds', { noun: 'item', check: checkHolds, idOf: ofItem, isCounted: false }),
-      numbered(group, 'stores', { noun: 'store', check: checkStore }),
-      numbered(group, 'sellers', { noun: 'seller', check: checkSeller }),
+      byKey(group, 'items', { noun: 'item', check: checkItem, idOf: ofItem }),
+      byKey(group, 'holds', { noun: 'item', check: checkHolds, idOf: ofItem, isCounted: false }),
+      byKey(group, 'stores', { noun: 'store', check: checkStore }),
+      byKey(group, 'sellers', { noun: 'seller', check: checkSeller }),
+      ...ledgersOf(group, sources),
     ]),
   ]
 }
 
+/** The record of a seller adds up all orders and payouts. */
+const ledgersAtOnce = 20
+
+function ledgersOf(group: GroupViews, money: Denomination): Subject[] {
+  return [
+    byKey(group, 'entries', {
+      noun: 'entry',
+      check: (id, record) => checkEntry(id, record, money),
+      isCounted: false,
+    }),
+    byKey(group, 'ledgers', {
+      noun: 'ledger',
+      check: (seller, record) => checkLedger(seller, record, money),
+      termsOf: (seller_id, { balance }) => termsOfSeller({ seller_id, totals: balance ?? {} }),
+      atOnce: ledgersAtOnce,
+    }),
+    byKey(group, 'partnerPayments', {
+      noun: 'payment for a statement',
+      termsOf: (_, { payment }) => termsOfPartnerPayment(payment ?? { amount: 0 }),
+      order: asTexts,
+    }),
+  ]
+}
+
+export const asNumbers = (a: string, b: string): number => Number(a) - Number(b)
+const asTexts = (a: string, b: string): number => (a < b ? -1 : 1)
+
 type Records = CustomersRecords & ProductsRecords
 
-type Numbered<Found> = {
+type Checking<Found> = {
   readonly noun: string
-  readonly check: (key: number, record: Found) => Differences
+  readonly check?: (key: number, record: Found) => Differences
   readonly idOf?: (key: number, record: Found) => string | undefined
+  readonly termsOf?: (key: number, record: Found) => Terms
   readonly isCounted?: false
+  /** Of the keys. Default: they are numbers. */
+  readonly order?: (a: string, b: string) => number
+  /** How many records one statement reads. Default: a page. */
+  readonly atOnce?: number
 }
 
 /** For a view whose records are checked by themselves. */
-function numbered<View extends keyof Records>(
+function byKey<View extends keyof Records>(
   group: GroupViews,
   view: View,
-  { noun, check, idOf, isCounted }: Numbered<Records[View]>,
+  checking: Checking<Records[View]>,
 ): Subject {
+  const {
+    noun,
+    check,
+    idOf,
+    termsOf,
+    isCounted,
+    order = asNumbers,
+    atOnce = pageKeysMax,
+  } = checking
   const lookAt = (key: string, copies: Copies): Look => {
     const versions = versionsIn<Records[View]>(copies)
     const subject = idOf?.(Number(key), versions[0].record) ?? key
     const checked = ([record]: readonly unknown[]) => [
-      ...check(Number(key), record as Records[View]),
+      ...(check?.(Number(key), record as Records[View]) ?? []),
     ]
     const counts = isCounted === false ? {} : { [view]: 1 }
-    return { key, counts, differences: differencesIn([versions], checked, { noun, subject }) }
+    const differences = differencesIn([versions], checked, { noun, subject })
+    const terms = isMalformed(differences) ? undefined : termsOf?.(Number(key), versions[0].record)
+    return { key, counts, differences, terms }
   }
   return {
-    pages: () => keysOf([[group, view]], (a, b) => Number(a) - Number(b)),
+    pages: () => keysOf([[group, view]], order),
     async look(keys) {
-      const records = await group.read(view, keys)
+      const records: Copies[] = []
+      while (records.length < keys.length) {
+        records.push(...(await group.read(view, keys.slice(records.length).slice(0, atOnce))))
+      }
       return keys.map((key, place) => lookAt(key, records[place] as Copies))
     },
   }
 }
+
+const isMalformed = (differences: readonly Difference[]): boolean =>
+  differences.some(({ kind }) => kind === 'malformed')
 
 export function purchases(sources: Sources): Subject {
   const { customers, products, ledger, currency, decimals } = sources
@@ -96,7 +156,7 @@ export function purchases(sources: Sources): Subject {
   ]
   return {
     async *pages() {
-      yield* keysOf(views, (a, b) => (a < b ? -1 : 1))
+      yield* keysOf(views, asTexts)
       yield* paymentsOnly(sources, views)
     },
     async look(ids) {
@@ -125,7 +185,9 @@ export function purchases(sources: Sources): Subject {
         const check = (records: readonly unknown[]) => checkPurchase(booksOf(records))
         const differences = differencesIn(versions, check, { noun: 'purchase', subject: id })
         const books = booksOf(versions.map(([one]) => one.record))
-        return { key: id, differences, books, ...covered(books) }
+        const terms =
+          !isMalformed(differences) && isSettled(books) ? termsOfPurchase(books) : undefined
+        return { key: id, differences, terms, books, ...covered(books) }
       })
     },
   }
@@ -188,40 +250,4 @@ async function* paymentsOnly({ ledger }: Sources, views: Listed) {
 function isBlank(copies: Copies): boolean {
   const fields = versionsIn<object>(copies).flatMap(({ record }) => Object.values(record))
   return fields.flat().every((field) => field === null)
-}
-
-/**
- * `sources`: the versions of each record that `check` needs. It checks those of most replicas, and
- * then each other version in their place.
- */
-function differencesIn(
-  sources: readonly (readonly Version<unknown>[])[],
-  check: (records: readonly unknown[]) => Difference[],
-  about: { readonly noun: string; readonly subject: string },
-): Difference[] {
-  const usual = sources.map(([first]) => first?.record)
-  const found = checkSafely(() => check(usual), about)
-  for (const [place, versions] of sources.entries()) {
-    for (const version of versions.slice(1)) {
-      const known = new Set(found.map(identityOf))
-      const own = checkSafely(() => check(usual.with(place, version.record)), about)
-      found.push(...own.flatMap((one) => (known.has(identityOf(one)) ? [] : onlyIn(version, one))))
-    }
-    found.push(...unequalValues(versions, about))
-  }
-  return found
-}
-
-/** A row that no command could have written must not hide the differences in all others. */
-function checkSafely(
-  check: () => Difference[],
-  { noun, subject }: { readonly noun: string; readonly subject: string },
-): Difference[] {
-  try {
-    return check()
-  } catch (error) {
-    if (!(error instanceof TypeError || error instanceof RangeError)) throw error
-    const sentence = `The rows of ${noun} ${subject} are malformed, and cannot be checked.`
-    return [{ kind: 'malformed', subject, part: noun, facts: { error: error.message }, sentence }]
-  }
 }

@@ -12,7 +12,7 @@ import { UsageError } from '../../roles/cli/failures.ts'
 import { printResult } from '../../roles/cli/output.ts'
 import { audit, openSources } from '../audit/audit.ts'
 import type { GroupViews } from '../audit/group.ts'
-import { keysOf, purchases, type Sources } from '../audit/subjects.ts'
+import { asNumbers, keysOf, purchases, type Sources } from '../audit/subjects.ts'
 import { callAllGroups } from '../backup/group-calls.ts'
 import { soon } from '../purchases/desk.ts'
 import { adviceOn, adviceWithoutBooks, portalOrderAdvice } from './advice.ts'
@@ -173,7 +173,7 @@ async function findLostSellers({ sources, steps }: Parts): Promise<LostSeller[]>
   const lost: LostSeller[] = []
   for (const [place, group] of steps.products.entries()) {
     const view = [sources.products[place] as GroupViews, 'sellers'] as const
-    for await (const ids of keysOf([view], (a, b) => Number(a) - Number(b))) {
+    for await (const ids of keysOf([view], asNumbers)) {
       for (const id of ids) {
         const seller = await removeItemsIfLost(Number(id), group, steps)
         if (seller !== undefined) lost.push(seller)

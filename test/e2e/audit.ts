@@ -31,10 +31,12 @@ export async function expectNoDifferences(cluster: Running): Promise<AuditReport
 /** For a cluster with three replicas of products. They leave its ledger wrong. */
 export function auditRules(cluster: () => TestCluster): void {
   const replicas = ['products-0', 'products-1', 'products-2']
-  let [itemId, purchaseId] = ['', '']
+  let [itemId, purchaseId, sellerId] = ['', '', 0]
   beforeAll(async () => {
     const [seller, buyer] = [await newSeller(cluster().report), await newBuyer(cluster().report)]
-    itemId = (await seller.createItem({ ...lamp, price: usd(7_351), quantity: 9 })).item.id
+    const { item } = await seller.createItem({ ...lamp, price: usd(7_351), quantity: 9 })
+    itemId = item.id
+    sellerId = item.sellerId
     purchaseId = (await buyer.buy(await buyer.addToCart(itemId, 1), goodCard)).id
     // Every replica has applied the purchase afterwards.
     await expectNoDifferences(cluster())
@@ -58,9 +60,13 @@ export function auditRules(cluster: () => TestCluster): void {
       cluster().agoraMeanwhile(['audit']),
     )
     expect(status).toBe(5)
-    expect(stdout.trim().split('\n')).toEqual([
+    const [found, equation, summary = ''] = stdout.trim().split('\n\n')
+    expect(found).toBe(
       `Item ${itemId} was put up with 9 units, but its books have 10: 9 for sale, 1 sold online.`,
-      '',
+    )
+    expect(equation).toMatch(/^ {2}charged +[\d,.]+ USD\n- refunded .*\n= balances of sellers /)
+    expect(equation).not.toContain('unexplained')
+    expect(summary.split('\n')).toEqual([
       expect.stringMatching(/^Checked \d+ purchases?, \d+ payments?, .*\d+ portal orders/),
       'Read 1 replica of customers, 3 replicas of products.',
       '1 difference. See docs/operating/audit.md for what to do.',
@@ -75,6 +81,26 @@ export function auditRules(cluster: () => TestCluster): void {
     expect(await withMore('price', ['products-0'], sentences)).toEqual([
       `The replicas disagree about item ${itemId}: item.price is 7352 in products-0, but 7351 in products-1, products-2.`,
     ])
+  })
+
+  it('adds up the money, and names a cent in the balance at one replica [E6]', async () => {
+    const add = (cents: number) =>
+      withDatabase(cluster().report.dataDir, 'products-2', (client) =>
+        client.query(
+          `UPDATE state.balances
+           SET totals = totals || jsonb_build_object('pending', (totals ->> 'pending')::int + $1)
+           WHERE seller_id = $2`,
+          [cents, sellerId],
+        ),
+      )
+    await add(1)
+    const { differences, money } = await auditOf(cluster()).finally(() => add(-1))
+    expect(differences.map(({ id }) => id)).toEqual([
+      `balance ${sellerId} pending`,
+      `replicas ${sellerId} ledger balance.pending`,
+    ])
+    expect(money).toMatchObject({ currency: 'USD', unexplained: 0 })
+    expect(Math.min(money.charged, money.balances)).toBeGreaterThan(0)
   })
 
   it('names a cent in the file of the ledger, before and after a restart [E1]', async () => {

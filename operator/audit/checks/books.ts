@@ -35,8 +35,10 @@ export function ordersIn({ groups }: Pick<PurchaseBooks, 'groups'>): Order[] {
 export const senderIn = ({ origin, seller_id }: Order): string =>
   origin?.sender ?? senderOf(seller_id ?? 0)
 
+export type Denomination = Pick<PurchaseBooks, 'currency' | 'decimals'>
+
 /** A bare amount is in the currency of the marketplace. */
-export function shown(money: Money | number, { currency, decimals }: PurchaseBooks): string {
+export function shown(money: Money | number, { currency, decimals }: Denomination): string {
   return formatMoney(typeof money === 'number' ? { amount: money, currency } : money, decimals)
 }
 

@@ -1,6 +1,7 @@
 /** All checks of what is recorded under the id of a purchase. A new one is a line in this list. */
 import type { Difference, Differences } from '../difference.ts'
 import type { PurchaseBooks } from './books.ts'
+import { booksFitOrders, purchaseIsExplained } from './money.ts'
 import { noRefundStaysDue, ordersAreRefunded, refundedUnitsHaveEnded } from './order-refunds.ts'
 import {
   refundsFitStoreOrders,
@@ -33,6 +34,7 @@ const checks: readonly ((books: PurchaseBooks) => Differences)[] = [
   salesFitRefunds,
   ordersFitSales,
   ordersAddUp,
+  booksFitOrders,
   openOrdersHaveAddresses,
   ordersAreRefunded,
   refundedUnitsHaveEnded,
@@ -49,5 +51,7 @@ const checks: readonly ((books: PurchaseBooks) => Differences)[] = [
 
 /** Finds nothing in sound books of one moment, whatever is under way then. */
 export function checkPurchase(books: PurchaseBooks): Difference[] {
-  return checks.flatMap((check) => [...check(books)])
+  const found = checks.flatMap((check) => [...check(books)])
+  // Any other difference says more exactly what is wrong with the money.
+  return found.length > 0 ? found : [...purchaseIsExplained(books)]
 }

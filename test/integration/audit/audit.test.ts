@@ -1,5 +1,6 @@
 /** The audit's views and checks, on the data that older versions have stored. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { addsUpAtRest, noTerms } from '../../../operator/audit/equation.ts'
 import { AuditedGroup } from '../../../operator/audit/group.ts'
 import type { Payments } from '../../../payment-soap/payments.ts'
 import { folderForAll, temporaryFolder } from '../../../platform/testing/temporary-folder.ts'
@@ -8,6 +9,7 @@ import { connectTo, emptiedDatabase, scratchPostgres, urlOf } from '../postgres/
 import { secret } from '../replicas/replica-fixture.ts'
 import { startThree } from '../replicas/three-replicas.ts'
 import { groups, oldVersions } from '../upgrade/old-data.ts'
+import { ledgerPlants, withLedger } from './ledger-plants.ts'
 import { orderPlants, withOrder } from './order-plants.ts'
 import { named, plants } from './plants.ts'
 import { allRecords, auditOf, type Databases, loadLedger, loadMarket } from './stored-market.ts'
@@ -30,12 +32,13 @@ it.each(oldVersions)('the data of version %i has no differences', async (version
     await marketOf(version),
     await loadLedger(version, temporaryFolder()),
   ]
-  const { differences, covered } = await auditOf(databases, payments)
+  const { differences, covered, terms } = await auditOf(databases, payments)
   await Promise.all([close(databases), payments.close()])
   // Of the first versions, no ledger was stored.
   const isAboutLedger = (id: string) =>
     covered.payments === 0 && /^(payment|refund)-state /.test(id)
   expect([...differences.keys()].filter((id) => !isAboutLedger(id))).toEqual([])
+  if (covered.payments !== 0) expect(addsUpAtRest(terms), JSON.stringify(terms)).toBe(true)
   expect(Math.min(covered.purchases ?? 0, covered.sales ?? 0, covered.items ?? 0)).toBeGreaterThan(
     0,
   )
@@ -83,6 +86,30 @@ describe('in the data of version 10', () => {
       expect(covered.orders === 0).toBe(planted.products === 'DELETE FROM seller_orders')
     },
   )
+
+  const auditWithLedger = (sql: string) =>
+    withChanges(
+      (group) => `${withOrder[group]}; ${group === 'products' ? `${withLedger}; ${sql}` : ''}`,
+      audit,
+    )
+
+  it.each(ledgerPlants)('with a ledger, %s [E6, M5]', async (sql, ...expected) => {
+    const { differences } = await auditWithLedger(sql)
+    expect([...differences.keys()].sort()).toEqual(expected.toSorted())
+  })
+
+  it('what was charged is explained term by term [E6]', async () => {
+    const { differences, terms } = await auditWithLedger('')
+    expect([...differences.keys()]).toEqual([])
+    expect(terms).toEqual({
+      ...noTerms,
+      ...{ charged: 20_040, refunded: 2_500 },
+      ...{ balances: 9_660, paidToSellers: 300, commission: 1_040 },
+      ...{ paidToPartners: 70, debtToPartners: -1_380 },
+      ...{ earlierSales: 8_450, adjustments: -600 },
+    })
+    expect(addsUpAtRest(terms)).toBe(true)
+  })
 
   it('no record has a part of an address, or the words of a person [E5]', async () => {
     const words = `UPDATE seller_orders SET returns = '[{"reason": "Ada"}]',
@@ -167,6 +194,8 @@ it('with the engine postgres, any process that runs shows the rows [E3]', async 
       { quantity: 3, put_up: 3 },
       { quantity: 4, put_up: 3 },
     ])
+    // So does a replica answer that is too old for a view.
+    expect(await group.keys('of a later version', '')).toEqual([])
     expect([group.copies, group.leftOut]).toEqual([1, []])
   } finally {
     group.close()

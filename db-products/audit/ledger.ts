@@ -1,0 +1,60 @@
+/**
+ * The views of the sellers' ledgers. Each entry is checked against the one before it, so no
+ * statement has to add up a whole ledger.
+ */
+import { oneRow, sumOf, type View } from '../../replication/audit/views.ts'
+import { audited } from './records.ts'
+
+const latestTotals = (condition: string): string =>
+  `(SELECT totals FROM state.ledger WHERE ${condition} ORDER BY at_ms DESC, id DESC LIMIT 1)`
+
+export const entries: View = {
+  keyType: 'bigint',
+  keys: ['SELECT id FROM state.ledger'],
+  fields: {
+    entry: oneRow(
+      `SELECT ${audited.entries},
+         ${latestTotals('seller_id = entry.seller_id AND (at_ms, id) < (entry.at_ms, entry.id)')}
+           AS totals_before,
+         (SELECT amount FROM state.payouts
+          WHERE seller_id = entry.seller_id AND run_id = split_part(entry.reference, '-', 1)
+         ) AS payout
+       FROM state.ledger entry WHERE id = asked.key`,
+    ),
+  },
+}
+
+const bookedSums = audited.booked.map(
+  (name) => `coalesce(sum((booked ->> '${name}')::bigint), 0) AS ${name}`,
+)
+
+const payoutsThatAre = (state: string): string =>
+  sumOf('amount', `state.payouts WHERE seller_id = asked.key AND state = '${state}'`)
+
+export const ledgers: View = {
+  keyType: 'bigint',
+  keys: ['balances', 'ledger', 'payouts', 'seller_orders'].map(
+    (table) => `SELECT seller_id FROM state.${table}`,
+  ),
+  fields: {
+    balance: '(SELECT totals FROM state.balances WHERE seller_id = asked.key)',
+    latest: latestTotals('seller_id = asked.key'),
+    booked: oneRow(
+      `SELECT ${bookedSums} FROM state.seller_orders JOIN state.order_books ON order_id = id
+       WHERE seller_id = asked.key`,
+    ),
+    payouts: oneRow(
+      `SELECT ${payoutsThatAre('open')} AS "inTransit", ${payoutsThatAre('paid')} AS "paidOut"`,
+    ),
+  },
+}
+
+export const partnerPayments: View = {
+  keyType: 'text',
+  keys: ['SELECT id FROM state.partner_payments'],
+  fields: {
+    payment: oneRow(
+      `SELECT ${audited.partnerPayments} FROM state.partner_payments WHERE id = asked.key`,
+    ),
+  },
+}
