@@ -42,7 +42,14 @@ const leaveOut = {
 }
 
 /** Native code, and what few processes ever load. */
-const external = ['@node-rs/argon2', 'sharp', 'pg-native', '@inquirer/prompts', '@grpc/reflection']
+const external = [
+  '@node-rs/argon2',
+  'sharp',
+  'pg-native',
+  '@inquirer/prompts',
+  '@grpc/reflection',
+  'stripe',
+]
 
 /** A bundle is one function, which can have no import statements. */
 const requireExternals = {

@@ -8,7 +8,7 @@ const databases = [
   'db-products/api',
   'db-products/config',
 ]
-const payments = ['payment-soap/client', 'payment-soap/config']
+const payments = ['payment-soap/client', 'payment-soap/config', 'payment-stripe']
 const clients = ['buyer/api', 'seller/api', 'roles/api']
 /** A protocol core sees neither the other core, nor the driver, the storage or the transport. */
 const pureCore = ['common', 'replication/protocol', 'replication/replicated-log']
@@ -28,6 +28,7 @@ export const mayImport = {
   'db-customers': [...base, 'replication'],
   'db-products': [...base, 'replication'],
   'payment-soap': base,
+  'payment-stripe': [...base, 'payment-soap/client', 'payment-soap/ledger-pages'],
   roles: [...base, ...databases],
   consortium: [...base, 'db-products/api', 'roles'],
   mail: [...base, ...databases, 'roles'],

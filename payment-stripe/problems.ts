@@ -1,0 +1,182 @@
+/**
+ * What has happened to our payments at Stripe, and is not in Agora's books. Nothing of it is stored
+ * here: it is read from Stripe whenever somebody asks.
+ */
+import type Stripe from 'stripe'
+import { AppError } from '../common/errors.ts'
+import { formatMoney, type Money } from '../common/money.ts'
+import { fromStripe } from './amounts.ts'
+import { type Api, everyOf, unlessMissing } from './api.ts'
+import { keys, note, purchaseOf, referenceOf, VOID_REFERENCE } from './metadata.ts'
+import { createRefund, hasFailed, refundsOf } from './refunds.ts'
+import { expanded } from './sessions.ts'
+
+export type StripeProblem = {
+  readonly kind:
+    | 'refund-pending'
+    | 'refund-failed'
+    /** Agora has not made it. */
+    | 'refund-foreign'
+    /** Stripe has carried out a request long after it had answered with an error. */
+    | 'refund-repeated'
+    | 'dispute'
+  /** Stripe's id of the refund or dispute. */
+  readonly id: string
+  readonly purchaseId: string
+  /** Missing unless it is about a refund that Agora has on record. */
+  readonly refundId?: string
+  readonly amount: Money
+  readonly atUnixMs: number
+  /** Both in Stripe's words. */
+  readonly status: string
+  readonly reason?: string
+  /** Until when a dispute can be answered. */
+  readonly dueAtUnixMs?: number
+  /** For the operator: what has happened, and what to do. */
+  readonly sentence: string
+}
+
+type Subject = Stripe.Refund | Stripe.Dispute
+/** One of our payments that was captured. */
+type Paid = { readonly intent: Stripe.PaymentIntent; readonly purchaseId: string }
+
+function paidOf(api: Api, subject: Subject): Paid | undefined {
+  const intent = expanded(subject.payment_intent)
+  // Stripe may show a released hold as a refund.
+  if (intent?.status !== 'succeeded') return undefined
+  const purchaseId = purchaseOf(intent, api.settings)
+  return purchaseId === undefined ? undefined : { intent, purchaseId }
+}
+
+const isDismissed = ({ id, status }: Subject, { intent }: Paid): boolean =>
+  intent.metadata[keys.dismissed(id)] === String(status)
+
+/** Newest first. Of refunds and disputes that began at `sinceUnixMs` or later. */
+export async function findProblems(api: Api, sinceUnixMs = 0): Promise<StripeProblem[]> {
+  const created = { gte: Math.floor(sinceUnixMs / 1000) }
+  const wanted = { expand: ['data.payment_intent'], ...(sinceUnixMs > 0 && { created }) }
+  const refunds = everyOf((paging) =>
+    api.call('refunds.list', (stripe, limits) =>
+      stripe.refunds.list({ ...wanted, ...paging }, limits),
+    ),
+  )
+  const disputes = everyOf((paging) =>
+    api.call('disputes.list', (stripe, limits) =>
+      stripe.disputes.list({ ...wanted, ...paging }, limits),
+    ),
+  )
+  const problems: StripeProblem[] = []
+  const newer: Newer = { made: new Set(), replaced: new Set() }
+  for (const subjects of [refunds, disputes]) {
+    for await (const subject of subjects) {
+      const paid = paidOf(api, subject)
+      if (paid === undefined) continue
+      const kind =
+        subject.object === 'refund'
+          ? kindOfRefund(subject, paid, newer)
+          : kindOfDispute(subject, paid)
+      if (kind && !isDismissed(subject, paid)) problems.push(described(api, kind, subject, paid))
+    }
+  }
+  return problems.sort((one, other) => other.atUnixMs - one.atUnixMs)
+}
+
+/** What the list has shown so far: references that were paid, and ids that were paid again. */
+type Newer = { readonly made: Set<string>; readonly replaced: Set<string> }
+type Kind = StripeProblem['kind']
+
+function kindOfRefund(refund: Stripe.Refund, paid: Paid, newer: Newer): Kind | undefined {
+  const reference = referenceOf(refund)
+  if (reference === undefined) return hasFailed(refund) ? undefined : 'refund-foreign'
+  const replaces = refund.metadata?.[keys.replaces]
+  if (replaces !== undefined) newer.replaced.add(replaces)
+  const name = `${paid.intent.id} ${reference}`
+  const isMade = newer.made.has(name)
+  if (hasFailed(refund))
+    return isMade || newer.replaced.has(refund.id) ? undefined : 'refund-failed'
+  newer.made.add(name)
+  if (isMade) return 'refund-repeated'
+  return refund.status === 'succeeded' ? undefined : 'refund-pending'
+}
+
+const endedWell: readonly string[] = ['won', 'warning_closed', 'prevented']
+
+function kindOfDispute({ status }: Stripe.Dispute, { intent }: Paid): Kind | undefined {
+  const isOwed = intent.metadata[keys.voided] === 'disputed'
+  return endedWell.includes(status) && !isOwed ? undefined : 'dispute'
+}
+
+function described(api: Api, kind: Kind, subject: Subject, { purchaseId }: Paid): StripeProblem {
+  const isRefund = subject.object === 'refund'
+  const refundId = isRefund ? referenceOf(subject) : undefined
+  const reason = (isRefund && (subject.failure_reason ?? subject.pending_reason)) || subject.reason
+  const dueAt = isRefund ? undefined : subject.evidence_details.due_by
+  const amount = fromStripe(subject.amount, subject.currency, api.settings)
+  const status = String(subject.status)
+  const money = formatMoney(amount, api.settings.currencyDecimals)
+  const what = `${subject.id} of ${money} for purchase ${purchaseId}`
+  return {
+    kind,
+    id: subject.id,
+    purchaseId,
+    ...(refundId !== undefined && refundId !== VOID_REFERENCE && { refundId }),
+    amount,
+    atUnixMs: subject.created * 1000,
+    status,
+    ...(reason ? { reason } : {}),
+    ...(dueAt ? { dueAtUnixMs: dueAt * 1000 } : {}),
+    sentence: `${isRefund ? 'Refund' : 'Dispute'} ${what} ${outcomeOf(kind, status)}`,
+  }
+}
+
+function outcomeOf(kind: Kind, status: string): string {
+  switch (kind) {
+    case 'refund-pending':
+      return 'is pending at Stripe. If it stays so, check the balance of the Stripe account.'
+    case 'refund-failed':
+      return 'has failed at Stripe, so the buyer is still owed the money. Have it paid again.'
+    case 'refund-foreign':
+      return 'was made at Stripe, and not by Agora. The seller still has the money.'
+    case 'refund-repeated':
+      return 'was made twice by Stripe. The buyer has got too much.'
+    case 'dispute':
+      if (status === 'lost') return 'is lost. The seller still has the money.'
+      if (!endedWell.includes(status)) return "is open. Answer it in Stripe's Dashboard."
+      return "has ended, but the purchase was given up. Refund it in Stripe's Dashboard."
+  }
+}
+
+async function findSubject(api: Api, id: string): Promise<{ subject: Subject; paid: Paid }> {
+  const params = { expand: ['payment_intent'] }
+  const read = (): Promise<Subject> =>
+    /^d[pu]_/.test(id)
+      ? api.call('disputes.retrieve', (stripe, to) => stripe.disputes.retrieve(id, params, to))
+      : api.call('refunds.retrieve', (stripe, to) => stripe.refunds.retrieve(id, params, to))
+  const subject = /^[a-z]+_\w{1,200}$/.test(id) ? await read().catch(unlessMissing) : undefined
+  const paid = subject && paidOf(api, subject)
+  if (subject !== undefined && paid !== undefined) return { subject, paid }
+  const message = 'Stripe has no refund or dispute with this id for this marketplace'
+  throw new AppError('REFUND_NOT_FOUND', { message })
+}
+
+export async function payAgain(api: Api, id: string): Promise<void> {
+  const { subject, paid } = await findSubject(api, id)
+  const refused = (why: string): AppError =>
+    new AppError('NOT_REFUNDABLE', { message: `${id} cannot be paid again. ${why}` })
+  const reference = subject.object === 'refund' && hasFailed(subject) && referenceOf(subject)
+  if (!reference) throw refused("It is not a refund of Agora's that has failed.")
+  const isDone = (other: Stripe.Refund): boolean =>
+    referenceOf(other) === reference &&
+    (!hasFailed(other) || other.metadata?.[keys.replaces] === id)
+  if ((await refundsOf(api, paid.intent.id)).some(isDone)) return
+  if (isDismissed(subject, paid)) throw refused('It was dismissed, so it may have been paid.')
+  const wanted = { reference, amount: subject.amount, replaces: id }
+  const refusal = await createRefund(api, paid.intent, wanted)
+  if (refusal !== undefined) throw refused(refusal.message)
+}
+
+/** The mark is on the PaymentIntent, because an update of a dispute can submit it to the bank. */
+export async function dismiss(api: Api, id: string): Promise<void> {
+  const { subject, paid } = await findSubject(api, id)
+  await note(api, paid.intent.id, { [keys.dismissed(id)]: String(subject.status) })
+}
