@@ -3,6 +3,7 @@
  * command that reads the balance. So no two runs can have the same money. The operator then says
  * what the bank has done with each.
  */
+import { isDeepStrictEqual } from 'node:util'
 import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { HOUSE_SELLER } from '../../common/ids.ts'
@@ -193,7 +194,7 @@ async function markPayout(
   }
   const payee = await findPayee(seller_id, tables)
   // Otherwise the next run would pay to the same account again.
-  const isSameAccount = (payee.bank?.setAtMs ?? Infinity) <= before.made_at_ms
+  const isSameAccount = before.bank !== null && isDeepStrictEqual(payee.bank, before.bank)
   if (state === 'bounced' && isSameAccount) tables.put(payees, { ...payee, has_bounced: true })
   if (state !== 'cancelled') {
     const cause = { kind: state === 'paid' ? 'payout' : 'bounce', about: id } as const

@@ -79,7 +79,7 @@ export function orderTests(three: () => Three): void {
       )
     })
 
-    it('the seller gets the address, and the buyer follows the order to its return [U14, U15]', async () => {
+    it('the seller gets the address, and the buyer follows the order to its return [U14, U15, M9, M17]', async () => {
       const { sud, nord } = three()
       const { seller, item, copy } = await offer(500)
       const buyer = await buyerWith(copy)
@@ -99,6 +99,23 @@ export function orderTests(three: () => Three): void {
       await shows(buyer, { address, refunded: usd(2 * price), returns: [{ state: 'refunded' }] })
       expect(await nord.unitsOf(item)).toBe(3)
       expect(await seller.rating()).toMatchObject({ itemsSold: 1 })
+      const {
+        orderId: _,
+        purchaseId: __,
+        sellerName: ___,
+        ...issued
+      } = await seller.receipt(order.id)
+      expect(issued).toMatchObject({
+        total: usd(3 * price + 700),
+        creditNotes: [{ total: usd(price) }, { total: usd(price) }],
+      })
+      await eventually(async () => {
+        expect(await buyer.receipt(id)).toEqual({
+          ...{ orderId: id, purchaseId, sellerName: 'nord', soldBy: 'nord' },
+          ...issued,
+        })
+      })
+      expect(await seller.balance()).toMatchObject({ pending: usd(price + 700) })
       const kept = [
         await sud.json('evidence', 'nord', purchaseId),
         await nord.json('evidence', 'sud', purchaseId),

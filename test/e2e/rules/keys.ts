@@ -17,7 +17,9 @@ const ofOperator = {
     getOverview findAccounts getManagedAccount setStanding noteStandingTold beginAction endAction
     listActions`.split(/\s+/),
   products: `setItemHidden setSellerStanding getManagedItem listManagedItems getManagedOrder
-    listManagedOrders bookSale`.split(/\s+/),
+    listManagedOrders bookSale listBalances getLedgerSums setCommission adjustBalance advanceRun
+    listRuns listPayouts markPayout enterPayout unlockPayouts recordPartnerPayment
+    listPartnerPayments`.split(/\s+/),
 }
 
 type Client = Record<string, (request: object, options: object) => Promise<unknown>>
