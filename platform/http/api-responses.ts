@@ -9,7 +9,7 @@ import { groupBy } from '../../common/group-by.ts'
 export type ApiReply = {
   readonly description: string
   readonly schema?: ZodType
-  /** A media type that clients can ask for instead of JSON. */
+  /** A media type that clients can ask for instead of JSON. Without `schema`: the only one. */
   readonly otherType?: string
   /** Header names with their descriptions. The reply always has these headers. */
   readonly headers?: Readonly<Record<string, string>>
@@ -131,8 +131,8 @@ function replies(
   const entries = Object.entries(declared).map(
     ([status, { description, schema, otherType, headers = {} }]) => {
       const other = otherType && { [otherType]: { schema: z.string() } }
-      const content =
-        schema === undefined ? {} : { content: { 'application/json': { schema }, ...other } }
+      const types = { ...(schema && { 'application/json': { schema } }), ...other }
+      const content = schema || other ? { content: types } : {}
       const own = Object.entries(headers).map(([name, says]) => [
         name,
         { description: says, required: true, schema: { type: 'string' } },

@@ -51,6 +51,11 @@ export type ApiRequest = {
   readonly isPatient?: boolean
   /** False: it is not repeated if a group refuses it until an upgrade, which may take hours. */
   readonly waitsForUpgrade?: boolean
+  /**
+   * The answer is a file of this media type, and not JSON. Only Node has `stream`: the request then
+   * resolves when the file begins, with a Readable as its body.
+   */
+  readonly file?: { readonly type: string; readonly as: 'arraybuffer' | 'stream' }
   /** For writes. Default: a new one. */
   readonly idempotencyKey?: string | undefined
 }
@@ -188,7 +193,7 @@ export function createApiClient(options: ClientOptions): ApiClient {
 function headersOf(request: ApiRequest, token: string | undefined): Record<string, string> {
   const key = request.method === 'get' ? undefined : (request.idempotencyKey ?? newKey())
   return {
-    accept: 'application/json',
+    accept: request.file?.type ?? 'application/json',
     ...programHeaders,
     ...(token === undefined ? {} : { authorization: `Bearer ${token}` }),
     ...(key === undefined ? {} : { 'idempotency-key': key }),
@@ -208,7 +213,7 @@ type AttemptOptions = {
 async function attempt(
   http: AxiosInstance,
   server: string,
-  { method, path, body, attemptTimeoutMs = ATTEMPT_TIMEOUT_MS, lineMs }: ApiRequest,
+  { method, path, body, attemptTimeoutMs = ATTEMPT_TIMEOUT_MS, lineMs, file }: ApiRequest,
   { headers, leftMs, signal, probeIntervalMs }: AttemptOptions,
 ): Promise<AxiosResponse | ApiProblem> {
   signal?.throwIfAborted()
@@ -224,7 +229,11 @@ async function attempt(
       headers,
       timeout: Math.max(1, Math.min(attemptTimeoutMs, leftMs)) + (lineMs ?? 0),
       ...(signals.length > 0 && { signal: AbortSignal.any(signals) }),
+      ...(file && { responseType: file.as }),
     })
+    if (file && !String(response.headers['content-type']).startsWith(file.type)) {
+      response.data = await problemIn(response.data)
+    }
     return tryElsewhere.has(response.status) ? problemOf(response) : response
   } catch (cause) {
     signal?.throwIfAborted()
@@ -264,6 +273,11 @@ function watchServer(
   }
   void watch()
   return { gone: gone.signal, stop: () => stopped.abort() }
+}
+
+/** Reads what has come instead of a file. */
+async function problemIn(bytes: ArrayBuffer): Promise<unknown> {
+  return await new Response(bytes).json().catch(() => 'not JSON')
 }
 
 function decimalsIn({ headers }: AxiosResponse): number | undefined {

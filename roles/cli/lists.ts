@@ -40,7 +40,7 @@ export function pagePath(
       : 'Give the path that the list printed.'
     throw new UsageError(message)
   }
-  if (!/^\/v1\/(items|purchases|sales)(\?|$)/.test(path)) {
+  if (!/^\/v1\/(items|purchases|sales|ledger|payouts)(\?|$)/.test(path)) {
     throw new UsageError(`${path} is not the path of a page. Give the path that the list printed.`)
   }
   return path
