@@ -101,6 +101,8 @@ export const errorTable = {
   PAYMENT_DECLINED: row('failedPrecondition', 402, 'The payment was declined'),
   PURCHASE_REFUSED: row('failedPrecondition', 402, 'We cannot accept this purchase'),
   PURCHASE_ABANDONED: row('failedPrecondition', 409, 'The purchase was given up'),
+  PURCHASE_CANCELLED: row('failedPrecondition', 409, 'The purchase was cancelled'),
+  PURCHASE_EXPIRED: row('failedPrecondition', 409, 'The purchase was not paid in time'),
   NOT_REFUNDABLE: row('failedPrecondition', 409, 'This cannot be refunded'),
   UNDELIVERABLE: row('failedPrecondition', 409, 'A seller does not deliver there'),
   ORDER_NOT_OPEN: row('failedPrecondition', 409, 'These units of the order are not open'),
