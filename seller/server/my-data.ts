@@ -2,26 +2,30 @@
 import { z } from 'zod'
 import type { JsonList__Output } from '../../db-products/api.ts'
 import type { Api } from '../../platform/http/api.ts'
-import { account, fromOne, rating } from '../../roles/api/bodies.ts'
+import { account, fromOne, orNull, rating } from '../../roles/api/bodies.ts'
 import { order, shippingTerms } from '../../roles/api/orders.ts'
 import {
   addDownload,
   listPart,
   type Part,
   pagesOf,
+  type Reader,
   valuePart,
 } from '../../roles/server/accounts/download.ts'
 import { orderBody, shippingBody } from '../../roles/server/order-bodies.ts'
 import { accountBody, ratingBody } from '../../roles/server/wire.ts'
 import { catalogueItem, sale } from '../api/bodies.ts'
+import * as money from '../api/money-bodies.ts'
 import { receipt, stock, store } from '../api/store-bodies.ts'
 import { catalogueBody } from './items/catalogue.ts'
+import { balanceBody, bankBody, entryBody, legalBody, payoutBody } from './money/messages.ts'
 import type { SellerOptions } from './options.ts'
 import { saleBody } from './sales.ts'
 
 export function addMyData(api: Api, options: SellerOptions): void {
   const view = { body: accountBody, schema: account }
-  addDownload(api, options, view, { ...onlineParts(options), ...partsOfStores(options) })
+  const parts = { ...onlineParts(options), ...partsOfStores(options), ...moneyParts(options) }
+  addDownload(api, options, view, parts)
 }
 
 function onlineParts({ groups: { products }, config }: SellerOptions): Record<string, Part> {
@@ -75,5 +79,41 @@ function partsOfStores({ groups: { products } }: SellerOptions): Record<string, 
         )
       }
     }),
+  }
+}
+
+function moneyParts({ groups: { products }, config }: SellerOptions): Record<string, Part> {
+  const { currency } = config
+  const balanceOf = ({ account, soon }: Reader) =>
+    products.getBalance({ sellerId: account.id }, soon())
+  return {
+    bankAccount: valuePart(orNull(money.bankAccount), async (reader) =>
+      bankBody((await balanceOf(reader)).bank),
+    ),
+    legalDetails: valuePart(orNull(money.legalDetails), async (reader) =>
+      legalBody((await balanceOf(reader)).legal),
+    ),
+    balance: valuePart(money.balance, async (reader) =>
+      balanceBody(await balanceOf(reader), currency),
+    ),
+    ledger: listPart(money.ledgerEntry, ({ account: { id: sellerId }, soon }) =>
+      pagesOf(
+        (page) => products.listEntries({ ...page, sellerId, newestFirst: true }, soon()),
+        ({ entries }) => entries.map((one) => entryBody(one, currency)),
+      ),
+    ),
+    // With the whole account of each, because an earlier one is kept only there.
+    payouts: listPart(
+      z.object({ ...money.sellerPayout.shape, bankAccount: orNull(money.bankAccount) }),
+      ({ account, soon }) =>
+        pagesOf(
+          (page) => products.listSellerPayouts({ ...page, sellerId: account.id }, soon()),
+          ({ payouts }) =>
+            payouts.map((one) => ({
+              ...payoutBody(one, currency),
+              bankAccount: bankBody(one.bank),
+            })),
+        ),
+    ),
   }
 }

@@ -14,6 +14,8 @@ import { addBatches } from './items/batch.ts'
 import { addCatalogue } from './items/catalogue.ts'
 import { addEdits } from './items/edits.ts'
 import { addItems } from './items/operations.ts'
+import { addMoneyDetails } from './money/details.ts'
+import { addLedger } from './money/ledger.ts'
 import { addMyData } from './my-data.ts'
 import { offering } from './offering.ts'
 import type { SellerOptions } from './options.ts'
@@ -24,7 +26,10 @@ import { addStores } from './stores/operations.ts'
 
 export function addSellerOperations(bare: Api, options: SellerOptions): void {
   const api = withRestrictions(bare, options.sessions, offering)
-  addAccountOperations(api, options, { body: accountBody, schema: account })
+  const { checkPassword } = addAccountOperations(api, options, {
+    body: accountBody,
+    schema: account,
+  })
   addMyData(api, options)
   addItems(api, options)
   addBatches(api, options)
@@ -35,6 +40,8 @@ export function addSellerOperations(bare: Api, options: SellerOptions): void {
   addRefunds(api, options)
   addSellerOrders(api, options)
   addShipping(api, options)
+  addLedger(api, options)
+  addMoneyDetails(api, { ...options, checkPassword })
   addStores(api, options)
   addChanges(api, options)
   addMarketplace(api, options)

@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest'
 import { AppError } from '../../../common/errors.ts'
+import { allOf, type SomeAmounts } from '../../../common/ledger/entries.ts'
+import type { Balance__Output } from '../../../db-products/api.ts'
 import { account, type FakeGroups, fakeGroups, goodSession } from '../../testing/fake-groups.ts'
 import { accountServer, passwords } from '../../testing/role.ts'
 import type { Products } from '../groups.ts'
@@ -7,8 +9,11 @@ import type { Products } from '../groups.ts'
 const password = 'the right password'
 const passwordHash = await passwords.hash(password, '')
 
-function groupsWith(products: Partial<Products>): FakeGroups {
-  const known = { found: true, account: account(), passwordHash, answered: false }
+const balanceOf = (totals: SomeAmounts) => async () =>
+  ({ totals: allOf(totals), bank: null }) as Balance__Output
+
+function groupsWith(products: Partial<Products>, answered = false): FakeGroups {
+  const known = { found: true, account: account(), passwordHash, answered }
   return fakeGroups(
     {
       ...goodSession(),
@@ -16,7 +21,7 @@ function groupsWith(products: Partial<Products>): FakeGroups {
       recordFailedLogin: async () => ({ replayed: false }),
       askForDeletion: async () => ({ replayed: false }),
     },
-    products,
+    { getBalance: balanceOf({}), ...products },
   )
 }
 
@@ -33,4 +38,26 @@ it('does not say that nothing has happened if only the products group fails', as
   const { http } = await accountServer(groupsWith({ closeSeller }))
   const { status, data } = await http.post('/v1/me/deletion', { password })
   expect([status, data.detail]).toEqual([503, expect.stringContaining('may still take effect')])
+})
+
+it.each([
+  [{ available: 899 }, '8.99 USD is available: enter a bank account'],
+  [{ pending: 500, available: -500 }, 'for the holding time. You owe 5.00 USD'],
+  [{ inTransit: 1, paidOut: 700 }, '0.01 USD is in transit'],
+])('says what a seller with the balance %j must do first', async (totals, advice) => {
+  const groups = groupsWith({ getBalance: balanceOf(totals) })
+  const { data } = await (await accountServer(groups)).http.post('/v1/me/deletion', { password })
+  expect(data).toMatchObject({ code: 'BALANCE_OPEN', detail: expect.stringContaining(advice) })
+  expect(groups.requestsOf('askForDeletion')).toEqual([])
+})
+
+it('accepts a repeat, although a sale has come in since', async () => {
+  const products = {
+    getBalance: balanceOf({ pending: 899 }),
+    closeSeller: async () => ({ replayed: false }),
+    getOpenBusiness: async () => ({ orderIds: [12], holdsUnits: false, hasBalance: true }),
+  }
+  const { http } = await accountServer(groupsWith(products, true))
+  const { status, data } = await http.post('/v1/me/deletion', { password })
+  expect([status, data.openOrderIds]).toEqual([202, [12]])
 })

@@ -5,6 +5,8 @@
 import { z } from 'zod'
 import type { Deadline } from '../../../common/deadline.ts'
 import { AppError } from '../../../common/errors.ts'
+import { allOf } from '../../../common/ledger/entries.ts'
+import { formatMoney } from '../../../common/money.ts'
 import type { Api } from '../../../platform/http/api.ts'
 import { type DeletionBody, deletion } from '../../api/account-bodies.ts'
 import * as field from '../../api/fields.ts'
@@ -20,6 +22,7 @@ const STEP = 'deletion'
 const nothingOpen: DeletionBody = { openOrderIds: [], hasPurchasesUnderWay: false }
 
 export function addDeletion(api: Api, options: AccountOptions): void {
+  const isSeller = options.sessions.role === 'SELLER'
   api.operation(
     {
       method: 'post',
@@ -34,7 +37,7 @@ export function addDeletion(api: Api, options: AccountOptions): void {
       idempotent: true,
       body: z.strictObject({ password: field.presentPassword }),
       replies: { 202: { description: 'What the deletion waits for now', schema: deletion } },
-      problems: ['WRONG_PASSWORD'],
+      problems: isSeller ? ['WRONG_PASSWORD', 'BALANCE_OPEN'] : ['WRONG_PASSWORD'],
     },
     async (call) => {
       const { request, body, deadline } = call
@@ -43,7 +46,12 @@ export function addDeletion(api: Api, options: AccountOptions): void {
       try {
         const { accountId, replayed } = await writeWithPassword(call, options, {
           ...{ password: body.password, step: STEP, idempotency },
-          write: (proof) => options.groups.customers.askForDeletion(proof, { deadline }),
+          async write(proof, accountId) {
+            // A repeat has no hash. It gets the first answer, whatever was sold since.
+            const isNew = proof.checkedHash !== ''
+            if (isSeller && isNew) await refuseOpenBalance(accountId, options, deadline)
+            return await options.groups.customers.askForDeletion(proof, { deadline })
+          },
         })
         const open = await closeBusiness(accountId, options, deadline).catch(throwAsIndefinite)
         return { status: 202, body: open, replayed }
@@ -56,6 +64,28 @@ export function addDeletion(api: Api, options: AccountOptions): void {
       }
     },
   )
+}
+
+/** A sale may still come in between. Then the erasing waits for its money. */
+async function refuseOpenBalance(
+  sellerId: number,
+  { groups, config: { currency, currencyDecimals } }: RoleOptions,
+  deadline: Deadline,
+): Promise<void> {
+  const { totals, bank } = await groups.products.getBalance({ context: {}, sellerId }, { deadline })
+  const { pending, available, inTransit } = allOf(totals ?? {})
+  const text = (amount: number): string => formatMoney({ amount, currency }, currencyDecimals)
+  const payout = bank ? 'wait for a payout' : 'enter a bank account, and wait for a payout'
+  const open = [
+    pending !== 0 &&
+      `${text(pending)} is pending: finish your orders, and wait for the holding time.`,
+    available > 0 && `${text(available)} is available: ${payout}.`,
+    available < 0 && `You owe ${text(-available)}: ask the marketplace how to settle it.`,
+    inTransit !== 0 && `${text(inTransit)} is in transit: wait until that payout is paid.`,
+  ].filter(Boolean)
+  if (open.length === 0) return
+  const message = `Your account still has a balance, so nothing was deleted. ${open.join(' ')}`
+  throw new AppError('BALANCE_OPEN', { message })
 }
 
 /** Takes a seller's items off sale, and returns what is still open. */

@@ -25,7 +25,7 @@ import { keyOf } from '../writes.ts'
 import { addDeletion } from './deletion.ts'
 import { addEmailOperations } from './email-operations.ts'
 import { addLinkOperations } from './link-operations.ts'
-import { type Checked, createPasswordCheck } from './password-check.ts'
+import { type AccountOptions, type Checked, createPasswordCheck } from './password-check.ts'
 import { addSessionOperations, tag } from './session-operations.ts'
 
 /** How a role shows its accounts. */
@@ -62,7 +62,12 @@ const loginRequest = z.strictObject({
 const DAY_SECONDS = 86_400
 const STAY_SECONDS = 30 * DAY_SECONDS
 
-export function addAccountOperations(api: Api, options: RoleOptions, view: AccountView): void {
+/** Other operations that need the password must use the check that it returns. */
+export function addAccountOperations(
+  api: Api,
+  options: RoleOptions,
+  view: AccountView,
+): Pick<AccountOptions, 'checkPassword'> {
   const {
     groups: { customers },
     sessions,
@@ -152,6 +157,7 @@ export function addAccountOperations(api: Api, options: RoleOptions, view: Accou
   addEmailOperations(api, { ...options, checkPassword })
   addLinkOperations(api, options)
   addDeletion(api, { ...options, checkPassword })
+  return { checkPassword }
 }
 
 const tooManyAccounts = 'Too many attempts to create accounts from this address'

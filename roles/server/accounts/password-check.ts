@@ -102,7 +102,7 @@ type ProvenWrite<Reply> = {
   readonly step: string
   /** Default: the key of the request, among those of the account. */
   readonly idempotency?: Idempotency
-  readonly write: (proof: Proof) => Promise<Reply>
+  readonly write: (proof: Proof, accountId: number) => Promise<Reply>
 }
 
 /** Checks the session and the password, and then writes. WRONG_PASSWORD, RATE_LIMITED. */
@@ -118,7 +118,9 @@ export async function writeWithPassword<Reply>(
   const checked = await checkPassword(call, { username: account.username, password, requestId })
   if (checked === undefined) throw new AppError('WRONG_PASSWORD')
   const proof = { role: sessions.role, tokenHash, checkedHash: checked.checkedHash }
-  const reply = await writeOnce(idempotency, step, (context) => write({ ...proof, context }))
+  const reply = await writeOnce(idempotency, step, (context) =>
+    write({ ...proof, context }, account.id),
+  )
   return { ...reply, accountId: account.id }
 }
 

@@ -67,18 +67,14 @@ export const newLegalDetails = z.strictObject({
   taxId: typedIfAny(legalLimits.taxId, 'GB123456789'),
   taxPercent: z
     .number({ error: 'must be a number' })
-    .refine(...field.without(percentProblem))
+    .refine((rate) => parsePercent(String(rate)) !== undefined, {
+      error: 'must be from 0 to 100, with at most four decimals',
+    })
     .meta({
       description: 'The rate that your prices and postage include. At most four decimals.',
       ...{ minimum: 0, maximum: 100, examples: [20] },
     }),
 })
-
-function percentProblem(text: string): string | undefined {
-  return parsePercent(text) === undefined
-    ? 'must be from 0 to 100, with at most four decimals'
-    : undefined
-}
 
 export function legalMessage({
   taxPercent,
@@ -99,3 +95,15 @@ export const month = z
   .string(field.notText)
   .refine(...field.without(monthProblem))
   .meta({ pattern: monthPattern.source, description: 'In UTC.', examples: ['2026-03'] })
+
+const DAYS_MAX = 366
+const DAYS = 30
+const notDays = { error: `must be an integer from 1 to ${DAYS_MAX}` }
+
+export const days = z
+  .string({ error: 'must be given once' })
+  .regex(/^[1-9]\d{0,2}$/, notDays)
+  .transform(Number)
+  .refine((count) => count <= DAYS_MAX, notDays)
+  .meta({ type: 'integer', minimum: 1, maximum: DAYS_MAX, default: DAYS })
+  .default(DAYS)
