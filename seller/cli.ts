@@ -5,6 +5,7 @@ import { addAccountCommands } from '../roles/cli/accounts.ts'
 import { addCategoriesCommand, learnCategories } from '../roles/cli/categories.ts'
 import { addNextCommand } from '../roles/cli/lists.ts'
 import { inSession } from '../roles/cli/orders/commands.ts'
+import type { PrintPage } from '../roles/cli/output.ts'
 import { commandsOf } from '../roles/cli/program.ts'
 import { type CliDefinition, type CliEnvironment, runCommandLine } from '../roles/cli/run.ts'
 import { createSellerClient, type SellerClient } from './api.ts'
@@ -17,6 +18,9 @@ import { addPictureCommands } from './cli/items/pictures.ts'
 import { addPutCommand, addVariantCommand } from './cli/items/put.ts'
 import { addShowCommands, printItems } from './cli/items/show.ts'
 import { addStockCommands } from './cli/items/stock.ts'
+import { addBalanceCommand } from './cli/money/balance.ts'
+import { addBankCommand, addLegalCommand } from './cli/money/details.ts'
+import { addLedgerCommands, printEntries, printPayouts } from './cli/money/lists.ts'
 import { addOrdersCommand } from './cli/orders.ts'
 import { addRefundCommand, addSalesCommands, printSales } from './cli/sales.ts'
 import { addShippingCommand } from './cli/shipping.ts'
@@ -58,15 +62,24 @@ function addCommands(program: Command, context: () => Context): void {
   program.commandsGroup('Orders:')
   addOrdersCommand(program, inSession(context))
   addShippingCommand(program, context)
+  program.commandsGroup('Money:')
+  addBalanceCommand(program, context)
+  addLedgerCommands(program, context)
+  addBankCommand(program, context)
+  addLegalCommand(program, context)
   program.commandsGroup('Your shop:')
   addShowCommands(program, context)
   addCategoriesCommand(program, context)
   addAboutCommand(program, context)
   addSalesCommands(program, context)
-  addNextCommand(program, context, (path) =>
-    path.startsWith('/v1/sales') ? printSales : printItems,
-  )
+  addNextCommand(program, context, printerOf)
   addRefundCommand(program, context)
   addStoresCommand(program, context)
   addWatchCommand(program, context)
+}
+
+function printerOf(path: string): PrintPage<never> {
+  if (path.startsWith('/v1/ledger')) return printEntries
+  if (path.startsWith('/v1/payouts')) return printPayouts
+  return path.startsWith('/v1/sales') ? printSales : printItems
 }
