@@ -14,6 +14,7 @@ import { reportFailure } from '../roles/cli/failures.ts'
 import { say } from '../roles/cli/output.ts'
 import { generatedItem } from './generated.ts'
 import { demoPassword, type DemoSeller, demoSellers } from './items.ts'
+import { setLegalDetails } from './legal-details.ts'
 import { setTerms } from './shipping.ts'
 import { stock } from './stock.ts'
 
@@ -56,6 +57,7 @@ export async function seed(
       const currencyDecimals = client.currencyDecimals ?? standardDecimals(currency)
       const added = await stock(client, seller.offers, { currency, currencyDecimals, withPictures })
       await setTerms(client, seller.username, { currency, currencyDecimals })
+      await setLegalDetails(client, seller)
       await client.logout()
       return added
     } finally {
