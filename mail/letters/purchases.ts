@@ -33,6 +33,10 @@ async function purchaseOf(purchaseId: string, occasion: Occasion): Promise<Purch
   return purchase
 }
 
+/** Agora does not see a card that is entered on the provider's page. */
+const cardOf = ({ cardLast4 }: Purchase__Output): string =>
+  cardLast4 ? `your card ending in ${cardLast4}` : 'your card'
+
 export async function purchaseMail(occasion: Occasion): Promise<Content> {
   const purchase = await purchaseOf(occasion.mail.about, occasion)
   const total = amountText(moneyOf(purchase.total), occasion)
@@ -44,12 +48,12 @@ export async function purchaseMail(occasion: Occasion): Promise<Content> {
     subject: `Your purchase: ${summaryOf(purchase.lines)}`,
     heading: 'Thank you for your purchase',
     blocks: [
-      says(`We have charged ${total} to your card ending in ${purchase.cardLast4}.`),
+      says(`We have charged ${total} to ${cardOf(purchase)}.`),
       ...parcels,
       { kind: 'rows', rows: [{ label: 'Total', value: total, isTotal: true }] },
       ...pickups,
     ],
-    link: { label: 'See your purchase', path: purchasePath(purchase.id) },
+    link: { label: 'See your purchase and its receipts', path: purchasePath(purchase.id) },
   }
 }
 
@@ -102,7 +106,7 @@ export async function refundMail(occasion: Occasion): Promise<Content> {
     subject: `Your refund of ${total}`,
     heading: 'You get your money back',
     blocks: [
-      says(`We have refunded ${total} to your card ending in ${purchase.cardLast4}.`),
+      says(`We have refunded ${total} to ${cardOf(purchase)}.`),
       { kind: 'rows', rows },
       ...quotes('The reason', refund.reason),
     ],

@@ -24,7 +24,7 @@ Sold by Sam’s Lights
 
 Total: 184.60 USD
 
-See your purchase:
+See your purchase and its receipts:
 https://shop.example/purchases/p1
 
 Lamp Market
