@@ -7,7 +7,7 @@ import { serverInUse, settings } from '../kit/market.ts'
 import { saveFile } from '../kit/save-file.ts'
 import { counted } from '../kit/words.ts'
 import { loadOwnItems } from './import/run.ts'
-import { loadFormats } from './load-formats.ts'
+import { loadFormats } from './later.tsx'
 
 async function download(): Promise<void> {
   const { exportParts } = await loadFormats()

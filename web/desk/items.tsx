@@ -15,7 +15,7 @@ import { Picture, Votes } from '../kit/picture.tsx'
 import { abridged, isolated } from '../kit/words.ts'
 import { InPlace } from './in-place.tsx'
 import { HiddenReason } from './item/hidden.tsx'
-import { Rating } from './overview.tsx'
+import { Overview } from './overview.tsx'
 import { shrink } from '../kit/shrink.ts'
 import { PictureInput } from './pictures.tsx'
 import { LatestSales } from './sales.tsx'
@@ -44,7 +44,7 @@ export function ItemsPage() {
           </a>
         )}
       </Heading>
-      <Rating />
+      <Overview />
       <div class="row">
         <Choice
           label="Which items"

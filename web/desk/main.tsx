@@ -1,5 +1,5 @@
 /** The seller's desk. A new page needs a line in `pages`; with `link`, it is in the header, too. */
-import { FileUp, Globe, Package, ReceiptText, Store, Truck } from 'lucide-preact'
+import { FileUp, Globe, Package, ReceiptText, Store, Truck, Wallet } from 'lucide-preact'
 import { AccountMenu, NeedsAccount } from '../kit/account.tsx'
 import { accountPages } from '../kit/account/pages.tsx'
 import { StandingBanner } from '../kit/account/standing.tsx'
@@ -9,6 +9,7 @@ import { ImportPage, useDroppedFiles } from './import/page.tsx'
 import { EditItemPage } from './item/edit-page.tsx'
 import { NewItemPage } from './item/new-page.tsx'
 import { ItemsPage } from './items.tsx'
+import { moneyPage } from './later.tsx'
 import { waitingCount } from './orders/inbox.ts'
 import { OrdersPage } from './orders/list-page.tsx'
 import { OrderOfPurchasePage, OrderPage } from './orders/order-page.tsx'
@@ -38,12 +39,19 @@ const pages: readonly SitePage[] = [
   { path: '/orders', page: forSellers(OrdersPage) },
   { path: '/orders/:id', page: forSellers(OrderPage) },
   { path: '/orders/:id/slip', page: forSellers(SlipPage) },
+  { path: '/orders/:id/receipt', page: forSellers(moneyPage('OrderReceiptPage')) },
   { path: '/slips', page: forSellers(AllSlipsPage) },
   { path: '/items', page: forSellers(ItemsPage), link: { text: 'Items', icon: Package } },
   { path: '/items/new', page: forSellers(NewItemPage) },
   { path: '/items/:id', page: forSellers(EditItemPage) },
   { path: '/sales', page: forSellers(SalesPage), link: { text: 'Sales', icon: ReceiptText } },
   { path: '/sales/order', page: forSellers(OrderOfPurchasePage) },
+  {
+    path: '/balance',
+    page: forSellers(moneyPage('BalancePage')),
+    link: { text: 'Money', icon: Wallet },
+  },
+  { path: '/balance/details', page: forSellers(moneyPage('DetailsPage')) },
   { path: '/shipping', page: forSellers(ShippingPage), link: { text: 'Shipping', icon: Globe } },
   { path: '/stores', page: forSellers(StoresPage), link: { text: 'Stores', icon: Store } },
   { path: '/import', page: forSellers(ImportPage), link: { text: 'Import', icon: FileUp } },

@@ -1,11 +1,14 @@
-/** The seller's rating, and whether the desk still hears of changes. */
+/** The seller's money and rating, and whether the desk still hears of changes. */
 import { Badge } from '../kit/components.tsx'
 import { useLoad } from '../kit/loading.tsx'
+import { moneyText } from '../kit/market.ts'
 import { shareUp } from '../kit/picture.tsx'
+import { owedOf, useBalance } from './money/summary.tsx'
 import { isLive, news, seller, session } from './seller.ts'
 
-export function Rating() {
+export function Overview() {
   const { value } = useLoad(String(news.rating.value), () => session.call(() => seller.rating()))
+  const balance = useBalance().value
   const figures = [
     ['Sold online', value?.itemsSold.toLocaleString()],
     ['Votes', value && (value.up + value.down).toLocaleString()],
@@ -13,6 +16,12 @@ export function Rating() {
   ]
   return (
     <dl class="figures">
+      <div class="card">
+        <dt>
+          <a href="/balance">Your balance</a>
+        </dt>
+        <dd class="figure">{balance ? moneyText({ amount: owedOf(balance) }) : '–'}</dd>
+      </div>
       {figures.map(([name, figure]) => (
         <div key={name} class="card">
           <dt class="muted">{name}</dt>

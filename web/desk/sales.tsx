@@ -8,7 +8,7 @@ import { Loaded, Paged, useLoad } from '../kit/loading.tsx'
 import { moneyText } from '../kit/market.ts'
 import { isolated, timeText } from '../kit/words.ts'
 import { canHaveOrder } from './orders/order-page.tsx'
-import { LiveBadge, Rating } from './overview.tsx'
+import { LiveBadge, Overview } from './overview.tsx'
 import { RefundDialog } from './refund.tsx'
 import { news, seller, session } from './seller.ts'
 import { CounterSales } from './stores/counter-sales.tsx'
@@ -25,7 +25,7 @@ export function SalesPage() {
       <Heading title="Your sales">
         <LiveBadge />
       </Heading>
-      <Rating />
+      <Overview />
       <CounterSales />
       {refunding && <RefundDialog sale={refunding} onClose={() => setRefunding(undefined)} />}
       <Paged from={sales} nextPage={(next) => session.call(() => seller.nextPage<SaleBody>(next))}>

@@ -114,9 +114,7 @@ export function DayChart({ caption, reading, dates, series }: Props) {
   const [pointed, setPointed] = useState<number>()
   useEffect(() => {
     const element = frame.current as HTMLDivElement
-    const values = series.map(({ amounts }) =>
-      amounts.map((amount) => Math.sign(amount) * Number(amountText(Math.abs(amount)))),
-    )
+    const values = series.map(({ amounts }) => amounts.map((amount) => Number(amountText(amount))))
     const plot = new UPlot(
       optionsFor({ dates, series }, element.clientWidth, setPointed),
       [dates.map((_, at) => at), ...values],

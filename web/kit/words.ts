@@ -22,6 +22,10 @@ export function priceText(money: Money, decimals: number | undefined): string {
   return format.format(formatAmount(amount, digits) as `${number}`)
 }
 
+/** `8.875 %`, in one piece. */
+export const percentText = (percent: number): string =>
+  `${percent.toLocaleString(undefined, { maximumFractionDigits: 4 })}\u00a0%`
+
 const dateAndTime = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'short' })
 
 /** `at`: as in ISO 8601, or in Unix milliseconds. */

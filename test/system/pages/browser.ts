@@ -141,3 +141,11 @@ export async function look(page: Page, name: string): Promise<void> {
     expect.soft(await page.evaluate(tooWide), `${where} is too wide`).toBe(false)
   }
 }
+
+/** How many sheets the page prints on. With SCREENSHOTS, it saves them under the page's title. */
+export async function sheetsOf(page: Page, format: 'A4' | 'Letter'): Promise<number | undefined> {
+  const folder = process.env.SCREENSHOTS
+  const saved = folder && { path: join(folder, `${await page.title()} ${format}.pdf`) }
+  const pdf = await page.pdf({ format, ...saved })
+  return pdf.toString('latin1').match(/\/Type \/Page\b/g)?.length
+}

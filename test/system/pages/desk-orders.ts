@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import type { Address } from '../../../common/orders/address.ts'
 import { lamp, usd } from '../../../demo/people.ts'
 import { buyCart, newBuyer, newSeller } from '../../e2e/people.ts'
-import { follow, logIn, look, press, see, seeLater, type Visit } from './browser.ts'
+import { follow, logIn, look, press, see, seeLater, sheetsOf, type Visit } from './browser.ts'
 import { newUsername } from './shopping.ts'
 
 const layla = { name: 'ليلى <b>حداد</b>', line1: '٧ شارع النيل', city: 'القاهرة', country: 'EG' }
@@ -21,11 +21,6 @@ const cardOf = (page: Page, id: number): Locator =>
 
 const pressIn = (part: Locator, name: string): Promise<void> =>
   part.getByRole('button', { name, exact: true }).click()
-
-async function sheetsOf(page: Page, format: 'A4' | 'Letter'): Promise<number | undefined> {
-  const pdf = await page.pdf({ format })
-  return pdf.toString('latin1').match(/\/Type \/Page\b/g)?.length
-}
 
 export function deskOrderTests(visit: () => Visit): void {
   /** A smock costs $20, a beret $8. The postage is $5, and $1 for each further unit. */
@@ -56,7 +51,7 @@ export function deskOrderTests(visit: () => Visit): void {
 
   it('new orders appear, are printed, and are shipped as the seller saw them [J9, J11]', async () => {
     const { page, seller, buyer, smock, order } = await openDesk()
-    await see(page, 'Nothing to ship')
+    await see(page, 'No orders yet')
     const [first, second] = [await order(layla), await order(anna)]
     await page.getByRole('link', { name: 'Orders 2' }).waitFor()
     await see(page, layla.name)

@@ -7,7 +7,7 @@ import {
   type ReadOptions,
 } from '../../../seller/import/read/catalogue.ts'
 import { settings } from '../../kit/market.ts'
-import { loadFormats } from '../load-formats.ts'
+import { loadFormats } from '../later.tsx'
 
 /** What the seller can say about how a file is read. */
 export type Reading = Pick<ReadOptions, 'map' | 'sheet' | 'decimalMark'>

@@ -9,15 +9,19 @@ import { Loaded, useLoad } from '../../kit/loading.tsx'
 import { news, seller, session } from '../seller.ts'
 
 async function progress() {
-  const [items, orders, terms] = await Promise.all([
+  const [items, orders, terms, bank, legal] = await Promise.all([
     seller.listItems({ availability: 'all', limit: 1 }),
     seller.listOrders({ limit: 1 }),
     seller.shipping(),
+    seller.bankAccount(),
+    seller.legalDetails(),
   ])
   return {
     hasItems: items.items.length > 0,
     hasOrders: orders.items.length > 0,
     hasTerms: !isAnywhereForFree(terms.zones) || terms.pickup.length > 0,
+    hasBank: bank !== null,
+    hasLegal: legal !== null,
   }
 }
 
@@ -28,8 +32,8 @@ export function NothingToShip() {
   const steps = useLoad(String(news.items.value), () => session.call(progress))
   return (
     <Loaded from={steps}>
-      {({ hasItems, hasOrders, hasTerms }) =>
-        hasOrders || (hasItems && hasTerms) ? (
+      {({ hasItems, hasOrders, hasTerms, hasBank, hasLegal }) =>
+        hasOrders || (hasItems && hasTerms && hasBank && hasLegal) ? (
           <Empty icon={PackageCheck} title="Nothing to ship">
             <p>A new order shows up here the moment it is paid.</p>
           </Empty>
@@ -55,8 +59,28 @@ export function NothingToShip() {
               <Step isDone={hasTerms} title="Say where you ship, and for how much">
                 {!hasTerms && <p class="muted">Until then, you ship anywhere for free.</p>}
                 <div class="row">
-                  <a class={`button ${hasItems ? 'primary' : ''}`} href="/shipping">
+                  <a class={`button ${hasItems && !hasTerms ? 'primary' : ''}`} href="/shipping">
                     Set shipping terms
+                  </a>
+                </div>
+              </Step>
+              <Step isDone={hasLegal} title="Say who sells, and at which tax rate">
+                {!hasLegal && (
+                  <p class="muted">
+                    Receipts keep the details of their sale, so do this before the first.
+                  </p>
+                )}
+                <div class="row">
+                  <a class="button" href="/balance/details">
+                    Enter legal details
+                  </a>
+                </div>
+              </Step>
+              <Step isDone={hasBank} title="Say where your money goes">
+                {!hasBank && <p class="muted">Until then, the marketplace keeps it for you.</p>}
+                <div class="row">
+                  <a class="button" href="/balance/details">
+                    Enter a bank account
                   </a>
                 </div>
               </Step>

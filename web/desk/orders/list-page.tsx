@@ -11,6 +11,7 @@ import { Loaded } from '../../kit/loading.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { OrderBadges, unitsText } from '../../kit/orders.tsx'
 import { isolated, timeText } from '../../kit/words.ts'
+import { BalanceLink, Obstacle, useBalance } from '../money/summary.tsx'
 import { LiveBadge } from '../overview.tsx'
 import { news, seller } from '../seller.ts'
 import { LiveList } from '../stores/live-list.tsx'
@@ -29,11 +30,15 @@ const tabs = [
 export function OrdersPage() {
   const { query, route } = useLocation()
   const [tab] = tabs.find(([state]) => state === query.state) ?? tabs[0]
+  const balance = useBalance().value
   const canPrint = inbox().value?.orders.some((order) => toPack(order).length > 0)
   return (
     <>
       <Heading title="Your orders">
-        <LiveBadge />
+        <div class="row">
+          {balance && <BalanceLink balance={balance} />}
+          <LiveBadge />
+        </div>
       </Heading>
       <div class="row spread">
         <Choice
@@ -49,6 +54,9 @@ export function OrdersPage() {
         )}
       </div>
       <Warnings />
+      {balance && balance.available.amount > 0 && balance.payoutObstacle !== 'suspended' && (
+        <Obstacle balance={balance} />
+      )}
       {tab === 'open' ? <ToShip /> : <Ended key={tab} state={tab} />}
     </>
   )

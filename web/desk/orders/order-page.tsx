@@ -51,7 +51,7 @@ export function OrderPage({ id }: IdProps) {
   )
 }
 
-function Amounts({ order: { total, postage, refunded } }: { readonly order: OrderBody }) {
+function Amounts({ order: { id, total, postage, refunded } }: { readonly order: OrderBody }) {
   const amounts = [
     ['Goods', total.amount - postage.amount],
     ['Postage', postage.amount],
@@ -69,6 +69,9 @@ function Amounts({ order: { total, postage, refunded } }: { readonly order: Orde
           </div>
         ))}
       </dl>
+      <a class="button" href={`/orders/${id}/receipt`}>
+        <ReceiptText size={18} /> Receipt
+      </a>
     </section>
   )
 }

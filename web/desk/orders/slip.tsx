@@ -5,6 +5,7 @@ import { brand } from '../../kit/brand/brand.tsx'
 import { unitsText } from '../../kit/orders.tsx'
 import { counted } from '../../kit/words.ts'
 import { Destination } from './facts.tsx'
+import '../../kit/paper.css'
 import './slip.css'
 
 export type Sender = { readonly name: string; readonly address: string }
@@ -23,7 +24,7 @@ export function Slip({ order, sender, units, after }: Props) {
   const { id, placedAt, contact, shippingMethod } = order
   const total = units.reduce((sum, { quantity }) => sum + quantity, 0)
   return (
-    <article class="slip" aria-label={`Packing slip of order ${id}`}>
+    <article class="paper slip" aria-label={`Packing slip of order ${id}`}>
       <div class="slip-head">
         <bdi>{sender.name}</bdi>
         <h2>Packing slip</h2>

@@ -10,7 +10,7 @@ import { Heading, toast, toastProblem } from '../frame.tsx'
 import { Loaded, useAction, useLoad } from '../loading.tsx'
 import { saveFile } from '../save-file.ts'
 import type { Session } from '../session.ts'
-import { timeText } from '../words.ts'
+import { hasCode, timeText } from '../words.ts'
 import { PasswordDialog, Section } from './parts.tsx'
 
 type Props = { readonly session: Session }
@@ -46,14 +46,17 @@ export type OwnOrders = Pick<ReturnType<typeof orderMethods>, 'listOrders'> & {
 
 const effects = {
   buyer: {
+    waits: 'It waits until your open orders have ended.',
     atOnce: 'You can no longer buy anything.',
     erased: 'Your names, e-mail address, delivery addresses, cart and what you have written.',
     kept: 'The items and amounts of your purchases and refunds, without your name.',
   },
   seller: {
+    waits: 'Your balance must be zero, and it waits until your open orders have ended.',
     atOnce: 'All your items go off sale.',
-    erased: 'Your names, e-mail address, the names of your stores, and your notes on orders.',
-    kept: 'Your sales and refunds, and the texts and pictures of your items, without your name.',
+    erased:
+      'Your names, e-mail address, bank account, the names of your stores, and your notes on orders.',
+    kept: 'Your sales, refunds and payouts, and the texts and pictures of your items, without your name. Your buyers’ receipts keep your legal details.',
   },
 }
 
@@ -66,7 +69,7 @@ export function DeletionSection({ session, onGone }: DeletionProps) {
   const [isOpen, setOpen] = useState(false)
   // After an unknown outcome the account may be gone. Only the same key gets the answer then.
   const [idempotencyKey] = useState(newKey)
-  const { atOnce, erased, kept } = effects[session.role]
+  const { waits, atOnce, erased, kept } = effects[session.role]
   async function remove(password: string): Promise<void> {
     const waiting = await session.call(() =>
       session.client.deleteAccount({ password }, { idempotencyKey }),
@@ -80,7 +83,7 @@ export function DeletionSection({ session, onGone }: DeletionProps) {
   return (
     <Section
       title="Delete your account"
-      note="This is final. It waits until your open orders have ended."
+      note={`This is final. ${waits}`}
       action={
         <Button look="danger" onClick={() => setOpen(true)}>
           Delete account
@@ -94,7 +97,12 @@ export function DeletionSection({ session, onGone }: DeletionProps) {
           deed="Delete my account"
           isDangerous
           work={remove}
-          after={() => <Tick label="I know that nobody can undo this" name="isSure" required />}
+          after={(error) => (
+            <>
+              <Tick label="I know that nobody can undo this" name="isSure" required />
+              {hasCode(error, 'BALANCE_OPEN') && <a href="/balance">See your money</a>}
+            </>
+          )}
           onClose={() => setOpen(false)}
         >
           {() => (
@@ -135,7 +143,7 @@ export function WaitingSection({ session, orders }: Props & { readonly orders: O
       <Loaded from={loading}>
         {({ open, hasMore }) =>
           open.length === 0 ? (
-            <p>No order is open. It only waits for payments and refunds that are under way.</p>
+            <p>No order is open. It only waits for money that is under way.</p>
           ) : (
             <ul class="lines">
               {open.map((order) => (

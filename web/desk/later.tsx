@@ -1,0 +1,31 @@
+/**
+ * The parts that the desk's first load leaves out, because their libraries are large. They come
+ * right after the login, while the server of this page is still there.
+ */
+import type { SitePage } from '../kit/frame.tsx'
+import { Loaded, useLoad } from '../kit/loading.tsx'
+import { session } from './seller.ts'
+
+function fetchedEarly<Part>(fetchPart: () => Promise<Part>): () => Promise<Part> {
+  const load = (): Promise<Part> =>
+    fetchPart().catch((cause) => {
+      throw new Error('A part of this page has not arrived. Reload it.', { cause })
+    })
+  // Whatever needs the part reports a failure.
+  session.holder.subscribe((holder) => holder && void load().catch(() => undefined))
+  return load
+}
+
+export const loadFormats = fetchedEarly(() => import('./formats.ts'))
+
+const loadMoneyPages = fetchedEarly(() => import('./money/pages.tsx'))
+
+export function moneyPage(
+  name: keyof Awaited<ReturnType<typeof loadMoneyPages>>,
+): SitePage['page'] {
+  return function MoneyPage({ id }) {
+    return (
+      <Loaded from={useLoad('', loadMoneyPages)}>{({ [name]: Page }) => <Page id={id} />}</Loaded>
+    )
+  }
+}

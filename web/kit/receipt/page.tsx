@@ -1,0 +1,81 @@
+/** The page that prints the receipt of an order, in the shop, at the desk and in the office. */
+import { Printer, ReceiptText } from 'lucide-preact'
+import type { ComponentChildren } from 'preact'
+import { ApiProblem, isTooOld } from '../../../roles/api/api-problem.ts'
+import type { OrderReceiptBody } from '../../../roles/api/receipts.ts'
+import { Button, Empty, Notice } from '../components.tsx'
+import { Heading, NotFound } from '../frame.tsx'
+import { Loaded, type Loading, useLoad } from '../loading.tsx'
+import { counted, hasCode } from '../words.ts'
+import { Sheets } from './sheets.tsx'
+
+type Props = {
+  /** Of the order, as it stands in the address. */
+  readonly id: string
+  readonly load: (orderId: number) => Promise<OrderReceiptBody>
+  readonly back: { readonly href: string; readonly text: string }
+  /** Follows the note that the seller had given no legal details. */
+  readonly withoutIssuer?: ComponentChildren
+}
+
+export function ReceiptPage(props: Props) {
+  return /^[1-9]\d{0,14}$/.test(props.id) ? <OfOrder key={props.id} {...props} /> : <NotFound />
+}
+
+function OfOrder({ id, load, back, withoutIssuer }: Props) {
+  const loading = useLoad(id, () => load(Number(id)))
+  const receipt = loading.value
+  if (hasCode(loading.error, 'ORDER_NOT_FOUND')) return <NotFound />
+  return (
+    <>
+      <div class="stack unprinted receipts">
+        <Heading title={`Receipt of order ${id}`}>
+          <div class="row">
+            <a href={back.href}>{back.text}</a>
+            {receipt && (
+              <Button look="primary" icon={Printer} onClick={() => print()}>
+                Print
+              </Button>
+            )}
+          </div>
+        </Heading>
+        {receipt === undefined && <Missing loading={loading} />}
+        {receipt?.issuer === null && (
+          <Notice tone="plain">
+            This receipt has no address and no tax, because the seller had given no legal details at
+            the time of the sale. {withoutIssuer}
+          </Notice>
+        )}
+        {receipt && receipt.creditNotes.length > 0 && (
+          <p class="muted">
+            It is followed by {counted(receipt.creditNotes.length, 'credit note')} for what was
+            refunded.
+          </p>
+        )}
+      </div>
+      {receipt && <Sheets receipt={receipt} />}
+    </>
+  )
+}
+
+function Missing({ loading }: { readonly loading: Loading<OrderReceiptBody> }) {
+  const { error, reload } = loading
+  const why = error instanceof ApiProblem ? error.detail : ''
+  if (hasCode(error, 'RECEIPT_NOT_FOUND')) {
+    return (
+      <Empty icon={ReceiptText} title="This order has no receipt">
+        <p>{why}</p>
+      </Empty>
+    )
+  }
+  if (hasCode(error, 'PARTNER_UNAVAILABLE') || isTooOld(error)) {
+    return (
+      <Notice tone="warning" action={<Button onClick={reload}>Try again</Button>}>
+        {isTooOld(error)
+          ? 'The marketplace is being upgraded, and shows receipts after that.'
+          : why}
+      </Notice>
+    )
+  }
+  return <Loaded from={loading}>{() => null}</Loaded>
+}
