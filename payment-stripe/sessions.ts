@@ -20,9 +20,12 @@ export type Checkout = {
   readonly checkoutId: string
 }
 
+/** `fingerprint` is the same for all payments with one card number. */
+export type HostedCharge = Charged & { readonly fingerprint?: string }
+
 /** `authorizationId` is that of the PaymentIntent. UNKNOWN: this account has no such checkout. */
 export type HostedResult =
-  | Exclude<PaymentResult, { readonly status: 'DECLINED' }>
+  | (Exclude<PaymentResult, { readonly status: 'DECLINED' }> & { readonly charged?: HostedCharge })
   /** Without `url`, the buyer has left the page, and the bank has not answered yet. */
   | { readonly status: 'UNPAID'; readonly url?: string }
 
@@ -81,14 +84,16 @@ export function resultOfIntent(
   }
 }
 
-function chargedIn(intent: Stripe.PaymentIntent, ours: Currency): Charged {
+function chargedIn(intent: Stripe.PaymentIntent, ours: Currency): HostedCharge {
   const charge = expanded(intent.latest_charge)
+  const card = charge?.payment_method_details?.card
   const isCaptured = intent.status === 'succeeded'
   // Stripe may count a released hold as refunded.
   const refunded = isCaptured ? (charge?.amount_refunded ?? 0) : 0
   return {
     amount: fromStripe(isCaptured ? intent.amount_received : intent.amount, intent.currency, ours),
-    last4: charge?.payment_method_details?.card?.last4 ?? '',
+    last4: card?.last4 ?? '',
+    ...(card?.fingerprint ? { fingerprint: card.fingerprint } : {}),
     ...(refunded > 0 && { refunded: fromStripe(refunded, intent.currency, ours).amount }),
   }
 }

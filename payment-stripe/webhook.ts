@@ -16,18 +16,22 @@ export type Webhook = {
   readonly signature: string | undefined
 }
 
+export type Hint = {
+  /** The id of the purchase whose payment may have changed. */
+  readonly reference: string
+  /** Only events about a Checkout Session have it. */
+  readonly checkoutId?: string
+}
+
 /** An older signature is refused. Stripe signs each delivery anew. */
 const TOLERANCE_SECONDS = 300
 
-/**
- * The id of the purchase whose payment may have changed. Undefined: the event is about something
- * else. Rejects with INVALID_ARGUMENT unless Stripe has signed it.
- */
+/** Undefined: it is about no payment of ours. Rejects with INVALID_ARGUMENT unless it is signed. */
 export async function readWebhook(
   { body, signature = '' }: Webhook,
   settings: StripeSettings,
   nowUnixMs = Date.now(),
-): Promise<string | undefined> {
+): Promise<Hint | undefined> {
   const secret = settings.webhookSecret
   if (secret === undefined) throw refused('This marketplace takes no webhooks of Stripe')
   const { webhooks } = await loadSdk()
@@ -41,8 +45,10 @@ export async function readWebhook(
   }
   const { object } = event.data
   if (!('object' in object)) return undefined
-  const isPayment = object.object === 'checkout.session' || object.object === 'payment_intent'
-  return isPayment ? purchaseOf(object, settings) : undefined
+  if (object.object !== 'checkout.session' && object.object !== 'payment_intent') return undefined
+  const reference = purchaseOf(object, settings)
+  if (reference === undefined) return undefined
+  return { reference, ...(object.object === 'checkout.session' && { checkoutId: object.id }) }
 }
 
 const refused = (message: string): AppError => new AppError('INVALID_ARGUMENT', { message })
