@@ -8,10 +8,10 @@ import { Heading } from '../../kit/frame.tsx'
 import { Loaded, useLoad } from '../../kit/loading.tsx'
 import { moneyText, settings } from '../../kit/market.ts'
 import { BalanceFigures } from '../../kit/money/balance.tsx'
+import { Statement } from '../../kit/money/statement.tsx'
 import { counted, percentText } from '../../kit/words.ts'
 import { seller, session } from '../seller.ts'
 import { Entries, Payouts } from './lists.tsx'
-import { Statement } from './statement.tsx'
 import { Obstacle, owedOf, useBalance } from './summary.tsx'
 
 export function BalancePage() {
@@ -57,7 +57,10 @@ function Sections({ balance }: Props) {
           <Earnings balance={balance} />
           <Payouts version={version} />
           <OnlyShown balance={balance} />
-          <Statement />
+          <Statement
+            since={session.account.value?.createdAt}
+            load={(month) => session.call(() => seller.statement(month))}
+          />
         </div>
       </div>
     </>

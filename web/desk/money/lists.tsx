@@ -1,9 +1,9 @@
 /** The entries of the seller's ledger, and the payouts. Both begin with the newest. */
-import type { EntryKind } from '../../../common/ledger/entries.ts'
 import type { LedgerEntryBody, SellerPayoutBody } from '../../../seller/api/money-bodies.ts'
-import { entryWords, payoutWords } from '../../../seller/api/money-words.ts'
+import { payoutWords } from '../../../seller/api/money-words.ts'
 import { Badge } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
+import { LedgerEntry } from '../../kit/money/entry.tsx'
 import { capitalized, timeText } from '../../kit/words.ts'
 import { seller } from '../seller.ts'
 import { LiveList } from '../stores/live-list.tsx'
@@ -20,65 +20,9 @@ export function Entries({ version }: Props) {
         firstPage={(query) => seller.listLedger(query)}
         whenEmpty="Each sale, refund and payout shows up here."
       >
-        {(entry) => <Entry key={entry.id} entry={entry} />}
+        {(entry) => <LedgerEntry key={entry.id} entry={entry} />}
       </LiveList>
     </section>
-  )
-}
-
-/** For the entries that earn or lose nothing. */
-const moves: Partial<Record<EntryKind, string>> = {
-  release: 'pending → available',
-  hold: 'available → pending',
-  payout: 'available → in transit',
-  paid: 'in transit → paid out',
-  bounced: 'available again',
-  cancelled: 'available again',
-  counter: 'only shown',
-  on_account: 'only shown',
-  earlier_refund: 'only shown',
-}
-
-/** How the amount of a sale or a refund comes about, unless it is just the price. */
-function partsText({ change: { goods, postage, commission } }: LedgerEntryBody): string {
-  if (postage.amount === 0 && commission.amount === 0) return ''
-  const text = ({ amount }: typeof goods): string => moneyText({ amount: Math.abs(amount) })
-  return [
-    `${text(goods)} for goods`,
-    postage.amount === 0 ? '' : ` + ${text(postage)} postage`,
-    commission.amount === 0 ? '' : ` − ${text(commission)} commission`,
-  ].join('')
-}
-
-function Entry({ entry }: { readonly entry: LedgerEntryBody }) {
-  const { kind, at, orderId, reference, note, amount } = entry
-  const move = moves[kind]
-  const isGain = move === undefined && amount.amount > 0
-  const isMoved = move !== undefined && move !== 'only shown'
-  const parts = partsText(entry)
-  return (
-    <li class="ledger-entry">
-      <div class="stack tight">
-        <p>
-          <strong>{capitalized(entryWords[kind])}</strong>
-          {note && ': '}
-          <bdi>{note}</bdi>
-        </p>
-        {parts && <small class="muted">{parts}</small>}
-        <small class="muted">
-          {timeText(at)}
-          {(orderId !== undefined || reference) && ' · '}
-          {orderId === undefined ? reference : <a href={`/orders/${orderId}`}>Order {orderId}</a>}
-        </small>
-      </div>
-      <div class="stack tight amount">
-        <span class={`figure ${move === undefined ? 'counts' : 'muted'} ${isGain ? 'gain' : ''}`}>
-          {isGain && '+'}
-          {moneyText({ amount: isMoved ? Math.abs(amount.amount) : amount.amount })}
-        </span>
-        {move && <small class="muted">{move}</small>}
-      </div>
-    </li>
   )
 }
 

@@ -1,11 +1,10 @@
 /** Downloads the statement of a month, as the file that the command line writes. */
 import { Download } from 'lucide-preact'
 import { useState } from 'preact/hooks'
-import { Button, Select } from '../../kit/components.tsx'
-import { toastProblem } from '../../kit/frame.tsx'
-import { useAction } from '../../kit/loading.tsx'
-import { saveFile } from '../../kit/save-file.ts'
-import { seller, session } from '../seller.ts'
+import { Button, Select } from '../components.tsx'
+import { toastProblem } from '../frame.tsx'
+import { useAction } from '../loading.tsx'
+import { saveFile } from '../save-file.ts'
 
 const monthName = new Intl.DateTimeFormat(undefined, {
   month: 'long',
@@ -24,13 +23,20 @@ function monthsSince(first: string | undefined): (readonly [month: string, name:
   })
 }
 
-export function Statement() {
-  const months = monthsSince(session.account.value?.createdAt)
+type Props = {
+  /** The months before that of this time are not offered. */
+  readonly since: string | undefined
+  readonly load: (month: string) => Promise<string>
+  /** The file's name begins with it. */
+  readonly name?: string
+}
+
+export function Statement({ since, load, name = 'statement' }: Props) {
+  const months = monthsSince(since)
   const [month, setMonth] = useState(months[0]?.[0] ?? '')
   const { isBusy, run } = useAction(toastProblem)
   async function download(): Promise<void> {
-    const text = await session.call(() => seller.statement(month))
-    saveFile(`statement-${month}.csv`, new Blob([text], { type: 'text/csv' }))
+    saveFile(`${name}-${month}.csv`, new Blob([await load(month)], { type: 'text/csv' }))
   }
   return (
     <section class="card stack" aria-label="Monthly statement">
