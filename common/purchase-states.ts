@@ -3,16 +3,20 @@
  * transitions. The buyer servers drive purchases through these states.
  *
  *   pending ───────────────────────▶ reserved ───────────────────────▶ paid ──▶ completed
- *      └──▶ queued ──▶ admitted ───────▲ └──▶ review ──▶ approved ──────▲
+ *      └──▶ queued ──▶ admitted ───────▲ ├──▶ review ──▶ approved ──────▲
+ *                                        │       ▲           ▲
+ *                                        └──▶ unpaid ────────┘
  *
- * Most purchases take the upper way. One that cannot complete ends as `failed`. If it may hold
- * units or money, it goes through `releasing` first.
+ * Most purchases take the upper way, and those with a hosted payment page the lowest.
+ * One that cannot complete ends as `failed`. If it may hold units or money, it goes through
+ * `releasing` first.
  */
 export type PurchaseState =
   | 'pending'
   | 'queued'
   | 'admitted'
   | 'reserved'
+  | 'unpaid'
   | 'review'
   | 'approved'
   | 'paid'
@@ -24,11 +28,13 @@ export const purchaseTransitions = {
   // Units may be reserved or not. If the reservation is refused, the purchase fails at once. If the
   // purchase is given up, its units are released first.
   pending: ['reserved', 'queued', 'failed', 'releasing'],
-  // It waits for its turn. Its payment is authorized, so any server can go on with it.
+  // It waits for its turn. Its card is authorized, or it has none, so any server can go on with it.
   queued: ['admitted'],
   admitted: ['reserved', 'releasing'],
   // The units are reserved. They will be paid for or released.
-  reserved: ['paid', 'review', 'releasing'],
+  reserved: ['paid', 'unpaid', 'review', 'releasing'],
+  // It waits, with its units, until the buyer has authorized the payment on the provider's page.
+  unpaid: ['approved', 'review', 'releasing'],
   // It waits for a person, with its units and its authorization.
   review: ['approved', 'releasing'],
   approved: ['paid', 'releasing'],
@@ -54,8 +60,8 @@ export function isOpen(state: PurchaseState): state is OpenState {
 }
 
 /** No server drives a purchase while it waits. */
-export function isWaiting(state: PurchaseState): state is 'queued' | 'review' {
-  return state === 'queued' || state === 'review'
+export function isWaiting(state: PurchaseState): state is 'queued' | 'unpaid' | 'review' {
+  return state === 'queued' || state === 'unpaid' || state === 'review'
 }
 
 /** All that a buyer learns of screening. The reason would teach a thief how to get past it. */

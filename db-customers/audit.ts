@@ -1,7 +1,7 @@
 /** What the customers group shows to `./agora audit` (replication/audit/views.ts). */
 import type { Delivery } from '../common/orders/shipping.ts'
 import { allRows, oneRow, sumOf, type View } from '../replication/audit/views.ts'
-import type { PurchaseRow } from './purchases/tables.ts'
+import type { Checkout, PurchaseRow } from './purchases/tables.ts'
 import type { RefundRow } from './refunds/tables.ts'
 
 const purchaseColumns = [
@@ -14,9 +14,15 @@ const purchaseColumns = [
 ] as const
 const refundColumns = ['id', 'state', 'lines', 'total', 'opened_at_ms'] as const
 
-/** Versions before 12 lack `postage` and `delivery`. No part of an address is read. */
+/**
+ * Versions before 12 lack `postage` and `delivery`, and those before 14 `checkout`. No part of an
+ * address is read.
+ */
 export type AuditedPurchase = Pick<PurchaseRow, (typeof purchaseColumns)[number]> &
-  Partial<Pick<PurchaseRow, 'postage'>> & { readonly delivery?: Omit<Delivery, 'country'> | null }
+  Partial<Pick<PurchaseRow, 'postage'>> & {
+    readonly delivery?: Omit<Delivery, 'country'> | null
+    readonly checkout?: Pick<Checkout, 'provider' | 'id'> | null
+  }
 export type AuditedRefund = Pick<RefundRow, (typeof refundColumns)[number]> &
   Partial<Pick<RefundRow, 'postage'>>
 
@@ -44,7 +50,8 @@ export const customersViews: Readonly<Record<keyof CustomersRecords, View>> = {
     keys: ['SELECT id FROM state.purchases', 'SELECT purchase_id FROM state.refunds'],
     fields: {
       purchase: oneRow(
-        `SELECT ${purchaseColumns}, postage, delivery - 'country' AS delivery
+        `SELECT ${purchaseColumns}, postage, delivery - 'country' AS delivery,
+           checkout - 'url' - 'returnUrl' - 'limitSeconds' AS checkout
          FROM state.purchases WHERE id = asked.key`,
       ),
       refunds: allRows(

@@ -18,6 +18,7 @@ import { advanceCalls } from './purchases/advance.ts'
 import { claimCalls } from './purchases/claims.ts'
 import { openCalls } from './purchases/open.ts'
 import { purchaseQueries } from './purchases/queries.ts'
+import { unpaidCalls } from './purchases/unpaid.ts'
 import { queueCalls } from './queue/calls.ts'
 import { refundCalls } from './refunds/calls.ts'
 import { reportCalls } from './reports/calls.ts'
@@ -37,6 +38,7 @@ export const customersCalls = {
   ...openCalls,
   ...advanceCalls,
   ...claimCalls,
+  ...unpaidCalls,
   ...purchaseQueries,
   ...screeningCalls,
   ...queueCalls,

@@ -44,6 +44,7 @@ function showPurchase(purchase: PurchaseRow) {
     })),
     postage: postageIn(purchase.postage ?? purchase.delivery?.postage, purchase.total),
     total: purchase.total,
+    paymentProvider: purchase.checkout?.provider,
     failureCode: purchase.failure_code,
     screening: screening ? { verdict: screening.verdict, rule: screening.rule } : undefined,
     createdAt: new Date(purchase.transitions[0]?.atMs ?? 0).toISOString(),

@@ -148,6 +148,10 @@ export const cartVersion = z
 /** How often an item had been renamed when the buyer saw it. */
 export const renames = unlessEmpty(integer(1, Number.MAX_SAFE_INTEGER))
 
+/** Tells cards apart, but does not reveal their numbers. */
+export const cardTag = ascii(1, 16)
+export const webAddress = ascii(1, 4_096)
+
 /** Up to a week, which is the longest review. */
 export const claimSeconds = integer(1, 7 * 86_400)
 /** Shows people which process holds a claim: `buyer-0/recovery`. */

@@ -128,7 +128,8 @@ CREATE TABLE IF NOT EXISTS state.purchases (
   ticket              jsonb,
   bought_together     jsonb,
   delivery            jsonb,
-  postage             jsonb
+  postage             jsonb,
+  checkout            jsonb
 );
 CREATE INDEX IF NOT EXISTS purchases_by_buyer ON state.purchases (buyer_id, serial);
 CREATE INDEX IF NOT EXISTS purchases_standing ON state.purchases (stepped_at_ms, serial)
@@ -138,6 +139,14 @@ CREATE INDEX IF NOT EXISTS purchases_ended ON state.purchases (serial)
 CREATE INDEX IF NOT EXISTS purchases_under_review ON state.purchases (serial) WHERE state = 'review';
 CREATE INDEX IF NOT EXISTS purchases_screened ON state.purchases (serial)
   WHERE screening IS NOT NULL;
+CREATE INDEX IF NOT EXISTS purchases_hosted ON state.purchases (serial)
+  WHERE checkout IS NOT NULL AND state NOT IN ('completed', 'failed');
+
+-- The purchases that may count towards what a buyer holds without paying.
+CREATE TABLE IF NOT EXISTS state.unpaid_holds (
+  buyer_id     bigint PRIMARY KEY,
+  purchase_ids jsonb  NOT NULL
+);
 
 -- What each account and address has bought within the last hour, for screening.
 CREATE TABLE IF NOT EXISTS state.activity (
@@ -174,7 +183,8 @@ CREATE TABLE IF NOT EXISTS state.refunds (
   opened_at_ms bigint  NOT NULL,
   reason       text    COLLATE "C",
   failure      text    COLLATE "C",
-  postage      jsonb
+  postage      jsonb,
+  checkout_id  text    COLLATE "C"
 );
 CREATE INDEX IF NOT EXISTS refunds_by_purchase ON state.refunds (purchase_id, serial);
 CREATE INDEX IF NOT EXISTS refunds_open ON state.refunds (serial)

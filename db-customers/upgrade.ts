@@ -78,6 +78,13 @@ export const migrations: readonly Migration[] = [
         END IF;
       END $$`,
   },
+  {
+    to: 14,
+    // Purchases can be paid on a provider's page.
+    sql: `
+      ALTER TABLE state.purchases ADD COLUMN checkout jsonb;
+      ALTER TABLE IF EXISTS state.refunds ADD COLUMN checkout_id text COLLATE "C"`,
+  },
 ]
 
 /** Only for new fields. A new command needs none: its `since` keeps it from older replicas. */
@@ -132,6 +139,15 @@ export const translations: readonly Translation<CustomersCommand>[] = [
       if (command.type !== 'openRefund') return command
       const { isExact: _, isLost: __, ...older } = command
       return older
+    },
+  },
+  {
+    from: 14,
+    // A purchase with a payment page waits for its payment, and is queued without an authorization.
+    back(command) {
+      if (command.type !== 'advancePurchase') return command
+      const { to, authorizationId } = command
+      return to === 'unpaid' || (to === 'queued' && authorizationId === '') ? undefined : command
     },
   },
 ]

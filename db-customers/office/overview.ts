@@ -21,6 +21,7 @@ const isUnapproved =
 
 const waitingSql = `
   SELECT ${countOf("state.purchases WHERE state = 'review'")} AS reviews,
+    ${countOf("state.purchases WHERE checkout IS NOT NULL AND state = 'unpaid'")} AS unpaid,
     ${countOf('state.item_reports')} AS reports,
     ${countOf(`state.accounts WHERE ${isUnapproved}`)} AS "unapprovedSellers",
     ${countOf('state.outbox WHERE is_given_up AND kept_at_ms > $1')} AS "mailsGivenUp"`

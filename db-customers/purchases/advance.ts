@@ -43,6 +43,7 @@ const reservedLine = z.object({
 const nextStates = [
   'QUEUED',
   'RESERVED',
+  'UNPAID',
   'REVIEW',
   'APPROVED',
   'PAID',
@@ -85,15 +86,18 @@ const purchaseStep = z
     screening: unlessEmpty(screening),
     boughtTogether: unlessEmpty(z.array(suggestion).max(3)),
     postage: unlessEmpty(reservedPostage),
+    checkout: unlessEmpty(z.object({ id: field.ascii(1, 255), url: field.webAddress })),
   })
-  .superRefine(({ to, lines, authorizationId, queueMax, screening }, context) => {
+  .superRefine(({ to, lines, authorizationId, queueMax, screening, checkout }, context) => {
     const problem = (path: string, message: string) =>
       context.addIssue({ code: 'custom', path: [path], message })
     if (to === 'reserved' && lines.length === 0) problem('lines', 'are required for RESERVED')
     if (to !== 'reserved' && lines.length > 0) problem('lines', 'are only allowed for RESERVED')
-    if (['queued', 'review', 'paid'].includes(to) && authorizationId === '')
+    if (['review', 'paid'].includes(to) && authorizationId === '')
       problem('authorizationId', `is required for ${to.toUpperCase()}`)
     if (to === 'queued' && !queueMax) problem('queueMax', 'is required for QUEUED')
+    if ((to === 'unpaid') !== (checkout !== undefined))
+      problem('checkout', 'is required for UNPAID, and only allowed there')
     if (to === 'review' && !screening) problem('screening', 'is required for REVIEW')
   })
 type Step = z.output<typeof purchaseStep>
@@ -135,7 +139,7 @@ async function advancePurchase(
   const purchase = await tables.get(purchases, { id: body.purchaseId })
   if (!purchase) return refuse('PURCHASE_NOT_FOUND')
   if (body.claim !== purchase.claim) return staleClaim(purchase)
-  // For a review this is its time limit: until then, no server can claim the purchase.
+  // For a state that waits this is its time limit: until then, no server can claim the purchase.
   const claim = { claim_expires_at_ms: groupTimeMs + body.claimSeconds * 1000 }
   if (body.to === purchase.state) {
     if (!isOpen(body.to) || isWaiting(body.to)) return succeed(await afterStep(purchase, tables))
@@ -191,6 +195,14 @@ function ownPartOf(step: Step, purchase: PurchaseRow): Outcome<Recorded> {
     case 'reserved':
       return reservedAt(step, purchase)
     case 'queued':
+      if (purchase.checkout !== null) return succeed({})
+      return step.authorizationId === ''
+        ? refuse('INVALID_ARGUMENT', { message: 'A purchase with a card waits authorized' })
+        : succeed({ authorization_id: step.authorizationId })
+    case 'unpaid':
+      return purchase.checkout === null
+        ? refuse('INVALID_ARGUMENT', { message: 'This purchase is paid with a card' })
+        : succeed({ checkout: { ...purchase.checkout, ...step.checkout } })
     case 'review':
     case 'paid':
       return succeed({ authorization_id: step.authorizationId })

@@ -13,9 +13,10 @@ import { type PurchaseRow, purchases } from './tables.ts'
 import { cartVersion } from '../carts/version.ts'
 import { addToCart, advance, openPurchase, reservedLines, usd, World } from '../world.fixture.ts'
 
-type Step = Exclude<PurchaseState, 'pending' | 'admitted'>
+/** A purchase with a card is never `unpaid`: see unpaid.test.ts. */
+type Step = Exclude<PurchaseState, 'pending' | 'admitted' | 'unpaid'>
 const steps = purchaseStates.filter(
-  (state): state is Step => !['pending', 'admitted'].includes(state),
+  (state): state is Step => !['pending', 'admitted', 'unpaid'].includes(state),
 )
 
 async function opened(): Promise<{ world: World; purchase: PurchaseRow }> {

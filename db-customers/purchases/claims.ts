@@ -9,7 +9,7 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer, pageLimit } from '../../replication/replica/requests.ts'
 import { command, query } from '../declare.ts'
 import * as field from '../fields.ts'
-import type { Unattended__Output } from '../gen/index.ts'
+import type { Unattended__Output, UnpaidPurchase__Output } from '../gen/index.ts'
 import { findQueue } from '../queue/rows.ts'
 import { refundMessage } from '../refunds/messages.ts'
 import type { RefundRow } from '../refunds/tables.ts'
@@ -21,10 +21,10 @@ import {
   purchaseReply,
 } from './messages.ts'
 import { type PurchaseView, purchaseView } from './outcomes.ts'
-import { prefetchPurchase, staleClaim } from './rows.ts'
+import { prefetchPurchase, staleClaim, withNextClaim } from './rows.ts'
 import { type PurchaseRow, purchases } from './tables.ts'
 
-const takeOver = z.object({
+export const takeOver = z.object({
   purchaseId: field.purchaseId,
   /** The number of the claim that has expired. */
   expected: integer(1, Number.MAX_SAFE_INTEGER),
@@ -45,19 +45,20 @@ export const claimCalls = {
     reply: purchaseReply,
   }),
 
-  /** With all else that waits for a buyer server: the open refunds, oldest first, and the queue. */
+  /** With all else that waits for a buyer server: open refunds, the queue, and unpaid purchases. */
   listStalledPurchases: query({
     callers: ['sellers', 'buyers'],
-    shape: idleFor,
+    shape: idleFor.extend({ withUnpaid: z.boolean() }),
     async answer(asked, source, { groupTimeMs }): Promise<Unattended__Output> {
       const stalled = await findStalled(source.pool, asked, groupTimeMs())
-      const text = `
-        SELECT * FROM state.refunds WHERE state IN ('pending', 'repaid') ORDER BY serial LIMIT $1`
-      const open = await selectRows<RefundRow>(source.pool, 'open refunds', text, [asked.limit])
+      const open = await selectRows<RefundRow>(source.pool, 'open refunds', refundsSql, [
+        asked.limit,
+      ])
       return {
         purchases: stalled.map(purchaseMessage),
         refunds: open.map(refundMessage),
         queued: lengthsOf(await findQueue(source)),
+        unpaid: asked.withUnpaid ? await findUnpaid(source.pool, groupTimeMs()) : [],
       }
     },
   }),
@@ -89,31 +90,54 @@ async function claimPurchase(
   }
   const expired = purchase.claim_expires_at_ms <= groupTimeMs
   if (body.expected !== purchase.claim || !expired) return staleClaim(purchase)
-  const claimed: PurchaseRow = {
-    ...purchase,
-    claim: purchase.claim + 1,
-    claimed_by: body.claimedBy,
-    claim_expires_at_ms: groupTimeMs + body.claimSeconds * 1000,
-  }
+  const claimed = withNextClaim(purchase, body, groupTimeMs)
   tables.put(purchases, claimed)
   return succeed(purchaseView(claimed))
 }
 
+const stalledSql = `
+  SELECT * FROM state.purchases
+  WHERE state NOT IN ('completed', 'failed') AND state <> 'queued'
+    AND (stepped_at_ms < $1 OR claimed_by = '') AND claim_expires_at_ms <= $2`
+
+/**
+ * What needs the provider of a payment page has a limit of its own, here and for purchases. So while
+ * that provider is down, it does not fill the list.
+ */
+const refundsSql = `(
+  SELECT * FROM state.refunds WHERE state = 'repaid' OR (state = 'pending' AND checkout_id IS NULL)
+  ORDER BY serial LIMIT $1
+) UNION ALL (
+  SELECT * FROM state.refunds WHERE state = 'pending' AND checkout_id IS NOT NULL
+  ORDER BY serial LIMIT $1)`
+
 /**
  * Open purchases whose claim has expired, the longest idle first. A server that has one gets
- * `idleMs` for its next step.
+ * `idleMs` for its next step. Those that need the provider take turns instead, so that each
+ * releases its units at its time limit.
  */
 async function findStalled(
   pool: Pool,
   { idleMs, limit }: z.output<typeof idleFor>,
   groupTimeMs: number,
 ): Promise<PurchaseRow[]> {
-  const text = `
-    SELECT * FROM state.purchases
-    WHERE state NOT IN ('completed', 'failed') AND state <> 'queued'
-      AND (stepped_at_ms < $1 OR claimed_by = '') AND claim_expires_at_ms <= $2
-    ORDER BY stepped_at_ms, serial LIMIT $3`
+  const text = `(
+    ${stalledSql} AND (checkout IS NULL OR state = 'paid') ORDER BY stepped_at_ms, serial LIMIT $3
+  ) UNION ALL (
+    ${stalledSql} AND checkout IS NOT NULL AND state <> 'paid'
+    ORDER BY claim_expires_at_ms, serial LIMIT $3)`
   const values = [groupTimeMs - idleMs, groupTimeMs, limit]
   const stalled = await selectRows<PurchaseRow>(pool, 'stalled', text, values)
   return stalled.slice(0, countFitting(stalled, MESSAGE_LINES_MAX))
+}
+
+/** Later ones are listed when these have ended. Their own time limit finds them in any case. */
+const UNPAID_LISTED_MAX = 5_000
+
+async function findUnpaid(pool: Pool, groupTimeMs: number): Promise<UnpaidPurchase__Output[]> {
+  const text = `
+    SELECT id AS "purchaseId", checkout ->> 'id' AS "checkoutId", $1 - stepped_at_ms AS "waitedMs"
+    FROM state.purchases WHERE checkout IS NOT NULL AND state = 'unpaid' AND claimed_by = ''
+    ORDER BY serial LIMIT ${UNPAID_LISTED_MAX}`
+  return await selectRows<UnpaidPurchase__Output>(pool, 'unpaid', text, [groupTimeMs])
 }

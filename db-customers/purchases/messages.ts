@@ -61,6 +61,7 @@ export function purchaseMessage(purchase: ShownPurchase): Purchase__Output {
     boughtTogether: [...(purchase.bought_together ?? [])],
     delivery: deliveryMessage(purchase.delivery),
     postage: [...(purchase.postage ?? [])],
+    checkout: purchase.checkout ?? null,
     refunds: (purchase.refunds ?? []).map(refundMessage),
   }
 }

@@ -7,8 +7,9 @@ import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import type { PurchaseId } from '../../common/ids.ts'
 import { sumOfPostage } from '../../common/orders/shipping.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import { unlessEmpty } from '../../replication/replica/requests.ts'
+import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import { counters, nextNumber } from '../../replication/state-machine/counters.ts'
+import type { RowKeys } from '../../replication/state-machine/prefetch.ts'
 import { refuseRestricted } from '../accounts/restriction.ts'
 import { addresses } from '../addresses/tables.ts'
 import { MARKS_MAX, markCopies, otherPurchases, refuseAgain } from '../carts/copies.ts'
@@ -27,6 +28,7 @@ import { purchaseReply } from './messages.ts'
 import { type PurchaseView, purchaseView } from './outcomes.ts'
 import { prefetchPurchase } from './rows.ts'
 import { type PurchaseRow, purchases } from './tables.ts'
+import { countAsUnpaid } from './unpaid-limit.ts'
 
 const newPurchase = z.object({
   tokenHash: field.tokenHash,
@@ -35,7 +37,7 @@ const newPurchase = z.object({
   claimedBy: field.processName,
   claimSeconds: field.claimSeconds,
   cartVersion: field.cartVersion,
-  cardTag: unlessEmpty(field.ascii(1, 16)),
+  cardTag: unlessEmpty(field.cardTag),
   address: unlessEmpty(field.clientAddress),
   /** Other purchases of these lines that the buyer knows of. Missing before version 11. */
   inAdditionTo: z
@@ -44,41 +46,71 @@ const newPurchase = z.object({
     .optional(),
 })
 
+const newHostedPurchase = newPurchase.omit({ cardLast4: true, cardTag: true }).extend({
+  provider: field.ascii(1, 32),
+  returnUrl: field.webAddress,
+  limitSeconds: field.claimSeconds,
+  unitsMax: integer(0, Number.MAX_SAFE_INTEGER),
+})
+
+type Opening = z.output<typeof newPurchase> | z.output<typeof newHostedPurchase>
+
+const refusals = [
+  'UNAUTHENTICATED',
+  'SESSION_EXPIRED',
+  'ACCOUNT_RESTRICTED',
+  'PURCHASE_IN_PROGRESS',
+  'CART_EMPTY',
+  'CART_CHANGED',
+] as const
+
 export const openCalls = {
   openPurchase: command('openPurchase', {
     since: 1,
     callers: ['sellers', 'buyers'],
-    refusals: [
-      'UNAUTHENTICATED',
-      'SESSION_EXPIRED',
-      'ACCOUNT_RESTRICTED',
-      'PURCHASE_IN_PROGRESS',
-      'CART_EMPTY',
-      'CART_CHANGED',
-    ],
+    refusals,
     shape: newPurchase,
-    prefetch(body, keys) {
-      prefetchSession(body, keys)
-      prefetchPurchase(body, keys)
-      keys.add(counters, { name: 'purchase' })
-      if (body.address) keys.add(activity, addressKey(body.address))
-    },
-    async prefetchFound({ tokenHash }, keys, tables) {
-      const session = await tables.get(sessions, { token_hash: tokenHash })
-      if (session === undefined) return
-      prefetchAccount(session.role, session.account_id, keys)
-      keys.add(activity, accountKey(session.account_id))
-      const { addressId } = (await tables.get(carts, { token_hash: tokenHash }))?.delivery ?? {}
-      if (addressId) keys.add(addresses, { id: addressId })
-    },
+    prefetch,
+    prefetchFound,
+    apply: openPurchase,
+    reply: purchaseReply,
+  }),
+
+  openHostedPurchase: command('openHostedPurchase', {
+    since: 14,
+    callers: ['buyers'],
+    refusals: [...refusals, 'QUANTITY_LIMIT'],
+    shape: newHostedPurchase,
+    prefetch,
+    prefetchFound,
     apply: openPurchase,
     reply: purchaseReply,
   }),
 }
 
+function prefetch(body: Opening, keys: RowKeys): void {
+  prefetchSession(body, keys)
+  prefetchPurchase(body, keys)
+  keys.add(counters, { name: 'purchase' })
+  if (body.address) keys.add(activity, addressKey(body.address))
+}
+
+async function prefetchFound(
+  { tokenHash }: Opening,
+  keys: RowKeys,
+  tables: Pick<TableSession, 'get'>,
+): Promise<void> {
+  const session = await tables.get(sessions, { token_hash: tokenHash })
+  if (session === undefined) return
+  prefetchAccount(session.role, session.account_id, keys)
+  keys.add(activity, accountKey(session.account_id))
+  const { addressId } = (await tables.get(carts, { token_hash: tokenHash }))?.delivery ?? {}
+  if (addressId) keys.add(addresses, { id: addressId })
+}
+
 /** Locks the cart and copies its lines, with their prices as ceilings. The caller gets claim 1. */
 async function openPurchase(
-  body: z.output<typeof newPurchase>,
+  body: Opening,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<PurchaseView>> {
@@ -111,6 +143,11 @@ async function openPurchase(
       message: 'This purchase id is in use; generate another one',
     })
   }
+  if ('provider' in body) {
+    const wanted = { ...body, buyerId: found.value.account_id, lines }
+    const counted = await countAsUnpaid(wanted, tables, groupTimeMs)
+    if (!counted.ok) return counted
+  }
 
   const goods = totalOfLines(lines)
   const opened: PurchaseRow = {
@@ -129,7 +166,7 @@ async function openPurchase(
       name: null,
     })),
     total: { ...goods, amount: goods.amount + sumOfPostage(delivery?.postage ?? []) },
-    card_last4: body.cardLast4,
+    ...paidWith(body),
     authorization_id: null,
     failure_code: null,
     failure_message: null,
@@ -152,4 +189,10 @@ async function openPurchase(
   putCart({ ...cart.value, locked_by: purchaseId }, tables)
   if (inAdditionTo) await markCopies(purchaseId, { session: found.value, cart: cart.value }, tables)
   return succeed(purchaseView(purchase))
+}
+
+function paidWith(body: Opening): Pick<PurchaseRow, 'card_last4' | 'checkout'> {
+  if (!('provider' in body)) return { card_last4: body.cardLast4, checkout: null }
+  const { provider, returnUrl, limitSeconds } = body
+  return { card_last4: '', checkout: { provider, id: '', url: '', returnUrl, limitSeconds } }
 }

@@ -28,7 +28,7 @@ export type PurchaseView = Pick<PurchaseRow, (typeof purchaseColumns)[number]> &
 } & { readonly place?: number }
 
 export function purchaseView(purchase: PurchaseRow): PurchaseView {
-  const { facts, screening, bought_together, delivery, postage } = purchase
+  const { facts, screening, bought_together, delivery, postage, checkout } = purchase
   // Stored results leave out what is undefined.
   return {
     ...columnsOf(purchase, purchaseColumns),
@@ -37,6 +37,7 @@ export function purchaseView(purchase: PurchaseRow): PurchaseView {
     bought_together: bought_together ?? undefined,
     delivery: delivery ?? undefined,
     postage: postage ?? undefined,
+    checkout: checkout ?? undefined,
   }
 }
 

@@ -30,7 +30,7 @@ const buyerPage = z.object({
 })
 
 const operatorPage = z.object({
-  which: z.enum(['ALL', 'SCREENED', 'UNDER_REVIEW', 'NEWEST']),
+  which: z.enum(['ALL', 'SCREENED', 'UNDER_REVIEW', 'NEWEST', 'WAITING_FOR_PAYMENT']),
   cursor: field.ascii(0, 64),
   limit: pageLimit,
 })
@@ -138,6 +138,9 @@ const browseSql: Readonly<Record<OperatorPage['which'], string>> = {
   ALL: 'SELECT * FROM state.purchases WHERE id > $1 ORDER BY id LIMIT $2',
   SCREENED: screenedSql('true'),
   UNDER_REVIEW: screenedSql("state = 'review'"),
+  WAITING_FOR_PAYMENT: `
+    SELECT * FROM state.purchases
+    WHERE checkout IS NOT NULL AND state = 'unpaid' AND serial < $1 ORDER BY serial DESC LIMIT $2`,
   NEWEST: `${newestSql('IN')} UNION ALL ${newestSql('NOT IN')} ORDER BY serial DESC LIMIT $2`,
 }
 
@@ -160,9 +163,10 @@ async function countOpenPurchases(source: ReadSource): Promise<OpenPurchases__Ou
   // The name of a server is what comes before the slash in its claims.
   const text = `
     SELECT split_part(claimed_by, '/', 1) AS server, count(*) AS purchases,
-      count(*) FILTER (WHERE state = 'review') AS reviews
+      count(*) FILTER (WHERE state = 'review') AS reviews,
+      count(*) FILTER (WHERE state = 'unpaid') AS unpaid
     FROM state.purchases WHERE state NOT IN ('completed', 'failed') GROUP BY server`
-  type Counted = { server: string; purchases: number; reviews: number }
+  type Counted = { server: string; purchases: number; reviews: number; unpaid: number }
   const counted = await selectRows<Counted>(source.pool, 'open purchases', text, [])
   const refundsSql = `SELECT count(*) FROM state.refunds WHERE state IN ('pending', 'repaid')`
   const [open] = await selectRows<{ count: number }>(source.pool, 'refunds due', refundsSql, [])
@@ -170,6 +174,7 @@ async function countOpenPurchases(source: ReadSource): Promise<OpenPurchases__Ou
     driven: counted.filter(({ server }) => server !== ''),
     ...lengthsOf(await findQueue(source)),
     reviews: counted.reduce((sum, { reviews }) => sum + reviews, 0),
+    unpaid: counted.reduce((sum, { unpaid }) => sum + unpaid, 0),
     refunds: open?.count ?? 0,
   }
 }

@@ -13,7 +13,26 @@ export function prefetchPurchase(
 
 export function inState(purchase: PurchaseRow, state: PurchaseState, atMs: number): PurchaseRow {
   const transitions = [...purchase.transitions, { state, atMs }]
-  return { ...purchase, state, transitions, stepped_at_ms: atMs }
+  return { ...withoutPage(purchase), state, transitions, stepped_at_ms: atMs }
+}
+
+/** Nobody is told where to pay once the wait is over. */
+function withoutPage(purchase: PurchaseRow): PurchaseRow {
+  const { checkout } = purchase
+  return checkout?.url ? { ...purchase, checkout: { ...checkout, url: '' } } : purchase
+}
+
+export function withNextClaim(
+  purchase: PurchaseRow,
+  { claimedBy, claimSeconds }: { readonly claimedBy: string; readonly claimSeconds: number },
+  groupTimeMs: number,
+): PurchaseRow {
+  return {
+    ...withoutPage(purchase),
+    claim: purchase.claim + 1,
+    claimed_by: claimedBy,
+    claim_expires_at_ms: groupTimeMs + claimSeconds * 1000,
+  }
 }
 
 export function staleClaim(purchase: PurchaseRow): Outcome<never> {

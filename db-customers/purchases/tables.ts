@@ -30,6 +30,19 @@ export type Suggestion = { readonly itemId: string; readonly name: string }
 /** `isRefunded`: it is in a refund that has not failed. */
 export type PaidPostage = Postage & { readonly isRefunded: boolean }
 
+/** Of a purchase that is paid on a provider's page. */
+export type Checkout = {
+  readonly provider: string
+  /** The provider's name for the page and its payment. Empty until the purchase is `unpaid`. */
+  readonly id: string
+  /** Where to pay. Empty unless that can be done now. */
+  readonly url: string
+  /** Where the provider sends the buyer afterwards. */
+  readonly returnUrl: string
+  /** How long the buyer has, from `unpaid` on. */
+  readonly limitSeconds: number
+}
+
 /** The columns that version 6 did not have. Each is null until there is something to say. */
 export type PurchaseExtras = {
   /** BuyerFacts as JSON; text is cheaper to write at each step. Null if version 6 has opened it. */
@@ -42,6 +55,7 @@ export type PurchaseExtras = {
   delivery: Delivery | null
   /** With a delivery, from `reserved` on. Only of the senders that charge any. */
   postage: readonly PaidPostage[] | null
+  checkout: Checkout | null
 }
 
 export type PurchaseRow = PurchaseExtras & {
@@ -54,6 +68,7 @@ export type PurchaseRow = PurchaseExtras & {
   lines: readonly PurchaseLine[]
   /** With postage. Of the ceilings until `reserved`, then of the prices. */
   total: Money
+  /** With a checkout, it is empty until the payment is authorized. */
   card_last4: string
   authorization_id: string | null
   failure_code: ErrorCode | null
@@ -64,7 +79,7 @@ export type PurchaseRow = PurchaseExtras & {
   claim: number
   /** Empty while no server drives it. */
   claimed_by: string
-  /** Under review, this is the time limit: then a server claims it and decides. */
+  /** While it is unpaid or under review, this is the time limit: then a server claims it and decides. */
   claim_expires_at_ms: number
 }
 
@@ -94,5 +109,14 @@ export const purchases = defineTable<PurchaseRow>()({
     bought_together: 'jsonb',
     delivery: 'jsonb',
     postage: 'jsonb',
+    checkout: 'jsonb',
   },
+})
+
+export type UnpaidHoldsRow = { buyer_id: number; purchase_ids: readonly string[] }
+
+export const unpaidHolds = defineTable<UnpaidHoldsRow>()({
+  name: 'state.unpaid_holds',
+  key: ['buyer_id'],
+  columns: { buyer_id: 'bigint', purchase_ids: 'jsonb' },
 })

@@ -147,6 +147,7 @@ async function openRefund(
     opened_at_ms: groupTimeMs,
     reason: body.reason ?? null,
     failure: null,
+    checkout_id: purchase.checkout?.id ?? null,
   }
   tables.put(refunds, refund)
   if (body.isLost) tables.put(mailedBefore, { id })

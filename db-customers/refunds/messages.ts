@@ -10,5 +10,6 @@ export function refundMessage(refund: RefundView): Refund__Output {
   const { id, purchase_id: purchaseId, state, total, restock, opened_at_ms: openedAtMs } = refund
   const texts = { reason: refund.reason ?? '', failure: refund.failure ?? '' }
   const lists = { lines: [...refund.lines], postage: [...(refund.postage ?? [])] }
-  return { id, purchaseId, state, ...lists, total, restock, openedAtMs, ...texts }
+  const checkoutId = refund.checkout_id ?? ''
+  return { id, purchaseId, checkoutId, state, ...lists, total, restock, openedAtMs, ...texts }
 }

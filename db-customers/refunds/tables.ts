@@ -23,6 +23,8 @@ export type RefundRow = {
   reason: string | null
   /** Why it has failed. Versions before 11 do not say. */
   failure: string | null
+  /** Of its purchase. Null unless that was paid on a provider's page. */
+  checkout_id: string | null
 }
 
 export const refunds = defineTable<RefundRow>()({
@@ -41,5 +43,6 @@ export const refunds = defineTable<RefundRow>()({
     opened_at_ms: 'bigint',
     reason: 'text',
     failure: 'text',
+    checkout_id: 'text',
   },
 })

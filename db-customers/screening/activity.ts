@@ -42,22 +42,19 @@ export function factsOf({ facts }: Pick<PurchaseView, 'facts'>): BuyerFacts | nu
 
 /** Null for a command of version 6, which says nothing about the card. */
 export async function countPurchase(
-  { buyer_id, serial, total }: PurchaseRow,
+  purchase: PurchaseRow,
   { cardTag: tag, address = '' }: Attempt,
   tables: TableSession,
   nowMs: number,
 ): Promise<PurchaseRow['facts']> {
-  if (tag === undefined) return null
+  const { buyer_id, checkout } = purchase
+  if (tag === undefined && checkout === null) return null
   const buyer = await accountAt('buyer', buyer_id, tables)
   const count = async (key: Key): Promise<Activity> => {
     const row = await counted(key, 'purchases', tables, nowMs)
-    const known = row.cards.find((card) => card.tag === tag)
-    // A large purchase that is made to fail must not hide a small one.
-    const smallest = Math.min(total.amount, known?.total ?? Infinity)
-    const card = { tag, serial, total: smallest, atMs: nowMs, declined: known?.declined ?? false }
-    const cards = [...row.cards.filter((other) => other.tag !== tag), card].slice(-CARDS_MAX)
-    store(key, { ...row, cards }, tables, nowMs)
-    return summaryOf({ ...row, cards })
+    const recent = tag === undefined ? row : withCard(row, tag, purchase, nowMs)
+    store(key, recent, tables, nowMs)
+    return summaryOf(recent)
   }
   const facts: BuyerFacts = {
     tier: buyer.tier,
@@ -67,6 +64,28 @@ export async function countPurchase(
     ofAddress: address === '' ? null : await count(addressKey(address)),
   }
   return JSON.stringify(facts)
+}
+
+/** On a provider's page, the card is known only once it is authorized. Returns the new facts. */
+export async function countCard(
+  purchase: PurchaseRow,
+  tag: string,
+  tables: TableSession,
+  nowMs: number,
+): Promise<PurchaseRow['facts']> {
+  const facts = factsOf(purchase)
+  if (facts === null) return null
+  const count = async (key: Key, before: Activity): Promise<Activity> => {
+    const recent = withCard(await lastHour(key, tables, nowMs), tag, purchase, nowMs)
+    store(key, recent, tables, nowMs)
+    return { ...summaryOf(recent), purchases: before.purchases }
+  }
+  const withThisCard: BuyerFacts = {
+    ...facts,
+    ofAccount: await count(accountKey(purchase.buyer_id), facts.ofAccount),
+    ofAddress: facts.ofAddress && (await count(addressKey(facts.address), facts.ofAddress)),
+  }
+  return JSON.stringify(withThisCard)
 }
 
 /** The payment service has declined the card of this purchase. */
@@ -88,23 +107,42 @@ export async function countDecline(
   }
 }
 
-/** With one more of these, and without what is older than an hour. */
+/** Without what is older than an hour. */
+async function lastHour(key: Key, tables: TableSession, nowMs: number): Promise<Recent> {
+  const row = await tables.get(activity, key)
+  const { periods, cards }: Recent = row ? JSON.parse(row.recent) : { periods: [], cards: [] }
+  return {
+    periods: periods.filter(({ startMs }) => startMs > nowMs - HOUR_MS),
+    cards: cards.filter(({ atMs }) => atMs > nowMs - HOUR_MS),
+  }
+}
+
+/** The last hour, with one more of these. */
 async function counted(
   key: Key,
   what: 'purchases' | 'declines',
   tables: TableSession,
   nowMs: number,
 ): Promise<Recent> {
-  const row = await tables.get(activity, key)
-  const { periods, cards }: Recent = row ? JSON.parse(row.recent) : { periods: [], cards: [] }
+  const { periods, cards } = await lastHour(key, tables, nowMs)
   const startMs = nowMs - (nowMs % PERIOD_MS)
   const present = periods.find((period) => period.startMs === startMs)
   const period = present ?? { startMs, purchases: 0, declines: 0 }
-  const earlier = periods.filter((one) => one !== present && one.startMs > nowMs - HOUR_MS)
-  return {
-    periods: [...earlier, { ...period, [what]: period[what] + 1 }],
-    cards: cards.filter(({ atMs }) => atMs > nowMs - HOUR_MS),
-  }
+  const earlier = periods.filter((one) => one !== present)
+  return { periods: [...earlier, { ...period, [what]: period[what] + 1 }], cards }
+}
+
+function withCard(
+  { periods, cards }: Recent,
+  tag: string,
+  { serial, total }: PurchaseRow,
+  nowMs: number,
+): Recent {
+  const known = cards.find((card) => card.tag === tag)
+  // A large purchase that is made to fail must not hide a small one.
+  const smallest = Math.min(total.amount, known?.total ?? Infinity)
+  const card = { tag, serial, total: smallest, atMs: nowMs, declined: known?.declined ?? false }
+  return { periods, cards: [...cards.filter((other) => other.tag !== tag), card].slice(-CARDS_MAX) }
 }
 
 function store(key: Key, recent: Recent, tables: TableSession, nowMs: number): void {
