@@ -2,6 +2,7 @@ import { resolve } from 'node:path'
 import { consortiumConfig } from '../consortium/config.ts'
 import { mailConfig } from '../mail/config.ts'
 import { paymentConfig } from '../payment-soap/config.ts'
+import { stripeConfig } from '../payment-stripe/config.ts'
 import { assetPath } from '../platform/assets.ts'
 import type { ConfigReader } from '../platform/config-reader.ts'
 import { shopConfig } from '../roles/config.ts'
@@ -19,12 +20,19 @@ export function buyerConfig(read: ConfigReader) {
     /** How many purchases one server drives at once, and how many may wait for all of them. */
     purchasesAtOnce: read.integer('PURCHASES_AT_ONCE', 32, [1, 10_000]),
     queueMax: read.integer('PURCHASE_QUEUE_MAX', 10_000, [1, 1_000_000]),
+    /** With a payment page: how long a buyer has, and how many units a new one may hold. */
+    unpaid: {
+      // Stripe keeps a page open for less than a day.
+      limitSeconds: read.integer('PAYMENT_LIMIT_SECONDS', 900, [1, 23 * 3_600]),
+      unitsMax: read.integer('UNPAID_UNITS_MAX', 250, [0, 1_000_000_000]),
+    },
     screeningRules: resolve(read.optional('SCREENING_RULES') ?? usualRules),
     hasBookstoreDoor: read.oneOf('BOOKSTORE_CHECKOUT', ['yes', 'no'], 'no') === 'yes',
     trustsClientCard: read.oneOf('BOOKSTORE_CLIENT_CARD', ['yes', 'no'], 'no') === 'yes',
     ...consortiumConfig(read),
     ...mailConfig(read),
     ...paymentConfig(read),
+    ...stripeConfig(read),
     ...shopConfig(read),
   }
 }

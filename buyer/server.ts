@@ -5,8 +5,6 @@ import { seededRandom } from '../common/random.ts'
 import { openHome, routesForPartners } from '../consortium/http.ts'
 import { startMembership } from '../consortium/membership.ts'
 import { startMail } from '../mail/start.ts'
-import { createPaymentClient } from '../payment-soap/client.ts'
-import { paymentTls } from '../payment-soap/config.ts'
 import { loadConfigOrExit } from '../platform/config.ts'
 import { createRequestLog } from '../platform/observability/request-log.ts'
 import { createShopApp, openShopProcess, serveShop } from '../roles/server/process.ts'
@@ -15,9 +13,12 @@ import { eraseDeletedAccounts } from './deletion/loop.ts'
 import { createBoughtTogether } from './purchase/bought-together.ts'
 import { createBuy } from './purchase/buy.ts'
 import { createCheckout } from './purchase/checkout.ts'
+import { connectProviders } from './purchase/connect.ts'
+import { createCancel } from './purchase/hosted/cancel.ts'
+import { createPaymentWatch } from './purchase/hosted/watch.ts'
 import { createOutcomes } from './purchase/outcomes.ts'
 import { reservations } from './purchase/owners.ts'
-import { watchPayments } from './purchase/payment-trouble.ts'
+import { watchHosted, watchPayments } from './purchase/payment-trouble.ts'
 import type { Ports, ReportProblem } from './purchase/ports.ts'
 import { startRecovery } from './purchase/recovery.ts'
 import { openRefundOf } from './purchase/refund.ts'
@@ -26,6 +27,7 @@ import { ANSWER_WITHIN_MS } from './purchase/timing.ts'
 import { Turns } from './purchase/turns.ts'
 import { createScreen, followRules } from './screening/screen.ts'
 import { addBuyerOperations } from './server/operations.ts'
+import { withPaymentHints } from './server/payment-hints.ts'
 import { sellerNames } from './server/seller-names.ts'
 
 const PAYMENT_TIMEOUT_MS = 4_000
@@ -37,15 +39,11 @@ const shop = await openShopProcess('buyer', config.buyerServers, config)
 const { name, groups, logger } = shop
 const requestLog = createRequestLog(logger)
 
-const payments = createPaymentClient({
-  url: config.paymentUrl,
-  apiKey: config.payment.apiKey,
-  timeoutMs: PAYMENT_TIMEOUT_MS,
-  trusted: paymentTls(config.paymentUrl, config.tls, config.payment.clusterSecret)?.trusted,
-})
-const watched = watchPayments(payments, (trouble, error) =>
-  logger.error({ err: error }, `${trouble}; no purchase or refund can succeed at this server`),
-)
+const providers = connectProviders(config, PAYMENT_TIMEOUT_MS)
+const onTrouble = (trouble: string, error: unknown): void =>
+  logger.error({ err: error }, `${trouble}; no purchase or refund can succeed at this server`)
+const watched = watchPayments(providers.payments, onTrouble)
+const hosted = providers.hosted && watchHosted(providers.hosted, onTrouble)
 const clock = {
   nowMs: () => Date.now(),
   steadyMs: () => performance.now(),
@@ -65,6 +63,7 @@ const ports: Ports = {
   records: purchaseRecords(groups.customers),
   reservations: reservations(shop.productGroups, consortium, config.currencyDecimals),
   payments: watched.payments,
+  hosted: hosted?.payments,
   screen: createScreen(() => screening.rules, { products: groups.products, clock }),
   boughtTogether: createBoughtTogether(groups.products),
   tellOperator: (purchaseId, details) =>
@@ -80,19 +79,21 @@ const report: ReportProblem = (purchaseId, error, requestId) => {
 const { purchasesAtOnce: atOnce, queueMax } = config
 const turns = new Turns({ ports, atOnce, queueMax, claimedBy: `${name}/queue`, report })
 const checkout = createCheckout({ ports, turns, report, answerWithinMs: ANSWER_WITHIN_MS })
+const turn = {
+  index: config.buyerServers.indexOf(shop.address),
+  count: config.buyerServers.length,
+}
+const watch = hosted && createPaymentWatch({ ports, turn, claimedBy: `${name}/payments`, report })
 const recovery = startRecovery({
   ports,
   turns,
+  watch,
   claimedBy: `${name}/recovery`,
   report,
   onSettled: ({ id, state }, requestId) =>
     requestLog.of(requestId).info({ purchaseId: id, state }, 'a stalled purchase was settled'),
   onError: (error) => logger.error({ err: error }, 'stalled purchases cannot be listed'),
 })
-const turn = {
-  index: config.buyerServers.indexOf(shop.address),
-  count: config.buyerServers.length,
-}
 void eraseDeletedAccounts(shop, turn, stopping.signal)
 const mailer = await startMail(shop, {
   config,
@@ -103,20 +104,23 @@ const mailer = await startMail(shop, {
 const readiness: typeof shop.readiness = async () => {
   const { ready, checks } = await shop.readiness()
   const note = screening.isValid ? {} : { screening: { ready: true, reason: invalidRulesNote } }
-  const reason = watched.trouble()
+  const reason = hosted?.trouble() ?? watched.trouble()
   // It stays ready: carts and searches work, and another server may be no better.
   const payment = reason === undefined ? {} : { payment: { ready: true, reason } }
   const unsent = mailer.trouble()
   const mail = unsent === undefined ? {} : { mail: { ready: true, reason: unsent } }
   return { ready, checks: { ...checks, ...note, ...payment, ...mail } }
 }
-const others = routesForPartners(consortium.watch, forPartners, config)
+const ofPartners = routesForPartners(consortium.watch, forPartners, config)
+const { stripe } = config
+const others = stripe && watch ? withPaymentHints(ofPartners, stripe, watch) : ofPartners
 const buy = createBuy({ customers: groups.customers, checkout, config, serverName: name })
 const app = createShopApp({ ...shop, readiness, others }, (api) =>
   addBuyerOperations(api, {
     ...shop,
     config,
     buy,
+    cancel: createCancel({ ports, serverName: name, report }),
     awaitOutcome: createOutcomes(ports),
     quoteAt: consortium.quote,
     receiptAt: consortium.receipt,
@@ -125,8 +129,8 @@ const app = createShopApp({ ...shop, readiness, others }, (api) =>
 
 await serveShop(shop, app, async () => {
   stopping.abort()
-  await Promise.all([recovery.stop(), mailer.stop(), checkout.drain(DRAIN_MS)])
-  payments.close()
+  await Promise.all([recovery.stop(), watch?.stop(), mailer.stop(), checkout.drain(DRAIN_MS)])
+  providers.close()
   home.close()
 })
 

@@ -133,6 +133,9 @@ export const cart = z
     total: money.meta({ description: 'With the postage.' }),
     saved: z.boolean().meta({ description: 'True when the cart equals the saved cart.' }),
     problems: z.array(cartProblem),
+    paymentProvider: z.literal('stripe').optional().meta({
+      description: "Only if buyers pay on this provider's page. Then buy the cart without a card.",
+    }),
     purchaseId: z
       .string()
       .nullable()
@@ -182,11 +185,21 @@ export const purchase = z
     lines: z.array(purchaseLine),
     postage: money,
     total: money.meta({ description: 'With the postage.' }),
+    payment: z
+      .object({
+        url: z.string().meta({ examples: ['https://checkout.stripe.com/c/pay/cs_test_a1'] }),
+        expiresAt: time,
+      })
+      .optional()
+      .meta({ description: 'Only while it is `unpaid` and can be paid: where, and until when.' }),
     card: z.object({
       last4: z
         .string()
-        .regex(/^\d{4}$/)
-        .meta({ examples: ['4242'] }),
+        .regex(/^(\d{4})?$/)
+        .meta({
+          description: "Empty until it is paid, if that is on a provider's page.",
+          examples: ['4242'],
+        }),
     }),
     authorizationId: z
       .string()

@@ -21,8 +21,14 @@ const POLL_MS = 300
 
 /** `inAdditionTo`: the ids of the cart's `otherPurchases`, if the buyer wants their items again. */
 type StartOptions = WriteOptions & { readonly inAdditionTo?: readonly string[] | undefined }
-/** `onQueued` is called if the purchase has to wait in the queue. */
-type BuyOptions = StartOptions & { readonly onQueued?: (purchase: PurchaseBody) => void }
+type BuyOptions = StartOptions & {
+  /** Called if the purchase has to wait in the queue. */
+  readonly onQueued?: (purchase: PurchaseBody) => void
+  /** Called once when it has the `payment` page on which the buyer must pay. Then `buy` waits for that. */
+  readonly onUnpaid?: (purchase: PurchaseBody) => void
+}
+/** Undefined if the cart has a `paymentProvider`. */
+type GivenCard = Card | undefined
 
 export function purchaseMethods(api: ApiClient) {
   return {
@@ -30,29 +36,41 @@ export function purchaseMethods(api: ApiClient) {
      * Buys the whole cart and waits for the outcome. PAYMENT_DECLINED, OUT_OF_STOCK, PRICE_CHANGED,
      * CART_EMPTY, CART_CHANGED (it is not the seen one any more), PURCHASE_REFUSED,
      * PURCHASE_ABANDONED. PURCHASE_IN_PROGRESS also during a review, which may take hours. It,
-     * or ALREADY_BOUGHT, also means that the cart has `otherPurchases`.
+     * or ALREADY_BOUGHT, also means that the cart has `otherPurchases`. With a payment page, it
+     * is PURCHASE_IN_PROGRESS without `onUnpaid`; or PURCHASE_EXPIRED, PURCHASE_CANCELLED.
      */
-    async buy(seen: SeenCart, card: Card, options?: BuyOptions): Promise<PurchaseBody> {
+    async buy(seen: SeenCart, card: GivenCard, options?: BuyOptions): Promise<PurchaseBody> {
       const started = await startPurchase(api, seen, card, options)
       if (started.state === 'queued') options?.onQueued?.(started)
-      return settledPurchase(api, started)
+      return settledPurchase(api, started, options?.onUnpaid)
     },
-    /** Like `buy`, but returns as soon as the purchase has to wait in the queue or for a review. */
-    startPurchase: (seen: SeenCart, card: Card, options?: StartOptions): Promise<PurchaseBody> =>
-      startPurchase(api, seen, card, options),
+    /** Like `buy`, but returns as soon as the purchase has to wait: for its turn, payment or review. */
+    startPurchase: (
+      seen: SeenCart,
+      card: GivenCard,
+      options?: StartOptions,
+    ): Promise<PurchaseBody> => startPurchase(api, seen, card, options),
     /** Newest first. */
     listPurchases: (query?: PageQuery): Promise<PageBody<PurchaseBody>> =>
       api.get('/v1/purchases', query),
     /** PURCHASE_NOT_FOUND */
     getPurchase: (purchaseId: string): Promise<PurchaseBody> =>
       api.get(`/v1/purchases/${encodeURIComponent(purchaseId)}`),
+    /** Gives up a purchase that is `unpaid`. PURCHASE_NOT_FOUND, ILLEGAL_TRANSITION */
+    cancelPurchase: (purchaseId: string, options?: WriteOptions): Promise<PurchaseBody> =>
+      api.call({
+        method: 'post',
+        path: `/v1/purchases/${encodeURIComponent(purchaseId)}/cancellation`,
+        attemptTimeoutMs: PURCHASE_TIMEOUT_MS,
+        idempotencyKey: options?.idempotencyKey,
+      }),
   }
 }
 
 async function startPurchase(
   api: ApiClient,
   { version: cartVersion }: SeenCart,
-  card: Card,
+  card: GivenCard,
   options: StartOptions = {},
 ): Promise<PurchaseBody> {
   const { inAdditionTo = [] } = options
@@ -68,12 +86,17 @@ async function startPurchase(
 }
 
 /** Polls a purchase until it is settled. If it fails, throws the problem that says why. */
-async function settledPurchase(api: ApiClient, started: PurchaseBody): Promise<PurchaseBody> {
+async function settledPurchase(
+  api: ApiClient,
+  started: PurchaseBody,
+  onUnpaid: BuyOptions['onUnpaid'],
+): Promise<PurchaseBody> {
   const { id: purchaseId } = started
   const path = `/v1/purchases/${purchaseId}`
   const request = { path, headers: WAIT, attemptTimeoutMs: PURCHASE_TIMEOUT_MS, isPatient: true }
   let giveUpAtMs = Date.now() + SETTLED_WITHIN_MS
   let purchase = started
+  let hasToldPage = false
   while (isOpen(purchase.state)) {
     if (purchase.state === 'review') {
       const detail =
@@ -81,7 +104,14 @@ async function settledPurchase(api: ApiClient, started: PurchaseBody): Promise<P
         'and you pay only if it goes through.'
       throw new ApiProblem(409, { code: 'PURCHASE_IN_PROGRESS', detail, purchaseId })
     }
-    if (purchase.state === 'queued') giveUpAtMs = Date.now() + SETTLED_WITHIN_MS
+    const { payment } = purchase
+    if (payment && !hasToldPage) {
+      const detail = `Purchase ${purchaseId} waits for its payment, at ${payment.url}`
+      if (!onUnpaid) throw new ApiProblem(409, { code: 'PURCHASE_IN_PROGRESS', detail, purchaseId })
+      onUnpaid(purchase)
+      hasToldPage = true
+    }
+    if (purchase.state === 'queued' || payment) giveUpAtMs = Date.now() + SETTLED_WITHIN_MS
     if (Date.now() >= giveUpAtMs) {
       const detail = `Purchase ${purchaseId} is still ${purchase.state}. Look it up again later.`
       throw new ApiProblem(504, { code: 'DEADLINE_EXCEEDED', detail, purchaseId })

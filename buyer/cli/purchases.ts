@@ -39,8 +39,12 @@ const purchaseColumns: readonly ShownColumn<PurchaseBody>[] = [
   { title: 'lines', value: ({ lines }) => String(lines.length), align: 'right', mayDrop: true },
   moneyColumn('total', ({ total }) => total),
   { title: 'refunded', value: refundedText, align: 'right', mayDrop: true },
-  { title: 'card', value: ({ card }) => `…${card.last4}` },
+  { title: 'card', value: cardText },
 ]
+
+function cardText({ card }: PurchaseBody): string {
+  return card.last4 === '' ? '' : `…${card.last4}`
+}
 
 const postageColumn = {
   ...moneyColumn<PurchaseBody>('postage', ({ postage }) => postage),
@@ -70,7 +74,7 @@ const cardFileHelp = 'JSON {name, number, expiration, securityCode}; - is standa
 export function addPurchaseCommands(program: Command, context: () => Context): void {
   program
     .command('buy')
-    .description('buy everything in the cart; asks where it goes, and for a card')
+    .description('buy everything in the cart; asks where it goes, and for a card or gives a link')
     .option('--card-file <file>', cardFileHelp)
     .option('--again', 'also buy what another session is buying, or has bought, of the saved cart')
     .addHelpText('after', examples('buy', 'buy --card-file card.json'))
@@ -81,12 +85,17 @@ export function addPurchaseCommands(program: Command, context: () => Context): v
       const { shownCart } = context()
       const asks = cardFile === undefined && process.stdin.isTTY === true
       // With a card file nobody is asked, so only what was shown before counts.
-      const seen: SeenCart & Pick<CartBody, 'otherPurchases'> =
+      const seen: SeenCart & Pick<CartBody, 'otherPurchases' | 'paymentProvider'> =
         cardFile !== undefined && shownCart !== undefined && !again
           ? shownCart
           : await showWhatIsBought(context(), { again, asks })
       const inAdditionTo = again ? seen.otherPurchases?.map(({ purchaseId }) => purchaseId) : []
-      const card = await readCard(cardFile)
+      if (seen.paymentProvider && cardFile !== undefined) {
+        throw new UsageError(
+          "This marketplace takes no card numbers. Buy without --card-file, and pay on Stripe's page.",
+        )
+      }
+      const card = seen.paymentProvider ? undefined : await readCard(cardFile)
       const order = { seen: await atShownPrices(context(), seen), card, inAdditionTo }
       const purchase = await buyWithProgress(context(), order)
       context().seen.add('purchase', purchase.id)
@@ -111,6 +120,16 @@ export function addPurchaseCommands(program: Command, context: () => Context): v
       const purchase = await context().client.getPurchase(id)
       context().seen.add('purchase', purchase.id)
       printResult(context(), purchase, describePurchase(purchase, context().currencyDecimals))
+    })
+
+  program
+    .command('cancel-purchase <purchase>')
+    .description('give up a purchase that waits for its payment')
+    .action(async (id: string) => {
+      const purchase = await context().client.cancelPurchase(id)
+      context().seen.add('purchase', purchase.id)
+      const cart = purchase.state === 'failed' ? '' : ' Its cart stays locked until Stripe answers.'
+      printResult(context(), purchase, `Purchase ${id} is given up; you pay nothing.${cart}`)
     })
 }
 
@@ -226,7 +245,8 @@ function describePurchase(purchase: PurchaseBody, decimals: number | undefined):
     ...(purchase.postage?.amount > 0 && { postage: formatMoney(purchase.postage, decimals) }),
     total: formatMoney(purchase.total, decimals),
     ...(refunds.length === 0 ? {} : { refunds }),
-    card: `…${purchase.card.last4}`,
+    ...(purchase.payment && { 'pay at': purchase.payment.url }),
+    ...(purchase.card.last4 !== '' && { card: cardText(purchase) }),
     steps: purchase.transitions.map(({ state, at }) => `${shownTime(at)} ${state}`),
   })
 }

@@ -7,7 +7,7 @@ import type { Card } from '../../common/card.ts'
 import type { CliContext } from '../../roles/cli/context.ts'
 import { asTyped } from '../../roles/cli/context.ts'
 import { ifInDoubt } from '../../roles/cli/failures.ts'
-import { say } from '../../roles/cli/output.ts'
+import { say, shownTime } from '../../roles/cli/output.ts'
 import type { BuyerClient, PurchaseBody, SeenCart } from '../api.ts'
 
 const FIRST_LOOK_MS = 1_000
@@ -15,7 +15,8 @@ const POLL_MS = 1_000
 
 type Order = {
   readonly seen: SeenCart
-  readonly card: Card
+  /** Undefined: the buyer gets a link, and pays there. */
+  readonly card: Card | undefined
   readonly inAdditionTo: readonly string[] | undefined
 }
 
@@ -35,10 +36,11 @@ export async function buyWithProgress(
     said = news
     context.waitingFor = news
     say(`${news} …`)
+    if (purchase.payment) sayWhereToPay(context, purchase.id, purchase.payment.url)
   }
   void watchPurchase(context.client, tell, settled.signal)
   try {
-    return await context.client.buy(seen, card, { onQueued: tell, inAdditionTo })
+    return await context.client.buy(seen, card, { onQueued: tell, onUnpaid: tell, inAdditionTo })
   } catch (error) {
     throw ifInDoubt(error, `It may have been bought. Check first: ${asTyped(context, 'purchases')}`)
   } finally {
@@ -73,10 +75,20 @@ function announce(context: CliContext<BuyerClient>, id: string): void {
   )
 }
 
-export function waitingFor({ state, place }: PurchaseBody): string {
+/** The link has a line of its own, so that a terminal can open it. */
+function sayWhereToPay(context: CliContext<BuyerClient>, id: string, url: string): void {
+  say(`Pay here, or give up with: ${asTyped(context, `cancel-purchase ${id}`)}`)
+  say(url)
+}
+
+export function waitingFor({ state, place, payment }: PurchaseBody): string {
   switch (state) {
     case 'queued':
       return `many are buying right now; your place is ${place}`
+    case 'unpaid':
+      return payment
+        ? `the items are yours if you pay by ${shownTime(payment.expiresAt)}`
+        : 'the payment page is closed; waiting for the outcome'
     case 'review':
       return 'we are checking it; you pay only if it goes through'
     case 'pending':

@@ -3,12 +3,14 @@ import type { Card } from '../../common/card.ts'
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError, isRetryable } from '../../common/errors.ts'
 import { cardProblem } from './disagreements.ts'
-import type { Ports, Purchase, PurchaseFailure, Step } from './ports.ts'
+import type { PaymentState, Ports, Purchase, PurchaseFailure, Step } from './ports.ts'
 import { SLOW_MS } from './timing.ts'
 
 export type DriveOptions = {
   /** Only the buyer's own request brings a card. Others can only capture an authorization. */
   readonly card?: Card | undefined
+  /** For an unpaid purchase: what the provider has just said. */
+  readonly payment?: PaymentState | undefined
   /** Set if the server has no turn for this new purchase. It then joins the queue. */
   readonly queue?: { readonly max: number } | undefined
   /** Called if the payment service, or one of several owners, is slow to answer. */

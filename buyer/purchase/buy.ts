@@ -10,13 +10,14 @@ import type { Idempotency } from '../../platform/http/idempotency.ts'
 import { beginWaiting } from '../../platform/http/limits.ts'
 import { AddressLimiter, clientAddressOf } from '../../platform/http/rate-limit.ts'
 import { AttemptCounter } from '../../roles/server/attempt-limits.ts'
-import type { ShopConfig } from '../../roles/config.ts'
 import {
   type Customers,
   type WriteContext,
   writeContext,
   writeOnce,
 } from '../../roles/server/groups.ts'
+import type { BuyerConfig } from '../config.ts'
+import { type ShopAddresses, shopOriginFor } from './hosted/return-url.ts'
 import { requireBoughtCart } from './same-cart.ts'
 import type { Checkout, CheckoutAnswer } from './checkout.ts'
 import type { Purchase } from './ports.ts'
@@ -31,7 +32,8 @@ export type Order = {
   readonly request: Request
   readonly response: Response
   readonly deadline: RequestDeadline
-  readonly card: Card
+  /** Undefined: the buyer pays on the provider's page. */
+  readonly card: Card | undefined
   /** Empty: any cart. Null: the request fills a cart of its own, which nobody else can change. */
   readonly cartVersion: string | null
   /** Purchases of the same saved lines that the buyer knows of. */
@@ -48,7 +50,8 @@ export type Buy = (order: Order) => Promise<CheckoutAnswer>
 export type BuyOptions = {
   readonly customers: Customers
   readonly checkout: Checkout
-  readonly config: Pick<ShopConfig, 'rateLimits' | 'clusterSecret'>
+  readonly config: ShopAddresses &
+    Pick<BuyerConfig, 'rateLimits' | 'clusterSecret' | 'paymentProvider' | 'unpaid'>
   /** Names this server in claims. */
   readonly serverName: string
 }
@@ -73,7 +76,9 @@ export function createBuy({ customers, checkout, config, serverName }: BuyOption
     const fromNow = () => ({ ...order.deadline, atUnixMs: Date.now() + timeoutMs })
     const address = clientAddressOf(request)
     const claimedBy = `${serverName}/${randomUUID()}`
-    const ofCard = { cardLast4: card.number.slice(-4), cardTag: tagOf(card, config.clusterSecret) }
+    const paidWith = card
+      ? { cardLast4: card.number.slice(-4), cardTag: tagOf(card, config.clusterSecret) }
+      : { provider: config.paymentProvider, shop: shopOriginFor(request, config), ...config.unpaid }
     let hasWaited = false
     const open = async () => {
       // Its client has left the line. Nothing is recorded, and the cart may be another one by now.
@@ -86,7 +91,7 @@ export function createBuy({ customers, checkout, config, serverName }: BuyOption
           // A repeat gets the first answer even now.
           if (!(await findOpened(customers, idempotency, deadline))) throw error
         }
-        const opening = { tokenHash, cartVersion, inAdditionTo, ...ofCard, address, claimedBy }
+        const opening = { tokenHash, cartVersion, inAdditionTo, paidWith, address, claimedBy }
         return await openOnce(customers, idempotency, opening, deadline)
       }, deadline)
     }
@@ -117,8 +122,9 @@ type Opening = {
   readonly tokenHash: Buffer
   readonly cartVersion: Order['cartVersion']
   readonly inAdditionTo: string[]
-  readonly cardLast4: string
-  readonly cardTag: string
+  readonly paidWith:
+    | { readonly cardLast4: string; readonly cardTag: string }
+    | ({ readonly provider: string; readonly shop: string } & BuyerConfig['unpaid'])
   readonly address: string
   readonly claimedBy: string
 }
@@ -153,7 +159,7 @@ function namedForClients(error: unknown): unknown {
 async function openOnce(
   customers: Customers,
   idempotency: Idempotency,
-  opening: Opening,
+  { paidWith, ...opening }: Opening,
   deadline: RequestDeadline,
 ): Promise<Opened> {
   const { tokenHash, cartVersion, claimedBy } = opening
@@ -164,10 +170,18 @@ async function openOnce(
     purchaseId,
     claimSeconds: CLAIM_SECONDS,
   }
+  const call = (context: WriteContext) => {
+    if ('cardTag' in paidWith) {
+      return customers.openPurchase({ ...terms, ...paidWith, context }, { deadline })
+    }
+    const { shop, ...page } = paidWith
+    const returnUrl = `${shop}/purchases/${purchaseId}`
+    return customers.openHostedPurchase({ ...terms, ...page, returnUrl, context }, { deadline })
+  }
   const write = async (context: WriteContext): Promise<Opened> => {
-    const reply = await customers
-      .openPurchase({ ...terms, context }, { deadline })
-      .catch((error: unknown) => Promise.reject(namedForClients(error)))
+    const reply = await call(context).catch((error: unknown) =>
+      Promise.reject(namedForClients(error)),
+    )
     const purchase = purchaseIn(reply)
     // If this request opened the purchase itself and only got the answer by a repeat, then its
     // session was checked already, and nothing may keep the purchase from being driven.

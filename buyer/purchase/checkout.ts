@@ -29,7 +29,7 @@ export type CheckoutRequest = {
   readonly open: () => Promise<{ purchase: Purchase; replayed: boolean }>
   /** Called if no turn is free. */
   readonly beforeWaiting: () => Promise<{ readonly tier: Tier; isOpened(): Promise<boolean> }>
-  readonly card: Card
+  readonly card?: Card | undefined
   /** Names this request as the holder of a claim. */
   readonly claimedBy: string
   /** Of the client. */

@@ -4,8 +4,8 @@
  */
 import type { AppError } from '../../common/errors.ts'
 import { formatMoney, type Money } from '../../common/money.ts'
-import type { Charged, PaymentResult } from '../../payment-soap/client.ts'
-import type { Purchase } from './ports.ts'
+import type { Charged } from '../../payment-soap/client.ts'
+import type { PaymentState, Purchase } from './ports.ts'
 
 const sameMoney = (one: Money, other: Money): boolean =>
   one.amount === other.amount && one.currency === other.currency
@@ -20,8 +20,8 @@ const otherPayment =
 
 /** For the buyer: why the purchase cannot go on with this payment. Undefined if they agree. */
 export function purchaseDisagreement(
-  { total, cardLast4, authorizationId }: Purchase,
-  payment: PaymentResult,
+  { total, cardLast4, authorizationId, checkout }: Purchase,
+  payment: PaymentState,
 ): string | undefined {
   switch (payment.status) {
     case 'APPROVED':
@@ -31,8 +31,15 @@ export function purchaseDisagreement(
         'The payment was refunded at the payment service, at least in part, so the purchase was ' +
         'given up. Whatever is left of it goes back to the card.'
       )
-    case 'AUTHORIZED':
-      return covers(payment.charged, total) ? undefined : otherPayment
+    case 'UNPAID':
+      return undefined
+    case 'AUTHORIZED': {
+      // A page is opened for the final total.
+      const fits = checkout
+        ? sameMoney(payment.charged.amount, total)
+        : covers(payment.charged, total)
+      return fits ? undefined : otherPayment
+    }
     case 'DECLINED':
       if (covers(payment.charged, total) && payment.charged.last4 === cardLast4) return undefined
       return (
@@ -40,12 +47,18 @@ export function purchaseDisagreement(
         'Nothing was charged. Buy the cart again.'
       )
     case 'VOIDED':
+      if (checkout) {
+        return (
+          'The hold on your card has lapsed or was cancelled, so the purchase was given up. You pay ' +
+          'nothing for it, and can buy again.'
+        )
+      }
       return (
         'The payment was cancelled at the payment service, so the purchase was given up. Your card ' +
         'was not declined, and you pay nothing for this purchase.'
       )
     case 'UNKNOWN':
-      if (authorizationId === undefined) return undefined
+      if (authorizationId === undefined && !checkout) return undefined
       return (
         'The payment service no longer knows the authorization of your card, so the purchase was ' +
         'given up. Your card was not declined, and you pay nothing for this purchase.'
@@ -68,9 +81,9 @@ export function cardProblem({ fields }: AppError): string | undefined {
 }
 
 /** For seller and buyer: why a refund of a purchase of `total` was declined. */
-export function refundDisagreement(payment: PaymentResult, total: Money): string {
+export function refundDisagreement(payment: PaymentState, total: Money): string {
   // A refund voids a payment that is unknown.
-  if (payment.status === 'UNKNOWN' || payment.charged === undefined) {
+  if (!('charged' in payment) || payment.charged === undefined) {
     return "The payment service has no record of the payment. Ask the marketplace's operator."
   }
   if (payment.status === 'VOIDED') {
@@ -91,8 +104,8 @@ export function refundDisagreement(payment: PaymentResult, total: Money): string
 export const describeMoney = (money: Money): string => formatMoney(money, undefined)
 
 /** For the operator: `APPROVED, 20.00 USD, card …4242, 5.00 USD refunded`. */
-export function describePayment(payment: PaymentResult): string {
-  if (payment.status === 'UNKNOWN' || payment.charged === undefined) {
+export function describePayment(payment: PaymentState): string {
+  if (!('charged' in payment) || payment.charged === undefined) {
     return `no charge (${payment.status})`
   }
   const { amount, last4, refunded } = payment.charged

@@ -21,14 +21,17 @@ import {
   leftToOperator,
   watched,
 } from './action.ts'
+import { endWait, openPage } from './hosted/actions.ts'
 import { capture, endReview, joinQueue, screenAndPay } from './pay.ts'
 import type { Purchase, PurchaseFailure, ReservedLine, Step } from './ports.ts'
+import { paymentsOf } from './providers.ts'
 import { withRetry } from './retry.ts'
 
 const actions: Readonly<Record<Exclude<OpenState, 'queued'>, Action>> = {
   pending: begin,
   admitted: reserve,
-  reserved: screenAndPay,
+  reserved: (purchase, context) => (purchase.checkout ? openPage : screenAndPay)(purchase, context),
+  unpaid: endWait,
   review: endReview,
   approved: capture,
   paid: confirm,
@@ -37,7 +40,7 @@ const actions: Readonly<Record<Exclude<OpenState, 'queued'>, Action>> = {
 
 /**
  * The caller must hold the purchase's claim. Returns the purchase once it is recorded as
- * `completed`, `failed`, `queued` or `review`, or 'lost' when another server has taken the claim
+ * `completed`, `failed` or waiting, or 'lost' when another server has taken the claim
  * and drives on. When the deadline passes, it throws the last AppError; the purchase then stalls
  * until a server claims it.
  */
@@ -101,7 +104,8 @@ function atOwners<T>(context: Context, call: (attempt: Deadline) => Promise<T>):
 }
 
 async function begin(purchase: Purchase, context: Context): Promise<Step | 'lost'> {
-  if (context.card === undefined) return { to: 'releasing', failure: interrupted }
+  const canPay = context.card !== undefined || purchase.checkout !== undefined
+  if (!canPay) return { to: 'releasing', failure: interrupted }
   if (context.ports.reservations.needsSilentGroup(purchase)) {
     // Nothing is held yet, unless another server was here before. So the cart need not stay locked.
     return { to: purchase.claim === 1 ? 'failed' : 'releasing', failure: outOfReach }
@@ -176,6 +180,7 @@ async function compensate(purchase: Purchase, context: Context): Promise<Step> {
   const { ports, retry } = context
   const { id, failure, claim } = purchase
   assert(failure !== undefined, 'a purchase that is released has a reason')
+  if (purchase.checkout) return await compensateHosted(purchase, failure, context)
   // A reservation that is refused under the first claim comes before any use of the card.
   const isCardUnused = claim === 1 && reservationRefusals.has(failure.code)
   // Only a decline is final. After any other failure a charge may still be on its way.
@@ -189,4 +194,29 @@ async function compensate(purchase: Purchase, context: Context): Promise<Step> {
   }
   await atOwners(context, (attempt) => ports.reservations.release(purchase, attempt))
   return { to: 'failed', failure }
+}
+
+/**
+ * A buyer can only authorize, and no server captures before `approved`. So until then the units go
+ * first, and do not wait for a provider that is down. The void also closes the page.
+ */
+async function compensateHosted(
+  purchase: Purchase,
+  failure: PurchaseFailure,
+  context: Context,
+): Promise<Step> {
+  const { ports, retry } = context
+  const release = () =>
+    atOwners(context, (attempt) => ports.reservations.release(purchase, attempt))
+  const mayBeCaptured = purchase.transitions.some(({ state }) => state === 'approved')
+  if (!mayBeCaptured) await release()
+  const payments = paymentsOf(ports, purchase.checkout)
+  const voided =
+    failure.code === leftToOperator.code
+      ? undefined
+      : await retry((attempt) => payments.voidPayment(purchase.id, attempt))
+  if (mayBeCaptured) await release()
+  if (voided?.status !== 'UNKNOWN') return { to: 'failed', failure }
+  const forOperator = `the provider does not know its checkout ${purchase.checkout?.id}`
+  return { to: 'failed', failure, forOperator }
 }

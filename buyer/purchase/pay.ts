@@ -10,9 +10,10 @@ import { refusedMessage } from '../../common/purchase-states.ts'
 import type { PaymentResult } from '../../payment-soap/client.ts'
 import { abandon, abandonAfter, type Context, interrupted, watched } from './action.ts'
 import { describeMoney, describePayment, purchaseDisagreement } from './disagreements.ts'
-import type { Purchase, PurchaseFailure, Screening, Step } from './ports.ts'
+import type { PaymentState, Purchase, PurchaseFailure, Screening, Step } from './ports.ts'
+import { paymentsOf } from './providers.ts'
 
-const refused: PurchaseFailure = { code: 'PURCHASE_REFUSED', message: refusedMessage }
+export const refused: PurchaseFailure = { code: 'PURCHASE_REFUSED', message: refusedMessage }
 
 /** Authorizes the total of the cart. If prices fall meanwhile, less is captured. */
 export async function joinQueue(purchase: Purchase, context: Context): Promise<Step> {
@@ -20,6 +21,8 @@ export async function joinQueue(purchase: Purchase, context: Context): Promise<S
   assert(queue !== undefined, 'the purchase has to wait')
   const { screening } = (await ports.screen(purchase, deadline)) ?? {}
   if (screening?.verdict === 'decline') return { to: 'releasing', failure: refused, screening }
+  // Its buyer pays when its turn has come.
+  if (purchase.checkout) return { to: 'queued', queueMax: queue.max }
   try {
     const payment = await useCard('authorizePayment', purchase, context)
     // After a restore, a repeated request may find its payment made already.
@@ -95,8 +98,9 @@ function useCard(
 
 export async function capture(purchase: Purchase, { ports, retry }: Context): Promise<Step> {
   const request = { reference: purchase.id, amount: purchase.total }
+  const payments = paymentsOf(ports, purchase.checkout)
   try {
-    const payment = await retry((attempt) => ports.payments.capturePayment(request, attempt))
+    const payment = await retry((attempt) => payments.capturePayment(request, attempt))
     return stepAfter(purchase, payment)
   } catch (error) {
     return abandonAfter(error)
@@ -111,18 +115,18 @@ export async function endReview(purchase: Purchase): Promise<Step> {
   return { to: 'releasing', failure: refused, screening }
 }
 
-function agree(purchase: Purchase, payment: PaymentResult): boolean {
+function agree(purchase: Purchase, payment: PaymentState): boolean {
   return purchaseDisagreement(purchase, payment) === undefined
 }
 
-function stepAfter(purchase: Purchase, payment: PaymentResult): Step {
+function stepAfter(purchase: Purchase, payment: PaymentState): Step {
   if (payment.status === 'APPROVED' && agree(purchase, payment)) {
     return { to: 'paid', authorizationId: payment.authorizationId }
   }
   return releaseAfter(purchase, payment)
 }
 
-function releaseAfter(purchase: Purchase, payment: PaymentResult): Step {
+export function releaseAfter(purchase: Purchase, payment: PaymentState): Step {
   const disagreement = purchaseDisagreement(purchase, payment)
   if (disagreement !== undefined) {
     const ours = `${describeMoney(purchase.total)}, card …${purchase.cardLast4}`

@@ -3,10 +3,10 @@
  * not help then, so the log and `./agora status` must say so.
  */
 import { AppError } from '../../common/errors.ts'
-import type { Payments } from './ports.ts'
+import type { HostedPayments, Payments } from './ports.ts'
 
-export type WatchedPayments = {
-  readonly payments: Payments
+export type WatchedPayments<Client = Payments> = {
+  readonly payments: Client
   /** For /readyz. Undefined once such a call has been answered again. */
   trouble(): string | undefined
 }
@@ -22,11 +22,10 @@ function troubleIn(error: unknown): keyof typeof troubles | undefined {
   return error.fields.some(({ path }) => path === 'currency') ? 'currency' : undefined
 }
 
-/** `onTrouble` is called when it begins, not for every call. */
-export function watchPayments(
-  payments: Payments,
-  onTrouble: (trouble: string, error: unknown) => void,
-): WatchedPayments {
+/** It is called when the trouble begins, not for every call. */
+type OnTrouble = (trouble: string, error: unknown) => void
+
+function watcher(onTrouble: OnTrouble) {
   let current: keyof typeof troubles | undefined
   async function watch<Answer>(call: Promise<Answer>, hasAmount = true): Promise<Answer> {
     try {
@@ -40,8 +39,13 @@ export function watchPayments(
       throw error
     }
   }
+  return { watch, trouble: () => current && troubles[current] }
+}
+
+export function watchPayments(payments: Payments, onTrouble: OnTrouble): WatchedPayments {
+  const { watch, trouble } = watcher(onTrouble)
   return {
-    trouble: () => current && troubles[current],
+    trouble,
     payments: {
       processPayment: (...call) => watch(payments.processPayment(...call)),
       authorizePayment: (...call) => watch(payments.authorizePayment(...call)),
@@ -49,6 +53,24 @@ export function watchPayments(
       refundPayment: (...call) => watch(payments.refundPayment(...call)),
       getPayment: (...call) => watch(payments.getPayment(...call), false),
       voidPayment: (...call) => watch(payments.voidPayment(...call), false),
+    },
+  }
+}
+
+export function watchHosted(
+  hosted: HostedPayments,
+  onTrouble: OnTrouble,
+): WatchedPayments<HostedPayments> {
+  const { watch, trouble } = watcher(onTrouble)
+  return {
+    trouble,
+    payments: {
+      amountProblem: hosted.amountProblem,
+      openCheckout: (...call) => watch(hosted.openCheckout(...call)),
+      capturePayment: (...call) => watch(hosted.capturePayment(...call)),
+      refundPayment: (...call) => watch(hosted.refundPayment(...call)),
+      getPayment: (...call) => watch(hosted.getPayment(...call), false),
+      voidPayment: (...call) => watch(hosted.voidPayment(...call), false),
     },
   }
 }

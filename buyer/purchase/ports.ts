@@ -12,8 +12,10 @@ import type { Money } from '../../common/money.ts'
 import type { Delivery, Postage } from '../../common/orders/shipping.ts'
 import type { PurchaseState, RefundState } from '../../common/purchase-states.ts'
 import type { Random } from '../../common/random.ts'
-import type { BuyerFacts__Output } from '../../db-customers/api.ts'
-import type { PaymentClient } from '../../payment-soap/client.ts'
+import type { BuyerFacts__Output, Checkout__Output } from '../../db-customers/api.ts'
+import type { CaptureRequest, PaymentClient, PaymentResult } from '../../payment-soap/client.ts'
+import type { HostedPaymentClient, HostedResult } from '../../payment-stripe/client.ts'
+import type { WriteContext } from '../../roles/server/groups.ts'
 
 export type PurchaseLine = {
   readonly itemId: string
@@ -71,6 +73,8 @@ export type Refund = {
   readonly reason: string
   /** Why it has failed. Empty otherwise. */
   readonly failure: string
+  /** Of its purchase. Empty unless that was paid on a provider's page. */
+  readonly checkoutId: string
 }
 
 export type RefundStep = { readonly to: RefundState; readonly failure?: string }
@@ -98,6 +102,8 @@ export type Purchase = {
   readonly postage: readonly (Postage & { readonly isRefunded: boolean })[]
   /** With postage. Of the ceilings until `reserved`, then of the prices. */
   readonly total: Money
+  /** Only if it is paid on a provider's page. Then it has a card only once that is authorized. */
+  readonly checkout?: Checkout__Output
   readonly cardLast4: string
   readonly authorizationId?: string
   readonly failure?: PurchaseFailure
@@ -118,12 +124,17 @@ export type Purchase = {
 
 /** A transition, and what is recorded with it. `forOperator` goes to the log instead. */
 export type Step = { readonly screening?: Screening | undefined; readonly forOperator?: string } & (
-  | { readonly to: 'queued'; readonly authorizationId: string; readonly queueMax: number }
+  | { readonly to: 'queued'; readonly authorizationId?: string; readonly queueMax: number }
   | {
       readonly to: 'reserved'
       readonly lines: readonly (PurchaseLine & { readonly reserved: ReservedTerms })[]
       /** Needed if the purchase has a delivery. */
       readonly postage?: readonly Postage[] | undefined
+    }
+  | {
+      readonly to: 'unpaid'
+      readonly checkout: { readonly id: string; readonly url: string }
+      readonly limitSeconds: number
     }
   | { readonly to: 'review'; readonly authorizationId: string; readonly limitSeconds: number }
   | { readonly to: 'approved' }
@@ -134,6 +145,28 @@ export type Step = { readonly screening?: Screening | undefined; readonly forOpe
 
 /** `queued`: how many purchases are still in the queue. */
 export type Claimable = { readonly purchases: readonly Purchase[]; readonly queued: Lengths }
+
+type Claim = { readonly purchaseId: string; readonly expected: number; readonly claimedBy: string }
+
+/** A payment that is authorized on a provider's page. `tag` tells cards apart. */
+export type SeenPayment = {
+  readonly authorizationId: string
+  readonly last4: string
+  readonly tag: string
+}
+
+export type Cancellation = {
+  readonly context: WriteContext
+  readonly purchaseId: string
+  readonly buyerId: number
+  readonly claimedBy: string
+}
+
+export type Unpaid = {
+  readonly purchaseId: string
+  readonly checkoutId: string
+  readonly waitedMs: number
+}
 
 /** The records of purchases, kept by the customers group. */
 export type PurchaseRecords = {
@@ -146,10 +179,14 @@ export type PurchaseRecords = {
    * Takes claim number `expected + 1`, if `expected` is the current claim and has expired.
    * Otherwise STALE_CLAIM; ILLEGAL_TRANSITION when the purchase has ended.
    */
-  claim(
-    request: { readonly purchaseId: string; readonly expected: number; readonly claimedBy: string },
+  claim(request: Claim, deadline: Deadline): Promise<Purchase>
+  /** The same for an unpaid purchase, also before its time limit. It records the payment. */
+  claimUnpaid(
+    request: Claim & { readonly payment?: SeenPayment | undefined },
     deadline: Deadline,
   ): Promise<Purchase>
+  /** Takes the claim, unless it is given up already. ILLEGAL_TRANSITION unless it is unpaid. */
+  cancel(request: Cancellation, deadline: Deadline): Promise<Purchase>
   get(purchaseId: string, deadline: Deadline): Promise<Purchase>
   /** Those of them that are completed or have failed. */
   listEnded(purchaseIds: readonly string[], deadline: Deadline): Promise<readonly string[]>
@@ -160,9 +197,11 @@ export type PurchaseRecords = {
   ): Promise<Claimable>
   /** Open purchases that have not moved for `idleMs` and whose claim has expired; open refunds. */
   listStalled(
-    request: { readonly idleMs: number; readonly limit: number },
+    request: { readonly idleMs: number; readonly limit: number; readonly withUnpaid?: boolean },
     deadline: Deadline,
-  ): Promise<Claimable & { readonly refunds: readonly Refund[] }>
+  ): Promise<
+    Claimable & { readonly refunds: readonly Refund[]; readonly unpaid: readonly Unpaid[] }
+  >
   /** Once for each id. NOT_REFUNDABLE if somebody has refunded all its units already. */
   openRefund(due: DueRefund, deadline: Deadline): Promise<Refund>
   /** Returns the refund as it is then, which may be further. */
@@ -212,6 +251,24 @@ export type Reservations = {
 /** The payment service. The purchase's id is the payment's reference. */
 export type Payments = Omit<PaymentClient, 'close'>
 
+/** The provider with a payment page of its own. */
+export type HostedPayments = Omit<HostedPaymentClient, 'close'>
+
+export type Providers = {
+  readonly payments: Payments
+  /** Undefined without its key. */
+  readonly hosted?: HostedPayments | undefined
+}
+
+export type PaymentState = PaymentResult | HostedResult
+
+/** What both providers can do with the payment of a purchase (providers.ts). */
+export type PurchasePayments = Pick<Payments, 'refundPayment'> & {
+  getPayment(reference: string, deadline?: Deadline): Promise<PaymentState>
+  capturePayment(request: CaptureRequest, deadline?: Deadline): Promise<PaymentState>
+  voidPayment(reference: string, deadline?: Deadline): Promise<PaymentState>
+}
+
 /** Local time, used for waiting only. What has expired is decided by the group, on group time. */
 export type Clock = {
   /** The date, for deadlines. */
@@ -221,10 +278,9 @@ export type Clock = {
   sleep(durationMs: number): Promise<void>
 }
 
-export type Ports = {
+export type Ports = Providers & {
   readonly records: PurchaseRecords
   readonly reservations: Reservations
-  readonly payments: Payments
   /** Undefined: no rule fires. It does not fail: each rule says what to do without its facts. */
   screen(purchase: Purchase, deadline: Deadline): Promise<Verdict | undefined>
   /** What is known right now. If nothing is, it starts to find out, for the next call. */

@@ -1,6 +1,6 @@
 /**
  * Every buyer server runs this loop. It finds what nobody is driving: purchases that have stalled
- * or whose review is over, refunds, orders that owe one, and a queue. It has no card,
+ * or whose time limit is over, refunds, orders that owe one, and a queue. It has no card,
  * so it can only capture a payment that is authorized already.
  */
 import { randomUUID } from 'node:crypto'
@@ -8,6 +8,8 @@ import type { RequestDeadline } from '../../common/deadline.ts'
 import { AppError, isRetryable } from '../../common/errors.ts'
 import { shuffled } from '../../common/random.ts'
 import { drive, isClaimLost } from './drive.ts'
+import { type Looking, lookLast } from './hosted/news.ts'
+import type { PaymentWatch } from './hosted/watch.ts'
 import type { ListedRefund, Ports, Purchase, Refund, ReportProblem } from './ports.ts'
 import { driveRefund, refundOrder } from './refund.ts'
 import {
@@ -20,12 +22,16 @@ import type { Turns } from './turns.ts'
 
 /** Per round. If there are more, later rounds and other servers take them. */
 const PURCHASES_MAX = 32
+/** With a second provider: its refunds stay listed while it is down, and others must get by. */
+const DUE_REFUNDS_MAX = 100
 const CONCURRENCY = 4
 const LIST_TIMEOUT_MS = 5_000
 
 export type RecoveryOptions = {
   readonly ports: Ports
   readonly turns: Turns
+  /** Gets the unpaid purchases. Without it, a payment is found only at the time limit. */
+  readonly watch?: Pick<PaymentWatch, 'notice'> | undefined
   /** Names this process as the holder of its claims. */
   readonly claimedBy: string
   readonly report: ReportProblem
@@ -39,27 +45,40 @@ export type RecoveryOptions = {
 
 /** Runs rounds until `stop` is called, which resolves once the current round has ended. */
 export function startRecovery(options: RecoveryOptions): { stop(): Promise<void> } {
-  const { records, reservations, clock, random } = options.ports
+  const { watch } = options
+  const { records, reservations, hosted, clock, random } = options.ports
   const { ofPurchase, ofRefund, ofOrder } = workWith(options)
   const stopping = new AbortController()
   const { signal } = stopping
   const stopped = new Promise((resolve) => signal.addEventListener('abort', resolve))
-  let refunding: Promise<unknown> | undefined
-  let cancelling: Promise<unknown> | undefined
   const soon = () => ({ atUnixMs: clock.nowMs() + LIST_TIMEOUT_MS })
-  const list = () => records.listStalled({ idleMs: STALLED_AFTER_MS, limit: PURCHASES_MAX }, soon())
+  const wanted = { idleMs: STALLED_AFTER_MS, limit: PURCHASES_MAX, withUnpaid: watch !== undefined }
+  const list = () => records.listStalled(wanted, soon())
   const failed = (error: unknown): void => {
     if (!(error instanceof AppError && isRetryable(error))) options.onError(error)
   }
-  const refundAll = async (first: readonly Refund[]): Promise<void> => {
-    let refunds = first
-    while ((await workOff(refunds.map(ofRefund), options)) >= PURCHASES_MAX && !signal.aborted) {
-      refunds = (await list()).refunds
+  type Listed = Awaited<ReturnType<typeof list>>
+  const workThrough = async (first: Listed, workIn: (listed: Listed) => Work[]): Promise<void> => {
+    let listed = first
+    while ((await workOff(workIn(listed), options)) >= PURCHASES_MAX && !signal.aborted) {
+      listed = await list()
     }
   }
+  /** Each runs beside the rounds, so that what cannot be done now holds up nothing else. */
+  const lanes: readonly ((listed: Listed) => Promise<void>)[] = [
+    (first) =>
+      workThrough(first, ({ refunds }) => refunds.filter(not(isHostedRefund)).map(ofRefund)),
+    () => refundOrders(),
+    (first) => workThrough(first, ({ refunds }) => refunds.filter(isHostedRefund).map(ofRefund)),
+    (first) => workThrough(first, ({ purchases }) => purchases.filter(isHosted).map(ofPurchase)),
+  ]
+  const busy = new Map<(typeof lanes)[number], Promise<unknown>>()
   const refundOrders = async (): Promise<void> => {
     for (let done = PURCHASES_MAX; done >= PURCHASES_MAX && !signal.aborted; ) {
-      const orders = await reservations.listDueRefunds(PURCHASES_MAX, soon())
+      const orders = await reservations.listDueRefunds(
+        hosted ? DUE_REFUNDS_MAX : PURCHASES_MAX,
+        soon(),
+      )
       done = await workOff(orders.map(ofOrder), options)
     }
   }
@@ -75,21 +94,20 @@ export function startRecovery(options: RecoveryOptions): { stop(): Promise<void>
       if (signal.aborted) return
       isBehind = false
       try {
-        const { purchases, refunds, queued } = await list()
+        const listed = await list()
+        const { purchases, refunds, queued } = listed
         if (Object.values(queued).some((length) => length > 0)) options.turns.notice(queued)
-        // Beside the rounds, so that refunds which cannot be made now hold up no purchase.
-        refunding ??= refundAll(refunds)
-          .catch(failed)
-          .finally(() => {
-            refunding = undefined
-          })
-        cancelling ??= refundOrders()
-          .catch(failed)
-          .finally(() => {
-            cancelling = undefined
-          })
+        watch?.notice(listed.unpaid)
+        for (const lane of lanes.filter((one) => !busy.has(one))) {
+          const work = lane(listed).catch(failed)
+          busy.set(
+            lane,
+            work.finally(() => busy.delete(lane)),
+          )
+        }
         isQuiet = purchases.length + refunds.length === 0
-        isBehind = (await workOff(purchases.map(ofPurchase), options)) >= PURCHASES_MAX
+        const others = purchases.filter(not(isHosted)).map(ofPurchase)
+        isBehind = (await workOff(others, options)) >= PURCHASES_MAX
       } catch (error) {
         failed(error)
       }
@@ -100,10 +118,21 @@ export function startRecovery(options: RecoveryOptions): { stop(): Promise<void>
     async stop() {
       stopping.abort()
       await running
-      await Promise.all([refunding, cancelling])
+      await Promise.all(busy.values())
     },
   }
 }
+
+/** These two need the provider of a payment page next. The group lists them apart, too. */
+const isHosted = ({ checkout, state }: Purchase): boolean =>
+  checkout !== undefined && state !== 'paid'
+const isHostedRefund = ({ checkoutId, state }: Refund): boolean =>
+  !!checkoutId && state === 'pending'
+
+const not =
+  <Value>(test: (value: Value) => boolean) =>
+  (value: Value): boolean =>
+    !test(value)
 
 /** `drive` resolves with false if it is too early for this. */
 type Work = {
@@ -156,10 +185,19 @@ async function attend(work: Work, { ports, report }: RecoveryOptions): Promise<b
 }
 
 async function recover(
-  { id, claim }: Purchase,
+  purchase: Purchase,
   { ports, claimedBy, onSettled }: RecoveryOptions,
   deadline: RequestDeadline,
 ): Promise<void> {
+  const isAtLimit = purchase.state === 'unpaid' && purchase.authorizationId === undefined
+  const driven = await (isAtLimit ? lookLast : takeOver)(purchase, { ports, claimedBy, deadline })
+  if (driven !== 'lost') onSettled?.(driven, deadline.requestId)
+}
+
+async function takeOver(
+  { id, claim }: Purchase,
+  { ports, claimedBy, deadline }: Looking,
+): Promise<Purchase | 'lost'> {
   // The claim returns the current state: the purchase may have moved since it was listed.
   const claimed = await ports.records.claim(
     { purchaseId: id, expected: claim, claimedBy },
@@ -168,6 +206,5 @@ async function recover(
   // The claim keeps it out of the next lists, so that others are not left waiting behind it.
   const isHopeless = ports.reservations.needsSilentGroup(claimed)
   const atUnixMs = isHopeless ? ports.clock.nowMs() + HOPELESS_WORK_MS : deadline.atUnixMs
-  const driven = await drive(claimed, { ports, deadline: { ...deadline, atUnixMs } })
-  if (driven !== 'lost') onSettled?.(driven, deadline.requestId)
+  return await drive(claimed, { ports, deadline: { ...deadline, atUnixMs } })
 }

@@ -10,6 +10,7 @@ import { AppError } from '../../common/errors.ts'
 import { isOpen, isRefundOpen } from '../../common/purchase-states.ts'
 import { describeMoney, describePayment, refundDisagreement } from './disagreements.ts'
 import type { DueRefund, ListedRefund, Ports, Refund, RefundStep } from './ports.ts'
+import { paymentsOf } from './providers.ts'
 import { withRetry } from './retry.ts'
 
 /** When the deadline passes, it throws the last AppError. The refund then stays open. */
@@ -36,8 +37,11 @@ async function open(units: DueRefund, ports: Ports, deadline: Deadline) {
   const retry = <T>(call: (attempt: Deadline) => Promise<T>) => withRetry(call, ports, deadline)
   try {
     // Units are sold one step before their purchase is completed.
-    const { state } = await retry((attempt) => records.get(units.purchaseId, attempt))
+    const { state, refunds } = await retry((attempt) => records.get(units.purchaseId, attempt))
     if (isOpen(state)) return 'too early'
+    const known = refunds.find(({ id, checkoutId }) => id === units.id && checkoutId)
+    // Recovery has a list for these. Waiting for their provider here would hold up other orders.
+    if (known) return known.state === 'pending' ? 'at provider' : known
     return await retry((attempt) => records.openRefund(units, attempt))
   } catch (error) {
     if (!(error instanceof AppError)) throw error
@@ -62,7 +66,7 @@ export async function refundOrder(
   deadline: Deadline,
 ): Promise<boolean> {
   const refund = await open(due, ports, deadline)
-  if (refund === 'too early') return false
+  if (refund === 'too early' || refund === 'at provider') return false
   if (refund) await driveRefund(refund, ports, deadline)
   await withRetry((attempt) => ports.reservations.closeDueRefund(due, attempt), ports, deadline)
   return true
@@ -72,12 +76,13 @@ const otherRefund =
   "The payment service has already refunded another amount for it. Ask the marketplace's operator."
 
 async function repay(refund: Refund, ports: Ports, attempt: Deadline): Promise<RefundStep> {
-  const { id, purchaseId, total: amount } = refund
+  const { id, purchaseId, total: amount, checkoutId } = refund
+  const payments = paymentsOf(ports, checkoutId ? { id: checkoutId } : undefined)
   const request = { reference: id, paymentReference: purchaseId, amount }
-  const result = await ports.payments.refundPayment(request, attempt)
+  const result = await payments.refundPayment(request, attempt)
   if (result === 'REFUNDED') return { to: 'repaid' }
   // The answer has no reason, but the payment shows it.
-  const payment = await ports.payments.getPayment(purchaseId, attempt)
+  const payment = await payments.getPayment(purchaseId, attempt)
   const { total } = await ports.records.get(purchaseId, attempt)
   const failure = result === 'DECLINED' ? refundDisagreement(payment, total) : otherRefund
   ports.tellOperator(

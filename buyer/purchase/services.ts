@@ -41,6 +41,15 @@ export function purchaseRecords(customers: Customers): PurchaseRecords {
       const request = { ...claim, context, claimSeconds: CLAIM_SECONDS }
       return purchaseIn(await customers.claimPurchase(request, { deadline }))
     },
+    async claimUnpaid({ payment = null, ...claim }, deadline) {
+      const context = contextOf('claim', claim.purchaseId, randomUUID())
+      const request = { ...claim, payment, context, claimSeconds: CLAIM_SECONDS }
+      return purchaseIn(await customers.claimUnpaidPurchase(request, { deadline }))
+    },
+    async cancel(cancellation, deadline) {
+      const request = { ...cancellation, claimSeconds: CLAIM_SECONDS }
+      return purchaseIn(await customers.cancelPurchase(request, { deadline }))
+    },
     async get(purchaseId, deadline) {
       const request = { context: {}, purchaseId, buyerId: 0 }
       return purchaseIn(await customers.getPurchase(request, { deadline }))
@@ -55,8 +64,9 @@ export function purchaseRecords(customers: Customers): PurchaseRecords {
     },
     async listStalled(request, deadline) {
       const list = await customers.listStalledPurchases({ context: {}, ...request }, { deadline })
-      const { purchases, refunds, queued } = list
+      const { purchases, refunds, queued, unpaid } = list
       return {
+        unpaid,
         purchases: purchases.map(purchaseOf),
         refunds: refunds.map(refundOf),
         queued: queued ?? noneQueued,
@@ -87,7 +97,9 @@ function recordedWith(step: Step) {
       return { lines, postage: step.postage ? { senders: [...step.postage] } : null }
     }
     case 'queued':
-      return { authorizationId: step.authorizationId, queueMax: step.queueMax }
+      return { authorizationId: step.authorizationId ?? '', queueMax: step.queueMax }
+    case 'unpaid':
+      return { checkout: step.checkout, claimSeconds: step.limitSeconds }
     case 'review':
       return { authorizationId: step.authorizationId, claimSeconds: step.limitSeconds }
     case 'approved':
@@ -137,6 +149,7 @@ export function purchaseOf(purchase: Purchase__Output): Purchase {
     ...(purchase.delivery && { delivery: purchase.delivery }),
     postage: purchase.postage,
     total: moneyOf(purchase.total),
+    ...(purchase.checkout && { checkout: purchase.checkout }),
     cardLast4: purchase.cardLast4,
     ...(authorizationId === '' ? {} : { authorizationId }),
     ...(failureCode === '' ? {} : { failure: { code: failureCode, message: failureMessage } }),

@@ -21,7 +21,8 @@ export type SettleOptions = {
   readonly purchase: Purchase
   /** Names this request as the holder of a claim. */
   readonly claimedBy: string
-  readonly card: Card
+  /** Undefined: the buyer pays on a provider's page. */
+  readonly card?: Card | undefined
   /** For a purchase that this request has opened. It is ended when it is no longer needed. */
   readonly permit: Permit
   readonly ports: Ports
@@ -30,7 +31,7 @@ export type SettleOptions = {
 }
 
 /**
- * Returns the purchase once it has ended, or waits in the queue or for a review. Undefined when
+ * Returns the purchase once it has ended, or waits for its turn, its payment or a review. Undefined when
  * `deadline` passes first (then recovery settles it). Throws only when there is a bug.
  */
 export async function settle(options: SettleOptions): Promise<Purchase | undefined> {
@@ -100,7 +101,7 @@ function stallDetector({ card, ports }: SettleOptions): (purchase: Purchase) => 
   let sinceMs = 0
   return (purchase) => {
     // A repeat may bring another card. Only the card that the purchase was opened with may pay.
-    if (!card.number.endsWith(purchase.cardLast4)) return false
+    if (!purchase.checkout && !card?.number.endsWith(purchase.cardLast4)) return false
     const nowMs = ports.clock.steadyMs()
     const seen = `${purchase.state} ${purchase.claim} ${purchase.claimExpiresAtMs}`
     if (seen !== lastSeen) {

@@ -30,5 +30,9 @@ export const SLOW_MS = 1_000
 export const ANSWER_WITHIN_MS = 10_000
 /** How long the server that has the card goes on with a purchase, also after it has answered. */
 export const DRIVE_WITHIN_MS = 30_000
+/** If the provider has not opened a payment page by then, the purchase is given up. */
+export const OPEN_PAGE_WITHIN_MS = 5_000
+/** How long the provider gets at the time limit, to say that a purchase is paid after all. */
+export const LAST_LOOK_WITHIN_MS = 3_000
 /** How long recovery works on a purchase that needs a group which is down. */
 export const HOPELESS_WORK_MS = 300

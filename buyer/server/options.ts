@@ -5,11 +5,13 @@ import type { RoleOptions } from '../../roles/server/process.ts'
 import type { ReceiptAtPartner } from '../../roles/server/receipts.ts'
 import type { BuyerConfig } from '../config.ts'
 import type { Buy } from '../purchase/buy.ts'
+import type { Cancel } from '../purchase/hosted/cancel.ts'
 import type { AwaitOutcome } from '../purchase/outcomes.ts'
 import type { SellerName } from './seller-names.ts'
 
 export type BuyerOptions = RoleOptions<ProcessConfig & BuyerConfig> & {
   readonly buy: Buy
+  readonly cancel: Cancel
   readonly awaitOutcome: AwaitOutcome
   readonly sellerName: SellerName
   /** Without it, the postage of partners cannot be had. */

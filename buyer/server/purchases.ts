@@ -12,7 +12,7 @@ import type { RouteReply } from '../../platform/http/route.ts'
 import { page } from '../../roles/api/bodies.ts'
 import * as field from '../../roles/api/fields.ts'
 import { pageBody, refundBody, timeOf } from '../../roles/server/wire.ts'
-import { keyOf } from '../../roles/server/writes.ts'
+import { beginWrite, keyOf } from '../../roles/server/writes.ts'
 import * as bodies from '../api/bodies.ts'
 import { paymentCard } from '../api/payment-card.ts'
 import type { Order } from '../purchase/buy.ts'
@@ -26,7 +26,18 @@ export function addPurchaseOperations(api: Api, options: BuyerOptions): void {
   addBuy(api, options)
   addHistory(api, options)
   addShowPurchase(api, options)
+  addCancel(api, options)
 }
+
+const cardRefused =
+  "must be left out: this marketplace takes no card numbers. The buyer pays on Stripe's page"
+
+/** With a payment page. A client that was written for cards must be told, not ignored. */
+const noCard = z.never({ error: cardRefused }).optional().meta({
+  description: 'Never send one. The answer has the address at which to pay.',
+})
+
+const ofPage = ['QUANTITY_LIMIT', 'PURCHASE_CANCELLED', 'PURCHASE_EXPIRED'] as const
 
 function addBuy(api: Api, options: BuyerOptions): void {
   const { sessions, buy } = options
@@ -44,7 +55,9 @@ function addBuy(api: Api, options: BuyerOptions): void {
         'one is missing, nothing is bought (PURCHASE_IN_PROGRESS or ALREADY_BOUGHT).',
       examples: [[]],
     })
-  const purchaseRequest = z.strictObject({ card: paymentCard, cartVersion, inAdditionTo })
+  const isHosted = options.config.paymentProvider !== 'mock'
+  const card = isHosted ? noCard : paymentCard
+  const purchaseRequest = z.strictObject({ card, cartVersion, inAdditionTo })
   const schema = bodies.purchase
   const headers = { Location: 'The path of the purchase' }
   api.operation(
@@ -61,7 +74,10 @@ function addBuy(api: Api, options: BuyerOptions): void {
         201: { description: 'The completed purchase', schema, headers },
         202: {
           description:
-            'It waits in the queue or for a review, or has not ended within 10 s. Get the path ' +
+            (isHosted
+              ? 'Send the buyer to `payment.url`, as soon as it has one. Until then it '
+              : 'It ') +
+            'waits in the queue or for a review, or has not ended within 10 s. Get the path ' +
             'in Location for the outcome',
           schema,
           headers,
@@ -82,6 +98,7 @@ function addBuy(api: Api, options: BuyerOptions): void {
         'PAYMENT_DECLINED',
         'PURCHASE_REFUSED',
         'PURCHASE_ABANDONED',
+        ...(isHosted ? ofPage : []),
       ],
     },
     async ({ request, response, body, deadline }) => {
@@ -193,6 +210,34 @@ function addShowPurchase(api: Api, { groups, sessions, awaitOutcome }: BuyerOpti
   )
 }
 
+function addCancel(api: Api, options: BuyerOptions): void {
+  api.operation(
+    {
+      method: 'post',
+      path: '/v1/purchases/{id}/cancellation',
+      id: 'cancelPurchase',
+      tag: 'Purchases',
+      summary: 'Give up a purchase that waits for its payment',
+      description: 'Its units go back on sale, and its cart is unlocked.',
+      session: true,
+      idempotent: true,
+      params: z.strictObject({ id: field.purchaseId }),
+      replies: {
+        200: {
+          description: 'The purchase: `failed`, or `releasing` until the provider has answered',
+          schema: bodies.purchase,
+        },
+      },
+      problems: ['PURCHASE_NOT_FOUND', 'ILLEGAL_TRANSITION', 'IDEMPOTENCY_MISMATCH'],
+    },
+    async (call) => {
+      const { accountId: buyerId, context } = await beginWrite(call, options, 'cancel')
+      const wanted = { context, purchaseId: call.params.id, buyerId }
+      return { body: purchaseBody(await options.cancel(wanted, call.deadline)) }
+    },
+  )
+}
+
 /** All of it: the ceiling at first, and from `reserved` on what is paid. */
 export function postageOf({ lines, total }: Purchase): Purchase['total'] {
   const goods = lines.reduce(
@@ -205,6 +250,7 @@ export function postageOf({ lines, total }: Purchase): Purchase['total'] {
 /** It leaves out the screening, which is for the operator. */
 export function purchaseBody(purchase: Purchase): bodies.PurchaseBody {
   const { id, state, lines, total, cardLast4, authorizationId, failure, transitions } = purchase
+  const url = purchase.checkout?.url
   return {
     id,
     state,
@@ -220,6 +266,7 @@ export function purchaseBody(purchase: Purchase): bodies.PurchaseBody {
     })),
     postage: postageOf(purchase),
     total,
+    ...(url && { payment: { url, expiresAt: timeOf(purchase.claimExpiresAtMs) } }),
     card: { last4: cardLast4 },
     authorizationId: authorizationId ?? null,
     failure: failure ?? null,

@@ -1,4 +1,5 @@
 /** Test support: a server with all operations for buyers, until the test ends. */
+import { AppError } from '../../common/errors.ts'
 import type { Groups } from '../../roles/server/groups.ts'
 import { account, goodSession } from '../../roles/testing/fake-groups.ts'
 import { roleOptions, serveInTest, testConfig } from '../../roles/testing/role.ts'
@@ -6,6 +7,7 @@ import type { Served } from '../../roles/testing/serve.ts'
 import { buyerConfig } from '../config.ts'
 import { createBuy } from '../purchase/buy.ts'
 import type { Checkout } from '../purchase/checkout.ts'
+import type { Cancel } from '../purchase/hosted/cancel.ts'
 import type { AwaitOutcome } from '../purchase/outcomes.ts'
 import { addBuyerOperations } from '../server/operations.ts'
 
@@ -23,15 +25,17 @@ export const onlyOpening: Checkout = {
 
 type Parts = {
   readonly checkout?: Checkout
+  readonly cancel?: Cancel
   readonly awaitOutcome?: AwaitOutcome
   readonly variables?: Readonly<Record<string, string>>
 }
 
 export function buyerServer(groups: Groups, parts: Parts = {}): Promise<Served> {
   const { checkout = onlyOpening, awaitOutcome = async () => {}, variables } = parts
+  const { cancel = () => Promise.reject(new AppError('PURCHASE_NOT_FOUND')) } = parts
   const config = testConfig(buyerConfig, variables)
   const buy = createBuy({ customers: groups.customers, config, checkout, serverName: 'buyer-0' })
   return serveInTest('buyer', config, (api) =>
-    addBuyerOperations(api, { ...roleOptions('BUYER', groups, config), buy, awaitOutcome }),
+    addBuyerOperations(api, { ...roleOptions('BUYER', groups, config), buy, cancel, awaitOutcome }),
   )
 }

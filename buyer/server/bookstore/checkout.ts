@@ -51,6 +51,12 @@ export function addBookstoreCheckout(api: Api, options: BuyerOptions): void {
       problems: ['IDEMPOTENCY_MISMATCH'],
     },
     async ({ request, response, body, deadline }) => {
+      if (options.config.paymentProvider !== 'mock') {
+        const fields = [{ path: 'creditCard', message: 'cannot be used here' }]
+        const message =
+          "This marketplace takes no card numbers: buyers pay on Stripe's page. Use POST /v1/purchases"
+        throw new AppError('INVALID_ARGUMENT', { message, fields })
+      }
       const secret = options.config.clusterSecret
       // Anybody can name any contact. With the card, nobody can take the key of another guest.
       const guest = `${tagOf(body.creditCard, secret)} ${foldCase(body.user.contact)}`

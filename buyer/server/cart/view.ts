@@ -6,6 +6,7 @@ import type { Item__Output } from '../../../db-products/api.ts'
 import { recipientFields } from '../../../roles/server/order-bodies.ts'
 import { moneyOf } from '../../../roles/server/wire.ts'
 import type { CartBody, CartLineBody, CartProblemCode } from '../../api/bodies.ts'
+import type { BuyerConfig } from '../../config.ts'
 import { versionOf } from '../../purchase/same-cart.ts'
 import { type CartFacts, postageToRecord } from './parcels.ts'
 import { deliveryProblems, sellersBody } from './sellers-view.ts'
@@ -18,7 +19,11 @@ export function termsOf({ id, price, renames }: Item__Output) {
   return { itemId: id, price: moneyOf(price), renames }
 }
 
-export function cartBody(cart: CartReply__Output, facts: CartFacts, config: Currency): CartBody {
+export function cartBody(
+  cart: CartReply__Output,
+  facts: CartFacts,
+  config: Currency & Pick<BuyerConfig, 'paymentProvider'>,
+): CartBody {
   const { items, parcels, recipient } = facts
   const { currency, currencyDecimals } = config
   const { delivery } = cart
@@ -60,6 +65,7 @@ export function cartBody(cart: CartReply__Output, facts: CartFacts, config: Curr
     total: { amount: amount + postage, currency },
     saved: cart.saved,
     problems: [...cart.lines.flatMap(lineProblems), ...deliveryProblems(cart, facts, config)],
+    ...(config.paymentProvider !== 'mock' && { paymentProvider: config.paymentProvider }),
     purchaseId: locked === '' ? null : locked,
     ...(cart.otherPurchases.length > 0 && { otherPurchases: cart.otherPurchases }),
   }
