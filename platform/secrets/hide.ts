@@ -37,7 +37,7 @@ const secretsInText: readonly RegExp[] = [
   /([?&][\w-]{0,30}(?:password|secret|token|key)=)(?:[^\s"&\\]|\\\\)+/gi,
   /(\s(?:ssl)?password=)(?:'[^'"\\]*'|(?:[^\s"\\]|\\\\)+)/g,
   /(--[a-z-]{0,30}(?:password|secret|token|key|card)=)(?:[^\n"'\\]|\\\\)+/g,
-  /(\bagora-part-|\bwhsec_)[\w+/=-]{8,}/g,
+  /(\bagora-part-|\bwhsec_|\b[sr]k_(?:test|live)_)[\w+/=-]{8,}/g,
   /(-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----)(?:[\w\s+/=]|\\n)+/g,
 ]
 
