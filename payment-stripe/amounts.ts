@@ -11,6 +11,8 @@ import {
 } from '../common/money.ts'
 
 const withoutDecimals = 'BIF CLP DJF GNF JPY KMF KRW MGA PYG RWF VND VUV XAF XOF XPF'.split(' ')
+/** They have lost their decimals, but Stripe still wants two. */
+const withTwoZeros = ['ISK', 'UGX']
 /** The last digit of an amount must be 0. */
 const withThreeDecimals = 'BHD JOD KWD OMR TND'.split(' ')
 /** Units of account, and currencies of countries that Stripe does not serve. */
@@ -23,11 +25,10 @@ function decimalsAtStripe(currency: string): number {
 
 /** Why no marketplace in this currency can use Stripe. An account may lack further ones. */
 export function currencyProblem(currency: string): string | undefined {
-  if (currency === 'UGX') return 'its documentation gives UGX both 0 and 2 decimals'
-  const isUnitKnown = currency === 'ISK' || standardDecimals(currency) === 2
-  const isListed = [...withoutDecimals, ...withThreeDecimals].includes(currency)
-  const isCharged = isIsoCurrency(currency) && !neverCharged.includes(currency)
-  return isCharged && (isUnitKnown || isListed) ? undefined : `it does not charge in ${currency}`
+  const isListed = [...withoutDecimals, ...withTwoZeros, ...withThreeDecimals].includes(currency)
+  const isUnitKnown = isListed || standardDecimals(currency) === 2
+  const isCharged = isUnitKnown && isIsoCurrency(currency) && !neverCharged.includes(currency)
+  return isCharged ? undefined : `it does not charge in ${currency}`
 }
 
 /** In our minor units. Stripe takes only multiples of it. */
