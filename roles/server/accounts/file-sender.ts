@@ -79,7 +79,7 @@ export class FileSender {
   }
 }
 
-async function* inPieces(parts: AsyncIterable<string>): AsyncGenerator<string> {
+export async function* inPieces(parts: AsyncIterable<string>): AsyncGenerator<string> {
   let piece = ''
   for await (const part of parts) {
     piece += part
@@ -91,7 +91,7 @@ async function* inPieces(parts: AsyncIterable<string>): AsyncGenerator<string> {
 }
 
 /** Resolves when the client can take more, or has gone. */
-async function sendPiece(response: Response, text: string, file: string): Promise<void> {
+export async function sendPiece(response: Response, text: string, file: string): Promise<void> {
   if (response.destroyed) return
   if (!response.headersSent) {
     response.attachment(file).setHeader('Cache-Control', 'no-store')

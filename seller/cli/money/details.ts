@@ -57,7 +57,7 @@ function printBank(context: Context, bankAccount: BankAccountBody | null): void 
 }
 
 /** Parses an argument for commander: `19`, `5,5` or `8.875 %`. */
-function percent(text: string): number {
+export function percent(text: string): number {
   const ppm = parsePercent(text.replace(/ ?%$/, '').replace(',', '.'))
   if (ppm !== undefined) return percentOf(ppm)
   throw new InvalidArgumentError('Expected a number from 0 to 100, with at most four decimals.')
@@ -103,12 +103,16 @@ export function addLegalCommand(program: Command, context: () => Context): void 
 
 function printLegal(context: Context, legalDetails: LegalDetailsBody | null): void {
   const text = legalDetails
-    ? describeFields({
-        name: legalDetails.name,
-        address: legalDetails.addressLines,
-        ...(legalDetails.taxId && { 'tax id': legalDetails.taxId }),
-        tax: `${legalDetails.taxPercent} %, included in prices and postage`,
-      })
+    ? describeLegal(legalDetails)
     : `Your receipts have no legal name, address or tax. To enter them: ${asTyped(context, SET_LEGAL)}`
   printResult(context, { legalDetails }, text)
+}
+
+export function describeLegal({ name, addressLines, taxId, taxPercent }: LegalDetailsBody): string {
+  return describeFields({
+    name,
+    address: addressLines,
+    ...(taxId && { 'tax id': taxId }),
+    tax: `${taxPercent} %, included in prices and postage`,
+  })
 }
