@@ -18,14 +18,10 @@ function fetchedEarly<Part>(fetchPart: () => Promise<Part>): () => Promise<Part>
 
 export const loadFormats = fetchedEarly(() => import('./formats.ts'))
 
-const loadMoneyPages = fetchedEarly(() => import('./money/pages.tsx'))
+const loadPages = fetchedEarly(() => import('./later-pages.ts'))
 
-export function moneyPage(
-  name: keyof Awaited<ReturnType<typeof loadMoneyPages>>,
-): SitePage['page'] {
-  return function MoneyPage({ id }) {
-    return (
-      <Loaded from={useLoad('', loadMoneyPages)}>{({ [name]: Page }) => <Page id={id} />}</Loaded>
-    )
+export function laterPage(name: keyof Awaited<ReturnType<typeof loadPages>>): SitePage['page'] {
+  return function LaterPage({ id }) {
+    return <Loaded from={useLoad('', loadPages)}>{({ [name]: Page }) => <Page id={id} />}</Loaded>
   }
 }

@@ -6,10 +6,8 @@ import { StandingBanner } from '../kit/account/standing.tsx'
 import { type SitePage, startSite } from '../kit/frame.tsx'
 import { LegalFooter, legalPage } from '../kit/legal/pages.tsx'
 import { ImportPage, useDroppedFiles } from './import/page.tsx'
-import { EditItemPage } from './item/edit-page.tsx'
-import { NewItemPage } from './item/new-page.tsx'
 import { ItemsPage } from './items.tsx'
-import { moneyPage } from './later.tsx'
+import { laterPage } from './later.tsx'
 import { waitingCount } from './orders/inbox.ts'
 import { OrdersPage } from './orders/list-page.tsx'
 import { OrderOfPurchasePage, OrderPage } from './orders/order-page.tsx'
@@ -39,19 +37,19 @@ const pages: readonly SitePage[] = [
   { path: '/orders', page: forSellers(OrdersPage) },
   { path: '/orders/:id', page: forSellers(OrderPage) },
   { path: '/orders/:id/slip', page: forSellers(SlipPage) },
-  { path: '/orders/:id/receipt', page: forSellers(moneyPage('OrderReceiptPage')) },
+  { path: '/orders/:id/receipt', page: forSellers(laterPage('OrderReceiptPage')) },
   { path: '/slips', page: forSellers(AllSlipsPage) },
   { path: '/items', page: forSellers(ItemsPage), link: { text: 'Items', icon: Package } },
-  { path: '/items/new', page: forSellers(NewItemPage) },
-  { path: '/items/:id', page: forSellers(EditItemPage) },
+  { path: '/items/new', page: forSellers(laterPage('NewItemPage')) },
+  { path: '/items/:id', page: forSellers(laterPage('EditItemPage')) },
   { path: '/sales', page: forSellers(SalesPage), link: { text: 'Sales', icon: ReceiptText } },
   { path: '/sales/order', page: forSellers(OrderOfPurchasePage) },
   {
     path: '/balance',
-    page: forSellers(moneyPage('BalancePage')),
+    page: forSellers(laterPage('BalancePage')),
     link: { text: 'Money', icon: Wallet },
   },
-  { path: '/balance/details', page: forSellers(moneyPage('DetailsPage')) },
+  { path: '/balance/details', page: forSellers(laterPage('DetailsPage')) },
   { path: '/shipping', page: forSellers(ShippingPage), link: { text: 'Shipping', icon: Globe } },
   { path: '/stores', page: forSellers(StoresPage), link: { text: 'Stores', icon: Store } },
   { path: '/import', page: forSellers(ImportPage), link: { text: 'Import', icon: FileUp } },

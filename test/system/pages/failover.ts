@@ -112,7 +112,10 @@ export function failoverTests(visit: () => Visit): void {
   it('the desk goes on showing sales when its server is killed', async () => {
     const { cluster, windows } = visit()
     const page = await windows.open(cluster.report.sellers[0] ?? '')
+    // These pages are not part of the first load.
+    const later = page.waitForEvent('requestfinished', (one) => /later-pages.*js$/.test(one.url()))
     await createAccount(page, newUsername())
+    await later
     await without('seller-0', 'kill', async () => {
       await follow(page, 'Put up an item')
       await page.getByLabel('Name').fill('Zither')
@@ -124,6 +127,8 @@ export function failoverTests(visit: () => Visit): void {
       const [item] = (await buyer.search({ keywords: ['zither'] })).items
       await buyer.buy(await buyer.addToCart(item?.id ?? '', 1), goodCard)
       await see(page, '1 × $77.00')
+      await follow(page, 'Money')
+      await see(page, 'Sale: 1 × Zither')
     })
   })
 }

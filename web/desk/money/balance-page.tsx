@@ -13,6 +13,7 @@ import { counted, percentText } from '../../kit/words.ts'
 import { seller, session } from '../seller.ts'
 import { Entries, Payouts } from './lists.tsx'
 import { Obstacle, owedOf, useBalance } from './summary.tsx'
+import './money.css'
 
 export function BalancePage() {
   const loading = useBalance()

@@ -1,10 +1,6 @@
-/** The pages about money. With their chart, they are a script of their own: see later.tsx. */
+/** The receipt of an order, as its buyer gets it. */
 import { ReceiptPage } from '../../kit/receipt/page.tsx'
 import { seller, session } from '../seller.ts'
-import './money.css'
-
-export { BalancePage } from './balance-page.tsx'
-export { DetailsPage } from './details-page.tsx'
 
 export function OrderReceiptPage({ id }: { readonly id: string }) {
   return (
