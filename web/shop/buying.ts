@@ -14,7 +14,8 @@ type Attempt = {
   readonly token: string | undefined
   readonly idempotencyKey: string
   readonly seen: CartBody
-  readonly card: Card
+  /** Undefined: the buyer pays on the provider's page. */
+  readonly card: Card | undefined
   readonly inAdditionTo: readonly string[]
 }
 
@@ -38,7 +39,7 @@ const isVerdict = (error: unknown): boolean =>
  */
 export async function buy(
   shown: CartBody,
-  card: Card,
+  card: Card | undefined,
   inAdditionTo: readonly string[],
 ): Promise<string> {
   const earlier = isUnanswered(shown) ? unanswered.value : undefined

@@ -1,17 +1,14 @@
-/** The checkout: the delivery first, then the cart as it is bought, and the card last. */
+/** The checkout: the delivery first, then the cart as it is bought, and the payment last. */
 import { LockKeyhole } from 'lucide-preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { useLocation } from 'preact-iso/router'
 import type { CartBody } from '../../buyer/api.ts'
-import type { Card } from '../../common/card.ts'
-import { type CardBehaviour, testCards } from '../../payment-soap/card.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
 import { isRestricted, WhyNot } from '../kit/account/standing.tsx'
-import { Button, Field, Form, Notice, Select } from '../kit/components.tsx'
+import { Button, Form, Notice } from '../kit/components.tsx'
 import { toast } from '../kit/frame.tsx'
 import { LegalNote } from '../kit/legal/pages.tsx'
 import { useAction } from '../kit/loading.tsx'
-import { fieldProblem } from '../kit/words.ts'
 import { cart, session } from './buyer.ts'
 import { buy, isUnanswered } from './buying.ts'
 import { wantedAgain } from './cart/other-purchases.tsx'
@@ -20,6 +17,8 @@ import { Sellers } from './cart/sellers.tsx'
 import { takesDelivery } from './delivery/choice.ts'
 import { DeliveryStep } from './delivery/step.tsx'
 import { type Delivering, useDelivery } from './delivery/use-delivery.ts'
+import { CardFields, testCardOf } from './paying/card-fields.tsx'
+import { justBegun } from './paying/unpaid.tsx'
 import { explain, isAboutCart, isMended } from './refusals.ts'
 
 export function CheckoutPage() {
@@ -51,26 +50,6 @@ function Steps({ seen }: { readonly seen: CartBody }) {
   )
 }
 
-const declines = {
-  CARD_DECLINED: 'Declined',
-  INSUFFICIENT_FUNDS: 'Declined: not enough money',
-  EXPIRED_CARD: 'Declined: expired',
-  INCORRECT_SECURITY_CODE: 'Declined: wrong security code',
-  PROCESSING_ERROR: 'Declined: error at the bank',
-}
-const approvals = {
-  approve: 'Approved',
-  'approve slowly': 'Approved, but slowly',
-  'approve silently': 'Approved, but the answer is lost',
-}
-
-const whatHappens = (card: CardBehaviour): string =>
-  card.kind === 'decline' ? declines[card.reason] : approvals[card.kind]
-const inFours = (number: string): string => number.replace(/\d{4}(?=\d)/g, '$& ')
-const cardOptions = [...testCards].map(
-  ([number, card]) => [inFours(number), `${whatHappens(card)} (…${number.slice(-4)})`] as const,
-)
-
 /** A refusal because of the cart leads to the note that says why, and stands until that is mended. */
 function useRefusal(seen: CartBody) {
   const [refused, setRefused] = useState<{ readonly cart: CartBody }>()
@@ -87,12 +66,8 @@ function useRefusal(seen: CartBody) {
 type PaymentProps = { readonly seen: CartBody; readonly delivering: Delivering }
 
 function Payment({ seen, delivering }: PaymentProps) {
-  const [card, setCard] = useState<Card>({
-    name: session.holder.value?.name ?? '',
-    number: cardOptions[0]?.[0] ?? '',
-    expiration: `12/${(new Date().getFullYear() + 3) % 100}`,
-    securityCode: '123',
-  })
+  const isHosted = seen.paymentProvider === 'stripe'
+  const [card, setCard] = useState(() => testCardOf(session.holder.value?.name ?? ''))
   const { route } = useLocation()
   const refusal = useRefusal(seen)
   const { isBusy, error, run } = useAction((error) => {
@@ -111,20 +86,19 @@ function Payment({ seen, delivering }: PaymentProps) {
     run(async () => {
       const shown = pressed.current ?? seen
       pressed.current = undefined
-      route(`/purchases/${await buy(shown, card, wantedAgain.value)}`, true)
+      const id = await buy(shown, isHosted ? undefined : card, wantedAgain.value)
+      justBegun.value = id
+      route(`/purchases/${id}`, true)
     })
-  const field = (name: keyof Card) => ({
-    value: card[name],
-    required: true,
-    problem: fieldProblem(error, `card.${name}`),
-    onInput: (event: { currentTarget: HTMLInputElement }) =>
-      setCard({ ...card, [name]: event.currentTarget.value }),
-  })
   const isRepeat = !isBusy && isUnanswered(seen)
   const isOver = isAboutCart(error) && !refusal.stands
-  const problem = isRepeat ? noAnswer : explain(isOver ? undefined : error, seen)
+  const problem = isRepeat
+    ? noAnswer[isHosted ? 'hosted' : 'card']
+    : explain(isOver ? undefined : error, seen)
   const isOff =
     isBusy || ((isBlocked(seen) || isRestricted(session) || delivering.isBusy) && !isRepeat)
+  const payText = `Pay ${totalText(seen)}${isHosted ? ' with Stripe' : ''}`
+  const busyText = isHosted ? 'Setting your items aside …' : 'Paying …'
   if (!delivering.isSettled && !isRepeat && !isBusy) {
     return (
       <section class="card stack" aria-label="Payment">
@@ -138,26 +112,14 @@ function Payment({ seen, delivering }: PaymentProps) {
     <section class="card stack" aria-label="Payment">
       <h2>Payment</h2>
       <Form onSubmit={pay}>
-        <Notice tone="plain">
-          Nobody is charged: the payment service only pretends to. Do not enter a real card.
-        </Notice>
-        <Select
-          label="Test card"
-          value={cardOptions.some(([number]) => number === card.number) ? card.number : ''}
-          options={[...cardOptions, ['', 'Another card']]}
-          onChange={(number) => setCard({ ...card, number })}
-        />
-        <Field label="Card number" inputMode="numeric" autocomplete="off" {...field('number')} />
-        <Field label="Name on the card" dir="auto" autocomplete="off" {...field('name')} />
-        <div class="pair">
-          <Field label="Expires (MM/YY)" autocomplete="off" {...field('expiration')} />
-          <Field
-            label="Security code"
-            inputMode="numeric"
-            autocomplete="off"
-            {...field('securityCode')}
-          />
-        </div>
+        {isHosted ? (
+          <p>
+            You pay on Stripe’s page, and then come back here. Your items are set aside meanwhile,
+            and we never see your card number.
+          </p>
+        ) : (
+          <CardFields card={card} error={error} onChange={setCard} />
+        )}
         {problem && <Notice tone="bad">{problem}</Notice>}
         {isBlocked(seen) && !isBusy && !isRepeat && (
           <p class="muted">You can pay once the notes on this page are settled.</p>
@@ -166,7 +128,7 @@ function Payment({ seen, delivering }: PaymentProps) {
         <LegalNote before="you pay" />
         <div class="stack" onPointerDown={isOff ? undefined : notePress}>
           <Button type="submit" look="primary" icon={LockKeyhole} isBusy={isBusy} isOff={isOff}>
-            {isBusy ? 'Paying …' : isRepeat ? 'Try again' : `Pay ${totalText(seen)}`}
+            {isBusy ? busyText : isRepeat ? 'Try again' : payText}
           </Button>
         </div>
       </Form>
@@ -174,5 +136,7 @@ function Payment({ seen, delivering }: PaymentProps) {
   )
 }
 
-const noAnswer =
-  'The marketplace has not answered, so we do not know yet whether you have bought this. It is safe to try again: you cannot be charged twice.'
+const noAnswer = {
+  card: 'The marketplace has not answered, so we do not know yet whether you have bought this. It is safe to try again: you cannot be charged twice.',
+  hosted: 'The marketplace has not answered. You have paid nothing, and can try again.',
+}

@@ -1,4 +1,5 @@
 /** The shop. A new page needs a line in `pages`; with `link`, it is in the header, too. */
+import { computed } from '@preact/signals'
 import { Package, ShoppingBag } from 'lucide-preact'
 import { DEFAULT_SHOP_NAME } from '../../common/office/settings.ts'
 import { brand } from '../kit/brand/brand.tsx'
@@ -8,13 +9,14 @@ import { accountPages } from '../kit/account/pages.tsx'
 import { StandingBanner } from '../kit/account/standing.tsx'
 import { type SitePage, startSite } from '../kit/frame.tsx'
 import { LegalFooter, legalPage } from '../kit/legal/pages.tsx'
-import { buyer, session, unitsInCart } from './buyer.ts'
+import { buyer, cart, session, unitsInCart } from './buyer.ts'
 import { CartPage } from './cart/page.tsx'
 import { CheckoutPage } from './checkout.tsx'
 import { AddressesPage, AddressesSection } from './delivery/addresses.tsx'
 import { FrontPage } from './front.tsx'
 import { ItemPage } from './item/page.tsx'
-import { OrdersPage, PurchasePage } from './orders/pages.tsx'
+import { OrderReceiptPage, OrdersPage, PurchasePage } from './orders/pages.tsx'
+import { keepWayBack } from './paying/way-back.ts'
 import { SearchBox, SearchPage } from './search.tsx'
 import './shop.css'
 import './delivery/delivery.css'
@@ -26,6 +28,7 @@ const pages: readonly SitePage[] = [
   { path: '/search', page: SearchPage },
   { path: '/items/:id', page: ItemPage },
   { path: '/orders', page: OrdersPage, link: { text: 'Orders', icon: Package } },
+  { path: '/orders/:id/receipt', page: OrderReceiptPage },
   { path: '/addresses', page: AddressesPage },
   { path: '/purchases', page: OrdersPage },
   { path: '/purchases/:id', page: PurchasePage },
@@ -41,6 +44,11 @@ const pages: readonly SitePage[] = [
   }),
   legalPage(buyer),
 ]
+
+// Long before the buyer leaves, while the server of this page is still there.
+computed(() => cart.value?.paymentProvider).subscribe(
+  (provider) => provider === 'stripe' && void keepWayBack(),
+)
 
 startSite({
   // The name by which partners know it tells it from them, until it has one of its own.

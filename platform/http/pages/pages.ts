@@ -51,6 +51,8 @@ export function servePages(
     if (asset === undefined) return next()
     // The name has a hash of the content.
     response.set('Cache-Control', cachedForEver).vary('Accept-Encoding').type(extname(request.path))
+    // The shop has a service worker for pages outside this folder.
+    response.set('Service-Worker-Allowed', '/')
     if (!request.acceptsEncodings('gzip')) return void response.send(asset.bytes)
     asset.gzipped ??= gzipSync(asset.bytes)
     response.set('Content-Encoding', 'gzip').send(asset.gzipped)

@@ -25,6 +25,7 @@ export function OtherPurchases({ seen }: { readonly seen: CartBody }) {
     const want = (): void => {
       wantedAgain.value = [...wantedAgain.value, other.purchaseId]
     }
+    const mayBeUnpaid = seen.paymentProvider === 'stripe' && !other.completed
     return (
       <Notice
         key={other.purchaseId}
@@ -33,7 +34,9 @@ export function OtherPurchases({ seen }: { readonly seen: CartBody }) {
       >
         {alreadyBoughtText(other, seen, (name) => isolated(abridged(name)))}.{' '}
         {isWanted(other) && 'You have chosen to buy it a second time. '}
-        <a href={`/purchases/${other.purchaseId}`}>See that purchase.</a>
+        <a href={`/purchases/${other.purchaseId}`}>
+          {mayBeUnpaid ? 'Pay for that purchase, or cancel it.' : 'See that purchase.'}
+        </a>
       </Notice>
     )
   })

@@ -113,7 +113,9 @@ function LoadedCart({ children }: WithCartProps) {
             {seen.purchaseId !== null && (
               <Notice tone="warning">
                 This cart is being bought right now.{' '}
-                <a href={`/purchases/${seen.purchaseId}`}>See how far that is.</a>
+                <a href={`/purchases/${seen.purchaseId}`}>
+                  {seen.paymentProvider === 'stripe' ? 'Pay or cancel.' : 'See how far that is.'}
+                </a>
               </Notice>
             )}
             {seen.purchaseId === null && <OtherPurchases seen={seen} />}

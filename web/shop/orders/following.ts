@@ -44,13 +44,14 @@ function useFollowed<Value>(
 }
 
 /** Thousands may be waiting. Those who have long to wait ask less often. */
-function askAgain({ state, place }: PurchaseBody): Again {
-  if (!isOpen(state)) return usually
+function askAgain({ state, place, payment }: PurchaseBody, seemsPaid: boolean): Again {
+  if (!isOpen(state) || (payment !== undefined && !seemsPaid)) return usually
   const inMs = state === 'review' ? 3_000 : Math.min(700 + 10 * (place ?? 0), 5_000)
   return { inMs, evenIfHidden: true }
 }
 
-export function usePurchase(id: string): Loading<PurchaseBody> {
+/** `seemsPaid`: the buyer has just come back from paying on the provider's page. */
+export function usePurchase(id: string, seemsPaid: boolean): Loading<PurchaseBody> {
   const hasEnded = useRef(false)
   const load = async (): Promise<PurchaseBody> => {
     const purchase = await buyer.getPurchase(id)
@@ -58,7 +59,7 @@ export function usePurchase(id: string): Loading<PurchaseBody> {
     hasEnded.current = !isOpen(purchase.state)
     return purchase
   }
-  return useFollowed(id, load, (purchase) => purchase && askAgain(purchase))
+  return useFollowed(id, load, (purchase) => purchase && askAgain(purchase, seemsPaid))
 }
 
 async function readOn<Entry>(

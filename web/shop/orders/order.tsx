@@ -1,5 +1,15 @@
 /** One order: where its units are, what it has, and what the buyer can still do. */
-import { CircleX, Clock, Copy, MapPin, Store, Ticket, Truck, Undo2 } from 'lucide-preact'
+import {
+  CircleX,
+  Clock,
+  Copy,
+  MapPin,
+  ReceiptText,
+  Store,
+  Ticket,
+  Truck,
+  Undo2,
+} from 'lucide-preact'
 import { useRef, useState } from 'preact/hooks'
 import { addressLines } from '../../../common/orders/address.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
@@ -25,8 +35,8 @@ export function Order({
 }: Props & { readonly refunds: readonly Refund[]; readonly onChange: () => void }) {
   const { id, sellerName, lines, postage } = order
   const [asked, setAsked] = useState<RequestKind>()
-  const mayCancel = !order.isUntracked && cancellable(order).length > 0
-  const mayReturn = !order.isUntracked && returnable(order).length > 0
+  const mayCancel = cancellable(order).length > 0
+  const mayReturn = returnable(order).length > 0
   const ownRefunds = refunds.filter((refund) => isAbout(refund, order))
   return (
     <section class="order stack" aria-label={`Order ${id}`}>
@@ -62,10 +72,13 @@ export function Order({
         </p>
       )}
       <Refunds refunds={ownRefunds} lines={lines} />
-      {(mayCancel || mayReturn) && (
+      {!order.isUntracked && (
         <div class="row">
           {mayCancel && <Button onClick={() => setAsked('cancel')}>Cancel items</Button>}
           {mayReturn && <Button onClick={() => setAsked('return')}>Return items</Button>}
+          <a class="button quiet" href={`/orders/${id}/receipt`}>
+            <ReceiptText size={18} /> Receipt
+          </a>
         </div>
       )}
       {asked && (

@@ -1,6 +1,7 @@
 /** The buyer's one history: purchases, each with its orders. And the page of a single purchase. */
 import { Package } from 'lucide-preact'
-import { useState } from 'preact/hooks'
+import { useEffect, useState } from 'preact/hooks'
+import { useLocation } from 'preact-iso/router'
 import type { PurchaseBody } from '../../../buyer/api.ts'
 import { isOpen } from '../../../common/purchase-states.ts'
 import { NeedsAccount } from '../../kit/account.tsx'
@@ -8,11 +9,13 @@ import { EmailHint } from '../../kit/account/email.tsx'
 import { Button, Empty, Notice } from '../../kit/components.tsx'
 import { Heading, NotFound } from '../../kit/frame.tsx'
 import { Loaded, type Loading } from '../../kit/loading.tsx'
+import { ReceiptPage } from '../../kit/receipt/page.tsx'
 import { hasCode } from '../../kit/words.ts'
-import { session } from '../buyer.ts'
+import { buyer, session } from '../buyer.ts'
 import { BoughtTogether } from '../items.tsx'
+import { justBegun, Unpaid } from '../paying/unpaid.tsx'
 import { pageSize, useHistory, useOrdersOf, usePurchase } from './following.ts'
-import { Receipt } from './receipt.tsx'
+import { PurchaseCard, unpaidEndOf } from './purchase.tsx'
 
 export function OrdersPage() {
   return (
@@ -46,7 +49,7 @@ function History() {
           </Empty>
         ) : (
           <>
-            <Receipts purchases={items} from={history} orders={orders} />
+            <Purchases purchases={items} from={history} orders={orders} />
             {next !== null && (
               <div class="row centred">
                 <Button isBusy={items.length < count} onClick={() => setCount(count + pageSize)}>
@@ -61,13 +64,14 @@ function History() {
   )
 }
 
-type ReceiptsProps = {
+type PurchasesProps = {
   readonly purchases: readonly PurchaseBody[]
   readonly from: Loading<unknown>
   readonly orders: ReturnType<typeof useOrdersOf>
+  readonly isAlone?: boolean
 }
 
-function Receipts({ purchases, from, orders }: ReceiptsProps) {
+function Purchases({ purchases, from, orders, isAlone = false }: PurchasesProps) {
   const reload = (): void => {
     from.reload()
     orders.reload()
@@ -80,16 +84,33 @@ function Receipts({ purchases, from, orders }: ReceiptsProps) {
         </Notice>
       )}
       {purchases.map((purchase) => (
-        <Receipt key={purchase.id} purchase={purchase} orders={orders} onChange={reload} />
+        <PurchaseCard key={purchase.id} {...{ purchase, orders, isAlone }} onChange={reload} />
       ))}
     </>
   )
 }
 
-export function PurchasePage({ id }: { readonly id: string }) {
+export function OrderReceiptPage({ id }: { readonly id: string }) {
   return (
-    <NeedsAccount session={session} title="Your purchase" reason="Log in to see this purchase.">
-      <Outcome key={id} id={id} />
+    <NeedsAccount session={session} title="Your receipt" reason="Log in to see this receipt.">
+      <ReceiptPage
+        id={id}
+        load={(orderId) => session.call(() => buyer.receipt(orderId))}
+        back={{ href: '/orders', text: 'Back to your orders' }}
+      />
+    </NeedsAccount>
+  )
+}
+
+export function PurchasePage({ id }: { readonly id: string }) {
+  // The provider's payment page sends the buyer back with `?paid`.
+  const seemsPaid = 'paid' in useLocation().query
+  const reason = seemsPaid
+    ? 'Your purchase goes on by itself, so you need not pay again. Log in to see it.'
+    : 'Log in to see this purchase.'
+  return (
+    <NeedsAccount session={session} title="Your purchase" reason={reason}>
+      <Outcome key={id} id={id} seemsPaid={seemsPaid} />
     </NeedsAccount>
   )
 }
@@ -100,29 +121,47 @@ const headings: Partial<Record<PurchaseBody['state'], string>> = {
   completed: 'Thank you. It is yours.',
 }
 
-function Outcome({ id }: { readonly id: string }) {
-  const loading = usePurchase(id)
+function headingOf(purchase: PurchaseBody, seemsPaid: boolean): string | undefined {
+  if (purchase.payment !== undefined && !seemsPaid) return 'Your purchase is not paid yet'
+  // Those words do not fit once some of it has been given back.
+  if (purchase.refunds.length > 0) return undefined
+  return unpaidEndOf(purchase)?.heading ?? headings[purchase.state]
+}
+
+function Outcome({ id, seemsPaid }: { readonly id: string; readonly seemsPaid: boolean }) {
+  const loading = usePurchase(id, seemsPaid)
+  // Whoever has left the queue's page must not be led away on a later visit.
+  useEffect(
+    () => () => {
+      justBegun.value = undefined
+    },
+    [],
+  )
   const { value, error } = loading
   const orders = useOrdersOf(value ? [value] : [])
   if (hasCode(error, 'PURCHASE_NOT_FOUND') || hasCode(error, 'INVALID_ARGUMENT'))
     return <NotFound />
-  // Those words do not fit once some of it has been given back.
-  const heading = value?.refunds.length === 0 ? headings[value.state] : undefined
   return (
     <div class="stack wide column">
-      <Heading title={heading ?? 'Your purchase'} />
+      <Heading title={(value && headingOf(value, seemsPaid)) ?? 'Your purchase'} />
       <Loaded from={loading}>
         {(purchase) => (
           <>
-            {isOpen(purchase.state) && <Progress purchase={purchase} />}
-            <Receipts purchases={[purchase]} from={loading} orders={orders} />
-            {purchase.state !== 'failed' && (
+            {purchase.payment ? (
+              <Unpaid
+                {...{ purchase, seemsPaid }}
+                payment={purchase.payment}
+                onChange={loading.reload}
+              />
+            ) : (
+              isOpen(purchase.state) && <Progress purchase={purchase} />
+            )}
+            <Purchases purchases={[purchase]} from={loading} orders={orders} isAlone />
+            {purchase.state !== 'failed' && !purchase.payment && (
               <EmailHint session={session}>to hear when your parcels leave.</EmailHint>
             )}
             <div class="row">
-              <a class="button primary" href="/">
-                Go on shopping
-              </a>
+              <Onward purchase={purchase} />
               <a href="/orders">All your orders</a>
             </div>
             {purchase.state === 'completed' && (
@@ -137,15 +176,32 @@ function Outcome({ id }: { readonly id: string }) {
 
 type Props = { readonly purchase: PurchaseBody }
 
+function Onward({ purchase }: Props) {
+  if (purchase.payment !== undefined) return null
+  const isBack = purchase.state === 'failed' && unpaidEndOf(purchase) !== undefined
+  return (
+    <a class="button primary" href={isBack ? '/cart' : '/'}>
+      {isBack ? 'Back to your cart' : 'Go on shopping'}
+    </a>
+  )
+}
+
 const steps: Partial<Record<PurchaseBody['state'], string>> = {
   reserved: 'We are waiting for the payment service.',
+  unpaid: 'We are waiting for the payment service.',
   approved: 'We are waiting for the payment service.',
   paid: 'You have paid. We are recording the sale.',
   releasing: 'It cannot be completed, and is being cancelled.',
 }
 
-function Progress({ purchase: { state, place } }: Props) {
-  const goesOn = 'The purchase goes on even if you close this page.'
+function Progress({ purchase }: Props) {
+  const { state, place, card } = purchase
+  // Without a card, the buyer has yet to pay on the provider's page.
+  const isBeforePayment =
+    card.last4 === '' && ['pending', 'queued', 'admitted', 'reserved'].includes(state)
+  const goesOn = isBeforePayment
+    ? 'Keep this page open: the payment is next.'
+    : 'The purchase goes on even if you close this page.'
   if (state === 'queued') {
     return (
       <Notice tone="plain">
@@ -161,6 +217,9 @@ function Progress({ purchase: { state, place } }: Props) {
         goes through. {goesOn}
       </Notice>
     )
+  }
+  if (unpaidEndOf(purchase) !== undefined) {
+    return <Notice tone="plain">Your cart is free again in a moment.</Notice>
   }
   return (
     <Notice tone="plain">

@@ -8,19 +8,22 @@ import type { Loading } from '../../kit/loading.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { failureText, timeText } from '../../kit/words.ts'
 import { Line } from '../items.tsx'
+import { UnpaidNote } from '../paying/unpaid.tsx'
 import { Order } from './order.tsx'
 import { isAbout, Refunds } from './refunds.tsx'
 import { Vote } from './vote.tsx'
 
 type Props = { readonly purchase: PurchaseBody }
 
-type ReceiptProps = Props & {
+type CardProps = Props & {
   /** They may include those of other purchases. */
   readonly orders: Loading<readonly OrderBody[]>
   readonly onChange: () => void
+  /** It stands on its own page, which says what the buyer can do about it. */
+  readonly isAlone?: boolean
 }
 
-export function Receipt({ purchase, orders, onChange }: ReceiptProps) {
+export function PurchaseCard({ purchase, orders, onChange, isAlone }: CardProps) {
   const { id, state, lines, postage, total, card, failure, transitions, refunds } = purchase
   const isBought = state === 'completed'
   const own = (orders.value ?? [])
@@ -34,10 +37,10 @@ export function Receipt({ purchase, orders, onChange }: ReceiptProps) {
     <article class="card stack">
       <div class="row spread">
         <div class="stack tight">
-          <h2 class="receipt-title">{timeText(transitions[0]?.at ?? '')}</h2>
+          <h2 class="purchase-title">{timeText(transitions[0]?.at ?? '')}</h2>
           <small class="muted">
-            Card ending in {card.last4} · Purchase <a href={`/purchases/${id}`}>{id}</a> at{' '}
-            <bdi>{brand.value.name}</bdi>
+            {card.last4 && `Card ending in ${card.last4} · `}Purchase{' '}
+            <a href={`/purchases/${id}`}>{id}</a> at <bdi>{brand.value.name}</bdi>
           </small>
         </div>
         <div class="row">
@@ -45,7 +48,8 @@ export function Receipt({ purchase, orders, onChange }: ReceiptProps) {
           <strong class="figure">{moneyText(total)}</strong>
         </div>
       </div>
-      {failure && <p class="muted">{failureText(failure)}</p>}
+      {!isAlone && <UnpaidNote purchase={purchase} />}
+      {failure && <p class="muted">{unpaidEndOf(purchase)?.text ?? failureText(failure)}</p>}
       {own.map((order) => (
         <Order key={order.id} order={order} refunds={refunds} onChange={onChange} />
       ))}
@@ -69,7 +73,27 @@ export function Receipt({ purchase, orders, onChange }: ReceiptProps) {
   )
 }
 
-function StateBadge({ purchase: { state, lines, refunds } }: Props) {
+const unpaidEnds: Readonly<Record<string, { badge: string; heading: string; text: string }>> = {
+  PURCHASE_CANCELLED: {
+    badge: 'Cancelled',
+    heading: 'Your purchase is cancelled',
+    text: 'You have cancelled this purchase, and were not charged.',
+  },
+  PURCHASE_EXPIRED: {
+    badge: 'Not paid in time',
+    heading: 'The time to pay has run out',
+    text: 'We could not keep these items aside any longer. You were not charged, and a payment that came too late is cancelled. You are welcome to buy them again.',
+  },
+}
+
+/** The words for a purchase that has ended without a payment. Nothing has gone wrong then. */
+export const unpaidEndOf = ({ failure }: PurchaseBody) => unpaidEnds[failure?.code ?? '']
+
+function StateBadge({ purchase }: Props) {
+  const { state, payment, lines, refunds } = purchase
+  const end = unpaidEndOf(purchase)
+  if (end !== undefined) return <Badge>{end.badge}</Badge>
+  if (payment !== undefined) return <Badge tone="warning">Waiting for payment</Badge>
   if (state === 'failed') return <Badge tone="bad">Not bought</Badge>
   if (state === 'queued') return <Badge tone="warning">In the queue</Badge>
   if (state === 'review') return <Badge tone="warning">Being checked</Badge>
