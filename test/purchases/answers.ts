@@ -12,6 +12,9 @@ import { staleOffersSql } from '../../db-products/consortium/catalogue.ts'
 import { heldTradesSql } from '../../db-products/consortium/selling.ts'
 import { offers, type TradeRow, trades } from '../../db-products/consortium/tables.ts'
 import { items } from '../../db-products/items/tables.ts'
+import { balancesAfterSql } from '../../db-products/ledger/payouts.ts'
+import { earliestReleasesSql, RELEASED_AT_ONCE } from '../../db-products/ledger/releases.ts'
+import { balances, releases } from '../../db-products/ledger/tables.ts'
 import { versionsSql } from '../../db-products/numbers.ts'
 import { itemsToMarkSql, MARKED_AT_ONCE } from '../../db-products/office/marking.ts'
 import { restoredOrdersSql } from '../../db-products/orders/cancel.ts'
@@ -29,6 +32,7 @@ import {
   storeOrders,
   stores,
 } from '../../db-products/stores/tables.ts'
+import { mails } from '../../replication/mail/rows.ts'
 import type { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
 import type { Answers } from './group.ts'
 
@@ -107,6 +111,23 @@ export const productsAnswers: Answers = {
     ).reverse(),
   [ordersOfPurchaseSql]: (tables, [id]) => wholeOrders(tables, (one) => one.purchase_id === id),
   [restoredOrdersSql]: (tables) => wholeOrders(tables, ({ state }) => state === 'open'),
+  [earliestReleasesSql]: (tables) =>
+    tables
+      .all(releases)
+      .sort(
+        (a, b) => a.due_at_ms - b.due_at_ms || a.order_id - b.order_id || a.shipment - b.shipment,
+      )
+      .slice(0, RELEASED_AT_ONCE + 1),
+  [balancesAfterSql]: (tables, [after, limit]) =>
+    tables
+      .all(balances)
+      .filter(({ seller_id }) => seller_id > Number(after))
+      .sort((a, b) => a.seller_id - b.seller_id)
+      .slice(0, Number(limit)),
+  'DELETE FROM state.mails'(tables) {
+    for (const mail of tables.all(mails)) tables.remove(mails, mail)
+    return []
+  },
   [versionsSql]: () => [],
   [restoredSql.stores]: (tables) => tables.all(stores),
   [restoredSql.orders]: (tables) => ordersIn(tables, isPartOpen),

@@ -2,12 +2,14 @@
  * Runs the checks of `./agora audit` on the tables of a world, after each command. So it meets every
  * state that a purchase can be caught in, and must take none of them for a difference.
  */
+import type { Currency } from '../../common/money.ts'
 import { reservationIdOf } from '../../common/trades.ts'
 import { addresses } from '../../db-customers/addresses/tables.ts'
 import { purchases } from '../../db-customers/purchases/tables.ts'
 import { refunds } from '../../db-customers/refunds/tables.ts'
 import { type TradeRow, trades } from '../../db-products/consortium/tables.ts'
 import { items } from '../../db-products/items/tables.ts'
+import { orderBooks } from '../../db-products/ledger/tables.ts'
 import { sellerOrders } from '../../db-products/orders/tables.ts'
 import { reservations } from '../../db-products/reservations/tables.ts'
 import { sales } from '../../db-products/sales/tables.ts'
@@ -17,14 +19,15 @@ import { checkHolds, checkItem } from '../../operator/audit/checks/items.ts'
 import { checkPurchase } from '../../operator/audit/checks/purchase.ts'
 import { type Difference, type Differences, sum } from '../../operator/audit/difference.ts'
 import type { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
-import type { PaymentsModel } from './payments.ts'
+import type { Takings } from './payments.ts'
 
 type Group = { readonly tables: MemoryTables }
 
-type Market = {
+export type Market = {
   readonly customers: Group
   readonly groups: readonly Group[]
-  readonly payments: PaymentsModel
+  readonly payments: Takings
+  readonly currency: Currency
 }
 
 /** Rows never change in place, so the same rows give the same findings. */
@@ -36,7 +39,7 @@ const lastSeen = new WeakMap<
   { readonly rows: readonly unknown[]; readonly byPurchase: Map<string, Checked> }
 >()
 
-const areSame = (some: readonly unknown[], others: readonly unknown[]): boolean =>
+export const areSame = (some: readonly unknown[], others: readonly unknown[]): boolean =>
   some.length === others.length && some.every((row, place) => row === others[place])
 
 /** The sentences of the audit. */
@@ -53,6 +56,16 @@ export function auditAfter({ type }: { readonly type: string }, market: Market):
   const byPurchase = before?.byPurchase ?? new Map<string, Checked>()
   lastSeen.set(customers.tables, { rows, byPurchase })
 
+  return [
+    ...allBooksOf(market).flatMap((books) => differencesIn(books, byPurchase)),
+    ...stocks.flatMap((stock) => [...checkItems(stock)]),
+  ].map(({ sentence }) => `audit after ${type}: ${sentence}`)
+}
+
+/** Of each purchase, as the views of the audit have them. */
+export function allBooksOf({ customers, groups, payments, currency }: Market): PurchaseBooks[] {
+  const recorded = rowsOfCustomers(customers)
+  const stocks = groups.map(rowsOfProducts)
   const ids = new Set([
     ...recorded.purchases.map(({ id }) => id),
     ...stocks.flatMap((stock) => stock.reservations.map(({ purchase_id }) => purchase_id)),
@@ -60,22 +73,18 @@ export function auditAfter({ type }: { readonly type: string }, market: Market):
   const lostAddresses = stocks
     .flatMap((stock) => stock.sellerOrders.flatMap(({ address_id }) => address_id ?? []))
     .filter((id) => !recorded.addresses.some((address) => address.id === id))
-  const booksOf = (id: string): PurchaseBooks => ({
+  return [...ids].map((id) => ({
     id,
     purchase: recorded.purchases.find((row) => row.id === id) ?? null,
     refunds: recorded.refunds.filter((row) => row.purchase_id === id),
-    payment: paymentOf(id, payments),
+    payment: paymentOf(id, payments, currency),
     groups: stocks.map((stock) => groupBooksOf(id, stock)),
     lostAddresses,
     // The verdicts know how long a purchase may take.
     nowMs: 0,
-    currency: 'USD',
-    decimals: 2,
-  })
-  return [
-    ...[...ids].flatMap((id) => differencesIn(booksOf(id), byPurchase)),
-    ...stocks.flatMap((stock) => [...checkItems(stock)]),
-  ].map(({ sentence }) => `audit after ${type}: ${sentence}`)
+    currency: currency.currency,
+    decimals: currency.currencyDecimals,
+  }))
 }
 
 function differencesIn(books: PurchaseBooks, checked: Map<string, Checked>): readonly Difference[] {
@@ -107,28 +116,37 @@ const rowsOfProducts = ({ tables }: Group) => ({
   shelves: tables.all(shelves),
   storeOrders: tables.all(storeOrders),
   sellerOrders: tables.all(sellerOrders),
+  orderBooks: tables.all(orderBooks),
 })
 
 type Stock = ReturnType<typeof rowsOfProducts>
 
-function paymentOf(id: string, { ledger, repaid }: PaymentsModel): PurchaseBooks['payment'] {
+function paymentOf(
+  id: string,
+  { ledger, repaid }: Takings,
+  { currency }: Currency,
+): PurchaseBooks['payment'] {
   const { amount = 0, payment } = ledger.get(id) ?? {}
   if (payment === undefined || payment.status === 'UNKNOWN') return null
   const own = repaid.filter(({ paymentReference }) => paymentReference === id)
   const given = own.map(({ reference, amount }) => ({ reference, amount: amount.amount }))
-  return { status: payment.status, amount, currency: 'USD', refunds: given }
+  return { status: payment.status, amount, currency, refunds: given }
 }
 
 function groupBooksOf(id: string, stock: Stock): GroupBooks {
   const isOwn = ({ purchase_id }: { readonly purchase_id: string }): boolean => purchase_id === id
   const idOf = ({ side, partner, purchase_id }: TradeRow): string =>
     side === 'selling' ? reservationIdOf(partner, purchase_id) : purchase_id
+  const orders = stock.sellerOrders.filter(isOwn)
   return {
     reservation: stock.reservations.find(isOwn) ?? null,
     sales: stock.sales.filter(isOwn),
     trades: stock.trades.filter((trade) => idOf(trade) === id),
     storeOrders: stock.storeOrders.filter(isOwn),
-    sellerOrders: stock.sellerOrders.filter(isOwn),
+    sellerOrders: orders,
+    orderBooks: stock.orderBooks.filter(({ order_id }) =>
+      orders.some((one) => one.id === order_id),
+    ),
     order: null,
   }
 }

@@ -18,6 +18,7 @@ import { withDeclaredRefusals } from '../../replication/replica/declarations.fix
 import type { ReplicaService, ServiceContext } from '../../replication/replica/plan.ts'
 import type { AppliedResult, Command } from '../../replication/state-machine/application.ts'
 import { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
+import { groupVersionTable } from '../../replication/state-machine/state-tables.ts'
 import { stateVersion } from '../../replication/state-machine/versions.ts'
 
 export type Apply<Body> = (
@@ -30,6 +31,14 @@ export const applyToCustomers = withDeclaredRefusals(customers.apply, customersC
 export const applyInGroup = (number: number) =>
   withDeclaredRefusals(products.applyInGroup(number), ...services)
 export const applyToProducts = applyInGroup(1)
+
+/** For tests in which the rates do not matter. */
+export const saleTerms = { commissionPpm: 125_000, holdMs: 0 }
+
+/** As if all replicas ran this version. Some old commands do more then. */
+export function upgrade(tables: TableSession): void {
+  tables.put(groupVersionTable, { one: true, version: stateVersion })
+}
 
 /** What each query finds, by its name or, in a command, by its SQL. Reads by key need none. */
 export type Answers = Readonly<
@@ -168,5 +177,3 @@ export class Group<Body extends { readonly type: string }> {
     return { outcome, replayed: false }
   }
 }
-
-export const saleTerms = { commissionPpm: 100_000, holdMs: 0 }

@@ -19,9 +19,8 @@ import { tokenHash } from '../../roles/server/sessions.ts'
 import type { Customers, ProductGroup } from '../../roles/server/groups.ts'
 import { TOKEN } from '../../roles/testing/serve.ts'
 import { customersAnswers, productsAnswers } from './answers.ts'
-import { applyToCustomers, applyToProducts, type Carry, Group } from './group.ts'
+import { applyToCustomers, applyToProducts, type Carry, Group, saleTerms } from './group.ts'
 import { createPaymentsModel } from './payments.ts'
-import { saleTerms } from './group.ts'
 
 export const card: Card = {
   name: 'Ada',

@@ -17,6 +17,14 @@ export type PaymentsBug =
 export type LedgerEntry = { readonly amount: number; readonly payment: PaymentResult }
 export type PaymentsModel = ReturnType<typeof createPaymentsModel>
 
+/** What a provider says about the money, whichever it is. */
+export type Takings = {
+  /** By purchase. */
+  readonly ledger: ReadonlyMap<string, LedgerEntry>
+  readonly repaid: readonly RefundRequest[]
+  approvals(): number
+}
+
 export type PaymentsOptions = {
   readonly isCardGood: (reference: string) => boolean
   readonly isRefundGood?: (reference: string) => boolean

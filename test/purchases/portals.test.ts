@@ -10,6 +10,7 @@ import { pick, seededRandom } from '../../common/random.ts'
 import { PortalOrders, type PortalsGroupClient } from '../../db-products/api.ts'
 import type { ProductsCommand } from '../../db-products/calls.ts'
 import { items } from '../../db-products/items/tables.ts'
+import { balances } from '../../db-products/ledger/tables.ts'
 import { orderRevisions, orders } from '../../db-products/portals/tables.ts'
 import { reservations } from '../../db-products/reservations/tables.ts'
 import { sales } from '../../db-products/sales/tables.ts'
@@ -19,8 +20,9 @@ import { portalOrderFitsReservation } from '../../operator/audit/checks/portal-o
 import { settlePortalOrder } from '../../operator/settle/portal-order.ts'
 import { counters } from '../../replication/state-machine/counters.ts'
 import { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
-import { applyInGroup, type Carry, Group } from './group.ts'
-import { saleTerms } from './group.ts'
+import { applyInGroup, type Carry, Group, saleTerms, upgrade } from './group.ts'
+import { checkDocuments } from './money/documents.ts'
+import { sumOf } from './money/expected.ts'
 
 const unitsPutUp = 8
 const products = groupNumbers(3).map((group) => `item:0-${slotStart(group) + 1}`)
@@ -49,6 +51,7 @@ async function openMarket() {
   const first = groups[0] as Group<ProductsCommand>
   await first.apply({ type: 'putClient', id: 'c', isNew: true, fields: '{}' })
   for (const [place, group] of groups.entries()) {
+    upgrade(group.tables)
     const offer = { name: 'Pen', category: 0, keywords: [], price: 5, quantity: unitsPutUp }
     await group.apply({ type: 'createItem', sellerId: place + 1, condition: 'new', ...offer })
   }
@@ -120,6 +123,14 @@ async function expectSettled(market: Market): Promise<void> {
   expect(market.first.tables.all(orderRevisions)).toEqual([])
   expect(market.audit()).toEqual([])
   expect(market.stock()).toEqual(market.stockByOrders())
+  // M9: businesses pay past Agora, so their orders are only shown.
+  for (const { tables } of market.groups) {
+    const onAccount = sumOf(tables.all(sales), ({ price, quantity }) => price * quantity)
+    expect(tables.all(balances).map(({ totals }) => totals)).toEqual(
+      onAccount ? [{ onAccount }] : [],
+    )
+    expect(checkDocuments(tables)).toEqual([])
+  }
 }
 
 it('an order holds in all groups or in none, changes, and is delivered', async () => {

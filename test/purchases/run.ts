@@ -13,7 +13,9 @@ import { refunds } from '../../db-customers/refunds/tables.ts'
 import type { AccountView } from '../../db-customers/accounts/outcomes.ts'
 import { items } from '../../db-products/items/tables.ts'
 import { sellerOrders } from '../../db-products/orders/tables.ts'
+import type { Terms } from '../../operator/audit/equation.ts'
 import type { PlantedBug } from './bugs.ts'
+import { closeBooks } from './money/verdict.ts'
 import { LATEST_MS, ModelServer } from './network.ts'
 import { People } from './orders/people.ts'
 import {
@@ -42,11 +44,13 @@ export type Run = {
   readonly problems: readonly string[]
   /** How each purchase ended: `completed`, a failure's code, or the open state. */
   readonly endings: readonly string[]
-  /** All states that purchases and refunds have been in. */
+  /** All states that purchases and refunds have been in, and what has happened to the money. */
   readonly reached: readonly string[]
   /** What the buyers have paid, and what they have got back. */
   readonly paid: readonly number[]
   readonly repaid: readonly number[]
+  /** Those of the sum. */
+  readonly terms: Terms
 }
 
 export type RunOptions = { readonly bug?: PlantedBug; readonly untilMs?: number }
@@ -60,6 +64,7 @@ export async function run(scenario: Scenario, options: RunOptions = {}): Promise
   const accountIds = await populate(world, scenario)
   await world.stores.start(options.bug)
   await people?.start()
+  await world.operators.start(world.network, scenario.seed)
   for (const edit of scenario.edits) time.after(edit.atMs, () => void applyEdit(world, edit))
   for (const { atMs, what, forMs } of scenario.hidings ?? []) {
     time.after(atMs, () => void setHidden(world, what, true))
@@ -96,10 +101,11 @@ export async function run(scenario: Scenario, options: RunOptions = {}): Promise
   const ordersMs = people ? 90_000 : 0
   const untilMs = options.untilMs ?? allSettledByMs + reviewMs + storesMs + ordersMs
   await untilSettled(world, people, untilMs)
-  return resultOf(world, told)
+  return await resultOf(world, told)
 }
 
-function resultOf(world: World, told: readonly Told[]): Run {
+async function resultOf(world: World, told: readonly Told[]): Promise<Run> {
+  const closed = await closeBooks(world, { groupTimeMs: world.groupTimeMs() })
   const endings = world.customers.tables
     .all(purchases)
     .map(({ state, failure_code }) => failure_code ?? state)
@@ -108,14 +114,15 @@ function resultOf(world: World, told: readonly Told[]): Run {
     ...tables.all(purchases).flatMap(({ transitions }) => transitions.map(({ state }) => state)),
     ...tables.all(refunds).map(({ state }) => `refund ${state}`),
     ...world.stores.reached,
+    ...closed.reached,
     ...(world.scenario.orders ? world.ledger.reached : []),
   ]
   const paid = [...world.payments.ledger.values()].flatMap(({ payment, amount }) =>
     payment.status === 'APPROVED' ? amount : [],
   )
   const repaid = world.payments.repaid.map(({ amount }) => amount.amount)
-  const problems = [...world.watch.problems, ...verdict(world, told)]
-  return { problems, endings, reached, paid, repaid }
+  const problems = [...world.watch.problems, ...verdict(world, told), ...closed.problems]
+  return { problems, endings, reached, paid, repaid, terms: closed.terms }
 }
 
 function turnsOf(server: ModelServer, { scenario, watch, portsFrom }: World): Turns {
@@ -262,7 +269,7 @@ async function putIn(world: World, index: number, serial: number, quantity: numb
     tokenHash: tokenOf(index).toString('hex'),
     itemId: idOf(serial) as ItemId,
     quantity,
-    price: { amount: item.price, currency: 'USD' },
+    price: { amount: item.price, currency: world.currency.currency },
     available: item.quantity,
   })
 }

@@ -4,6 +4,7 @@
 import fc from 'fast-check'
 import { type Tier, tiers } from '../../common/fair-queue.ts'
 import { slotStart } from '../../common/product-groups.ts'
+import type { MoneyPlan } from './money/plan.ts'
 import type { Faults } from './network.ts'
 import type { OrderPlan } from './orders/plan.ts'
 import { type Store, storePlans } from './stores/plan.ts'
@@ -75,11 +76,11 @@ export type Scenario = {
   readonly groupTime: { readonly stepMs: number; readonly firstStepAtMs: number }
   /** The groups do not keep the outcomes of steps: see GroupOptions. */
   readonly forgets: boolean
-  /** They are those of seller 1. Only the last one may be another's. */
+  /** They are those of seller 1. Only the last one may be seller 2's. 0 is the marketplace. */
   readonly items: readonly {
     readonly quantity: number
     readonly price: number
-    readonly sellerId?: 2
+    readonly sellerId?: 0 | 2
   }[]
   readonly edits: readonly Edit[]
   readonly hidings?: readonly Hiding[]
@@ -95,10 +96,12 @@ export type Scenario = {
   readonly orders?: OrderPlan
   /** Until then the products group has replicas of an older version, and makes no orders. */
   readonly ordersFromMs?: number
+  /** In place of what follows from the seed. */
+  readonly money?: Partial<MoneyPlan>
 }
 
 export const groupOfSeller = ({ orders }: Scenario, sellerId: number): number =>
-  Math.min(sellerId, orders?.groups ?? 1)
+  Math.min(sellerId || 1, orders?.groups ?? 1)
 
 /** Of the item at this place in `items`. */
 export function serialOf(scenario: Scenario, item: number): number {

@@ -6,6 +6,7 @@ import type { Ports } from '../../buyer/purchase/ports.ts'
 import { reservations } from '../../buyer/purchase/owners.ts'
 import { purchaseRecords } from '../../buyer/purchase/services.ts'
 import type { Deadline } from '../../common/deadline.ts'
+import type { Currency } from '../../common/money.ts'
 import { groupNumbers } from '../../common/product-groups.ts'
 import { seededRandom } from '../../common/random.ts'
 import type { CustomersCommand } from '../../db-customers/calls.ts'
@@ -17,14 +18,16 @@ import { customersAnswers, productsAnswers } from './answers.ts'
 import { auditAfter } from './audit.ts'
 import type { PlantedBug } from './bugs.ts'
 import { applyInGroup, applyToCustomers, Group } from './group.ts'
+import { Accountant } from './money/accountant.ts'
+import { Operators } from './money/operators.ts'
+import { type MoneyPlan, moneyPlanOf } from './money/plan.ts'
 import { call, type Faults, type ModelServer, type Network, type Service } from './network.ts'
 import { Ledger } from './orders/ledger.ts'
 import { createPaymentsModel, type PaymentsModel } from './payments.ts'
-import { cartOf, reviewSeconds, type Scenario } from './scenario.ts'
+import { cartOf, groupOfSeller, reviewSeconds, type Scenario } from './scenario.ts'
 import { Stores } from './stores/stores.ts'
 import { VirtualTime } from './virtual-time.ts'
 import { type Owners, Watch } from './watch.ts'
-import { saleTerms } from './group.ts'
 
 /** Group time is Unix time; any moment will do. */
 const epochMs = 1_700_000_000_000
@@ -43,6 +46,10 @@ export type World = {
   readonly watch: Watch
   readonly stores: Stores
   readonly ledger: Ledger
+  readonly money: MoneyPlan
+  readonly currency: Currency
+  readonly accountant: Accountant
+  readonly operators: Operators
   groupTimeMs(): number
   /** The customers group, as `server` reaches it. */
   customersFrom(server: ModelServer): Customers
@@ -69,8 +76,11 @@ export function createWorld(scenario: Scenario, { bug, onSold }: WorldOptions): 
   const stores: Stores = new Stores(() => world)
   const complain = (problem: string): void => watch.complain(problem)
   const ledger = new Ledger(complain)
+  const money = { ...moneyPlanOf(scenario.seed), ...scenario.money }
+  const { currency, terms } = money
+  const accountant = new Accountant(money, complain)
   const audit = (body: CustomersCommand | ProductsCommand): void =>
-    auditAfter(body, { customers, groups, payments }).forEach(complain)
+    auditAfter(body, { customers, groups, payments, currency }).forEach(complain)
 
   const customers: Group<CustomersCommand> = new Group<CustomersCommand>({
     apply: bug?.customers?.(applyToCustomers) ?? applyToCustomers,
@@ -86,7 +96,10 @@ export function createWorld(scenario: Scenario, { bug, onSold }: WorldOptions): 
     complain,
   })
   const groups = groupNumbers(scenario.orders?.groups ?? 1).map((number) => {
-    const apply = bug?.products?.(applyInGroup(number)) ?? applyInGroup(number)
+    const apply = accountant.watching(
+      bug?.products?.(applyInGroup(number)) ?? applyInGroup(number),
+      () => time.nowMs() >= money.ledgerFromMs,
+    )
     const group: Group<ProductsCommand> = new Group<ProductsCommand>({
       apply(newest, tables, atMs) {
         const isOld = newest.type === 'confirm' && time.nowMs() < (scenario.ordersFromMs ?? 0)
@@ -96,7 +109,7 @@ export function createWorld(scenario: Scenario, { bug, onSold }: WorldOptions): 
       answers: productsAnswers,
       groupTimeMs,
       forgets,
-      service: (parts) => productsService(parts, { currency: 'USD', terms: saleTerms }, number),
+      service: (parts) => productsService(parts, { currency: currency.currency, terms }, number),
       applied(body, outcome) {
         watch.productsApplied(body, outcome)
         stores.check(body)
@@ -107,6 +120,10 @@ export function createWorld(scenario: Scenario, { bug, onSold }: WorldOptions): 
     })
     return group
   })
+  const sellers = [1, 2].map((id) => {
+    return { id, group: groups[groupOfSeller(scenario, id) - 1] as Group<ProductsCommand> }
+  })
+  const operators = new Operators(money, { groups, sellers, complain })
   const payments = createPaymentsModel({
     isCardGood: (id) => cartOf(scenario, id).isCardGood,
     isRefundGood(id) {
@@ -139,6 +156,7 @@ export function createWorld(scenario: Scenario, { bug, onSold }: WorldOptions): 
     products: groups[0] as Group<ProductsCommand>,
     owners,
     ledger,
+    ...{ money, currency, accountant, operators },
     groupsFrom,
     payments,
     watch,

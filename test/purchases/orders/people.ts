@@ -61,8 +61,10 @@ export class People {
 
   async #restore(): Promise<void> {
     const restored = { gap: 1_000, atMs: this.#world.groupTimeMs() }
-    for (const [place, { tables }] of this.#world.groups.entries()) {
-      await productsApplication('USD', place + 1).restored?.(tables, restored)
+    const { groups, accountant, currency } = this.#world
+    for (const [place, { tables }] of groups.entries()) {
+      await productsApplication(currency.currency, place + 1).restored?.(tables, restored)
+      accountant.noteRestore(tables)
     }
   }
 

@@ -17,7 +17,7 @@ function withSecondSeller(cart: Cart, index: number, item: number): Cart {
   return { ...cart, ...good, lines, requests, rules }
 }
 
-function withOrders(scenario: Scenario, orders: OrderPlan): Scenario {
+export function withOrders(scenario: Scenario, orders: OrderPlan): Scenario {
   const { items, carts, outages, seed, stores } = scenario
   const plenty = items.map((item) => ({ ...item, quantity: item.quantity + (stores ? 0 : 6) }))
   return {

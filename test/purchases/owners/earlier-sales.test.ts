@@ -7,8 +7,7 @@ import { sellerOrders } from '../../../db-products/orders/tables.ts'
 import { sales } from '../../../db-products/sales/tables.ts'
 import { productsService } from '../../../db-products/service.ts'
 import { productsAnswers } from '../answers.ts'
-import { applyToProducts, Group } from '../group.ts'
-import { saleTerms } from '../group.ts'
+import { applyToProducts, Group, saleTerms } from '../group.ts'
 
 const trade = { partner: 'sud', purchaseId: 'p1', evidence: '{}' }
 const sold = { type: 'settleHold', ...trade, outcome: 'sold' } as const

@@ -6,9 +6,10 @@ import { purchases } from '../../../db-customers/purchases/tables.ts'
 import { type SellerOrderRow, sellerOrders } from '../../../db-products/orders/tables.ts'
 import { sales } from '../../../db-products/sales/tables.ts'
 import { sellers } from '../../../db-products/sellers/tables.ts'
+import { sumOf } from '../money/expected.ts'
 import { postageAt, recipient } from './deeds.ts'
 import type { Name } from './scenario.ts'
-import { rowsOf, sumOf } from './verdict.ts'
+import { rowsOf } from './verdict.ts'
 import type { Market, World } from './world.ts'
 
 type Expect = (holds: boolean, problem: string) => void

@@ -21,16 +21,16 @@ import {
   checkCharge,
   checkEnd,
   checkLimit,
+  checkMoney,
   checkStatement,
   isSettled,
   itemAt,
   rowsOf,
   snapshotOf,
 } from './verdict.ts'
-import { World } from './world.ts'
+import { beginMs, World } from './world.ts'
 
-const setUpAtMs = 10_000
-const beginMs = setUpAtMs + 1_000
+const setUpAtMs = beginMs - 1_000
 const faultsUntilMs = beginMs + 20_000
 const allSettledByMs = faultsUntilMs + LATEST_MS + 40_000
 const dayMs = 86_400_000
@@ -65,6 +65,9 @@ export async function run(scenario: Scenario, bug?: PlantedBug): Promise<Run> {
   const tookMs: number[] = []
   for (const [index, cart] of scenario.carts.entries()) await plan(world, { index, cart, tookMs })
   planTrouble(world)
+  for (const { operators } of Object.values(world.markets)) {
+    await operators.start(world.network, scenario.seed)
+  }
   const done: string[][] = []
   const people = scenario.orders?.deeds.slice(0, scenario.carts.length) ?? []
   for (const index of people.keys()) void attend(world, index).then((own) => done.push(own))
@@ -82,6 +85,7 @@ export async function run(scenario: Scenario, bug?: PlantedBug): Promise<Run> {
   const late = replayAndCompare(world).catch(world.complain)
   await until(time.nowMs() + 60_000)
   await late
+  await checkMoney(world)
   const endings = scenario.carts.map(({ market }, index) => {
     const row = world.markets[market].customers.tables
       .all(purchases)
@@ -188,7 +192,7 @@ type Buying = { readonly index: number; readonly cart: Cart; readonly tookMs: nu
 /** Fills the cart now, with what its marketplace shows, and buys it later. */
 async function plan(world: World, buying: Buying): Promise<void> {
   const { index, cart } = buying
-  const { customers } = world.markets[cart.market]
+  const { customers, currency } = world.markets[cart.market]
   const tokenHash = Buffer.alloc(32, index + 1).toString('hex')
   await customers.apply({
     type: 'createSession',
@@ -200,7 +204,8 @@ async function plan(world: World, buying: Buying): Promise<void> {
   for (const { item, quantity } of cart.lines) {
     const shown = itemAt(world.markets[cart.market], owners[item] ?? owners[0])
     if (shown === undefined) continue
-    const terms = { price: { amount: shown.price, currency: 'USD' }, available: shown.quantity }
+    const price = { amount: shown.price, currency: currency.currency }
+    const terms = { price, available: shown.quantity }
     await customers.apply({
       type: 'addToCart',
       tokenHash,

@@ -1,6 +1,6 @@
 /** The largest messages about a purchase fit the limits of their receivers. */
 import { expect, it } from 'vitest'
-import { QUANTITY_MAX } from '../../../common/money.ts'
+import { AMOUNT_MAX, QUANTITY_MAX } from '../../../common/money.ts'
 import { orderLimits } from '../../../common/orders/orders.ts'
 import * as messages from '../../../consortium/messages.ts'
 import { newsOf } from '../../../db-products/consortium/orders/messages.ts'
@@ -16,13 +16,14 @@ const quantity = QUANTITY_MAX
 const units = times(100, (n) => ({ serial: 8_000_000_000 + n, quantity }))
 
 it('a hold of 100 lines from 100 sellers fits, also at a partner of 0.2.0', () => {
-  const ceiling = 10_000_000
+  // Together they cost the most that is allowed.
+  const ceiling = AMOUNT_MAX / 100 / quantity
   const hold = messages.holdRequest.parse({
     ...{ month: '2026-12', currency: 'USD', currencyDecimals: 2, followsOrders: true },
     lines: units.map(({ serial }) => {
       return { itemId: `9-${serial}`, quantity, ceiling, wordsHash: 'x'.repeat(12) }
     }),
-    delivery: { country: 'US', postage: times(100, (n) => ({ sellerId: 1e9 + n, ceiling })) },
+    delivery: { country: 'US', postage: times(100, (n) => ({ sellerId: 1e9 + n, ceiling: 1e7 })) },
   })
   expect(bytesOf(hold)).toBeLessThan(messages.MESSAGE_MAX_BYTES)
 })

@@ -49,6 +49,9 @@ export const orderBugs: Readonly<Record<string, PlantedBug>> = {
     tellsPartners: undefined,
   })),
   'the owner holds without postage': inCommand('holdUnits', () => ({ delivery: undefined })),
+  "a sale to a partner's buyer is not in the ledger": inCommand('settleHold', () => ({
+    terms: undefined,
+  })),
   'the copy misses shipments': inCommand('takeNews', ({ news }) => ({
     news: news && { ...news, shipments: news.shipments.map((one) => ({ ...one, lines: [] })) },
   })),

@@ -13,13 +13,12 @@ import { type SellerOrderRow, sellerOrders } from '../../../db-products/orders/t
 import { reservations } from '../../../db-products/reservations/tables.ts'
 import { sales } from '../../../db-products/sales/tables.ts'
 import type { Table } from '../../../platform/postgres/tables/tables.ts'
+import { sumOf } from '../money/expected.ts'
+import { closeBooks } from '../money/verdict.ts'
 import { type Name, owners } from './scenario.ts'
 import type { Market, World } from './world.ts'
 
 type Owned = { readonly market: Name; readonly itemId: string }
-
-export const sumOf = <T>(all: readonly T[], of: (one: T) => number): number =>
-  all.reduce((sum, one) => sum + of(one), 0)
 
 export function rowsOf<Row extends object, Key extends keyof Row & string>(
   market: Market,
@@ -157,6 +156,17 @@ function keptFor(world: World, market: Market, purchase: PurchaseRow, only?: str
       owner === (only ?? owner) ? (quantity - refunded) * (price?.amount ?? 0) : 0,
     )
   )
+}
+
+/** The sum, in each marketplace. */
+export async function checkMoney(world: World): Promise<void> {
+  for (const market of Object.values(world.markets)) {
+    const takenForPartners = sumOf(market.customers.tables.all(purchases), (purchase) =>
+      sumOf(market.partners, ({ name }) => keptFor(world, market, purchase, name)),
+    )
+    const closed = await closeBooks(market, { groupTimeMs: market.groupTimeMs(), takenForPartners })
+    for (const problem of closed.problems) world.complain(`${market.name}: ${problem}`)
+  }
 }
 
 type Expect = (holds: boolean, problem: string) => void

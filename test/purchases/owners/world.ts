@@ -7,7 +7,7 @@ import type { Ports } from '../../../buyer/purchase/ports.ts'
 import { purchaseRecords } from '../../../buyer/purchase/services.ts'
 import type { Deadline } from '../../../common/deadline.ts'
 import { AppError } from '../../../common/errors.ts'
-import { groupNumbers, productGroupName } from '../../../common/product-groups.ts'
+import { groupNumbers, groupOfItem, productGroupName } from '../../../common/product-groups.ts'
 import { seededRandom } from '../../../common/random.ts'
 import { answerPartner } from '../../../consortium/answer.ts'
 import { joinConsortium } from '../../../consortium/consortium.ts'
@@ -26,14 +26,19 @@ import type { Customers, ProductGroup } from '../../../roles/server/groups.ts'
 import { customersAnswers, productsAnswers } from '../answers.ts'
 import { auditAfter } from '../audit.ts'
 import { type Apply, applyInGroup, applyToCustomers, type Carry, Group } from '../group.ts'
+import { Accountant } from '../money/accountant.ts'
+import { Operators } from '../money/operators.ts'
+import { moneyPlanOf } from '../money/plan.ts'
 import { call, type Faults, ModelServer, type Service } from '../network.ts'
 import { createPaymentsModel } from '../payments.ts'
 import { VirtualTime } from '../virtual-time.ts'
 import type { PlantedBug } from './bugs.ts'
 import { Killer, MortalServer } from './killer.ts'
 import { withLie } from './lies.ts'
-import { groupCounts, type Name, names, type Scenario } from './scenario.ts'
-import { saleTerms } from '../group.ts'
+import { groupCounts, type Name, names, owners, type Scenario } from './scenario.ts'
+
+/** All catalogues are copied by then, and the story begins. */
+export const beginMs = 11_000
 
 const identities = new Map(names.map((name) => [name, identityOf(name, `the secret of ${name}`)]))
 
@@ -85,8 +90,14 @@ export class World {
     const { scenario, complain } = this
     const groupTimeMs = () => Math.floor(this.network.time.nowMs() / 5_000) * 5_000
     const shared = { groupTimeMs, complain, forgets: scenario.forgets }
+    // Partners share the currency, and nothing else.
+    const { currency } = moneyPlanOf(scenario.seed)
+    const money = { ...moneyPlanOf(scenario.seed + names.indexOf(name)), currency }
+    const context = { currency: currency.currency, terms: money.terms }
+    const accountant = new Accountant(money, complain)
+    const hasLedger = (): boolean => this.network.time.nowMs() >= beginMs + money.ledgerFromMs
     const audit = (body: CustomersCommand | ProductsCommand): void =>
-      auditAfter(body, { customers, groups, payments }).forEach(complain)
+      auditAfter(body, { customers, groups, payments, currency }).forEach(complain)
     const customers: Group<CustomersCommand> = new Group<CustomersCommand>({
       ...shared,
       apply: this.#bug?.customers?.(applyToCustomers) ?? applyToCustomers,
@@ -98,9 +109,9 @@ export class World {
       (number): Group<ProductsCommand> =>
         new Group<ProductsCommand>({
           ...shared,
-          apply: this.#applyIn(name, number),
+          apply: accountant.watching(this.#applyIn(name, number), hasLedger),
           answers: productsAnswers,
-          service: (parts) => productsService(parts, { currency: 'USD', terms: saleTerms }, number),
+          service: (parts) => productsService(parts, context, number),
           applied: (body): void => {
             if (body.type === 'holdUnits') this.#checks.checkLimit(this, name)
             audit(body)
@@ -117,7 +128,18 @@ export class World {
         const publicKey = identities.get(other)?.publicKey ?? ''
         return { name: other, urls: [other], publicKey, unitsMax: scenario.unitsMax }
       })
-    return { name, customers, groups, payments, partners }
+    const sellers = owners.flatMap(({ market, itemId }, place) => {
+      const group = groups[groupOfItem(itemId) - 1]
+      return market === name && group ? { id: place + 1, group } : []
+    })
+    const operators = new Operators(money, {
+      groups,
+      sellers,
+      partner: partners[0]?.name,
+      complain,
+    })
+    const business = { money, currency, accountant, operators, groupTimeMs }
+    return { name, customers, groups, payments, partners, ...business }
   }
 
   #applyIn(name: Name, number: number): Apply<ProductsCommand> {
@@ -143,7 +165,7 @@ export class World {
 
   /** The marketplace, as one of its servers reaches it. */
   homeOf(name: Name, server: ModelServer): Home {
-    const { groups, partners } = this.markets[name]
+    const { groups, partners, currency } = this.markets[name]
     const send: Send = (url, request, { deadline }) => {
       const to = url as Name
       if (request.method !== 'GET') this.sent.push({ to, request })
@@ -151,8 +173,7 @@ export class World {
     }
     const home: Home = {
       self: identities.get(name) as Home['self'],
-      currency: 'USD',
-      currencyDecimals: 2,
+      ...currency,
       partners,
       partnerItemsMax: 100,
       books: groups.map((group, place) => {
@@ -198,8 +219,9 @@ export class World {
   /** Every page has all items, and comes when the owner's wait is over. */
   async #readFeed(name: Name, server: ModelServer, cursor: string): Promise<Page> {
     if (cursor !== '') await server.sleep(2_000)
-    const shown = this.markets[name].groups.flatMap(({ tables }) =>
-      tables.all(items).flatMap((item) => showItem(item, 'USD') ?? []),
+    const { groups, currency } = this.markets[name]
+    const shown = groups.flatMap(({ tables }) =>
+      tables.all(items).flatMap((item) => showItem(item, currency.currency) ?? []),
     )
     const changes = shown.map((item) => {
       return {

@@ -16,6 +16,8 @@ import { purchases } from '../../../db-customers/purchases/tables.ts'
 import { refunds } from '../../../db-customers/refunds/tables.ts'
 import { customersService } from '../../../db-customers/service.ts'
 import type { ProductsCommand } from '../../../db-products/calls.ts'
+import { restoreLedger } from '../../../db-products/ledger/restored.ts'
+import { orderBooks } from '../../../db-products/ledger/tables.ts'
 import { restoreOrders } from '../../../db-products/orders/cancel.ts'
 import { sellerOrders } from '../../../db-products/orders/tables.ts'
 import { reservations } from '../../../db-products/reservations/tables.ts'
@@ -28,9 +30,8 @@ import { counters, nextNumber } from '../../../replication/state-machine/counter
 import { MemoryTables } from '../../../replication/state-machine/memory-tables.fixture.ts'
 import type { Customers, ProductGroup } from '../../../roles/server/groups.ts'
 import { customersAnswers, productsAnswers } from '../answers.ts'
-import { applyInGroup, applyToCustomers, Group } from '../group.ts'
+import { applyInGroup, applyToCustomers, Group, saleTerms, upgrade } from '../group.ts'
 import { createPaymentsModel, type PaymentsModel } from '../payments.ts'
-import { saleTerms } from '../group.ts'
 
 export const id = 'p1' as PurchaseId
 export const addressId = 'home'
@@ -78,6 +79,7 @@ export class Parts {
   readonly ports: Ports
 
   constructor() {
+    for (const { tables } of this.products) upgrade(tables)
     const carry = async <T>(_deadline: unknown, effect: () => T | Promise<T>): Promise<T> => {
       this.callsLeft -= 1
       if (this.callsLeft < 0) throw new Error('interrupted')
@@ -124,6 +126,7 @@ export class Parts {
         if (tables.all(counters).length > 0) await nextNumber('store_order', tables, 1_000)
         tables.put(counters, { name: beforeRestore.holds, value: this.#shared.groupTimeMs() })
         await restoreOrders(tables)
+        await restoreLedger({ gap: 1_000, atMs: this.#shared.groupTimeMs() }, tables)
         this.remember(place + 1)
       }
     }
@@ -154,6 +157,7 @@ export class Parts {
         trades: [],
         storeOrders: [],
         sellerOrders: tables.all(sellerOrders),
+        orderBooks: tables.all(orderBooks),
         order: null,
       })),
       lostAddresses: this.customers.tables.all(addresses).length === 0 ? [addressId] : [],

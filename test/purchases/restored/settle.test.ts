@@ -1,15 +1,20 @@
 /** Settles purchases whose parts are restored from every combination of their moments. */
 import { describe, expect, it } from 'vitest'
 import { openRefundOf } from '../../../buyer/purchase/refund.ts'
+import { allOf, earnedIn } from '../../../common/ledger/entries.ts'
+import { balances } from '../../../db-products/ledger/tables.ts'
 import { ordersIn } from '../../../operator/audit/checks/books.ts'
 import { checkPurchase } from '../../../operator/audit/checks/purchase.ts'
 import { identityOf } from '../../../operator/audit/difference.ts'
+import { addsUpAtRest, termsOf } from '../../../operator/audit/equation.ts'
 import { adviceOn, usualAdvice } from '../../../operator/settle/advice.ts'
 import { giveBack } from '../../../operator/settle/give-back.ts'
 import { settlePurchase } from '../../../operator/settle/purchase.ts'
 import { leftOf } from '../../../operator/settle/refunds.ts'
 import type { Settling } from '../../../operator/settle/steps.ts'
 import { newWrite, soon } from '../../../operator/purchases/desk.ts'
+import { checkDocuments } from '../money/documents.ts'
+import { portion, sumOf } from '../money/expected.ts'
 import { deadline, id, type Parts } from './parts.ts'
 import { act, type Story, stocked, tell } from './stories.ts'
 
@@ -82,11 +87,24 @@ function outcomeOf(parts: Parts) {
     refunds: refunds.map(({ id, state }) => [id, state]),
     kept: payment?.status === 'APPROVED' ? leftOf(payment) : 0,
     sales: groups.map(({ sales }) => sales.map(({ price, refunded }) => [price, refunded])),
+    earned: parts.products.map(({ tables }) =>
+      sumOf(tables.all(balances), ({ totals }) => earnedIn(allOf(totals))),
+    ),
     orders: ordersIn({ groups }).map(({ state, lines, postage, postage_state, address_id }) => {
       const refunded = lines.map((line) => line.refunded)
       return { isOpen: state === 'open', refunded, postage, postage_state, address_id }
     }),
   }
+}
+
+/** E6, M5, M17. Whatever keeps the sum from adding up is named to the operator. */
+function expectSoundBooks(parts: Parts, name: string): void {
+  const all = parts.products.map(({ tables }) => tables)
+  expect(all.flatMap(checkDocuments), name).toEqual([])
+  if (differencesIn(parts).length > 0) return
+  const rows = all.flatMap((tables) => tables.all(balances))
+  const terms = termsOf({ purchases: [parts.books()], balances: rows, partnerPayments: [] })
+  expect([addsUpAtRest(terms), terms.earlierSales], name).toEqual([true, 0])
 }
 
 /** As `./agora refund --restock`. All money goes back, and a purchase without a record is done with. */
@@ -112,6 +130,12 @@ describe.each(Object.entries(stories))('%s', (_, story) => {
   it('ends, holds nothing, and has no difference but those that are named', async () => {
     const parts = await tell(story)
     const truth = { ...outcomeOf(parts), payment: parts.books().payment }
+    // It is 12.5 % of each line of two units.
+    const commission = sumOf(truth.sales.flat(), ([price = 0, refunded = 0]) => {
+      const whole = portion(2 * price, 1, 8)
+      return whole - portion(whole, refunded, 2)
+    })
+    expect(sumOf(truth.earned, (amount) => amount)).toBe(truth.kept - commission)
     let settled = 0
     for (const { places, hasWholeLedger, name } of combinations(parts, story)) {
       const before = parts.books()
@@ -148,6 +172,7 @@ describe.each(Object.entries(stories))('%s', (_, story) => {
         expect([named, { ...outcomeOf(parts), payment }], name).toEqual([[], truth])
       }
       if (advice.join().includes('./agora refund')) await expectRefund(parts, name)
+      expectSoundBooks(parts, name)
     }
     expect(settled).toBeGreaterThan(0)
   })

@@ -24,9 +24,8 @@ import type { Products } from '../../../roles/server/groups.ts'
 import { answerTill } from '../../../seller/server/stores/reports.ts'
 import { Till } from '../../../till/till.ts'
 import { productsAnswers } from '../answers.ts'
-import { applyToProducts, Group } from '../group.ts'
+import { applyToProducts, Group, saleTerms } from '../group.ts'
 import { MemoryDisk } from './tills.ts'
-import { saleTerms } from '../group.ts'
 
 const keyHash = 'a'.repeat(64)
 const sellerId = 1

@@ -1,9 +1,13 @@
 /** Many random purchases in three marketplaces: see test/purchases/owners/world.ts. */
 import { it } from 'vitest'
 import { run } from '../../purchases/owners/run.ts'
-import { scenarios } from '../../purchases/owners/scenario.ts'
+import { orderScenarios, scenarios } from '../../purchases/owners/scenario.ts'
 import { expectRulesKept } from '../../purchases/property.ts'
 
 it('purchases with several owners keep the rules in 30 runs', async () => {
   await expectRulesKept(scenarios, run, { seed: 2, numRuns: 30, endOnFailure: true })
+})
+
+it('their orders and ledgers keep the rules in 6 runs', async () => {
+  await expectRulesKept(orderScenarios, run, { seed: 2, numRuns: 6, endOnFailure: true })
 })

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest'
 import { purchaseStates } from '../../../common/purchase-states.ts'
 import { storeOrderStates } from '../../../common/stores.ts'
+import { moneyScenarios } from '../../purchases/money/scenario.ts'
 import { orderScenarios } from '../../purchases/orders/scenario.ts'
 import { expectRulesKept } from '../../purchases/property.ts'
 import { run } from '../../purchases/run.ts'
@@ -9,7 +10,8 @@ import { hidingScenarios, storeScenarios } from '../../purchases/scenario.ts'
 
 it('purchases keep the rules in 150 runs, which reach every state', async () => {
   const reached = await expectRulesKept(hidingScenarios, run, { seed: 2, numRuns: 150 })
-  expect(reached).toEqual([...purchaseStates, 'refund completed', 'refund failed'].sort())
+  const all = [...purchaseStates, 'refund completed', 'refund failed', 'USD', 'JPY', 'KWD']
+  expect(reached).toEqual(expect.arrayContaining(all))
 })
 
 it('stores keep the rules in 100 runs, in which orders reach every state', async () => {
@@ -28,6 +30,24 @@ it('orders keep the rules in 60 runs, in which they end in every way', async () 
       ...['whole shipped', 'whole cancelled', 'postage refunded'],
       ...['buyer', 'seller', 'marketplace'].map((by) => `cancellation done ${by}`),
       ...['return refunded', 'return declined'],
+    ]),
+  )
+})
+
+it('the books keep the rules in 60 runs, in which payouts end in every way', async () => {
+  const runs = { seed: 2, numRuns: 60, endOnFailure: true }
+  const ends = [
+    'open, then paid',
+    'open, then bounced',
+    'open, then cancelled',
+    'paid, then bounced',
+  ]
+  expect(await expectRulesKept(moneyScenarios, run, runs)).toEqual(
+    expect.arrayContaining([
+      ...['USD', 'JPY', 'KWD', 'negative balance', 'restored'],
+      ...['sale', 'release', 'hold', 'refund', 'earlier_refund'].map((kind) => `entry ${kind}`),
+      ...['ownItems', 'earlierSales', 'adjustments', 'balances'].map((name) => `term ${name}`),
+      ...ends.map((end) => `payout ${end}`),
     ]),
   )
 })
