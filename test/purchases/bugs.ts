@@ -194,6 +194,7 @@ const anyCard: Card = { name: 'A', number: '4242', expiration: '12/99', security
 const before = {
   queued: 'pending',
   reserved: 'pending',
+  unpaid: 'reserved',
   review: 'reserved',
   approved: 'review',
   paid: 'reserved',

@@ -4,7 +4,6 @@ import { withoutWords } from '../../../db-products/deletion/words.ts'
 import { sellerOrders } from '../../../db-products/orders/tables.ts'
 import { type MailRow, mails } from '../../../replication/mail/rows.ts'
 import type { MemoryTables } from '../../../replication/state-machine/memory-tables.fixture.ts'
-import { groupVersionTable } from '../../../replication/state-machine/state-tables.ts'
 import type { PlantedBug } from './bugs.ts'
 import { run } from './run.ts'
 import { deed, story } from './stories.ts'
@@ -13,7 +12,6 @@ import { deed, story } from './stories.ts'
 function watching(after: (tables: MemoryTables, type: string) => void): PlantedBug {
   return {
     products: (apply) => async (body, tables, nowMs) => {
-      tables.put(groupVersionTable, { one: true, version: 13 })
       const outcome = await apply(body, tables, nowMs)
       after(tables as MemoryTables, body.type)
       return outcome
@@ -27,7 +25,8 @@ it('each side is told once, also of what happens before the owner has the addres
     [deed('seller cancels', 0, 1), deed('seller ships', 0, 0, 3_000), deed('buyer returns', 0, 1)],
   ]
   const collect = (tables: MemoryTables): void => {
-    for (const mail of tables.all(mails)) written.add(mail)
+    const isAboutMoney = ({ cause }: MailRow) => ['bank', 'payout', 'bounce'].includes(cause.kind)
+    for (const mail of tables.all(mails)) if (!isAboutMoney(mail)) written.add(mail)
   }
   const { problems, reached } = await run(story([2], { deeds }), watching(collect))
   expect([problems, reached.length]).toEqual([[], 3])
