@@ -58,13 +58,8 @@ export async function payoutMail(occasion: Occasion): Promise<Content | undefine
 }
 
 export async function bounceMail(occasion: Occasion): Promise<Content> {
-  const { groups, mail, deadline } = occasion
-  const [payout, { obstacle }] = await Promise.all([
-    payoutOf(occasion),
-    groups.products.getBalance({ context: {}, sellerId: mail.accountId }, { deadline }),
-  ])
+  const payout = await payoutOf(occasion)
   const amount = amountOf(payout, occasion)
-  const blocked = says('You get no further payout until you have entered your bank account again.')
   return {
     subject: `Your payout of ${amount} has come back`,
     heading: 'A payout has come back',
@@ -72,7 +67,9 @@ export async function bounceMail(occasion: Occasion): Promise<Content> {
       says(`The bank could not pay ${amount} to ${accountOf(payout)} (payout ${payout.id}).`),
       ...quotes('The marketplace says', payout.reason),
       says('The money is available in your balance again.'),
-      ...(obstacle === 'bounced' ? [blocked] : []),
+      says(
+        'Enter your bank account again, unless you have changed it since. Payouts wait for that.',
+      ),
     ],
     link: toBankAccount,
   }

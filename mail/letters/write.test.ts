@@ -63,13 +63,12 @@ it('only the last of several shipments is the rest of its order', async () => {
   expect(await subjectOf(3, 3)).toMatch(/^The rest of your order/)
 })
 
-it('a bounce asks for a bank account, unless a new one has been entered since', async () => {
-  const { subject, text } = await letterOf(samples.bounce, { obstacle: 'bounced' })
+it('a bounce names only the ending of the bank account, and asks for it again', async () => {
+  const { subject, text } = await letterOf(samples.bounce)
   expect(subject).toBe('Your payout of 161.64 USD has come back')
   expect(text).toContain('ending in 3000')
-  expect(text).toContain('until you have entered your bank account again')
+  expect(text).toContain('Enter your bank account again')
   expect(text).not.toContain('DE89')
-  expect((await letterOf(samples.bounce)).text).not.toContain('until you have entered')
 })
 
 it("a seller's mails have no words of the buyer", async () => {

@@ -14,7 +14,6 @@ export type Scene = {
   /** Of the marketplace, the seller, the carrier and the account. */
   readonly name?: string
   readonly colour?: string
-  readonly obstacle?: string
   readonly order?: Partial<Order__Output>
 }
 
@@ -54,7 +53,6 @@ function sourcesOf({ itemNames = ['Desk Lamp', 'Linen Shade'], name, ...scene }:
       },
       listBuyerOrders: async () => ({ orders: [order] }),
       listSellerPayouts: async () => ({ payouts: [payout] }),
-      getBalance: async () => ({ obstacle: scene.obstacle ?? '' }),
       getItems: async () => ({ items: lines }),
     },
   }
