@@ -1,7 +1,8 @@
 /** The flags of `./agora torture`. */
 import { randomInt } from 'node:crypto'
-import { Command, Option } from 'commander'
+import { Command, InvalidArgumentError, Option } from 'commander'
 import { positive, someOf, whole } from '../bench/command-line.ts'
+import { impliedDecimals } from '../common/money.ts'
 import { layouts } from './cluster/layout.ts'
 import { kindNames } from './faults/kinds.ts'
 import { type BugName, plantedBugs } from './planted.ts'
@@ -19,6 +20,12 @@ export type Flags = RunOptions & {
 }
 
 const list = (lines: readonly string[]): string => lines.map((line) => `  ${line}\n`).join('')
+
+function currencyCode(text: string): string {
+  const code = text.toUpperCase()
+  if (impliedDecimals(code) !== undefined) return code
+  throw new InvalidArgumentError('It must be a currency with undisputed decimals, such as EUR.')
+}
 
 const help = `
 --faults takes, with commas between them, as in --faults 'kill,power cut'.
@@ -52,6 +59,7 @@ export function parseFlags(words: readonly string[]): Flags {
     )
     .option('--buyers <n>', 'who buy at the same time', positive, 6)
     .option('--tills <n>', 'stores that sell, and deliver online orders', positive, 3)
+    .option('--currency <code>', 'of both marketplaces, such as JPY or KWD', currencyCode, 'USD')
     .option('--rate <n>', 'calls per second (default: as many as there can be)', positive)
     .option('--settle-within <seconds>', 'for purchases, after the last fault', positive, 30)
     .option('--pause-max <seconds>', 'the longest that a client may have to wait', positive, 30)

@@ -103,9 +103,9 @@ async function torture(flags: Flags, command: string): Promise<number> {
   }
 }
 
-function startCluster({ hosts, inside, patroni, soak }: Flags): Promise<TortureCluster> {
+function startCluster({ hosts, inside, patroni, soak, currency }: Flags): Promise<TortureCluster> {
   if (soak) process.env.NODE_OPTIONS = nodeOptionsWith('torture/soak/collect-garbage.mjs')
-  const settings = { ...tortureSettings, ...(soak && soakSettings) }
+  const settings = { ...tortureSettings, CURRENCY: currency, ...(soak && soakSettings) }
   if (patroni !== undefined) return startOnPatroni(patroni, settings)
   if (hosts === undefined || inside === undefined) return startOnOneMachine(settings)
   const layout = layouts[hosts]

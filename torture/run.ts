@@ -23,6 +23,7 @@ export type RunOptions = {
   readonly seed: number
   readonly buyers: number
   readonly tills: number
+  readonly currency: string
   /** How long there are faults, at least. */
   readonly minutes: number
   /** Calls per second of all clients together, at most. */
@@ -76,10 +77,11 @@ export class Torture {
 
   /** The clients sign up, list their items, and begin to trade. */
   gather(): Promise<Everybody> {
-    const { seed, buyers, tills } = this.#options
+    const { seed, buyers, tills, currency } = this.#options
     const { report } = this.#cluster
-    const stage = { report, history: this.#history, random: seededRandom(seed), buyers, tills }
-    return gatherEverybody(this.#cluster, stage, this.#faults)
+    const money = (amount: number) => ({ amount, currency })
+    const stage = { report, history: this.#history, random: seededRandom(seed), money }
+    return gatherEverybody(this.#cluster, { ...stage, buyers, tills }, this.#faults)
   }
 
   /** Ends early at the first finding, and when `stopped` resolves. The caller must then exit. */
@@ -109,6 +111,7 @@ export class Torture {
     ]
     const soak = await this.#soak?.finish({ isComplete })
     everybody.market.stores.street.close()
+    everybody.payouts.products.close()
     return {
       startMs: this.#startMs,
       endMs: this.#endMs,

@@ -27,6 +27,7 @@ import { auditBooks } from './books.ts'
 import { type Check, counted, explained } from './check.ts'
 import { auditConsortium } from './consortium.ts'
 import { answersStay, fairPostage, moneyAddsUp, oneWinsEachRace } from './orders.ts'
+import { keptOf, nobodyIsPaidTwice, readLedgers, sellersHaveEarned } from './payouts.ts'
 import { putUpIsCounted, putUpSql, readOrders, writesAreThere } from './stock.ts'
 import { auditStores } from './stores.ts'
 
@@ -43,7 +44,7 @@ export type AuditOptions = {
 
 export async function audit(
   cluster: TortureCluster,
-  { market, deliveries, trade, consortium }: Everybody,
+  { market, deliveries, trade, consortium, payouts }: Everybody,
   { calmSinceUnixMs, settleWithinMs, calls }: AuditOptions,
 ): Promise<{ checks: Check[]; figures: Record<string, number> }> {
   const late = await untilSettled(cluster, settleWithinMs)
@@ -72,6 +73,8 @@ export async function audit(
   // By now every replica has applied everything.
   const putUp = putUpIsCounted(market.offers, await readRows(cluster, 'products', putUpSql))
   const books = await auditBooks(cluster)
+  const ledgers = await readLedgers(payouts.products)
+  const transfers = [...payouts.transfers.values()]
 
   const completed = all.filter(isCompleted)
   const lines = completed.flatMap((purchase) => purchase.lines)
@@ -86,6 +89,9 @@ export async function audit(
     races: deliveries.races.length,
     'orders of partners': trade.businesses.reduce((sum, one) => sum + one.delivered.size, 0),
     'purchases across marketplaces': [...imports, ...exports].filter(isCompleted).length,
+    payouts: transfers.length,
+    'bounced payouts': transfers.filter(({ marks }) => marks.includes('bounced')).length,
+    commission: books.money?.commission ?? 0,
     ...stores.figures,
   }
   const told = (...names: string[]): string =>
@@ -101,12 +107,22 @@ export async function audit(
     [
       'Money and units add up',
       [
-        counted(amountOf(lines), 'cents for goods'),
+        counted(amountOf(lines), 'minor units for goods'),
         counted(postage, 'for postage'),
+        counted(figures.commission, 'of commission'),
         counted(unitsIn([...lines, ...orders.lines]), 'units sold online'),
         counted(books.covered.items ?? 0, 'items'),
       ].join(', '),
-      [...books.wrong, ...moneyAddsUp(purchases, sellersOrders)],
+      [
+        ...books.wrong,
+        ...moneyAddsUp(purchases, sellersOrders),
+        ...sellersHaveEarned(ledgers, sellersOrders),
+      ],
+    ],
+    [
+      'Nobody is paid twice',
+      `${told('payouts', 'bounced payouts')}, ${counted(keptOf(transfers), 'minor units paid')}`,
+      nobodyIsPaidTwice(ledgers, payouts.transfers),
     ],
     [
       'Each unit is either shipped or cancelled, for good',

@@ -1,11 +1,13 @@
 /** Runs `./agora audit` in both marketplaces, as their operators would. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { AuditReport } from '../../operator/audit/audit.ts'
+import { addsUpAtRest } from '../../operator/audit/equation.ts'
 import type { TortureCluster } from '../cluster/cluster.ts'
 
 export type AuditedBooks = {
   /** Of our marketplace. */
   readonly covered: AuditReport['covered']
+  readonly money?: AuditReport['money']
   /** All processes run, so whatever keeps being skipped counts as wrong, too. */
   readonly wrong: readonly string[]
 }
@@ -20,7 +22,7 @@ export async function auditBooks({ hosts, neighbour }: TortureCluster): Promise<
   })
   const ours = await wholeAudit(async () => (await hosts[0]?.agora('audit --json'))?.said ?? '')
   const atNeighbour = theirs.wrong.map((sentence) => `At the neighbour: ${sentence}`)
-  return { covered: ours.covered, wrong: [...ours.wrong, ...atNeighbour] }
+  return { ...ours, wrong: [...ours.wrong, ...atNeighbour] }
 }
 
 /** `run` resolves with what the command has printed. */
@@ -29,8 +31,10 @@ async function wholeAudit(run: () => Promise<string>): Promise<AuditedBooks> {
     const said = await run()
     const json = said.split('\n').find((line) => line.startsWith('{'))
     if (json === undefined) return { covered: {}, wrong: [`./agora audit has failed: ${said}`] }
-    const { differences, skipped, covered }: AuditReport = JSON.parse(json)
-    if (differences.length === 0 && skipped.length > 0 && performance.now() < giveUpAtMs) continue
-    return { covered, wrong: [...differences.map(({ sentence }) => sentence), ...skipped] }
+    const { differences, skipped, covered, money }: AuditReport = JSON.parse(json)
+    const unequal = addsUpAtRest(money) ? [] : `The money does not add up: ${JSON.stringify(money)}`
+    const mayPass = skipped.concat(unequal)
+    if (differences.length === 0 && mayPass.length > 0 && performance.now() < giveUpAtMs) continue
+    return { covered, money, wrong: [...differences.map(({ sentence }) => sentence), ...mayPass] }
   }
 }

@@ -7,11 +7,7 @@ import type { Offer } from '../clients/people.ts'
 import type { Business } from '../clients/trade.ts'
 import { expectEqual } from './agreement.ts'
 
-type Line = {
-  readonly itemId: string
-  readonly quantity: number
-  readonly price: { readonly amount: number }
-}
+type Line = { readonly itemId: string; readonly quantity: number }
 
 const refundsOf = (purchases: readonly PurchaseBody[]): RefundBody[] =>
   purchases.flatMap(({ refunds }) => refunds.filter(({ state }) => state === 'completed'))
@@ -67,15 +63,12 @@ export async function readOrders(businesses: readonly Business[]) {
     const orders = await portal.ordersOf(id)
     expectEqual(wrong, `orders of ${id}`, orders.length, delivered.size)
     for (const { OID, data } of orders) {
-      type Product = { PID: string; quantity: number; price: number }
+      type Product = { PID: string; quantity: number }
       const { products, state }: { products: Product[]; state: string } = JSON.parse(data)
-      const own = products.map(({ PID, quantity, price }) => {
-        return {
-          itemId: PID.replace('item:', ''),
-          quantity,
-          price: { amount: Math.round(100 * price) },
-        }
-      })
+      const own = products.map(({ PID, quantity }) => ({
+        itemId: PID.replace('item:', ''),
+        quantity,
+      }))
       const units = Object.fromEntries(own.map(({ itemId, quantity }) => [itemId, quantity]))
       if (state !== 'delivered' || !isDeepStrictEqual(units, delivered.get(OID))) {
         wrong.push(`order ${OID} is ${data}; delivered was ${JSON.stringify(delivered.get(OID))}`)

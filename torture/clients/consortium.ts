@@ -29,8 +29,8 @@ export type Consortium = {
 
 export async function openConsortium(neighbour: ReadyReport, stage: Stage): Promise<Consortium> {
   const sides = [
-    await openSide(stage.report, 'Olives'),
-    await openSide(neighbour, 'Honey'),
+    await openSide(stage.report, 'Olives', stage),
+    await openSide(neighbour, 'Honey', stage),
   ] as const
   await Promise.all([findCopy(sides[0], 'Honey'), findCopy(sides[1], 'Olives')])
   const rounds = sides.map((side) => {
@@ -40,12 +40,13 @@ export async function openConsortium(neighbour: ReadyReport, stage: Stage): Prom
   return { sides, rounds }
 }
 
-async function openSide(report: ReadyReport, name: string): Promise<Side> {
+async function openSide(report: ReadyReport, name: string, { money }: Stage): Promise<Side> {
   const seller = createSellerClient({ servers: report.sellers })
   const buyer = createBuyerClient({ servers: report.buyers })
   await signUp(seller, 'exporter')
   const login = await signUp(buyer, 'importer')
-  const { item } = await seller.createItem({ ...lamp, name, keywords: [] })
+  const price = money(lamp.price.amount)
+  const { item } = await seller.createItem({ ...lamp, name, price, keywords: [] })
   const stock = { itemId: item.id, putUp: item.quantity, copyId: '' }
   return { report, seller, buyer, login, ...stock, attempts: [] }
 }

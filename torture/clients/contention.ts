@@ -7,7 +7,7 @@ import { createBuyerClient } from '../../buyer/api.ts'
 import type { CartBody } from '../../buyer/api/bodies.ts'
 import { pick } from '../../common/random.ts'
 import { createSellerClient, type ItemVersion } from '../../seller/api.ts'
-import { lamp, signUp, usd } from '../../demo/people.ts'
+import { lamp, signUp } from '../../demo/people.ts'
 import type { Finding } from '../checks/check.ts'
 import {
   type Cart,
@@ -125,7 +125,9 @@ const stateOf = ({ item, etag }: ItemVersion): Item => ({
 })
 
 /** Not for sale under any word that the buyers of the market search for. */
-const pebble = { ...lamp, name: 'Pebble', keywords: [], quantity: 3 }
+function pebbleIn({ money }: Stage) {
+  return { ...lamp, name: 'Pebble', keywords: [], quantity: 3, price: money(lamp.price.amount) }
+}
 
 export async function contendForItems(stage: Stage): Promise<Contention> {
   const seller = createSellerClient({ servers: stage.report.sellers })
@@ -137,7 +139,7 @@ export async function contendForItems(stage: Stage): Promise<Contention> {
     refused: (code) => code,
     async create() {
       const made = await stage.history.require('put an item up', (key) =>
-        seller.createItem(pebble, key),
+        seller.createItem(pebbleIn(stage), key),
       )
       const { id } = made.item
       const send = (input: ItemInput, via: AnyServer): Attempt<ItemOutput> => {
@@ -151,7 +153,7 @@ export async function contendForItems(stage: Stage): Promise<Contention> {
           if (input.do === 'read') return stateOf(await at.getItem(id))
           if (input.do === 'change units') return stateOf(await at.changeUnits(id, input.by, key))
           const ifMatch = input.ifVersion === undefined ? undefined : `"${input.ifVersion}"`
-          return stateOf(await at.changePrice(id, usd(input.price), { ...key, ifMatch }))
+          return stateOf(await at.changePrice(id, stage.money(input.price), { ...key, ifMatch }))
         }
       }
       return { key: new Key('item', id, itemModel(stateOf(made))), send }
@@ -177,7 +179,8 @@ export async function contendForCarts(stage: Stage): Promise<Contention> {
   const { report, history } = stage
   const seller = createSellerClient({ servers: report.sellers })
   await signUp(seller, 'plenty')
-  const plenty = async () => (await seller.createItem({ ...pebble, quantity: 1_000_000 })).item.id
+  const plenty = async () =>
+    (await seller.createItem({ ...pebbleIn(stage), quantity: 1_000_000 })).item.id
   const items = [await plenty(), await plenty()]
   const buyer = createBuyerClient({ servers: report.buyers })
   const login = await signUp(buyer, 'carts')

@@ -5,6 +5,7 @@ import { type Consortium, openConsortium } from './consortium.ts'
 import { type Contention, contendForCarts, contendForItems } from './contention.ts'
 import { type Market, openMarket } from './market.ts'
 import { type Deliveries, openDeliveries } from './orders.ts'
+import { openPayouts, type Payouts } from './payouts.ts'
 import { type MarketSize, type Round, type Stage, withOwnRandom } from './people.ts'
 import { Sessions } from './sessions.ts'
 import { openTrade, type Trade } from './trade.ts'
@@ -14,6 +15,7 @@ export type Everybody = {
   readonly deliveries: Deliveries
   readonly trade: Trade
   readonly consortium: Consortium
+  readonly payouts: Payouts
   readonly items: Contention
   readonly carts: Contention
   readonly sessions: Sessions
@@ -36,7 +38,9 @@ export async function gatherEverybody(
   const carts = await contendForCarts(withOwnRandom(stage))
   const sessions = new Sessions(withOwnRandom(stage), faults)
   const deliveries = await openDeliveries(market, withOwnRandom(stage))
-  const rounds = [market, deliveries, trade, consortium, items, carts].flatMap(
+  const payees = [...deliveries.sellers, consortium.sides[0].seller]
+  const payouts = openPayouts(payees, withOwnRandom(stage))
+  const rounds = [market, deliveries, trade, consortium, payouts, items, carts].flatMap(
     (some) => some.rounds,
   )
   rounds.push(...(await sessions.open()))
@@ -54,5 +58,5 @@ export async function gatherEverybody(
     isStopped = true
     await working
   }
-  return { market, deliveries, trade, consortium, items, carts, sessions, failed, stop }
+  return { market, deliveries, trade, consortium, payouts, items, carts, sessions, failed, stop }
 }

@@ -1,7 +1,7 @@
 /** Records each call of the clients: its beginning, its end and its outcome. */
 import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { errorTable, isErrorCode } from '../../common/errors.ts'
+import { AppError, errorTable, isErrorCode, isRetryable } from '../../common/errors.ts'
 import { PortalError } from '../../portals/client.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
 
@@ -109,7 +109,7 @@ function summaryOf(outcome: Outcome<unknown>) {
 /** Returns the error if it leaves the outcome open. */
 async function outcomeOf<Value>(
   attempt: Promise<Value>,
-): Promise<Outcome<Value> | ApiProblem | PortalError> {
+): Promise<Outcome<Value> | ApiProblem | PortalError | AppError> {
   try {
     return { ok: true, value: await attempt }
   } catch (error) {
@@ -117,6 +117,8 @@ async function outcomeOf<Value>(
     if (error instanceof PortalError && error.code < 500) {
       return { ok: false, code: String(error.code) }
     }
+    if (error instanceof AppError)
+      return isRetryable(error) ? error : { ok: false, code: error.code }
     if (!(error instanceof ApiProblem)) throw error
     if (!isErrorCode(error.code) || errorTable[error.code].retry !== undefined) return error
     return { ok: false, code: error.code, purchaseId: error.body.purchaseId }

@@ -10,7 +10,7 @@ import type { DeliveryRequest } from '../../buyer/api/delivery-bodies.ts'
 import { pick } from '../../common/random.ts'
 import { createSellerClient } from '../../seller/api.ts'
 import type { ItemBody, PageBody } from '../../roles/api/bodies.ts'
-import { goodCard, lamp, type Login, signUp, usd } from '../../demo/people.ts'
+import { goodCard, lamp, type Login, signUp } from '../../demo/people.ts'
 import type { Called } from './history.ts'
 import { type MarketSize, type Offer, withOwnRandom, type Round, type Stage } from './people.ts'
 import { openStores, type Stores } from './tills.ts'
@@ -93,13 +93,13 @@ export async function openMarket(stage: Stage & MarketSize): Promise<Market> {
   return { ...records, online, shoppers, stores, rounds }
 }
 
-async function openShop({ report, random, history }: Stage, name: string): Promise<Offer[]> {
+async function openShop({ report, random, history, money }: Stage, name: string): Promise<Offer[]> {
   const seller = createSellerClient({ servers: report.sellers, giveUpAfterMs: 60_000 })
   await signUp(seller, name)
   const offers: Offer[] = []
   while (offers.length < itemsEach) {
     const [quantity, amount] = [random.integer(1, 6), random.integer(1_000, 2_000)]
-    const item = { ...lamp, quantity, price: usd(amount) }
+    const item = { ...lamp, quantity, price: money(amount) }
     const made = await history.require('put an item up', (key) => seller.createItem(item, key))
     const prices = [{ invokedAtMs: 0, returnedAtMs: 0, amount }]
     offers.push({ id: made.item.id, seller, putUp: quantity, prices, votes: { up: 0, down: 0 } })
@@ -108,14 +108,14 @@ async function openShop({ report, random, history }: Stage, name: string): Promi
 }
 
 /** `addsUnits`: false for an item whose units come with the deliveries to the stores. */
-async function sellOnce(offer: Offer, addsUnits: boolean, { random, history }: Stage) {
+async function sellOnce(offer: Offer, addsUnits: boolean, { random, history, money }: Stage) {
   const { id, seller } = offer
   await sleep(random.integer(100, 600))
   if (random.next() < 0.3) {
     const amount = random.integer(1_000, 2_000)
     const { outcome, ...span } = await history.call(
       'change a price',
-      (key) => seller.changePrice(id, usd(amount), key),
+      (key) => seller.changePrice(id, money(amount), key),
       { about: `${id} to ${amount}` },
     )
     if (outcome.ok) offer.prices.push({ ...span, amount })

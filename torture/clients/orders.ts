@@ -5,7 +5,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { BuyerClient } from '../../buyer/api.ts'
 import { pick } from '../../common/random.ts'
-import { usd } from '../../demo/people.ts'
 import type { OrderBody, OrderUnits } from '../../roles/api/orders.ts'
 import type { SellerClient } from '../../seller/api.ts'
 import type { Attempt, Outcome } from './history.ts'
@@ -56,12 +55,12 @@ export async function openDeliveries(market: Market, stage: Stage): Promise<Deli
 }
 
 /** Sometimes they leave out a country that the buyers choose. */
-async function changeTerms({ seller, market, random, history }: Desk): Promise<void> {
+async function changeTerms({ seller, market, random, history, money }: Desk): Promise<void> {
   const zones = (random.next() < 0.8 ? ['US', '*'] : ['US']).map((country) => ({
     countries: [country],
-    first: usd(random.integer(1, 900)),
-    further: usd(random.integer(0, 200)),
-    freeFrom: random.next() < 0.3 ? usd(random.integer(2_000, 6_000)) : undefined,
+    first: money(random.integer(1, 900)),
+    further: money(random.integer(0, 200)),
+    freeFrom: random.next() < 0.3 ? money(random.integer(2_000, 6_000)) : undefined,
   }))
   const stores = seller === market.stores.street.seller ? market.stores.all : []
   const pickup = stores.map(({ id }) => ({ storeId: id }))

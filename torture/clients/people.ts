@@ -1,5 +1,6 @@
 /** What all kinds of clients in a torture run share. */
 import { createBuyerClient } from '../../buyer/api.ts'
+import type { Money } from '../../common/money.ts'
 import { pick, type Random, seededRandom } from '../../common/random.ts'
 import type { ReadyReport } from '../../cluster/start/up.ts'
 import { createSellerClient, type SellerClient } from '../../seller/api.ts'
@@ -10,6 +11,8 @@ export type Stage = {
   readonly report: ReadyReport
   readonly history: History
   readonly random: Random
+  /** In the currency of the run. */
+  money(amount: number): Money
 }
 
 export type MarketSize = { readonly buyers: number; readonly tills: number }

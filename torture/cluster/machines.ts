@@ -30,7 +30,7 @@ export async function startMachines(
 ): Promise<TortureCluster> {
   // Each namespace gets a copy of our mounts. A disk that we unmount must go there, too.
   execFileSync('mount', ['--make-rshared', '/'])
-  const planned = planNeighbour(namespaces.addresses.at(-1) ?? '')
+  const planned = planNeighbour(namespaces.addresses.at(-1) ?? '', given)
   const hosts = hostsFile(layout, namespaces.addresses, { ...given, ...planned.settings })
   const directory = new ClusterDirectory(folder)
   const secret = directory.secret()

@@ -21,8 +21,8 @@ export type PlannedNeighbour = {
   start(ours: ReadyReport): Promise<Neighbour>
 }
 
-/** `address`: of this machine, as our marketplace reaches it. */
-export function planNeighbour(address: string): PlannedNeighbour {
+/** `address`: of this machine, as our marketplace reaches it. It gets our currency. */
+export function planNeighbour(address: string, { CURRENCY = 'USD' }: Settings): PlannedNeighbour {
   const secret = randomBytes(32).toString('base64url')
   const shape = { customers: 1, products: 1, sellers: 1, buyers: 1, basePort: firstPort + 500 }
   const local = localAddresses(shape)
@@ -35,6 +35,7 @@ export function planNeighbour(address: string): PlannedNeighbour {
         addresses: { ...local, BUYER_SERVERS },
         environment: {
           ...tortureSettings,
+          CURRENCY,
           ...asPartnerOf(theirs, ours, buyers, new ClusterDirectory(dataDir).secret()),
         },
         prepare: async (own) => writeFileSync(join(own, 'cluster-secret'), secret, { mode: 0o600 }),

@@ -18,7 +18,7 @@ export async function startOnOneMachine(settings: Settings): Promise<TortureClus
   const address = '127.0.0.1'
   const folder = mkdtempSync(join(tmpdir(), 'agora-torture-'))
   const clock = new WrongClock(join(folder, 'clock'))
-  const planned = planNeighbour(address)
+  const planned = planNeighbour(address, settings)
   const environment = { ...settings, ...planned.settings, ...clock.environment }
   const started = await startCluster({ flags, environment }).catch((error: unknown) => {
     rmSync(folder, { recursive: true })

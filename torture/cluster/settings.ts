@@ -9,6 +9,9 @@ export type Settings = Readonly<Record<string, string>>
 
 export const portalKey = 'the-key-of-all-businesses'
 
+/** Hardly any line has a whole commission. */
+export const commissionPercent = '7.25'
+
 export const tortureSettings: Settings = {
   ...generousLimits,
   // Clients log in all the time, and leave sessions behind on purpose.
@@ -19,6 +22,9 @@ export const tortureSettings: Settings = {
   GROUP_CHECK_INTERVAL_MS: '60000',
   PORTAL_KEYS: portalKey,
   PAYMENT_APPROVAL_RATE: '0.9',
+  COMMISSION_PERCENT: commissionPercent,
+  // About four seconds.
+  PAYOUT_HOLD_DAYS: '0.00005',
 }
 
 /**

@@ -14,7 +14,7 @@ const flags = ['--seed', '3053', '--minutes', '2', '--rate', '40', '--fault-max'
 const missing = missingForHosts()
 
 it(
-  'torture on four machines finds nothing [P1, P2, P3, P4, P6, P7, P12, T1, T4, T9, K1, S4, R3, O11, U3, U11, J4, J11]',
+  'torture on four machines finds nothing [P1, P2, P3, P4, P6, P7, P12, T1, T4, T9, K1, S4, R3, O11, U3, U11, J4, J11, M11, E6]',
   needs(missing),
   async () => {
     const report = await torture([...flags, '--hosts'])
@@ -43,6 +43,8 @@ function expectBusyAndDisturbed(
     'refunds',
     'races',
     'returns',
+    'payouts',
+    'commission',
     'orders of partners',
     'purchases across marketplaces',
   ]) {

@@ -1,0 +1,118 @@
+/**
+ * Two operators make runs at the same time, often the same one, and take them to a bank. They call
+ * the products group as the office does, because not every layout has an office.
+ */
+import { randomBytes } from 'node:crypto'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { ClusterDirectory } from '../../cluster/directory.ts'
+import { parseHostPort } from '../../common/host-port.ts'
+import { pick } from '../../common/random.ts'
+import { createProductsClient, type ProductsClient } from '../../db-products/api.ts'
+import { password } from '../../demo/people.ts'
+import { soon } from '../../operator/purchases/desk.ts'
+import { createLogger } from '../../platform/observability/log.ts'
+import type { SellerClient } from '../../seller/api.ts'
+import type { Attempt } from './history.ts'
+import { type Round, type Stage, withOwnRandom } from './people.ts'
+
+/** What the bank has got, and the states that the operators must then mark, in order. */
+export type Transfer = {
+  readonly sellerId: number
+  readonly amount: number
+  readonly marks: readonly ('paid' | 'bounced')[]
+}
+
+export type Payouts = {
+  readonly rounds: readonly Round[]
+  /** By the id of the payout. The bank ignores an id that it knows. */
+  readonly transfers: ReadonlyMap<string, Transfer>
+  readonly products: ProductsClient
+}
+
+type Desk = Stage & {
+  readonly products: ProductsClient
+  readonly transfers: Map<string, Transfer>
+  readonly runIds: string[]
+}
+
+const fates: readonly Transfer['marks'][] = [
+  ...Array<Transfer['marks']>(4).fill(['paid']),
+  ['bounced'],
+  ['paid', 'bounced'],
+]
+
+export function openPayouts(sellers: readonly SellerClient[], stage: Stage): Payouts {
+  const { report } = stage
+  const products = createProductsClient({
+    members: report.products.flatMap((address, id) => {
+      const place = parseHostPort(address)
+      return place ? { id, ...place } : []
+    }),
+    secret: new ClusterDirectory(report.dataDir).secret(),
+    logger: createLogger({ name: 'operator', level: 'silent' }),
+  })
+  const shared = { products, transfers: new Map<string, Transfer>(), runIds: [] }
+  const operators = [1, 2].map((): Desk => ({ ...withOwnRandom(stage), ...shared }))
+  const rounds = [
+    ...operators.map((desk) => () => payOnce(desk)),
+    ...sellers.map((seller) => {
+      const person = withOwnRandom(stage)
+      return () => lookAtBalance(seller, person)
+    }),
+  ]
+  return { rounds, transfers: shared.transfers, products }
+}
+
+/** A seller enters a bank account at first, and after each bounce. */
+async function lookAtBalance(seller: SellerClient, { random, history }: Stage): Promise<void> {
+  const { payoutObstacle } = await history.require('look at a balance', () => seller.balance())
+  const account = { holder: 'Ada Lovelace', number: 'DE89370400440532013000', password }
+  if (payoutObstacle !== null) {
+    await history.require('enter a bank account', (key) => seller.setBankAccount(account, key))
+  }
+  await sleep(random.integer(2_000, 5_000))
+}
+
+const contextOf = ({ idempotencyKey }: Parameters<Attempt<unknown>>[0]) => ({
+  requestId: idempotencyKey,
+  fingerprint: '',
+  keepForADay: false,
+})
+
+async function payOnce(desk: Desk): Promise<void> {
+  const { products, runIds, random, history } = desk
+  // At whole multiples of the time, so that the two meet.
+  await sleep(3_000 - (performance.now() % 3_000))
+  const repeated = random.next() < 0.4 ? runIds.at(-1) : undefined
+  const runId = repeated ?? randomBytes(5).toString('hex').toUpperCase()
+  runIds.splice(0, 1, runId)
+  // There are so few sellers that one call completes it.
+  await history.require('make a run', (key) =>
+    products.advanceRun({ context: contextOf(key), runId, groups: 1, minimum: 1 }, soon()),
+  )
+  const { payouts } = await history.require('list payouts', () =>
+    products.listPayouts({ context: {}, runId, limit: 100 }, soon()),
+  )
+  for (const { id, sellerId, amount } of payouts) {
+    const transfer = desk.transfers.get(id) ?? { sellerId, amount, marks: pick(fates, random) }
+    if (transfer.amount !== amount) {
+      throw new Error(`Payout ${id} was for ${transfer.amount}, and is now for ${amount}`)
+    }
+    desk.transfers.set(id, transfer)
+    await mark(runId, transfer, desk)
+  }
+}
+
+async function mark(runId: string, { sellerId, marks }: Transfer, { products, history }: Desk) {
+  for (const [place, state] of marks.entries()) {
+    const request = { runId, sellerId, state, note: 'The bank says so.' }
+    const { outcome } = await history.call(
+      'mark a payout',
+      (key) => products.markPayout({ context: contextOf(key), ...request }, soon()),
+      { about: `${runId}-${sellerId} as ${state}` },
+    )
+    // The other operator may have marked the next state already.
+    if (outcome.ok || (outcome.code === 'PAYOUT_REFUSED' && place < marks.length - 1)) continue
+    throw new Error(`Marking ${runId}-${sellerId} as ${state} was refused: ${outcome.code}`)
+  }
+}
