@@ -4,12 +4,14 @@
  */
 import type { Cluster } from '../../cluster/cluster.ts'
 import { replicaGroups } from '../../cluster/plan.ts'
+import { openStripeRecords } from '../../payment-stripe/records.ts'
 import type { Difference } from './difference.ts'
 import { ownShareIn, type Terms, unexplainedIn } from './equation.ts'
 import { type AuditOptions, Findings } from './findings.ts'
 import { AuditedGroup } from './group.ts'
 import { type AuditedLedger, openLedger } from './ledger.ts'
 import { statements } from './partners.ts'
+import { AuditedStripe } from './stripe.ts'
 import { subjectsOf } from './subjects.ts'
 
 export type AuditReport = {
@@ -25,23 +27,34 @@ export type AuditReport = {
   }
   /** By group: how many replicas were compared. */
   readonly replicas: Readonly<Record<string, number>>
-  /** A sentence for each replica and each partner that could not be read. */
+  /** A sentence for each replica and each partner that could not be read, and for Stripe. */
   readonly skipped: readonly string[]
+  /** False if Stripe has failed. Its purchases are then missing in `covered` and `money`. */
+  readonly isComplete: boolean
 }
+
+type Options = AuditOptions & {
+  /** From whoever settles the differences. That caller has no use for disputes and the like. */
+  readonly stripe?: AuditedStripe | undefined
+}
+
+const stripeTimeoutMs = 30_000
 
 /** Rejects with an AppError if a whole group or the payment service cannot be read. */
 export async function audit(
   cluster: Pick<Cluster, 'config'>,
-  options: AuditOptions = {},
+  options: Options = {},
 ): Promise<AuditReport> {
   const sources = openSources(cluster)
   const { ledger } = sources
+  const stripe = options.stripe ?? sources.stripe
   const groups = [sources.customers, ...sources.products]
   const findings = new Findings(options)
   const skipped = new Set<string>()
   try {
     findings.add(await ledgerFile(ledger))
-    for (const subject of subjectsOf(sources)) await findings.goThrough(subject)
+    for (const subject of subjectsOf({ ...sources, stripe })) await findings.goThrough(subject)
+    if (stripe && !options.stripe) findings.add(await stripe.problems())
     await findings.goThrough(statements(cluster, findings.statements, (one) => skipped.add(one)))
     findings.add(groups.flatMap((group) => group.stoppedAsWrong()))
   } finally {
@@ -50,14 +63,20 @@ export async function audit(
   for (const [name, why] of groups.flatMap(({ leftOut }) => leftOut)) {
     skipped.add(`${name} was not compared: ${why}`)
   }
+  const { unread = 0, ...covered } = findings.covered
+  const unchecked = `Purchases that were not checked: ${unread}.`
+  if (stripe?.failure) skipped.add(`${stripe.failure.message}. ${unchecked}`)
+  else if (unread > 0)
+    skipped.add(`Stripe was not asked: STRIPE_SECRET_KEY is not set. ${unchecked}`)
   const { terms } = findings
   const sums = { ownShare: ownShareIn(terms), unexplained: unexplainedIn(terms) }
   return {
     differences: [...findings.differences].map(([id, difference]) => ({ id, ...difference })),
-    covered: findings.covered,
+    covered,
     money: { currency: sources.currency, ...terms, ...sums },
     replicas: Object.fromEntries(groups.map(({ name, copies }) => [name, copies])),
     skipped: [...skipped].sort(),
+    isComplete: stripe?.failure === undefined,
   }
 }
 
@@ -65,11 +84,13 @@ export function openSources(cluster: Pick<Cluster, 'config'>) {
   const groups = replicaGroups(cluster.config).map((group) => new AuditedGroup(cluster, group))
   const [customers, ...products] = groups as [AuditedGroup, ...AuditedGroup[]]
   const ledger = openLedger(cluster)
-  const { currency, currencyDecimals: decimals } = cluster.config
+  const { currency, currencyDecimals: decimals, stripe: settings } = cluster.config
+  const records = settings && openStripeRecords({ ...settings, timeoutMs: stripeTimeoutMs })
+  const stripe = records && new AuditedStripe(records)
   const close = (): void => {
-    for (const one of [...groups, ledger]) one.close()
+    for (const one of [...groups, ledger, records]) one?.close()
   }
-  return { customers, products, ledger, currency, decimals, close }
+  return { customers, products, ledger, stripe, currency, decimals, close }
 }
 
 async function ledgerFile(ledger: AuditedLedger): Promise<Difference[]> {

@@ -1,4 +1,5 @@
 /** What the audit finds. Scripts rely on the kinds; docs/operating/audit.md explains them. */
+import type { StripeProblem } from '../../payment-stripe/problems.ts'
 
 /** Their subject is the id of a purchase. Its payment and its reservations have the same id. */
 type PurchaseKind =
@@ -35,6 +36,9 @@ type PurchaseKind =
   | 'trade'
   | 'partner-statement'
 
+/** Their subject is the id of a purchase, too. Their part is an id of Stripe's. */
+type StripeKind = `stripe-${StripeProblem['kind'] | 'checkout'}`
+
 /** Their subject is the id of an item. */
 type ItemKind = 'item-units' | 'item-held' | 'item-in-stores' | 'shelf-promised' | 'shelf-sold'
 
@@ -44,7 +48,7 @@ type LedgerKind = 'ledger-entry' | 'balance' | 'ledger-orders' | 'ledger-payouts
 type OtherKind = 'seller-count' | 'buyer-count' | 'replicas' | 'ledger-file' | 'malformed'
 
 export type Difference = {
-  readonly kind: PurchaseKind | ItemKind | LedgerKind | OtherKind
+  readonly kind: PurchaseKind | StripeKind | ItemKind | LedgerKind | OtherKind
   readonly subject: string
   /** If the subject can have several of this kind: the refund, item, store or group. */
   readonly part?: string

@@ -8,7 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { pageKeysMax } from '../../replication/audit/service.ts'
 import { type Difference, identityOf } from './difference.ts'
 import { addTerms, noTerms, type Terms, unexplainedIn } from './equation.ts'
-import type { Look, Subject } from './subjects.ts'
+import type { Look, Subject } from './sources.ts'
 
 export type AuditOptions = {
   /** How long it waits for what the servers may yet settle. */

@@ -7,7 +7,7 @@ import type { Home } from '../../consortium/link.ts'
 import { readStatement } from '../../consortium/operator.ts'
 import { pageTimeoutMs } from '../../replication/audit/service.ts'
 import type { Difference } from './difference.ts'
-import type { Look, Subject } from './subjects.ts'
+import type { Look, Subject } from './sources.ts'
 
 /** Its keys are the `statements` of looks. `skip` is told of those that cannot be compared. */
 export function statements(

@@ -21,7 +21,8 @@ export async function printAudit({ dataDir, json = false }: Flags): Promise<Exit
     }
     const report = await audit(cluster, { onProgress })
     printResult({ json }, report, textOf(report, cluster.config.currencyDecimals))
-    return report.differences.length > 0 ? exitCodes.conflict : exitCodes.ok
+    if (report.differences.length > 0) return exitCodes.conflict
+    return report.isComplete ? exitCodes.ok : exitCodes.unavailable
   } catch (error) {
     if (!(error instanceof AppError)) throw error
     say(`${error.message}\nThe audit is not complete. Check the cluster: ./agora status`)
@@ -74,9 +75,12 @@ function textOf(report: AuditReport, decimals: number | undefined): string {
   const copies = Object.entries(replicas).map(
     ([group, count]) => `${counted(count, 'replicas')} of ${group}`,
   )
+  const clean = report.isComplete
+    ? 'No differences.'
+    : 'No differences, but the audit is not complete.'
   const verdict =
     differences.length === 0
-      ? 'No differences.'
+      ? clean
       : `${counted(differences.length, 'differences')}. See docs/operating/audit.md for what to do.`
   return [
     ...differences.map(({ sentence }) => oneLine(sentence)),

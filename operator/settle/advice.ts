@@ -1,8 +1,7 @@
 /** What the operator can do about the differences that are left after settling. */
 import { parseOrderRefundId } from '../../common/orders/orders.ts'
-import type { PurchaseBooks } from '../audit/checks/books.ts'
+import { leftOf, type PurchaseBooks } from '../audit/checks/books.ts'
 import type { Difference } from '../audit/difference.ts'
-import { leftOf } from './refunds.ts'
 import { goodsText, isAnywhere } from './steps.ts'
 
 export const usualAdvice = 'See docs/operating/audit.md.'
@@ -12,6 +11,9 @@ export const portalOrderAdvice =
 const repeatAdvice =
   'An order has lost this refund, and the amount does not tell its units. Ask the seller to repeat ' +
   'that cancellation or return before any other of the order. It is then not paid again.'
+const stripeAdvice =
+  "Look the purchase up in Stripe's Dashboard. If it is missing, STRIPE_SECRET_KEY or " +
+  'STRIPE_MARKETPLACE may not be those with which it was paid.'
 const partnerAdvice = 'Agree on it with the partner: ./agora consortium statement'
 
 const isOfPartner = (kind: Difference['kind']): boolean =>
@@ -32,6 +34,9 @@ function adviceFor({ kind, part = '' }: Difference, books: PurchaseBooks): strin
   const { id, purchase, payment } = books
   const refund = `./agora refund ${id}`
   if (isOfPartner(kind)) return partnerAdvice
+  if (kind === 'stripe-checkout') {
+    return `Unless the goods were delivered twice, give that payment back: ./agora settle --void ${part}`
+  }
   if (kind === 'order-address') {
     return `If the order has left, ask the seller to mark it as shipped. If not: ${refund}`
   }
@@ -53,6 +58,7 @@ function adviceFor({ kind, part = '' }: Difference, books: PurchaseBooks): strin
     case 'payment-state':
     case 'refund-state':
     case 'order-unrefunded':
+      if (books.checkoutId !== undefined) return stripeAdvice
       return (
         'The ledger has lost this. Look it up in the statements of your bank, and settle it ' +
         'with the buyer if it is not there.'

@@ -8,17 +8,26 @@ import { say } from '../../roles/cli/output.ts'
 
 const help = `
 It never gives back money for goods that may have been delivered. See docs/operating/salvage.md.
-Exit codes: 0 done, 2 refused, 5 something is left to you, 7 a group or the payment service does
+Exit codes: 0 done, 2 refused, 5 something is left to you, 7 a group or a payment provider does
 not answer.`
 
 export function addSettleCommand(program: Command): void {
   addClusterCommand(program, 'settle', 'after a restore: make purchases, stock and payments agree')
     .option('--json', 'print the report as JSON')
+    .option(
+      '--void <checkout>',
+      'give back a second payment at Stripe, which its purchase does not have; can be repeated',
+      (id, earlier: string[] = []) => [...earlier, id],
+    )
     .addHelpText('after', help)
-    .action(async ({ dataDir, json = false }) => {
+    .action(async ({ dataDir, json = false, void: unwanted = [] }) => {
       const { settle } = await import('./settle.ts')
       try {
-        const { named } = await settle(operatorCluster(dataDir), { json, isRecorded: true })
+        const { named } = await settle(operatorCluster(dataDir), {
+          json,
+          unwanted,
+          isRecorded: true,
+        })
         process.exitCode = named.length > 0 ? exitCodes.conflict : exitCodes.ok
       } catch (error) {
         if (!(error instanceof AppError)) throw error

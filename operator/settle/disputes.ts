@@ -4,7 +4,7 @@ import { parsePurchaseId } from '../../common/ids.ts'
 import type { AuditReport } from '../audit/audit.ts'
 import type { PurchaseBooks } from '../audit/checks/books.ts'
 import { type Difference, identityOf } from '../audit/difference.ts'
-import type { Look, Subject } from '../audit/subjects.ts'
+import type { Look, Subject } from '../audit/sources.ts'
 import { isPortalOrder } from './portal-order.ts'
 
 type Purchases = Pick<Subject, 'look'>

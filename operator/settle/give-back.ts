@@ -1,9 +1,9 @@
 /** `./agora refund` for a purchase that is lost or has failed, but whose payment or sale is there. */
 import { AppError } from '../../common/errors.ts'
-import { type PurchaseBooks, shown } from '../audit/checks/books.ts'
+import { leftOf, type PurchaseBooks, shown } from '../audit/checks/books.ts'
 import { soon } from '../purchases/desk.ts'
-import { countAllAsRefunded, lastRefundId, leftOf } from './refunds.ts'
-import { endHolds, isAnywhere, type Settling, type Steps } from './steps.ts'
+import { countAllAsRefunded, lastRefundId } from './refunds.ts'
+import { endHolds, isAnywhere, paymentsIn, type Settling, type Steps } from './steps.ts'
 
 /** Yields nothing if the purchase is an ordinary one, or nothing is left. Throws AppError. */
 export async function* giveBack(
@@ -18,10 +18,10 @@ export async function* giveBack(
   if (payment !== null && amount.amount > 0) {
     // A purchase that has failed has a voided payment, like all others that have.
     if (payment.status === 'AUTHORIZED' || (purchase !== null && payment.refunds.length === 0)) {
-      await steps.payments.voidPayment(id, soon().deadline)
+      await paymentsIn(books, steps).voidPayment(id, soon().deadline)
     } else {
       const request = { reference: lastRefundId(id), paymentReference: id, amount }
-      if ((await steps.payments.refundPayment(request, soon().deadline)) !== 'REFUNDED') {
+      if ((await paymentsIn(books, steps).refundPayment(request, soon().deadline)) !== 'REFUNDED') {
         const message = 'The payment service has declined the refund. Nothing has changed.'
         throw new AppError('NOT_REFUNDABLE', { message })
       }

@@ -10,17 +10,18 @@
  */
 import { randomUUID } from 'node:crypto'
 import { interrupted, leftToOperator } from '../../buyer/purchase/action.ts'
-import type { Purchase, Step } from '../../buyer/purchase/ports.ts'
+import type { Purchase, SeenPayment, Step } from '../../buyer/purchase/ports.ts'
 import { purchaseRecords } from '../../buyer/purchase/services.ts'
 import type { WantedDelivery } from '../../db-products/api.ts'
-import type { PurchaseBooks } from '../audit/checks/books.ts'
+import { leftOf, type PurchaseBooks } from '../audit/checks/books.ts'
 import { newWrite, soon } from '../purchases/desk.ts'
-import { countAllAsRefunded, leftOf, settleRefunds } from './refunds.ts'
+import { countAllAsRefunded, settleRefunds } from './refunds.ts'
 import {
   endHolds,
   goodsText,
   isAnywhere,
   ownersIn,
+  paymentsIn,
   type Settling,
   type Steps,
   unlessRefused,
@@ -55,7 +56,7 @@ async function* settleUnknown(books: PurchaseBooks, steps: Steps): Settling {
     return
   }
   if (payment?.status === 'AUTHORIZED') {
-    await steps.payments.voidPayment(id, soon().deadline)
+    await paymentsIn(books, steps).voidPayment(id, soon().deadline)
     yield 'voided the authorization'
   }
   yield* endHolds(books, 'release', steps)
@@ -65,6 +66,7 @@ type PurchaseRecord = {
   now(): Purchase
   advance(step: Step): Promise<void>
   admit(): Promise<void>
+  notePayment(payment: SeenPayment): Promise<void>
 }
 
 async function openRecord(id: string, { customers }: Steps): Promise<PurchaseRecord> {
@@ -74,6 +76,10 @@ async function openRecord(id: string, { customers }: Steps): Promise<PurchaseRec
     now: () => purchase,
     async advance(step) {
       purchase = await records.advance(purchase, step, soon().deadline)
+    },
+    async notePayment(payment) {
+      const claim = { purchaseId: id, expected: purchase.claim, claimedBy: 'operator', payment }
+      purchase = await records.claimUnpaid(claim, soon().deadline)
     },
     /** The queue has one way out. The servers go on with those that were before it. */
     async admit() {
@@ -94,7 +100,7 @@ async function* giveUp(record: PurchaseRecord, books: PurchaseBooks, steps: Step
   const isInDoubt =
     isFailed || failure.code === leftToOperator.code || isAnywhere(books, 'confirmed')
   if (status === 'AUTHORIZED' || (status === 'APPROVED' && !isInDoubt)) {
-    await steps.payments.voidPayment(books.id, soon().deadline)
+    await paymentsIn(books, steps).voidPayment(books.id, soon().deadline)
     yield 'voided the payment'
   }
   yield* endHolds(books, 'release', steps)
@@ -110,7 +116,7 @@ async function refuseLateCalls(
   books: PurchaseBooks,
   steps: Steps,
 ): Promise<void> {
-  if (books.payment === null) await steps.payments.voidPayment(id, soon().deadline)
+  if (books.payment === null) await paymentsIn(books, steps).voidPayment(id, soon().deadline)
   for (const { group, reservation, own } of ownersIn(books, steps)) {
     if (reservation !== null || own(lines).length === 0) continue
     await group.release({ context: newWrite(), purchaseId: id }, soon())
@@ -127,14 +133,15 @@ async function* complete(record: PurchaseRecord, books: PurchaseBooks, steps: St
     )
     if (terms === undefined) return yield* giveUp(record, books, steps)
   }
-  if (isIn('review')) await record.advance({ to: 'approved' })
+  if (isIn('reserved', 'unpaid')) await leavePage(record, books, steps)
+  if (isIn('unpaid', 'review')) await record.advance({ to: 'approved' })
   const { id: reference, total: amount, authorizationId: recorded = 'lost' } = record.now()
   if (books.payment?.status === 'AUTHORIZED') {
-    await steps.payments.capturePayment({ reference, amount }, soon().deadline)
+    await paymentsIn(books, steps).capturePayment({ reference, amount }, soon().deadline)
     yield 'captured the payment'
   }
   if (isIn('reserved', 'approved')) {
-    const payment = await steps.payments.getPayment(reference, soon().deadline)
+    const payment = await paymentsIn(books, steps).getPayment(reference, soon().deadline)
     const authorizationId = 'authorizationId' in payment ? payment.authorizationId : recorded
     await record.advance({ to: 'paid', authorizationId })
   }
@@ -146,6 +153,24 @@ async function* complete(record: PurchaseRecord, books: PurchaseBooks, steps: St
   }
   yield* settleRefunds(books, steps)
   if (books.payment !== null) yield* closeRefunded(books.id, unbooked, steps)
+}
+
+/** Records what Stripe remembers of a purchase that was paid on its page: the checkout and the card. */
+async function leavePage(
+  record: PurchaseRecord,
+  books: PurchaseBooks,
+  steps: Steps,
+): Promise<void> {
+  const { state, checkout } = record.now()
+  if (checkout === undefined || !books.checkoutId) return
+  if (state === 'reserved') {
+    const page = { id: books.checkoutId, url: checkout.returnUrl }
+    await record.advance({ to: 'unpaid', checkout: page, limitSeconds: checkout.limitSeconds })
+  }
+  const payment = await paymentsIn(books, steps).getPayment(books.id, soon().deadline)
+  if (!('authorizationId' in payment) || record.now().authorizationId !== undefined) return
+  const { authorizationId, charged } = payment
+  await record.notePayment({ authorizationId, last4: charged?.last4 ?? '', tag: '' })
 }
 
 type Owner = ReturnType<typeof ownersIn>[number]

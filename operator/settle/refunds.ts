@@ -3,19 +3,20 @@ import { createHash } from 'node:crypto'
 import { purchaseRecords } from '../../buyer/purchase/services.ts'
 import type { Refund } from '../../buyer/purchase/ports.ts'
 import { parseOrderRefundId, RETURN_REASON } from '../../common/orders/orders.ts'
-import type { AuditedPayment } from '../../payment-soap/ledger-pages.ts'
 import { moneyOf } from '../../roles/server/wire.ts'
 import { ordersIn, type PurchaseBooks, withItemId } from '../audit/checks/books.ts'
 import { reservedPostage } from '../audit/checks/postage.ts'
 import { sum } from '../audit/difference.ts'
 import { newWrite, soon } from '../purchases/desk.ts'
 import { explainRepayment, type LostRefund, unpaidRefundOf } from './lost-refunds.ts'
-import { goodsText, ownersIn, type Settling, type Steps, unlessRefused } from './steps.ts'
-
-/** What the buyer has not got back, in minor units. */
-export function leftOf({ amount, refunds }: AuditedPayment): number {
-  return amount - sum(refunds, (refund) => refund.amount)
-}
+import {
+  goodsText,
+  ownersIn,
+  paymentsIn,
+  type Settling,
+  type Steps,
+  unlessRefused,
+} from './steps.ts'
 
 /** For a completed purchase. */
 export async function* settleRefunds(books: PurchaseBooks, steps: Steps): Settling {
@@ -44,7 +45,7 @@ async function* record({ id, ...what }: LostRefund, books: PurchaseBooks, steps:
 
 /** Takes each step of a refund, also those that its record has behind it. */
 async function* finish(refundId: string, books: PurchaseBooks, steps: Steps): Settling {
-  const { customers, payments } = steps
+  const [{ customers }, payments] = [steps, paymentsIn(books, steps)]
   const { refund } = await customers.getRefund({ context: {}, refundId }, soon())
   // It may have failed since the books were read.
   if (refund === null || refund.state === 'failed') return

@@ -10,20 +10,22 @@ import { beginEntry } from '../../office/work/record.ts'
 import { progress } from '../../platform/terminal/progress.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { printResult } from '../../roles/cli/output.ts'
-import { audit, openSources } from '../audit/audit.ts'
+import { type AuditReport, audit, openSources } from '../audit/audit.ts'
+import { leftOf, type PurchaseBooks } from '../audit/checks/books.ts'
 import type { GroupViews } from '../audit/group.ts'
-import { asNumbers, keysOf, purchases, type Sources } from '../audit/subjects.ts'
+import { listAtStripe, purchases } from '../audit/purchases.ts'
+import { asNumbers, keysOf, type Sources } from '../audit/sources.ts'
 import { callAllGroups } from '../backup/group-calls.ts'
 import { soon } from '../purchases/desk.ts'
 import { adviceOn, adviceWithoutBooks, portalOrderAdvice } from './advice.ts'
+import { voidOtherCheckouts } from './checkouts.ts'
 import { booksToSettle, disputedIn, lookAt } from './disputes.ts'
 import { giveBack } from './give-back.ts'
 import { type LostSeller, removeItemsIfLost } from './lost-sellers.ts'
 import { isPortalOrder, settlePortalOrder } from './portal-order.ts'
 import { settlePurchase } from './purchase.ts'
-import { leftOf } from './refunds.ts'
 import { formatSettled, type Named, type SettleReport } from './report.ts'
-import { type AllSteps, connectSteps, type Settling, unlessRefused } from './steps.ts'
+import { type AllSteps, connectSteps, paymentsIn, type Settling, unlessRefused } from './steps.ts'
 
 type Parts = { readonly sources: Sources; readonly steps: AllSteps }
 
@@ -31,6 +33,8 @@ type SettleOptions = {
   readonly json: boolean
   /** Not as the last step of a restore, which must not fail for the operators' record. */
   readonly isRecorded?: boolean
+  /** Checkouts at Stripe that their purchases do not have, and whose money is to go back. */
+  readonly unwanted?: readonly string[]
 }
 
 /**
@@ -41,7 +45,7 @@ export async function settle(cluster: Cluster, options: SettleOptions): Promise<
   const done = progress.begin(() => 'Settling the purchases')
   try {
     await requireCustomers(cluster)
-    const run = () => withParts(cluster, (parts) => settleAll(cluster, parts))
+    const run = () => withParts(cluster, (parts) => settleAll(cluster, parts, options))
     const report = await (options.isRecorded ? recordedIfChanging(cluster, run) : run())
     printResult(options, report, formatSettled(report, cluster.config.currencyDecimals))
     return report
@@ -75,7 +79,7 @@ export function refundLost(
   { purchaseId, restock }: { readonly purchaseId: string; readonly restock: boolean },
 ): Promise<string[]> {
   return withParts(cluster, async ({ sources, steps }) => {
-    const { books } = (await lookAt(purchaseId, purchases(sources))) ?? {}
+    const books = await booksIfLost(purchaseId, sources)
     const done: string[] = []
     if (books && !isPortalOrder(purchaseId)) await note(giveBack(books, { restock }, steps), done)
     if (done.length === 0 && books?.purchase === null && books.payment?.status === 'APPROVED') {
@@ -83,6 +87,17 @@ export function refundLost(
     }
     return done
   })
+}
+
+async function booksIfLost(id: string, sources: Sources): Promise<PurchaseBooks | undefined> {
+  const read = async () => (await lookAt(id, purchases(sources)))?.books
+  const books = await read()
+  const mayBeAtStripe = sources.stripe !== undefined && !books?.payment && !books?.checkoutId
+  // Nothing but Stripe's whole list tells the checkout of a purchase that has not recorded it.
+  if (mayBeAtStripe) for await (const _ of listAtStripe(sources));
+  const found = mayBeAtStripe ? await read() : books
+  requireStripe(sources)
+  return found
 }
 
 /** A restore fills that group last. Until then, every seller and every purchase seems lost. */
@@ -100,6 +115,10 @@ async function requireCustomers(cluster: Cluster): Promise<void> {
   )
 }
 
+function requireStripe({ stripe }: Sources): void {
+  if (stripe?.failure) throw stripe.failure
+}
+
 async function withParts<Result>(
   cluster: Cluster,
   work: (parts: Parts) => Promise<Result>,
@@ -112,21 +131,39 @@ async function withParts<Result>(
   }
 }
 
-async function settleAll(cluster: Cluster, parts: Parts): Promise<SettleReport> {
-  // The servers may be kept out, so it does not wait for them.
-  const look = () => audit(cluster, { patienceMs: 0 })
+async function settleAll(
+  cluster: Cluster,
+  parts: Parts,
+  { unwanted = [] }: SettleOptions,
+): Promise<SettleReport> {
+  const { sources } = parts
+  const look = async () => {
+    // The servers may be kept out, so it does not wait for them.
+    const report = await audit(cluster, { patienceMs: 0, stripe: sources.stripe })
+    requireStripe(sources)
+    return report
+  }
   const before = await look()
-  const settled: SettleReport['settled'][number][] = []
+  requireDifferences(unwanted, before)
+  const done = new Map<string, string[]>()
+  const carryOut = async (id: string, settling: Settling): Promise<void> => {
+    const steps = done.get(id) ?? []
+    await unlessRefused(note(settling, steps))
+    if (steps.length > 0) done.set(id, steps)
+  }
   for (const [purchaseId, differences] of disputedIn(before)) {
-    const books = await booksToSettle(purchaseId, differences, purchases(parts.sources))
-    const steps: string[] = []
+    const books = await booksToSettle(purchaseId, differences, purchases(sources))
     if (books === undefined) continue
     const settling = isPortalOrder(purchaseId)
       ? settlePortalOrder(books, parts.steps.portalOrders)
       : settlePurchase(books, parts.steps)
-    await unlessRefused(note(settling, steps))
-    if (steps.length > 0) settled.push({ purchaseId, steps })
+    await carryOut(purchaseId, settling)
   }
+  for (const id of sources.stripe?.withUnrecorded ?? []) {
+    const [{ books } = {}] = await purchases(sources).look([id])
+    if (books) await carryOut(id, voidOtherCheckouts(books, unwanted, parts.steps))
+  }
+  requireStripe(sources)
   const lostSellers = await findLostSellers(parts)
   const after = disputedIn(before).size > 0 ? await look() : before
   const disputed = disputedIn(after)
@@ -134,12 +171,21 @@ async function settleAll(cluster: Cluster, parts: Parts): Promise<SettleReport> 
   for (const [subject, differences] of disputed) named.push(await name(subject, differences, parts))
   const open = new Set(after.differences.map(({ subject }) => subject))
   return {
-    settled,
+    settled: [...done].map(([purchaseId, steps]) => ({ purchaseId, steps })),
     named,
     open: [...open].filter((subject) => !disputed.has(subject)),
     lostSellers,
     skipped: after.skipped,
   }
+}
+
+function requireDifferences(checkoutIds: readonly string[], { differences }: AuditReport): void {
+  const known = differences.flatMap(({ kind, part }) => (kind === 'stripe-checkout' ? part : []))
+  const unknown = checkoutIds.find((id) => !known.includes(id))
+  if (unknown === undefined) return
+  throw new UsageError(
+    `The audit names no second payment with the checkout ${unknown}, and nothing was changed.`,
+  )
 }
 
 async function note(settling: Settling, done: string[]): Promise<void> {
@@ -157,13 +203,13 @@ async function name(
   if (isPortalOrder(subject)) return { ...about, advice: [portalOrderAdvice] }
   const { purchase, payment, currency } = books
   const taken = payment?.status === 'APPROVED' ? { amount: leftOf(payment), currency } : undefined
-  const known = await steps.payments.getPayment(subject, soon().deadline)
+  const known = await paymentsIn(books, steps).getPayment(subject, soon().deadline)
   const asked = { context: {}, purchaseId: subject, buyerId: 0 }
   const recorded = purchase && (await steps.customers.getPurchase(asked, soon())).purchase
   return {
     ...about,
     amount: taken ?? purchase?.total ?? null,
-    cardLast4: ('charged' in known ? known.charged?.last4 : recorded?.cardLast4) ?? null,
+    cardLast4: ('charged' in known ? known.charged?.last4 : recorded?.cardLast4) || null,
     advice: adviceOn(books, differences),
   }
 }

@@ -1,5 +1,7 @@
 /** The calls with which purchases are settled. They are those of the servers, and can be repeated. */
-import type { Payments } from '../../buyer/purchase/ports.ts'
+import { connectProviders } from '../../buyer/purchase/connect.ts'
+import type { Providers, PurchasePayments } from '../../buyer/purchase/ports.ts'
+import { paymentsOf } from '../../buyer/purchase/providers.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
 import { AppError, isRetryable } from '../../common/errors.ts'
 import { groupOfItem } from '../../common/product-groups.ts'
@@ -9,8 +11,6 @@ import {
   createPortalsGroupClient,
   PortalOrders,
 } from '../../db-products/api.ts'
-import { createPaymentClient } from '../../payment-soap/client.ts'
-import { paymentTls } from '../../payment-soap/config.ts'
 import { createLogger } from '../../platform/observability/log.ts'
 import type { Customers, ProductGroup } from '../../roles/server/groups.ts'
 import {
@@ -21,11 +21,15 @@ import {
 } from '../audit/checks/books.ts'
 import { newWrite, soon } from '../purchases/desk.ts'
 
-export type Steps = {
+export type Steps = Providers & {
   readonly customers: Customers
   /** From the first group on. */
   readonly products: readonly ProductGroup[]
-  readonly payments: Payments
+}
+
+/** With the provider that has the payment of these books. */
+export function paymentsIn({ checkoutId: id }: PurchaseBooks, steps: Steps): PurchasePayments {
+  return paymentsOf(steps, id === undefined ? undefined : { id })
 }
 
 /** Yields what it has done, each in a few words. */
@@ -36,23 +40,23 @@ const paymentTimeoutMs = 10_000
 export type AllSteps = Steps & { readonly portalOrders: PortalOrders }
 
 export function connectSteps({ config }: Cluster): AllSteps & { close(): void } {
-  const { clusterSecret: secret, paymentUrl: url, payment, tls } = config
-  const shared = { secret, logger: createLogger({ name: 'operator', level: 'silent' }) }
+  const shared = {
+    secret: config.clusterSecret,
+    logger: createLogger({ name: 'operator', level: 'silent' }),
+  }
   const customers = createCustomersClient({ members: config.customerDbs, ...shared })
   const products = connectToProductGroups({ groups: config.productGroups, ...shared })
   const forPortals = config.productGroups.map((members) =>
     createPortalsGroupClient({ members, ...shared }),
   )
-  const trusted = paymentTls(url, tls, payment.clusterSecret)?.trusted
-  const { apiKey } = payment
-  const payments = createPaymentClient({ url, apiKey, timeoutMs: paymentTimeoutMs, trusted })
+  const providers = connectProviders(config, paymentTimeoutMs)
   return {
+    ...providers,
     customers,
     products: products.each,
-    payments,
     portalOrders: new PortalOrders(forPortals),
     close() {
-      for (const one of [customers, products, payments, ...forPortals]) one.close()
+      for (const one of [customers, products, providers, ...forPortals]) one.close()
     },
   }
 }

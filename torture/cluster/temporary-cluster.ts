@@ -64,6 +64,9 @@ export async function startCluster(options: ClusterOptions = {}): Promise<TestCl
     CURRENCY_DECIMALS: '',
     // Chance declines no card, unless a test asks for that.
     PAYMENT_APPROVAL_RATE: '1',
+    // A key in .env may be that of a real account.
+    PAYMENT_PROVIDER: 'mock',
+    STRIPE_SECRET_KEY: '',
     ...options.environment,
     ...options.addresses,
   }

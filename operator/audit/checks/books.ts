@@ -14,10 +14,20 @@ export type Order = NonNullable<GroupBooks['sellerOrders']>[number]
 /** Four times what the servers need to finish the work of one that has died. */
 export const stuckAfterMs = 120_000
 
+/** Without a payment, its page is still open. */
+export type StripeCheckout = {
+  readonly checkoutId: string
+  readonly payment: AuditedPayment | null
+}
+
 /** An order at a portal and the purchase of a partner have only `groups`. */
 export type PurchaseBooks = CustomersRecords['purchases'] & {
   readonly id: string
   readonly payment: AuditedPayment | null
+  /** Only if it is paid at Stripe: the checkout of `payment`. Empty while it has none. */
+  readonly checkoutId?: string | undefined
+  /** Further ones at Stripe, which are not on record. */
+  readonly otherCheckouts?: readonly StripeCheckout[]
   /** Of each products group, from the first on. */
   readonly groups: readonly GroupBooks[]
   /** The ids of those that its open orders name, and the customers group lacks. */
@@ -26,6 +36,11 @@ export type PurchaseBooks = CustomersRecords['purchases'] & {
   readonly nowMs: number
   readonly currency: string
   readonly decimals: number | undefined
+}
+
+/** What the buyer has not got back, in minor units. */
+export function leftOf({ amount, refunds }: AuditedPayment): number {
+  return amount - sum(refunds, (refund) => refund.amount)
 }
 
 export function ordersIn({ groups }: Pick<PurchaseBooks, 'groups'>): Order[] {

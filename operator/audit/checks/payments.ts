@@ -8,6 +8,7 @@ import { sumOfPostage } from '../../../common/orders/shipping.ts'
 import {
   isOpen,
   isRefundOpen,
+  isWaiting,
   type PurchaseState,
   type RefundState,
 } from '../../../common/purchase-states.ts'
@@ -23,12 +24,18 @@ const statusesOf: Readonly<Record<PurchaseState, readonly Status[]>> = {
   queued: ['AUTHORIZED'],
   admitted: ['AUTHORIZED'],
   reserved: [null, 'AUTHORIZED', 'APPROVED', 'DECLINED'],
+  unpaid: [null, 'AUTHORIZED', 'VOIDED'],
   review: ['AUTHORIZED'],
   approved: ['AUTHORIZED', 'APPROVED'],
   paid: ['APPROVED'],
   completed: ['APPROVED'],
   releasing: [null, 'AUTHORIZED', 'APPROVED', 'DECLINED', 'VOIDED'],
   failed: [null, 'DECLINED', 'VOIDED'],
+}
+
+/** Nobody gets the address of a page before its purchase has recorded it. */
+function fittingStatuses({ state, checkout }: AuditedPurchase): readonly Status[] {
+  return checkout?.id === '' && isOpen(state) ? [null] : statusesOf[state]
 }
 
 /** Whether the money has gone back. */
@@ -43,6 +50,11 @@ const chargedIn = ({ amount, currency }: AuditedPayment, books: PurchaseBooks): 
   amount,
   currency: currency ?? books.currency,
 })
+
+const serviceOf = ({ checkoutId }: PurchaseBooks): string =>
+  checkoutId === undefined ? 'the payment service' : 'Stripe'
+
+const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 
 function whatServiceDid(books: PurchaseBooks): string {
   const { payment } = books
@@ -68,7 +80,7 @@ export function* paymentHasPurchase(books: PurchaseBooks): Differences {
     kind: 'payment-without-purchase',
     subject: id,
     facts: { status, amount, refunded },
-    sentence: `The payment service ${whatServiceDid(books)} for ${id}, but there is no such purchase.`,
+    sentence: `${capitalized(serviceOf(books))} ${whatServiceDid(books)} for ${id}, but there is no such purchase.`,
   }
 }
 
@@ -78,8 +90,8 @@ export function* paymentFitsPurchase(books: PurchaseBooks): Differences {
   const { state, total, lines, delivery } = purchase
   const status = payment?.status ?? null
   const facts = { state, total: total.amount, status, amount: payment?.amount ?? null }
-  const service = `the payment service ${whatServiceDid(books)}`
-  if (!statusesOf[state].includes(status)) {
+  const service = `${serviceOf(books)} ${whatServiceDid(books)}`
+  if (!fittingStatuses(purchase).includes(status)) {
     const sentence = `Purchase ${id} of ${shown(total, books)} has the state ${state}, but ${service}.`
     yield { kind: 'payment-state', subject: id, facts, sentence }
     return
@@ -156,7 +168,7 @@ export function* repaymentsFitRefunds(books: PurchaseBooks): Differences {
   const { id, purchase, refunds, payment } = books
   const repayments = new Map(payment?.refunds.map(({ reference, amount }) => [reference, amount]))
   const service = (amount: number | null): string =>
-    `has given ${amount === null ? 'nothing' : shown(amount, books)} back`
+    `${serviceOf(books)} has given ${amount === null ? 'nothing' : shown(amount, books)} back`
   for (const { id: part, state, total } of refunds) {
     const amount = repayments.get(part) ?? null
     repayments.delete(part)
@@ -167,7 +179,7 @@ export function* repaymentsFitRefunds(books: PurchaseBooks): Differences {
       subject: id,
       part,
       facts: { state, total: total.amount, amount },
-      sentence: `Refund ${part} of purchase ${id} is for ${shown(total, books)} and has the state ${state}, but the payment service ${service(amount)}.`,
+      sentence: `Refund ${part} of purchase ${id} is for ${shown(total, books)} and has the state ${state}, but ${service(amount)}.`,
     }
   }
   if (purchase === null) return
@@ -177,18 +189,18 @@ export function* repaymentsFitRefunds(books: PurchaseBooks): Differences {
       subject: id,
       part,
       facts: { amount },
-      sentence: `The payment service ${service(amount)} for purchase ${id}, under the reference ${part}, but there is no such refund.`,
+      sentence: `${capitalized(service(amount))} for purchase ${id}, under the reference ${part}, but there is no such refund.`,
     }
   }
 }
 
-/** The queue has no time limit. A review has its own. */
+/** The queue has no time limit. A review and an unpaid purchase have their own. */
 export function* nothingIsStuck(books: PurchaseBooks): Differences {
   const { id, purchase, refunds, nowMs } = books
   const since = (atMs: number): string => `since ${new Date(atMs).toISOString()}`
   if (purchase !== null && isOpen(purchase.state) && purchase.state !== 'queued') {
     const { state, total } = purchase
-    const sinceMs = state === 'review' ? purchase.claim_expires_at_ms : purchase.stepped_at_ms
+    const sinceMs = isWaiting(state) ? purchase.claim_expires_at_ms : purchase.stepped_at_ms
     if (nowMs - sinceMs > stuckAfterMs) {
       yield {
         kind: 'purchase-stuck',

@@ -14,6 +14,7 @@ const statesOf: Readonly<Record<PurchaseState, readonly State[]>> = {
   queued: [null],
   admitted: [null, 'held'],
   reserved: ['held'],
+  unpaid: ['held'],
   review: ['held'],
   approved: ['held'],
   paid: ['held', 'confirmed'],

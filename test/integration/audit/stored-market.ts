@@ -6,7 +6,8 @@ import { customersApplication } from '../../../db-customers/application.ts'
 import { productsApplication } from '../../../db-products/application.ts'
 import { Findings } from '../../../operator/audit/findings.ts'
 import type { GroupViews } from '../../../operator/audit/group.ts'
-import { type Sources, subjectsOf } from '../../../operator/audit/subjects.ts'
+import type { Sources } from '../../../operator/audit/sources.ts'
+import { subjectsOf } from '../../../operator/audit/subjects.ts'
 import { auditedPayment } from '../../../payment-soap/ledger-pages.ts'
 import { Payments } from '../../../payment-soap/payments.ts'
 import { pageKeysMax } from '../../../replication/audit/service.ts'
@@ -64,8 +65,13 @@ export async function allRecords(databases: Databases): Promise<string> {
   return texts.join('\n')
 }
 
-export async function auditOf(databases: Databases, payments: Payments): Promise<Findings> {
+export async function auditOf(
+  databases: Databases,
+  payments: Payments,
+  stripe?: Sources['stripe'],
+): Promise<Findings> {
   const sources: Sources = {
+    stripe,
     customers: await viewsOf(databases.customers, 'customers'),
     products: [await viewsOf(databases.products, 'products')],
     ledger: {

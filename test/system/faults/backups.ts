@@ -57,6 +57,7 @@ const fitting: Readonly<
   queued: { reservations: ['none'], payments: ['AUTHORIZED'] },
   admitted: { reservations: ['none', 'held'], payments: ['AUTHORIZED'] },
   reserved: { reservations: ['held'], payments: ['none', 'AUTHORIZED', 'APPROVED', 'DECLINED'] },
+  unpaid: { reservations: ['held'], payments: ['none'] },
   review: { reservations: ['held'], payments: ['AUTHORIZED'] },
   approved: { reservations: ['held'], payments: ['AUTHORIZED', 'APPROVED'] },
   paid: { reservations: ['held', 'confirmed'], payments: ['APPROVED'] },

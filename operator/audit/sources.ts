@@ -1,0 +1,57 @@
+/** Where the audit reads, and what a subject tells it. */
+import { pageKeysMax } from '../../replication/audit/service.ts'
+import type { PurchaseBooks } from './checks/books.ts'
+import type { Difference } from './difference.ts'
+import type { Terms } from './equation.ts'
+import type { GroupViews } from './group.ts'
+import type { AuditedLedger } from './ledger.ts'
+import type { AuditedStripe } from './stripe.ts'
+
+export type Sources = {
+  readonly customers: GroupViews
+  readonly products: readonly GroupViews[]
+  readonly ledger: Pick<AuditedLedger, 'references' | 'payments'>
+  /** Undefined without its key. */
+  readonly stripe?: AuditedStripe | undefined
+  readonly currency: string
+  readonly decimals: number | undefined
+}
+
+/** What one look at a key has shown. `counts` go into the report of what was covered. */
+export type Look = {
+  readonly key: string
+  readonly differences: readonly Difference[]
+  readonly counts: Readonly<Record<string, number>>
+  /** Each as the name of the partner and the month, with a space between them. */
+  readonly statements?: readonly string[]
+  /** Its piece of the money equation. */
+  readonly terms?: Terms | undefined
+  /** Of a purchase, as most replicas have them. */
+  readonly books?: PurchaseBooks
+}
+
+export type Subject = {
+  /** All keys, page by page. */
+  pages(): AsyncGenerator<string[]>
+  /** Reads and checks at most a page of keys. */
+  look(keys: readonly string[]): Promise<Look[]>
+}
+
+export const isMalformed = (differences: readonly Difference[]): boolean =>
+  differences.some(({ kind }) => kind === 'malformed')
+
+export const asNumbers = (a: string, b: string): number => Number(a) - Number(b)
+export const asTexts = (a: string, b: string): number => (a < b ? -1 : 1)
+
+export type Listed = readonly (readonly [group: GroupViews, view: string])[]
+
+/** Every key that any replica has in any of these views. */
+export async function* keysOf(views: Listed, order: (a: string, b: string) => number) {
+  for (let after: string | undefined = ''; after !== undefined; ) {
+    const last: string = after
+    const lists = await Promise.all(views.map(([group, view]) => group.keys(view, last)))
+    const keys = [...new Set(lists.flat())].sort(order).slice(0, pageKeysMax)
+    if (keys.length > 0) yield keys
+    after = keys.length === pageKeysMax ? keys.at(-1) : undefined
+  }
+}
