@@ -34,6 +34,7 @@ const unpaidStates: readonly PurchaseState[] = [
   'queued',
   'admitted',
   'reserved',
+  'unpaid',
   'approved',
 ]
 
@@ -63,6 +64,11 @@ export function aboutOpenOrders(count: number): string {
     'the sellers to check each one before they send it, and to mark it as shipped if it has left.'
   )
 }
+
+export const aboutPayouts =
+  'Payouts are locked, because some may have been made since the backup. Enter those, or confirm ' +
+  'that there were none: ./agora payouts lock says how. Before that, have bank accounts and rates ' +
+  'of commission entered again that were changed since. Receipts are numbered in a new series.'
 
 /** One may void the payment of such a purchase before it is settled. Throws UsageError. */
 export async function refuseBuyerServers(cluster: Cluster): Promise<void> {

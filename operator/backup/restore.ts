@@ -23,6 +23,7 @@ import { requireFit } from './fit.ts'
 import { callAllGroups, type GroupCalls } from './group-calls.ts'
 import {
   aboutOpenOrders,
+  aboutPayouts,
   compareSecrets,
   countOpenOrders,
   gapSince,
@@ -61,7 +62,7 @@ export async function restore(
   options: RestoreOptions,
 ): Promise<void> {
   const { contents, wasRestored } = await fillAll(cluster, path, options)
-  const mustSettle = mayDisagree(contents.header, options.keepPayments) || maySplitOrders(contents)
+  const mustSettle = mayDisagree(cluster, contents.header, options) || maySplitOrders(contents)
   if (wasRestored && !mustSettle) {
     throw new UsageError(
       'This backup was restored here already, and nothing was changed. To undo what has happened ' +
@@ -73,8 +74,13 @@ export async function restore(
   else if (options.json) printResult(options, nothingSettled, '')
 }
 
-function mayDisagree({ salvaged }: Header, keepPayments: boolean): boolean {
-  return salvaged !== undefined || keepPayments
+/** Stripe is never restored, so it is like a ledger that is kept. */
+function mayDisagree(
+  { config }: Cluster,
+  { salvaged }: Header,
+  { keepPayments }: RestoreOptions,
+): boolean {
+  return salvaged !== undefined || keepPayments || config.stripe !== undefined
 }
 
 /** The portals go on during a backup, and each products group is read at its own moment. */
@@ -88,7 +94,7 @@ function maySplitOrders({ header, totals }: Contents): boolean {
 async function fillAll(
   cluster: Cluster,
   path: string,
-  { keepPayments, ...given }: RestoreOptions,
+  options: RestoreOptions,
 ): Promise<{ readonly contents: Contents; readonly wasRestored: boolean }> {
   const startedAtMs = performance.now()
   let doing = `Reading ${path}`
@@ -99,12 +105,13 @@ async function fillAll(
   try {
     const contents = await readContents(path)
     const header = await withDecimals(contents.header, path, cluster.config)
-    const gap = given.gap ?? gapSince(momentOf(header))
+    const gap = options.gap ?? gapSince(momentOf(header))
     const empty = await groupsToFill(groups, header)
     if (empty.length === 0) return { contents, wasRestored: true }
-    if (contents.isPaying && mayDisagree(header, keepPayments)) await refuseBuyerServers(cluster)
+    if (contents.isPaying && mayDisagree(cluster, header, options))
+      await refuseBuyerServers(cluster)
     doing = 'Restoring the payments'
-    await (keepPayments ? requirePayments : fillLedger)(ledger, contents.payments)
+    await (options.keepPayments ? requirePayments : fillLedger)(ledger, contents.payments)
     await sendRows(path, header, empty, (rows) => {
       doing = `Sending the rows: ${rows} of ${rowsIn(contents.totals)}`
     })
@@ -114,11 +121,12 @@ async function fillAll(
     }
     compareSecrets(cluster, header)
     // The report that follows would not say by itself that the restore has worked.
-    if (process.stderr.isTTY || mayDisagree(header, keepPayments)) {
+    if (process.stderr.isTTY || mayDisagree(cluster, header, options)) {
       const seconds = ((performance.now() - startedAtMs) / 1_000).toFixed(1)
       say(`Restored from ${header.takenAt}: ${summaryOf(contents.totals)}; in ${seconds} s.`)
       say(`New ids leave a gap of ${gap.toLocaleString('en')}.`)
       if (contents.openOrders > 0) say(aboutOpenOrders(contents.openOrders))
+      say(aboutPayouts)
     }
     return { contents, wasRestored: false }
   } finally {

@@ -13,6 +13,7 @@ import { createSellerClient } from '../../../seller/api.ts'
 import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
 import { type BackupContents, contentsOf, halfPurchases, openPurchases } from './backups.ts'
 import { begin, cardNumber, offer } from '../../e2e/checkout/market.ts'
+import { expectLockedPayouts, type PaidSeller, payOut } from './restored-payouts.ts'
 import { type OpenStore, openStore } from './restored-store.ts'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { differences } from '../../../torture/cluster/databases.ts'
@@ -27,12 +28,14 @@ afterAll(async () => {
   for (const cluster of clusters) await cluster.remove()
 })
 
+const terms = { COMMISSION_PERCENT: '10', PAYOUT_HOLD_DAYS: '0' }
+
 async function start(customers: number, products: number, secret?: string): Promise<TestCluster> {
   const sizes = ['--customers', String(customers), '--products', String(products)]
   const cluster = await startCluster({
     flags: [...sizes, '--sellers', '1', '--buyers', '1'],
     // Otherwise, sessions may end between the backup and the comparison.
-    environment: { SESSION_IDLE_SECONDS: '86400', ARGON2_MEMORY_KIB: '1024' },
+    environment: { SESSION_IDLE_SECONDS: '86400', ARGON2_MEMORY_KIB: '1024', ...terms },
     async prepare(dataDir) {
       if (secret) writeFileSync(join(dataDir, 'cluster-secret'), secret, { mode: 0o600 })
     },
@@ -145,6 +148,7 @@ describe('a backup of a busy marketplace', () => {
   let contents: BackupContents
   let store: OpenStore
   let secret: string | undefined
+  let paid: PaidSeller
   let sellersToken: string | undefined
 
   it('has no purchase that is half there', async () => {
@@ -159,6 +163,7 @@ describe('a backup of a busy marketplace', () => {
 
     await addReviewAndRefund(cluster)
     sellersToken = await addOrder(cluster)
+    paid = await payOut(cluster)
     store = await openStore(cluster, folder)
     await interruptPurchase(cluster, username)
     const latest = await backUp(cluster)
@@ -189,7 +194,7 @@ describe('a backup of a busy marketplace', () => {
     [1, 5, 'the same'],
     [3, 1, 'another'],
   ])(
-    'fills a marketplace with %i replicas of customers and %i of products, under %s secret',
+    'fills a marketplace with %i replicas of customers and %i of products, under %s secret [M13, M18]',
     async (customers, products, which) => {
       const cluster = await start(customers, products, which === 'another' ? undefined : secret)
       const empty = existingCluster(cluster.directory.path)
@@ -232,6 +237,7 @@ describe('a backup of a busy marketplace', () => {
       expect(found.items.length).toBeGreaterThan(0)
       await store.meet(cluster)
       expect((await buyer.search({ keywords: ['laptop'] })).items).toHaveLength(1)
+      await expectLockedPayouts(cluster, paid)
       expect(cluster.agora(['audit']).status).toBe(0)
       await end(cluster)
     },

@@ -28,6 +28,7 @@ import { startCluster, type TestCluster } from '../../../torture/cluster/tempora
 import { kill, startAgain } from '../../e2e/outages.ts'
 import { newBuyer, newSeller } from '../../e2e/people.ts'
 import { contentsOf, halfPurchases } from './backups.ts'
+import { arePayoutsLocked } from './restored-payouts.ts'
 
 const folder = folderForAll()
 const [earlier, rescue] = [join(folder, 'earlier.gz'), join(folder, 'rescue.gz')]
@@ -192,6 +193,7 @@ it('the restore settles or names every difference, and the marketplace sells aga
   kill(cluster, 'buyer-0')
 
   const { settled, named } = await jsonOf<SettleReport>('restore', rescue)
+  expect(await arePayoutsLocked(cluster)).toBe(true)
   const steps = settled.flatMap((one) => one.steps).join('\n')
   expect(steps).toContain(`booked the sale of 2 × ${itemId}`)
   expect(steps).toContain('booked refund')

@@ -1,0 +1,139 @@
+/** A marketplace is restored from a backup, while Stripe remembers what has happened since. */
+import { join } from 'node:path'
+import { afterAll, expect, it } from 'vitest'
+import { type BuyerClient, createBuyerClient } from '../../../buyer/api.ts'
+import { lamp, usd } from '../../../demo/people.ts'
+import type { AuditReport } from '../../../operator/audit/audit.ts'
+import type { SettleReport } from '../../../operator/settle/report.ts'
+import { createStripeClient } from '../../../payment-stripe/client.ts'
+import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
+import { until } from '../../../platform/until.ts'
+import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import { kill, startAgain } from '../../e2e/outages.ts'
+import { newBuyer, newSeller } from '../../e2e/people.ts'
+import { settingsOf } from '../../stripe/account.ts'
+import { checkoutIdOf, startStandIn } from '../../stripe/stand-in.ts'
+
+const file = join(folderForAll(), 'backup.gz')
+const stripe = await startStandIn()
+const { account } = stripe
+let cluster: TestCluster
+afterAll(() => cluster.remove().finally(stripe.close))
+
+function start(): Promise<TestCluster> {
+  return startCluster({
+    flags: ['--customers', '1', '--products', '1', '--sellers', '1', '--buyers', '1'],
+    environment: { ...stripe.variables, ARGON2_MEMORY_KIB: '1024', SESSION_IDLE_SECONDS: '86400' },
+  })
+}
+
+type Begun = { readonly id: string; readonly checkoutId: string; readonly buyer: BuyerClient }
+
+async function begin(itemId: string): Promise<Begun> {
+  const buyer = await newBuyer(cluster.report)
+  const { id } = await buyer.startPurchase(await buyer.addToCart(itemId, 2), undefined)
+  const urlOf = async () => (await buyer.getPurchase(id)).payment?.url ?? ''
+  await until(async () => (await urlOf()) !== '', 'it can be paid')
+  return { id, checkoutId: checkoutIdOf(await urlOf()), buyer }
+}
+
+async function pay(begun: Begun): Promise<Begun> {
+  account.pay(begun.checkoutId)
+  await stripe.deliver(account.takeWebhooks(), `${cluster.report.buyers[0]}/webhooks/stripe`)
+  await until(async () => (await begun.buyer.getPurchase(begun.id)).state === 'completed', 'sold')
+  return begun
+}
+
+const atStripe = ({ checkoutId }: Pick<Begun, 'checkoutId'>) =>
+  account.books().find((one) => one.checkoutId === checkoutId)
+
+async function run<Report>(status: number, ...words: string[]): Promise<Report> {
+  const { stdout, ...ended } = await cluster.agoraMeanwhile([...words, '--json'])
+  expect(ended.status, ended.stderr + stdout).toBe(status)
+  return JSON.parse(stdout)
+}
+
+/** As if its buyer had repeated the request in the lost time, and paid again. */
+async function payTwice({ id: reference }: Begun): Promise<Pick<Begun, 'checkoutId'>> {
+  const settings = settingsOf({ currency: 'USD', currencyDecimals: 2 })
+  const client = createStripeClient({
+    ...settings,
+    transport: account.transport,
+    timeoutMs: 60_000,
+  })
+  const [amount, url] = [usd(2_000), 'https://shop.example/']
+  const page = { description: 'Lamp', successUrl: url, cancelUrl: url, limitSeconds: 1_800 }
+  const { checkoutId } = await client.openCheckout({ reference, amount, ...page })
+  account.pay(checkoutId)
+  await client.capturePayment({ reference, checkoutId, amount })
+  return { checkoutId }
+}
+
+it('settles or names all that Stripe has done since the backup', async () => {
+  cluster = await start()
+  const seller = await newSeller(cluster.report)
+  const { id: itemId } = (await seller.createItem({ ...lamp, price: usd(1_000), quantity: 20 }))
+    .item
+  const refunded = await pay(await begin(itemId))
+  const [paidSince, waiting] = [await begin(itemId), await begin(itemId)]
+  expect((await run<AuditReport>(0, 'audit')).money).toMatchObject({ charged: 2_000 })
+  expect((await cluster.agoraMeanwhile(['backup', file])).status).toBe(0)
+
+  await pay(paidSince)
+  await run(0, 'refund', refunded.id)
+  await until(() => atStripe(refunded)?.refunded === 2_000, 'it is refunded')
+  const lost = await pay(await begin(itemId))
+  const [lostOpen, lostHeld] = [await begin(itemId), await begin(itemId)]
+  await cluster.remove()
+  account.pay(lostHeld.checkoutId)
+  const second = await payTwice(paidSince)
+
+  cluster = await start()
+  const early = await cluster.agoraMeanwhile(['restore', file])
+  expect([early.status, early.stderr]).toEqual([2, expect.stringContaining('kill buyer-0')])
+  kill(cluster, 'buyer-0')
+  const restored = await cluster.agoraMeanwhile(['restore', file, '--json'])
+  expect(restored.stderr).toContain('Payouts are locked')
+  const { settled, named }: SettleReport = JSON.parse(restored.stdout)
+  expect(Object.fromEntries(settled.map((one) => [one.purchaseId, one.steps]))).toEqual({
+    [refunded.id]: [expect.stringContaining('booked refund')],
+    [paidSince.id]: [`booked the sale of 2 × ${itemId}`, 'completed the purchase'],
+    [lostHeld.id]: ['voided the authorization'],
+    [lostOpen.id]: ['closed its payment page'],
+  })
+  expect(named).toMatchObject([
+    { subject: lost.id, amount: usd(2_000), cardLast4: '4242' },
+    { subject: paidSince.id, advice: [expect.stringContaining(`--void ${second.checkoutId}`)] },
+  ])
+
+  await run(0, 'refund', lost.id)
+  const own = await cluster.agoraMeanwhile(['settle', '--void', paidSince.checkoutId])
+  expect([own.status, own.stderr]).toEqual([2, expect.stringContaining('nothing was changed')])
+  await run(0, 'settle', '--void', second.checkoutId)
+  await startAgain(cluster, 'buyer-0')
+  const again = ({ buyer: { token } }: Begun) =>
+    createBuyerClient({ servers: cluster.report.buyers, token })
+  await pay({ ...waiting, buyer: again(waiting) })
+  expect((await again(paidSince).getPurchase(paidSince.id)).card).toMatchObject({ last4: '4242' })
+  expect(
+    [refunded, paidSince, waiting, lost, second, lostOpen, lostHeld].map(atStripe),
+  ).toMatchObject([
+    { captures: 1, refunded: 2_000 },
+    { captures: 1, refunded: 0 },
+    { captures: 1, refunded: 0 },
+    { captures: 1, refunded: 2_000 },
+    { captures: 1, refunded: 2_000 },
+    { status: 'expired' },
+    { status: 'canceled' },
+  ])
+  const { money } = await run<AuditReport>(0, 'audit')
+  expect(money).toMatchObject({ charged: 8_000, refunded: 4_000, balances: 4_000, underWay: 0 })
+
+  await stripe.close()
+  const [audited, settling] = await Promise.all([
+    run<AuditReport>(7, 'audit'),
+    cluster.agoraMeanwhile(['settle']),
+  ])
+  expect(audited).toMatchObject({ isComplete: false, differences: [], covered: { items: 1 } })
+  expect([settling.status, settling.stderr]).toEqual([7, expect.stringContaining('Stripe')])
+})
