@@ -55,17 +55,26 @@ export function aboutProducts(cluster: Cluster, productGroup: number): Cluster {
 
 /** Empty, because a process takes a variable that is missing from `.env`. */
 const withoutMail = { SMTP_URL: '', MAIL_FROM: '' }
+export const withoutStripe = {
+  PAYMENT_PROVIDER: '',
+  STRIPE_SECRET_KEY: '',
+  STRIPE_WEBHOOK_SECRET: '',
+}
 
 /**
  * The environment for the processes of a group, with their part of the secret. Only buyer servers
- * send mail, so only they get the password of the mail server.
+ * send mail and call Stripe, so only they get the secrets for that.
  */
 export function environmentOf(
   { environment, config }: Cluster,
   group: Group,
 ): Readonly<Record<string, string>> {
   const CLUSTER_SECRET = secretFor(group, config.clusterSecret)
-  return { ...environment, CLUSTER_SECRET, ...(group !== 'buyers' && withoutMail) }
+  return {
+    ...environment,
+    CLUSTER_SECRET,
+    ...(group !== 'buyers' && { ...withoutMail, ...withoutStripe }),
+  }
 }
 
 /**

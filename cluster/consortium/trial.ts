@@ -13,7 +13,7 @@ import { assetPath } from '../../platform/assets.ts'
 import { writeFileAtomically } from '../../platform/atomic-file.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { say } from '../../roles/cli/output.ts'
-import { type Cluster, completeShape, lastShape, newCluster } from '../cluster.ts'
+import { type Cluster, completeShape, lastShape, newCluster, withoutStripe } from '../cluster.ts'
 import { type ClusterDirectory, openDirectory } from '../directory.ts'
 import { madeWith } from '../made-with.ts'
 import { type ClusterShape, serversOf, serverUrls } from '../plan.ts'
@@ -119,8 +119,15 @@ function start(own: Marketplace, all: readonly Marketplace[]) {
     process.execPath,
     [assetPath('dist/launcher/main.js'), 'up', '--json', ...flags],
     {
-      // Under both names, in case the user has set one for a marketplace of their own.
-      env: { ...process.env, ...settings, CONSORTIUM: settings.PARTNERS, OFFICE_SERVERS: '' },
+      // Under both names, in case the user has set one for a marketplace of their own. And nobody
+      // should pay real money for a trial.
+      env: {
+        ...process.env,
+        ...settings,
+        ...withoutStripe,
+        CONSORTIUM: settings.PARTNERS,
+        OFFICE_SERVERS: '',
+      },
       stdio: ['ignore', 'pipe', 'pipe'],
     },
   )

@@ -15,6 +15,7 @@ import { error, type Finding, ok } from './finding.ts'
 import { checkMachine } from './machine.ts'
 import { checkMail } from './mail.ts'
 import { checkSharedDatabase } from './shared-database.ts'
+import { checkStripe } from './stripe.ts'
 import { checkSystem, thisSystem } from './system.ts'
 
 export async function checkAll(cluster: Cluster): Promise<Finding[]> {
@@ -25,6 +26,7 @@ export async function checkAll(cluster: Cluster): Promise<Finding[]> {
     ({ group }) => isDatabaseGroup(group) && config.engines[group] === 'replicas',
   )
   const databases = ownDatabaseUrl(config) === undefined ? replicas.length : 0
+  const hasBuyers = local.some(({ group }) => group === 'buyers')
   return [
     ...checkSystem(thisSystem(), { ports: local.map(({ port }) => port), databases }),
     ...(await checkMachine({ processes: local.length, databases })),
@@ -37,7 +39,7 @@ export async function checkAll(cluster: Cluster): Promise<Finding[]> {
     await checkCurrency(cluster),
     ...(await checkSharedDatabase(config)),
     await checkCertificates(config.tls, { isNeeded: !isOnOneMachine(cluster) }),
-    ...(local.some(({ group }) => group === 'buyers') ? await checkMail(config) : []),
+    ...(hasBuyers ? [...(await checkMail(config)), ...(await checkStripe(config))] : []),
     ...(await checkCluster(cluster, local)),
   ]
 }

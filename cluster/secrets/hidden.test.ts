@@ -135,6 +135,20 @@ it('only buyer servers get the mail server', () => {
   expect(groups.filter(knowsIt)).toEqual(['buyers'])
 })
 
+it("only buyer servers get Stripe's secrets", () => {
+  const cluster = { config: load({}), directory: new ClusterDirectory('data'), environment: {} }
+  const given = {
+    PAYMENT_PROVIDER: 'stripe',
+    STRIPE_API_URL: 'http://127.0.0.1:1',
+    STRIPE_MARKETPLACE: 'shop',
+    STRIPE_SECRET_KEY: 'sk_test_madeUpAb3xY9',
+    STRIPE_WEBHOOK_SECRET: 'whsec_madeUpAb3xY9',
+  }
+  const of = (group: Group) => ({ ...given, ...environmentOf(cluster, group) })
+  expect(groups.filter((group) => JSON.stringify(of(group)).includes('Ab3xY9'))).toEqual(['buyers'])
+  expect(groups.filter((group) => load(of(group)).stripe)).toEqual(['buyers'])
+})
+
 it.each([
   'Invalid URL: postgres://agora:Ab3/xY9@host/agora',
   'cannot reach mqtt://me:Ab3@x\\Y9@broker, again',

@@ -7,6 +7,7 @@ import { formatHostPort } from '../../common/host-port.ts'
 import { writeFileAtomically } from '../../platform/atomic-file.ts'
 import { rememberCurrency } from '../../platform/currency-config.ts'
 import { whyForeign } from '../../platform/private-folder.ts'
+import { isTestKey } from '../../payment-stripe/config.ts'
 import { withoutCredentials } from '../../platform/secrets/hide.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { canRedraw } from '../../platform/terminal/style.ts'
@@ -237,7 +238,7 @@ function announce(
 Agora is ready after ${(tookMs / 1000).toFixed(1)} s.
   seller servers   ${shortUrls(report.sellers)}   (REST API: /docs)
   buyer servers    ${shortUrls(report.buyers)}   (REST API: /docs)
-  payment          ${report.payment}   (SOAP)${portalLines(report)}
+  payment          ${paymentLine(report, config)}${portalLines(report)}
   screening        ${rules}
 
 Open in a browser:
@@ -255,6 +256,15 @@ Or try, in another terminal in this folder:${seed}
   ./agora members products      show the members of a database group
 
 Ctrl-C stops everything. The data is kept for the next start.`)
+}
+
+function paymentLine(
+  { payment }: ReadyReport,
+  { paymentProvider, stripe }: Cluster['config'],
+): string {
+  if (paymentProvider === 'mock' || stripe === undefined) return `${payment}   (SOAP)`
+  const mode = isTestKey(stripe.secretKey) ? 'test mode' : 'REAL MONEY'
+  return `${stripe.apiUrl}   (Stripe, ${mode})`
 }
 
 function portalLines({ adminPortals, orderPortals, brokers }: ReadyReport): string {

@@ -59,6 +59,7 @@ function describeWaiting({ purchases }: ProcessStatus): string[] {
   const parts = [
     `${queued} in the queue${queued > 0 ? ` (${byTier})` : ''}`,
     `${waiting.reviews} under review`,
+    ...(waiting.unpaid > 0 ? [`${waiting.unpaid} waiting for payment`] : []),
     ...(waiting.refunds > 0 ? [`${waiting.refunds} being refunded`] : []),
   ]
   return [`purchases: ${parts.join(', ')}`]

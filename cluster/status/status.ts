@@ -32,7 +32,7 @@ export type ProcessStatus = {
   /** Of buyer servers. `waiting` is the same for all: the queue by tier, reviews and refunds. */
   readonly purchases?: {
     readonly drives: number
-    readonly waiting: Readonly<Record<Tier | 'reviews' | 'refunds', number>>
+    readonly waiting: Readonly<Record<Tier | 'reviews' | 'refunds' | 'unpaid', number>>
   }
 }
 

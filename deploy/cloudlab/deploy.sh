@@ -44,14 +44,14 @@ stop() { on "$1" "[ ! -e $home/project ] || $bootstrap stop"; }
 restart() { on "$1" "$bootstrap services"; }
 start() { on "$1" "$bootstrap services ready"; }
 
-# The hosts file for a machine with these processes. Only buyer servers need the mail server, whose
-# URL has a password. Its lines stay as empty ones, because messages name lines by their numbers.
+# The hosts file for a machine with these processes. Only buyer servers need the secrets of the mail
+# server and of Stripe. Their lines stay as empty ones, because messages name lines by their numbers.
 hosts_for() {
   local start=$'^(\357\273\277)?[ \t]*(export[ \t]+)?' value=$'[ \t]*=[^\r]*'
   if [[ " $1" = *" buyer-"* ]]; then
     cat "$hosts"
   else
-    LC_ALL=C sed -E "s/$start(SMTP_URL|MAIL_FROM)$value//" "$hosts"
+    LC_ALL=C sed -E "s/$start(SMTP_URL|MAIL_FROM|PAYMENT_PROVIDER|STRIPE_[A-Z_]+)$value//" "$hosts"
   fi
 }
 

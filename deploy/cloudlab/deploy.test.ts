@@ -128,12 +128,15 @@ describe('deploy.sh, on a marketplace that it has set up', needs(linux, program(
     }
   })
 
-  it('gives the mail server only to the machines of buyer servers', () => {
+  it("gives the mail server and Stripe's key only to the machines of buyer servers", () => {
     const mail = "SMTP_URL='smtps://me:made-up@mail.example'\r\nexport MAIL_FROM=a@shop.example\n"
-    write('hosts', `${mail}${hosts}`)
+    const stripe =
+      'PAYMENT_PROVIDER=stripe\nSTRIPE_SECRET_KEY=sk_test_madeUp123\nSTRIPE_MARKETPLACE=shop\n' +
+      'STRIPE_API_URL=http://127.0.0.1:1\n'
+    write('hosts', `${mail}${stripe}${hosts}`)
     expect(deploy().status).toBe(0)
-    expect(read('a/hosts')).toBe(`${mail}${hosts}`)
-    expect(read('b/hosts')).toBe(`\r\n\n${hosts}`)
+    expect(read('a/hosts')).toBe(`${mail}${stripe}${hosts}`)
+    expect(read('b/hosts')).toBe(`\r\n\n\n\n\n\n${hosts}`)
   })
 
   it('upgrades all products groups before the servers, in turn even while one is down', () => {
