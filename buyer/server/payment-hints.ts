@@ -12,7 +12,7 @@ import { AddressLimiter, clientAddressOf } from '../../platform/http/rate-limit.
 import { PAID_PARAMETER } from '../purchase/hosted/actions.ts'
 import type { PaymentWatch } from '../purchase/hosted/watch.ts'
 
-export const WEBHOOK_PATH = '/webhooks/stripe'
+const WEBHOOK_PATH = '/webhooks/stripe'
 /** An event has a few KB. */
 const WEBHOOK_MAX_BYTES = 262_144
 /** Anybody can come back, as often as they like, but Stripe limits our calls. */

@@ -22,7 +22,7 @@ export type Looking = {
 export type Page = { readonly purchaseId: string; readonly checkoutId: string }
 
 /** Whether its page is open, as far as the record knows. */
-export function isPayable({ state, claimedBy }: Purchase): boolean {
+function isPayable({ state, claimedBy }: Purchase): boolean {
   return state === 'unpaid' && claimedBy === ''
 }
 

@@ -14,8 +14,11 @@ import { followHint, type Hint, type Looking, lookAt } from './news.ts'
 
 /** Of all servers together. Stripe allows 25 in test mode and 100 live, for all kinds of calls. */
 const ASKS_PER_SECOND = 10
-/** Between two asks about one purchase. Most buyers who pay at all do so early. */
-const gap = { minMs: 4_000, maxMs: 15_000, shareOfWait: 1 / 20 }
+/**
+ * Between two asks about one purchase. Most buyers who pay at all do so early, and Stripe also
+ * limits the reads in a month.
+ */
+const gap = { minMs: 4_000, maxMs: 30_000, shareOfWait: 1 / 10 }
 const TICK_MS = 500
 const ASKING_MAX = 16
 

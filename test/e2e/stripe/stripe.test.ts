@@ -1,0 +1,21 @@
+/** All that needs a cluster which pays at Stripe. */
+import { afterAll, beforeAll, describe } from 'vitest'
+import { hintRules } from './hints.ts'
+import { openStripeMarket, type StripeMarket } from './market.ts'
+import { otherSettingsRules, purchaseRules, screenedRules } from './purchases.ts'
+
+let market: StripeMarket
+
+beforeAll(async () => {
+  market = await openStripeMarket({ UNPAID_UNITS_MAX: '6', BOOKSTORE_CHECKOUT: 'yes' })
+})
+afterAll(async () => {
+  await market?.remove()
+})
+
+const here = (): StripeMarket => market
+
+describe.concurrent('a purchase', () => purchaseRules(here))
+describe('webhooks and polling', () => hintRules(here))
+describe('screening', () => screenedRules(here))
+describe('a server with other settings', () => otherSettingsRules(here))
