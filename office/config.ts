@@ -2,6 +2,7 @@
 import type { BuyerConfig } from '../buyer/config.ts'
 import type { HostPort } from '../common/host-port.ts'
 import type { HomeConfig } from '../consortium/http.ts'
+import type { StripeConfig } from '../payment-stripe/config.ts'
 import type { ConfigReader } from '../platform/config-reader.ts'
 import type { ShopConfig } from '../roles/config.ts'
 import type { SellerConfig } from '../seller/config.ts'
@@ -10,6 +11,7 @@ import type { SellerConfig } from '../seller/config.ts'
 export type OfficeConfig = ReturnType<typeof officeConfig> &
   ShopConfig &
   HomeConfig &
+  StripeConfig &
   Pick<BuyerConfig, 'buyerServers'> &
   Pick<SellerConfig, 'sellerServers'>
 

@@ -10,6 +10,7 @@ import type { WriteOptions } from '../../roles/api/account-client.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
 import type { LoginRequest, PageBody, PasswordRequest, RefundBody } from '../../roles/api/bodies.ts'
 import { type ApiClient, type ClientOptions, createApiClient } from '../../roles/api/http-client.ts'
+import type { OrderReceiptBody } from '../../roles/api/receipts.ts'
 import type * as body from './bodies.ts'
 import type * as marketplace from './marketplace-bodies.ts'
 import { balanceMethods, payoutMethods, providerMethods, runMethods } from './money/client.ts'
@@ -146,6 +147,9 @@ function purchaseMethods(api: ApiClient) {
     listOrders: (query: asked.OrdersQuery = {}): Promise<PageBody<body.ManagedOrderBody>> =>
       api.get('/v1/orders', query),
     getOrder: (id: number): Promise<body.ManagedOrderBody> => api.get(`/v1/orders/${id}`),
+    /** With its credit notes. RECEIPT_NOT_FOUND for an order from before the ledger. */
+    receipt: (orderId: number): Promise<OrderReceiptBody> =>
+      api.call({ method: 'get', path: `/v1/orders/${orderId}/receipt`, ...slow }),
   }
 }
 
@@ -194,7 +198,7 @@ function partnerMethods(api: ApiClient) {
       api.call({ method: 'get', path: '/v1/partners', ...slow }),
     getStatement: (name: string, month: string): Promise<PaidStatement> =>
       api.call({ method: 'get', path: `${pathOf(name)}/statements/${part(month)}`, ...slow }),
-    /** Money that has moved for the statement of that month. */
+    /** Money that has moved for the statement of that month. ID_TAKEN if it is recorded already. */
     recordPartnerPayment: (
       { name, month }: { readonly name: string; readonly month: string },
       request: PartnerPaymentRequest,

@@ -23,6 +23,9 @@ const counted = fromZero.meta({ description: 'It stops at 1,000.' })
 export const overview = z.object({
   waiting: z.object({
     reviews: counted,
+    unpaid: fromZero.meta({
+      description: 'Purchases that wait for their buyers. It stops at 1,000.',
+    }),
     reports: counted,
     unapprovedSellers: counted,
     mailsGivenUp: counted,
@@ -30,6 +33,12 @@ export const overview = z.object({
       description: 'Postponed, or due for minutes. It stops at 100 for each group.',
     }),
     pausedPartners: z.array(z.string()),
+    openPayouts: fromZero,
+    interruptedRuns: fromZero,
+    payoutsLocked: z.boolean().meta({ description: 'Since a restore.' }),
+    paymentProblems: fromZero.nullable().meta({
+      description: 'At Stripe, up to a minute ago. Null: it has not answered.',
+    }),
   }),
   timeZone: z.string(),
   days: z
@@ -100,6 +109,7 @@ export type DueMailsBody = z.infer<typeof dueMails>
 export type OfficeSettings = Omit<SiteSettings, 'deskUrl'> & {
   /** False: the first one has yet to be made, on the command line. */
   readonly hasOperators: boolean
+  readonly paymentProvider: 'mock' | 'stripe'
   readonly shopUrl: string | null
   readonly deskUrl: string | null
 }

@@ -69,7 +69,7 @@ export const items = page.extend({ which: oneOf('all', 'hidden'), sellerId: id.o
 export const reports = page.extend({ itemId: field.itemId.optional() })
 
 export const purchases = page
-  .extend({ which: oneOf('all', 'screened', 'review'), buyerId: id.optional() })
+  .extend({ which: oneOf('all', 'screened', 'review', 'unpaid'), buyerId: id.optional() })
   .refine(({ which, buyerId }) => which === 'all' || buyerId === undefined, {
     path: ['which'],
     error: 'must be all for the purchases of one buyer',

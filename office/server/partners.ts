@@ -1,8 +1,10 @@
 /** The routes about the consortium. consortium/views.ts describes their answers. */
 import { z } from 'zod'
-import { marketplaceNamePattern, monthPattern } from '../../common/trades.ts'
+import { marketplaceNamePattern } from '../../common/trades.ts'
 import { formatPartner, nameRule, type Partner } from '../../consortium/config.ts'
-import { readOverview, readStatement } from '../../consortium/operator.ts'
+import { readOverview } from '../../consortium/operator.ts'
+import { month, partnerPayment } from '../api/money/requests.ts'
+import { getStatement, recordPartnerPayment } from '../work/money/statements.ts'
 import * as work from '../work/partners.ts'
 import type { Routes } from './routes.ts'
 
@@ -16,8 +18,15 @@ export type OwnPlace = {
 
 const name = z.string().regex(marketplaceNamePattern, { error: `must have ${nameRule}` })
 const ofPartner = z.strictObject({ name })
+const ofStatement = ofPartner.extend({ month })
 const change = z.strictObject({ urls: z.array(z.string()), key: z.string(), units: z.string() })
 const named = z.looseObject({ name: z.string() })
+const payment = z.object({
+  id: z.string(),
+  amount: z.int().meta({ description: 'What we have paid. Negative: what we have got.' }),
+  reference: z.string(),
+  recordedAt: z.iso.datetime(),
+})
 const freed = z.object({ purchases: z.int(), units: z.int(), unconfirmed: z.array(z.string()) })
 
 export function addPartnerRoutes(route: Routes, own: OwnPlace): void {
@@ -43,16 +52,28 @@ function addViews(route: Routes, own: OwnPlace): void {
       path: '/v1/partners/{name}/statements/{month}',
       id: 'getStatement',
       summary: "Compare our list of a month's trades with the partner's",
-      params: ofPartner.extend({
-        month: z.string().regex(monthPattern, { error: 'must be a month such as 2026-03' }),
-      }),
+      params: ofStatement,
       answer: z.looseObject({ partner: z.string(), month: z.string() }),
     },
-    async ({ office }, { params }) => ({
-      ...(await readStatement(await office.home(), params.name, params.month)),
+    async (call, { params }) => ({
+      ...(await getStatement(call, params)),
       // The page does not show the whole list.
       purchases: [],
     }),
+  )
+  route(
+    {
+      method: 'post',
+      path: '/v1/partners/{name}/statements/{month}/payments',
+      id: 'recordPartnerPayment',
+      summary: 'Record that money has moved for a statement',
+      description: 'The same amount in the other direction corrects a mistake.',
+      params: ofStatement,
+      body: partnerPayment,
+      answer: payment,
+      problems: ['ID_TAKEN'],
+    },
+    (call, { params, body }) => recordPartnerPayment(call, params, body),
   )
   route(
     {

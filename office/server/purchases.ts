@@ -1,8 +1,9 @@
 /** The routes about purchases, their reviews, refunds and orders. */
 import { page, refund as refundBody } from '../../roles/api/bodies.ts'
+import { receipt } from '../../roles/api/receipts.ts'
 import { order, purchase, purchaseDetail } from '../api/bodies.ts'
 import * as asked from '../api/requests.ts'
-import { getOrder, listOrders } from '../work/orders.ts'
+import { getOrder, getReceipt, listOrders } from '../work/orders.ts'
 import { decideReview, getPurchase, listPurchases } from '../work/purchases.ts'
 import { getRefund, refund } from '../work/refunds.ts'
 import type { Routes } from './routes.ts'
@@ -13,7 +14,7 @@ export function addPurchaseRoutes(route: Routes): void {
       method: 'get',
       path: '/v1/purchases',
       id: 'listPurchases',
-      summary: 'List purchases: all, those for which a rule has fired, or those under review',
+      summary: 'List purchases: all, those for which a rule has fired, under review, or unpaid',
       query: asked.purchases,
       answer: page(purchase),
     },
@@ -95,5 +96,17 @@ export function addPurchaseRoutes(route: Routes): void {
       problems: ['ORDER_NOT_FOUND'],
     },
     (call, { params }) => getOrder(call, params.id),
+  )
+  route(
+    {
+      method: 'get',
+      path: '/v1/orders/{id}/receipt',
+      id: 'getReceipt',
+      summary: 'Show the receipt of an order, with its credit notes',
+      params: asked.numbered,
+      answer: receipt,
+      problems: ['ORDER_NOT_FOUND', 'RECEIPT_NOT_FOUND', 'PARTNER_UNAVAILABLE'],
+    },
+    (call, { params }) => getReceipt(call, params.id),
   )
 }

@@ -15,6 +15,8 @@ type Declared<Schemas extends OperationSchemas> = Schemas &
     readonly path: `/v1/${string}`
     /** The body of its answer. Without one, the status is 204. */
     readonly answer?: ZodType
+    /** Instead of `answer`: the work itself sends a file of this media type. */
+    readonly fileType?: string
   }
 
 export type Routes = <const Schemas extends OperationSchemas>(
@@ -29,7 +31,7 @@ export function routesOf(api: Api, office: Office): (tag: string) => Routes {
       declared: Declared<Schemas>,
       work: (call: OfficeCall, input: RouteInput<Schemas>) => Promise<unknown>,
     ) => {
-      const { method, answer: schema, problems = [] } = declared
+      const { method, problems = [] } = declared
       const idempotent = method !== 'get'
       const operation: Operation<Schemas> = {
         ...declared,
@@ -37,14 +39,22 @@ export function routesOf(api: Api, office: Office): (tag: string) => Routes {
         session: true,
         idempotent,
         problems: idempotent ? [...problems, 'IDEMPOTENCY_MISMATCH'] : problems,
-        replies: schema
-          ? { 200: { description: idempotent ? 'It is done' : 'As it is now', schema } }
-          : { 204: { description: 'It is done' } },
+        replies: repliesOf(declared),
       }
       api.operation<Schemas>(operation, async (input) => ({
         body: await work(callOf(office, input.request, input.deadline), input),
       }))
     }
+}
+
+function repliesOf({
+  method,
+  answer: schema,
+  fileType: otherType,
+}: Declared<object>): Operation<OperationSchemas>['replies'] {
+  if (otherType) return { 200: { description: 'A file in UTF-8', otherType } }
+  const description = method === 'get' ? 'As it is now' : 'It is done'
+  return schema ? { 200: { description, schema } } : { 204: { description } }
 }
 
 function callOf(office: Office, request: Request, deadline: RequestDeadline): OfficeCall {

@@ -15,6 +15,7 @@ import type { Logger } from '../../platform/observability/log.ts'
 import { createMetrics } from '../../platform/observability/metrics.ts'
 import { createRequestLog } from '../../platform/observability/request-log.ts'
 import { groupsReadiness } from '../../roles/server/readiness.ts'
+import { BANK_FILE_MAX_BYTES } from '../api/money/words.ts'
 import type { OfficeConfig } from '../config.ts'
 import { commandLineCall, type Office, openOffice } from '../work/office.ts'
 import { tellUntoldStandings } from '../work/standing.ts'
@@ -22,6 +23,10 @@ import { addAccountRoutes } from './accounts.ts'
 import { gate } from './gate.ts'
 import { addItemRoutes } from './items.ts'
 import { addOverviewRoutes, addSettingsRoutes, LOGO_PATH, PAGES_PATH } from './marketplace.ts'
+import { addBalanceRoutes } from './money/balances.ts'
+import { addLockRoutes, BANK_FILES_PATH } from './money/lock.ts'
+import { addPayoutRoutes } from './money/payouts.ts'
+import { addProblemRoutes } from './money/problems.ts'
 import { addOperatorRoutes } from './operators.ts'
 import { addPartnerRoutes, type OwnPlace } from './partners.ts'
 import { addPurchaseRoutes } from './purchases.ts'
@@ -91,9 +96,10 @@ const description = `What operators see and do. Each action is recorded.
   \`Currency-Decimals\` says how many of their digits are decimals.
 - Errors are problem documents (RFC 9457). Programs should act on their \`code\`.`
 
-/** Base64 makes a logo a third longer. A client that escapes all but ASCII triples a page. */
+/** Base64 makes a file a third longer. A client that escapes all but ASCII triples a page. */
 function bodyLimitBytesAt(path: string): number | undefined {
   if (path === LOGO_PATH) return 2 * settingLimits.logoBytes
+  if (path === BANK_FILES_PATH) return 1.5 * BANK_FILE_MAX_BYTES
   return path.startsWith(PAGES_PATH) ? 4 * settingLimits.pageBytes : undefined
 }
 
@@ -124,6 +130,10 @@ function createOfficeApp(office: Office, options: OfficeOptions): Express {
     addAccountRoutes(routes('Accounts'))
     addItemRoutes(routes('Items and reports'))
     addPurchaseRoutes(routes('Purchases and orders'))
+    addBalanceRoutes(routes('Balances'))
+    addPayoutRoutes(routes('Payouts'))
+    addLockRoutes(routes('Payouts after a restore'))
+    addProblemRoutes(routes('Problems at Stripe'))
     addSettingsRoutes(routes('Settings'))
     addPartnerRoutes(routes('Consortium'), options)
     api.serveDocs()

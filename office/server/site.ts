@@ -37,6 +37,7 @@ export function serveSite(app: Express, office: Office): void {
     const otherServers = othersThan(request.get('Host') ?? '', officeOrigins(config))
     const settings: OfficeSettings = {
       ...{ currency, currencyDecimals, categoryNames, brand, otherServers, hasOperators },
+      paymentProvider: config.paymentProvider,
       shopUrl: config.siteUrls.buyer[0] ?? siteAt(config, config.buyerServers, request),
       deskUrl: config.siteUrls.seller[0] ?? siteAt(config, config.sellerServers, request),
     }

@@ -8,6 +8,7 @@ import type { Home } from '../../consortium/link.ts'
 import { currentHome } from '../../consortium/roster.ts'
 import { createCustomersClient } from '../../db-customers/api.ts'
 import { connectToProductGroups } from '../../db-products/api.ts'
+import { openStripeRecords, type StripeRecords } from '../../payment-stripe/records.ts'
 import type { Idempotency } from '../../platform/http/idempotency.ts'
 import { invalid, parse } from '../../platform/http/route.ts'
 import type { Logger } from '../../platform/observability/log.ts'
@@ -25,6 +26,8 @@ export type Office = {
   readonly products: Products
   /** Each of the groups that `products` stands for. */
   readonly productGroups: readonly ProductGroup[]
+  /** Undefined without a key for Stripe. */
+  readonly stripe: StripeRecords | undefined
   passwords(): Promise<Passwords>
   /** With the partners of this moment. */
   home(deadline?: Deadline): Promise<Home>
@@ -40,6 +43,8 @@ export type OfficeCall = {
   /** The options of the next call to a group. */
   soon(): { readonly deadline: Deadline }
 }
+
+const STRIPE_TIMEOUT_MS = 8_000
 
 export function openOffice(config: OfficeConfig, logger: Logger): Office {
   const opened: { close(): void }[] = []
@@ -58,6 +63,9 @@ export function openOffice(config: OfficeConfig, logger: Logger): Office {
   const customers = lazy(() => createCustomersClient({ members: config.customerDbs, ...shared }))
   const products = lazy(() => connectToProductGroups({ groups: config.productGroups, ...shared }))
   const configuredHome = lazy(() => openHome(config, logger))
+  const { stripe: settings } = config
+  const stripe =
+    settings && lazy(() => openStripeRecords({ ...settings, timeoutMs: STRIPE_TIMEOUT_MS }))
   let passwords: Promise<Passwords> | undefined
   return {
     config,
@@ -70,6 +78,9 @@ export function openOffice(config: OfficeConfig, logger: Logger): Office {
     },
     get productGroups() {
       return products().each
+    },
+    get stripe() {
+      return stripe?.()
     },
     passwords() {
       passwords ??= createPasswords(config.argon2)
@@ -85,9 +96,8 @@ export function openOffice(config: OfficeConfig, logger: Logger): Office {
 
 const COMMAND_TIMEOUT_MS = 10_000
 
-/** For whoever has the cluster's secret. Take a new one for each action. */
-export function commandLineCall(office: Office): OfficeCall {
-  const key = randomUUID()
+/** For whoever has the cluster's secret. Take a new one, with a new key, for each action. */
+export function commandLineCall(office: Office, key: string = randomUUID()): OfficeCall {
   const requestIdFor = (step: string): string => `${key}_${step.replace(/\W/g, '-')}`
   return {
     office,
@@ -118,6 +128,12 @@ export function pageOf<Entry>(
 /** For a query: undefined instead of the refusal that says there is no such thing. */
 export function unlessNotFound(error: unknown): undefined {
   if (error instanceof AppError && errorTable[error.code].http === 404) return undefined
+  throw error
+}
+
+/** For a query: undefined instead of the refusal of a group that is too old for it. */
+export function unlessNotUpgraded(error: unknown): undefined {
+  if (error instanceof AppError && error.details.awaitsUpgrade === true) return undefined
   throw error
 }
 

@@ -1,8 +1,13 @@
 /** Orders as operators see them: with both parties and the address. */
+import { sellerNames } from '../../buyer/server/seller-names.ts'
 import { assert } from '../../common/assert.ts'
+import { Link } from '../../consortium/link.ts'
+import { receiptAt } from '../../consortium/trade/receipts.ts'
 import type { Order__Output } from '../../db-products/api.ts'
 import type { PageBody } from '../../roles/api/bodies.ts'
+import type { OrderReceiptBody } from '../../roles/api/receipts.ts'
 import { orderBody, orderIn, readRecipients } from '../../roles/server/order-bodies.ts'
+import { type ReceiptSources, readReceipt } from '../../roles/server/receipts.ts'
 import { given } from '../../roles/server/wire.ts'
 import type { ManagedOrderBody } from '../api/bodies.ts'
 import * as asked from '../api/requests.ts'
@@ -32,6 +37,25 @@ export async function getOrder(call: OfficeCall, id: number): Promise<ManagedOrd
   const [body] = await orderBodies(call, [order])
   assert(body !== undefined, 'each order has a body')
   return body
+}
+
+/** As its buyer gets it. ORDER_NOT_FOUND, RECEIPT_NOT_FOUND, PARTNER_UNAVAILABLE. */
+export async function getReceipt(call: OfficeCall, id: number): Promise<OrderReceiptBody> {
+  const { customers, products, config } = call.office
+  const request = { context: {}, orderId: checked(asked.numbered, { id }).id }
+  const order = orderIn(await products.getManagedOrder(request, call.soon()))
+  const { deadline } = call.soon()
+  const sources: ReceiptSources = {
+    ...{ products, currency: config.currency },
+    sellerName: (seller) => sellerNames(customers)(seller, deadline),
+    async receiptAt(copy) {
+      const home = await call.office.home(deadline)
+      const partner = home.partners.find(({ name }) => name === copy.partner)
+      return await receiptAt(partner && new Link(home, partner), copy)
+    },
+  }
+  const owner = order.soldBy ? given({ buyerId: order.buyerId }) : { sellerId: order.sellerId }
+  return await readReceipt(sources, { orderId: request.orderId, ...owner }, deadline)
 }
 
 /** Newest first. */

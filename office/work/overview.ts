@@ -4,6 +4,7 @@ import type { OverviewBody } from '../api/marketplace-bodies.ts'
 import * as asked from '../api/requests.ts'
 import { lastDays } from './days.ts'
 import { isStuck, readDueMails } from './mails.ts'
+import { waitingMoney } from './money/waiting.ts'
 import { checked, type OfficeCall, Parts } from './office.ts'
 
 export async function overview(
@@ -15,10 +16,11 @@ export async function overview(
   const days = lastDays(count, timeZone, Date.now())
   const startsMs = days.map(({ startMs }) => startMs)
   const parts = new Parts(call)
-  const [{ sales, ...waiting }, { mails }, home] = await Promise.all([
+  const [{ sales, ...waiting }, { mails }, home, money] = await Promise.all([
     office.customers.getOverview({ context: {}, startsMs }, call.soon()),
     readDueMails(call, parts),
     parts.read('Paused partners', (part) => office.home(part.soon().deadline)),
+    waitingMoney(call, parts),
   ])
   const { currency } = office.config
   const salesOf = (some: readonly SalesOfPeriod__Output[]): OverviewBody['total'] => {
@@ -33,6 +35,7 @@ export async function overview(
   return {
     waiting: {
       ...waiting,
+      ...money,
       mailsStuck: mails.filter(isStuck).length,
       pausedPartners: (home?.paused ?? []).map(({ name }) => name),
     },

@@ -50,6 +50,7 @@ function bodyOf(purchase: Purchase, nameOf: NameOf): ManagedPurchaseBody {
     ...{ id, state, lines, postage, total, cardLast4, failure },
     buyer: nameOf(buyerOf(purchase)),
     refundable: { ...total, amount: state === 'completed' ? left : 0 },
+    payBy: state === 'unpaid' ? timeOf(purchase.claimExpiresAtMs) : null,
     screening: screeningOf(purchase),
     refunds: purchase.refunds.map(refundBody),
     steps: transitions.map((step) => ({ state: step.state, at: timeOf(step.atMs) })),
@@ -95,7 +96,12 @@ export async function getPurchase(call: OfficeCall, id: string): Promise<Purchas
   return { purchase, orders, facts, missing: parts.missing }
 }
 
-const wireLists = { all: 'NEWEST', screened: 'SCREENED', review: 'UNDER_REVIEW' } as const
+const wireLists = {
+  all: 'NEWEST',
+  screened: 'SCREENED',
+  review: 'UNDER_REVIEW',
+  unpaid: 'WAITING_FOR_PAYMENT',
+} as const
 
 export async function listPurchases(
   call: OfficeCall,

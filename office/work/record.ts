@@ -28,6 +28,8 @@ export type Begun = {
   context(step: string): WriteContext
   /** An earlier request with this idempotency key has done the action. */
   readonly isDone: boolean
+  /** Of its entry. 0: the group is too old to record it. */
+  readonly serial: number
 }
 
 /** How often a request can be refused and repeated, and still find the entry of its last try. */
@@ -46,7 +48,7 @@ export async function recorded<Result>(
   const context = (step: string): WriteContext => writeContext(call.idempotency, step)
   const open = await beginEntry(call, entry)
   try {
-    const result = await work({ context, isDone: open.isDone })
+    const result = await work({ context, isDone: open.isDone, serial: open.serial })
     await open.end(true)
     return result
   } catch (error) {
@@ -56,7 +58,7 @@ export async function recorded<Result>(
   }
 }
 
-type OpenEntry = Pick<Begun, 'isDone'> & {
+type OpenEntry = Pick<Begun, 'isDone' | 'serial'> & {
   /** False removes the entry. It never rejects. */
   end(hadEffect: boolean): Promise<void>
 }
@@ -65,11 +67,12 @@ type OpenEntry = Pick<Begun, 'isDone'> & {
 export async function beginEntry(call: OfficeCall, entry: Entry): Promise<OpenEntry> {
   try {
     const stored = await begin(call, entry)
-    return { isDone: stored.isDone, end: (hadEffect) => end(call, stored, hadEffect) }
+    const { isDone, serial } = stored
+    return { isDone, serial, end: (hadEffect) => end(call, stored, hadEffect) }
   } catch (error) {
     const isTooOld = error instanceof AppError && error.details.awaitsUpgrade === true
     if (!(isTooOld && entry.worksBeforeUpgrade)) throw error
-    return { isDone: false, end: async () => undefined }
+    return { isDone: false, serial: 0, end: async () => undefined }
   }
 }
 

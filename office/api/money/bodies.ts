@@ -2,12 +2,10 @@
 import { z } from 'zod'
 import { payoutObstacles, payoutStates } from '../../../common/ledger/payouts.ts'
 import { fromOne, fromZero, money, orNull, purchaseId, time } from '../../../roles/api/bodies.ts'
+import * as ofSellers from '../../../seller/api/money-bodies.ts'
 import { accountName, missing } from '../bodies.ts'
 
-const signedMoney = z
-  .object({ ...money.shape, amount: z.int().meta({ examples: [-1999] }) })
-  .meta({ description: 'In minor units. It may be negative.' })
-
+const { signedMoney } = ofSellers
 const percent = z
   .number()
   .min(0)
@@ -30,22 +28,11 @@ const totals = z
   })
   .meta({ id: 'LedgerTotals' })
 
-const bankAccount = z.object({
-  holder: z.string(),
-  number: z.string(),
-  bankCode: z.string().meta({ description: 'It may be empty.' }),
-  setAt: time,
-})
-
-export const legalDetails = z.object({
-  name: z.string(),
-  addressLines: z.array(z.string()),
-  taxId: z.string(),
-  taxPercent: percent,
-})
+const bankAccount = z.object({ ...ofSellers.bankAccount.shape, setAt: time })
+const legalDetails = orNull(ofSellers.legalDetails)
 
 export const houseDetails = z.object({
-  legal: legalDetails.nullable().meta({ description: 'Null: they have not been entered.' }),
+  legal: legalDetails.meta({ description: 'Null: they have not been entered.' }),
 })
 
 export const balance = z
@@ -56,7 +43,7 @@ export const balance = z
     commissionPercent: percent.meta({ description: 'Of the next sale.' }),
     hasOwnCommission: z.boolean(),
     bank: bankAccount.nullable(),
-    legal: legalDetails.nullable(),
+    legal: legalDetails,
     obstacle: z.enum(payoutObstacles).nullable().meta({ description: 'Why runs leave it out.' }),
   })
   .meta({ id: 'ManagedBalance' })
@@ -187,25 +174,26 @@ export const payoutsEntered = z.object({
 const paymentProblem = z
   .object({
     id: z.string().meta({ description: 'Of the refund or the dispute, at Stripe.' }),
-    kind: z.enum(['refund_pending', 'refund_failed', 'refund_foreign', 'dispute']),
-    purchaseId: purchaseId.nullable().meta({ description: 'Null: Stripe does not name one.' }),
+    kind: z.enum([
+      'refund_pending',
+      'refund_failed',
+      'refund_foreign',
+      'refund_repeated',
+      'dispute',
+    ]),
+    purchaseId,
     amount: money,
     at: time,
     detail: z.string().meta({ description: "Stripe's status or reason." }),
     dueAt: time.nullable().meta({ description: 'Until when a dispute can be answered.' }),
-    advice: z.string().meta({ description: 'What to do.' }),
-    url: z.string().meta({ description: "The payment in Stripe's dashboard." }),
+    advice: z.string().meta({ description: 'What has happened, and what to do.' }),
+    url: z.string().meta({ description: "Where Stripe's Dashboard has it." }),
   })
   .meta({ id: 'PaymentProblem' })
 
 export const paymentProblems = z.object({
   provider: z.enum(['mock', 'stripe']),
   items: z.array(paymentProblem).meta({ description: 'Newest first.' }),
-})
-
-export const refundPaidAgain = z.object({
-  id: z.string().meta({ description: 'Of the new refund, at Stripe.' }),
-  status: z.string().meta({ examples: ['succeeded'] }),
 })
 
 export type TotalsBody = z.infer<typeof totals>
@@ -226,4 +214,3 @@ export type LockBody = z.infer<typeof lock>
 export type PayoutsEnteredBody = z.infer<typeof payoutsEntered>
 export type PaymentProblemBody = z.infer<typeof paymentProblem>
 export type PaymentProblemsBody = z.infer<typeof paymentProblems>
-export type RefundPaidAgainBody = z.infer<typeof refundPaidAgain>

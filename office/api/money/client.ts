@@ -1,8 +1,10 @@
 /** The methods of the office's client that concern money. Seller 0 is the marketplace itself. */
-import type { WriteOptions } from '../../../roles/api/account-client.ts'
+import { DOWNLOAD_MAX_MS, type WriteOptions } from '../../../roles/api/account-client.ts'
 import type { PageBody } from '../../../roles/api/bodies.ts'
 import type { ApiClient } from '../../../roles/api/http-client.ts'
-import type { CursorQuery } from '../requests.ts'
+import type { LedgerEntryBody } from '../../../seller/api/money-bodies.ts'
+import { wholeStatement } from '../../../seller/api/statement.ts'
+import type { CursorQuery, NoteRequest } from '../requests.ts'
 import { slow, writer } from '../writer.ts'
 import type * as body from './bodies.ts'
 import type * as asked from './requests.ts'
@@ -20,6 +22,15 @@ export function balanceMethods(api: ApiClient) {
     listBalances: (query: CursorQuery = {}): Promise<PageBody<body.ManagedBalanceBody>> =>
       api.get('/v1/balances', query),
     getBalance: (sellerId: number): Balance => api.get(pathOf(sellerId)),
+    /** Newest first. */
+    listEntries: (sellerId: number, query: CursorQuery = {}): Promise<PageBody<LedgerEntryBody>> =>
+      api.get(`${pathOf(sellerId)}/entries`, query),
+    /** The whole CSV file for a month such as `2026-03`. */
+    async getSellerStatement(sellerId: number, month: string): Promise<string> {
+      const path = `${pathOf(sellerId)}/statements/${part(month)}`
+      const file = { type: 'text/csv', as: 'arraybuffer' } as const
+      return wholeStatement(await api.call({ method: 'get', path, file, lineMs: DOWNLOAD_MAX_MS }))
+    },
     /** For later sales. */
     setCommission: (sellerId: number, percent: number, options?: WriteOptions): Balance =>
       put(`${pathOf(sellerId)}/commission`, { percent }, options),
@@ -91,12 +102,20 @@ export function payoutMethods(api: ApiClient) {
 }
 
 export function providerMethods(api: ApiClient) {
+  const post = writer(api, 'post', slow)
+  const path = '/v1/payment-problems'
   return {
     /** As Stripe tells them now. None with the mock provider. */
     listPaymentProblems: (): Promise<body.PaymentProblemsBody> =>
-      api.call({ method: 'get', path: '/v1/payment-problems', ...slow }),
+      api.call({ method: 'get', path, ...slow }),
     /** `id`: that of a problem of the kind `refund_failed`. */
-    payRefundAgain: (id: string, options?: WriteOptions): Promise<body.RefundPaidAgainBody> =>
-      writer(api, 'post', slow)(`/v1/payment-problems/${part(id)}/pay-again`, undefined, options),
+    payRefundAgain: (id: string, options?: WriteOptions): Promise<void> =>
+      post(`${path}/${part(id)}/pay-again`, undefined, options),
+    /** It is listed again only if its status changes. */
+    dismissPaymentProblem: (
+      id: string,
+      request?: NoteRequest,
+      options?: WriteOptions,
+    ): Promise<void> => post(`${path}/${part(id)}/dismiss`, request, options),
   }
 }

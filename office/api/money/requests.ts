@@ -1,12 +1,7 @@
 /** The input of the office's views and actions about money. Amounts are minor units. */
 import { z } from 'zod'
 import { NOTE_LENGTH_MAX } from '../../../common/ledger/entries.ts'
-import {
-  legalLimits,
-  parsePayoutId,
-  payoutStates,
-  runIdPattern,
-} from '../../../common/ledger/payouts.ts'
+import { parsePayoutId, payoutStates, runIdPattern } from '../../../common/ledger/payouts.ts'
 import { parsePercent } from '../../../common/ledger/rates.ts'
 import { AMOUNT_MAX } from '../../../common/money.ts'
 import { monthPattern } from '../../../common/trades.ts'
@@ -39,14 +34,15 @@ export const month = z
   .regex(monthPattern, { error: 'must be a month such as 2026-03' })
 
 /** 0 is the marketplace itself. */
-export const balanceKey = z.strictObject({
-  id: z.preprocess(asNumber, field.integer(0, Number.MAX_SAFE_INTEGER)),
-})
+const sellerId = z.preprocess(asNumber, field.integer(0, Number.MAX_SAFE_INTEGER))
+
+export const balanceKey = z.strictObject({ id: sellerId })
+export const afterSeller = z.strictObject({ cursor: sellerId })
 export const statementKey = balanceKey.extend({ month })
 export const runKey = z.strictObject({ id: runId })
 export const payoutKey = z.strictObject({ id: payoutId })
 export const problemKey = z.strictObject({
-  id: z.string().regex(/^\w{1,100}$/, { error: 'must be the id of a refund at Stripe' }),
+  id: z.string().regex(/^\w{1,150}$/, { error: 'must be an id of Stripe, such as re_1Nv0' }),
 })
 
 export const commission = z.strictObject({ percent })
@@ -57,16 +53,6 @@ export const adjustment = z.strictObject({
     .refine((value) => value !== 0, { error: 'must not be 0' })
     .meta({ description: 'In minor units. Negative: the seller gets less.' }),
   reason,
-})
-
-export const legalDetails = z.strictObject({
-  name: typed([1, legalLimits.name], 'Riverside Market Ltd'),
-  addressLines: z
-    .array(typed([1, legalLimits.lineLength], '12 Main Street'), { error: 'must be a list' })
-    .min(1, { error: 'must not be empty' })
-    .max(legalLimits.lines, { error: `must have at most ${legalLimits.lines} lines` }),
-  taxId: typed([0, legalLimits.taxId], 'GB123456789').default(''),
-  taxPercent: percent.default(0),
 })
 
 export const runs = page.pick({ limit: true })
@@ -112,8 +98,8 @@ export const partnerPayment = z.strictObject({
   reference,
 })
 
+export type { LegalDetailsRequest } from '../../../seller/api/money.ts'
 export type AdjustmentRequest = z.input<typeof adjustment>
-export type LegalDetailsRequest = z.input<typeof legalDetails>
 export type RunsQuery = Asked<typeof runs>
 export type NewRunRequest = z.input<typeof newRun>
 export type FetchingRequest = Asked<typeof fetching>

@@ -4,6 +4,9 @@ import type { BankWarningBody, LeftOutBody, PaymentProblemBody } from './bodies.
 /** A bank account that was entered so shortly before a run is worth a second look. */
 export const RECENT_CHANGE_DAYS = 7
 
+/** The office looks so far back at Stripe. `./agora audit` has no limit. */
+export const PROBLEM_DAYS = 180
+
 /** Of a file for the bank that is read back. It has room for about 40,000 payouts. */
 export const BANK_FILE_MAX_BYTES = 4 * 2 ** 20
 
@@ -23,5 +26,6 @@ export const problemTexts: Readonly<Record<PaymentProblemBody['kind'], string>> 
   refund_pending: 'refund pending',
   refund_failed: 'refund failed',
   refund_foreign: 'refund made at Stripe',
+  refund_repeated: 'refund made twice',
   dispute: 'dispute',
 }

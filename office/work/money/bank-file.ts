@@ -1,0 +1,113 @@
+/** Hands out the file for the bank. Whoever has it can pay, so nobody gets it unnoticed. */
+import { asText, csvHeader, csvOf } from '../../../common/csv.ts'
+import { AppError } from '../../../common/errors.ts'
+import { formatAmount, formatMoney } from '../../../common/money.ts'
+import type { BankAccount__Output, Payout__Output } from '../../../db-products/api.ts'
+import { timeOf } from '../../../roles/server/wire.ts'
+import { DAY_MS } from '../../../seller/server/money/messages.ts'
+import type { BankFileBody, BankWarningBody, RunDetailBody } from '../../api/money/bodies.ts'
+import * as asked from '../../api/money/requests.ts'
+import { RECENT_CHANGE_DAYS } from '../../api/money/words.ts'
+import { lookUpNames, sellerOf } from '../names.ts'
+import { checked, type OfficeCall } from '../office.ts'
+import { recorded } from '../record.ts'
+import { fetchesText, fetching, readHistory } from './history.ts'
+import { openPayouts } from './payouts.ts'
+import { readRun, requireUnlocked, runBody } from './runs.ts'
+import { moneyAt, readBalances } from './sums.ts'
+
+const header = ['id', 'holder', 'account', 'bank code', 'amount', 'currency']
+
+const refusal = (message: string): AppError => new AppError('PAYOUT_REFUSED', { message })
+
+/** By the id of the seller. */
+async function readOpenPayouts(call: OfficeCall, runId: string): Promise<Payout__Output[]> {
+  const all: Payout__Output[] = []
+  for await (const page of openPayouts(call, runId)) all.push(...page)
+  return all.sort((a, b) => a.sellerId - b.sellerId)
+}
+
+/** With what the operator should know before fetching its file. PAYOUT_NOT_FOUND. */
+export async function getRun(call: OfficeCall, id: string): Promise<RunDetailBody> {
+  const run = await readRun(call, id)
+  const [{ fetches }, warnings] = await Promise.all([
+    readHistory(call, run),
+    readOpenPayouts(call, run.id).then((payouts) => warningsAbout(call, payouts)),
+  ])
+  return { run: runBody(call, run), fetches, warnings }
+}
+
+/** The open payouts of a complete run. PAYOUT_NOT_FOUND, PAYOUT_REFUSED, PAYOUTS_LOCKED. */
+export async function fetchBankFile(
+  call: OfficeCall,
+  runId: string,
+  request: asked.FetchingRequest = {},
+): Promise<BankFileBody> {
+  const { lastFetch } = checked(asked.fetching, request)
+  const run = await readRun(call, runId)
+  const { id } = run
+  await requireUnlocked(call)
+  if (run.isBeforeRestore) {
+    throw refusal(`Run ${id} is from before a restore. The bank may have had its file already.`)
+  }
+  if (!run.isComplete) throw refusal(`Run ${id} was interrupted. Finish it first.`)
+  const entry = { action: fetching, subject: `run ${id}`, note: lastFetch ? 'again' : '' }
+  return await recorded(call, entry, async ({ serial }) => {
+    const { fetches, cancelled } = await readHistory(call, run, serial)
+    const payouts = await readOpenPayouts(call, id)
+    if (payouts.length === 0) throw refusal(`Run ${id} has no open payouts.`)
+    const [newest] = fetches
+    if (newest !== undefined && newest.serial !== lastFetch) {
+      const risk =
+        'If the bank gets it twice, sellers are paid twice. Confirm that you need it again.'
+      const message = `${fetchesText(id, fetches)} ${risk}`
+      throw new AppError('PAYOUT_REFUSED', { message, details: { lastFetch: newest.serial } })
+    }
+    const doubtful = payouts.find((payout) => cancelled.has(payout.id))
+    if (doubtful !== undefined) {
+      throw refusal(`Somebody has begun to cancel payout ${doubtful.id}. Cancel it first.`)
+    }
+    return {
+      name: `payouts-${id}.csv`,
+      text: csvHeader(header) + csvOf(payouts.map((payout) => rowOf(call, payout))),
+      payouts: payouts.length,
+      amount: moneyAt(call)(payouts.reduce((sum, { amount }) => sum + amount, 0)),
+      warnings: await warningsAbout(call, payouts),
+    }
+  })
+}
+
+function rowOf(call: OfficeCall, { id, bank, amount }: Payout__Output): string[] {
+  const { currency, currencyDecimals } = call.office.config
+  if (bank === null) {
+    const sum = formatMoney({ amount, currency }, currencyDecimals)
+    throw refusal(`The bank account of payout ${id} of ${sum} is erased. Cancel it first.`)
+  }
+  const texts = [id, bank.holder, bank.number, bank.bankCode].map((text) => asText(text))
+  return [...texts, formatAmount(amount, currencyDecimals), currency]
+}
+
+/** Whoever has stolen a seller's password changes the bank account. `payouts`: by seller. */
+async function warningsAbout(
+  call: OfficeCall,
+  payouts: readonly Payout__Output[],
+): Promise<BankWarningBody[]> {
+  const banks = new Map<number, BankAccount__Output | null>()
+  const found: (Omit<BankWarningBody, 'seller'> & { readonly sellerId: number })[] = []
+  for (const { id: payoutId, sellerId, bank, madeAtMs } of payouts) {
+    if (!banks.has(sellerId)) {
+      const { balances } = await readBalances(call, sellerId - 1)
+      for (const balance of balances) banks.set(balance.sellerId, balance.bank)
+    }
+    const present = banks.get(sellerId)
+    if (!bank || !present) continue
+    const about = { payoutId, sellerId }
+    if (present.number !== bank.number || present.bankCode !== bank.bankCode) {
+      found.push({ ...about, why: 'changed_since_run', changedAt: timeOf(present.setAtMs) })
+    } else if (bank.setAtMs > madeAtMs - RECENT_CHANGE_DAYS * DAY_MS) {
+      found.push({ ...about, why: 'recently_changed', changedAt: timeOf(bank.setAtMs) })
+    }
+  }
+  const nameOf = await lookUpNames(call, found.map(sellerOf))
+  return found.map(({ sellerId, ...one }) => ({ ...one, seller: nameOf(sellerOf({ sellerId })) }))
+}

@@ -1,0 +1,173 @@
+/** Single payouts: listing them, and saying what the bank has done with them. */
+import { assert } from '../../../common/assert.ts'
+import { AppError } from '../../../common/errors.ts'
+import { type PayoutKey, type PayoutState, parsePayoutId } from '../../../common/ledger/payouts.ts'
+import type { Payout__Output, PayoutReply__Output } from '../../../db-products/api.ts'
+import type { PageBody } from '../../../roles/api/bodies.ts'
+import { PAGE_LIMIT_MAX } from '../../../roles/api/fields.ts'
+import { unkeyedContext } from '../../../roles/server/groups.ts'
+import { given, timeOf } from '../../../roles/server/wire.ts'
+import type { ManagedPayoutBody, PayoutMarkedBody, RunPaidBody } from '../../api/money/bodies.ts'
+import * as asked from '../../api/money/requests.ts'
+import { lookUpNames, sellerOf } from '../names.ts'
+import { checked, type OfficeCall, pageOf } from '../office.ts'
+import { finishing, recorded } from '../record.ts'
+import { datedBankBody } from './balances.ts'
+import { cancelling, fetchesText, readHistory } from './history.ts'
+import { readRun, runBody } from './runs.ts'
+import { moneyAt } from './sums.ts'
+
+async function payoutBodies(
+  call: OfficeCall,
+  payouts: readonly Payout__Output[],
+): Promise<ManagedPayoutBody[]> {
+  const nameOf = await lookUpNames(call, payouts.map(sellerOf))
+  return payouts.map(({ id, runId, sellerId, reference, reason, markedAtMs, ...payout }) => ({
+    ...{ id, runId, sellerId, seller: nameOf(sellerOf({ sellerId })) },
+    amount: moneyAt(call)(payout.amount),
+    state: payout.state as PayoutState,
+    ...{ bank: datedBankBody(payout.bank), reference, reason },
+    madeAt: timeOf(payout.madeAtMs),
+    markedAt: markedAtMs === undefined ? null : timeOf(markedAtMs),
+  }))
+}
+
+/** Newest first. */
+export async function listPayouts(
+  call: OfficeCall,
+  filters: asked.PayoutsQuery = {},
+): Promise<PageBody<ManagedPayoutBody> & { readonly items: ManagedPayoutBody[] }> {
+  const query = checked(asked.payouts, filters)
+  const page = await call.office.products.listPayouts({ context: {}, ...given(query) }, call.soon())
+  return pageOf(await payoutBodies(call, page.payouts), '/v1/payouts', query, page.nextCursor)
+}
+
+/** A page at a time, newest first. Without `runId`: those of all runs. */
+export async function* openPayouts(call: OfficeCall, runId = ''): AsyncGenerator<Payout__Output[]> {
+  let cursor = ''
+  do {
+    const request = { context: {}, runId, state: 'open', cursor, limit: PAGE_LIMIT_MAX }
+    const page = await call.office.products.listPayouts(request, call.soon())
+    yield page.payouts
+    cursor = page.nextCursor
+  } while (cursor !== '')
+}
+
+/** Throws INVALID_ARGUMENT. */
+export function keyOfPayout(text: string): PayoutKey & { readonly id: string } {
+  const { id } = checked(asked.payoutKey, { id: text })
+  const key = parsePayoutId(id)
+  assert(key !== undefined, 'the shape has checked the id')
+  return { id, ...key }
+}
+
+export function markedBody(
+  call: OfficeCall,
+  { payout, isChanged }: PayoutReply__Output,
+): Promise<PayoutMarkedBody> {
+  assert(payout !== null, 'a reply about a payout contains it')
+  return finishing(`Payout ${payout.id} is marked as ${payout.state}.`, async () => {
+    // The reply lacks the bank account.
+    const { runId, sellerId } = payout
+    const [body] = (await listPayouts(call, { runId, sellerId })).items
+    assert(body !== undefined, 'no payout is ever removed')
+    return { payout: body, isChanged }
+  })
+}
+
+type Mark = {
+  readonly action: string
+  readonly state: Exclude<PayoutState, 'open'>
+  readonly note: string
+  /** It runs when the action is in the record, under `serial`. It may refuse. */
+  readonly allow?: (serial: number) => Promise<void>
+}
+
+/** PAYOUT_NOT_FOUND, PAYOUT_REFUSED */
+async function mark(
+  call: OfficeCall,
+  payoutId: string,
+  { action, state, note, allow }: Mark,
+): Promise<PayoutMarkedBody> {
+  const { id, ...key } = keyOfPayout(payoutId)
+  const entry = { action, subject: `payout ${id}`, note, account: sellerOf(key) }
+  const reply = await recorded(call, entry, async ({ context, serial }) => {
+    await allow?.(serial)
+    const marking = { context: context('mark'), ...key, state, note }
+    return await call.office.products.markPayout(marking, call.soon())
+  })
+  return await markedBody(call, reply)
+}
+
+export async function markPaid(
+  call: OfficeCall,
+  id: string,
+  request: asked.PayingRequest,
+): Promise<PayoutMarkedBody> {
+  const { reference: note } = checked(asked.paying, request)
+  return await mark(call, id, { action: 'mark payout as paid', state: 'paid', note })
+}
+
+/** Also after it was marked as paid. Its money is available again. */
+export async function markBounced(
+  call: OfficeCall,
+  id: string,
+  request: asked.BouncingRequest,
+): Promise<PayoutMarkedBody> {
+  const { reason: note } = checked(asked.bouncing, request)
+  return await mark(call, id, { action: 'mark payout as bounced', state: 'bounced', note })
+}
+
+/** The next run pays its money. So if the bank may have it, the operator must say that it has not. */
+export async function cancelPayout(
+  call: OfficeCall,
+  id: string,
+  request: asked.CancellingRequest,
+): Promise<PayoutMarkedBody> {
+  const { reason: note, isUnsent } = checked(asked.cancelling, request)
+  const allow = async (serial: number): Promise<void> => {
+    if (isUnsent) return
+    const run = await readRun(call, keyOfPayout(id).runId)
+    const { fetches } = await readHistory(call, run, serial)
+    if (fetches.length === 0 && !run.isBeforeRestore) return
+    const doubt = run.isBeforeRestore
+      ? `Run ${run.id} is from before a restore.`
+      : fetchesText(run.id, fetches)
+    const message = `${doubt} If the bank has this payout, the seller would be paid twice. Confirm that it was never sent.`
+    throw new AppError('PAYOUT_REFUSED', { message, details: { mayBeSent: true } })
+  }
+  return await mark(call, id, { action: cancelling, state: 'cancelled', note, allow })
+}
+
+/** Marks all payouts of the run that are open. PAYOUT_NOT_FOUND, PAYOUT_REFUSED. */
+export async function markRunPaid(
+  call: OfficeCall,
+  runId: string,
+  request: asked.PayingRequest,
+): Promise<RunPaidBody> {
+  const { reference: note } = checked(asked.paying, request)
+  const { id, isComplete, isBeforeRestore } = await readRun(call, runId)
+  if (!isComplete && !isBeforeRestore) {
+    const message = `Run ${id} was interrupted, so no file of it can have gone to the bank.`
+    throw new AppError('PAYOUT_REFUSED', { message })
+  }
+  const markOne = async ({ sellerId }: Payout__Output): Promise<boolean> => {
+    const marking = { context: unkeyedContext(), runId: id, sellerId, state: 'paid', note }
+    try {
+      return (await call.office.products.markPayout(marking, call.soon())).isChanged
+    } catch (error) {
+      // Somebody has just marked it as bounced, or cancelled it.
+      if (error instanceof AppError && error.code === 'PAYOUT_REFUSED') return false
+      throw error
+    }
+  }
+  return await recorded(call, { action: 'mark run as paid', subject: `run ${id}`, note }, () =>
+    finishing(`Some payouts of run ${id} may still be open. Mark it again.`, async () => {
+      let marked = 0
+      for await (const page of openPayouts(call, id)) {
+        marked += (await Promise.all(page.map(markOne))).filter(Boolean).length
+      }
+      return { run: runBody(call, await readRun(call, id)), marked }
+    }),
+  )
+}

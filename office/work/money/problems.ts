@@ -1,0 +1,118 @@
+/** Refunds and disputes at Stripe that need the operator. Only Stripe has them, so it is asked. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { AppError, messageOf } from '../../../common/errors.ts'
+import { isTestKey } from '../../../payment-stripe/config.ts'
+import type { StripeProblem } from '../../../payment-stripe/problems.ts'
+import type { StripeRecords } from '../../../payment-stripe/records.ts'
+import { timeOf } from '../../../roles/server/wire.ts'
+import { DAY_MS } from '../../../seller/server/money/messages.ts'
+import type { PaymentProblemBody, PaymentProblemsBody } from '../../api/money/bodies.ts'
+import * as asked from '../../api/money/requests.ts'
+import { PROBLEM_DAYS } from '../../api/money/words.ts'
+import { type NoteRequest, withNote } from '../../api/requests.ts'
+import { checked, type Office, type OfficeCall } from '../office.ts'
+import { recorded } from '../record.ts'
+
+/** Below the time after which the office's client gives up an attempt. */
+const STRIPE_WITHIN_MS = 15_000
+const COUNT_EVERY_MS = 60_000
+const COUNT_WAIT_MS = 1_500
+
+const inTime = () => ({ atUnixMs: Date.now() + STRIPE_WITHIN_MS })
+
+/** `asked` resolves with Stripe's answer, or when it has taken too long. */
+type Count = { readonly askedAtMs: number; readonly asked: Promise<void>; found: number | null }
+
+const counts = new WeakMap<Office, Count>()
+
+function readProblems(stripe: StripeRecords): Promise<StripeProblem[]> {
+  return stripe.problems({ sinceUnixMs: Date.now() - PROBLEM_DAYS * DAY_MS }, inTime())
+}
+
+/**
+ * For the overview. Stripe is asked once a minute at most, and awaited only for a moment. Null: it
+ * has not answered. It never rejects.
+ */
+export async function countProblems(office: Office): Promise<number | null> {
+  const { stripe, logger } = office
+  if (stripe === undefined) return 0
+  const earlier = counts.get(office)
+  if (earlier === undefined || performance.now() - earlier.askedAtMs > COUNT_EVERY_MS) {
+    const note = (found: number | null): void => void Object.assign(count, { found })
+    const counting = readProblems(stripe).then(
+      ({ length }) => note(length),
+      (error) => {
+        logger.warn({ reason: messageOf(error) }, 'cannot ask Stripe for refunds and disputes')
+        note(null)
+      },
+    )
+    const asked = Promise.race([counting, sleep(COUNT_WAIT_MS, undefined, { ref: false })])
+    const count: Count = { askedAtMs: performance.now(), asked, found: earlier?.found ?? null }
+    counts.set(office, count)
+  }
+  const count = counts.get(office)
+  await count?.asked
+  return count?.found ?? null
+}
+
+const kinds = {
+  'refund-pending': 'refund_pending',
+  'refund-failed': 'refund_failed',
+  'refund-foreign': 'refund_foreign',
+  'refund-repeated': 'refund_repeated',
+  dispute: 'dispute',
+} as const satisfies Record<StripeProblem['kind'], PaymentProblemBody['kind']>
+
+/** Newest first. PAYMENT_UNAVAILABLE. */
+export async function listPaymentProblems({ office }: OfficeCall): Promise<PaymentProblemsBody> {
+  const { paymentProvider: provider, stripe: settings } = office.config
+  if (office.stripe === undefined || settings === undefined) return { provider, items: [] }
+  const problems = await readProblems(office.stripe)
+  const found = problems.length
+  counts.set(office, { askedAtMs: performance.now(), asked: Promise.resolve(), found })
+  const search = `https://dashboard.stripe.com/${isTestKey(settings.secretKey) ? 'test/' : ''}search`
+  const items = problems.map(({ id, purchaseId, amount, status, reason, dueAtUnixMs, ...one }) => ({
+    ...{ id, kind: kinds[one.kind], purchaseId, amount, at: timeOf(one.atUnixMs) },
+    detail: reason === undefined ? status : `${status}: ${reason}`,
+    dueAt: dueAtUnixMs === undefined ? null : timeOf(dueAtUnixMs),
+    advice: one.sentence,
+    url: `${search}?${new URLSearchParams({ query: id })}`,
+  }))
+  return { provider, items }
+}
+
+type Remedy = {
+  readonly action: string
+  readonly note: string
+  readonly at: 'payAgain' | 'dismiss'
+}
+
+async function remedy(
+  call: OfficeCall,
+  given: string,
+  { action, note, at }: Remedy,
+): Promise<void> {
+  const { id } = checked(asked.problemKey, { id: given })
+  const { office } = call
+  const { stripe } = office
+  if (stripe === undefined) {
+    throw new AppError('REFUND_NOT_FOUND', { message: 'This marketplace does not use Stripe.' })
+  }
+  await recorded(call, { action, subject: `Stripe ${id}`, note }, () => stripe[at](id, inTime()))
+  counts.delete(office)
+}
+
+/** Once for each failed refund, however often it is called. REFUND_NOT_FOUND, NOT_REFUNDABLE. */
+export function payRefundAgain(call: OfficeCall, id: string): Promise<void> {
+  return remedy(call, id, { action: 'pay refund again', note: '', at: 'payAgain' })
+}
+
+/** It is listed again only if its status changes. REFUND_NOT_FOUND. */
+export async function dismissPaymentProblem(
+  call: OfficeCall,
+  id: string,
+  request: NoteRequest = {},
+): Promise<void> {
+  const { note } = checked(withNote, request)
+  await remedy(call, id, { action: 'dismiss payment problem', note, at: 'dismiss' })
+}

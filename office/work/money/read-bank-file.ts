@@ -1,0 +1,115 @@
+/** Reads a file for the bank again, also after a spreadsheet has saved it in its own way. */
+import { Readable } from 'node:stream'
+import { AppError } from '../../../common/errors.ts'
+import { type PayoutKey, parsePayoutId } from '../../../common/ledger/payouts.ts'
+import type { Currency } from '../../../common/money.ts'
+import { UnreadableFile } from '../../../seller/import/read/catalogue.ts'
+import { withSheets } from '../../../seller/import/read/formats/open.ts'
+import type { Sheet, SheetRow } from '../../../seller/import/read/formats/sheet.ts'
+import { excerpt, RefusedRow, Report } from '../../../seller/import/read/report.ts'
+import { amountOf, decimalMarkOf } from '../../../seller/import/read/values/numbers.ts'
+
+export type SentPayout = PayoutKey & {
+  readonly id: string
+  readonly line: number
+  /** In minor units. */
+  readonly amount: number
+}
+
+const needed = ['id', 'amount', 'currency'] as const
+type Line = Readonly<Record<(typeof needed)[number], string>> & { readonly line: number }
+
+const LINES_MAX = 100_000
+
+/** Without the apostrophe that keeps a cell text, and what is invisible. */
+const plain = (cell = ''): string =>
+  cell
+    .replace(/\p{Cf}/gu, '')
+    .trim()
+    .replace(/^'/, '')
+
+const placesIn = (cells: readonly string[]): number[] => {
+  const names = cells.map((cell) => plain(cell).replace(/^"|"$/g, '').toLowerCase())
+  return needed.map((name) => names.indexOf(name))
+}
+
+const unreadable = (message: string): AppError => new AppError('INVALID_ARGUMENT', { message })
+
+/**
+ * All payouts of the file, or INVALID_ARGUMENT. No line is skipped or guessed at: a payout that is
+ * missing would be paid again.
+ */
+export async function readBankFile(bytes: Uint8Array, currency: Currency): Promise<SentPayout[]> {
+  const file = { name: '', size: bytes.length, stream: () => Readable.from([bytes]) }
+  const countKnown = (cells: readonly string[]) => placesIn(cells).filter((at) => at >= 0).length
+  const lines = await withSheets(file, { countKnown, report: new Report() }, linesOf).catch(
+    (error) => Promise.reject(error instanceof UnreadableFile ? unreadable(error.message) : error),
+  )
+  const mark = decimalMarkOf(lines.map(({ amount }) => amount))
+  const payouts = new Map<string, SentPayout>()
+  for (const cells of lines) {
+    const payout = payoutIn(cells, { ...currency, mark })
+    const { id, line } = payout
+    const earlier = payouts.get(id)
+    if (earlier) throw unreadable(`Lines ${earlier.line} and ${line} both have payout ${id}.`)
+    payouts.set(id, payout)
+  }
+  if (payouts.size > 0) return [...payouts.values()]
+  throw unreadable(`This file has no payouts under a header with ${needed.join(', ')}.`)
+}
+
+async function linesOf(sheets: readonly Sheet[]): Promise<Line[]> {
+  const lines: Line[] = []
+  for (const sheet of sheets) {
+    let places: number[] | undefined
+    for await (const rows of sheet.rows) {
+      for (const row of rows) {
+        const asHeader = placesIn(row.cells)
+        if (!asHeader.includes(-1)) places = asHeader
+        else if (places !== undefined) lines.push(...lineOf(row, places))
+        else if (row.cells.some(isPayoutId)) {
+          throw unreadable(`Line ${row.line} needs a header above it, with ${needed.join(', ')}.`)
+        }
+      }
+      if (lines.length > LINES_MAX) throw unreadable(`This file has more than ${LINES_MAX} lines.`)
+    }
+  }
+  return lines
+}
+
+const isPayoutId = (cell: string): boolean => parsePayoutId(plain(cell).toUpperCase()) !== undefined
+
+/** None for a sum or a remark that somebody has added. */
+function lineOf({ line, cells, numbers }: SheetRow, places: readonly number[]): Line[] {
+  const [id = '', amount = '', currency = ''] = places.map(
+    (at) => numbers?.get(at) ?? plain(cells[at]),
+  )
+  const isRemark = amount === '' && currency === '' && !/\w{10}-\d/.test(cells.join(' '))
+  const isSum = /^(total|sum):?$/i.test(id) || (id === '' && currency === '')
+  return isRemark || (isSum && !cells.some(isPayoutId)) ? [] : [{ line, id, amount, currency }]
+}
+
+function payoutIn(cells: Line, rules: Parameters<typeof amountOf>[1]): SentPayout {
+  const { line } = cells
+  const refuse = (name: (typeof needed)[number], expected: string): never => {
+    throw unreadable(
+      `Line ${line}: the ${name} must be ${expected}, not "${excerpt(cells[name])}".`,
+    )
+  }
+  const id = cells.id.toUpperCase()
+  const key = parsePayoutId(id) ?? refuse('id', 'that of a payout, such as R7K2M9XQ4T-7')
+  if (cells.currency.toUpperCase() !== rules.currency) refuse('currency', rules.currency)
+  const example =
+    rules.currencyDecimals === 0 ? '1299' : `1299.${'5'.padEnd(rules.currencyDecimals, '0')}`
+  const refuseAmount = (): never => refuse('amount', `written like ${example}`)
+  // A spreadsheet has cut its digits off.
+  if (/\de[+-]?\d/i.test(cells.amount)) refuseAmount()
+  try {
+    // It tells of an amount that it has rounded.
+    const amount = amountOf(cells.amount, rules, refuseAmount)
+    return amount > 0 ? { ...key, id, line, amount } : refuseAmount()
+  } catch (error) {
+    if (error instanceof RefusedRow) return refuseAmount()
+    throw error
+  }
+}

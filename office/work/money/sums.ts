@@ -1,0 +1,81 @@
+/** What all sellers' ledgers add up to, and who a run would not pay. */
+import { type Amounts, earnedIn, owedIn } from '../../../common/ledger/entries.ts'
+import type { PayoutObstacle } from '../../../common/ledger/payouts.ts'
+import { percentOf } from '../../../common/ledger/rates.ts'
+import type { Money } from '../../../common/money.ts'
+import type { BalanceList__Output, LedgerSums__Output } from '../../../db-products/api.ts'
+import { PAGE_LIMIT_MAX } from '../../../roles/api/fields.ts'
+import { amountsIn, DAY_MS } from '../../../seller/server/money/messages.ts'
+import type { LeftOutBody, SumsBody, TotalsBody } from '../../api/money/bodies.ts'
+import { lookUpNames, sellerOf } from '../names.ts'
+import { type OfficeCall, Parts } from '../office.ts'
+
+const LEFT_OUT_MAX = 100
+
+export function moneyAt({ office }: OfficeCall): (amount: number) => Money {
+  return (amount) => ({ amount, currency: office.config.currency })
+}
+
+export function totalsBody(call: OfficeCall, given: Amounts | null): TotalsBody {
+  const [money, totals] = [moneyAt(call), amountsIn(given)]
+  return {
+    pending: money(totals.pending),
+    available: money(totals.available),
+    inTransit: money(totals.inTransit),
+    owed: money(owedIn(totals)),
+    paidOut: money(totals.paidOut),
+    commission: money(totals.commission),
+    adjusted: money(totals.adjusted),
+  }
+}
+
+export function readSums(call: OfficeCall): Promise<LedgerSums__Output> {
+  return call.office.products.getLedgerSums({ context: {} }, call.soon())
+}
+
+export function readBalances(
+  call: OfficeCall,
+  afterSellerId: number,
+  limit = PAGE_LIMIT_MAX,
+): Promise<BalanceList__Output> {
+  return call.office.products.listBalances({ context: {}, afterSellerId, limit }, call.soon())
+}
+
+export async function getSums(call: OfficeCall): Promise<SumsBody> {
+  const parts = new Parts(call)
+  const [sums, leftOut = []] = await Promise.all([
+    readSums(call),
+    parts.read('Who is left out', (part) => findLeftOut(part, 1)),
+  ])
+  const money = moneyAt(call)
+  return {
+    sellers: totalsBody(call, sums.sellers),
+    house: money(earnedIn(amountsIn(sums.house))),
+    payable: money(sums.payable),
+    payableSellers: sums.payableSellers,
+    leftOut,
+    commissionPercent: percentOf(sums.commissionPpm),
+    holdDays: sums.holdMs / DAY_MS,
+    isLocked: sums.isLocked,
+    missing: parts.missing,
+  }
+}
+
+/** The first sellers who have money available, and whom a run with this minimum does not pay. */
+export async function findLeftOut(call: OfficeCall, minimum: number): Promise<LeftOutBody[]> {
+  const found: Omit<LeftOutBody, 'seller'>[] = []
+  for (let after = 0, hasMore = true; hasMore && found.length < LEFT_OUT_MAX; ) {
+    const page = await readBalances(call, after)
+    for (const { sellerId, totals, obstacle } of page.balances) {
+      const available = totals?.available ?? 0
+      after = sellerId
+      if (available <= 0 || (obstacle === '' && available >= minimum)) continue
+      const why = obstacle === '' ? 'below_minimum' : (obstacle as PayoutObstacle)
+      found.push({ sellerId, available: moneyAt(call)(available), why })
+    }
+    hasMore = page.hasMore
+  }
+  const first = found.slice(0, LEFT_OUT_MAX)
+  const nameOf = await lookUpNames(call, first.map(sellerOf))
+  return first.map((one) => ({ ...one, seller: nameOf(sellerOf(one)) }))
+}

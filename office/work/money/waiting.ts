@@ -1,0 +1,40 @@
+/** What the overview says about money. A part that does not answer holds up no other. */
+import { PAGE_LIMIT_MAX } from '../../../roles/api/fields.ts'
+import type { OverviewBody } from '../../api/marketplace-bodies.ts'
+import { type OfficeCall, type Parts, unlessNotUpgraded } from '../office.ts'
+import { countProblems } from './problems.ts'
+import { findRuns, runBody } from './runs.ts'
+import { readSums } from './sums.ts'
+
+type Waiting = OverviewBody['waiting']
+type OfPayouts = Pick<Waiting, 'openPayouts' | 'interruptedRuns' | 'payoutsLocked'>
+
+const NEWEST_RUNS = 10
+
+export async function waitingMoney(
+  call: OfficeCall,
+  parts: Parts,
+): Promise<OfPayouts & Pick<Waiting, 'paymentProblems'>> {
+  const [payouts, paymentProblems] = await Promise.all([
+    parts.read('Payouts', (part) => waitingPayouts(part).catch(unlessNotUpgraded)),
+    countProblems(call.office),
+  ])
+  return { openPayouts: 0, interruptedRuns: 0, payoutsLocked: false, ...payouts, paymentProblems }
+}
+
+async function waitingPayouts(call: OfficeCall): Promise<OfPayouts> {
+  const { products } = call.office
+  const [{ isLocked }, newest, { payouts }] = await Promise.all([
+    readSums(call),
+    products.listRuns({ context: {}, limit: NEWEST_RUNS }, call.soon()),
+    products.listPayouts({ context: {}, state: 'open', limit: PAGE_LIMIT_MAX }, call.soon()),
+  ])
+  const listed = new Set(newest.runs.map(({ id }) => id))
+  const older = new Set(payouts.map(({ runId }) => runId).filter((id) => !listed.has(id)))
+  const runs = [...newest.runs, ...(await findRuns(call, [...older]))]
+  return {
+    openPayouts: runs.reduce((sum, run) => sum + runBody(call, run).counts.open.payouts, 0),
+    interruptedRuns: runs.filter((run) => !run.isComplete && !run.isBeforeRestore).length,
+    payoutsLocked: isLocked,
+  }
+}
