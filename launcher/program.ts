@@ -21,9 +21,11 @@ import { addAfterRestoreCommand, addBackupCommands } from '../operator/backup/co
 import { addConsortiumCommands } from '../operator/consortium/command-line.ts'
 import { addFeedCommand } from '../operator/feed/command-line.ts'
 import { addModerationCommands } from '../operator/moderation/command-line.ts'
+import { addMoneyCommands } from '../operator/money/command-line.ts'
 import { addOfficeCommands, addRecordCommands } from '../operator/office/command-line.ts'
 import { addSettingsCommands } from '../operator/settings/command-line.ts'
 import { addSettleCommand } from '../operator/settle/command-line.ts'
+import { addStripeCommands } from '../operator/stripe/command-line.ts'
 import { addPurchaseCommands } from '../operator/purchases/command-line.ts'
 import { isPackage, packageRoot } from '../platform/assets.ts'
 import { exitCodes } from '../platform/terminal/exit-codes.ts'
@@ -46,6 +48,7 @@ const commands: Readonly<Record<string, readonly ((program: Command) => void)[]>
     addConsortiumCommands,
     addRecordCommands,
   ],
+  'Look after its money:': [addMoneyCommands, addStripeCommands],
   'Look after its data:': [
     addFeedCommand,
     addAuditCommand,

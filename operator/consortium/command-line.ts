@@ -2,6 +2,7 @@
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { addClusterCommand, dataDirOption } from '../../cluster/flags.ts'
 import { monthOf, monthPattern } from '../../common/trades.ts'
+import { atDesk } from '../flags.ts'
 
 const commands = () => import('./commands.ts')
 const joining = () => import('./joining.ts')
@@ -84,6 +85,15 @@ function define(consortium: Command, variable: string): Command {
       '\nExit code: 0 the lists agree, 5 they differ, 7 the partner does not answer.',
     )
     .action(async (name: string, flags) => (await commands()).statement(name, flags))
+  add('payment <partner>', "record that a month's statement was paid, in full or in part")
+    .requiredOption('--month <month>', 'of the statement, such as 2026-12', parseMonth)
+    .addOption(new Option('--paid <amount>', 'we have paid so much').conflicts('received'))
+    .option('--received <amount>', 'the partner has paid so much')
+    .requiredOption('--reference <text>', "the bank's reference")
+    .addHelpText('after', '\nThe same amount in the other direction corrects a mistake.')
+    .action((name: string, flags) =>
+      atDesk(flags, async (desk) => (await import('./payment.ts')).payment(desk, name, flags)),
+    )
   add('evidence <partner> <purchase>', 'show what a partner has signed about a purchase').action(
     async (name: string, purchaseId: string, flags) =>
       (await commands()).evidence(name, purchaseId, flags),

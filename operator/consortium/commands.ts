@@ -9,17 +9,20 @@ import {
   catalogueText,
   type Overview,
   overruledText,
+  type PaidStatement,
   type PartnerView,
+  paidText,
   postageText,
   revokedText,
   type Statement,
 } from '../../consortium/views.ts'
+import { getStatement } from '../../office/work/money/statements.ts'
 import { commandLineCall, type OfficeCall } from '../../office/work/office.ts'
 import { revokePartner } from '../../office/work/partners.ts'
 import { exitCodeOfStatus, exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { oneLine, terminalWidth } from '../../platform/terminal/style.ts'
 import { type Column, formatTable } from '../../platform/terminal/table.ts'
-import { printResult, say } from '../../roles/cli/output.ts'
+import { printResult, say, shownTime } from '../../roles/cli/output.ts'
 import { operatorCluster } from '../../cluster/cluster.ts'
 import { withOffice } from '../../cluster/office/calls.ts'
 
@@ -92,8 +95,8 @@ export function statement(
   name: string,
   flags: Flags & { readonly month: string; readonly list?: boolean },
 ): Promise<void> {
-  return atHome(flags, async (home) => {
-    const found = await operator.readStatement(home, name, flags.month)
+  return atHome(flags, async (_, call) => {
+    const found = await getStatement(call, { name, month: flags.month })
     const list = flags.list ? `${table(found.purchases, purchaseColumns(name))}\n\n` : ''
     print(flags, found, list + statementText(found))
     if (found.theirs === null) return exitCodes.unavailable
@@ -107,7 +110,7 @@ const purchaseColumns = (partner: string): Column<Statement['purchases'][number]
   { title: 'our list', value: (one) => one.ours },
 ]
 
-function statementText(statement: Statement): string {
+function statementText(statement: PaidStatement): string {
   const { partner, month, currency, currencyDecimals, ours, theirs, problem, differences } =
     statement
   const money = (amount: number) => formatMoney({ amount, currency }, currencyDecimals)
@@ -130,6 +133,11 @@ function statementText(statement: Statement): string {
     '',
     postageText(statement, money) ?? [],
     balanceText(statement, money),
+    ...statement.payments.map(({ recordedAt, amount, reference }) => {
+      const what = `${amount < 0 ? 'received' : 'paid'} ${money(Math.abs(amount))}`
+      return `  ${shownTime(recordedAt)}  ${what}: ${oneLine(reference)}`
+    }),
+    paidText(statement, money) ?? [],
   ].flat()
   if (problem !== null) return [...lines, `The lists were not compared: ${problem}`].join('\n')
   if (differences.length === 0)

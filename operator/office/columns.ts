@@ -63,7 +63,10 @@ export const purchaseColumns: readonly ShownColumn<body.ManagedPurchaseBody>[] =
   { title: 'purchase', value: ({ id }) => id },
   timeColumn('when', ({ createdAt }) => createdAt),
   { title: 'buyer', value: ({ buyer }) => whoText(buyer) },
-  { title: 'state', value: ({ state }) => state },
+  {
+    title: 'state',
+    value: ({ state, payBy }) => (payBy ? `unpaid until ${shownTime(payBy)}` : state),
+  },
   moneyColumn('total', ({ total }) => total),
   wordsColumn('left to refund', refundableText),
 ]

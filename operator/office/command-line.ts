@@ -1,4 +1,4 @@
-/** The commands and flags of `./agora office`, `overview`, `find`, `record`, `operators` and `mail`. */
+/** The commands and flags of `./agora office`, its views, `record`, `operators` and `mail`. */
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { addClusterCommand, parseAddress } from '../../cluster/flags.ts'
 import { wholeNumber } from '../../roles/cli/program.ts'
@@ -42,6 +42,10 @@ export function addOfficeCommands(program: Command): void {
     'find accounts, items, purchases and orders by name, e-mail address or id',
   ).action((words: string[], flags) =>
     atDesk(flags, async (desk) => (await views()).find(desk, words.join(' '))),
+  )
+
+  addListCommand(program, 'unpaid', "list the purchases that wait at Stripe's page").action(
+    (flags) => atDesk(flags, async (desk) => (await views()).unpaid(desk, flags)),
   )
 }
 

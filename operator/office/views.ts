@@ -1,10 +1,11 @@
-/** `./agora overview`, `find` and `record`. */
+/** `./agora overview`, `find`, `unpaid` and `record`. */
 import type { OverviewBody } from '../../office/api/marketplace-bodies.ts'
 import * as asked from '../../office/api/requests.ts'
 import { accountNamed } from '../../office/work/accounts.ts'
 import { find as findAnything } from '../../office/work/find.ts'
 import { checked } from '../../office/work/office.ts'
 import { overview as readOverview } from '../../office/work/overview.ts'
+import { listPurchases } from '../../office/work/purchases.ts'
 import { listActions } from '../../office/work/record.ts'
 import { formatTable } from '../../platform/terminal/table.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
@@ -31,6 +32,9 @@ export async function overview(
   const found = await readOverview(desk.call(), query)
   const sales = tableOf(desk, [...found.days, { date: 'total', ...found.total }], dayColumns)
   printResult(desk, found, `${waitingText(found)}\n\nSales (${found.timeZone}):\n${sales}`)
+  if (found.waiting.paymentProblems === null) {
+    say('Stripe has not answered in time. To wait for it: ./agora payment-problems')
+  }
   sayMissing(found)
 }
 
@@ -41,6 +45,11 @@ function waitingText({ waiting }: OverviewBody): string {
     ['new sellers', waiting.unapprovedSellers, 'accounts waiting'],
     ['mails that are stuck', waiting.mailsStuck, 'mail due'],
     ['mails that were given up', waiting.mailsGivenUp, 'mail outbox'],
+    ['payouts are locked', Number(waiting.payoutsLocked), 'payouts lock'],
+    ['interrupted runs', waiting.interruptedRuns, 'payouts runs'],
+    ['open payouts', waiting.openPayouts, 'payouts list --state open'],
+    ['problems at Stripe', waiting.paymentProblems ?? 0, 'payment-problems'],
+    ['purchases that are not paid yet', waiting.unpaid, 'unpaid'],
     ['paused partners', waiting.pausedPartners.length, 'consortium'],
   ]
   const some = all.filter(([, count]) => count > 0)
@@ -63,6 +72,13 @@ export async function find(desk: Desk, text: string): Promise<void> {
   if (sections.length > 0 || desk.json) printResult(desk, found, sections.join('\n\n'))
   else say('Nothing was found. A hidden item is found only by its id.')
   sayMissing(found)
+}
+
+export async function unpaid(desk: Desk, flags: ListFlags): Promise<void> {
+  const list = await readList(flags, (page) =>
+    listPurchases(desk.call(), { ...page, which: 'unpaid' }),
+  )
+  printList(desk, list, columns.purchaseColumns, 'No purchase waits for its payment.')
 }
 
 export async function record(

@@ -88,7 +88,8 @@ export async function show(desk: Desk, purchaseId: string): Promise<void> {
         .join(' '),
     ),
     total: formatMoney(purchase.total, desk.currencyDecimals),
-    card: `…${purchase.cardLast4}`,
+    ...(state === 'unpaid' && { 'to be paid by': timeText(purchase.claimExpiresAtMs) }),
+    card: purchase.cardLast4 ? `…${purchase.cardLast4}` : 'none',
     facts: Object.entries(facts).flatMap(([subject, about]) =>
       Object.entries(about).map(([name, value]) => `${subject}.${name} = ${JSON.stringify(value)}`),
     ),

@@ -15,6 +15,7 @@ import { readStatus } from '../../cluster/status/status.ts'
 import { findCurrency, findServers } from '../../cluster/servers.ts'
 import { addConsortiumCommands } from '../../operator/consortium/command-line.ts'
 import { addModerationCommands } from '../../operator/moderation/command-line.ts'
+import { addMoneyCommands } from '../../operator/money/command-line.ts'
 import { addOfficeCommands, addRecordCommands } from '../../operator/office/command-line.ts'
 import { addSettingsCommands } from '../../operator/settings/command-line.ts'
 import { addSettleCommand } from '../../operator/settle/command-line.ts'
@@ -35,6 +36,15 @@ type Name =
   | PromptName
   | ('screening' | 'orders' | 'refund' | 'tier' | 'consortium' | 'audit' | 'settle')
   | ('items' | 'accounts' | 'operators' | 'settings' | 'overview' | 'find' | 'record' | 'mail')
+  | (
+      | 'balances'
+      | 'commission'
+      | 'payouts'
+      | 'payment-problems'
+      | 'legal-details'
+      | 'receipt'
+      | 'unpaid'
+    )
 
 const isPrompt = (name: Name): name is PromptName => name in prompts
 
@@ -94,6 +104,7 @@ async function asOperator(dataDir: string, words: readonly string[]): Promise<nu
   addModerationCommands(program)
   addSettingsCommands(program)
   addRecordCommands(program)
+  addMoneyCommands(program)
   try {
     await program.parseAsync([...words, '--data-dir', dataDir], { from: 'user' })
   } catch (error) {

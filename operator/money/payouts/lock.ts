@@ -1,0 +1,64 @@
+/** The commands of `./agora payouts` for the time after a restore. */
+import { AppError } from '../../../common/errors.ts'
+import type { LockBody, PayoutsEnteredBody } from '../../../office/api/money/bodies.ts'
+import { BANK_FILE_MAX_BYTES } from '../../../office/api/money/words.ts'
+import * as work from '../../../office/work/money/lock.ts'
+import { readBytes } from '../../../platform/text-file.ts'
+import { figure, printResult, type ShownColumn } from '../../../roles/cli/output.ts'
+import { wordsColumn } from '../../office/columns.ts'
+import { section } from '../../office/print.ts'
+import type { Desk } from '../../purchases/desk.ts'
+import { amountIn, counted } from '../terms.ts'
+import { printMarked } from './marks.ts'
+import { countText, runColumns } from './runs.ts'
+
+const steps = `Compare the bank's statement with: ./agora payouts list
+  For each file that it has paid:  ./agora payouts enter-file FILE --reference TEXT
+  Or for each payout:              ./agora payouts enter PAYOUT AMOUNT --reference TEXT
+  When none is missing:            ./agora payouts unlock --yes`
+
+function printLock(desk: Desk, lock: LockBody): void {
+  const { reason, runsInDoubt, advice } = lock
+  const sections = [
+    ...(reason === null ? ['Payouts are not locked.'] : [reason, steps]),
+    ...section(desk, 'Runs in doubt', runsInDoubt, runColumns),
+    ...(advice === null ? [] : [`${advice}\nTo see them: ./agora payouts list RUN --state open`]),
+  ]
+  printResult(desk, lock, sections.join('\n\n'))
+}
+
+export async function show(desk: Desk): Promise<void> {
+  printLock(desk, await work.getLock(desk.call()))
+}
+
+export async function unlock(desk: Desk): Promise<void> {
+  printLock(desk, await work.unlockPayouts(desk.call()))
+}
+
+type Lost = { readonly id: string; readonly amount: string; readonly reference: string }
+
+export async function enter(desk: Desk, { id, amount, reference }: Lost): Promise<void> {
+  const request = { id, amount: amountIn(amount, 'The amount', desk), reference }
+  printMarked(desk, await work.enterPayout(desk.call(), request))
+}
+
+/** As bytes, because spreadsheets also save as Windows-1252, and as workbooks. */
+export const loadBankFile = (path: string): Buffer => readBytes(path, BANK_FILE_MAX_BYTES)
+
+const problemColumns: readonly ShownColumn<PayoutsEnteredBody['problems'][number]>[] = [
+  figure('line', ({ line }) => line),
+  { title: 'payout', value: ({ payoutId }) => payoutId },
+  wordsColumn('why', ({ problem }) => problem),
+]
+
+export async function enterFile(desk: Desk, path: string, reference: string): Promise<void> {
+  const base64 = loadBankFile(path).toString('base64')
+  const done = await work.enterBankFile(desk.call(), { base64, reference })
+  const { entered, known, problems } = done
+  const sentences = `Entered ${countText(desk, entered)}. Known already: ${known}.`
+  const sections = section(desk, 'Not entered', problems, problemColumns)
+  printResult(desk, done, [sentences, ...sections].join('\n\n'))
+  if (problems.length === 0) return
+  const message = `Look at the ${counted(problems.length, 'line')} left over before you unlock.`
+  throw new AppError('PAYOUT_REFUSED', { message })
+}
