@@ -67,7 +67,11 @@ export const thisBuild: Setup = {
 }
 
 export function runningTarget(dataDir: string): Target {
-  return targetOf(existingCluster(dataDir))
+  const cluster = existingCluster(dataDir)
+  if (cluster.config.paymentProvider !== 'mock') {
+    throw new Error('This marketplace takes real payments, and a benchmark pays with test cards.')
+  }
+  return targetOf(cluster)
 }
 
 /** A cluster in a temporary folder. It is removed at the end of its scope. */
@@ -90,7 +94,12 @@ export class NewCluster {
     const formerNames = Object.keys(setup.settings).flatMap((name) => otherName(name) ?? [])
     const unset = Object.fromEntries(formerNames.map((name) => [name, '']))
     // These belong to a real marketplace.
-    const unused = { OFFICE_SERVERS: '', SMTP_URL: '' }
+    const unused = {
+      OFFICE_SERVERS: '',
+      SMTP_URL: '',
+      PAYMENT_PROVIDER: 'mock',
+      STRIPE_SECRET_KEY: '',
+    }
     const given = { ...inherited, PATH, ...generousLimits, ...unused, ...unset, ...setup.settings }
     this.#setup = setup
     this.#signal = signal
