@@ -14,6 +14,7 @@ import { type MixName, mixes } from './marketplace/mixes.ts'
 import { besideHelp, besideOption } from './marketplace/setups.ts'
 import { measureInTurns } from './marketplace/turns.ts'
 import { consortiumBench } from './consortium/command.ts'
+import { ledgerBench } from './ledger/command.ts'
 import { officeBench } from './office/command.ts'
 import { ordersBench } from './orders/command.ts'
 import { raftBench } from './raft.ts'
@@ -66,6 +67,7 @@ export async function runBench(words: readonly string[]): Promise<number> {
     .addCommand(feedBench())
     .addCommand(spikeBench())
     .addCommand(ordersBench())
+    .addCommand(ledgerBench())
     .addCommand(officeBench())
     .addCommand(storesBench())
     .addCommand(consortiumBench())
