@@ -87,6 +87,7 @@ class Validators {
 
   constructor({ components }: ApiDocument) {
     this.#ajv.addFormat('date-time', (text) => !Number.isNaN(Date.parse(text)))
+    this.#ajv.addFormat('date', /^\d{4}-\d\d-\d\d$/)
     this.#ajv.addFormat('password', true)
     this.#ajv.addSchema({ $id: 'api', components: closed(components) })
   }
@@ -105,7 +106,7 @@ class Validators {
     }
     let body: unknown
     try {
-      body = JSON.parse(answer.text)
+      body = type === 'text/csv' ? answer.text : JSON.parse(answer.text)
     } catch {
       return [`the body is not JSON: ${answer.text}`]
     }

@@ -62,6 +62,8 @@ async function possibleCodes(
   outcomes.add(await stage.codeWhen(role, { ...call, token: undefined }, {}))
   outcomes.add(await stage.codeWhen(role, call, { nothingFound: true }))
   outcomes.add(await stage.codeWhen(role, call, { isSuspended: true }))
+  outcomes.add(await stage.codeWhen(role, call, { hasBalance: true }))
+  outcomes.add(await stage.codeWhen(role, call, { isOrderAtPartner: role === 'buyer' }))
   for (const fails of purchaseFailures) outcomes.add(await stage.codeWhen(role, call, { fails }))
   return new Set([...outcomes].filter((code) => code !== undefined))
 }

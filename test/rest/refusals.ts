@@ -59,9 +59,13 @@ export const purchaseFailures: readonly ErrorCode[] = [
 /** Codes that no REST operation returns, and why. */
 export const neverToClients: Readonly<Partial<Record<ErrorCode, string>>> = {
   STALE_CLAIM: 'only between the servers that process a purchase',
-  ILLEGAL_TRANSITION: 'only between the servers that process a purchase',
+  PURCHASE_CANCELLED: 'only with a hosted page, which these servers do not have',
+  PURCHASE_EXPIRED: 'only with a hosted page, which these servers do not have',
   REQUEST_TOO_OLD: 'the client of a group retries, or reports UNAVAILABLE',
   MEMBERSHIP_REFUSED: 'only for operators, over gRPC',
+  PAYOUT_NOT_FOUND: 'only for operators',
+  PAYOUT_REFUSED: 'only for operators',
+  PAYOUTS_LOCKED: 'only for operators',
   CLIENT_NOT_FOUND: 'only for the portals, over gRPC',
   FORBIDDEN: 'only from the payment service',
   PAYMENT_UNAVAILABLE: 'the purchase continues in the background: 202',

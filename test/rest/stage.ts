@@ -3,9 +3,12 @@ import axios from 'axios'
 import { buyerConfig } from '../../buyer/config.ts'
 import { createBuy } from '../../buyer/purchase/buy.ts'
 import type { Checkout } from '../../buyer/purchase/checkout.ts'
+import type { Cancel } from '../../buyer/purchase/hosted/cancel.ts'
 import type { Purchase } from '../../buyer/purchase/ports.ts'
+import { purchaseRecords } from '../../buyer/purchase/services.ts'
 import { addBuyerOperations } from '../../buyer/server/operations.ts'
-import type { AppError, ErrorCode } from '../../common/errors.ts'
+import { AppError, type ErrorCode } from '../../common/errors.ts'
+import { allOf } from '../../common/ledger/entries.ts'
 import { shopConfig } from '../../roles/config.ts'
 import type { Customers, Products } from '../../roles/server/groups.ts'
 import { account, fakeGroups, item, type RecordedCall } from '../../roles/testing/fake-groups.ts'
@@ -26,6 +29,10 @@ export type Failure = {
   readonly isUnreachable?: boolean
   /** The operator has suspended the account. */
   readonly isSuspended?: boolean
+  /** The marketplace owes the seller money. */
+  readonly hasBalance?: boolean
+  /** Receipts are at a partner that cannot be reached. */
+  readonly isOrderAtPartner?: boolean
   /** Why purchases fail. */
   readonly fails?: ErrorCode
 }
@@ -78,7 +85,8 @@ async function openRole(role: Role) {
     if (failure.rpc === rpc && failure.refuses !== undefined) throw failure.refuses
     // Calls about stores answer with JSON, or with a list of it.
     const json = rpc.startsWith('list') ? [] : '{"id":7}'
-    return { ...replyTo(role, failure), json }
+    const totals = allOf({ available: failure.hasBalance ? 100 : 0 })
+    return { ...replyTo(role, failure), json, totals: rpc === 'getPastTotals' ? [totals] : totals }
   }
   const parts = new Proxy({}, { get: (_, rpc) => () => answer(String(rpc)) })
   const groups = fakeGroups(parts as Partial<Customers>, parts as Partial<Products>)
@@ -103,7 +111,17 @@ async function openRole(role: Role) {
     } else {
       const options = roleOptions('BUYER', groups, testConfig(buyerConfig, variables))
       const buy = createBuy({ ...groups, ...options, checkout, serverName: 'buyer-0' })
-      addBuyerOperations(api, { ...options, passwords, buy, awaitOutcome: async () => {} })
+      const receiptAt = () => Promise.reject(new AppError('PARTNER_UNAVAILABLE'))
+      const cancel: Cancel = (wanted, deadline) =>
+        purchaseRecords(groups.customers).cancel({ ...wanted, claimedBy: 'buyer-0' }, deadline)
+      addBuyerOperations(api, {
+        ...options,
+        passwords,
+        buy,
+        cancel,
+        receiptAt,
+        awaitOutcome: async () => {},
+      })
     }
   })
   return {
@@ -139,7 +157,7 @@ function settled(purchase: Purchase, fails: ErrorCode | undefined): Purchase {
 /** One reply with the fields of all rpcs. */
 function replyTo(
   role: Role,
-  { nothingFound = false, isUnreachable = false, isSuspended }: Failure,
+  { nothingFound = false, isUnreachable = false, isSuspended, isOrderAtPartner }: Failure,
 ) {
   const standing = isSuspended ? 'suspended' : 'active'
   const holder = account({ role: role === 'seller' ? 'SELLER' : 'BUYER', standing })
@@ -190,6 +208,9 @@ function replyTo(
     openPurchaseId: '',
     zones: [],
     pickup: nothingFound ? [] : [{ storeId: 3, name: 'Main Street', where: '' }],
+    ...{ bank: null, legal: null, entries: [], payouts: [] },
+    ...(isOrderAtPartner && { atPartner: { partner: 'nord' } }),
+    issued: { issuer: null, receipt: { issuedAtMs: 0, lines: [] }, creditNotes: [] },
     orders: [],
     order: {
       purchaseId: 'p1',

@@ -13,8 +13,10 @@ import { createSellerClient, type SellerClient } from '../../../seller/api.ts'
 import { withDatabase } from '../../../torture/cluster/databases.ts'
 import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { expectNoDifferences } from '../audit.ts'
+import { command } from '../commands.ts'
 import { dumpThroughSql } from '../dump.ts'
 import { readOutbox } from '../mail/mailbox.ts'
+import { iban, idOf, operatorOf } from '../money/books.ts'
 import { newBuyer, uniqueName } from '../people.ts'
 import { ask, codeOf, putUp } from '../rules/asking.ts'
 import { giveAddress } from './addresses.ts'
@@ -38,6 +40,9 @@ const ofSeller = {
   email: 'Barty.O@example.com',
   store: 'Oddsocks Emporium',
   pickupPlace: '3 Gooseberry Snicket',
+  holder: 'B. Oddsocks and Nephew',
+  iban,
+  legalName: 'Oddsocks Hosiery Ltd',
 } as const
 
 const waiting = { interval: 250 }
@@ -77,6 +82,17 @@ export function dataRules(cluster: () => TestCluster): void {
     return { storeId, inStore }
   }
 
+  /** After the sales, because their receipts would keep the legal details. */
+  async function getPaid(): Promise<void> {
+    const { holder, iban: number, legalName: name } = ofSeller
+    await seller.setBankAccount({ holder, number, password })
+    await seller.setLegalDetails({ name, addressLines: ['Leeds'], taxPercent: 20 })
+    const operator = operatorOf(cluster())
+    await operator.adjust(await idOf(seller), 100)
+    await operator.run()
+    await operator.mark(seller, 'paid', 'SEPA 4711')
+  }
+
   // The clients send an idempotency key with each write, so all results are stored.
   beforeAll(async () => {
     const { storeId, inStore } = await openShop()
@@ -108,6 +124,7 @@ export function dataRules(cluster: () => TestCluster): void {
     await buyer.addToCart(itemId, 2)
     await buyer.saveCart()
     toCollect = (await order(await newBuyer(report()), inStore, { pickup: [storeId] })).placed
+    await getPaid()
   })
 
   const replicasOf = (group: 'customers' | 'products'): string[] =>
@@ -177,13 +194,18 @@ export function dataRules(cluster: () => TestCluster): void {
       stores: [{ name: ofSeller.store }],
       stock: [{ itemId: toCollect.lines[0]?.itemId }],
       receipts: [],
+      bankAccount: await seller.bankAccount(),
+      legalDetails: await seller.legalDetails(),
+      balance: await seller.balance(),
+      ledger: (await seller.listLedger()).items,
+      payouts: [{ state: 'paid', bankAccount: { number: iban } }],
     })
     const { recipient, street, contact } = ofBuyer
     const texts = [...Object.values(ofSeller), recipient, street, contact]
     expect(foundIn(JSON.stringify(data), texts)).toEqual(Object.values(ofSeller))
   })
 
-  it('a deletion needs the password, stops all trade, and waits for open orders [A14]', async () => {
+  it('a deletion needs the password, stops all trade, and waits for open orders [A14, M14]', async () => {
     expect(await codeOf(buyer.deleteAccount({ password: 'a guess' }))).toBe('WRONG_PASSWORD')
     expect(await buyer.me()).not.toHaveProperty('isBeingDeleted')
     expect(await buyer.deleteAccount({ password })).toEqual({
@@ -192,20 +214,17 @@ export function dataRules(cluster: () => TestCluster): void {
     })
     expect(await codeOf(buyer.buy(await buyer.cart(), goodCard))).toBe('ACCOUNT_RESTRICTED')
 
-    const other = await newBuyer(report())
-    await other.getItem(itemId)
-    expect((await seller.deleteAccount({ password })).openOrderIds).toEqual([open.id, toCollect.id])
-    expect(await codeOf(other.getItem(itemId))).toBe('ITEM_NOT_FOUND')
+    // A seller's open orders are pending money.
+    expect(await codeOf(seller.deleteAccount({ password }))).toBe('BALANCE_OPEN')
 
-    // An account that has asked later is erased, so these two were passed over.
+    // An account that has asked later is erased, so the buyer was passed over.
+    const other = await newBuyer(report())
     const { id } = await other.me()
     const deleted = await other.deleteAccount({ password }, { idempotencyKey: 'goodbye' })
     await awaitDeletion('buyer', id)
     expect(await other.deleteAccount({ password }, { idempotencyKey: 'goodbye' })).toEqual(deleted)
     expect(await codeOf(other.deleteAccount({ password }))).toBe('UNAUTHENTICATED')
-    for (const client of [buyer, seller]) {
-      expect(await client.me()).toMatchObject({ isBeingDeleted: true })
-    }
+    expect(await buyer.me()).toMatchObject({ isBeingDeleted: true })
   })
 
   it('then no row and no new backup has their words, but the amounts stay [A15]', async () => {
@@ -221,6 +240,12 @@ export function dataRules(cluster: () => TestCluster): void {
     expect(await seller.getOrder(open.id)).toMatchObject({ address: null, refunded: open.total })
 
     await seller.cancelOrder(toCollect.id)
+    expect((await command(cluster(), 'refund', purchase.id)).status).toBe(0)
+    await expect.poll(async () => (await seller.balance()).pending, waiting).toEqual(usd(0))
+    const visitor = await newBuyer(report())
+    await visitor.getItem(itemId)
+    await seller.deleteAccount({ password })
+    expect(await codeOf(visitor.getItem(itemId))).toBe('ITEM_NOT_FOUND')
     await awaitDeletion('seller', sellerId)
     await expect.poll(() => foundInRows(Object.values(ofSeller)), waiting).toEqual([])
 

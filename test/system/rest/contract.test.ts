@@ -9,6 +9,7 @@ import { emailContract } from './contract/email.ts'
 import { everyOperationContract } from './contract/every.ts'
 import { itemContract } from './contract/items.ts'
 import { idleSeconds, limits, type Market, openMarket } from './contract/market.ts'
+import { moneyContract } from './contract/money.ts'
 import { officeContract } from './contract/office.ts'
 import { orderContract } from './contract/orders.ts'
 import { needNoGroup, outageContract } from './contract/outages.ts'
@@ -50,6 +51,7 @@ describe('the contract of', () => {
   describe('a purchase', () => purchaseContract(here))
   describe('stores', () => storeContract(here))
   describe('orders', () => orderContract(here))
+  describe('money', () => moneyContract(here))
   describe('what the operator decides', () => officeContract(here))
   describe('outages', () => outageContract(here))
 })
@@ -66,6 +68,10 @@ const notHere = [
   // Only with partners: see the rules of the consortium (U2).
   'addToCart 409 PARTNER_UNAVAILABLE',
   'buyCart 409 PARTNER_UNAVAILABLE',
+  'showReceipt 409 PARTNER_UNAVAILABLE',
+  // Only for an order from before the ledger. Both roles have it.
+  'showReceipt 404 RECEIPT_NOT_FOUND',
+  'showReceipt 404 RECEIPT_NOT_FOUND',
   // Only for a seller with thousands of items: see the limits (I11).
   'createItem 409 QUANTITY_LIMIT',
   'createItems 409 QUANTITY_LIMIT',

@@ -49,6 +49,7 @@ const counted = [
   'setEmail',
   'removeEmail',
   'deleteAccount',
+  'setBankAccount',
   'askForPasswordReset',
 ]
 let addressesUsed = 0
@@ -139,10 +140,15 @@ export async function openMarket(cluster: TestCluster) {
     setDelivery: () => ({ body: { address: inUs } }),
     eraseAddress: () => ({ params: { id: 'aAAAAAAAAAAAAAAAAAAAAAA' } }),
     showOrder: () => ({ params: noOrder }),
+    showReceipt: () => ({ params: noOrder }),
+    downloadStatement: () => ({ params: { month: '2020-01' } }),
+    setBankAccount: () => ({ body: { holder: 'Ann', number: '12345678', password: 'wrong one' } }),
+    setLegalDetails: () => ({ body: { name: 'Ann Ltd', addressLines: ['Leeds'], taxPercent: 20 } }),
     shipOrder: () => ({ params: noOrder }),
     cancelOrder: () => ({ params: noOrder }),
     requestReturn: () => ({ params: noOrder, body: { reason: 'It is too small.' } }),
     decideReturn: () => ({ params: { ...noOrder, number: '1' }, body: { state: 'declined' } }),
+    cancelPurchase: () => ({ params: { id: 'pAAAAAAAAAAAAAAAAAAAAAA' } }),
     showPurchase: () => ({ params: { id: 'pAAAAAAAAAAAAAAAAAAAAAA' } }),
   }
   const ofItem = [seller, buyer]

@@ -96,10 +96,10 @@ export function orderContract(market: () => Market): void {
     const { sell, buy, goodOptions } = market()
     const elsewhere = { zones: [], pickup: [{ storeId: 999_999 }] }
     const refusals = [
-      ...['showOrder', 'cancelOrder', 'shipOrder', 'decideReturn'].map(
+      ...['showOrder', 'showReceipt', 'cancelOrder', 'shipOrder', 'decideReturn'].map(
         (id) => [sell, id, goodOptions(id), 'ORDER'] as const,
       ),
-      ...['showOrder', 'cancelOrder', 'requestReturn'].map(
+      ...['showOrder', 'showReceipt', 'cancelOrder', 'requestReturn'].map(
         (id) => [buy, id, goodOptions(id), 'ORDER'] as const,
       ),
       [sell, 'setShipping', { body: elsewhere }, 'STORE'],

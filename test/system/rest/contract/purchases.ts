@@ -36,6 +36,20 @@ export function purchaseContract(market: () => Market): void {
     expect(headers.location).toBe(`/v1/purchases/${body.id}`)
     expect((await mine('showPurchase', { params: { id: body.id } })).body).toEqual(body)
     expect((await mine('listPurchases')).body.items).toHaveLength(2)
+    const cancel = async (id: string, options: CallOptions = {}) =>
+      outcomeOf(await mine('cancelPurchase', { params: { id }, ...options }))
+    const failedId: string = declined.body.purchaseId
+    expect([
+      await cancel(body.id),
+      outcomeOf(await good('cancelPurchase')),
+      await cancel(failedId, { key }),
+      await cancel(failedId, { key, headers: { 'If-Match': '"1"' } }),
+    ]).toEqual([
+      '409 ILLEGAL_TRANSITION',
+      '404 PURCHASE_NOT_FOUND',
+      '200',
+      '422 IDEMPOTENCY_MISMATCH',
+    ])
     expect((await mine('showMe')).body).toMatchObject({ itemsPurchased: 2 })
     expect(await statusOf(good('giveFeedback'))).toBe(201)
     expect(outcomeOf(await good('giveFeedback'))).toBe('409 ALREADY_VOTED')
