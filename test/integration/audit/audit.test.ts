@@ -111,6 +111,17 @@ describe('in the data of version 10', () => {
     expect(addsUpAtRest(terms)).toBe(true)
   })
 
+  it('a unit that a partner has cancelled is owed to its buyer, and no more to the partner [E6]', async () => {
+    const due = '[{"id": "trade-1", "lines": [{"itemId": "6-12", "quantity": 1}]}]'
+    const { differences, terms } = await auditWith(
+      'products',
+      `UPDATE trades SET lines = jsonb_set(lines, '{0,cancelled}', '1'), amount = 0, refunds = '${due}'
+       WHERE side = 'buying'`,
+    )
+    expect([...differences.keys()]).toEqual([])
+    expect([terms.owedToBuyers, addsUpAtRest(terms)]).toEqual([1_190, true])
+  })
+
   it('no record has a part of an address, or the words of a person [E5]', async () => {
     const words = `UPDATE seller_orders SET returns = '[{"reason": "Ada"}]',
       shipments = '[{"lines": [], "trackingNumber": "Ada"}]', cancellation = '{"reason": "Ada"}'`

@@ -2,7 +2,7 @@
 import { addAmounts, type SomeAmounts } from '../../../common/ledger/entries.ts'
 import { named, plusOne } from './plants.ts'
 
-const { fromStore } = named
+const { fromStore, mixed } = named
 const sale = { goods: 10_400, commission: 1_040, pending: 9_360 }
 
 const entries: readonly (readonly [kind: string, reference: string, change: SomeAmounts])[] = [
@@ -77,5 +77,11 @@ export const ledgerPlants: readonly (readonly [sql: string, ...differences: stri
     'ledger-orders 1 goods',
     'ledger-orders 1 commission',
     'ledger-orders 1 pending',
+  ],
+  // Postage for a partner that no buyer has paid. Each record fits its neighbours.
+  [
+    `UPDATE trades SET amount = amount + 5, parcels = '[{"sellerId": 1, "postage": 5}]'
+     WHERE side = 'buying'`,
+    `money-sum ${mixed}`,
   ],
 ]

@@ -1,6 +1,7 @@
 /** Processes that share one PostgreSQL, which here does not replicate itself. */
 import type { Client } from 'pg'
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
+import { lockCounter, seriesCounter } from '../../../db-products/ledger/restored.ts'
 import { afterRestore } from '../../../operator/backup/after-restore.ts'
 import type { Postgres } from '../../../platform/postgres/postgres.ts'
 import { connectTo, Places, urlOf } from '../postgres/postgres-fixture.ts'
@@ -85,7 +86,7 @@ it.each<GroupName>(['customers', 'products'])(
   },
 )
 
-it('leave a gap in the ids, once, after their database was restored', async () => {
+it('leave a gap in the ids, once, and lock payouts after their database was restored [M13, M18]', async () => {
   const databaseUrl = urlOf(server, 'copy')
   const engine = { customers: 'replicas', products: 'postgres' } as const
   const config = { engines: engine, databaseUrl, productGroups: [[]] }
@@ -106,8 +107,13 @@ it('leave a gap in the ids, once, after their database was restored', async () =
   await group.write(1)
   const client = await connectTo(server, 'copy_products')
   const { rows } = await client.query('SELECT serial FROM state.items ORDER BY serial')
+  const { rows: marks } = await client.query(
+    'SELECT name FROM state.counters WHERE name = ANY($1) AND value > 0',
+    [[lockCounter, seriesCounter]],
+  )
   await client.end()
   expect(rows).toEqual([{ serial: 1 }, { serial: gap + 2 }])
+  expect(marks).toHaveLength(2)
 })
 
 it('do not begin empty when their database is dropped', async () => {

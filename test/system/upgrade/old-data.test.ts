@@ -22,6 +22,7 @@ import { startCluster, type TestCluster } from '../../../torture/cluster/tempora
 import { goodCard, usd } from '../../../demo/people.ts'
 import { readLedger } from '../../../torture/checks/ledger.ts'
 import { png } from '../../e2e/people.ts'
+import { arePayoutsLocked } from '../faults/restored-payouts.ts'
 
 const flags = ['--customers', '1', '--products', '1', '--sellers', '1', '--buyers', '1']
 
@@ -120,6 +121,10 @@ describe.each(['data', 'backup'] as const)(`the %s of version ${version}`, (way)
       const expected = { body: isHeldUp ? asRestored(body as PageBody<StoreOrderBody>) : body }
       expect(answer, `${request.method} ${request.path}`).toMatchObject({ ...expected, isReplayed })
     }
+  })
+
+  it('has payouts locked only if it was restored [M13]', async () => {
+    expect(await arePayoutsLocked(cluster)).toBe(way === 'backup')
   })
 
   it('has sales, but no orders to ship [J1]', async () => {
