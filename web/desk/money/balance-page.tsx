@@ -77,7 +77,7 @@ function NoLegalDetails() {
   )
   return (
     <Notice tone="plain" action={action}>
-      Your buyers’ receipts have no address and no tax until you have entered them.
+      Your buyers’ receipts have no address and no tax yet.
     </Notice>
   )
 }

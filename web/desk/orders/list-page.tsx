@@ -35,10 +35,7 @@ export function OrdersPage() {
   return (
     <>
       <Heading title="Your orders">
-        <div class="row">
-          {balance && <BalanceLink balance={balance} />}
-          <LiveBadge />
-        </div>
+        <LiveBadge />
       </Heading>
       <div class="row spread">
         <Choice
@@ -47,11 +44,14 @@ export function OrdersPage() {
           options={tabs}
           onChange={(state) => route(state === 'open' ? '/' : `/?state=${state}`)}
         />
-        {tab === 'open' && canPrint && (
-          <a class="button" href="/slips">
-            <Printer size={18} /> All packing slips
-          </a>
-        )}
+        <div class="row">
+          {balance && <BalanceLink balance={balance} />}
+          {tab === 'open' && canPrint && (
+            <a class="button" href="/slips">
+              <Printer size={18} /> All packing slips
+            </a>
+          )}
+        </div>
       </div>
       <Warnings />
       {balance && balance.available.amount > 0 && balance.payoutObstacle !== 'suspended' && (

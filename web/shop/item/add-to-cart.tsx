@@ -25,6 +25,18 @@ function refusalText(error: unknown): string {
   return hasCode(error, 'ITEM_NOT_FOUND') ? 'This is no longer for sale.' : problemText(error)
 }
 
+function Refusal({ error }: { readonly error: unknown }) {
+  // A purchase that is not paid keeps the cart locked until the buyer does something.
+  if (hasCode(error, 'PURCHASE_IN_PROGRESS') && cart.value?.paymentProvider === 'stripe') {
+    return (
+      <Notice tone="warning">
+        You are buying your cart already. <a href="/cart">Pay for it, or cancel</a>, and then add this.
+      </Notice>
+    )
+  }
+  return <Notice tone="bad">{refusalText(error)}</Notice>
+}
+
 export function AddToCart({ item, values, isLoading, reload }: Props) {
   const [units, setUnits] = useState(1)
   const { isBusy, error, run } = useAction((error) => hasCode(error, 'OUT_OF_STOCK') && reload())
@@ -67,7 +79,7 @@ export function AddToCart({ item, values, isLoading, reload }: Props) {
           </Button>
         </div>
       )}
-      {error !== undefined && <Notice tone="bad">{refusalText(error)}</Notice>}
+      {error !== undefined && <Refusal error={error} />}
       {inCart > 0 && (
         <Notice tone="good" action={toCart}>
           You have {inCart} in your cart{values && `: ${isolated(values)}`}.
