@@ -45,6 +45,13 @@ export const customersAnswers: Answers = {
       .filter((row) => row.claim_expires_at_ms <= Number(now))
       .sort((a, b) => a.stepped_at_ms - b.stepped_at_ms || a.serial - b.serial)
       .slice(0, Number(limit)),
+  unpaid: (tables, [now]) =>
+    tables
+      .all(purchases)
+      .filter(({ state, claimed_by }) => state === 'unpaid' && claimed_by === '')
+      .map(({ id, checkout, stepped_at_ms }) => {
+        return { purchaseId: id, checkoutId: checkout?.id, waitedMs: Number(now) - stepped_at_ms }
+      }),
   [sessionsOfAccountSql]: (tables, [role, id]) =>
     tables.all(sessions).filter((one) => one.role === role && one.account_id === id),
   [openPurchasesSql]: (tables, [id]) =>

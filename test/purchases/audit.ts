@@ -78,6 +78,7 @@ export function allBooksOf({ customers, groups, payments, currency }: Market): P
     purchase: recorded.purchases.find((row) => row.id === id) ?? null,
     refunds: recorded.refunds.filter((row) => row.purchase_id === id),
     payment: paymentOf(id, payments, currency),
+    checkoutId: recorded.purchases.find((row) => row.id === id)?.checkout?.id,
     groups: stocks.map((stock) => groupBooksOf(id, stock)),
     lostAddresses,
     // The verdicts know how long a purchase may take.

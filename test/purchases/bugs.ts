@@ -13,6 +13,7 @@ import { purchases } from '../../db-customers/purchases/tables.ts'
 import type { ProductsCommand } from '../../db-products/calls.ts'
 import { items } from '../../db-products/items/tables.ts'
 import { reservations } from '../../db-products/reservations/tables.ts'
+import type { Transport } from '../../payment-stripe/transport.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import type { Apply } from './group.ts'
 import type { ModelServer } from './network.ts'
@@ -23,6 +24,8 @@ export type PlantedBug = {
   readonly products?: (apply: Apply<ProductsCommand>) => Apply<ProductsCommand>
   readonly ports?: (ports: Ports, server: ModelServer) => Ports
   readonly payments?: PaymentsBug
+  /** Between the SDK and the network. */
+  readonly stripe?: (transport: Transport) => Transport
   readonly groupTimeMoved?: (tables: TableSession, groupTimeMs: number) => Promise<unknown>
 }
 

@@ -45,6 +45,11 @@ export class ModelServer implements Clock {
     return this.#pointsLeft > 0
   }
 
+  /** Unless it would die sooner anyway. */
+  dieAfter(points: number): void {
+    this.#pointsLeft = Math.min(this.#pointsLeft, points)
+  }
+
   /** Passes one more point at which it could die. False when it has died. */
   pass(): boolean {
     this.#pointsLeft -= 1

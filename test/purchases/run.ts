@@ -1,4 +1,5 @@
 /** Runs a scenario. The same scenario always gives the same run. */
+import { createPaymentWatch } from '../../buyer/purchase/hosted/watch.ts'
 import { startRecovery } from '../../buyer/purchase/recovery.ts'
 import { purchaseIn } from '../../buyer/purchase/services.ts'
 import { settle } from '../../buyer/purchase/settle.ts'
@@ -14,7 +15,10 @@ import type { AccountView } from '../../db-customers/accounts/outcomes.ts'
 import { items } from '../../db-products/items/tables.ts'
 import { sellerOrders } from '../../db-products/orders/tables.ts'
 import type { Terms } from '../../operator/audit/equation.ts'
+import { loadSdk } from '../../payment-stripe/api.ts'
 import type { PlantedBug } from './bugs.ts'
+import { page } from './hosted/plan.ts'
+import { reachedAtStripe } from './hosted/verdict.ts'
 import { closeBooks } from './money/verdict.ts'
 import { LATEST_MS, ModelServer } from './network.ts'
 import { People } from './orders/people.ts'
@@ -56,6 +60,8 @@ export type Run = {
 export type RunOptions = { readonly bug?: PlantedBug; readonly untilMs?: number }
 
 export async function run(scenario: Scenario, options: RunOptions = {}): Promise<Run> {
+  // Loading takes real time.
+  if (scenario.hosted) await loadSdk()
   const world = createWorld(scenario, { bug: options.bug, onSold: () => people?.noticeOrders() })
   const people: People | undefined = scenario.orders && new People(world, scenario.orders)
   const { time } = world.network
@@ -99,7 +105,9 @@ export async function run(scenario: Scenario, options: RunOptions = {}): Promise
   const reviewMs = hasReviews ? reviewSeconds * 1_000 + 10_000 : 0
   const storesMs = scenario.stores ? 2 * closingTimeMs : 0
   const ordersMs = people ? 90_000 : 0
-  const untilMs = options.untilMs ?? allSettledByMs + reviewMs + storesMs + ordersMs
+  const hostedMs = scenario.hosted ? 60_000 : 0
+  const untilMs = options.untilMs ?? allSettledByMs + reviewMs + storesMs + ordersMs + hostedMs
+  planRepairs(world)
   await untilSettled(world, people, untilMs)
   return await resultOf(world, told)
 }
@@ -115,6 +123,7 @@ async function resultOf(world: World, told: readonly Told[]): Promise<Run> {
     ...tables.all(refunds).map(({ state }) => `refund ${state}`),
     ...world.stores.reached,
     ...closed.reached,
+    ...(world.payers ? reachedAtStripe(world, world.payers) : []),
     ...(world.scenario.orders ? world.ledger.reached : []),
   ]
   const paid = [...world.payments.ledger.values()].flatMap(({ payment, amount }) =>
@@ -165,25 +174,45 @@ async function openRefund(world: World, index: number, refund: Refund & { n: num
   })
 }
 
+/** A refund that has met a 500 at Stripe waits for a day, unless Stripe carries it out. */
+function planRepairs({ payers, network: { time }, customers }: World): void {
+  if (payers === undefined) return
+  const { stripe, plan } = payers
+  if (plan.repairAtMs) time.after(plan.repairAtMs, () => stripe.act((account) => account.repair()))
+  const look = (): void => {
+    const isStuck = customers.tables.all(refunds).some(({ state }) => state === 'pending')
+    if (isStuck && plan.faultRate > 0) stripe.skipADay()
+    time.after(9_100, look)
+  }
+  time.after(faultsUntilMs + LATEST_MS, look)
+}
+
 /** A server that runs recovery. One second after it has died, a new one starts. */
 function recoverUntil(diesAfter: number, world: World): void {
-  const { network, watch, portsFrom } = world
+  const { network, watch, portsFrom, payers, scenario } = world
+  const report = (id: string, error: unknown): void => {
+    if (!(error instanceof AppError)) watch.complain(`${id} was not recovered: ${error}`)
+  }
   const begin = (server: ModelServer): void => {
+    const own = { ports: portsFrom(server), claimedBy: server.name, report }
     startRecovery({
-      ports: portsFrom(server),
+      ...own,
       turns: turnsOf(server, world),
-      claimedBy: server.name,
-      report: (id, error) => {
-        if (!(error instanceof AppError)) watch.complain(`${id} was not recovered: ${error}`)
-      },
+      watch: payers && createPaymentWatch({ ...own, turn: { index: 0, count: 1 } }),
       onError: (error) => watch.complain(`recovery: ${error}`),
     })
   }
   const first = new ModelServer('recovery', network.time, diesAfter)
   begin(first)
   const restart = (): void => {
-    if (first.isAlive) network.time.after(1_000, restart)
-    else begin(new ModelServer('recovery-again', network.time))
+    if (first.isAlive) {
+      network.time.after(1_000, restart)
+      return
+    }
+    // Nobody else refunds, and no request is late. So this may as well have taken a day.
+    const isAlone = scenario.recovering.length === 1 && scenario.mishapRate === 0
+    if (isAlone) payers?.stripe.account.forgetKeys()
+    begin(new ModelServer('recovery-again', network.time))
   }
   restart()
 }
@@ -192,7 +221,8 @@ function recoverUntil(diesAfter: number, world: World): void {
 async function untilSettled(world: World, people: People | undefined, untilMs: number) {
   const { scenario, owners } = world
   const { time } = world.network
-  const isCalm = scenario.mishapRate === 0 && scenario.outages.length === 0
+  const isCalm =
+    !scenario.mishapRate && !scenario.hosted?.faultRate && scenario.outages.length === 0
   const begunByMs = Math.max(
     ...scenario.carts.flatMap(({ filledAtMs, boughtAfterMs, requests, refunds }) =>
       [...requests, ...refunds].map(({ afterMs }) => filledAtMs + boughtAfterMs + afterMs),
@@ -295,7 +325,9 @@ async function setHidden({ products, network }: World, what: Hiding['what'], isH
 }
 
 /** A copy's first request may overtake its login. */
-const refusals = ['CART_EMPTY', 'PURCHASE_IN_PROGRESS', 'UNAUTHENTICATED']
+const refusals = ['CART_EMPTY', 'PURCHASE_IN_PROGRESS', 'UNAUTHENTICATED', 'QUANTITY_LIMIT']
+
+const card = { name: 'A', number: '4242424242424242', expiration: '12/99', securityCode: '123' }
 
 type Buying = { readonly index: number; readonly n: number; readonly request: Request }
 
@@ -308,8 +340,6 @@ async function buy(world: World, { index, n, request }: Buying, told: Told[]): P
     context: { requestId: `open-${purchaseId}`, fingerprint: '', keepForADay: true },
     tokenHash: tokenOf(index),
     purchaseId,
-    cardLast4: '4242',
-    cardTag: '4242aa',
     claimedBy,
     claimSeconds: CLAIM_SECONDS,
   }
@@ -318,11 +348,15 @@ async function buy(world: World, { index, n, request }: Buying, told: Told[]): P
   const queue = busyForMs === undefined ? undefined : { max: world.scenario.queueMax }
   const answerBy = { atUnixMs: server.nowMs() + ANSWER_WITHIN_MS }
   try {
-    const reply = await world.customersFrom(server).openPurchase(opening, { deadline: answerBy })
+    const [customers, by] = [world.customersFrom(server), { deadline: answerBy }]
+    const { hosted } = world.scenario
+    const reply = await (hosted
+      ? customers.openHostedPurchase({ ...opening, ...page, unitsMax: hosted.unitsMax }, by)
+      : customers.openPurchase({ ...opening, cardLast4: '4242', cardTag: '4242aa' }, by))
     const settled = await settle({
       purchase: purchaseIn(reply),
       claimedBy,
-      card: { name: 'A', number: '4242424242424242', expiration: '12/99', securityCode: '123' },
+      card: hosted ? undefined : card,
       permit: { queue, end: () => undefined },
       ports: world.portsFrom(server),
       report: () => undefined,

@@ -4,6 +4,7 @@
 import fc from 'fast-check'
 import { type Tier, tiers } from '../../common/fair-queue.ts'
 import { slotStart } from '../../common/product-groups.ts'
+import type { HostedPlan } from './hosted/plan.ts'
 import type { MoneyPlan } from './money/plan.ts'
 import type { Faults } from './network.ts'
 import type { OrderPlan } from './orders/plan.ts'
@@ -96,6 +97,8 @@ export type Scenario = {
   readonly orders?: OrderPlan
   /** Until then the products group has replicas of an older version, and makes no orders. */
   readonly ordersFromMs?: number
+  /** With it, buyers pay on Stripe's page. */
+  readonly hosted?: HostedPlan
   /** In place of what follows from the seed. */
   readonly money?: Partial<MoneyPlan>
 }

@@ -8,6 +8,7 @@ import { items } from '../../db-products/items/tables.ts'
 import { sales } from '../../db-products/sales/tables.ts'
 import { sellers } from '../../db-products/sellers/tables.ts'
 import { bought } from '../../db-products/votes/tables.ts'
+import { checkHosted } from './hosted/verdict.ts'
 import { checkOrders } from './orders/verdict.ts'
 import { cartOf, reviewSeconds } from './scenario.ts'
 import { checkStores } from './stores/verdict.ts'
@@ -25,6 +26,8 @@ const failures: ReadonlySet<string> = new Set([
   'PAYMENT_DECLINED',
   'PURCHASE_REFUSED',
   'PURCHASE_ABANDONED',
+  'PURCHASE_CANCELLED',
+  'PURCHASE_EXPIRED',
 ])
 
 export function verdict(world: World, told: readonly Told[]): readonly string[] {
@@ -40,6 +43,7 @@ export function verdict(world: World, told: readonly Told[]): readonly string[] 
   checkTold(rows, told, expect)
   checkStores(world, expect)
   checkOrders(world, expect)
+  if (world.payers) problems.push(...checkHosted(world, world.payers))
   const paid = rows.filter(({ state }) => state === 'completed').map(({ id }) => id)
   expect(
     !world.scenario.hasOneSavedCart || paid.length <= 1,

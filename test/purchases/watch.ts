@@ -129,11 +129,11 @@ export class Watch {
 
   customersApplied(body: CustomersCommand, outcome: Outcome<unknown>): void {
     const { customers } = this.#tables()
-    if (body.type === 'openPurchase' && outcome.ok && !this.#opened.has(body.purchaseId)) {
+    if (isOpening(body) && outcome.ok && !this.#opened.has(body.purchaseId)) {
       const cart = customers.all(carts).find((row) => row.token_hash === body.tokenHash)
       this.#opened.set(body.purchaseId, cart?.lines ?? [])
     }
-    if (body.type === 'openPurchase' && !outcome.ok && outcome.details?.purchaseId) {
+    if (isOpening(body) && !outcome.ok && outcome.details?.purchaseId) {
       const other = customers.all(purchases).find(({ id }) => id === outcome.details?.purchaseId)
       const isTrue =
         other !== undefined &&
@@ -193,6 +193,11 @@ export class Watch {
     if (!holds) this.complain(problem)
   }
 }
+
+type Opening = Extract<CustomersCommand, { readonly type: 'openPurchase' | 'openHostedPurchase' }>
+
+export const isOpening = (body: CustomersCommand): body is Opening =>
+  body.type === 'openPurchase' || body.type === 'openHostedPurchase'
 
 /** Such as `held`, or `confirmed,held` if its groups differ. */
 export function statesOfUnits(owners: Owners, purchaseId: string): string {

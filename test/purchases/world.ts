@@ -18,12 +18,15 @@ import { customersAnswers, productsAnswers } from './answers.ts'
 import { auditAfter } from './audit.ts'
 import type { PlantedBug } from './bugs.ts'
 import { applyInGroup, applyToCustomers, Group } from './group.ts'
+import { Payers } from './hosted/payers.ts'
+import { ModelStripe } from './hosted/stripe.ts'
+import { checkCapture, checkWaiting } from './hosted/verdict.ts'
 import { Accountant } from './money/accountant.ts'
 import { Operators } from './money/operators.ts'
 import { type MoneyPlan, moneyPlanOf } from './money/plan.ts'
 import { call, type Faults, type ModelServer, type Network, type Service } from './network.ts'
 import { Ledger } from './orders/ledger.ts'
-import { createPaymentsModel, type PaymentsModel } from './payments.ts'
+import { createPaymentsModel, type Takings } from './payments.ts'
 import { cartOf, groupOfSeller, reviewSeconds, type Scenario } from './scenario.ts'
 import { Stores } from './stores/stores.ts'
 import { VirtualTime } from './virtual-time.ts'
@@ -42,7 +45,10 @@ export type World = {
   /** The first of them. It has the stores. */
   readonly products: Group<ProductsCommand>
   readonly owners: Owners
-  readonly payments: PaymentsModel
+  /** Of the provider that the scenario uses. */
+  readonly payments: Takings
+  /** Only with Stripe. */
+  readonly payers: Payers | undefined
   readonly watch: Watch
   readonly stores: Stores
   readonly ledger: Ledger
@@ -92,6 +98,8 @@ export function createWorld(scenario: Scenario, { bug, onSold }: WorldOptions): 
       watch.customersApplied(body, outcome)
       ledger.customersApplied(body, outcome, customers.tables)
       audit(body)
+      payers?.look()
+      for (const problem of payers ? checkWaiting(world, payers) : []) complain(problem)
     },
     complain,
   })
@@ -124,16 +132,31 @@ export function createWorld(scenario: Scenario, { bug, onSold }: WorldOptions): 
     return { id, group: groups[groupOfSeller(scenario, id) - 1] as Group<ProductsCommand> }
   })
   const operators = new Operators(money, { groups, sellers, complain })
-  const payments = createPaymentsModel({
+  const charged = (id: string, amount: number): void =>
+    watch.charged(id, { amount, postage: ledger.postageOf(id) })
+  const mock = createPaymentsModel({
     isCardGood: (id) => cartOf(scenario, id).isCardGood,
     isRefundGood(id) {
       const number = Number(id.split('-').at(-1))
       if (!id.startsWith('r-')) return number !== scenario.orders?.declined
       return cartOf(scenario, id).refunds[number]?.isGood === true
     },
-    onApproved: (id, { amount }) => watch.charged(id, { amount, postage: ledger.postageOf(id) }),
+    onApproved: (id, { amount }) => charged(id, amount),
     bug: bug?.payments,
   })
+  const { hosted } = scenario
+  const stripe: ModelStripe | undefined =
+    hosted &&
+    new ModelStripe({
+      ...{ network, currency, seed: scenario.seed, faultRate: hosted.faultRate, bug: bug?.stripe },
+      onCaptured(id, amount) {
+        charged(id, amount)
+        for (const problem of checkCapture(world, id)) complain(problem)
+      },
+      onWebhook: (webhook) => payers?.deliver(webhook),
+    })
+  const payers: Payers | undefined = hosted && stripe && new Payers(hosted, stripe, () => world)
+  const payments: Takings = stripe ?? mock
 
   const carrier =
     (from: ModelServer, to: Service) =>
@@ -159,11 +182,12 @@ export function createWorld(scenario: Scenario, { bug, onSold }: WorldOptions): 
     ...{ money, currency, accountant, operators },
     groupsFrom,
     payments,
+    payers,
     watch,
     customersFrom,
     portsFrom: (server) => {
       const pay = carrier(server, 'payments')
-      const client = payments.clientOver((by, effect) => pay(by ?? { atUnixMs: Infinity }, effect))
+      const client = mock.clientOver((by, effect) => pay(by ?? { atUnixMs: Infinity }, effect))
       const ports: Ports = {
         records: purchaseRecords(customersFrom(server)),
         reservations: reservations(groupsFrom(server)),
@@ -174,6 +198,7 @@ export function createWorld(scenario: Scenario, { bug, onSold }: WorldOptions): 
             return client.processPayment(request, deadline)
           },
         },
+        hosted: stripe?.clientOf(server),
         screen: async ({ id }) => {
           const { rules, approvesAtLimit } = cartOf(scenario, id)
           const verdict = rules[server.name.startsWith('recovery') ? 1 : 0]

@@ -12,7 +12,7 @@ import { type SellerOrderRow, sellerOrders } from '../../../db-products/orders/t
 import { reservations } from '../../../db-products/reservations/tables.ts'
 import { type StoreOrderRow, storeOrders } from '../../../db-products/stores/tables.ts'
 import type { MemoryTables } from '../../../replication/state-machine/memory-tables.fixture.ts'
-import { unitsOf } from '../watch.ts'
+import { isOpening, unitsOf } from '../watch.ts'
 import { acceptedIn, type Change, checkChange } from './changes.ts'
 import type { Destination } from './plan.ts'
 
@@ -80,7 +80,7 @@ export class Ledger {
 
   customersApplied(body: CustomersCommand, outcome: Outcome<unknown>, tables: MemoryTables): void {
     this.#checkResult(body, outcome)
-    if (body.type !== 'openPurchase' || !outcome.ok || this.seen.has(body.purchaseId)) return
+    if (!isOpening(body) || !outcome.ok || this.seen.has(body.purchaseId)) return
     // A completed purchase takes the delivery out of its cart.
     const cart = tables.all(carts).find(({ token_hash }) => token_hash === body.tokenHash)
     this.seen.set(body.purchaseId, cart?.delivery ? this.#inCarts.get(body.tokenHash) : undefined)

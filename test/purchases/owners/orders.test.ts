@@ -1,6 +1,7 @@
 /** Orders that two marketplaces share, over the real code: see world.ts and orders-verdict.ts. */
 import { describe, expect, it } from 'vitest'
 import { ENTRIES_MAX } from '../../../db-products/consortium/orders/shapes.ts'
+import { calmPlan } from '../hosted/plan.ts'
 import { expectRulesKept, fixedUnlessAsked } from '../property.ts'
 import { cartOf } from './moments.ts'
 import { type Run, run } from './run.ts'
@@ -31,6 +32,17 @@ describe('orders of a partner', () => {
     expect(orders).toMatchObject([
       { state: 'shipped', postage: 360, postage_state: 'paid', returns: [{ state: 'refunded' }] },
       { state: 'cancelled', postage: 460, postage_state: 'refunded' },
+    ])
+  })
+
+  it('have the same life if they are paid at Stripe [E6, U13, U16, Y13, Y17]', async () => {
+    const items = owners.map(() => ({ quantity: 5, price: 330 }))
+    const { orders } = await played(
+      story([2, 3], { deeds: [wholeLife] }, { items, hosted: calmPlan }),
+    )
+    expect(orders).toMatchObject([
+      { state: 'shipped', postage_state: 'paid', returns: [{ state: 'refunded' }] },
+      { state: 'cancelled', postage_state: 'refunded' },
     ])
   })
 

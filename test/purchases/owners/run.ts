@@ -1,5 +1,6 @@
 /** Runs a scenario with three marketplaces. The same scenario always gives the same run. */
 import { setMaxListeners } from 'node:events'
+import { createPaymentWatch } from '../../../buyer/purchase/hosted/watch.ts'
 import { startRecovery } from '../../../buyer/purchase/recovery.ts'
 import { openRefundOf } from '../../../buyer/purchase/refund.ts'
 import { purchaseIn } from '../../../buyer/purchase/services.ts'
@@ -11,6 +12,8 @@ import { isOpen } from '../../../common/purchase-states.ts'
 import { readStatement } from '../../../consortium/operator.ts'
 import { purchases } from '../../../db-customers/purchases/tables.ts'
 import { type SellerOrderRow, sellerOrders } from '../../../db-products/orders/tables.ts'
+import { loadSdk } from '../../../payment-stripe/api.ts'
+import { page } from '../hosted/plan.ts'
 import { card, turnsOf } from '../market.ts'
 import { LATEST_MS, ModelServer, type Service } from '../network.ts'
 import type { PlantedBug } from './bugs.ts'
@@ -48,6 +51,7 @@ export type Run = {
 }
 
 export async function run(scenario: Scenario, bug?: PlantedBug): Promise<Run> {
+  if (scenario.hosted) await loadSdk()
   const world = new World(scenario, bug, { checkCharge, checkLimit })
   const { time } = world.network
   const until = async (atMs: number): Promise<void> => {
@@ -134,11 +138,11 @@ function keepInBackground(world: World, name: Name, signal: AbortSignal): void {
   const begin = (server: ModelServer): ModelServer => {
     const { ports, consortium } = world.serverOf(name, server)
     const report = (_id: string, error: unknown) => world.report(error)
+    const own = { ports, claimedBy: server.name, report }
     const recovery = startRecovery({
-      ports,
+      ...own,
       turns: turnsOf(ports),
-      claimedBy: server.name,
-      report,
+      watch: ports.hosted && createPaymentWatch({ ...own, turn: { index: 0, count: 1 } }),
       onError: world.complain,
     })
     signal.addEventListener('abort', () => void recovery.stop())
@@ -233,14 +237,19 @@ async function buy(world: World, server: ModelServer, { index, cart, tookMs }: B
     context: { requestId: `open-${index}`, keepForADay: true },
     tokenHash: Buffer.alloc(32, index + 1),
     purchaseId: `p-${index}`,
-    cardLast4: '4242',
     claimedBy: server.name,
     claimSeconds: CLAIM_SECONDS,
   }
-  const purchase = purchaseIn(await customers.openPurchase(opening, { deadline }))
+  const reply = await (ports.hosted
+    ? customers.openHostedPurchase({ ...opening, ...page }, { deadline })
+    : customers.openPurchase({ ...opening, cardLast4: '4242' }, { deadline }))
   const permit = { queue: undefined, end: () => undefined }
-  const work = { purchase, claimedBy: server.name, card, permit, ports, deadline }
-  const settled = await settle({ ...work, report: () => undefined })
+  const work = { purchase: purchaseIn(reply), claimedBy: server.name, permit, ports, deadline }
+  const settled = await settle({
+    ...work,
+    card: ports.hosted ? undefined : card,
+    report: () => undefined,
+  })
   if (settled && !isOpen(settled.state)) tookMs[index] ??= server.nowMs() - startedAtMs
 }
 

@@ -1,5 +1,6 @@
 /** Everything that happens in one run with three marketplaces, of which two have two groups. */
 import fc from 'fast-check'
+import { type HostedPlan, hostedPlans } from '../hosted/plan.ts'
 import { alive } from '../scenario.ts'
 
 export const names = ['sud', 'nord', 'est'] as const
@@ -83,6 +84,8 @@ export type Orders = {
 export type Scenario = {
   /** With it, sellers have shipping terms, and carts an address. */
   readonly orders?: Orders
+  /** With it, the buyers of all marketplaces pay on Stripe's page. */
+  readonly hosted?: HostedPlan
   readonly seed: number
   readonly mishapRate: number
   readonly forgets: boolean
@@ -179,4 +182,14 @@ export const orderScenarios: fc.Arbitrary<Scenario> = fc
     carts: scenario.carts
       .slice(0, 3)
       .map((one) => ({ ...one, isCardGood: true, diesAfter: [...one.diesAfter, alive] })),
+  }))
+
+/** Its prices suit Stripe in all three currencies. ../hosted/ has Stripe's own faults. */
+export const hostedScenarios: fc.Arbitrary<Scenario> = fc
+  .tuple(orderScenarios, hostedPlans)
+  .map(([scenario, plan]) => ({
+    ...scenario,
+    items: scenario.items.map((one) => ({ ...one, price: 170 * one.price })),
+    priceChanges: scenario.priceChanges.map((one) => ({ ...one, to: 170 * one.to })),
+    hosted: { ...plan, faultRate: 0, unitsMax: 0 },
   }))

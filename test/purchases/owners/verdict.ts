@@ -13,6 +13,7 @@ import { type SellerOrderRow, sellerOrders } from '../../../db-products/orders/t
 import { reservations } from '../../../db-products/reservations/tables.ts'
 import { sales } from '../../../db-products/sales/tables.ts'
 import type { Table } from '../../../platform/postgres/tables/tables.ts'
+import { checkPages } from '../hosted/verdict.ts'
 import { sumOf } from '../money/expected.ts'
 import { closeBooks } from '../money/verdict.ts'
 import { type Name, owners } from './scenario.ts'
@@ -133,6 +134,7 @@ export function checkEnd(world: World): void {
   for (const market of Object.values(world.markets)) {
     const all = market.customers.tables.all(purchases)
     for (const purchase of all) checkPurchase(world, market, purchase, expect)
+    if (market.payers) [...checkPages(market, market.payers)].forEach(world.complain)
     const charged = [...market.payments.ledger.values()].filter(
       ({ payment }) => payment.status === 'APPROVED',
     )

@@ -26,11 +26,14 @@ import type { Customers, ProductGroup } from '../../../roles/server/groups.ts'
 import { customersAnswers, productsAnswers } from '../answers.ts'
 import { auditAfter } from '../audit.ts'
 import { type Apply, applyInGroup, applyToCustomers, type Carry, Group } from '../group.ts'
+import { Payers, type Surroundings } from '../hosted/payers.ts'
+import { ModelStripe } from '../hosted/stripe.ts'
+import { checkCapture } from '../hosted/verdict.ts'
 import { Accountant } from '../money/accountant.ts'
 import { Operators } from '../money/operators.ts'
 import { moneyPlanOf } from '../money/plan.ts'
 import { call, type Faults, ModelServer, type Service } from '../network.ts'
-import { createPaymentsModel } from '../payments.ts'
+import { createPaymentsModel, type Takings } from '../payments.ts'
 import { VirtualTime } from '../virtual-time.ts'
 import type { PlantedBug } from './bugs.ts'
 import { Killer, MortalServer } from './killer.ts'
@@ -103,7 +106,10 @@ export class World {
       apply: this.#bug?.customers?.(applyToCustomers) ?? applyToCustomers,
       answers: customersAnswers,
       service: customersService,
-      applied: audit,
+      applied(body): void {
+        audit(body)
+        payers?.look()
+      },
     })
     const groups = groupNumbers(groupCounts[name]).map(
       (number): Group<ProductsCommand> =>
@@ -118,10 +124,12 @@ export class World {
           },
         }),
     )
-    const payments = createPaymentsModel({
+    const mock = createPaymentsModel({
       isCardGood: (id) => scenario.carts[Number(id.slice(2))]?.isCardGood === true,
       onApproved: (id, { amount }): void => this.#checks.checkCharge(this, name, id, amount),
     })
+    const payers: Payers | undefined = this.#payersAt(name, { customers, currency, groupTimeMs })
+    const payments: Takings = payers?.stripe ?? mock
     const partners = names
       .filter((other) => other !== name)
       .map((other) => {
@@ -139,7 +147,32 @@ export class World {
       complain,
     })
     const business = { money, currency, accountant, operators, groupTimeMs }
-    return { name, customers, groups, payments, partners, ...business }
+    return { name, customers, groups, payments, mock, payers, partners, ...business }
+  }
+
+  #payersAt(
+    name: Name,
+    market: Pick<Surroundings, 'customers' | 'currency' | 'groupTimeMs'>,
+  ): Payers | undefined {
+    const { network, scenario, complain } = this
+    const { hosted, seed } = scenario
+    if (hosted === undefined) return undefined
+    const stripe = new ModelStripe({
+      ...{ network, seed, currency: market.currency, faultRate: hosted.faultRate },
+      onCaptured: (id, amount): void => {
+        this.#checks.checkCharge(this, name, id, amount)
+        for (const problem of checkCapture(market, id)) complain(problem)
+      },
+      onWebhook: (webhook) => payers.deliver(webhook),
+    })
+    const portsFrom = (server: ModelServer): Ports => this.serverOf(name, server).ports
+    const payers: Payers = new Payers(hosted, stripe, () => ({
+      ...market,
+      network,
+      portsFrom,
+      watch: { complain },
+    }))
+    return payers
   }
 
   #applyIn(name: Name, number: number): Apply<ProductsCommand> {
@@ -260,9 +293,10 @@ export class World {
     const ports: Ports = {
       records: purchaseRecords(customers),
       reservations: reservations(groups, this.#bug?.partners?.(consortium) ?? consortium),
-      payments: market.payments.clientOver((by: Deadline | undefined, effect) =>
+      payments: market.mock.clientOver((by: Deadline | undefined, effect) =>
         pay(by ?? { atUnixMs: Infinity }, async () => effect()),
       ),
+      hosted: market.payers?.stripe.clientOf(server),
       screen: async () => undefined,
       boughtTogether: () => [],
       tellOperator: () => undefined,

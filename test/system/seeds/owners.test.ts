@@ -1,7 +1,7 @@
 /** Many random purchases in three marketplaces: see test/purchases/owners/world.ts. */
 import { it } from 'vitest'
 import { run } from '../../purchases/owners/run.ts'
-import { orderScenarios, scenarios } from '../../purchases/owners/scenario.ts'
+import { hostedScenarios, orderScenarios, scenarios } from '../../purchases/owners/scenario.ts'
 import { expectRulesKept } from '../../purchases/property.ts'
 
 it('purchases with several owners keep the rules in 30 runs', async () => {
@@ -10,4 +10,8 @@ it('purchases with several owners keep the rules in 30 runs', async () => {
 
 it('their orders and ledgers keep the rules in 6 runs', async () => {
   await expectRulesKept(orderScenarios, run, { seed: 2, numRuns: 6, endOnFailure: true })
+})
+
+it('and in 6 runs in which buyers pay at Stripe', async () => {
+  await expectRulesKept(hostedScenarios, run, { seed: 2, numRuns: 6, endOnFailure: true })
 })

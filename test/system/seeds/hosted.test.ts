@@ -1,0 +1,28 @@
+/** Many random purchases that are paid on Stripe's page: see test/purchases/hosted/. */
+import { expect, it } from 'vitest'
+import { purchaseStates } from '../../../common/purchase-states.ts'
+import { atStripe } from '../../purchases/hosted/scenario.ts'
+import { orderScenarios } from '../../purchases/orders/scenario.ts'
+import { expectRulesKept } from '../../purchases/property.ts'
+import { run } from '../../purchases/run.ts'
+import { hidingScenarios } from '../../purchases/scenario.ts'
+
+it('purchases at Stripe keep the rules in 100 runs, in which they end in every way', async () => {
+  const runs = { seed: 2, numRuns: 100, endOnFailure: true }
+  expect(await expectRulesKept(atStripe(hidingScenarios), run, runs)).toEqual(
+    expect.arrayContaining([
+      ...[...purchaseStates, 'refund completed', 'USD', 'JPY', 'KWD'],
+      ...['rate-limit', 'error-before', 'error-after', 'lost-answer'],
+      ...['paid in time, completed', 'paid in time, PURCHASE_CANCELLED'],
+      ...['paid late, PURCHASE_EXPIRED', 'paid late, PURCHASE_CANCELLED'],
+      ...['never paid, PURCHASE_EXPIRED', 'never paid, PURCHASE_CANCELLED'],
+    ]),
+  )
+})
+
+it('their orders, refunds and payouts keep the rules in 30 runs', async () => {
+  const runs = { seed: 2, numRuns: 30, endOnFailure: true }
+  expect(await expectRulesKept(atStripe(orderScenarios), run, runs)).toEqual(
+    expect.arrayContaining(['postage refunded', 'return refunded', 'term paidToSellers']),
+  )
+})
