@@ -7,6 +7,7 @@ import { accountTests } from './account.ts'
 import { useWindows } from './browser.ts'
 import { browser } from './chromium.ts'
 import { deskTests } from './desk.ts'
+import { deskMoneyTests } from './desk-money.ts'
 import { deskOrderTests } from './desk-orders.ts'
 import { failoverTests } from './failover.ts'
 import { importTests } from './import.ts'
@@ -25,7 +26,7 @@ describe('in a browser', needs(browser), () => {
   beforeAll(async () => {
     const flags = ['--customers', '1', '--products', '1', '--sellers', '2', '--buyers', '2']
     mailbox = await openMailbox()
-    const environment = { ARGON2_MEMORY_KIB: '1024', ...mailbox.settings }
+    const environment = { ARGON2_MEMORY_KIB: '1024', PAYOUT_HOLD_DAYS: '0', ...mailbox.settings }
     cluster = await startCluster({ flags, environment })
   })
   afterAll(async () => {
@@ -41,6 +42,7 @@ describe('in a browser', needs(browser), () => {
   describe('the account', () => accountTests(visit, () => mailbox))
   describe('the office', () => officeTests(visit, () => mailbox))
   describe("the operator's decisions", () => operatedTests(visit))
+  describe('money at the desk', () => deskMoneyTests(visit))
   describe('a first load', () => loadingTests(visit))
   describe('when servers fail', () => failoverTests(visit))
 })
