@@ -97,12 +97,10 @@ export function DeletionSection({ session, onGone }: DeletionProps) {
           deed="Delete my account"
           isDangerous
           work={remove}
-          after={(error) => (
-            <>
-              <Tick label="I know that nobody can undo this" name="isSure" required />
-              {hasCode(error, 'BALANCE_OPEN') && <a href="/balance">See your money</a>}
-            </>
-          )}
+          after={() => <Tick label="I know that nobody can undo this" name="isSure" required />}
+          remedy={(error) =>
+            hasCode(error, 'BALANCE_OPEN') && <a href="/balance">See your money.</a>
+          }
           onClose={() => setOpen(false)}
         >
           {() => (

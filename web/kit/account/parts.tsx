@@ -43,11 +43,13 @@ type PasswordDialogProps = {
   /** Before and after the field for the password. They get the error of the last try. */
   readonly children?: (error: unknown) => ComponentChildren
   readonly after?: (error: unknown) => ComponentChildren
+  /** Follows the text of a refusal. */
+  readonly remedy?: (error: unknown) => ComponentChildren
 }
 
 /** For a change that needs the password, so that an open browser is not enough to make it. */
 export function PasswordDialog(props: PasswordDialogProps) {
-  const { session, title, deed, isDangerous, work, onClose, children, after } = props
+  const { session, title, deed, isDangerous, work, onClose, children, after, remedy } = props
   const { isBusy, error, run } = useAction()
   const submit = (text: (name: string) => string) =>
     run(async () => {
@@ -72,7 +74,11 @@ export function PasswordDialog(props: PasswordDialogProps) {
         {after?.(error)}
         {/* It tells a password manager which account this is. */}
         <input hidden readOnly autocomplete="username" value={session.account.value?.username} />
-        {problem && <Notice tone="bad">{problem}</Notice>}
+        {problem && (
+          <Notice tone="bad">
+            {problem} {remedy?.(error)}
+          </Notice>
+        )}
         <div class="row">
           <Button type="submit" look={isDangerous ? 'danger' : 'primary'} isBusy={isBusy}>
             {deed}

@@ -30,7 +30,8 @@ function Refusal({ error }: { readonly error: unknown }) {
   if (hasCode(error, 'PURCHASE_IN_PROGRESS') && cart.value?.paymentProvider === 'stripe') {
     return (
       <Notice tone="warning">
-        You are buying your cart already. <a href="/cart">Pay for it, or cancel</a>, and then add this.
+        You are buying your cart already. <a href="/cart">Pay for it, or cancel</a>, and then add
+        this.
       </Notice>
     )
   }
