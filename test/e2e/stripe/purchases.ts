@@ -1,5 +1,6 @@
 /** Purchases that are paid on Stripe's page: paying, cancelling, the limits, and screening. */
-import { readFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import type { PurchaseBody } from '../../../buyer/api.ts'
 import { usualRules } from '../../../buyer/config.ts'
@@ -39,17 +40,17 @@ export function purchaseRules(market: () => StripeMarket): void {
     } as const
     const [one = '', other = ''] = market().report.buyers
     const { status, body } = await ask(one, shopper.client.token, request)
-    const { id, payment } = body as PurchaseBody
+    const { id } = body as PurchaseBody
+    await until(async () => 'payment' in (await shopper.client.getPurchase(id)), 'it can be paid')
     const { state, ...now } = await shopper.client.getPurchase(id)
     expect([status, state, await shop.forSale()]).toEqual([202, 'unpaid', 8])
     const since = Date.parse(now.transitions.at(-1)?.at ?? '')
     expect(Date.parse(now.payment?.expiresAt ?? '') - since).toBe(900_000)
     const repeat = await ask(other, shopper.client.token, request)
     expect(repeat).toMatchObject({ status: 202, body: { id, payment: now.payment } })
-    expect(payment).toEqual(now.payment)
     const { session } = market().stripe.account.payment(checkoutIdOf(now.payment?.url ?? ''))
     expect(session.cancel_url).toBe(`${one}/purchases/${id}`)
-    expect(await statusOf(market())).toMatch(/\d+ waiting for payment/)
+    await until(async () => /\d+ waiting for payment/.test(await statusOf(market())), 'status')
   })
 
   it('the one-call checkout refuses its card [Y12]', async () => {
@@ -115,9 +116,14 @@ export function purchaseRules(market: () => StripeMarket): void {
     const name = uniqueName('b')
     const [shop, buyer] = await Promise.all([newShop(market()), newBuyer(market().report, name)])
     const run = (...words: string[]) => command(market(), 'buyer', ...words)
-    market().agora(['buyer', 'login', name, '--password-file', '-'], { input: password })
+    const fileOf = (text: string): string => {
+      const path = join(market().directory.path, uniqueName('typed'))
+      writeFileSync(path, text, { mode: 0o600 })
+      return path
+    }
+    await run('login', name, '--password-file', fileOf(password))
     await run('add', shop.itemId)
-    expect(await run('buy', '--card-file', 'card.json')).toMatchObject({
+    expect(await run('buy', '--card-file', fileOf(JSON.stringify(goodCard)))).toMatchObject({
       status: 2,
       stderr: expect.stringContaining('takes no card numbers'),
     })

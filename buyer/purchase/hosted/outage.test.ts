@@ -1,0 +1,66 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { AppError } from '../../../common/errors.ts'
+import { noneQueued } from '../../../common/fair-queue.ts'
+import { seededRandom } from '../../../common/random.ts'
+import type { Ports, Purchase, Refund, RefundStep, Step } from '../ports.ts'
+import { startRecovery } from '../recovery.ts'
+import type { Turns } from '../turns.ts'
+
+beforeEach(() => vi.useFakeTimers())
+afterEach(() => vi.useRealTimers())
+
+const clock = {
+  nowMs: () => Date.now(),
+  steadyMs: () => Date.now(),
+  sleep: (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms)),
+}
+
+const many = <One>(make: (id: string) => object): One[] =>
+  Array.from({ length: 32 }, (_, n) => make(`hosted-${n}`) as One)
+
+it('while Stripe is down, recovery releases units, and ends what does not need Stripe', async () => {
+  const cancelled = { state: 'releasing', failure: { code: 'PURCHASE_CANCELLED' }, transitions: [] }
+  const purchases = many<Purchase>((id) => ({ id, ...cancelled, checkout: { id: 'cs' } }))
+  const refunds = many<Refund>((id) => ({ id, state: 'pending', checkoutId: 'cs' }))
+  const done: string[] = []
+  const down = () => Promise.reject(new AppError('PAYMENT_UNAVAILABLE'))
+  const advance = async (one: { id: string }, { to: state }: Step | RefundStep) => {
+    done.push(`${one.id} ${state}`)
+    return { ...one, state }
+  }
+  const ports = {
+    records: {
+      listStalled: async () => ({ purchases, refunds, unpaid: [], queued: noneQueued }),
+      claim: async (asked: { purchaseId: string }) =>
+        purchases.find(({ id }) => id === asked.purchaseId),
+      advance,
+      advanceRefund: advance,
+    },
+    reservations: {
+      needsSilentGroup: () => false,
+      listDueRefunds: async () => [],
+      release: async () => void done.push('released'),
+      confirm: async () => undefined,
+      countRefund: async () => undefined,
+    },
+    payments: { refundPayment: async () => 'REFUNDED' },
+    hosted: { voidPayment: down, refundPayment: down },
+    boughtTogether: () => [],
+    clock,
+    random: seededRandom(1),
+  } as unknown as Ports
+  const onError = vi.fn()
+  const options = { ports, turns: {} as Turns, claimedBy: 'b', report: vi.fn(), onError }
+  const recovery = startRecovery(options)
+
+  await vi.advanceTimersByTimeAsync(3_000)
+  expect(new Set(done)).toEqual(new Set(['released']))
+  purchases.push({ id: 'card', state: 'paid' } as Purchase)
+  refunds.push({ id: 'refund', state: 'pending', checkoutId: '' } as Refund)
+  await vi.advanceTimersByTimeAsync(3_000)
+  expect(new Set(done)).toEqual(
+    new Set(['released', 'card completed', 'refund repaid', 'refund completed']),
+  )
+  expect(onError).not.toHaveBeenCalled()
+  await Promise.all([recovery.stop(), vi.runAllTimersAsync()])
+})
