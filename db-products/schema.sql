@@ -411,6 +411,7 @@ CREATE INDEX IF NOT EXISTS ledger_by_seller ON state.ledger (seller_id, at_ms, i
 
 CREATE TABLE IF NOT EXISTS state.balances (
   seller_id bigint PRIMARY KEY,
+  at_ms     bigint NOT NULL,
   totals    jsonb NOT NULL
 ) WITH (fillfactor = 50);
 
@@ -419,6 +420,7 @@ CREATE TABLE IF NOT EXISTS state.payees (
   commission_ppm integer,
   bank           jsonb,
   has_bounced    boolean NOT NULL,
+  is_withheld    boolean NOT NULL,
   legal          jsonb
 );
 

@@ -25,6 +25,8 @@ const openOrdersSql = (owner: string): string => `
     LIMIT ${ORDERS_NAMED_MAX}
   ) AS open`
 
+const amountSql = (name: string): string => `coalesce((totals ->> '${name}')::numeric, 0)`
+
 /** One statement each, so that units cannot slip through while a hold becomes an order. */
 const openBusinessSql = {
   buyer: `SELECT *, false AS "holdsUnits", false AS "hasBalance" FROM (${openOrdersSql('buyer_id')}) AS orders`,
@@ -35,7 +37,7 @@ const openBusinessSql = {
         WHERE seller_id = $1 AND state IN ('waiting', 'offered', 'accepted', 'warehouse')
       )) AS "holdsUnits", EXISTS (
         SELECT FROM state.balances
-        WHERE seller_id = $1 AND totals ?| '{pending,available,inTransit}'
+        WHERE seller_id = $1 AND (totals ? 'inTransit' OR ${amountSql('pending')} + ${amountSql('available')} <> 0)
       ) AS "hasBalance"
     FROM (${openOrdersSql('seller_id')}) AS orders`,
 } as const

@@ -55,7 +55,7 @@ const sumsSql = `
   LEFT JOIN state.standings USING (seller_id)
   CROSS JOIN LATERAL (SELECT (totals ->> 'available')::numeric AS available) AS amount
   CROSS JOIN LATERAL (
-    SELECT available > 0 AND bank IS NOT NULL AND NOT has_bounced
+    SELECT available > 0 AND bank IS NOT NULL AND NOT has_bounced AND NOT is_withheld
       AND state IS DISTINCT FROM 'suspended' AS is_payable
   ) AS run
   WHERE seller_id > ${HOUSE_SELLER}`
@@ -116,10 +116,9 @@ export const balanceQueries = {
     async answer({ afterSellerId, limit }, source, { terms }) {
       const values = [afterSellerId, limit + 1]
       const found = await selectRows<BalanceRow>(source.pool, 'balances', balancesAfterSql, values)
+      const page = found.slice(0, limit)
       const listed: Balance__Output[] = []
-      for (const row of found.slice(0, limit)) {
-        listed.push(await balanceMessage(row, terms, rowsIn(source)))
-      }
+      for (const row of page) listed.push(await balanceMessage(row, terms, rowsIn(source)))
       return { balances: listed, hasMore: found.length > limit }
     },
   }),
@@ -143,7 +142,7 @@ export const balanceQueries = {
 }
 
 async function balanceMessage(
-  { seller_id: sellerId, totals }: BalanceRow,
+  { seller_id: sellerId, totals }: Omit<BalanceRow, 'at_ms'>,
   terms: SaleTerms,
   rows: Rows,
 ): Promise<Balance__Output> {

@@ -25,12 +25,15 @@ export async function book(entry: NewEntry, tables: TableSession): Promise<Entry
   const { seller_id } = entry
   const change = addAmounts({}, entry.change)
   assert(isBalanced(allOf(change)), `an entry makes and loses no money: ${entry.kind}`)
-  const totals = addAmounts((await tables.get(balances, { seller_id }))?.totals ?? {}, change)
-  const { unix_ms: at_ms = 0 } = (await tables.get(groupTimeTable, { one: true })) ?? {}
+  const before = await tables.get(balances, { seller_id })
+  const totals = addAmounts(before?.totals ?? {}, change)
+  const nowMs = entry.at_ms ?? (await tables.get(groupTimeTable, { one: true }))?.unix_ms ?? 0
+  // Readers order entries by time, so it must not run backwards, not even after a restore.
+  const at_ms = Math.max(nowMs, before?.at_ms ?? 0)
   const id = await nextNumber(entryCounter, tables)
-  const row = { at_ms, order_id: null, reference: '', note: '', ...entry, id, change, totals }
+  const row = { order_id: null, reference: '', note: '', ...entry, id, at_ms, change, totals }
   tables.put(entries, row)
-  tables.put(balances, { seller_id, totals })
+  tables.put(balances, { seller_id, at_ms, totals })
   return row
 }
 
@@ -74,6 +77,14 @@ export async function findPayee(
   rows: Pick<TableSession, 'get'>,
 ): Promise<PayeeRow> {
   const commission_ppm = seller_id === HOUSE_SELLER ? 0 : null
-  const unset = { seller_id, commission_ppm, bank: null, has_bounced: false, legal: null }
-  return (await rows.get(payees, { seller_id })) ?? unset
+  const unset = { bank: null, has_bounced: false, is_withheld: false, legal: null }
+  return (await rows.get(payees, { seller_id })) ?? { seller_id, commission_ppm, ...unset }
+}
+
+export async function updatePayee(
+  seller_id: number,
+  fields: Partial<PayeeRow>,
+  tables: TableSession,
+): Promise<void> {
+  tables.put(payees, { ...(await findPayee(seller_id, tables)), ...fields })
 }

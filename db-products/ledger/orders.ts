@@ -25,7 +25,7 @@ export async function openBooks(
   const { commission_ppm, legal } = await findPayee(seller_id, tables)
   const ppm = commission_ppm ?? terms.commissionPpm
   const commissions = lines.map(({ price, quantity }) => shareOf(price * quantity, ppm, WHOLE_PPM))
-  const reference = await drawDocumentNumber('receipt', seller_id, tables)
+  const reference = await drawDocumentNumber('receipt', order, tables)
   const booked = worthOf(order, { commissions, released: 0 })
   tables.put(orderBooks, {
     ...{ order_id, commissions, hold_ms: terms.holdMs, receipt_number: reference, issuer: legal },
@@ -88,7 +88,7 @@ async function bookRefund(
   const lines = all
     .map((line, place) => ({ ...line, quantity: line.refunded - (before.credited[place] ?? 0) }))
     .filter(({ quantity }) => quantity > 0)
-  const number = await drawDocumentNumber('credit note', seller_id, tables)
+  const number = await drawDocumentNumber('credit note', { id: order_id, seller_id }, tables)
   const note = itemsNote(lines)
   const entry = await book(
     { seller_id, kind: 'refund', order_id, reference: number, note, change },

@@ -17,7 +17,7 @@ import { integer } from '../../replication/replica/requests.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { unlessOfHouse } from '../orders/access.ts'
-import { book, findPayee } from './book.ts'
+import { book, updatePayee } from './book.ts'
 import { type PayeeRow, payees, payouts } from './tables.ts'
 
 const rate = integer(0, WHOLE_PPM)
@@ -41,8 +41,8 @@ export const signedAmount = integer(-AMOUNT_MAX, AMOUNT_MAX).refine((amount) => 
 
 export const changedReply = (_: object, replayed: boolean) => ({ replayed })
 
-async function change(sellerId: number, fields: Partial<PayeeRow>, tables: TableSession) {
-  tables.put(payees, { ...(await findPayee(sellerId, tables)), ...fields })
+async function set(sellerId: number, fields: Partial<PayeeRow>, tables: TableSession) {
+  await updatePayee(sellerId, fields, tables)
   return succeed({})
 }
 
@@ -56,7 +56,7 @@ export const payeeCalls = {
     async apply({ sellerId, bank }, tables, setAtMs) {
       const cause = { kind: 'bank', about: bank.number.slice(-4) } as const
       await writeMail({ role: 'seller', id: sellerId }, cause, tables, setAtMs)
-      return await change(sellerId, { bank: { ...bank, setAtMs }, has_bounced: false }, tables)
+      return await set(sellerId, { bank: { ...bank, setAtMs }, has_bounced: false }, tables)
     },
     reply: changedReply,
   }),
@@ -67,7 +67,7 @@ export const payeeCalls = {
     callersWith: unlessOfHouse,
     route: 'seller',
     shape: z.object({ sellerId: field.sellerId, legal: legalDetails }),
-    apply: ({ sellerId, legal }, tables) => change(sellerId, { legal }, tables),
+    apply: ({ sellerId, legal }, tables) => set(sellerId, { legal }, tables),
     reply: changedReply,
   }),
 
@@ -77,7 +77,7 @@ export const payeeCalls = {
     route: 'seller',
     shape: z.object({ sellerId: field.accountId, commissionPpm: rate.optional() }),
     apply: ({ sellerId, commissionPpm }, tables) =>
-      change(sellerId, { commission_ppm: commissionPpm ?? null }, tables),
+      set(sellerId, { commission_ppm: commissionPpm ?? null }, tables),
     reply: changedReply,
   }),
 
@@ -99,11 +99,11 @@ export const payeeCalls = {
   }),
 }
 
-export const eraseBankSql = 'UPDATE state.payouts SET bank = NULL WHERE seller_id = $1'
+const eraseBankSql = 'UPDATE state.payouts SET bank = NULL WHERE seller_id = $1'
 
 /** For a deleted account. Its ledger and its receipts stay, because they are the books. */
 export async function erasePayee(seller_id: number, tables: TableSession): Promise<void> {
   if ((await tables.get(payees, { seller_id })) === undefined) return
-  await change(seller_id, { bank: null, legal: null }, tables)
+  await updatePayee(seller_id, { bank: null, legal: null }, tables)
   await tables.execute(eraseBankSql, [seller_id], [payouts])
 }

@@ -3,7 +3,6 @@
  * command that reads the balance. So no two runs can have the same money. The operator then says
  * what the bank has done with each.
  */
-import { isDeepStrictEqual } from 'node:util'
 import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { HOUSE_SELLER } from '../../common/ids.ts'
@@ -26,11 +25,20 @@ import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import type { Payout__Output, PayoutReply__Output } from '../gen/index.ts'
 import { stateOfSeller } from '../office/hidden.ts'
+import { standings } from '../office/tables.ts'
 import type { Rows } from '../shipping/quote.ts'
 import { book, findPayee } from './book.ts'
 import { changedReply } from './payees.ts'
 import { lockCounter, seriesCounter } from './restored.ts'
-import { type BalanceRow, type PayeeRow, payees, type PayoutRow, payouts, runs } from './tables.ts'
+import {
+  type BalanceRow,
+  balances,
+  type PayeeRow,
+  payees,
+  type PayoutRow,
+  payouts,
+  runs,
+} from './tables.ts'
 
 export const runId = z.string().regex(runIdPattern)
 const ofPayout = z.object({ runId, sellerId: field.accountId })
@@ -50,7 +58,7 @@ export const payoutCalls = {
     since: 14,
     callers: onlyOperator,
     route: 'chosen',
-    refusals: ['PAYOUTS_LOCKED'],
+    refusals: ['PAYOUTS_LOCKED', 'PAYOUT_REFUSED'],
     shape: newRun,
     apply: advanceRun,
     reply: ({ isComplete }) => ({ isComplete }),
@@ -90,7 +98,8 @@ export const payoutCalls = {
 }
 
 export async function obstacleOf(payee: PayeeRow, rows: Rows): Promise<PayoutObstacle | undefined> {
-  if ((await stateOfSeller(payee.seller_id, rows)) === 'suspended') return 'suspended'
+  const state = await stateOfSeller(payee.seller_id, rows)
+  if (state === 'suspended' || payee.is_withheld) return 'suspended'
   if (payee.bank === null) return 'no_bank_account'
   return payee.has_bounced ? 'bounced' : undefined
 }
@@ -114,10 +123,17 @@ async function advanceRun(
   const series = await lastNumber(seriesCounter, tables)
   const begun = { id, made_at_ms, groups, minimum, after_seller_id: HOUSE_SELLER, series }
   const run = (await tables.get(runs, { id })) ?? begun
-  if (run.after_seller_id === null || run.series !== series) return succeed({ isComplete: true })
+  if (run.after_seller_id === null) return succeed({ isComplete: true })
+  if (run.series !== series) {
+    return refuse('PAYOUT_REFUSED', {
+      message: `Run ${id} is from before a restore. Make a new one.`,
+    })
+  }
   const { rows } = await tables.select(balancesAfterSql, [run.after_seller_id, SELLERS_AT_ONCE])
   const next = rows as BalanceRow[]
   await tables.prefetch(payees, next)
+  await tables.prefetch(standings, next)
+  await tables.prefetch(balances, next)
   for (const { seller_id, totals } of next) {
     const amount = Math.min(totals.available ?? 0, AMOUNT_MAX)
     const payee = await findPayee(seller_id, tables)
@@ -193,8 +209,9 @@ async function markPayout(
     return refuse('PAYOUT_REFUSED', { message: `Payout ${id} is marked as ${before.state}.` })
   }
   const payee = await findPayee(seller_id, tables)
-  // Otherwise the next run would pay to the same account again.
-  const isSameAccount = before.bank !== null && isDeepStrictEqual(payee.bank, before.bank)
+  // Otherwise the next run would pay to the same account again. An entered payout names none.
+  const { number, bankCode } = before.bank ?? payee.bank ?? {}
+  const isSameAccount = payee.bank?.number === number && payee.bank?.bankCode === bankCode
   if (state === 'bounced' && isSameAccount) tables.put(payees, { ...payee, has_bounced: true })
   if (state !== 'cancelled') {
     const cause = { kind: state === 'paid' ? 'payout' : 'bounce', about: id } as const

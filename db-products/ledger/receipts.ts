@@ -9,7 +9,12 @@ import { type ReadSource, selectRows } from '../../platform/postgres/tables/comm
 import { ofTrade } from '../consortium/fields.ts'
 import { query } from '../declare.ts'
 import * as field from '../fields.ts'
-import type { Document__Output, IssuedReceipt__Output, LegalDetails__Output } from '../gen/index.ts'
+import type {
+  Document__Output,
+  IssuedReceipt__Output,
+  LegalDetails__Output,
+  ReceiptLine__Output,
+} from '../gen/index.ts'
 import { isOwn, noOrder, ownOrder } from '../orders/access.ts'
 import { ordersOfPurchaseSql } from '../orders/refunds.ts'
 import { type SellerOrderRow, sellerOrders } from '../orders/tables.ts'
@@ -66,11 +71,11 @@ async function issuedFor(
     throw new AppError('RECEIPT_NOT_FOUND', { message })
   }
   const { receipt_number: number, issuer } = books
-  const receipt = documentOf({ number, issued_at_ms, lines, postage, tax: 0 }, order)
+  const tax = taxIn(totalOf(lines, postage), issuer?.taxPpm ?? 0)
   const notes = await selectRows<CreditNoteRow>(source.pool, 'credit notes', creditNotesSql, [id])
   return {
     issuer: legalMessage(issuer),
-    receipt: { ...receipt, tax: taxIn(receipt.total, issuer?.taxPpm ?? 0) },
+    receipt: documentOf({ number, issued_at_ms, lines, postage, tax }, order),
     creditNotes: notes.map((note) => documentOf(note, order)),
   }
 }
@@ -88,8 +93,11 @@ function documentOf(
   const lines = order.lines
     .map(({ serial, name, price }) => ({ name, price, quantity: countOf(serial, units) }))
     .filter(({ quantity }) => quantity > 0)
-  const total = lines.reduce((sum, { price, quantity }) => sum + price * quantity, postage)
-  return { number, issuedAtMs: issued_at_ms, lines, postage, total, tax }
+  return { number, issuedAtMs: issued_at_ms, lines, postage, total: totalOf(lines, postage), tax }
+}
+
+function totalOf(lines: readonly ReceiptLine__Output[], postage: number): number {
+  return lines.reduce((sum, { price, quantity }) => sum + price * quantity, postage)
 }
 
 export function legalMessage(legal: LegalDetails | null): LegalDetails__Output | null {

@@ -2,6 +2,7 @@
  * What a restore means for money. The lost time may have issued receipts and made payouts. So
  * documents are numbered in a new *series*, and payouts are locked until the operator has looked.
  */
+import { groupOfNumber } from '../../common/product-groups.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import type { Restored } from '../../replication/state-machine/application.ts'
 import { counters, lastNumber, nextNumber } from '../../replication/state-machine/counters.ts'
@@ -22,14 +23,22 @@ export async function restoreLedger({ gap, atMs }: Restored, tables: TableSessio
   tables.put(counters, { name: lockCounter, value: 1 })
 }
 
-/** Of seller 7: `7-000042` and `7-C000003`. After a restore: `7-TQ1F0K-000001`. */
+/**
+ * Of seller 7: `7-000042` and `7-C000003`. After a restore: `7-TQ1F0K-000001`. Further products
+ * groups add their number, as in `7-G2-000042`, because a restore can give a seller another home.
+ */
 export async function drawDocumentNumber(
   kind: 'receipt' | 'credit note',
-  sellerId: number,
+  { id, seller_id }: { readonly id: number; readonly seller_id: number },
   tables: TableSession,
 ): Promise<string> {
   const series = await lastNumber(seriesCounter, tables)
-  const number = await nextNumber(`${kind}s of ${sellerId} in ${series}`, tables)
-  const prefix = series === 0 ? sellerId : `${sellerId}-${series.toString(36).toUpperCase()}`
-  return `${prefix}-${kind === 'receipt' ? '' : 'C'}${String(number).padStart(6, '0')}`
+  const number = await nextNumber(`${kind}s of ${seller_id} in ${series}`, tables)
+  const group = groupOfNumber(id)
+  return [
+    seller_id,
+    ...(group > 1 ? [`G${group}`] : []),
+    ...(series > 0 ? [series.toString(36).toUpperCase()] : []),
+    `${kind === 'receipt' ? '' : 'C'}${String(number).padStart(6, '0')}`,
+  ].join('-')
 }

@@ -94,13 +94,21 @@ export const runQueries = {
 
   listPayouts: payoutList,
 
-  /** The buyer servers need it for mails. */
+  /** Of a bank account, it has only the ending. The buyer servers need that for mails. */
   listSellerPayouts: query({
     callers: ['sellers', 'buyers'],
     route: 'seller',
     shape: wantedPayouts.extend({ sellerId: field.accountId }),
-    answer: payoutList.answer,
+    async answer(asked, source, context) {
+      const { payouts, nextCursor } = await payoutList.answer(asked, source, context)
+      return { payouts: payouts.map(withEndingOnly), nextCursor }
+    },
   }),
+}
+
+function withEndingOnly({ bank, ...payout }: Payout__Output): Payout__Output {
+  const ending = bank && { ...bank, holder: '', number: bank.number.slice(-4), bankCode: '' }
+  return { ...payout, bank: ending }
 }
 
 type Filters = Pick<ListPayoutsRequest, 'runId' | 'state'> & { readonly sellerId?: unknown }

@@ -39,13 +39,13 @@ export const entries = defineTable<EntryRow>()({
   isReadOnce: true,
 })
 
-/** The totals of a seller's latest entry. */
-export type BalanceRow = { seller_id: number; totals: SomeAmounts }
+/** The time and the totals of a seller's latest entry. */
+export type BalanceRow = { seller_id: number; at_ms: number; totals: SomeAmounts }
 
 export const balances = defineTable<BalanceRow>()({
   name: 'state.balances',
   key: ['seller_id'],
-  columns: { seller_id: 'bigint', totals: 'jsonb' },
+  columns: { seller_id: 'bigint', at_ms: 'bigint', totals: 'jsonb' },
 })
 
 export type StoredAccount = BankAccount & { readonly setAtMs: number }
@@ -58,6 +58,8 @@ export type PayeeRow = {
   bank: StoredAccount | null
   /** A payout to this account has come back. */
   has_bounced: boolean
+  /** The account is being deleted, and is suspended. Its standing says only the former. */
+  is_withheld: boolean
   legal: LegalDetails | null
 }
 
@@ -69,6 +71,7 @@ export const payees = defineTable<PayeeRow>()({
     commission_ppm: 'integer',
     bank: 'jsonb',
     has_bounced: 'boolean',
+    is_withheld: 'boolean',
     legal: 'jsonb',
   },
 })

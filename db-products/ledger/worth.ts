@@ -31,13 +31,14 @@ export function worthOf(
 
 /** `commission`: of the whole line. Each refund takes its share of that, not of a unit's price. */
 function worthOfLine(line: OrderLine, commission: number, released: number): SomeAmounts {
-  const { quantity, price, shipped, returned, refunded } = line
+  const { quantity, price, returned, refunded } = line
   const commissionOf = (units: number): number =>
     commission - shareOf(commission, quantity - units, quantity)
   const netOf = (units: number): number => units * price - commissionOf(units)
   const paid = Math.max(0, quantity - refunded)
-  // A unit that has come back is pending until its refund, so that no run pays for it.
-  const available = netOf(Math.min(released, shipped - returned, paid))
+  // A unit that has come back is pending until its refund, so that no run pays for it. It may be
+  // of any shipment. Counting it as a released one never ends a holding time early.
+  const available = netOf(Math.min(Math.max(0, released - returned), paid))
   return {
     goods: paid * price,
     commission: commissionOf(paid),

@@ -7,15 +7,18 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { writeMail } from '../../replication/mail/rows.ts'
 import { integer } from '../../replication/replica/requests.ts'
 import { copyChanged } from '../consortium/copies.ts'
+import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { itemReply } from '../items/messages.ts'
 import { type ItemView, itemView } from '../items/outcomes.ts'
 import { findItem, itemNotFound, prefetchItem } from '../items/rows.ts'
 import { type Hidden, items } from '../items/tables.ts'
+import { updatePayee } from '../ledger/book.ts'
+import { ledgerSinceVersion } from '../ledger/tables.ts'
 import { markFor, stateOfSeller } from './hidden.ts'
 import { putStanding } from './marking.ts'
-import { standings } from './tables.ts'
+import { type StandingRow, standings } from './tables.ts'
 
 const hiding = z
   .object({
@@ -55,9 +58,10 @@ export const hidingCalls = {
     }),
     async apply({ sellerId: seller_id, isSuspended, revision }, tables) {
       const before = await tables.get(standings, { seller_id })
-      if (before?.state === 'closed' || revision <= (before?.revision ?? 0)) return succeed({})
+      if (revision <= (before?.revision ?? 0)) return succeed({})
       const state = isSuspended ? 'suspended' : 'active'
-      await putStanding({ seller_id, state, revision }, tables)
+      if (before?.state === 'closed') await withhold({ ...before, revision }, isSuspended, tables)
+      else await putStanding({ seller_id, state, revision }, tables)
       return succeed({})
     },
     reply: () => ({}),
@@ -70,12 +74,25 @@ export const hidingCalls = {
     route: 'seller',
     shape: z.object({ sellerId: field.accountId }),
     async apply({ sellerId: seller_id }, tables) {
-      const { revision = 0 } = (await tables.get(standings, { seller_id })) ?? {}
-      await putStanding({ seller_id, state: 'closed', revision }, tables)
+      const { state, revision = 0 } = (await tables.get(standings, { seller_id })) ?? {}
+      const closed = { seller_id, state: 'closed', revision } as const
+      await putStanding(closed, tables)
+      if (state === 'suspended') await withhold(closed, true, tables)
       return succeed({})
     },
     reply: () => ({}),
   }),
+}
+
+/** For a closed seller, a suspension decides only whether runs pay it. */
+async function withhold(
+  closed: StandingRow,
+  is_withheld: boolean,
+  tables: TableSession,
+): Promise<void> {
+  if (!(await isGroupAt(ledgerSinceVersion, tables))) return
+  tables.put(standings, closed)
+  await updatePayee(closed.seller_id, { is_withheld }, tables)
 }
 
 /** It is no edit of the seller's, so the version stays. The seller is told of each new reason. */

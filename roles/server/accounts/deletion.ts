@@ -74,6 +74,7 @@ async function refuseOpenBalance(
 ): Promise<void> {
   const { totals, bank } = await groups.products.getBalance({ context: {}, sellerId }, { deadline })
   const { pending, available, inTransit } = allOf(totals ?? {})
+  if (pending + available === 0 && inTransit === 0) return
   const text = (amount: number): string => formatMoney({ amount, currency }, currencyDecimals)
   const payout = bank ? 'wait for a payout' : 'enter a bank account, and wait for a payout'
   const open = [
@@ -83,7 +84,6 @@ async function refuseOpenBalance(
     available < 0 && `You owe ${text(-available)}: ask the marketplace how to settle it.`,
     inTransit !== 0 && `${text(inTransit)} is in transit: wait until that payout is paid.`,
   ].filter(Boolean)
-  if (open.length === 0) return
   const message = `Your account still has a balance, so nothing was deleted. ${open.join(' ')}`
   throw new AppError('BALANCE_OPEN', { message })
 }

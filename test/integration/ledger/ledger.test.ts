@@ -61,6 +61,25 @@ it('a return that is accepted is not available while its refund is on the way [M
   expect((await entries()).map(({ kind }) => kind).join()).toBe('sale,release,hold,refund,refund')
 })
 
+it('a return does not let a later shipment skip its holding time [M7]', async () => {
+  const { sell, pass, totals } = await openGroup(postgres())
+  const order = await sell({ quantity: 2, price: 1_000 })
+  await order.ship(1)
+  await pass(HOLD_MS)
+  await order.refund(1)
+  await order.ship(1)
+  expect(await totals()).toMatchObject({ pending: 900, available: 0 })
+  await pass(HOLD_MS)
+  expect(await totals()).toMatchObject({ pending: 0, available: 900 })
+})
+
+it('no entry is older than the one before it, even if group time is [M5]', async () => {
+  const { client, calls, entries, nowMs } = await openGroup(postgres())
+  await client.query("INSERT INTO state.balances VALUES (7, $1, '{}')", [nowMs() + 9])
+  await calls.adjustBalance({ sellerId: 7, amount: 1, note: 'A gift' })
+  expect(await entries()).toMatchObject([{ atMs: nowMs() + 9 }])
+})
+
 it('a sale keeps its commission when the rate changes [M6]', async () => {
   const { sell, calls, totals } = await openGroup(postgres())
   const first = await sell({ price: 1_000, quantity: 2 })
@@ -123,7 +142,9 @@ it('each restore begins a new series of numbers [M18]', async () => {
     await restore()
     numbers.push((await (await sell()).receipt())?.receipt?.number)
   }
-  expect(numbers).toEqual(['7-000001', '7-S44WEI-000001', '7-S44WEJ-000001'])
+  const added = await openGroup(postgres(), { number: 2 })
+  numbers.push((await (await added.sell()).receipt())?.receipt?.number)
+  expect(numbers).toEqual(['7-000001', '7-S44WEI-000001', '7-S44WEJ-000001', '7-G2-000001'])
 })
 
 it('entries are paged in both directions, and a past balance is that of its last entry [M5]', async () => {

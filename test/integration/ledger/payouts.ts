@@ -68,6 +68,8 @@ export function payoutTests(open: (options?: object) => Promise<Group>): void {
     expect((await mark(group, first, 'paid')).isChanged).toBe(false)
     await expect(mark(group, first, 'cancelled')).rejects.toMatchObject({ code: 'PAYOUT_REFUSED' })
     expect(await group.totals()).toMatchObject({ available: 0, inTransit: 0, paidOut: 900 })
+    await group.pass(5_000)
+    await group.calls.setBankAccount({ sellerId: 7, bank })
     for (const _ of [1, 2]) await mark(group, first, 'bounced')
     await expect(mark(group, first, 'paid')).rejects.toMatchObject({ code: 'PAYOUT_REFUSED' })
     expect(await group.totals()).toMatchObject({ available: 900, inTransit: 0, paidOut: 0 })
@@ -78,7 +80,7 @@ export function payoutTests(open: (options?: object) => Promise<Group>): void {
     const mails = await group.client.query(
       "SELECT cause ->> 'kind' AS kind FROM state.mails ORDER BY id",
     )
-    expect(mails.rows.map(({ kind }) => kind)).toEqual(['bank', 'payout', 'bounce', 'bank'])
+    expect(mails.rows.map(({ kind }) => kind)).toEqual(['bank', 'payout', 'bank', 'bounce', 'bank'])
   })
 
   it('a bounce does not block the account that the seller has entered since the run [M12]', async () => {
@@ -88,6 +90,22 @@ export function payoutTests(open: (options?: object) => Promise<Group>): void {
     await group.calls.setBankAccount({ sellerId: 7, bank: { ...bank, number: '12345678' } })
     await mark(group, first, 'bounced')
     expect((await group.calls.getBalance({ sellerId: 7 })).obstacle).toBe('')
+  })
+
+  it('a suspended seller is not paid because its account is being deleted [M11]', async () => {
+    const group = await open()
+    const { calls } = group
+    await group.owe(7, 900)
+    await calls.setSellerStanding({ sellerId: 7, isSuspended: true, revision: 1 })
+    for (const _ of [1, 2]) await calls.closeSeller({ sellerId: 7 })
+    await run(group, first)
+    expect(await calls.getLedgerSums({})).toMatchObject({ payable: 0 })
+    await calls.setSellerStanding({ sellerId: 7, isSuspended: false, revision: 3 })
+    await calls.setSellerStanding({ sellerId: 7, isSuspended: true, revision: 2 })
+    await run(group, second)
+    expect([await paidIn(group, first), await paidIn(group, second)]).toEqual([[], [[7, 900]]])
+    const [own] = (await calls.listSellerPayouts({ ...anyPayout, sellerId: 7 })).payouts
+    expect(own?.bank).toMatchObject({ holder: '', number: '3000' })
   })
 
   it('after a restore, lost payouts are entered once, and no run is made until then [M13]', async () => {
@@ -167,6 +185,10 @@ export function payoutTests(open: (options?: object) => Promise<Group>): void {
     seen.push(await hasBalance())
     await mark(group, first, 'paid')
     expect([...seen, await hasBalance()]).toEqual([false, true, true, false])
+    await group.sell()
+    expect(await hasBalance()).toBe(true)
+    await group.calls.adjustBalance({ sellerId: 7, amount: -899, note: 'Its refund has failed' })
+    expect(await hasBalance()).toBe(false)
     await group.calls.eraseAccount({ account, cursor: '' })
     const { rows } = await group.client.query(`
       SELECT one::text FROM state.payees AS one UNION ALL SELECT one::text FROM state.payouts AS one

@@ -151,7 +151,7 @@ function paying(name: 'pending' | 'inTransit'): PlantedBug {
         for (const { seller_id, totals } of before) {
           const now = allOf((await tables.get(balances, { seller_id }))?.totals)
           const available = now.available + sign * allOf(totals)[name]
-          tables.put(balances, { seller_id, totals: { ...now, available } })
+          tables.put(balances, { seller_id, at_ms: 0, totals: { ...now, available } })
         }
       }
       await move(1)
