@@ -1,5 +1,6 @@
 /** The office. A new page needs a line in `pages`; with `link`, it is in the header, too. */
 import {
+  Banknote,
   Gauge,
   Handshake,
   Mail,
@@ -20,9 +21,11 @@ import { OverviewPage } from './overview/page.tsx'
 import { countOf, WatchWaiting } from './overview/waiting.tsx'
 import { PartnersPage } from './partners/page.tsx'
 import { StatementPage } from './partners/statement.tsx'
+import { PayoutsPage } from './payouts/page.tsx'
+import { RunPage } from './payouts/run-page.tsx'
 import { RecordPage } from './record.tsx'
 import { SalesPage } from './sales/lists.tsx'
-import { OrderPage } from './sales/order-page.tsx'
+import { OrderPage, OrderReceiptPage } from './sales/order-page.tsx'
 import { PurchasePage } from './sales/purchase-page.tsx'
 import { SearchBox, SearchPage } from './search.tsx'
 import { operator } from './session.ts'
@@ -35,10 +38,21 @@ const pages: readonly SitePage[] = [
   {
     path: '/sales',
     page: SalesPage,
-    link: { text: 'Sales', icon: ReceiptText, count: () => countOf('reviews') },
+    link: { text: 'Sales', icon: ReceiptText, count: () => countOf('reviews', 'paymentProblems') },
   },
   { path: '/purchases/:id', page: PurchasePage },
   { path: '/orders/:id', page: OrderPage },
+  { path: '/orders/:id/receipt', page: OrderReceiptPage },
+  {
+    path: '/payouts',
+    page: PayoutsPage,
+    link: {
+      text: 'Payouts',
+      icon: Banknote,
+      count: () => countOf('payoutsLocked', 'interruptedRuns', 'openPayouts'),
+    },
+  },
+  { path: '/payouts/:id', page: RunPage },
   {
     path: '/items',
     page: ItemsPage,

@@ -25,14 +25,17 @@ export function RecordPage() {
   )
 }
 
-const kindsWithPage = ['item', 'purchase', 'order', 'seller', 'buyer']
+const pagesOf: Readonly<Record<string, string>> = {
+  ...{ item: 'items', purchase: 'purchases', order: 'orders', seller: 'sellers', buyer: 'buyers' },
+  ...{ run: 'payouts', payout: 'payouts' },
+}
 
 /** `hide item` and `item 3-1042` read as `Hide item: 3-1042`, with a link to its page. */
 function Subject({ action, subject }: Pick<ActionBody, 'action' | 'subject'>) {
   const [, kind = '', id = ''] = /^(\w+) (.+)$/.exec(subject) ?? []
   const text = kind !== '' && action.endsWith(` ${kind}`) ? id : subject
-  if (!kindsWithPage.includes(kind)) return <bdi>{text}</bdi>
-  return <a href={`/${kind}s/${encodeURIComponent(id)}`}>{text}</a>
+  if (!Object.hasOwn(pagesOf, kind)) return <bdi>{text}</bdi>
+  return <a href={`/${pagesOf[kind]}/${encodeURIComponent(id)}`}>{text}</a>
 }
 
 export function actionRow({
@@ -52,7 +55,7 @@ export function actionRow({
       title={
         <span>
           {capitalized(action)}
-          {subject !== 'settings' && (
+          {subject !== 'settings' && subject !== 'payouts' && (
             <>
               :{' '}
               {isAboutAccount ? <Party account={account} /> : <Subject {...{ action, subject }} />}

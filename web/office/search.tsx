@@ -1,8 +1,10 @@
-/** One field that finds accounts, items, purchases and orders. */
+/** One field that finds accounts, items, purchases, orders and payouts. */
 import { Search, SearchX } from 'lucide-preact'
 import { useLayoutEffect, useState } from 'preact/hooks'
 import { useLocation } from 'preact-iso/router'
+import { parsePayoutId, runIdPattern } from '../../common/ledger/payouts.ts'
 import type { FoundBody } from '../../office/api/bodies.ts'
+import type { ManagedPayoutBody } from '../../office/api/money/bodies.ts'
 import { Empty } from '../kit/components.tsx'
 import { Heading } from '../kit/frame.tsx'
 import { Loaded } from '../kit/loading.tsx'
@@ -11,6 +13,7 @@ import { accountRow } from './accounts/list.tsx'
 import { itemRow } from './items/list.tsx'
 import { office } from './office.ts'
 import { Card, Missing } from './parts/layout.tsx'
+import { payoutRow } from './payouts/rows.tsx'
 import { orderRow, purchaseRow } from './sales/lists.tsx'
 import { useView } from './views.ts'
 
@@ -51,7 +54,7 @@ export function SearchBox() {
 const help = (
   <p>
     Search for the beginning of a username, a whole e-mail address, the words of an item, or the id
-    of an item, a purchase or an order.
+    of an item, a purchase, an order, a run or a payout.
   </p>
 )
 
@@ -71,16 +74,30 @@ export function SearchPage() {
   )
 }
 
+/** A bank's statement names a payout by its id, maybe in small letters. */
+async function findPayouts(sought: string): Promise<readonly ManagedPayoutBody[]> {
+  const id = sought.toUpperCase()
+  const key = runIdPattern.test(id) ? { runId: id } : parsePayoutId(id)
+  // Any word of ten letters looks like a run, and must be found without the ledger, too.
+  return (key && (await office.listPayouts(key).catch(() => undefined)))?.items ?? []
+}
+
 function Results({ sought }: { readonly sought: string }) {
-  const found = useView(sought, () => office.find(sought))
+  const found = useView(sought, async () => {
+    const [others, payouts] = await Promise.all([office.find(sought), findPayouts(sought)])
+    return { ...others, payouts }
+  })
   return <Loaded from={found}>{(value) => <Found {...value} />}</Loaded>
 }
 
-function Found({ accounts, items, purchases, orders, missing }: FoundBody) {
+type All = FoundBody & { readonly payouts: readonly ManagedPayoutBody[] }
+
+function Found({ accounts, items, purchases, orders, payouts, missing }: All) {
   const kinds = Object.entries({
     Accounts: accounts.map(accountRow),
     Purchases: purchases.map(purchaseRow),
     Orders: orders.map(orderRow),
+    Payouts: payouts.map((payout) => payoutRow(payout)),
     Items: items.map(itemRow),
   }).filter(([, rows]) => rows.length > 0)
   return (

@@ -167,8 +167,8 @@ function DeleteDialog({ account, onClose }: Props & Closing) {
       </Notice>
       <p>
         {account.role === 'seller' ? 'Its items go off sale at once.' : 'It can buy nothing more.'}{' '}
-        When its open orders have ended, its names, addresses and own words are erased, and so are
-        the notes about it. The amounts stay.
+        When its open orders have ended{account.role === 'seller' && ' and its balance is 0'}, its
+        names, addresses and own words are erased, and so are the notes about it. The amounts stay.
       </p>
       <Field
         label="Type the username to confirm"

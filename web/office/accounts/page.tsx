@@ -6,12 +6,13 @@ import { Heading } from '../../kit/frame.tsx'
 import { capitalized, isolated, timeText } from '../../kit/words.ts'
 import { itemRow } from '../items/list.tsx'
 import { office } from '../office.ts'
-import { Card, Detail, Facts, ListCard, Missing, Words } from '../parts/layout.tsx'
+import { Card, Detail, Facts, ListCard, Missing, Tabs, Words } from '../parts/layout.tsx'
 import { nameOf } from '../parts/links.tsx'
 import { actionRow } from '../record.tsx'
 import { orderRow, purchaseRow } from '../sales/lists.tsx'
 import { useRefresh, useView } from '../views.ts'
 import { Approve, ChangeTier, Delete, Reinstate, Suspend } from './actions.tsx'
+import { SellerMoney } from './money.tsx'
 
 const refreshEveryMs = 3_000
 
@@ -31,8 +32,13 @@ const pageOf = (role: AccountRole) =>
 export const SellerPage = pageOf('seller')
 export const BuyerPage = pageOf('buyer')
 
-function Account({ account, purchases, items, orders, actions, missing }: AccountDetailBody) {
-  const { role, id, name, email, pendingEmail, tier, createdAt } = account
+function Account(detail: AccountDetailBody) {
+  const { account, missing } = detail
+  const trade = <Trade {...detail} />
+  const tabs = [
+    { name: 'account', text: 'Account', content: trade },
+    { name: 'money', text: 'Money', content: <SellerMoney account={account} /> },
+  ]
   return (
     <>
       <Heading title={isolated(nameOf(account))}>
@@ -46,56 +52,64 @@ function Account({ account, purchases, items, orders, actions, missing }: Accoun
       </Heading>
       <Standing account={account} />
       <Missing sentences={missing} />
-      <div class="with-side side-first">
-        <div class="stack wide">
-          <Card title={`${capitalized(role)} ${id}`}>
-            <Facts
-              of={{
-                Name: <bdi>{name}</bdi>,
-                'E-mail': email ?? 'None is confirmed',
-                Unconfirmed: pendingEmail,
-                Tier: tier && capitalized(tier),
-                Since: timeText(createdAt),
-              }}
-            />
-          </Card>
-          <ListCard
-            title="What was done"
-            first={actions}
-            row={actionRow}
-            empty="What operators do about this account shows up here."
-          />
-        </div>
-        <div class="stack wide">
-          {role === 'buyer' ? (
-            <ListCard
-              title="Purchases"
-              first={purchases}
-              row={purchaseRow}
-              empty="This buyer’s purchases would show up here."
-            />
-          ) : (
-            <ListCard
-              title="Items"
-              first={items}
-              row={itemRow}
-              empty="This seller’s items would show up here, also hidden ones."
-            />
-          )}
-          <ListCard
-            title="Orders"
-            first={orders}
-            row={orderRow}
-            empty={`This ${role}’s orders would show up here.`}
-          />
-        </div>
-      </div>
+      {account.role === 'seller' ? <Tabs title="Seller" tabs={tabs} /> : trade}
     </>
   )
 }
 
+function Trade({ account, purchases, items, orders, actions }: AccountDetailBody) {
+  const { role, id, name, email, pendingEmail, tier, createdAt } = account
+  return (
+    <div class="with-side side-first">
+      <div class="stack wide">
+        <Card title={`${capitalized(role)} ${id}`}>
+          <Facts
+            of={{
+              Name: <bdi>{name}</bdi>,
+              'E-mail': email ?? 'None is confirmed',
+              Unconfirmed: pendingEmail,
+              Tier: tier && capitalized(tier),
+              Since: timeText(createdAt),
+            }}
+          />
+        </Card>
+        <ListCard
+          title="What was done"
+          first={actions}
+          row={actionRow}
+          empty="What operators do about this account shows up here."
+        />
+      </div>
+      <div class="stack wide">
+        {role === 'buyer' ? (
+          <ListCard
+            title="Purchases"
+            first={purchases}
+            row={purchaseRow}
+            empty="This buyer’s purchases would show up here."
+          />
+        ) : (
+          <ListCard
+            title="Items"
+            first={items}
+            row={itemRow}
+            empty="This seller’s items would show up here, also hidden ones."
+          />
+        )}
+        <ListCard
+          title="Orders"
+          first={orders}
+          row={orderRow}
+          empty={`This ${role}’s orders would show up here.`}
+        />
+      </div>
+    </div>
+  )
+}
+
 const deletionTexts = {
-  waiting: 'This account is being deleted. It is erased when its open orders have ended.',
+  waiting:
+    'This account is being deleted. It is erased when its open orders have ended and no money is owed.',
   erasing: 'This account is being erased. Nobody can log in to it any more.',
   done: 'This account is deleted. Only its amounts are left.',
 }

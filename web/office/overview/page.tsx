@@ -1,14 +1,15 @@
 /** The first page: what waits for a decision, the sales, and the ways to the other sites. */
 import { useState } from 'preact/hooks'
 import type { OverviewBody } from '../../../office/api/marketplace-bodies.ts'
+import { DayChart, dayText } from '../../kit/chart.tsx'
 import { Choice } from '../../kit/components.tsx'
 import { Heading } from '../../kit/frame.tsx'
 import { Loaded } from '../../kit/loading.tsx'
-import { moneyText } from '../../kit/market.ts'
+import { moneyText, settings } from '../../kit/market.ts'
+import { counted } from '../../kit/words.ts'
 import { office, site } from '../office.ts'
 import { Card, Missing, Outside } from '../parts/layout.tsx'
 import { useRefresh, useView } from '../views.ts'
-import { dayText, SalesChart } from './chart.tsx'
 import { refreshEveryMs, WaitingCard } from './waiting.tsx'
 import './overview.css'
 
@@ -105,5 +106,28 @@ function Sales({ days, total, timeZone }: OverviewBody) {
       )}
       <small class="muted">With postage. Days are those of the time zone {timeZone}.</small>
     </>
+  )
+}
+
+function SalesChart({ days }: Pick<OverviewBody, 'days'>) {
+  const reading = (place: number): string => {
+    const { amount, purchases, refunded } = days[place] as (typeof days)[number]
+    const paid = `${moneyText(amount)} in ${counted(purchases, 'purchase')}`
+    return refunded.amount > 0 ? `${paid}, ${moneyText(refunded)} refunded` : paid
+  }
+  return (
+    <DayChart
+      caption={`${settings.currency} per day`}
+      dates={days.map(({ date }) => date)}
+      series={[
+        { amounts: days.map((day) => day.amount.amount), colour: '--accent', look: 'bars' },
+        {
+          amounts: days.map((day) => day.refunded.amount),
+          colour: '--contrast',
+          look: 'thin bars',
+        },
+      ]}
+      reading={reading}
+    />
   )
 }

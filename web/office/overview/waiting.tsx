@@ -1,9 +1,13 @@
 /** What waits for an operator: the counts in the header, and the list on the first page. */
 import { signal } from '@preact/signals'
 import {
+  Banknote,
   CircleCheck,
+  CirclePause,
+  CreditCard,
   Flag,
   Handshake,
+  Lock,
   type LucideIcon,
   MailWarning,
   MailX,
@@ -26,8 +30,8 @@ const COUNT_MAX = 1_000
 
 const latest = signal<Waiting | undefined>(undefined)
 
-export const countOf = (kind: Exclude<keyof Waiting, 'pausedPartners'>): number =>
-  latest.value?.[kind] ?? 0
+export const countOf = (...kinds: Exclude<keyof Waiting, 'pausedPartners'>[]): number =>
+  kinds.reduce((sum, kind) => sum + Number(latest.value?.[kind] ?? 0), 0)
 
 /** Keeps the counts up to date for as long as it is rendered. */
 export function WatchWaiting() {
@@ -41,7 +45,8 @@ export function WatchWaiting() {
 
 type Task = {
   readonly count: number
-  readonly thing: string
+  /** Without it, `rest` says all. */
+  readonly thing?: string
   readonly rest: string
   readonly hint: string
   readonly icon: LucideIcon
@@ -50,12 +55,50 @@ type Task = {
 
 const tasksOf = (waiting: Waiting): Task[] => [
   {
+    count: Number(waiting.payoutsLocked),
+    rest: 'Payouts are locked',
+    hint: 'A restore may have lost some. Enter them.',
+    icon: Lock,
+    href: '/payouts',
+  },
+  {
+    count: waiting.paymentProblems ?? 0,
+    thing: 'problem',
+    rest: 'at Stripe',
+    hint: 'Disputes have a deadline.',
+    icon: CreditCard,
+    href: '/sales?show=problems',
+  },
+  {
+    count: Number(waiting.paymentProblems === null),
+    rest: 'Stripe has not answered',
+    hint: 'It may have disputes or failed refunds.',
+    icon: CreditCard,
+    href: '/sales?show=problems',
+  },
+  {
     count: waiting.reviews,
     thing: 'purchase',
     rest: 'to review',
     hint: 'The buyer waits, and the money is held.',
     icon: ShieldQuestionMark,
     href: '/sales?show=reviews',
+  },
+  {
+    count: waiting.interruptedRuns,
+    thing: 'run',
+    rest: 'of payouts to finish',
+    hint: 'It has no file for the bank until then.',
+    icon: CirclePause,
+    href: '/payouts',
+  },
+  {
+    count: waiting.openPayouts,
+    thing: 'payout',
+    rest: 'open',
+    hint: 'Send the file, or mark what the bank has done.',
+    icon: Banknote,
+    href: '/payouts',
   },
   {
     count: waiting.reports,
@@ -105,24 +148,31 @@ export function WaitingCard({ waiting }: { readonly waiting: Waiting }) {
     <Card title="Waiting for you">
       {tasks.length === 0 ? (
         <p class="all-done muted">
-          <CircleCheck size={22} /> Nothing. Purchases to review, reported items, new sellers and
-          stuck mail would show up here.
+          <CircleCheck size={22} /> Nothing. Purchases to review, open payouts, reported items, new
+          sellers and stuck mail would show up here.
         </p>
       ) : (
         <ul class="tasks">
           {tasks.map(({ count, thing, rest, hint, icon: Icon, href }) => (
-            <li key={href}>
+            <li key={hint}>
               <a href={href}>
                 <Icon size={24} />
                 <strong>
                   {count >= COUNT_MAX && 'At least '}
-                  {counted(count, thing)} {rest}
+                  {thing && counted(count, thing)} {rest}
                 </strong>{' '}
                 <small class="muted">{hint}</small>
               </a>
             </li>
           ))}
         </ul>
+      )}
+      {waiting.unpaid > 0 && (
+        <small class="muted">
+          Buyers have yet to pay for{' '}
+          <a href="/sales?show=unpaid">{counted(waiting.unpaid, 'purchase')}</a>. You need not do
+          anything.
+        </small>
       )}
     </Card>
   )

@@ -1,20 +1,19 @@
-/** The statement of one month with one partner, and where the lists of both sides differ. */
+/** The statement of one month with one partner, where the lists differ, and its payments. */
 import { useState } from 'preact/hooks'
 import { monthOf, monthPattern } from '../../../common/trades.ts'
 import { balanceText, postageText, type Statement } from '../../../consortium/views.ts'
 import { Field, Notice } from '../../kit/components.tsx'
 import { Heading } from '../../kit/frame.tsx'
-import { Loaded, useLoad } from '../../kit/loading.tsx'
+import { Loaded } from '../../kit/loading.tsx'
 import { counted } from '../../kit/words.ts'
 import { office } from '../office.ts'
-import { asOperator } from '../session.ts'
+import { useView } from '../views.ts'
 import { moneyIn } from './money.ts'
+import { Payments } from './payments.tsx'
 
 export function StatementPage({ id: name }: { readonly id: string }) {
   const [month, setMonth] = useState(monthOf(Date.now()))
-  const statement = useLoad(`${name} ${month}`, () =>
-    asOperator(() => office.getStatement(name, month)),
-  )
+  const statement = useView(`${name} ${month}`, () => office.getStatement(name, month))
   return (
     <>
       <Heading title={`Statement with ${name}`} />
@@ -31,6 +30,7 @@ export function StatementPage({ id: name }: { readonly id: string }) {
           <>
             <Totals statement={value} />
             <Comparison statement={value} />
+            <Payments key={value.month} statement={value} />
           </>
         )}
       </Loaded>

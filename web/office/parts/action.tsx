@@ -55,6 +55,8 @@ type DialogProps = Closing & {
   readonly title: string
   /** On the button that does it. */
   readonly verb: string
+  /** On the button that does nothing. */
+  readonly leave?: string
   readonly look?: Look
   readonly isOff?: boolean
   /** Asks for the field `reason`. This says who will see it. */
@@ -70,7 +72,15 @@ type DialogProps = Closing & {
 }
 
 export function ActionDialog(props: DialogProps) {
-  const { title, verb, look = 'primary', isOff = false, reasonHint, takesNote } = props
+  const {
+    title,
+    verb,
+    leave = 'Cancel',
+    look = 'primary',
+    isOff = false,
+    reasonHint,
+    takesNote,
+  } = props
   const { fields = [], work, onDone = props.onClose, children } = props
   const { isBusy, error, submit } = useWork(work, onDone)
   const onClose = (): void => {
@@ -110,7 +120,7 @@ export function ActionDialog(props: DialogProps) {
           <Button type="submit" look={look} isBusy={isBusy} isOff={isOff}>
             {verb}
           </Button>
-          <Button onClick={onClose}>Cancel</Button>
+          <Button onClick={onClose}>{leave}</Button>
         </div>
       </Form>
     </Dialog>
@@ -121,7 +131,7 @@ type OpenerProps = {
   readonly text: string
   /** In a list, where `text` does not tell the buttons apart. */
   readonly label?: string
-  readonly icon: LucideIcon
+  readonly icon?: LucideIcon
   readonly look?: Look | 'plain' | 'quiet'
   /** False: no button. A dialog that is open stays, because it may have something to say. */
   readonly isOffered?: boolean
@@ -140,7 +150,12 @@ export function Opener({
   return (
     <>
       {isOffered && (
-        <Button {...{ icon, look }} aria-label={label} onClick={() => setOpen(true)}>
+        <Button
+          {...(icon && { icon })}
+          look={look}
+          aria-label={label}
+          onClick={() => setOpen(true)}
+        >
           {text}
         </Button>
       )}

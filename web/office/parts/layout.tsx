@@ -3,10 +3,12 @@ import { ExternalLink } from 'lucide-preact'
 import type { ComponentChildren } from 'preact'
 import { useEffect } from 'preact/hooks'
 import { useLocation } from 'preact-iso/router'
+import type { Money } from '../../../common/money.ts'
 import type { PageBody } from '../../../roles/api/bodies.ts'
 import { Notice } from '../../kit/components.tsx'
 import { Heading, NotFound } from '../../kit/frame.tsx'
 import { Loaded, type Loading, Paged } from '../../kit/loading.tsx'
+import { moneyText } from '../../kit/market.ts'
 import { ApiProblem } from '../../../roles/api/api-problem.ts'
 import { office } from '../office.ts'
 import { asOperator } from '../session.ts'
@@ -22,13 +24,24 @@ export type Tab = {
   readonly content: ComponentChildren
 }
 
-/** A page with several parts, each with an address of its own. The first is the default. */
-export function Tabbed({ title, tabs }: { readonly title: string; readonly tabs: readonly Tab[] }) {
+type TabsProps = { readonly title: string; readonly tabs: readonly Tab[] }
+
+/** A page that is only tabs. */
+export function Tabbed(props: TabsProps) {
+  return (
+    <>
+      <Heading title={props.title} />
+      <Tabs {...props} />
+    </>
+  )
+}
+
+/** Parts of a page, each with an address of its own. The first is the default. */
+export function Tabs({ title, tabs }: TabsProps) {
   const { path, query } = useLocation()
   const shown = tabs.find(({ name }) => name === query.show) ?? tabs[0]
   return (
     <>
-      <Heading title={title} />
       <nav class="tabs" aria-label={title}>
         {tabs.map(({ name, text, count = 0 }) => (
           <a key={name} href={`${path}?show=${name}`} aria-current={name === shown?.name}>
@@ -116,6 +129,19 @@ export function Entry({ picture, title, about, end, children }: EntryProps) {
   )
 }
 
+/** An entry with much to say, whose amount must stay beside its title. */
+export function TallEntry({ title, end, children }: Omit<EntryProps, 'picture' | 'about'>) {
+  return (
+    <li class="entry-text">
+      <div class="row spread">
+        <div class="entry-title">{title}</div>
+        <div class="row">{end}</div>
+      </div>
+      {children}
+    </li>
+  )
+}
+
 export function Card(
   props: Children & { readonly title: string; readonly action?: ComponentChildren },
 ) {
@@ -142,6 +168,50 @@ export function Facts({ of }: { readonly of: Readonly<Record<string, ComponentCh
         </div>
       ))}
     </dl>
+  )
+}
+
+type Amount = Pick<Money, 'amount'>
+
+type SumsProps = {
+  /** Leaves out those that are false. */
+  readonly of: Readonly<Record<string, Amount | false>>
+  readonly total?: Amount
+}
+
+/** Amounts below each other, as on a bill. */
+export function Sums({ of, total }: SumsProps) {
+  const line = (name: string, amount: Amount | false | undefined) =>
+    amount && (
+      <div key={name} class={amount === total ? 'total' : undefined}>
+        <dt>{name}</dt>
+        <dd class="figure">{moneyText(amount)}</dd>
+      </div>
+    )
+  return (
+    <dl class="amounts">
+      {Object.entries(of).map(([name, amount]) => line(name, amount))}
+      {line('In all', total)}
+    </dl>
+  )
+}
+
+type StepProps = {
+  readonly title: string
+  readonly action?: ComponentChildren
+  readonly children: ComponentChildren
+}
+
+/** In an `ol` of the class `steps`. */
+export function Step({ title, action, children }: StepProps) {
+  return (
+    <li>
+      <div>
+        <h3>{title}</h3>
+        {children}
+        {action && <div class="row">{action}</div>}
+      </div>
+    </li>
   )
 }
 

@@ -32,6 +32,21 @@ export function Seller({ of: { seller, soldBy } }: { readonly of: Sold }) {
   return <Party account={seller} partner={soldBy} otherwise="the marketplace" />
 }
 
+type Paid = { readonly sellerId: number; readonly seller: AccountNameBody | null }
+
+/** Money can outlast its account, if a restore has lost that. */
+export function Payee({ of: { sellerId, seller } }: { readonly of: Paid }) {
+  if (seller === null) return <>Seller {sellerId}</>
+  return (
+    <a href={`${accountPath(seller)}?show=money`}>
+      <bdi>{nameOf(seller)}</bdi>
+    </a>
+  )
+}
+
+/** `id`: that of a run, or of one of its payouts. */
+export const payoutsPath = (id: string): string => `/payouts/${encodeURIComponent(id)}`
+
 export function ItemLink({
   id,
   name,

@@ -1,14 +1,15 @@
 /** The lists of purchases and orders. */
-import { ReceiptText, ShieldCheck, Truck } from 'lucide-preact'
+import { Hourglass, ReceiptText, ShieldCheck, Truck } from 'lucide-preact'
 import type { ManagedOrderBody, ManagedPurchaseBody } from '../../../office/api/bodies.ts'
 import { Badge, Empty } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { OrderBadges } from '../../kit/orders.tsx'
 import { abridged, isolated, timeText } from '../../kit/words.ts'
-import { office } from '../office.ts'
+import { office, site } from '../office.ts'
 import { countOf } from '../overview/waiting.tsx'
-import { Entry, List, Tabbed } from '../parts/layout.tsx'
+import { Entry, List, type Tab, Tabbed } from '../parts/layout.tsx'
 import { Party, PurchaseLink, Seller } from '../parts/links.tsx'
+import { Problems } from './problems.tsx'
 import { limitText, stateOf } from './words.ts'
 
 const purchaseLists = [
@@ -35,6 +36,14 @@ const purchaseLists = [
     icon: ShieldCheck,
     title: 'No screening rule has fired yet',
     hint: 'Each purchase for which a rule has fired shows up here, with its outcome.',
+  },
+  {
+    name: 'unpaid',
+    text: 'Not paid yet',
+    which: 'unpaid',
+    icon: Hourglass,
+    title: 'No purchase waits for its payment',
+    hint: 'A purchase waits here, with its units, while its buyer is on Stripe’s page.',
   },
 ] as const
 
@@ -66,12 +75,16 @@ export function SalesPage() {
       }
     />
   )
-  return (
-    <Tabbed
-      title="Sales"
-      tabs={[{ name: 'orders', text: 'Orders', content: orders }, ...purchases]}
-    />
-  )
+  const problems = {
+    name: 'problems',
+    text: 'At Stripe',
+    count: countOf('paymentProblems'),
+    content: <Problems />,
+  }
+  const tabs = [{ name: 'orders', text: 'Orders', content: orders }, ...purchases, problems]
+  const isShown = ({ name }: Tab): boolean =>
+    site.paymentProvider === 'stripe' || !['unpaid', 'problems'].includes(name)
+  return <Tabbed title="Sales" tabs={tabs.filter(isShown)} />
 }
 
 /** `2 × Shirt and 3 more`. */

@@ -1,14 +1,17 @@
 /** The page of an order: its goods, where they go, and what has happened to them. */
+import { ReceiptText } from 'lucide-preact'
 import type { ManagedOrderBody } from '../../../office/api/bodies.ts'
 import { shipmentText } from '../../../roles/api/order-progress.ts'
 import { Badge } from '../../kit/components.tsx'
 import { Heading } from '../../kit/frame.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { Address, OrderBadges, unitsText } from '../../kit/orders.tsx'
+import { ReceiptPage } from '../../kit/receipt/page.tsx'
 import { capitalized, isolated, timeText } from '../../kit/words.ts'
 import { office } from '../office.ts'
 import { Card, Detail, Entry, Facts, Words } from '../parts/layout.tsx'
 import { ItemLink, Party, PurchaseLink, Seller } from '../parts/links.tsx'
+import { asOperator } from '../session.ts'
 import { useView } from '../views.ts'
 
 type Props = { readonly order: ManagedOrderBody }
@@ -21,6 +24,16 @@ export function OrderPage({ id }: { readonly id: string }) {
   )
 }
 
+export function OrderReceiptPage({ id }: { readonly id: string }) {
+  return (
+    <ReceiptPage
+      id={id}
+      load={(orderId) => asOperator(() => office.receipt(orderId))}
+      back={{ href: `/orders/${id}`, text: 'Back to the order' }}
+    />
+  )
+}
+
 function Order({ order }: Props) {
   const { id, purchaseId, buyer, boughtAt, postage, total, refunded } = order
   return (
@@ -28,6 +41,9 @@ function Order({ order }: Props) {
       <Heading title={`Order ${id}`}>
         <div class="row">
           <OrderBadges order={order} />
+          <a class="button" href={`/orders/${id}/receipt`}>
+            <ReceiptText size={18} /> Receipt
+          </a>
         </div>
       </Heading>
       <div class="with-side">

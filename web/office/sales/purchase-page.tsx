@@ -8,20 +8,22 @@ import { Heading } from '../../kit/frame.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { unitsTexts } from '../../kit/orders.tsx'
 import { capitalized, listed, sentence, timeText } from '../../kit/words.ts'
-import { office } from '../office.ts'
+import { office, site } from '../office.ts'
 import { Card, Detail, Entry, Facts, ListCard, Missing, Words, whole } from '../parts/layout.tsx'
 import { ItemLink, Party, Seller } from '../parts/links.tsx'
 import { useRefresh, useView } from '../views.ts'
 import { orderRow, PurchaseBadge } from './lists.tsx'
+import { PurchaseProblems } from './problems.tsx'
 import { Refund } from './refund.tsx'
 import { Decide, ScreeningCard } from './screening.tsx'
 import { limitText, stepTexts } from './words.ts'
 
 type Props = { readonly purchase: ManagedPurchaseBody }
 
-/** A buyer server ends what is under way within seconds. A review may take an hour. */
+/** A buyer server ends what is under way within seconds. People may take an hour. */
 function refreshEveryMs({ state, refunds }: ManagedPurchaseBody): number | undefined {
   if (state === 'review') return 15_000
+  if (state === 'unpaid') return 5_000
   return isOpen(state) || refunds.some((refund) => isRefundOpen(refund.state)) ? 1_000 : undefined
 }
 
@@ -52,6 +54,12 @@ function Purchase({ purchase, orders, facts, missing }: PurchaseDetailBody) {
           The rule <Words text={screening.rule} /> asks for a review. {limitText(screening.limit)}
         </Notice>
       )}
+      {purchase.payBy && (
+        <Notice tone="plain">
+          Its units are held while the buyer pays at Stripe. Unless that happens by{' '}
+          {timeText(purchase.payBy)}, they go back on sale. You need not do anything.
+        </Notice>
+      )}
       {failure && (
         <Notice tone="plain">
           It has failed with {failure.code}. {failure.message && sentence(failure.message)}
@@ -60,6 +68,7 @@ function Purchase({ purchase, orders, facts, missing }: PurchaseDetailBody) {
       <Missing sentences={missing} />
       <div class="with-side">
         <div class="stack wide">
+          {site.paymentProvider === 'stripe' && <PurchaseProblems purchaseId={id} />}
           <Lines purchase={purchase} />
           {refunds.length > 0 && (
             <ListCard
@@ -79,7 +88,7 @@ function Purchase({ purchase, orders, facts, missing }: PurchaseDetailBody) {
             <Facts
               of={{
                 Buyer: <Party account={buyer} />,
-                Card: `Ending in ${cardLast4}`,
+                Card: cardLast4 && `Ending in ${cardLast4}`,
                 Total: moneyText(total),
                 Refundable: state === 'completed' && moneyText(refundable),
                 Id: <code class="id">{id}</code>,

@@ -2,13 +2,16 @@
 import { Undo2 } from 'lucide-preact'
 import { useState } from 'preact/hooks'
 import type { ManagedPurchaseBody } from '../../../office/api/bodies.ts'
-import { newKey } from '../../kit/client-runtime.ts'
+import type { RefundRequest } from '../../../office/api/requests.ts'
+import { followRefund } from '../../../roles/api/refunds.ts'
 import { Choice } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { isolated } from '../../kit/words.ts'
+import { office } from '../office.ts'
 import { ActionDialog, type Closing, Opener } from '../parts/action.tsx'
+import { Unanswered } from '../parts/fields.tsx'
 import { nameOf } from '../parts/links.tsx'
-import { sendRefund, unansweredOf } from './refund-attempt.ts'
+import { isUnanswered, useOnce } from '../parts/once.ts'
 import {
   allOf,
   type Paid,
@@ -27,12 +30,14 @@ export function Refund({ purchase }: Props) {
     <Opener
       text="Refund"
       icon={Undo2}
-      isOffered={purchase.refundable.amount > 0 || unansweredOf(purchase.id) !== undefined}
+      isOffered={purchase.refundable.amount > 0 || isUnanswered(`refund ${purchase.id}`)}
     >
       {(closing) => <RefundDialog purchase={purchase} {...closing} />}
     </Opener>
   )
 }
+
+type Planned = { readonly request: RefundRequest; readonly amount: number }
 
 const extents = [
   ['all', 'All that is left'],
@@ -40,7 +45,7 @@ const extents = [
 ] as const
 
 function RefundDialog({ purchase, onClose }: Props & Closing) {
-  const [earlier, setEarlier] = useState(unansweredOf(purchase.id))
+  const { earlier, send } = useOnce<Planned>(`refund ${purchase.id}`)
   const [extent, setExtent] = useState('all')
   const [part, setPart] = useState<Chosen>({ units: {}, postageOf: [] })
   const [restock, setRestock] = useState(false)
@@ -51,14 +56,12 @@ function RefundDialog({ purchase, onClose }: Props & Closing) {
     setExtent('part')
   }
   const work = async (text: (name: string) => string): Promise<string> => {
-    const attempt = earlier ??
-      unansweredOf(purchase.id) ?? {
-        request: { ...plan?.request, restock, note: text('note') },
-        amount: plan?.amount ?? 0,
-        idempotencyKey: newKey(),
-      }
-    const { state, total } = await sendRefund(purchase.id, attempt).finally(() =>
-      setEarlier(unansweredOf(purchase.id)),
+    const planned = {
+      request: { ...plan?.request, restock, note: text('note') },
+      amount: plan?.amount ?? 0,
+    }
+    const { state, total } = await send(planned, async ({ request }, options) =>
+      followRefund(await office.refund(purchase.id, request, options), office.getRefund),
     )
     return `${moneyText(total)} ${state === 'pending' ? 'is on its way' : 'went'} back to the buyer.`
   }
@@ -72,10 +75,7 @@ function RefundDialog({ purchase, onClose }: Props & Closing) {
     >
       {({ isBusy }) =>
         earlier ? (
-          <p>
-            Your refund of {moneyText(earlier)} has had no answer yet. Ask again to learn what has
-            become of it. That cannot refund it twice.
-          </p>
+          <Unanswered what={`refund of ${moneyText(earlier)}`} />
         ) : (
           <fieldset class="stack bare" aria-label="What to refund" disabled={isBusy}>
             <Choice label="How much" value={extent} options={extents} onChange={setExtent} />
@@ -90,7 +90,8 @@ function RefundDialog({ purchase, onClose }: Props & Closing) {
               Put the units back on sale
             </label>
             <small class="muted">
-              The money goes to the card ending in {purchase.cardLast4}, and nobody can undo that.
+              The money goes back to the buyer’s card
+              {purchase.cardLast4 && ` ending in ${purchase.cardLast4}`}, and nobody can undo that.
               Shipped units are refunded first. Any others are cancelled in their order.
             </small>
           </fieldset>

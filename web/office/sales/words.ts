@@ -6,14 +6,20 @@ import { timeText } from '../../kit/words.ts'
 
 export type Screening = NonNullable<ManagedPurchaseBody['screening']>
 
-export function stateOf({ state, total, refundable, failure }: ManagedPurchaseBody): {
-  text: string
-  tone: Tone
-} {
+type Label = { readonly text: string; readonly tone: Tone }
+
+/** By the code of the failure. */
+const endings: Readonly<Record<string, Label>> = {
+  PURCHASE_REFUSED: { text: 'Refused', tone: 'bad' },
+  PURCHASE_CANCELLED: { text: 'Cancelled', tone: 'plain' },
+  PURCHASE_EXPIRED: { text: 'Not paid in time', tone: 'plain' },
+}
+
+export function stateOf({ state, total, refundable, failure }: ManagedPurchaseBody): Label {
   if (state === 'review') return { text: 'Waits for a review', tone: 'warning' }
+  if (state === 'unpaid') return { text: 'Waits for its payment', tone: 'plain' }
   if (isOpen(state)) return { text: 'Under way', tone: 'plain' }
-  if (state === 'failed')
-    return { text: failure?.code === 'PURCHASE_REFUSED' ? 'Refused' : 'Failed', tone: 'bad' }
+  if (state === 'failed') return endings[failure?.code ?? ''] ?? { text: 'Failed', tone: 'bad' }
   if (refundable.amount === total.amount) return { text: 'Paid', tone: 'good' }
   return { text: refundable.amount === 0 ? 'Refunded' : 'Partly refunded', tone: 'plain' }
 }
@@ -26,6 +32,7 @@ export const stepTexts: Readonly<Record<PurchaseState, string>> = {
   queued: 'Queued',
   admitted: 'Its turn',
   reserved: 'Reserved',
+  unpaid: 'At Stripe',
   review: 'In review',
   approved: 'Approved',
   paid: 'Paid',

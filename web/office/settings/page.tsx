@@ -10,6 +10,7 @@ import { Categories } from './categories.tsx'
 import { General } from './general.tsx'
 import { LegalPages } from './legal.tsx'
 import { Operators } from './operators.tsx'
+import { Receipts } from './receipts.tsx'
 import './settings.css'
 
 export function SettingsPage() {
@@ -24,6 +25,7 @@ export function SettingsPage() {
     { name: 'general', text: 'General', content: loaded(General) },
     { name: 'categories', text: 'Categories', content: loaded(Categories) },
     { name: 'legal', text: 'Legal pages', content: loaded(LegalPages) },
+    { name: 'receipts', text: 'Receipts', content: <Receipts /> },
     { name: 'operators', text: 'Operators', content: <Operators /> },
   ]
   return <Tabbed title="Settings" tabs={tabs} />

@@ -1,0 +1,115 @@
+/** What an operator can do about a seller's money. */
+import { Diff, Percent } from 'lucide-preact'
+import { useState } from 'preact/hooks'
+import { parsePercent, percentOf } from '../../../common/ledger/rates.ts'
+import type { ManagedBalanceBody } from '../../../office/api/money/bodies.ts'
+import type { AdjustmentRequest } from '../../../office/api/money/requests.ts'
+import { Choice, Field } from '../../kit/components.tsx'
+import { moneyText } from '../../kit/market.ts'
+import { percentText } from '../../kit/words.ts'
+import { office } from '../office.ts'
+import { ActionDialog, type Closing, Opener } from '../parts/action.tsx'
+import { AmountField, LineField, Unanswered, useAmount } from '../parts/fields.tsx'
+import { useOnce } from '../parts/once.ts'
+
+type Props = { readonly balance: ManagedBalanceBody; readonly name: string }
+
+export function ChangeCommission(props: Props) {
+  return (
+    <Opener text="Change the commission" icon={Percent}>
+      {(closing) => <CommissionDialog {...props} {...closing} />}
+    </Opener>
+  )
+}
+
+export function Adjust(props: Props) {
+  return (
+    <Opener text="Adjust the balance" icon={Diff}>
+      {(closing) => <AdjustDialog {...props} {...closing} />}
+    </Opener>
+  )
+}
+
+function CommissionDialog({ balance, name, onClose }: Props & Closing) {
+  const { sellerId, hasOwnCommission, commissionPercent } = balance
+  const [typed, setTyped] = useState(hasOwnCommission ? String(commissionPercent) : '')
+  const text = typed.replace('%', '').replace(',', '.').trim()
+  const ppm = parsePercent(text.replace(/\.$/, ''))
+  const isWrong = text !== '' && ppm === undefined
+  const work = async (): Promise<string> => {
+    const changed = await (ppm === undefined
+      ? office.resetCommission(sellerId)
+      : office.setCommission(sellerId, percentOf(ppm)))
+    return `The commission of ${name} is now ${percentText(changed.commissionPercent)}.`
+  }
+  return (
+    <ActionDialog
+      title={`The commission of ${name}`}
+      verb="Save"
+      isOff={isWrong}
+      {...{ work, onClose }}
+    >
+      <p>It applies to later sales. Earlier ones keep their rate, also when they are refunded.</p>
+      <Field
+        label="Percent of the goods"
+        inputMode="decimal"
+        autocomplete="off"
+        value={typed}
+        hint="Empty: the rate of the marketplace."
+        problem={isWrong ? 'Write a number from 0 to 100, with at most 4 decimals.' : undefined}
+        onInput={(event) => setTyped(event.currentTarget.value)}
+      />
+    </ActionDialog>
+  )
+}
+
+const directions = [
+  ['add', 'Add money'],
+  ['take', 'Take money'],
+] as const
+
+function AdjustDialog({ balance: { sellerId, available }, name, onClose }: Props & Closing) {
+  const [direction, setDirection] = useState('add')
+  const typed = useAmount()
+  const { earlier, send } = useOnce<AdjustmentRequest>(`adjustment ${sellerId}`)
+  const amount = (direction === 'add' ? 1 : -1) * (typed.amount ?? 0)
+  const verb = `${direction === 'add' ? 'Add' : 'Take'} ${amount ? moneyText({ amount: Math.abs(amount) }) : ''}`
+  const work = async (text: (name: string) => string): Promise<string> => {
+    const changed = await send({ amount, reason: text('reason') }, (request, options) =>
+      office.adjustBalance(sellerId, request, options),
+    )
+    return `${name} now has ${moneyText(changed.available)} available.`
+  }
+  return (
+    <ActionDialog
+      title={`Adjust the balance of ${name}`}
+      verb={earlier ? 'Ask again' : verb}
+      isOff={!(earlier || amount)}
+      fields={['amount']}
+      {...{ work, onClose }}
+    >
+      {({ error }) =>
+        earlier ? (
+          <Unanswered what={`adjustment of ${moneyText(earlier)}`} />
+        ) : (
+          <>
+            <Choice
+              label="Direction"
+              value={direction}
+              options={directions}
+              onChange={setDirection}
+            />
+            <AmountField
+              {...{ typed, error }}
+              hint={`Available afterwards: ${moneyText({ amount: available.amount + amount })}.`}
+            />
+            <LineField name="reason" error={error} hint="The seller sees it in the ledger." />
+            <small class="muted">
+              The marketplace bears or keeps the difference. Only another adjustment can undo it.
+            </small>
+          </>
+        )
+      }
+    </ActionDialog>
+  )
+}

@@ -1,0 +1,101 @@
+/** The cards about a seller's money. */
+import type { ManagedAccountBody } from '../../../office/api/bodies.ts'
+import type { ManagedBalanceBody } from '../../../office/api/money/bodies.ts'
+import { leftOutTexts } from '../../../office/api/money/words.ts'
+import { Notice } from '../../kit/components.tsx'
+import { Loaded } from '../../kit/loading.tsx'
+import { moneyText } from '../../kit/market.ts'
+import { BalanceFigures } from '../../kit/money/balance.tsx'
+import { LedgerEntry } from '../../kit/money/entry.tsx'
+import { Statement } from '../../kit/money/statement.tsx'
+import { isolated, percentText, timeText } from '../../kit/words.ts'
+import { office } from '../office.ts'
+import { Card, Facts, ListCard } from '../parts/layout.tsx'
+import { nameOf } from '../parts/links.tsx'
+import { BankAccount, payoutRow } from '../payouts/rows.tsx'
+import { asOperator } from '../session.ts'
+import { useView } from '../views.ts'
+import { Adjust, ChangeCommission } from './money-actions.tsx'
+
+export function SellerMoney({ account }: { readonly account: ManagedAccountBody }) {
+  const { id: sellerId, createdAt } = account
+  const view = useView('', () =>
+    Promise.all([office.getBalance(sellerId), office.listPayouts({ sellerId, limit: 5 })]),
+  )
+  return (
+    <Loaded from={view}>
+      {([balance, payouts]) => (
+        <>
+          <BalanceFigures balance={balance} />
+          {balance.obstacle && balance.available.amount > 0 && (
+            <Notice tone="warning">
+              Runs leave this seller out: {leftOutTexts[balance.obstacle]}.
+            </Notice>
+          )}
+          <div class="with-side side-first">
+            <div class="stack wide">
+              <Terms balance={balance} name={isolated(nameOf(account))} />
+              <SellerStatement sellerId={sellerId} since={createdAt} />
+            </div>
+            <div class="stack wide">
+              {payouts.items.length > 0 && (
+                <ListCard title="Payouts" first={payouts} row={(one) => payoutRow(one)} empty="" />
+              )}
+              <Ledger sellerId={sellerId} />
+            </div>
+          </div>
+        </>
+      )}
+    </Loaded>
+  )
+}
+
+function Terms({ balance, name }: { readonly balance: ManagedBalanceBody; readonly name: string }) {
+  const { commissionPercent, hasOwnCommission, commission, bank, legal } = balance
+  return (
+    <Card title="Terms">
+      <Facts
+        of={{
+          Commission: `${percentText(commissionPercent)}, ${hasOwnCommission ? 'its own rate' : 'the usual rate'}`,
+          'Kept so far': moneyText(commission),
+          Bank: bank ? <BankAccount bank={bank} /> : 'No account is entered',
+          'Entered on': bank && timeText(bank.setAt),
+          'Legal name': legal ? <bdi>{legal.name}</bdi> : 'None is entered',
+          Address: legal && <bdi class="written">{legal.addressLines.join('\n')}</bdi>,
+          'Tax id': legal?.taxId && <bdi>{legal.taxId}</bdi>,
+          'Tax rate': legal && percentText(legal.taxPercent),
+        }}
+      />
+      <ChangeCommission {...{ balance, name }} />
+      <Adjust {...{ balance, name }} />
+    </Card>
+  )
+}
+
+type Props = { readonly sellerId: number }
+
+export function Ledger({ sellerId }: Props) {
+  const view = useView('', () => office.listEntries(sellerId, { limit: 20 }))
+  return (
+    <Loaded from={view}>
+      {(first) => (
+        <ListCard
+          title="Ledger"
+          first={first}
+          row={(entry) => <LedgerEntry key={entry.id} entry={entry} />}
+          empty="Each sale, refund and payout shows up here."
+        />
+      )}
+    </Loaded>
+  )
+}
+
+export function SellerStatement({ sellerId, since }: Props & { readonly since: string }) {
+  return (
+    <Statement
+      since={since}
+      name={`statement-${sellerId}`}
+      load={(month) => asOperator(() => office.getSellerStatement(sellerId, month))}
+    />
+  )
+}

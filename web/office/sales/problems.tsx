@@ -1,0 +1,133 @@
+/** What has gone wrong at Stripe after a purchase: disputes, and refunds that need attention. */
+import { Check, CreditCard, Undo2 } from 'lucide-preact'
+import type { PaymentProblemBody } from '../../../office/api/money/bodies.ts'
+import { PROBLEM_DAYS, problemTexts } from '../../../office/api/money/words.ts'
+import { Badge, Empty, Notice } from '../../kit/components.tsx'
+import { moneyText } from '../../kit/market.ts'
+import { capitalized, timeText } from '../../kit/words.ts'
+import { office } from '../office.ts'
+import { ActionDialog, Opener } from '../parts/action.tsx'
+import { List, ListCard, Outside, TallEntry, Words, whole } from '../parts/layout.tsx'
+import { useView } from '../views.ts'
+
+export function Problems() {
+  return (
+    <List
+      load={async () => whole((await office.listPaymentProblems()).items)}
+      reloadsOnReturn
+      row={(one) => problemRow(one, true)}
+      empty={
+        <Empty icon={CreditCard} title="Stripe reports no problems">
+          <p>
+            Disputes show up here, and refunds that are pending, have failed or were made at Stripe.
+            The office looks back {PROBLEM_DAYS} days.
+          </p>
+        </Empty>
+      }
+    />
+  )
+}
+
+/** Whoever is about to refund a purchase should know of these. */
+export function PurchaseProblems({ purchaseId }: { readonly purchaseId: string }) {
+  const { value, error } = useView('', office.listPaymentProblems)
+  if (value === undefined && error !== undefined) {
+    return <Notice tone="warning">Stripe has not said whether this payment has a problem.</Notice>
+  }
+  const own = value?.items.filter((one) => one.purchaseId === purchaseId) ?? []
+  return own.length > 0 ? (
+    <ListCard title="At Stripe" first={whole(own)} row={(one) => problemRow(one, false)} empty="" />
+  ) : null
+}
+
+const remedies: Readonly<Record<PaymentProblemBody['kind'], string>> = {
+  refund_pending: 'Wait. It leaves this list when the buyer has the money.',
+  refund_failed: 'Pay it again. Or pay the buyer in another way, and dismiss it.',
+  refund_foreign:
+    'Do not refund it here, too. If the seller is to bear it, adjust the seller’s balance. Then dismiss it.',
+  refund_repeated: 'Ask the buyer to pay the second refund back. Then dismiss it.',
+  dispute:
+    'Deal with it at Stripe. If it is lost, the marketplace bears that, unless you adjust the seller’s balance.',
+}
+
+function problemRow(problem: PaymentProblemBody, linksPurchase: boolean) {
+  const { id, kind, purchaseId, amount, at, detail, dueAt, advice, url } = problem
+  return (
+    <TallEntry
+      key={id}
+      title={capitalized(problemTexts[kind])}
+      end={
+        <>
+          {dueAt && detail.includes('needs_response') && (
+            <Badge tone="bad">Answer by {timeText(dueAt)}</Badge>
+          )}
+          <strong class="figure">{moneyText(amount)}</strong>
+        </>
+      }
+    >
+      <p>{remedies[kind]}</p>
+      <small class="muted">
+        {timeText(at)} · {advice} Stripe says <Words text={detail.replaceAll('_', ' ')} />.
+      </small>
+      <div class="row entry-actions">
+        <Outside href={url}>Open at Stripe</Outside>
+        {linksPurchase && (
+          <a class="button" href={`/purchases/${purchaseId}`}>
+            Its purchase
+          </a>
+        )}
+        {kind === 'refund_failed' && <PayAgain problem={problem} />}
+        <Dismiss problem={problem} />
+      </div>
+    </TallEntry>
+  )
+}
+
+type Props = { readonly problem: PaymentProblemBody }
+
+function PayAgain({ problem: { id, amount } }: Props) {
+  return (
+    <Opener text="Pay it again" icon={Undo2}>
+      {(closing) => (
+        <ActionDialog
+          {...closing}
+          title="Pay this refund again?"
+          verb={`Pay ${moneyText(amount)} again`}
+          work={async () => {
+            await office.payRefundAgain(id)
+            return 'Stripe has the new refund. If that fails, too, it shows up here.'
+          }}
+        >
+          <p>
+            The buyer has not got this money. Stripe tries the same card once more, and the seller’s
+            balance stays as it is. Do not do this if you have paid the buyer in another way.
+          </p>
+        </ActionDialog>
+      )}
+    </Opener>
+  )
+}
+
+function Dismiss({ problem: { id } }: Props) {
+  return (
+    <Opener text="Dismiss" icon={Check}>
+      {(closing) => (
+        <ActionDialog
+          {...closing}
+          title="Have you dealt with it?"
+          verb="Dismiss"
+          takesNote
+          work={async (text) => {
+            await office.dismissPaymentProblem(id, { note: text('note') })
+            return 'The problem is dismissed.'
+          }}
+        >
+          <p>
+            It shows up again only if its status changes. Nothing changes at Stripe, or in any
+            balance.
+          </p>
+        </ActionDialog>
+      )}
+    </Opener>
+  )
+}

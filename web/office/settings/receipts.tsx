@@ -1,0 +1,27 @@
+/** The legal details of the marketplace itself. */
+import { Loaded } from '../../kit/loading.tsx'
+import { LegalDetailsForm } from '../../kit/money/legal-form.tsx'
+import { office } from '../office.ts'
+import { Card } from '../parts/layout.tsx'
+import { act, useView } from '../views.ts'
+
+export function Receipts() {
+  return (
+    <Loaded from={useView('', office.getLegalDetails)}>
+      {({ legal }) => (
+        <div class="halves">
+          <Card title="Your legal details">
+            <p class="muted">
+              They stand on the receipts for what the marketplace sells itself. Sellers enter their
+              own at the desk.
+            </p>
+            <LegalDetailsForm
+              details={legal}
+              save={(details) => act(() => office.setLegalDetails(details))}
+            />
+          </Card>
+        </div>
+      )}
+    </Loaded>
+  )
+}
