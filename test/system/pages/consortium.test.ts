@@ -4,7 +4,7 @@ import { monthOf } from '../../../common/trades.ts'
 import type { Statement } from '../../../consortium/views.ts'
 import { createAccount, follow, logIn, look, press, see, useWindows } from './browser.ts'
 import { browser } from './chromium.ts'
-import { ensureOperator, openOffice, username } from './office-steps.ts'
+import { confirm, ensureOperator, openOffice, username } from './office-steps.ts'
 import { checkOut } from './shopping.ts'
 import { needs } from '../../../platform/testing/needs.ts'
 import { uniqueName } from '../../e2e/people.ts'
@@ -49,7 +49,7 @@ describe('in a browser', needs(browser), () => {
     await see(page, 'sold by nord')
   })
 
-  it('the operator sees partners come and go, reads a statement, and revokes [U2, U11]', async () => {
+  it('the operator sees partners come and go, pays a statement, and revokes [M16, U2, U11]', async () => {
     const { sud, est } = three
     const copy = await sud.find(await est.offer({ name: 'Amber Bowl' }))
     ensureOperator(sud.report)
@@ -62,6 +62,12 @@ describe('in a browser', needs(browser), () => {
     await page.getByLabel('Month').fill(month)
     await see(page, /By our list, we owe nord/)
     await see(page, 'Both lists agree')
+    await press(page, 'Record a payment')
+    await page.getByLabel('Reference of the bank').fill('Transfer 88')
+    await look(page, 'statement-payment')
+    await confirm(page, /^Record \d/)
+    await see(page, 'Paid to nord')
+    await see(page, 'Nothing is left.')
     await look(page, 'statement')
     await follow(page, 'Partners')
     // On a busy machine, nord may be out of reach for a moment, too.

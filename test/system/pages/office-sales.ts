@@ -1,11 +1,10 @@
 /** What an operator does in the office about purchases and orders. */
-import type { Route } from 'playwright-core'
 import { expect, it } from 'vitest'
 import { goodCard, usd } from '../../../demo/people.ts'
 import { begin, cardNumber, offer, outcomeOf } from '../../e2e/checkout/market.ts'
 import { buyCart, newBuyer, newSeller } from '../../e2e/people.ts'
 import { follow, look, press, see, type Visit } from './browser.ts'
-import { confirm, officeClient, openOffice, search } from './office-steps.ts'
+import { confirm, dollars, loseAnswer, officeClient, openOffice, search } from './office-steps.ts'
 import { newUsername } from './shopping.ts'
 
 const address = { name: 'Ada Lovelace', line1: '12 Main Street', city: 'Boulder', country: 'US' }
@@ -33,6 +32,13 @@ export function salesTests(visit: () => Visit): void {
     await follow(page, `Order ${orderId}:`)
     await see(page, '12 Main Street')
     await look(page, 'office-order')
+    await follow(page, 'Receipt')
+    await page
+      .getByRole('article', { name: /^Receipt/ })
+      .getByText('$73.00')
+      .waitFor()
+    await look(page, 'office-receipt')
+    await follow(page, 'Back to the order')
     await follow(page, 'Its purchase')
     await press(page, 'Refund')
     await see(page, 'Refund $73.00')
@@ -73,11 +79,7 @@ export function salesTests(visit: () => Visit): void {
     await buyer.setDelivery({ address })
     const { id } = await buyCart(buyer)
     const page = await openOffice(visit(), `/purchases/${id}`)
-    const loseAnswer = async (route: Route) => {
-      await route.fetch()
-      await route.fulfill({ status: 500, json: { code: 'INTERNAL', detail: 'The answer is lost' } })
-    }
-    await page.route('**/refunds', loseAnswer, { times: 1 })
+    await loseAnswer(page, '**/refunds')
     await press(page, 'Refund')
     await page.getByLabel(/Units of/).fill('1')
     await page.getByLabel('of postage').uncheck()
@@ -152,11 +154,7 @@ export function salesTests(visit: () => Visit): void {
     const { days } = await (await officeClient(visit())).overview({ days: 7, timeZone })
     const { date = '', amount } = days.findLast(({ purchases }) => purchases > 0) ?? {}
     const day = new Date(date).toLocaleDateString('en-US', { dateStyle: 'medium', timeZone: 'UTC' })
-    const paid = ((amount?.amount ?? 0) / 100).toLocaleString('en-US', {
-      style: 'currency',
-      currency: 'USD',
-    })
-    await page.getByRole('row', { name: `${day} ${paid}` }).waitFor()
+    await page.getByRole('row', { name: `${day} ${dollars(amount?.amount ?? 0)}` }).waitFor()
     await look(page, 'office-overview-year')
   })
 }

@@ -1,10 +1,13 @@
 /** Steps that the tests of the office begin with. */
 import { spawnSync } from 'node:child_process'
-import type { Page } from 'playwright-core'
+import { readFileSync } from 'node:fs'
+import type { Page, Route } from 'playwright-core'
 import { expect } from 'vitest'
 import type { ReadyReport } from '../../../cluster/start/up.ts'
 import { createOfficeClient, type OfficeClient } from '../../../office/api/client.ts'
 import { assetPath } from '../../../platform/assets.ts'
+
+import type { SellerClient } from '../../../seller/api.ts'
 import { logIn, password, type Visit, type Windows } from './browser.ts'
 
 /** The operator of all these tests. */
@@ -54,3 +57,33 @@ export async function confirm(page: Page, verb: string | RegExp): Promise<void> 
   await dialog.getByRole('button', { name: verb, exact: true }).click()
   await dialog.waitFor({ state: 'detached' })
 }
+
+/** The office gets the next request to this path, and the page gets an error that settles nothing. */
+export async function loseAnswer(page: Page, path: string): Promise<void> {
+  const lose = async (route: Route): Promise<void> => {
+    await route.fetch()
+    await route.fulfill({ status: 500, json: { code: 'INTERNAL', detail: 'The answer is lost' } })
+  }
+  await page.route(path, lose, { times: 1 })
+}
+
+/** The file that the page saves because of `step`. */
+export async function downloaded(
+  page: Page,
+  step: () => Promise<void>,
+): Promise<{ readonly name: string; readonly text: string }> {
+  const [download] = await Promise.all([page.waitForEvent('download'), step()])
+  return { name: download.suggestedFilename(), text: readFileSync(await download.path(), 'utf8') }
+}
+
+export async function giveBankAccount(seller: SellerClient): Promise<void> {
+  const account = {
+    holder: 'Ada Lovelace',
+    number: 'DE89370400440532013000',
+    bankCode: 'COBADEFFXXX',
+  }
+  await seller.setBankAccount({ ...account, password })
+}
+
+export const dollars = (cents: number): string =>
+  (cents / 100).toLocaleString('en-US', { style: 'currency', currency: 'USD' })

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 import type { Mailbox } from '../../e2e/mail/mailbox.ts'
 import { follow, logIn, look, password, press, see, type Visit } from './browser.ts'
 import { moderationTests } from './office-moderation.ts'
+import { payoutTests } from './office-payouts.ts'
 import { salesTests } from './office-sales.ts'
 import { settingsTests } from './office-settings.ts'
 import { confirm, ensureOperator, officeClient, openOffice, username } from './office-steps.ts'
@@ -87,5 +88,6 @@ export function officeTests(visit: () => Visit, mailbox: () => Mailbox): void {
 
   describe('moderation', () => moderationTests(visit))
   describe('sales', () => salesTests(visit))
+  describe('payouts', () => payoutTests(visit))
   describe('settings and mail', () => settingsTests(visit, mailbox))
 }

@@ -1,0 +1,205 @@
+/** What an operator does in the office about sellers' money. */
+import { expect, it } from 'vitest'
+import { usd } from '../../../demo/people.ts'
+import type { OfficeClient } from '../../../office/api/client.ts'
+import { offer } from '../../e2e/checkout/market.ts'
+import { buyCart, newBuyer, newSeller } from '../../e2e/people.ts'
+import { follow, look, press, see, type Visit } from './browser.ts'
+import {
+  confirm,
+  dollars,
+  downloaded,
+  giveBankAccount,
+  loseAnswer,
+  officeClient,
+  openOffice,
+  search,
+  username,
+} from './office-steps.ts'
+import { newUsername } from './shopping.ts'
+
+export function payoutTests(visit: () => Visit): void {
+  /** A seller with this much available, whatever the holding time is. */
+  async function owed(office: OfficeClient, amount: number, { hasBank = true } = {}) {
+    const name = newUsername()
+    const seller = await newSeller(visit().cluster.report, name)
+    if (hasBank) await giveBankAccount(seller)
+    const { id } = await seller.me()
+    await office.adjustBalance(id, { amount, reason: 'Sales of the summer fair' })
+    return { seller, name, id }
+  }
+
+  const about = (name: string, button: string): RegExp => new RegExp(`^${button}: .${name}`)
+
+  it('makes one run although its answer is lost, and marks its payouts [M11, M12]', async () => {
+    const office = await officeClient(visit())
+    const [paid, bounced, cancelled] = [
+      await owed(office, 90_000),
+      await owed(office, 80_000),
+      await owed(office, 70_000),
+    ]
+    const [small, bankless] = [
+      await owed(office, 100),
+      await owed(office, 60_000, { hasBank: false }),
+    ]
+    const runsBefore = (await office.listRuns()).items
+    const page = await openOffice(visit(), '/payouts')
+    const leftOut = page.getByRole('region', { name: 'Left out' }).getByRole('listitem')
+    await leftOut.filter({ hasText: bankless.name }).getByText('No bank account').waitFor()
+    await look(page, 'office-payouts')
+
+    await press(page, 'Make a run')
+    await see(page, `Make a run of ${dollars((await office.getSums()).payable.amount)}`)
+    await page.getByLabel('Smallest payout').fill('much')
+    await see(page, 'Write an amount above 0')
+    // It keeps the sellers of other tests out.
+    await page.getByLabel('Smallest payout').fill('500')
+    await look(page, 'office-make-run')
+    await loseAnswer(page, '**/v1/payout-runs')
+    // In one task, so that the answer cannot come between the clicks.
+    await page.evaluate("for (const _ of [1, 2]) document.querySelector('dialog .primary').click()")
+    await see(page, 'has had no answer yet')
+    await press(page, 'Cancel')
+    await press(page, 'Make a run')
+    await confirm(page, 'Ask again')
+    await see(page, 'Check that the bank shows 3 payouts that add up to $2,400.00.')
+    const [run, ...older] = (await office.listRuns()).items
+    expect(older).toEqual(runsBefore)
+    expect(await small.seller.balance()).toMatchObject({ available: usd(100) })
+    await look(page, 'office-run')
+
+    await press(page, about(cancelled.name, 'Cancel'))
+    await page.getByLabel('Reason').fill('Its new account is in doubt.')
+    await confirm(page, 'Cancel the payout')
+    await see(page, 'Check that the bank shows 2 payouts')
+    await press(page, 'Fetch the file')
+    const file = await downloaded(page, () => confirm(page, 'Fetch the file'))
+    expect(file.name).toBe(`payouts-${run?.id}.csv`)
+    expect(file.text.trim().split('\r\n').slice(1)).toEqual([
+      `${run?.id}-${paid.id},Ada Lovelace,DE89370400440532013000,COBADEFFXXX,900.00,USD`,
+      `${run?.id}-${bounced.id},Ada Lovelace,DE89370400440532013000,COBADEFFXXX,800.00,USD`,
+    ])
+
+    await press(page, 'Fetch it again')
+    await page
+      .getByRole('dialog')
+      .getByText(new RegExp(`was fetched by .${username}`))
+      .waitFor()
+    await press(page, 'Fetch it again')
+    await look(page, 'office-run-file-again')
+    expect((await office.getRun(run?.id ?? '')).fetches).toHaveLength(1)
+    await page.getByLabel('The bank will get only one copy').check()
+    expect(await downloaded(page, () => confirm(page, 'Fetch it again'))).toEqual(file)
+    await press(page, about(paid.name, 'Cancel'))
+    await see(page, 'the seller is paid twice')
+    await look(page, 'office-payout-cancel')
+    await confirm(page, 'Keep it')
+
+    await press(page, 'Mark all as paid')
+    await page.getByLabel('Reference of the bank').fill('<b>Batch</b> 12')
+    await confirm(page, 'Mark $1,700.00 as paid')
+    await see(page, 'reference <b>Batch</b> 12')
+    await search(page, `${run?.id}-${bounced.id}`.toLowerCase())
+    await see(page, 'Results for')
+    await follow(page, `${run?.id}-${bounced.id}`)
+    await press(page, about(bounced.name, 'Mark as bounced'))
+    await page.getByLabel('Reason').fill('The account is closed.')
+    await confirm(page, 'Mark as bounced')
+    await follow(page, 'The whole run')
+    await see(page, 'Its new account is in doubt.')
+    await look(page, 'office-run-marked')
+    expect(await paid.seller.balance()).toMatchObject({ available: usd(0), paidOut: usd(90_000) })
+    expect(await bounced.seller.balance()).toMatchObject({
+      available: usd(80_000),
+      paidOut: usd(0),
+    })
+    expect(await cancelled.seller.balance()).toMatchObject({ available: usd(70_000) })
+    await follow(page, 'Payouts')
+    await leftOut.filter({ hasText: bounced.name }).getByText('has bounced').waitFor()
+    await follow(page, /^Balances/)
+    await see(page, '$0.00 pending · $700.00 available')
+    await look(page, 'office-balances')
+  })
+
+  it('offers to finish an interrupted run, and marks one payout as paid [M11]', async () => {
+    const office = await officeClient(visit())
+    const { seller, name } = await owed(office, 500_000)
+    const { run } = await office.makeRun({ minimum: 500_000 })
+    const page = await openOffice(visit())
+    await see(page, /\d payouts? open/)
+    // With one products group and few sellers, a run is a single command. So only this says so.
+    await page.route(`**/v1/payout-runs/${run.id}`, (route) =>
+      route.fulfill({ json: { run: { ...run, isComplete: false }, fetches: [], warnings: [] } }),
+    )
+    await follow(page, /\d payouts? open/)
+    await follow(page, `Run ${run.id}`)
+    await see(page, 'This run was interrupted')
+    expect(await page.getByRole('button', { name: 'Fetch the file' }).count()).toBe(0)
+    await look(page, 'office-run-interrupted')
+    await page.unrouteAll()
+    await press(page, 'Finish the run')
+    await see(page, `Run ${run.id} has 1 payout of $5,000.00.`)
+
+    await press(page, about(name, 'Mark as paid'))
+    await see(page, 'Nobody has fetched the file of this run.')
+    await page.getByLabel('Reference of the bank').fill('Cheque 7')
+    await page.getByLabel('The money was sent without the file').check()
+    await confirm(page, 'Mark $5,000.00 as paid')
+    expect((await seller.listPayouts()).items).toMatchObject([
+      { state: 'paid', reference: 'Cheque 7' },
+    ])
+  })
+
+  it("shows a seller's ledger, sets its commission, and adjusts it once [M6, M10, M19]", async () => {
+    const { report } = visit().cluster
+    const [seller, buyer] = [await newSeller(report), await newBuyer(report)]
+    const page = await openOffice(visit(), `/sellers/${(await seller.me()).id}`)
+    await follow(page, 'Money')
+    await press(page, 'Change the commission')
+    await page.getByLabel('Percent of the goods').fill('101')
+    await see(page, 'Write a number from 0 to 100')
+    await page.getByLabel('Percent of the goods').fill('12,5')
+    await confirm(page, 'Save')
+    await see(page, '12.5 %, its own rate')
+    await buyer.addToCart((await offer(seller, { name: 'Oak Tray', price: usd(4_000) })).id, 1)
+    await buyCart(buyer)
+
+    await press(page, 'Adjust the balance')
+    await press(page, 'Take money')
+    await page.getByLabel('Amount in USD').fill('2.50')
+    await page.getByLabel('Reason').fill('=Fee of the bank')
+    await see(page, 'Available afterwards: -$2.50.')
+    await look(page, 'office-adjust')
+    await loseAnswer(page, '**/adjustments')
+    await press(page, 'Take $2.50')
+    await confirm(page, 'Ask again')
+    expect(await seller.balance()).toMatchObject({ pending: usd(3_500), available: usd(-250) })
+    await see(page, '$5.00 commission')
+    await look(page, 'office-seller-money')
+
+    const month = (await seller.listLedger()).items[0]?.at.slice(0, 7) ?? ''
+    await page.getByLabel('Month', { exact: true }).selectOption(month)
+    const { text } = await downloaded(page, () => press(page, 'Download the statement'))
+    expect(text).toContain("'=Fee of the bank")
+    await press(page, 'Change the commission')
+    await page.getByLabel('Percent of the goods').clear()
+    await confirm(page, 'Save')
+    await see(page, 'the usual rate')
+  })
+
+  it("saves the marketplace's own legal details [M17]", async () => {
+    const page = await openOffice(visit(), '/settings?show=receipts')
+    await page.getByLabel('Legal name').fill('Riverside Market Ltd')
+    await page.getByLabel('Address').fill('1 Mill Lane\nBoulder')
+    await page.getByLabel('Tax rate').fill('20')
+    await press(page, 'Save the legal details')
+    await see(page, 'The legal details are saved.')
+    await look(page, 'office-legal-details')
+    const { legal } = await (await officeClient(visit())).getLegalDetails()
+    expect(legal).toMatchObject({ addressLines: ['1 Mill Lane', 'Boulder'], taxPercent: 20 })
+    await follow(page, 'Payouts')
+    await follow(page, 'Own items')
+    await see(page, 'Ledger')
+    await look(page, 'office-own-items')
+  })
+}
