@@ -1,5 +1,6 @@
 /** The commands that list a seller's ledger and payouts, and write a month's statement. */
 import type { Command } from 'commander'
+import { monthPattern } from '../../../common/trades.ts'
 import { saveFileFrom } from '../../../platform/atomic-file.ts'
 import { outputClosed } from '../../../platform/terminal/output-end.ts'
 import { writeFileContent } from '../../../platform/terminal/style.ts'
@@ -72,6 +73,7 @@ export function addLedgerCommands(program: Command, context: () => Context): voi
 }
 
 async function writeStatement(month: string, file: string, context: Context): Promise<void> {
+  if (!monthPattern.test(month)) throw new UsageError('Give the month as in 2026-03.')
   if (file === '-' && context.json) {
     throw new UsageError('A statement is CSV. With --json, name a file for it, or use: ledger')
   }
