@@ -28,6 +28,7 @@ const common = new Set([
   'HOME',
   'NODE_COMPILE_CACHE',
   'NODE_DISABLE_COMPILE_CACHE',
+  'NODE_OPTIONS',
   'PATH',
   'SSL_CERT_DIR',
   'SSL_CERT_FILE',
@@ -66,7 +67,7 @@ function readInCode(): Map<string, string> {
     for (const match of text.matchAll(readings[extname(path)] ?? /$^/g)) {
       const line = text.slice(0, match.index).split('\n').length
       for (const [name] of match[0].matchAll(/\b[A-Z][A-Z0-9_]+\b/g)) {
-        const isExplained = new RegExp(`^# +${name}  +\\S`, 'm').test(text)
+        const isExplained = new RegExp(`^(#|//) +${name}  +\\S`, 'm').test(text)
         if (!common.has(name) && !isExplained) {
           found.set(name, `${relative(packageRoot, path)}:${line}`)
         }

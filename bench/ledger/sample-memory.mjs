@@ -1,5 +1,8 @@
 // Loaded into processes by NODE_OPTIONS. SIGUSR2 begins and ends the sampling of live memory: what
 // the heap and its buffers have after a collection. Each sample is a line in SAMPLES_DIR/PID.
+//
+//   SAMPLES_DIR      where the samples go
+//   SAMPLES_AT_ONCE  if it is set, sampling lasts from the start of the process to its end
 import { appendFileSync } from 'node:fs'
 import process from 'node:process'
 import v8 from 'node:v8'

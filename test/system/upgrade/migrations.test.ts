@@ -14,7 +14,7 @@ import { SqlStateMachine } from '../../../replication/state-machine/sql-state-ma
 import { stateHash } from '../../../replication/state-machine/state-hash.ts'
 import { stateVersion } from '../../../replication/state-machine/versions.ts'
 import { emptiedDatabase, scratchPostgres } from '../../integration/postgres/postgres-fixture.ts'
-import { command, ordered } from '../../integration/postgres/state-machine-fixture.ts'
+import { clock, command, ordered } from '../../integration/postgres/state-machine-fixture.ts'
 import {
   type Group,
   loadOldData,
@@ -107,7 +107,9 @@ describe.each(backups)('a backup of version $version of the $group group', (one)
       const { requestId, body } = fillCommand(header, totals, group, 1_000)
       return apply(requestId, change({ ...body, gap: undefined }))
     }
-    return { client, fill }
+    /** The first clock of a new group says its version. Later restores do more. */
+    const tick = () => apply('clock', clock(0, 1_700_000_000_000).body)
+    return { client, fill, tick }
   }
 
   it('gives the rows and the stored results of a replica that was upgraded', async () => {
@@ -122,7 +124,8 @@ describe.each(backups)('a backup of version $version of the $group group', (one)
 
   it('leaves a gap in all counters of ids', async () => {
     const counted = async (gap: number | undefined): Promise<Record<string, number>> => {
-      const { client, fill } = await beginRestore()
+      const { client, fill, tick } = await beginRestore()
+      await tick()
       await fill((body) => ({ ...body, gap }))
       const { rows } = await client.query('SELECT name, value FROM state.counters')
       return Object.fromEntries(rows.map(({ name, value }) => [name, value]))
@@ -152,11 +155,11 @@ describe.each(backups)('a backup of version $version of the $group group', (one)
 })
 
 /**
- * What a backup restores, and of the results those of idempotency keys. Without `catalogues`, which
- * the partner's next answer has changed between the backup and the stored database.
+ * What a backup restores, and of the results those of idempotency keys. Without `catalogues` and
+ * `claims`, which the servers have changed between the backup and the stored database.
  */
 async function lastingRows(client: Client): Promise<unknown> {
-  const { results: _, catalogues: __, ...hashes } = await stateHash(client)
+  const { results: _, catalogues: __, claims: ___, ...hashes } = await stateHash(client)
   const results = await client.query(
     "SELECT * FROM state.results WHERE fingerprint <> '' ORDER BY request_id",
   )
