@@ -178,10 +178,11 @@ async function openRefund(world: World, index: number, refund: Refund & { n: num
 function planRepairs({ payers, network: { time }, customers }: World): void {
   if (payers === undefined) return
   const { stripe, plan } = payers
+  if (plan.refundFault) stripe.account.failNext(plan.refundFault, 'POST /v1/refunds')
   if (plan.repairAtMs) time.after(plan.repairAtMs, () => stripe.act((account) => account.repair()))
   const look = (): void => {
     const isStuck = customers.tables.all(refunds).some(({ state }) => state === 'pending')
-    if (isStuck && plan.faultRate > 0) stripe.skipADay()
+    if (isStuck && (plan.faultRate > 0 || plan.refundFault)) stripe.skipADay()
     time.after(9_100, look)
   }
   time.after(faultsUntilMs + LATEST_MS, look)

@@ -127,6 +127,16 @@ it('of a payment and a cancellation, either wins, but never both [Y14]', async (
   expect(await endingsOf(story, 5)).toEqual(['paid in time, PURCHASE_CANCELLED', completed])
 })
 
+it.each([
+  ['error-before', 'a day later', undefined],
+  ['error-before', 'by Stripe', 30_000],
+  ['error-after', 'at once', undefined],
+  ['lost-answer', 'at once', undefined],
+] as const)('a refund that meets the fault %s is made once, %s [Y17]', async (refundFault, when, repairAtMs) => {
+  const { repaid, reached } = await play({ cart: { refunds }, refundFault, repairAtMs }, 1)
+  expect([repaid, reached.includes('a day later')]).toEqual([[330], when === 'a day later'])
+})
+
 it.each(currencies)(
   'a payment waits for its turn and its review in $currency [Y13]',
   async (currency) => {

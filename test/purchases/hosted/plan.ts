@@ -1,5 +1,6 @@
 /** What buyers do on Stripe's page, and what goes wrong there, as a value that fast-check can shrink. */
 import fc from 'fast-check'
+import type { Fault } from '../../stripe/account.ts'
 
 export type Payer = {
   /** After the purchase has come into this state. From `releasing` on, it is too late. */
@@ -21,6 +22,8 @@ export type HostedPlan = {
   readonly faultRate: number
   /** Stripe carries out the requests that it has answered with 500, this late. */
   readonly repairAtMs: number | undefined
+  /** The first request that makes a refund meets this. */
+  readonly refundFault?: Fault
   readonly unitsMax: number
 }
 
