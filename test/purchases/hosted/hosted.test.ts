@@ -132,10 +132,13 @@ it.each([
   ['error-before', 'by Stripe', 30_000],
   ['error-after', 'at once', undefined],
   ['lost-answer', 'at once', undefined],
-] as const)('a refund that meets the fault %s is made once, %s [Y17]', async (refundFault, when, repairAtMs) => {
-  const { repaid, reached } = await play({ cart: { refunds }, refundFault, repairAtMs }, 1)
-  expect([repaid, reached.includes('a day later')]).toEqual([[330], when === 'a day later'])
-})
+] as const)(
+  'a refund that meets the fault %s is made once, %s [Y17]',
+  async (refundFault, when, repairAtMs) => {
+    const { repaid, reached } = await play({ cart: { refunds }, refundFault, repairAtMs }, 1)
+    expect([repaid, reached.includes('a day later')]).toEqual([[330], when === 'a day later'])
+  },
+)
 
 it.each(currencies)(
   'a payment waits for its turn and its review in $currency [Y13]',

@@ -23,16 +23,14 @@ import { type Apply, upgrade } from '../group.ts'
 import { expectedWorth, type Facts, sumOf, type Worth } from './expected.ts'
 import type { MoneyPlan } from './plan.ts'
 
-type Payout = { readonly amount: number; readonly account: number; state: PayoutState }
+type Payout = { readonly amount: number; state: PayoutState }
 
 class Seller {
   commissionPpm: number | undefined
   taxPpm = 0
   adjusted = 0
-  /** Counts the bank accounts that were entered. */
-  account = 0
-  /** The latest one to which a payout has failed. */
-  bouncedAccount = 0
+  /** One was entered, and no payout has bounced since. The story always enters the same. */
+  hasAccount = false
   /** By run. */
   readonly payouts = new Map<string, Payout>()
 
@@ -107,7 +105,7 @@ export class Accountant {
     const of = (name: keyof Worth): number => sumOf(all, (one) => one[name])
     return {
       ...{ goods: of('goods'), postage: of('postage'), commission: of('commission') },
-      ...{ releasedMin: of('releasedMin'), releasedMax: of('releasedMax') },
+      released: of('released'),
     }
   }
 
@@ -115,7 +113,7 @@ export class Accountant {
     if (!outcome.ok) return
     if (body.type === 'setCommission') this.seller(body.sellerId).commissionPpm = body.commissionPpm
     if (body.type === 'setLegalDetails') this.seller(body.sellerId).taxPpm = body.legal.taxPpm
-    if (body.type === 'setBankAccount') this.seller(body.sellerId).account += 1
+    if (body.type === 'setBankAccount') this.seller(body.sellerId).hasAccount = true
     if (body.type === 'adjustBalance') this.seller(body.sellerId).adjusted += body.amount
     if (body.type === 'recordPartnerPayment') this.paidToPartners += body.payment.amount
     if (body.type === 'unlockPayouts') this.#locked.delete(tables)
@@ -125,8 +123,7 @@ export class Accountant {
     if (payout === undefined || payout.state === body.state) return
     this.reached.add(`payout ${payout.state}, then ${body.state}`)
     payout.state = body.state
-    if (body.state !== 'bounced') return
-    seller.bouncedAccount = Math.max(seller.bouncedAccount, payout.account)
+    if (body.state === 'bounced') seller.hasAccount = false
   }
 
   #noteOrder(order: SellerOrderRow, { isEarlier, atMs }: { isEarlier: boolean; atMs: number }) {
@@ -161,13 +158,13 @@ export class Accountant {
 
   /** M11, M12, M13. */
   #isNew({ run_id, seller_id, amount }: PayoutRow, tables: MemoryTables): boolean {
-    const { payouts, account, bouncedAccount } = this.seller(seller_id)
+    const { payouts, hasAccount } = this.seller(seller_id)
     const [known, id] = [payouts.get(run_id), `${run_id}-${seller_id}`]
     this.#expect(amount === (known?.amount ?? amount), `M11: payout ${id} has another amount now`)
     if (known) return false
-    payouts.set(run_id, { amount, account, state: 'open' })
+    payouts.set(run_id, { amount, state: 'open' })
     this.#expect(amount > 0 && seller_id !== HOUSE_SELLER, `M11: ${id} is a payout of ${amount}`)
-    this.#expect(account > bouncedAccount, `M12: payout ${id} has no account that works`)
+    this.#expect(hasAccount, `M12: payout ${id} has no account that works`)
     this.#expect(!this.#locked.has(tables), `M13: payout ${id} is made after a restore`)
     return true
   }
@@ -175,12 +172,12 @@ export class Accountant {
   #compare(seller_id: number, { tables, worth, isPaid, when }: Comparison): void {
     const seller = this.seller(seller_id)
     const totals = allOf(tables.find(balances, { seller_id })?.totals)
-    const { releasedMin, releasedMax, goods, postage, commission } = worth
+    const { released, goods, postage, commission } = worth
     const { adjusted } = seller
     const [inTransit, paidOut] = [seller.inPayouts('open'), seller.inPayouts('paid')]
-    const other = adjusted - inTransit - paidOut
-    const pending = goods + postage - commission + other - totals.available
-    const wanted = { goods, postage, commission, adjusted, inTransit, paidOut, pending }
+    const available = released + adjusted - inTransit - paidOut
+    const pending = goods + postage - commission - released
+    const wanted = { goods, postage, commission, adjusted, inTransit, paidOut, pending, available }
     const has = (name: keyof typeof totals): string =>
       `${when}, seller ${seller_id} has ${totals[name]} as ${name}`
     for (const name of Object.keys(wanted) as (keyof typeof wanted)[]) {
@@ -189,10 +186,7 @@ export class Accountant {
         `${rules[name]}: ${has(name)}, not ${wanted[name]}`,
       )
     }
-    const [least, most] = [releasedMin + other, releasedMax + other]
-    const isInRange = least <= totals.available && totals.available <= most
-    this.#expect(isInRange, `M7: ${has('available')}, not ${least} to ${most}`)
-    this.#expect(!isPaid || most >= 0, `M11: seller ${seller_id} is paid ${-most} too much`)
+    this.#expect(!isPaid || available >= 0, `M11: seller ${seller_id} is paid too much`)
     if (totals.available < 0) this.reached.add('negative balance')
   }
 
@@ -211,5 +205,5 @@ type Comparison = {
 
 const rules = {
   ...{ goods: 'M8', postage: 'M8', commission: 'M6, M8', adjusted: 'M19' },
-  ...{ inTransit: 'M11', paidOut: 'M11, M12', pending: 'M7' },
+  ...{ inTransit: 'M11', paidOut: 'M11, M12', pending: 'M7', available: 'M7' },
 }

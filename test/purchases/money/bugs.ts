@@ -128,12 +128,8 @@ const ledgerBugs: Readonly<Record<string, PlantedBug>> = {
       if (sale) tables.put(entries, { ...sale, note: 'Refunded' })
     },
   }),
-  'a repeated sale uses up a number': around('confirm', {
-    async before(tables, { purchaseId }) {
-      for (const { order } of booked(tables, purchaseId)) {
-        await drawDocumentNumber('receipt', order.seller_id ?? 0, tables)
-      }
-    },
+  'a reservation uses up a number': around('reserve', {
+    after: (tables) => drawDocumentNumber('receipt', { id: 1, seller_id: 1 }, tables),
   }),
   'credit notes lack the postage': around('countRefund', {
     after(tables) {

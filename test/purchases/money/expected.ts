@@ -19,11 +19,8 @@ export type Facts = {
   readonly heldUntilMs: number[]
 }
 
-/** Nobody knows from which shipment a returned unit is. So what has been released is a range. */
-export type Worth = Record<
-  'goods' | 'postage' | 'commission' | 'releasedMin' | 'releasedMax',
-  number
->
+/** `released`: what has left, and has been held long enough. */
+export type Worth = Record<'goods' | 'postage' | 'commission' | 'released', number>
 
 export function expectedWorth(order: SellerOrderRow, facts: Facts, nowMs: number): Worth {
   const over = order.shipments.filter((_, n) => (facts.heldUntilMs[n] ?? Infinity) <= nowMs)
@@ -32,16 +29,16 @@ export function expectedWorth(order: SellerOrderRow, facts: Facts, nowMs: number
     const whole = portion(price * quantity, facts.commissionPpm, 1_000_000)
     return whole - portion(whole, quantity - kept, quantity)
   }
-  const released = (unitsOf: (line: OrderLine, held: number) => number): number =>
-    sumOf(order.lines, (line) => {
-      const kept = unitsOf(line, countIn(units, line.serial))
-      return kept * line.price - commissionOn(line, kept)
-    }) + (order.postage_state === 'paid' && over.length > 0 ? order.postage : 0)
+  const releasedOf = (line: OrderLine): number => {
+    // Nobody knows from which shipment a returned unit is, so it counts as a released one.
+    const kept = Math.max(0, countIn(units, line.serial) - line.returned)
+    return kept * line.price - commissionOn(line, kept)
+  }
+  const isPostageEarned = order.postage_state === 'paid' && over.length > 0
   return {
     goods: sumOf(order.lines, ({ price, quantity, refunded }) => price * (quantity - refunded)),
     postage: order.postage_state === 'refunded' ? 0 : order.postage,
     commission: sumOf(order.lines, (line) => commissionOn(line, line.quantity - line.refunded)),
-    releasedMin: released((line, held) => Math.max(0, held - line.returned)),
-    releasedMax: released((line, held) => Math.min(held, line.shipped - line.returned)),
+    released: sumOf(order.lines, releasedOf) + (isPostageEarned ? order.postage : 0),
   }
 }

@@ -123,7 +123,8 @@ export class Operators {
       for (let isComplete = false; !isComplete; ) {
         const asked = { context: this.#newWrite(), runId, groups: groups.length, minimum: 1 }
         const advancing = operator.ask(group, (client, by) => client.advanceRun(asked, by))
-        const reply = await advancing.catch(tolerating('PAYOUTS_LOCKED'))
+        // After a restore, a run cannot be finished. It never gets a file.
+        const reply = await advancing.catch(tolerating('PAYOUTS_LOCKED', 'PAYOUT_REFUSED'))
         if (reply === undefined) return
         isComplete = reply.isComplete
       }
@@ -171,7 +172,9 @@ function mortal(diesAfter: number, network: Network): Operator {
   }
 }
 
-const tolerating = (code: AppError['code']) => (error: unknown) => {
-  if (error instanceof AppError && error.code === code) return undefined
-  throw error
-}
+const tolerating =
+  (...codes: AppError['code'][]) =>
+  (error: unknown) => {
+    if (error instanceof AppError && codes.includes(error.code)) return undefined
+    throw error
+  }
