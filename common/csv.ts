@@ -6,7 +6,6 @@ export function csvHeader(names: readonly string[]): string {
   return `\ufeff${csvOf([[...names]])}`
 }
 
-/** A spreadsheet that splits at semicolons must not find a formula behind one. */
 export function csvOf(rows: string[][]): string {
   return stringify(rows, { record_delimiter: 'windows', quoted_match: /[\r\n;]/ })
 }
@@ -20,4 +19,12 @@ const namedMonth =
 /** For every cell with words or an id. An apostrophe in front keeps it text. */
 export function asText(text = ''): string {
   return notKeptAsText.test(text) || namedMonth.test(text) ? `'${text}` : text
+}
+
+/**
+ * For words of others, in a file that is never imported again. A spreadsheet that splits at
+ * semicolons ignores quotes in the middle of a line, and begins a cell after each separator.
+ */
+export function asHarmlessText(text: string): string {
+  return asText(text).replace(/([;\t\r\n])(?=[ "]*[=+\-@＝＋－＠])/g, "$1'")
 }

@@ -44,6 +44,8 @@ const wantedPayouts = z.object({
   limit: pageLimit,
 })
 
+const ofSeller = wantedPayouts.extend({ sellerId: field.accountId })
+
 const payoutList = query({
   callers: onlyOperator,
   route: mergePayouts,
@@ -94,11 +96,18 @@ export const runQueries = {
 
   listPayouts: payoutList,
 
-  /** Of a bank account, it has only the ending. The buyer servers need that for mails. */
   listSellerPayouts: query({
-    callers: ['sellers', 'buyers'],
+    callers: ['sellers'],
     route: 'seller',
-    shape: wantedPayouts.extend({ sellerId: field.accountId }),
+    shape: ofSeller,
+    answer: payoutList.answer,
+  }),
+
+  /** Of a bank account, it has only the ending. */
+  listPayoutsForMail: query({
+    callers: ['buyers'],
+    route: 'seller',
+    shape: ofSeller,
     async answer(asked, source, context) {
       const { payouts, nextCursor } = await payoutList.answer(asked, source, context)
       return { payouts: payouts.map(withEndingOnly), nextCursor }

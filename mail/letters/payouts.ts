@@ -25,7 +25,7 @@ async function payoutOf({ mail, groups, deadline }: Occasion): Promise<Payout__O
   const key = parsePayoutId(mail.about)
   assert(key !== undefined, 'the mail is about a payout')
   const wanted = { context: {}, ...key, limit: 1 }
-  const [payout] = (await groups.products.listSellerPayouts(wanted, { deadline })).payouts
+  const [payout] = (await groups.products.listPayoutsForMail(wanted, { deadline })).payouts
   assert(payout !== undefined, 'a payout is never removed')
   return payout
 }

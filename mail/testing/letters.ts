@@ -52,7 +52,7 @@ function sourcesOf({ itemNames = ['Desk Lamp', 'Linen Shade'], name, ...scene }:
         return { order }
       },
       listBuyerOrders: async () => ({ orders: [order] }),
-      listSellerPayouts: async () => ({ payouts: [payout] }),
+      listPayoutsForMail: async () => ({ payouts: [payout] }),
       getItems: async () => ({ items: lines }),
     },
   }

@@ -31,3 +31,9 @@ it('a tax rate is read from its digits', () => {
 it.each(['2026-3', '2026-13', '0000-01', '9999-12'])('%s has no statement', (text) => {
   expect(month.safeParse(text).success).toBe(false)
 })
+
+it("a holder's name cannot begin a cell in the file for the bank", () => {
+  const named = (holder: string) =>
+    newBankAccount.safeParse({ holder, number: '1234', password: 'x' })
+  expect([named("O'Neil, Ann").success, named('x;=1+1').success]).toEqual([true, false])
+})

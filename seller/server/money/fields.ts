@@ -38,7 +38,11 @@ function numberProblem(number: string): string | undefined {
 }
 
 export const newBankAccount = z.strictObject({
-  holder: typed([1, HOLDER_LENGTH_MAX], 'Ada Lovelace'),
+  holder: typed([1, HOLDER_LENGTH_MAX], 'Ada Lovelace').refine(
+    // The operator opens it in a spreadsheet, which may begin a new cell there.
+    (name) => !name.includes(';'),
+    { error: 'must not have a semicolon' },
+  ),
   number: z
     .string(field.notText)
     .overwrite((text) => compact(text).replace(/^IBAN:?/, ''))

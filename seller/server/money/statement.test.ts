@@ -71,8 +71,8 @@ it.each([
   ['7-000042', "'7-000042"],
   ['1E5', "'1E5"],
   ['March 2026', "'March 2026"],
-  ['a "b"\r\n=c', '"a ""b""\r\n=c"'],
-  ['a;=b', '"a;=b"'],
+  ['a "b"\r\n=c', '"a ""b""\r\n\'=c"'],
+  ['a;=b; -1', `"a;'=b;' -1"`],
 ])('keeps %j text', async (text, cell) => {
   const { client } = await sellerWith(onlyFirst([{ ...refund, reference: text, note: text }]))
   expect(await client.statement('2025-12')).toContain(`,12,${cell},${cell},USD,`)

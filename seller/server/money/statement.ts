@@ -2,7 +2,7 @@
  * Writes a month of a ledger as CSV, one page of entries at a time. The first and the last row have
  * only the balance, so the sum of any other column is what the month has changed.
  */
-import { asText, csvHeader, csvOf } from '../../../common/csv.ts'
+import { asHarmlessText, csvHeader, csvOf } from '../../../common/csv.ts'
 import type { Deadline } from '../../../common/deadline.ts'
 import { type Amounts, owedIn } from '../../../common/ledger/entries.ts'
 import { type Currency, formatAmount } from '../../../common/money.ts'
@@ -47,11 +47,19 @@ function cellsOf(row: Row, { currency, currencyDecimals }: Currency): string[] {
   return [
     // Spreadsheets read this form as a time, and that of ISO 8601 as text.
     timeOf(row.atMs).slice(0, 19).replace('T', ' '),
-    ...[kind, String(id ?? ''), String(orderId ?? ''), asText(reference), asText(note)],
+    ...[
+      kind,
+      String(id ?? ''),
+      String(orderId ?? ''),
+      ...[reference, note].map((text = '') => asHarmlessText(text)),
+    ],
     ...[currency, decimal(owedIn(amountsIn(row.totals)))],
     ...amountColumns.map((name) => (change ? decimal(change[name]) : '')),
   ]
 }
+
+/** Entries have group time, which is usually 5 s behind, and more after an outage. */
+const GROUP_TIME_LAG_MS = 600_000
 
 /** `month`: `2026-03`. The closing row comes last, and only if all entries came before it. */
 export async function* statementOf(
@@ -62,7 +70,7 @@ export async function* statementOf(
   const lines = (rows: readonly Row[]): string => csvOf(rows.map((row) => cellsOf(row, source)))
   const fromMs = Date.parse(`${month}-01T00:00:00Z`)
   const beforeMs = new Date(fromMs).setUTCMonth(Number(month.slice(-2)))
-  const hasEnded = Date.now() >= beforeMs
+  const isFinal = Date.now() >= beforeMs + GROUP_TIME_LAG_MS
   const past = await products.getPastTotals({ context: {}, sellerId, beforeMs: [fromMs] }, soon())
   let totals = amountsIn(past.totals[0])
   yield header + lines([{ atMs: fromMs, kind: 'opening', totals }])
@@ -75,6 +83,6 @@ export async function* statementOf(
     cursor = nextCursor
   } while (cursor !== '')
   const atMs = Math.min(Date.now(), beforeMs - 1)
-  const note = hasEnded ? '' : 'The month has not ended.'
+  const note = isFinal ? '' : 'The month has not ended.'
   yield lines([{ atMs, kind: 'closing', note, totals }])
 }

@@ -104,7 +104,7 @@ export function payoutTests(open: (options?: object) => Promise<Group>): void {
     await calls.setSellerStanding({ sellerId: 7, isSuspended: true, revision: 2 })
     await run(group, second)
     expect([await paidIn(group, first), await paidIn(group, second)]).toEqual([[], [[7, 900]]])
-    const [own] = (await calls.listSellerPayouts({ ...anyPayout, sellerId: 7 })).payouts
+    const [own] = (await calls.listPayoutsForMail({ ...anyPayout, sellerId: 7 })).payouts
     expect(own?.bank).toMatchObject({ holder: '', number: '3000' })
   })
 
