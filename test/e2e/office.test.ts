@@ -2,11 +2,15 @@
 import { afterAll, beforeAll, describe, it } from 'vitest'
 import { expectNoDifferences } from './audit.ts'
 import { accessRules } from './office/access.ts'
+import { balanceRules } from './office/balances.ts'
 import { commandRules } from './office/commands.ts'
 import { type OfficeMarket, openOfficeMarket } from './office/fixture.ts'
 import { lapseRules } from './office/lapses.ts'
 import { moderationRules, outageRules } from './office/moderation.ts'
+import { payoutRules } from './office/payouts.ts'
+import { problemRules } from './office/problems.ts'
 import { purchaseRules, reviewRules } from './office/purchases.ts'
+import { restoreRules } from './office/restored.ts'
 import { partnerRules, settingsRules } from './office/settings.ts'
 
 let market: OfficeMarket
@@ -27,6 +31,9 @@ describe.concurrent('items and accounts', () => moderationRules(here))
 describe('reviews', () => reviewRules(here))
 describe('settings', () => settingsRules(here))
 describe('commands', () => commandRules(here))
+describe('balances', () => balanceRules(here))
+describe('payouts', () => payoutRules(here))
+describe('problems at Stripe', () => problemRules(here))
 describe('when single calls fail', () => lapseRules(here))
 describe('while the products group is down', () => outageRules(here))
 
@@ -35,3 +42,8 @@ it('in the end, the audit finds nothing', async () => {
 })
 
 describe('the consortium', () => partnerRules(here))
+describe('after a restore', () =>
+  restoreRules(here, async (backup) => {
+    await market.remove()
+    market = await openOfficeMarket(backup)
+  }))

@@ -16,7 +16,7 @@ import { codeOf } from '../rules/asking.ts'
 
 type Words = Parameters<typeof command> extends [unknown, ...infer Rest] ? Rest : never
 
-function commandsOf(market: () => Market) {
+export function commandsOf(market: () => Market) {
   const run = (...words: Words) => command(market(), ...words)
   /** Resolves with the standard output of a command that succeeds. */
   const said = async (...words: Words): Promise<string> => {
@@ -30,9 +30,12 @@ function commandsOf(market: () => Market) {
   return { run, said, json, latest }
 }
 
-const refused = (status: number, why: string) => ({ status, stderr: expect.stringContaining(why) })
+export const refused = (status: number, why: string) => ({
+  status,
+  stderr: expect.stringContaining(why),
+})
 
-function fileWith(content: string | Buffer): string {
+export function fileWith(content: string | Buffer): string {
   const path = join(temporaryFolder(), 'file')
   writeFileSync(path, content)
   return path

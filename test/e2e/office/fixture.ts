@@ -1,8 +1,10 @@
 /** A small cluster with two offices, which the test's own process serves, and one operator. */
+import { expect } from 'vitest'
 import { existingCluster } from '../../../cluster/cluster.ts'
 import { keepOwnKey, ownEntry } from '../../../cluster/consortium/home.ts'
 import { password } from '../../../demo/people.ts'
 import { createOfficeClient, type OfficeClient } from '../../../office/api/client.ts'
+import type { OfficeConfig } from '../../../office/config.ts'
 import { type ServedOffice, serveOffice } from '../../../office/server/serve.ts'
 import { commandLineCall, type Office, openOffice } from '../../../office/work/office.ts'
 import { addOperator } from '../../../office/work/operators.ts'
@@ -21,14 +23,15 @@ export type OfficeMarket = Market & {
   /** As the command line has it. */
   readonly office: Office
   /** The caller closes it. */
-  serveAnother(): Promise<ServedOffice>
+  serveAnother(changed?: Partial<OfficeConfig>): Promise<ServedOffice>
 }
 
 export function clientOf({ url }: ServedOffice, token?: string): OfficeClient {
   return createOfficeClient({ servers: [url], token, giveUpAfterMs: 60_000 })
 }
 
-export async function openOfficeMarket(): Promise<OfficeMarket> {
+/** `backup`: of an earlier one. */
+export async function openOfficeMarket(backup?: string): Promise<OfficeMarket> {
   const flags = ['--customers', '1', '--products', '1', '--sellers', '1', '--buyers', '1']
   const market = await openMarket(flags, {})
   const cluster = existingCluster(market.directory.path)
@@ -39,9 +42,9 @@ export async function openOfficeMarket(): Promise<OfficeMarket> {
     argon2: { memoryKib: 1_024, iterations: 1 },
     rateLimits: { ...cluster.config.rateLimits, failedLoginsPerWindow: failedLoginsMax },
   }
-  const serveAnother = (): Promise<ServedOffice> =>
+  const serveAnother = (changed: Partial<OfficeConfig> = {}): Promise<ServedOffice> =>
     serveOffice({
-      config,
+      config: { ...config, ...changed },
       logger: silent,
       address: { host: '127.0.0.1', port: 0 },
       clusterPage: () => clusterPage,
@@ -57,7 +60,8 @@ export async function openOfficeMarket(): Promise<OfficeMarket> {
     await market.remove()
   }
   try {
-    await addOperator(commandLineCall(office), olga)
+    if (backup === undefined) await addOperator(commandLineCall(office), olga)
+    else expect(await market.agoraMeanwhile(['restore', backup])).toMatchObject({ status: 0 })
     second.token = (await first.login(olga)).token
   } catch (error) {
     await remove()

@@ -8,6 +8,7 @@ import { eventually } from '../../../platform/until.ts'
 import { send } from '../../rest/http.ts'
 import { newBuyer, newSeller, png } from '../people.ts'
 import { ask, codeOf } from '../rules/asking.ts'
+import { commandsOf, refused } from './commands.ts'
 import type { OfficeMarket } from './fixture.ts'
 
 export function settingsRules(market: () => OfficeMarket): void {
@@ -99,5 +100,35 @@ export function partnerRules(market: () => OfficeMarket): void {
       { action: 'add partner', subject: 'partner nord' },
       { action: 'name marketplace', subject: 'marketplace sud' },
     ])
+  })
+
+  it('payments for a statement count once, in both directions [M16]', async () => {
+    const { first, second } = market()
+    const { run, said } = commandsOf(market)
+    const key = { name: 'nord', month: '2026-03' }
+    const request = { direction: 'paid', amount: 1_500, reference: 'Transfer 1' } as const
+    const repeats = [first, second].map((at) =>
+      at.recordPartnerPayment(key, request, { idempotencyKey: 'pay' }),
+    )
+    const [one, other] = await Promise.all(repeats)
+    expect(one).toEqual(other)
+    const payment = ['consortium', 'payment', 'nord', '--month', key.month] as const
+    const twice = await run(...payment, '--paid', '15', '--reference', request.reference)
+    expect(twice).toMatchObject(refused(5, 'recorded already'))
+    await said(...payment, '--received', '4.50', '--reference', 'Back')
+    expect(await codeOf(first.recordPartnerPayment({ ...key, name: 'west' }, request))).toBe(
+      'INVALID_ARGUMENT',
+    )
+
+    const [statement, { stdout }] = await Promise.all([
+      first.getStatement(key.name, key.month),
+      run('consortium', 'statement', key.name, '--month', key.month),
+    ])
+    expect(statement).toMatchObject({
+      payments: [one, { amount: -450 }],
+      paid: 1_050,
+      left: -1_050,
+    })
+    expect(stdout).toContain('We have paid 10.50 USD. That leaves 10.50 USD for nord to pay.')
   })
 }

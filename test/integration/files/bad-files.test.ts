@@ -90,6 +90,15 @@ const cases: readonly (readonly [Reader, string, Make, RegExp])[] = [
   ['logo', 'a device', endless, /larger than the limit of 128 KiB/],
   ['logo', '600 MB', huge, /larger than the limit of 128 KiB/],
   ['logo', 'a directory', directory, /is a directory/],
+  ['payouts', 'a device', endless, /larger than the limit of 4 MiB/],
+  ['payouts', 'a directory', directory, /is a directory/],
+  ['payouts', 'garbage', garbage, /is binary/],
+  [
+    'payouts',
+    'many lines',
+    text(`id,amount,currency\n${'a,1,b\n'.repeat(2e5)}`),
+    /more than 100000/,
+  ],
   ['ledger', '600 MB', huge, /A line of .* is larger than the limit of 16 MiB/],
   ['ledger', 'a device', endless, /is not a regular file/],
   ['ledger', 'a pipe', pipe, /is not a regular file/],
@@ -178,7 +187,7 @@ it.each(cases.map(([reader, what, , expected], place) => ({ reader, what, expect
     expect(said).toMatch(expected)
     expect(said.length).toBeLessThan(300)
     expect(said, 'commands print other errors with their stack').toMatch(
-      /^(nothing$|RefusedFile|EncodingError|UsageError|RulesError|UnreadableFile|Missing|MemberCh)/,
+      /^(nothing$|AppError|RefusedFile|EncodingError|UsageError|RulesError|UnreadableFile|Missing|MemberCh)/,
     )
     expect(peakMiB).toBeLessThan(PEAK_MIB)
   },

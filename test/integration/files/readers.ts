@@ -9,7 +9,9 @@ import { newCluster } from '../../../cluster/cluster.ts'
 import { ClusterDirectory } from '../../../cluster/directory.ts'
 import { readChangesFile } from '../../../cluster/member-changes.ts'
 import { itemLimits } from '../../../common/listings.ts'
+import { readBankFile } from '../../../office/work/money/read-bank-file.ts'
 import { readContents } from '../../../operator/backup/restore.ts'
+import { loadBankFile } from '../../../operator/money/payouts/lock.ts'
 import { readLogo } from '../../../operator/settings/settings.ts'
 import { Payments } from '../../../payment-soap/payments.ts'
 import { HistoryFile } from '../../../platform/terminal/history-file.ts'
@@ -36,6 +38,7 @@ const readers = {
     readCatalogue(fileAt(path), { ...dollars, categoryNames: {}, limits: itemLimits }),
   picture: (path) => readPictures([path]),
   logo: readLogo,
+  payouts: (path) => readBankFile(loadBankFile(path), dollars),
   ledger: (path) =>
     Payments.open({
       path,

@@ -1,15 +1,18 @@
-/** The marketplace's settings, reports and suspensions, as the OpenAPI documents describe them. */
+/** The marketplace's money, settings, reports and suspensions, as the OpenAPI documents describe them. */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { REPORTS_MAX } from '../../../../db-customers/reports/calls.ts'
 import { lamp } from '../../../../demo/people.ts'
 import { command } from '../../../e2e/commands.ts'
-import { type CallOptions, newSession, password } from '../../../rest/caller.ts'
+import { type CallOptions, createCaller, newSession, password } from '../../../rest/caller.ts'
+import { readContract } from '../../../rest/contract.ts'
 import { codesOf } from '../../../rest/document.ts'
 import { type Market, newKey, outcomeOf } from './market.ts'
 
 export function officeContract(market: () => Market): void {
+  moneyContract(market)
+
   it('shows in the legal pages', async () => {
     const { cluster, callers } = market()
     const file = join(cluster.report.dataDir, 'terms.txt')
@@ -63,5 +66,76 @@ export function officeContract(market: () => Market): void {
       const { body } = await call(id, { ...goodOptions(id), ...offering, token })
       expect([id, body?.code]).toEqual([id, 'ACCOUNT_RESTRICTED'])
     }
+  })
+}
+
+/** The caller throws unless an answer is as the office's own document says. */
+function moneyContract(market: () => Market): void {
+  it("has the office's operations about money", async () => {
+    const { cluster, seller } = market()
+    const { office, dataDir } = cluster.report
+    const file = join(dataDir, 'password.txt')
+    writeFileSync(file, password)
+    await command(cluster, 'operators', 'add', 'olga', '--password-file', file)
+    const anybody = createCaller([office], await readContract(office))
+    const login = anybody.contract.operations.find(({ path }) => path === '/v1/sessions')?.id ?? ''
+    const { token } = (await anybody(login, { body: { username: 'olga', password } })).body
+    const call = (operation: string, id?: unknown, body?: object) =>
+      anybody(operation, { token, params: { id: String(id), month: '2026-03' }, body })
+    const expectAll = async (outcome: string, calls: readonly Parameters<typeof call>[]) => {
+      for (const one of calls)
+        expect([one[0], outcomeOf(await call(...one))]).toEqual([one[0], outcome])
+    }
+
+    const { accountId, token: ofSeller } = await newSession(seller)
+    const bank = { holder: 'Ada', number: '0012345', password }
+    await seller('setBankAccount', { token: ofSeller, body: bank })
+    const legal = { name: 'Hill Ltd', addressLines: ['1 Road'], taxPercent: 20 }
+    const [reason, reference] = [{ reason: 'Asked for.' }, { reference: 'Transfer 1' }]
+    await expectAll('200', [
+      ['setCommission', accountId, { percent: 7.5 }],
+      ['resetCommission', accountId],
+      ['adjustBalance', accountId, { amount: 500, ...reason }],
+      ['setLegalDetails', '', legal],
+    ])
+    const runId = (await call('makeRun', '', {})).body.run.id
+    const id = `${runId}-${accountId}`
+    const views = ['getSums', 'listBalances', 'getLegalDetails', 'listRuns', 'listPayouts']
+    await expectAll('200', [
+      ...[...views, 'getPayoutLock', 'listPaymentProblems', 'overview'].map((one): [string] => [
+        one,
+      ]),
+      ['getBalance', accountId],
+      ['listEntries', accountId],
+      ['getSellerStatement', accountId],
+      ['finishRun', runId],
+      ['fetchBankFile', runId],
+      ['getRun', runId],
+      ['markPayoutPaid', id, reference],
+      ['markRunPaid', runId, reference],
+      ['markPayoutBounced', id, reason],
+      ['unlockPayouts', '', { isConfirmed: true }],
+    ])
+    await expectAll('409 PAYOUT_REFUSED', [
+      ['fetchBankFile', runId],
+      ['cancelPayout', id, { ...reason, isUnsent: true }],
+      ['enterPayout', '', { id, amount: 1, ...reference }],
+      ['enterBankFile', '', { base64: btoa(`id,amount,currency\n${id},5,USD`), ...reference }],
+    ])
+    await expectAll('404 PAYOUT_NOT_FOUND', [
+      ['getRun', 'R000000000'],
+      ['markPayoutPaid', `R000000000-${accountId}`, reference],
+    ])
+    await expectAll('404 ACCOUNT_NOT_FOUND', [
+      ['getBalance', 999_999],
+      ['getSellerStatement', 999_999],
+    ])
+    await expectAll('404 REFUND_NOT_FOUND', [
+      ['payRefundAgain', 're_1'],
+      ['dismissPaymentProblem', 're_1'],
+    ])
+    const [order] = (await call('listOrders')).body.items
+    await expectAll('200', [['getReceipt', order.id]])
+    await expectAll('404 ORDER_NOT_FOUND', [['getReceipt', 999_999]])
   })
 }

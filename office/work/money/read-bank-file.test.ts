@@ -1,0 +1,61 @@
+import { expect, it } from 'vitest'
+import { workbook } from '../../../seller/import/read/testing.ts'
+import { readBankFile } from './read-bank-file.ts'
+
+const header = 'id,holder,account,bank code,amount,currency'
+const id = 'R7K2M9XQ4T-7'
+const file = `\ufeff${header}\r\n${id},Zoë,'0012,,1234.50,USD\r\n`
+const decimals = { USD: 2, JPY: 0, KWD: 3 }
+
+async function amountsIn(content: string | Uint8Array, currency: keyof typeof decimals = 'USD') {
+  const bytes = typeof content === 'string' ? Buffer.from(content) : content
+  const payouts = await readBankFile(bytes, { currency, currencyDecimals: decimals[currency] })
+  return payouts.map((one) => [one.id, one.amount])
+}
+
+it.each<readonly [string, string | Uint8Array]>([
+  ['as it was written', file],
+  ['with semicolons and a decimal comma', file.replaceAll(',', ';').replace('.50', ',5')],
+  ['with a separator for thousands', file.replace('1234.50', '"$1,234.50"')],
+  ['in Windows-1252', Buffer.from(file.slice(1), 'latin1')],
+  ['in UTF-16 with tabs', Buffer.from(file.replaceAll(',', '\t'), 'utf16le')],
+  ['with a title and a sum', `March\n\n${file}Total,,,,1234.50,\n,,,,,\n`],
+  ['with other columns', `Currency,Amount,ID,done\nusd,1234.5,${id.toLowerCase()},x`],
+  [
+    'as a workbook',
+    workbook({
+      A: [
+        ['id', 'amount', 'currency'],
+        [id, 1234.5, 'USD'],
+      ],
+    }),
+  ],
+])('a file is read %s', async (_, content) => {
+  expect(await amountsIn(content)).toEqual([[id, 123_450]])
+})
+
+it('amounts have the decimals of the currency', async () => {
+  const of = (amount: string, currency: string) => `id;amount;currency\n${id};${amount};${currency}`
+  expect(await amountsIn(of('1,800', 'JPY'), 'JPY')).toEqual([[id, 1_800]])
+  expect(await amountsIn(of('1.250', 'KWD'), 'KWD')).toEqual([[id, 1_250]])
+  await expect(amountsIn(of('1,250', 'KWD'), 'KWD')).rejects.toThrow('written like 1299.500')
+})
+
+it.each([
+  ['', 'has no payouts'],
+  [file.replace(header, ''), 'Line 2 needs a header'],
+  [file.replace('USD', 'EUR'), 'Line 2: the currency must be USD, not "EUR"'],
+  [file.replace(id, ''), 'Line 2: the id must be'],
+  [file.replace('1234.50,USD', ','), 'Line 2: the currency must be'],
+  ...['', '-5', '0', '1.005', '12.3456', '1.23E+11'].map((amount) => [
+    file.replace('1234.50', amount),
+    'Line 2: the amount must be',
+  ]),
+  [`${file}${id},Zoë,,,5,USD`, `Lines 2 and 3 both have payout ${id}`],
+  ['%PDF-1.7', 'is a PDF file'],
+])('%j is refused: %s', async (content, message) => {
+  await expect(amountsIn(content)).rejects.toMatchObject({
+    code: 'INVALID_ARGUMENT',
+    message: expect.stringContaining(message),
+  })
+})

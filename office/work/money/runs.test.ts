@@ -1,0 +1,123 @@
+import { describe, expect, it } from 'vitest'
+import { AppError } from '../../../common/errors.ts'
+import { silent } from '../../../platform/testing/log.ts'
+import { commandLineCall, type Office } from '../office.ts'
+import { fetchBankFile } from './bank-file.ts'
+import { cancelPayout, markRunPaid } from './payouts.ts'
+import { finishRun, makeRun } from './runs.ts'
+
+type Action = { readonly serial: number; readonly requestId: string; isDone: boolean }
+type Written = { readonly context: { readonly requestId: string } }
+
+const outage = (): never => {
+  throw new AppError('UNAVAILABLE')
+}
+
+function fakeRecord() {
+  let actions: Action[] = []
+  let last = 0
+  return {
+    async beginAction({ context: { requestId }, action }: Written & { action: object }) {
+      const known = actions.find((one) => one.requestId === requestId)
+      if (known !== undefined) return known
+      last += 1
+      actions.unshift({ ...action, ...{ atMs: 0 }, serial: last, requestId, isDone: false })
+      return { serial: last }
+    },
+    async endAction({ serial, isDone }: Action) {
+      actions = actions.flatMap((one) => {
+        if (one.serial !== serial || one.isDone) return [one]
+        return isDone ? [{ ...one, isDone }] : []
+      })
+    },
+    listActions: async ({ cursor }: { cursor: string }) => ({
+      actions: actions.filter(({ serial }) => serial < Number(cursor || Infinity)),
+      nextCursor: '',
+    }),
+    getAccount: async () => ({ account: null }),
+  }
+}
+
+/** Two groups with two sellers each, who have 1.00 available. A step of a run looks at one. */
+function newMarket() {
+  const bank = { holder: 'Ada', number: 'AB12', bankCode: '', setAtMs: 0 }
+  const payouts: { id: string; runId: string; sellerId: number }[] = []
+  const stepsOf = new Map<string, number[]>()
+  const market = { stepsUntilCrash: Infinity, payouts, isLocked: false }
+  const productGroups = [0, 1].map((group) => ({
+    async advanceRun({ runId }: { runId: string }) {
+      if (market.stepsUntilCrash <= 0) outage()
+      market.stepsUntilCrash -= 1
+      const steps = stepsOf.get(runId) ?? [0, 0]
+      const step = Math.min((steps[group] ?? 0) + 1, 2)
+      stepsOf.set(runId, steps.with(group, step))
+      const sellerId = 2 * group + step
+      if (payouts.every((one) => one.sellerId !== sellerId)) {
+        payouts.push({ id: `${runId}-${sellerId}`, runId, sellerId })
+      }
+      return { isComplete: step === 2 }
+    },
+  }))
+  const of = (runId: string) => payouts.filter((one) => one.runId === runId)
+  const runOf = (id: string) => ({
+    ...{ id, madeAtMs: 0, groups: 2, minimum: 1, isBeforeRestore: false },
+    isComplete: stepsOf.get(id)?.every((step) => step === 2),
+    counts: [{ state: 'open', payouts: of(id).length, amount: 100 * of(id).length }],
+  })
+  const products = {
+    getLedgerSums: async () => ({ isLocked: market.isLocked }),
+    listBalances: async () => ({ balances: [], hasMore: false }),
+    listRuns: async ({ runIds }: { runIds: string[] }) => ({
+      runs: runIds.filter((id) => stepsOf.has(id)).map(runOf),
+    }),
+    listPayouts: async ({ runId }: { runId: string }) => ({
+      payouts: of(runId).map((one) => ({ ...one, bank, amount: 100 })),
+      nextCursor: '',
+    }),
+    markPayout: async () => outage(),
+  }
+  const config = { currency: 'KWD', currencyDecimals: 3 }
+  const office = { customers: fakeRecord(), products, productGroups, config, logger: silent }
+  return { market, newCall: () => commandLineCall(office as unknown as Office) }
+}
+
+describe.each([1, 2, 3])('a run that is interrupted after %i of 4 steps', (steps) => {
+  async function interrupted() {
+    const { market, newCall } = newMarket()
+    const call = newCall()
+    market.stepsUntilCrash = steps
+    await expect(makeRun(call)).rejects.toMatchObject({ definite: false })
+    market.stepsUntilCrash = Infinity
+    return { market, newCall, call, id: market.payouts[0]?.runId ?? '' }
+  }
+
+  it('has no file and cannot be paid, until somebody finishes it [M11]', async () => {
+    const { newCall, id } = await interrupted()
+    await expect(fetchBankFile(newCall(), id)).rejects.toThrow('Finish it first')
+    await expect(markRunPaid(newCall(), id, { reference: 'A' })).rejects.toThrow('was interrupted')
+    expect((await finishRun(newCall(), id)).run.isComplete).toBe(true)
+    const { text } = await fetchBankFile(newCall(), id)
+    expect(text.split('\r\n').slice(1, -1)).toEqual(
+      [1, 2, 3, 4].map((seller) => `${id}-${seller},Ada,AB12,,0.100,KWD`),
+    )
+  })
+
+  it('is finished by a repeat of its request [M11]', async () => {
+    const { call, id } = await interrupted()
+    expect((await makeRun(call)).run).toMatchObject({ id, isComplete: true, total: { payouts: 4 } })
+  })
+})
+
+it('no group begins a run while any is locked [M13]', async () => {
+  const { market, newCall } = newMarket()
+  market.isLocked = true
+  await expect(makeRun(newCall())).rejects.toMatchObject({ code: 'PAYOUTS_LOCKED' })
+  expect(market.payouts).toEqual([])
+})
+
+it('no file has a payout whose cancellation may still take effect [M11]', async () => {
+  const { newCall } = newMarket()
+  const { id } = (await makeRun(newCall())).run
+  await expect(cancelPayout(newCall(), `${id}-2`, { reason: 'No.' })).rejects.toThrow()
+  await expect(fetchBankFile(newCall(), id)).rejects.toThrow(`begun to cancel payout ${id}-2`)
+})

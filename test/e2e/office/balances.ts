@@ -1,0 +1,91 @@
+/** Commission, adjustments, ledgers and receipts in the office, and by command. */
+import { expect, it } from 'vitest'
+import { goodCard, usd } from '../../../demo/people.ts'
+import { newShop, newShopper, placed } from '../checkout/shopping.ts'
+import { codeOf } from '../rules/asking.ts'
+import { commandsOf, refused } from './commands.ts'
+import type { OfficeMarket } from './fixture.ts'
+import { newPayee } from './payees.ts'
+
+export function balanceRules(market: () => OfficeMarket): void {
+  const { run, said, json } = commandsOf(market)
+
+  it("a seller's own commission counts for the sales while it is set [M6, X9]", async () => {
+    const { first } = market()
+    const [shop, shopper] = await Promise.all([newShop(market()), newShopper(market())])
+    const buy = async () => shopper.client.buy(await shopper.add(shop, 1), goodCard)
+    const earned = async () => (await first.getSums()).sellers.commission.amount
+    const before = await earned()
+    expect(await run('commission', 'set', shop.name, '101')).toMatchObject({ status: 2 })
+    expect(await said('commission', 'set', shop.name, '8.2')).toContain(
+      '8.2 %, a rate of their own',
+    )
+    await buy()
+    expect(await said('commission', 'reset', shop.name)).toContain("0 %, the marketplace's rate")
+    await buy()
+
+    const balance = await json('balances', 'show', shop.name)
+    expect(balance).toMatchObject({ pending: usd(1_918), obstacle: 'no_bank_account' })
+    expect((await earned()) - before).toBe(82)
+    expect(await said('commission')).toMatch(/commission +0 %/)
+    expect((await first.listActions({ limit: 2 })).items).toMatchObject([
+      { action: 'reset commission', account: { username: shop.name } },
+      { action: 'set commission', note: '8.2 %' },
+    ])
+    expect(await codeOf(first.setCommission(balance.sellerId, 1.00001))).toBe('INVALID_ARGUMENT')
+    expect(await codeOf(first.setCommission(0, 5))).toBe('INVALID_ARGUMENT')
+    expect(await codeOf(first.setCommission(999_999, 5))).toBe('ACCOUNT_NOT_FOUND')
+  })
+
+  it('an adjustment counts once, and the seller sees its reason [M19]', async () => {
+    const { first, second } = market()
+    const { id, name, client, places } = await newPayee(market(), 100, false)
+    const [request, key] = [{ amount: -350, reason: '=A fine' }, { idempotencyKey: 'fine' }]
+    await Promise.all([first, second].map((at) => at.adjustBalance(id, request, key)))
+    expect(await places()).toEqual([-250, 0, 0])
+    const adjust = (...words: string[]) => run('balances', 'adjust', name, ...words)
+    expect(await adjust('--reason', 'None.')).toMatchObject(refused(2, '--add or --take'))
+    expect(await adjust('--add', '0.001', '--reason', 'Little.')).toMatchObject(refused(2, '--add'))
+    expect((await adjust('--add', '2.50', '--reason', 'Waived.')).stdout).toContain('0.00 USD')
+
+    const { items } = await client.listLedger()
+    expect(items.map(({ note }) => note)).toEqual(['Waived.', '=A fine', 'A gift.'])
+    expect((await first.listEntries(id)).items).toEqual(items)
+    expect(await said('balances', 'ledger', '--id', String(id))).toContain('Waived.')
+    const month = items[1]?.at.slice(0, 7) ?? ''
+    for (const text of [
+      await first.getSellerStatement(id, month),
+      await said('balances', 'statement', name, month),
+    ]) {
+      expect(text).toMatch(/,adjustment,.*,'=A fine,USD,-2\.50,.*,closing,/s)
+    }
+    expect(await codeOf(first.getSellerStatement(999_999, month))).toBe('ACCOUNT_NOT_FOUND')
+
+    const all = (await json('balances', 'list', '--limit', '1000')).items
+    const { next } = await first.listBalances({ limit: 1 })
+    expect((await first.nextPage(next ?? '')).items).toEqual([all[1]])
+    expect(await codeOf(first.listBalances({ cursor: 'x' }))).toBe('INVALID_ARGUMENT')
+  })
+
+  it('the office shows any receipt, and sets who issues those of the house [M17]', async () => {
+    const { first } = market()
+    const { shop } = await placed(market())
+    const id = (await shop.orders())[0]?.id ?? 0
+    const receipt = await shop.client.receipt(id)
+    expect(await first.receipt(id)).toEqual(receipt)
+    expect(await said('receipt', String(id))).toContain(`Receipt ${receipt.number}`)
+
+    const set = (...words: string[]) => run('legal-details', 'set', ...words)
+    expect(await set('--tax-id', 'GB1')).toMatchObject(refused(2, 'give all three'))
+    await set('--name', 'Hill Ltd', '--address', '1 Road', 'Leeds', '--tax-percent', '8.875')
+    await set('--tax-id', 'GB1')
+    expect(await first.getLegalDetails()).toEqual({
+      legal: {
+        name: 'Hill Ltd',
+        addressLines: ['1 Road', 'Leeds'],
+        taxId: 'GB1',
+        taxPercent: 8.875,
+      },
+    })
+  })
+}

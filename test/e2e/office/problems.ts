@@ -1,0 +1,76 @@
+/** Refunds and disputes at Stripe's stand-in. The office asks it, so no purchase is needed. */
+import { afterAll, beforeAll, expect, it, vi } from 'vitest'
+import { usd } from '../../../demo/people.ts'
+import type { OfficeClient } from '../../../office/api/client.ts'
+import type { ServedOffice } from '../../../office/server/serve.ts'
+import { createStripeClient, type HostedPaymentClient } from '../../../payment-stripe/client.ts'
+import { settingsOf } from '../../stripe/account.ts'
+import { type StandIn, startStandIn } from '../../stripe/stand-in.ts'
+import { codeOf } from '../rules/asking.ts'
+import { commandsOf } from './commands.ts'
+import { clientOf, type OfficeMarket } from './fixture.ts'
+
+const soon = () => ({ atUnixMs: Date.now() + 60_000 })
+
+export function problemRules(market: () => OfficeMarket): void {
+  const { said } = commandsOf(market)
+  let standIn: StandIn
+  let stripe: HostedPaymentClient
+  let served: ServedOffice
+  let office: OfficeClient
+
+  beforeAll(async () => {
+    standIn = await startStandIn()
+    const settings = { ...settingsOf(market().office.config), apiUrl: standIn.url }
+    stripe = createStripeClient({ ...settings, timeoutMs: 60_000 })
+    served = await market().serveAnother({ paymentProvider: 'stripe', stripe: settings })
+    office = clientOf(served, market().first.token)
+  })
+  afterAll(async () => {
+    vi.unstubAllEnvs()
+    for (const one of [office, stripe]) one?.close()
+    await Promise.all([served?.close(0), standIn?.close()])
+  })
+
+  async function paid(reference: string): Promise<string> {
+    const urls = { successUrl: standIn.url, cancelUrl: standIn.url }
+    const wanted = { reference, amount: usd(2_000), description: 'A lamp', limitSeconds: 900 }
+    const { checkoutId } = await stripe.openCheckout({ ...wanted, ...urls }, soon())
+    standIn.account.pay(checkoutId)
+    await stripe.capturePayment({ reference, checkoutId, amount: wanted.amount }, soon())
+    return checkoutId
+  }
+
+  it('each is shown with its purchase, and a failed refund is paid again once [Y18]', async () => {
+    const { account } = standIn
+    const checkoutId = await paid('pRefunded')
+    account.holdRefunds(checkoutId)
+    const refund = { reference: 'rOne', paymentReference: 'pRefunded', amount: usd(500) }
+    await stripe.refundPayment({ ...refund, checkoutId }, soon())
+    account.refundInDashboard(await paid('pForeign'), 300)
+    account.dispute(await paid('pDisputed'))
+    const listed = async () => (await office.listPaymentProblems()).items
+    const kinds = async () => (await listed()).map((one) => `${one.purchaseId} ${one.kind}`).sort()
+    const idOf = async (purchaseId: string) =>
+      (await listed()).find((one) => one.purchaseId === purchaseId)?.id ?? ''
+    const others = ['pDisputed dispute', 'pForeign refund_foreign']
+    expect(await kinds()).toEqual([...others, 'pRefunded refund_pending'])
+    expect((await office.overview()).waiting.paymentProblems).toBe(3)
+    const id = await idOf('pRefunded')
+    expect(await codeOf(office.payRefundAgain(id))).toBe('NOT_REFUNDABLE')
+
+    account.endRefund(id, 'failed')
+    for (const [name, value] of Object.entries(standIn.variables)) vi.stubEnv(name, value)
+    expect(await said('payment-problems')).toContain(`./agora payment-problems pay-again ${id}`)
+    await said('payment-problems', 'pay-again', id)
+    await office.payRefundAgain(id)
+    expect(account.books().find((one) => one.checkoutId === checkoutId)?.refunds).toHaveLength(2)
+    account.endRefund(await idOf('pRefunded'), 'succeeded')
+    expect(await kinds()).toEqual(others)
+
+    await office.dismissPaymentProblem(await idOf('pForeign'), { note: 'Adjusted.' })
+    expect(await kinds()).toEqual(['pDisputed dispute'])
+    expect((await office.listActions()).items[0]).toMatchObject({ note: 'Adjusted.' })
+    expect(await market().first.listPaymentProblems()).toEqual({ provider: 'mock', items: [] })
+  })
+}
