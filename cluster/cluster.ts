@@ -55,7 +55,7 @@ export function aboutProducts(cluster: Cluster, productGroup: number): Cluster {
 
 /** Empty, because a process takes a variable that is missing from `.env`. */
 const withoutMail = { SMTP_URL: '', MAIL_FROM: '' }
-export const withoutStripe = {
+const withoutStripe = {
   PAYMENT_PROVIDER: '',
   STRIPE_SECRET_KEY: '',
   STRIPE_WEBHOOK_SECRET: '',
@@ -233,6 +233,8 @@ function loadCluster(
 ): Cluster {
   const given = processEnvironment()
   const environment: Record<string, string> = { ...settings, DATA_DIR: directory.path }
+  // The key may be that of a real marketplace, whose open payments a trial's `settle` would cancel.
+  if (existsSync(directory.trialSettings)) Object.assign(environment, withoutStripe)
   if (given.CONSORTIUM) environment.PARTNERS = given.CONSORTIUM
   for (const name of [...fromEnvironment, ...runningVariables]) {
     environment[name] = given[name] || (environment[name] ?? '')

@@ -13,7 +13,7 @@ import { assetPath } from '../../platform/assets.ts'
 import { writeFileAtomically } from '../../platform/atomic-file.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { say } from '../../roles/cli/output.ts'
-import { type Cluster, completeShape, lastShape, newCluster, withoutStripe } from '../cluster.ts'
+import { type Cluster, completeShape, lastShape, newCluster } from '../cluster.ts'
 import { type ClusterDirectory, openDirectory } from '../directory.ts'
 import { madeWith } from '../made-with.ts'
 import { type ClusterShape, serversOf, serverUrls } from '../plan.ts'
@@ -42,6 +42,9 @@ type Marketplace = { readonly name: string; readonly cluster: Cluster; readonly 
 export async function upTrial(options: TrialOptions): Promise<number> {
   const marketplaces = planAll(options)
   say(`Starting the marketplaces ${marketplaces.map(({ name }) => name).join(', ')} ...`)
+  if (process.env.PAYMENT_PROVIDER === 'stripe') {
+    say('A trial never uses Stripe, whatever PAYMENT_PROVIDER says. Pay with test cards.')
+  }
   const children = marketplaces.map((one) => start(one, marketplaces))
   const ended = Promise.all(children.map(({ child }) => once(child, 'close')))
   const stop = (): void => {
@@ -119,15 +122,8 @@ function start(own: Marketplace, all: readonly Marketplace[]) {
     process.execPath,
     [assetPath('dist/launcher/main.js'), 'up', '--json', ...flags],
     {
-      // Under both names, in case the user has set one for a marketplace of their own. And nobody
-      // should pay real money for a trial.
-      env: {
-        ...process.env,
-        ...settings,
-        ...withoutStripe,
-        CONSORTIUM: settings.PARTNERS,
-        OFFICE_SERVERS: '',
-      },
+      // Under both names, in case the user has set one for a marketplace of their own.
+      env: { ...process.env, ...settings, CONSORTIUM: settings.PARTNERS, OFFICE_SERVERS: '' },
       stdio: ['ignore', 'pipe', 'pipe'],
     },
   )
