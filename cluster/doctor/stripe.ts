@@ -30,7 +30,7 @@ export async function checkStripe(config: ClusterConfig): Promise<Finding[]> {
     webhookSecret === undefined &&
       'STRIPE_WEBHOOK_SECRET is not set, so payments are noticed later',
     siteUrls.buyer.length === 0 &&
-      'SHOP_URLS is not set, so buyers come back to the server that they have called',
+      'SHOP_URLS is not set, so buyers come back to an address in BUYER_SERVERS',
     hasBookstoreDoor && 'BOOKSTORE_CHECKOUT is yes, but POST /checkout needs card numbers',
   ]
   return [reached, ...lacks.flatMap((text) => (text ? [warning(subject, text, page)] : []))]

@@ -7,16 +7,19 @@ import type { BuyerConfig } from '../../config.ts'
 export type ShopAddresses = Pick<ProcessConfig, 'tls'> &
   Pick<BuyerConfig, 'siteUrls' | 'buyerServers'>
 
-/** The login of a browser belongs to the origin of its page, whichever server it has called. */
+/**
+ * The login of a browser belongs to the origin of its page, whichever server it has called. Headers
+ * only choose among our own origins. Otherwise anybody could make a payment page in the shop's name
+ * that leads on to another site.
+ */
 export function shopOriginFor(request: Request, config: ShopAddresses): string {
   const { buyer: published } = config.siteUrls
-  const known = [...published, ...originLists(config, config.buyerServers).flat()]
-  const host = request.host?.toLowerCase()
-  const called = `${request.protocol}://${host}`
+  const ofServers = originLists(config, config.buyerServers).flat()
+  const preferred = published.length > 0 ? published : ofServers
   return (
-    known.find((origin) => origin === request.get('Origin')) ??
-    published.find((origin) => new URL(origin).host === host) ??
-    published[0] ??
-    (URL.canParse(called) ? new URL(called).origin : (known[0] ?? ''))
+    [...published, ...ofServers].find((origin) => origin === request.get('Origin')) ??
+    preferred.find((origin) => new URL(origin).host === request.host?.toLowerCase()) ??
+    preferred[0] ??
+    ''
   )
 }
