@@ -59,9 +59,9 @@ export function unlessMissing(error: unknown): undefined {
   throw error
 }
 
-export function unavailable(reason: string): AppError {
+export function unavailable(reason: string, details: AppError['details'] = {}): AppError {
   const message = `Stripe is not available: ${reason}`
-  return new AppError('PAYMENT_UNAVAILABLE', { definite: false, message })
+  return new AppError('PAYMENT_UNAVAILABLE', { definite: false, message, details })
 }
 
 /** Stripe's messages repeat a part of the key. */

@@ -41,8 +41,9 @@ export type OpenedCheckout = { readonly checkoutId: string; readonly url: string
 /**
  * All calls reject with an AppError. INVALID_ARGUMENT (definite) means that Stripe has refused the
  * request; with the field `amount`, its message is for the buyer. PAYMENT_UNAVAILABLE (indefinite)
- * means that the call must be repeated; with `details.isKeyRefused`, that helps only once the key
- * is right. A call may make several requests. Each waits for `timeoutMs`, but never past `deadline`.
+ * means that the call must be repeated. With `details.isKeyRefused`, that helps only once the key
+ * is right, and with `details.isPostponed` perhaps only after a day. A call may make several
+ * requests. Each waits for `timeoutMs`, but never past `deadline`.
  */
 export type HostedPaymentClient = {
   /**

@@ -4,6 +4,7 @@
  * matters for seconds, and not for the day that Stripe keeps it.
  */
 import type Stripe from 'stripe'
+import type { AppError } from '../common/errors.ts'
 import { groupBy } from '../common/group-by.ts'
 import type { RefundResult } from '../payment-soap/client.ts'
 import { type Api, everyOf, isRefusal, StripeFailure, unavailable } from './api.ts'
@@ -90,7 +91,7 @@ export async function createRefund(
     if ((await refundsOf(api, intent.id)).some(isWanted)) return undefined
     if (error.definite && error.reason !== 'balance_insufficient') return error
     await note(api, intent.id, { [keys.failedKey(name)]: `${round} ${api.nowUnixMs()}` })
-    throw unavailable(`a refund has met an error, and is tried again in a day. ${error.message}`)
+    throw postponed(`in a day. ${error.message}`)
   }
 }
 
@@ -100,9 +101,11 @@ function roundOf(failedKey: string | undefined, nowUnixMs: number): number {
   if (round === undefined) return 0
   const nextAtUnixMs = Number(failedAtUnixMs) + REPAIR_MS
   if (nowUnixMs >= nextAtUnixMs) return Number(round) + 1
-  const time = new Date(nextAtUnixMs).toISOString()
-  throw unavailable(`a refund has met an error there, and is tried again at ${time}`)
+  throw postponed(`at ${new Date(nextAtUnixMs).toISOString()}`)
 }
+
+const postponed = (when: string): AppError =>
+  unavailable(`a refund has met an error, and is tried again ${when}`, { isPostponed: true })
 
 /**
  * Voids a payment that was captured. It needs no key: without an amount, Stripe refunds what is

@@ -242,7 +242,7 @@ export type Reservations = {
   /** If nothing is reserved yet, a later `reserve` is refused. */
   release(purchase: Holding, deadline: Deadline): Promise<void>
   countRefund(refund: Refund, deadline: Deadline): Promise<void>
-  /** Those of the oldest orders. It may name some that are closed by now. */
+  /** Any of them, if there are more. It may name some that are closed by now. */
   listDueRefunds(limit: number, deadline: Deadline): Promise<readonly ListedRefund[]>
   /** It has ended, so its order need not list it any more. */
   closeDueRefund(due: ListedRefund, deadline: Deadline): Promise<void>

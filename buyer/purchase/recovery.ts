@@ -9,8 +9,16 @@ import { AppError, isRetryable } from '../../common/errors.ts'
 import { shuffled } from '../../common/random.ts'
 import { drive, isClaimLost } from './drive.ts'
 import { type Looking, lookLast } from './hosted/news.ts'
+import { rememberPostponed } from './hosted/postponed.ts'
 import type { PaymentWatch } from './hosted/watch.ts'
-import type { ListedRefund, Ports, Purchase, Refund, ReportProblem } from './ports.ts'
+import type {
+  ListedRefund,
+  Ports,
+  Purchase,
+  PurchaseRecords,
+  Refund,
+  ReportProblem,
+} from './ports.ts'
 import { driveRefund, refundOrder } from './refund.ts'
 import {
   HOPELESS_WORK_MS,
@@ -22,8 +30,6 @@ import type { Turns } from './turns.ts'
 
 /** Per round. If there are more, later rounds and other servers take them. */
 const PURCHASES_MAX = 32
-/** With a second provider: its refunds stay listed while it is down, and others must get by. */
-const DUE_REFUNDS_MAX = 100
 const CONCURRENCY = 4
 const LIST_TIMEOUT_MS = 5_000
 
@@ -43,10 +49,14 @@ export type RecoveryOptions = {
   readonly onError: (error: unknown) => void
 }
 
+type Listed = Awaited<ReturnType<PurchaseRecords['listStalled']>>
+/** One kind of work. It runs beside the rounds, so that it holds up nothing else if it is stuck. */
+type Lane = (listed: Listed) => Promise<void>
+
 /** Runs rounds until `stop` is called, which resolves once the current round has ended. */
 export function startRecovery(options: RecoveryOptions): { stop(): Promise<void> } {
   const { watch } = options
-  const { records, reservations, hosted, clock, random } = options.ports
+  const { records, reservations, clock, random } = options.ports
   const { ofPurchase, ofRefund, ofOrder } = workWith(options)
   const stopping = new AbortController()
   const { signal } = stopping
@@ -57,29 +67,34 @@ export function startRecovery(options: RecoveryOptions): { stop(): Promise<void>
   const failed = (error: unknown): void => {
     if (!(error instanceof AppError && isRetryable(error))) options.onError(error)
   }
-  type Listed = Awaited<ReturnType<typeof list>>
-  const workThrough = async (first: Listed, workIn: (listed: Listed) => Work[]): Promise<void> => {
-    let listed = first
-    while ((await workOff(workIn(listed), options)) >= PURCHASES_MAX && !signal.aborted) {
-      listed = await list()
+  /** A lane for a part of the list. After a full list, it does not wait for the next round. */
+  const laneFor =
+    (workIn: (listed: Listed) => Work[]): Lane =>
+    async (first) => {
+      let listed = first
+      while ((await workOff(workIn(listed), options)) >= PURCHASES_MAX && !signal.aborted) {
+        listed = await list()
+      }
+    }
+  const refundOrders: Lane = async () => {
+    for (let done = PURCHASES_MAX; done >= PURCHASES_MAX && !signal.aborted; ) {
+      const orders = await reservations.listDueRefunds(PURCHASES_MAX, soon())
+      done = await workOff(orders.map(ofOrder), options)
     }
   }
-  /** Each runs beside the rounds, so that what cannot be done now holds up nothing else. */
-  const lanes: readonly ((listed: Listed) => Promise<void>)[] = [
-    (first) =>
-      workThrough(first, ({ refunds }) => refunds.filter(not(isHostedRefund)).map(ofRefund)),
-    () => refundOrders(),
-    (first) => workThrough(first, ({ refunds }) => refunds.filter(isHostedRefund).map(ofRefund)),
-    (first) => workThrough(first, ({ purchases }) => purchases.filter(isHosted).map(ofPurchase)),
+  const lanes = [
+    laneFor(({ refunds }) => refunds.filter(not(isHostedRefund)).map(ofRefund)),
+    refundOrders,
+    laneFor(({ refunds }) => refunds.filter(isHostedRefund).map(ofRefund)),
+    laneFor(({ purchases }) => purchases.filter(isHosted).map(ofPurchase)),
   ]
-  const busy = new Map<(typeof lanes)[number], Promise<unknown>>()
-  const refundOrders = async (): Promise<void> => {
-    for (let done = PURCHASES_MAX; done >= PURCHASES_MAX && !signal.aborted; ) {
-      const orders = await reservations.listDueRefunds(
-        hosted ? DUE_REFUNDS_MAX : PURCHASES_MAX,
-        soon(),
-      )
-      done = await workOff(orders.map(ofOrder), options)
+  const busy = new Map<Lane, Promise<unknown>>()
+  const startIdleLanes = (listed: Listed): void => {
+    for (const lane of lanes.filter((one) => !busy.has(one))) {
+      const work = lane(listed)
+        .catch(failed)
+        .finally(() => busy.delete(lane))
+      busy.set(lane, work)
     }
   }
   const rounds = async (): Promise<void> => {
@@ -98,13 +113,7 @@ export function startRecovery(options: RecoveryOptions): { stop(): Promise<void>
         const { purchases, refunds, queued } = listed
         if (Object.values(queued).some((length) => length > 0)) options.turns.notice(queued)
         watch?.notice(listed.unpaid)
-        for (const lane of lanes.filter((one) => !busy.has(one))) {
-          const work = lane(listed).catch(failed)
-          busy.set(
-            lane,
-            work.finally(() => busy.delete(lane)),
-          )
-        }
+        startIdleLanes(listed)
         isQuiet = purchases.length + refunds.length === 0
         const others = purchases.filter(not(isHosted)).map(ofPurchase)
         isBehind = (await workOff(others, options)) >= PURCHASES_MAX
@@ -141,13 +150,15 @@ type Work = {
 }
 
 function workWith(options: RecoveryOptions) {
+  const unlessPostponed = rememberPostponed(options.ports.clock)
   const ofPurchase = (purchase: Purchase): Work => ({
     purchaseId: purchase.id,
     drive: (deadline) => recover(purchase, options, deadline),
   })
   const ofRefund = (refund: Refund): Work => ({
     purchaseId: refund.purchaseId,
-    drive: (deadline) => driveRefund(refund, options.ports, deadline),
+    drive: (deadline) =>
+      unlessPostponed(refund.id, () => driveRefund(refund, options.ports, deadline)),
   })
   const ofOrder = (due: ListedRefund): Work => ({
     purchaseId: due.purchaseId,

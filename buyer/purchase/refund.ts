@@ -58,7 +58,7 @@ async function open(units: DueRefund, ports: Ports, deadline: Deadline) {
 
 /**
  * Pays what an order owes its buyer. The order lists the refund until it has ended, and so knows
- * which of its debts nobody is paying. False: it is too early.
+ * which of its debts nobody is paying. False: it is too early, or the refund waits for Stripe.
  */
 export async function refundOrder(
   due: ListedRefund,

@@ -8,6 +8,10 @@ const ATTEMPT_TIMEOUT_MS = 4_000
 const FIRST_BACKOFF_MS = 50
 const BACKOFF_MAX_MS = 1_000
 
+/** The provider has put the call off, for much longer than any deadline. */
+export const isPostponed = (error: unknown): boolean =>
+  error instanceof AppError && error.details.isPostponed === true
+
 /**
  * Repeats `call` while its errors are retryable. Throws the last one once `deadline` has passed.
  */
@@ -21,7 +25,7 @@ export async function withRetry<T>(
       const atUnixMs = Math.min(clock.nowMs() + ATTEMPT_TIMEOUT_MS, deadline.atUnixMs)
       return await call({ ...deadline, atUnixMs })
     } catch (error) {
-      if (!(error instanceof AppError && isRetryable(error))) throw error
+      if (!(error instanceof AppError && isRetryable(error)) || isPostponed(error)) throw error
       const pauseMs = random.integer(backoffMs / 2, backoffMs)
       if (clock.nowMs() + pauseMs >= deadline.atUnixMs) throw error
       await clock.sleep(pauseMs)

@@ -102,14 +102,15 @@ const stalledSql = `
 
 /**
  * What needs the provider of a payment page has a limit of its own, here and for purchases. So while
- * that provider is down, it does not fill the list.
+ * that provider is down, it does not fill the list. Its refunds are picked by chance, because the
+ * oldest may have to wait for a day.
  */
 const refundsSql = `(
   SELECT * FROM state.refunds WHERE state = 'repaid' OR (state = 'pending' AND checkout_id IS NULL)
   ORDER BY serial LIMIT $1
 ) UNION ALL (
   SELECT * FROM state.refunds WHERE state = 'pending' AND checkout_id IS NOT NULL
-  ORDER BY serial LIMIT $1)`
+  ORDER BY random() LIMIT $1)`
 
 /**
  * Open purchases whose claim has expired, the longest idle first. A server that has one gets

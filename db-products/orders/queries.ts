@@ -57,7 +57,7 @@ export const orderQueries = {
       listOrders(pool, { ...asked, of: ['buyer_id', asked.buyerId] }, showIn(currency)),
   }),
 
-  /** Oldest first. `json` has the stores' orders that are not part of an order. */
+  /** `json` has the stores' orders that are not part of an order. */
   listOrdersToRefund: query({
     callers: ['buyers'],
     route: 'chosen',
@@ -72,12 +72,13 @@ export const orderQueries = {
 
 type Due = { readonly parts: StoreOrderRow[] | null; readonly orders: SellerOrderRow[] | null }
 
-const oldest = (from: string): string =>
-  `(SELECT jsonb_agg(one ORDER BY id) FROM (SELECT * FROM ${from} ORDER BY id LIMIT $1) AS one)`
+/** Picked by chance, because the oldest may be those that Stripe cannot refund now. */
+const someOf = (from: string): string => `(
+  SELECT jsonb_agg(one ORDER BY id) FROM (SELECT * FROM ${from} ORDER BY random() LIMIT $1) AS one)`
 
 const dueSql = `
-  SELECT ${oldest("state.store_orders WHERE state = 'refunding'")} AS parts,
-         ${oldest('state.seller_orders WHERE is_due')} AS orders`
+  SELECT ${someOf("state.store_orders WHERE state = 'refunding'")} AS parts,
+         ${someOf('state.seller_orders WHERE is_due')} AS orders`
 
 export type Shown = SellerOrderRow & Pick<OrderView, 'parts'>
 

@@ -64,3 +64,45 @@ it('while Stripe is down, recovery releases units, and ends what does not need S
   expect(onError).not.toHaveBeenCalled()
   await Promise.all([recovery.stop(), vi.runAllTimersAsync()])
 })
+
+it('a refund that must wait for a day costs few calls and log lines, and is then made', async () => {
+  const [hourMs, dayMs] = [3_600_000, 24 * 3_600_000]
+  const dueAtMs = Date.now() + dayMs
+  let refund = { id: 'r1', state: 'pending', checkoutId: 'cs' } as Refund
+  const error = new AppError('PAYMENT_UNAVAILABLE', { details: { isPostponed: true } })
+  const refundPayment = vi.fn(async () =>
+    Date.now() < dueAtMs ? Promise.reject(error) : 'REFUNDED',
+  )
+  const ports = {
+    records: {
+      async listStalled() {
+        // Rounds of a minute make the day cheaper to simulate.
+        await clock.sleep(60_000)
+        const refunds = refund.state === 'pending' ? [refund] : []
+        return { purchases: [], refunds, unpaid: [], queued: noneQueued }
+      },
+      async advanceRefund(_: Refund, { to: state }: RefundStep) {
+        refund = { ...refund, state }
+        return refund
+      },
+    },
+    reservations: { listDueRefunds: async () => [], countRefund: async () => undefined },
+    hosted: { refundPayment },
+    clock,
+    random: seededRandom(1),
+  } as unknown as Ports
+  const report = vi.fn()
+  const recovery = startRecovery({
+    ports,
+    turns: {} as Turns,
+    claimedBy: 'b',
+    report,
+    onError: report,
+  })
+
+  await vi.advanceTimersByTimeAsync(dayMs + 1.1 * hourMs)
+  expect(refund.state).toBe('completed')
+  expect(refundPayment.mock.calls.length).toBeLessThan(60)
+  expect(report).toHaveBeenCalledTimes(refundPayment.mock.calls.length - 1)
+  await Promise.all([recovery.stop(), vi.runAllTimersAsync()])
+})

@@ -12,7 +12,7 @@ import type { Ports, ReportProblem, Unpaid } from '../ports.ts'
 import { RECOVERY_WORK_MS } from '../timing.ts'
 import { followHint, type Hint, type Looking, lookAt } from './news.ts'
 
-/** Of all servers together. Stripe allows 25 in test mode and 100 live, for all kinds of calls. */
+/** Of all servers together. Stripe allows 25 of one kind, and in test mode 25 in all. */
 const ASKS_PER_SECOND = 10
 /**
  * Between two asks about one purchase. Most buyers who pay at all do so early, and Stripe also

@@ -71,7 +71,7 @@ describe('after a 500 that Stripe keeps for the key, a refund', () => {
     const { account, clock, checkout, again, booked } = await stuck()
     account.forgetKeys()
     clock.nowMs += REPAIR_MS - 1
-    expect(await errorOf(again())).toMatchObject(indefinite)
+    expect(await errorOf(again())).toMatchObject({ ...indefinite, details: { isPostponed: true } })
     account.repair()
     expect(await again()).toBe('REFUNDED')
     expect(booked(checkout).refunded).toBe(300)
