@@ -116,7 +116,7 @@ export async function audit(
       [
         ...books.wrong,
         ...moneyAddsUp(purchases, sellersOrders),
-        ...sellersHaveEarned(ledgers, sellersOrders),
+        ...sellersHaveEarned(ledgers, sellersOrders, payouts.adjusted),
       ],
     ],
     [

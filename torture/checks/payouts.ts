@@ -65,16 +65,18 @@ export function nobodyIsPaidTwice(
   return wrong
 }
 
-/** M6, M8. `orders`: all of some sellers, once their refunds have ended. */
+/** M6, M8 and M19. `orders`: all of some sellers, once their refunds have ended. */
 export function sellersHaveEarned(
   ledgers: readonly SellersLedger[],
   orders: readonly OrderBody[],
+  adjusted: Payouts['adjusted'],
 ): string[] {
   const wrong: string[] = []
   for (const [id, own] of groupBy(orders, ({ sellerId }) => sellerId)) {
     const ledger = ledgers.find(({ sellerId }) => sellerId === id)
     const earned = ledger && earnedIn(totalsOf(ledger))
-    expectEqual(wrong, `what seller ${id} has earned`, earned, sum(own, earnedWith))
+    const expected = sum(own, earnedWith) + (adjusted.get(id) ?? 0)
+    expectEqual(wrong, `what seller ${id} has earned`, earned, expected)
   }
   return wrong
 }

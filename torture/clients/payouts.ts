@@ -26,12 +26,15 @@ export type Payouts = {
   readonly rounds: readonly Round[]
   /** By the id of the payout. The bank ignores an id that it knows. */
   readonly transfers: ReadonlyMap<string, Transfer>
+  /** By seller: the sum of the acknowledged adjustments. */
+  readonly adjusted: ReadonlyMap<number, number>
   readonly products: ProductsClient
 }
 
 type Desk = Stage & {
   readonly products: ProductsClient
   readonly transfers: Map<string, Transfer>
+  readonly adjusted: Map<number, number>
   readonly runIds: string[]
 }
 
@@ -51,7 +54,8 @@ export function openPayouts(sellers: readonly SellerClient[], stage: Stage): Pay
     secret: new ClusterDirectory(report.dataDir).secret(),
     logger: createLogger({ name: 'operator', level: 'silent' }),
   })
-  const shared = { products, transfers: new Map<string, Transfer>(), runIds: [] }
+  const records = { transfers: new Map<string, Transfer>(), adjusted: new Map<number, number>() }
+  const shared = { products, ...records, runIds: [] }
   const operators = [1, 2].map((): Desk => ({ ...withOwnRandom(stage), ...shared }))
   const rounds = [
     ...operators.map((desk) => () => payOnce(desk)),
@@ -60,7 +64,7 @@ export function openPayouts(sellers: readonly SellerClient[], stage: Stage): Pay
       return () => lookAtBalance(seller, person)
     }),
   ]
-  return { rounds, transfers: shared.transfers, products }
+  return { rounds, ...records, products }
 }
 
 /** A seller enters a bank account at first, and after each bounce. */
@@ -76,11 +80,12 @@ async function lookAtBalance(seller: SellerClient, { random, history }: Stage): 
 const contextOf = ({ idempotencyKey }: Parameters<Attempt<unknown>>[0]) => ({
   requestId: idempotencyKey,
   fingerprint: '',
-  keepForADay: false,
+  keepForADay: true,
 })
 
 async function payOnce(desk: Desk): Promise<void> {
   const { products, runIds, random, history } = desk
+  if (random.next() < 0.5) await adjust(desk)
   // At whole multiples of the time, so that the two meet.
   await sleep(3_000 - (performance.now() % 3_000))
   const repeated = random.next() < 0.4 ? runIds.at(-1) : undefined
@@ -101,6 +106,20 @@ async function payOnce(desk: Desk): Promise<void> {
     desk.transfers.set(id, transfer)
     await mark(runId, transfer, desk)
   }
+}
+
+/** Few orders are shipped and kept, so most runs would otherwise have nothing to pay. */
+async function adjust({ products, adjusted, random, history }: Desk): Promise<void> {
+  const { balances } = await history.require('list balances', () =>
+    products.listBalances({ context: {}, limit: 100 }, soon()),
+  )
+  if (balances.length === 0) return
+  const { sellerId } = pick(balances, random)
+  const change = { sellerId, amount: random.integer(1, 900), note: 'A bonus' }
+  await history.require('adjust a balance', (key) =>
+    products.adjustBalance({ context: contextOf(key), ...change }, soon()),
+  )
+  adjusted.set(sellerId, (adjusted.get(sellerId) ?? 0) + change.amount)
 }
 
 async function mark(runId: string, { sellerId, marks }: Transfer, { products, history }: Desk) {
