@@ -26,7 +26,7 @@ const entryRows = entries.map(
 export const withLedger = `
   INSERT INTO order_books VALUES (1, '[1040]', 0, '1-000001', NULL, 0, 0, '[0]', ${json(sale)});
   INSERT INTO ledger VALUES ${entryRows};
-  INSERT INTO balances VALUES (1, ${json(totalsOf(entries.length))});
+  INSERT INTO balances (seller_id, at_ms, totals) VALUES (1, 1, ${json(totalsOf(entries.length))});
   INSERT INTO payouts VALUES
     ('FIRST00000', 1, 300, 'paid', NULL, 'bank', '', 1, 1),
     ('SECOND0000', 1, 200, 'open', NULL, '', '', 1, NULL);
