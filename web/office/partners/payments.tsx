@@ -1,7 +1,7 @@
 /** The payments for one statement. Agora only records them. */
 import { Plus } from 'lucide-preact'
 import { useState } from 'preact/hooks'
-import { type PaidStatement, paidText } from '../../../consortium/views.ts'
+import type { PaidStatement } from '../../../consortium/views.ts'
 import type { PartnerPaymentRequest } from '../../../office/api/money/requests.ts'
 import { Choice } from '../../kit/components.tsx'
 import { amountText } from '../../kit/market.ts'
@@ -28,23 +28,20 @@ export function Payments({ statement }: Props) {
       {payments.length === 0 ? (
         <p class="muted">None is recorded for this month.</p>
       ) : (
-        <>
-          <ul class="lines">
-            {payments.map(({ id, amount, reference, recordedAt }) => (
-              <Entry
-                key={id}
-                title={amount > 0 ? `Paid to ${partner}` : `Received from ${partner}`}
-                about={
-                  <>
-                    {timeText(recordedAt)} · <bdi>{reference}</bdi>
-                  </>
-                }
-                end={<strong class="figure">{money(Math.abs(amount))}</strong>}
-              />
-            ))}
-          </ul>
-          <strong>{paidText(statement, money)}</strong>
-        </>
+        <ul class="lines">
+          {payments.map(({ id, amount, reference, recordedAt }) => (
+            <Entry
+              key={id}
+              title={amount > 0 ? `Paid to ${partner}` : `Received from ${partner}`}
+              about={
+                <>
+                  {timeText(recordedAt)} · <bdi>{reference}</bdi>
+                </>
+              }
+              end={<strong class="figure">{money(Math.abs(amount))}</strong>}
+            />
+          ))}
+        </ul>
       )}
     </Card>
   )
@@ -83,8 +80,8 @@ function PaymentDialog({ statement, onClose }: Props & Closing) {
               label="Direction"
               value={direction}
               options={[
-                ['paid', `We have paid ${partner}`],
-                ['received', `${partner} has paid us`],
+                ['paid', 'We have paid'],
+                ['received', 'We were paid'],
               ]}
               onChange={(chosen) => setDirection(chosen as Direction)}
             />

@@ -1,7 +1,12 @@
 /** The statement of one month with one partner, where the lists differ, and its payments. */
 import { useState } from 'preact/hooks'
 import { monthOf, monthPattern } from '../../../common/trades.ts'
-import { balanceText, postageText, type Statement } from '../../../consortium/views.ts'
+import {
+  balanceText,
+  type PaidStatement,
+  paidText,
+  postageText,
+} from '../../../consortium/views.ts'
 import { Field, Notice } from '../../kit/components.tsx'
 import { Heading } from '../../kit/frame.tsx'
 import { Loaded } from '../../kit/loading.tsx'
@@ -38,7 +43,7 @@ export function StatementPage({ id: name }: { readonly id: string }) {
   )
 }
 
-type Props = { readonly statement: Statement }
+type Props = { readonly statement: PaidStatement }
 
 function Totals({ statement }: Props) {
   const { partner, month, ours, theirs } = statement
@@ -71,7 +76,9 @@ function Totals({ statement }: Props) {
         </tbody>
       </table>
       {postage && <p>{postage}</p>}
-      <strong>{balanceText(statement, money)}</strong>
+      <strong>
+        {balanceText(statement, money)} {paidText(statement, money)}
+      </strong>
     </div>
   )
 }
