@@ -10,6 +10,7 @@ import { startCluster, type TestCluster } from '../../../torture/cluster/tempora
 import { offer, outcomeOf } from '../../e2e/checkout/market.ts'
 import { kill, startAgain } from '../../e2e/outages.ts'
 import { newBuyer, newSeller } from '../../e2e/people.ts'
+import { beginUnpaid } from '../../e2e/stripe/market.ts'
 import { checkoutIdOf, type StandIn, startStandIn } from '../../stripe/stand-in.ts'
 import { follow, logIn, look, press, see, sheetsOf, useWindows } from './browser.ts'
 import { browser } from './chromium.ts'
@@ -198,11 +199,11 @@ describe('in a browser, with Stripe', needs(browser), () => {
     const item = await offer(await newSeller(cluster.report), { price: usd(4_200) })
     const [buyer, client] = [await newBuyer(cluster.report), await officeClient(visit())]
     async function buy() {
-      const purchase = await buyer.startPurchase(await buyer.addToCart(item.id, 1))
-      const checkoutId = checkoutIdOf(purchase.payment?.url ?? '')
-      stripe.account.pay(checkoutId)
+      await buyer.addToCart(item.id, 1)
+      const purchase = await beginUnpaid(buyer)
+      stripe.account.pay(purchase.checkoutId)
       expect(await outcomeOf(buyer, purchase)).toMatchObject({ state: 'completed' })
-      return { id: purchase.id, checkoutId }
+      return purchase
     }
     const [disputed, refunded] = [await buy(), await buy()]
     stripe.account.dispute(disputed.checkoutId)
