@@ -20,7 +20,7 @@ export const stateVersion = 14
  * fails and names the new one. Replace it without raising the version only if no stored byte
  * changes, as when a type is renamed.
  */
-export const stateShape = 'b0682697f4b2cdab'
+export const stateShape = 'd49b4b66d4477de1'
 
 /** The oldest version whose replicas work in one group with those of this one. */
 export const oldestRolling = 9
