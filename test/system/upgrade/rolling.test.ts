@@ -116,7 +116,7 @@ describe('a marketplace that runs the latest release', needs(history(oldRelease)
     expect(cluster.agora(['seller', 'items', '--profile', 'before']).stdout).toContain('Desk Lamp')
   })
 
-  it('afterwards, only new sales are orders, and earlier ones can be cancelled [J1]', async () => {
+  it('afterwards, only new sales are orders, and earlier ones can be cancelled [J1, M9]', async () => {
     await trial.expectOnlyNewSalesAsOrders()
     await trial.expectEarlierStoreOrderToBeRefunded()
   })

@@ -54,6 +54,7 @@ export async function beginOrderTrial(report: ReadyReport) {
       expect((await seller.listOrders()).items).toMatchObject([
         { purchaseId, state: 'open', address, total: usd(1_500) },
       ])
+      expect(await seller.balance()).toMatchObject({ pending: usd(1_500), available: usd(0) })
     },
 
     async expectEarlierStoreOrderToBeRefunded(): Promise<void> {
@@ -63,6 +64,10 @@ export async function beginOrderTrial(report: ReadyReport) {
       await eventually(async () => {
         const { refunds } = await buyer.getPurchase(earlier.id)
         expect(refunds).toMatchObject([{ state: 'completed', total: usd(2_000) }])
+      })
+      expect(await seller.balance()).toMatchObject({
+        pending: usd(1_500),
+        earlierRefunds: usd(-2_000),
       })
     },
   }
