@@ -102,7 +102,7 @@ function accountMethods(api: ApiClient) {
     suspendAccount: action<asked.ReasonRequest>('suspend'),
     reinstateAccount: action<asked.NoteRequest>('reinstate'),
     approveAccount: action<asked.NoteRequest>('approve'),
-    /** It is final. The account is erased when its open orders have ended. */
+    /** It is final. It is erased when its open orders have ended, and its balance is 0. */
     deleteAccount: action<asked.NoteRequest>('delete'),
     setTier: (buyerId: number, tier: Tier, options?: WriteOptions): Account =>
       writer(api, 'put')(`/v1/buyers/${buyerId}/tier`, { tier }, options),

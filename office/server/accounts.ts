@@ -74,7 +74,8 @@ export function addAccountRoutes(route: Routes): void {
       path: `${path}/delete`,
       id: 'deleteAccount',
       summary: "Delete an account at its holder's request",
-      description: 'It is final. The account is erased when its open orders have ended.',
+      description:
+        'It is final. It is erased when its open orders have ended, and its balance is 0.',
       body: asked.withNote,
     },
     (call, { params, body }) => work.deleteAccount(call, params, body),

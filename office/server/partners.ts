@@ -1,9 +1,9 @@
 /** The routes about the consortium. consortium/views.ts describes their answers. */
 import { z } from 'zod'
-import { marketplaceNamePattern } from '../../common/trades.ts'
+import { marketplaceNamePattern, monthPattern } from '../../common/trades.ts'
 import { formatPartner, nameRule, type Partner } from '../../consortium/config.ts'
 import { readOverview } from '../../consortium/operator.ts'
-import { month, partnerPayment } from '../api/money/requests.ts'
+import { paidMonth, partnerPayment } from '../api/money/requests.ts'
 import { getStatement, recordPartnerPayment } from '../work/money/statements.ts'
 import * as work from '../work/partners.ts'
 import type { Routes } from './routes.ts'
@@ -18,7 +18,6 @@ export type OwnPlace = {
 
 const name = z.string().regex(marketplaceNamePattern, { error: `must have ${nameRule}` })
 const ofPartner = z.strictObject({ name })
-const ofStatement = ofPartner.extend({ month })
 const change = z.strictObject({ urls: z.array(z.string()), key: z.string(), units: z.string() })
 const named = z.looseObject({ name: z.string() })
 const payment = z.object({
@@ -52,7 +51,9 @@ function addViews(route: Routes, own: OwnPlace): void {
       path: '/v1/partners/{name}/statements/{month}',
       id: 'getStatement',
       summary: "Compare our list of a month's trades with the partner's",
-      params: ofStatement,
+      params: ofPartner.extend({
+        month: z.string().regex(monthPattern, { error: 'must be a month such as 2026-03' }),
+      }),
       answer: z.looseObject({ partner: z.string(), month: z.string() }),
     },
     async (call, { params }) => ({
@@ -68,7 +69,7 @@ function addViews(route: Routes, own: OwnPlace): void {
       id: 'recordPartnerPayment',
       summary: 'Record that money has moved for a statement',
       description: 'The same amount in the other direction corrects a mistake.',
-      params: ofStatement,
+      params: ofPartner.extend(paidMonth.shape),
       body: partnerPayment,
       answer: payment,
       problems: ['ID_TAKEN'],

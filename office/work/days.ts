@@ -1,7 +1,6 @@
 /** The days of a time zone, for sales that are stored by the hour. */
+import { DAY_MS, HOUR_MS } from '../../common/time.ts'
 
-const HOUR_MS = 3_600_000
-const DAY_MS = 24 * HOUR_MS
 /** No time zone is further ahead of UTC. */
 const AHEAD_MAX_MS = 14 * HOUR_MS
 

@@ -36,7 +36,8 @@ export async function approve(desk: Desk, named: Named, flags: ReasonFlags): Pro
 export async function remove(desk: Desk, named: Named, flags: ReasonFlags): Promise<void> {
   const key = await accountNamed(desk.call(), named)
   const account = await standing.deleteAccount(desk.call(), key, noteOf(flags))
-  const text = `The ${key.role} ${named.username} is erased as soon as no order of theirs is open.`
+  const balance = key.role === 'seller' ? ', and their balance is 0' : ''
+  const text = `The ${key.role} ${named.username} is erased as soon as no order of theirs is open${balance}.`
   printResult(desk, account, text)
 }
 

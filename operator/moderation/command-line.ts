@@ -78,7 +78,11 @@ function addAccountCommands(parent: Command): void {
       atDesk(flags, async (desk) => (await accounts()).list(desk, role, flags)),
     )
   add('show', 'show', 'show an account, with its latest purchases, items and orders')
-  add('delete', 'remove', 'erase an account for good, once its open orders have ended')
+  add(
+    'delete',
+    'remove',
+    'erase an account for good, once its orders have ended and its balance is 0',
+  )
     .addOption(new Option('--yes', 'confirm that this cannot be undone').makeOptionMandatory())
     .option(...forRecord)
 }

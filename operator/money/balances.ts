@@ -15,13 +15,13 @@ import {
   shownTime,
 } from '../../roles/cli/output.ts'
 import { entryColumns, printPieces } from '../../seller/cli/money/lists.ts'
+import { counted } from '../../seller/import/summary.ts'
 import type { ListFlags } from '../flags.ts'
 import { wordsColumn } from '../office/columns.ts'
 import { printList, readList, sayMissing, section } from '../office/print.ts'
 import type { Desk } from '../purchases/desk.ts'
 import {
   amountIn,
-  counted,
   leftOutColumns,
   moneyText,
   payeeColumn,

@@ -8,8 +8,9 @@ import { describeReceipt } from '../../roles/cli/orders/receipt.ts'
 import { describeFields, printResult } from '../../roles/cli/output.ts'
 import { given } from '../../roles/server/wire.ts'
 import { describeLegal } from '../../seller/cli/money/details.ts'
+import { counted } from '../../seller/import/summary.ts'
 import type { Desk } from '../purchases/desk.ts'
-import { counted, moneyText, payeeText, type SellerFlags, sellerIdOf } from './terms.ts'
+import { moneyText, payeeText, type SellerFlags, sellerIdOf } from './terms.ts'
 
 function printRate(desk: Desk, balance: ManagedBalanceBody): void {
   const whose = balance.hasOwnCommission ? 'a rate of their own' : "the marketplace's rate"

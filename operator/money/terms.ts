@@ -37,9 +37,6 @@ export function amountIn(text: string, name: string, { currencyDecimals }: Curre
 export const moneyText = ({ currencyDecimals }: Currency, money: Money): string =>
   formatMoney(money, currencyDecimals)
 
-export const counted = (count: number, thing: string): string =>
-  `${count} ${thing}${count === 1 ? '' : 's'}`
-
 type Named = { readonly sellerId: number; readonly seller: AccountNameBody | null }
 
 export function payeeText({ sellerId, seller }: Named): string {

@@ -118,11 +118,10 @@ const warnings = z
     z.object({
       payoutId: z.string(),
       seller,
-      why: z.enum(['recently_changed', 'changed_since_run']),
-      changedAt: time,
+      why: z.enum(['recently_changed', 'changed_since_run', 'suspended', 'bounced']),
     }),
   )
-  .meta({ description: 'Open payouts whose seller has changed the bank account.' })
+  .meta({ description: 'Open payouts to look at before they go to the bank.' })
 
 export const runDetail = z.object({
   run,

@@ -87,7 +87,7 @@ export function payoutMethods(api: ApiClient) {
     /** PAYOUT_REFUSED without `isUnsent` if its run has fetches, or is from before a restore. */
     cancelPayout: marking<asked.CancellingRequest>('cancelled'),
     getPayoutLock: (): Promise<body.LockBody> => api.get('/v1/payout-lock'),
-    /** One that the bank has paid in the time that a restore has lost. */
+    /** One that the bank has got in the time that a restore has lost. */
     enterPayout: (request: asked.LostPayoutRequest, options?: WriteOptions): Marked =>
       post('/v1/payout-lock/payouts', request, options),
     /** All of a file that went to the bank. INVALID_ARGUMENT if it cannot be read. */

@@ -2,11 +2,10 @@
 import { z } from 'zod'
 import { NOTE_LENGTH_MAX } from '../../../common/ledger/entries.ts'
 import { parsePayoutId, payoutStates, runIdPattern } from '../../../common/ledger/payouts.ts'
-import { parsePercent } from '../../../common/ledger/rates.ts'
 import { AMOUNT_MAX } from '../../../common/money.ts'
-import { monthPattern } from '../../../common/trades.ts'
 import * as field from '../../../roles/api/fields.ts'
 import { typed } from '../../../roles/api/order-fields.ts'
+import { month, percent } from '../../../seller/api/money-fields.ts'
 import { type Asked, asNumber, flag, id, page } from '../requests.ts'
 
 const amount = field.integer(1, AMOUNT_MAX).meta({ description: 'In minor units.' })
@@ -15,23 +14,12 @@ const reason = typed([1, NOTE_LENGTH_MAX], 'The account is closed.').meta({
   description: 'The seller sees it.',
 })
 
-const percent = z
-  .number({ error: 'must be a number' })
-  .refine((value) => parsePercent(String(value)) !== undefined, {
-    error: 'must be from 0 to 100, with at most 4 decimals',
-  })
-  .meta({ minimum: 0, maximum: 100, examples: [7.5] })
-
 /** People copy these ids from bank statements, where they may be in small letters. */
 const capitals = z.string(field.notText).overwrite((text) => text.trim().toUpperCase())
 const runId = capitals.regex(runIdPattern, { error: 'must be a run, such as R7K2M9XQ4T' })
 const payoutId = capitals.refine((text) => parsePayoutId(text) !== undefined, {
   error: 'must be a payout, such as R7K2M9XQ4T-7',
 })
-
-export const month = z
-  .string(field.notText)
-  .regex(monthPattern, { error: 'must be a month such as 2026-03' })
 
 /** 0 is the marketplace itself. */
 const sellerId = z.preprocess(asNumber, field.integer(0, Number.MAX_SAFE_INTEGER))
@@ -72,7 +60,12 @@ export const payouts = page.extend({
   state: z.enum(payoutStates, { error: `must be one of: ${payoutStates.join(', ')}` }).optional(),
 })
 
-export const paying = z.strictObject({ reference })
+export const paying = z.strictObject({
+  reference,
+  withoutFile: flag.default(false).meta({
+    description: 'Confirms that the money was sent, although nobody has fetched the file.',
+  }),
+})
 export const bouncing = z.strictObject({ reason })
 export const cancelling = z.strictObject({
   reason,
@@ -84,14 +77,19 @@ export const cancelling = z.strictObject({
 export const lostPayout = z.strictObject({ id: payoutId, amount, reference })
 export const lostFile = z.strictObject({
   base64: z.base64({ error: 'must be the bytes of the file, in Base64' }),
+  total: field.integer(1, Number.MAX_SAFE_INTEGER).meta({
+    description:
+      'Of the file, as the bank has it, in minor units. A spreadsheet may change amounts.',
+  }),
   reference,
 })
 export const unlocking = z.strictObject({
   isConfirmed: z.literal(true, { error: 'must be true' }).meta({
-    description: 'All payouts that were made after the backup are entered, or there were none.',
+    description: 'All that the bank has got is entered, paid or not. Unsent files are destroyed.',
   }),
 })
 
+export const paidMonth = z.strictObject({ month })
 export const partnerPayment = z.strictObject({
   direction: z.enum(['paid', 'received'], { error: 'must be paid or received' }),
   amount,

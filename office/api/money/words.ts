@@ -20,6 +20,8 @@ export const leftOutTexts: Readonly<Record<LeftOutBody['why'], string>> = {
 export const warningTexts: Readonly<Record<BankWarningBody['why'], string>> = {
   recently_changed: `The bank account was entered in the ${RECENT_CHANGE_DAYS} days before the run.`,
   changed_since_run: 'The bank account has changed since the run. The payout goes to the old one.',
+  suspended: 'The seller was suspended after the run. The file still pays them.',
+  bounced: 'Since the run, another payout to this bank account has bounced.',
 }
 
 export const problemTexts: Readonly<Record<PaymentProblemBody['kind'], string>> = {

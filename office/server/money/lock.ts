@@ -22,7 +22,7 @@ export function addLockRoutes(route: Routes): void {
       method: 'post',
       path: '/v1/payout-lock/payouts',
       id: 'enterPayout',
-      summary: 'Enter a payout that the bank has paid after the backup',
+      summary: 'Enter a payout that the bank has got after the backup, paid or not',
       description: 'It counts once for its id.',
       body: asked.lostPayout,
       answer: body.payoutMarked,
@@ -36,7 +36,8 @@ export function addLockRoutes(route: Routes): void {
       path: BANK_FILES_PATH,
       id: 'enterBankFile',
       summary: 'Enter all payouts of a file that went to the bank after the backup',
-      description: 'If a line cannot be read, nothing is entered. Each payout counts once.',
+      description:
+        'If a line cannot be read, or the total differs, nothing is entered. Each payout counts once.',
       body: asked.lostFile,
       answer: body.payoutsEntered,
       problems: ['PAYOUT_REFUSED'],

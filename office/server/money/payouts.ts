@@ -46,7 +46,7 @@ function addRuns(route: Routes): void {
       method: 'get',
       path: '/v1/payout-runs/{id}',
       id: 'getRun',
-      summary: 'Show a run, who has fetched its file, and which bank accounts have changed',
+      summary: 'Show a run, who has fetched its file, and which payouts need a second look',
       params: asked.runKey,
       answer: body.runDetail,
       problems: ['PAYOUT_NOT_FOUND'],

@@ -6,6 +6,7 @@ import { parsePercent, percentOf } from '../../../common/ledger/rates.ts'
 import { formatMoney } from '../../../common/money.ts'
 import type { Balance__Output, BankAccount__Output } from '../../../db-products/api.ts'
 import type { PageBody } from '../../../roles/api/bodies.ts'
+import { nextRead } from '../../../roles/server/accounts/file-sender.ts'
 import type { WriteContext } from '../../../roles/server/groups.ts'
 import { given, timeOf } from '../../../roles/server/wire.ts'
 import type { LedgerEntryBody } from '../../../seller/api/money-bodies.ts'
@@ -81,8 +82,6 @@ export async function listEntries(
   return pageOf(bodies, `/v1/balances/${sellerId}/entries`, query, nextCursor)
 }
 
-const READ_WITHIN_MS = 6_000
-
 /** The CSV file that the seller gets, in pieces. ACCOUNT_NOT_FOUND. */
 export async function* sellerStatement(
   call: OfficeCall,
@@ -91,9 +90,7 @@ export async function* sellerStatement(
   const { id: sellerId, month } = checked(asked.statementKey, key)
   await getBalance(call, sellerId)
   const { products, config } = call.office
-  const soon = () => ({
-    deadline: { ...call.soon().deadline, atUnixMs: Date.now() + READ_WITHIN_MS },
-  })
+  const soon = () => nextRead(call.soon().deadline)
   const { currency, currencyDecimals } = config
   yield* statementOf({ sellerId, month }, { products, soon, currency, currencyDecimals })
 }

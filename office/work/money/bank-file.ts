@@ -2,16 +2,15 @@
 import { asText, csvHeader, csvOf } from '../../../common/csv.ts'
 import { AppError } from '../../../common/errors.ts'
 import { formatAmount, formatMoney } from '../../../common/money.ts'
-import type { BankAccount__Output, Payout__Output } from '../../../db-products/api.ts'
-import { timeOf } from '../../../roles/server/wire.ts'
-import { DAY_MS } from '../../../seller/server/money/messages.ts'
+import { DAY_MS } from '../../../common/time.ts'
+import type { Balance__Output, Payout__Output } from '../../../db-products/api.ts'
 import type { BankFileBody, BankWarningBody, RunDetailBody } from '../../api/money/bodies.ts'
 import * as asked from '../../api/money/requests.ts'
 import { RECENT_CHANGE_DAYS } from '../../api/money/words.ts'
 import { lookUpNames, sellerOf } from '../names.ts'
 import { checked, type OfficeCall } from '../office.ts'
 import { recorded } from '../record.ts'
-import { fetchesText, fetching, readHistory } from './history.ts'
+import { fetchesText, fetching, noteOfFetch, readHistory } from './history.ts'
 import { openPayouts } from './payouts.ts'
 import { readRun, requireUnlocked, runBody } from './runs.ts'
 import { moneyAt, readBalances } from './sums.ts'
@@ -51,9 +50,15 @@ export async function fetchBankFile(
     throw refusal(`Run ${id} is from before a restore. The bank may have had its file already.`)
   }
   if (!run.isComplete) throw refusal(`Run ${id} was interrupted. Finish it first.`)
-  const entry = { action: fetching, subject: `run ${id}`, note: lastFetch ? 'again' : '' }
+  const entry = { action: fetching, subject: `run ${id}`, note: noteOfFetch(lastFetch) }
   return await recorded(call, entry, async ({ serial }) => {
-    const { fetches, cancelled } = await readHistory(call, run, serial)
+    const { confirmed, cancelled, ...history } = await readHistory(call, run)
+    // A repeat keeps its old entry. A later fetch that has not confirmed it is being refused.
+    const fetches = history.fetches.filter(
+      (other) =>
+        other.serial < serial ||
+        (other.serial > serial && (confirmed.get(other.serial) ?? 0) >= serial),
+    )
     const payouts = await readOpenPayouts(call, id)
     if (payouts.length === 0) throw refusal(`Run ${id} has no open payouts.`)
     const [newest] = fetches
@@ -87,27 +92,37 @@ function rowOf(call: OfficeCall, { id, bank, amount }: Payout__Output): string[]
   return [...texts, formatAmount(amount, currencyDecimals), currency]
 }
 
-/** Whoever has stolen a seller's password changes the bank account. `payouts`: by seller. */
+/** Whoever has stolen a seller's password changes the bank account. */
+function doubtAbout(
+  { bank, madeAtMs }: Payout__Output,
+  { bank: present, obstacle }: Balance__Output,
+): BankWarningBody['why'] | undefined {
+  if (obstacle === 'suspended') return obstacle
+  if (bank === null || present === null) return undefined
+  if (present.number !== bank.number || present.bankCode !== bank.bankCode)
+    return 'changed_since_run'
+  if (obstacle === 'bounced') return obstacle
+  return bank.setAtMs > madeAtMs - RECENT_CHANGE_DAYS * DAY_MS ? 'recently_changed' : undefined
+}
+
+/** `payouts`: by seller. New accounts come last, because a first run has many. */
 async function warningsAbout(
   call: OfficeCall,
   payouts: readonly Payout__Output[],
 ): Promise<BankWarningBody[]> {
-  const banks = new Map<number, BankAccount__Output | null>()
+  const balances = new Map<number, Balance__Output>()
   const found: (Omit<BankWarningBody, 'seller'> & { readonly sellerId: number })[] = []
-  for (const { id: payoutId, sellerId, bank, madeAtMs } of payouts) {
-    if (!banks.has(sellerId)) {
-      const { balances } = await readBalances(call, sellerId - 1)
-      for (const balance of balances) banks.set(balance.sellerId, balance.bank)
+  for (const payout of payouts) {
+    const { id: payoutId, sellerId } = payout
+    if (!balances.has(sellerId)) {
+      const page = await readBalances(call, sellerId - 1)
+      for (const balance of page.balances) balances.set(balance.sellerId, balance)
     }
-    const present = banks.get(sellerId)
-    if (!bank || !present) continue
-    const about = { payoutId, sellerId }
-    if (present.number !== bank.number || present.bankCode !== bank.bankCode) {
-      found.push({ ...about, why: 'changed_since_run', changedAt: timeOf(present.setAtMs) })
-    } else if (bank.setAtMs > madeAtMs - RECENT_CHANGE_DAYS * DAY_MS) {
-      found.push({ ...about, why: 'recently_changed', changedAt: timeOf(bank.setAtMs) })
-    }
+    const balance = balances.get(sellerId)
+    const why = balance && doubtAbout(payout, balance)
+    if (why !== undefined) found.push({ payoutId, sellerId, why })
   }
+  found.sort((a, b) => Number(a.why === 'recently_changed') - Number(b.why === 'recently_changed'))
   const nameOf = await lookUpNames(call, found.map(sellerOf))
   return found.map(({ sellerId, ...one }) => ({ ...one, seller: nameOf(sellerOf({ sellerId })) }))
 }

@@ -1,12 +1,12 @@
 /**
  * What the record says about the file of a run. Fetching the file and cancelling a payout each enter
- * the record first, and then read the entries before their own. So if two operators act at once,
+ * the record first, and then read the other entries. So if two operators act at once,
  * the later one always learns of the earlier.
  */
+import { DAY_MS } from '../../../common/time.ts'
 import type { PayoutRun__Output } from '../../../db-products/api.ts'
 import { PAGE_LIMIT_MAX } from '../../../roles/api/fields.ts'
 import { timeOf } from '../../../roles/server/wire.ts'
-import { DAY_MS } from '../../../seller/server/money/messages.ts'
 import type { FetchBody } from '../../api/money/bodies.ts'
 import type { OfficeCall } from '../office.ts'
 
@@ -18,9 +18,15 @@ export const cancelling = 'cancel payout'
 export type History = {
   /** Newest first. */
   readonly fetches: FetchBody[]
+  /** By the serial of a fetch: that of the earlier one which its operator has confirmed. */
+  readonly confirmed: ReadonlyMap<number, number>
   /** The ids of payouts. */
   readonly cancelled: ReadonlySet<string>
 }
+
+/** For the entry of a fetch. `readHistory` reads it back. */
+export const noteOfFetch = (lastFetch: number | undefined): string =>
+  lastFetch === undefined ? '' : `again, after entry ${lastFetch}`
 
 /** With `beforeSerial`: only up to that entry. */
 export async function readHistory(
@@ -28,18 +34,23 @@ export async function readHistory(
   run: Pick<PayoutRun__Output, 'id' | 'madeAtMs'>,
   beforeSerial?: number,
 ): Promise<History> {
-  const history = { fetches: [] as FetchBody[], cancelled: new Set<string>() }
+  const history = {
+    fetches: [] as FetchBody[],
+    confirmed: new Map<number, number>(),
+    cancelled: new Set<string>(),
+  }
   // The record has the time of another group than the run.
   const sinceMs = run.madeAtMs - DAY_MS
   let cursor = String(beforeSerial ?? '')
   do {
     const request = { context: {}, cursor, limit: PAGE_LIMIT_MAX }
     const { actions, nextCursor } = await call.office.customers.listActions(request, call.soon())
-    for (const { action, subject, serial, atMs, operator } of actions) {
+    for (const { action, subject, serial, atMs, operator, note } of actions) {
       const [, id = ''] = subject.split(' ')
       if (action === cancelling) history.cancelled.add(id)
       if (action === fetching && id === run.id) {
         history.fetches.push({ serial, at: timeOf(atMs), operator: operator || null })
+        history.confirmed.set(serial, Number(/\d+$/.exec(note)?.[0] ?? 0))
       }
     }
     cursor = actions.some(({ atMs }) => atMs < sinceMs) ? '' : nextCursor

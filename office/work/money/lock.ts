@@ -2,7 +2,6 @@
 import { AppError } from '../../../common/errors.ts'
 import { formatMoney } from '../../../common/money.ts'
 import type { PayoutReply__Output } from '../../../db-products/api.ts'
-import { PAGE_LIMIT_MAX } from '../../../roles/api/fields.ts'
 import { unkeyedContext } from '../../../roles/server/groups.ts'
 import type { LockBody, PayoutMarkedBody, PayoutsEnteredBody } from '../../api/money/bodies.ts'
 import * as asked from '../../api/money/requests.ts'
@@ -17,16 +16,12 @@ import { moneyAt, readSums } from './sums.ts'
 
 const advice =
   'Some payouts were open when the backup was taken. Look each up at the bank. Mark it as paid or ' +
-  'as bounced. If the bank never got it, cancel it, and the next run pays the money.'
+  'as bounced. If the bank never got it, destroy every copy of its file, and then cancel it.'
 
 export async function getLock(call: OfficeCall): Promise<LockBody> {
   const runIds = new Set<string>()
   for await (const page of openPayouts(call)) for (const { runId } of page) runIds.add(runId)
-  const [{ isLocked }, runs] = await Promise.all([
-    readSums(call),
-    // Those from before a restore are the oldest.
-    findRuns(call, [...runIds].slice(-PAGE_LIMIT_MAX)),
-  ])
+  const [{ isLocked }, runs] = await Promise.all([readSums(call), findRuns(call, [...runIds])])
   const runsInDoubt = runs.filter((run) => run.isBeforeRestore).map((run) => runBody(call, run))
   return {
     ...{ isLocked, reason: isLocked ? lockReason : null },
@@ -62,11 +57,11 @@ async function enter(
   const lost = { context: unkeyedContext(), runId, sellerId, amount, reference }
   const reply = await call.office.products.enterPayout(lost, call.soon())
   if (reply.payout?.state !== 'cancelled') return reply
-  const message = `Payout ${id} is marked as cancelled. If the bank has paid it, adjust the balance.`
+  const message = `Payout ${id} is marked as cancelled. If the bank has got it, adjust the balance.`
   throw new AppError('PAYOUT_REFUSED', { message })
 }
 
-/** Books one that the bank has paid. ACCOUNT_NOT_FOUND, PAYOUT_REFUSED. */
+/** Books one that the bank has got, paid or not. ACCOUNT_NOT_FOUND, PAYOUT_REFUSED. */
 export async function enterPayout(
   call: OfficeCall,
   request: asked.LostPayoutRequest,
@@ -87,8 +82,13 @@ export async function enterBankFile(
   call: OfficeCall,
   request: asked.LostFileRequest,
 ): Promise<PayoutsEnteredBody> {
-  const { base64, reference } = checked(asked.lostFile, request)
-  const payouts = await readBankFile(Buffer.from(base64, 'base64'), call.office.config)
+  const { base64, total, reference } = checked(asked.lostFile, request)
+  const { currency, currencyDecimals } = call.office.config
+  const payouts = await readBankFile(Buffer.from(base64, 'base64'), {
+    total,
+    currency,
+    currencyDecimals,
+  })
   if (!(await readSums(call)).isLocked) {
     const message = 'Payouts can only be entered while they are locked.'
     throw new AppError('PAYOUT_REFUSED', { message })

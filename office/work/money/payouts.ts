@@ -2,7 +2,11 @@
 import { assert } from '../../../common/assert.ts'
 import { AppError } from '../../../common/errors.ts'
 import { type PayoutKey, type PayoutState, parsePayoutId } from '../../../common/ledger/payouts.ts'
-import type { Payout__Output, PayoutReply__Output } from '../../../db-products/api.ts'
+import type {
+  Payout__Output,
+  PayoutReply__Output,
+  PayoutRun__Output,
+} from '../../../db-products/api.ts'
 import type { PageBody } from '../../../roles/api/bodies.ts'
 import { PAGE_LIMIT_MAX } from '../../../roles/api/fields.ts'
 import { unkeyedContext } from '../../../roles/server/groups.ts'
@@ -99,12 +103,20 @@ async function mark(
   return await markedBody(call, reply)
 }
 
+/** A payout that is marked by mistake is never paid. A restore may have lost the fetch. */
+async function requireFetched(call: OfficeCall, run: PayoutRun__Output): Promise<void> {
+  if (run.isBeforeRestore || (await readHistory(call, run)).fetches.length > 0) return
+  const message = `Nobody has fetched the file of run ${run.id}. Confirm that the money was sent without it.`
+  throw new AppError('PAYOUT_REFUSED', { message, details: { lacksFetch: true } })
+}
+
 export async function markPaid(
   call: OfficeCall,
   id: string,
   request: asked.PayingRequest,
 ): Promise<PayoutMarkedBody> {
-  const { reference: note } = checked(asked.paying, request)
+  const { reference: note, withoutFile } = checked(asked.paying, request)
+  if (!withoutFile) await requireFetched(call, await readRun(call, keyOfPayout(id).runId))
   return await mark(call, id, { action: 'mark payout as paid', state: 'paid', note })
 }
 
@@ -145,12 +157,14 @@ export async function markRunPaid(
   runId: string,
   request: asked.PayingRequest,
 ): Promise<RunPaidBody> {
-  const { reference: note } = checked(asked.paying, request)
-  const { id, isComplete, isBeforeRestore } = await readRun(call, runId)
+  const { reference: note, withoutFile } = checked(asked.paying, request)
+  const run = await readRun(call, runId)
+  const { id, isComplete, isBeforeRestore } = run
   if (!isComplete && !isBeforeRestore) {
     const message = `Run ${id} was interrupted, so no file of it can have gone to the bank.`
     throw new AppError('PAYOUT_REFUSED', { message })
   }
+  if (!withoutFile) await requireFetched(call, run)
   const markOne = async ({ sellerId }: Payout__Output): Promise<boolean> => {
     const marking = { context: unkeyedContext(), runId: id, sellerId, state: 'paid', note }
     try {

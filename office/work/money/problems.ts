@@ -1,11 +1,11 @@
 /** Refunds and disputes at Stripe that need the operator. Only Stripe has them, so it is asked. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { AppError, messageOf } from '../../../common/errors.ts'
+import { DAY_MS } from '../../../common/time.ts'
 import { isTestKey } from '../../../payment-stripe/config.ts'
 import type { StripeProblem } from '../../../payment-stripe/problems.ts'
 import type { StripeRecords } from '../../../payment-stripe/records.ts'
 import { timeOf } from '../../../roles/server/wire.ts'
-import { DAY_MS } from '../../../seller/server/money/messages.ts'
 import type { PaymentProblemBody, PaymentProblemsBody } from '../../api/money/bodies.ts'
 import * as asked from '../../api/money/requests.ts'
 import { PROBLEM_DAYS } from '../../api/money/words.ts'

@@ -2,7 +2,7 @@
 import { Readable } from 'node:stream'
 import { AppError } from '../../../common/errors.ts'
 import { type PayoutKey, parsePayoutId } from '../../../common/ledger/payouts.ts'
-import type { Currency } from '../../../common/money.ts'
+import { type Currency, formatMoney } from '../../../common/money.ts'
 import { UnreadableFile } from '../../../seller/import/read/catalogue.ts'
 import { withSheets } from '../../../seller/import/read/formats/open.ts'
 import type { Sheet, SheetRow } from '../../../seller/import/read/formats/sheet.ts'
@@ -35,11 +35,28 @@ const placesIn = (cells: readonly string[]): number[] => {
 
 const unreadable = (message: string): AppError => new AppError('INVALID_ARGUMENT', { message })
 
+/** `total`: what the bank says that the file adds up to, in minor units. */
+type Expected = Currency & { readonly total: number }
+
 /**
- * All payouts of the file, or INVALID_ARGUMENT. No line is skipped or guessed at: a payout that is
- * missing would be paid again.
+ * All payouts of the file, or INVALID_ARGUMENT. Only the total shows that a spreadsheet has turned
+ * 12.500 into 12500, or that a row is gone. That payout would be paid again.
  */
-export async function readBankFile(bytes: Uint8Array, currency: Currency): Promise<SentPayout[]> {
+export async function readBankFile(bytes: Uint8Array, expected: Expected): Promise<SentPayout[]> {
+  const { total, currency, currencyDecimals } = expected
+  const payouts = await payoutsIn(bytes, { currency, currencyDecimals })
+  const sum = payouts.reduce((before, { amount }) => before + amount, 0)
+  if (sum === total) return payouts
+  const [found, told] = [sum, total].map((amount) =>
+    formatMoney({ amount, currency }, currencyDecimals),
+  )
+  throw unreadable(
+    `The payouts of this file add up to ${found}, not to ${told}. Nothing was entered. ` +
+      'A spreadsheet may have changed it, so use the file as you fetched it.',
+  )
+}
+
+async function payoutsIn(bytes: Uint8Array, currency: Currency): Promise<SentPayout[]> {
   const file = { name: '', size: bytes.length, stream: () => Readable.from([bytes]) }
   const countKnown = (cells: readonly string[]) => placesIn(cells).filter((at) => at >= 0).length
   const lines = await withSheets(file, { countKnown, report: new Report() }, linesOf).catch(
@@ -66,10 +83,10 @@ async function linesOf(sheets: readonly Sheet[]): Promise<Line[]> {
       for (const row of rows) {
         const asHeader = placesIn(row.cells)
         if (!asHeader.includes(-1)) places = asHeader
-        else if (places !== undefined) lines.push(...lineOf(row, places))
-        else if (row.cells.some(isPayoutId)) {
+        else if (!namesPayout(row)) continue
+        else if (places !== undefined) lines.push(lineOf(row, places))
+        else
           throw unreadable(`Line ${row.line} needs a header above it, with ${needed.join(', ')}.`)
-        }
       }
       if (lines.length > LINES_MAX) throw unreadable(`This file has more than ${LINES_MAX} lines.`)
     }
@@ -77,16 +94,15 @@ async function linesOf(sheets: readonly Sheet[]): Promise<Line[]> {
   return lines
 }
 
-const isPayoutId = (cell: string): boolean => parsePayoutId(plain(cell).toUpperCase()) !== undefined
+/** Other rows are titles, sums and remarks that somebody has added. */
+const namesPayout = ({ cells }: SheetRow): boolean =>
+  cells.some((cell) => parsePayoutId(plain(cell).toUpperCase()) !== undefined)
 
-/** None for a sum or a remark that somebody has added. */
-function lineOf({ line, cells, numbers }: SheetRow, places: readonly number[]): Line[] {
+function lineOf({ line, cells, numbers }: SheetRow, places: readonly number[]): Line {
   const [id = '', amount = '', currency = ''] = places.map(
     (at) => numbers?.get(at) ?? plain(cells[at]),
   )
-  const isRemark = amount === '' && currency === '' && !/\w{10}-\d/.test(cells.join(' '))
-  const isSum = /^(total|sum):?$/i.test(id) || (id === '' && currency === '')
-  return isRemark || (isSum && !cells.some(isPayoutId)) ? [] : [{ line, id, amount, currency }]
+  return { line, id, amount, currency }
 }
 
 function payoutIn(cells: Line, rules: Parameters<typeof amountOf>[1]): SentPayout {

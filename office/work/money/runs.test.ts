@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { AppError } from '../../../common/errors.ts'
 import { silent } from '../../../platform/testing/log.ts'
 import { commandLineCall, type Office } from '../office.ts'
-import { fetchBankFile } from './bank-file.ts'
+import { fetchBankFile, getRun } from './bank-file.ts'
 import { cancelPayout, markRunPaid } from './payouts.ts'
 import { finishRun, makeRun } from './runs.ts'
 
@@ -43,7 +43,7 @@ function newMarket() {
   const bank = { holder: 'Ada', number: 'AB12', bankCode: '', setAtMs: 0 }
   const payouts: { id: string; runId: string; sellerId: number }[] = []
   const stepsOf = new Map<string, number[]>()
-  const market = { stepsUntilCrash: Infinity, payouts, isLocked: false }
+  const market = { stepsUntilCrash: Infinity, payouts, isLocked: false, balances: [] as object[] }
   const productGroups = [0, 1].map((group) => ({
     async advanceRun({ runId }: { runId: string }) {
       if (market.stepsUntilCrash <= 0) outage()
@@ -66,19 +66,19 @@ function newMarket() {
   })
   const products = {
     getLedgerSums: async () => ({ isLocked: market.isLocked }),
-    listBalances: async () => ({ balances: [], hasMore: false }),
+    listBalances: async () => ({ balances: market.balances, hasMore: false }),
     listRuns: async ({ runIds }: { runIds: string[] }) => ({
       runs: runIds.filter((id) => stepsOf.has(id)).map(runOf),
     }),
     listPayouts: async ({ runId }: { runId: string }) => ({
-      payouts: of(runId).map((one) => ({ ...one, bank, amount: 100 })),
+      payouts: of(runId).map((one) => ({ ...one, bank, amount: 100, madeAtMs: 0 })),
       nextCursor: '',
     }),
     markPayout: async () => outage(),
   }
   const config = { currency: 'KWD', currencyDecimals: 3 }
   const office = { customers: fakeRecord(), products, productGroups, config, logger: silent }
-  return { market, newCall: () => commandLineCall(office as unknown as Office) }
+  return { market, bank, newCall: () => commandLineCall(office as unknown as Office) }
 }
 
 describe.each([1, 2, 3])('a run that is interrupted after %i of 4 steps', (steps) => {
@@ -120,4 +120,28 @@ it('no file has a payout whose cancellation may still take effect [M11]', async 
   const { id } = (await makeRun(newCall())).run
   await expect(cancelPayout(newCall(), `${id}-2`, { reason: 'No.' })).rejects.toThrow()
   await expect(fetchBankFile(newCall(), id)).rejects.toThrow(`begun to cancel payout ${id}-2`)
+})
+
+it('a repeated fetch is refused if somebody else has fetched the file since [M11]', async () => {
+  const { newCall } = newMarket()
+  const { id } = (await makeRun(newCall())).run
+  const first = newCall()
+  expect(await fetchBankFile(first, id)).toEqual(await fetchBankFile(first, id))
+  const [fetched] = (await getRun(newCall(), id)).fetches
+  await fetchBankFile(newCall(), id, { lastFetch: fetched?.serial })
+  await expect(fetchBankFile(first, id)).rejects.toThrow('was fetched')
+  expect((await getRun(newCall(), id)).fetches).toHaveLength(2)
+})
+
+it('the file warns of sellers who were suspended, or have bounced, since the run', async () => {
+  const { market, bank, newCall } = newMarket()
+  const { id } = (await makeRun(newCall())).run
+  market.balances = ['', 'suspended', 'bounced'].map((obstacle, place) => {
+    return { sellerId: place + 1, bank, obstacle }
+  })
+  expect((await fetchBankFile(newCall(), id)).warnings).toMatchObject([
+    { payoutId: `${id}-2`, why: 'suspended' },
+    { payoutId: `${id}-3`, why: 'bounced' },
+    { payoutId: `${id}-1`, why: 'recently_changed' },
+  ])
 })

@@ -4,6 +4,7 @@ import { AppError } from '../../../common/errors.ts'
 import type { PayoutState } from '../../../common/ledger/payouts.ts'
 import { formatMoney } from '../../../common/money.ts'
 import type { PayoutRun__Output } from '../../../db-products/api.ts'
+import { PAGE_LIMIT_MAX } from '../../../roles/api/fields.ts'
 import { unkeyedContext } from '../../../roles/server/groups.ts'
 import { timeOf } from '../../../roles/server/wire.ts'
 import type { LeftOutBody, RunBody, RunMadeBody } from '../../api/money/bodies.ts'
@@ -42,8 +43,12 @@ export function runBody(call: OfficeCall, run: PayoutRun__Output): RunBody {
 }
 
 export async function findRuns(call: OfficeCall, runIds: string[]): Promise<PayoutRun__Output[]> {
-  if (runIds.length === 0) return []
-  return (await call.office.products.listRuns({ context: {}, runIds }, call.soon())).runs
+  const runs: PayoutRun__Output[] = []
+  for (let at = 0; at < runIds.length; at += PAGE_LIMIT_MAX) {
+    const request = { context: {}, runIds: runIds.slice(at, at + PAGE_LIMIT_MAX) }
+    runs.push(...(await call.office.products.listRuns(request, call.soon())).runs)
+  }
+  return runs
 }
 
 /** PAYOUT_NOT_FOUND */

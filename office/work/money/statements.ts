@@ -54,7 +54,8 @@ export async function recordPartnerPayment(
   request: asked.PartnerPaymentRequest,
 ): Promise<PartnerPayment> {
   const { direction, amount: size, reference } = checked(asked.partnerPayment, request)
-  const { name: partner, month } = key
+  const { name: partner } = key
+  const { month } = checked(asked.paidMonth, { month: key.month })
   await partnerCalled(await call.office.home(), partner)
   const amount = direction === 'paid' ? size : -size
   // So it also counts once if another operator enters it, too.

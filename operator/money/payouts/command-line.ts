@@ -59,8 +59,9 @@ function addMarkCommands(parent: Command): void {
     )
   addDeskCommand(parent, 'paid <id>', 'mark a payout as paid, or all open ones of a run')
     .requiredOption(...reference)
+    .option('--without-file', 'confirm that it was sent, although nobody has fetched the file')
     .action((id: string, flags) =>
-      atDesk(flags, async (desk) => (await marks()).paid(desk, id, flags.reference)),
+      atDesk(flags, async (desk) => (await marks()).paid(desk, id, flags)),
     )
   addDeskCommand(parent, 'bounced <payout>', 'mark a payout as come back, also after it was paid')
     .requiredOption(...reason)
@@ -79,20 +80,21 @@ function addLockCommands(parent: Command): void {
   addDeskCommand(parent, 'lock', 'show whether payouts are locked, and what to do').action(
     (flags) => atDesk(flags, async (desk) => (await lock()).show(desk)),
   )
-  addDeskCommand(parent, 'enter-file <file>', 'enter the payouts of a file that the bank has paid')
+  addDeskCommand(parent, 'enter-file <file>', 'enter the payouts of a file that the bank has got')
+    .requiredOption('--total <amount>', 'its sum, as the bank has it')
     .requiredOption(...reference)
     .addHelpText('after', '\nExit code: 5 if some of its payouts were not entered.')
     .action((file: string, flags) =>
-      atDesk(flags, async (desk) => (await lock()).enterFile(desk, file, flags.reference)),
+      atDesk(flags, async (desk) => (await lock()).enterFile(desk, file, flags)),
     )
-  addDeskCommand(parent, 'enter <payout> <amount>', 'enter one payout that the bank has paid')
+  addDeskCommand(parent, 'enter <payout> <amount>', 'enter one payout that the bank has got')
     .requiredOption(...reference)
     .action((id: string, amount: string, flags) =>
       atDesk(flags, async (desk) => (await lock()).enter(desk, { ...flags, id, amount })),
     )
   const yes = new Option(
     '--yes',
-    'confirm that all later payouts are entered, or that there were none',
+    'confirm that all that the bank has got is entered, and that unsent files are destroyed',
   )
   addDeskCommand(parent, 'unlock', 'allow runs again')
     .addOption(yes.makeOptionMandatory())

@@ -5,17 +5,19 @@ import { BANK_FILE_MAX_BYTES } from '../../../office/api/money/words.ts'
 import * as work from '../../../office/work/money/lock.ts'
 import { readBytes } from '../../../platform/text-file.ts'
 import { figure, printResult, type ShownColumn } from '../../../roles/cli/output.ts'
+import { counted } from '../../../seller/import/summary.ts'
 import { wordsColumn } from '../../office/columns.ts'
 import { section } from '../../office/print.ts'
 import type { Desk } from '../../purchases/desk.ts'
-import { amountIn, counted } from '../terms.ts'
+import { amountIn } from '../terms.ts'
 import { printMarked } from './marks.ts'
 import { countText, runColumns } from './runs.ts'
 
-const steps = `Compare the bank's statement with: ./agora payouts list
-  For each file that it has paid:  ./agora payouts enter-file FILE --reference TEXT
-  Or for each payout:              ./agora payouts enter PAYOUT AMOUNT --reference TEXT
-  When none is missing:            ./agora payouts unlock --yes`
+const steps = `Enter all that the bank has got, paid or not. Destroy unsent files, also those of colleagues.
+  What Agora knows:      ./agora payouts list
+  For each file:         ./agora payouts enter-file FILE --total AMOUNT --reference TEXT
+  Or for each payout:    ./agora payouts enter PAYOUT AMOUNT --reference TEXT
+  When none is missing:  ./agora payouts unlock --yes`
 
 function printLock(desk: Desk, lock: LockBody): void {
   const { reason, runsInDoubt, advice } = lock
@@ -51,9 +53,12 @@ const problemColumns: readonly ShownColumn<PayoutsEnteredBody['problems'][number
   wordsColumn('why', ({ problem }) => problem),
 ]
 
-export async function enterFile(desk: Desk, path: string, reference: string): Promise<void> {
+type FileFlags = { readonly total: string; readonly reference: string }
+
+export async function enterFile(desk: Desk, path: string, flags: FileFlags): Promise<void> {
+  const total = amountIn(flags.total, '--total', desk)
   const base64 = loadBankFile(path).toString('base64')
-  const done = await work.enterBankFile(desk.call(), { base64, reference })
+  const done = await work.enterBankFile(desk.call(), { base64, total, reference: flags.reference })
   const { entered, known, problems } = done
   const sentences = `Entered ${countText(desk, entered)}. Known already: ${known}.`
   const sections = section(desk, 'Not entered', problems, problemColumns)

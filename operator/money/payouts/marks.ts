@@ -2,13 +2,15 @@
 import { AppError } from '../../../common/errors.ts'
 import type { PayoutState } from '../../../common/ledger/payouts.ts'
 import type { ManagedPayoutBody, PayoutMarkedBody } from '../../../office/api/money/bodies.ts'
+import type { PayingRequest } from '../../../office/api/money/requests.ts'
 import * as work from '../../../office/work/money/payouts.ts'
 import { moneyColumn, printResult, type ShownColumn, say } from '../../../roles/cli/output.ts'
+import { counted } from '../../../seller/import/summary.ts'
 import type { ListFlags } from '../../flags.ts'
 import { timeColumn, wordsColumn } from '../../office/columns.ts'
 import { printList, readList } from '../../office/print.ts'
 import type { Desk } from '../../purchases/desk.ts'
-import { counted, moneyText, payeeColumn, payeeText, sellerIdOf } from '../terms.ts'
+import { moneyText, payeeColumn, payeeText, sellerIdOf } from '../terms.ts'
 import { countText } from './runs.ts'
 
 const payoutColumns: readonly ShownColumn<ManagedPayoutBody>[] = [
@@ -43,11 +45,22 @@ export function printMarked(desk: Desk, marked: PayoutMarkedBody): void {
   printResult(desk, marked, `${what} ${state}.`)
 }
 
+/** For `catch`: names the flag, if the refusal has this detail. */
+function namingFlag(detail: string, flag: string): (error: unknown) => never {
+  return (error) => {
+    if (!(error instanceof AppError && error.details[detail])) throw error
+    throw new AppError(error.code, { message: `${error.message}\nTo confirm, add: ${flag}` })
+  }
+}
+
 /** `id` is that of a payout or of a run. */
-export async function paid(desk: Desk, id: string, reference: string): Promise<void> {
-  if (id.includes('-'))
-    return printMarked(desk, await work.markPaid(desk.call(), id, { reference }))
-  const done = await work.markRunPaid(desk.call(), id, { reference })
+export async function paid(desk: Desk, id: string, flags: PayingRequest): Promise<void> {
+  const request = { reference: flags.reference, withoutFile: flags.withoutFile }
+  const refused = namingFlag('lacksFetch', '--without-file')
+  if (id.includes('-')) {
+    return printMarked(desk, await work.markPaid(desk.call(), id, request).catch(refused))
+  }
+  const done = await work.markRunPaid(desk.call(), id, request).catch(refused)
   const { run, marked } = done
   const all = `Run ${run.id} has paid ${countText(desk, run.counts.paid)}.`
   printResult(desk, done, `Marked ${counted(marked, 'payout')} as paid. ${all}`)
@@ -63,10 +76,9 @@ type CancelFlags = { readonly reason: string; readonly unsent?: boolean }
 
 export async function cancel(desk: Desk, id: string, flags: CancelFlags): Promise<void> {
   const request = { reason: flags.reason, isUnsent: flags.unsent === true }
-  const marked = await work.cancelPayout(desk.call(), id, request).catch((error: unknown) => {
-    if (!(error instanceof AppError && error.details.mayBeSent)) throw error
-    throw new AppError(error.code, { message: `${error.message}\nTo confirm, add: --unsent` })
-  })
+  const marked = await work
+    .cancelPayout(desk.call(), id, request)
+    .catch(namingFlag('mayBeSent', '--unsent'))
   printMarked(desk, marked)
   if (marked.isChanged) say('It is available again, so the next run pays it.')
 }

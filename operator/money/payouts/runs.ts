@@ -22,10 +22,11 @@ import {
   say,
   shownTime,
 } from '../../../roles/cli/output.ts'
+import { counted } from '../../../seller/import/summary.ts'
 import { whoText } from '../../office/columns.ts'
 import { sayMissing, section } from '../../office/print.ts'
 import type { Desk } from '../../purchases/desk.ts'
-import { amountIn, counted, leftOutColumns, moneyText } from '../terms.ts'
+import { amountIn, leftOutColumns, moneyText } from '../terms.ts'
 
 function stateOf({ isComplete, isBeforeRestore, counts, total }: RunBody): string {
   if (isBeforeRestore && counts.open.payouts > 0) return 'in doubt since a restore'

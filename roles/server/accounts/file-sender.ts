@@ -4,7 +4,7 @@
  */
 import { once } from 'node:events'
 import type { Response } from 'express'
-import type { RequestDeadline } from '../../../common/deadline.ts'
+import type { Deadline, RequestDeadline } from '../../../common/deadline.ts'
 import { AppError } from '../../../common/errors.ts'
 import { AddressSlots, clientAddressOf } from '../../../platform/http/rate-limit.ts'
 import { DOWNLOAD_MAX_MS } from '../../api/account-client.ts'
@@ -29,6 +29,11 @@ export type Reader = Session & {
 /** The ending of `name` gives the media type. */
 type File = { readonly name: string; readonly text: AsyncIterable<string> }
 
+/** The options of one call to a group. A long file outlasts the deadline of its request. */
+export function nextRead<Given extends Deadline>(deadline: Given): { readonly deadline: Given } {
+  return { deadline: { ...deadline, atUnixMs: Date.now() + READ_WITHIN_MS } }
+}
+
 /** The downloads of one kind at this server. */
 export class FileSender {
   readonly #sessions: Sessions
@@ -46,7 +51,7 @@ export class FileSender {
   async send(call: Call, fileFor: (reader: Reader) => File): Promise<void> {
     const { request, response, deadline } = call
     const session = await this.#sessions.check(request, deadline)
-    const soon = () => ({ deadline: { ...deadline, atUnixMs: Date.now() + READ_WITHIN_MS } })
+    const soon = () => nextRead(deadline)
     const reader = { ...session, address: clientAddressOf(request), soon }
     this.#admit(reader)
     try {

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
-import { legalMessage, month, newBankAccount, newLegalDetails } from './fields.ts'
+import { month } from '../../api/money-fields.ts'
+import { legalMessage, newBankAccount, newLegalDetails } from './fields.ts'
 
 const numberIn = (number: string): string | undefined =>
   newBankAccount.safeParse({ holder: 'Ann', number, password: 'x' }).data?.number

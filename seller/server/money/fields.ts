@@ -9,10 +9,10 @@ import {
 } from '../../../common/ledger/payouts.ts'
 import { parsePercent } from '../../../common/ledger/rates.ts'
 import { isCountry } from '../../../common/orders/countries.ts'
-import { monthOf, monthPattern } from '../../../common/trades.ts'
 import type { LegalDetails__Output } from '../../../db-products/api.ts'
 import * as field from '../../../roles/api/fields.ts'
 import { typed, typedIfAny } from '../../../roles/api/order-fields.ts'
+import { percent } from '../../api/money-fields.ts'
 
 /** Banks print numbers in groups, and text that is copied from them has invisible characters. */
 const compact = (text: string): string =>
@@ -69,15 +69,9 @@ export const newLegalDetails = z.strictObject({
     .min(1, { error: 'must not be empty' })
     .max(legalLimits.lines, { error: `must have at most ${legalLimits.lines} lines` }),
   taxId: typedIfAny(legalLimits.taxId, 'GB123456789'),
-  taxPercent: z
-    .number({ error: 'must be a number' })
-    .refine((rate) => parsePercent(String(rate)) !== undefined, {
-      error: 'must be from 0 to 100, with at most four decimals',
-    })
-    .meta({
-      description: 'The rate that your prices and postage include. At most four decimals.',
-      ...{ minimum: 0, maximum: 100, examples: [20] },
-    }),
+  taxPercent: percent.meta({
+    description: 'The rate that your prices and postage include. At most four decimals.',
+  }),
 })
 
 export function legalMessage({
@@ -89,16 +83,6 @@ export function legalMessage({
   assert(taxPpm !== undefined, 'the schema has checked the rate')
   return { ...details, taxPpm }
 }
-
-function monthProblem(text: string): string | undefined {
-  if (!monthPattern.test(text) || text < '2000') return 'must be a month, as in 2026-03'
-  return text > monthOf(Date.now()) ? 'has not begun yet in UTC' : undefined
-}
-
-export const month = z
-  .string(field.notText)
-  .refine(...field.without(monthProblem))
-  .meta({ pattern: monthPattern.source, description: 'In UTC.', examples: ['2026-03'] })
 
 const DAYS_MAX = 366
 const DAYS = 30

@@ -1,15 +1,17 @@
 /** The REST operations that read a seller's ledger: balance, entries, statements and payouts. */
 import { z } from 'zod'
 import { type Amounts, earnedIn } from '../../../common/ledger/entries.ts'
+import { DAY_MS } from '../../../common/time.ts'
 import type { Api } from '../../../platform/http/api.ts'
 import { page } from '../../../roles/api/bodies.ts'
 import * as field from '../../../roles/api/fields.ts'
 import { FileSender } from '../../../roles/server/accounts/file-sender.ts'
 import { pageBody, timeOf } from '../../../roles/server/wire.ts'
 import * as bodies from '../../api/money-bodies.ts'
+import { month } from '../../api/money-fields.ts'
 import type { SellerOptions } from '../options.ts'
-import { days, month } from './fields.ts'
-import { amountsBody, amountsIn, balanceBody, DAY_MS, entryBody, payoutBody } from './messages.ts'
+import { days } from './fields.ts'
+import { amountsBody, amountsIn, balanceBody, entryBody, payoutBody } from './messages.ts'
 import { statementOf } from './statement.ts'
 
 const read = { method: 'get', tag: 'Money', session: true } as const

@@ -9,6 +9,7 @@ import {
 } from '../../../common/ledger/entries.ts'
 import type { PayoutObstacle, PayoutState } from '../../../common/ledger/payouts.ts'
 import { percentOf } from '../../../common/ledger/rates.ts'
+import { DAY_MS } from '../../../common/time.ts'
 import type {
   Balance__Output,
   BankAccount__Output,
@@ -25,8 +26,6 @@ import type {
   LegalDetailsBody,
   SellerPayoutBody,
 } from '../../api/money-bodies.ts'
-
-export const DAY_MS = 86_400_000
 
 export const amountsIn = (message: Amounts | null | undefined): Amounts => allOf(message ?? {})
 

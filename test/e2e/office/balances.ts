@@ -59,6 +59,9 @@ export function balanceRules(market: () => OfficeMarket): void {
     ]) {
       expect(text).toMatch(/,adjustment,.*,'=A fine,USD,-2\.50,.*,closing,/s)
     }
+    expect(await run('balances', 'statement', name, '2962-12')).toMatchObject(
+      refused(2, 'not begun'),
+    )
     expect(await codeOf(first.getSellerStatement(999_999, month))).toBe('ACCOUNT_NOT_FOUND')
 
     const all = (await json('balances', 'list', '--limit', '1000')).items

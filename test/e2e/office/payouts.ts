@@ -9,6 +9,8 @@ import { commandsOf, refused } from './commands.ts'
 import type { OfficeMarket } from './fixture.ts'
 import { bank, newPayee, reference } from './payees.ts'
 
+const byHand = { reference, withoutFile: true }
+
 export function payoutRules(market: () => OfficeMarket): void {
   const { run, said, json } = commandsOf(market)
 
@@ -55,14 +57,20 @@ export function payoutRules(market: () => OfficeMarket): void {
     const byKey = async () => (await json('payouts', 'run', '--key', 'March')).run
     const made = await byKey()
     expect([made.total.amount, await byKey()]).toEqual([usd(70), made])
-    for (const id of [one?.run.id, made.id]) await first.markRunPaid(id, { reference })
+    for (const id of [one?.run.id, made.id]) await first.markRunPaid(id, byHand)
   })
 
   it('a payout that bounces after it was paid waits for a bank account [M12]', async () => {
     const payee = await newPayee(market(), 900)
     const runId = (await json('payouts', 'run')).run.id
     const id = `${runId}-${payee.id}`
-    await said('payouts', 'paid', id.toLowerCase(), '--reference', reference)
+    for (const one of [id, runId]) {
+      const unfetched = await run('payouts', 'paid', one, '--reference', reference)
+      expect(unfetched).toMatchObject(refused(5, '--without-file'))
+    }
+    const pay = (one: string) =>
+      said('payouts', 'paid', one, '--reference', reference, '--without-file')
+    await pay(id.toLowerCase())
     const cancel = await run('payouts', 'cancel', id, '--reason', 'No.')
     expect(cancel).toMatchObject(refused(5, 'is marked as paid'))
     const bounce = () => said('payouts', 'bounced', id, '--reason', 'Closed.')
@@ -71,7 +79,7 @@ export function payoutRules(market: () => OfficeMarket): void {
       expect.stringContaining('already'),
     ])
     expect(await payee.places()).toEqual([900, 0, 0])
-    expect(await said('payouts', 'paid', runId, '--reference', reference)).toContain('Marked 0')
+    expect(await pay(runId)).toContain('Marked 0')
     expect(await said('payouts', 'run')).toMatch(
       new RegExp(
         `nothing to pay.*${payee.name} +9.00 USD +a payout to this account has bounced`,
@@ -80,7 +88,7 @@ export function payoutRules(market: () => OfficeMarket): void {
     )
 
     await payee.client.setBankAccount({ ...bank, number: '99887766' })
-    await said('payouts', 'paid', (await json('payouts', 'run')).run.id, '--reference', reference)
+    await pay((await json('payouts', 'run')).run.id)
     expect(await payee.places()).toEqual([0, 0, 900])
     expect(await said('payouts', 'list', '--seller', payee.name)).toMatch(/…7766.*Closed\./s)
   })
@@ -128,6 +136,6 @@ export function payoutRules(market: () => OfficeMarket): void {
     expect(await said('payouts', 'show', id)).toMatch(/cancelled +2 payouts of 30\.00 USD/)
     expect(await said('balances')).toMatch(/payable now +39\.99 USD to 3 sellers/)
     expect(await run('payouts', 'show', 'R000000000')).toMatchObject(refused(4, 'no run'))
-    await first.markRunPaid((await first.makeRun({})).run.id, { reference })
+    await first.markRunPaid((await first.makeRun({})).run.id, byHand)
   })
 }

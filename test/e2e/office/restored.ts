@@ -24,7 +24,7 @@ export function restoreRules(
     expect(await market().agoraMeanwhile(['backup', backup])).toMatchObject({ status: 0 })
     const late = await newPayee(market(), 50)
     const lost = (await market().first.makeRun({})).run.id
-    const { text } = await market().first.fetchBankFile(lost)
+    const { text, amount } = await market().first.fetchBankFile(lost)
     await restore(backup)
 
     const { first } = market()
@@ -40,11 +40,15 @@ export function restoreRules(
     // As a German spreadsheet saves it.
     const german = text.slice(1).replaceAll(',', ';').replace('1234.50', '1.234,5')
     const file = fileWith(Buffer.from(german, 'latin1'))
-    const { status, stdout } = await run('payouts', 'enter-file', file, '--reference', reference)
+    const enterFile = (total: string) =>
+      run('payouts', 'enter-file', file, '--total', total, '--reference', reference)
+    expect(await enterFile('1242.01')).toMatchObject(refused(2, 'add up to 1242.00 USD'))
+    const { status, stdout } = await enterFile('1242.00')
     expect([status, stdout]).toEqual([5, expect.stringContaining(`no seller ${late.id}.`)])
     expect(stdout).toContain('Entered 1 payout of 1234.50 USD. Known already: 1.')
     const repeated = await first.enterBankFile({
       base64: Buffer.from(text).toString('base64'),
+      total: amount.amount,
       reference,
     })
     expect(repeated).toMatchObject({ entered: { payouts: 0 }, known: 2 })

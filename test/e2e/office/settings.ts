@@ -105,7 +105,7 @@ export function partnerRules(market: () => OfficeMarket): void {
   it('payments for a statement count once, in both directions [M16]', async () => {
     const { first, second } = market()
     const { run, said } = commandsOf(market)
-    const key = { name: 'nord', month: '2026-03' }
+    const key = { name: 'nord', month: '2025-03' }
     const request = { direction: 'paid', amount: 1_500, reference: 'Transfer 1' } as const
     const repeats = [first, second].map((at) =>
       at.recordPartnerPayment(key, request, { idempotencyKey: 'pay' }),
@@ -115,6 +115,8 @@ export function partnerRules(market: () => OfficeMarket): void {
     const payment = ['consortium', 'payment', 'nord', '--month', key.month] as const
     const twice = await run(...payment, '--paid', '15', '--reference', request.reference)
     expect(twice).toMatchObject(refused(5, 'recorded already'))
+    const future = first.recordPartnerPayment({ ...key, month: '2962-12' }, request)
+    await expect(future).rejects.toThrow('has not begun')
     await said(...payment, '--received', '4.50', '--reference', 'Back')
     expect(await codeOf(first.recordPartnerPayment({ ...key, name: 'west' }, request))).toBe(
       'INVALID_ARGUMENT',

@@ -96,7 +96,7 @@ const cases: readonly (readonly [Reader, string, Make, RegExp])[] = [
   [
     'payouts',
     'many lines',
-    text(`id,amount,currency\n${'a,1,b\n'.repeat(2e5)}`),
+    text(`id,amount,currency\n${'R000000000-1,1,b\n'.repeat(15e4)}`),
     /more than 100000/,
   ],
   ['ledger', '600 MB', huge, /A line of .* is larger than the limit of 16 MiB/],

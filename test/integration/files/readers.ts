@@ -38,7 +38,7 @@ const readers = {
     readCatalogue(fileAt(path), { ...dollars, categoryNames: {}, limits: itemLimits }),
   picture: (path) => readPictures([path]),
   logo: readLogo,
-  payouts: (path) => readBankFile(loadBankFile(path), dollars),
+  payouts: (path) => readBankFile(loadBankFile(path), { ...dollars, total: 1 }),
   ledger: (path) =>
     Payments.open({
       path,

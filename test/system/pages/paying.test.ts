@@ -253,7 +253,7 @@ describe('in a browser, with Stripe', needs(browser), () => {
     const backup = join(temporaryFolder(), 'backup.gz')
     expect(await cluster.agoraMeanwhile(['backup', backup])).toMatchObject({ status: 0 })
     const { run: lost } = await client.makeRun({ minimum: 3_000 })
-    const { name, text } = await client.fetchBankFile(lost.id)
+    const { name, text, amount } = await client.fetchBankFile(lost.id)
     const secret = cluster.directory.secret()
     await cluster.remove()
     cluster = await startCluster({
@@ -274,6 +274,7 @@ describe('in a browser, with Stripe', needs(browser), () => {
     await page
       .getByLabel('File', { exact: true })
       .setInputFiles({ name, mimeType: 'text/csv', buffer })
+    await page.getByLabel('Total in USD').fill(((amount.amount + 500) / 100).toFixed(2))
     await page.getByLabel('Reference of the bank').fill('Transfer 42')
     await look(page, 'office-enter-file')
     await confirm(page, 'Enter its payouts')

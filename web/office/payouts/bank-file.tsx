@@ -94,8 +94,8 @@ export function BankWarnings({ warnings }: { readonly warnings: readonly BankWar
   const further = warnings.slice(WARNINGS_SHOWN)
   return (
     <Notice tone="warning">
-      A new bank account can mean a stolen login. If in doubt, ask the seller, or cancel that payout
-      before the file goes to the bank.
+      Look at these before the file goes to the bank. A new bank account can mean a stolen login. If
+      in doubt, ask the seller, or cancel that payout.
       {list(warnings.slice(0, WARNINGS_SHOWN))}
       {further.length > 0 && (
         <details>

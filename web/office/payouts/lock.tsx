@@ -38,8 +38,8 @@ export function Lock() {
           <ol class="steps">
             <Step title="Enter what has gone to the bank since the backup" action={entering}>
               <p class="muted">
-                Compare your bank’s statement with the runs below. Include transfers that are still
-                under way. Entering a payout twice does no harm.
+                Enter each file that the bank has got, paid or not. Destroy unsent files, also those
+                of your colleagues. Entering a payout twice does no harm.
               </p>
               <NotEntered problems={problems} />
             </Step>
@@ -83,9 +83,11 @@ type FileProps = Closing & {
 
 function FileDialog({ onProblems, onClose }: FileProps) {
   const [file, setFile] = useState<File>()
+  const typed = useAmount()
+  const { amount: total = 0 } = typed
   const isTooLarge = (file?.size ?? 0) > BANK_FILE_MAX_BYTES
   const work = async (text: (name: string) => string): Promise<string> => {
-    const request = { base64: await base64Of(file as File), reference: text('reference') }
+    const request = { base64: await base64Of(file as File), total, reference: text('reference') }
     const { entered, known, problems } = await office.enterBankFile(request)
     onProblems(problems)
     const before = known > 0 ? ` Agora knew ${known.toLocaleString()} already.` : ''
@@ -95,8 +97,8 @@ function FileDialog({ onProblems, onClose }: FileProps) {
     <ActionDialog
       title="Enter a file that went to the bank"
       verb="Enter its payouts"
-      isOff={file === undefined || isTooLarge}
-      fields={['base64', 'reference']}
+      isOff={file === undefined || isTooLarge || total === 0}
+      fields={['base64', 'total', 'reference']}
       {...{ work, onClose }}
     >
       {({ error }) => (
@@ -109,6 +111,12 @@ function FileDialog({ onProblems, onClose }: FileProps) {
             hint="As you have fetched it from a run."
             problem={isTooLarge ? 'No run has so large a file.' : fieldProblem(error, 'base64')}
             onChange={(event) => setFile(event.currentTarget.files?.[0])}
+          />
+          <AmountField
+            {...{ typed, error }}
+            name="total"
+            label="Total"
+            hint="As the bank has it. If the file differs, nothing is entered."
           />
           <LineField name="reference" error={error} hint="As in its statement. Sellers see it." />
         </>
@@ -183,7 +191,7 @@ function Unlock() {
           <p>The next run pays every lost payout again that you have not entered.</p>
           <Tick
             name="isSure"
-            label="I have entered all payouts since the backup, or there were none"
+            label="I have entered all payouts that the bank has got, and unsent files are destroyed"
             required
           />
         </ActionDialog>

@@ -6,6 +6,7 @@ import type {
   PayoutMarkedBody,
   RunDetailBody,
 } from '../../../office/api/money/bodies.ts'
+import type { PayingRequest } from '../../../office/api/money/requests.ts'
 import { Notice, Tick } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { counted, isolated } from '../../kit/words.ts'
@@ -22,6 +23,11 @@ type Props = RunProps & { readonly payout: ManagedPayoutBody }
 const mayBeSent = ({ run, fetches }: RunDetailBody): boolean =>
   fetches.length > 0 || run.isBeforeRestore
 
+const paying = (text: (name: string) => string): PayingRequest => ({
+  reference: text('reference'),
+  withoutFile: text('withoutFile') !== '',
+})
+
 export function MarkAllPaid({ detail }: RunProps) {
   const { id, counts } = detail.run
   return (
@@ -37,7 +43,7 @@ export function MarkAllPaid({ detail }: RunProps) {
           verb={`Mark ${moneyText(counts.open.amount)} as paid`}
           fields={['reference']}
           work={async (text) => {
-            const { marked } = await office.markRunPaid(id, { reference: text('reference') })
+            const { marked } = await office.markRunPaid(id, paying(text))
             return marked === 0
               ? 'No payout is open.'
               : `You have marked ${counted(marked, 'payout')} as paid.`
@@ -62,7 +68,7 @@ function Paying(props: RunProps & { readonly what: string; readonly error: unkno
       {!mayBeSent(detail) && (
         <>
           <Notice tone="warning">Nobody has fetched the file of this run.</Notice>
-          <Tick name="isSure" label="The money was sent without the file" required />
+          <Tick name="withoutFile" label="The money was sent without the file" required />
         </>
       )}
     </>
@@ -109,9 +115,7 @@ function PaidDialog({ payout, detail, onClose }: Props & Closing) {
       verb={`Mark ${moneyText(payout.amount)} as paid`}
       fields={['reference']}
       onClose={onClose}
-      work={async (text) =>
-        markedText(await office.markPayoutPaid(payout.id, { reference: text('reference') }))
-      }
+      work={async (text) => markedText(await office.markPayoutPaid(payout.id, paying(text)))}
     >
       {({ error }) => <Paying what={payoutText(payout)} {...{ detail, error }} />}
     </ActionDialog>

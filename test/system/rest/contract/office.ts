@@ -81,7 +81,7 @@ function moneyContract(market: () => Market): void {
     const login = anybody.contract.operations.find(({ path }) => path === '/v1/sessions')?.id ?? ''
     const { token } = (await anybody(login, { body: { username: 'olga', password } })).body
     const call = (operation: string, id?: unknown, body?: object) =>
-      anybody(operation, { token, params: { id: String(id), month: '2026-03' }, body })
+      anybody(operation, { token, params: { id: String(id), month: '2025-03' }, body })
     const expectAll = async (outcome: string, calls: readonly Parameters<typeof call>[]) => {
       for (const one of calls)
         expect([one[0], outcomeOf(await call(...one))]).toEqual([one[0], outcome])
@@ -120,7 +120,11 @@ function moneyContract(market: () => Market): void {
       ['fetchBankFile', runId],
       ['cancelPayout', id, { ...reason, isUnsent: true }],
       ['enterPayout', '', { id, amount: 1, ...reference }],
-      ['enterBankFile', '', { base64: btoa(`id,amount,currency\n${id},5,USD`), ...reference }],
+      [
+        'enterBankFile',
+        '',
+        { base64: btoa(`id,amount,currency\n${id},5,USD`), total: 500, ...reference },
+      ],
     ])
     await expectAll('404 PAYOUT_NOT_FOUND', [
       ['getRun', 'R000000000'],
