@@ -4,7 +4,7 @@ import { newSeller, uniqueName } from '../people.ts'
 import type { OfficeMarket } from './fixture.ts'
 
 export const reference = 'Transfer 1'
-export const bank = { holder: '=Zoë; "Ltd"', number: '000123456789', bankCode: '01100', password }
+export const bank = { holder: '=Zoë, "Ltd"', number: '000123456789', bankCode: '01100', password }
 
 /** A seller with this much available. It has a bank account, unless `hasBank` is false. */
 export async function newPayee({ report, first }: OfficeMarket, amount: number, hasBank = true) {

@@ -35,7 +35,7 @@ export function payoutRules(market: () => OfficeMarket): void {
     expect(await codeOf(second.fetchBankFile(id, again))).toBe('PAYOUT_REFUSED')
     expect(file.text).toBe(
       '\ufeffid,holder,account,bank code,amount,currency\r\n' +
-        `${id}-${payee.id},"'=Zoë; ""Ltd""",'000123456789,'01100,12.50,USD\r\n`,
+        `${id}-${payee.id},"'=Zoë, ""Ltd""",'000123456789,'01100,12.50,USD\r\n`,
     )
 
     const paid = await Promise.all([first, second].map((at) => at.markRunPaid(id, { reference })))
