@@ -3,7 +3,8 @@ import { readFileSync } from 'node:fs'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { createStripeClient } from '../../../payment-stripe/client.ts'
 import { usd } from '../../../demo/people.ts'
-import { credentials, settingsOf } from '../../stripe/account.ts'
+import { eventually } from '../../../platform/until.ts'
+import { credentials, type SignedWebhook, settingsOf } from '../../stripe/account.ts'
 import { outcomeOf } from '../checkout/market.ts'
 import { bookedAt, type StripeMarket } from './market.ts'
 import { unpaidScene } from './purchases.ts'
@@ -11,6 +12,12 @@ import { unpaidScene } from './purchases.ts'
 export function hintRules(market: () => StripeMarket): void {
   beforeAll(() => market().stripe.sendWebhooksTo(undefined))
   afterAll(() => market().stripe.sendWebhooksTo(market().webhookUrl))
+
+  /** As Stripe does, it repeats them if the server has run out of time. */
+  const deliver = (webhooks: readonly SignedWebhook[]): Promise<void> =>
+    eventually(async () => {
+      expect(new Set(await market().stripe.deliver(webhooks))).toEqual(new Set([200]))
+    })
 
   it('a purchase completes without any, and late ones change nothing [Y16]', async () => {
     const { stripe } = market()
@@ -20,8 +27,7 @@ export function hintRules(market: () => StripeMarket): void {
     expect(bought.state).toBe('completed')
 
     const webhooks = stripe.account.takeWebhooks()
-    const statuses = await stripe.deliver([...webhooks.toReversed(), ...webhooks])
-    expect(new Set(statuses)).toEqual(new Set([200]))
+    await deliver([...webhooks.toReversed(), ...webhooks])
     expect(await buyer.getPurchase(unpaid.id)).toEqual(bought)
     expect(bookedAt(market(), unpaid)).toMatchObject({ captures: 1, refunded: 0 })
     expect(await shop.orders()).toHaveLength(1)
@@ -42,11 +48,11 @@ export function hintRules(market: () => StripeMarket): void {
     const unsigned = webhooks.map(({ body }) => ({ body, signature: '' }))
     expect(new Set(await stripe.deliver([...changed, ...unsigned]))).toEqual(new Set([400]))
     expect(status()).toBe('authorized')
-    await stripe.deliver(webhooks)
+    await deliver(webhooks)
     expect(status()).toBe('canceled')
 
-    const log = readFileSync(market().directory.logPath('buyer-0'), 'utf8')
-    expect(log).toContain(checkoutId)
-    expect(log).not.toContain(credentials.secretKey)
+    const log = (): string => readFileSync(market().directory.logPath('buyer-0'), 'utf8')
+    await expect.poll(log).toContain(checkoutId)
+    expect(log()).not.toContain(credentials.secretKey)
   })
 }

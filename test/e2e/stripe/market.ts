@@ -4,6 +4,7 @@ import { once } from 'node:events'
 import { type BuyerClient, createBuyerClient, type PurchaseBody } from '../../../buyer/api.ts'
 import { environmentOf, existingCluster } from '../../../cluster/cluster.ts'
 import { planCluster } from '../../../cluster/plan.ts'
+import { messageOf } from '../../../common/errors.ts'
 import { signUp } from '../../../demo/people.ts'
 import { until } from '../../../platform/until.ts'
 import type { BookedPayment } from '../../stripe/account.ts'
@@ -38,12 +39,36 @@ export async function openStripeMarket(
 
 export type Unpaid = PurchaseBody & { readonly checkoutId: string }
 
+const ATTEMPTS_MAX = 4
+
+/**
+ * A server gives a purchase up if its page does not open within seconds, as on a machine that
+ * stalls. Then `attempt` is repeated. It must throw the message of its purchase's failure.
+ */
+export async function despiteStalls<Result>(attempt: () => Promise<Result>): Promise<Result> {
+  for (let count = 1; ; count += 1) {
+    try {
+      return await attempt()
+    } catch (error) {
+      const wasSlow = messageOf(error).includes('Payments do not work at the moment')
+      if (!wasSlow || count === ATTEMPTS_MAX) throw error
+    }
+  }
+}
+
 /** Buys the cart, and resolves once the purchase waits for its payment. */
-export async function beginUnpaid(buyer: BuyerClient): Promise<Unpaid> {
-  let purchase = await buyer.startPurchase(await buyer.cart(), undefined)
+export function beginUnpaid(buyer: BuyerClient): Promise<Unpaid> {
+  return despiteStalls(async () =>
+    untilPayable(buyer, await buyer.startPurchase(await buyer.cart(), undefined)),
+  )
+}
+
+/** If the purchase fails instead, it throws once the cart is free again. */
+export async function untilPayable(buyer: BuyerClient, started: PurchaseBody): Promise<Unpaid> {
+  let purchase = started
   await until(async () => {
     if (purchase.payment === undefined) purchase = await buyer.getPurchase(purchase.id)
-    if (purchase.failure) throw new Error(purchase.failure.message)
+    if (purchase.state === 'failed') throw new Error(purchase.failure?.message)
     return purchase.payment !== undefined
   }, `${purchase.id} can be paid`)
   return { ...purchase, checkoutId: checkoutIdOf(purchase.payment?.url ?? '') }

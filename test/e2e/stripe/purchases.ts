@@ -12,7 +12,15 @@ import { newShop, newShopper } from '../checkout/shopping.ts'
 import { command, statusOf } from '../commands.ts'
 import { buyCart, newBuyer, uniqueName } from '../people.ts'
 import { ask, buyerAgain, codeOf } from '../rules/asking.ts'
-import { beginUnpaid, bookedAt, buyAndPay, type StripeMarket, withOtherSettings } from './market.ts'
+import {
+  beginUnpaid,
+  bookedAt,
+  buyAndPay,
+  despiteStalls,
+  untilPayable,
+  type StripeMarket,
+  withOtherSettings,
+} from './market.ts'
 
 /** A buyer whose purchase of `units` waits for its payment. */
 export async function unpaidScene(market: StripeMarket, units = 2) {
@@ -32,16 +40,15 @@ export function purchaseRules(market: () => StripeMarket): void {
     expect(JSON.stringify(refused.body)).toContain('takes no card numbers')
     expect(JSON.stringify(refused.body)).not.toContain(goodCard.number)
 
-    const request = {
-      method: 'post',
-      path: '/v1/purchases',
-      body: {},
-      idempotencyKey: 'k',
-    } as const
     const [one = '', other = ''] = market().report.buyers
-    const { status, body } = await ask(one, shopper.client.token, request)
-    const { id } = body as PurchaseBody
-    await until(async () => 'payment' in (await shopper.client.getPurchase(id)), 'it can be paid')
+    const { request, status, id } = await despiteStalls(async () => {
+      const idempotencyKey = uniqueName('k')
+      const request = { method: 'post', path: '/v1/purchases', body: {}, idempotencyKey } as const
+      const { status, code, body } = await ask(one, shopper.client.token, request)
+      if (code !== undefined) throw new Error(JSON.stringify(body))
+      const { id } = await untilPayable(shopper.client, body as PurchaseBody)
+      return { request, status, id }
+    })
     const { state, ...now } = await shopper.client.getPurchase(id)
     expect([status, state, await shop.forSale()]).toEqual([202, 'unpaid', 8])
     const since = Date.parse(now.transitions.at(-1)?.at ?? '')
@@ -127,10 +134,13 @@ export function purchaseRules(market: () => StripeMarket): void {
       status: 2,
       stderr: expect.stringContaining('takes no card numbers'),
     })
-    const buying = market().agoraMeanwhile(['buyer', 'buy'])
-    const latest = async () => (await buyer.listPurchases()).items[0]
-    await until(async () => (await latest())?.payment !== undefined, 'it can be paid')
-    const { id = '', payment } = (await latest()) ?? {}
+    const { buying, id, payment } = await despiteStalls(async () => {
+      const purchases = async () => (await buyer.listPurchases()).items
+      const earlier = (await purchases()).length
+      const buying = market().agoraMeanwhile(['buyer', 'buy'])
+      await until(async () => (await purchases()).length > earlier, 'it has begun')
+      return { buying, ...(await untilPayable(buyer, (await purchases())[0] as PurchaseBody)) }
+    })
     expect((await run('purchase', id)).stdout).toContain(payment?.url)
     expect((await run('cancel-purchase', id)).stdout).toContain('you pay nothing')
     const { status, stderr } = await buying
@@ -165,10 +175,16 @@ export function otherSettingsRules(market: () => StripeMarket): void {
   it('at the time limit the units are for sale again, and nobody can pay [Y14]', async () => {
     const shop = await newShop(market())
     await withOtherSettings(market(), { PAYMENT_LIMIT_SECONDS: '1' }, async (buyer) => {
-      const started = await buyer.startPurchase(await buyer.addToCart(shop.itemId, 2), undefined)
-      expect((await outcomeOf(buyer, started)).failure?.code).toBe('PURCHASE_EXPIRED')
+      await buyer.addToCart(shop.itemId, 2)
+      const { id, failure } = await despiteStalls(async () => {
+        const started = await buyer.startPurchase(await buyer.cart(), undefined)
+        const ended = await outcomeOf(buyer, started)
+        if (ended.failure?.code === 'PURCHASE_ABANDONED') throw new Error(ended.failure.message)
+        return ended
+      })
+      expect(failure?.code).toBe('PURCHASE_EXPIRED')
       const books = market().stripe.account.books()
-      expect(books.filter(({ reference }) => reference === started.id)).toMatchObject([
+      expect(books.filter(({ reference }) => reference === id)).toMatchObject([
         { status: 'expired' },
       ])
       expect(await shop.forSale()).toBe(10)

@@ -1,9 +1,10 @@
 /** A seller with a receipt and an open payout, before a backup and after its restore. */
 import { expect } from 'vitest'
+import { inTime } from '../../../bench/ledger/fill.ts'
 import { existingCluster } from '../../../cluster/cluster.ts'
 import type { ProductGroup } from '../../../db-products/api.ts'
 import { goodCard, lamp, password, usd } from '../../../demo/people.ts'
-import { newWrite, soon } from '../../../operator/purchases/desk.ts'
+import { newWrite } from '../../../operator/purchases/desk.ts'
 import { connectSteps } from '../../../operator/settle/steps.ts'
 import { createSellerClient, type SellerClient } from '../../../seller/api.ts'
 import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
@@ -23,11 +24,11 @@ async function atProducts<T>(cluster: TestCluster, call: (group: ProductGroup) =
 
 const run = (cluster: TestCluster, runId: string) =>
   atProducts(cluster, (group) =>
-    group.advanceRun({ context: newWrite(), runId, groups: 1, minimum: 1 }, soon()),
+    group.advanceRun({ context: newWrite(), runId, groups: 1, minimum: 1 }, inTime()),
   )
 
 export async function arePayoutsLocked(cluster: TestCluster): Promise<boolean> {
-  return (await atProducts(cluster, (group) => group.getLedgerSums({ context: {} }, soon())))
+  return (await atProducts(cluster, (group) => group.getLedgerSums({ context: {} }, inTime())))
     .isLocked
 }
 
@@ -52,7 +53,11 @@ export async function payOut(cluster: TestCluster): Promise<PaidSeller> {
 
 export async function expectLockedPayouts(cluster: TestCluster, paid: PaidSeller): Promise<void> {
   const { token, sellerId, itemId, orderId } = paid
-  const seller = createSellerClient({ servers: cluster.report.sellers, token })
+  const seller = createSellerClient({
+    servers: cluster.report.sellers,
+    token,
+    giveUpAfterMs: 60_000,
+  })
   const numberOf = async (id: number) => (await seller.receipt(id)).number
   expect(await numberOf(orderId)).toBe(`${sellerId}-000001`)
   const later = await sellAndShip(cluster, seller, itemId)
@@ -61,8 +66,8 @@ export async function expectLockedPayouts(cluster: TestCluster, paid: PaidSeller
   await expect(run(cluster, 'TOOEARLY00')).rejects.toMatchObject({ code: 'PAYOUTS_LOCKED' })
   await atProducts(cluster, async (group) => {
     const lost = { runId: 'LOST000000', sellerId, amount: 200, reference: 'Transfer 7' }
-    await group.enterPayout({ context: newWrite(), ...lost }, soon())
-    await group.unlockPayouts({ context: newWrite() }, soon())
+    await group.enterPayout({ context: newWrite(), ...lost }, inTime())
+    await group.unlockPayouts({ context: newWrite() }, inTime())
   })
   await run(cluster, 'AFTER00000')
   expect(await seller.balance()).toMatchObject({

@@ -11,30 +11,45 @@ import { until } from '../../../platform/until.ts'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { kill, startAgain } from '../../e2e/outages.ts'
 import { newBuyer, newSeller } from '../../e2e/people.ts'
+import { beginUnpaid } from '../../e2e/stripe/market.ts'
 import { settingsOf } from '../../stripe/account.ts'
-import { checkoutIdOf, startStandIn } from '../../stripe/stand-in.ts'
+import { startStandIn } from '../../stripe/stand-in.ts'
 
 const file = join(folderForAll(), 'backup.gz')
 const stripe = await startStandIn()
 const { account } = stripe
 let cluster: TestCluster
-afterAll(() => cluster.remove().finally(stripe.close))
+afterAll(async () => {
+  await cluster?.remove()
+  await stripe.close()
+})
 
 function start(): Promise<TestCluster> {
   return startCluster({
     flags: ['--customers', '1', '--products', '1', '--sellers', '1', '--buyers', '1'],
-    environment: { ...stripe.variables, ARGON2_MEMORY_KIB: '1024', SESSION_IDLE_SECONDS: '86400' },
+    environment: {
+      ...stripe.variables,
+      ARGON2_MEMORY_KIB: '1024',
+      SESSION_IDLE_SECONDS: '86400',
+      PAYMENT_LIMIT_SECONDS: '3600',
+    },
   })
 }
 
 type Begun = { readonly id: string; readonly checkoutId: string; readonly buyer: BuyerClient }
 
+const givenOut = new Set<string>()
+
 async function begin(itemId: string): Promise<Begun> {
   const buyer = await newBuyer(cluster.report)
-  const { id } = await buyer.startPurchase(await buyer.addToCart(itemId, 2), undefined)
-  const urlOf = async () => (await buyer.getPurchase(id)).payment?.url ?? ''
-  await until(async () => (await urlOf()) !== '', 'it can be paid')
-  return { id, checkoutId: checkoutIdOf(await urlOf()), buyer }
+  await buyer.addToCart(itemId, 2)
+  const { id, checkoutId } = await beginUnpaid(buyer)
+  givenOut.add(checkoutId)
+  // A page that has opened too late for its server would be one more thing to settle.
+  for (const one of account.books()) {
+    if (!givenOut.has(one.checkoutId)) account.age(25 * 3_600_000, one.checkoutId)
+  }
+  return { id, checkoutId, buyer }
 }
 
 async function pay(begun: Begun): Promise<Begun> {
@@ -101,7 +116,8 @@ it('settles or names all that Stripe has done since the backup', async () => {
     [lostHeld.id]: ['voided the authorization'],
     [lostOpen.id]: ['closed its payment page'],
   })
-  expect(named).toMatchObject([
+  const withLostFirst = named[0]?.subject === lost.id ? named : named.toReversed()
+  expect(withLostFirst).toMatchObject([
     { subject: lost.id, amount: usd(2_000), cardLast4: '4242' },
     { subject: paidSince.id, advice: [expect.stringContaining(`--void ${second.checkoutId}`)] },
   ])
@@ -112,7 +128,7 @@ it('settles or names all that Stripe has done since the backup', async () => {
   await run(0, 'settle', '--void', second.checkoutId)
   await startAgain(cluster, 'buyer-0')
   const again = ({ buyer: { token } }: Begun) =>
-    createBuyerClient({ servers: cluster.report.buyers, token })
+    createBuyerClient({ servers: cluster.report.buyers, token, giveUpAfterMs: 60_000 })
   await pay({ ...waiting, buyer: again(waiting) })
   expect((await again(paidSince).getPurchase(paidSince.id)).card).toMatchObject({ last4: '4242' })
   expect(

@@ -29,6 +29,10 @@ const legal = {
 const textOf = (page: Page, selector: string) => async () =>
   (await page.locator(selector).first().innerText()).replace(/\s+/g, ' ')
 
+/** The closing row of a month that has not ended has the time of the download. */
+const withoutClosingTime = (statement: string): string =>
+  statement.replace(/^[\d: -]+(?=,closing,)/m, '')
+
 export function deskMoneyTests(visit: () => Visit): void {
   /** A mug costs $3.33, and an order $5 of postage. */
   async function openDesk() {
@@ -89,7 +93,7 @@ export function deskMoneyTests(visit: () => Visit): void {
     await seeLater(page, '$9.99 for goods + $5.00 postage − $1.00 commission')
     await seller.shipOrder(shipped)
     await seeLater(page, 'pending → available')
-    expect(await textOf(page, '.balance')()).toMatch(/Pending \$8.00 .* Available \$13.99 /)
+    await expect.poll(textOf(page, '.balance')).toMatch(/Pending \$8.00 .* Available \$13.99 /)
 
     await office.makeRun({})
     await seeLater(page, 'available → in transit')
@@ -102,9 +106,8 @@ export function deskMoneyTests(visit: () => Visit): void {
     await page.getByLabel('Month', { exact: true }).selectOption(month)
     const download = page.waitForEvent('download')
     await press(page, 'Download the statement')
-    expect(await readFile(await (await download).path(), 'utf8')).toBe(
-      await seller.statement(month),
-    )
+    const saved = await readFile(await (await download).path(), 'utf8')
+    expect(withoutClosingTime(saved)).toBe(withoutClosingTime(await seller.statement(month)))
 
     await follow(page, `Order ${open}`)
     await follow(page, 'Back to your orders')

@@ -35,6 +35,7 @@ describe('in a browser, with Stripe', needs(browser), () => {
   const shape = ['--customers', '1', '--products', '1', '--sellers', '1', '--buyers', '2']
   const environment = () => ({
     ...stripe.variables,
+    SESSION_IDLE_SECONDS: '86400',
     ...{ ARGON2_MEMORY_KIB: '1024', COMMISSION_PERCENT: '10', PAYOUT_HOLD_DAYS: '0' },
   })
 
@@ -159,8 +160,11 @@ describe('in a browser, with Stripe', needs(browser), () => {
     await see(page, 'Your purchase is cancelled')
     await look(page, 'shop-cancelled')
     await see(office, /^Cancelled$/)
+    // The pages say so before the units are back, and the payment page is closed.
+    const latest = async () => (await buyer.listPurchases()).items[0]
+    await expect.poll(latest).toMatchObject({ state: 'failed' })
     expect((await buyer.getItem(vase.id)).quantity).toBe(1)
-    const [purchase] = (await buyer.listPurchases()).items
+    const purchase = await latest()
     expect(booksOf(purchase?.id)).toMatchObject([{ status: 'expired', captures: 0 }])
     await follow(page, 'Back to your cart')
     await page.getByRole('link', { name: 'Check out' }).waitFor()
