@@ -9,6 +9,9 @@ for (const name of Object.keys(process.env)) {
   if (/^(https?|all)_proxy$|^NODE_USE_ENV_PROXY$/i.test(name)) delete process.env[name]
 }
 
+// They override a developer's .env, so that no test gets a real key.
+Object.assign(process.env, { PAYMENT_PROVIDER: 'mock', STRIPE_SECRET_KEY: '' })
+
 // As ./agora does it: the processes that tests start compile less.
 process.env.NODE_COMPILE_CACHE ??= join(import.meta.dirname, 'dist', '.compiled')
 

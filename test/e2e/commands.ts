@@ -48,9 +48,6 @@ type Name =
 
 const isPrompt = (name: Name): name is PromptName => name in prompts
 
-// Commands in this process read .env, whose key may be that of a real account.
-Object.assign(process.env, { PAYMENT_PROVIDER: '', STRIPE_SECRET_KEY: '' })
-
 /** Several commands may run at the same time, and each has its own output. */
 const outputs = new AsyncLocalStorage<{ stdout: string; stderr: string }>()
 
