@@ -59,12 +59,13 @@ export function addAfterRestoreCommand(program: Command): void {
     )
     .action(async ({ dataDir, gap: given }) => {
       const { afterRestore } = await import('./after-restore.ts')
-      const { aboutPayouts } = await import('./lost-time.ts')
+      const { aboutPayouts, aboutVariables } = await import('./lost-time.ts')
       const { config } = operatorCluster(dataDir)
       process.exitCode = await exitCodeOf(async () => {
         const gap = (await afterRestore(config, given)).toLocaleString('en')
         say(`You can start Agora. New ids leave a gap of ${gap}, and open orders wait.`)
         say(aboutPayouts)
+        say(aboutVariables)
       })
     })
 }

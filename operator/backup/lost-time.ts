@@ -70,6 +70,11 @@ export const aboutPayouts =
   'that there were none: ./agora payouts lock says how. Before that, have bank accounts and rates ' +
   'of commission entered again that were changed since. Receipts are numbered in a new series.'
 
+export const aboutVariables =
+  'A backup has no variables. Check that COMMISSION_PERCENT and PAYOUT_HOLD_DAYS are as before: ' +
+  'without them, new sales have no commission, and the default holding time. Unless this is a ' +
+  'rehearsal, also check PAYMENT_PROVIDER and the STRIPE_ variables.'
+
 /** One may void the payment of such a purchase before it is settled. Throws UsageError. */
 export async function refuseBuyerServers(cluster: Cluster): Promise<void> {
   // One that is busy, paused or starting does not answer, but will go on.

@@ -24,6 +24,7 @@ import { callAllGroups, type GroupCalls } from './group-calls.ts'
 import {
   aboutOpenOrders,
   aboutPayouts,
+  aboutVariables,
   compareSecrets,
   countOpenOrders,
   gapSince,
@@ -127,6 +128,7 @@ async function fillAll(
       say(`New ids leave a gap of ${gap.toLocaleString('en')}.`)
       if (contents.openOrders > 0) say(aboutOpenOrders(contents.openOrders))
       say(aboutPayouts)
+      say(aboutVariables)
     }
     return { contents, wasRestored: false }
   } finally {

@@ -43,7 +43,12 @@ function adviceFor({ kind, part = '' }: Difference, books: PurchaseBooks): strin
   if (purchase === null || purchase.state === 'failed') {
     const command = isAnywhere(books, 'confirmed') ? `${refund} --restock` : refund
     const isCharged = payment?.status === 'APPROVED' && leftOf(payment) > 0
-    if (isCharged) return `If the goods were delivered, keep the money. If not: ${command}`
+    if (isCharged) {
+      const credit = isAnywhere(books, 'confirmed')
+        ? ''
+        : ' The seller is then credited only by ./agora balances adjust.'
+      return `If the goods were delivered, keep the money.${credit} If they were not: ${command}`
+    }
     if (!isAnywhere(books, 'confirmed')) return 'The buyer pays nothing, so there is nothing to do.'
     return `No charge is known. If the goods were not delivered, take the sale back: ${command}`
   }
