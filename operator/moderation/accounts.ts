@@ -1,5 +1,6 @@
 /** The commands of `./agora accounts`. */
 import type { AccountRole } from '../../common/office/standing.ts'
+import type { ManagedAccountBody } from '../../office/api/bodies.ts'
 import { accountNamed, listAccounts } from '../../office/work/accounts.ts'
 import { find as findAnything, getAccount } from '../../office/work/find.ts'
 import * as standing from '../../office/work/standing.ts'
@@ -14,6 +15,14 @@ type Named = { readonly role: AccountRole; readonly username: string }
 
 const { accountColumns } = columns
 
+function erasedWhen(role: AccountRole): string {
+  const balance = role === 'seller' ? ', and their balance is 0' : ''
+  return `as soon as no order of theirs is open${balance}`
+}
+
+const isBeingDeleted = ({ deletion }: ManagedAccountBody): boolean =>
+  deletion !== null && deletion !== 'done'
+
 export async function suspend(desk: Desk, named: Named, flags: ReasonFlags): Promise<void> {
   const key = await accountNamed(desk.call(), named)
   const account = await standing.suspendAccount(desk.call(), key, reasonOf(flags))
@@ -24,7 +33,9 @@ export async function suspend(desk: Desk, named: Named, flags: ReasonFlags): Pro
 export async function reinstate(desk: Desk, named: Named, flags: ReasonFlags): Promise<void> {
   const key = await accountNamed(desk.call(), named)
   const account = await standing.reinstateAccount(desk.call(), key, noteOf(flags))
-  printResult(desk, account, `The ${key.role} ${account.username} is not suspended any more.`)
+  const text = `The ${key.role} ${account.username} is not suspended any more.`
+  const deletion = ` The deletion goes on: the account is erased ${erasedWhen(key.role)}.`
+  printResult(desk, account, isBeingDeleted(account) ? text + deletion : text)
 }
 
 export async function approve(desk: Desk, named: Named, flags: ReasonFlags): Promise<void> {
@@ -36,9 +47,7 @@ export async function approve(desk: Desk, named: Named, flags: ReasonFlags): Pro
 export async function remove(desk: Desk, named: Named, flags: ReasonFlags): Promise<void> {
   const key = await accountNamed(desk.call(), named)
   const account = await standing.deleteAccount(desk.call(), key, noteOf(flags))
-  const balance = key.role === 'seller' ? ', and their balance is 0' : ''
-  const text = `The ${key.role} ${named.username} is erased as soon as no order of theirs is open${balance}.`
-  printResult(desk, account, text)
+  printResult(desk, account, `The ${key.role} ${named.username} is erased ${erasedWhen(key.role)}.`)
 }
 
 export async function show(desk: Desk, named: Named): Promise<void> {
@@ -52,6 +61,7 @@ export async function show(desk: Desk, named: Named): Promise<void> {
     ...(account.pendingEmail && { unconfirmed: account.pendingEmail }),
     ...(account.tier && { tier: account.tier }),
     standing: columns.standingText(account),
+    ...(isBeingDeleted(account) && { erased: erasedWhen(account.role) }),
     ...(account.reason && { reason: account.reason }),
   })
   const sections = [
