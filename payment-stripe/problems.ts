@@ -125,15 +125,19 @@ function described(api: Api, kind: Kind, subject: Subject, { purchaseId }: Paid)
     status,
     ...(reason ? { reason } : {}),
     ...(dueAt ? { dueAtUnixMs: dueAt * 1000 } : {}),
-    sentence: `${isRefund ? 'Refund' : 'Dispute'} ${what} ${outcomeOf(kind, status)}`,
+    sentence: `${isRefund ? 'Refund' : 'Dispute'} ${what} ${outcomeOf(kind, subject)}`,
   }
 }
 
-function outcomeOf(kind: Kind, status: string): string {
+function outcomeOf(kind: Kind, subject: Subject): string {
+  const status = String(subject.status)
   switch (kind) {
     case 'refund-pending':
       return 'is pending at Stripe. If it stays so, check the balance of the Stripe account.'
     case 'refund-failed':
+      if (subject.metadata?.[keys.replaces] !== undefined) {
+        return 'has failed at Stripe again. Pay the buyer in another way, and dismiss it.'
+      }
       return 'has failed at Stripe, so the buyer is still owed the money. Have it paid again.'
     case 'refund-foreign':
       return 'was made at Stripe, and not by Agora. The seller still has the money.'
@@ -159,7 +163,8 @@ async function findSubject(api: Api, id: string): Promise<{ subject: Subject; pa
   throw new AppError('REFUND_NOT_FOUND', { message })
 }
 
-export async function payAgain(api: Api, id: string): Promise<void> {
+/** False: that was done before. */
+export async function payAgain(api: Api, id: string): Promise<boolean> {
   const { subject, paid } = await findSubject(api, id)
   const refused = (why: string): AppError =>
     new AppError('NOT_REFUNDABLE', { message: `${id} cannot be paid again. ${why}` })
@@ -168,11 +173,12 @@ export async function payAgain(api: Api, id: string): Promise<void> {
   const isDone = (other: Stripe.Refund): boolean =>
     referenceOf(other) === reference &&
     (!hasFailed(other) || other.metadata?.[keys.replaces] === id)
-  if ((await refundsOf(api, paid.intent.id)).some(isDone)) return
+  if ((await refundsOf(api, paid.intent.id)).some(isDone)) return false
   if (isDismissed(subject, paid)) throw refused('It was dismissed, so it may have been paid.')
   const wanted = { reference, amount: subject.amount, replaces: id }
   const refusal = await createRefund(api, paid.intent, wanted)
   if (refusal !== undefined) throw refused(refusal.message)
+  return true
 }
 
 /** The mark is on the PaymentIntent, because an update of a dispute can submit it to the bank. */

@@ -39,10 +39,10 @@ export type StripeRecords = {
   /** It takes a request for each 100 refunds of the whole account since that time. */
   problems(from?: { readonly sinceUnixMs?: number }, deadline?: Deadline): Promise<StripeProblem[]>
   /**
-   * Pays a failed refund again: once, however often it is called. `id` is the problem's. Refusals:
-   * REFUND_NOT_FOUND and NOT_REFUNDABLE.
+   * Pays a failed refund again: once, however often it is called. `id` is the problem's. False:
+   * that was done before. Refusals: REFUND_NOT_FOUND and NOT_REFUNDABLE.
    */
-  payAgain(id: string, deadline?: Deadline): Promise<void>
+  payAgain(id: string, deadline?: Deadline): Promise<boolean>
   /** The operator has dealt with this problem. It is listed again only if its status changes. */
   dismiss(id: string, deadline?: Deadline): Promise<void>
   close(): void

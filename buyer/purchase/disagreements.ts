@@ -80,8 +80,11 @@ export function cardProblem({ fields }: AppError): string | undefined {
   return `The payment service does not accept the card: ${problems.join('; ')}. Nothing was charged.`
 }
 
-/** For seller and buyer: why a refund of a purchase of `total` was declined. */
-export function refundDisagreement(payment: PaymentState, total: Money): string {
+/** For seller and buyer: why a refund of this purchase was declined. */
+export function refundDisagreement(
+  payment: PaymentState,
+  { total, checkout }: Pick<Purchase, 'total' | 'checkout'>,
+): string {
   // A refund voids a payment that is unknown.
   if (!('charged' in payment) || payment.charged === undefined) {
     return "The payment service has no record of the payment. Ask the marketplace's operator."
@@ -94,6 +97,12 @@ export function refundDisagreement(payment: PaymentState, total: Money): string 
   }
   if (!sameMoney(payment.charged.amount, total)) {
     return "The payment service has another amount on record. Ask the marketplace's operator."
+  }
+  if (checkout) {
+    return (
+      'Stripe has declined it. The payment may be disputed, or refunded at Stripe. The ' +
+      "marketplace's operator sees that with: ./agora payment-problems"
+    )
   }
   return payment.charged.refunded === undefined
     ? 'The payment service has declined it, and gives no reason.'

@@ -83,12 +83,12 @@ async function repay(refund: Refund, ports: Ports, attempt: Deadline): Promise<R
   if (result === 'REFUNDED') return { to: 'repaid' }
   // The answer has no reason, but the payment shows it.
   const payment = await payments.getPayment(purchaseId, attempt)
-  const { total } = await ports.records.get(purchaseId, attempt)
-  const failure = result === 'DECLINED' ? refundDisagreement(payment, total) : otherRefund
+  const purchase = await ports.records.get(purchaseId, attempt)
+  const failure = result === 'DECLINED' ? refundDisagreement(payment, purchase) : otherRefund
   ports.tellOperator(
     purchaseId,
     `Refund ${id} of ${describeMoney(amount)} has failed (${result}). The purchase was of ` +
-      `${describeMoney(total)}, and the payment service has: ${describePayment(payment)}`,
+      `${describeMoney(purchase.total)}, and the payment service has: ${describePayment(payment)}`,
   )
   return { to: 'failed', failure }
 }

@@ -20,7 +20,7 @@ export async function list(desk: Desk): Promise<void> {
 
 function problemText(desk: Desk, problem: PaymentProblemBody): string {
   const { id, kind, dueAt } = problem
-  const command = kind === 'refund_failed' ? 'pay-again' : 'dismiss'
+  const command = (name: string): string => `./agora payment-problems ${name} ${id}`
   return describeFields({
     problem: `${problemTexts[kind]} (${problem.detail})`,
     purchase: problem.purchaseId,
@@ -28,13 +28,16 @@ function problemText(desk: Desk, problem: PaymentProblemBody): string {
     since: shownTime(problem.at),
     ...(dueAt && { 'answer by': shownTime(dueAt) }),
     'what to do': problem.advice,
-    ...(kind !== 'refund_pending' && { command: `./agora payment-problems ${command} ${id}` }),
+    ...(kind === 'refund_failed' && { 'to pay again': command('pay-again') }),
+    ...(kind !== 'refund_pending' && { 'to dismiss': command('dismiss') }),
   })
 }
 
 export async function payAgain(desk: Desk, id: string): Promise<void> {
-  await work.payRefundAgain(desk.call(), id)
-  printResult(desk, { id }, `Stripe pays refund ${id} again. If that fails, it is listed again.`)
+  const text = (await work.payRefundAgain(desk.call(), id))
+    ? `Stripe pays refund ${id} again. If that fails, it is listed again.`
+    : `Refund ${id} has had its second try already, so nothing more is paid.`
+  printResult(desk, { id }, text)
 }
 
 export async function dismiss(desk: Desk, id: string, note: string): Promise<void> {

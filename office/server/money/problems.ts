@@ -28,7 +28,9 @@ export function addProblemRoutes(route: Routes): void {
       params: problemKey,
       problems: ['REFUND_NOT_FOUND', 'NOT_REFUNDABLE', 'PAYMENT_UNAVAILABLE'],
     },
-    (call, { params }) => work.payRefundAgain(call, params.id),
+    async (call, { params }) => {
+      await work.payRefundAgain(call, params.id)
+    },
   )
   route(
     {

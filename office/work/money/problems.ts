@@ -81,30 +81,36 @@ export async function listPaymentProblems({ office }: OfficeCall): Promise<Payme
   return { provider, items }
 }
 
-type Remedy = {
+type Remedy<Result> = {
   readonly action: string
   readonly note: string
-  readonly at: 'payAgain' | 'dismiss'
+  readonly work: (stripe: StripeRecords, id: string) => Promise<Result>
 }
 
-async function remedy(
+async function remedy<Result>(
   call: OfficeCall,
   given: string,
-  { action, note, at }: Remedy,
-): Promise<void> {
+  { action, note, work }: Remedy<Result>,
+): Promise<Result> {
   const { id } = checked(asked.problemKey, { id: given })
   const { office } = call
   const { stripe } = office
   if (stripe === undefined) {
     throw new AppError('REFUND_NOT_FOUND', { message: 'This marketplace does not use Stripe.' })
   }
-  await recorded(call, { action, subject: `Stripe ${id}`, note }, () => stripe[at](id, inTime()))
+  const entry = { action, subject: `Stripe ${id}`, note }
+  const result = await recorded(call, entry, () => work(stripe, id))
   counts.delete(office)
+  return result
 }
 
-/** Once for each failed refund, however often it is called. REFUND_NOT_FOUND, NOT_REFUNDABLE. */
-export function payRefundAgain(call: OfficeCall, id: string): Promise<void> {
-  return remedy(call, id, { action: 'pay refund again', note: '', at: 'payAgain' })
+/** Once for each failed refund. False: that was done before. REFUND_NOT_FOUND, NOT_REFUNDABLE. */
+export function payRefundAgain(call: OfficeCall, id: string): Promise<boolean> {
+  return remedy(call, id, {
+    action: 'pay refund again',
+    note: '',
+    work: (stripe, id) => stripe.payAgain(id, inTime()),
+  })
 }
 
 /** It is listed again only if its status changes. REFUND_NOT_FOUND. */
@@ -114,5 +120,9 @@ export async function dismissPaymentProblem(
   request: NoteRequest = {},
 ): Promise<void> {
   const { note } = checked(withNote, request)
-  await remedy(call, id, { action: 'dismiss payment problem', note, at: 'dismiss' })
+  await remedy(call, id, {
+    action: 'dismiss payment problem',
+    note,
+    work: (stripe, id) => stripe.dismiss(id, inTime()),
+  })
 }

@@ -131,9 +131,11 @@ describe('a refund that fails later', () => {
     const second = booked(checkout).refunds[1]?.id ?? ''
     account.endRefund(second, 'failed')
     account.forgetKeys()
-    await records.payAgain(id)
-    expect(await records.problems()).toMatchObject([{ kind: 'refund-failed', id: second }])
-    await records.payAgain(second)
+    expect(await records.payAgain(id)).toBe(false)
+    expect(await records.problems()).toMatchObject([
+      { kind: 'refund-failed', id: second, sentence: expect.stringContaining('another way') },
+    ])
+    expect(await records.payAgain(second)).toBe(true)
     const statuses = booked(checkout).refunds.map(({ status }) => status)
     expect(statuses).toEqual(['failed', 'failed', 'pending'])
   })
