@@ -154,3 +154,14 @@ it('purchases show the postage, and count it among what is refunded', async () =
   expect(listed.said).toMatch(/5\.00 USD +17\.00 USD +17\.00 USD/)
   expect((await run('purchase p1')).said).toMatch(/postage +5\.00 USD\n.*for 5\.00 USD of postage/s)
 })
+
+it('purchases tell those that were cancelled or not paid from those that have failed', async () => {
+  const items = ['PURCHASE_CANCELLED', 'PURCHASE_EXPIRED', 'OUT_OF_STOCK'].map((code, at) => ({
+    ...{ id: `p${at}`, state: 'failed', failure: { code, message: 'No.' }, card: { last4: '' } },
+    ...{ total: usd(1_200), lines: [], transitions: [{ state: 'pending', at: order.placedAt }] },
+  }))
+  const { run } = await buyer({ 'GET /v1/purchases': { items, next: null } })
+  expect((await run('purchases')).said).toMatch(
+    /p0 .* cancelled .*\np1 .* expired .*\np2 .* failed /,
+  )
+})

@@ -35,12 +35,19 @@ type Context = CliContext<BuyerClient>
 const purchaseColumns: readonly ShownColumn<PurchaseBody>[] = [
   { title: 'purchase', value: ({ id }) => id, idOf: 'purchase' },
   { title: 'when', value: ({ transitions }) => shownTime(transitions[0]?.at ?? '') },
-  { title: 'state', value: ({ state }) => state },
+  { title: 'state', value: stateText },
   { title: 'lines', value: ({ lines }) => String(lines.length), align: 'right', mayDrop: true },
   moneyColumn('total', ({ total }) => total),
   { title: 'refunded', value: refundedText, align: 'right', mayDrop: true },
   { title: 'card', value: cardText },
 ]
+
+/** Nothing has gone wrong with a purchase that its buyer has not paid. */
+function stateText({ state, failure }: PurchaseBody): string {
+  if (state !== 'failed') return state
+  if (failure?.code === 'PURCHASE_CANCELLED') return 'cancelled'
+  return failure?.code === 'PURCHASE_EXPIRED' ? 'expired' : state
+}
 
 function cardText({ card }: PurchaseBody): string {
   return card.last4 === '' ? '' : `…${card.last4}`

@@ -4,6 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Card } from '../../common/card.ts'
+import { isOpen } from '../../common/purchase-states.ts'
 import type { CliContext } from '../../roles/cli/context.ts'
 import { asTyped } from '../../roles/cli/context.ts'
 import { ifInDoubt } from '../../roles/cli/failures.ts'
@@ -31,7 +32,8 @@ export async function buyWithProgress(
   let said: string | undefined
   const tell = (purchase: PurchaseBody): void => {
     const news = `Purchase ${purchase.id} is ${purchase.state}: ${waitingFor(purchase)}`
-    if (settled.signal.aborted || news === said) return
+    // `buy` reports the outcome, a moment later.
+    if (settled.signal.aborted || !isOpen(purchase.state) || news === said) return
     if (said === undefined) announce(context, purchase.id)
     said = news
     context.waitingFor = news
