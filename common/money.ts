@@ -129,6 +129,12 @@ export function parseAmount(text: string, decimals: number): number | undefined 
   return Number.isSafeInteger(amount) ? amount : undefined
 }
 
+/** To append to the refusal of an amount. Empty unless a comma may be its cause. */
+export function commaAdvice(text: string, decimals: number): string {
+  if (!text.includes(',')) return ''
+  return decimals === 0 ? ' Use no comma.' : ' Use a point before the decimals, and no comma.'
+}
+
 /** The amount that reads most like `hundredths`: 1999 gives 19.99 USD, 20 JPY and 19.990 KWD. */
 export function fromHundredths(hundredths: number, decimals: number): number {
   return Math.max(1, Math.round((hundredths * 10 ** decimals) / 100))

@@ -1,6 +1,7 @@
 /** How the commands about money read sellers and amounts, and how they write them. */
 import {
   AMOUNT_MAX,
+  commaAdvice,
   type Currency,
   formatAmount,
   formatMoney,
@@ -31,7 +32,8 @@ export function amountIn(text: string, name: string, { currencyDecimals }: Curre
   const amount = parseAmount(text, currencyDecimals)
   if (amount !== undefined && isAmount(amount)) return amount
   const [least, most] = [1, AMOUNT_MAX].map((one) => formatAmount(one, currencyDecimals))
-  throw new UsageError(`${name} must be an amount from ${least} to ${most}.`)
+  const advice = amount === undefined ? commaAdvice(text, currencyDecimals) : ''
+  throw new UsageError(`${name} must be an amount from ${least} to ${most}.${advice}`)
 }
 
 export const moneyText = ({ currencyDecimals }: Currency, money: Money): string =>

@@ -1,5 +1,6 @@
 /** Shows items, votes and ratings, and reads prices. */
 import {
+  commaAdvice,
   type Currency,
   formatAmount,
   fromHundredths,
@@ -75,5 +76,6 @@ export async function amountFrom(text: string, context: CliContext): Promise<Mon
   const amount = parseAmount(text, currencyDecimals)
   if (amount !== undefined) return { amount, currency }
   const example = formatAmount(fromHundredths(1_999, currencyDecimals), currencyDecimals)
-  throw new UsageError(`${text} is not an amount of ${currency}. Example: ${example}`)
+  const advice = commaAdvice(text, currencyDecimals)
+  throw new UsageError(`${text} is not an amount of ${currency}.${advice} Example: ${example}`)
 }

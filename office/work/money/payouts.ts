@@ -87,6 +87,16 @@ type Mark = {
   readonly allow?: (serial: number) => Promise<void>
 }
 
+/** The group says only which state the payout is in, and that reads like a success. */
+function explained(error: unknown, wanted: Mark['state']): unknown {
+  if (!(error instanceof AppError && error.code === 'PAYOUT_REFUSED')) return error
+  const refusal = `This payout cannot be marked as ${wanted} any more. ${error.message}`
+  const advice =
+    'Its money went back to the balance, for a later run. If the bank has paid it after all, take ' +
+    'that money with an adjustment before the next run.'
+  return new AppError(error.code, { message: wanted === 'paid' ? `${refusal} ${advice}` : refusal })
+}
+
 /** PAYOUT_NOT_FOUND, PAYOUT_REFUSED */
 async function mark(
   call: OfficeCall,
@@ -98,7 +108,9 @@ async function mark(
   const reply = await recorded(call, entry, async ({ context, serial }) => {
     await allow?.(serial)
     const marking = { context: context('mark'), ...key, state, note }
-    return await call.office.products.markPayout(marking, call.soon())
+    return await call.office.products.markPayout(marking, call.soon()).catch((error) => {
+      throw explained(error, state)
+    })
   })
   return await markedBody(call, reply)
 }

@@ -92,11 +92,10 @@ function addLockCommands(parent: Command): void {
     .action((id: string, amount: string, flags) =>
       atDesk(flags, async (desk) => (await lock()).enter(desk, { ...flags, id, amount })),
     )
-  const yes = new Option(
-    '--yes',
-    'confirm that all that the bank has got is entered, and that unsent files are destroyed',
-  )
   addDeskCommand(parent, 'unlock', 'allow runs again')
-    .addOption(yes.makeOptionMandatory())
-    .action((flags) => atDesk(flags, async (desk) => (await lock()).unlock(desk)))
+    .option(
+      '--yes',
+      'confirm that all that the bank has got is entered, and that unsent files are destroyed',
+    )
+    .action((flags) => atDesk(flags, async (desk) => (await lock()).unlock(desk, flags)))
 }

@@ -4,6 +4,7 @@ import type { LockBody, PayoutsEnteredBody } from '../../../office/api/money/bod
 import { BANK_FILE_MAX_BYTES } from '../../../office/api/money/words.ts'
 import * as work from '../../../office/work/money/lock.ts'
 import { readBytes } from '../../../platform/text-file.ts'
+import { UsageError } from '../../../roles/cli/failures.ts'
 import { figure, printResult, type ShownColumn } from '../../../roles/cli/output.ts'
 import { counted } from '../../../seller/import/summary.ts'
 import { wordsColumn } from '../../office/columns.ts'
@@ -33,15 +34,37 @@ export async function show(desk: Desk): Promise<void> {
   printLock(desk, await work.getLock(desk.call()))
 }
 
-export async function unlock(desk: Desk): Promise<void> {
+export async function unlock(desk: Desk, { yes }: { readonly yes?: boolean }): Promise<void> {
+  if (!yes) {
+    throw new UsageError(
+      'Confirm that every payout that the bank has got is entered, and that unsent files are ' +
+        'destroyed. Afterwards none can be entered, and a run pays a missing one again.\n' +
+        'To confirm, add: --yes',
+    )
+  }
   printLock(desk, await work.unlockPayouts(desk.call()))
+}
+
+const afterUnlocking = `Payouts are not locked. Before the next run, look for each one in ./agora payouts list.
+  If it is open:     ./agora payouts paid PAYOUT --reference TEXT
+  If it is missing:  ./agora balances adjust SELLER --take AMOUNT --reason TEXT
+Otherwise the next run pays a missing one again.`
+
+/** For `catch`: says what takes the place of entering, if it is too late for that. */
+function advisingIfUnlocked(desk: Desk): (error: unknown) => Promise<never> {
+  return async (error) => {
+    if (!(error instanceof AppError && error.code === 'PAYOUT_REFUSED')) throw error
+    const lock = await work.getLock(desk.call()).catch(() => undefined)
+    if (lock?.isLocked !== false) throw error
+    throw new AppError(error.code, { message: `${error.message}\n${afterUnlocking}` })
+  }
 }
 
 type Lost = { readonly id: string; readonly amount: string; readonly reference: string }
 
 export async function enter(desk: Desk, { id, amount, reference }: Lost): Promise<void> {
   const request = { id, amount: amountIn(amount, 'The amount', desk), reference }
-  printMarked(desk, await work.enterPayout(desk.call(), request))
+  printMarked(desk, await work.enterPayout(desk.call(), request).catch(advisingIfUnlocked(desk)))
 }
 
 /** As bytes, because spreadsheets also save as Windows-1252, and as workbooks. */
@@ -58,7 +81,8 @@ type FileFlags = { readonly total: string; readonly reference: string }
 export async function enterFile(desk: Desk, path: string, flags: FileFlags): Promise<void> {
   const total = amountIn(flags.total, '--total', desk)
   const base64 = loadBankFile(path).toString('base64')
-  const done = await work.enterBankFile(desk.call(), { base64, total, reference: flags.reference })
+  const request = { base64, total, reference: flags.reference }
+  const done = await work.enterBankFile(desk.call(), request).catch(advisingIfUnlocked(desk))
   const { entered, known, problems } = done
   const sentences = `Entered ${countText(desk, entered)}. Known already: ${known}.`
   const sections = section(desk, 'Not entered', problems, problemColumns)

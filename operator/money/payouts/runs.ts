@@ -45,7 +45,7 @@ export const runColumns: readonly ShownColumn<RunBody>[] = [
 ]
 
 export const countText = (desk: Desk, { payouts, amount }: RunBody['total']): string =>
-  `${counted(payouts, 'payout')} of ${moneyText(desk, amount)}`
+  `${counted(payouts, 'payout')} ${payouts === 1 ? 'of' : 'totalling'} ${moneyText(desk, amount)}`
 
 const finishText = (id: string): string => `To finish run ${id}: ./agora payouts finish ${id}`
 
@@ -122,7 +122,8 @@ export async function saveBankFile(desk: Desk, id: string, flags: FileFlags): Pr
   const { text, ...told } = await fetchBankFile(desk.call(), id, { lastFetch: again }).catch(
     (error: unknown) => {
       if (!(error instanceof AppError) || error.details.lastFetch === undefined) throw error
-      const message = `${error.message}\nTo confirm, add: --again ${error.details.lastFetch}`
+      const flag = `--again ${error.details.lastFetch} (the number of the latest fetch in the record)`
+      const message = `${error.message}\nTo confirm, add: ${flag}`
       throw new AppError(error.code, { message })
     },
   )

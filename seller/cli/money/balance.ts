@@ -36,8 +36,9 @@ async function showBalance(count: number, context: Context): Promise<void> {
 type Figure = readonly [name: string, money: Money, remark?: string]
 
 function figuresOf(balance: BalanceBody, decimals: number | undefined): string {
+  const held = balance.holdDays > 0 ? ' and the holding time has passed' : ''
   const always: Figure[] = [
-    ['pending', balance.pending, 'until the goods have left and the holding time has passed'],
+    ['pending', balance.pending, `until the goods have left${held}`],
     ['available', balance.available, balance.available.amount < 0 ? 'later sales settle it' : ''],
     ['in transit', balance.inTransit],
     ['paid out', balance.paidOut],

@@ -78,6 +78,8 @@ export function payoutRules(market: () => OfficeMarket): void {
       `Payout ${id} of 9.00 USD to ${payee.name} is marked as bounced.\n`,
       expect.stringContaining('already'),
     ])
+    const late = await run('payouts', 'paid', id, '--reference', reference, '--without-file')
+    expect(late).toMatchObject(refused(5, 'cannot be marked as paid'))
     expect(await payee.places()).toEqual([900, 0, 0])
     expect(await pay(runId)).toContain('Marked 0')
     expect(await said('payouts', 'run')).toMatch(
@@ -133,7 +135,7 @@ export function payoutRules(market: () => OfficeMarket): void {
     expect(await run(...cancel)).toMatchObject(refused(5, '--unsent'))
     await said(...cancel, '--unsent')
     expect(await moved.places()).toEqual([2_000, 0, 0])
-    expect(await said('payouts', 'show', id)).toMatch(/cancelled +2 payouts of 30\.00 USD/)
+    expect(await said('payouts', 'show', id)).toMatch(/cancelled +2 payouts totalling 30\.00 USD/)
     expect(await said('balances')).toMatch(/payable now +39\.99 USD to 3 sellers/)
     expect(await run('payouts', 'show', 'R000000000')).toMatchObject(refused(4, 'no run'))
     await first.markRunPaid((await first.makeRun({})).run.id, byHand)

@@ -55,6 +55,7 @@ export function restoreRules(
 
     expect(await run('payouts', 'unlock')).toMatchObject(refused(2, '--yes'))
     expect(await said('payouts', 'unlock', '--yes')).toMatch(/not locked.*Look each up/s)
+    expect(await enterFile('1242.00')).toMatchObject(refused(5, 'balances adjust'))
     expect((await first.makeRun({})).run.total.payouts).toBe(0)
     expect(await first.getBalance(one.id)).toMatchObject({ owed: usd(0), paidOut: usd(123_450) })
     await expect(first.fetchBankFile(older)).rejects.toThrow('from before a restore')
