@@ -37,6 +37,7 @@ import {
   payees,
   type PayoutRow,
   payouts,
+  type RunRow,
   runs,
 } from './tables.ts'
 
@@ -117,12 +118,13 @@ export const balancesAfterSql =
 async function advanceRun(
   { runId: id, groups, minimum }: z.output<typeof newRun>,
   tables: TableSession,
-  made_at_ms: number,
+  groupTimeMs: number,
 ): Promise<Outcome<{ readonly isComplete: boolean }>> {
   if (await isLocked(tables)) return refuse('PAYOUTS_LOCKED')
   const series = await lastNumber(seriesCounter, tables)
-  const begun = { id, made_at_ms, groups, minimum, after_seller_id: HOUSE_SELLER, series }
-  const run = (await tables.get(runs, { id })) ?? begun
+  const begun = { id, groups, minimum, after_seller_id: HOUSE_SELLER, series }
+  const run = await findOrBegin(begun, tables, groupTimeMs)
+  const { made_at_ms } = run
   if (run.after_seller_id === null) return succeed({ isComplete: true })
   if (run.series !== series) {
     return refuse('PAYOUT_REFUSED', {
@@ -143,6 +145,22 @@ async function advanceRun(
   const after_seller_id = next[SELLERS_AT_ONCE - 1]?.seller_id ?? null
   tables.put(runs, { ...run, after_seller_id })
   return succeed({ isComplete: after_seller_id === null })
+}
+
+const latestRun = 'latest run'
+
+/** Runs are listed by their time, and group time moves in steps. So each gets a later one. */
+async function findOrBegin(
+  begun: Omit<RunRow, 'made_at_ms'>,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<RunRow> {
+  const known = await tables.get(runs, { id: begun.id })
+  if (known !== undefined) return known
+  const made_at_ms = Math.max(groupTimeMs, (await lastNumber(latestRun, tables)) + 1)
+  tables.put(counters, { name: latestRun, value: made_at_ms })
+  tables.put(runs, { ...begun, made_at_ms })
+  return { ...begun, made_at_ms }
 }
 
 const idOf = ({ run_id, seller_id }: Pick<PayoutRow, 'run_id' | 'seller_id'>): string =>
@@ -231,12 +249,10 @@ async function enterPayout(
   if (known && known.amount !== amount) return no(`Payout ${idOf(known)} has another amount.`)
   if (known && known.state !== 'open') return marked(known, false)
   if (!(await isLocked(tables))) return no('Payouts can only be entered while they are locked.')
-  if ((await tables.get(runs, { id: run_id })) === undefined) {
-    const lost = { groups: 0, minimum: 1, after_seller_id: null, series: null }
-    tables.put(runs, { id: run_id, made_at_ms: atMs, ...lost })
-  }
+  const lost = { id: run_id, groups: 0, minimum: 1, after_seller_id: null, series: null }
+  const { made_at_ms } = await findOrBegin(lost, tables, atMs)
   const payout =
-    known ?? (await open({ run_id, seller_id, amount, bank: null, made_at_ms: atMs }, tables))
+    known ?? (await open({ run_id, seller_id, amount, bank: null, made_at_ms }, tables))
   return marked(await mark(payout, { state: 'paid', note: reference, atMs }, tables), true)
 }
 

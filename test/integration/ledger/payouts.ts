@@ -83,6 +83,16 @@ export function payoutTests(open: (options?: object) => Promise<Group>): void {
     expect(mails.rows.map(({ kind }) => kind)).toEqual(['bank', 'payout', 'bank', 'bounce', 'bank'])
   })
 
+  it('runs of one moment are listed newest first, whatever their ids [M11]', async () => {
+    const group = await open()
+    for (const id of [second, third, first]) {
+      await group.owe(7, 1)
+      await run(group, id)
+    }
+    const { payouts } = await group.calls.listSellerPayouts({ ...anyPayout, sellerId: 7 })
+    expect(payouts.map(({ runId }) => runId)).toEqual([first, third, second])
+  })
+
   it('a bounce does not block the account that the seller has entered since the run [M12]', async () => {
     const group = await open()
     await group.owe(7, 900)
