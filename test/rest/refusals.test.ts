@@ -96,7 +96,11 @@ function codesInSources(folder: string): Set<string> {
 describe('the refusals', () => {
   it.each<[string, readonly Calls[], readonly ErrorCode[]]>([
     // It records these as the reason why a purchase has failed.
-    ['db-customers', [customersCalls], ['PAYMENT_DECLINED', 'PURCHASE_REFUSED']],
+    [
+      'db-customers',
+      [customersCalls],
+      ['PAYMENT_DECLINED', 'PURCHASE_REFUSED', 'PURCHASE_CANCELLED'],
+    ],
     // The shape of a price gives the first, and the search index gets the second from the feed.
     // The portals' side of an order in several groups gives the third.
     ['db-products', services, ['CURRENCY_MISMATCH', 'CURSOR_EXPIRED', 'UNAVAILABLE']],

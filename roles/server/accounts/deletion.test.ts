@@ -42,13 +42,23 @@ it('does not say that nothing has happened if only the products group fails', as
 
 it.each([
   [{ available: 899 }, '8.99 USD is available: enter a bank account'],
-  [{ pending: 500, available: -500 }, 'for the holding time. You owe 5.00 USD'],
+  [{ pending: 500, available: -400 }, 'for the holding time. You owe 4.00 USD'],
   [{ inTransit: 1, paidOut: 700 }, '0.01 USD is in transit'],
 ])('says what a seller with the balance %j must do first', async (totals, advice) => {
   const groups = groupsWith({ getBalance: balanceOf(totals) })
   const { data } = await (await accountServer(groups)).http.post('/v1/me/deletion', { password })
   expect(data).toMatchObject({ code: 'BALANCE_OPEN', detail: expect.stringContaining(advice) })
   expect(groups.requestsOf('askForDeletion')).toEqual([])
+})
+
+it('lets a seller go whose pending money an adjustment has taken', async () => {
+  const groups = groupsWith({
+    getBalance: balanceOf({ pending: 500, available: -500 }),
+    closeSeller: async () => ({ replayed: false }),
+    getOpenBusiness: async () => ({ orderIds: [], holdsUnits: false, hasBalance: false }),
+  })
+  const { http } = await accountServer(groups)
+  expect((await http.post('/v1/me/deletion', { password })).status).toBe(202)
 })
 
 it('accepts a repeat, although a sale has come in since', async () => {
