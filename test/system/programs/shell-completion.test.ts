@@ -132,7 +132,13 @@ describe('completion in a shell', () => {
     const argument = Buffer.from(JSON.stringify(tree)).toString('base64url')
     const argv = [assetPath('dist/launcher/completion/complete.js'), argument, 'p']
     const { stdout } = spawnSync(process.execPath, argv, { encoding: 'utf8' })
-    expect(stdout.match(/^[\w-]+/gm)).toEqual(['portal', 'payment-key', 'pause'])
+    expect(stdout.match(/^[\w-]+/gm)).toEqual([
+      'portal',
+      'payouts',
+      'payment-problems',
+      'payment-key',
+      'pause',
+    ])
   })
 
   it('refuses unknown shells', () => {
