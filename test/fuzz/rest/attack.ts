@@ -36,7 +36,7 @@ export async function fuzzRest({ sellers, buyers, count, seed }: FuzzOptions): P
     seller: await openSide(sellers),
     buyer: await openSide(buyers),
   }
-  const known = { item: ['1-1'], purchase: ['p1'], seller: ['1'], order: await placeOrders(sides) }
+  const known = { purchase: ['p1'], seller: ['1'], ...(await placeOrders(sides)) }
   const report = new Map<string, number>()
 
   async function attack(request: FuzzRequest): Promise<void> {
@@ -109,16 +109,20 @@ async function openSide(servers: readonly string[]): Promise<Servers> {
   return { call, servers, sessions }
 }
 
-/** Ten orders between the first sessions, because few random purchases complete. Returns their ids. */
-async function placeOrders({ seller, buyer }: Record<Side, Servers>): Promise<string[]> {
+/** Ten orders between the first sessions, because few random purchases complete. Returns the ids. */
+async function placeOrders({
+  seller,
+  buyer,
+}: Record<Side, Servers>): Promise<Record<'item' | 'order', string[]>> {
   const send = async ({ call, sessions }: Servers, id: string, body?: object) =>
     (await call(id, { token: sessions[0]?.token, body })).body
-  const { id: itemId } = await send(seller, 'createItem', { ...lamp, quantity: 100 })
+  const { id: itemId } = await send(seller, 'createItem', { ...lamp, quantity: 1_000 })
   for (let order = 0; order < 10; order += 1) {
     await send(buyer, 'addToCart', { itemId, quantity: 5 })
     await send(buyer, 'buyCart', { card: goodCard })
   }
-  return (await send(seller, 'listOrders')).items.map(({ id }: { id: number }) => String(id))
+  const { items } = await send(seller, 'listOrders')
+  return { item: [itemId], order: items.map(({ id }: { id: number }) => String(id)) }
 }
 
 function authorizationOf({ token, session }: FuzzRequest, side: Servers, other: Servers) {

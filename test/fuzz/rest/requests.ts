@@ -23,11 +23,15 @@ export type FuzzRequest = {
   readonly body: string | undefined
 }
 
-/** Each operation is equally likely. */
+/** An operation with a body is twice as likely, because few bodies are valid. */
 export function requestsTo(
   operations: Readonly<Record<Side, readonly PlacedOperation[]>>,
 ): fc.Arbitrary<FuzzRequest> {
-  const of = (side: Side) => operations[side].map((operation) => requestTo(side, operation))
+  const of = (side: Side) =>
+    operations[side].map((placed) => ({
+      weight: placed.operation.requestBody ? 2 : 1,
+      arbitrary: requestTo(side, placed),
+    }))
   return fc.oneof(...of('seller'), ...of('buyer'))
 }
 
@@ -57,6 +61,9 @@ function pathOf(operation: PlacedOperation): fc.Arbitrary<string> {
     if (operation.path.startsWith('/v1/orders/')) {
       const order = fc.nat(9).map((index) => placeholder('order', index))
       known.push({ weight: 18, arbitrary: name === 'id' ? order : fc.constant('1') })
+    }
+    if (operation.path.startsWith(`/v1/items/{${name}}`)) {
+      known.push({ weight: 18, arbitrary: fc.nat(9).map((index) => placeholder('item', index)) })
     }
     return fc.oneof(
       { weight: 6, arbitrary: fitting(schema).map(String) },
