@@ -28,7 +28,10 @@ describe('a spike', () => {
     const spike = { purchases: 160, premiumEvery: 8, units: 120, withinMs: 300, halfway }
     const result = await runSpike(existingCluster(market().report.dataDir), spike)
     expect(result).toMatchObject({ sold: 120, charged: 120, held: 0, overloaded: 0 })
-    expect(result.outcomes).toEqual({ completed: 120, OUT_OF_STOCK: 40 })
+    // On a slow machine, recovery may take over a purchase before the repeat brings its card (P13).
+    const { PURCHASE_ABANDONED: interrupted = 0, ...outcomes } = result.outcomes
+    expect(interrupted).toBeLessThanOrEqual(4)
+    expect(outcomes).toEqual({ completed: 120, OUT_OF_STOCK: 40 - interrupted })
     expect(result.medianMs.premium).toBeLessThan(result.medianMs.standard / 2)
   })
 })
