@@ -1,0 +1,122 @@
+/** Sends a request once, to one server, and says whether another server may answer instead. */
+import { type AxiosInstance, type AxiosResponse, isAxiosError } from 'axios'
+import { MAY_TAKE_EFFECT } from '../../common/errors.ts'
+import { problemOf } from './answer.ts'
+import { ApiProblem } from './api-problem.ts'
+import { sleep } from './client-runtime.ts'
+import type { ApiRequest } from './request.ts'
+
+/**
+ * Longer than a server takes to report a failure (6 s), because its reason tells more than a
+ * timeout.
+ */
+export const ATTEMPT_TIMEOUT_MS = 8_000
+/** A server answers this probe from its event loop alone, even under load. */
+const PROBE_TIMEOUT_MS = 1_000
+/**
+ * Another server may answer instead: the statuses of the errors that errorTable marks `elsewhere`.
+ * Not by code, because a proxy answers without one.
+ */
+const tryElsewhere: ReadonlySet<number> = new Set([502, 503, 504])
+
+/**
+ * Why there is no response. Contains nothing of the request, which may have a password or a card.
+ */
+class NotReached extends Error {
+  override readonly name = 'NotReached'
+}
+
+export const isUnreached = (result: unknown): boolean =>
+  result instanceof ApiProblem && result.cause instanceof NotReached
+
+/** A problem without a code comes from a proxy. */
+export function mayTakeEffect(result: AxiosResponse | ApiProblem): boolean {
+  if (!(result instanceof ApiProblem)) return false
+  if (result.cause instanceof NotReached) return result.cause.message !== 'ECONNREFUSED'
+  return result.body.code === undefined || result.detail.endsWith(MAY_TAKE_EFFECT)
+}
+
+type AttemptOptions = {
+  readonly headers: Record<string, string>
+  readonly leftMs: number
+  readonly signal: AbortSignal | undefined
+  readonly probeIntervalMs: number | undefined
+}
+
+/** Returns the final response, or a problem when another server may answer instead. */
+export async function attempt(
+  http: AxiosInstance,
+  server: string,
+  { method, path, body, attemptTimeoutMs = ATTEMPT_TIMEOUT_MS, lineMs, file }: ApiRequest,
+  { headers, leftMs, signal, probeIntervalMs }: AttemptOptions,
+): Promise<AxiosResponse | ApiProblem> {
+  signal?.throwIfAborted()
+  const intervalMs = probeIntervalMs ?? (lineMs && attemptTimeoutMs)
+  const watch = intervalMs ? watchServer(http, server, intervalMs) : undefined
+  const signals = [watch?.gone, signal].filter((one) => one !== undefined)
+  try {
+    const response = await http.request({
+      method,
+      url: server + path,
+      ...(body === undefined ? {} : { data: body }),
+      headers,
+      timeout: Math.max(1, Math.min(attemptTimeoutMs, leftMs)) + (lineMs ?? 0),
+      // biome-ignore lint/plugin: both signals stay in use until the end (see platform/abort.ts).
+      ...(signals.length > 0 && { signal: AbortSignal.any(signals) }),
+      ...(file && { responseType: file.as }),
+    })
+    if (file && !String(response.headers['content-type']).startsWith(file.type)) {
+      response.data = await problemIn(response.data)
+    }
+    return tryElsewhere.has(response.status) ? problemOf(response) : response
+  } catch (cause) {
+    signal?.throwIfAborted()
+    // An axios error contains the request, with its password or card, and must not get into a log.
+    const reported = isAxiosError(cause) ? (cause.code ?? cause.message) : String(cause)
+    const reason = watch?.gone.aborted ? 'it no longer answers' : reported
+    const detail = `${server} cannot be reached (${reason})`
+    const body = { title: 'No server answers', code: 'UNAVAILABLE', detail }
+    return new ApiProblem(503, body, undefined, new NotReached(reason))
+  } finally {
+    watch?.stop()
+  }
+}
+
+/**
+ * Tells a slow server from one that has gone without closing its connections, because its process
+ * is paused or its machine has lost power. Probes the server at the interval, and
+ * aborts `gone` when a probe fails.
+ */
+function watchServer(
+  http: AxiosInstance,
+  server: string,
+  intervalMs: number,
+): { readonly gone: AbortSignal; stop(): void } {
+  const gone = new AbortController()
+  const stopped = new AbortController()
+  const watch = async (): Promise<void> => {
+    const { signal } = stopped
+    try {
+      for (;;) {
+        await sleep(intervalMs, undefined, { signal })
+        await http.get(`${server}/livez`, { timeout: PROBE_TIMEOUT_MS, signal })
+      }
+    } catch {
+      if (!signal.aborted) gone.abort()
+    }
+  }
+  void watch()
+  return { gone: gone.signal, stop: () => stopped.abort() }
+}
+
+export function isAlive(http: AxiosInstance, server: string): Promise<boolean> {
+  return http.get(`${server}/livez`, { timeout: PROBE_TIMEOUT_MS }).then(
+    () => true,
+    () => false,
+  )
+}
+
+/** Reads what has come instead of a file. */
+async function problemIn(bytes: ArrayBuffer): Promise<unknown> {
+  return await new Response(bytes).json().catch(() => 'not JSON')
+}
