@@ -40,9 +40,21 @@ it('once the group is down, nobody waits for it until a probe finds it back', as
   expect([await read(), await read()]).toEqual(['old', 'current'])
 })
 
-it('says that a group is missing if no replica answers', async () => {
-  const { current, old, older, read } = client()
-  for (const one of [current, old]) one.mockImplementation(unavailable)
-  await expect(read()).rejects.toMatchObject({ code: 'UNAVAILABLE' })
-  expect(older.onMissing).toHaveBeenCalledOnce()
+it('after a pause, the first read asks for current data again', async () => {
+  const { time, current, read } = client()
+  current.mockImplementationOnce(unavailable)
+  expect(await read()).toBe('old')
+  time.nowMs += 3_000
+  expect(await read()).toBe('current')
 })
+
+it.each([{}, { awaitsUpgrade: true }])(
+  'says that a group is missing if no replica answers (%o)',
+  async (details) => {
+    const { current, old, older, read } = client()
+    for (const one of [current, old])
+      one.mockRejectedValue(new AppError('UNAVAILABLE', { details }))
+    await expect(read()).rejects.toMatchObject({ code: 'UNAVAILABLE' })
+    expect(older.onMissing).toHaveBeenCalledOnce()
+  },
+)

@@ -11,11 +11,13 @@ type Read<Reply> = (deadline: Deadline) => Promise<Reply>
 /** How long current data may take, but at most half of the caller's time. */
 const PATIENCE_MS = 1_000
 const PROBE_EVERY_MS = 500
+/** Probes renew a failure while reads keep coming. After a pause, the group may long be back. */
+const FAILURE_KNOWN_MS = 3_000
 
 export class OlderReads {
   readonly #clocks: Clocks
-  /** The latest read of current data has failed. Callers do not wait for the next ones. */
-  #isDown = false
+  /** The latest read of current data has failed. Until then, callers do not wait for the next. */
+  #downUntilMs = -Infinity
   #probeAtMs = 0
 
   constructor(clocks: Clocks) {
@@ -23,7 +25,17 @@ export class OlderReads {
   }
 
   async run<Reply>(read: Read<Reply>, deadline: Deadline, older: OlderData): Promise<Reply> {
-    if (this.#isDown) this.#probe(read, deadline)
+    try {
+      return await this.#readNewest(read, deadline)
+    } catch (error) {
+      // After any of these, a merged list goes without this group (db-products/groups/ask.ts).
+      if (error instanceof AppError && isRetryable(error)) older.onMissing()
+      throw error
+    }
+  }
+
+  async #readNewest<Reply>(read: Read<Reply>, deadline: Deadline): Promise<Reply> {
+    if (this.#clocks.nowMs() < this.#downUntilMs) this.#probe(read, deadline)
     else {
       try {
         return await this.#readCurrent(read, deadline)
@@ -31,12 +43,7 @@ export class OlderReads {
         if (!isNoAnswer(error)) throw error
       }
     }
-    try {
-      return await read(deadline)
-    } catch (error) {
-      if (isNoAnswer(error)) older.onMissing()
-      throw error
-    }
+    return await read(deadline)
   }
 
   async #readCurrent<Reply>(read: Read<Reply>, deadline: Deadline): Promise<Reply> {
@@ -44,10 +51,10 @@ export class OlderReads {
     const waitMs = Math.min(PATIENCE_MS, Math.ceil(remainingMs(deadline, nowUnixMs) / 2))
     try {
       const reply = await read({ ...deadline, atUnixMs: nowUnixMs + waitMs, older: undefined })
-      this.#isDown = false
+      this.#downUntilMs = -Infinity
       return reply
     } catch (error) {
-      this.#isDown = isNoAnswer(error)
+      this.#downUntilMs = isNoAnswer(error) ? this.#clocks.nowMs() + FAILURE_KNOWN_MS : -Infinity
       throw error
     }
   }
