@@ -5,6 +5,7 @@
 export class LruMap<Key, Value> {
   readonly #max: number
   readonly #weightOf: (value: Value) => number
+  /** A key moves to the end of a Map only if it is deleted and set again. */
   readonly #entries = new Map<Key, Value>()
   #weight = 0
 
@@ -20,12 +21,13 @@ export class LruMap<Key, Value> {
 
   get(key: Key): Value | undefined {
     const value = this.#entries.get(key)
-    if (value !== undefined) this.set(key, value)
+    if (value === undefined) return undefined
+    this.#entries.delete(key)
+    this.#entries.set(key, value)
     return value
   }
 
   set(key: Key, value: Value): void {
-    // Deleted first, so that it moves to the end of the Map.
     this.delete(key)
     this.#entries.set(key, value)
     this.#weight += this.#weightOf(value)
