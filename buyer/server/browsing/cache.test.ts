@@ -135,6 +135,34 @@ it('misses at the same time share a load', async () => {
   expect(group.loads).toBe(1)
 })
 
+it('a shared load does not pass the limit of one address on to another', async () => {
+  const group = world()
+  const limited = group.get('search', 60_000, () => Promise.reject(new AppError('RATE_LIMITED')))
+  expect(await Promise.allSettled([limited, group.get('search')])).toMatchObject([
+    { reason: { code: 'RATE_LIMITED' } },
+    { value: { json: '0' } },
+  ])
+})
+
+it('an item is read again after five minutes, even if the feed names no change', async () => {
+  const group = world()
+  const loads: number[] = []
+  for (group.trueMs of [0, 150_000, 300_000, 302_000, 304_000]) {
+    await group.get('item1')
+    loads.push(group.loads)
+  }
+  expect(loads).toEqual([1, 1, 1, 2, 2])
+})
+
+it('a request that accepts too little does not give others the kept answer', async () => {
+  const group = world()
+  await group.get('search')
+  group.write('search')
+  group.trueMs = group.downAtMs = 30_000
+  await expect(group.get('search', 2_000)).rejects.toMatchObject({ code: 'UNAVAILABLE' })
+  expect(await group.get('search')).toMatchObject({ json: '1', ageMs: 3_000 })
+})
+
 it('without a majority, a replica’s newer answer replaces the kept one', async () => {
   const group = world()
   await group.get('item1')

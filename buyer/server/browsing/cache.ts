@@ -70,10 +70,9 @@ export class AnswerCache {
     const hit = this.peek(key, maxAgeMs) ?? (await this.#renewed(key, maxAgeMs))
     if (hit !== undefined) return hit
     const loading = this.#shared(key, maxAgeMs, load)
-    const failedAt = this.#entries.get(key)?.failedAt
-    const isFailing = failedAt && elapsedMs(failedAt, momentOf(this.#clocks)) < FAILURE_KNOWN_MS
-    const known = isFailing ? this.#old(key, maxAgeMs) : undefined
+    const known = this.#isFailing(key, maxAgeMs) ? this.#old(key, maxAgeMs) : undefined
     if (known !== undefined) {
+      // The load goes on, and finds out when a replica answers again.
       loading.catch(() => {})
       return known
     }
@@ -96,6 +95,13 @@ export class AnswerCache {
     return this.peek(key, maxAgeMs)
   }
 
+  /** A replica that was too far behind for one request may still do for one that accepts more. */
+  #isFailing(key: string, maxAgeMs: number): boolean {
+    const failure = this.#entries.get(key)?.failure
+    if (failure === undefined || maxAgeMs > failure.maxAgeMs) return false
+    return elapsedMs(failure.at, momentOf(this.#clocks)) < FAILURE_KNOWN_MS
+  }
+
   #old(key: string, maxAgeMs: number): Answer | undefined {
     const entry = this.#entries.get(key)
     const ageMs = entry ? ageMsOf(entry, momentOf(this.#clocks)) : Infinity
@@ -110,8 +116,8 @@ export class AnswerCache {
     const now = momentOf(this.#clocks)
     const running = this.#loading.get(name)
     if (running !== undefined && elapsedMs(running.askedAt, now) <= ASK_AGAIN_MS) {
-      const loaded = await running.loaded
-      if (ageMsOf(loaded, now) <= maxAgeMs) return loaded
+      const loaded = await running.loaded.catch(ignoreOthersLimit)
+      if (loaded !== undefined && ageMsOf(loaded, now) <= maxAgeMs) return loaded
     }
     const own = { askedAt: momentOf(this.#clocks), loaded: this.#load(key, maxAgeMs, load) }
     this.#loading.set(name, own)
@@ -132,7 +138,7 @@ export class AnswerCache {
       // During an outage, a renewal would only make requests wait.
       const basis = lagMs === 0 ? given : undefined
       const sizeBytes = sizeBytesOf(key, json, basis)
-      const entry = { json, askedAt, lagMs, basis, sizeBytes, failedAt: undefined }
+      const entry = { json, askedAt, readAt: askedAt, lagMs, basis, sizeBytes, failure: undefined }
       if (!isIncomplete) this.#entries.set(key, entry)
       return { json, isIncomplete, askedAt, lagMs }
     } catch (error) {
@@ -141,7 +147,7 @@ export class AnswerCache {
         return { refusal: error, askedAt, lagMs: older.lagMs }
       }
       const kept = this.#entries.get(key)
-      if (kept && isNoAnswer(error)) kept.failedAt = momentOf(this.#clocks)
+      if (kept && isNoAnswer(error)) kept.failure = { at: momentOf(this.#clocks), maxAgeMs }
       throw error
     }
   }
@@ -149,4 +155,10 @@ export class AnswerCache {
 
 function isNoAnswer(error: unknown): boolean {
   return error instanceof AppError && isRetryable(error)
+}
+
+/** A load counts for the address of the request that has begun it. Its limit binds nobody else. */
+function ignoreOthersLimit(error: unknown): undefined {
+  if (error instanceof AppError && error.code === 'RATE_LIMITED') return undefined
+  throw error
 }

@@ -14,11 +14,13 @@ export type Dated = { askedAt: Moment; lagMs: number }
 
 export type Entry = Dated & {
   readonly json: string
+  /** The first `askedAt`. Renewals do not move it. */
+  readonly readAt: Moment
   /** Without one, it cannot be renewed. */
   basis: Basis | undefined
   readonly sizeBytes: number
-  /** When no replica has answered in its place. */
-  failedAt: Moment | undefined
+  /** The latest read in its place that no replica has answered, and the age that it accepted. */
+  failure: { readonly at: Moment; readonly maxAgeMs: number } | undefined
 }
 
 export function ageMsOf({ askedAt, lagMs }: Dated, now: Moment): number {
@@ -26,7 +28,7 @@ export function ageMsOf({ askedAt, lagMs }: Dated, now: Moment): number {
 }
 
 /** The objects of an entry, and of each of its subjects. */
-const OVERHEAD_BYTES = { entry: 400, subject: 32 }
+const OVERHEAD_BYTES = { entry: 450, subject: 32 }
 
 /** At most: a character takes one byte or two. */
 export function sizeBytesOf(key: string, json: string, basis: Basis | undefined): number {

@@ -3,7 +3,7 @@ import { unlessOutage, unlessTooOld } from '../../../common/deadline.ts'
 import { AppError } from '../../../common/errors.ts'
 import type { LruMap } from '../../../common/lru-map.ts'
 import type { ChangedSubjects__Output } from '../../../db-products/api.ts'
-import { type Clocks, momentOf } from '../../../platform/moment.ts'
+import { type Clocks, elapsedMs, momentOf } from '../../../platform/moment.ts'
 import type { Products } from '../../../roles/server/groups.ts'
 import type { Basis, Entry } from './entry.ts'
 
@@ -14,6 +14,11 @@ export type RenewalOptions = {
 
 /** Requests may wait for it. */
 const TIMEOUT_MS = 500
+/**
+ * Then an item is read again. A shared database goes backwards if its new primary lacks writes, and
+ * the feed does not say which. An item must not show such a write for ever.
+ */
+const RENEWABLE_MS = 300_000
 
 export class Renewals {
   readonly #entries: LruMap<string, Entry>
@@ -48,8 +53,9 @@ export class Renewals {
     const { upTo, subjects } = await this.#askChanges(group, { epoch, number })
     const changed = new Set(subjects)
     for (const { key, entry, basis } of asked) {
-      if (upTo === null) entry.basis = undefined
-      else if (basis.subjects.some((subject) => changed.has(subject))) this.#entries.delete(key)
+      const isDue = elapsedMs(entry.readAt, askedAt) > RENEWABLE_MS
+      if (basis.subjects.some((subject) => changed.has(subject))) this.#entries.delete(key)
+      else if (upTo === null || isDue) entry.basis = undefined
       else Object.assign(entry, { askedAt, basis: { ...basis, position: upTo } })
     }
   }
