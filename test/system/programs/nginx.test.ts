@@ -129,6 +129,16 @@ describe('behind nginx', needs(program(nginx), program('openssl')), () => {
     })
   })
 
+  it('keeps no answer for a request whose second Cache-Control accepts less', async () => {
+    const { item } = await seller.createItem(lamp)
+    const url = `${shop}/v1/items/${item.id}`
+    const headers = { 'Cache-Control': ['max-stale=60', 'max-age=3'] }
+    for (let calls = 0; calls < 4; calls += 1) await plain.get(url, { headers })
+    const passedOn = () => attemptsOf(`GET /v1/items/${item.id}`)
+    await until(() => passedOn().length === 4, 'nginx has logged them')
+    expect(passedOn()).toEqual(['200', '200', '200', '200'])
+  })
+
   describe.concurrent('what takes longer than other requests', () => {
     it('a purchase that waits for the payment service is answered by its own server', async () => {
       const { buyer, headers } = await buyerWithCart()
