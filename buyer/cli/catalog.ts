@@ -7,7 +7,7 @@ import { printResult } from '../../roles/cli/output.ts'
 import { examples, wholeNumber } from '../../roles/cli/program.ts'
 import type { BuyerClient } from '../api.ts'
 import { lookUpBoughtTogether } from './cart.ts'
-import { type MaxStaleFlag, maxStaleOption, readOptions } from './max-stale.ts'
+import { type MaxStaleFlag, maxStaleOption, readCatalogue } from './max-stale.ts'
 
 type Context = CliContext<BuyerClient>
 
@@ -18,7 +18,9 @@ export function addCatalogCommands(program: Command, context: () => Context): vo
     .addOption(maxStaleOption())
     .addHelpText('after', examples('item 2-1', 'item 2-1 --max-stale 3600'))
     .action(async (itemId: string, flags: MaxStaleFlag) => {
-      const item = await context().client.getItem(itemId, readOptions(flags))
+      const item = await readCatalogue(flags, (options) =>
+        context().client.getItem(itemId, options),
+      )
       context().seen.add('seller', String(item.sellerId))
       await printItem(context(), item)
       await lookUpBoughtTogether(context(), [item.id], { maxStaleSeconds: flags.maxStale })
@@ -31,7 +33,9 @@ export function addCatalogCommands(program: Command, context: () => Context): vo
     .addOption(maxStaleOption())
     .addHelpText('after', examples('rating 7'))
     .action(async (seller: number, flags: MaxStaleFlag) => {
-      const rating = await context().client.sellerRating(seller, readOptions(flags))
+      const rating = await readCatalogue(flags, (options) =>
+        context().client.sellerRating(seller, options),
+      )
       printResult(context(), rating, ratingText(rating))
     })
 }

@@ -29,6 +29,13 @@ describe('search', () => {
     expect(sent.at(-1)?.request).toBe(`GET /v1/items?${query}&limit=20`)
   })
 
+  it('names --max-stale in an outage, unless it was given', async () => {
+    const paused = { status: 503, code: 'UNAVAILABLE', detail: 'This is paused.', outage: true }
+    const { run } = await buyer({ 'GET /v1/items': paused })
+    expect((await run('search')).said).toContain('To accept an older answer, add --max-stale')
+    expect((await run('search --max-stale 1')).said).not.toContain('--max-stale')
+  })
+
   it('shows a listing as one line', async () => {
     const offered = { variants: 2, minPrice: usd(1_200), maxPrice: usd(1_400) }
     const { run } = await buyer(finding({ ...shirt, offered }))

@@ -9,7 +9,7 @@ import { pagePrinter, type ShownColumn, say } from '../../roles/cli/output.ts'
 import { examples, wholeNumber } from '../../roles/cli/program.ts'
 import type { FoundItemBody } from '../api/bodies.ts'
 import type { BuyerClient, SearchQuery } from '../api.ts'
-import { type MaxStaleFlag, maxStaleOption, readOptions } from './max-stale.ts'
+import { type MaxStaleFlag, maxStaleOption, readCatalogue } from './max-stale.ts'
 
 type Context = CliContext<BuyerClient>
 
@@ -105,7 +105,7 @@ async function search(keywords: string[], flags: SearchFlags, context: Context):
     variants: groupVariants && 'grouped',
     limit,
   }
-  const page = await context.client.search(query, readOptions(flags))
+  const page = await readCatalogue(flags, (options) => context.client.search(query, options))
   printOffers(context, page, 'Nothing was found.')
   if (page.partial) say('Too many items have these words to look at all. Try fewer words.')
   if (page.incomplete) say('Some items cannot be reached at the moment, and are missing here.')
