@@ -6,12 +6,13 @@ import { afterAll, beforeAll, describe } from 'vitest'
 import { interruptionRules } from './interruptions.ts'
 import { type Market, openMarket } from './market.ts'
 import { queueRules } from './queue.ts'
+import { oneTurn } from './turn.ts'
 
 let market: Market
 
 beforeAll(async () => {
   const flags = ['--customers', '1', '--products', '1', '--sellers', '1', '--buyers', '2']
-  market = await openMarket(flags, { PURCHASES_AT_ONCE: '1' })
+  market = await openMarket(flags, oneTurn)
 })
 afterAll(() => market?.remove())
 

@@ -1,5 +1,6 @@
 /** The rules of docs/using/rules.md about the queue. Each of two servers must have one turn. */
-import axios from 'axios'
+import { once } from 'node:events'
+import { request } from 'node:http'
 import { expect, it } from 'vitest'
 import type { BuyerClient } from '../../../buyer/api.ts'
 import { command, statusOf } from '../commands.ts'
@@ -8,6 +9,7 @@ import { goodCard, usd } from '../../../demo/people.ts'
 import { newBuyer, newSeller, uniqueName } from '../people.ts'
 import { eventually, until } from '../../../platform/until.ts'
 import { type Market, offer, outcomeOf, paymentOf } from './market.ts'
+import { holdTurn } from './turn.ts'
 
 export function queueRules(market: () => Market): void {
   async function buyerOf(tier: string, itemId: string) {
@@ -29,30 +31,27 @@ export function queueRules(market: () => Market): void {
     return { buyer, join }
   }
 
-  /** At the first server, and without a repeat. */
-  function buyOnce({ token }: BuyerClient, timeout = 0) {
-    const headers = { Authorization: `Bearer ${token}` }
-    const url = `${market().report.buyers[0]}/v1/purchases`
-    return axios.post(url, { card: goodCard }, { headers, timeout })
+  /** At the first server. The client leaves as soon as it has sent its request. */
+  async function buyAndLeave({ token }: BuyerClient): Promise<void> {
+    const headers = { Authorization: `Bearer ${token}`, 'Content-Type': 'application/json' }
+    const call = request(`${market().report.buyers[0]}/v1/purchases`, { method: 'POST', headers })
+    await once(call.end(JSON.stringify({ card: goodCard })), 'finish')
+    call.on('error', () => undefined).destroy()
   }
 
   it('buyers see their place, and another server serves them without the card [W1, W2, W3, W4, W5, W6, P18]', async () => {
-    const { report, agora } = market()
-    const seller = await newSeller(report)
+    const seller = await newSeller(market().report)
     const item = await offer(seller, { price: usd(1_000), quantity: 10 })
     const of = (tier: string) => buyerOf(tier, item.id)
-    const [stuck, leaving] = [await of('standard'), await of('standard')]
+    const leaving = await of('standard')
     const early = [await of('standard'), await of('guest')]
     const late = [await of('standard'), await of('premium')]
     await seller.changePrice(item.id, usd(800))
 
-    // The first purchase takes the only turn, and cannot get its units. It keeps the turn for
-    // DRIVE_WITHIN_MS, so no process is started until its server is killed.
+    const release = await holdTurn(market(), item.id)
     kill(market(), 'buyer-1')
-    expect(agora(['pause', 'products-0']).status).toBe(0)
-    const lost = buyOnce(stuck.buyer).catch(() => undefined)
     await until(async () => /drives 1 purchase/.test(await statusOf(market())))
-    await expect(buyOnce(leaving.buyer, 1_000)).rejects.toThrow()
+    await buyAndLeave(leaving.buyer)
     const queued = []
     for (const pair of [early, late]) {
       queued.push(...(await Promise.all(pair.map(({ join }) => join()))))
@@ -70,8 +69,7 @@ export function queueRules(market: () => Market): void {
     expect(await paymentOf(market(), id)).toMatchObject({ status: 'AUTHORIZED', amount: 1_000 })
 
     kill(market(), 'buyer-0')
-    await lost
-    expect(agora(['resume', 'products-0']).status).toBe(0)
+    release()
     await startAgain(market(), 'buyer-1')
     const ended = await Promise.all(queued.map(({ buyer, purchase }) => outcomeOf(buyer, purchase)))
     expect(ended).toMatchObject(Array(4).fill({ state: 'completed', total: usd(800) }))

@@ -2,8 +2,9 @@
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { until } from '../../../platform/until.ts'
-import { type Market, offer, openMarket, rule } from '../../e2e/checkout/market.ts'
-import { goodCard, usd } from '../../../demo/people.ts'
+import { begin, type Market, offer, openMarket, rule } from '../../e2e/checkout/market.ts'
+import { holdTurn, oneTurn } from '../../e2e/checkout/turn.ts'
+import { usd } from '../../../demo/people.ts'
 import { buyCart, newBuyer, newSeller } from '../../e2e/people.ts'
 import { needs } from '../../../platform/testing/needs.ts'
 import { follow, logIn, look, press, see, useWindows } from './browser.ts'
@@ -21,7 +22,7 @@ describe('in a browser', needs(browser), () => {
 
   beforeAll(async () => {
     const flags = ['--customers', '1', '--products', '1', '--sellers', '1', '--buyers', '1']
-    cluster = await openMarket(flags, { PURCHASES_AT_ONCE: '1' })
+    cluster = await openMarket(flags, oneTurn)
   })
   afterAll(() => cluster?.remove())
 
@@ -81,20 +82,14 @@ describe('in a browser', needs(browser), () => {
   it('a buyer sees the place in the queue, and then the purchase [W3]', async () => {
     const item = await offer(await newSeller(cluster.report), { name: 'Concert ticket' })
     const page = await atCheckout(visit(), item.id)
-    const first = await newBuyer(cluster.report)
-    const cart = await first.addToCart(item.id, 1)
-    // The first purchase takes the only turn, and cannot get its units. After 20 s that counts as
-    // an outage, so no other buyer joins the queue.
-    cluster.signal('products-0', 'SIGSTOP')
-    try {
-      void first.buy(cart, goodCard).catch(() => undefined)
-      await until(async () => (await first.listPurchases()).items.length > 0, 'it has the turn')
-      await press(page, /^Pay/)
-      await see(page, 'Your place is 1.')
-      await look(page, 'shop-queue')
-    } finally {
-      cluster.signal('products-0', 'SIGCONT')
-    }
+    const release = await holdTurn(cluster, item.id)
+    const earlier = await newBuyer(cluster.report)
+    const { id } = await begin(earlier, item.id)
+    await until(async () => (await earlier.getPurchase(id)).state === 'queued', 'another one waits')
+    await press(page, /^Pay/)
+    await see(page, 'Your place is 2.')
+    await look(page, 'shop-queue')
+    release()
     await see(page, 'Thank you')
   })
 
