@@ -85,6 +85,15 @@ groups:
           summary: "{{ $value | humanizePercentage }} of the requests of buyers and sellers fail."
           help: docs/operating/troubleshooting.md#failing-requests
 
+      # AgoraRequestsFail does not see these refusals: they come before a route is chosen.
+      - alert: AgoraRequestsShed
+        expr: rate(agora_http_requests_shed_total[1m]) > 0
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.process }} is overloaded: it refuses {{ $value | humanize }} requests/s."
+          help: docs/operating/monitoring.md#overload
+
       - alert: AgoraDiskAlmostFull
         expr: agora_replica_disk_free_bytes < 1e9
         for: 1m

@@ -40,6 +40,7 @@ const healthy: Metrics = {
 }
 const replica = `{${of('customers-0', 'customers')}}`
 const requests = 'agora_http_request_duration_seconds_count{route="/v1/items",status='
+const shed = `agora_http_requests_shed_total{${of('buyer-0', 'buyer')}}`
 const [down, spare] = ['warning AgoraProcessDown', 'critical AgoraNoMemberToSpare']
 const [noWrites, noServer] = ['critical AgoraGroupTakesNoWrites', 'critical AgoraNoServer']
 const undelivered = 'warning AgoraFeedNotDelivered'
@@ -89,6 +90,8 @@ const situations: [name: string, metrics: Metrics, firing: string[]][] = [
     { [`${requests}"200"}`]: '0+98x40', [`${requests}"503"}`]: '0+2x40' },
     ['critical AgoraRequestsFail'],
   ],
+  ['a server sheds load all the time', { [shed]: '0+100x40' }, ['critical AgoraRequestsShed']],
+  ['a server has shed load for two minutes', { [shed]: '0+0x27 0+100x12' }, []],
   [
     'a disk fills up',
     { [`agora_replica_disk_free_bytes${replica}`]: constant(9e8) },
