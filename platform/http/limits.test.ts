@@ -1,4 +1,5 @@
-import type { Express, Response } from 'express'
+import { once } from 'node:events'
+import type { Express, RequestHandler, Response } from 'express'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { serveApp } from './testing.ts'
 
@@ -48,4 +49,20 @@ it('begins waiting requests when others are answered', async () => {
   for (const response of begun) response.end()
   const statuses = (await Promise.all(answers)).map(({ status }) => status)
   expect(statuses.filter((status) => status === 200)).toHaveLength(96)
+})
+
+it('does not begin or count a request whose client has left before it was admitted', async () => {
+  const begun: string[] = []
+  const admit: RequestHandler = async (request, response, next) => {
+    if (request.path === '/gone') await once(response.destroy(), 'close')
+    next()
+  }
+  const addRoutes = (app: Express): void => {
+    app.get('/gone', () => void begun.push('gone'))
+    app.get('/next', (_request, response) => void response.end())
+  }
+  const server = await serveApp(addRoutes, { inFlightMax: 1, admit })
+  onTestFinished(() => server.close(0))
+  await expect(fetch(`${server.url}/gone`)).rejects.toThrow()
+  expect([(await fetch(`${server.url}/next`)).status, begun]).toEqual([200, []])
 })

@@ -77,6 +77,8 @@ export function limitWork(
       sendOverloaded(response, requestId)
     },
     admit(request, response, next) {
+      // Its client has left while the body was unpacked. No event would tell `admission` of that.
+      if (response.closed) return
       const address = clientAddressOf(request)
       const refuse = (): void => {
         noteRefusal(requestIdOf(request), address)
@@ -108,11 +110,10 @@ function sendOverloaded(response: Response, requestId: string): void {
 /** Keeps `admission` informed of what becomes of the request. */
 function enter(admission: Admission, given: Entrant, response: Response): void {
   let startedAtMs: number | undefined
-  let hasToWait = false
   const begin = (): void => {
     startedAtMs = performance.now()
     // Not in the middle of the answer that has freed the place.
-    if (hasToWait) process.nextTick(given.begin)
+    process.nextTick(given.begin)
   }
   const entrant = { ...given, begin }
   const noteWork = (): void => {
@@ -122,16 +123,13 @@ function enter(admission: Admission, given: Entrant, response: Response): void {
     noteWork()
     admission.finish(entrant)
   }
-  admission.enter(entrant)
-  if (response.writableEnded) return
   response.once('prefinish', finish)
   response.once(WAITING, finish)
   response.once('close', () => {
     noteWork()
     admission.abandon(entrant)
   })
-  hasToWait = startedAtMs === undefined
-  if (!hasToWait) given.begin()
+  admission.enter(entrant)
 }
 
 const WORK_MS = 'workMs'

@@ -109,6 +109,14 @@ it('never begins a request whose client has gone, and counts work that goes on w
   expect(working.slice(48).map(({ entrant }) => entrant)).toEqual([staying])
 })
 
+it('lets nobody wait for places whose requests have never finished', () => {
+  const { admission, working, ask, pass } = serverOf({ perSecond: 0 })
+  for (let n = 0; n < 48; n += 1) admission.abandon(ask())
+  pass(2_000)
+  ask()
+  expect(working).toHaveLength(49)
+})
+
 it('sheds load when a client gives up after a long wait', () => {
   const { admission, ask, pass } = serverOf({ perSecond: 0 })
   for (let n = 0; n < 48; n += 1) ask()

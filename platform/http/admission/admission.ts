@@ -3,6 +3,7 @@
  * others wait, which costs nothing. When they wait too long, it *sheds* load: it refuses at once what
  * it cannot begin soon (docs/internals/decisions/0059).
  */
+import { assert } from '../../../common/assert.ts'
 import { AddressSlots } from '../rate-limit.ts'
 
 export type Entrant = {
@@ -22,9 +23,9 @@ const TRIVIAL_MS = 5
 const HOLD_MAX_MS = 2_000
 /** How long a request may wait: usually, and in a long line or while the server sheds. */
 const PATIENCE_MS = { usual: 4_000, short: 1_000 }
-/** For each place. More than that cannot begin within the short time. */
+/** Waiting requests for each place. More cannot begin within the short patience. */
 const LONG_LINE = PATIENCE_MS.short / TARGET_MS
-/** After the last refusal. */
+/** Shedding ends so long after the last refusal. */
 const SHED_FOR_MS = 1_000
 const CHECK_EVERY_MS = 100
 
@@ -44,8 +45,10 @@ export class Admission {
   #shedUntilMs = -Infinity
   #timer: NodeJS.Timeout | undefined
 
-  /** `max`: requests that wait or have begun. One address may have half of them. */
-  /** `placesMin`: so many requests never wait. */
+  /**
+   * `max`: requests that wait or have begun. One address may have half of them. `placesMin`: so many
+   * requests never wait.
+   */
   constructor(max: number, placesMin: number = PLACES_MIN) {
     this.#max = max
     this.#placesMin = placesMin
@@ -76,7 +79,7 @@ export class Admission {
       return
     }
     this.#entered.add(entrant)
-    if (this.#waiting.size === 0 && this.#placed.size < this.#places(nowMs)) {
+    if (this.#waiting.size === 0 && this.#hasFreePlace(nowMs)) {
       this.#begin(entrant, nowMs)
       return
     }
@@ -112,6 +115,15 @@ export class Admission {
     return (own + 1) * addresses > this.#places(nowMs)
   }
 
+  /** Takes back the places that have been held too long. A download that is cut off never finishes. */
+  #hasFreePlace(nowMs: number): boolean {
+    for (const [entrant, sinceMs] of this.#placed) {
+      if (nowMs - sinceMs < HOLD_MAX_MS) break
+      this.#placed.delete(entrant)
+    }
+    return this.#placed.size < this.#places(nowMs)
+  }
+
   #places(nowMs: number): number {
     return Math.max(this.#placesMin, this.#endedLately(nowMs))
   }
@@ -123,10 +135,10 @@ export class Admission {
   /** Addresses take turns. */
   #beginNext(nowMs: number): void {
     for (const [address, line] of this.#waiting) {
-      if (this.#placed.size >= this.#places(nowMs)) return
+      if (!this.#hasFreePlace(nowMs)) return
       const [next] = line.keys()
+      assert(next !== undefined, 'no line is empty')
       this.#waiting.delete(address)
-      if (next === undefined) continue
       line.delete(next)
       this.#waitingCount -= 1
       if (line.size > 0) this.#waiting.set(address, line)
@@ -157,10 +169,6 @@ export class Admission {
   /** Runs while requests wait. */
   #check(): void {
     const nowMs = performance.now()
-    for (const [entrant, sinceMs] of this.#placed) {
-      if (nowMs - sinceMs < HOLD_MAX_MS) break
-      this.#placed.delete(entrant)
-    }
     this.#beginNext(nowMs)
     const isLong = this.#waitingCount > LONG_LINE * this.#places(nowMs)
     const patienceMs = isLong || nowMs < this.#shedUntilMs ? PATIENCE_MS.short : PATIENCE_MS.usual
