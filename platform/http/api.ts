@@ -10,7 +10,7 @@ import {
   OpenAPIRegistry,
   OpenApiGeneratorV31,
 } from '@asteasolutions/zod-to-openapi'
-import type { Express, Request, RequestHandler, Response } from 'express'
+import type { Express } from 'express'
 import { type ZodObject, z } from 'zod'
 import type { ErrorCode } from '../../common/errors.ts'
 import {
@@ -24,6 +24,7 @@ import { IDEMPOTENCY_HEADER } from './idempotency.ts'
 import { beLenientAt } from './lenient.ts'
 import { REQUEST_ID_HEADER } from './request-id.ts'
 import { type RouteInput, type RouteReply, type RouteSchemas, route } from './route.ts'
+import { type Shortcut, setShortcut } from './shortcut.ts'
 
 export type Operation<Schemas extends OperationSchemas> = Schemas & {
   readonly method: 'get' | 'post' | 'patch' | 'put' | 'delete'
@@ -48,8 +49,6 @@ export type Operation<Schemas extends OperationSchemas> = Schemas & {
   readonly idempotent?: boolean
   /** The other request headers that it uses. */
   readonly headers?: ZodObject
-  /** Runs before the input is checked. True: it has sent the response. */
-  readonly shortcut?: (request: Request, response: Response) => boolean
 }
 
 export type OperationSchemas = RouteSchemas & {
@@ -63,6 +62,8 @@ export type Api = {
     operation: Operation<Schemas>,
     work: (input: RouteInput<Schemas>) => Promise<RouteReply>,
   ): void
+  /** For answers of its operations that lie ready. An API has one. */
+  setShortcut(shortcut: Shortcut): void
   /** Serves /openapi.json and /docs. Call it after the last operation. */
   serveDocs(): void
 }
@@ -96,7 +97,7 @@ export function createApi(app: Express, info: ApiTitle): Api {
       if (lenient) beLenientAt(app, path)
       // `schemas` come from `operation`, so the input has the type that `work` expects.
       const untyped = work as unknown as (input: RouteInput<RouteSchemas>) => Promise<RouteReply>
-      app[method](expressPath, after(operation.shortcut, route(schemas, untyped)))
+      app[method](expressPath, route(schemas, untyped))
       const required = body?.safeParse({}).success === false
       const isOpen = operation.session === 'optional'
       registry.registerPath({
@@ -117,6 +118,7 @@ export function createApi(app: Express, info: ApiTitle): Api {
         responses: responsesOf(operation, operation.idempotent === true),
       })
     },
+    setShortcut: (shortcut) => setShortcut(app, shortcut),
     serveDocs() {
       let json: string | undefined
       app.get('/openapi.json', (_request, response) => {
@@ -132,15 +134,6 @@ export function createApi(app: Express, info: ApiTitle): Api {
       serveDocs(app)
     },
   }
-}
-
-function after(
-  shortcut: Operation<OperationSchemas>['shortcut'],
-  handler: RequestHandler,
-): RequestHandler {
-  if (shortcut === undefined) return handler
-  return (request, response, next) =>
-    shortcut(request, response) ? undefined : handler(request, response, next)
 }
 
 const requestIdHeader = {

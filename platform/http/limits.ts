@@ -7,12 +7,10 @@ import type { Metrics } from '../observability/metrics.ts'
 import type { RequestLog } from '../observability/request-log.ts'
 import { Admission, type Entrant } from './admission/admission.ts'
 import { problemFromError, sendProblem } from './problem.ts'
-import { AddressLimiter, addRateLimit, BURST_SECONDS, clientAddressOf } from './rate-limit.ts'
+import { type AddressLimiter, addRateLimit, BURST_SECONDS, clientAddressOf } from './rate-limit.ts'
 import { chooseRequestId, REQUEST_ID_HEADER, requestIdOf } from './request-id.ts'
 
-/** `perSecond`: for one address; 0: no limit. */
-export function limitRate(perSecond: number): RequestHandler {
-  const limiter = perSecond > 0 ? new AddressLimiter(perSecond) : undefined
+export function limitRate(limiter: AddressLimiter | undefined): RequestHandler {
   return (request, response, next) => {
     if (limiter !== undefined) takeToken(limiter, request, response)
     next()

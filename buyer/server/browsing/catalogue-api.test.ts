@@ -14,8 +14,9 @@ const getItems: Products['getItems'] = async ({ ids }, { deadline }) => {
   return { items: ids?.[0] === '3-1' ? [item()] : [], nextCursor: '', counts: [] }
 }
 
+const variables = { RATE_LIMIT_PER_SECOND: '1000', CORS_ORIGINS: 'https://shop.example' }
+
 async function server(customers: Partial<Customers> = session, products: Partial<Products> = {}) {
-  const variables = { RATE_LIMIT_PER_SECOND: '1000', CORS_ORIGINS: 'https://shop.example' }
   const groups = fakeGroups(customers, { getItems, ...products })
   const { url } = await buyerServer(groups, { variables })
   return async (path: string, headers: Record<string, string> = {}) => {
@@ -42,6 +43,22 @@ it('an older answer may be shared, says its age, and has nothing of one client',
   }
   const { headers } = await get('/v1/items/3-1')
   expect([headers['cache-control'], headers.age]).toEqual(['no-store', undefined])
+})
+
+it('a kept answer has the headers of the first, and those for the page that asks', async () => {
+  const get = await server()
+  const origin = variables.CORS_ORIGINS
+  const forPages = []
+  const forOthers = []
+  for (const _ of ['miss', 'hit']) {
+    forPages.push((await get('/v1/items/3-1', { ...stale, origin })).headers)
+    const { age: _age, date: _date, ...rest } = (await get('/v1/items/3-1', stale)).headers
+    forOthers.push(rest)
+  }
+  expect(forPages.map((one) => one['access-control-allow-origin'])).toEqual([origin, origin])
+  expect(forOthers[1]).toEqual(forOthers[0])
+  expect(forOthers[1]).toMatchObject({ 'currency-decimals': '2' })
+  expect(forOthers[1]).not.toHaveProperty('access-control-allow-origin')
 })
 
 it('with a token, the session is checked even if the answer is kept', async () => {

@@ -2,7 +2,6 @@
  * The operations that show the public catalogue. With `Cache-Control: max-stale` they answer from the
  * cache, and say how old the answer is. Without it, nothing here concerns them.
  */
-import type { Request, Response } from 'express'
 import { Counter } from 'prom-client'
 import { z } from 'zod'
 import type { Api, Operation, OperationSchemas } from '../../../platform/http/api.ts'
@@ -10,11 +9,12 @@ import { REQUEST_ID_HEADER } from '../../../platform/http/request-id.ts'
 import type { RouteInput, RouteReply } from '../../../platform/http/route.ts'
 import { realClocks } from '../../../platform/moment.ts'
 import { addGauge, type Metrics } from '../../../platform/observability/metrics.ts'
-import { ageSeconds, OLDER_DATA_MAX_SECONDS } from '../../../roles/server/older-data.ts'
+import { OLDER_DATA_MAX_SECONDS } from '../../../roles/server/older-data.ts'
 import type { BuyerOptions } from '../options.ts'
-import { type Answer, AnswerCache, type Load } from './cache.ts'
+import { AnswerCache, type Load } from './cache.ts'
 import { acceptedAgeSeconds } from './cache-control.ts'
 import type { Basis } from './entry.ts'
+import { hasToken, Replies } from './replies.ts'
 
 /**
  * The body of each operation must depend on nothing but the URL, and on reads with the given deadline.
@@ -30,10 +30,6 @@ export type CatalogueApi = Omit<Api, 'operation'> & {
 }
 
 const CACHE_MAX_BYTES = 32 * 1024 * 1024
-/** Up to this age, nginx or a CDN may pass an answer on. deploy/nginx/agora.conf relies on it. */
-const SHARED_MAX_SECONDS = 4
-/** They belong to one client. */
-const personalHeaders = [REQUEST_ID_HEADER, 'RateLimit', 'RateLimit-Policy']
 
 export function catalogueApi(
   api: Api,
@@ -42,18 +38,18 @@ export function catalogueApi(
   const { products } = groups
   const cache = new AnswerCache({ products, clocks: realClocks, maxBytes: CACHE_MAX_BYTES })
   if (metrics) showMetrics(cache, metrics)
-  /** Only a valid request has put its URL into the cache, so a hit needs no further checks. */
-  const shortcut = (request: Request, response: Response): boolean => {
+  const replies = new Replies()
+  // Only a valid request has put its URL into the cache, so a hit needs no further checks.
+  api.setShortcut((request) => {
     const seconds = acceptedAgeSeconds(request.headers['cache-control'])
-    if (seconds === 0 || hasToken(request) || request.body !== undefined) return false
+    if (seconds === 0 || hasToken(request)) return undefined
     const hit = cache.peek(request.originalUrl, seconds * 1_000)
-    if (hit !== undefined) send(response, hit, seconds)
-    return hit !== undefined
-  }
+    return hit && replies.ready(request, hit, seconds)
+  })
   return {
     ...api,
     operation(operation, work) {
-      api.operation({ ...documented(operation), shortcut } as typeof operation, async (input) => {
+      api.operation(documented(operation) as typeof operation, async (input) => {
         const { request, response, deadline } = input
         const seconds = acceptedAgeSeconds(request.headers['cache-control'])
         if (seconds === 0) return await work(input)
@@ -64,29 +60,11 @@ export function catalogueApi(
         const get = () => cache.get(request.originalUrl, seconds * 1_000, load)
         const isChecked = operation.session !== undefined && hasToken(request)
         const answer = await (isChecked ? sessions.browse(request, deadline, get) : get())
-        send(response, answer, seconds)
+        replies.send(response, answer, seconds)
         return {}
       })
     },
   }
-}
-
-const hasToken = (request: Request): boolean => request.headers.authorization !== undefined
-
-/** Without an ETag: sales do not change that, so a cache would confirm an old quantity with it. */
-function send(response: Response, answer: Answer, acceptedSeconds: number): void {
-  response.setHeader('Age', ageSeconds(answer.ageMs))
-  if ('refusal' in answer) throw answer.refusal
-  if (answer.isIncomplete || hasToken(response.req)) response.setHeader('Cache-Control', 'no-store')
-  else {
-    // Without must-revalidate, a cache would apply max-stale itself, and keep an answer for long.
-    const seconds = Math.min(acceptedSeconds, SHARED_MAX_SECONDS)
-    response.setHeader('Cache-Control', `public, max-age=0, s-maxage=${seconds}, must-revalidate`)
-    response.vary('Cache-Control, Authorization')
-    for (const name of personalHeaders) response.removeHeader(name)
-  }
-  response.setHeader('Content-Type', 'application/json; charset=utf-8')
-  response.end(answer.json)
 }
 
 const requestHeaders = z.object({

@@ -1,0 +1,65 @@
+/** The headers of answers with `max-stale`, and what caches may do with them. */
+import type { Request, Response } from 'express'
+import { REQUEST_ID_HEADER } from '../../../platform/http/request-id.ts'
+import type { ReadyAnswer } from '../../../platform/http/shortcut.ts'
+import { ageSeconds } from '../../../roles/server/older-data.ts'
+import type { Answer } from './cache.ts'
+
+/** Up to this age, nginx or a CDN may pass an answer on. deploy/nginx/agora.conf relies on it. */
+const SHARED_MAX_SECONDS = 4
+/** They belong to one client. */
+const personalHeaders = [REQUEST_ID_HEADER, 'RateLimit', 'RateLimit-Policy']
+/** They differ between answers that may be shared. */
+const changingHeaders: ReadonlySet<string> = new Set(['age', 'cache-control', 'connection'])
+
+export const hasToken = (request: Request): boolean => request.headers.authorization !== undefined
+
+export class Replies {
+  /**
+   * The headers that all shared answers have, as the middleware has set them for one. By whether
+   * the request was secure.
+   */
+  readonly #usual = new Map<boolean, readonly string[]>()
+
+  /** Without an ETag: sales do not change that, so a cache would confirm an old quantity with it. */
+  send(response: Response, answer: Answer, acceptedSeconds: number): void {
+    const request = response.req
+    response.setHeader('Age', ageSeconds(answer.ageMs))
+    if ('refusal' in answer) throw answer.refusal
+    response.setHeader('Content-Type', 'application/json; charset=utf-8')
+    if (answer.isIncomplete || hasToken(request)) response.setHeader('Cache-Control', 'no-store')
+    else {
+      response.setHeader('Cache-Control', sharedFor(acceptedSeconds))
+      response.vary('Cache-Control, Authorization')
+      for (const name of personalHeaders) response.removeHeader(name)
+      if (request.headers.origin === undefined) this.#remember(response)
+    }
+    response.end(answer.json)
+  }
+
+  /** What `send` would send for a request without a token. Undefined until that has sent one. */
+  ready(request: Request, answer: Answer, acceptedSeconds: number): ReadyAnswer | undefined {
+    const usual = this.#usual.get(request.secure)
+    if (usual === undefined || 'refusal' in answer || answer.isIncomplete) return undefined
+    const headers = usual.concat(
+      ['Age', String(ageSeconds(answer.ageMs))],
+      ['Cache-Control', sharedFor(acceptedSeconds)],
+      ['Content-Length', String(Buffer.byteLength(answer.json))],
+    )
+    return { headers, body: answer.json }
+  }
+
+  #remember(response: Response): void {
+    const { secure } = response.req
+    if (this.#usual.has(secure)) return
+    const names = response.getHeaderNames().filter((name) => !changingHeaders.has(name))
+    const headers = names.flatMap((name) => [name, String(response.getHeader(name))])
+    this.#usual.set(secure, headers)
+  }
+}
+
+/** Without must-revalidate, a cache would apply max-stale itself, and keep an answer for long. */
+function sharedFor(acceptedSeconds: number): string {
+  const seconds = Math.min(acceptedSeconds, SHARED_MAX_SECONDS)
+  return `public, max-age=0, s-maxage=${seconds}, must-revalidate`
+}
