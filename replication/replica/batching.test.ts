@@ -3,9 +3,9 @@ import { expect, it } from 'vitest'
 import { ManualClock, type Pending, pending } from '../driver/manual-clock.fixture.ts'
 import { Batching } from './batching.ts'
 
-function setUp() {
+function setUp(kind: 'writes' | 'barriers' = 'writes') {
   const clock = new ManualClock()
-  const batching = new Batching(clock)
+  const batching = new Batching(clock, kind)
   const begun: Pending<void>[] = []
   const begin = () => {
     const one = pending<void>()
@@ -40,16 +40,29 @@ it.each(['ends', 'fails', 'is stuck'])(
   },
 )
 
-it('a writer who was just answered joins the writes that wait', async () => {
+it('a writer who was just answered joins the writes that wait, and then they begin', async () => {
   const { clock, begun, write, endFirstAfter } = setUp()
   await write()
   await write()
   await endFirstAfter(10)
   clock.pass(4)
+  expect(begun).toHaveLength(1)
   await write()
+  expect([begun.length, clock.timers]).toEqual([3, 0])
+})
+
+it.each([
+  ['writes', 5],
+  ['barriers', 20],
+] as const)('%s wait %i ms for a caller who does not come back', async (kind, delayMs) => {
+  const { clock, begun, write, endFirstAfter } = setUp(kind)
+  await write()
+  await write()
+  await endFirstAfter(10)
+  clock.pass(delayMs - 1)
   expect(begun).toHaveLength(1)
   clock.pass(1)
-  expect([begun.length, clock.timers]).toEqual([3, 0])
+  expect([begun.length, clock.timers]).toEqual([2, 0])
 })
 
 it('a single writer never waits', async () => {

@@ -1,50 +1,58 @@
 /**
- * Lets writes that come while others are under way wait for them, and then go together, as TCP does
- * with small packets (Nagle's algorithm). They share every message, disk write and transaction at
- * every replica. A write waits only if others are under way, or have just ended.
+ * Lets calls that come while others are under way wait for them, and then go together, as TCP does
+ * with small packets (Nagle's algorithm). Writes then share every message, disk write and transaction
+ * at every replica, and barriers share a round. A call waits only if others are under way, or have
+ * just ended.
  */
 import type { Clock } from '../ports.ts'
 
 /** More would save little, and a group works on several such batches at a time. */
 const batchMax = 32
-/** The writes under way may be stuck. */
+/** The calls under way may be stuck. */
 const waitMaxMs = 50
 /**
- * With several writers, the next batch begins a little later, so that those who were just answered
- * can join it. PostgreSQL's commit_delay does the same. The delay is this fraction of the previous
- * batch's duration, so it is short where the group is fast.
+ * With several callers, the next batch begins a little later, so that those who were just answered
+ * can join it. PostgreSQL's commit_delay does the same. The delay is at most this share of the previous
+ * batch's duration, so it is short where the group is fast. A barrier is over sooner than its callers
+ * can be back.
  */
-const delayShare = 0.5
+const delayShares = { writes: 0.5, barriers: 2 }
 const delayMaxMs = 25
 
 type Batch = { readonly size: number; readonly begunAtMs: number; underWay: number }
 
 export class Batching {
   readonly #clock: Clock
+  readonly #delayShare: number
   readonly #waiting: (() => void)[] = []
   /** Begins the next batch. */
   #timer: { cancel(): void } | undefined
   #latest: Batch = { size: 0, begunAtMs: 0, underWay: 0 }
+  /** When so many wait, everybody is back. */
+  #callers = 0
 
-  constructor(clock: Clock) {
+  constructor(clock: Clock, kind: keyof typeof delayShares) {
     this.#clock = clock
+    this.#delayShare = delayShares[kind]
   }
 
-  run<T>(write: () => Promise<T>): Promise<T> {
+  run<T>(call: () => Promise<T>): Promise<T> {
     return new Promise((resolve, reject) => {
-      const count = this.#waiting.push(() => this.#count(write).then(resolve, reject))
+      const count = this.#waiting.push(() => this.#count(call).then(resolve, reject))
       if (count >= batchMax) this.#release()
-      else if (count > 1 || this.#timer !== undefined) return
-      // With those that have arrived in the same message.
-      else if (this.#latest.underWay === 0) queueMicrotask(() => this.#release())
-      else this.#releaseAfter(waitMaxMs)
+      else if (this.#latest.underWay > 0) {
+        if (count === 1) this.#releaseAfter(waitMaxMs)
+      } else if (count === (this.#timer === undefined ? 1 : this.#callers)) {
+        // With those that have arrived in the same message.
+        queueMicrotask(() => this.#release())
+      }
     })
   }
 
-  async #count<T>(write: () => Promise<T>): Promise<T> {
+  async #count<T>(call: () => Promise<T>): Promise<T> {
     const batch = this.#latest
     try {
-      return await write()
+      return await call()
     } finally {
       batch.underWay -= 1
       if (batch === this.#latest && batch.underWay === 0) this.#ended(batch)
@@ -52,10 +60,10 @@ export class Batching {
   }
 
   #ended({ size, begunAtMs }: Batch): void {
-    const writers = size + this.#waiting.length
+    this.#callers = size + this.#waiting.length
     const tookMs = this.#clock.nowMs() - begunAtMs
-    const delayMs = Math.min(delayMaxMs, Math.floor(delayShare * tookMs))
-    if (writers > 1 && delayMs > 0) this.#releaseAfter(delayMs)
+    const delayMs = Math.min(delayMaxMs, Math.floor(this.#delayShare * tookMs))
+    if (this.#callers > 1 && delayMs > 0) this.#releaseAfter(delayMs)
     else this.#release()
   }
 

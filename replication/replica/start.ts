@@ -74,7 +74,8 @@ async function serve<Body extends { readonly type: string }, M>(
   const { log: ordered, stateMachine } = engine
   const transitions = new TransitionLog(ordered, pollClock, logger)
   stops.add(() => transitions.stop())
-  const batching = new Batching(systemClock)
+  const writes = new Batching(systemClock, 'writes')
+  const barriers = new Batching(systemClock, 'barriers')
   /** It starts when this replica listens. */
   const time: { clock?: GroupClock } = {}
   const onTime = <T>(deadline: Deadline, work: () => Promise<T>): Promise<T> =>
@@ -88,9 +89,9 @@ async function serve<Body extends { readonly type: string }, M>(
     log: {
       submit: (command, deadline) =>
         onTime(deadline, () =>
-          batching.run(() => submitInGroupVersion(command, deadline, submitting)),
+          writes.run(() => submitInGroupVersion(command, deadline, submitting)),
         ),
-      barrier: (deadline) => onTime(deadline, () => ordered.barrier(deadline)),
+      barrier: (deadline) => onTime(deadline, () => barriers.run(() => ordered.barrier(deadline))),
       administer: (action, deadline) => ordered.administer(action, deadline),
       status: () => ({ ...transitions.status(), ...engine.status(), madeWith: plan.madeWith }),
       close: () => ordered.close(),
