@@ -86,6 +86,11 @@ type Attempt = { readonly kind: 'reply'; readonly reply: unknown } | Failure
 const weights = { noAnswer: 0, noConnection: 1, ownReason: 2 }
 
 const HEALTH_CHECK_TIMEOUT_MS = 1_000
+/**
+ * Closes the connections that only a health check or a question about an outage has needed. Their
+ * keepalives would wake both processes for ever. One that has carried calls keeps its stream.
+ */
+const closingUnused = { 'grpc.client_idle_timeout_ms': 15_000 }
 const BACKOFF_FIRST_MS = 20
 const BACKOFF_MAX_MS = 400
 /** With less time left, an answer could not arrive in time. */
@@ -99,7 +104,7 @@ export function createReplicaClient<Definition extends ServiceDefinition>(
   assert(members.length > 0, 'a group has members')
   const random = options.random ?? seededRandom(Math.floor(Math.random() * 2 ** 32))
   const connections = members.map((member, index): Connection => {
-    const client = createClient(member, options)
+    const client = createClient(member, options, closingUnused)
     const stream = new CallStream(client, {
       longPollMs,
       onLeader: (leader) => replicas.follow(members.findIndex(({ id }) => id === leader)),
@@ -125,18 +130,20 @@ export function createReplicaClient<Definition extends ServiceDefinition>(
     random,
     logger,
   })
+  // A process may have several clients of one group, and each finds out for itself.
+  const about = { group, service: Object.values(serviceDefinition)[0]?.path.split('/')[1] }
   const outage = new OutageWatch({
     replicas: members.length,
     ask: (index) => askAvailability(connectionTo(index).client),
     onBegin({ reason, silent }) {
-      logger.warn({ group, reason }, 'a group has an outage: requests that need it fail at once')
+      logger.warn({ ...about, reason }, 'a group has an outage: requests that need it fail at once')
       for (const index of silent) {
         replicas.failed(replicas.at(index), 'no answer in an outage')
         connectionTo(index).stream.closeIfSilent(performance.now())
       }
     },
     onEnd(index) {
-      logger.info({ group }, 'the outage of a group is over')
+      logger.info(about, 'the outage of a group is over')
       replicas.succeeded(replicas.at(index))
     },
     nowMs: () => performance.now(),
