@@ -20,7 +20,9 @@ function rig(looks: unknown[]) {
   const status = () =>
     ({ protocolDetails: { transitions: transitions() } }) as unknown as GroupStatus
   const logger = createLogger({ name: 'test', level: 'info', stream: { write } })
-  return { clock, lines, log: new TransitionLog({ status }, clock, logger) }
+  const log = new TransitionLog({ status }, clock, logger)
+  clock.every(1_000, () => void log.status())
+  return { clock, lines, log }
 }
 
 it('each transition is logged once, the last ones when the replica stops', () => {
@@ -29,7 +31,6 @@ it('each transition is logged once, the last ones when the replica stops', () =>
   expect(lines).toEqual(['reason 1', 'reason 2'])
   log.stop()
   expect(lines).toEqual(['reason 1', 'reason 2', 'reason 3'])
-  expect(clock.timers).toBe(0)
 })
 
 it('the log says if transitions are missing', () => {

@@ -4,15 +4,14 @@
  *
  * A core counts time in ticks, and a busy machine skips some of them. After a minute its times may
  * be wrong by seconds. So this class notes the clock time at which it first sees a transition, and
- * status() reports that time.
+ * status() reports that time. It needs no timer, because watchAvailability() calls status() every
+ * second.
  */
 import { z } from 'zod'
 import type { Logger } from '../../../platform/observability/log.ts'
 import { transition } from '../../operator/report.ts'
 import type { Clock } from '../../ports.ts'
 import type { GroupStatus } from '../../replicated-log.ts'
-
-const pollMs = 1_000
 
 const transitions = z.array(transition).default([])
 
@@ -22,7 +21,6 @@ export class TransitionLog {
   readonly #status: () => GroupStatus
   readonly #clock: Clock
   readonly #logger: Logger
-  readonly #timer: { cancel(): void }
   readonly #atUnixMs = new Map<number, number>()
   #seen = 0
 
@@ -30,7 +28,6 @@ export class TransitionLog {
     this.#status = () => log.status()
     this.#clock = clock
     this.#logger = logger
-    this.#timer = clock.every(pollMs, () => void this.status())
   }
 
   /** The log's status, with corrected times of the transitions. */
@@ -51,7 +48,6 @@ export class TransitionLog {
 
   /** Logs what has happened since the last poll, too. */
   stop(): void {
-    this.#timer.cancel()
     this.status()
   }
 
