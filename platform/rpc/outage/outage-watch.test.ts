@@ -50,6 +50,7 @@ it.each([
 it.each<[string, Behaviour[]]>([
   ['a minority is cut off', ['OUTAGE', 'OUTAGE', 'AVAILABLE', 'SILENT', 'SILENT']],
   ['the replicas have been stuck only briefly', ['STUCK', 'UNREACHABLE', 'SILENT']],
+  ['a majority is stuck only briefly, and one for long', ['OUTAGE', 'STUCK', 'STUCK']],
   ['the only replica restarts', ['UNREACHABLE']],
 ])('sees none if %s', async (_, behaviours) => {
   const { watch, events } = groupOf(behaviours)

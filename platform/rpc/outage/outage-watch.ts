@@ -133,10 +133,12 @@ export class OutageWatch {
   }
 
   #reasonIn({ reports, lastAnswerAtMs }: Inquiry): string | undefined {
+    const { replicas, nowMs } = this.#options
     const all = [...reports.values()]
+    // One that was removed or cut off long ago must not speak for a majority that may recover soon.
+    if (all.filter(({ state }) => state === 'STUCK').length > replicas / 2) return undefined
     const witness = all.find(({ state }) => state === 'OUTAGE')
     if (witness !== undefined) return witness.reason
-    const { replicas, nowMs } = this.#options
     const limitMs = replicas < 3 ? ALL_GONE_MS.small : ALL_GONE_MS.usual
     if (nowMs() - lastAnswerAtMs < limitMs) return undefined
     return `No replica of the group answers: ${all[0]?.reason ?? 'all are silent'}`
