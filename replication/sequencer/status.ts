@@ -114,7 +114,10 @@ function reasonWithoutView(node: Node): string {
 
 /** Whether this member has no view, and hears too few members with their disks to form one. */
 function lacksMajority(node: Node): boolean {
-  if (node.state.kind !== 'gather') return false
+  const { state } = node
+  // A rebuild begins to catch up as soon as a quorum has answered.
+  if (state.kind === 'rebuild') return state.catchUp === undefined
+  if (state.kind !== 'gather') return false
   return runningMembers(node).filter((id) => !hasLostItsDisk(node, id)).length < node.quorum
 }
 

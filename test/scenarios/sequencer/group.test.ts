@@ -69,6 +69,10 @@ describe('an unavailable group says why', () => {
       /^Only 1 of 3 members are available, 2 are needed: nothing was heard from member 1 for [\d.]+ s; member 2 has lost its disk and does not count/,
     )
     expect(reasonAt(three, 2)).toMatch('This member has lost its disk')
+    // One member that says otherwise would keep servers from knowing of the outage.
+    for (const id of [0, 2]) {
+      expect(three.coreOf(id).status().protocolDetails.lacksMajority).toBe(true)
+    }
     // It does not count as a new member with a blank disk either, when member 0 restarts.
     three.crash(0)
     three.start(0)
