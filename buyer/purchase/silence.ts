@@ -52,7 +52,10 @@ export class Silence {
   /** Asks the groups that have not answered just now. Returns an error if all have an outage. */
   async outageOfAll(): Promise<AppError | undefined> {
     const outages = await Promise.all(this.#groups.map((group) => this.#outageOf(group)))
-    return outages.includes(undefined) ? undefined : outages[0]
+    const [first] = outages
+    if (first === undefined || outages.includes(undefined)) return undefined
+    // It is definite, because a read changes nothing even if it gets no answer.
+    return new AppError(first.code, { message: first.message, details: first.details })
   }
 
   #outageOf(group: ProductGroup): Promise<AppError | undefined> | undefined {

@@ -12,7 +12,7 @@ import { tokenHash } from '../../roles/server/sessions.ts'
 import { TOKEN } from '../../roles/testing/serve.ts'
 import { card, openMarket, turnsOf } from './market.ts'
 
-const outage = new AppError('UNAVAILABLE', { details: { outage: true } })
+const outage = new AppError('UNAVAILABLE', { definite: false, details: { outage: true } })
 
 it('a paid purchase is answered when the outage is known, frees its turn, and completes later', async () => {
   const { ports: sound, groups, customers } = await openMarket()
@@ -56,7 +56,10 @@ it('of several groups, one with an outage stops only the purchases that need it'
     owners.needsSilentGroup({ id: 'p1', lines: [{ ...line, itemId }] })
   expect(await owners.outageOfAll()).toBeUndefined()
   expect([needsIt('4-1'), needsIt('4-2000000001')]).toEqual([false, true])
-  expect(await reservations([second, { ...second }]).outageOfAll()).toBe(outage)
+  expect(await reservations([second, { ...second }]).outageOfAll()).toMatchObject({
+    definite: true,
+    details: { outage: true },
+  })
   isOut = false
   await owners.outageOfAll()
   expect(needsIt('4-2000000001')).toBe(false)
