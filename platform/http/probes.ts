@@ -24,8 +24,8 @@ export type ReadinessReport = {
 }
 
 export function failedCheck(error: unknown): Check {
-  const isOutage = error instanceof AppError && errorTable[error.code].http >= 500
-  const { title } = errorTable[isOutage ? error.code : 'UNAVAILABLE']
+  const isOurs = error instanceof AppError && errorTable[error.code].http >= 500
+  const { title } = errorTable[isOurs ? error.code : 'UNAVAILABLE']
   return { ready: false, detail: title, reason: messageOf(error) }
 }
 
@@ -59,7 +59,13 @@ export function serveProbes(
   const browsing = canBrowse && shared(canBrowse, (can) => (can ? KEEP_MS : KEEP_NOT_READY_MS))
   app.get('/readyz', async (request, response) => {
     response.setHeader('Cache-Control', 'no-store')
-    if (browsing !== undefined && request.query.for === 'browsing') {
+    const purpose = request.query.for
+    if (purpose !== undefined && purpose !== 'browsing') {
+      // Otherwise a balancer with a misspelt check would work until an outage.
+      const fields = [{ path: 'for', message: 'must be "browsing"' }]
+      throw new AppError('INVALID_ARGUMENT', { message: 'for: must be "browsing"', fields })
+    }
+    if (browsing !== undefined && purpose !== undefined) {
       const ready = await browsing()
       response.status(ready ? 200 : 503).json({ ready, checks: {} })
       return

@@ -48,6 +48,7 @@ export function outageRules(cluster: () => TestCluster): void {
           503, 200,
         ])
       })
+      expect(await statusOf('/readyz?for=browse')).toBe(400)
     } finally {
       for (const name of majority) cluster().signal(name, 'SIGCONT')
     }
