@@ -36,9 +36,9 @@ const consequences = {
 export function StandingBanner({ session }: Props) {
   const { path, url } = useLocation()
   const token = session.holder.value?.token
-  const isBrowsing = session.role === 'buyer' && !isRestricted(session) && path !== '/account'
-  const place = isBrowsing ? '' : path
-  useEffect(() => void (isBrowsing && session.noteActivity()), [session, url])
+  const isBuyer = session.role === 'buyer'
+  const place = isBuyer && !isRestricted(session) && path !== '/account' ? '' : path
+  useEffect(() => void (isBuyer && session.noteActivity()), [session, url])
   useEffect(() => {
     const refresh = (): void => void session.refreshAccount()
     refresh()
