@@ -1,6 +1,8 @@
 import { once } from 'node:events'
 import type { Express, RequestHandler, Response } from 'express'
 import { expect, it, onTestFinished, vi } from 'vitest'
+import { until } from '../until.ts'
+import { route } from './route.ts'
 import { serveApp } from './testing.ts'
 
 /** It sheds load: 48 requests hang, 48 wait, and one was refused. Its time stands still. */
@@ -49,6 +51,30 @@ it('begins waiting requests when others are answered', async () => {
   for (const response of begun) response.end()
   const statuses = (await Promise.all(answers)).map(({ status }) => status)
   expect(statuses.filter((status) => status === 200)).toHaveLength(96)
+})
+
+it('counts the time that a request has waited towards its deadline', async () => {
+  vi.useFakeTimers({ toFake: ['performance', 'Date'] })
+  const begun: Response[] = []
+  const leftMs: number[] = []
+  const hang = route({}, ({ response, deadline }) => {
+    begun.push(response)
+    leftMs.push(deadline.atUnixMs - Date.now())
+    return new Promise(() => undefined)
+  })
+  const server = await serveApp((app) => void app.get('/hang', hang), { inFlightMax: 2 * 49 })
+  onTestFinished(async () => {
+    vi.useRealTimers()
+    await server.close(0)
+  })
+  // 48 begin, one waits, and the refusal of the last one shows that all have arrived.
+  const answers = Array.from({ length: 50 }, () => fetch(`${server.url}/hang`))
+  void Promise.allSettled(answers)
+  await Promise.race(answers)
+  vi.advanceTimersByTime(900)
+  begun[0]?.end()
+  await until(() => leftMs.length === 49)
+  expect(leftMs.slice(47)).toEqual([6_000, 5_100])
 })
 
 it('does not begin or count a request whose client has left before it was admitted', async () => {

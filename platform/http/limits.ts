@@ -107,9 +107,11 @@ function sendOverloaded(response: Response, requestId: string): void {
 
 /** Keeps `admission` informed of what becomes of the request. */
 function enter(admission: Admission, given: Entrant, response: Response): void {
+  const arrivedAtMs = performance.now()
   let startedAtMs: number | undefined
   const begin = (): void => {
     startedAtMs = performance.now()
+    response.locals[DELAY_MS] = Math.floor(startedAtMs - arrivedAtMs)
     // Not in the middle of the answer that has freed the place.
     process.nextTick(given.begin)
   }
@@ -130,6 +132,7 @@ function enter(admission: Admission, given: Entrant, response: Response): void {
   admission.enter(entrant)
 }
 
+const DELAY_MS = 'delayMs'
 const WORK_MS = 'workMs'
 const WAITING = 'waiting'
 
@@ -141,6 +144,11 @@ export function beginWaiting(response: Response): void {
 
 export function hasWaited(response: Response): boolean {
   return response.locals[WAITING] === true
+}
+
+/** How long a request has waited to begin. Its client and any proxy count that time, too. */
+export function delayMsOf(response: Response): number {
+  return response.locals[DELAY_MS] ?? 0
 }
 
 /** How long the server worked on a request. Undefined if it was refused before. */

@@ -5,6 +5,7 @@ import type { Request, RequestHandler, Response } from 'express'
 import { ZodObject, type ZodType, z } from 'zod'
 import type { RequestDeadline } from '../../common/deadline.ts'
 import { AppError, type FieldProblem } from '../../common/errors.ts'
+import { delayMsOf } from './limits.ts'
 import { requestIdOf } from './request-id.ts'
 import { traceparentOf } from './trace-requests.ts'
 
@@ -37,6 +38,7 @@ export type RouteReply = {
   readonly replayed?: boolean
 }
 
+/** From the arrival of the whole request. nginx waits for 7 s, and Agora's clients for 8 s. */
 const REQUEST_TIMEOUT_MS = 6_000
 
 /** Refuses invalid and unknown fields with INVALID_ARGUMENT, which names each of them. */
@@ -59,7 +61,7 @@ export function route<const Schemas extends RouteSchemas>(
       request,
       response,
       deadline: {
-        atUnixMs: Date.now() + REQUEST_TIMEOUT_MS,
+        atUnixMs: Date.now() + REQUEST_TIMEOUT_MS - delayMsOf(response),
         requestId: requestIdOf(request),
         traceparent: traceparentOf(response),
         waitsInOutage: false as const,
