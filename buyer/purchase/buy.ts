@@ -7,7 +7,7 @@ import { AppError } from '../../common/errors.ts'
 import type { Tier } from '../../common/fair-queue.ts'
 import { deriveKey, signText } from '../../platform/secrets/cluster-key.ts'
 import type { Idempotency } from '../../platform/http/idempotency.ts'
-import { beginWaiting } from '../../platform/http/limits.ts'
+import { beginWaiting, delayMsOf } from '../../platform/http/limits.ts'
 import { AddressLimiter, clientAddressOf } from '../../platform/http/rate-limit.ts'
 import { AttemptCounter } from '../../roles/server/attempt-limits.ts'
 import {
@@ -105,7 +105,9 @@ export function createBuy({ customers, checkout, config, serverName }: BuyOption
       return { tier, isOpened }
     }
     const { deadline } = order
-    const answer = await checkout.run({ open, beforeWaiting, card, claimedBy, address, deadline })
+    const delayMs = delayMsOf(order.response)
+    const wanted = { open, beforeWaiting, card, claimedBy, address, delayMs, deadline }
+    const answer = await checkout.run(wanted)
     if (!answer.isRepeat && !isExcused(answer.purchase)) failures.add(address)
     return answer
   }

@@ -37,6 +37,8 @@ export type CheckoutRequest = {
   readonly claimedBy: string
   /** Of the client. */
   readonly address: string
+  /** How long the request has waited to begin. The time for its answer is that much shorter. */
+  readonly delayMs?: number
   readonly deadline: RequestDeadline
 }
 
@@ -81,8 +83,8 @@ export function createCheckout(options: CheckoutOptions): Checkout {
   }
 
   async function runWith(permit: Permit, request: CheckoutRequest): Promise<CheckoutAnswer> {
-    const { card, claimedBy, address } = request
-    const answerBy = { ...request.deadline, atUnixMs: clock.nowMs() + answerWithinMs }
+    const { card, claimedBy, address, delayMs = 0 } = request
+    const answerBy = { ...request.deadline, atUnixMs: clock.nowMs() + answerWithinMs - delayMs }
     if (inProgress.size >= IN_PROGRESS_MAX || !slots.take(address)) {
       permit.end()
       throw new AppError('OVERLOADED')
