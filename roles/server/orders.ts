@@ -11,7 +11,7 @@ import { orderBody, orderIn, readRecipients } from './order-bodies.ts'
 import type { RoleOptions } from './process.ts'
 import { readReceipt, type ReceiptAtPartner, type ReceiptSources } from './receipts.ts'
 import { pageBody } from './wire.ts'
-import { beginWrite, sessionOf } from './writes.ts'
+import { afterWrite, beginWrite, sessionOf } from './writes.ts'
 
 export type OrderOptions = RoleOptions & {
   /** Turns the seller's view of an order into that of this role. */
@@ -35,13 +35,13 @@ async function bodiesOf(
   return adapt ? await Promise.all(bodies.map((body) => adapt(body, deadline))) : bodies
 }
 
-/** The answer to a call about one order. */
+/** The answer to a change of one order. */
 export async function replyWithOrder(
   reply: OrderReply__Output,
   options: OrderOptions,
   deadline: Deadline,
 ): Promise<RouteReply> {
-  const [body] = await bodiesOf([orderIn(reply)], options, deadline)
+  const [body] = await afterWrite(() => bodiesOf([orderIn(reply)], options, deadline))
   return { body, replayed: reply.replayed }
 }
 
@@ -98,7 +98,8 @@ function addShow(api: Api, options: OrderOptions): void {
       const reply = await sessions.checkAndRead(request, deadline, (id) =>
         groups.products.getOrder({ context: {}, orderId, ...ownerOf(options, id) }, { deadline }),
       )
-      return await replyWithOrder(reply, options, deadline)
+      const [body] = await bodiesOf([orderIn(reply)], options, deadline)
+      return { body }
     },
   )
 }

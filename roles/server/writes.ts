@@ -4,6 +4,7 @@
  */
 import type { Request } from 'express'
 import type { RequestDeadline } from '../../common/deadline.ts'
+import { AppError, errorTable } from '../../common/errors.ts'
 import { type Idempotency, idempotencyOf } from '../../platform/http/idempotency.ts'
 import { type WriteContext, writeContext, writeOnce } from './groups.ts'
 import type { RoleOptions } from './process.ts'
@@ -63,4 +64,15 @@ export function writeInSession<Reply extends { readonly replayed: boolean }>(
   return options.sessions.command(request, deadline, ({ accountId, tokenHash }) =>
     writeOnce(keyOf(request, accountId, options), step, (context) => write({ context, tokenHash })),
   )
+}
+
+/** For what a request does after its write. If that fails, the request has had an effect anyway. */
+export async function afterWrite<Result>(rest: () => Promise<Result>): Promise<Result> {
+  try {
+    return await rest()
+  } catch (cause) {
+    if (!(cause instanceof AppError) || errorTable[cause.code].http < 500) throw cause
+    const { code, message, details } = cause
+    throw new AppError(code, { message, details, definite: false, cause })
+  }
 }

@@ -6,7 +6,7 @@ import type { CartReply__Output } from '../../../db-customers/api.ts'
 import { idempotencyOf } from '../../../platform/http/idempotency.ts'
 import type { RouteReply } from '../../../platform/http/route.ts'
 import { type Customers, writeContext, writeOnce } from '../../../roles/server/groups.ts'
-import type { Call, SessionWrite } from '../../../roles/server/writes.ts'
+import { afterWrite, type Call, type SessionWrite } from '../../../roles/server/writes.ts'
 import { usedBefore, versionOf } from '../../purchase/same-cart.ts'
 import type { BuyerOptions } from '../options.ts'
 import { type Items, type Parcel, postageToRecord, readFacts } from './parcels.ts'
@@ -47,9 +47,11 @@ export async function changeCart(
     const write = { context: writeContext(idempotency, 'postage'), tokenHash }
     return { ...changed, replayed, write }
   })
-  const facts = await readFacts(cart, options, deadline, items)
-  const shown = await recordPostage(groups.customers, { cart, ...facts, write }, deadline)
-  return { body: cartBody(shown, facts, config), replayed: cart.replayed }
+  return await afterWrite(async () => {
+    const facts = await readFacts(cart, options, deadline, items)
+    const shown = await recordPostage(groups.customers, { cart, ...facts, write }, deadline)
+    return { body: cartBody(shown, facts, config), replayed: cart.replayed }
+  })
 }
 
 /** Another request has come between, or the total is too large. The answer then shows a problem. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { AppError } from '../../../common/errors.ts'
+import { AppError, MAY_TAKE_EFFECT, PAUSED } from '../../../common/errors.ts'
 import type { CartReply__Output } from '../../../db-customers/api.ts'
 import type { Customers, WriteContext } from '../../../roles/server/groups.ts'
 import { fakeGroups, item } from '../../../roles/testing/fake-groups.ts'
@@ -49,6 +49,15 @@ describe('the cart', () => {
       { itemId: '3-3', code: 'PRICE_FELL' },
       { itemId: '3-4', code: 'PRICE_ROSE' },
     ])
+  })
+
+  it('does not deny a change if only its items cannot be read afterwards', async () => {
+    const removeFromCart = async () => cart([line('3-1', 1, 5)])
+    const getItems = () =>
+      Promise.reject(new AppError('UNAVAILABLE', { details: { outage: true } }))
+    const { http } = await buyerServer(fakeGroups({ ...session, removeFromCart }, { getItems }))
+    const { data } = await http.delete('/v1/cart/items/3-2')
+    expect(data).toMatchObject({ outage: true, detail: `${PAUSED} ${MAY_TAKE_EFFECT}` })
   })
 
   it('says of an item that was taken off sale only that', async () => {
