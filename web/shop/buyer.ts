@@ -5,7 +5,7 @@ import { Cancelled } from '../kit/loading.tsx'
 import { clientOptions } from '../kit/market.ts'
 import { Session } from '../kit/session.ts'
 import { hasCode, isUndecided } from '../kit/words.ts'
-import { paused, watchCall, watchForPause } from './pause.ts'
+import { cutOffServer, paused, watchCall, watchForPause } from './pause.ts'
 
 export const buyer = createBuyerClient({ ...clientOptions, onCall: watchCall })
 export const session = new Session('buyer', buyer, watchForPause)
@@ -98,6 +98,10 @@ let wasPaused = false
 paused.subscribe((now) => {
   if (wasPaused && now === undefined) refreshCart()
   wasPaused = now !== undefined
+})
+// It would go on giving older answers. It refuses a current read, and the client then leaves it.
+cutOffServer.subscribe((server) => {
+  if (server !== undefined) buyer.search({ limit: 1 }).catch(() => undefined)
 })
 // It may have changed in another window.
 addEventListener('focus', refreshCart)

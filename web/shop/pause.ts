@@ -5,7 +5,7 @@
 import { batch, computed, signal } from '@preact/signals'
 import { createBuyerClient } from '../../buyer/api.ts'
 import { sleep } from '../kit/client-runtime.ts'
-import { clientOptions, settings } from '../kit/market.ts'
+import { clientOptions, serverInUse, servers, settings } from '../kit/market.ts'
 
 const ASK_EVERY_MS = 2_000
 /** Servers know of an outage 5 or 6 s after it has begun. */
@@ -17,8 +17,16 @@ const USUAL_AGE_SECONDS = 5
 /** Older answers get a note even if no server knows of an outage. */
 const UNMENTIONED_AGE_SECONDS = 15
 
-/** A client of its own has no token, and its calls are not watched. */
-const servers = createBuyerClient(clientOptions)
+/** One for each server. They have no token, and their calls are not watched. */
+const clients = new Map(
+  servers.map((server) => [
+    server,
+    createBuyerClient({ ...clientOptions, servers: [server], attemptsMax: 1 }),
+  ]),
+)
+
+/** The server in use, if it misses a group that another server reaches. */
+export const cutOffServer = signal<string | undefined>(undefined)
 
 const groupsOut = signal<readonly string[]>([])
 
@@ -50,9 +58,10 @@ async function watch(): Promise<void> {
   isWatching = true
   for (;;) {
     const wasPaused = paused.peek() !== undefined
-    groupsOut.value = await servers.outages().catch(() => groupsOut.peek())
-    const isSettled = wasPaused || performance.now() >= suspectsUntilMs
-    if (paused.peek() === undefined && isSettled) break
+    groupsOut.value = (await askForOutages()) ?? groupsOut.peek()
+    // If the servers disagree, the others may be about to learn of an outage.
+    const isInDoubt = performance.now() < suspectsUntilMs || cutOffServer.peek() !== undefined
+    if (paused.peek() === undefined && (wasPaused || !isInDoubt)) break
     if (paused.peek() !== undefined && !wasPaused) noteOlder(USUAL_AGE_SECONDS)
     await sleep(ASK_EVERY_MS)
   }
@@ -62,6 +71,25 @@ async function watch(): Promise<void> {
     if (hasOlderAnswers) catalogRound.value += 1
     hasOlderAnswers = false
   })
+}
+
+/**
+ * The groups that no server reaches. Undefined: none answers. A server that is cut off cannot tell
+ * that from an outage, so the others must agree with it.
+ */
+async function askForOutages(): Promise<readonly string[] | undefined> {
+  const ask = (server: string) =>
+    clients
+      .get(server)
+      ?.outages()
+      .catch(() => undefined)
+  const inUse = serverInUse.peek()
+  const own = await ask(inUse)
+  const others = own?.length === 0 ? [] : servers.filter((server) => server !== inUse)
+  const told = [own, ...(await Promise.all(others.map(ask)))].filter((one) => one !== undefined)
+  const out = told[0]?.filter((group) => told.every((groups) => groups.includes(group)))
+  cutOffServer.value = own?.some((group) => !out?.includes(group)) ? inUse : undefined
+  return out
 }
 
 function noteOlder(ageSeconds: number): void {

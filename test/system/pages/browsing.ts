@@ -106,4 +106,21 @@ export function browsingTests(visit: () => Visit): void {
       .waitFor({ state: 'attached' })
     expect(await page.locator('.pause').textContent()).toBe('')
   })
+
+  it('pauses nothing if only its own server is cut off, and leaves that server', async () => {
+    const [cutOff, other] = visit().cluster.report.buyers
+    const { id } = await offer(await newSeller(visit().cluster.report), { name: 'Tin Whistle' })
+    const page = await openShop(`/items/${id}`)
+    await page.route(`${cutOff}/v1/outages`, (route) =>
+      route.fulfill({ json: { groups: ['products'] } }),
+    )
+    await page.route(`${cutOff}/v1/items?*`, (route) => {
+      if (maxStaleOf(route.request()) >= 0) return route.fallback()
+      return route.fulfill({ status: 503, json: { code: 'UNAVAILABLE', outage: true } })
+    })
+    await Promise.all([page.waitForResponse(`${other}/v1/items?limit=1`), page.reload()])
+    await see(page, 'All goods of this seller')
+    expect(await page.locator('.pause').textContent()).toBe('')
+    expect(await page.getByRole('button', { name: 'Add to cart' }).isEnabled()).toBe(true)
+  })
 }
