@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import { expect, it } from 'vitest'
 import { AppError } from '../../../common/errors.ts'
 import type { Customers, Products } from '../../../roles/server/groups.ts'
@@ -67,6 +68,22 @@ it('with a token, the session is checked even if the answer is kept', async () =
   const get = await server({ checkSession: () => Promise.reject(new AppError('SESSION_EXPIRED')) })
   expect((await get('/v1/items/3-1', stale)).status).toBe(200)
   expect((await get('/v1/items/3-1', withToken)).status).toBe(401)
+})
+
+it('an answer does not wait for the check of a session, and so grow older', async () => {
+  const steps: string[] = []
+  const checkSession: Customers['checkSession'] = async (...call) => {
+    await nextTurn()
+    steps.push('checked')
+    return await session.checkSession(...call)
+  }
+  const noted: Products['getItems'] = (...call) => {
+    steps.push('read')
+    return getItems(...call)
+  }
+  const get = await server({ checkSession }, { getItems: noted })
+  for (const id of ['3-1', '3-2']) await get(`/v1/items/${id}`, withToken)
+  expect(steps).toEqual(['checked', 'read', 'checked', 'read'])
 })
 
 it('a refusal says its age, and is not for caches', async () => {

@@ -57,9 +57,11 @@ export function catalogueApi(
           const { body, basis } = await work({ ...input, deadline: { ...deadline, older } })
           return { json: JSON.stringify(body), basis }
         }
-        const get = () => cache.get(request.originalUrl, seconds * 1_000, load)
-        const isChecked = operation.session !== undefined && hasToken(request)
-        const answer = await (isChecked ? sessions.browse(request, deadline, get) : get())
+        // Not at the same time, or the answer would grow older than it says.
+        if (operation.session !== undefined && hasToken(request)) {
+          await sessions.browse(request, deadline, async () => undefined)
+        }
+        const answer = await cache.get(request.originalUrl, seconds * 1_000, load)
         replies.send(response, answer, seconds)
         return {}
       })
