@@ -6,7 +6,7 @@ import { AppError } from '../../common/errors.ts'
 import { isOpen } from '../../common/purchase-states.ts'
 import type { Api } from '../../platform/http/api.ts'
 import type { Idempotency } from '../../platform/http/idempotency.ts'
-import { beginWaiting } from '../../platform/http/limits.ts'
+import { beginWaiting, delayMsOf } from '../../platform/http/limits.ts'
 import { clientAddressOf } from '../../platform/http/rate-limit.ts'
 import type { RouteReply } from '../../platform/http/route.ts'
 import { page } from '../../roles/api/bodies.ts'
@@ -200,7 +200,7 @@ function addShowPurchase(api: Api, { groups, sessions, awaitOutcome }: BuyerOpti
         return purchaseIn(await groups.customers.getPurchase(asked, options))
       }
       const waitMs = preferredWaitMs(request)
-      const untilMs = Date.now() + waitMs
+      const untilMs = Date.now() + waitMs - delayMsOf(response)
       const purchase = await sessions.checkAndRead(request, deadline, read)
       if (waitMs === 0 || !isOpen(purchase.state)) return { body: purchaseBody(purchase) }
       beginWaiting(response)
