@@ -10,6 +10,7 @@ import { addNextCommand } from '../roles/cli/lists.ts'
 import { commandsOf } from '../roles/cli/program.ts'
 import { type CliDefinition, type CliEnvironment, runCommandLine } from '../roles/cli/run.ts'
 import { type BuyerClient, createBuyerClient } from './api.ts'
+import { type MaxStaleFlag, maxStaleOption, readCatalogue } from './cli/max-stale.ts'
 import { addCartCommands } from './cli/cart.ts'
 import { addCatalogCommands } from './cli/catalog.ts'
 import { addDeliveryCommands } from './cli/delivery.ts'
@@ -52,9 +53,16 @@ function addCommands(program: Command, context: () => CliContext<BuyerClient>): 
   addAccountCommands(program, context)
   program.commandsGroup('Shopping:')
   addSearchCommand(program, context)
-  addNextCommand(program, context, (path) =>
-    path.startsWith('/v1/purchases') ? printPurchases : printOffers,
-  )
+  const isOwn = (path: string): boolean => path.startsWith('/v1/purchases')
+  addNextCommand<MaxStaleFlag>(
+    program,
+    context,
+    (path) => (isOwn(path) ? printPurchases : printOffers),
+    (path, flags) =>
+      isOwn(path)
+        ? context().client.nextPage(path)
+        : readCatalogue(flags, (options) => context().client.nextPage(path, options)),
+  ).addOption(maxStaleOption())
   addCategoriesCommand(program, context)
   addCatalogCommands(program, context)
   addVoteCommands(program, context)

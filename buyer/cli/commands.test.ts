@@ -32,8 +32,10 @@ describe('search', () => {
   it('names --max-stale in an outage, unless it was given', async () => {
     const paused = { status: 503, code: 'UNAVAILABLE', detail: 'This is paused.', outage: true }
     const { run } = await buyer({ 'GET /v1/items': paused })
-    expect((await run('search')).said).toContain('To accept an older answer, add --max-stale')
-    expect((await run('search --max-stale 1')).said).not.toContain('--max-stale')
+    for (const line of ['search', 'next /v1/items?cursor=a']) {
+      expect((await run(line)).said).toContain('To accept an older answer, add --max-stale')
+      expect((await run(`${line} --max-stale 1`)).said).not.toContain('--max-stale')
+    }
   })
 
   it('shows a listing as one line', async () => {

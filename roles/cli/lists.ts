@@ -1,5 +1,6 @@
 /** Lists that come in pages: `--limit`, and the command `next`. */
 import { type Command, Option } from 'commander'
+import type { PageBody } from '../api/bodies.ts'
 import type { CliContext } from './context.ts'
 import { UsageError } from './failures.ts'
 import type { PrintPage } from './output.ts'
@@ -9,20 +10,25 @@ export function limitOption(): Option {
   return new Option('--limit <n>', 'how many to show at most').argParser(wholeNumber(1)).default(20)
 }
 
-/** `printerOf`: how to show the list at a path. With `never`, a printer of any entries will do. */
-export function addNextCommand(
+/**
+ * `printerOf`: how to show the list at a path. With `never`, a printer of any entries will do. `read`
+ * gets the flags that the caller adds to the command.
+ */
+export function addNextCommand<Flags>(
   program: Command,
   context: () => CliContext,
   printerOf: (path: string) => PrintPage<never>,
-): void {
-  program
+  read: (path: string, flags: Flags) => Promise<PageBody<never>> = (path) =>
+    context().client.nextPage(path),
+): Command {
+  return program
     .command('next [path]')
     .description(
       'show the next page of the last list, or the page at a path that a list has printed',
     )
-    .action(async (given?: string) => {
+    .action(async (given: string | undefined, flags: Flags) => {
       const path = pagePath(context(), given)
-      printerOf(path)(context(), await context().client.nextPage(path), 'There are no more.')
+      printerOf(path)(context(), await read(path, flags), 'There are no more.')
     })
 }
 
