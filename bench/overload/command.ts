@@ -69,8 +69,7 @@ async function measure(flags: OverloadFlags, scope: Scope): Promise<Report> {
   stops.add(() => load.stop())
   say('Warming up ...')
   await shoppers.gather(target.buyers, signal)
-  await load.closedLoop(Math.min(...flags.clients), flags.warmUp * 1_000)
-  await load.answered()
+  await warmUp(load, flags)
   const pairs: Pair[] = []
   while (pairs.length < flags.repeat) {
     await shoppers.openConnections(flags.connections)
@@ -92,6 +91,14 @@ async function measure(flags: OverloadFlags, scope: Scope): Promise<Report> {
     ],
     isFailed: share < bars.shareOfPeak || afterMs > bars.usualAfterMs || isUpset,
   }
+}
+
+/** Also the code that refuses calls. */
+async function warmUp(load: Load, { clients, times, warmUp }: OverloadFlags): Promise<void> {
+  const durationMs = warmUp * 1_000
+  const outcomes = await load.closedLoop(Math.min(...clients), durationMs)
+  await load.openLoop(times * successesPerSecond(outcomes, durationMs), durationMs / 2)
+  await load.answered()
 }
 
 async function measurePair(load: Load, target: Target, flags: OverloadFlags): Promise<Pair> {
