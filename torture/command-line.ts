@@ -11,6 +11,7 @@ import type { RunOptions } from './run.ts'
 export type Flags = RunOptions & {
   readonly hosts?: keyof typeof layouts
   readonly patroni?: number
+  readonly productGroups: number
   readonly plant?: BugName
   readonly out: string
   readonly keepLogs?: true
@@ -25,6 +26,12 @@ function currencyCode(text: string): string {
   const code = text.toUpperCase()
   if (impliedDecimals(code) !== undefined) return code
   throw new InvalidArgumentError('It must be a currency with undisputed decimals, such as EUR.')
+}
+
+/** On one machine, a fourth would have the ports of the other marketplace. */
+function groupCount(text: string): number {
+  if (/^[123]$/.test(text)) return Number(text)
+  throw new InvalidArgumentError('It must be 1, 2 or 3.')
 }
 
 const help = `
@@ -56,6 +63,12 @@ export function parseFlags(words: readonly string[]): Flags {
       'how long a cut, a pause and the like last at most',
       positive,
       6,
+    )
+    .addOption(
+      new Option('--product-groups <n>', 'over which the sellers are spread')
+        .argParser(groupCount)
+        .default(1)
+        .conflicts('patroni'),
     )
     .option('--buyers <n>', 'who buy at the same time', positive, 6)
     .option('--tills <n>', 'stores that sell, and deliver online orders', positive, 3)

@@ -6,7 +6,7 @@ import { basename, join } from 'node:path'
 import { namespacesOf } from '../bench/namespaces.ts'
 import { assetPath, isPackage } from '../platform/assets.ts'
 import type { TortureCluster } from './cluster/cluster.ts'
-import { layouts } from './cluster/layout.ts'
+import { layouts, withProductGroups } from './cluster/layout.ts'
 import { moveLogs } from './cluster/logs.ts'
 import { startMachines } from './cluster/machines.ts'
 import { missingForHosts, runInside, stopSignals } from './cluster/namespaces.ts'
@@ -103,11 +103,14 @@ async function torture(flags: Flags, command: string): Promise<number> {
   }
 }
 
-function startCluster({ hosts, inside, patroni, soak, currency }: Flags): Promise<TortureCluster> {
+function startCluster(flags: Flags): Promise<TortureCluster> {
+  const { hosts, inside, patroni, soak, currency, productGroups } = flags
   if (soak) process.env.NODE_OPTIONS = nodeOptionsWith('torture/soak/collect-garbage.mjs')
   const settings = { ...tortureSettings, CURRENCY: currency, ...(soak && soakSettings) }
   if (patroni !== undefined) return startOnPatroni(patroni, settings)
-  if (hosts === undefined || inside === undefined) return startOnOneMachine(settings)
-  const layout = layouts[hosts]
+  if (hosts === undefined || inside === undefined) {
+    return startOnOneMachine({ ...settings, PRODUCT_GROUPS: String(productGroups) })
+  }
+  const layout = withProductGroups(layouts[hosts], productGroups)
   return startMachines(namespacesOf(basename(inside), layout.length), layout, inside, settings)
 }

@@ -111,7 +111,7 @@ export class Torture {
     ]
     const soak = await this.#soak?.finish({ isComplete })
     everybody.market.stores.street.close()
-    everybody.payouts.products.close()
+    everybody.payouts.close()
     return {
       startMs: this.#startMs,
       endMs: this.#endMs,

@@ -14,7 +14,7 @@ import type { Login } from '../../demo/people.ts'
 import type { OrderBody } from '../../roles/api/orders.ts'
 import type { SellerClient } from '../../seller/api.ts'
 import { closeTheDay } from '../clients/tills.ts'
-import { readRows, type TortureCluster } from '../cluster/cluster.ts'
+import { readRows, type TortureCluster, teamsOf } from '../cluster/cluster.ts'
 import {
   amountOf,
   answersAgree,
@@ -150,7 +150,7 @@ export async function audit(
     ],
   ]
   if (replicas)
-    rows.push(['All replicas hold the same rows', 'every table of both groups', replicas])
+    rows.push(['All replicas hold the same rows', 'every table of all groups', replicas])
   const checks = rows.map(([claim, covered, wrong]) => {
     return { claim, covered, findings: wrong.map((text) => explained(text, calls)) }
   })
@@ -195,5 +195,6 @@ async function readOpen(cluster: TortureCluster): Promise<string[]> {
 /** Undefined if the groups share one PostgreSQL. */
 async function replicasDiffer(cluster: TortureCluster): Promise<string[] | undefined> {
   if (cluster.shared !== undefined) return undefined
-  return [...(await differences(cluster, 'customers')), ...(await differences(cluster, 'products'))]
+  const groups = ['customers', ...teamsOf(cluster, 'products')]
+  return (await Promise.all(groups.map((group) => differences(cluster, group)))).flat()
 }

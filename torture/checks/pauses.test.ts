@@ -32,6 +32,15 @@ it('an outage lasts while a group lacks its majority, or has no server', () => {
   ])
 })
 
+it('each products group needs a majority of its own', () => {
+  const second = processes.slice(0, 3).map(({ name, group }) => ({
+    name: name.replace('-', '2-'),
+    group,
+  }))
+  const faults = [fault(['products-0', 'products2-0'], 0, 100), fault(['products2-1'], 50, 70)]
+  expect(outagesOf(faults, [...processes, ...second])).toEqual([{ fromMs: 50, untilMs: 70 }])
+})
+
 it('the time of outages does not count as a pause', () => {
   const call = (what: string, invokedAtMs: number, returnedAtMs: number) => ({
     what,

@@ -2,7 +2,7 @@
 import { groupBy } from '../../common/group-by.ts'
 import { allOf, earnedIn } from '../../common/ledger/entries.ts'
 import { parsePercent, shareOf, WHOLE_PPM } from '../../common/ledger/rates.ts'
-import type { LedgerEntry__Output, ProductsClient } from '../../db-products/api.ts'
+import type { LedgerEntry__Output } from '../../db-products/api.ts'
 import { sum } from '../../operator/audit/difference.ts'
 import type { OrderBody } from '../../roles/api/orders.ts'
 import type { Payouts, Transfer } from '../clients/payouts.ts'
@@ -19,7 +19,7 @@ export type SellersLedger = {
 const patiently = () => ({ deadline: { atUnixMs: Date.now() + 120_000 } })
 
 /** Of all sellers who have an entry. */
-export async function readLedgers(products: ProductsClient): Promise<SellersLedger[]> {
+export async function readLedgers(products: Payouts['products']): Promise<SellersLedger[]> {
   const { balances } = await products.listBalances({ context: {}, limit: 100 }, patiently())
   const ledgers: SellersLedger[] = []
   for (const { sellerId } of balances) {

@@ -1,16 +1,17 @@
 /**
  * Two operators make runs at the same time, often the same one, and take them to a bank. They call
- * the products group as the office does, because not every layout has an office.
+ * the products groups as the office does, because not every layout has an office.
  */
 import { randomBytes } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ClusterDirectory } from '../../cluster/directory.ts'
 import { parseHostPort } from '../../common/host-port.ts'
 import { pick } from '../../common/random.ts'
-import { createProductsClient, type ProductsClient } from '../../db-products/api.ts'
+import { connectToProductGroups } from '../../db-products/api.ts'
 import { password } from '../../demo/people.ts'
 import { soon } from '../../operator/purchases/desk.ts'
 import { createLogger } from '../../platform/observability/log.ts'
+import type { Products } from '../../roles/server/groups.ts'
 import type { SellerClient } from '../../seller/api.ts'
 import type { Attempt } from './history.ts'
 import { type Round, type Stage, withOwnRandom } from './people.ts'
@@ -28,11 +29,12 @@ export type Payouts = {
   readonly transfers: ReadonlyMap<string, Transfer>
   /** By seller: the sum of the acknowledged adjustments. */
   readonly adjusted: ReadonlyMap<number, number>
-  readonly products: ProductsClient
+  readonly products: Products
+  close(): void
 }
 
 type Desk = Stage & {
-  readonly products: ProductsClient
+  readonly groups: ReturnType<typeof connectToProductGroups>
   readonly transfers: Map<string, Transfer>
   readonly adjusted: Map<number, number>
   readonly runIds: string[]
@@ -46,16 +48,18 @@ const fates: readonly Transfer['marks'][] = [
 
 export function openPayouts(sellers: readonly SellerClient[], stage: Stage): Payouts {
   const { report } = stage
-  const products = createProductsClient({
-    members: report.products.flatMap((address, id) => {
-      const place = parseHostPort(address)
-      return place ? { id, ...place } : []
-    }),
+  const groups = connectToProductGroups({
+    groups: report.productGroups.map((addresses) =>
+      addresses.flatMap((address, id) => {
+        const place = parseHostPort(address)
+        return place ? { id, ...place } : []
+      }),
+    ),
     secret: new ClusterDirectory(report.dataDir).secret(),
     logger: createLogger({ name: 'operator', level: 'silent' }),
   })
   const records = { transfers: new Map<string, Transfer>(), adjusted: new Map<number, number>() }
-  const shared = { products, ...records, runIds: [] }
+  const shared = { groups, ...records, runIds: [] }
   const operators = [1, 2].map((): Desk => ({ ...withOwnRandom(stage), ...shared }))
   const rounds = [
     ...operators.map((desk) => () => payOnce(desk)),
@@ -64,7 +68,7 @@ export function openPayouts(sellers: readonly SellerClient[], stage: Stage): Pay
       return () => lookAtBalance(seller, person)
     }),
   ]
-  return { rounds, ...records, products }
+  return { rounds, ...records, products: groups.all, close: groups.close }
 }
 
 /** A seller enters a bank account at first, and after each bounce. */
@@ -84,19 +88,22 @@ const contextOf = ({ idempotencyKey }: Parameters<Attempt<unknown>>[0]) => ({
 })
 
 async function payOnce(desk: Desk): Promise<void> {
-  const { products, runIds, random, history } = desk
+  const { groups, runIds, random, history } = desk
   if (random.next() < 0.5) await adjust(desk)
   // At whole multiples of the time, so that the two meet.
   await sleep(3_000 - (performance.now() % 3_000))
   const repeated = random.next() < 0.4 ? runIds.at(-1) : undefined
   const runId = repeated ?? randomBytes(5).toString('hex').toUpperCase()
   runIds.splice(0, 1, runId)
-  // There are so few sellers that one call completes it.
-  await history.require('make a run', (key) =>
-    products.advanceRun({ context: contextOf(key), runId, groups: 1, minimum: 1 }, soon()),
-  )
+  // There are so few sellers that one call completes the part of a group.
+  const run = { runId, groups: groups.each.length, minimum: 1 }
+  for (const group of groups.each) {
+    await history.require('make a run', (key) =>
+      group.advanceRun({ context: contextOf(key), ...run }, soon()),
+    )
+  }
   const { payouts } = await history.require('list payouts', () =>
-    products.listPayouts({ context: {}, runId, limit: 100 }, soon()),
+    groups.all.listPayouts({ context: {}, runId, limit: 100 }, soon()),
   )
   for (const { id, sellerId, amount } of payouts) {
     const transfer = desk.transfers.get(id) ?? { sellerId, amount, marks: pick(fates, random) }
@@ -109,25 +116,25 @@ async function payOnce(desk: Desk): Promise<void> {
 }
 
 /** Few orders are shipped and kept, so most runs would otherwise have nothing to pay. */
-async function adjust({ products, adjusted, random, history }: Desk): Promise<void> {
+async function adjust({ groups, adjusted, random, history }: Desk): Promise<void> {
   const { balances } = await history.require('list balances', () =>
-    products.listBalances({ context: {}, limit: 100 }, soon()),
+    groups.all.listBalances({ context: {}, limit: 100 }, soon()),
   )
   if (balances.length === 0) return
   const { sellerId } = pick(balances, random)
   const change = { sellerId, amount: random.integer(1, 900), note: 'A bonus' }
   await history.require('adjust a balance', (key) =>
-    products.adjustBalance({ context: contextOf(key), ...change }, soon()),
+    groups.all.adjustBalance({ context: contextOf(key), ...change }, soon()),
   )
   adjusted.set(sellerId, (adjusted.get(sellerId) ?? 0) + change.amount)
 }
 
-async function mark(runId: string, { sellerId, marks }: Transfer, { products, history }: Desk) {
+async function mark(runId: string, { sellerId, marks }: Transfer, { groups, history }: Desk) {
   for (const [place, state] of marks.entries()) {
     const request = { runId, sellerId, state, note: 'The bank says so.' }
     const { outcome } = await history.call(
       'mark a payout',
-      (key) => products.markPayout({ context: contextOf(key), ...request }, soon()),
+      (key) => groups.all.markPayout({ context: contextOf(key), ...request }, soon()),
       { about: `${runId}-${sellerId} as ${state}` },
     )
     // The other operator may have marked the next state already.

@@ -1,7 +1,7 @@
 /** The cluster that a torture run disturbs, on one machine or on several. */
 import type { QueryResultRow } from 'pg'
 import type { Random } from '../../common/random.ts'
-import type { DatabaseGroup, PlannedProcess } from '../../cluster/plan.ts'
+import { type DatabaseGroup, type PlannedProcess, teamOf } from '../../cluster/plan.ts'
 import { waitUntilReady } from '../../cluster/processes/readiness.ts'
 import type { ReadyReport } from '../../cluster/start/up.ts'
 import { sendSignal } from '../../platform/postgres/processes.ts'
@@ -103,13 +103,20 @@ export function signal(cluster: TortureCluster, name: string, what: NodeJS.Signa
   if (pid !== undefined) sendSignal(pid, what)
 }
 
-/** Asks the database of a group, or of its first replica. */
+/** `customers`, `products`, `products2`, … */
+export function teamsOf({ processes }: TortureCluster, group: DatabaseGroup): string[] {
+  return [...new Set(processes().flatMap((one) => (one.group === group ? teamOf(one) : [])))]
+}
+
+/** Asks the database of each group of this kind, or of its first replica. */
 export async function readRows(
-  { shared, report }: TortureCluster,
+  cluster: TortureCluster,
   group: DatabaseGroup,
   sql: string,
 ): Promise<readonly QueryResultRow[]> {
+  const { shared, report } = cluster
   if (shared !== undefined) return shared.read(group, sql)
-  const found = await withDatabase(report.dataDir, `${group}-0`, (client) => client.query(sql))
-  return found.rows
+  const ask = (team: string) =>
+    withDatabase(report.dataDir, `${team}-0`, (client) => client.query(sql))
+  return (await Promise.all(teamsOf(cluster, group).map(ask))).flatMap(({ rows }) => rows)
 }

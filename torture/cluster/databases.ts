@@ -1,7 +1,6 @@
 /** Reads the PostgreSQL databases of a cluster directly, without its replicas. */
 import { join } from 'node:path'
 import pg from 'pg'
-import type { DatabaseGroup } from '../../cluster/plan.ts'
 import { clientConfig } from '../../platform/postgres/connections.ts'
 import { findPostmasterIn } from '../../platform/postgres/embedded/postmaster.ts'
 import { stateHash } from '../../replication/state-machine/state-hash.ts'
@@ -9,7 +8,7 @@ import type { TestCluster } from './temporary-cluster.ts'
 
 /** The part of a cluster that is needed here. */
 type Databases = Pick<TestCluster, 'report'> & {
-  processes(): readonly { readonly name: string; readonly group: string }[]
+  processes(): readonly { readonly name: string }[]
 }
 
 export async function withDatabase<T>(
@@ -35,12 +34,14 @@ export async function serverOf(dataDir: string, replica: string): Promise<string
   return postmaster.socketDir
 }
 
-/** The hash of each table, by member. Throws if the PostgreSQL of a member is not running. */
+/** The hash of each table, by member. Throws if a PostgreSQL is not running. `group`: `products2`. */
 export async function stateHashes(
   cluster: Databases,
-  group: DatabaseGroup,
+  group: string,
 ): Promise<Record<string, Record<string, string>>> {
-  const names = cluster.processes().flatMap((one) => (one.group === group ? [one.name] : []))
+  const names = cluster
+    .processes()
+    .flatMap((one) => (one.name.startsWith(`${group}-`) ? one.name : []))
   const hashes = await Promise.all(
     names.map(async (name) => [name, await withDatabase(cluster.report.dataDir, name, stateHash)]),
   )
@@ -51,7 +52,7 @@ export async function stateHashes(
  * Waits until all members of the group hold the same rows. This can take a moment, because they do
  * not apply a command at the same time. Resolves with the differences that remain after a minute.
  */
-export async function differences(cluster: Databases, group: DatabaseGroup): Promise<string[]> {
+export async function differences(cluster: Databases, group: string): Promise<string[]> {
   const giveUpAtMs = performance.now() + 60_000
   for (;;) {
     const [first, ...others] = Object.entries(await stateHashes(cluster, group))

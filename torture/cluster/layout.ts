@@ -1,4 +1,5 @@
 /** The machines of a torture run, and their hosts file (see deploy/cloudlab/hosts.example). */
+import { groupNumbers, productGroupName } from '../../common/product-groups.ts'
 import type { Settings } from './settings.ts'
 
 /** The processes of each machine, as the hosts file names them. The clients are on the last one. */
@@ -26,6 +27,15 @@ export const layouts = {
     ['client'],
   ],
 } satisfies Record<string, Layout>
+
+/** Each machine with a products replica gets one of every products group. */
+export function withProductGroups(layout: Layout, count: number): Layout {
+  const inEachGroup = (name: string): string[] =>
+    groupNumbers(count).map((group) => name.replace('products', productGroupName(group)))
+  return layout.map((names) =>
+    names.flatMap((name) => (name.startsWith('products-') ? inEachGroup(name) : name)),
+  )
+}
 
 export function hostsFile(
   layout: Layout,

@@ -64,7 +64,7 @@ export async function loseDisk(
   machines: Machines,
   random: Random,
 ): Promise<InjectedFault> {
-  const isReplica = (name: string): boolean => /^(customers|products)-/.test(name)
+  const isReplica = (name: string): boolean => /^(customers|products)/.test(name)
   const candidates = machines.all.filter(({ address }) => {
     const names = namesAt(cluster, address)
     // Nobody else has what the payment service has recorded.
@@ -81,7 +81,7 @@ export async function loseDisk(
     end: async () => {
       await start()
       // As docs/operating/members.md says: members of the customers group return by themselves.
-      const outside = replicas.filter((name) => name.startsWith('products-'))
+      const outside = replicas.filter((name) => name.startsWith('products'))
       for (const name of outside) await replaceMember(machine, name)
     },
   }

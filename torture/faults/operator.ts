@@ -47,7 +47,8 @@ export function wipe(group: DatabaseGroup): FaultKind['inject'] {
 }
 
 export function replaceMember(host: Host, name: string): Promise<void> {
-  return insist(host, `members products replace ${name.split('-')[1]}`)
+  const [group, id] = name.split('-')
+  return insist(host, `members ${group} replace ${id}`)
 }
 
 /**
