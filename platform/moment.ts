@@ -18,3 +18,11 @@ export function momentOf(clocks: Clocks): Moment {
 export function elapsedMs(from: Moment, to: Moment): number {
   return Math.max(to.steadyMs - from.steadyMs, to.unixMs - from.unixMs)
 }
+
+/** Two clocks that run well differ by far less. */
+const JUMP_MIN_MS = 100
+
+/** Whether the machine was suspended in between, or its clock was set ahead. */
+export function hasJumped(from: Moment, to: Moment): boolean {
+  return elapsedMs(from, to) - (to.steadyMs - from.steadyMs) > JUMP_MIN_MS
+}

@@ -107,6 +107,15 @@ it.each([1, 2, 3, 4, 5, 6])(
   },
 )
 
+it('asks again if the clock is set ahead while an answer is on its way', async () => {
+  const group = world()
+  const answering = group.get('search', 2_000)
+  await Promise.resolve()
+  group.behindMs.wall -= 3_600_000
+  expect((await answering).ageMs).toBe(0)
+  expect(group.loads).toBe(2)
+})
+
 it('one call renews all items but those that have changed, and searches expire', async () => {
   const group = world()
   const keys = ['item1', 'item2', 'item3', 'search']

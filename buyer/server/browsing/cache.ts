@@ -4,7 +4,13 @@
  */
 import { AppError, errorTable, isRetryable } from '../../../common/errors.ts'
 import { LruMap } from '../../../common/lru-map.ts'
-import { type Clocks, elapsedMs, type Moment, momentOf } from '../../../platform/moment.ts'
+import {
+  type Clocks,
+  elapsedMs,
+  hasJumped,
+  type Moment,
+  momentOf,
+} from '../../../platform/moment.ts'
 import { AcceptedAge } from '../../../roles/server/older-data.ts'
 import { ageMsOf, type Basis, type Dated, type Entry, sizeBytesOf } from './entry.ts'
 import { type RenewalOptions, Renewals } from './renewals.ts'
@@ -78,8 +84,12 @@ export class AnswerCache {
     }
     try {
       const loaded = await loading
+      const now = momentOf(this.#clocks)
+      const ageMs = ageMsOf(loaded, now)
+      // After a jump, nobody knows whether the answer has been on its way for so long.
+      if (ageMs > maxAgeMs && hasJumped(loaded.askedAt, now)) return this.get(key, maxAgeMs, load)
       this.counts.miss += 1
-      return { ...loaded, ageMs: ageMsOf(loaded, momentOf(this.#clocks)) }
+      return { ...loaded, ageMs }
     } catch (error) {
       const old = isNoAnswer(error) ? this.#old(key, maxAgeMs) : undefined
       if (old !== undefined) return old
