@@ -56,3 +56,11 @@ it('does not count the time in which a clock ran slowly, and excuses nothing els
   expect(found(look(19_000, 1, 3), slow)).toHaveLength(1)
   expect(found(look(10_500, 1, 0), slow)).toHaveLength(1)
 })
+
+it('lets a fast clock count the time of the request twice', () => {
+  const [slowly, fast] = [look(39_900, 2, 34, 2_000), [{ fromMs: 39_000, recoveredMs: 45_000 }]]
+  const unchanged = { ...slowly, item: { ...item, writes: item.writes.slice(0, 2) } }
+  expect(checkAges([unchanged], [], fast).findings).toEqual([])
+  expect(checkAges([unchanged], []).findings).toHaveLength(1)
+  expect(checkAges([{ ...unchanged, ageSeconds: 35 }], [], fast).findings).toHaveLength(1)
+})

@@ -21,13 +21,18 @@ export type Look = Span & {
   readonly maxStaleSeconds: number
 }
 
-type SlowClock = Pick<FaultRecord, 'fromMs' | 'recoveredMs'>
+type WrongClock = Pick<FaultRecord, 'fromMs' | 'recoveredMs'>
 
 /** A process notices so late that its clock runs right again. */
 const clockLagMs = 500
+const clockSpeedMax = 2
 const shownMax = 5
 
-export function checkAges(looks: readonly Look[], slowClocks: readonly SlowClock[]): Check {
+export function checkAges(
+  looks: readonly Look[],
+  slowClocks: readonly WrongClock[],
+  fastClocks: readonly WrongClock[] = [],
+): Check {
   const outdated = looks.filter(({ item, price, invokedAtMs }) => {
     return (item.writes[price]?.returnedAtMs ?? Infinity) < invokedAtMs
   })
@@ -35,16 +40,26 @@ export function checkAges(looks: readonly Look[], slowClocks: readonly SlowClock
   return {
     claim: 'No answer is older than its Age says, or than was asked for',
     covered: `${counted(looks.length, 'answers')}, ${outdated.length} outdated, up to ${oldest} s old`,
-    findings: looks.flatMap((look) => findingIn(look, slowClocks) ?? []).slice(0, shownMax),
+    findings: looks
+      .flatMap((look) => findingIn(look, slowClocks, fastClocks) ?? [])
+      .slice(0, shownMax),
   }
 }
 
-function findingIn(look: Look, slowClocks: readonly SlowClock[]): Finding | undefined {
+function findingIn(
+  look: Look,
+  slowClocks: readonly WrongClock[],
+  fastClocks: readonly WrongClock[],
+): Finding | undefined {
   const { item, price, ageSeconds, maxStaleSeconds } = look
   const about = `An answer about item ${item.id}`
   const seen = lineOf(look, `look, max-stale=${maxStaleSeconds} → ${price}, Age ${ageSeconds}`)
   // The limit applies when the request arrives. The Age also counts the time until the answer.
-  const tookSeconds = Math.ceil((look.returnedAtMs - look.invokedAtMs) / 1_000)
+  const isFast = fastClocks.some(({ fromMs, recoveredMs = Infinity }) => {
+    return fromMs < look.returnedAtMs && look.invokedAtMs < recoveredMs + clockLagMs
+  })
+  const tookMs = (look.returnedAtMs - look.invokedAtMs) * (isFast ? clockSpeedMax : 1)
+  const tookSeconds = Math.ceil(tookMs / 1_000)
   if (!(ageSeconds <= maxStaleSeconds + tookSeconds)) {
     return { text: `${about} is older than was asked for.`, history: [seen] }
   }
@@ -63,7 +78,7 @@ function findingIn(look: Look, slowClocks: readonly SlowClock[]): Finding | unde
  * request has travelled nor how long its answer will, so the age counts back from when the request
  * was sent (RFC 9111, section 4.2.3). While a clock runs slowly, nobody can measure an age.
  */
-function horizonOf(look: Look, slowClocks: readonly SlowClock[]): number {
+function horizonOf(look: Look, slowClocks: readonly WrongClock[]): number {
   const { invokedAtMs, ageSeconds, maxStaleSeconds } = look
   let horizonMs = invokedAtMs - 1_000 * Math.min(ageSeconds, maxStaleSeconds)
   const latestFirst = slowClocks

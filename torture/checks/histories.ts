@@ -24,6 +24,7 @@ export function checkHistories(everybody: Everybody, faults: readonly FaultRecor
     checkAges(
       browsing.looks,
       faults.filter(({ isClockSlow }) => isClockSlow),
+      faults.filter(({ isClockFast }) => isClockFast),
     ),
   ]
 }
