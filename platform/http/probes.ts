@@ -52,7 +52,8 @@ export function serveProbes(
   limit: RequestHandler,
 ): void {
   app.get('/livez', (_request, response) => {
-    response.json({ alive: true })
+    // A page asks the other servers, too, and could not tell a hidden answer from none.
+    response.setHeader('Access-Control-Allow-Origin', '*').json({ alive: true })
   })
   const report = shared(readiness, ({ ready }) => (ready ? KEEP_MS : KEEP_NOT_READY_MS))
   let loggedAtMs = -Infinity
