@@ -26,6 +26,12 @@ class NotReached extends Error {
   override readonly name = 'NotReached'
 }
 
+function unreached(server: string, reason: string): ApiProblem {
+  const detail = `${server} cannot be reached (${reason})`
+  const body = { title: 'No server answers', code: 'UNAVAILABLE', detail }
+  return new ApiProblem(503, body, undefined, new NotReached(reason))
+}
+
 export const isUnreached = (result: unknown): boolean =>
   result instanceof ApiProblem && result.cause instanceof NotReached
 
@@ -65,6 +71,8 @@ export async function attempt(
       ...(signals.length > 0 && { signal: AbortSignal.any(signals) }),
       ...(file && { responseType: file.as }),
     })
+    // Node.js answers so, without a code, if the network or a busy machine has held the request up.
+    if (response.status === 408) return unreached(server, 'the request did not arrive in time')
     if (file && !String(response.headers['content-type']).startsWith(file.type)) {
       response.data = await problemIn(response.data)
     }
@@ -73,10 +81,7 @@ export async function attempt(
     signal?.throwIfAborted()
     // An axios error contains the request, with its password or card, and must not get into a log.
     const reported = isAxiosError(cause) ? (cause.code ?? cause.message) : String(cause)
-    const reason = watch?.gone.aborted ? 'it no longer answers' : reported
-    const detail = `${server} cannot be reached (${reason})`
-    const body = { title: 'No server answers', code: 'UNAVAILABLE', detail }
-    return new ApiProblem(503, body, undefined, new NotReached(reason))
+    return unreached(server, watch?.gone.aborted ? 'it no longer answers' : reported)
   } finally {
     watch?.stop()
   }

@@ -39,6 +39,7 @@ describe('a client of several servers', () => {
   it.each<[string, Behaviour]>([
     ['cuts the connection', () => 'cut'],
     ['hangs', () => 'hang'],
+    ['answers 408', () => ({ status: 408 })],
     ['answers 503', () => ({ status: 503, body: { code: 'UNAVAILABLE' } })],
     ['answers 504', () => ({ status: 504, body: { code: 'DEADLINE_EXCEEDED' } })],
   ])('tries another server with the same key when one %s', async (_, behave) => {
@@ -66,6 +67,14 @@ describe('a client of several servers', () => {
     const problem = await api.request(write).catch((error: unknown) => error)
     expect(problem).toBeInstanceOf(ApiProblem)
     expect(problem).toMatchObject({ status: 503, code: 'UNAVAILABLE' })
+    api.close()
+  })
+
+  it('calls a server unavailable that gets no request in time', async () => {
+    const { url } = await serverThat(() => ({ status: 408 }))
+    const api = createApiClient({ servers: [url], attemptsMax: 2 })
+    const detail = `${url} cannot be reached (the request did not arrive in time)`
+    await expect(api.request(write)).rejects.toMatchObject({ code: 'UNAVAILABLE', detail })
     api.close()
   })
 
