@@ -20,7 +20,7 @@ function idleMember(timeoutMs = 300) {
 }
 
 it.each([
-  [300, 50],
+  [300, 25],
   [200, 500],
 ])('with a timeout of %i ms, an idle member gets %i of 500 ticks', (timeoutMs, ticks) => {
   const { clock, seen } = idleMember(timeoutMs)

@@ -1,16 +1,16 @@
 /**
  * Gives a core its ticks, and lets time run slower while the group is idle (docs/internals/decisions/0026).
  *
- * An idle member *rests*: it sleeps for ten heartbeat intervals, or until something arrives. Then it
- * gets the ticks that it has missed, but at most those of one interval. So a group that rests sends a
- * tenth of its heartbeats. And the heartbeats of one busy member make time run for all the others.
+ * An idle member *rests*: it sleeps for 20 heartbeat intervals, or until something arrives. Then it
+ * gets the ticks that it has missed, but at most those of one interval. So a group that rests sends
+ * one heartbeat in 20. And the heartbeats of one busy member make time run for all the others.
  *
  * Ticks never come faster than real time. No protocol relies on their speed for safety.
  */
 import type { Clock } from '../ports.ts'
 import type { Activity } from '../protocol.ts'
 
-const restHeartbeats = 10
+const restHeartbeats = 20
 /** A rest can delay a heartbeat by two intervals. That must not look like a failure. */
 const timeoutHeartbeatsMin = 5
 
