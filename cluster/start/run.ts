@@ -1,4 +1,6 @@
 /** Runs processes until the user stops them, for `./agora up` and `./agora start-server-group`. */
+import { join } from 'node:path'
+import { stopPostgresIn } from '../../platform/postgres/embedded/embedded-server.ts'
 import { processIdentity } from '../../platform/postgres/processes.ts'
 import { withoutCredentials } from '../../platform/secrets/hide.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
@@ -68,6 +70,20 @@ export async function runUntilStopped(options: RunOptions): Promise<number> {
     stopping.abort()
     say('Stopping all processes ...')
     await supervisor.stop()
+    await stopDatabasesOfKilled(supervisor.processes(), options)
     say('All processes have stopped.')
+  }
+}
+
+/** A replica stops its own PostgreSQL, unless it is killed. */
+async function stopDatabasesOfKilled(
+  processes: readonly ProcessRecord[],
+  { directory, say }: RunOptions,
+): Promise<void> {
+  for (const { name, state } of processes) {
+    if (state !== 'down') continue
+    await stopPostgresIn(join(directory.path, name)).catch((error: Error) => {
+      say(`The PostgreSQL of ${name} may still run: ${error.message}`)
+    })
   }
 }

@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { createBuyerClient } from '../../../buyer/api.ts'
 import { assetPath } from '../../../platform/assets.ts'
+import { stopLeftovers } from '../../../cluster/control/down.ts'
 import { isAlive } from '../../../platform/postgres/processes.ts'
 import { until } from '../../../platform/until.ts'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
@@ -85,4 +86,12 @@ describe('stopping and starting again', () => {
 
   it('./agora down also stops a server that is being replaced, if the supervisor runs', () =>
     expectDownStopsBoth({ isSupervisorKilled: false }))
+
+  it('stopping leaves no PostgreSQL of a killed replica running', async () => {
+    await cluster.start()
+    kill(cluster, 'customers-0')
+    await until(() => cluster.directory.findProcess('customers-0')?.state === 'down')
+    await cluster.stop()
+    expect((await stopLeftovers(cluster.directory)).stopped).toEqual([])
+  })
 })
