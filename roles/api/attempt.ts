@@ -71,7 +71,7 @@ export async function attempt(
       ...(signals.length > 0 && { signal: AbortSignal.any(signals) }),
       ...(file && { responseType: file.as }),
     })
-    // Node.js answers so, without a code, if the network or a busy machine has held the request up.
+    // The network or a busy machine has held the request up. This answer has no problem document.
     if (response.status === 408) return unreached(server, 'the request did not arrive in time')
     if (file && !String(response.headers['content-type']).startsWith(file.type)) {
       response.data = await problemIn(response.data)

@@ -70,7 +70,7 @@ describe('a client of several servers', () => {
     api.close()
   })
 
-  it('calls a server unavailable that gets no request in time', async () => {
+  it('reports UNAVAILABLE if no request arrives in time', async () => {
     const { url } = await serverThat(() => ({ status: 408 }))
     const api = createApiClient({ servers: [url], attemptsMax: 2 })
     const detail = `${url} cannot be reached (the request did not arrive in time)`
