@@ -1,6 +1,6 @@
 /** Runs processes until the user stops them, for `./agora up` and `./agora start-server-group`. */
 import { join } from 'node:path'
-import { stopPostgresIn } from '../../platform/postgres/embedded/embedded-server.ts'
+import { stopOrphanIn } from '../../platform/postgres/embedded/embedded-server.ts'
 import { processIdentity } from '../../platform/postgres/processes.ts'
 import { withoutCredentials } from '../../platform/secrets/hide.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
@@ -70,20 +70,21 @@ export async function runUntilStopped(options: RunOptions): Promise<number> {
     stopping.abort()
     say('Stopping all processes ...')
     await supervisor.stop()
-    await stopDatabasesOfKilled(supervisor.processes(), options)
-    say('All processes have stopped.')
+    const problems = await stopOrphans(supervisor.processes(), options.directory)
+    say(problems.join('\n') || 'All processes have stopped.')
   }
 }
 
-/** A replica stops its own PostgreSQL, unless it is killed. */
-async function stopDatabasesOfKilled(
+/** A replica stops its own PostgreSQL, unless it crashes or is killed. Resolves with problems. */
+async function stopOrphans(
   processes: readonly ProcessRecord[],
-  { directory, say }: RunOptions,
-): Promise<void> {
-  for (const { name, state } of processes) {
-    if (state !== 'down') continue
-    await stopPostgresIn(join(directory.path, name)).catch((error: Error) => {
-      say(`The PostgreSQL of ${name} may still run: ${error.message}`)
+  directory: ClusterDirectory,
+): Promise<string[]> {
+  const problems: string[] = []
+  for (const { name } of processes) {
+    await stopOrphanIn(join(directory.path, name)).catch((error: Error) => {
+      problems.push(`The PostgreSQL of ${name} may still run: ${error.message}`)
     })
   }
+  return problems
 }

@@ -284,6 +284,13 @@ export async function stopPostgresIn(dataDir: string): Promise<boolean> {
   return await stopServer(location)
 }
 
+/** Stops the server that a dead replica has left behind. Throws AlreadyRunning if one uses it. */
+export async function stopOrphanIn(dataDir: string): Promise<void> {
+  const location = await findCluster(dataDir)
+  if (location !== undefined) await refuseIfOwned(location)
+  await stopPostgresIn(dataDir)
+}
+
 /** Stops the server and deletes its data, wherever it is. Keeps the other files in `dataDir`. */
 export async function removePostgresData(dataDir: string): Promise<void> {
   const directory = resolve(dataDir)

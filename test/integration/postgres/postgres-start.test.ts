@@ -15,6 +15,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import {
   removePostgresData,
+  stopOrphanIn,
   stopPostgresIn,
 } from '../../../platform/postgres/embedded/embedded-server.ts'
 import { isAlive, isZombie } from '../../../platform/postgres/processes.ts'
@@ -295,6 +296,16 @@ describe.concurrent('a server that outlives its process', () => {
     expect(await stopPostgresIn(dataDir)).toBe(true)
     expect(isAlive(serverPid)).toBe(false)
     expect(await stopPostgresIn(dataDir)).toBe(false)
+  })
+
+  it('is an orphan only once its process has died', async ({ places }) => {
+    const dataDir = await places.dataDir()
+    const { child, serverPid } = await places.holdRunning(dataDir)
+    await expect(stopOrphanIn(dataDir)).rejects.toThrow(AlreadyRunning)
+    expect(isAlive(serverPid)).toBe(true)
+    await kill(child)
+    await stopOrphanIn(dataDir)
+    expect(isAlive(serverPid)).toBe(false)
   })
 })
 

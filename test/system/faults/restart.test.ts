@@ -87,11 +87,17 @@ describe('stopping and starting again', () => {
   it('./agora down also stops a server that is being replaced, if the supervisor runs', () =>
     expectDownStopsBoth({ isSupervisorKilled: false }))
 
-  it('stopping leaves no PostgreSQL of a killed replica running', async () => {
+  it('stopping leaves no PostgreSQL of a killed or crashed replica running', async () => {
     await cluster.start()
     kill(cluster, 'customers-0')
     await until(() => cluster.directory.findProcess('customers-0')?.state === 'down')
-    await cluster.stop()
+    // The supervisor must not restart this one before it is told to stop.
+    const supervisor = cluster.directory.readRecord()?.supervisorPid ?? Number.NaN
+    process.kill(supervisor, 'SIGSTOP')
+    cluster.signal('customers-1', 'SIGKILL')
+    const stopped = cluster.stop()
+    process.kill(supervisor, 'SIGCONT')
+    await stopped
     expect((await stopLeftovers(cluster.directory)).stopped).toEqual([])
   })
 })
