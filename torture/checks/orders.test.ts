@@ -28,6 +28,20 @@ it('finds postage or a total above what the cart has shown', () => {
   expect(found.map(({ length }) => length)).toEqual([0, 0, 1, 1])
 })
 
+it('gives a seller whom the cart could not name the rest of its postage', () => {
+  const check = (sum: number, sellerId: number | null): string[] => {
+    const sellers = [
+      { sellerId: 8, postage: usd(20) },
+      { sellerId, postage: null },
+    ]
+    const cart = { sellers, postage: usd(sum), total: usd(350) }
+    const called = { outcome: { ok: true, value: { id: 'p1', total: usd(350) } } }
+    return fairPostage([{ cart, called } as unknown as PurchaseAttempt], [order])
+  }
+  const found = [check(50, null), check(49, null), check(50, 7), check(50, 9)]
+  expect(found.map(({ length }) => length)).toEqual([0, 1, 1, 1])
+})
+
 it.each([
   [true, false, {}, 0],
   [false, true, {}, 0],

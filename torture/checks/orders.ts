@@ -1,6 +1,6 @@
 /** The rules of orders that only the clients can check. Each function returns its violations. */
 import { isDeepStrictEqual } from 'node:util'
-import type { PurchaseBody } from '../../buyer/api.ts'
+import type { CartBody, PurchaseBody } from '../../buyer/api.ts'
 import { groupBy } from '../../common/group-by.ts'
 import type { OrderBody } from '../../roles/api/orders.ts'
 import type { PurchaseAttempt } from '../clients/market.ts'
@@ -19,13 +19,20 @@ export function fairPostage(
     if (!outcome.ok) return []
     const { id, total } = outcome.value
     const wrong = (ordersOf.get(id) ?? []).flatMap((order) => {
-      const seen = cart.sellers.find(({ sellerId }) => sellerId === order.sellerId)?.postage
-      const [most, paid] = [seen?.amount ?? 0, order.postage.amount]
+      const [most, paid] = [postageShown(cart, order.sellerId), order.postage.amount]
       return paid > most ? `${named(order)} has a postage of ${paid}; its cart showed ${most}` : []
     })
     if (total.amount <= cart.total.amount) return wrong
     return [...wrong, `${id} has cost ${total.amount}; its cart showed ${cart.total.amount}`]
   })
+}
+
+/** While a group is silent, a cart cannot name its sellers. Their postage is only in the sum. */
+function postageShown({ sellers, postage }: CartBody, sellerId: number): number {
+  const own = sellers.find((seller) => seller.sellerId === sellerId)
+  if (own) return own.postage?.amount ?? 0
+  if (!sellers.some((seller) => seller.sellerId === null)) return 0
+  return sellers.reduce((rest, seller) => rest - (seller.postage?.amount ?? 0), postage.amount)
 }
 
 /** J11. Both lose only if a refund of the sale has ended the order first. */

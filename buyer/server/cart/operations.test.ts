@@ -51,6 +51,20 @@ describe('the cart', () => {
     ])
   })
 
+  it('shows the postage of a silent group in its sum and its total [J4]', async () => {
+    const postage = [{ sender: '7', lines: [{ itemId: '3-1', quantity: 1 }], amount: 178 }]
+    const delivery = { addressId: '', country: 'US', pickup: [], postage }
+    const getCart = async () => ({ ...cart([line('3-1', 1, 5)]), delivery })
+    const getItems = async () => ({ items: [], nextCursor: '', counts: [] })
+    const { http } = await buyerServer(fakeGroups({ ...session, getCart }, { getItems }))
+    expect((await http.get('/v1/cart')).data).toMatchObject({
+      sellers: [{ sellerId: null, postage: null }],
+      postage: { amount: 178 },
+      total: { amount: 183 },
+      problems: [{ code: 'UNREACHABLE' }],
+    })
+  })
+
   it('does not deny a change if only its items cannot be read afterwards', async () => {
     const removeFromCart = async () => cart([line('3-1', 1, 5)])
     const getItems = () =>
