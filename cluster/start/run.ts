@@ -75,7 +75,7 @@ export async function runUntilStopped(options: RunOptions): Promise<number> {
   }
 }
 
-/** A replica stops its own PostgreSQL, unless it crashes or is killed. Resolves with problems. */
+/** A replica that dies leaves its PostgreSQL running. Resolves with a message for each failure. */
 async function stopOrphans(
   processes: readonly ProcessRecord[],
   directory: ClusterDirectory,

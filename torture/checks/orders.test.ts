@@ -28,7 +28,7 @@ it('finds postage or a total above what the cart has shown', () => {
   expect(found.map(({ length }) => length)).toEqual([0, 0, 1, 1])
 })
 
-it('gives a seller whom the cart could not name the rest of its postage', () => {
+it('compares the postage of an unnamed seller with the rest of the sum', () => {
   const check = (sum: number, sellerId: number | null): string[] => {
     const sellers = [
       { sellerId: 8, postage: usd(20) },
