@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { AppError } from '../../../common/errors.ts'
 import { account, fakeGroups, goodSession } from '../../testing/fake-groups.ts'
 import { accountServer, passwords } from '../../testing/role.ts'
@@ -21,6 +21,13 @@ describe('accounts and sessions', () => {
     attemptsLeft: 3,
     retryAfterMs: 0,
     answered: false,
+  }
+
+  /** Also counts the hashes that it computes. */
+  async function countingServer(groups: ReturnType<typeof fakeGroups>) {
+    const [hash, verify] = [vi.fn(passwords.hash), vi.fn(passwords.verify)]
+    const server = await accountServer(groups, { ...passwords, hash, verify })
+    return { ...server, hashes: () => hash.mock.calls.length + verify.mock.calls.length }
   }
 
   const roomForAccounts = {
@@ -120,15 +127,16 @@ describe('accounts and sessions', () => {
     expect([status, data.idleTimeoutSeconds]).toEqual([201, 86_400])
   })
 
-  it('checks the limit for new accounts before hashing, except for a repeat', async () => {
+  it('checks the limit for new accounts before hashing, and answers a repeat all the same', async () => {
     const noRoom = { attemptsLeft: 0, retryAfterMs: 4_200 }
     const createAccount = async () => ({ account: account(), replayed: true })
     const post = async (answered: boolean) => {
       const getCreationLimit = async () => ({ ...noRoom, taken: answered, answered })
       const groups = fakeGroups({ getCreationLimit, createAccount })
-      const { http, close } = await accountServer(groups)
+      const { http, close, hashes } = await countingServer(groups)
       const answer = await http.post('/v1/accounts', request)
       await close()
+      expect(hashes()).toBe(0)
       return { answer, writes: groups.requestsOf('createAccount').length }
     }
     const first = await post(false)
@@ -153,19 +161,21 @@ describe('accounts and sessions', () => {
         return { replayed: false }
       },
     })
-    const { http } = await accountServer(groups)
+    const { http, hashes } = await countingServer(groups)
     const guesses = Array.from({ length: 8 }, () => http.post('/v1/sessions', request))
     const statuses = (await Promise.all(guesses)).map(({ status }) => status).sort()
     expect(statuses).toEqual([401, 401, 401, 429, 429, 429, 429, 429])
+    expect(hashes()).toBe(3)
   })
 
   it('checks the limit for failed logins before hashing', async () => {
     const limited = async () => ({ ...nobody, attemptsLeft: 0, retryAfterMs: 4_200 })
     const groups = fakeGroups({ getCredentials: limited })
-    const { http } = await accountServer(groups)
+    const { http, hashes } = await countingServer(groups)
     const answer = await http.post('/v1/sessions', request)
     expect([answer.status, answer.headers['retry-after']]).toEqual([429, '5'])
     expect(answer.headers.ratelimit).toBe('"failed-logins";r=0;t=5')
+    expect(hashes()).toBe(0)
   })
 
   it.each(['', 'Bearer', 'Bearer made-up', `Basic ${'A'.repeat(43)}`])(
