@@ -7,6 +7,7 @@ import { dirname, join, relative } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { build } from 'esbuild'
 import { build as buildPages } from 'vite'
+import { noticesFor } from './notices.mjs'
 
 const root = join(import.meta.dirname, '..')
 const runner = join(root, 'dist/platform/bundle.js')
@@ -70,13 +71,14 @@ const requireExternals = {
 const loadLater = {
   name: 'load later',
   setup({ onResolve, onLoad }) {
-    // Its patterns for emoji would take a tenth of each start of the command line.
+    // Its patterns for emoji would take a tenth of each start of the command line. ASCII needs none.
     onResolve({ filter: /^string-width$/, namespace: 'file' }, ({ path }) => ({
       path,
       namespace: 'later',
     }))
     onLoad({ filter: /./, namespace: 'later' }, ({ path }) => ({
-      contents: `export default (...given) => require('${path}').default(...given)`,
+      contents: `export default (text, options) =>
+        /^[ -~]*$/.test(text) ? text.length : require('${path}').default(text, options)`,
       resolveDir: root,
     }))
     // axios looks at `Request` and `FormData`, and with them Node loads all of `fetch`. No program
@@ -137,9 +139,14 @@ const programs = build({
   legalComments: 'none',
   logLevel: 'error',
   write: false,
+  metafile: true,
 })
 const pages = buildPages({ configFile: join(root, 'web/vite.config.ts'), configLoader: 'runner' })
-const [{ outputFiles }] = await Promise.all([programs, pages])
+const [{ outputFiles, metafile }, { output }] = await Promise.all([programs, pages])
+
+const inPages = output.flatMap(({ moduleIds = [] }) => moduleIds)
+/** The files whose code is in a program or a page. */
+export const inlined = [...Object.keys(metafile.inputs), ...inPages]
 
 /** With a single such character, even in a comment, Node needs twice the memory for the whole text. */
 const escaped = (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`
@@ -158,6 +165,9 @@ for (const { path, text } of outputFiles) {
   replace(path.replace(/js$/, 'bundle.cjs'), code)
   replace(path, programAt(path))
 }
+
+// Browsers get this code from a clone, too.
+replace(join(root, 'dist/web/third-party-notices.txt'), noticesFor(inPages))
 
 // What a shell completes. See launcher/completion/all-commands.ts.
 const completion = join(root, 'dist/launcher/completion')

@@ -6,6 +6,8 @@ import { dirname, join, relative, sep } from 'node:path'
 import process from 'node:process'
 import { pathToFileURL } from 'node:url'
 import { build } from 'esbuild'
+import { inlined } from './bundle.mjs'
+import { noticesFor } from './notices.mjs'
 
 const root = join(import.meta.dirname, '..')
 const dist = join(root, 'dist')
@@ -49,6 +51,7 @@ function bundlePackages() {
     outdir: join(dist, 'packages'),
     bundle: true,
     minify: true,
+    metafile: true,
     format: 'esm',
     logLevel: 'error',
   })
@@ -94,5 +97,7 @@ async function markAsPacked() {
 
 addTypes()
 rewriteCode()
-await bundlePackages()
+const { metafile } = await bundlePackages()
+const notices = noticesFor([...inlined, ...Object.keys(metafile.inputs)])
+writeFileSync(join(root, 'THIRD-PARTY-NOTICES.txt'), notices)
 await markAsPacked()

@@ -132,7 +132,7 @@ const pages = join(root, 'web')
 
 /** The cluster page shows two pages of docs/. */
 const isSource = (name, folder) =>
-  /\.(ts|proto)$|^tsconfig|^generate-|^bundle|^(raft|sequencer)\.md$/.test(name) ||
+  /\.(ts|proto)$|^tsconfig|^generate-|^bundle|^notices|^(raft|sequencer)\.md$/.test(name) ||
   (folder.startsWith(pages) && /\.(tsx|css|html|svg)$/.test(name))
 
 /** When the sources changed last. A deleted file changes its folder. */

@@ -15,6 +15,9 @@ import { type Head, withHead } from './head.ts'
 
 export const cachedForEver = 'public, max-age=31536000, immutable'
 
+/** The licences of the packages in the scripts. */
+const noticesFile = 'third-party-notices.txt'
+
 export type Page = {
   /** The script finds them in the element `settings`. */
   readonly settings: object
@@ -27,7 +30,11 @@ export type Page = {
 }
 
 type Asset = { readonly bytes: Buffer; gzipped?: Buffer }
-type Build = { readonly html: string; readonly assets: ReadonlyMap<string, Asset> }
+type Build = {
+  readonly html: string
+  readonly notices: Buffer
+  readonly assets: ReadonlyMap<string, Asset>
+}
 
 /**
  * Call this after all other routes. A browser gets the HTML at any path that is left, and the
@@ -56,6 +63,9 @@ export function servePages(
     if (!request.acceptsEncodings('gzip')) return void response.send(asset.bytes)
     asset.gzipped ??= gzipSync(asset.bytes)
     response.set('Content-Encoding', 'gzip').send(asset.gzipped)
+  })
+  app.get(`/${noticesFile}`, (_request, response) => {
+    response.set('Cache-Control', 'no-cache').type('text').send(build().notices)
   })
   declareMethods(app, (request) => (isPage(request, sharedPaths) ? ['GET'] : []))
   app.use(async (request, response, next) => {
@@ -96,6 +106,7 @@ function readBuild(site: string): Build {
   const names = readdirSync(assetPath('dist/web/assets'))
   return {
     html: read(`${site}/index.html`).toString(),
+    notices: read(noticesFile),
     assets: new Map(names.map((name) => [name, { bytes: read(`assets/${name}`) }])),
   }
 }
