@@ -3,8 +3,9 @@
  * the same options: change both or neither.
  *
  * @grpc/proto-loader would also describe every message for reflection, which takes a tenth of a
- * process's start. So this uses the library below it.
+ * process's start. So this uses the library below it, and prepares a message only when it is used.
  */
+import { readFileSync } from 'node:fs'
 import { isAbsolute } from 'node:path'
 import type { MethodDefinition, ServiceDefinition } from '@grpc/grpc-js'
 import protobuf from 'protobufjs'
@@ -29,9 +30,7 @@ export function loadService<Definition extends ServiceDefinition>(
   serviceName: string,
 ): Definition {
   if (!loaded.has(serviceName)) {
-    const root = new protobuf.Root()
-    root.resolvePath = (_importer, path) => protoFile(path)
-    const service = root.loadSync(protoPath).lookupService(serviceName)
+    const service = parseWithImports(protoPath).lookupService(serviceName)
     const methods = service.methodsArray.map((method) => [method.name, define(service, method)])
     loaded.set(serviceName, Object.fromEntries(methods))
   }
@@ -39,26 +38,61 @@ export function loadService<Definition extends ServiceDefinition>(
   return loaded.get(serviceName) as Definition
 }
 
+/** Unlike `loadSync`, it does not generate a constructor for each of hundreds of messages. */
+function parseWithImports(protoPath: string): protobuf.Root {
+  const root = new protobuf.Root()
+  const paths = new Set([protoPath])
+  for (const path of paths) {
+    const { imports = [] } = protobuf.parse(readFileSync(protoFile(path), 'utf8'), root)
+    for (const imported of imports) paths.add(imported)
+  }
+  return root
+}
+
+/** The first call resolves the message and all that it contains. That gives them proto3's rules. */
+function onDemand(service: protobuf.Service, name: string): () => protobuf.Type {
+  let message: protobuf.Type | undefined
+  return () => {
+    if (message !== undefined) return message
+    message = service.lookupType(name)
+    const types = new Set([message])
+    for (const type of types) {
+      outermost(type).resolveAll()
+      for (const { resolvedType } of type.fieldsArray) {
+        if (resolvedType instanceof protobuf.Type) types.add(resolvedType)
+      }
+    }
+    return message
+  }
+}
+
+const outermost = (type: protobuf.Type): protobuf.Type =>
+  type.parent instanceof protobuf.Type ? outermost(type.parent) : type
+
 function define(
   service: protobuf.Service,
   method: protobuf.Method,
 ): MethodDefinition<object, object> {
-  const request = service.lookupType(method.requestType)
-  const response = service.lookupType(method.responseType)
+  const request = onDemand(service, method.requestType)
+  const response = onDemand(service, method.responseType)
   return {
     path: `/${service.fullName.slice(1)}/${method.name}`,
     requestStream: method.requestStream === true,
     responseStream: method.responseStream === true,
-    requestSerialize: (value) => encode(request, value),
-    requestDeserialize: (bytes) => request.toObject(request.decode(bytes), options),
-    responseSerialize: (value) => encode(response, value),
-    responseDeserialize: (bytes) => response.toObject(response.decode(bytes), options),
+    requestSerialize: (value) => encode(request(), value),
+    requestDeserialize: (bytes) => decode(request(), bytes),
+    responseSerialize: (value) => encode(response(), value),
+    responseDeserialize: (bytes) => decode(response(), bytes),
   }
 }
 
 function encode(type: protobuf.Type, value: object): Buffer {
   // In Node, protobufjs writes into Buffers.
   return type.encode(type.fromObject(value)).finish() as Buffer
+}
+
+function decode(type: protobuf.Type, bytes: Buffer): object {
+  return type.toObject(type.decode(bytes), options)
 }
 
 export const callsProto = 'platform/rpc/calls.proto'
