@@ -16,9 +16,9 @@ import type { Application, Command } from './application.ts'
 export const stateVersion = 14
 
 /**
- * A hash of their shapes in this version. If they change, test/integration/upgrade/formats.test.ts
- * fails and names the new one. Replace it without raising the version only if no stored byte
- * changes, as when a type is renamed.
+ * A hash of their shapes in this version. If they change, test/formats/formats.test.ts fails and
+ * names the new one. Replace it without raising the version only if no stored byte changes, as when
+ * a type is renamed.
  */
 export const stateShape = 'd49b4b66d4477de1'
 

@@ -16,7 +16,7 @@ import { decodeEntries } from '../../../replication/storage/framing.ts'
 import { Journal as LogJournal } from '../../../replication/storage/journal.ts'
 import { Journal as TillJournal } from '../../../till/journal.ts'
 import { folderForEach } from '../../../platform/testing/temporary-folder.ts'
-import { formats, samples } from './formats.ts'
+import { formats, samples } from '../../formats/formats.ts'
 import { oldFile } from './old-data.ts'
 
 const folder = folderForEach()

@@ -17,7 +17,15 @@ export const oldVersions: readonly number[] = readdirSync(assetPath(home))
   .sort((a, b) => a - b)
 
 /** People in this data, and the password of all. */
-export const oldPeople = { seller: 'ann', buyer: 'bob', password: 'correct horse battery' } as const
+export const oldPeople = {
+  seller: 'ann',
+  buyer: 'bob',
+  // These three from version 14 on.
+  shipper: 'cleo',
+  recipient: 'dora',
+  operator: 'olga',
+  password: 'correct horse battery',
+} as const
 export type Role = 'seller' | 'buyer'
 
 /** From version 9 on, the CLUSTER_SECRET of this data. Request ids are derived from it. */
@@ -26,6 +34,8 @@ export const oldSecret = 'the secret of the stored test data, known to all'
 /** A line of answers.jsonl: a read of the final state, or a write with an idempotency key. */
 export type OldAnswer = {
   readonly role: Role
+  /** Default: the one that `oldPeople` has for the role. */
+  readonly username?: string
   readonly request: ApiRequest
   readonly body: unknown
 }

@@ -3,7 +3,7 @@
  * stores what it has written, for the tests of later versions. Run it for the last release before
  * you increase `stateVersion`.
  */
-import { chmodSync, copyFileSync, mkdirSync, writeFileSync } from 'node:fs'
+import { chmodSync, copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { assetPath } from '../../../../platform/assets.ts'
 import { startCluster, type TestCluster } from '../../../../torture/cluster/temporary-cluster.ts'
@@ -17,7 +17,9 @@ import {
 import { firstPort } from '../../../../platform/testing/ports.ts'
 import { groups, oldFile, oldSecret } from '../old-data.ts'
 import { dumpReplica } from './dump.ts'
-import { type Scene, type Traded, trade } from './trade.ts'
+import { moneySettings } from './orders.ts'
+import type { Scene } from './people.ts'
+import { type Traded, trade } from './trade.ts'
 
 const sud = { name: 'sud', secret: oldSecret, basePort: firstPort }
 const nord = { name: 'nord', secret: `${oldSecret} in nord`, basePort: firstPort + 250 }
@@ -59,11 +61,22 @@ function storeFiles(dataDir: string, version: number, traded: Traded): void {
   write(oldFile(version, 'answers.jsonl'), answers.join(''))
 }
 
+/** The stored commands come from the log, so the replicas of this copy must not trim it. */
+function keepWholeLog({ folder }: Release): void {
+  for (const group of groups) {
+    const path = join(folder, `dist/db-${group}/main.bundle.cjs`)
+    writeFileSync(path, readFileSync(path, 'utf8').replace('this.#writer.trim(ready.trimTo)', ''))
+  }
+}
+
 async function storeData(release: Release, commit: string): Promise<void> {
+  keepWholeLog(release)
   const clusters: TestCluster[] = []
   const start = async (own: Marketplace, other: Marketplace): Promise<TestCluster> => {
+    const options = asPartnerOf(own, other)
     const cluster = await startCluster({
-      ...asPartnerOf(own, other),
+      ...options,
+      environment: { ...options.environment, ...moneySettings },
       flags,
       version: release.folder,
     })
@@ -71,8 +84,9 @@ async function storeData(release: Release, commit: string): Promise<void> {
     return cluster
   }
   const agora: Scene['agora'] = (cluster, args, input) => {
-    const { status, stderr } = release.agora(cluster, args, input)
+    const { status, stdout, stderr } = release.agora(cluster, args, input)
     if (status !== 0) throw new Error(`./agora ${args.join(' ')} has failed: ${stderr}`)
+    return stdout
   }
   try {
     const partner = await start(nord, sud)

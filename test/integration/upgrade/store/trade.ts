@@ -4,24 +4,16 @@
  */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { CartBody, PurchaseBody } from '../../../../buyer/api.ts'
-import type { Card } from '../../../../common/card.ts'
+import type { PurchaseBody } from '../../../../buyer/api.ts'
 import type { StoreOrderBody } from '../../../../common/stores.ts'
 import type { BatchResult, SaleBody } from '../../../../seller/api/bodies.ts'
-import type { ItemBody, PageBody } from '../../../../roles/api/bodies.ts'
-import { type ApiRequest, createApiClient } from '../../../../roles/api/http-client.ts'
-import type { TestCluster } from '../../../../torture/cluster/temporary-cluster.ts'
-import { decliningCard, goodCard, usd } from '../../../../demo/people.ts'
+import type { ItemBody } from '../../../../roles/api/bodies.ts'
+import { decliningCard, usd } from '../../../../demo/people.ts'
 import { png } from '../../../e2e/people.ts'
 import { until } from '../../../../platform/until.ts'
-import { type OldAnswer, oldPeople, type Role } from '../old-data.ts'
-
-export type Scene = {
-  readonly own: TestCluster
-  readonly partner: TestCluster
-  /** Runs ./agora of that version. Throws if it fails. */
-  agora(cluster: TestCluster, args: readonly string[], input?: string): void
-}
+import { type OldAnswer, oldPeople } from '../old-data.ts'
+import { deliverAndPayOut } from './orders.ts'
+import { buy, item, type Person, type Scene, signUp } from './people.ts'
 
 /** What only the clients have. */
 export type Traded = {
@@ -30,7 +22,6 @@ export type Traded = {
   readonly storeKey: string
 }
 
-type Person = Awaited<ReturnType<typeof signUp>>
 type People = { readonly ann: Person; readonly bob: Person }
 type Items = Awaited<ReturnType<typeof putUpItems>>
 
@@ -48,31 +39,7 @@ export async function trade(scene: Scene): Promise<Traded> {
   await bob.send('post', '/v1/cart/save')
   await ann.send('patch', `/v1/items/${items.folder}`, { price: usd(990) })
   await lookAround({ ann, bob }, items)
-  return { answers: [...ann.answers, ...bob.answers], ...store }
-}
-
-async function signUp({ report }: TestCluster, role: Role, username: string) {
-  const api = createApiClient({ servers: report[`${role}s`], giveUpAfterMs: 60_000 })
-  const answers: OldAnswer[] = []
-  const send = async <Body>(method: ApiRequest['method'], path: string, body?: unknown) =>
-    (await api.request<Body>({ method, path, body })).body
-  const account = { username, password: oldPeople.password }
-  await send('post', '/v1/accounts', account)
-  api.token = (await send<{ token: string }>('post', '/v1/sessions', account)).token
-  /** Like `send`, and keeps the answer. Later versions must give it again. */
-  const keep = async <Body>(method: ApiRequest['method'], path: string, body?: unknown) => {
-    const key = method === 'get' ? {} : { idempotencyKey: `kept-${answers.length}` }
-    const request = { method, path, body, ...key }
-    const answer = await api.request<Body>(request)
-    answers.push({ role, request, body: answer.body })
-    return answer.body
-  }
-  const list = async <Entry>(path: string) => (await send<PageBody<Entry>>('get', path)).items
-  return { send, keep, list, answers }
-}
-
-function item(name: string, category: number, amount: number, keywords: readonly string[] = []) {
-  return { name, category, keywords, condition: 'new', price: usd(amount), quantity: 10 }
+  return { answers: [...ann.answers, ...bob.answers, ...(await deliverAndPayOut(scene))], ...store }
 }
 
 const csv = `name,category,price,quantity,condition,keywords,sku
@@ -133,20 +100,6 @@ function usePortal({ own, agora }: Scene): void {
     'delete-product gone',
   ]
   for (const command of commands) agora(own, ['partner', ...command.split(' ')])
-}
-
-async function buy(buyer: Person, units: Record<string, number>, card: Card = goodCard) {
-  for (const [itemId, quantity] of Object.entries(units)) {
-    await buyer.send('post', '/v1/cart/items', { itemId, quantity })
-  }
-  const { version } = await buyer.send<CartBody>('get', '/v1/cart')
-  const { id } = await buyer.send<PurchaseBody>('post', '/v1/purchases', {
-    card,
-    cartVersion: version,
-  })
-  const state = async () => (await buyer.send<PurchaseBody>('get', `/v1/purchases/${id}`)).state
-  await until(async () => (await state()) === 'completed', 'the purchase is completed')
-  return id
 }
 
 /** Waits until the search finds an item with this name and price. */

@@ -2,14 +2,16 @@
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { detailRules } from '../../../common/item-details.ts'
-import { assetPath } from '../../../platform/assets.ts'
+import { detailRules } from '../../common/item-details.ts'
+import { assetPath } from '../../platform/assets.ts'
 import {
   oldestRolling,
   stateShape,
   stateVersion,
-} from '../../../replication/state-machine/versions.ts'
+} from '../../replication/state-machine/versions.ts'
+import { latestRelease, releases as tested } from '../releases.ts'
 import { commands, formats } from './formats.ts'
+import { oldVersions } from '../integration/upgrade/old-data.ts'
 
 /** The hash of each shape, by format and version. Add lines; a landed version keeps its shape. */
 const shapes: Readonly<Record<string, string>> = {
@@ -63,8 +65,18 @@ it('the changelog has the same releases', () => {
   expect(JSON.parse(readFileSync(assetPath('package.json'), 'utf8')).version).toBe(numbers[0])
 })
 
+it('the tests of upgrades know every release, and the latest has stored data', () => {
+  const released = releases().filter(({ commit }) => commit !== 'unreleased')
+  expect(released.map(({ release, commit }) => [release, commit?.slice(1, -1)])).toEqual(
+    Object.entries(tested),
+  )
+  const { commit, dataVersion } = latestRelease
+  expect(released.at(-1)).toMatchObject({ commit: `\`${commit}\``, databases: `${dataVersion}` })
+  expect(oldVersions).toContain(dataVersion)
+})
+
 /** How many commands and details each data version has added, from version 1 on. */
-const added = [20, 3, 0, 1, 7, 3, 6, 6, 7, 5]
+const added = [20, 3, 0, 1, 7, 3, 6, 6, 7, 5, 2, 23, 33, 12]
 
 it('nothing new claims a data version that a release has had', () => {
   const latest = releases().findLast(({ commit }) => commit !== 'unreleased')
