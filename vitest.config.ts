@@ -1,13 +1,19 @@
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
-import { defineConfig } from 'vitest/config'
+import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config'
+import { builtModules } from './test/runner/built.ts'
 import { LongestFirst } from './test/runner/order.ts'
-import { SkipReporter } from './test/runner/reporter.ts'
+import { ProgressReporter } from './test/runner/progress.ts'
+import { BudgetReporter } from './test/runner/reporter.ts'
+import { suites } from './test/runner/suites.ts'
 
 // Tests call servers on this machine, which no proxy reaches. The workers inherit this.
 for (const name of Object.keys(process.env)) {
   if (/^(https?|all)_proxy$|^NODE_USE_ENV_PROXY$/i.test(name)) delete process.env[name]
 }
+
+// Nor do they need other authorities, which each start of Node would parse.
+delete process.env.NODE_EXTRA_CA_CERTS
 
 // They override a developer's .env, so that no test gets a real key.
 Object.assign(process.env, { PAYMENT_PROVIDER: 'mock', STRIPE_SECRET_KEY: '' })
@@ -17,81 +23,70 @@ process.env.NODE_COMPILE_CACHE ??= join(import.meta.dirname, 'dist', '.compiled'
 
 const minuteMs = 60_000
 const cores = availableParallelism()
-const fixedSeeds = 'test/seeds/fast-check.ts'
+const setupFiles = ['test/runner/measure.ts', 'test/seeds/fast-check.ts']
+/** These two have just built. `npx vitest` runs the sources, because dist/ may be old. */
+const isBuilt = ['test', 'test:system'].includes(process.env.npm_lifecycle_event ?? '')
+
+type Project = TestProjectInlineConfiguration
 
 /** Tests wait for conditions. `minutes` ends those that hang, on slow machines as well. */
-const settingsFor = (minutes: number) => ({
-  testTimeout: minutes * minuteMs,
-  hookTimeout: minutes * minuteMs,
-  expect: { poll: { timeout: 2 * minuteMs, interval: 10 } },
-  // Files of one worker share their modules: loading them again would take much of the time.
-  isolate: false,
-  // Garbage is collected less often, and without threads that would wait for a core.
-  execArgv: [
-    '--min-semi-space-size=32',
-    '--max-semi-space-size=32',
-    '--single-threaded-gc',
-    // See cluster/processes/runtime.ts.
-    ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=500000'] : []),
-  ],
-  // Otherwise each project would transform the same sources again.
-  experimental: { fsModuleCache: true },
+const project = (name: string, minutes: number, own: Project['test']): Project => ({
+  plugins: isBuilt ? [builtModules(import.meta.dirname)] : [],
+  test: {
+    name,
+    setupFiles,
+    testTimeout: minutes * minuteMs,
+    hookTimeout: minutes * minuteMs,
+    expect: { poll: { timeout: 2 * minuteMs, interval: 25 } },
+    // Files of one worker share their modules: loading them again would take much of the time.
+    isolate: false,
+    server: { deps: { external: [/\/dist\/.*\.js$/] } },
+    // Garbage is collected less often, and without threads that would wait for a core.
+    execArgv: [
+      '--min-semi-space-size=32',
+      '--max-semi-space-size=32',
+      '--single-threaded-gc',
+      // See cluster/processes/runtime.ts.
+      ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=500000'] : []),
+    ],
+    ...own,
+  },
 })
 
-// `npm test` runs the first three projects, and `npm run test:system` the others.
+// `npm test` runs the first two projects, and `npm run test:system` the others.
 export default defineConfig({
   test: {
     // More than cores, because many tests wait for processes and timers. Each has ports of its
     // own.
     maxWorkers: Math.min(10, cores + 1),
-    reporters: ['default', new SkipReporter()],
+    reporters: [new BudgetReporter(suites), new ProgressReporter()],
+    silent: 'passed-only',
     sequence: { sequencer: LongestFirst },
     projects: [
-      {
-        test: {
-          ...settingsFor(2),
-          name: 'unit',
-          setupFiles: [fixedSeeds, 'test/runner/watchdog.ts'],
-          provide: { blockedMaxMs: 2 * minuteMs },
-          include: ['**/*.test.ts'],
-          exclude: ['node_modules/**', 'dist/**', 'test/{integration,e2e,system}/**'],
-        },
-      },
-      {
-        // One replica or group in a test's own process, with real PostgreSQL and real sockets.
-        test: {
-          ...settingsFor(5),
-          name: 'integration',
-          include: ['test/integration/**/*.test.ts'],
-          setupFiles: [fixedSeeds],
-        },
-      },
-      {
-        // The rules of the marketplace, on whole clusters.
-        test: { ...settingsFor(5), name: 'e2e', include: ['test/e2e/**/*.test.ts'] },
-      },
-      {
-        // What takes long, or needs other programs: browser, torture, upgrades, many seeds.
-        test: {
-          ...settingsFor(30),
-          name: 'system',
-          // These wait even more, for time-outs and restarts.
-          maxWorkers: Math.min(10, cores + 2),
-          sequence: { groupOrder: 1 },
-          include: ['test/system/**/*.test.ts'],
-          exclude: ['test/system/last/**'],
-          setupFiles: [fixedSeeds],
-        },
-      },
-      {
-        // Torture waits for each recovery. Beside another cluster it would take twice as long.
-        test: {
-          ...settingsFor(30),
-          name: 'system-last',
-          include: ['test/system/last/*.test.ts'],
-          sequence: { groupOrder: 2 },
-        },
-      },
+      project('unit', 2, {
+        setupFiles: [...setupFiles, 'test/runner/watchdog.ts'],
+        provide: { blockedMaxMs: 2 * minuteMs },
+        include: ['**/*.test.ts'],
+        exclude: ['node_modules/**', 'dist/**', 'test/{integration,e2e,system}/**'],
+      }),
+      // The main rules on one shared cluster, and a cluster of full size.
+      project('e2e', 5, { include: ['test/e2e/*.test.ts'] }),
+      // All else that needs a PostgreSQL, a cluster or another program.
+      project('system', 30, {
+        sequence: { groupOrder: 1 },
+        include: ['test/{integration,system}/**/*.test.ts', 'test/e2e/*/**/*.test.ts'],
+        exclude: ['test/system/{seeds,last}/**'],
+      }),
+      // These never wait, and would starve the commands of other tests until they time out.
+      project('system-seeds', 30, {
+        include: ['test/system/seeds/*.test.ts'],
+        sequence: { groupOrder: 2 },
+      }),
+      // Torture waits for each recovery. Beside another cluster it would take twice as long.
+      project('system-last', 30, {
+        include: ['test/system/last/*.test.ts'],
+        sequence: { groupOrder: 3 },
+      }),
     ],
   },
 })

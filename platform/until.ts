@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 
 /** The pauses grow with the wait: a short one ends soon, and a long one costs little. */
-const pauseAfter = (waitedMs: number): number => Math.min(100, 2 + waitedMs / 8)
+const pauseAfter = (waitedMs: number): number => Math.min(400, 5 + waitedMs / 5)
 /** Far more than anything takes, so that a slow machine is no failure. */
 const patienceMs = 120_000
 
@@ -21,7 +21,7 @@ export async function until(
 }
 
 /** For conditions that take seconds, and that cost other processes work each time they are asked. */
-export const seldom = { pollMs: 200 }
+export const seldom = { pollMs: 400 }
 
 /** Repeats an assertion until it holds. Throws its last failure after two minutes. */
 export async function eventually(assertion: () => void | Promise<void>): Promise<void> {

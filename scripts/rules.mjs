@@ -1,4 +1,4 @@
-// Compares the tests with docs/using/rules.md. Lists rules that `npm test` does not show on the running
+// Compares the tests with docs/using/rules.md. Lists rules that no test shows on the running
 // system, and citations of rules that do not exist. Exits with 1 if there are any. Tests cite rules
 // in their titles: [P3, P7].
 import { readdirSync, readFileSync } from 'node:fs'
@@ -36,9 +36,9 @@ function filesUnder(folder) {
 
 const rules = rulesIn(readFileSync(rulesPath, 'utf8'))
 const known = new Set(rules.map(({ id }) => id))
-const ofNpmTest = testFolders.flatMap(filesUnder).flatMap(citationsIn)
-const cited = new Set(ofNpmTest.filter(({ hasNeeds }) => !hasNeeds).map(({ id }) => id))
-const citations = [...ofNpmTest, ...filesUnder('test/system').flatMap(citationsIn)]
+const onEveryMachine = testFolders.flatMap(filesUnder).flatMap(citationsIn)
+const cited = new Set(onEveryMachine.filter(({ hasNeeds }) => !hasNeeds).map(({ id }) => id))
+const citations = [...onEveryMachine, ...filesUnder('test/system').flatMap(citationsIn)]
 
 const complaints = [
   ...(rules.length === 0 ? ['docs/using/rules.md has no rules'] : []),

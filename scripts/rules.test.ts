@@ -37,7 +37,7 @@ it('lists rules that no test cites; comments, describe and skipped tests do not 
   expect(run()).toEqual({ status: 1, complaints: ['no test cites A2: Two.'] })
 })
 
-it('a rule needs a test that `npm test` runs on every machine', () => {
+it('a rule needs a test that runs on every machine', () => {
   write('test/e2e/a.test.ts', `it('one [A1]', needs(root), () => {})`)
   write('test/system/b.test.ts', `it('two [A2, B7]', () => {})`)
   expect(run().complaints).toEqual([

@@ -1,4 +1,4 @@
-// Ends a CI run with the slowest files and the number of tests, from what test/runner/reporter.ts has
+// Ends a CI run with the costliest files and the number of tests, from what test/runner/reporter.ts has
 // written. With --strict, it fails if a test was skipped for something that CI should have installed.
 import { readFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
@@ -14,9 +14,10 @@ const lines = readFileSync(positionals[0], 'utf8').split('\n')
 const files = lines.filter((line) => line !== '').map((line) => JSON.parse(line))
 const sum = (count) => files.reduce((total, file) => total + count(file), 0)
 
-console.log('The slowest files:')
-for (const { file, durationMs } of files.sort((a, b) => b.durationMs - a.durationMs).slice(0, 10)) {
-  console.log(`${(durationMs / 1000).toFixed(0).padStart(5)} s  ${file}`)
+const seconds = (ms) => `${(ms / 1000).toFixed(0).padStart(7)} s`
+console.log('processor  elapsed')
+for (const { file, cpuMs, durationMs } of files.sort((a, b) => b.cpuMs - a.cpuMs).slice(0, 15)) {
+  console.log(`${seconds(cpuMs)}${seconds(durationMs)}  ${file}`)
 }
 
 const unexcused = files.flatMap(({ file, skips }) =>

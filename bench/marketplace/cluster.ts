@@ -212,7 +212,7 @@ async function countElections(cluster: Cluster): Promise<number> {
   if (cluster.config.engines.products === 'postgres') return 0
   // On a busy machine, all members may be too slow for one probe.
   for (let tries = 0; tries < 10; tries += 1) {
-    const terms = (await readStatus(cluster)).flatMap(({ replication }) => {
+    const terms = (await readStatus(cluster, 'products')).flatMap(({ replication }) => {
       const term = replication?.protocolDetails.term
       return typeof term === 'number' ? [term] : []
     })

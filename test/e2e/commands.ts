@@ -31,21 +31,25 @@ const prompts = {
   till: () => import('../../till/cli/run.ts'),
 }
 
-type PromptName = keyof typeof prompts
-type Name =
-  | PromptName
-  | ('screening' | 'orders' | 'refund' | 'tier' | 'consortium' | 'audit' | 'settle')
-  | ('items' | 'accounts' | 'operators' | 'settings' | 'overview' | 'find' | 'record' | 'mail')
-  | (
-      | 'balances'
-      | 'commission'
-      | 'payouts'
-      | 'payment-problems'
-      | 'legal-details'
-      | 'receipt'
-      | 'unpaid'
-    )
+const officeCommands = [
+  ...['screening', 'orders', 'refund', 'tier', 'consortium', 'audit', 'settle'],
+  ...['items', 'accounts', 'operators', 'settings', 'overview', 'find', 'record', 'mail'],
+  ...[
+    'balances',
+    'commission',
+    'payouts',
+    'payment-problems',
+    'legal-details',
+    'receipt',
+    'unpaid',
+  ],
+] as const
 
+type PromptName = keyof typeof prompts
+type Name = PromptName | (typeof officeCommands)[number]
+
+export const isOfficeCommand = (name: string): name is Name =>
+  officeCommands.some((one) => one === name)
 const isPrompt = (name: Name): name is PromptName => name in prompts
 
 /** Several commands may run at the same time, and each has its own output. */

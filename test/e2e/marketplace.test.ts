@@ -14,6 +14,7 @@ import { differences } from '../../torture/cluster/databases.ts'
 import { auditOf, expectNoDifferences } from './audit.ts'
 import { outageRules } from './outage-rules.ts'
 import { kill, memberWithRole, untilReady } from './outages.ts'
+import { patientWith } from './patience.ts'
 import { goodCard, lamp, password, usd } from '../../demo/people.ts'
 import { readLedger } from '../../torture/checks/ledger.ts'
 import { buyCart, newBuyer, newSeller, uniqueName } from './people.ts'
@@ -23,7 +24,9 @@ let cluster: TestCluster
 let workload: Workload | undefined
 
 beforeAll(async () => {
-  cluster = await startCluster({ environment: { ARGON2_MEMORY_KIB: '1024' } })
+  cluster = await startCluster({
+    environment: { ARGON2_MEMORY_KIB: '1024', ...patientWith('recovery') },
+  })
 })
 afterAll(async () => {
   await workload?.stop()
@@ -31,7 +34,7 @@ afterAll(async () => {
 })
 
 /** With rests, so that the clients leave the processor to the processes that start. */
-const traders = { sellers: 1, buyers: 3, restMs: 150 }
+const traders = { sellers: 1, buyers: 3, restMs: 400 }
 
 async function expectEqualReplicas(): Promise<void> {
   expect(await differences(cluster, 'customers')).toEqual([])
@@ -136,12 +139,12 @@ describe('while clients work', () => {
     for (const name of names) cluster.signal(name, 'SIGKILL')
     // The supervisor starts them again.
     await untilReady(cluster, ...names)
-    await Promise.all([moreWork(workload, 40), expectNoDifferences(cluster)])
+    await Promise.all([moreWork(workload), expectNoDifferences(cluster)])
   }
 
   it('kill -9 of the Raft leader, then of one process of each kind, only delays calls, and nothing is lost [E4, L12]', async () => {
     workload = await startWorkload(cluster.report, traders)
-    await moreWork(workload, 40)
+    await moreWork(workload)
     await crash(await memberWithRole(cluster, 'leader'))
     const follower = await memberWithRole(cluster, 'follower')
     await crash('customers-2', follower, 'seller-0', 'buyer-1', 'payment')

@@ -1,13 +1,16 @@
-/**
- * The rules of docs/using/rules.md, through the servers of a small cluster that loses every tenth
- * datagram between its replicas.
- */
+/** The main rules of docs/using/rules.md, through REST. They share one small cluster. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { startCluster, type TestCluster } from '../../torture/cluster/temporary-cluster.ts'
 import { differences } from '../../torture/cluster/databases.ts'
-import { dataRules } from './account/data.ts'
 import { emailRules } from './account/email.ts'
 import { browsingRules } from './browsing.ts'
+import { addressRules, deliveryRules } from './checkout/deliveries.ts'
+import { type Market, openMarket } from './checkout/market.ts'
+import { orderRules } from './checkout/orders.ts'
+import { refundRules } from './checkout/refunds.ts'
+import { terms } from './money/books.ts'
+import { ledgerTests } from './money/ledger.ts'
+import { payoutTests } from './money/payouts.ts'
+import { patientWith } from './patience.ts'
 import { accountRules } from './rules/accounts.ts'
 import { cartRules } from './rules/carts.ts'
 import { findingRules } from './rules/finding.ts'
@@ -20,21 +23,24 @@ import { purchaseRules } from './rules/purchases.ts'
 import { repeatRules } from './rules/repeats.ts'
 import { sessionRules } from './rules/sessions.ts'
 import { stoppingRules } from './rules/stopping.ts'
+import { type Town, townAt } from './stores/town.ts'
 
-let cluster: TestCluster
+let cluster: Market
+let town: Town
 
 beforeAll(async () => {
   const flags = ['--customers', '3', '--products', '3', '--sellers', '2', '--buyers', '2']
-  // Cheap password hashes, because the tests make hundreds of accounts.
-  const hashes = { ARGON2_MEMORY_KIB: '1024', ARGON2_ITERATIONS: '2' }
-  const environment = { ...hashes, GROUP_DATAGRAM_LOSS: '0.1', PICTURES_MAX_MIB: '1' }
-  cluster = await startCluster({ flags, environment })
+  cluster = await openMarket(flags, {
+    ...terms,
+    ...patientWith('recovery'),
+    ARGON2_ITERATIONS: '2',
+    PICTURES_MAX_MIB: '1',
+  })
+  town = townAt(cluster)
 })
-afterAll(async () => {
-  await cluster?.remove()
-})
+afterAll(() => town?.close())
 
-const here = (): TestCluster => cluster
+const here = (): Market => cluster
 
 describe('accounts and sessions', () => accountRules(here))
 describe('the holder of an account', () => sessionRules(here))
@@ -50,7 +56,15 @@ describe('a purchase', () => purchaseRules(here))
 describe('the operator’s decisions', () => moderationRules(here))
 describe('a repeated request', () => repeatRules(here))
 describe('an e-mail address', () => emailRules(here))
-describe('the data of an account', () => dataRules(here))
+// These mostly wait, so they run at the same time.
+describe.concurrent('after a purchase', () => {
+  describe('refunds', () => refundRules(here))
+  describe('deliveries', () => deliveryRules(here))
+  describe('addresses', () => addressRules(here))
+  describe('orders', () => orderRules(here))
+  describe('a balance', () => ledgerTests(() => town))
+})
+describe('a payout', () => payoutTests(() => town))
 describe('the key of a server', () => keyRules(here))
 describe('browsing', () => browsingRules(here))
 describe('a server that stops', () => stoppingRules(here))

@@ -13,7 +13,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { Command } from 'commander'
 import { positive } from '../../bench/command-line.ts'
 import { pick, seededRandom, shuffled } from '../../common/random.ts'
-import type { ProcessStatus } from '../../cluster/status/status.ts'
+import { memberWithRole } from '../e2e/outages.ts'
 import { sendSignal } from '../../platform/postgres/processes.ts'
 import { startCluster, type TestCluster } from '../../torture/cluster/temporary-cluster.ts'
 import { differences } from '../../torture/cluster/databases.ts'
@@ -172,7 +172,7 @@ async function causeFaults(
   const pauses: Promise<void>[] = []
   const kinds: Record<string, () => boolean | Promise<boolean>> = {
     // It is also the replica that serves the feed of products, as customers-0 does for customers.
-    leader: async () => kill(await leaderPid(cluster)),
+    leader: async () => kill(pidOf(await memberWithRole(cluster, 'leader'))),
     'customers-0': () => kill(pidOf('customers-0')),
     'any replica': () => kill(pidOf(pick(['products-', 'customers-'], random))),
     'admin portal': () => kill(pidOf('admin-portal-')),
@@ -199,10 +199,4 @@ async function causeFaults(
   } while (Date.now() < endAtMs + (hasEnough() ? 0 : overtimeMaxMs))
   await Promise.all(pauses)
   return counts
-}
-
-async function leaderPid(cluster: TestCluster): Promise<number | undefined> {
-  const { stdout } = await cluster.agoraMeanwhile(['status', '--output', 'json'])
-  const processes: ProcessStatus[] = JSON.parse(stdout)
-  return processes.find(({ replication }) => replication?.protocolDetails.role === 'leader')?.pid
 }

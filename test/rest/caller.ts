@@ -77,7 +77,7 @@ export const password = 'correct horse battery'
 export async function newSession(call: Caller, username = `u${randomUUID().slice(0, 13)}`) {
   const account = await call('createAccount', { body: { username, password } })
   if (account.status !== 201) throw new Error(`no account: ${account.text}`)
-  const session = await call('logIn', { body: { username, password } })
+  const session = await call('logIn', { body: { username, password, stayLoggedIn: true } })
   if (session.status !== 201) throw new Error(`no session: ${session.text}`)
   return { username, token: session.body.token as string, accountId: account.body.id as number }
 }

@@ -3,7 +3,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node'
 
 /** Vitest knows how long files take only after a run, and a fresh clone has had none. */
 const longest =
-  /\/(system\/(package|upgrade\/rolling|pages\/pages|surface|faults\/salvage)|e2e\/(marketplace|limits|checkout\/delays))\.test\.ts$/
+  /\/(model|package|rolling|pages|surface|salvage|backup|cluster-page|consortium|groups|marketplace|e2e\/rules)\.test\.ts$/
 
 export class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {

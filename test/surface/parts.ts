@@ -1,8 +1,9 @@
 /** The parts of the surface that can be read without a cluster. `root` is a built checkout. */
-import { readProtos, readVariables, readWsdl } from './read/checkout.ts'
+import { readVariables, readWsdl } from './read/checkout.ts'
 import { readCommands, readDeployment, readScripts } from './read/commands.ts'
 import { readExports } from './read/exports.ts'
 import { readOpenApi } from './read/openapi.ts'
+import { readProtos } from './read/protos.ts'
 
 type Reader = (root: string) => string[] | Promise<string[]>
 
@@ -12,6 +13,7 @@ export const parts: Readonly<Record<string, Reader>> = {
   exports: readExports,
   'npm-scripts': readScripts,
   'openapi-buyer': (root) => readOpenApi(root, 'buyer'),
+  'openapi-office': (root) => readOpenApi(root, 'office'),
   'openapi-seller': (root) => readOpenApi(root, 'seller'),
   protos: readProtos,
   variables: readVariables,

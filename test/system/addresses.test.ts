@@ -46,11 +46,12 @@ function addressesAt(hosts: readonly string[], products: number): Record<string,
 describe('a cluster is ready, healthy and sells', () => {
   it('with IPv6 addresses', needs(ipv6), () => sellsAt(['::1']))
 
-  it('with host names', () => sellsAt(['localhost', hostname()]))
-
   it('with all kinds of addresses', needs(ipv6), () => {
-    return sellsAt(['127.0.0.1', '::1', 'localhost', '127.0.0.2'], 3)
+    return sellsAt([hostname(), '::1', 'localhost', '127.0.0.2'], 3)
   })
+
+  // The test above has them, too.
+  if (ipv6 !== undefined) it('with host names', () => sellsAt(['localhost', hostname()]))
 })
 
 async function sellsAt(hosts: readonly string[], products = 1): Promise<void> {

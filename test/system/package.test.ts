@@ -1,4 +1,7 @@
-/** Installs the working tree as a user does, from a tarball and from a git URL, and trades there. */
+/**
+ * Installs the working tree as a user does, and trades there. npm makes the tarball from a git URL,
+ * as it does to install one. prepare.test.ts shows that `npm pack` in a clone takes the same steps.
+ */
 import { chmodSync, chownSync, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
@@ -6,10 +9,11 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { demoPassword } from '../../demo/items.ts'
 import type { ReadyReport } from '../../cluster/start/up.ts'
 import manifest from '../../package.json' with { type: 'json' }
-import { assetPath } from '../../platform/assets.ts'
+import { assetPath, packageRoot } from '../../platform/assets.ts'
 import { stateVersion } from '../../replication/state-machine/versions.ts'
 import { need, needs, program, root } from '../../platform/testing/needs.ts'
 import { firstPort } from '../../platform/testing/ports.ts'
+import { filesOf } from '../surface/read/checkout.ts'
 import { commitWorkingTree, Folder } from './package/folder.ts'
 import { cachedPackages, type Registry, startRegistry } from './package/registry.ts'
 
@@ -26,7 +30,9 @@ let version: string
 
 /** Nothing of the npm that runs the tests, and no registry but ours. */
 function folder(name: string, { installed = name, user = {}, env = {} } = {}): Folder {
-  const inherited = Object.entries(process.env).filter(([one]) => !/^(npm|NODE)_/i.test(one))
+  const inherited = Object.entries(process.env).filter(
+    ([one]) => !/^(npm|NODE)_(?!OPTIONS)/i.test(one),
+  )
   const all = {
     ...Object.fromEntries(inherited),
     // `agora` is what `npx agora` runs, without the time that npm takes to start.
@@ -79,10 +85,10 @@ describe('the package', needs(program('git'), clone, cachedPackages), () => {
     let installed: Record<string, number>
 
     beforeAll(async () => {
-      await folder('clone').run('npm pack')
       market = folder('tarball')
       market.write('package.json', '{}')
-      await market.run(`npm install --ignore-scripts ../clone/${tarball}`)
+      await market.run(`npm pack git+file://${join(top, 'clone')}`)
+      await market.run(`npm install --ignore-scripts ./${tarball}`)
       await market.run('chmod -R a-w node_modules')
       installed = market.filesOf('node_modules')
       market.write('.env', 'CURRENCY=EUR\n')
@@ -141,6 +147,32 @@ describe('the package', needs(program('git'), clone, cachedPackages), () => {
       }
     })
 
+    it('has the licence of each package that it inlines', async () => {
+      const notices = await market.run('cat node_modules/agora/THIRD-PARTY-NOTICES.txt')
+      // A bundle names each of its files in a comment.
+      const comments = await market.run(
+        "grep -rh --include '*.bundle.cjs' '^// node_modules/' node_modules/agora/dist | sort -u",
+      )
+      const inPrograms = new Set(comments.match(/(?<=node_modules\/)(@[^/]+\/)?[^/]+/g))
+      expect(inPrograms.size).toBeGreaterThan(100)
+      const named = notices.match(/(?<=^={80}\n)\S+/gm)
+      expect(named).toEqual(expect.arrayContaining([...inPrograms, 'preact', 'zrender']))
+      for (const file of ['express/LICENSE', 'echarts/NOTICE']) {
+        expect(notices).toContain(readFileSync(assetPath(`node_modules/${file}`), 'utf8').trim())
+      }
+    })
+
+    it('serves the licences of what its pages contain', async () => {
+      const licence = readFileSync(assetPath('node_modules/preact/LICENSE'), 'utf8').trim()
+      for (const site of [...report.buyers, ...report.sellers, report.clusterPage, report.office]) {
+        const answer = await fetch(new URL('/third-party-notices.txt', site))
+        const notices = await answer.text()
+        expect(notices, site).toContain(licence)
+        // csv-parse brings the streams of Node.js.
+        expect(notices, site).toContain('Copyright Joyent')
+      }
+    })
+
     it('imports an item with its picture', async () => {
       market.write('password', demoPassword)
       market.write(
@@ -187,6 +219,7 @@ describe('the package', needs(program('git'), clone, cachedPackages), () => {
         'dist/launcher/main.js',
         'deploy/nginx/agora.conf',
         'deploy/monitoring/alerts.yml',
+        ...filesOf(packageRoot, '.proto'),
       ]
       expect(own).toEqual(expect.arrayContaining(wanted.map((path) => `agora/${path}`)))
       const unwanted = /(?<!\.d)\.tsx?$|\.test\.|\.map$|\/(integration|system|testing|\.compiled)\//
@@ -220,17 +253,5 @@ describe('the package', needs(program('git'), clone, cachedPackages), () => {
       await market.stop()
       expect(market.filesOf('node_modules')).toEqual(installed)
     })
-  })
-
-  it('from a git URL trades, and changes nothing in node_modules', async () => {
-    const market = folder('git')
-    onTestFinished(() => market.stop())
-    market.write('package.json', '{}')
-    await market.run(`npm install git+file://${join(top, 'clone')}`)
-    const installed = market.filesOf('node_modules')
-    expect(await market.run('agora --version')).toBe(version)
-    await expectTrade(market, await market.start(`npx agora up --seed --base-port ${firstPort}`))
-    await market.stop()
-    expect(market.filesOf('node_modules')).toEqual(installed)
   })
 })

@@ -1,6 +1,6 @@
 /** Runs Vitest on made-up tests, with our reporter and watchdog, and then the summary of CI. */
 import { spawnSync } from 'node:child_process'
-import { symlinkSync, writeFileSync } from 'node:fs'
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { assetPath } from '../../platform/assets.ts'
@@ -9,7 +9,12 @@ import { folderForEach } from '../../platform/testing/temporary-folder.ts'
 const folder = folderForEach()
 
 function node(...args: string[]) {
-  const env = { ...process.env, NO_COLOR: '1', TEST_RESULTS: join(folder, 'results') }
+  const env = {
+    ...process.env,
+    NO_COLOR: '1',
+    NODE_OPTIONS: '',
+    TEST_RESULTS: join(folder, 'results'),
+  }
   const run = spawnSync(process.execPath, args, { cwd: folder, env, encoding: 'utf8' })
   return { status: run.status, said: run.stdout + run.stderr }
 }
@@ -19,8 +24,11 @@ function vitest(tests: string, options: object = {}) {
   symlinkSync(assetPath('node_modules'), join(folder, 'node_modules'))
   writeFileSync(
     join(folder, 'vitest.config.mjs'),
-    `import { SkipReporter } from ${imported('test/runner/reporter.ts')}
-     const own = { globals: true, cache: false, reporters: ['default', new SkipReporter()] }
+    `import { ProgressReporter } from ${imported('test/runner/progress.ts')}
+     import { BudgetReporter } from ${imported('test/runner/reporter.ts')}
+     const startsMax = { clusters: 1, 'PostgreSQL servers': 1, browsers: 1 }
+     const budget = new BudgetReporter([{ name: 'the suite', projects: /^/, startsMax }])
+     const own = { globals: true, cache: false, reporters: [budget, new ProgressReporter()] }
      export default { test: { ...own, ...${JSON.stringify(options)} } }`,
   )
   const header = `import { need, needs, program } from ${imported('platform/testing/needs.ts')}\n`
@@ -46,8 +54,8 @@ it('a test that lacks something is skipped with its reason; CI excuses only a fe
   const strict = summary('--strict')
   expect(strict.status).toBe(1)
   expect(strict.said.split('\n')).toEqual([
-    'The slowest files:',
-    expect.stringMatching(/^ +\d+ s {2}a\.test\.ts$/),
+    'processor  elapsed',
+    expect.stringMatching(/^( +\d+ s){2} {2}a\.test\.ts$/),
     'MUST RUN: a.test.ts: needs no-such-program',
     '1 passed, 0 failed, 3 skipped',
     '',
@@ -71,6 +79,28 @@ it('a skip without a reason fails the run', () => {
   const run = vitest(`it('runs', () => {}); it.skipIf(true)('does not', () => {})`)
   expect(run.said).toContain('Skipped 1 in a.test.ts: no reason is given')
   expect(run.status).toBe(1)
+})
+
+it('a start too many fails the run, whichever process makes it; a restart does not count', () => {
+  symlinkSync('/usr/bin/true', join(folder, 'postgres'))
+  mkdirSync(join(folder, 'db-customers'))
+  const replica = `require('node:child_process').spawn('./postgres', ['-D', process.argv[2]])`
+  writeFileSync(join(folder, 'db-customers/main.js'), replica)
+  const tests = `
+    import { fork, spawn } from 'node:child_process'
+    import { once } from 'node:events'
+    it('starts', async () => {
+      for (const name of ['a', 'b', 'a']) await once(fork('db-customers/main.js', [name]), 'exit')
+      await once(spawn('true', ['--user-data-dir=a']), 'exit')
+    })`
+  const run = vitest(tests, { setupFiles: [assetPath('test/runner/measure.ts')] })
+  expect(run.said).toContain(`Started 1 of at most 1 clusters
+Started 2 of at most 1 PostgreSQL servers
+FAILED: the suite starts too many PostgreSQL servers. Share those of these files:
+    2  a.test.ts
+Started 1 of at most 1 browsers
+`)
+  expect(run).toMatchObject({ status: 1, said: expect.stringContaining('1 passed') })
 })
 
 it('an endless loop is ended and named', () => {

@@ -9,23 +9,15 @@ const parts = ['json', 'metrics'] as const
 type Running = Awaited<ReturnType<typeof readRunning>>
 
 let running: Running
-let again: Running | undefined
 beforeAll(async () => {
   running = await readRunning(packageRoot)
-  const differences = parts.flatMap((part) => Object.values(faultsOf(part, running[part])).flat())
-  if (differences.length === 0 || running.failures.length > 0) return
-  // Some keys come and go with the timing of the machine. What differs twice is no such chance.
-  console.log(`These differ from the record, so the tour is repeated:\n${differences.join('\n')}`)
-  again = await readRunning(packageRoot)
 })
 
 it.each(parts)('the surface is as recorded: %s', (part) => {
   expect(running.failures).toEqual([])
-  const [first, second] = [faultsOf(part, running[part]), faultsOf(part, (again ?? running)[part])]
-  for (const kind of ['vanished', 'unrecorded'] as const) {
-    const inBoth = first[kind].filter((fact) => second[kind].includes(fact))
-    expect.soft(inBoth, advice[kind]).toEqual([])
-  }
+  const { vanished, unrecorded } = faultsOf(part, running[part])
+  expect.soft(vanished, advice.vanished).toEqual([])
+  expect.soft(unrecorded, advice.unrecorded).toEqual([])
 })
 
 it('the record has the keys of every command that prints JSON', () => {
@@ -36,7 +28,7 @@ it('the record has the keys of every command that prints JSON', () => {
   const exempt =
     /^(seller|buyer|till|partner|till page|members products\d|(bench raft|portal|consortium).*)$/
   const missing = commands.filter((name) => !exempt.test(name) && !running.json.includes(name))
-  expect(missing, 'Run these in test/surface/running/tour.ts').toEqual([])
+  expect(missing, 'Run these in test/surface/running/tour/').toEqual([])
 })
 
 it('the aliases in the JSON have the values of their keys', () => {

@@ -45,7 +45,7 @@ const ofSeller = {
   legalName: 'Oddsocks Hosiery Ltd',
 } as const
 
-const waiting = { interval: 250 }
+const waiting = { interval: 500 }
 
 export function dataRules(cluster: () => TestCluster): void {
   const report = () => cluster().report
@@ -127,13 +127,10 @@ export function dataRules(cluster: () => TestCluster): void {
     await getPaid()
   })
 
-  const replicasOf = (group: 'customers' | 'products'): string[] =>
-    [0, 1, 2].map((index) => `${group}-${index}`)
-
   /** Each as `text in table`. The replicated log is dumped as hex, so nothing is found in it. */
   async function foundInRows(texts: readonly string[]): Promise<string[]> {
     const found = new Set<string>()
-    for (const replica of [...replicasOf('customers'), ...replicasOf('products')]) {
+    for (const replica of ['customers-0', 'products-0']) {
       const dump = (await dumpThroughSql(report().dataDir, replica)).toLowerCase()
       for (const table of dump.split(/^copy /m)) {
         const name = table.slice(0, table.indexOf('\n'))

@@ -1,12 +1,12 @@
-/** Orders, refunds, screening, "bought together" and the bookstore's checkout, on a small cluster. */
+/** Screening, "bought together", the bookstore's checkout and erasure, on a small cluster. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { differences } from '../../../torture/cluster/databases.ts'
+import { dataRules } from '../account/data.ts'
+import { patientWith } from '../patience.ts'
 import { bookstoreRules, pendingOrderRules, sessionsMax } from './bookstore.ts'
 import { cardTestingSettings, thiefRules } from './card-testing.ts'
-import { addressRules, deliveryRules } from './deliveries.ts'
 import { type Market, openMarket } from './market.ts'
-import { orderRules } from './orders.ts'
-import { interruptedRefundRules, refundRules } from './refunds.ts'
+import { interruptedRefundRules } from './refunds.ts'
 import { screeningRules } from './screening.ts'
 import { togetherRules } from './together.ts'
 
@@ -19,6 +19,7 @@ beforeAll(async () => {
     BOOKSTORE_CLIENT_CARD: 'yes',
     SESSIONS_MAX: String(sessionsMax),
     ...cardTestingSettings,
+    ...patientWith('screening'),
   })
 })
 afterAll(async () => {
@@ -27,14 +28,11 @@ afterAll(async () => {
 
 const here = (): Market => market
 
+describe('the data of an account', () => dataRules(here))
 describe('the usual rules', () => thiefRules(here))
 describe('POST /checkout', () => bookstoreRules(here))
 // These mostly wait, so they run at the same time.
 describe.concurrent('POST /checkout', () => pendingOrderRules(here))
-describe.concurrent('refunds', () => refundRules(here))
-describe.concurrent('deliveries', () => deliveryRules(here))
-describe.concurrent('addresses', () => addressRules(here))
-describe.concurrent('orders', () => orderRules(here))
 describe.concurrent('bought together', () => togetherRules(here))
 describe('refunds', () => interruptedRefundRules(here))
 describe('screening', () => screeningRules(here))

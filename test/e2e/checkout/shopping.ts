@@ -4,9 +4,10 @@ import { goodCard, usd } from '../../../demo/people.ts'
 import type { PageBody } from '../../../roles/api/bodies.ts'
 import type { ApiRequest } from '../../../roles/api/http-client.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
+import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { newBuyer, newSeller, uniqueName } from '../people.ts'
 import { type Asked, ask } from '../rules/asking.ts'
-import { type Market, offer, paymentOf } from './market.ts'
+import { offer, paymentOf } from './market.ts'
 
 export const inUs = {
   name: 'Ada Lovelace',
@@ -43,7 +44,7 @@ async function ordersOf(send: Send, query = ''): Promise<readonly OrderBody[]> {
 export type Shop = Awaited<ReturnType<typeof newShop>>
 
 /** A seller with ten units of one item, at 10.00. */
-export async function newShop({ report }: Market, terms?: object) {
+export async function newShop({ report }: TestCluster, terms?: object) {
   const name = uniqueName('s')
   const client = await newSeller(report, name)
   const send = sendTo(report.sellers, client.token)
@@ -60,7 +61,7 @@ export async function newShop({ report }: Market, terms?: object) {
   }
 }
 
-export async function newShopper(market: Market) {
+export async function newShopper(market: TestCluster) {
   const { report } = market
   const client = await newBuyer(report)
   const send = sendTo(report.buyers, client.token)
@@ -76,7 +77,7 @@ export async function newShopper(market: Market) {
 }
 
 /** An order of three units at 10.00, with 7.00 of postage. */
-export async function placed(market: Market, address: object = inUs) {
+export async function placed(market: TestCluster, address: object = inUs) {
   const [shop, shopper] = await Promise.all([
     newShop(market, termsOf(500, 100)),
     newShopper(market),

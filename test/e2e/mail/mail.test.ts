@@ -18,6 +18,7 @@ import type { SellerClient } from '../../../seller/api.ts'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { dumpThroughSql } from '../dump.ts'
 import { kill, startAgain, untilReady } from '../outages.ts'
+import { command } from '../commands.ts'
 import { newBuyer, newSeller } from '../people.ts'
 import { linkIn, type Mailbox, openMailbox, tokenIn, waitInOutbox } from './mailbox.ts'
 import { confirm } from './people.ts'
@@ -109,8 +110,8 @@ it('it also tells where to collect, and what the operator has decided [Z1]', asy
   expect((await inOutbox(ada, 'Floor Lamp')).text).toContain('Old Town, 5 Pearl Street')
 
   const because = ['--reason', 'No safety mark']
-  await cluster.agoraMeanwhile(['items', 'hide', item.id, ...because])
-  await cluster.agoraMeanwhile(['accounts', 'suspend', 'seller', 'tom', ...because])
+  await command(cluster, 'items', 'hide', item.id, ...because)
+  await command(cluster, 'accounts', 'suspend', 'seller', 'tom', ...because)
   for (const subject of ['Your item is hidden: Floor Lamp', 'is suspended']) {
     expect((await inOutbox(email, subject)).text).toContain('> No safety mark')
   }

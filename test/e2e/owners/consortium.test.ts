@@ -1,5 +1,8 @@
 /** The rules of docs/using/rules.md about the consortium, on three small marketplaces. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { needs } from '../../../platform/testing/needs.ts'
+import { browser } from '../../system/pages/chromium.ts'
+import { consortiumPageTests } from '../../system/pages/consortium.ts'
 import { auditOf } from '../audit.ts'
 import { hidingTests } from './hidden.ts'
 import { honestyTests } from './honesty.ts'
@@ -10,7 +13,7 @@ import { tradeTests } from './trade.ts'
 
 let three: Three
 beforeAll(async () => {
-  three = await startThree({ productGroups: 2 })
+  three = await startThree()
 })
 afterAll(() => three?.remove())
 
@@ -29,6 +32,8 @@ it('the audit finds no difference on either side of these trades [E4]', async ()
     expect(Math.min(covered.trades ?? 0, covered.statements ?? 0)).toBeGreaterThan(0)
   }
 })
+
+describe('in a browser', needs(browser), () => consortiumPageTests(() => three))
 
 // Last, because it leaves differences in the statements.
 describe('a dishonest partner', () => honestyTests(() => three))

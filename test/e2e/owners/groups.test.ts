@@ -14,9 +14,11 @@ import { memberWithRole, untilReady } from '../outages.ts'
 import { decliningCard, goodCard, lamp, usd } from '../../../demo/people.ts'
 import { withDatabase } from '../../../torture/cluster/databases.ts'
 import { readLedger } from '../../../torture/checks/ledger.ts'
+import { command } from '../commands.ts'
 import { buyCart, newBuyer, newSeller, png, uniqueName } from '../people.ts'
 import { closePortals, keys, lines, partnerAt } from '../portals/portal.ts'
 import { send } from '../../rest/http.ts'
+import { operatingTests } from './operating.ts'
 import { searchAll } from './search.ts'
 
 const environment = {
@@ -132,7 +134,7 @@ it('one purchase buys in two groups; sales, votes, ratings, pictures and refunds
   expect(await buyer.sellerRating(sellerId)).toMatchObject({ up: 1, itemsSold: 2 })
   const { picture } = (await sellers[1].setPicture(far, png('far'))).item
   expect((await fetch(`${cluster.report.buyers[0]}${picture}`)).status).toBe(200)
-  expect((await cluster.agoraMeanwhile(['refund', id, '--restock'])).status).toBe(0)
+  expect((await command(cluster, 'refund', id, '--restock')).status).toBe(0)
   await eventually(async () => expect(await unitsOf(buyer, ids)).toEqual([5, 5]))
 })
 
@@ -181,23 +183,21 @@ it('while a group is silent the other one sells, and the silent one holds nothin
   expect(await unitsOf(buyer, ids)).toEqual([0, 5])
 })
 
+// test/purchases/owners has a fault at every step.
 it.each([
-  ['reserve', 'products2', goodCard],
   ['confirm', 'products2', goodCard],
-  ['confirm', 'products', goodCard],
   ['release', 'products2', decliningCard],
 ] as const)(
   'the leader dies before the step %s in %s: all lines or none [H4]',
-  async (step, group, card) => {
+  async (_step, group, card) => {
     const ids = await offer()
     const buyer = await newBuyer(cluster.report)
     const cart = await cartOf(buyer, ids)
     const leader = await memberWithRole(cluster, 'leader', group)
     cluster.signal('payment', 'SIGSTOP')
-    if (step === 'reserve') cluster.signal(leader, 'SIGKILL')
     const buying = buyer.buy(cart, card).catch(() => undefined)
     await until(async () => (await buyer.listPurchases()).items[0]?.state === 'reserved')
-    if (step !== 'reserve') cluster.signal(leader, 'SIGKILL')
+    cluster.signal(leader, 'SIGKILL')
     cluster.signal('payment', 'SIGCONT')
     await buying
     const [purchase] = (await buyer.listPurchases()).items
@@ -291,7 +291,7 @@ it('the portals retrieve, order, change, deliver and cancel the items of all gro
     itemId: far.slice(5),
     quantity: 3,
   })
-  expect(await cluster.agoraMeanwhile(['audit'])).toMatchObject({ status: 0 })
+  expect(await command(cluster, 'audit')).toMatchObject({ status: 0 })
 })
 
 it('the cluster page watches the second group, and sends it a write', async () => {
@@ -308,3 +308,8 @@ it('the cluster page watches the second group, and sends it a write', async () =
     )
   })
 })
+
+operatingTests(
+  () => cluster,
+  () => offer({ quantity: 7 }),
+)

@@ -99,11 +99,13 @@ export function honestyTests(three: () => Three): void {
 
   it('a purchase that one list lacks is named, and the evidence shows who has signed it [U11]', async () => {
     const { sud } = three()
-    expect((await sud.statement('nord')).differences).toMatchObject([
+    const months = await sud.statements('nord')
+    const { month = '' } = months.find(({ differences }) => differences.length > 0) ?? {}
+    expect(months.flatMap(({ differences }) => differences)).toMatchObject([
       { purchaseId: 'twice', side: 'selling', theirs: 'nothing' },
     ])
     await eventually(async () => {
-      expect((await sud.partners('statement', 'nord')).status).toBe(5)
+      expect((await sud.partners('statement', 'nord', '--month', month)).status).toBe(5)
     })
     // The audit skips a list that comes late.
     await eventually(async () => {

@@ -1,6 +1,7 @@
 /** Partners are removed, added and changed while the marketplaces run. */
 import { expect, it } from 'vitest'
 import { eventually, seldom, until } from '../../../platform/until.ts'
+import { withUsualLimits } from '../patience.ts'
 import { buyCart, newBuyer } from '../people.ts'
 import { type Three, whileDown } from './three.ts'
 
@@ -13,7 +14,8 @@ export function joiningTests(three: () => Three): void {
     expect(removed).toMatchObject({ status: 0, stdout: expect.stringContaining('no longer') })
     const found = async () => (await sud.visitor.search({ keywords: [theirs.name] })).items
     expect(await found()).toEqual([])
-    await until(async () => (await est.partner('sud'))?.isReachable === false, 'refused', seldom)
+    const isRefused = async () => (await est.partner('sud'))?.isReachable === false
+    await withUsualLimits(() => until(isRefused, 'est is refused', seldom))
     await eventually(async () => {
       expect((await sud.partners()).stdout).toContain('for est in CONSORTIUM does not count')
     })

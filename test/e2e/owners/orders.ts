@@ -11,7 +11,7 @@ import { command } from '../commands.ts'
 import { waitInOutbox } from '../mail/mailbox.ts'
 import { confirm } from '../mail/people.ts'
 import { buyCart, newBuyer, newSeller, uniqueName } from '../people.ts'
-import type { Three } from './three.ts'
+import { type Three, totalOf } from './three.ts'
 
 const address = { name: '山田 花子', line1: '7 Hidden Lane', city: 'Boulder', country: 'US' }
 const email = 'hanako@buyers.example'
@@ -163,12 +163,12 @@ export function orderTests(three: () => Three): void {
 
   it('both statements have the postage, and nothing of what is refunded [U11, U13]', async () => {
     await eventually(async () => {
-      const { ours, theirs, differences } = await three().sud.statement('nord')
-      expect([theirs, differences]).toEqual([ours, []])
-      expect(ours.buying.postage).toBe(1_801 + 700)
-    })
-    await eventually(async () => {
-      const { stdout } = await three().nord.partners('statement', 'sud')
+      const months = await three().sud.statements('nord')
+      for (const { ours, theirs, differences } of months)
+        expect([theirs, differences]).toEqual([ours, []])
+      expect(totalOf(months, 'buying', 'postage')).toBe(1_801 + 700)
+      const { month = '' } = months.find(({ ours }) => ours.buying.postage) ?? {}
+      const { stdout } = await three().nord.partners('statement', 'sud', '--month', month)
       expect(stdout).toContain('Our list includes postage')
     })
   })

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import type { BuyerClient } from '../../../buyer/api.ts'
-import type { Overview, Statement } from '../../../consortium/views.ts'
+import type { Overview, Statement, Totals } from '../../../consortium/views.ts'
 import { ClusterDirectory } from '../../../cluster/directory.ts'
 import type { TrialReport } from '../../../cluster/consortium/trial.ts'
 import type { ReadyReport } from '../../../cluster/start/up.ts'
@@ -18,20 +18,23 @@ import { eventually, seldom, until } from '../../../platform/until.ts'
 import type { AgoraRun } from '../../../torture/cluster/temporary-cluster.ts'
 import { command } from '../commands.ts'
 import { kill, startAgain } from '../outages.ts'
+import { patientWith, withUsualLimits } from '../patience.ts'
+import { monthOf } from '../../../common/trades.ts'
 import { lamp } from '../../../demo/people.ts'
 import { newBuyer, newSeller, uniqueName } from '../people.ts'
 
 const launcher = assetPath('dist/launcher/main.js')
-const env = {
+const environment = () => ({
   ...process.env,
+  ...patientWith('hold', 'partnerSilence'),
   ARGON2_MEMORY_KIB: '1024',
   SESSION_IDLE_SECONDS: '86400',
   RATE_LIMIT_FAILED_PURCHASES: '0',
-}
+})
 
 function agora(dataDir: string, args: readonly string[]): Promise<AgoraRun> {
   return new Promise((resolve) => {
-    const options = { env: { ...env, DATA_DIR: dataDir } }
+    const options = { env: { ...environment(), DATA_DIR: dataDir } }
     const child = execFile(process.execPath, [launcher, ...args], options, (_, stdout, stderr) =>
       resolve({ status: child.exitCode ?? -1, stdout, stderr }),
     )
@@ -54,6 +57,7 @@ async function marketplaceOf(name: string, report: ReadyReport) {
     })
     return JSON.parse(printed)
   }
+  const firstMonth = monthOf(Date.now() - 3_600_000)
   // With two groups, these two are in different ones.
   const sellers = [await newSeller(report), await newSeller(report)] as const
   const visitor = await newBuyer(report)
@@ -86,26 +90,41 @@ async function marketplaceOf(name: string, report: ReadyReport) {
     unitsOf: async ({ id }: ItemBody) => (await visitor.getItem(id)).quantity,
     partner: async (wanted: string) =>
       (await json<Overview>()).partners.find((one) => one.name === wanted),
-    /** With both lists. The command waits only a few seconds for that of the partner. */
-    async statement(partner: string): Promise<Statement> {
-      let found: Statement | undefined
-      const hasBoth = async (): Promise<boolean> => {
-        found = await json<Statement>('statement', partner)
-        return found.theirs !== null
+    /**
+     * Two, if the month has turned during the tests. Each has both lists, although the command waits
+     * only a few seconds for that of the partner.
+     */
+    async statements(partner: string): Promise<Statement[]> {
+      const found: Statement[] = []
+      for (const month of new Set([firstMonth, monthOf(Date.now())])) {
+        const hasBoth = async (): Promise<boolean> => {
+          const statement = await json<Statement>('statement', partner, '--month', month)
+          if (statement.theirs !== null) found.push(statement)
+          return statement.theirs !== null
+        }
+        await until(hasBoth, `${partner} sends its list`, seldom)
       }
-      await until(hasBoth, `${partner} sends its list`, seldom)
-      return found as Statement
+      return found
     },
   }
 }
 
+/** Of our list, over all months. */
+export const totalOf = (
+  all: readonly Statement[],
+  side: keyof Statement['ours'],
+  what: keyof Totals,
+): number => all.reduce((sum, { ours }) => sum + (ours[side][what] ?? 0), 0)
+
 export type Three = Awaited<ReturnType<typeof startThree>>
 
-export async function startThree({ productGroups = 1 } = {}) {
+export async function startThree() {
   const dataDir = mkdtempSync(join(tmpdir(), 'agora-e2e-'))
-  const flags = ['--consortium', '3', '--no-seed', '--product-groups', `${productGroups}`, '--json']
+  const flags = ['--consortium', '3', '--no-seed', '--product-groups', '2', '--json']
   const where = ['--data-dir', dataDir, '--base-port', String(firstPort), '--ready-timeout', '600']
-  const child = spawn(process.execPath, [launcher, 'up', ...flags, ...where], { env })
+  const child = spawn(process.execPath, [launcher, 'up', ...flags, ...where], {
+    env: environment(),
+  })
   let said = ''
   child.stderr.on('data', (text) => {
     said += text
@@ -132,7 +151,7 @@ export async function startThree({ productGroups = 1 } = {}) {
 export async function whileDown<T>(market: Marketplace, work: () => Promise<T>): Promise<T> {
   kill(market, 'buyer-0')
   try {
-    return await work()
+    return await withUsualLimits(work)
   } finally {
     await startAgain(market, 'buyer-0')
   }

@@ -11,7 +11,7 @@ import { readLedger } from '../../../torture/checks/ledger.ts'
 import { allPages } from '../../../common/pages.ts'
 import { buyCart, newBuyer, png } from '../people.ts'
 import { searchAll } from './search.ts'
-import { heldPurchase, type Marketplace, type Three, whileDown } from './three.ts'
+import { heldPurchase, type Marketplace, type Three, totalOf, whileDown } from './three.ts'
 
 export function tradeTests(three: () => Three): void {
   /** All who have bought something, by marketplace. */
@@ -149,9 +149,8 @@ export function tradeTests(three: () => Three): void {
     await eventually(async () => expect(await salesOf(est, kept)).toHaveLength(1))
   })
 
-  // Both mostly wait, so they run at the same time. Only sud takes part in both, and it stays up.
-  describe.concurrent('sud buys from nord', () => {
-    it.sequential('a partner that is down before its hold sells nothing, and catches up later [U1, U2]', async () => {
+  describe('sud buys from nord', () => {
+    it('a partner that is down before its hold sells nothing, and catches up later [U1, U2]', async () => {
       const { sud, nord } = three()
       const item = await nord.offer()
       const buyer = await buyerWith(sud, [item, await sud.offer()])
@@ -179,7 +178,7 @@ export function tradeTests(three: () => Three): void {
       expect((await buyCart(buyer)).state).toBe('completed')
     })
 
-    it.sequential('a partner that is down after its hold holds nobody up, and learns of the sale [U5]', async () => {
+    it('a partner that is down after its hold holds nobody up, and learns of the sale [U5]', async () => {
       const { sud, nord } = three()
       const item = await nord.offer()
       const buyer = await buyerWith(sud, [item])
@@ -193,7 +192,7 @@ export function tradeTests(three: () => Three): void {
       await eventually(async () => expect(await salesOf(nord, item)).toHaveLength(1))
     })
 
-    it.sequential('revoking a partner that is gone withdraws its items, and names who has paid for them [U10]', async () => {
+    it('revoking a partner that is gone withdraws its items, and names who has paid for them [U10]', async () => {
       const { sud, nord } = three()
       const item = await nord.offer()
       const buyer = await buyerWith(sud, [item])
@@ -213,8 +212,8 @@ export function tradeTests(three: () => Three): void {
     })
   })
 
-  describe.concurrent('est buys from sud', () => {
-    it.sequential('the marketplace of the buyer dies while it charges: the owner agrees with the payment [U5]', async () => {
+  describe('est buys from sud', () => {
+    it('the marketplace of the buyer dies while it charges: the owner agrees with the payment [U5]', async () => {
       const { sud, est } = three()
       const item = await sud.offer()
       const buyer = await buyerWith(est, [item])
@@ -226,7 +225,7 @@ export function tradeTests(three: () => Three): void {
       expect([(await salesOf(sud, item)).length, await sud.unitsOf(item)]).toEqual([paid, 5 - paid])
     })
 
-    it.sequential('what no store of the owner delivers is refunded [U10]', async () => {
+    it('what no store of the owner delivers is refunded [U10]', async () => {
       const { sud, est } = three()
       const item = await sud.offer()
       const [seller] = sud.sellers
@@ -261,13 +260,14 @@ export function tradeTests(three: () => Three): void {
         keptFor(bought),
       )
       for (const owner of all.filter((other) => other !== market)) {
-        const { ours, theirs, differences } = await market.statement(owner.name)
-        expect([theirs, differences]).toEqual([ours, []])
-        expect(ours.buying.amount).toBe(keptFor(bought, owner.name))
-        expect(ours.buying.units).toBe(await unitsSoldTo(owner, market.name))
+        const months = await market.statements(owner.name)
+        for (const { ours, theirs, differences } of months)
+          expect([theirs, differences]).toEqual([ours, []])
+        expect(totalOf(months, 'buying', 'amount')).toBe(keptFor(bought, owner.name))
+        expect(totalOf(months, 'buying', 'units')).toBe(await unitsSoldTo(owner, market.name))
         expect(await market.partner(owner.name)).toMatchObject({
-          weOwe: ours.buying.amount,
-          theyOwe: ours.selling.amount,
+          weOwe: totalOf(months, 'buying', 'amount'),
+          theyOwe: totalOf(months, 'selling', 'amount'),
           unitsHeld: 0,
         })
       }

@@ -5,6 +5,7 @@ import { differences } from '../../../torture/cluster/databases.ts'
 import { auditRules } from '../audit.ts'
 import { commandLineTests } from './command-line.ts'
 import { crashRules } from './crashes.ts'
+import { generatedClientTests } from './generated-clients.ts'
 import { hidingRules } from './hidden.ts'
 import { operatorFeedRules } from './operator-feed.ts'
 import { outletRules } from './outlets.ts'
@@ -45,6 +46,7 @@ describe.concurrent('meanwhile', () => {
 describe('the command line', () => commandLineTests(here))
 describe('the feed of the operator', () => operatorFeedRules(here))
 describe('hidden goods', () => hidingRules(here))
+describe('a Python program', () => generatedClientTests(here))
 describe('while a portal and the leader die', () => crashRules(here))
 describe('the audit', () => auditRules(here))
 

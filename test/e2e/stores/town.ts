@@ -4,7 +4,7 @@ import type { DeliveryRequest } from '../../../buyer/api/delivery-bodies.ts'
 import type { StoreOrderBody } from '../../../common/stores.ts'
 import { seldom, until } from '../../../platform/until.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
-import { startCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { goodCard, lamp } from '../../../demo/people.ts'
 import { newBuyer, newSeller, uniqueName } from '../people.ts'
 
@@ -13,12 +13,16 @@ export const toAda = {
   contact: '+1 303 555 0100',
 } as const
 
-export type Town = Awaited<ReturnType<typeof openTown>>
+export type Town = ReturnType<typeof townAt>
 
-export async function openTown(settings: Readonly<Record<string, string>> = {}) {
+export async function openTown(settings: Readonly<Record<string, string>> = {}): Promise<Town> {
   const flags = ['--customers', '1', '--products', '1', '--sellers', '2', '--buyers', '1']
   const environment = { ARGON2_MEMORY_KIB: '1024', ...settings }
-  const cluster = await startCluster({ flags, environment })
+  return townAt(await startCluster({ flags, environment }))
+}
+
+/** Closing it removes the cluster. */
+export function townAt(cluster: TestCluster) {
   const { report } = cluster
   const streets: Street[] = []
 

@@ -4,13 +4,13 @@ import { once } from 'node:events'
 import { type BuyerClient, createBuyerClient, type PurchaseBody } from '../../../buyer/api.ts'
 import { environmentOf, existingCluster } from '../../../cluster/cluster.ts'
 import { planCluster } from '../../../cluster/plan.ts'
-import { messageOf } from '../../../common/errors.ts'
 import { signUp } from '../../../demo/people.ts'
 import { until } from '../../../platform/until.ts'
 import type { BookedPayment } from '../../stripe/account.ts'
 import { checkoutIdOf, type StandIn, startStandIn } from '../../stripe/stand-in.ts'
 import { type Market, openMarket, outcomeOf } from '../checkout/market.ts'
 import { kill, startAgain, untilReady } from '../outages.ts'
+import { patientWith } from '../patience.ts'
 import { uniqueName } from '../people.ts'
 
 /**
@@ -21,12 +21,18 @@ export type StripeMarket = Market & { readonly stripe: StandIn; readonly webhook
 
 const smallest = ['--customers', '1', '--products', '1', '--sellers', '1', '--buyers', '2']
 
+/** The settings of a cluster that pays there. */
+export const payingAt = ({ variables }: StandIn): Readonly<Record<string, string>> => ({
+  ...variables,
+  ...patientWith('paymentPage'),
+})
+
 export async function openStripeMarket(
   settings: Readonly<Record<string, string>> = {},
   flags: readonly string[] = smallest,
 ): Promise<StripeMarket> {
   const stripe = await startStandIn()
-  const market = await openMarket(flags, { ...stripe.variables, ...settings }).catch(
+  const market = await openMarket(flags, { ...payingAt(stripe), ...settings }).catch(
     async (error: unknown) => {
       await stripe.close()
       throw error
@@ -39,28 +45,9 @@ export async function openStripeMarket(
 
 export type Unpaid = PurchaseBody & { readonly checkoutId: string }
 
-const ATTEMPTS_MAX = 4
-
-/**
- * A server gives a purchase up if its page does not open within seconds, as on a machine that
- * stalls. Then `attempt` is repeated. It must throw the message of its purchase's failure.
- */
-export async function despiteStalls<Result>(attempt: () => Promise<Result>): Promise<Result> {
-  for (let count = 1; ; count += 1) {
-    try {
-      return await attempt()
-    } catch (error) {
-      const wasSlow = messageOf(error).includes('Payments do not work at the moment')
-      if (!wasSlow || count === ATTEMPTS_MAX) throw error
-    }
-  }
-}
-
 /** Buys the cart, and resolves once the purchase waits for its payment. */
-export function beginUnpaid(buyer: BuyerClient): Promise<Unpaid> {
-  return despiteStalls(async () =>
-    untilPayable(buyer, await buyer.startPurchase(await buyer.cart(), undefined)),
-  )
+export async function beginUnpaid(buyer: BuyerClient): Promise<Unpaid> {
+  return await untilPayable(buyer, await buyer.startPurchase(await buyer.cart(), undefined))
 }
 
 /** If the purchase fails instead, it throws once the cart is free again. */
@@ -98,7 +85,7 @@ export async function withOtherSettings<Result>(
   const env = {
     ...process.env,
     ...environmentOf(cluster, 'buyers'),
-    ...market.stripe.variables,
+    ...payingAt(market.stripe),
     ARGON2_MEMORY_KIB: '1024',
     ...settings,
   }

@@ -16,7 +16,6 @@ import {
   beginUnpaid,
   bookedAt,
   buyAndPay,
-  despiteStalls,
   untilPayable,
   type StripeMarket,
   withOtherSettings,
@@ -41,14 +40,10 @@ export function purchaseRules(market: () => StripeMarket): void {
     expect(JSON.stringify(refused.body)).not.toContain(goodCard.number)
 
     const [one = '', other = ''] = market().report.buyers
-    const { request, status, id } = await despiteStalls(async () => {
-      const idempotencyKey = uniqueName('k')
-      const request = { method: 'post', path: '/v1/purchases', body: {}, idempotencyKey } as const
-      const { status, code, body } = await ask(one, shopper.client.token, request)
-      if (code !== undefined) throw new Error(JSON.stringify(body))
-      const { id } = await untilPayable(shopper.client, body as PurchaseBody)
-      return { request, status, id }
-    })
+    const idempotencyKey = uniqueName('k')
+    const request = { method: 'post', path: '/v1/purchases', body: {}, idempotencyKey } as const
+    const { status, body } = await ask(one, shopper.client.token, request)
+    const { id } = await untilPayable(shopper.client, body as PurchaseBody)
     const { state, ...now } = await shopper.client.getPurchase(id)
     expect([status, state, await shop.forSale()]).toEqual([202, 'unpaid', 8])
     const since = Date.parse(now.transitions.at(-1)?.at ?? '')
@@ -134,13 +129,10 @@ export function purchaseRules(market: () => StripeMarket): void {
       status: 2,
       stderr: expect.stringContaining('takes no card numbers'),
     })
-    const { buying, id, payment } = await despiteStalls(async () => {
-      const purchases = async () => (await buyer.listPurchases()).items
-      const earlier = (await purchases()).length
-      const buying = market().agoraMeanwhile(['buyer', 'buy'])
-      await until(async () => (await purchases()).length > earlier, 'it has begun')
-      return { buying, ...(await untilPayable(buyer, (await purchases())[0] as PurchaseBody)) }
-    })
+    const purchases = async () => (await buyer.listPurchases()).items
+    const buying = market().agoraMeanwhile(['buyer', 'buy'])
+    await until(async () => (await purchases()).length > 0, 'it has begun')
+    const { id, payment } = await untilPayable(buyer, (await purchases())[0] as PurchaseBody)
     expect((await run('purchase', id)).stdout).toContain(payment?.url)
     expect((await run('cancel-purchase', id)).stdout).toContain('you pay nothing')
     const { status, stderr } = await buying
@@ -176,12 +168,8 @@ export function otherSettingsRules(market: () => StripeMarket): void {
     const shop = await newShop(market())
     await withOtherSettings(market(), { PAYMENT_LIMIT_SECONDS: '1' }, async (buyer) => {
       await buyer.addToCart(shop.itemId, 2)
-      const { id, failure } = await despiteStalls(async () => {
-        const started = await buyer.startPurchase(await buyer.cart(), undefined)
-        const ended = await outcomeOf(buyer, started)
-        if (ended.failure?.code === 'PURCHASE_ABANDONED') throw new Error(ended.failure.message)
-        return ended
-      })
+      const started = await buyer.startPurchase(await buyer.cart(), undefined)
+      const { id, failure } = await outcomeOf(buyer, started)
       expect(failure?.code).toBe('PURCHASE_EXPIRED')
       const books = market().stripe.account.books()
       expect(books.filter(({ reference }) => reference === id)).toMatchObject([

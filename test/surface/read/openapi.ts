@@ -82,19 +82,23 @@ function documentFacts({ paths, components: { schemas } }: Document): string[] {
   )
 }
 
+const portOffsets = { seller: 0, buyer: 5, office: 25 } as const
+
 /** Starts one server of this role. It needs no database to serve its document. */
-export async function readOpenApi(root: string, role: 'seller' | 'buyer'): Promise<string[]> {
+export async function readOpenApi(root: string, role: keyof typeof portOffsets): Promise<string[]> {
   const folder = mkdtempSync(join(tmpdir(), 'agora-surface-'))
   const at = (offset: number): string => `127.0.0.1:${firstPort + offset}`
-  const server = spawn(process.execPath, [launcherOf(root), 'start-server-group', role], {
+  const words = role === 'office' ? [role] : ['start-server-group', role]
+  const server = spawn(process.execPath, [launcherOf(root), ...words], {
     stdio: 'ignore',
     env: {
       ...process.env,
       DATA_DIR: folder,
       CLUSTER_SECRET: 'only for the document',
       BOOKSTORE_CHECKOUT: 'yes',
-      SELLER_SERVERS: at(0),
-      BUYER_SERVERS: at(5),
+      SELLER_SERVERS: at(portOffsets.seller),
+      BUYER_SERVERS: at(portOffsets.buyer),
+      OFFICE_SERVERS: at(portOffsets.office),
       PAYMENT_URL: `http://${at(10)}/payment`,
       CUSTOMER_DBS: `0-${at(15)}`,
       PRODUCT_DBS: `0-${at(20)}`,
@@ -103,13 +107,14 @@ export async function readOpenApi(root: string, role: 'seller' | 'buyer'): Promi
   const ended = once(server, 'exit')
   try {
     while (server.exitCode === null && server.signalCode === null) {
-      const url = `http://${at(role === 'seller' ? 0 : 5)}/openapi.json`
+      const url = `http://${at(portOffsets[role])}/openapi.json`
       const response = await fetch(url).catch(() => sleep(100))
       if (response) return documentFacts((await response.json()) as Document)
     }
-    throw new Error(`agora start-server-group ${role} has ended with ${server.exitCode}`)
+    throw new Error(`agora ${words.join(' ')} has ended with ${server.exitCode}`)
   } finally {
-    server.kill()
+    // The office would first wait for the databases. It has no processes of its own.
+    server.kill(role === 'office' ? 'SIGKILL' : 'SIGTERM')
     await ended
     rmSync(folder, { recursive: true, force: true })
   }

@@ -4,12 +4,20 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { formatPartner } from '../../../consortium/config.ts'
 import { identityOf } from '../../../consortium/signatures.ts'
-import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import {
+  type ClusterOptions,
+  startCluster,
+  type TestCluster,
+} from '../../../torture/cluster/temporary-cluster.ts'
 import { firstPort } from '../../../platform/testing/ports.ts'
-import { launcherOf, readVariables } from '../read/checkout.ts'
+import { patientWith } from '../../e2e/patience.ts'
+import { startStandIn } from '../../stripe/stand-in.ts'
 import { readMetrics } from './metrics.ts'
 import { type Output, Shell } from './shell.ts'
-import { screeningRules, tour } from './tour.ts'
+import { backUp, restore, stripe } from './tour/money.ts'
+import { sceneAt } from './tour/scene.ts'
+import { tour } from './tour/tour.ts'
+import { screeningRules } from './tour/trade.ts'
 
 const secret = 'the secret of both marketplaces'
 const ports = { sud: firstPort, nord: firstPort + 250, bench: firstPort + 1_500 }
@@ -17,17 +25,20 @@ const ports = { sud: firstPort, nord: firstPort + 250, bench: firstPort + 1_500 
 /** Keys that appear only if the machine is slow at the wrong moment. */
 const byChance = /\.summary\.errors\.|\.replication\.reason$|\.damped$/
 
-function settingsOf(name: 'sud' | 'nord', folder: string): Record<string, string> {
+type Name = 'sud' | 'nord'
+
+function settingsOf(name: Name, folder: string): Record<string, string> {
   const other = name === 'sud' ? 'nord' : 'sud'
   const urls = [`http://127.0.0.1:${ports[other] + 20}`]
   return {
-    CLUSTER_SECRET: secret,
     MARKETPLACE_NAME: name,
     PARTNERS: formatPartner({ ...identityOf(other, secret), urls, unitsMax: 9 }),
     SCREENING_RULES: join(folder, 'screening.yaml'),
     ARGON2_MEMORY_KIB: '1024',
     GROUP_CHECK_INTERVAL_MS: '5000',
     XDG_STATE_HOME: folder,
+    SESSION_IDLE_SECONDS: '86400',
+    ...patientWith('paymentPage', 'hold', 'partnerSilence'),
   }
 }
 
@@ -35,28 +46,49 @@ export async function readRunning(root: string) {
   const folder = mkdtempSync(join(tmpdir(), 'agora-surface-'))
   writeFileSync(join(folder, 'screening.yaml'), screeningRules)
   const cleanUps = [async () => rmSync(folder, { recursive: true })]
-  const start = async (name: 'sud' | 'nord', replicas: string, ...more: string[]) => {
+  const start = async (
+    name: Name,
+    replicas: string,
+    more: Pick<ClusterOptions, 'flags' | 'environment'> = {},
+  ) => {
     const sizes = ['--customers', replicas, '--products', replicas, '--sellers=1', '--buyers=1']
-    const options = { flags: [...sizes, ...more], environment: settingsOf(name, folder) }
-    const cluster = await startCluster({ ...options, version: root, basePort: ports[name] })
+    const cluster = await startCluster({
+      flags: [...sizes, ...(more.flags ?? [])],
+      environment: { ...settingsOf(name, folder), ...more.environment },
+      version: root,
+      basePort: ports[name],
+      prepare: async (dataDir) =>
+        writeFileSync(join(dataDir, 'cluster-secret'), secret, { mode: 0o600 }),
+    })
     cleanUps.unshift(cluster.remove)
     return cluster
   }
   try {
-    // It has no portals, no partners, and no `agora metrics`.
-    const isFirstRelease = !readVariables(root).includes('PARTNERS')
-    const cluster = await start('sud', '3', ...(isFirstRelease ? [] : ['--partners']))
-    const neighbour = isFirstRelease ? undefined : await start('nord', '1')
+    const standIn = await startStandIn()
+    cleanUps.unshift(standIn.close)
+    const cluster = await start('sud', '3', { flags: ['--partners', '1'] })
+    const neighbour = await start('nord', '1', { environment: standIn.variables })
     const settings = { ...settingsOf('sud', folder), DATA_DIR: cluster.report.dataDir }
-    const shell = new Shell(launcherOf(root), { ...process.env, ...settings })
+    const shell = new Shell(root, { ...process.env, ...settings })
     cleanUps.unshift(() => shell.close())
+    const sud = sceneAt(shell, cluster.report.dataDir, folder)
+    const nord = sceneAt(shell, neighbour.report.dataDir, folder, {
+      ...settingsOf('nord', folder),
+      ...standIn.variables,
+    })
 
     shell.note('up', cluster.report)
-    await tour(shell, folder, neighbour?.report.dataDir)
-    await neighbour?.stop()
-    const metrics = isFirstRelease ? [] : await readMetrics(root, settings)
+    await tour(sud, nord)
+    await stripe(nord, standIn)
+    await neighbour.stop()
+    const metrics = await readMetrics(root, settings)
     await watchFailure(shell, cluster)
+    await cluster.agoraMeanwhile(['kill', 'buyer-0'])
+    await backUp(sud)
     await cluster.stop()
+    const empty = await start('sud', '1')
+    await restore(sceneAt(shell, empty.report.dataDir, folder))
+    await empty.stop()
     await bench(shell)
     const json = shell.facts.filter((fact) => !byChance.test(fact))
     return { json, metrics, failures: shell.failures, seen: shell.latest }

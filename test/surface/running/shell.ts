@@ -3,6 +3,10 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { createInterface } from 'node:readline'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { ClusterDirectory } from '../../../cluster/directory.ts'
+import { packageRoot } from '../../../platform/assets.ts'
+import { command as runHere, isOfficeCommand } from '../../e2e/commands.ts'
+import { launcherOf } from '../read/checkout.ts'
 
 // biome-ignore lint/suspicious/noExplicitAny: the shape of the output is what is being found out.
 export type Output = any
@@ -26,14 +30,14 @@ export class Shell {
   readonly facts: string[] = []
   /** The latest result of each command. */
   readonly latest: Record<string, Output> = {}
-  /** After a failure the next command runs, because an older release does not have them all. */
+  /** After a failure the next command runs, so that one tour names them all. */
   readonly failures: string[] = []
-  readonly #launcher: string
+  readonly #root: string
   readonly #environment: NodeJS.ProcessEnv
   readonly #stops: (() => Promise<unknown>)[] = []
 
-  constructor(launcher: string, environment: NodeJS.ProcessEnv) {
-    this.#launcher = launcher
+  constructor(root: string, environment: NodeJS.ProcessEnv) {
+    this.#root = root
     this.#environment = environment
   }
 
@@ -42,15 +46,15 @@ export class Shell {
     this.facts.push(command, ...new Set(keysOf(result).map((path) => `${command}: ${path}`)))
   }
 
-  #start(words: readonly unknown[], enough?: RegExp) {
-    const argv = [this.#launcher, ...words.map(String)]
-    const child = spawn(process.execPath, argv, { env: this.#environment })
+  #start(words: readonly unknown[], enough?: RegExp, settings: NodeJS.ProcessEnv = {}) {
+    const argv = [launcherOf(this.#root), ...words.map(String)]
+    const child = spawn(process.execPath, argv, { env: { ...this.#environment, ...settings } })
     const closed = once(child, 'close')
     const lines = createInterface(child.stdout)[Symbol.asyncIterator]()
     let said = ''
     child.stderr.on('data', (text) => {
+      if (enough?.test(said + text)) child.kill()
       said = `${said}${text}`.slice(-300)
-      if (enough?.test(said)) child.kill()
     })
     child.stdin.on('error', () => undefined) // It has ended, and so gives no results.
     const stop = async (): Promise<void> => {
@@ -77,12 +81,43 @@ export class Shell {
   }
 
   /** Runs `agora` with these words. It is stopped if it says something that matches `enough`. */
-  async run(command: string, words: readonly unknown[], enough?: RegExp): Promise<Output> {
-    const { stdin, read, stop, said } = this.#start(words, enough)
+  async run(
+    command: string,
+    words: readonly unknown[],
+    enough?: RegExp,
+    settings?: NodeJS.ProcessEnv,
+  ): Promise<Output> {
+    const { stdin, read, stop, said } = this.#start(words, enough, settings)
     stdin.end()
     const results = await read()
     await stop()
     return this.#take(command, results, said())
+  }
+
+  /** Like `run`, for a command that has no result by then. */
+  async interrupt(words: readonly unknown[], enough: RegExp): Promise<void> {
+    await this.#start(words, enough).read()
+  }
+
+  /** The operator's commands. If they need no settings, most of ours run in this process. */
+  operator(dataDir: string, settings?: NodeJS.ProcessEnv): Run {
+    const cluster = { directory: new ClusterDirectory(dataDir) }
+    return async (command, ...given) => {
+      const [name = '', ...words] = [...command.split(' '), ...given.map(String), '--json']
+      if (this.#root !== packageRoot || settings !== undefined || !isOfficeCommand(name)) {
+        return await this.run(command, [name, ...words], undefined, {
+          ...settings,
+          DATA_DIR: dataDir,
+        })
+      }
+      const { stdout, stderr } = await runHere(cluster, name, ...words)
+      const results = stdout.match(/^[[{].*/gm) ?? []
+      return this.#take(
+        command,
+        results.map((line) => JSON.parse(line)),
+        stderr,
+      )
+    }
   }
 
   /** One process for all commands of a role, which costs far less. */
@@ -113,7 +148,9 @@ export class Shell {
       const result = await run()
       if (this.failures.length > failed || isWanted(result)) return result
       this.facts.length = noted
-      if (performance.now() > giveUpAtMs) throw new Error(`Waited in vain for ${isWanted}`)
+      if (performance.now() < giveUpAtMs) continue
+      this.failures.push(`Waited in vain for ${isWanted}: ${JSON.stringify(result)}`)
+      return result
     }
   }
 

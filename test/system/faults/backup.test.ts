@@ -1,5 +1,5 @@
-/** A backup of a busy marketplace, restored into others of another size. */
-import { statSync, writeFileSync } from 'node:fs'
+/** A backup of a busy marketplace, and its restore. salvage.test.ts restores into another size. */
+import { statSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { createBuyerClient } from '../../../buyer/api.ts'
@@ -18,7 +18,8 @@ import { type OpenStore, openStore } from './restored-store.ts'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { differences } from '../../../torture/cluster/databases.ts'
 import { goodCard, lamp, password, usd } from '../../../demo/people.ts'
-import { startAgain } from '../../e2e/outages.ts'
+import { kill, startAgain } from '../../e2e/outages.ts'
+import { command } from '../../e2e/commands.ts'
 import { png, newBuyer, newSeller, uniqueName } from '../../e2e/people.ts'
 import { startWorkload } from '../../e2e/workload.ts'
 
@@ -30,15 +31,11 @@ afterAll(async () => {
 
 const terms = { COMMISSION_PERCENT: '10', PAYOUT_HOLD_DAYS: '0' }
 
-async function start(customers: number, products: number, secret?: string): Promise<TestCluster> {
-  const sizes = ['--customers', String(customers), '--products', String(products)]
+async function start(): Promise<TestCluster> {
   const cluster = await startCluster({
-    flags: [...sizes, '--sellers', '1', '--buyers', '1'],
+    flags: ['--customers', '3', '--products', '3', '--sellers', '1', '--buyers', '1'],
     // Otherwise, sessions may end between the backup and the comparison.
     environment: { SESSION_IDLE_SECONDS: '86400', ARGON2_MEMORY_KIB: '1024', ...terms },
-    async prepare(dataDir) {
-      if (secret) writeFileSync(join(dataDir, 'cluster-secret'), secret, { mode: 0o600 })
-    },
   })
   clusters.push(cluster)
   return cluster
@@ -92,7 +89,7 @@ async function interruptPurchase(cluster: TestCluster, username: string): Promis
   const buying = client.startPurchase(cart, goodCard).catch(() => undefined)
   const stateOf = async () => (await buyer.listPurchases()).items[0]?.state
   await until(async () => (await stateOf()) === 'reserved', 'the purchase waits for payment')
-  expect(cluster.agora(['kill', 'buyer-0']).status).toBe(0)
+  kill(cluster, 'buyer-0')
   given.abort()
   await buying
   const failed = cluster.agora(['backup', join(folder, 'failed.gz')])
@@ -114,9 +111,9 @@ async function addReviewAndRefund(cluster: TestCluster): Promise<void> {
     await begin(buyer, item.id, 1, { ...goodCard, number: cardNumber(n) })
   }
   const { id } = await begin(buyer, item.id)
-  expect((await cluster.agoraMeanwhile(['screening', 'approve', id])).status).toBe(0)
+  expect((await command(cluster, 'screening', 'approve', id)).status).toBe(0)
   await until(async () => (await buyer.getPurchase(id)).state === 'completed', 'it is completed')
-  expect((await cluster.agoraMeanwhile(['refund', id])).status).toBe(0)
+  expect((await command(cluster, 'refund', id)).status).toBe(0)
   await until(async () => (await buyer.getPurchase(id)).refunds[0]?.state === 'completed')
 }
 
@@ -147,13 +144,12 @@ describe('a backup of a busy marketplace', () => {
   let path: string
   let contents: BackupContents
   let store: OpenStore
-  let secret: string | undefined
   let paid: PaidSeller
   let sellersToken: string | undefined
 
   it('has no purchase that is half there', async () => {
-    const cluster = await start(3, 3)
-    const workload = await startWorkload(cluster.report, { sellers: 1, buyers: 8 })
+    const cluster = await start()
+    const workload = await startWorkload(cluster.report, { sellers: 1, buyers: 8, restMs: 100 })
     await until(() => workload.acknowledged >= 100, 'people trade')
     await addLargestPicture(cluster)
     const busy = await backUp(cluster)
@@ -186,60 +182,53 @@ describe('a backup of a busy marketplace', () => {
     expect([onto.status, onto.stderr]).toEqual([2, expect.stringContaining('has data already')])
     ;({ path, contents } = latest)
     expect(whoNeedsSecret(cluster.directory)).toContain('a restore')
-    secret = cluster.directory.readSecret()
     await end(cluster)
   })
 
-  it.each([
-    [1, 5, 'the same'],
-    [3, 1, 'another'],
-  ])(
-    'fills a marketplace with %i replicas of customers and %i of products, under %s secret [M13, M18]',
-    async (customers, products, which) => {
-      const cluster = await start(customers, products, which === 'another' ? undefined : secret)
-      const empty = existingCluster(cluster.directory.path)
-      await expect(settle(empty, { json: false })).rejects.toThrow('customers group has no data')
-      const early = (): Promise<void> => restore(empty, path, { keepPayments: true, json: false })
-      await expect(early()).rejects.toThrow('./agora kill buyer-0')
-      cluster.signal('buyer-0', 'SIGSTOP')
-      await expect(early()).rejects.toThrow('./agora kill buyer-0')
-      // It would finish the purchase that was under way.
-      expect(cluster.agora(['kill', 'buyer-0']).status).toBe(0)
-      const kept = cluster.agora(['restore', '--keep-payments', path])
-      expect([kept.status, kept.stderr]).toEqual([2, expect.stringContaining('lacks payments')])
-      const stderr = which === 'another' ? expect.stringContaining('Partners refuse it') : ''
-      expect(cluster.agora(['restore', path])).toEqual({ status: 0, stdout: '', stderr })
-      const restored = await backUp(cluster)
-      expect(lasting(restored.contents)).toEqual(lasting(contents))
-      // No mail is due, and the purchase that was under way will get none.
-      const counts = ['products.mails', 'customers.mails', 'customers.mailed_before'].map(
-        (name) => restored.contents.rows[name]?.length ?? 0,
-      )
-      expect(counts).toEqual([0, 0, 1])
-      for (const group of ['customers', 'products'] as const) {
-        expect(await differences(cluster, group)).toEqual([])
-      }
-      const again = cluster.agora(['restore', path])
-      expect([again.status, again.stderr]).toEqual([
-        2,
-        expect.stringContaining('restored here already'),
-      ])
+  it('fills a marketplace with another secret [M13, M18]', async () => {
+    const cluster = await start()
+    const empty = existingCluster(cluster.directory.path)
+    await expect(settle(empty, { json: false })).rejects.toThrow('customers group has no data')
+    const early = (): Promise<void> => restore(empty, path, { keepPayments: true, json: false })
+    await expect(early()).rejects.toThrow('./agora kill buyer-0')
+    cluster.signal('buyer-0', 'SIGSTOP')
+    await expect(early()).rejects.toThrow('./agora kill buyer-0')
+    // It would finish the purchase that was under way.
+    kill(cluster, 'buyer-0')
+    const kept = cluster.agora(['restore', '--keep-payments', path])
+    expect([kept.status, kept.stderr]).toEqual([2, expect.stringContaining('lacks payments')])
+    const stderr = expect.stringContaining('Partners refuse it')
+    expect(cluster.agora(['restore', path])).toEqual({ status: 0, stdout: '', stderr })
+    const restored = await backUp(cluster)
+    expect(lasting(restored.contents)).toEqual(lasting(contents))
+    // No mail is due, and the purchase that was under way will get none.
+    const counts = ['products.mails', 'customers.mails', 'customers.mailed_before'].map(
+      (name) => restored.contents.rows[name]?.length ?? 0,
+    )
+    expect(counts).toEqual([0, 0, 1])
+    for (const group of ['customers', 'products'] as const) {
+      expect(await differences(cluster, group)).toEqual([])
+    }
+    const again = cluster.agora(['restore', path])
+    expect([again.status, again.stderr]).toEqual([
+      2,
+      expect.stringContaining('restored here already'),
+    ])
 
-      await cancelRestoredOrder(cluster, sellersToken)
-      await startAgain(cluster, 'buyer-0')
-      const buyer = createBuyerClient({ servers: cluster.report.buyers, giveUpAfterMs: 60_000 })
-      await buyer.login({ username, password })
-      const stateOf = async () => (await buyer.listPurchases()).items[0]?.state
-      await until(async () => /completed|failed/.test((await stateOf()) ?? ''), 'it is settled')
-      const settled = await backUp(cluster)
-      expect([openPurchases(settled.contents), halfPurchases(settled.contents)]).toEqual([0, []])
-      const found = await buyer.search({ keywords: ['lamp'] })
-      expect(found.items.length).toBeGreaterThan(0)
-      await store.meet(cluster)
-      expect((await buyer.search({ keywords: ['laptop'] })).items).toHaveLength(1)
-      await expectLockedPayouts(cluster, paid)
-      expect(cluster.agora(['audit']).status).toBe(0)
-      await end(cluster)
-    },
-  )
+    await cancelRestoredOrder(cluster, sellersToken)
+    await startAgain(cluster, 'buyer-0')
+    const buyer = createBuyerClient({ servers: cluster.report.buyers, giveUpAfterMs: 60_000 })
+    await buyer.login({ username, password })
+    const stateOf = async () => (await buyer.listPurchases()).items[0]?.state
+    await until(async () => /completed|failed/.test((await stateOf()) ?? ''), 'it is settled')
+    const settled = await backUp(cluster)
+    expect([openPurchases(settled.contents), halfPurchases(settled.contents)]).toEqual([0, []])
+    const found = await buyer.search({ keywords: ['lamp'] })
+    expect(found.items.length).toBeGreaterThan(0)
+    await store.meet(cluster)
+    expect((await buyer.search({ keywords: ['laptop'] })).items).toHaveLength(1)
+    await expectLockedPayouts(cluster, paid)
+    expect((await command(cluster, 'audit')).status).toBe(0)
+    await end(cluster)
+  })
 })

@@ -13,7 +13,7 @@ import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
 const folder = folderForAll()
 
 /** With this seed, one admin portal is paused early, and the other is killed 20 s later. */
-const flags = ['--seed', '19', '--minutes', '0', '--replicas', '3', '--rate', '25']
+const flags = ['--seed', '19', '--minutes', '0', '--replicas', '3', '--rate', '10']
 const readersAnywhere = ['gRPC stream', 'seller events', 'embedded broker', 'webhook']
 
 async function expectDrillToPass(readers: readonly string[]): Promise<FeedDrillReport> {

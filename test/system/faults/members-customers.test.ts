@@ -59,7 +59,7 @@ async function succeeds(...words: string[]): Promise<AgoraRun> {
 }
 
 it('members die, return and lose their disks, and no call fails', async () => {
-  workload = await startWorkload(cluster.report, { sellers: 1, buyers: 2, restMs: 200 })
+  workload = await startWorkload(cluster.report, { sellers: 1, buyers: 2, restMs: 500 })
   await moreWork(workload)
 
   await succeeds('kill', 'customers-2')

@@ -68,7 +68,7 @@ async function follower(): Promise<number> {
 }
 
 it('members are added, removed and replaced, and leadership moves; no call fails', async () => {
-  workload = await startWorkload(cluster.report, { sellers: 1, buyers: 2, restMs: 200 })
+  workload = await startWorkload(cluster.report, { sellers: 1, buyers: 2, restMs: 500 })
   await moreWork(workload)
 
   expect(await change('add', `3-${addedAddress}`)).toContain('member 3 is a voter')

@@ -8,7 +8,7 @@ it(
   'a marketplace on a highly available PostgreSQL loses and doubles nothing when the primary dies',
   needs(missingForPatroni()),
   async () => {
-    const { figures, faults } = await torture(['--patroni', '1', '--seed', '1'])
+    const { figures, faults } = await torture(['--patroni', '1', '--seed', '1', '--rate', '30'])
     expect(figures.purchases).toBeGreaterThanOrEqual(10)
     expect(faults.map(({ kind }) => kind)).toEqual(['primary'])
   },

@@ -11,7 +11,7 @@ import { until } from '../../../platform/until.ts'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { kill, startAgain } from '../../e2e/outages.ts'
 import { newBuyer, newSeller } from '../../e2e/people.ts'
-import { beginUnpaid } from '../../e2e/stripe/market.ts'
+import { beginUnpaid, payingAt } from '../../e2e/stripe/market.ts'
 import { settingsOf } from '../../stripe/account.ts'
 import { startStandIn } from '../../stripe/stand-in.ts'
 
@@ -28,7 +28,7 @@ function start(): Promise<TestCluster> {
   return startCluster({
     flags: ['--customers', '1', '--products', '1', '--sellers', '1', '--buyers', '1'],
     environment: {
-      ...stripe.variables,
+      ...payingAt(stripe),
       ARGON2_MEMORY_KIB: '1024',
       SESSION_IDLE_SECONDS: '86400',
       PAYMENT_LIMIT_SECONDS: '3600',

@@ -10,7 +10,7 @@ import type { TortureReport } from '../../../torture/report/report.ts'
  * With this seed, many faults overlap with others. The rate leaves processor time for the processes
  * that start again.
  */
-const flags = ['--seed', '3053', '--minutes', '2', '--rate', '40', '--fault-max', '4']
+const flags = ['--seed', '3053', '--minutes', '2', '--rate', '30', '--fault-max', '4']
 const missing = missingForHosts()
 
 it(

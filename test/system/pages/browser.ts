@@ -19,14 +19,14 @@ export type Visit = { readonly cluster: TestCluster; readonly windows: Windows }
 
 export type Windows = {
   /** As another person's: it shares no session and no cache with other windows. */
-  open(url: string): Promise<Page>
+  open(url: string, reducedMotion?: 'reduce' | 'no-preference'): Promise<Page>
 }
 
 /**
  * A browser for the tests of this suite. After each, it closes the windows and reports faults.
  * Motion is reduced, because without a GPU a spinner keeps a core busy.
  */
-export function useWindows(reducedMotion: 'reduce' | 'no-preference' = 'reduce'): Windows {
+export function useWindows(): Windows {
   let browser: Browser
   const faults: string[] = []
   beforeAll(async () => {
@@ -38,7 +38,7 @@ export function useWindows(reducedMotion: 'reduce' | 'no-preference' = 'reduce')
   })
   afterAll(() => browser?.close())
   return {
-    async open(url) {
+    async open(url, reducedMotion = 'reduce') {
       const page = await browser.newPage({ viewport: desktop, locale: 'en-US', reducedMotion })
       page.setDefaultTimeout(timeoutMs)
       onFault(page, (fault) => faults.push(fault))
@@ -112,7 +112,14 @@ const axeSource = readFileSync(
   createRequire(import.meta.url).resolve('axe-core/axe.min.js'),
   'utf8',
 )
-const findings = `axe.run({ resultTypes: ['violations'] }).then(({ violations }) =>
+/** The rules of axe that colours, a narrow screen or a hidden text can break. */
+const layoutRules = [
+  ...['color-contrast', 'link-in-text-block', 'scrollable-region-focusable', 'empty-table-header'],
+  ...['button-name', 'link-name', 'label', 'select-name'],
+]
+const findings = (runOnly?: readonly string[]): string => `axe
+  .run(${JSON.stringify({ resultTypes: ['violations'], preload: false, selectors: false, runOnly })})
+  .then(({ violations }) =>
   violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => id + ': ' + html.slice(0, 200))))`
 const tooWide = 'document.documentElement.scrollWidth > innerWidth'
 const isLoaded = `!document.querySelector('.loading') && [...document.images].every((image) =>
@@ -137,7 +144,9 @@ export async function look(page: Page, name: string): Promise<void> {
     await expect.poll(() => page.evaluate(isLoaded)).toBe(true)
     const where = `${name}-${size}-${colorScheme}`
     if (folder) await page.screenshot({ path: join(folder, `${where}.png`), fullPage: true })
-    expect.soft(await page.evaluate(findings), where).toEqual([])
+    expect
+      .soft(await page.evaluate(findings(size === 'phone' ? layoutRules : undefined)), where)
+      .toEqual([])
     expect.soft(await page.evaluate(tooWide), `${where} is too wide`).toBe(false)
   }
 }

@@ -5,6 +5,7 @@ import { until } from '../../../platform/until.ts'
 import { begin, type Market, offer, openMarket, rule } from '../../e2e/checkout/market.ts'
 import { holdTurn, oneTurn } from '../../e2e/checkout/turn.ts'
 import { usd } from '../../../demo/people.ts'
+import { command } from '../../e2e/commands.ts'
 import { buyCart, newBuyer, newSeller } from '../../e2e/people.ts'
 import { needs } from '../../../platform/testing/needs.ts'
 import { follow, logIn, look, press, see, useWindows } from './browser.ts'
@@ -102,7 +103,7 @@ describe('in a browser', needs(browser), () => {
       await press(page, /^Pay/)
       await see(page, 'We are checking your purchase')
       if (decision === 'approve') await look(page, 'shop-review')
-      await cluster.agoraMeanwhile(['screening', decision, page.url().split('/').at(-1) ?? ''])
+      await command(cluster, 'screening', decision, page.url().split('/').at(-1) ?? '')
       await see(page, ending)
       if (decision === 'refuse') await look(page, 'shop-refused')
     }
@@ -157,9 +158,9 @@ describe('in a browser', needs(browser), () => {
     expect(phone.url()).not.toBe(address)
 
     // This page has shown the cart since before the first purchase.
-    await cluster.agoraMeanwhile(['screening', 'approve', address.split('/').at(-1) ?? ''])
+    await command(cluster, 'screening', 'approve', address.split('/').at(-1) ?? '')
     await until(async () => (await seller.listSales()).items.length === 1, 'it is sold')
-    await cluster.agoraMeanwhile(['screening', 'refuse', phone.url().split('/').at(-1) ?? ''])
+    await command(cluster, 'screening', 'refuse', phone.url().split('/').at(-1) ?? '')
     await see(phone, 'Not bought')
     await press(laptop, /^Pay/)
     await see(laptop, 'This was already bought')

@@ -33,6 +33,9 @@ const unwantedFeatures = [
 const args = [
   // Without a GPU, Chromium would emulate one.
   '--disable-gpu',
+  // Fewer processes pass fewer messages.
+  '--in-process-gpu',
+  '--enable-features=NetworkServiceInProcess2',
   `--disable-features=${unwantedFeatures.join(',')}`,
   '--js-flags=--single-threaded-gc',
   '--disable-quic',

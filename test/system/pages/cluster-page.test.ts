@@ -40,9 +40,9 @@ async function findLeader(products: Locator): Promise<string> {
 
 describe('the cluster page', needs(browser), () => {
   let cluster: TestCluster
-  const windows = useWindows('no-preference')
-  async function open(): Promise<Page> {
-    const page = await windows.open(cluster.report.clusterPage)
+  const windows = useWindows()
+  async function open(motion?: 'no-preference'): Promise<Page> {
+    const page = await windows.open(cluster.report.clusterPage, motion)
     await page.evaluate(fewFrames)
     return page
   }
@@ -61,7 +61,7 @@ describe('the cluster page', needs(browser), () => {
   afterAll(() => cluster?.remove())
 
   it('follows a write through each protocol into all databases, step by step', async () => {
-    const page = await open()
+    const page = await open('no-preference')
     await see(page, 'Try this (1 of')
     await see(page, 'leads in term')
     await look(page, 'cluster-quiet')

@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { offer } from '../../e2e/checkout/market.ts'
+import { command } from '../../e2e/commands.ts'
 import { newSeller } from '../../e2e/people.ts'
 import { createAccount, follow, logIn, look, press, see, type Visit } from './browser.ts'
 import { checkOut, newUsername, withCart } from './shopping.ts'
@@ -30,8 +31,11 @@ export function operatedTests(visit: () => Visit): void {
   const openShop = (path: string) => visit().windows.open(visit().cluster.report.buyers[0] + path)
   const openDesk = (path: string) => visit().windows.open(visit().cluster.report.sellers[0] + path)
 
-  async function operate(...words: readonly string[]): Promise<string> {
-    const { status, stdout, stderr } = await visit().cluster.agoraMeanwhile(words)
+  async function operate(
+    name: 'items' | 'accounts' | 'settings',
+    ...words: readonly string[]
+  ): Promise<string> {
+    const { status, stdout, stderr } = await command(visit().cluster, name, ...words)
     expect(status, stderr).toBe(0)
     return stdout
   }

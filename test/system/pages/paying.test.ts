@@ -10,7 +10,7 @@ import { startCluster, type TestCluster } from '../../../torture/cluster/tempora
 import { offer, outcomeOf } from '../../e2e/checkout/market.ts'
 import { kill, startAgain } from '../../e2e/outages.ts'
 import { newBuyer, newSeller } from '../../e2e/people.ts'
-import { beginUnpaid } from '../../e2e/stripe/market.ts'
+import { beginUnpaid, payingAt } from '../../e2e/stripe/market.ts'
 import { checkoutIdOf, type StandIn, startStandIn } from '../../stripe/stand-in.ts'
 import { follow, logIn, look, press, see, sheetsOf, useWindows } from './browser.ts'
 import { browser } from './chromium.ts'
@@ -34,7 +34,7 @@ describe('in a browser, with Stripe', needs(browser), () => {
 
   const shape = ['--customers', '1', '--products', '1', '--sellers', '1', '--buyers', '2']
   const environment = () => ({
-    ...stripe.variables,
+    ...payingAt(stripe),
     SESSION_IDLE_SECONDS: '86400',
     ...{ ARGON2_MEMORY_KIB: '1024', COMMISSION_PERCENT: '10', PAYOUT_HOLD_DAYS: '0' },
   })

@@ -13,10 +13,11 @@ import { startCluster, type TestCluster } from '../../../torture/cluster/tempora
 import { goodCard, password, usd } from '../../../demo/people.ts'
 import { needs } from '../../../platform/testing/needs.ts'
 import { eventually } from '../../../platform/until.ts'
+import { releases } from '../../releases.ts'
 import { expectOneEffect, type Keyed, useEveryKey } from './older/keys.ts'
 import { buildRelease, environmentFor, history, type Release } from './release.ts'
 
-const firstRelease = 'b3a498e'
+const firstRelease = releases['0.1.0']
 const flags = ['--customers', '1', '--products', '1', '--sellers', '1', '--buyers', '1']
 
 let release: Release

@@ -122,6 +122,9 @@ describe.each(backups)('a backup of version $version of the $group group', (one)
     expect(await lastingRows(client)).toEqual(await lastingRows(upgraded))
   })
 
+  // The rest does not depend on the version.
+  if (version !== oldestRestorable && version !== oldVersions.at(-1)) return
+
   it('leaves a gap in all counters of ids', async () => {
     const counted = async (gap: number | undefined): Promise<Record<string, number>> => {
       const { client, fill, tick } = await beginRestore()

@@ -6,7 +6,6 @@ import { type BuyerClient, createBuyerClient } from '../../../buyer/api.ts'
 import { startPostgres } from '../../../platform/postgres/postgres.ts'
 import type { StoreOrderBody } from '../../../common/stores.ts'
 import type { PageBody } from '../../../roles/api/bodies.ts'
-import { oldestRestorable } from '../../../replication/state-machine/restore.ts'
 import { createSellerClient, type SellerClient } from '../../../seller/api.ts'
 import { createApiClient } from '../../../roles/api/http-client.ts'
 import {
@@ -22,7 +21,9 @@ import { startCluster, type TestCluster } from '../../../torture/cluster/tempora
 import { goodCard, usd } from '../../../demo/people.ts'
 import { readLedger } from '../../../torture/checks/ledger.ts'
 import { png } from '../../e2e/people.ts'
+import { latestRelease } from '../../releases.ts'
 import { arePayoutsLocked } from '../faults/restored-payouts.ts'
+import { storedOrderTests } from './older/stored-orders.ts'
 
 const flags = ['--customers', '1', '--products', '1', '--sellers', '1', '--buyers', '1']
 
@@ -69,11 +70,11 @@ describe('the data of version 2', () => {
   })
 })
 
-// migrations.test.ts has the versions in between. test/integration/upgrade/store made this data.
-const version = oldestRestorable
+/** Of 0.2.0 and the latest release. migrations.test.ts has the others. */
+const versions = [9, latestRelease.dataVersion]
 
 const ways = {
-  data: () =>
+  data: (version: number) =>
     startCluster({
       flags,
       async prepare(dataDir) {
@@ -91,12 +92,17 @@ function asRestored(page: PageBody<StoreOrderBody>): object {
   return { ...page, items: page.items.map((order) => ({ ...order, reason, isRestored: true })) }
 }
 
-describe.each(['data', 'backup'] as const)(`the %s of version ${version}`, (way) => {
+const cases = versions.flatMap((version) =>
+  (['data', 'backup'] as const).map((way) => [way, version] as const),
+)
+
+describe.each(cases)('the %s of version %i', (way, version) => {
+  const hasOrders = version >= 14
   let cluster: TestCluster
   let seller: SellerClient
   let buyer: BuyerClient
   beforeAll(async () => {
-    cluster = await ways[way]()
+    cluster = await ways[way](version)
     if (way === 'backup') {
       // With a gap of its own, so that the clock of this machine does not matter.
       const run = cluster.agora(['restore', '--gap', '1000000', oldFile(version, 'backup.gz')])
@@ -111,10 +117,12 @@ describe.each(['data', 'backup'] as const)(`the %s of version ${version}`, (way)
 
   // First, because results are kept only for some minutes after such a long outage.
   it('gives a repeated request its first answer, and shows what that version has shown', async () => {
-    const tokens = { seller: seller.token, buyer: buyer.token }
-    for (const { role, request, body } of oldAnswers(version)) {
-      const servers = cluster.report[`${role}s`]
-      const api = createApiClient({ servers, token: tokens[role], giveUpAfterMs: 60_000 })
+    const tokens: Record<string, string> = {}
+    for (const { role, username = oldPeople[role], request, body } of oldAnswers(version)) {
+      const api = createApiClient({ servers: cluster.report[`${role}s`], giveUpAfterMs: 60_000 })
+      const login = { path: '/v1/sessions', body: { username, password: oldPeople.password } }
+      tokens[username] ??= (await api.call<{ token: string }>({ method: 'post', ...login })).token
+      api.token = tokens[username]
       const answer = await api.request(request).finally(api.close)
       const isReplayed = request.method !== 'get'
       const isHeldUp = way === 'backup' && request.path === '/v1/store-orders'
@@ -127,9 +135,12 @@ describe.each(['data', 'backup'] as const)(`the %s of version ${version}`, (way)
     expect(await arePayoutsLocked(cluster)).toBe(way === 'backup')
   })
 
-  it('has sales, but no orders to ship [J1]', async () => {
+  if (hasOrders) describe('with orders', () => storedOrderTests(() => cluster, way === 'backup'))
+
+  it('has orders only if that version had them [J1]', async () => {
     expect((await seller.listSales()).items).not.toEqual([])
-    expect([(await seller.listOrders()).items, (await buyer.listOrders()).items]).toEqual([[], []])
+    for (const client of [seller, buyer])
+      expect((await client.listOrders()).items.length > 0).toBe(hasOrders)
   })
 
   it('shows the seller each SKU, and knows which ones are in use', async () => {
@@ -201,7 +212,7 @@ describe.each(['data', 'backup'] as const)(`the %s of version ${version}`, (way)
       const [stock] = (await seller.listStock()).items
       expect(stock?.shelves).toMatchObject([{ own: 2, online: 2, promised: 2, sold: 4 }])
     }
-    expect(till('hand-over 1').status).toBe(0)
+    expect(till(`hand-over ${(await seller.listStoreOrders()).items[0]?.id}`).status).toBe(0)
     // The till waits only a moment for the answer to its report.
     await eventually(async () => {
       expect((await seller.listStoreOrders()).items).toMatchObject([{ state: 'delivered' }])

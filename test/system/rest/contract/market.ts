@@ -25,7 +25,7 @@ import { png } from '../../../e2e/people.ts'
 /** Low limits. Every call comes from another address, so only tests that want to reach them do. */
 export const limits = { accounts: 3, failedLogins: 3, perSecond: 3, requests: 100 }
 
-/** Idle sessions expire after this time, or up to 10 s later. Each test has new ones. */
+/** Those of `leaveSessionsAlone` expire after this time, or up to 10 s later. The others stay. */
 export const idleSeconds = 8
 
 export type Call = (operationId: string, options?: CallOptions) => Promise<Answer>
@@ -76,8 +76,11 @@ export async function openMarket(cluster: TestCluster) {
     await until(async () => (await categories()).status === 200, 'it knows them', { pollMs: 500 })
   }
   const accounts = { seller: await newSession(seller), buyer: await newSession(buyer) }
-  const logIn = async (call: Caller, { username }: { readonly username: string }) =>
-    (await call('logIn', { body: { username, password } })).body.token as string
+  const logIn = async (
+    call: Caller,
+    { username }: { readonly username: string },
+    stayLoggedIn = true,
+  ) => (await call('logIn', { body: { username, password, stayLoggedIn } })).body.token as string
   const present = { seller: '', buyer: '' }
   const logInAgain = async (): Promise<void> => {
     present.seller = await logIn(seller, accounts.seller)
@@ -185,7 +188,11 @@ export async function openMarket(cluster: TestCluster) {
     const sessions = await Promise.all(
       operations('session').map(async ({ call, id }) => {
         const side = call === sell ? 'seller' : 'buyer'
-        return { call, id, token: await logIn(side === 'seller' ? seller : buyer, accounts[side]) }
+        return {
+          call,
+          id,
+          token: await logIn(side === 'seller' ? seller : buyer, accounts[side], false),
+        }
       }),
     )
     return {

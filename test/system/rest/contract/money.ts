@@ -43,12 +43,10 @@ export function moneyContract(market: () => Market): void {
 
   it('lists payouts', async () => {
     const { cluster, seller } = market()
-    const { token: first, accountId, username } = await newSession(seller)
-    await seller('setBankAccount', { body: bank, token: first })
+    const { token, accountId } = await newSession(seller)
+    await seller('setBankAccount', { body: bank, token })
     await operatorOf(cluster).adjust(accountId, 899)
     await operatorOf(cluster).run()
-    // The first session may have been idle for too long.
-    const { token } = (await seller('logIn', { body: { username, password } })).body
     expect((await seller('listPayouts', { token })).body.items).toMatchObject([{ state: 'open' }])
     expect((await seller('downloadData', { token })).body.payouts).toHaveLength(1)
   })

@@ -179,7 +179,7 @@ export function outageContract(market: () => Market): void {
         return await round()
       } finally {
         signalAll(customers, 'SIGCONT')
-        // The sessions may be over: they were idle, and a logout that timed out can take effect.
+        // The sessions may be over: a logout that timed out can take effect.
         await until(async () => {
           const { logInAgain, sell, buy } = market()
           await logInAgain()

@@ -1,4 +1,4 @@
-/** The seller's and the buyer's command line of data version 9, and its till, with our servers. */
+/** The seller's and the buyer's command line of a release, and its till, with our servers. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'

@@ -4,12 +4,35 @@ import { createBuyerClient } from '../../../../buyer/api.ts'
 import type { ReadyReport } from '../../../../cluster/start/up.ts'
 import { goodCard, lamp, usd } from '../../../../demo/people.ts'
 import { eventually } from '../../../../platform/until.ts'
-import { inUs as address, termsOf } from '../../../e2e/checkout/shopping.ts'
+import type { TestCluster } from '../../../../torture/cluster/temporary-cluster.ts'
+import { inUs as address, placed, termsOf } from '../../../e2e/checkout/shopping.ts'
 import { newBuyer, newSeller } from '../../../e2e/people.ts'
 
-export type OrderTrial = Awaited<ReturnType<typeof beginOrderTrial>>
+/** Call it under a release that has orders: three units at 10.00, with 7.00 of postage. */
+export async function placeOrder(cluster: TestCluster) {
+  const { shop, shopper, repaid } = await placed(cluster)
+  const id = (await shop.orders())[0]?.id ?? 0
+  const expectRepaid = (amount: number) =>
+    eventually(async () => expect(await repaid()).toEqual([amount, amount]))
 
-/** Call it under the release. The buyer uses buyer-0, which must be upgraded first. */
+  return {
+    /** While both groups have old and new replicas. */
+    async expectShipmentAndCancellation(): Promise<void> {
+      await shop.client.shipOrder(id, shop.units(2))
+      await shopper.client.cancelOrder(id)
+      await shopper.client.requestReturn(id, { ...shop.units(1), reason: 'It flickers' })
+      await expectRepaid(1_000)
+    },
+
+    async expectReturn(): Promise<void> {
+      await shop.client.decideReturn({ orderId: id, number: 1 }, { state: 'refunded' })
+      await expectRepaid(2_000)
+      expect(await shop.client.balance()).toMatchObject({ pending: usd(1_700) })
+    },
+  }
+}
+
+/** Call it under 0.2.0. The buyer uses buyer-0, which must be upgraded first. */
 export async function beginOrderTrial(report: ReadyReport) {
   const [first = '', second = ''] = report.buyers
   const seller = await newSeller(report)

@@ -4,15 +4,17 @@
  */
 import { once } from 'node:events'
 import { type ClientRequest, request } from 'node:http'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { tokenHash } from '../../roles/server/sessions.ts'
-import { until } from '../../platform/until.ts'
-import { startCluster, type TestCluster } from '../../torture/cluster/temporary-cluster.ts'
-import { withDatabase } from '../../torture/cluster/databases.ts'
-import { decliningCard, goodCard, password, lamp } from '../../demo/people.ts'
-import { newBuyer, newSeller, uniqueName } from './people.ts'
-import { buyerAgain, codeOf, putUp } from './rules/asking.ts'
+import { type BuyerClient, createBuyerClient } from '../../../buyer/api.ts'
+import type { AccountClient } from '../../../roles/api/account-client.ts'
+import { createSellerClient } from '../../../seller/api.ts'
+import { tokenHash } from '../../../roles/server/sessions.ts'
+import { until } from '../../../platform/until.ts'
+import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import { withDatabase } from '../../../torture/cluster/databases.ts'
+import { decliningCard, goodCard, password, lamp } from '../../../demo/people.ts'
+import { uniqueName } from '../people.ts'
+import { buyerAgain, codeOf, putUp } from './asking.ts'
 
 const idleSeconds = 6
 const accountsMax = 16
@@ -23,7 +25,7 @@ const itemsMax = 3
 const callsPerSecond = 20
 const requestsMax = 40
 
-const expiredSql = `SELECT expires_at_ms < unix_ms AS expired
+const expirySql = `SELECT expires_at_ms, expires_at_ms < unix_ms AS expired
   FROM state.sessions, state.group_time WHERE token_hash = $1`
 
 let cluster: TestCluster
@@ -90,34 +92,52 @@ function post(
 
 const at = (servers: readonly string[], n: number): string => servers[n % servers.length] ?? ''
 
-it('an unused session expires with its cart, a used one does not [S5, C5]', async () => {
-  const item = await putUp(await newSeller(cluster.report))
+/** Its session outlasts any stall, unlike the usual ones of this cluster. */
+async function staying<Client extends AccountClient<unknown>>(
+  client: Client,
+  username: string,
+  { isNew = true } = {},
+) {
+  if (isNew) await client.createAccount({ username, password })
+  await client.login({ username, password, stayLoggedIn: true })
+  return client
+}
+const giveUpAfterMs = 60_000
+const newSeller = (name = uniqueName('s')) =>
+  staying(createSellerClient({ servers: cluster.report.sellers, giveUpAfterMs }), name)
+const newBuyer = (name = uniqueName('b'), options = {}) =>
+  staying(createBuyerClient({ servers: cluster.report.buyers, giveUpAfterMs }), name, options)
+const anotherSession = (name: string) => newBuyer(name, { isNew: false })
+
+it('an unused session expires with its cart, and each use extends one [S5, C5]', async () => {
+  const item = await putUp(await newSeller())
   const username = uniqueName('b')
-  const used = await newBuyer(cluster.report, username)
-  const refused = await buyerAgain(cluster.report, username)
+  const [used, refused] = [await newBuyer(username), await anotherSession(username)]
   const unused = await buyerAgain(cluster.report, username)
   const sinceMs = performance.now()
   await unused.addToCart(item.id, 1)
-  // Asking the session would use it, so the database is asked.
-  const hash = tokenHash(unused.token ?? '').toString('hex')
+  // Asking a session would use it, so the database is asked.
   await withDatabase(cluster.report.dataDir, 'customers-0', async (connection) => {
-    const isExpired = async (): Promise<boolean> => {
-      // Refused calls keep a session alive, too.
+    const rowOf = async ({ token = '' }: BuyerClient) =>
+      (await connection.query(expirySql, [tokenHash(token).toString('hex')])).rows[0]
+    await until(async () => (await rowOf(unused))?.expired !== false, 'it has expired')
+    expect(performance.now() - sinceMs).toBeGreaterThan(idleSeconds * 1_000)
+    const expiries = () =>
+      Promise.all([used, refused].map(async (one) => (await rowOf(one)).expires_at_ms))
+    const before = await expiries()
+    const areExtended = async (): Promise<boolean> => {
       expect(await codeOf(refused.removeFromCart(item.id))).toBe('NOT_IN_CART')
       expect((await used.cart()).lines).toEqual([])
-      await sleep(250)
-      const { rows } = await connection.query(expiredSql, [hash])
-      return rows[0]?.expired === true
+      return (await expiries()).every((atMs, n) => atMs > before[n])
     }
-    await until(isExpired, 'the unused session has expired')
+    await until(areExtended, 'both are extended', { pollMs: 1_000 })
   })
-  expect(performance.now() - sinceMs).toBeGreaterThan(idleSeconds * 1_000)
   expect(await codeOf(unused.cart())).toMatch(/SESSION_EXPIRED|UNAUTHENTICATED/)
-  expect((await (await buyerAgain(cluster.report, username)).cart()).lines).toEqual([])
+  expect((await (await anotherSession(username)).cart()).lines).toEqual([])
 })
 
 it('settings lower the limits of names and keywords [I9]', async () => {
-  const seller = await newSeller(cluster.report)
+  const seller = await newSeller()
   const longest = { name: 'x'.repeat(32), keywords: Array(5).fill('x'.repeat(8)) }
   const { id } = await putUp(seller, longest)
   const variant = { name: longest.name, handle: 'x', options: [{ name: 'Size', value: 'S' }] }
@@ -135,8 +155,8 @@ it('settings lower the limits of names and keywords [I9]', async () => {
 
 it('a login beyond SESSIONS_MAX ends the session that has been idle longest [S11]', async () => {
   const username = uniqueName('b')
-  const clients = [await newBuyer(cluster.report, username)]
-  while (clients.length < sessionsMax + 2) clients.push(await buyerAgain(cluster.report, username))
+  const clients = [await newBuyer(username)]
+  while (clients.length < sessionsMax + 2) clients.push(await anotherSession(username))
   // Activity is recorded to half a minute, so these have all been idle for the same time.
   const asked = await Promise.allSettled(clients.map((client) => client.me()))
   expect(asked.filter(({ status }) => status === 'rejected')).toHaveLength(2)
@@ -145,7 +165,7 @@ it('a login beyond SESSIONS_MAX ends the session that has been idle longest [S11
 })
 
 it('a seller has at most ITEMS_MAX items [I11]', async () => {
-  const seller = await newSeller(cluster.report)
+  const seller = await newSeller()
   // A refused batch adds nothing.
   expect(await codeOf(seller.createItems(Array(itemsMax + 1).fill(lamp)))).toBe('QUANTITY_LIMIT')
   for (let n = 0; n < itemsMax; n += 1) await putUp(seller)
@@ -156,7 +176,7 @@ describe('limits', () => {
   it('attempts to create accounts count even if they fail, and cost no write [L8]', async () => {
     const { sellers } = cluster.report
     const username = uniqueName('s')
-    await newSeller(cluster.report, username)
+    await newSeller(username)
     const create = () => post(at(sellers, 0), '/v1/accounts', { username, password }, '127.0.0.11')
     let refused = 0
     await until(async () => {
@@ -179,8 +199,8 @@ describe('limits', () => {
   })
 
   it('an address whose purchases fail too often cannot buy for a while [L9]', async () => {
-    const item = await putUp(await newSeller(cluster.report))
-    const buyer = await newBuyer(cluster.report)
+    const item = await putUp(await newSeller())
+    const buyer = await newBuyer()
     await buyer.addToCart(item.id, 1)
     const { token = '' } = buyer
     const buy = (card: object, key: string, from = '127.0.0.12') =>
@@ -195,7 +215,7 @@ describe('limits', () => {
 
   it('failed logins lock out only the address that fails, at all servers [L3, L4]', async () => {
     const username = uniqueName('b')
-    const owner = await newBuyer(cluster.report, username)
+    const owner = await newBuyer(username)
     const { buyers } = cluster.report
     const login = (n: number, secret: string, from: string) =>
       post(at(buyers, n), '/v1/sessions', { username, password: secret }, from)
@@ -223,7 +243,7 @@ describe('limits', () => {
 
   it('wrong passwords count as failed logins when the password is changed, too [A9, L3, L4]', async () => {
     const username = uniqueName('b')
-    const { token = '' } = await newBuyer(cluster.report, username)
+    const { token = '' } = await newBuyer(username)
     const { buyers } = cluster.report
     const change = (n: number, currentPassword: string, from: string) => {
       const body = { currentPassword, newPassword: `${password} ${n}` }
@@ -277,7 +297,7 @@ describe('limits', () => {
   })
 
   it('a server works on so many requests at a time, and on half as many of one address [L6]', async () => {
-    const { token = '' } = await newBuyer(cluster.report)
+    const { token = '' } = await newBuyer()
     const server = at(cluster.report.buyers, 1)
     const save = async (from: string) =>
       (await post(server, '/v1/cart/save', {}, from, { token })).status
@@ -323,7 +343,7 @@ describe('limits', () => {
       post(at(buyers, 0), path, body, from, { forwardedFor })
 
     const username = uniqueName('b')
-    await newBuyer(cluster.report, username)
+    await newBuyer(username)
     const login = (forwardedFor: string, secret = password, from = proxy) =>
       behind('/v1/sessions', { username, password: secret }, forwardedFor, from)
     for (let n = 0; n < failedLoginsMax; n += 1) await login(thief, 'a wrong password')

@@ -1,38 +1,27 @@
 /** The shop with the goods of partners, and the office's pages about them, in a real browser. */
-import { afterAll, beforeAll, describe, it, vi } from 'vitest'
-import { monthOf } from '../../../common/trades.ts'
-import type { Statement } from '../../../consortium/views.ts'
+import { it, vi } from 'vitest'
 import { createAccount, follow, logIn, look, press, see, useWindows } from './browser.ts'
-import { browser } from './chromium.ts'
 import { confirm, ensureOperator, openOffice, username } from './office-steps.ts'
 import { checkOut } from './shopping.ts'
-import { needs } from '../../../platform/testing/needs.ts'
+import { usd } from '../../../demo/people.ts'
 import { uniqueName } from '../../e2e/people.ts'
-import { startThree, type Three, whileDown } from '../../e2e/owners/three.ts'
+import { type Three, whileDown } from '../../e2e/owners/three.ts'
 
-describe('in a browser', needs(browser), () => {
-  let three: Three
+export function consortiumPageTests(three: () => Three): void {
   const windows = useWindows()
-  beforeAll(async () => {
-    three = await startThree()
-  })
-  afterAll(() => three?.remove())
 
-  const firstMonth = monthOf(Date.now())
-
-  /** The month in which both lists have the first test's purchase. It may have ended since. */
+  /** Both lists must have it. It may have ended since. */
   async function monthOfPurchase(): Promise<string | undefined> {
-    for (const month of new Set([firstMonth, monthOf(Date.now())])) {
-      const words = ['statement', 'nord', '--month', month]
-      const { ours, theirs } = await three.sud.json<Statement>(...words)
-      if (ours.buying.purchases > 0 && theirs?.buying.purchases === 1) return month
-    }
-    return undefined
+    const months = await three().sud.statements('nord')
+    return months.findLast(
+      ({ ours, theirs }) =>
+        ours.buying.amount > ours.selling.amount && theirs?.buying.amount === ours.buying.amount,
+    )?.month
   }
 
   it('the shop says whose goods they are, from the search to the receipt [U1]', async () => {
-    const { sud, nord } = three
-    await sud.find(await nord.offer({ name: 'Birch Stool' }))
+    const { sud, nord } = three()
+    await sud.find(await nord.offer({ name: 'Birch Stool', price: usd(90_000) }))
     const page = await windows.open(`${sud.report.buyers[0]}/cart`)
     await createAccount(page, uniqueName('b'))
     await page.goto(`${sud.report.buyers[0]}/search?q=birch`)
@@ -50,7 +39,7 @@ describe('in a browser', needs(browser), () => {
   })
 
   it('the operator sees partners come and go, pays a statement, and revokes [M16, U2, U11]', async () => {
-    const { sud, est } = three
+    const { sud, est } = three()
     const copy = await sud.find(await est.offer({ name: 'Amber Bowl' }))
     ensureOperator(sud.report)
     const page = await windows.open(sud.report.partnersPage ?? '')
@@ -58,7 +47,10 @@ describe('in a browser', needs(browser), () => {
     await logIn(page, username)
     await see(page, 'Partners of sud')
     const month = await vi.waitUntil(monthOfPurchase, { interval: 250, timeout: 120_000 })
-    await follow(page, 'Statement')
+    await page
+      .getByRole('region', { name: 'nord' })
+      .getByRole('link', { name: 'Statement' })
+      .click()
     await page.getByLabel('Month').fill(month)
     await see(page, /By our list, we owe nord/)
     await see(page, 'Both lists agree')
@@ -85,7 +77,7 @@ describe('in a browser', needs(browser), () => {
   })
 
   it('the operator removes a partner, adds it again, and changes its limit [U12]', async () => {
-    const { sud, est } = three
+    const { sud, est } = three()
     const page = await openOffice({ cluster: sud, windows }, '/partners')
     const card = page.getByRole('region', { name: 'est' })
     await card.getByRole('button', { name: 'Remove' }).click()
@@ -103,4 +95,4 @@ describe('in a browser', needs(browser), () => {
     await press(page, 'Save')
     await see(page, '0 of 7')
   })
-})
+}

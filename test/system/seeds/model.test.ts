@@ -1,4 +1,4 @@
-/** `npm run model`. It needs only one core, and so disturbs torture little. */
+/** `npm run model`. */
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import { expect, it } from 'vitest'

@@ -1,17 +1,15 @@
-/** The rules of docs/using/rules.md about stores, money, import and export, on a small cluster. */
+/** The rules of docs/using/rules.md about stores, import and export, on a small cluster. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { operatorCluster } from '../../cluster/cluster.ts'
-import { withHome } from '../../cluster/consortium/home.ts'
-import { statements } from '../../operator/audit/partners.ts'
-import { expectNoDifferences } from './audit.ts'
-import { importTests, itemsMax } from './import.ts'
-import { terms } from './money/books.ts'
-import { ledgerTests } from './money/ledger.ts'
-import { payoutTests } from './money/payouts.ts'
-import { customersOutageTest, deliveryTests } from './stores/deliveries.ts'
-import { orderTests, unansweredOrderTests } from './stores/orders.ts'
-import { tillTests } from './stores/tills.ts'
-import { openTown, type Town } from './stores/town.ts'
+import { operatorCluster } from '../../../cluster/cluster.ts'
+import { withHome } from '../../../cluster/consortium/home.ts'
+import { statements } from '../../../operator/audit/partners.ts'
+import { expectNoDifferences } from '../audit.ts'
+import { importTests, itemsMax } from '../import.ts'
+import { terms } from '../money/books.ts'
+import { customersOutageTest, deliveryTests } from './deliveries.ts'
+import { orderTests, unansweredOrderTests } from './orders.ts'
+import { tillTests } from './tills.ts'
+import { openTown, type Town } from './town.ts'
 
 let town: Town
 beforeAll(async () => {
@@ -24,8 +22,6 @@ describe.concurrent('an order that no store answers', () => unansweredOrderTests
 describe.concurrent('meanwhile', () => {
   describe.concurrent('an online order', () => orderTests(() => town))
   describe.concurrent('an order at a till', () => deliveryTests(() => town))
-  describe.concurrent('a balance', () => ledgerTests(() => town))
-  describe.sequential('a payout', () => payoutTests(() => town))
   describe.sequential('a till', () => tillTests(() => town))
   describe.sequential('import and export', () => importTests(() => town.cluster))
 })

@@ -1,0 +1,33 @@
+// Loaded into the processes of a cluster by NODE_OPTIONS (patience.ts). It edits the buyer server
+// as that is read, so the product needs no switch for tests.
+const fs = process.getBuiltinModule('fs')
+
+/** Where the server uses each limit. The bundler may have added a number to its name. */
+const uses = {
+  paymentPage: /(?<=\+ )OPEN_PAGE_WITHIN_MS\d*/g,
+  screening: /(?<=\+ )FACTS_WITHIN_MS\d*/g,
+  recovery: /(?<=idleMs: )STALLED_AFTER_MS\d*/g,
+  hold: /(?<=patienceMs: )PATIENCE_MS\d*/g,
+  partnerSilence: /(?<=> )UNREACHABLE_AFTER_MS\d*/g,
+}
+const extendedMs = 60_000
+
+function edited(code) {
+  return Object.entries(uses).reduce((text, [name, use]) => {
+    if (text.match(use)?.length !== 1) throw new Error(`${use} must occur once in the buyer server`)
+    return text.replace(use, `limitInTest('${name}', $&)`)
+  }, code)
+}
+
+if (process.argv[1]?.endsWith('buyer/server.js')) {
+  const { EXTENDED_LIMITS: names = '', USUAL_LIMITS_FILE: mark = '' } = process.env
+  globalThis.limitInTest = (name, usualMs) =>
+    names.split(',').includes(name) && !fs.existsSync(mark) ? extendedMs : usualMs
+  // Other clusters keep the compiled code of the server as it is.
+  process.env.NODE_COMPILE_CACHE &&= `${process.env.NODE_COMPILE_CACHE}/edited`
+  const { readFileSync } = fs
+  fs.readFileSync = (path, ...rest) =>
+    String(path).endsWith('buyer/server.bundle.cjs')
+      ? Buffer.from(edited(readFileSync(path, 'latin1')), 'latin1')
+      : readFileSync(path, ...rest)
+}

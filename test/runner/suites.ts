@@ -1,0 +1,23 @@
+/** The two suites, and what each may start. To add a test, join a cluster that runs already. */
+import type { Starts } from './costs.ts'
+
+export type Suite = {
+  readonly name: string
+  /** Matches its projects in vitest.config.ts. */
+  readonly projects: RegExp
+  /** Lower these when you can. Never raise them. */
+  readonly startsMax: Starts
+}
+
+export const suites: readonly Suite[] = [
+  {
+    name: 'npm test',
+    projects: /^(?!system)/,
+    startsMax: { clusters: 2, 'PostgreSQL servers': 16, browsers: 0 },
+  },
+  {
+    name: 'npm run test:system',
+    projects: /^system/,
+    startsMax: { clusters: 999, 'PostgreSQL servers': 999, browsers: 999 },
+  },
+]

@@ -1,0 +1,54 @@
+/** What operators decide about items, accounts and the marketplace itself. */
+import { picture, reason, type Scene } from './scene.ts'
+
+export async function settings({ shell, agora, seller, buyer, file }: Scene): Promise<void> {
+  await agora('settings pages set', 'terms', file('terms', 'As is.'), '--title', 'Terms')
+  await agora('settings logo', file('logo.png', picture))
+  await agora('settings set', '--name', 'Hillside', '--colour', '#336699', '--category', '8=Toys')
+  await agora('settings show')
+  await agora('settings pages show', 'terms')
+  for (const role of [seller, buyer]) {
+    await shell.until(
+      () => role('about'),
+      ({ name }) => name === 'Hillside',
+    )
+    await role('about', 'terms')
+  }
+  await agora('settings pages remove', 'terms')
+}
+
+export async function moderation(scene: Scene, lamp: string): Promise<void> {
+  const { agora, seller, buyer, password } = scene
+  await buyer('report', lamp, 'It looks odd.')
+  await agora('items reports')
+  await agora('items show', lamp)
+  await agora('overview')
+  await agora('items dismiss', lamp)
+  await agora('items hide', lamp, ...reason)
+  await agora('items show', lamp)
+  await agora('items list', '--hidden')
+  await seller('item', lamp)
+  await agora('items unhide', lamp)
+
+  await agora('settings set', '--approve-sellers', 'yes')
+  await seller('create-account', 'di', ...password)
+  await agora('settings set', '--approve-sellers', 'no')
+  await agora('accounts waiting')
+  await agora('accounts approve', 'seller', 'di')
+  await agora('accounts suspend', 'seller', 'di', ...reason)
+  await seller('whoami')
+  await agora('accounts list', 'seller')
+  await agora('accounts find', 'ada')
+  for (const role of ['seller', 'buyer']) await agora('accounts show', role, 'ada')
+  await agora('accounts reinstate', 'seller', 'di')
+  await seller('login', 'ada', ...password)
+  await agora('accounts delete', 'seller', 'di', '--yes')
+}
+
+export async function operators({ agora, password }: Scene): Promise<void> {
+  await agora('operators add', 'olga', ...password)
+  await agora('operators list')
+  await agora('operators password', 'olga', ...password)
+  await agora('operators remove', 'olga')
+  await agora('record')
+}

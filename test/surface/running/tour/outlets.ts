@@ -1,0 +1,102 @@
+/** The other places where goods are sold: stores, portals and a partner. */
+import { identityOf } from '../../../../consortium/signatures.ts'
+import { firstPort } from '../../../../platform/testing/ports.ts'
+import type { Output, Run } from '../shell.ts'
+import { reference, type Scene } from './scene.ts'
+
+export async function stores(
+  { shell, seller, buyer, file, buy }: Scene,
+  id: string,
+): Promise<void> {
+  const { id: store } = await seller('stores open', 'Corner')
+  await seller('stores change', store, '--name', 'Market')
+  await seller('stores set', store, id, '--own', 5, '--online', 10)
+  const { key = '' } = await seller('stores key', store)
+  await shell.run('till connect', [
+    'till',
+    store,
+    'connect',
+    '--key-file',
+    file('key', key),
+    '--json',
+  ])
+  const till = shell.prompt('till', store)
+  await till('void', (await till('sell', id)).number)
+  await till('return', (await till('sell', id)).number, id)
+  await till('receipts')
+  await till('count', id, 13)
+  await till('stock')
+  await till('offline')
+  await till('online')
+  await till('status')
+  for (let count = 0; count < 3; count += 1) await buy(id)
+  const orders = await shell.until(
+    () => till('orders'),
+    ({ length }) => length === 3,
+  )
+  const [first, second, third] = Array.from(orders, (order: Output) => order.id)
+  for (const order of [first, second]) await till('accept', order)
+  await till('hand-over', first)
+  await seller('stores cancel', second)
+  // It goes to the warehouse, once the till has reported.
+  await till('refuse', third)
+  await till('status')
+  await till('dismiss')
+  await seller('stores delivered', third)
+  for (const list of ['', ' list', ' stock', ' orders']) await seller(`stores${list}`)
+  await seller('stores receipts', store)
+  await seller('shipping pickup', store, '--where', '1 Quay')
+  await seller('shipping show')
+  await buyer('add', id)
+  await buyer('shipping')
+  await buyer('deliver', '--pickup', store)
+  // It stays open, so that a restore holds it up.
+  await buy(id)
+  for (const role of [seller, buyer]) await role('orders list', '--all')
+  await seller('shipping reset')
+}
+
+export async function portals(partner: Run): Promise<void> {
+  await partner('create-client', 'c', 'Corner')
+  await partner('update-client', 'c', '--name', 'Market')
+  await partner('client', 'c')
+  await partner('create-product', 'pen', 'Pen', '--price', '2.50', '--quantity', 9)
+  await partner('update-product', 'pen', '--price', '2.80')
+  await partner('product', 'pen')
+  for (const order of ['o1', 'o2']) await partner('create-order', order, 'c', 'pen=1')
+  await partner('update-order', 'o1', 'pen=2')
+  await partner('deliver', 'o1')
+  await partner('order', 'o1')
+  await partner('orders', 'c')
+  await partner('delete-order', 'o2')
+  await partner('delete-product', 'pen')
+  await partner('delete-client', 'c')
+}
+
+export async function consortium(
+  { shell, agora, buyer, buy }: Scene,
+  { seller, password }: Scene,
+): Promise<void> {
+  await seller('create-account', 'bo', ...password)
+  await seller('put', 'Sledge', '--category', 1, '--price', '9', '--quantity', 5)
+  const found = await shell.until(
+    () => buyer('search', 'sledge'),
+    ({ items }) => items.length > 0 && !items[0].unreachable,
+  )
+  const { id, transitions } = await buy(found.items?.[0].id)
+  await agora('partners')
+  await agora('partners key')
+  const month = ['--month', transitions?.[0].at.slice(0, 7)]
+  await agora('partners payment', 'nord', ...month, '--paid', 9, ...reference)
+  await shell.until(
+    () => agora('partners statement', 'nord', ...month),
+    ({ theirs, differences }) => theirs && differences.length === 0,
+  )
+  await agora('partners evidence', 'nord', id)
+  await agora('partners revoke', 'nord', '--force')
+  const { publicKey } = identityOf('west', 'the secret of a partner that never answers')
+  await agora('partners add', 'west', `http://127.0.0.1:${firstPort + 1_399}`, publicKey, 5)
+  await agora('partners change', 'west', '--units', 6)
+  await agora('partners resume')
+  await agora('partners remove', 'west', '--force')
+}
