@@ -28,6 +28,7 @@ const common = new Set([
   'HOME',
   'NODE_COMPILE_CACHE',
   'NODE_DISABLE_COMPILE_CACHE',
+  'NODE_EXTRA_CA_CERTS',
   'NODE_OPTIONS',
   'PATH',
   'SSL_CERT_DIR',

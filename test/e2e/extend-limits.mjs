@@ -11,18 +11,20 @@ const uses = {
   partnerSilence: /(?<=> )UNREACHABLE_AFTER_MS\d*/g,
 }
 const extendedMs = 60_000
+const names = process.env.EXTENDED_LIMITS?.split(',') ?? []
 
 function edited(code) {
   return Object.entries(uses).reduce((text, [name, use]) => {
-    if (text.match(use)?.length !== 1) throw new Error(`${use} must occur once in the buyer server`)
+    if (names.includes(name) && text.match(use)?.length !== 1)
+      throw new Error(`${use} must occur once in the buyer server`)
     return text.replace(use, `limitInTest('${name}', $&)`)
   }, code)
 }
 
 if (process.argv[1]?.endsWith('buyer/server.js')) {
-  const { EXTENDED_LIMITS: names = '', USUAL_LIMITS_FILE: mark = '' } = process.env
+  const mark = process.env.USUAL_LIMITS_FILE ?? ''
   globalThis.limitInTest = (name, usualMs) =>
-    names.split(',').includes(name) && !fs.existsSync(mark) ? extendedMs : usualMs
+    names.includes(name) && !fs.existsSync(mark) ? extendedMs : usualMs
   // Other clusters keep the compiled code of the server as it is.
   process.env.NODE_COMPILE_CACHE &&= `${process.env.NODE_COMPILE_CACHE}/edited`
   const { readFileSync } = fs

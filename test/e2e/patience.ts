@@ -1,7 +1,8 @@
 /**
  * A buyer server gives a purchase up if Stripe, a partner or another server is silent for a few
- * seconds. On a machine that stalls, that would fail tests of other things, so their clusters wait
- * for a minute instead. test/purchases/ checks the usual limits, in simulated time.
+ * seconds. On a machine that stalls, that would fail tests of other things, so their clusters extend
+ * these limits to a minute. A server still drives a purchase for 30 s at most. test/purchases/
+ * checks the usual limits, in simulated time.
  */
 import { rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

@@ -14,6 +14,7 @@ import {
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import manifest from '../../package.json' with { type: 'json' }
 import { assetPath } from '../../platform/assets.ts'
 import { failingDiskFor } from '../power-cut.ts'
 import { until } from '../../platform/until.ts'
@@ -208,7 +209,8 @@ describe("npm's scripts", () => {
   })
 
   it('leave a build that the clone does not take for its own', async () => {
-    await succeeds(prepare('--package'))
+    const [, flag = ''] = manifest.scripts.prepack.split('node scripts/prepare.mjs ')
+    await succeeds(prepare(flag))
     await succeeds(prepare())
     expect(log()).toBe('npm tsc pack tsc')
   })

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { Street } from '../../../bench/stores/street.ts'
 import type { BuyerClient, PurchaseBody } from '../../../buyer/api.ts'
 import { isOpen } from '../../../common/purchase-states.ts'
+import type { Overview } from '../../../consortium/views.ts'
 import type { SaleBody } from '../../../seller/api.ts'
 import type { ItemBody } from '../../../roles/api/bodies.ts'
 import { eventually, seldom, until } from '../../../platform/until.ts'
@@ -265,9 +266,11 @@ export function tradeTests(three: () => Three): void {
           expect([theirs, differences]).toEqual([ours, []])
         expect(totalOf(months, 'buying', 'amount')).toBe(keptFor(bought, owner.name))
         expect(totalOf(months, 'buying', 'units')).toBe(await unitsSoldTo(owner, market.name))
-        expect(await market.partner(owner.name)).toMatchObject({
-          weOwe: totalOf(months, 'buying', 'amount'),
-          theyOwe: totalOf(months, 'selling', 'amount'),
+        const { month, partners } = await market.json<Overview>()
+        const current = months.filter((one) => one.month === month)
+        expect(partners.find(({ name }) => name === owner.name)).toMatchObject({
+          weOwe: totalOf(current, 'buying', 'amount'),
+          theyOwe: totalOf(current, 'selling', 'amount'),
           unitsHeld: 0,
         })
       }

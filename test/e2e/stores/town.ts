@@ -6,6 +6,7 @@ import { seldom, until } from '../../../platform/until.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { goodCard, lamp } from '../../../demo/people.ts'
+import { patientWith } from '../patience.ts'
 import { newBuyer, newSeller, uniqueName } from '../people.ts'
 
 export const toAda = {
@@ -17,7 +18,7 @@ export type Town = ReturnType<typeof townAt>
 
 export async function openTown(settings: Readonly<Record<string, string>> = {}): Promise<Town> {
   const flags = ['--customers', '1', '--products', '1', '--sellers', '2', '--buyers', '1']
-  const environment = { ARGON2_MEMORY_KIB: '1024', ...settings }
+  const environment = { ARGON2_MEMORY_KIB: '1024', ...patientWith('recovery'), ...settings }
   return townAt(await startCluster({ flags, environment }))
 }
 

@@ -55,7 +55,7 @@ describe('the cluster page', needs(browser), () => {
       SEQUENCER_FAILURE_TIMEOUT_MS: '1500',
     }
     const environment = { ...patient, ARGON2_MEMORY_KIB: '1024' }
-    const flags = ['--customers', '5', '--products', '5', '--sellers', '1', '--buyers', '1']
+    const flags = ['--customers', '3', '--products', '3', '--sellers', '1', '--buyers', '1']
     cluster = await startCluster({ flags, environment })
   })
   afterAll(() => cluster?.remove())
@@ -72,7 +72,7 @@ describe('the cluster page', needs(browser), () => {
     for (const group of ['Products', 'Customers'] as const) {
       const steps = panel(page, group).getByRole('list', { name: 'Steps of the write' })
       const whole = new RegExp(
-        `A server hands.*${stages[group].source}.*on disk.*no crash can undo.*answers the server.*All 5 databases`,
+        `A server hands.*${stages[group].source}.*on disk.*no crash can undo.*answers the server.*All 3 databases`,
       )
       // A busy machine may need longer for the last database than the page waits.
       const sendAndRead = async () => {
@@ -91,7 +91,7 @@ describe('the cluster page', needs(browser), () => {
     await caption.getByText('A server hands').waitFor()
     await press(page, 'Next step')
     await caption.getByText('sends it to all members').waitFor()
-    expect(await panel(page, 'Customers').locator('.arrow').count()).toBe(4)
+    expect(await panel(page, 'Customers').locator('.arrow').count()).toBe(2)
     await look(page, 'cluster-write')
   })
 
@@ -164,12 +164,12 @@ describe('the cluster page', needs(browser), () => {
     await click(products, 'Bring back')
     await told(page, `${leader} is back`)
 
-    await click(customers, /^customers- ?3 /)
+    await click(customers, /^customers- ?2 /)
     await click(customers, 'Pause')
     await told(page, 'A view change begins')
-    await told(page, /The view change is over.*members 0, 1, 2 and 4 take turns/)
+    await told(page, /The view change is over.*members 0 and 1 take turns/)
     await click(customers, 'Bring back')
-    await customers.getByText('5 take turns').first().waitFor()
+    await customers.getByText('3 take turns').first().waitFor()
 
     // Servers prefer this one, so every write waits for its messages.
     await click(customers, /^customers- ?0 /)

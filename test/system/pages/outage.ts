@@ -1,4 +1,4 @@
-/** The pages while three of a group's five replicas are dead. */
+/** The pages while two of a group's three replicas are dead. */
 import type { Page } from 'playwright-core'
 import { beforeAll, expect, it } from 'vitest'
 import { createBuyerClient } from '../../../buyer/api.ts'
@@ -23,7 +23,7 @@ export function outageTests(visit: () => Visit): void {
 
   async function withoutMajority(group: string, work: () => Promise<void>): Promise<void> {
     const { cluster } = visit()
-    const names = [0, 1, 2].map((member) => `${group}-${member}`)
+    const names = [0, 1].map((member) => `${group}-${member}`)
     kill(cluster, ...names)
     try {
       await work()

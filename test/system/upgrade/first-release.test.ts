@@ -36,11 +36,9 @@ async function withOldClient<T>(options: object, use: (client: PaymentClient) =>
   return await use(client).finally(() => client.close())
 }
 
-/** Runs the commands in docs/operating/upgrade.md that contain `words`. Their files are in `folder`. */
-function followStep(words: string): void {
-  const blocks = readFileSync(assetPath('docs/operating/upgrade.md'), 'utf8').match(
-    /(?<=```sh\n)[^`]+/g,
-  )
+/** Runs the commands in a page that contain `words`. Their files are in `folder`. */
+function followStep(page: string, words: string): void {
+  const blocks = readFileSync(assetPath(page), 'utf8').match(/(?<=```sh\n)[^`]+/g)
   const script = blocks?.find((block) => block.includes(words)) ?? 'false'
   const agora = `#!/bin/sh\nexec '${process.execPath}' '${assetPath('dist/launcher/main.js')}' "$@"`
   writeFileSync(join(folder, 'agora'), agora, { mode: 0o700 })
@@ -113,7 +111,7 @@ did before.\n`,
   it('refuses an old payment client until it has https and the key', async () => {
     const ask = (options: object) => withOldClient(options, (one) => one.getPayment('before'))
     await expect(ask({ url: oldPaymentUrl })).rejects.toMatchObject({ code: 'PAYMENT_UNAVAILABLE' })
-    followStep('payment-key')
+    followStep('docs/operating/upgrade.md', 'payment-key')
     const https = { url: cluster.report.payment, caPath: join(folder, 'payment-ca.pem') }
     await expect(ask(https)).rejects.toThrow('X-Api-Key')
     const apiKey = readFileSync(join(folder, 'payment-key.txt'), 'utf8').trim()
@@ -124,7 +122,7 @@ did before.\n`,
   it('refuses an old client of the replicas until it has a certificate', async () => {
     const plain = askReplica(credentials.createInsecure(), keyed.itemId)
     await expect(plain).rejects.toMatchObject({ code: status.UNAVAILABLE })
-    followStep('./agora secret')
+    followStep('docs/integrating/grpc.md', './agora secret')
     const pem = (name: string) => readFileSync(join(folder, `replica-${name}.pem`))
     const tls = credentials.createSsl(pem('ca'), pem('key'), pem('certificate'))
     expect(await askReplica(tls, keyed.itemId)).toMatchObject({ items: [{ name: 'Desk Lamp' }] })

@@ -47,31 +47,8 @@ async function useOldSecret(dataDir: string): Promise<void> {
   writeFileSync(join(dataDir, 'cluster-secret'), oldSecret, { mode: 0o600 })
 }
 
-describe('the data of version 2', () => {
-  let cluster: TestCluster
-  beforeAll(async () => {
-    cluster = await startCluster({ flags, prepare: (dataDir) => loadGroups(dataDir, 2) })
-  })
-  afterAll(() => cluster?.remove())
-
-  it('lets a buyer log in, find earlier purchases, and buy again', async () => {
-    const buyer = createBuyerClient({ servers: cluster.report.buyers })
-    await buyer.login({ username: oldPeople.buyer, password: oldPeople.password })
-    const { items: purchases } = await buyer.listPurchases()
-    expect(purchases.map(({ state }) => state)).toEqual(['failed', 'completed'])
-    const { items } = await buyer.search({ keywords: ['shoe'] })
-    expect(items.map(({ name, quantity }) => [name, quantity])).toEqual([['Red shoe', 3]])
-    // The saved cart has the phone case of the declined purchase.
-    expect((await buyer.cart()).lines.map(({ name }) => name)).toEqual(['华为手机壳'])
-    const cart = await buyer.addToCart(items[0]?.id ?? '', 1)
-    const { id: purchaseId } = await buyer.buy(cart, goodCard)
-    expect((await buyer.listOrders()).items).toMatchObject([{ purchaseId, state: 'open' }])
-    expect((await buyer.me()).itemsPurchased).toBe(5)
-  })
-})
-
-/** Of 0.2.0 and the latest release. migrations.test.ts has the others. */
-const versions = [9, latestRelease.dataVersion]
+/** Of the releases that have backups. migrations.test.ts has the versions in between. */
+const versions = [...new Set([9, 14, latestRelease.dataVersion])]
 
 const ways = {
   data: (version: number) =>

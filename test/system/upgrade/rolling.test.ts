@@ -1,23 +1,32 @@
 /**
- * Two partners are upgraded process by process while people trade: first sud from the latest
- * release, then nord from 0.2.0. The programs of both releases go on with them.
+ * Upgrades every process of a marketplace from the latest release, one by one, while people trade.
+ * Then the programs of earlier releases, and a partner that runs 0.2.0, go on with it.
+ * With UPGRADE_FROM=0.2.0, the marketplace begins at that release.
  */
 import { afterAll, beforeAll, describe, it } from 'vitest'
 import { needs } from '../../../platform/testing/needs.ts'
 import { firstPort } from '../../../platform/testing/ports.ts'
+import {
+  type ClusterOptions,
+  startCluster,
+  type TestCluster,
+} from '../../../torture/cluster/temporary-cluster.ts'
 import { patientWith } from '../../e2e/patience.ts'
 import { latestRelease, releases } from '../../releases.ts'
 import { type Installation, install } from './installation.ts'
 import { commandLineTests } from './older/command-lines.ts'
 import { beginOrderTrial, placeOrder } from './older/orders.ts'
 import { copiesMax, partnerTests } from './older/partner.ts'
-import { asPartnerOf, history, type Marketplace } from './release.ts'
+import { asPartnerOf, buildRelease, history, type Marketplace, type Release } from './release.ts'
 
 const secret = 'a secret for tests, and for nothing else'
 const atSud = { name: 'sud', secret, basePort: firstPort }
 const atNord = { name: 'nord', secret: `${secret} in nord`, basePort: firstPort + 250 }
 
-function start(commit: string, own: Marketplace, other: Marketplace): Promise<Installation> {
+const fromOldest = process.env.UPGRADE_FROM === '0.2.0'
+const from = fromOldest ? { commit: releases['0.2.0'], dataVersion: 9 } : latestRelease
+
+function optionsOf(own: Marketplace, other: Marketplace): ClusterOptions {
   const options = asPartnerOf(own, other)
   const environment = {
     ...options.environment,
@@ -26,71 +35,69 @@ function start(commit: string, own: Marketplace, other: Marketplace): Promise<In
     ARGON2_MEMORY_KIB: '1024',
     ...patientWith('hold', 'partnerSilence'),
   }
-  return install(commit, { ...options, environment })
+  return { ...options, environment }
 }
 
-describe(
-  'a rolling upgrade',
-  needs(history(latestRelease.commit), history(releases['0.2.0'])),
-  () => {
-    let sud: Installation
-    let nord: Installation
-    afterAll(() => Promise.all([sud?.remove(), nord?.remove()]))
+async function upgradeWithOpenOrder({ cluster, restart, expectUpgrade }: Installation) {
+  const order = await placeOrder(cluster)
+  await expectUpgrade(async () => {
+    // Out of turn, as after a crash: a process returns with the new version.
+    for (const only of ['buyer-0', 'customers-0', 'products-0']) await restart(only)
+    await order.expectShipmentAndCancellation()
+    await restart()
+  })
+  await order.expectReturn()
+}
 
-    describe('from the latest release', () => {
-      beforeAll(async () => {
-        sud = await start(latestRelease.commit, atSud, atNord)
-      })
+async function upgradeToOrders({ cluster, restart, expectUpgrade }: Installation) {
+  const trial = await beginOrderTrial(cluster.report)
+  await expectUpgrade(async () => {
+    await restart('buyer-0')
+    await trial.expectSaleWithoutOrder()
+    for (const only of ['customers', 'products-0', 'products-1']) await restart(only)
+    await trial.expectSaleWithoutOrder()
+    await restart('products-2')
+    await trial.expectOlderServerToGiveUp()
+    for (const only of ['payment', 'seller', 'buyer-1']) await restart(only)
+  })
+  await trial.expectOnlyNewSalesAsOrders()
+  await trial.expectEarlierStoreOrderToBeRefunded()
+}
 
-      it('begins with a backup in the old version', () =>
-        sud.expectBackupOfVersion(latestRelease.dataVersion))
+const hasHistory = needs(history(latestRelease.commit), history(releases['0.2.0']))
 
-      it('fails no call and loses nothing, while an order goes its way', async () => {
-        const order = await placeOrder(sud.cluster)
-        await sud.expectUpgrade(async () => {
-          // Out of turn, as after a crash: a process returns with the new version.
-          for (const only of ['buyer-0', 'customers-0', 'products-0']) await sud.restart(only)
-          await order.expectShipmentAndCancellation()
-          await sud.restart()
-        })
-        await order.expectReturn()
-      })
+describe(`a marketplace that runs ${from.commit}`, hasHistory, () => {
+  let sud: Installation
+  let oldest: Release
+  beforeAll(async () => {
+    oldest = buildRelease(releases['0.2.0'])
+    sud = await install(from.commit, optionsOf(atSud, atNord))
+  })
+  afterAll(async () => {
+    await sud?.remove()
+    oldest?.remove()
+  })
 
-      it('ends with the same rows in all replicas', () => sud.expectThisVersion())
+  it('is backed up in its own version by the new program', () =>
+    sud.expectBackupOfVersion(from.dataVersion))
 
-      describe('its command lines', () => commandLineTests(() => sud))
+  it('fails no call and loses nothing in a rolling upgrade', () =>
+    fromOldest ? upgradeToOrders(sud) : upgradeWithOpenOrder(sud))
+
+  it('then has what is new, and the same rows in all replicas', () => sud.expectThisVersion())
+
+  describe('a partner that runs 0.2.0', () => {
+    let partner: TestCluster
+    beforeAll(async () => {
+      const flags = ['--customers', '1', '--products', '1', '--sellers', '1', '--buyers', '1']
+      partner = await startCluster({ ...optionsOf(atNord, atSud), flags, version: oldest.folder })
     })
+    afterAll(() => partner?.remove())
+    partnerTests(() => ({ cluster: sud.cluster, partner, release: oldest }))
+  })
 
-    describe('from 0.2.0', () => {
-      beforeAll(async () => {
-        nord = await start(releases['0.2.0'], atNord, atSud)
-      })
+  describe('the command lines of 0.2.0', () =>
+    commandLineTests(() => ({ ...sud, release: oldest })))
 
-      describe('until then, as the partner of an upgraded marketplace, it', () => {
-        afterAll(() => sud.cluster.stop())
-        partnerTests(() => ({ cluster: sud.cluster, partner: nord.cluster, release: nord.release }))
-      })
-
-      it('begins with a backup in the old version', () => nord.expectBackupOfVersion(9))
-
-      it('fails no call and loses nothing; only new sales are orders [J1, M9]', async () => {
-        const trial = await beginOrderTrial(nord.cluster.report)
-        await nord.expectUpgrade(async () => {
-          await nord.restart('buyer-0')
-          await trial.expectSaleWithoutOrder()
-          for (const only of ['customers', 'products-0', 'products-1']) await nord.restart(only)
-          await trial.expectSaleWithoutOrder()
-          await nord.restart('products-2')
-          await trial.expectOlderServerToGiveUp()
-          for (const only of ['payment', 'seller', 'buyer-1']) await nord.restart(only)
-        })
-        await trial.expectOnlyNewSalesAsOrders()
-        await trial.expectEarlierStoreOrderToBeRefunded()
-      })
-
-      it('ends with the same rows in all replicas', () => nord.expectThisVersion())
-
-      describe('its command lines', () => commandLineTests(() => nord))
-    })
-  },
-)
+  if (!fromOldest) describe('its own command lines', () => commandLineTests(() => sud))
+})

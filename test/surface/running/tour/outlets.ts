@@ -9,7 +9,7 @@ export async function stores(
   id: string,
 ): Promise<void> {
   const { id: store } = await seller('stores open', 'Corner')
-  await seller('stores change', store, '--name', 'Market')
+  await seller('stores change', store, '--name', 'Market', '--answer-within', 3_600)
   await seller('stores set', store, id, '--own', 5, '--online', 10)
   const { key = '' } = await seller('stores key', store)
   await shell.run('till connect', [

@@ -8,7 +8,7 @@ import type { SellerClient } from '../../../../seller/api.ts'
 import { until } from '../../../../platform/until.ts'
 import type { TestCluster } from '../../../../torture/cluster/temporary-cluster.ts'
 import { goodCard, lamp, password, usd } from '../../../../demo/people.ts'
-import { newSeller } from '../../../e2e/people.ts'
+import { newSeller, uniqueName } from '../../../e2e/people.ts'
 import { environmentFor, type Release } from '../release.ts'
 
 type Setting = { readonly cluster: TestCluster; readonly release: Release }
@@ -30,9 +30,10 @@ export function commandLineTests(setting: () => Setting): void {
     (await seller.createItem({ ...lamp, name, description: 'With a description.' })).item.id
 
   beforeAll(async () => {
-    seller = await newSeller(setting().cluster.report, 'amy')
-    expect(run('seller login amy --password-file -', password).status).toBe(0)
-    expect(run('buyer create-account ben --password-file -', password).status).toBe(0)
+    const name = uniqueName('u')
+    seller = await newSeller(setting().cluster.report, name)
+    expect(run(`seller login ${name} --password-file -`, password).status).toBe(0)
+    expect(run(`buyer create-account ${name} --password-file -`, password).status).toBe(0)
   })
 
   it('import a file once, list its items, and search and buy them', async () => {
@@ -93,10 +94,10 @@ export function commandLineTests(setting: () => Setting): void {
     const { id, key } = json('seller stores open Harbour')
     await seller.setStock(id, { itemId, own: 4 })
     const till = (words: string, input?: string) =>
-      run(`till ${id} --dir ${pathOf('till')} ${words}`, input)
+      run(`till ${id} --dir ${pathOf(`till-${id}`)} ${words}`, input)
     expect(till('connect --key-file -', key).status).toBe(0)
     till('offline')
-    expect(till(`sell ${itemId} 3`).stdout).toContain(name)
+    expect(till(`sell ${itemId} 3`).stdout).toContain('Reading lamp of')
     await seller.editItem(itemId, { name: 'Dimmable lamp' })
     expect(till('online').stdout).toContain('Reported 1 sale.')
     expect(till('stock').stdout).toContain('Dimmable lamp')
