@@ -53,7 +53,7 @@ const project = (name: string, minutes: number, own: Project['test']): Project =
   },
 })
 
-// `npm test` runs the first two projects, and `npm run test:system` the others.
+// `npm test` runs the first three projects, and `npm run test:system` the others.
 export default defineConfig({
   test: {
     // More than cores, because many tests wait for processes and timers. Each has ports of its
@@ -67,8 +67,10 @@ export default defineConfig({
         setupFiles: [...setupFiles, 'test/runner/watchdog.ts'],
         provide: { blockedMaxMs: 2 * minuteMs },
         include: ['**/*.test.ts'],
-        exclude: ['node_modules/**', 'dist/**', 'test/{integration,e2e,system}/**'],
+        exclude: ['node_modules/**', 'dist/**', 'test/{formats,integration,e2e,system}/**'],
       }),
+      // Always from the sources: it hashes the text of functions, which each compiler writes its way.
+      { ...project('formats', 2, { include: ['test/formats/*.test.ts'] }), plugins: [] },
       // The main rules on one shared cluster, and a cluster of full size.
       project('e2e', 5, { include: ['test/e2e/*.test.ts'] }),
       // All else that needs a PostgreSQL, a cluster or another program.
