@@ -1,7 +1,7 @@
 import { chmodSync, chownSync, existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { Server } from 'node:http'
 import { join } from 'node:path'
-import { afterEach, describe, expect, it, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { firstPort } from '../../platform/testing/ports.ts'
 import { isAlive } from '../../platform/postgres/processes.ts'
 import { folderForEach } from '../../platform/testing/temporary-folder.ts'
@@ -13,6 +13,12 @@ import { needs, root } from '../../platform/testing/needs.ts'
 
 const folder = folderForEach()
 afterEach(() => void vi.restoreAllMocks())
+
+// These clusters are stopped at once. How far they get depends on the machine, so no start counts.
+beforeEach(() => {
+  vi.stubEnv('TEST_COSTS', '')
+  return () => void vi.unstubAllEnvs()
+})
 
 describe('up', () => {
   it('starts nothing if the ready file cannot be written', async () => {

@@ -13,8 +13,7 @@ export const suites: readonly Suite[] = [
   {
     name: 'npm test',
     projects: /^(?!system)/,
-    // The third is one that fails to start.
-    startsMax: { clusters: 3, 'PostgreSQL servers': 16, browsers: 0 },
+    startsMax: { clusters: 2, 'PostgreSQL servers': 16, browsers: 0 },
   },
   {
     name: 'npm run test:system',
