@@ -1,10 +1,10 @@
 /** Receives traces as a collector does: OTLP over HTTP, in protobuf. */
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import type { ServiceDefinition } from '@grpc/grpc-js'
 import { loadSync } from '@grpc/proto-loader'
+import { assetPath } from '../../platform/assets.ts'
 
 type Attribute = { key: string; value: { stringValue?: string; intValue?: number } }
 
@@ -31,7 +31,7 @@ export type TraceReceiver = {
 const statusError = 2
 
 export async function receiveTraces(port = 0): Promise<TraceReceiver> {
-  const proto = loadSync(join(import.meta.dirname, 'otlp.proto'), { longs: Number, defaults: true })
+  const proto = loadSync(assetPath('test/system/otlp.proto'), { longs: Number, defaults: true })
   const service = proto['opentelemetry.proto.collector.trace.v1.TraceService'] as ServiceDefinition
   const spans: ReceivedSpan[] = []
   const bodies: Buffer[] = []

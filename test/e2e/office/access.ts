@@ -16,6 +16,7 @@ const open = [
   'GET /metrics',
   'GET /openapi.json',
   'GET /assets/{name}',
+  'GET /third-party-notices.txt',
   'GET /pictures/{hash}',
   'GET /logos/{hash}',
 ]

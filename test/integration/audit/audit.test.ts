@@ -1,6 +1,6 @@
 /** The audit's views and checks, on the data that older versions have stored. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { addsUpAtRest, noTerms } from '../../../operator/audit/equation.ts'
+import { addsUpAtRest, noTerms, unexplainedIn } from '../../../operator/audit/equation.ts'
 import { AuditedGroup } from '../../../operator/audit/group.ts'
 import type { Payments } from '../../../payment-soap/payments.ts'
 import { folderForAll, temporaryFolder } from '../../../platform/testing/temporary-folder.ts'
@@ -38,7 +38,10 @@ it.each(oldVersions)('the data of version %i has no differences', async (version
   const isAboutLedger = (id: string) =>
     covered.payments === 0 && /^(payment|refund)-state /.test(id)
   expect([...differences.keys()].filter((id) => !isAboutLedger(id))).toEqual([])
-  if (covered.payments !== 0) expect(addsUpAtRest(terms), JSON.stringify(terms)).toBe(true)
+  // From version 14 on, a purchase of 25.00 has an open refund.
+  const underWay = version >= 14 ? -2_500 : 0
+  if (covered.payments !== 0)
+    expect([unexplainedIn(terms), terms.underWay], JSON.stringify(terms)).toEqual([0, underWay])
   expect(Math.min(covered.purchases ?? 0, covered.sales ?? 0, covered.items ?? 0)).toBeGreaterThan(
     0,
   )

@@ -2,6 +2,7 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { firstPort } from '../../../platform/testing/ports.ts'
+import { eventually } from '../../../platform/until.ts'
 import { launcherOf } from '../read/checkout.ts'
 
 /** `agora_http_requests_total: counter`, `agora_http_requests_total{route}` */
@@ -25,10 +26,17 @@ export async function readMetrics(root: string, settings: Record<string, string>
     await Promise.race([once(server.stderr, 'data'), closed])
     const get = (path: string) => fetch(`http://${address}${path}`)
     const targets = (await (await get('/targets')).json()) as { labels: { process: string } }[]
-    const texts = targets.map(async ({ labels }) =>
-      (await get(`/metrics/${labels.process}`)).text(),
-    )
-    return [...new Set((await Promise.all(texts)).flatMap(metricFacts))]
+    const facts: string[] = []
+    for (const { labels } of targets) {
+      // The server waits only a few seconds for a process.
+      await eventually(async () => {
+        const answer = await get(`/metrics/${labels.process}`)
+        const text = await answer.text()
+        if (!answer.ok) throw new Error(`No metrics of ${labels.process}: ${text}`)
+        facts.push(...metricFacts(text))
+      })
+    }
+    return [...new Set(facts)]
   } finally {
     server.kill()
     await closed

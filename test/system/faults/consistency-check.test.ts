@@ -77,7 +77,8 @@ describe.each(['products', 'customers'] as const)('replicas of %s', (name) => {
     expect(reason).toContain(tampered[name])
     expect(reason).toContain(`./agora wipe ${name}-2`)
     expect([...three.fatal.keys()]).toEqual([2])
-    const found = { outcome: 'settled', equal: [0, 1], differing: [{ member: 2 }] }
+    // Unlike `differing`, this outlasts the next comparison.
+    const found = { equal: [0, 1], diverged: [2] }
     await eventually(async () => {
       expect((await three.status(0)).lastCheck).toMatchObject(found)
     })

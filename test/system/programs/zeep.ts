@@ -1,7 +1,7 @@
 /** Runs the SOAP client zeep (zeep-payment.py). */
 import { spawnSync } from 'node:child_process'
-import { fileURLToPath } from 'node:url'
 import type { OperationName } from '../../../payment-soap/envelope.ts'
+import { assetPath } from '../../../platform/assets.ts'
 
 export type ZeepStep = {
   readonly operation: OperationName
@@ -38,7 +38,7 @@ export function takeSteps(
   steps: readonly ZeepStep[],
   headers: Readonly<Record<string, string>> = {},
 ): ZeepResult[] {
-  const script = fileURLToPath(new URL('zeep-payment.py', import.meta.url))
+  const script = assetPath('test/system/programs/zeep-payment.py')
   const run = spawnSync(pythonWithZeep ?? 'python3', [script], {
     input: JSON.stringify({ wsdl: `${url}?wsdl`, headers, steps }),
     encoding: 'utf8',

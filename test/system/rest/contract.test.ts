@@ -29,6 +29,8 @@ beforeAll(async () => {
       RATE_LIMIT_FAILED_LOGINS: String(limits.failedLogins),
       RATE_LIMIT_PER_SECOND: String(limits.perSecond),
       SESSION_IDLE_SECONDS: String(idleSeconds),
+      // Each test logs in again, and stays.
+      SESSIONS_MAX: '0',
       REQUESTS_MAX: String(limits.requests),
       ARGON2_MEMORY_KIB: '1024',
     },

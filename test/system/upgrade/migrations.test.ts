@@ -134,7 +134,9 @@ describe.each(backups)('a backup of version $version of the $group group', (one)
       return Object.fromEntries(rows.map(({ name, value }) => [name, value]))
     }
     const [before, after] = [await counted(undefined), await counted(1_000)]
-    const ids = Object.keys(before).filter((name) => !/^(client|stores of|held by)/.test(name))
+    // Receipts and credit notes get a new series instead.
+    const others = /^(client|stores of|held by|latest run|receipts of|credit notes of)/
+    const ids = Object.keys(before).filter((name) => !others.test(name))
     expect(ids.length).toBeGreaterThan(2)
     for (const name of ids)
       expect([name, after[name]]).toEqual([name, Number(before[name]) + 1_000])
