@@ -1,7 +1,7 @@
 /** What the buyer's commands for deliveries and orders send and say. */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { AWAITS_UPGRADE } from '../../common/errors.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
 import { type Answers, commandLine, order, usd } from '../../roles/testing/command-line.ts'
@@ -61,7 +61,10 @@ describe('buy', () => {
       const addresses = () => Promise.reject(new ApiProblem(503, { code: 'UNAVAILABLE', detail }))
       return withDelivery({ addresses } as unknown as BuyerClient, empty)
     }
+    const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
+    onTestFinished(() => write.mockRestore())
     expect(await refusedWith(AWAITS_UPGRADE)).toBe(empty)
+    expect(write.mock.calls.join()).toContain('cannot take an address until')
     await expect(refusedWith('No server answers')).rejects.toThrow('No server answers')
   })
 

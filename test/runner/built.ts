@@ -1,6 +1,6 @@
 /**
  * Lets test files import the modules in dist/, which Node runs itself. Vitest would transform each
- * source again, and turn every use of an import into a call.
+ * source again.
  */
 import { existsSync } from 'node:fs'
 import { dirname, join, relative, resolve } from 'node:path'

@@ -18,6 +18,6 @@ export const suites: readonly Suite[] = [
   {
     name: 'npm run test:system',
     projects: /^system/,
-    startsMax: { clusters: 999, 'PostgreSQL servers': 999, browsers: 999 },
+    startsMax: { clusters: 59, 'PostgreSQL servers': 289, browsers: 6 },
   },
 ]
