@@ -11,6 +11,8 @@ import { addOperator } from '../../../office/work/operators.ts'
 import { silent } from '../../../platform/testing/log.ts'
 import { type Market, openMarket } from '../checkout/market.ts'
 
+const soon = () => ({ deadline: { atUnixMs: Date.now() + 120_000 } })
+
 export const olga = { username: 'olga', password }
 export const failedLoginsMax = 4
 export const clusterPage = 'http://127.0.0.1:1/#key=secret'
@@ -60,7 +62,7 @@ export async function openOfficeMarket(backup?: string): Promise<OfficeMarket> {
     await market.remove()
   }
   try {
-    if (backup === undefined) await addOperator(commandLineCall(office), olga)
+    if (backup === undefined) await addOperator({ ...commandLineCall(office), soon }, olga)
     else expect(await market.agoraMeanwhile(['restore', backup])).toMatchObject({ status: 0 })
     second.token = (await first.login(olga)).token
   } catch (error) {
