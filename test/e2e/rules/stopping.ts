@@ -23,17 +23,26 @@ async function read(response: IncomingMessage): Promise<string> {
 /** Saves the cart again and again over one connection. Sends the end of each body `whenever`. */
 function callAllTheTime(url: string, token: string, whenever: () => Promise<void>) {
   const agent = new Agent({ keepAlive: true, maxSockets: 1 })
-  const headers = { Authorization: `Bearer ${token}`, 'Content-Type': 'application/json' }
+  const headers = {
+    Authorization: `Bearer ${token}`,
+    'Content-Type': 'application/json',
+    Expect: '100-continue',
+  }
   const outcomes: string[] = []
   let isStopping = false
   const callOnce = (): Promise<string> =>
     new Promise((resolve) => {
-      const failed = (error: NodeJS.ErrnoException): void => resolve(error.code ?? error.message)
+      let isReceived = false
+      const failed = (error: NodeJS.ErrnoException): void =>
+        resolve(isReceived ? (error.code ?? error.message) : 'not received')
       const call = request(`${url}/v1/cart/save`, { method: 'POST', agent, headers })
       call.once('response', (response) => read(response).then(resolve, failed))
       call.once('error', failed)
-      call.write('{')
-      whenever().then(() => call.end('}'), failed)
+      call.once('continue', () => {
+        isReceived = true
+        call.write('{')
+        whenever().then(() => call.end('}'), failed)
+      })
     })
   const calls = (async () => {
     while (!isStopping) outcomes.push(await callOnce())
@@ -82,8 +91,8 @@ export function stoppingRules(here: () => TestCluster): void {
     await Promise.all(clients.map((client) => client.stop()))
 
     const outcomes = new Set(clients.flatMap((client) => client.outcomes))
-    // For a moment nobody may listen. Then clients know that their request had no effect.
-    outcomes.delete('ECONNREFUSED')
+    // For a moment nobody may listen, and the connection of a stalled client is closed as idle.
+    outcomes.delete('not received')
     expect([...outcomes].sort()).toEqual(['200 close', '200 keep-alive'])
     await until(() => !isAlive(first) && pids().length === 1)
   })
