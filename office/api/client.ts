@@ -65,10 +65,12 @@ function operatorMethods(api: ApiClient) {
     },
     /** Also succeeds when the session has ended already. */
     async logout(): Promise<void> {
+      const { token } = api
       await remove('/v1/sessions/current').catch((error) => {
         if (!(error instanceof ApiProblem && error.status === 401)) throw error
       })
-      api.token = undefined
+      // A login may have overtaken the answer.
+      if (api.token === token) api.token = undefined
     },
     me: (): Operator => api.get('/v1/me'),
     /** Ends the operator's other sessions. WRONG_PASSWORD, RATE_LIMITED. */

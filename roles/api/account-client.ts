@@ -69,12 +69,14 @@ export function createAccountClient<Account>(api: ApiClient) {
     },
     /** Also succeeds when the session has ended already. */
     async logout(): Promise<void> {
+      const { token } = api
       try {
         await api.call({ method: 'delete', path: '/v1/sessions/current' })
       } catch (error) {
         if (!(error instanceof ApiProblem && error.status === 401)) throw error
       }
-      api.token = undefined
+      // A login may have overtaken the answer.
+      if (api.token === token) api.token = undefined
     },
     me: (): Promise<Account> => api.get('/v1/me'),
     /** Ends all other sessions. WRONG_PASSWORD, RATE_LIMITED. */

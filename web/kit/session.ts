@@ -88,7 +88,11 @@ export class Session {
 
   /** This browser forgets the session even if no server answers. Then it expires by itself. */
   async logOut(): Promise<void> {
+    const { token } = this.client
     await this.client.logout().catch(() => undefined)
+    // Another call may have noticed the end sooner, and somebody may have logged in since.
+    if (this.client.token !== undefined && this.client.token !== token) return
+    this.hasExpired.value = false
     this.#keep(undefined)
   }
 

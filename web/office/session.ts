@@ -48,8 +48,10 @@ export async function logIn(request: LoginRequest): Promise<void> {
 
 /** This browser forgets the session even if no office answers. Then it expires by itself. */
 export async function logOut(): Promise<void> {
+  const { token } = office
   if (!hasEnded.value) await office.logout().catch(() => undefined)
-  keep(undefined)
+  const isLoggedInAgain = office.token !== undefined && office.token !== token
+  if (!isLoggedInAgain) keep(undefined)
 }
 
 /** Repeats the call after a new login. Rejects with Cancelled unless it is the same operator's. */

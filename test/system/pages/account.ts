@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises'
 import type { Page } from 'playwright-core'
 import { expect, it } from 'vitest'
 import { createBuyerClient } from '../../../buyer/api.ts'
+import { until } from '../../../platform/until.ts'
 import { offer } from '../../e2e/checkout/market.ts'
 import { linkIn, type Mailbox } from '../../e2e/mail/mailbox.ts'
 import { newBuyer, newSeller } from '../../e2e/people.ts'
@@ -36,6 +37,27 @@ const statusOf = (client: { me(): Promise<unknown> }): Promise<number> =>
 export function accountTests(visit: () => Visit, mailbox: () => Mailbox): void {
   const openShop = (path: string) => visit().windows.open(visit().cluster.report.buyers[0] + path)
   const openDesk = (path: string) => visit().windows.open(visit().cluster.report.sellers[0] + path)
+
+  it('a late answer to a logout does not end the next login', async () => {
+    const username = newUsername()
+    await newSeller(visit().cluster.report, username)
+    const desk = await openDesk('/')
+    await logIn(desk, username)
+    let isHeld = true
+    await desk.route('**/v1/sessions/current', async (route) => {
+      const response = await route.fetch()
+      await until(() => !isHeld, 'the seller has logged in again')
+      await route.fulfill({ response })
+    })
+    await press(desk, 'Log out')
+    // The desk's next look at its orders brings the form.
+    await logIn(desk, username)
+    isHeld = false
+    await desk.locator('.account .spinner').waitFor({ state: 'detached' })
+    await follow(desk, 'Stores')
+    await see(desk, 'You have no stores')
+    await desk.unrouteAll({ behavior: 'ignoreErrors' })
+  })
 
   it('a buyer confirms an address, and resets the password by a mail [A10, A11]', async () => {
     const username = newUsername()
