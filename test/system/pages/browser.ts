@@ -32,7 +32,9 @@ export function useWindows(): Windows {
   beforeAll(async () => {
     browser = await startChromium()
   })
-  afterEach(async () => {
+  afterEach(async ({ task }) => {
+    const [error] = task.result?.errors ?? []
+    if (error !== undefined) error.message += await describeWindows(browser)
     await Promise.all(browser.contexts().map((context) => context.close()))
     expect(faults.splice(0)).toEqual([])
   })
@@ -46,6 +48,16 @@ export function useWindows(): Windows {
       return page
     },
   }
+}
+
+/** A timeout says only what was missing. This says what was there instead. */
+async function describeWindows(browser: Browser): Promise<string> {
+  const pages = browser.contexts().flatMap((context) => context.pages())
+  const texts = pages.map(async (page) => {
+    const text = await page.innerText('body', { timeout: 10_000 }).catch(String)
+    return `\n${page.url()} shows: ${text.replace(/\s+/g, ' ').slice(0, 1_000)}`
+  })
+  return (await Promise.all(texts)).join('')
 }
 
 /** What must never happen: errors of scripts, broken policies, requests to strangers. */
