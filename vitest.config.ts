@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config'
 import { builtModules } from './test/runner/built.ts'
-import { LongestFirst } from './test/runner/order.ts'
+import { MixingSequencer } from './test/runner/order.ts'
 import { ProgressReporter } from './test/runner/progress.ts'
 import { BudgetReporter } from './test/runner/reporter.ts'
 import { suites } from './test/runner/suites.ts'
@@ -26,6 +26,9 @@ const cores = availableParallelism()
 const setupFiles = ['test/runner/measure.ts', 'test/seeds/fast-check.ts']
 /** These two have just built. `npx vitest` runs the sources, because dist/ may be old. */
 const isBuilt = ['test', 'test:system'].includes(process.env.npm_lifecycle_event ?? '')
+
+/** Simulated purchases with partners, at Stripe, and after a restore. */
+const optionalSweeps = 'test/purchases/{owners,hosted,restored}/*.test.ts'
 
 type Project = TestProjectInlineConfiguration
 
@@ -61,13 +64,18 @@ export default defineConfig({
     maxWorkers: Math.min(10, cores + 1),
     reporters: [new BudgetReporter(suites), new ProgressReporter()],
     silent: 'passed-only',
-    sequence: { sequencer: LongestFirst },
+    sequence: { sequencer: MixingSequencer },
     projects: [
       project('unit', 2, {
         setupFiles: [...setupFiles, 'test/runner/watchdog.ts'],
         provide: { blockedMaxMs: 2 * minuteMs },
         include: ['**/*.test.ts'],
-        exclude: ['node_modules/**', 'dist/**', 'test/{formats,integration,e2e,system}/**'],
+        exclude: [
+          'node_modules/**',
+          'dist/**',
+          'test/{formats,integration,e2e,system}/**',
+          optionalSweeps,
+        ],
       }),
       // Always from the sources: it hashes the text of functions, which each compiler writes its way.
       { ...project('formats', 2, { include: ['test/formats/*.test.ts'] }), plugins: [] },
@@ -75,19 +83,17 @@ export default defineConfig({
       project('e2e', 5, { include: ['test/e2e/*.test.ts'] }),
       // All else that needs a PostgreSQL, a cluster or another program.
       project('system', 30, {
-        sequence: { groupOrder: 1 },
         include: ['test/{integration,system}/**/*.test.ts', 'test/e2e/*/**/*.test.ts'],
         exclude: ['test/system/{seeds,last}/**'],
       }),
-      // These never wait, and would starve the commands of other tests until they time out.
-      project('system-seeds', 30, {
-        include: ['test/system/seeds/*.test.ts'],
-        sequence: { groupOrder: 2 },
-      }),
-      // Torture waits for each recovery. Beside another cluster it would take twice as long.
+      // Torture waits for each recovery. Beside a busy cluster it would take twice as long.
       project('system-last', 30, {
         include: ['test/system/last/*.test.ts'],
-        sequence: { groupOrder: 3 },
+      }),
+      // These never wait. They use the processor time that torture leaves.
+      project('system-seeds', 30, {
+        setupFiles: [...setupFiles, 'test/runner/give-way.ts'],
+        include: ['test/system/seeds/*.test.ts', optionalSweeps],
       }),
     ],
   },

@@ -1,13 +1,33 @@
-/** Starts the longest files first. Otherwise one of them might run alone at the end. */
+/** Orders the files so that no core is idle. */
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 
-/** Vitest knows how long files take only after a run, and a fresh clone has had none. */
-const longest =
-  /\/(model|package|rolling|pages|surface|salvage|backup|cluster-page|consortium|groups|marketplace|e2e\/rules)\.test\.ts$/
+/** Longest first. Vitest knows this only after a run, and a fresh clone has had none. */
+const busiest = [
+  ...['pages/pages', 'package', 'rolling', 'cluster-page', 'system/surface', 'e2e/rules'],
+  ...['owners/consortium', 'rest/contract', 'pages/checkout', 'owners/groups', 'faults/backup'],
+  ...['stores/stores', 'feed-drill', 'paying', 'salvage', 'patroni', 'checkout/checkout'],
+  ...['portals/portals', 'members-customers', 'old-data', 'model', 'moments'],
+]
 
-export class LongestFirst extends BaseSequencer {
+/** The share of the other files after which all of those have begun. None may run alone at the end. */
+const spreadOver = 0.7
+
+/** Many of the other files mostly wait, so the busy ones are spread among them. */
+function mixed(files: readonly TestSpecification[]): TestSpecification[] {
+  const busy = busiest.flatMap((name) =>
+    files.filter(({ moduleId }) => moduleId.endsWith(`/${name}.test.ts`)),
+  )
+  const others = files.filter((file) => !busy.includes(file))
+  const between = Math.floor((spreadOver * others.length) / busy.length)
+  const spread = busy.flatMap((file) => [file, ...others.splice(0, between)])
+  return [...spread, ...others]
+}
+
+export class MixingSequencer extends BaseSequencer {
+  /** Projects stay in the order of their names, because a worker serves only one. */
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const isLong = ({ moduleId }: TestSpecification): number => Number(longest.test(moduleId))
-    return (await super.sort(files)).sort((a, b) => isLong(b) - isLong(a))
+    const sorted = await super.sort(files)
+    const projects = new Set(sorted.map(({ project }) => project))
+    return [...projects].flatMap((one) => mixed(sorted.filter(({ project }) => project === one)))
   }
 }

@@ -1,20 +1,15 @@
 /** Purchases that span products groups and marketplaces, over the real code: see world.ts. */
 import { describe, expect, it } from 'vitest'
 import { expectRulesKept, fixedUnlessAsked } from '../property.ts'
-import { cartOf, endingsOf, testFaultsAt } from './moments.ts'
+import { cartOf, endingsOf } from './moments.ts'
 import { run } from './run.ts'
 import { scenarios } from './scenario.ts'
 
-// test/system/seeds/ runs many more scenarios, and tries all moments.
+// test/system/seeds/ runs many more scenarios.
 describe('purchases with several owners', () => {
   it('keep the rules, whatever dies, lies or arrives late [H4, H5, U3, U4, U5, U6, U8, U9, U10, U11]', async () => {
     await expectRulesKept(scenarios, run, { ...fixedUnlessAsked(2), endOnFailure: true })
   })
-
-  describe('tried at three moments', () =>
-    testFaultsAt((all) =>
-      all.filter((_, n) => [0, Math.floor(all.length / 3), all.length - 1].includes(n)),
-    ))
 
   it.each([
     ['price', 'PARTNER_UNAVAILABLE'],

@@ -1,4 +1,0 @@
-import { describe } from 'vitest'
-import { testFaultsAt } from '../../purchases/owners/moments.ts'
-
-describe('purchases with several owners', () => testFaultsAt((all) => all))
