@@ -8,7 +8,9 @@ import { Command, CommanderError } from 'commander'
 import { addAuditCommand } from '../../operator/audit/command-line.ts'
 import { addPurchaseCommands } from '../../operator/purchases/command-line.ts'
 import { existingCluster } from '../../cluster/cluster.ts'
+import { addFaultCommands, addRestartCommand } from '../../cluster/control/command-line.ts'
 import type { ClusterDirectory } from '../../cluster/directory.ts'
+import { addMembersCommands } from '../../cluster/members/command-line.ts'
 import { formatStatus } from '../../cluster/status/format-status.ts'
 import { withPurchases } from '../../cluster/status/purchases.ts'
 import { readStatus } from '../../cluster/status/status.ts'
@@ -46,7 +48,13 @@ const officeCommands = [
 ] as const
 
 type PromptName = keyof typeof prompts
-type Name = PromptName | (typeof officeCommands)[number]
+export type Name =
+  | PromptName
+  | (typeof officeCommands)[number]
+  | 'kill'
+  | 'members'
+  | 'restart'
+  | 'wipe'
 
 export const isOfficeCommand = (name: string): name is Name =>
   officeCommands.some((one) => one === name)
@@ -100,6 +108,9 @@ async function asUser(dataDir: string, name: PromptName, words: readonly string[
 
 async function asOperator(dataDir: string, words: readonly string[]): Promise<number> {
   const program = new Command('agora').enablePositionalOptions().exitOverride()
+  addFaultCommands(program)
+  addRestartCommand(program)
+  addMembersCommands(program)
   addAuditCommand(program)
   addSettleCommand(program)
   addPurchaseCommands(program)

@@ -3,6 +3,9 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { operatorCluster } from '../../../cluster/cluster.ts'
 import { withHome } from '../../../cluster/consortium/home.ts'
 import { statements } from '../../../operator/audit/partners.ts'
+import { needs } from '../../../platform/testing/needs.ts'
+import { browser } from '../../system/pages/chromium.ts'
+import { storePageTests } from '../../system/pages/stores.ts'
 import { expectNoDifferences } from '../audit.ts'
 import { importTests, itemsMax } from '../import.ts'
 import { terms } from '../money/books.ts'
@@ -25,6 +28,8 @@ describe.concurrent('meanwhile', () => {
   describe.sequential('a till', () => tillTests(() => town))
   describe.sequential('import and export', () => importTests(() => town.cluster))
 })
+
+describe('in a browser', needs(browser), () => storePageTests(() => town))
 
 customersOutageTest(() => town)
 

@@ -35,7 +35,8 @@ export function emptyMachine() {
   afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
   const run = (file: string, words: string[], { environment, input = '' }: Surroundings) => {
-    const env = { PATH: process.env.PATH, HOME: path('home'), ...environment }
+    const { PATH, NODE_COMPILE_CACHE } = process.env
+    const env = { PATH, NODE_COMPILE_CACHE, HOME: path('home'), ...environment }
     return finished(spawn(file, words, { cwd: path('here'), env }), input)
   }
   return {

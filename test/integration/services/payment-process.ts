@@ -16,7 +16,8 @@ export async function startPayment(
   settings: Readonly<Record<string, string>> = {},
 ): Promise<PaymentProcess> {
   const url = `http://127.0.0.1:${await freePort()}/payment`
-  const environment = { PATH: process.env.PATH, DATA_DIR: dataDir, PAYMENT_URL: url }
+  const { PATH, NODE_COMPILE_CACHE } = process.env
+  const environment = { PATH, NODE_COMPILE_CACHE, DATA_DIR: dataDir, PAYMENT_URL: url }
   let child: ChildProcess | undefined
   const start = async (): Promise<void> => {
     let said = ''

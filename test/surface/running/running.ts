@@ -35,7 +35,7 @@ function settingsOf(name: Name, folder: string): Record<string, string> {
     PARTNERS: formatPartner({ ...identityOf(other, secret), urls, unitsMax: 9 }),
     SCREENING_RULES: join(folder, 'screening.yaml'),
     ARGON2_MEMORY_KIB: '1024',
-    GROUP_CHECK_INTERVAL_MS: '5000',
+    GROUP_CHECK_INTERVAL_MS: '20000',
     XDG_STATE_HOME: folder,
     SESSION_IDLE_SECONDS: '86400',
     ...patientWith('paymentPage', 'hold', 'partnerSilence'),

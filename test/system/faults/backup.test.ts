@@ -149,7 +149,7 @@ describe('a backup of a busy marketplace', () => {
 
   it('has no purchase that is half there', async () => {
     const cluster = await start()
-    const workload = await startWorkload(cluster.report, { sellers: 1, buyers: 8, restMs: 100 })
+    const workload = await startWorkload(cluster.report, { sellers: 1, buyers: 4, restMs: 100 })
     await until(() => workload.acknowledged >= 100, 'people trade')
     await addLargestPicture(cluster)
     const busy = await backUp(cluster)

@@ -40,7 +40,7 @@ const tampered = { products: 'state.items', customers: 'state.accounts' } as con
 describe.each(['products', 'customers'] as const)('replicas of %s', (name) => {
   let three: ThreeReplicas
   beforeAll(async () => {
-    three = await startThree(name, { GROUP_CHECK_INTERVAL_MS: '500' })
+    three = await startThree(name, { GROUP_CHECK_INTERVAL_MS: '2000' })
     return () => three.remove()
   })
 
@@ -48,7 +48,7 @@ describe.each(['products', 'customers'] as const)('replicas of %s', (name) => {
     let positions = new Set<number>()
     let writing = true
     const load = (async () => {
-      while (writing) await Promise.all([three.write(1), sleep(40)])
+      while (writing) await Promise.all([three.write(1), sleep(100)])
     })()
     await until(async () => {
       const { lastCheck } = await three.status(1)

@@ -19,6 +19,7 @@ import {
 } from '../../../torture/cluster/temporary-cluster.ts'
 import { differences } from '../../../torture/cluster/databases.ts'
 import { lamp } from '../../../demo/people.ts'
+import { command, type Name } from '../../e2e/commands.ts'
 import { newBuyer, newSeller } from '../../e2e/people.ts'
 import { startWorkload, type Workload, moreWork } from '../../e2e/workload.ts'
 
@@ -27,7 +28,7 @@ let workload: Workload | undefined
 
 beforeAll(async () => {
   const flags = ['--customers', '3', '--products', '1', '--sellers', '1', '--buyers', '1']
-  cluster = await startCluster({ flags })
+  cluster = await startCluster({ flags, environment: { ARGON2_MEMORY_KIB: '1024' } })
 })
 afterAll(async () => {
   await workload?.stop()
@@ -52,8 +53,8 @@ async function areTheView(ids: readonly number[]): Promise<boolean> {
   return views.length === 1 && String(views[0]?.entered) === String(ids)
 }
 
-async function succeeds(...words: string[]): Promise<AgoraRun> {
-  const run = await cluster.agoraMeanwhile(words)
+async function succeeds(name: Name, ...words: string[]): Promise<AgoraRun> {
+  const run = await command(cluster, name, ...words)
   expect(run, run.stderr).toMatchObject({ status: 0 })
   return run
 }

@@ -12,6 +12,7 @@ import { firstPort } from '../../../platform/testing/ports.ts'
 import { eventually, seldom, until } from '../../../platform/until.ts'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { differences } from '../../../torture/cluster/databases.ts'
+import { command } from '../../e2e/commands.ts'
 import { startWorkload, type Workload, moreWork } from '../../e2e/workload.ts'
 
 const addedAddress = `127.0.0.1:${firstPort + 1_500}`
@@ -21,7 +22,7 @@ let workload: Workload | undefined
 
 beforeAll(async () => {
   const flags = ['--customers', '1', '--products', '3', '--sellers', '1', '--buyers', '1']
-  cluster = await startCluster({ flags })
+  cluster = await startCluster({ flags, environment: { ARGON2_MEMORY_KIB: '1024' } })
 })
 afterAll(async () => {
   await workload?.stop()
@@ -49,7 +50,7 @@ const idsIn = ({ members }: RaftGroupStatus): number[] => members.map(({ id }) =
 
 const expectShown = (ids: readonly number[]): Promise<void> =>
   eventually(async () => {
-    const { stdout } = await cluster.agoraMeanwhile(['members', 'products', '-o', 'json'])
+    const { stdout } = await command(cluster, 'members', 'products', '-o', 'json')
     expect(idsIn(JSON.parse(stdout))).toEqual(ids)
   })
 
@@ -57,7 +58,7 @@ const leader = async (): Promise<number> => (await view()).leader as number
 
 /** Changes the group. Returns what the command printed for people. */
 async function change(...words: string[]): Promise<string> {
-  const run = await cluster.agoraMeanwhile(['members', 'products', ...words, '--timeout', '60'])
+  const run = await command(cluster, 'members', 'products', ...words, '--timeout', '60')
   expect(run, run.stderr).toMatchObject({ status: 0 })
   return run.stderr
 }

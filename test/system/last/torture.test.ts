@@ -1,4 +1,4 @@
-/** Two minutes of `./agora torture`. It goes on until each kind of fault has had its turn. */
+/** A minute of `./agora torture`. It goes on until each kind of fault has had its turn. */
 import { expect, it } from 'vitest'
 import { needs } from '../../../platform/testing/needs.ts'
 import { missingForHosts } from '../../../torture/cluster/namespaces.ts'
@@ -6,24 +6,33 @@ import { kindNames, kindsAnywhere } from '../../../torture/faults/kinds.ts'
 import { torture } from '../../run-torture.ts'
 import type { TortureReport } from '../../../torture/report/report.ts'
 
-/**
- * With this seed, many faults overlap with others. The rate leaves processor time for the processes
- * that start again.
- */
-const flags = ['--seed', '3053', '--minutes', '2', '--rate', '30', '--fault-max', '4']
+/** The rate leaves processor time for the processes that start again. */
+const flags = ['--seed', '3053', '--minutes', '1', '--rate', '30', '--fault-max', '4']
+
+/** Restarts cost most of a run. Another fault or test does the same as each of these. */
+const shownBy: Readonly<Record<string, string>> = {
+  half: 'all at once',
+  everything: 'blackout',
+  kill: 'all at once',
+  database: 'all at once',
+  neighbour: 'all at once',
+  'rolling restart': 'rolling.test.ts',
+  'wiped disk': 'members-customers.test.ts',
+  'replaced member': 'members.test.ts',
+}
+const kindsOnHosts = kindNames.filter((name) => !(name in shownBy))
 const missing = missingForHosts()
 
 it(
   'torture on four machines finds nothing [P1, P2, P3, P4, P6, P7, P12, T1, T4, T9, K1, S4, R3, O11, U3, U11, J4, J11, M11, E6]',
   needs(missing),
   async () => {
-    const report = await torture([...flags, '--hosts'])
-    expectBusyAndDisturbed(report, kindNames)
+    const report = await torture([...flags, '--hosts', '--faults', kindsOnHosts.join(',')])
+    expectBusyAndDisturbed(report, kindsOnHosts)
     expect(Math.max(...report.faults.flatMap((fault) => fault.packets ?? []))).toBeGreaterThan(0)
   },
 )
 
-// The test above has these faults, too.
 if (missing !== undefined) {
   it('torture on one machine, whose disk and network never fail, finds nothing', async () => {
     expectBusyAndDisturbed(await torture(flags), kindsAnywhere)

@@ -100,7 +100,7 @@ export function commitWorkingTree(to: string): string {
   }
   const author = '-c user.name=test -c user.email=test@example.com -c commit.gpgSign=false'
   for (const words of ['init', 'add .', `${author} commit --no-verify -m tree`]) {
-    git(to, `-c init.defaultBranch=main ${words}`)
+    git(to, `-c init.defaultBranch=main -c core.compression=0 ${words}`)
   }
   return git(to, 'rev-parse HEAD').trim()
 }

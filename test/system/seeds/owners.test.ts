@@ -4,8 +4,8 @@ import { run } from '../../purchases/owners/run.ts'
 import { hostedScenarios, orderScenarios, scenarios } from '../../purchases/owners/scenario.ts'
 import { expectRulesKept } from '../../purchases/property.ts'
 
-it('purchases with several owners keep the rules in 30 runs', async () => {
-  await expectRulesKept(scenarios, run, { seed: 2, numRuns: 30, endOnFailure: true })
+it('purchases with several owners keep the rules in 15 runs', async () => {
+  await expectRulesKept(scenarios, run, { seed: 2, numRuns: 15, endOnFailure: true })
 })
 
 it('their orders and ledgers keep the rules in 6 runs', async () => {

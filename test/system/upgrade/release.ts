@@ -71,16 +71,24 @@ export function buildRelease(name: string): Release {
   return { folder, argv, agora, remove }
 }
 
-/** As that commit builds itself, but without checking types, and without its tests. */
+/** As that commit builds itself, but without checking types, and without its tests and pages. */
 function build(name: string, folder: string): void {
   // With -m, no file seems to be from the future, whatever the date of the commit is.
   shell('git archive "$1" | tar -xm -C "$2" && rm -r "$2/test"', name, folder)
   // Until torture had a folder of its own, the benchmarks imported the tests.
   if (!existsSync(join(folder, 'torture'))) rmSync(join(folder, 'bench'), { recursive: true })
+  const bundler = join(folder, 'scripts/bundle.mjs')
+  if (existsSync(bundler)) {
+    const withoutPages = readFileSync(bundler, 'utf8').replace(
+      "import { build as buildPages } from 'vite'",
+      'const buildPages = () => undefined',
+    )
+    writeFileSync(bundler, withoutPages)
+  }
   const flags = '--noCheck --noResolve --sourceMap false'
   const compiler = `node_modules/typescript/bin/tsc -p tsconfig.build.json ${flags}`
-  const bundler = existsSync(join(folder, 'scripts/bundle.mjs')) ? '"$1" scripts/bundle.mjs' : ''
-  shell(`cd "$2"; "$1" ${compiler}; ${bundler}`, process.execPath, folder)
+  const bundling = existsSync(bundler) ? '"$1" scripts/bundle.mjs' : ''
+  shell(`cd "$2"; "$1" ${compiler}; ${bundling}`, process.execPath, folder)
 }
 
 /**

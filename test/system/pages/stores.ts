@@ -1,27 +1,20 @@
 /** The page of a till, and the stores at the seller's desk. */
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import { serveTillPage } from '../../../till/page-server.ts'
 import { firstPort } from '../../../platform/testing/ports.ts'
 import { until } from '../../../platform/until.ts'
 import { follow, logIn, look, phone, press, see, seeLater, useWindows } from './browser.ts'
-import { browser } from './chromium.ts'
-import { needs } from '../../../platform/testing/needs.ts'
 import { lamp, usd } from '../../../demo/people.ts'
-import { openTown, type Town, toAda } from '../../e2e/stores/town.ts'
+import { type Town, toAda } from '../../e2e/stores/town.ts'
 
 /** No process of a cluster with so few has this port. */
 const address = { host: '127.0.0.1', port: firstPort + 15 }
 
-describe('in a browser', needs(browser), () => {
-  let town: Town
+export function storePageTests(town: () => Town): void {
   const windows = useWindows()
-  beforeAll(async () => {
-    town = await openTown()
-  })
-  afterAll(() => town?.close())
 
   it('a cashier sells while no server answers, delivers an order, and counts [T3]', async () => {
-    const { open, buy, placesOf, stock, seller } = await town.newTrade(5)
+    const { open, buy, placesOf, stock, seller } = await town().newTrade(5)
     const store = await open({ own: 2, online: 3 }, { name: 'Main Street' })
     for (const [name, amount] of Object.entries({ Kettle: 2_990, 'Tea Towel': 450, Mug: 790 })) {
       const { item } = await seller.createItem({ ...lamp, name, price: usd(amount) })
@@ -29,7 +22,7 @@ describe('in a browser', needs(browser), () => {
     }
     const served = await serveTillPage(store, address)
     const signalServers = (signal: NodeJS.Signals) =>
-      ['seller-0', 'seller-1'].map((name) => town.cluster.signal(name, signal))
+      ['seller-0', 'seller-1'].map((name) => town().cluster.signal(name, signal))
     try {
       const page = await windows.open(served.url)
       await see(page, 'Mug')
@@ -89,7 +82,7 @@ describe('in a browser', needs(browser), () => {
   })
 
   it('a cashier notices a new order and its cancellation while scanning [T20, T21, T23]', async () => {
-    const { open, order, seller, buyer, itemId } = await town.newTrade(5)
+    const { open, order, seller, buyer, itemId } = await town().newTrade(5)
     await seller.editItem(itemId, { sku: 'LAMP-1' })
     const store = await open({ own: 2, online: 3 }, { name: 'Main Street' })
     const served = await serveTillPage(store, address)
@@ -134,7 +127,7 @@ describe('in a browser', needs(browser), () => {
   })
 
   it('a cashier scans, voids and takes a unit back, and the seller sees it [T16, T17]', async () => {
-    const { open, seller, itemId, sellerName } = await town.newTrade(30)
+    const { open, seller, itemId, sellerName } = await town().newTrade(30)
     await seller.editItem(itemId, { barcode: '036000291452', sku: 'LAMP 1' })
     const store = await open({ own: 30 }, { name: 'Main Street' })
     const served = await serveTillPage(store, address)
@@ -174,7 +167,7 @@ describe('in a browser', needs(browser), () => {
       await press(page, 'Go online')
       await see(page, /^online$/)
 
-      const desk = await windows.open(`${town.cluster.report.sellers[0]}/sales`)
+      const desk = await windows.open(`${town().cluster.report.sellers[0]}/sales`)
       await logIn(desk, sellerName)
       await see(desk, '1 returned')
       await see(desk, /Total of 2 receipts\s*\$89.80/)
@@ -185,8 +178,8 @@ describe('in a browser', needs(browser), () => {
   })
 
   it('a seller opens a store, hands out units, and sees where each order is [T9]', async () => {
-    const { open, buy, refundOf, itemId, sellerName, buyerName } = await town.newTrade(9)
-    const { sellers, buyers } = town.cluster.report
+    const { open, buy, refundOf, itemId, sellerName, buyerName } = await town().newTrade(9)
+    const { sellers, buyers } = town().cluster.report
     const desk = await windows.open(`${sellers[0]}/stores`)
     await desk.clock.install()
     await logIn(desk, sellerName)
@@ -241,4 +234,4 @@ describe('in a browser', needs(browser), () => {
     await see(shop, 'The stores that have these units cannot deliver them.')
     await look(shop, 'shop-undeliverable')
   })
-})
+}
