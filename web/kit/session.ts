@@ -38,6 +38,7 @@ export class Session {
   readonly #store
   readonly #onPaused: (() => void) | undefined
   #created: string | undefined
+  #loggedOutToken: string | undefined
   #refreshedAtMs = Number.NEGATIVE_INFINITY
   #nextRefresh: ReturnType<typeof setTimeout> | undefined
 
@@ -89,10 +90,10 @@ export class Session {
   /** This browser forgets the session even if no server answers. Then it expires by itself. */
   async logOut(): Promise<void> {
     const { token } = this.client
+    this.#loggedOutToken = token
     await this.client.logout().catch(() => undefined)
     // Another call may have noticed the end sooner, and somebody may have logged in since.
     if (this.client.token !== undefined && this.client.token !== token) return
-    this.hasExpired.value = false
     this.#keep(undefined)
   }
 
@@ -104,7 +105,7 @@ export class Session {
     } catch (error) {
       if (isUnauthorized(error) && token !== undefined && token === this.client.token) {
         this.wasBeingDeleted = this.account.value?.isBeingDeleted === true
-        this.hasExpired.value = true
+        this.hasExpired.value = token !== this.#loggedOutToken
         this.#keep(undefined)
       }
       if (hasCode(error, 'ACCOUNT_RESTRICTED')) void this.refreshAccount()

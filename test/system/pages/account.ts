@@ -43,6 +43,8 @@ export function accountTests(visit: () => Visit, mailbox: () => Mailbox): void {
     await newSeller(visit().cluster.report, username)
     const desk = await openDesk('/')
     await logIn(desk, username)
+    // So the logout never gives up.
+    await desk.clock.setFixedTime(Date.now())
     let isHeld = true
     await desk.route('**/v1/sessions/current', async (route) => {
       const response = await route.fetch()
@@ -51,9 +53,13 @@ export function accountTests(visit: () => Visit, mailbox: () => Mailbox): void {
     })
     await press(desk, 'Log out')
     // The desk's next look at its orders brings the form.
+    await see(desk, 'I am new here')
+    expect(await desk.getByText('Your session has ended').count()).toBe(0)
     await logIn(desk, username)
+    const loggingOut = desk.locator('.account .spinner')
+    await loggingOut.waitFor()
     isHeld = false
-    await desk.locator('.account .spinner').waitFor({ state: 'detached' })
+    await loggingOut.waitFor({ state: 'detached' })
     await follow(desk, 'Stores')
     await see(desk, 'You have no stores')
     await desk.unrouteAll({ behavior: 'ignoreErrors' })
