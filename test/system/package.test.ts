@@ -1,6 +1,6 @@
 /**
- * Packs and installs the working tree as a user does, and trades there. prepare.test.ts shows that
- * npm takes the same steps for a git URL.
+ * Installs the working tree as a user does, and trades there. npm makes the tarball from a git URL,
+ * as it does to install one. prepare.test.ts shows that `npm pack` in a clone takes the same steps.
  */
 import { chmodSync, chownSync, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -87,12 +87,8 @@ describe('the package', needs(program('git'), clone, cachedPackages), () => {
     beforeAll(async () => {
       market = folder('tarball')
       market.write('package.json', '{}')
-      // A copy of our packages, because installing them takes a minute. Other tests write to .cache.
-      await folder('clone/node_modules').run(
-        `cp -a '${packageRoot}'/node_modules/* . && touch .package-lock.json`,
-      )
-      await folder('clone').run('npm pack')
-      await market.run(`npm install --ignore-scripts ../clone/${tarball}`)
+      await market.run(`npm pack git+file://${join(top, 'clone')}`)
+      await market.run(`npm install --ignore-scripts ./${tarball}`)
       await market.run('chmod -R a-w node_modules')
       installed = market.filesOf('node_modules')
       market.write('.env', 'CURRENCY=EUR\n')

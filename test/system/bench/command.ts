@@ -64,7 +64,7 @@ export function bench(words: readonly string[], environment: Record<string, stri
   }
 }
 
-export function processesNaming(folder: string): string[] {
+function processesNaming(folder: string): string[] {
   const pids = readdirSync('/proc').filter((name) => /^\d+$/.test(name))
   return pids.filter((pid) =>
     ['environ', 'cmdline'].some((file) => readOrEmpty(`/proc/${pid}/${file}`).includes(folder)),

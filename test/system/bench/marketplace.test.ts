@@ -1,34 +1,26 @@
 /** `./agora bench` of a marketplace, of search and of datagrams: it reports, and leaves nothing. */
-import { existsSync } from 'node:fs'
-import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { inScope } from '../../../bench/benchmark.ts'
-import { NewCluster } from '../../../bench/marketplace/cluster.ts'
+import { describe, expect, it } from 'vitest'
 import { linux, needs } from '../../../platform/testing/needs.ts'
 import { firstPort } from '../../../platform/testing/ports.ts'
-import { bench, processesNaming } from './command.ts'
+import { nodeOptionsWith } from '../../../torture/cluster/settings.ts'
+import { bench } from './command.ts'
 
 describe('./agora bench', needs(linux), () => {
-  // groups.test.ts shows that Ctrl-C ends a scope.
-  it('measures a marketplace that it starts beside that of the settings, and removes', async () => {
-    // Nothing answers there.
-    vi.stubEnv('SELLER_SERVERS', `127.0.0.1:${firstPort + 1_900}`)
-    onTestFinished(() => void vi.unstubAllEnvs())
-    const dataDir = await inScope(new AbortController().signal, async (scope) => {
-      const flags = ['--customers', '1', '--products', '1', '--sellers', '1', '--buyers', '1']
-      const { cluster, sellers } = await new NewCluster(scope, { flags }).start(firstPort)
-      expect(sellers).toEqual([`http://127.0.0.1:${firstPort}`])
-      vi.unstubAllEnvs()
-      const { path } = cluster.directory
-      expect(processesNaming(path).length).toBeGreaterThan(5)
-      const words = '--clients 1 --items 50 --seconds 1 --warm-up 1 --repeat 100'.split(' ')
-      const run = bench([...words, '--data-dir', path])
-      await run.says(/run \d+: [1-9]\d* calls\/s/)
-      run.signal('SIGINT')
-      expect(await run.ended, run.said.err).toBe(130)
-      return path
+  it('measures only its own marketplace, and stops it when interrupted', async () => {
+    const words = '--clients 1 --items 50 --seconds 1 --warm-up 1 --repeat 100'.split(' ')
+    const run = bench(words, {
+      NODE_OPTIONS: nodeOptionsWith('test/system/bench/small-marketplace.mjs'),
+      // Nothing answers there.
+      SELLER_SERVERS: `127.0.0.1:${firstPort + 1_900}`,
     })
-    expect(existsSync(dataDir)).toBe(false)
-    await expect.poll(() => processesNaming(dataDir)).toEqual([])
+    const clusters = () => run.files().filter((name) => name.startsWith('agora-bench'))
+    await run.says(/run \d+: [1-9]\d* calls\/s/)
+    expect(clusters()).toHaveLength(1)
+    expect(run.processes().length).toBeGreaterThan(5)
+    run.signal('SIGINT')
+    expect(await run.ended, run.said.err).toBe(130)
+    expect(clusters()).toEqual([])
+    expect(run.processes()).toEqual([])
   })
 
   it.each([
