@@ -1,4 +1,4 @@
-/** A minute of `./agora torture`. It goes on until each kind of fault has had its turn. */
+/** A minute of `./agora torture`. It goes on until each of its faults has had its turn. */
 import { expect, it } from 'vitest'
 import { needs } from '../../../platform/testing/needs.ts'
 import { missingForHosts } from '../../../torture/cluster/namespaces.ts'
@@ -9,9 +9,9 @@ import type { TortureReport } from '../../../torture/report/report.ts'
 /** The rate leaves processor time for the processes that start again. */
 const flags = ['--seed', '3053', '--minutes', '1', '--rate', '30', '--fault-max', '4']
 
-/** Restarts cost most of a run. Another fault or test does the same as each of these. */
-const shownBy: Readonly<Record<string, string>> = {
-  half: 'all at once',
+/** Restarts cost most of a run. Another fault or test comes close to each of these. */
+const leftTo: Readonly<Record<string, string>> = {
+  half: 'blackout',
   everything: 'blackout',
   kill: 'all at once',
   database: 'all at once',
@@ -20,7 +20,7 @@ const shownBy: Readonly<Record<string, string>> = {
   'wiped disk': 'members-customers.test.ts',
   'replaced member': 'members.test.ts',
 }
-const kindsOnHosts = kindNames.filter((name) => !(name in shownBy))
+const kindsOnHosts = kindNames.filter((name) => !(name in leftTo))
 const missing = missingForHosts()
 
 it(
