@@ -77,22 +77,27 @@ export async function startGrpcServer(options: GrpcServerOptions): Promise<RpcSe
       setServing(false)
       calls.drain()
       stop()
-      await new Promise<void>((resolve) => {
-        const abort = setTimeout(() => {
-          server.forceShutdown()
-          // That leaves injected connections open, and their callers would wait for a keepalive.
-          for (const socket of sockets) socket.destroy()
-          // The callback below never comes if a caller has vanished at the wrong moment.
-          resolve()
-        }, graceMs)
-        server.tryShutdown((error) => {
-          clearTimeout(abort)
-          if (error !== undefined) logger.debug({ err: error }, 'open gRPC calls were aborted')
-          resolve()
-        })
-      })
+      await shutDown(server, sockets, graceMs)
     },
   }
+}
+
+/**
+ * Watches the connections itself. On newer versions of Node.js, grpc-js calls back while calls are
+ * still open. And it never calls back if a caller has vanished at the wrong moment.
+ */
+async function shutDown(server: Server, sockets: Set<Socket>, graceMs: number): Promise<void> {
+  const closed = [...sockets].map((socket) => new Promise((done) => socket.once('close', done)))
+  server.tryShutdown(() => {})
+  let timer: NodeJS.Timeout | undefined
+  const graceEnded = new Promise((done) => {
+    timer = setTimeout(done, graceMs)
+  })
+  await Promise.race([Promise.all(closed), graceEnded])
+  clearTimeout(timer)
+  server.forceShutdown()
+  // That leaves injected connections open, and their callers would wait for a keepalive.
+  for (const socket of sockets) socket.destroy()
 }
 
 /** Keeps the open connections in `sockets`. */
