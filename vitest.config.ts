@@ -1,10 +1,11 @@
-import { availableParallelism } from 'node:os'
+import { availableParallelism, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config'
 import { builtModules } from './test/runner/built.ts'
 import { MixingSequencer } from './test/runner/order.ts'
 import { ProgressReporter } from './test/runner/progress.ts'
 import { BudgetReporter } from './test/runner/reporter.ts'
+import { folderInMemory } from './test/runner/scratch.ts'
 import { suites } from './test/runner/suites.ts'
 
 // Tests call servers on this machine, which no proxy reaches. The workers inherit this.
@@ -21,8 +22,12 @@ Object.assign(process.env, { PAYMENT_PROVIDER: 'mock', STRIPE_SECRET_KEY: '' })
 // As ./agora does it: the processes that tests start compile less.
 process.env.NODE_COMPILE_CACHE ??= join(import.meta.dirname, 'dist', '.compiled')
 
+/** More than cores, because many tests wait for processes and timers. Each has ports of its own. */
+const maxWorkers = Math.min(10, availableParallelism() + 1)
+
+process.env.TMPDIR ??= folderInMemory(maxWorkers) ?? tmpdir()
+
 const minuteMs = 60_000
-const cores = availableParallelism()
 const setupFiles = ['test/runner/measure.ts', 'test/seeds/fast-check.ts']
 /** These two have just built. `npx vitest` runs the sources, because dist/ may be old. */
 const isBuilt = ['test', 'test:system'].includes(process.env.npm_lifecycle_event ?? '')
@@ -59,9 +64,7 @@ const project = (name: string, minutes: number, own: Project['test']): Project =
 // `npm test` runs the first three projects, and `npm run test:system` the others.
 export default defineConfig({
   test: {
-    // More than cores, because many tests wait for processes and timers. Each has ports of its
-    // own.
-    maxWorkers: Math.min(10, cores + 1),
+    maxWorkers,
     reporters: [new BudgetReporter(suites), new ProgressReporter()],
     silent: 'passed-only',
     sequence: { sequencer: MixingSequencer },

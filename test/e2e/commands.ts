@@ -34,7 +34,7 @@ const prompts = {
 }
 
 const officeCommands = [
-  ...['screening', 'orders', 'refund', 'tier', 'consortium', 'audit', 'settle'],
+  ...['screening', 'orders', 'refund', 'tier', 'consortium', 'partners', 'audit', 'settle'],
   ...['items', 'accounts', 'operators', 'settings', 'overview', 'find', 'record', 'mail'],
   ...[
     'balances',

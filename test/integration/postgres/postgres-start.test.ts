@@ -115,7 +115,9 @@ describe('a running server', () => {
     'goes on after the logout of its user, when systemd deletes the files in /dev/shm',
     needs(linux),
     async () => {
-      expect(await readFile(`/proc/${postgres.serverPid}/maps`, 'utf8')).not.toContain('/dev/shm')
+      const mapped = await readFile(`/proc/${postgres.serverPid}/maps`, 'utf8')
+      // POSIX shared memory lies directly in that folder. This test's data may lie below it.
+      expect(mapped).not.toMatch(/ \/dev\/shm\/[^/\n]+$/m)
     },
   )
 

@@ -99,8 +99,10 @@ export function commitWorkingTree(to: string): string {
     if (file !== '' && existsSync(assetPath(file))) cpSync(assetPath(file), join(to, file))
   }
   const author = '-c user.name=test -c user.email=test@example.com -c commit.gpgSign=false'
-  for (const words of ['init', 'add .', `${author} commit --no-verify -m tree`]) {
-    git(to, `-c init.defaultBranch=main -c core.compression=0 ${words}`)
+  // Neither the commit nor a clone of it spends time on saving space.
+  const plain = ['config core.compression 0', 'config pack.window 0']
+  for (const words of ['init', ...plain, 'add .', `${author} commit --no-verify -m tree`]) {
+    git(to, `-c init.defaultBranch=main ${words}`)
   }
   return git(to, 'rev-parse HEAD').trim()
 }
