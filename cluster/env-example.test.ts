@@ -35,6 +35,7 @@ const common = new Set([
   'SSL_CERT_FILE',
   'SUDO_UID',
   'TERM',
+  'TMPDIR',
   'TMUX',
   'USER',
   'XDG_STATE_HOME',
