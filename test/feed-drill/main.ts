@@ -97,7 +97,7 @@ async function drill(): Promise<FeedDrillReport> {
   console.log(`Seed ${flags.seed}. Starting a marketplace with four portals ...`)
   const sizes = ['--customers', flags.replicas, '--products', flags.replicas]
   const cluster = await startCluster({
-    flags: [...sizes, '--sellers', '2', '--buyers', '2', '--portals'],
+    flags: [...sizes, '--sellers', '2', '--buyers', '1', '--portals'],
     environment: {
       MQTT_URL: mosquitto ? `mqtt://127.0.0.1:${brokerPort}` : '',
       WEBHOOK_URLS: `http://127.0.0.1:${webhookPort}/`,

@@ -18,6 +18,6 @@ export const suites: readonly Suite[] = [
   {
     name: 'npm run test:system',
     projects: /^system/,
-    startsMax: { clusters: 58, 'PostgreSQL servers': 279, browsers: 6 },
+    startsMax: { clusters: 57, 'PostgreSQL servers': 271, browsers: 6 },
   },
 ]

@@ -44,10 +44,11 @@ function addressesAt(hosts: readonly string[], products: number): Record<string,
 }
 
 describe('a cluster is ready, healthy and sells', () => {
-  it('with IPv6 addresses', needs(ipv6), () => sellsAt(['::1']))
-
-  it('with all kinds of addresses', needs(ipv6), () => {
-    return sellsAt([hostname(), '::1', 'localhost', '127.0.0.2'], 3)
+  it('with all kinds of addresses, and IPv6 for each protocol', needs(ipv6), () => {
+    const servers = [hostname(), '::1', '::1']
+    const customers = ['127.0.0.2', hostname(), '::1']
+    const products = ['::1', 'localhost', hostname()]
+    return sellsAt([...servers, ...customers, ...products], 3)
   })
 
   // The test above has them, too.

@@ -1,4 +1,4 @@
-/** A backup of a busy marketplace, and its restore. salvage.test.ts restores into another size. */
+/** A backup of a busy marketplace fills a larger one. salvage.test.ts backs up five replicas. */
 import { statSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
@@ -31,9 +31,9 @@ afterAll(async () => {
 
 const terms = { COMMISSION_PERCENT: '10', PAYOUT_HOLD_DAYS: '0' }
 
-async function start(): Promise<TestCluster> {
+async function start(replicas: string): Promise<TestCluster> {
   const cluster = await startCluster({
-    flags: ['--customers', '3', '--products', '3', '--sellers', '1', '--buyers', '1'],
+    flags: ['--customers', replicas, '--products', replicas, '--sellers', '1', '--buyers', '1'],
     // Otherwise, sessions may end between the backup and the comparison.
     environment: { SESSION_IDLE_SECONDS: '86400', ARGON2_MEMORY_KIB: '1024', ...terms },
   })
@@ -148,7 +148,7 @@ describe('a backup of a busy marketplace', () => {
   let sellersToken: string | undefined
 
   it('has no purchase that is half there', async () => {
-    const cluster = await start()
+    const cluster = await start('1')
     const workload = await startWorkload(cluster.report, { sellers: 1, buyers: 4, restMs: 100 })
     await until(() => workload.acknowledged >= 100, 'people trade')
     await addLargestPicture(cluster)
@@ -186,7 +186,7 @@ describe('a backup of a busy marketplace', () => {
   })
 
   it('fills a marketplace with another secret [M13, M18]', async () => {
-    const cluster = await start()
+    const cluster = await start('3')
     const empty = existingCluster(cluster.directory.path)
     await expect(settle(empty, { json: false })).rejects.toThrow('customers group has no data')
     const early = (): Promise<void> => restore(empty, path, { keepPayments: true, json: false })

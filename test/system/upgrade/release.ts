@@ -79,11 +79,11 @@ function build(name: string, folder: string): void {
   if (!existsSync(join(folder, 'torture'))) rmSync(join(folder, 'bench'), { recursive: true })
   const bundler = join(folder, 'scripts/bundle.mjs')
   if (existsSync(bundler)) {
-    const withoutPages = readFileSync(bundler, 'utf8').replace(
-      "import { build as buildPages } from 'vite'",
-      'const buildPages = () => undefined',
-    )
-    writeFileSync(bundler, withoutPages)
+    const smaller = readFileSync(bundler, 'utf8')
+      .replace("import { build as buildPages } from 'vite'", 'const buildPages = () => undefined')
+      // No test runs these programs of a release.
+      .replace(/^ +'(deploy|bench)\/.*\.ts',$/gm, '')
+    writeFileSync(bundler, smaller)
   }
   const flags = '--noCheck --noResolve --sourceMap false'
   const compiler = `node_modules/typescript/bin/tsc -p tsconfig.build.json ${flags}`
