@@ -6,7 +6,8 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, onTestFinished } from 'vitest'
 
 /** Short, because the path of a Unix socket in it has a limit. */
-const newPath = (): string => join(tmpdir(), `agora-test-${randomBytes(4).toString('hex')}`)
+const newPath = (parent: string = tmpdir()): string =>
+  join(parent, `agora-test-${randomBytes(4).toString('hex')}`)
 const make = (path: string): void => void mkdirSync(path, { mode: 0o700 })
 const remove = (path: string): void => rmSync(path, { recursive: true, force: true })
 
@@ -30,8 +31,8 @@ export function folderForEach(): string {
 }
 
 /** One folder for all tests of the file or `describe`. Call it before the hooks that use it. */
-export function folderForAll(): string {
-  const path = newPath()
+export function folderForAll(parent?: string): string {
+  const path = newPath(parent)
   beforeAll(() => make(path))
   afterAll(() => remove(path))
   return path

@@ -1,4 +1,5 @@
 /** Vitest's usual report, with a line of progress now and then instead of one for each file. */
+import { tmpdir } from 'node:os'
 import { DefaultReporter, type TestModule, type TestSpecification } from 'vitest/node'
 import { failuresOf } from './reporter.ts'
 
@@ -10,6 +11,7 @@ export class ProgressReporter extends DefaultReporter {
 
   override onTestRunStart(files: readonly TestSpecification[]): void {
     super.onTestRunStart(files)
+    this.log(`Temporary files are in ${tmpdir()}.`)
     // A terminal has Vitest's own live summary.
     if (this.isTTY) return
     const startedAtMs = performance.now()

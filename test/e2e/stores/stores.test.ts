@@ -1,9 +1,10 @@
 /** The rules of docs/using/rules.md about stores, import and export, on a small cluster. */
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { operatorCluster } from '../../../cluster/cluster.ts'
 import { withHome } from '../../../cluster/consortium/home.ts'
 import { statements } from '../../../operator/audit/partners.ts'
 import { needs } from '../../../platform/testing/needs.ts'
+import { folderOnDisk } from '../../runner/scratch.ts'
 import { browser } from '../../system/pages/chromium.ts'
 import { storePageTests } from '../../system/pages/stores.ts'
 import { expectNoDifferences } from '../audit.ts'
@@ -16,9 +17,13 @@ import { openTown, type Town } from './town.ts'
 
 let town: Town
 beforeAll(async () => {
+  vi.stubEnv('TMPDIR', folderOnDisk())
   town = await openTown({ ITEMS_MAX: String(itemsMax), ...terms })
 })
-afterAll(() => town?.close())
+afterAll(async () => {
+  await town?.close()
+  vi.unstubAllEnvs()
+})
 
 // These wait for half a minute, so all the others run at the same time.
 describe.concurrent('an order that no store answers', () => unansweredOrderTests(() => town))

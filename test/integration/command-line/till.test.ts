@@ -10,9 +10,10 @@ import { lamp, stockedTill } from '../../../till/testing.ts'
 import { Till } from '../../../till/till.ts'
 import { until } from '../../../platform/until.ts'
 import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
+import { folderOnDisk } from '../../runner/scratch.ts'
 import { salesIn, startSelling, stock } from './till-process.ts'
 
-const root = folderForAll()
+const root = folderForAll(folderOnDisk())
 
 it('a receipt has the whole of a long name, within 80 columns', () => {
   const folder = join(root, 'long')

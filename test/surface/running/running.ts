@@ -1,6 +1,5 @@
 /** The parts of the surface that only a running marketplace shows: keys of JSON, and metrics. */
 import { appendFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { formatPartner } from '../../../consortium/config.ts'
 import { identityOf } from '../../../consortium/signatures.ts'
@@ -11,6 +10,7 @@ import {
 } from '../../../torture/cluster/temporary-cluster.ts'
 import { firstPort } from '../../../platform/testing/ports.ts'
 import { patientWith } from '../../e2e/patience.ts'
+import { folderOnDisk } from '../../runner/scratch.ts'
 import { startStandIn } from '../../stripe/stand-in.ts'
 import { readMetrics } from './metrics.ts'
 import { type Output, Shell } from './shell.ts'
@@ -43,7 +43,7 @@ function settingsOf(name: Name, folder: string): Record<string, string> {
 }
 
 export async function readRunning(root: string) {
-  const folder = mkdtempSync(join(tmpdir(), 'agora-surface-'))
+  const folder = mkdtempSync(join(folderOnDisk(), 'agora-surface-'))
   writeFileSync(join(folder, 'screening.yaml'), screeningRules)
   const cleanUps = [async () => rmSync(folder, { recursive: true })]
   const start = async (

@@ -66,6 +66,7 @@ async function startTrade({ report }: TestCluster, signal: AbortSignal) {
     }
   }
   const ended = Promise.allSettled(['ada', 'bob'].map(keepBuying))
+  await until(() => bought > 0, 'people buy')
   const more = async (): Promise<void> => {
     wanted = bought + 4
     price -= 1
@@ -84,7 +85,9 @@ it('the survivors of three lost disks in each group can be salvaged', async () =
   const stop = new AbortController()
   const trade = await startTrade(cluster, stop.signal)
   await Promise.all([backup(whole, earlier), trade.more()])
-  expect(halfPurchases(await contentsOf(earlier))).toEqual([])
+  const busy = await contentsOf(earlier)
+  expect(busy.payments).not.toEqual([])
+  expect(halfPurchases(busy)).toEqual([])
   kill(cluster, 'customers-3', 'products-4')
   await trade.more()
   kill(cluster, 'products-3')
