@@ -3,18 +3,20 @@
 const fs = process.getBuiltinModule('fs')
 
 /** Where the server uses each limit. The bundler may have added a number to its name. */
-const uses = {
-  paymentPage: /(?<=\+ )OPEN_PAGE_WITHIN_MS\d*/g,
-  screening: /(?<=\+ )FACTS_WITHIN_MS\d*/g,
-  recovery: /(?<=idleMs: )STALLED_AFTER_MS\d*/g,
-  hold: /(?<=patienceMs: )PATIENCE_MS\d*/g,
-  partnerSilence: /(?<=> )UNREACHABLE_AFTER_MS\d*/g,
-}
+const uses = [
+  ['paymentPage', /(?<=\+ )OPEN_PAGE_WITHIN_MS\d*/g],
+  ['screening', /(?<=\+ )FACTS_WITHIN_MS\d*/g],
+  ['recovery', /(?<=idleMs: )STALLED_AFTER_MS\d*/g],
+  ['hold', /(?<=patienceMs: )PATIENCE_MS\d*/g],
+  ['partnerSilence', /(?<=> )UNREACHABLE_AFTER_MS\d*/g],
+  ['slowGroup', /(?<=length > 1 \? )PATIENCE_MS\d*/g],
+  ['slowGroup', /(?<=atUnixMs, Date\.now\(\) \+ )PATIENCE_MS\d*/g],
+]
 const extendedMs = 60_000
 const names = process.env.EXTENDED_LIMITS?.split(',') ?? []
 
 function edited(code) {
-  return Object.entries(uses).reduce((text, [name, use]) => {
+  return uses.reduce((text, [name, use]) => {
     if (names.includes(name) && text.match(use)?.length !== 1)
       throw new Error(`${use} must occur once in the buyer server`)
     return text.replace(use, `limitInTest('${name}', $&)`)
@@ -24,7 +26,7 @@ function edited(code) {
 if (process.argv[1]?.endsWith('buyer/server.js')) {
   const mark = process.env.USUAL_LIMITS_FILE ?? ''
   globalThis.limitInTest = (name, usualMs) =>
-    names.includes(name) && !fs.existsSync(mark) ? extendedMs : usualMs
+    names.includes(name) && !fs.existsSync(`${mark}-${name}`) ? extendedMs : usualMs
   // Other clusters keep the compiled code of the server as it is.
   process.env.NODE_COMPILE_CACHE &&= `${process.env.NODE_COMPILE_CACHE}/edited`
   const { readFileSync } = fs

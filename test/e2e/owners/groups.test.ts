@@ -15,6 +15,7 @@ import { decliningCard, goodCard, lamp, usd } from '../../../demo/people.ts'
 import { withDatabase } from '../../../torture/cluster/databases.ts'
 import { readLedger } from '../../../torture/checks/ledger.ts'
 import { command } from '../commands.ts'
+import { patientWith, withUsualLimit } from '../patience.ts'
 import { buyCart, newBuyer, newSeller, png, uniqueName } from '../people.ts'
 import { closePortals, keys, lines, partnerAt } from '../portals/portal.ts'
 import { send } from '../../rest/http.ts'
@@ -26,6 +27,7 @@ const environment = {
   SESSION_IDLE_SECONDS: '86400',
   PURCHASES_AT_ONCE: '1',
   PORTAL_KEYS: keys.partner,
+  ...patientWith('slowGroup'),
 }
 const flags = ['--customers', '1', '--products', '3', '--sellers', '1', '--buyers', '1']
 let cluster: TestCluster
@@ -162,8 +164,9 @@ it('while a group is silent the other one sells, and the silent one holds nothin
   await sellers[0].changeUnits(near, -4)
   const silent = ['products2-0', 'products2-1', 'products2-2']
   for (const name of silent) cluster.signal(name, 'SIGSTOP')
-  const refused = buyer.buy(cart, goodCard).catch((error) => error)
-  try {
+  let refused: Promise<unknown> | undefined
+  await withUsualLimit('slowGroup', async () => {
+    refused = buyer.buy(cart, goodCard).catch((error) => error)
     await until(async () => (await buyer.listPurchases()).items[0]?.state === 'releasing')
     expect(await other.search()).toMatchObject({ incomplete: true })
     expect((await other.buy(await other.addToCart(near, 1), goodCard)).state).toBe('completed')
@@ -176,9 +179,9 @@ it('while a group is silent the other one sells, and the silent one holds nothin
     expect((await late.cart()).problems).toMatchObject([{ code: 'UNREACHABLE' }])
     await expect(buyCart(late)).rejects.toMatchObject({ code: 'PURCHASE_ABANDONED' })
     expect((await late.removeFromCart(ids[1] ?? '')).lines).toEqual([])
-  } finally {
+  }).finally(() => {
     for (const name of silent) cluster.signal(name, 'SIGCONT')
-  }
+  })
   expect(await refused).toMatchObject({ code: 'OUT_OF_STOCK' })
   expect(await unitsOf(buyer, ids)).toEqual([0, 5])
 })

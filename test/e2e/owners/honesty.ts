@@ -20,6 +20,7 @@ import { lamp } from '../../../demo/people.ts'
 import { existingCluster } from '../../../cluster/cluster.ts'
 import { audit } from '../../../operator/audit/audit.ts'
 import { readLedger } from '../../../torture/checks/ledger.ts'
+import { withUsualLimit } from '../patience.ts'
 import { buyCart, newBuyer } from '../people.ts'
 import { type Three, whileDown } from './three.ts'
 
@@ -141,12 +142,16 @@ export function honestyTests(three: () => Three): void {
       return carts.every(({ problems }) => problems.length > 0 === wanted)
     }
     const refusals = await whileDown(nord, async () => {
-      await until(() => areUnreachable(true))
+      await withUsualLimit('partnerSilence', () => until(() => areUnreachable(true)))
       const port = Number(new URL(nord.report.buyers[0] ?? '').port)
       await once(impostor.listen(port, '127.0.0.1'), 'listening')
       try {
         await until(() => areUnreachable(false))
-        return await Promise.all(victims.map(({ buyer }) => buyCart(buyer).catch((error) => error)))
+        const buy = (some: typeof victims) =>
+          Promise.all(some.map(({ buyer }) => buyCart(buyer).catch((error) => error)))
+        const overpriced = await buy(victims.slice(0, 1))
+        // A forged answer counts as none, so these purchases end when the hold gives up.
+        return [...overpriced, ...(await withUsualLimit('hold', () => buy(victims.slice(1))))]
       } finally {
         impostor.close().closeAllConnections()
       }

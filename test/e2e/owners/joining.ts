@@ -1,7 +1,7 @@
 /** Partners are removed, added and changed while the marketplaces run. */
 import { expect, it } from 'vitest'
 import { eventually, seldom, until } from '../../../platform/until.ts'
-import { withUsualLimits } from '../patience.ts'
+import { withUsualLimit } from '../patience.ts'
 import { buyCart, newBuyer } from '../people.ts'
 import { type Three, whileDown } from './three.ts'
 
@@ -15,7 +15,7 @@ export function joiningTests(three: () => Three): void {
     const found = async () => (await sud.visitor.search({ keywords: [theirs.name] })).items
     expect(await found()).toEqual([])
     const isRefused = async () => (await est.partner('sud'))?.isReachable === false
-    await withUsualLimits(() => until(isRefused, 'est is refused', seldom))
+    await withUsualLimit('partnerSilence', () => until(isRefused, 'est is refused', seldom))
     await eventually(async () => {
       expect((await sud.partners()).stdout).toContain('for est in CONSORTIUM does not count')
     })

@@ -18,7 +18,7 @@ import { eventually, seldom, until } from '../../../platform/until.ts'
 import type { AgoraRun } from '../../../torture/cluster/temporary-cluster.ts'
 import { command } from '../commands.ts'
 import { kill, startAgain } from '../outages.ts'
-import { patientWith, withUsualLimits } from '../patience.ts'
+import { patientWith, withUsualLimit } from '../patience.ts'
 import { monthOf } from '../../../common/trades.ts'
 import { lamp } from '../../../demo/people.ts'
 import { newBuyer, newSeller, uniqueName } from '../people.ts'
@@ -26,7 +26,7 @@ import { newBuyer, newSeller, uniqueName } from '../people.ts'
 const launcher = assetPath('dist/launcher/main.js')
 const environment = () => ({
   ...process.env,
-  ...patientWith('hold', 'partnerSilence'),
+  ...patientWith('hold', 'partnerSilence', 'slowGroup'),
   ARGON2_MEMORY_KIB: '1024',
   SESSION_IDLE_SECONDS: '86400',
   RATE_LIMIT_FAILED_PURCHASES: '0',
@@ -151,11 +151,15 @@ export async function startThree() {
 export async function whileDown<T>(market: Marketplace, work: () => Promise<T>): Promise<T> {
   kill(market, 'buyer-0')
   try {
-    return await withUsualLimits(work)
+    return await work()
   } finally {
     await startAgain(market, 'buyer-0')
   }
 }
+
+/** Like `whileDown`, and its partners notice that after the usual time. */
+export const whileMissed = <T>(market: Marketplace, work: () => Promise<T>): Promise<T> =>
+  whileDown(market, () => withUsualLimit('partnerSilence', work))
 
 /** Starts a purchase, and stops it between its holds and its charge. `pay` lets it go on. */
 export async function heldPurchase(

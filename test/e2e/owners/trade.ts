@@ -10,9 +10,17 @@ import { eventually, seldom, until } from '../../../platform/until.ts'
 import { decliningCard, lamp, usd } from '../../../demo/people.ts'
 import { readLedger } from '../../../torture/checks/ledger.ts'
 import { allPages } from '../../../common/pages.ts'
+import { withUsualLimit } from '../patience.ts'
 import { buyCart, newBuyer, png } from '../people.ts'
 import { searchAll } from './search.ts'
-import { heldPurchase, type Marketplace, type Three, totalOf, whileDown } from './three.ts'
+import {
+  heldPurchase,
+  type Marketplace,
+  type Three,
+  totalOf,
+  whileDown,
+  whileMissed,
+} from './three.ts'
 
 export function tradeTests(three: () => Three): void {
   /** All who have bought something, by marketplace. */
@@ -156,8 +164,8 @@ export function tradeTests(three: () => Three): void {
       const item = await nord.offer()
       const buyer = await buyerWith(sud, [item, await sud.offer()])
       const copy = await sud.find(item)
-      const meanwhile = await whileDown(nord, async () => {
-        const refused = await buyCart(buyer).catch((error) => error)
+      const meanwhile = await whileMissed(nord, async () => {
+        const refused = await withUsualLimit('hold', () => buyCart(buyer)).catch((error) => error)
         expect(refused).toMatchObject({ code: 'PARTNER_UNAVAILABLE' })
         expect(await paymentsOf(sud, refused.body.purchaseId)).toEqual([])
         await until(async () => (await buyer.getItem(copy.id)).unreachable === true)
@@ -198,7 +206,7 @@ export function tradeTests(three: () => Three): void {
       const item = await nord.offer()
       const buyer = await buyerWith(sud, [item])
       const { id, pay } = await heldPurchase(sud, buyer, () => buyCart(buyer))
-      await whileDown(nord, async () => {
+      await whileMissed(nord, async () => {
         await pay()
         await until(
           async () => (await sud.partner('nord'))?.isReachable === false,

@@ -5,7 +5,7 @@ import { confirm, ensureOperator, openOffice, username } from './office-steps.ts
 import { checkOut } from './shopping.ts'
 import { usd } from '../../../demo/people.ts'
 import { uniqueName } from '../../e2e/people.ts'
-import { type Three, whileDown } from '../../e2e/owners/three.ts'
+import { type Three, whileMissed } from '../../e2e/owners/three.ts'
 
 export function consortiumPageTests(three: () => Three): void {
   const windows = useWindows()
@@ -64,7 +64,7 @@ export function consortiumPageTests(three: () => Three): void {
     await follow(page, 'Partners')
     // On a busy machine, nord may be out of reach for a moment, too.
     const card = page.getByRole('region', { name: 'est' })
-    await whileDown(est, async () => {
+    await whileMissed(est, async () => {
       await card.getByText('Not reachable', { exact: true }).waitFor()
       await look(page, 'partners')
       const shop = await windows.open(`${sud.report.buyers[0]}/items/${copy.id}`)
