@@ -116,7 +116,9 @@ async function watchFailure(shell: Shell, cluster: TestCluster): Promise<void> {
       third.notHeardBy.length > 0 &&
       !(first.problem || second.problem),
   )
-  const fatal = { level: 60, time: new Date().toISOString(), msg: 'the disk is on fire' }
+  // `status` shows only a recent error. This one stays recent, however long the commands take.
+  const time = new Date(Date.now() + 3_600_000).toISOString()
+  const fatal = { level: 60, time, msg: 'the disk is on fire' }
   appendFileSync(cluster.directory.logPath('customers-2'), `${JSON.stringify(fatal)}\n`)
   await shell.until(status, (all) => answering(all).length === 5)
   await shell.run('doctor', ['doctor', '--json'])

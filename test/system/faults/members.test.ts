@@ -126,13 +126,8 @@ it('a restart of the cluster keeps the changed members', async () => {
 })
 
 it('impossible changes are refused, with a reason and an exit code', async () => {
-  const one = String(idsIn(await view())[0])
   const unknown = await cluster.agoraMeanwhile(['members', 'products', 'remove', '77'])
   expect(unknown).toMatchObject({ status: 4, stderr: expect.stringContaining('no member 77') })
-  const again = await cluster.agoraMeanwhile(['members', 'products', 'add', `${one}-[::1]:9`])
-  expect(again).toMatchObject({ status: 5, stderr: expect.stringContaining('already') })
-  const healthy = await cluster.agoraMeanwhile(['members', 'products', 'replace', one])
-  expect(healthy).toMatchObject({ status: 1, stderr: expect.stringContaining('is healthy') })
   const server = await cluster.agoraMeanwhile(['wipe', 'seller-0'])
   expect(server).toMatchObject({ status: 1, stderr: expect.stringContaining('has no database') })
   const wrong = await cluster.agoraMeanwhile(['members', 'products', 'add', 'five'])
