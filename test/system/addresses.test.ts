@@ -51,7 +51,7 @@ describe('a cluster is ready, healthy and sells', () => {
     return sellsAt([...servers, ...customers, ...products], 3)
   })
 
-  // The test above has them, too.
+  // Only where IPv6 is missing, because the test above has host names, too.
   if (ipv6 !== undefined) it('with host names', () => sellsAt(['localhost', hostname()]))
 })
 
