@@ -18,12 +18,13 @@ const run = promisify(execFile)
 
 /** Whether a process with this id runs, whoever its user is. A zombie does not count. */
 export function isAlive(pid: number): boolean {
+  // In this order: a zombie that is collected between the two checks must fail the second.
+  if (isZombie(pid)) return false
   try {
-    process.kill(pid, 0)
+    return process.kill(pid, 0)
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'EPERM') return false
+    return (error as NodeJS.ErrnoException).code === 'EPERM'
   }
-  return !isZombie(pid)
 }
 
 /** False if there is no such process. */
@@ -38,7 +39,9 @@ export function sendSignal(pid: number, signal: NodeJS.Signals): boolean {
 
 /** Whether the process has ended, but its parent has not yet collected its exit status. */
 export function isZombie(pid: number): boolean {
-  return process.platform === 'linux' && procStat(pid)?.[0] === 'Z'
+  const state = process.platform === 'linux' ? procStat(pid)?.[0] : undefined
+  // X is the state while the parent collects it.
+  return state === 'Z' || state === 'X'
 }
 
 /** /proc/<pid>/stat from its third field (the state) on; undefined when it cannot be read. */
