@@ -18,6 +18,7 @@ import {
   commandLine,
   isAlive,
   isZombie,
+  processIdentity,
   sendSignal,
   userOf,
   waitFor,
@@ -207,20 +208,23 @@ export async function stopPostmaster(
   location: ClusterLocation,
   { pid, socketDir }: Postmaster,
 ): Promise<void> {
-  const isGone = async () => !(await isPostmaster(pid, location))
+  const identity = processIdentity(pid)
+  const isServer = identity !== undefined && (await isPostmaster(pid, location))
+  // Not by its command line: an ending process loses that before it has closed its files.
+  const isGone = (): boolean => !isServer || processIdentity(pid) !== identity
   const steps = [
     { signal: 'SIGINT', timeoutMs: 20_000 },
     { signal: 'SIGQUIT', timeoutMs: 10_000 },
     { signal: 'SIGKILL', timeoutMs: 10_000 },
   ] as const
   for (const { signal, timeoutMs } of steps) {
-    if (await isGone()) break
+    if (isGone()) break
     sendSignal(pid, signal)
     // In case the server is paused.
     sendSignal(pid, 'SIGCONT')
     if (await waitFor(isGone, { timeoutMs })) break
   }
-  if (!(await isGone())) {
+  if (!isGone()) {
     throw new Error(`PostgreSQL in ${location.cluster} (process ${pid}) cannot be stopped`)
   }
   await removeSocketDirectory(location, socketDir)
