@@ -1,7 +1,8 @@
 /**
  * A buyer server stops waiting if Stripe, a partner, a products group or another server is silent
- * for a few seconds. On a machine that stalls, that would fail tests of other things, so their
- * clusters extend these limits to a minute. A server still drives a purchase for 30 s at most.
+ * for a few seconds, and so does a products replica that hands over. On a machine that stalls, that
+ * would fail tests of other things, so their clusters extend these limits to a minute. A server
+ * still drives a purchase for 30 s at most.
  * test/purchases/ checks the usual limits, in simulated time.
  */
 import { rmSync, writeFileSync } from 'node:fs'
@@ -10,8 +11,15 @@ import { join } from 'node:path'
 import { nodeOptionsWith, type Settings } from '../../torture/cluster/settings.ts'
 import { uniqueName } from './people.ts'
 
-/** As extend-limits.mjs names them. Servers read `recovery` only when they start. */
-type Limit = 'paymentPage' | 'screening' | 'recovery' | 'hold' | 'partnerSilence' | 'slowGroup'
+/** As extend-limits.mjs names them. `recovery` and `handover` are read only at the start. */
+type Limit =
+  | 'paymentPage'
+  | 'screening'
+  | 'recovery'
+  | 'hold'
+  | 'partnerSilence'
+  | 'slowGroup'
+  | 'handover'
 
 const mark = join(tmpdir(), uniqueName('agora-usual-limits'))
 
@@ -24,7 +32,7 @@ export const patientWith = (...limits: readonly Limit[]): Settings => ({
 
 /** For work that waits until this limit has passed. One test at a time may use each. */
 export async function withUsualLimit<Result>(
-  limit: Exclude<Limit, 'recovery'>,
+  limit: Exclude<Limit, 'recovery' | 'handover'>,
   work: () => Promise<Result>,
 ): Promise<Result> {
   writeFileSync(`${mark}-${limit}`, '', { flag: 'wx' })

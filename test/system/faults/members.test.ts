@@ -13,6 +13,7 @@ import { eventually, seldom, until } from '../../../platform/until.ts'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { differences } from '../../../torture/cluster/databases.ts'
 import { command } from '../../e2e/commands.ts'
+import { patientWith } from '../../e2e/patience.ts'
 import { startWorkload, type Workload, moreWork } from '../../e2e/workload.ts'
 
 const addedAddress = `127.0.0.1:${firstPort + 1_500}`
@@ -22,7 +23,14 @@ let workload: Workload | undefined
 
 beforeAll(async () => {
   const flags = ['--customers', '1', '--products', '3', '--sellers', '1', '--buyers', '1']
-  cluster = await startCluster({ flags, environment: { ARGON2_MEMORY_KIB: '1024' } })
+  const environment = {
+    ARGON2_MEMORY_KIB: '1024',
+    // So that a stall neither ends a transfer of leadership nor undoes it.
+    RAFT_ELECTION_MIN_MS: '3000',
+    RAFT_ELECTION_MAX_MS: '4000',
+    ...patientWith('handover'),
+  }
+  cluster = await startCluster({ flags, environment })
 })
 afterAll(async () => {
   await workload?.stop()
