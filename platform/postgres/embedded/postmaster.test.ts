@@ -22,7 +22,7 @@ it('reports what a server that did not start has logged, but no earlier lines', 
   await expect(start).rejects.toThrow(/did not start \(exit 1\): FATAL: no shared memory$/)
 })
 
-it('waits for the end of a server that has already lost its command line', async () => {
+it('waits for the end of a server that loses its command line while it stops', async () => {
   const cluster = temporaryFolder()
   const script = `
     process.on('SIGINT', () => {

@@ -1,6 +1,6 @@
 /** A server stops, and the next one takes over, while clients use it. */
 import { once } from 'node:events'
-import { Agent, type IncomingMessage, request } from 'node:http'
+import { Agent, type ClientRequest, type IncomingMessage, request } from 'node:http'
 import { text as allOf } from 'node:stream/consumers'
 import { expect, it } from 'vitest'
 import { isAlive } from '../../../platform/postgres/processes.ts'
@@ -13,6 +13,18 @@ const server = 'buyer-0'
 /** The processes of a server: first the one that starts or runs, then the one that stops. */
 export const pidsOf = (cluster: TestCluster, wanted: string): number[] =>
   cluster.processes().flatMap(({ name, pid = 0 }) => (name === wanted ? [pid] : []))
+
+/** A call that waits for its body. A stopping server stays for it. */
+export async function openCall(url: string, token: string): Promise<ClientRequest> {
+  const headers = { Authorization: `Bearer ${token}`, 'Content-Type': 'application/json' }
+  const call = request(`${url}/v1/cart/save`, {
+    method: 'POST',
+    headers: { ...headers, Expect: '100-continue' },
+  })
+  call.flushHeaders()
+  await once(call, 'continue')
+  return call
+}
 
 /** As in `200 close`, with the header `Connection`. Rejects if the connection is cut off. */
 async function read(response: IncomingMessage): Promise<string> {
@@ -98,14 +110,7 @@ export function stoppingRules(here: () => TestCluster): void {
   })
 
   it('a stopping server ends the connections of its open requests', async () => {
-    const token = (await newBuyer(here().report)).token ?? ''
-    const headers = { Authorization: `Bearer ${token}`, 'Content-Type': 'application/json' }
-    const call = request(`${url()}/v1/cart/save`, {
-      method: 'POST',
-      headers: { ...headers, Expect: '100-continue' },
-    })
-    call.flushHeaders()
-    await once(call, 'continue')
+    const call = await openCall(url(), (await newBuyer(here().report)).token ?? '')
     here().signal(server, 'SIGTERM')
     await until(() => pids().length === 2)
     call.end('{}')

@@ -18,7 +18,7 @@ import {
   stopOrphanIn,
   stopPostgresIn,
 } from '../../../platform/postgres/embedded/embedded-server.ts'
-import { isAlive, isZombie } from '../../../platform/postgres/processes.ts'
+import { commandLine, isAlive, isZombie } from '../../../platform/postgres/processes.ts'
 import { AlreadyRunning } from '../../../platform/postgres/replica-lock.ts'
 import { startPostgres } from '../../../platform/postgres/postgres.ts'
 import type { Postgres } from '../../../platform/postgres/postgres.ts'
@@ -356,12 +356,14 @@ describe.concurrent('a crash of the server', () => {
   it('may leave a zombie', async ({ places }) => {
     const { dataDir, owner, leavesProcessId } = await killedServer(places)
     // The shell is replaced by a program that never collects the ended child.
-    const parent = spawn('sh', ['-c', 'sleep 1 & echo $!; exec sleep 600'], owner)
+    const parent = spawn('sh', ['-c', 'sleep 600 & echo $!; exec sleep 600'], owner)
     try {
       const said = await new Promise<string>((resolve) =>
         parent.stdout.once('data', (text) => resolve(String(text))),
       )
       const dead = Number(said.trim())
+      await until(async () => (await commandLine(parent.pid ?? 0)) === 'sleep 600')
+      process.kill(dead, 'SIGKILL')
       await until(() => isZombie(dead))
       await leavesProcessId(dead)
       const next = await places.start(dataDir)

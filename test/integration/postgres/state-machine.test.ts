@@ -428,10 +428,9 @@ describe('replicas', () => {
   it('recover from a crash, and are equal after the missing commands are applied again', async () => {
     const dataDir = await places.dataDir()
     const server = await places.start(dataDir)
-    const crashing = await SqlStateMachine.open(
-      await server.connect('apply', { pipeline: true }),
-      application,
-    )
+    const client = await server.connect('apply', { pipeline: true })
+    const disconnected = new Promise((resolve) => client.once('end', resolve))
+    const crashing = await SqlStateMachine.open(client, application)
     const all = ordered(
       1,
       Array.from({ length: 400 }, (_, at) =>
@@ -443,7 +442,10 @@ describe('replicas', () => {
     const to = (index: number) => ({ index: index as LogIndex, context: undefined })
     // The server is killed while transactions are under way.
     const applying = (async () => {
-      for (const one of all) await crashing.apply([one], to(one.index))
+      for (const one of all.slice(0, -1)) await crashing.apply([one], to(one.index))
+      // A backend goes on until it notices that its server is gone.
+      await disconnected
+      await crashing.apply(all.slice(-1), to(all.length))
     })()
     const ended = applying.then(
       () => 'all' as const,

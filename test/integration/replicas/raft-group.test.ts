@@ -20,7 +20,7 @@ import {
 import type { Ordered, Position, StateMachine } from '../../../replication/replicated-log.ts'
 import { systemClock } from '../../../replication/driver/timers.ts'
 import { GrpcPeers } from '../../../replication/transport/grpc/peers.ts'
-import { eventually } from '../../../platform/until.ts'
+import { eventually, until } from '../../../platform/until.ts'
 
 const secret = 'a secret of the cluster'
 
@@ -189,10 +189,14 @@ async function submitMany(to: TestGroup, count: number, name: string): Promise<v
   expect(new Set(places).size).toBe(count)
 }
 
-async function requireSame(among: TestGroup): Promise<void> {
-  for (const { id } of among.members) {
+/** A member refuses a barrier while it has not heard of a leader. */
+const caughtUp = (among: TestGroup, id: number): Promise<void> =>
+  eventually(async () => {
     await among.driver(id).barrier({ atUnixMs: Date.now() + 60_000 })
-  }
+  })
+
+async function requireSame(among: TestGroup): Promise<void> {
+  for (const { id } of among.members) await caughtUp(among, id)
   const [first, ...others] = among.databases.map(({ places }) => [...places])
   for (const other of others) expect(other).toEqual(first)
   expect(among.fatal).toEqual([])
@@ -209,6 +213,7 @@ describe('a Raft group over gRPC', () => {
   it('goes on when its leader stops, and the leader can return', async () => {
     const three = await groupOf(3)
     await submitMany(three, 100, 'before')
+    await until(() => three.leader() !== undefined)
     const leader = three.leader() as MemberId
     const during = submitMany(three, 300, 'during')
     await three.stop(leader)
@@ -247,7 +252,7 @@ describe('a Raft group over gRPC', () => {
     await three.start(three.members[0] as Member)
     await submitMany(three, 10, 'after')
     // All of them may have been answered at member 0.
-    await three.driver(2).barrier({ atUnixMs: Date.now() + 60_000 })
+    await caughtUp(three, 2)
     expect(three.databases[2]?.places.size).toBe(20)
   })
 })

@@ -3,6 +3,7 @@ import type { Client } from '@grpc/grpc-js'
 import { afterEach, expect, it, onTestFinished } from 'vitest'
 import { customersDefinition } from '../../../db-customers/api.ts'
 import { productsDefinition } from '../../../db-products/api.ts'
+import { sendSignal } from '../../../platform/postgres/processes.ts'
 import { createClient } from '../../../platform/rpc/channel.ts'
 import { callUnary, isServing } from '../../../platform/rpc/client.ts'
 import { withDatabase } from '../../../torture/cluster/databases.ts'
@@ -17,8 +18,9 @@ import {
 let group: ThreeReplicas | undefined
 let stopped: readonly number[] = []
 
+/** A worker of autovacuum may have ended meanwhile. */
 function signalAll(signal: 'SIGSTOP' | 'SIGCONT'): void {
-  for (const pid of stopped) process.kill(pid, signal)
+  for (const pid of stopped) sendSignal(pid, signal)
 }
 
 afterEach(async () => {

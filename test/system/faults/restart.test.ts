@@ -9,7 +9,7 @@ import { until } from '../../../platform/until.ts'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { kill } from '../../e2e/outages.ts'
 import { password } from '../../../demo/people.ts'
-import { pidsOf } from '../../e2e/rules/stopping.ts'
+import { openCall, pidsOf } from '../../e2e/rules/stopping.ts'
 
 const server = 'buyer-0'
 let cluster: TestCluster
@@ -53,9 +53,13 @@ describe('stopping and starting again', () => {
   })
 
   async function expectDownStopsBoth({ isSupervisorKilled }: { isSupervisorKilled: boolean }) {
+    const buyer = newClient()
+    await buyer.login(late)
+    const call = await openCall(cluster.report.buyers[0] ?? '', buyer.token ?? '')
     cluster.signal(server, 'SIGTERM')
     await until(() => pids().length === 2)
     const both = pids()
+    call.on('error', () => {}).destroy()
     const supervisor = cluster.directory.readRecord()?.supervisorPid ?? Number.NaN
     if (isSupervisorKilled) process.kill(supervisor, 'SIGKILL')
     expect(await cluster.agoraMeanwhile(['down'])).toMatchObject({ status: 0 })
