@@ -71,7 +71,7 @@ describe('in a browser', needs(browser), () => {
     await see(desk, '2 refunded')
     await desk.getByRole('dialog').waitFor({ state: 'detached' })
     await look(desk, 'desk-refunded')
-    expect((await buyer.getItem(item.id)).quantity).toBe(4)
+    await expect.poll(() => buyer.getItem(item.id)).toMatchObject({ quantity: 4 })
 
     const shop = await windows.open(`${cluster.report.buyers[0]}/purchases`)
     await logIn(shop, buyerName)

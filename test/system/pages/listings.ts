@@ -57,8 +57,8 @@ export function listingTests(visit: () => Visit): void {
   it('one form puts up all variants or none, and none twice after a lost answer', async () => {
     const { page, client } = await openDesk('/items/new')
     const other = await putUp(client, { sku: 'TAKEN' })
-    const categories = await page.getByLabel('Category').locator('option').allTextContents()
-    expect(categories.slice(-2)).toEqual(['Everyday', 'Other'])
+    const categories = () => page.getByLabel('Category').locator('option').allTextContents()
+    await expect.poll(async () => (await categories()).slice(-2)).toEqual(['Everyday', 'Other'])
     await fill(page, 'Name', 'Fisherman’s Smock')
     await fill(page, 'Description', 'Heavy cotton.\n\nTwo pockets.')
     await page.getByLabel('Category').selectOption('Clothing')
@@ -169,12 +169,8 @@ export function listingTests(visit: () => Visit): void {
     await see(page, /First choose: .Size. and .Colour/)
     expect(await page.locator('.prose p').allTextContents()).toEqual(['One.', 'Two.'])
     await pick(page, 'Sand')
-    expect(await page.locator('.value').allTextContents()).toEqual([
-      'S Sold out',
-      'M Not offered',
-      'Navy',
-      'Sand Sold out',
-    ])
+    const values = () => page.locator('.value').allTextContents()
+    await expect.poll(values).toEqual(['S Sold out', 'M Not offered', 'Navy', 'Sand Sold out'])
     await pick(page, 'M')
     await see(page, 'This combination is not offered.')
     await look(page, 'shop-item-missing')

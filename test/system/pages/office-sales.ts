@@ -54,7 +54,7 @@ export function salesTests(visit: () => Visit): void {
     await see(page, 'Partly refunded')
     await see(page, 'back on sale')
     await look(page, 'office-purchase')
-    expect((await buyer.getItem(jug.id)).quantity).toBe(3)
+    await expect.poll(() => buyer.getItem(jug.id)).toMatchObject({ quantity: 3 })
 
     await press(page, 'Refund')
     await confirm(page, 'Refund $48.00')

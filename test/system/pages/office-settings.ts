@@ -95,7 +95,7 @@ export function settingsTests(visit: () => Visit, mailbox: () => Mailbox): void 
     await look(page, 'office-legal-pages')
 
     await press(page, /^Edit /)
-    expect(await page.getByLabel('Text').inputValue()).toBe(terms)
+    await expect.poll(() => page.getByLabel('Text').inputValue()).toBe(terms)
     await page.getByLabel('Text').fill('All sales are final.')
     await press(page, 'Publish')
     await expect

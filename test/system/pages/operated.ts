@@ -6,7 +6,7 @@ import { offer } from '../../e2e/checkout/market.ts'
 import { command } from '../../e2e/commands.ts'
 import { newSeller } from '../../e2e/people.ts'
 import { createAccount, follow, logIn, look, press, see, type Visit } from './browser.ts'
-import { checkOut, newUsername, withCart } from './shopping.ts'
+import { checkOut, newUsername, payDespite, withCart } from './shopping.ts'
 
 const terms = `# Who we are
 Riverside Makers Ltd
@@ -87,8 +87,9 @@ export function operatedTests(visit: () => Visit): void {
     const { page, buyer } = await withCart(visit(), [item])
     await checkOut(page)
     const { username } = await buyer.me()
-    await operate('accounts', 'suspend', 'buyer', username, '--reason', 'Three chargebacks.')
-    await press(page, /^Pay/)
+    await payDespite(page, () =>
+      operate('accounts', 'suspend', 'buyer', username, '--reason', 'Three chargebacks.'),
+    )
     await see(page, 'You cannot pay while your account is suspended.')
     await follow(page, 'Cart')
     await see(page, 'You cannot check out while your account is suspended.')

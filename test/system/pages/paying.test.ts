@@ -231,7 +231,7 @@ describe('in a browser, with Stripe', needs(browser), () => {
 
     await rowOf('Refund failed').getByRole('button', { name: 'Pay it again' }).click()
     await confirm(page, 'Pay $42.00 again')
-    expect(booksOf(refunded.id)).toMatchObject([{ refunded: 4_200 }])
+    await expect.poll(() => booksOf(refunded.id)).toMatchObject([{ refunded: 4_200 }])
     await rowOf('Refund made at Stripe').getByRole('button', { name: 'Dismiss' }).click()
     await confirm(page, 'Dismiss')
     await rowOf('Refund made at Stripe').waitFor({ state: 'detached' })

@@ -10,6 +10,7 @@ import {
   checkOut,
   giveAddress,
   newUsername,
+  payDespite,
   reloadUntil,
   showsPicture,
 } from './shopping.ts'
@@ -21,11 +22,10 @@ export function shopTests(visit: () => Visit): void {
     await see(page, 'Nothing is for sale yet')
     await look(page, 'shop-front-empty')
     expect((await cluster.agoraMeanwhile(['seed'])).status).toBe(0)
-    await reloadUntil(page, () => showsPicture(page))
+    const categories = page.locator('.categories a')
+    await reloadUntil(page, async () => (await categories.count()) === 7 && showsPicture(page))
     expect(await page.locator('.tiles .drawn').count()).toBe(0)
-    const categories = await page.locator('.categories a').allTextContents()
-    expect(categories).toHaveLength(7)
-    expect(categories).not.toContain('Other')
+    expect(await categories.allTextContents()).not.toContain('Other')
   })
 
   it('searches as one types and filters, without an account [V1]', async () => {
@@ -171,8 +171,7 @@ export function shopTests(visit: () => Visit): void {
     await look(page, 'shop-checkout')
     const elsewhere = createBuyerClient({ servers: cluster.report.buyers })
     await elsewhere.login({ username, password })
-    await elsewhere.endOtherSessions()
-    await press(page, /^Pay/)
+    await payDespite(page, () => elsewhere.endOtherSessions())
     await see(page, 'Your session has ended')
     await look(page, 'shop-login')
     await logIn(page, username)
@@ -214,8 +213,7 @@ export function shopTests(visit: () => Visit): void {
     const page = await atCheckout(visit(), '2-2', first)
     const elsewhere = createBuyerClient({ servers: report.buyers })
     await elsewhere.login({ username: first, password })
-    await elsewhere.endOtherSessions()
-    await press(page, /^Pay/)
+    await payDespite(page, () => elsewhere.endOtherSessions())
     await see(page, 'Your session has ended')
     const sent: string[] = []
     page.on('request', (request) => sent.push(`${request.method()} ${request.url()}`))

@@ -43,6 +43,20 @@ export async function checkOut(page: Page): Promise<void> {
   await see(page, 'Test card')
 }
 
+/**
+ * Presses the button that pays. `change` happens before the purchase reaches a server, and too late
+ * for the page to notice it first.
+ */
+export async function payDespite(page: Page, change: () => Promise<unknown>): Promise<void> {
+  let changed: Promise<unknown> | undefined
+  await page.route('**/v1/purchases', async (route) => {
+    if (route.request().method() === 'POST') changed ??= change()
+    await changed
+    await route.fallback()
+  })
+  await press(page, /^Pay/)
+}
+
 /** In the form that the page shows. */
 export async function giveAddress(page: Page, country = 'US'): Promise<void> {
   await page.getByLabel('Full name').fill('Ada Lovelace')
