@@ -10,6 +10,7 @@
 import type { Client } from 'pg'
 import { assert } from '../../../common/assert.ts'
 import type { RowCache } from './committed-rows.ts'
+import { rowBytes } from './row-bytes.ts'
 import {
   type AnyRow,
   type AnyTable,
@@ -44,11 +45,17 @@ export class SqlTableSession implements TableSession {
   /** The current command has run SQL after a savepoint. */
   #savepoint = false
   #inTransaction = false
+  #workBytes = 0
 
   /** `committed` must contain no row that has changed since. */
   constructor(client: Client, committed: RowCache) {
     this.#client = client
     this.#committed = committed
+  }
+
+  /** About the bytes of all rows that were loaded, selected or put so far. It never shrinks. */
+  get workBytes(): number {
+    return this.#workBytes
   }
 
   async get<Row extends object, Key extends keyof Row & string>(
@@ -79,6 +86,7 @@ export class SqlTableSession implements TableSession {
   put<Row extends object, Key extends keyof Row & string>(table: Table<Row, Key>, row: Row): void {
     const rows = this.#rowsOf(table)
     const stored = storedRow(rows.table, row, rows.known.get(keyText(rows.table, row))?.row)
+    this.#workBytes += rowBytes(stored)
     this.#change(rows, { row: stored, key: stored, isChanged: true })
   }
 
@@ -269,7 +277,10 @@ export class SqlTableSession implements TableSession {
   }
 
   async #run({ text, values }: Statement): Promise<{ rows: Record<string, unknown>[] }> {
-    return this.#client.query({ ...preparedName(this.#client, text), text, values: [...values] })
+    const name = preparedName(this.#client, text)
+    const result = await this.#client.query({ ...name, text, values: [...values] })
+    this.#workBytes += rowBytes(result.rows)
+    return result
   }
 
   #rowsOf(table: AnyTable): TableRows {
