@@ -223,9 +223,11 @@ export function createReplicaClient<Definition extends ServiceDefinition>(
       let backoffMs = BACKOFF_FIRST_MS
       let reason: Failure | undefined
       let allDefinite = true
+      /** An account's expensive writes take turns at one replica. At each of five, they would not. */
+      let waitsAt: Replica | undefined
       while (!isClosed && remainingMs(deadline, Date.now()) >= ATTEMPT_MIN_MS) {
         const hopeless = deadline.waitsInOutage === false ? outage.reason : undefined
-        const replica = choose(tried, isLocal, hopeless !== undefined)
+        const replica = waitsAt ?? choose(tried, isLocal, hopeless !== undefined)
         if (replica === undefined) {
           if (hopeless !== undefined) throw outageError(hopeless, allDefinite)
           if (deadline.waitsForUpgrade === false && reason?.error.details.awaitsUpgrade) break
@@ -244,6 +246,7 @@ export function createReplicaClient<Definition extends ServiceDefinition>(
         if (errorTable[error.code].retry !== 'elsewhere') throw error
         if (reason === undefined || result.weight >= reason.weight) reason = result
         allDefinite &&= error.definite
+        waitsAt = error.details.waitsForTurn === true ? replica : undefined
         if (!idempotent && !error.definite) break
         if (error.code === 'OVERLOADED') await pause(random.integer(5, 2 * backoffMs), deadline)
       }
