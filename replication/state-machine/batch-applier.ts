@@ -72,6 +72,7 @@ export class BatchApplier<Body extends { readonly type: string }> {
     const results: AppliedResult[] = []
     let prefetchedTo = 0
     for (const [place, { index, command }] of batch.entries()) {
+      await this.#session.makeRoom()
       if (isClockCommand(command)) {
         results.push(await this.#clock(index, command.body))
         continue

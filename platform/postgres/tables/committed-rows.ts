@@ -1,6 +1,7 @@
 /** Reads committed rows: from a cache of the latest ones, or with SQL, by the page. */
 import type { Pool } from 'pg'
 import { assert } from '../../../common/assert.ts'
+import { rowBytes } from './row-bytes.ts'
 import { type AnyRow, type AnyTable, keyText, selectByKeys } from './table-sql.ts'
 import type { Table } from './tables.ts'
 
@@ -18,6 +19,12 @@ export interface CommittedRows {
 export const noCommittedRows: CommittedRows = { find: () => undefined }
 
 const rowsPerTableMax = 4_096
+/** Of all tables together. The most that one command writes is about half of this. */
+const cachedBytesMax = 64 * 2 ** 20
+
+export type CachedRow = CommittedRow<AnyRow> & { readonly bytes: number }
+/** By key. set() moves a row to the end, so the first one is the oldest. */
+type CachedTable = { readonly rows: Map<string, CachedRow>; bytes: number }
 
 /**
  * Keeps the latest committed rows from one batch to the next. This is correct only if a single
@@ -25,12 +32,14 @@ const rowsPerTableMax = 4_096
  */
 export class RowCache implements CommittedRows {
   readonly #rowsMax: number
-  /** By table, then by key. set() moves a row to the end, so the first one is the oldest. */
-  readonly #tables = new Map<string, Map<string, CommittedRow<AnyRow>>>()
+  readonly #bytesMax: number
+  readonly #tables = new Map<string, CachedTable>()
+  #bytes = 0
 
-  constructor(rowsMax = rowsPerTableMax) {
+  constructor(rowsMax = rowsPerTableMax, bytesMax = cachedBytesMax) {
     assert(rowsMax >= 1, 'the cache has room for a row')
     this.#rowsMax = rowsMax
+    this.#bytesMax = bytesMax
   }
 
   find<Row extends object, Key extends keyof Row & string>(
@@ -40,32 +49,51 @@ export class RowCache implements CommittedRows {
     return this.get(table, keyText(table, key)) as CommittedRow<Row> | undefined
   }
 
-  get(table: AnyTable, key: string): CommittedRow<AnyRow> | undefined {
-    return this.#tables.get(table.name)?.get(key)
+  get(table: AnyTable, key: string): CachedRow | undefined {
+    return this.#tables.get(table.name)?.rows.get(key)
   }
 
   /** Only for a row that is committed, or was read and has not changed since. */
-  set(table: AnyTable, key: string, row: AnyRow | undefined): void {
+  set(table: AnyTable, key: string, row: AnyRow | undefined, bytes = rowBytes(row)): void {
     if (table.isReadOnce === true) return
-    const rows = this.#tables.get(table.name) ?? new Map<string, CommittedRow<AnyRow>>()
-    this.#tables.set(table.name, rows)
-    rows.delete(key)
-    rows.set(key, { row })
-    if (rows.size <= this.#rowsMax) return
-    // Several at once: to find its first key, a Map walks over all that were deleted before.
-    for (const oldest of rows.keys()) {
-      rows.delete(oldest)
-      if (rows.size <= this.#rowsMax - (this.#rowsMax >> 4)) break
+    const cached = this.#tables.get(table.name) ?? { rows: new Map(), bytes: 0 }
+    this.#tables.set(table.name, cached)
+    this.#drop(cached, key)
+    cached.rows.set(key, { row, bytes })
+    cached.bytes += bytes
+    this.#bytes += bytes
+    if (cached.rows.size > this.#rowsMax) this.#dropOldest(cached)
+    // So the large rows of one table do not push out the small ones of the others.
+    while (this.#bytes > this.#bytesMax) {
+      this.#dropOldest([...this.#tables.values()].reduce((a, b) => (b.bytes > a.bytes ? b : a)))
     }
+  }
+
+  /** Several at once: to find its first key, a Map walks over all that were deleted before. */
+  #dropOldest(cached: CachedTable): void {
+    const left = cached.rows.size - 1 - (cached.rows.size >> 4)
+    for (const oldest of cached.rows.keys()) {
+      this.#drop(cached, oldest)
+      if (cached.rows.size <= left) break
+    }
+  }
+
+  #drop(cached: CachedTable, key: string): void {
+    const bytes = cached.rows.get(key)?.bytes ?? 0
+    cached.rows.delete(key)
+    cached.bytes -= bytes
+    this.#bytes -= bytes
   }
 
   /** For SQL that may have changed any row of the table. */
   clearTable({ name }: Pick<AnyTable, 'name'>): void {
+    this.#bytes -= this.#tables.get(name)?.bytes ?? 0
     this.#tables.delete(name)
   }
 
   clear(): void {
     this.#tables.clear()
+    this.#bytes = 0
   }
 }
 

@@ -5,18 +5,44 @@ const valueBytes = 8
 /** Counting the bytes of shorter texts would take more time than it is worth. */
 const countedFromLength = 32
 
+/** Rows that come one after the other often share a long text, and comparing is much faster. */
+const rememberedLength = { min: 1_000, max: 100_000 }
+let latest = { text: '', bytes: 0 }
+
+function textBytes(text: string): number {
+  const { length } = text
+  if (length < countedFromLength) return length
+  if (length < rememberedLength.min || length > rememberedLength.max) return Buffer.byteLength(text)
+  if (text !== latest.text) latest = { text, bytes: Buffer.byteLength(text) }
+  return latest.bytes
+}
+
 /**
- * About the bytes of a row, or of any value in it, with texts in UTF-8. It allocates nothing. It is
- * an estimate that may change, so no row and no result of a command may depend on it.
+ * About the bytes of a row, or of any value in it, with texts in UTF-8. It is an estimate that may
+ * change, so no row and no result of a command may depend on it.
  */
 export function rowBytes(value: unknown): number {
-  if (typeof value === 'string') {
-    return valueBytes + (value.length < countedFromLength ? value.length : Buffer.byteLength(value))
-  }
+  if (typeof value === 'string') return valueBytes + textBytes(value)
   if (typeof value !== 'object' || value === null) return valueBytes
   if (value instanceof Uint8Array) return valueBytes + value.byteLength
   let bytes = valueBytes
   if (Array.isArray(value)) for (const item of value) bytes += rowBytes(item)
   else for (const key in value) bytes += rowBytes((value as Record<string, unknown>)[key])
   return bytes
+}
+
+/** How `row` differs from `before`. A value that they share is not read, and counts as a number. */
+export function changedBytes(
+  row: Readonly<Record<string, unknown>>,
+  before: Readonly<Record<string, unknown>> | undefined,
+): { readonly added: number; readonly dropped: number } {
+  if (before === undefined) return { added: rowBytes(row), dropped: 0 }
+  let added = 0
+  let dropped = 0
+  for (const column in row) {
+    const isShared = row[column] === before[column]
+    added += isShared ? valueBytes : rowBytes(row[column])
+    dropped += isShared ? valueBytes : rowBytes(before[column])
+  }
+  return { added, dropped }
 }

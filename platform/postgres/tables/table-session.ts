@@ -1,16 +1,16 @@
 /**
  * A TableSession over one connection. It loads rows when they are needed, and writes all changes
- * in a single statement. Committed rows stay in a RowCache for the next batches.
+ * in a single statement, unless they are large. Committed rows stay in a RowCache for the next batches.
  *
  * It relies on this connection being the only one that writes the tables, which the replica lock
  * ensures, or begin(). So a batch needs no transaction if it only gets and puts rows: its one
  * statement is atomic, and nobody changes what it has read. A transaction starts when a batch runs
- * SQL of its own.
+ * SQL of its own, or needs several statements.
  */
 import type { Client } from 'pg'
 import { assert } from '../../../common/assert.ts'
 import type { RowCache } from './committed-rows.ts'
-import { rowBytes } from './row-bytes.ts'
+import { changedBytes, rowBytes } from './row-bytes.ts'
 import {
   type AnyRow,
   type AnyTable,
@@ -23,17 +23,23 @@ import {
   writeStatement,
 } from './table-sql.ts'
 import type { Table, TableSession } from './tables.ts'
+import { type ChangedRow, type ChangedTable, statementBytesMax, writeParts } from './write-parts.ts'
 
 /**
  * `row` is undefined when the row does not exist. `isChanged`: the change has not been sent to the
  * database yet.
  */
-type Known = { readonly row: AnyRow | undefined; readonly key: AnyRow; readonly isChanged: boolean }
+type Known = ChangedRow & { readonly isChanged: boolean }
 type TableRows = { readonly table: AnyTable; readonly known: Map<string, Known> }
 /** Undoes one change. `before`: what was known of the row. */
 type Undo = { readonly rows: TableRows; readonly key: string; readonly before: Known | undefined }
 
 const nothing: Statement = { text: 'SELECT', values: [] }
+
+/** With more, makeRoom() drops all rows. With twice as much, prefetch() loads no more. */
+const heldBytesMax = 48 * 2 ** 20
+/** Rows may be a hundred bytes or a hundred thousand. The first part of a load shows which. */
+const loadedRows = { first: 128, growthMax: 8 }
 
 export class SqlTableSession implements TableSession {
   readonly #client: Client
@@ -46,6 +52,8 @@ export class SqlTableSession implements TableSession {
   #savepoint = false
   #inTransaction = false
   #workBytes = 0
+  /** Of the rows in `#tables`, and of some that have left it. */
+  #heldBytes = 0
 
   /** `committed` must contain no row that has changed since. */
   constructor(client: Client, committed: RowCache) {
@@ -53,7 +61,10 @@ export class SqlTableSession implements TableSession {
     this.#committed = committed
   }
 
-  /** About the bytes of all rows that were loaded, selected or put so far. It never shrinks. */
+  /**
+   * About the bytes of all rows that were loaded, selected or put so far, without the values that a
+   * put has left as they were. It never shrinks.
+   */
   get workBytes(): number {
     return this.#workBytes
   }
@@ -80,21 +91,30 @@ export class SqlTableSession implements TableSession {
       const text = keyText(rows.table, key)
       if (this.#knownOf(rows, text, key as AnyRow) === undefined) missing.set(text, key as AnyRow)
     }
-    if (missing.size > 0) await this.#load(rows, [...missing.values()])
+    const wanted = [...missing.values()]
+    let count = loadedRows.first
+    for (let from = 0; from < wanted.length && this.#heldBytes <= 2 * heldBytesMax; ) {
+      const bytes = await this.#load(rows, wanted.slice(from, from + count))
+      from += count
+      count = Math.ceil(count * Math.min(loadedRows.growthMax, statementBytesMax / bytes))
+    }
   }
 
   put<Row extends object, Key extends keyof Row & string>(table: Table<Row, Key>, row: Row): void {
     const rows = this.#rowsOf(table)
-    const stored = storedRow(rows.table, row, rows.known.get(keyText(rows.table, row))?.row)
-    this.#workBytes += rowBytes(stored)
-    this.#change(rows, { row: stored, key: stored, isChanged: true })
+    const before = rows.known.get(keyText(rows.table, row))
+    const stored = storedRow(rows.table, row, before?.row)
+    const { added, dropped } = changedBytes(stored, before?.row)
+    const bytes = before?.row === undefined ? added : before.bytes + added - dropped
+    this.#workBytes += added
+    this.#change(rows, { row: stored, key: stored, bytes })
   }
 
   remove<Row extends object, Key extends keyof Row & string>(
     table: Table<Row, Key>,
     key: Pick<Row, Key>,
   ): void {
-    this.#change(this.#rowsOf(table), { row: undefined, key: key as AnyRow, isChanged: true })
+    this.#change(this.#rowsOf(table), { row: undefined, key: key as AnyRow, bytes: rowBytes(key) })
   }
 
   async select(
@@ -102,8 +122,7 @@ export class SqlTableSession implements TableSession {
     parameters: readonly unknown[] = [],
   ): Promise<{ rows: Record<string, unknown>[] }> {
     if (this.#hasChanges()) await this.#writeOut()
-    const { rows } = await this.#run({ text: sql, values: parameters })
-    return { rows }
+    return await this.#counted({ text: sql, values: parameters })
   }
 
   async execute(
@@ -114,8 +133,7 @@ export class SqlTableSession implements TableSession {
     await this.#writeOut()
     if (changes === undefined) this.#forgetAll()
     else for (const table of changes) this.#forget(table)
-    const { rows } = await this.#run({ text: sql, values: parameters })
-    return { rows }
+    return await this.#counted({ text: sql, values: parameters })
   }
 
   /**
@@ -127,6 +145,17 @@ export class SqlTableSession implements TableSession {
     this.#inTransaction = true
     const [, result] = await Promise.all([this.#client.query('BEGIN'), this.#run(first)])
     return result
+  }
+
+  /**
+   * If the session holds too many rows, sends its changes and drops them all. Call it between
+   * commands, while nothing is being loaded.
+   */
+  async makeRoom(): Promise<void> {
+    assert(!this.#inCommand, 'the last command has ended')
+    if (this.#heldBytes <= heldBytesMax) return
+    await this.#writeOut()
+    this.#forgetAll()
   }
 
   /** From now on, undoCommand() can undo changes. */
@@ -156,23 +185,35 @@ export class SqlTableSession implements TableSession {
   /** Writes all changes and `last` atomically. Do not use the session afterwards. */
   async commit(last: Statement): Promise<void> {
     assert(!this.#inCommand, 'the last command has ended')
-    const written = this.#run(writeStatement(this.#takeChanges(), last))
+    const parts = this.#takeChanges()
+    const final = parts.pop() ?? []
+    if (parts.length > 0) await this.#write(parts)
+    const written = this.#run(writeStatement(final, last))
     // A pipelined connection sends both at once. If the first fails, COMMIT rolls back.
     const committed = this.#inTransaction ? this.#client.query('COMMIT') : undefined
     await Promise.all([written, committed])
     for (const { table, known } of this.#tables.values()) {
-      for (const [key, { row }] of known) this.#committed.set(table, key, row)
+      for (const [key, { row, bytes }] of known) this.#committed.set(table, key, row, bytes)
     }
   }
 
   /** Sends all changes to the database, in a transaction that can undo those of the command. */
   async #writeOut(): Promise<void> {
-    if (!this.#inTransaction) {
-      this.#inTransaction = true
-      await this.#client.query('BEGIN')
-    }
+    await this.#beginTransaction()
     if (this.#inCommand && !this.#savepoint) await this.#setSavepoint()
     await this.#flush()
+  }
+
+  async #beginTransaction(): Promise<void> {
+    if (this.#inTransaction) return
+    this.#inTransaction = true
+    await this.#client.query('BEGIN')
+  }
+
+  /** One statement after the other, so that only one is in memory, and other work gets in between. */
+  async #write(parts: readonly TableChanges[][]): Promise<void> {
+    await this.#beginTransaction()
+    for (const changes of parts) await this.#run(writeStatement(changes, nothing))
   }
 
   /** Sets a savepoint after the changes of earlier commands and before those of this one. */
@@ -200,15 +241,15 @@ export class SqlTableSession implements TableSession {
   }
 
   async #flush(): Promise<void> {
-    const changes = this.#takeChanges()
+    const parts = this.#takeChanges()
     this.#undo = []
-    if (changes.length === 0) return
+    if (parts[0]?.length === 0) return
     for (const { known } of this.#tables.values()) {
       for (const [key, one] of known) {
-        if (one.isChanged) known.set(key, { ...one, isChanged: false })
+        if (one.isChanged) known.set(key, { ...one, stored: undefined, isChanged: false })
       }
     }
-    await this.#run(writeStatement(changes, nothing))
+    await this.#write(parts)
   }
 
   /** For SQL that may change any row of the table. */
@@ -220,6 +261,7 @@ export class SqlTableSession implements TableSession {
   #forgetAll(): void {
     for (const { known } of this.#tables.values()) known.clear()
     this.#committed.clear()
+    this.#heldBytes = 0
   }
 
   #hasChanges(): boolean {
@@ -229,58 +271,71 @@ export class SqlTableSession implements TableSession {
     return false
   }
 
-  #takeChanges(): TableChanges[] {
-    const changes: TableChanges[] = []
+  /** The changes of each statement. */
+  #takeChanges(): TableChanges[][] {
+    const changed: ChangedTable[] = []
     for (const { table, known } of this.#tables.values()) {
-      const put: AnyRow[] = []
-      const removed: AnyRow[] = []
-      for (const { row, key, isChanged } of known.values()) {
-        if (!isChanged) continue
-        if (row === undefined) removed.push(key)
-        else put.push(row)
-      }
-      if (put.length + removed.length > 0) changes.push({ table, put, removed })
+      const rows: Known[] = []
+      for (const one of known.values()) if (one.isChanged) rows.push(one)
+      if (rows.length > 0) changed.push({ table, rows })
     }
     // Sorted, so that the same tables always give the same statement.
-    return changes.sort((a, b) => (a.table.name < b.table.name ? -1 : 1))
+    return writeParts(changed.sort((a, b) => (a.table.name < b.table.name ? -1 : 1)))
   }
 
-  #change(rows: TableRows, known: Known): void {
-    const key = keyText(rows.table, known.key)
-    if (this.#inCommand) this.#undo.push({ rows, key, before: rows.known.get(key) })
-    rows.known.set(key, known)
+  #change(rows: TableRows, { row, key, bytes }: ChangedRow): void {
+    const text = keyText(rows.table, key)
+    const before = rows.known.get(text)
+    if (this.#inCommand) this.#undo.push({ rows, key: text, before })
+    const stored = before?.isChanged ? before.stored : before?.row
+    rows.known.set(text, { row, key, bytes, stored, isChanged: true })
+    this.#heldBytes += bytes - (before?.bytes ?? 0)
   }
 
   /** From this session, or from the cache. */
-  #knownOf({ table, known }: TableRows, text: string, key: AnyRow): Known | undefined {
-    const present = known.get(text)
+  #knownOf(rows: TableRows, text: string, key: AnyRow): Known | undefined {
+    const present = rows.known.get(text)
     if (present !== undefined) return present
-    const committed = this.#committed.get(table, text)
-    if (committed === undefined) return undefined
-    const found = { row: committed.row, key, isChanged: false }
-    known.set(text, found)
-    return found
+    const committed = this.#committed.get(rows.table, text)
+    return committed && this.#hold(rows, text, { row: committed.row, key, bytes: committed.bytes })
   }
 
-  async #load(rows: TableRows, keys: readonly AnyRow[]): Promise<void> {
+  /** For a row as the database has it. */
+  #hold({ known }: TableRows, text: string, { row, key, bytes }: ChangedRow): Known {
+    const held = { row, key, bytes, stored: undefined, isChanged: false }
+    known.set(text, held)
+    this.#heldBytes += bytes
+    return held
+  }
+
+  /** Resolves with the bytes of the rows. */
+  async #load(rows: TableRows, keys: readonly AnyRow[]): Promise<number> {
     const loaded = await this.#run(selectByKeys(rows.table, keys))
     const { known, table } = rows
+    let loadedBytes = 0
     for (const row of loaded.rows) {
       const text = keyText(table, row)
+      const bytes = rowBytes(row)
+      loadedBytes += bytes
       // Keeps a change that was made while the query ran.
-      if (!known.has(text)) known.set(text, { row: frozenRow(row), key: row, isChanged: false })
+      if (!known.has(text)) this.#hold(rows, text, { row: frozenRow(row), key: row, bytes })
     }
     for (const key of keys) {
       const text = keyText(table, key)
-      if (!known.has(text)) known.set(text, { row: undefined, key, isChanged: false })
+      if (!known.has(text)) this.#hold(rows, text, { row: undefined, key, bytes: rowBytes(key) })
     }
+    this.#workBytes += loadedBytes
+    return loadedBytes
+  }
+
+  async #counted(statement: Statement): Promise<{ rows: Record<string, unknown>[] }> {
+    const { rows } = await this.#run(statement)
+    this.#workBytes += rowBytes(rows)
+    return { rows }
   }
 
   async #run({ text, values }: Statement): Promise<{ rows: Record<string, unknown>[] }> {
-    const name = preparedName(this.#client, text)
-    const result = await this.#client.query({ ...name, text, values: [...values] })
-    this.#workBytes += rowBytes(result.rows)
-    return result
+    return this.#client.query({ ...preparedName(this.#client, text), text, values: [...values] })
   }
 
   #rowsOf(table: AnyTable): TableRows {

@@ -22,6 +22,8 @@ export type TableChanges = {
   readonly table: AnyTable
   readonly put: readonly AnyRow[]
   readonly removed: readonly AnyRow[]
+  /** All rows of `put` exist, and these columns keep the values that they have. */
+  readonly kept: readonly string[]
 }
 
 /** Identifies a row. Keys contain no NUL. */
@@ -67,8 +69,9 @@ function numberOf(table: AnyTable): number {
 
 function writeTextOf(changes: readonly TableChanges[], last: Statement): string {
   let shape = `${last.values.length}`
-  for (const { table, put, removed } of changes) {
+  for (const { table, put, removed, kept } of changes) {
     shape += ` ${numberOf(table)}${put.length > 0 ? '+' : ''}${removed.length > 0 ? '-' : ''}`
+    for (const column of kept) shape += `=${column}`
   }
   const known = writeTexts.get(last.text) ?? new Map<string, string>()
   writeTexts.set(last.text, known)
@@ -104,8 +107,8 @@ function selectText(table: AnyTable): string {
 function writeText(changes: readonly TableChanges[], last: Statement): string {
   const parameter = parametersAfter(last.values.length)
   const parts: string[] = []
-  for (const { table, put, removed } of changes) {
-    if (put.length > 0) parts.push(upsert(table, parameter))
+  for (const { table, put, removed, kept } of changes) {
+    if (put.length > 0) parts.push(upsert(table, kept, parameter))
     if (removed.length > 0) {
       const using = joinOf(table, 'USING', 'WHERE', parameter)
       parts.push(`DELETE FROM ${table.name} t ${using}`)
@@ -116,11 +119,11 @@ function writeText(changes: readonly TableChanges[], last: Statement): string {
   return `WITH ${expressions.join(', ')} ${last.text}`
 }
 
-function upsert(table: AnyTable, parameter: Parameter): string {
+function upsert(table: AnyTable, kept: readonly string[], parameter: Parameter): string {
   const columns = Object.keys(table.columns)
   const names = columns.map(quote).join(', ')
   const types = columns.map((column) => `${quote(column)} ${table.columns[column]}`).join(', ')
-  const changed = columns.filter((column) => !table.key.includes(column))
+  const changed = columns.filter((column) => !table.key.includes(column) && !kept.includes(column))
   const assignments = changed.map((column) => `${quote(column)} = excluded.${quote(column)}`)
   const resolution = changed.length === 0 ? 'NOTHING' : `UPDATE SET ${assignments.join(', ')}`
   return (
@@ -168,7 +171,7 @@ function quote(name: string): string {
  * read from memory on one replica, and from the database on another one where a batch ended in
  * between. Both must see the same, down to the order of the keys in a JSON object.
  *
- * `before`: a stored row. Values that `row` shares with it are not checked and copied again.
+ * `before`: a stored row. Values that are equal to its own are not checked and copied again.
  */
 export function storedRow(
   table: { readonly name: string; readonly columns: Readonly<Record<string, ColumnType>> },
@@ -181,7 +184,7 @@ export function storedRow(
     const type = table.columns[column] as ColumnType
     const value = (row as AnyRow)[column]
     const isStored = value === null || (type !== 'bytea' && value === before?.[column])
-    const stored = isStored ? value : storedValue(type, value)
+    const stored = isStored ? value : storedValue(type, value, before?.[column])
     if (stored === undefined)
       assert(false, `${table.name}.${column} is a ${type}, not ${typeof value}`)
     copy[column] = stored
@@ -203,7 +206,7 @@ function blankRowOf(columns: object): AnyRow {
 }
 
 /** Undefined if the value is not of this type. */
-function storedValue(type: ColumnType, value: unknown): unknown {
+function storedValue(type: ColumnType, value: unknown, before: unknown): unknown {
   switch (type) {
     case 'text':
       return typeof value === 'string' ? storableText(value) : undefined
@@ -216,9 +219,20 @@ function storedValue(type: ColumnType, value: unknown): unknown {
     case 'bytea':
       return value instanceof Uint8Array ? Buffer.from(value) : undefined
     case 'jsonb':
-      return value === undefined ? undefined : storedJson(value)
+      if (value === undefined) return undefined
+      return hasSameEntries(value, before) ? before : storedJson(value)
   }
 }
+
+/** Whether `value` is a shallow copy of a stored object, as `{ ...before }` is. */
+function hasSameEntries(value: unknown, before: unknown): boolean {
+  if (!isPlainObject(value) || !isPlainObject(before)) return false
+  for (const key in before) if (value[key] !== before[key]) return false
+  return Object.keys(value).length === Object.keys(before).length
+}
+
+const isPlainObject = (value: unknown): value is AnyRow =>
+  typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype
 
 const unstorable = /[\p{Cs}\0]/u
 

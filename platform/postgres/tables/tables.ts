@@ -30,7 +30,7 @@ export interface TableSession {
     table: Table<Row, Key>,
     key: Pick<Row, Key>,
   ): Promise<Row | undefined>
-  /** Loads many rows in one statement, so that get() finds them. Only for speed. */
+  /** Loads many rows together, so that get() finds them. Only for speed: it may leave some out. */
   prefetch<Row extends object, Key extends keyof Row & string>(
     table: Table<Row, Key>,
     keys: readonly Pick<Row, Key>[],
