@@ -18,6 +18,7 @@ export function productsFeed(currency: string): Feed {
       name: 'item',
       keyOf: ({ category, serial }) => itemId(category, serial),
       show: (item) => showItem(item, currency),
+      longField: 'description',
       owner: 'seller_id',
     }),
     defineKind(offers, {

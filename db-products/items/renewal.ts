@@ -9,6 +9,7 @@ import { AppError } from '../../common/errors.ts'
 import { itemId } from '../../common/ids.ts'
 import { noCommittedRows, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import { type ChangeRow, type Extent, extent, theOne } from '../../replication/feed/feed.ts'
+import { fieldsOf } from '../../replication/feed/long-texts.ts'
 import { goesOnFrom, readChanges, readExtent } from '../../replication/feed/read.ts'
 import { integer } from '../../replication/replica/requests.ts'
 import { query } from '../declare.ts'
@@ -45,10 +46,10 @@ export const renewalQueries = {
       const unknown = { upTo: null, subjects: [] }
       if (!feed || !goesOnFrom(after, feed) || feed.last - after.number > CHANGES_MAX)
         return unknown
-      const changes = await itemChanges(source, after, feed.last)
-      if (changes === undefined) return unknown
+      const changed = await changedSubjects(source, after, feed.last)
+      if (changed === undefined) return unknown
       const marked = due.map(({ sellerId }) => sellerSubject(sellerId))
-      const subjects = new Set([...marked, ...changes.flatMap(subjectsOf)])
+      const subjects = new Set([...marked, ...changed])
       return { upTo: { epoch: feed.epoch, number: feed.last }, subjects: [...subjects] }
     },
   }),
@@ -67,30 +68,31 @@ function withoutMemory({ pool }: ReadSource): ReadSource {
   return { pool, rows: noCommittedRows }
 }
 
-/** Undefined if the feed has dropped some of them meanwhile. */
-async function itemChanges(
+/** Undefined if the feed has dropped some of the changes meanwhile. */
+async function changedSubjects(
   source: ReadSource,
   from: FeedPosition__Output,
   upTo: number,
-): Promise<ChangeRow[] | undefined> {
-  const changes: ChangeRow[] = []
+): Promise<string[] | undefined> {
+  const subjects: string[] = []
   const selection = { kinds: ['item'], owner: undefined }
   try {
     for (let after = from; after.number < upTo; ) {
       const range = { after, upTo, limit: CHANGES_MAX }
       const { found, reached } = await readChanges(source, selection, range)
-      changes.push(...found)
+      subjects.push(...found.flatMap(subjectsOf))
       after = { ...after, number: reached }
     }
-    return changes
+    return subjects
   } catch (error) {
     if (error instanceof AppError && error.code === 'CURSOR_EXPIRED') return undefined
     throw error
   }
 }
 
-function subjectsOf({ key, data }: ChangeRow): string[] {
-  const { sellerId, handle }: ShownItem = JSON.parse(data)
+function subjectsOf(change: ChangeRow): string[] {
+  const { key } = change
+  const { sellerId, handle } = fieldsOf<ShownItem>(change)
   return handle === undefined ? [key] : [key, listingSubject(sellerId, handle)]
 }
 

@@ -36,6 +36,8 @@ export type Kind<Row extends object = AnyRow> = {
    * replicated state, so old and new versions must return the same for the same row.
    */
   readonly show: (row: Row) => object | undefined
+  /** A field of `show` whose text may be long, and the same in many rows (long-texts.ts). */
+  readonly longField?: string
   /**
    * The column with the account that may read the row. The table needs an index on it and its key.
    */
@@ -58,7 +60,7 @@ export type ChangeRow = {
   readonly kind: string
   readonly op: Op
   readonly key: string
-  /** JSON: the row after the change, or before it was deleted. */
+  /** JSON: the row after the change, or before it was deleted. Read it through long-texts.ts. */
   readonly data: string
   readonly owner: number | null
   /** Group time. */

@@ -6,11 +6,13 @@
  * messages for a key never go back in time, and a cursor does not expire however long the state
  * takes.
  */
+import { assert } from '../../common/assert.ts'
 import { AppError } from '../../common/errors.ts'
 import type { ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import type { AnyRow } from '../../platform/postgres/tables/table-sql.ts'
 import { type Cursor, formatCursor, fromNow, parseCursor, type StatePlace } from './cursor.ts'
 import type { Extent, Kind, Op } from './feed.ts'
+import { LongTexts } from './long-texts.ts'
 import { goesOnFrom, readChanges, readExtent, readState, requireKept } from './read.ts'
 
 export type Change = {
@@ -82,12 +84,14 @@ class PageBuilder {
   cursor: Cursor
   readonly #source: ReadSource
   readonly #query: PageQuery
+  readonly #longTexts: LongTexts
   #length = 0
   #rowsSeen = 0
 
   constructor(source: ReadSource, query: PageQuery, cursor: Cursor) {
     this.#source = source
     this.#query = query
+    this.#longTexts = new LongTexts(source)
     this.cursor = cursor
   }
 
@@ -129,14 +133,18 @@ class PageBuilder {
     const selection = { kinds: kinds.map(({ name }) => name), owner }
     while (this.#room > 0) {
       const range = { after: this.cursor, upTo, limit: this.#partRows }
-      const { found, reached } = await readChanges(this.#source, selection, range)
-      for (const { number, kind, op, key, data } of found) {
+      const { found, reached, isFull } = await readChanges(this.#source, selection, range)
+      for (const change of found) {
         if (this.#room === 0) return false
+        const { number, kind, op, key } = change
+        const data = await this.#longTexts.dataOf(change)
+        if (data === undefined) await requireKept(this.#source, this.cursor)
+        assert(data !== undefined, 'a long text is kept as long as the changes that refer to it')
         this.#add({ kind, op, key, data, position: number })
         this.cursor = { ...this.cursor, number }
       }
       this.cursor = { ...this.cursor, number: reached }
-      if (found.length < range.limit) break
+      if (!isFull) break
     }
     return this.cursor.number >= upTo
   }

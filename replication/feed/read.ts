@@ -45,10 +45,27 @@ export async function requireKept({ pool }: ReadSource, position: Position): Pro
 /** Bounds the work for a reader that is far behind, and wants few of the changes. */
 const scannedMax = 20_000
 
+/** Of the data of the changes that are selected at once. The last one may go beyond it. */
+const selectedBytesMax = 2 * 2 ** 20
+
+/** octet_length() does not fetch a long value. */
 const changesSql = `
-  SELECT * FROM state.changes
-  WHERE number > $1 AND number <= $2 AND kind = ANY($3::text[]) AND ($4::bigint IS NULL OR owner = $4)
-  ORDER BY number LIMIT $5`
+  SELECT * FROM (
+    SELECT *, sum(octet_length(data)) OVER (ORDER BY number ROWS UNBOUNDED PRECEDING) AS bytes
+    FROM state.changes
+    WHERE number > $1 AND number <= $2 AND kind = ANY($3::text[])
+      AND ($4::bigint IS NULL OR owner = $4)
+    ORDER BY number LIMIT $5
+  ) AS selected
+  WHERE bytes - octet_length(data) < ${selectedBytesMax} ORDER BY number`
+
+type Changes = {
+  readonly found: readonly ChangeRow[]
+  /** The last number that was looked at. */
+  readonly reached: number
+  /** They end at the limit of their number or their size. */
+  readonly isFull: boolean
+}
 
 export type ChangeRange = {
   readonly after: Position
@@ -56,15 +73,12 @@ export type ChangeRange = {
   readonly limit: number
 }
 
-/**
- * The selected changes at the beginning of a range. `reached` is the last number that it has looked
- * at. Throws CURSOR_EXPIRED.
- */
+/** The selected changes at the beginning of a range. Throws CURSOR_EXPIRED. */
 export async function readChanges(
   source: ReadSource,
   { kinds, owner }: Selection,
   { after, upTo, limit }: ChangeRange,
-): Promise<{ readonly found: readonly ChangeRow[]; readonly reached: number }> {
+): Promise<Changes> {
   const found: ChangeRow[] = []
   let reached = after.number
   for (; reached < upTo && found.length < limit; reached += 1) {
@@ -73,15 +87,23 @@ export async function readChanges(
     const isOwn = owner === undefined || change.owner === owner
     if (isOwn && kinds.includes(change.kind)) found.push(change)
   }
-  if (reached > after.number || reached >= upTo) return { found, reached }
+  if (reached > after.number || reached >= upTo)
+    return { found, reached, isFull: found.length >= limit }
 
   // The next change is not in memory.
   const end = Math.min(upTo, reached + scannedMax)
   const values = [reached, end, kinds, owner ?? null, limit]
-  const selected = await selectRows<ChangeRow>(source.pool, 'changes', changesSql, values)
+  const selected = await selectRows<ChangeRow & { bytes: number }>(
+    source.pool,
+    'changes',
+    changesSql,
+    values,
+  )
   // Afterwards, because a trim may have come in between. It would leave a gap that nobody sees.
   await requireKept(source, after)
-  return { found: selected, reached: selected[limit - 1]?.number ?? end }
+  const last = selected.at(-1)
+  const isFull = last !== undefined && (selected.length >= limit || last.bytes >= selectedBytesMax)
+  return { found: selected, reached: isFull ? last.number : end, isFull }
 }
 
 /**

@@ -5,7 +5,16 @@
 import { assert } from '../../common/assert.ts'
 import { type AnyRow, keyText } from '../../platform/postgres/tables/table-sql.ts'
 import type { Table, TableSession } from '../../platform/postgres/tables/tables.ts'
+import { isGroupAt } from '../state-machine/state-tables.ts'
 import { type ChangeRow, changes, extent, type Feed, type Kind, theOne } from './feed.ts'
+import {
+  dataWithReferences,
+  looksTheSame,
+  referencesSinceVersion,
+  type Shown,
+  shownOf,
+  wholeData,
+} from './long-texts.ts'
 
 /** A row that a command has used. `before` is undefined also if the command has not read it. */
 type Used = { readonly kind: Kind; readonly before: AnyRow | undefined; after: AnyRow | undefined }
@@ -69,10 +78,16 @@ export class Recorder implements TableSession {
     const before = await this.#tables.get(extent, theOne)
     if (before === undefined) return
     let { last, characters } = before
-    for (const change of made) {
+    const shown = made.map((change) => change.shown)
+    const mayRefer =
+      shown.some(({ long }) => long) && (await isGroupAt(referencesSinceVersion, this.#tables))
+    const texts = mayRefer ? dataWithReferences(shown, last + 1) : shown.map(wholeData)
+    for (const [place, { kind, op, key, owner }] of made.entries()) {
+      const data = texts[place] as string
       last += 1
-      this.#tables.put(changes, { ...change, number: last, at_ms: groupTimeMs, characters })
-      characters += change.data.length
+      const change = { number: last, kind, op, key, data, owner, at_ms: groupTimeMs, characters }
+      this.#tables.put(changes, change)
+      characters += data.length
     }
     this.#tables.put(extent, { ...before, last, characters })
   }
@@ -93,19 +108,17 @@ function nameOf(kind: Kind, key: object): string {
   return `${kind.name} ${keyText(kind.table, key)}`
 }
 
-function changeOf({
-  kind,
-  before,
-  after,
-}: Used): Pick<ChangeRow, 'kind' | 'op' | 'key' | 'data' | 'owner'>[] {
+type Made = Pick<ChangeRow, 'kind' | 'op' | 'key' | 'owner'> & { readonly shown: Shown }
+
+function changeOf({ kind, before, after }: Used): Made[] {
   const row = after ?? before
   if (row === undefined || after === before) return []
-  const [was, is] = [before, after].map((one) => one && JSON.stringify(kind.show(one)))
-  const data = is ?? was
-  if (data === undefined || is === was) return []
+  const [was, is] = [before, after].map((one) => one && shownOf(kind, one))
+  const shown = is ?? was
+  if (shown === undefined || looksTheSame(is, was)) return []
   const op = was === undefined ? 'ADD' : is === undefined ? 'DELETE' : 'UPDATE'
   const owner = kind.owner === undefined ? null : (row[kind.owner] as number)
-  return [{ kind: kind.name, op, key: kind.keyOf(row), data, owner }]
+  return [{ kind: kind.name, op, key: kind.keyOf(row), shown, owner }]
 }
 
 /** Begins the feed, unless it has begun. The time becomes its epoch. */
