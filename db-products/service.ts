@@ -1,6 +1,6 @@
 /** The three gRPC services of a replica, made of the declared calls. */
 import { slotStart } from '../common/product-groups.ts'
-import { CostlyReads } from '../replication/replica/costly-reads.ts'
+import { CostlyCalls } from '../replication/replica/costly-calls.ts'
 import { serviceOf } from '../replication/replica/handlers.ts'
 import type { ReplicaService, ServiceContext } from '../replication/replica/plan.ts'
 import { portalsGroupDefinition, productsDefinition } from './api.ts'
@@ -22,7 +22,7 @@ export function productsService(
     groupTimeMs: () => replica.groupTimeMs(),
     groupVersion: () => replica.groupVersion(),
   }
-  const serving = { replica, context, costlyReads: new CostlyReads() }
+  const serving = { replica, context, costlyReads: new CostlyCalls() }
   return {
     ...serviceOf(productsDefinition(), productsCalls, serving),
     others: [

@@ -42,6 +42,8 @@ const createItems = command('createItems', {
   route: 'seller',
   refusals: ['QUANTITY_LIMIT'],
   shape: batch,
+  // Each variant gets the description of its listing.
+  costlyFor: ({ items, sellerId }) => (items.some(({ handle }) => handle) ? sellerId : undefined),
   prefetch(command, keys) {
     const { sellerId: seller_id, items: given } = command
     const handles = new Set(given.flatMap(({ handle }) => handle ?? []))

@@ -70,6 +70,7 @@ export const editCalls = {
     refusals: ['ITEM_NOT_FOUND', 'VERSION_MISMATCH', 'ID_TAKEN', 'TOO_FEW_UNITS', 'QUANTITY_LIMIT'],
     shape: ({ currency }) =>
       editingSeller.extend({ edit: itemEdit(currency), ifVersion: field.ifVersion }),
+    costlyFor: ({ edit, sellerId }) => (concernsListing(edit) ? sellerId : undefined),
     apply: (command, tables) =>
       edited({ ...command, item: command.edit.item }, tables, async (item) => {
         const revised = await revise(item, command.edit, command, tables)
@@ -84,6 +85,7 @@ export const editCalls = {
     route: 'seller',
     refusals: ['QUANTITY_LIMIT'],
     shape: edits,
+    costlyFor: ({ sellerId }) => sellerId,
     prefetch(command, keys) {
       for (const edit of command.edits) prefetchItem(edit, keys)
     },
@@ -98,6 +100,7 @@ export const editCalls = {
     route: 'seller',
     refusals: ['STILL_IN_STORES'],
     shape: removal,
+    costlyFor: ({ sellerId }) => sellerId,
     prefetch: (command, keys) =>
       keys.add(items, ...command.items.map(({ serial }) => ({ serial }))),
     apply: removeItems,

@@ -43,6 +43,11 @@ export type CommandDeclaration<Fields, Value, Reply, Context> = Common<Fields, C
    * it with these. Undefined: all.
    */
   readonly callersWith?: (command: NoInfer<Fields>) => readonly Role[] | undefined
+  /**
+   * For a command that may write much more than its own size: the account whose turn it waits for
+   * (costly-calls.ts). Undefined: with these fields it is cheap.
+   */
+  readonly costlyFor?: (command: NoInfer<Fields>) => number | string | undefined
   /** If it succeeds, the reply waits this long: until leases on the old rows have run out. */
   readonly answersAfterMs?: number
   /** Names rows that `apply` will read, so that a batch loads them together. Only for speed. */
@@ -67,7 +72,7 @@ export type CommandDeclaration<Fields, Value, Reply, Context> = Common<Fields, C
 
 /** A read. Any replica answers it, after a barrier. */
 export type QueryDeclaration<Fields, Reply, Context> = Common<Fields, Context> & {
-  /** Its cost depends on what is asked for, so clients share the time for it (costly-reads.ts). */
+  /** Its cost depends on what is asked for, so clients share the time for it (costly-calls.ts). */
   readonly isCostly?: true
   readonly answer: (asked: NoInfer<Fields>, source: ReadSource, context: Context) => Promise<Reply>
 }

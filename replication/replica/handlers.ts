@@ -6,7 +6,7 @@ import { roles } from '../../platform/secrets/cluster-secret.ts'
 import type { RpcService } from '../../platform/rpc/authorization.ts'
 import { unary } from '../../platform/rpc/unary.ts'
 import { readCall, writeCall } from './write-and-read.ts'
-import type { CostlyReads } from './costly-reads.ts'
+import { CostlyCalls } from './costly-calls.ts'
 import { type AnyCommand, type AnyQuery, type Calls, shapeOf } from './declarations.ts'
 import { methodNameOf, type RpcName } from './group-client.ts'
 import type { ServiceContext } from './plan.ts'
@@ -29,7 +29,7 @@ export type Serving<Body extends { readonly type: string }, Context> = {
   /** For shapes, replies and answers. */
   readonly context: Context
   /** Needed if a query is costly. */
-  readonly costlyReads?: CostlyReads
+  readonly costlyReads?: CostlyCalls
 }
 
 /** `GetStatus` needs no declaration: every group answers it alike, to everybody. */
@@ -43,6 +43,7 @@ export function serviceOf<
   { replica, context, costlyReads }: Serving<Body, Context>,
 ): RpcService {
   const calls = declared as Calls<Context>
+  const costlyWrites = new CostlyCalls({ isForWrites: true })
   const methodOf = (name: string) => {
     if (name === 'GetStatus') {
       const status = (request: { readonly metrics: boolean }) => statusReply(replica, request)
@@ -66,6 +67,7 @@ export function serviceOf<
             shape as Parser<Body>,
             (value: never, replayed) => call.reply(value, replayed, context),
             call,
+            costlyWrites,
           )
         : readCall(
             replica,

@@ -3,7 +3,7 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 import { z } from 'zod'
 import { AppError } from '../../common/errors.ts'
 import { readCall, writeCall } from './write-and-read.ts'
-import { CostlyReads } from './costly-reads.ts'
+import { CostlyCalls } from './costly-calls.ts'
 
 const deadline = { atUnixMs: Date.now() + 600_000, requestId: 'r' }
 
@@ -28,7 +28,7 @@ async function read(
     events.push('query')
     return query()
   }
-  const costlyReads = isCostly ? new CostlyReads() : undefined
+  const costlyReads = isCostly ? new CostlyCalls() : undefined
   const method = readCall(context, z.object({}), find, costlyReads)
   const answered = await method.answer(
     { context: { local, leaseMs } },
@@ -96,4 +96,37 @@ test('a database out of reach is UNAVAILABLE, and a wrong statement is a bug', a
   expect((await read(() => Promise.reject(wrong))).bugs).toEqual([wrong])
   const refusal = new AppError('CART_EMPTY')
   expect((await read(() => Promise.reject(refusal))).error).toBe(refusal)
+})
+
+test('a costly write waits for the earlier one of its account, and no other write does', async () => {
+  const submitted: string[] = []
+  const context = {
+    log: {
+      submit: ({ request }: { request: { requestId: string } }) =>
+        new Promise(() => submitted.push(request.requestId)),
+    },
+    groupTimeMs: () => 1,
+    databaseWatch: { answer: (work: () => Promise<unknown>) => work() },
+    requestLog: { writes: () => false },
+  } as unknown as Parameters<typeof writeCall>[0]
+  const shape = z.object({ type: z.string(), account: z.number().optional() })
+  const costlyFor = ({ account }: z.output<typeof shape>) => account
+  const turns = new CostlyCalls({ isForWrites: true, waitMaxMs: 1 })
+  const method = writeCall(context, shape, () => ({}), { costlyFor }, turns)
+  const write = (requestId: string, account?: number) => {
+    const request = {
+      type: 'edit',
+      account,
+      context: { requestId, fingerprint: '', keepForADay: false },
+    }
+    return method.answer(request, { deadline, caller: () => 'sellers' }, 'Write')
+  }
+  void write('first', 1)
+  const second = write('second', 1)
+  void write('other', 2)
+  void write('cheap')
+  expect(await second).toMatchObject({
+    error: { code: 'OVERLOADED', definite: true, details: { waitsForTurn: true } },
+  })
+  expect(submitted).toEqual(['first', 'other', 'cheap'])
 })

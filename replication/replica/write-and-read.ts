@@ -12,7 +12,7 @@ import { isPassing } from '../../platform/postgres/errors.ts'
 import { traceQueries } from '../../platform/postgres/trace-queries.ts'
 import { type UnaryCall, type UnaryMethod, unary } from '../../platform/rpc/unary.ts'
 import { inSpan } from '../../platform/observability/traces.ts'
-import type { Client, CostlyReads } from './costly-reads.ts'
+import { type Client, type CostlyCalls, writerOf } from './costly-calls.ts'
 import type { AnyCommand } from './declarations.ts'
 import type { ServiceContext } from './plan.ts'
 import {
@@ -36,7 +36,8 @@ export function writeCall<Body extends { readonly type: string }, Value, Reply>(
   { log, groupTimeMs, databaseWatch, requestLog }: ServiceContext<Body>,
   shape: Parser<Body>,
   reply: (value: Value, replayed: boolean) => Reply,
-  { callersWith, answersAfterMs }: Pick<AnyCommand, 'callersWith' | 'answersAfterMs'> = {},
+  { callersWith, costlyFor, answersAfterMs }: Partial<AnyCommand> = {},
+  costlyWrites?: CostlyCalls,
 ): UnaryMethod<WriteRequest, Reply> {
   return unary(
     async (message, { deadline, caller }) => {
@@ -46,7 +47,11 @@ export function writeCall<Body extends { readonly type: string }, Value, Reply>(
         throw new AppError('FORBIDDEN', { message: `Only the operator may give this ${body.type}` })
       }
       const request = contextOfCommand(message.context, groupTimeMs())
-      const result = await databaseWatch.answer(() => log.submit({ request, body }, deadline))
+      const submit = () => databaseWatch.answer(() => log.submit({ request, body }, deadline))
+      const account = costlyFor?.(body as never)
+      const result = await (account === undefined || costlyWrites === undefined
+        ? submit()
+        : costlyWrites.run(writerOf(account), deadline, submit))
       const { value, replayed } = resultOf<Value>(result)
       if (answersAfterMs !== undefined) await new Promise((end) => setTimeout(end, answersAfterMs))
       return reply(value, replayed)
@@ -71,7 +76,7 @@ export function readCall<Request extends ReadRequest, Query, Reply>(
   { log, reads, ageMs, databaseWatch, requestLog }: Reader,
   shape: Parser<Query>,
   answer: (reads: ReadSource, query: Query) => Promise<Reply>,
-  costlyReads?: CostlyReads,
+  costlyReads?: CostlyCalls,
 ): UnaryMethod<Request, Reply> {
   const read = async (query: Query, deadline: Deadline): Promise<Reply> => {
     requireFreeConnection(reads.pool)

@@ -1,14 +1,14 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 import type { AppError } from '../../common/errors.ts'
-import { CostlyReads } from './costly-reads.ts'
+import { CostlyCalls } from './costly-calls.ts'
 
 const later = (ms = 600_000) => ({ atUnixMs: Date.now() + ms })
 
 /** Reads that end only when told, the oldest first. */
-function open(options: { runningMax: number; waitMaxMs?: number }) {
+function open(options: { runningMax: number; waitMaxMs?: number; isForWrites?: boolean }) {
   let nowMs = 0
-  const reads = new CostlyReads({ waitMaxMs: 600_000, nowMs: () => nowMs, ...options })
+  const reads = new CostlyCalls({ waitMaxMs: 600_000, nowMs: () => nowMs, ...options })
   const running: { name: string; end: () => void }[] = []
   const begun: string[] = []
   return {
@@ -68,7 +68,7 @@ test('behind one address, an account that asks for little is next', async () => 
 })
 
 test('a read that fails makes room for the next', async () => {
-  const reads = new CostlyReads({ runningMax: 2 })
+  const reads = new CostlyCalls({ runningMax: 2 })
   const client = { address: 'a', accountId: 1 }
   for (let count = 0; count < 5; count += 1) {
     const failing = reads.run(client, later(), () => Promise.reject(new Error('no')))
@@ -83,6 +83,23 @@ test('whoever waits for itself is told so, and whoever waits for others may ask 
   void read('b')
   expect(await read('a')).toBe('RATE_LIMITED true')
   expect(await read('c')).toBe('OVERLOADED true')
+})
+
+test('an account with one read is not blamed for the others at its address', async () => {
+  const { read } = open({ runningMax: 3, waitMaxMs: 5 })
+  void read('a', 1)
+  void read('a', 1)
+  expect(await read('a', 2)).toBe('OVERLOADED true')
+  expect(await read('a', 1)).toBe('RATE_LIMITED true')
+})
+
+test('an account has one write under way, and its others are to be repeated', async () => {
+  const { read: write, begun, endFirst } = open({ runningMax: 6, isForWrites: true })
+  for (const account of ['a', 'a', 'a', 'b']) void write(account)
+  expect(await write('a', 1, later(5))).toBe('OVERLOADED true')
+  expect(begun).toEqual(['a1', 'b1'])
+  await endFirst()
+  expect(begun).toEqual(['a1', 'b1', 'a1'])
 })
 
 test('nobody waits beyond the deadline', async () => {

@@ -1,17 +1,24 @@
 /**
- * Runs costly reads, such as searches, a few at a time. The next is always for whoever has used the
- * least time lately. So a client that asks for hundreds waits for itself, and others are served soon.
+ * Runs costly calls, such as searches or large edits, a few at a time. The next is always for whoever
+ * has used the least time lately. So a client that asks for hundreds waits for itself, and others are
+ * served soon.
  */
 import { type Deadline, remainingMs } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { LruMap } from '../../common/lru-map.ts'
 
-/** Addresses share the time, and so do the accounts behind one address. */
+/** Addresses share the time, and so do the accounts behind one address. See also `writerOf`. */
 export type Client = { readonly address: string; readonly accountId: number }
+
+/** Writes have a session, so their account takes the place of the address. */
+export const writerOf = (account: number | string): Client => ({
+  address: `${account}`,
+  accountId: 0,
+})
 
 /** Leaves two of the connections for reads (database.ts) to those that cost little. */
 const runningMax = 6
-/** Together with the time that a read may take, less than callers wait for a replica (3 s). */
+/** Together with the time that a call may take, less than callers wait for a replica (3 s). */
 const waitMaxMs = 1_500
 const waitingPerAddressMax = 200
 const waitingMax = 1_000
@@ -21,41 +28,47 @@ const halfLifeMs = 10_000
 
 type Waiting = { readonly client: Client; readonly begin: () => void }
 
-export class CostlyReads {
+export class CostlyCalls {
+  readonly #isForWrites: boolean
   readonly #runningMax: number
+  /** Of one address. */
+  readonly #ownMax: number
   readonly #waitMaxMs: number
   /** In the order of their arrival. */
   readonly #waiting = new Set<Waiting>()
-  /** The addresses of the reads that are running. */
-  readonly #running: string[] = []
+  readonly #running: Client[] = []
   /** By address and by account. */
   readonly #used = new LruMap<string, { readonly ms: number; readonly atMs: number }>(rememberedMax)
   readonly #nowMs: () => number
 
   constructor(
     options: {
+      readonly isForWrites?: boolean
       readonly runningMax?: number
       readonly waitMaxMs?: number
       readonly nowMs?: () => number
     } = {},
   ) {
+    this.#isForWrites = options.isForWrites ?? false
     this.#runningMax = options.runningMax ?? runningMax
+    // Everybody waits for a write that is ordered before theirs. Reads leave one place to others.
+    this.#ownMax = this.#isForWrites ? 1 : this.#runningMax - 1
     this.#waitMaxMs = options.waitMaxMs ?? waitMaxMs
     this.#nowMs = options.nowMs ?? (() => performance.now())
   }
 
   /**
-   * Rejects with RATE_LIMITED if the address has too many reads here, and with OVERLOADED if all
-   * addresses together have. Another replica may then have time.
+   * Rejects with RATE_LIMITED if the client has too many reads here. Otherwise, and for writes, a
+   * call that gets no turn is OVERLOADED, which servers and clients repeat.
    */
-  async run<T>(client: Client, deadline: Deadline, read: () => Promise<T>): Promise<T> {
-    if (this.#mayBegin(client)) this.#running.push(client.address)
+  async run<T>(client: Client, deadline: Deadline, call: () => Promise<T>): Promise<T> {
+    if (this.#mayBegin(client)) this.#running.push(client)
     else await this.#wait(client, deadline)
     const startedAtMs = this.#nowMs()
     try {
-      return await read()
+      return await call()
     } finally {
-      this.#running.splice(this.#running.indexOf(client.address), 1)
+      this.#running.splice(this.#running.indexOf(client), 1)
       const atMs = this.#nowMs()
       for (const key of keysOf(client)) {
         this.#used.set(key, { ms: this.#usedLatelyMs(key) + atMs - startedAtMs, atMs })
@@ -64,10 +77,12 @@ export class CostlyReads {
     }
   }
 
-  /** One place is always left for other addresses. */
-  #mayBegin({ address }: Client): boolean {
-    const own = this.#running.filter((one) => one === address).length
-    return this.#running.length < this.#runningMax && own < this.#runningMax - 1
+  #mayBegin(client: Client): boolean {
+    return this.#running.length < this.#runningMax && this.#runningAt(client) < this.#ownMax
+  }
+
+  #runningAt({ address }: Client): number {
+    return this.#running.filter((one) => one.address === address).length
   }
 
   #usedLatelyMs(key: string): number {
@@ -76,20 +91,19 @@ export class CostlyReads {
   }
 
   async #wait(client: Client, deadline: Deadline): Promise<void> {
-    if (this.#waitingAt(client) >= waitingPerAddressMax) throw tooMany()
-    if (this.#waiting.size >= waitingMax) throw busy()
+    if (this.#waitingAt(client) >= waitingPerAddressMax) throw this.#tooMany()
+    if (this.#waiting.size >= waitingMax) throw this.#busy()
     const waitMs = Math.min(this.#waitMaxMs, remainingMs(deadline, Date.now()))
     await new Promise<void>((resolve, reject) => {
       const giveUp = (): void => {
         this.#waiting.delete(waiting)
-        const own = this.#running.filter((one) => one === client.address).length
-        reject(own >= this.#runningMax - 1 ? tooMany() : busy())
+        reject(this.#waitsForItself(client) ? this.#tooMany() : this.#busy())
       }
       const timer = setTimeout(giveUp, waitMs)
       const begin = (): void => {
         clearTimeout(timer)
         this.#waiting.delete(waiting)
-        this.#running.push(client.address)
+        this.#running.push(client)
         resolve()
       }
       const waiting = { client, begin }
@@ -99,6 +113,30 @@ export class CostlyReads {
 
   #waitingAt({ address }: Client): number {
     return [...this.#waiting].filter(({ client }) => client.address === address).length
+  }
+
+  /** Many accounts may share an address, and one with a single call is not to blame for theirs. */
+  #waitsForItself(client: Client): boolean {
+    const own = [...this.#running, ...[...this.#waiting].map((one) => one.client)].filter(
+      ({ address, accountId }) => address === client.address && accountId === client.accountId,
+    )
+    return this.#runningAt(client) >= this.#ownMax && own.length >= this.#ownMax
+  }
+
+  #tooMany(): AppError {
+    if (this.#isForWrites) {
+      const message = 'Other large changes of this account come first. Try again in a moment'
+      // At another replica, it would begin beside them.
+      return new AppError('OVERLOADED', { message, details: { waitsForTurn: true } })
+    }
+    const message = 'Too many searches from this address at once. Wait for their answers first'
+    return new AppError('RATE_LIMITED', { message })
+  }
+
+  #busy(): AppError {
+    const doing = this.#isForWrites ? 'making large changes' : 'searching'
+    const message = `Too many others are ${doing}. Try again in a moment`
+    return new AppError('OVERLOADED', { message })
   }
 
   #beginNext(): void {
@@ -119,14 +157,4 @@ function keysOf({ address, accountId }: Client): readonly [string, string] {
 
 function isBefore(one: readonly [number, number], other: readonly [number, number]): boolean {
   return one[0] < other[0] || (one[0] === other[0] && one[1] < other[1])
-}
-
-function tooMany(): AppError {
-  const message = 'Too many searches from this address at once. Wait for their answers first'
-  return new AppError('RATE_LIMITED', { message })
-}
-
-function busy(): AppError {
-  const message = 'Too many others are searching. Try again in a moment'
-  return new AppError('OVERLOADED', { message })
 }
