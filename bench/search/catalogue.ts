@@ -11,6 +11,7 @@ import { measureLoad, portsApart, type Side } from '../marketplace/turns.ts'
 import { readMemoryMiB, readProcessorUse, readResidentMiB, totalMs } from '../processor-time.ts'
 import { machineLine, formatRatios, median, type Run, table } from '../report.ts'
 import { importCatalogue } from './import.ts'
+import { measureLargeEdits } from './large-edits.ts'
 
 type CatalogueFlags = {
   readonly items: number
@@ -21,6 +22,7 @@ type CatalogueFlags = {
   readonly warmUp: number
   readonly repeat: number
   readonly basePort: number
+  readonly edits?: number
 }
 
 /** By the title of their row. Those of the searches have a value for each run. */
@@ -40,11 +42,13 @@ export function catalogueBench(): Command {
     .option('--seconds <n>', 'measured time of each run of searches', positive, 4)
     .option('--warm-up <n>', 'seconds of searches before the first run', positive, 15)
     .option('--repeat <n>', 'runs in each marketplace; reports medians', positive, 5)
+    .option('--edits <n>', 'instead, send so many edits of 1,000 long variants at once', positive)
     .addOption(basePortOption('the first cluster'))
   return benchmark(compare, command)
 }
 
 async function compare(flags: CatalogueFlags, scope: Scope): Promise<Report> {
+  if (flags.edits) return await measureLargeEdits({ ...flags, edits: flags.edits }, scope)
   const bare = { ...flags, length: 0, basePort: flags.basePort + portsApart }
   const sides = [await fill('with descriptions', flags, scope), await fill('without', bare, scope)]
   const runs = await measureLoad(sides, { ...flags, mix: 'search' }, scope.signal)
