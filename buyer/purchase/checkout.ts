@@ -135,7 +135,7 @@ export function createCheckout(options: CheckoutOptions): Checkout {
       (permit) => permit.end(),
       () => undefined,
     )
-    return { queue: undefined, end: () => undefined }
+    return turns.withoutTurn()
   }
 
   return {

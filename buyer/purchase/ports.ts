@@ -177,9 +177,10 @@ export type PurchaseRecords = {
   advance(purchase: Purchase, step: Step, deadline: Deadline): Promise<Purchase>
   /**
    * Takes claim number `expected + 1`, if `expected` is the current claim and has expired.
-   * Otherwise STALE_CLAIM; ILLEGAL_TRANSITION when the purchase has ended.
+   * Otherwise STALE_CLAIM; ILLEGAL_TRANSITION when the purchase has ended. With `isEarly` it need
+   * not have expired, unless the purchase waits or the group is not upgraded yet.
    */
-  claim(request: Claim, deadline: Deadline): Promise<Purchase>
+  claim(request: Claim & { readonly isEarly?: boolean }, deadline: Deadline): Promise<Purchase>
   /** The same for an unpaid purchase, also before its time limit. It records the payment. */
   claimUnpaid(
     request: Claim & { readonly payment?: SeenPayment | undefined },

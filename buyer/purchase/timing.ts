@@ -9,9 +9,11 @@
  * steps of about 5 s. This lies between two of them, so it always ends with the second one.
  */
 export const CLAIM_SECONDS = 8
+/** A repeated request takes the claim, once, if the purchase has not moved for this long. */
+export const RETRY_TAKES_OVER_MS = 500
 /**
- * Other servers take over a purchase that has not moved for this long. That is a whole step later,
- * so that a buyer who repeats the request, which brings the card again, can claim it first.
+ * Other servers take over a purchase that has not moved for this long. That is a whole step after
+ * its claim has expired, so that a request which has the card can always claim it first.
  */
 export const STALLED_AFTER_MS = 13_000
 /** The longest pause between two rounds of recovery. Half the interval of the groups' clocks. */

@@ -76,6 +76,11 @@ export class Turns {
     return isFree ? this.#permit('driving') : undefined
   }
 
+  /** For a repeat that skips the line. If its purchase is still pending, that joins the queue. */
+  withoutTurn(): Permit {
+    return { queue: { max: this.#options.queueMax }, end: () => undefined }
+  }
+
   /** OVERLOADED if the line is full, or the wait is too long. */
   async waitInLine(tier: Tier, address: string): Promise<Permit> {
     const sinceMs = this.#options.ports.clock.steadyMs()

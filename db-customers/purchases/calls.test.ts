@@ -7,6 +7,7 @@ import {
   purchaseStates,
   purchaseTransitions,
 } from '../../common/purchase-states.ts'
+import { groupVersionTable } from '../../replication/state-machine/state-tables.ts'
 import { accounts } from '../accounts/tables.ts'
 import { carts, savedCarts } from '../carts/tables.ts'
 import { type PurchaseRow, purchases } from './tables.ts'
@@ -191,6 +192,20 @@ describe('claims', () => {
       details: { claim: 2 },
     })
     expect((await world.step('p1', 'failed', { claim: 2 })).state).toBe('failed')
+  })
+
+  test('are taken early only in an upgraded group, and never from a review [P4]', async () => {
+    const { world, purchase } = await opened()
+    const early = (expected: number) => ({ ...claim(expected), isEarly: true }) as const
+    world.tables.put(groupVersionTable, { one: true, version: 14 })
+    expect(await world.codeOf(early(1))).toBe('STALE_CLAIM')
+    world.tables.put(groupVersionTable, { one: true, version: 15 })
+    expect(await world.must(early(1))).toMatchObject({ claim: 2, claimed_by: 'buyer-2' })
+    expect(await world.codeOf(early(1))).toBe('STALE_CLAIM')
+    expect(await world.codeOf(advance('p1', 'failed'))).toBe('STALE_CLAIM')
+    await world.step('p1', 'reserved', { claim: 2, lines: reservedLines(purchase) })
+    await world.step('p1', 'review', { claim: 2, authorizationId: 'a1' })
+    expect(await world.codeOf(early(2))).toBe('STALE_CLAIM')
   })
 
   test('are renewed by every step, even a repeated one, which does not count as progress', async () => {

@@ -3,10 +3,11 @@ import type { Pool } from 'pg'
 import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { lengthsOf } from '../../common/fair-queue.ts'
-import { isOpen } from '../../common/purchase-states.ts'
+import { isOpen, isWaiting } from '../../common/purchase-states.ts'
 import { selectRows } from '../../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import { integer, pageLimit } from '../../replication/replica/requests.ts'
+import { integer, pageLimit, unlessEmpty } from '../../replication/replica/requests.ts'
+import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { command, query } from '../declare.ts'
 import * as field from '../fields.ts'
 import type { Unattended__Output, UnpaidPurchase__Output } from '../gen/index.ts'
@@ -26,11 +27,13 @@ import { type PurchaseRow, purchases } from './tables.ts'
 
 export const takeOver = z.object({
   purchaseId: field.purchaseId,
-  /** The number of the claim that has expired. */
+  /** The number of the current claim. */
   expected: integer(1, Number.MAX_SAFE_INTEGER),
   claimedBy: field.processName,
   claimSeconds: field.claimSeconds,
 })
+
+const claim = takeOver.extend({ isEarly: unlessEmpty(z.literal(true)) })
 
 const idleFor = z.object({ idleMs: integer(0, Number.MAX_SAFE_INTEGER), limit: pageLimit })
 
@@ -39,7 +42,7 @@ export const claimCalls = {
     since: 1,
     callers: ['sellers', 'buyers'],
     refusals: ['PURCHASE_NOT_FOUND', 'ILLEGAL_TRANSITION', 'STALE_CLAIM'],
-    shape: takeOver,
+    shape: claim,
     prefetch: prefetchPurchase,
     apply: claimPurchase,
     reply: purchaseReply,
@@ -74,9 +77,12 @@ export const claimCalls = {
   }),
 }
 
-/** Takes claim `expected + 1`, if `expected` is the current claim and has expired on group time. */
+/**
+ * Takes claim `expected + 1`, if `expected` is the current claim and has expired on group time. An
+ * early claim does not wait for that: it is the number that keeps the former holder out.
+ */
 async function claimPurchase(
-  body: z.output<typeof takeOver>,
+  body: z.output<typeof claim>,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<PurchaseView>> {
@@ -88,8 +94,10 @@ async function claimPurchase(
       details: { from: purchase.state },
     })
   }
-  const expired = purchase.claim_expires_at_ms <= groupTimeMs
-  if (body.expected !== purchase.claim || !expired) return staleClaim(purchase)
+  // While a purchase waits, the end of its claim is the time limit of its review or its payment.
+  const isEarly = body.isEarly && !isWaiting(purchase.state) && (await isGroupAt(15, tables))
+  const isFree = isEarly || purchase.claim_expires_at_ms <= groupTimeMs
+  if (body.expected !== purchase.claim || !isFree) return staleClaim(purchase)
   const claimed = withNextClaim(purchase, body, groupTimeMs)
   tables.put(purchases, claimed)
   return succeed(purchaseView(claimed))

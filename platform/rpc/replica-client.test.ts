@@ -217,6 +217,18 @@ describe('a call that fails at one replica', () => {
     },
   )
 
+  it('stays at the replica where it waits for its turn', async () => {
+    let asked = 0
+    const waitsTwice = async () => {
+      asked += 1
+      if (asked <= 2) throw new AppError('OVERLOADED', { details: { waitsForTurn: true } })
+      return { heardBy: 'the first' }
+    }
+    const client = connect([(await serve(waitsTwice)).port, (await serve(heardBy('another'))).port])
+    const reply = await client.call('Say', { text: 'costly' }, within(60_000))
+    expect(reply).toMatchObject({ heardBy: 'the first' })
+  })
+
   it('asks a replica that is outside its group only once', async () => {
     let asked = 0
     const outsider = await serve(async () => {

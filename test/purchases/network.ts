@@ -29,13 +29,19 @@ const TIMEOUT_MS = 3_000
 /** The longest that a message can be delayed. */
 export const LATEST_MS = 30_000
 
+/** A server is only slow: one of its calls leaves late. */
+export type Stall = { readonly atCall: number; readonly forMs: number }
+
 /** A buyer server. It dies when it has passed `diesAfter` points. */
 export class ModelServer implements Clock {
   readonly name: string
   readonly #time: VirtualTime
+  readonly #stall: Stall | undefined
   #pointsLeft: number
+  #calls = 0
 
-  constructor(name: string, time: VirtualTime, diesAfter = Number.POSITIVE_INFINITY) {
+  constructor(name: string, time: VirtualTime, diesAfter = Infinity, stall?: Stall) {
+    this.#stall = stall
     this.name = name
     this.#time = time
     this.#pointsLeft = diesAfter
@@ -54,6 +60,12 @@ export class ModelServer implements Clock {
   pass(): boolean {
     this.#pointsLeft -= 1
     return this.isAlive
+  }
+
+  /** Counts a call, and tells how much later it leaves. */
+  delayOfNextCallMs(): number {
+    this.#calls += 1
+    return this.#calls === this.#stall?.atCall ? this.#stall.forMs : 0
   }
 
   steadyMs(): number {
@@ -88,7 +100,13 @@ export type Call<T> = {
 }
 
 /** One call over the network. It may take effect, be answered, both, or neither. */
-export function call<T>(
+export function call<T>(network: Network, made: Call<T>): Promise<T> {
+  const delayMs = made.from.delayOfNextCallMs()
+  if (delayMs === 0) return send(network, made)
+  return made.from.sleep(delayMs).then(() => send(network, made))
+}
+
+function send<T>(
   { time, random, faults }: Network,
   { from: server, to: service, deadline, effect }: Call<T>,
 ): Promise<T> {

@@ -71,7 +71,7 @@ describe('purchases, whatever dies and however late messages arrive', () => {
     }
   })
 
-  it('are taken over by a repeat before recovery gives them up, also if group time jitters [P4]', async () => {
+  it('are taken over by a repeat before recovery gives them up, also during an upgrade [P4]', async () => {
     // On a busy server, a repeat waits in the line first.
     const requests = [
       { ...request, diesAfter: 3 },
@@ -81,7 +81,7 @@ describe('purchases, whatever dies and however late messages arrive', () => {
     for (const stepMs of [4_500, 4_990, 5_010, 5_500]) {
       for (let firstStepAtMs = 100; firstStepAtMs < stepMs; firstStepAtMs += 400) {
         const groupTime = { stepMs, firstStepAtMs }
-        const { endings } = await run({ ...base, groupTime }, within30s)
+        const { endings } = await run({ ...base, groupTime, hasOldCustomers: true }, within30s)
         expect(endings, JSON.stringify(groupTime)).toEqual(['completed'])
       }
     }

@@ -48,6 +48,10 @@ export type Run = {
   readonly problems: readonly string[]
   /** How each purchase ended: `completed`, a failure's code, or the open state. */
   readonly endings: readonly string[]
+  /** What the requests were told, in the order of the answers: such an ending, or what it awaits. */
+  readonly answers: readonly string[]
+  /** Who has had the claim of each purchase last, and its number. */
+  readonly claims: readonly string[]
   /** All states that purchases and refunds have been in, and what has happened to the money. */
   readonly reached: readonly string[]
   /** What the buyers have paid, and what they have got back. */
@@ -131,7 +135,9 @@ async function resultOf(world: World, told: readonly Told[]): Promise<Run> {
   )
   const repaid = world.payments.repaid.map(({ amount }) => amount.amount)
   const problems = [...world.watch.problems, ...verdict(world, told), ...closed.problems]
-  return { problems, endings, reached, paid, repaid, terms: closed.terms }
+  const answers = told.map(({ code }) => code)
+  const claims = tables.all(purchases).map((row) => `${row.claimed_by.split('/')[0]} ${row.claim}`)
+  return { problems, endings, answers, claims, reached, paid, repaid, terms: closed.terms }
 }
 
 function turnsOf(server: ModelServer, { scenario, watch, portsFrom }: World): Turns {
@@ -335,7 +341,8 @@ type Buying = { readonly index: number; readonly n: number; readonly request: Re
 /** Does what a buyer server does for POST /v1/purchases. */
 async function buy(world: World, { index, n, request }: Buying, told: Told[]): Promise<void> {
   const purchaseId = `p-${index}-${request.key}`
-  const server = new ModelServer(`buyer-${index}-${n}`, world.network.time, request.diesAfter)
+  const { diesAfter, stall } = request
+  const server = new ModelServer(`buyer-${index}-${n}`, world.network.time, diesAfter, stall)
   const claimedBy = server.name
   const opening = {
     context: { requestId: `open-${purchaseId}`, fingerprint: '', keepForADay: true },
@@ -364,8 +371,7 @@ async function buy(world: World, { index, n, request }: Buying, told: Told[]): P
       deadline: { atUnixMs: server.nowMs() + DRIVE_WITHIN_MS, requestId: claimedBy },
     })
     if (settled?.state === 'queued') void server.sleep(busyForMs ?? 0).then(() => turns.notice())
-    if (settled === undefined || isOpen(settled.state)) return
-    told.push({ purchaseId, code: settled.failure?.code ?? 'completed' })
+    if (settled) told.push({ purchaseId, code: settled.failure?.code ?? settled.state })
   } catch (error) {
     if (!(error instanceof AppError)) throw error
     // The purchase was not opened, or it is not known whether it was.

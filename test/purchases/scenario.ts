@@ -6,7 +6,7 @@ import { type Tier, tiers } from '../../common/fair-queue.ts'
 import { slotStart } from '../../common/product-groups.ts'
 import type { HostedPlan } from './hosted/plan.ts'
 import type { MoneyPlan } from './money/plan.ts'
-import type { Faults } from './network.ts'
+import type { Faults, Stall } from './network.ts'
 import type { OrderPlan } from './orders/plan.ts'
 import { type Store, storePlans } from './stores/plan.ts'
 
@@ -17,6 +17,7 @@ export type Request = {
   readonly key: number
   /** Its server dies at this point: see ModelServer. */
   readonly diesAfter: number
+  readonly stall?: Stall
   /** Its server has no free turn for this long, so the purchase joins the queue. */
   readonly busyForMs?: number | undefined
 }
@@ -97,6 +98,8 @@ export type Scenario = {
   readonly orders?: OrderPlan
   /** Until then the products group has replicas of an older version, and makes no orders. */
   readonly ordersFromMs?: number
+  /** The customers group has replicas of an older version, and gives no claim early. */
+  readonly hasOldCustomers?: true
   /** With it, buyers pay on Stripe's page. */
   readonly hosted?: HostedPlan
   /** In place of what follows from the seed. */

@@ -1,6 +1,12 @@
 /** Checks the rules of docs/using/rules.md at the end of a run. Each violation is a sentence. */
 import type { ErrorCode } from '../../common/errors.ts'
-import { isLegalTransition, isOpen, isRefundOpen } from '../../common/purchase-states.ts'
+import {
+  isLegalTransition,
+  isOpen,
+  isRefundOpen,
+  isWaiting,
+  type PurchaseState,
+} from '../../common/purchase-states.ts'
 import { accounts } from '../../db-customers/accounts/tables.ts'
 import { type PurchaseRow, purchases } from '../../db-customers/purchases/tables.ts'
 import { refunds } from '../../db-customers/refunds/tables.ts'
@@ -16,7 +22,7 @@ import { idOf, statesOfUnits, unitsOf } from './watch.ts'
 import type { World } from './world.ts'
 
 /** What a client was told about a purchase. */
-export type Told = { readonly purchaseId: string; readonly code: ErrorCode | 'completed' }
+export type Told = { readonly purchaseId: string; readonly code: ErrorCode | PurchaseState }
 
 /** The reasons for which a purchase may fail. */
 const failures: ReadonlySet<string> = new Set([
@@ -203,6 +209,10 @@ function checkTold(rows: readonly PurchaseRow[], told: readonly Told[], expect: 
   for (const { purchaseId, code } of told) {
     const row = rows.find(({ id }) => id === purchaseId)
     const recorded = row?.state === 'completed' ? 'completed' : row?.failure_code
-    expect(code === recorded, `P4: ${purchaseId} was told ${code}, recorded is ${recorded}`)
+    const hasWaited = row?.transitions.some(({ state }) => state === code && isWaiting(state))
+    expect(
+      code === recorded || hasWaited === true,
+      `P4: ${purchaseId} was told ${code}, recorded is ${recorded}`,
+    )
   }
 }

@@ -17,7 +17,7 @@ import type { Customers, ProductGroup } from '../../roles/server/groups.ts'
 import { customersAnswers, productsAnswers } from './answers.ts'
 import { auditAfter } from './audit.ts'
 import type { PlantedBug } from './bugs.ts'
-import { applyInGroup, applyToCustomers, Group } from './group.ts'
+import { applyInGroup, applyToCustomers, Group, upgrade } from './group.ts'
 import { Payers } from './hosted/payers.ts'
 import { ModelStripe } from './hosted/stripe.ts'
 import { checkCapture, checkWaiting } from './hosted/verdict.ts'
@@ -103,6 +103,7 @@ export function createWorld(scenario: Scenario, { bug, onSold }: WorldOptions): 
     },
     complain,
   })
+  if (!scenario.hasOldCustomers) upgrade(customers.tables)
   const groups = groupNumbers(scenario.orders?.groups ?? 1).map((number) => {
     const apply = accountant.watching(
       bug?.products?.(applyInGroup(number)) ?? applyInGroup(number),

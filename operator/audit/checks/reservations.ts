@@ -11,7 +11,8 @@ type State = NonNullable<GroupBooks['reservation']>['state'] | null
 /** In each group that has some of its items. */
 const statesOf: Readonly<Record<PurchaseState, readonly State[]>> = {
   pending: [null, 'held'],
-  queued: [null],
+  // Its first server may have had a turn, and a repeated request none.
+  queued: [null, 'held'],
   admitted: [null, 'held'],
   reserved: ['held'],
   unpaid: ['held'],

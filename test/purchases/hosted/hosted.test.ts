@@ -7,6 +7,7 @@ import { expectBugFound } from '../planted.ts'
 import { expectRulesKept, expectSameRuns, fixedUnlessAsked } from '../property.ts'
 import { type Run, run } from '../run.ts'
 import { alive, type Cart, calm, calmCart, type Scenario, scenarios } from '../scenario.ts'
+import { repeatsWhileSlow } from '../takeover.ts'
 import { hostedBugs, refundBugs } from './bugs.ts'
 import { calmPlan, goodPayer, type HostedPlan, type Payer } from './plan.ts'
 import { atStripe } from './scenario.ts'
@@ -72,6 +73,7 @@ function dyingIn(work: 'claimUnpaid' | 'refundPayment', points: number): Planted
 }
 
 const late = { on: 'releasing', afterMs: 0 } as const
+const patient = { pays: { on: 'unpaid', afterMs: 4_000 } } as const
 const completed = 'paid in time, completed 660'
 const noWebhooks = { deliveries: [[]] }
 const refunds = [{ afterMs: 10_000, units: 1, restock: true, isGood: true }]
@@ -118,6 +120,17 @@ describe('at whatever point a server dies', () => {
     })
     expect(await endingsOf(story, 16)).toEqual([`${completed} 330`])
   })
+})
+
+it('a repeat takes over from a slow server, and both send the buyer to one page [P4, Y12]', async () => {
+  const numbers = new Set<string>()
+  for (const [seed, requests] of repeatsWhileSlow(5).entries()) {
+    const { answers, paid, claims } = await play({ cart: { requests }, payer: patient }, seed)
+    expect([answers, paid], JSON.stringify(requests)).toEqual([['unpaid', 'unpaid'], [660]])
+    numbers.add(claims.join().slice(-1))
+  }
+  // The payment takes a claim, too.
+  expect([...numbers].sort()).toEqual(['2', '3'])
 })
 
 it('of a payment and a cancellation, either wins, but never both [Y14]', async () => {

@@ -1,5 +1,7 @@
 /** Purchases with several owners: one timing of a fault or a race after another. */
 import { describe, expect, it } from 'vitest'
+import { alive } from '../scenario.ts'
+import { stalls } from '../takeover.ts'
 import { cartOf, endingsOf } from './moments.ts'
 import { run } from './run.ts'
 import { calm, names, type Outage } from './scenario.ts'
@@ -23,6 +25,15 @@ describe('purchases with several owners', () => {
       'completed',
       'never opened',
     ])
+  })
+
+  it('are bought once if a repeat takes over from a slow server, at whatever call [P4, U5]', async () => {
+    for (const stall of stalls(14, [1_700, 3_000])) {
+      const carts = [cartOf(allOwners, { diesAfter: [alive, alive], stall })]
+      const { problems, endings, tookMs } = await run({ ...calm, seed: stall.atCall, carts })
+      expect([problems, endings], JSON.stringify(stall)).toEqual([[], ['completed']])
+      expect(tookMs[0]).toBeLessThan(2_800)
+    }
   })
 
   it('buy all lines or none when a group is without a leader, from whatever moment [H4]', async () => {

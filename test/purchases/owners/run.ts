@@ -220,7 +220,8 @@ async function plan(world: World, buying: Buying): Promise<void> {
   }
   if (world.scenario.orders) await chooseDelivery(world, cart, Buffer.from(tokenHash, 'hex'))
   for (const [n, diesAfter] of cart.diesAfter.entries()) {
-    const server = new ModelServer(`buyer-${index}-${n}`, world.network.time, diesAfter)
+    const stall = n === 0 ? cart.stall : undefined
+    const server = new ModelServer(`buyer-${index}-${n}`, world.network.time, diesAfter, stall)
     world.network.time.after(
       cart.atMs + n * 1_000,
       () => void buy(world, server, buying).catch(world.report),

@@ -1,6 +1,7 @@
 /** Everything that happens in one run with three marketplaces, of which two have two groups. */
 import fc from 'fast-check'
 import { type HostedPlan, hostedPlans } from '../hosted/plan.ts'
+import type { Stall } from '../network.ts'
 import { alive } from '../scenario.ts'
 
 export const names = ['sud', 'nord', 'est'] as const
@@ -25,6 +26,8 @@ export type Cart = {
   readonly isCardGood: boolean
   /** For each request with the same key: the point at which its server dies. */
   readonly diesAfter: readonly number[]
+  /** Of the first request's server. */
+  readonly stall?: Stall
 }
 
 /** `link`: nobody reaches its servers. `all`: the whole marketplace is down. */

@@ -25,7 +25,7 @@ import { translations } from '../../../db-products/upgrade.ts'
 import type { Customers, ProductGroup } from '../../../roles/server/groups.ts'
 import { customersAnswers, productsAnswers } from '../answers.ts'
 import { auditAfter } from '../audit.ts'
-import { type Apply, applyInGroup, applyToCustomers, type Carry, Group } from '../group.ts'
+import { type Apply, applyInGroup, applyToCustomers, type Carry, Group, upgrade } from '../group.ts'
 import { Payers, type Surroundings } from '../hosted/payers.ts'
 import { ModelStripe } from '../hosted/stripe.ts'
 import { checkCapture } from '../hosted/verdict.ts'
@@ -111,6 +111,7 @@ export class World {
         payers?.look()
       },
     })
+    upgrade(customers.tables)
     const groups = groupNumbers(groupCounts[name]).map(
       (number): Group<ProductsCommand> =>
         new Group<ProductsCommand>({
