@@ -21,3 +21,12 @@ export function isPassing(error: unknown): error is Error {
   if (error instanceof UnusableDatabase) return true
   return error instanceof Error && ['Error', 'AggregateError'].includes(error.name)
 }
+
+/**
+ * Whether the program is at fault, provided that the connection still works. SQLSTATE, besides those
+ * above: 55P03 a lock, 58 input and output, XX001 and XX002 damaged files.
+ */
+export function isBug(error: unknown): boolean {
+  if (!(error instanceof DatabaseError)) return true
+  return !isPassing(error) && !/^(55P03|58|XX00[12])/.test(codeOf(error))
+}

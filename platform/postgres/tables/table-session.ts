@@ -51,6 +51,7 @@ export class SqlTableSession implements TableSession {
   /** The current command has run SQL after a savepoint. */
   #savepoint = false
   #inTransaction = false
+  #hasEnded = false
   #workBytes = 0
   /** Of the rows in `#tables`, and of some that have left it. */
   #heldBytes = 0
@@ -143,7 +144,7 @@ export class SqlTableSession implements TableSession {
   async begin(first: Statement): Promise<{ rows: Record<string, unknown>[] }> {
     assert(!this.#inTransaction, 'nothing was read before')
     this.#inTransaction = true
-    const [, result] = await Promise.all([this.#client.query('BEGIN'), this.#run(first)])
+    const [, result] = await Promise.all([this.#open.query('BEGIN'), this.#run(first)])
     return result
   }
 
@@ -174,7 +175,7 @@ export class SqlTableSession implements TableSession {
   /** Undoes all changes of the command, also those of its SQL. */
   async undoCommand(): Promise<void> {
     if (this.#savepoint) {
-      await this.#client.query('ROLLBACK TO SAVEPOINT command')
+      await this.#open.query('ROLLBACK TO SAVEPOINT command')
       this.#forgetAll()
     } else {
       this.#undoChanges()
@@ -190,11 +191,32 @@ export class SqlTableSession implements TableSession {
     if (parts.length > 0) await this.#write(parts)
     const written = this.#run(writeStatement(final, last))
     // A pipelined connection sends both at once. If the first fails, COMMIT rolls back.
-    const committed = this.#inTransaction ? this.#client.query('COMMIT') : undefined
+    const committed = this.#inTransaction ? this.#open.query('COMMIT') : undefined
     await Promise.all([written, committed])
+    this.#hasEnded = true
     for (const { table, known } of this.#tables.values()) {
       for (const [key, { row, bytes }] of known) this.#committed.set(table, key, row, bytes)
     }
+  }
+
+  /**
+   * After a failure: rolls back, and keeps work that is still under way from the database. Resolves
+   * with false if the session may have committed.
+   */
+  async abandon(): Promise<boolean> {
+    if (this.#hasEnded) return false
+    this.#hasEnded = true
+    // Also without a transaction, to see that the connection still works.
+    const last = this.#client.query(this.#inTransaction ? 'ROLLBACK' : nothing.text)
+    return await last.then(
+      () => true,
+      () => false,
+    )
+  }
+
+  get #open(): Client {
+    assert(!this.#hasEnded, 'the session has not ended')
+    return this.#client
   }
 
   /** Sends all changes to the database, in a transaction that can undo those of the command. */
@@ -207,7 +229,7 @@ export class SqlTableSession implements TableSession {
   async #beginTransaction(): Promise<void> {
     if (this.#inTransaction) return
     this.#inTransaction = true
-    await this.#client.query('BEGIN')
+    await this.#open.query('BEGIN')
   }
 
   /** One statement after the other, so that only one is in memory, and other work gets in between. */
@@ -220,7 +242,7 @@ export class SqlTableSession implements TableSession {
   async #setSavepoint(): Promise<void> {
     const mine = this.#undoChanges()
     await this.#flush()
-    await this.#client.query('SAVEPOINT command')
+    await this.#open.query('SAVEPOINT command')
     this.#savepoint = true
     for (const { rows, known } of mine) this.#change(rows, known)
   }
@@ -335,7 +357,7 @@ export class SqlTableSession implements TableSession {
   }
 
   async #run({ text, values }: Statement): Promise<{ rows: Record<string, unknown>[] }> {
-    return this.#client.query({ ...preparedName(this.#client, text), text, values: [...values] })
+    return this.#open.query({ ...preparedName(this.#client, text), text, values: [...values] })
   }
 
   #rowsOf(table: AnyTable): TableRows {
