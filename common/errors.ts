@@ -130,6 +130,11 @@ export const errorTable = {
   UNAVAILABLE: row('unavailable', 503, 'The service is not available at the moment', 'elsewhere'),
   DEADLINE_EXCEEDED: row('deadlineExceeded', 504, 'The request took too long', 'elsewhere'),
   PAYMENT_UNAVAILABLE: row('unavailable', 503, 'Payments do not work at the moment', 'later'),
+  REQUEST_REFUSED: row(
+    'internal',
+    500,
+    'A fault on our side has stopped this; nothing was changed',
+  ),
   INTERNAL: row('internal', 500, 'Something went wrong on our side', 'later'),
 } satisfies Record<string, ErrorEntry>
 

@@ -17,7 +17,8 @@
  * 6. `deliver` is applied in order, across Readys, on a queue of its own: slow SQL delays no
  *    message. The driver calls advance({kind: 'applied'}) after each batch, and 'appliedDurably'
  *    once the batch survives a crash. Each of `barriers` names an index, and the driver lets that
- *    read go on once the index is applied.
+ *    read go on once the index is applied. While applying has halted, it reports 'halted' instead.
+ *    The group must then go on ordering, because a later entry can end the halt.
  * 7. If a `persist` fails, the replica stops. The driver never retries it.
  * 8. `fetch` asks for another member's snapshot: its whole state at one position. The driver
  *    stores it beside the present state and calls advance({kind: 'fetched'}) with that position.
@@ -178,6 +179,8 @@ export type Completed =
   | { readonly kind: 'persisted' }
   /** The database has committed it, perhaps not durably yet. */
   | { readonly kind: 'applied'; readonly index: LogIndex }
+  /** The entries up to here wait behind a halt. Flow control must treat them as applied. */
+  | { readonly kind: 'halted'; readonly index: LogIndex }
   /** It survives a crash: the log may be trimmed up to here. */
   | { readonly kind: 'appliedDurably'; readonly index: LogIndex }
   /** The snapshot that `fetch` asked for is complete and can be installed. */

@@ -4,6 +4,7 @@
  */
 import type { Brand } from '../common/ids.ts'
 import type { Deadline } from '../common/deadline.ts'
+import { messageOf } from '../common/errors.ts'
 import type { HostPort, Member } from '../common/host-port.ts'
 import type { MemberId } from '../common/member.ts'
 
@@ -54,7 +55,41 @@ export type GroupAction =
   | { readonly kind: 'transfer'; readonly to: MemberId | undefined }
 
 /** A command at its place in the order. */
-export type Ordered<C> = { readonly index: LogIndex; readonly command: C }
+export type Ordered<C> = {
+  readonly index: LogIndex
+  readonly command: C
+  /** The operator has refused it (halt/gate.ts), so it must have no effect. */
+  readonly isRefused?: boolean
+}
+
+/** One command of the log. `place` counts from 0: an index of the sequencer can hold several. */
+export type EntryId = { readonly index: LogIndex; readonly place: number }
+
+export type Halt = EntryId & {
+  /** Of its command. */
+  readonly type: string
+  /** Why `apply` has failed. Undefined: it has not, and the replica only keeps a promise. */
+  readonly error?: string | undefined
+  readonly isRefusable: boolean
+}
+
+/** Which entry `batch[offset]` is. A batch always holds whole indexes. */
+export function entryAt(batch: readonly Ordered<unknown>[], offset: number): EntryId {
+  const { index } = batch[offset] as Ordered<unknown>
+  return { index, place: offset - batch.findIndex((one) => one.index === index) }
+}
+
+/** A bug keeps one command of a batch from being applied. The database is as before the batch. */
+export class ApplyFailure extends Error {
+  override readonly name = 'ApplyFailure'
+  /** Of the command in its batch. */
+  readonly offset: number
+
+  constructor(offset: number, cause: unknown) {
+    super(`a command cannot be applied: ${messageOf(cause)}`, { cause })
+    this.offset = offset
+  }
+}
 
 export type Position = {
   readonly index: LogIndex
@@ -69,10 +104,17 @@ export interface StateMachine<C, R> {
   /**
    * Writes the effects, the stored results and the new position in ONE transaction, which may
    * commit asynchronously. Returns one result for each command, in order. An empty `batch` only
-   * moves the position. An exception is a bug: the replica stops, because it must not skip a
-   * batch.
+   * moves the position.
+   *
+   * With `positionAt`, it may end after an earlier index if the batch is much work, and then returns
+   * fewer results. After an ApplyFailure it can be called again. Any other exception stops the
+   * replica.
    */
-  apply(batch: readonly Ordered<C>[], upTo: Position): Promise<R[]>
+  apply(
+    batch: readonly Ordered<C>[],
+    upTo: Position,
+    positionAt?: (index: LogIndex) => Position,
+  ): Promise<R[]>
   /** Called after a snapshot has been installed: reads everything from the database again. */
   reload(): Promise<Position>
 }
@@ -93,6 +135,8 @@ export type GroupStatus = {
   readonly appliedIndex: number
   readonly members: readonly MemberStatus[]
   readonly madeWith?: DataSettings
+  /** Set while this replica applies nothing, because of this entry. */
+  readonly halt?: Halt
   /** Depends on the protocol: term, role and leader, or the view and the next sequencer. */
   readonly protocolDetails: Readonly<Record<string, unknown>>
 }

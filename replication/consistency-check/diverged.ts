@@ -3,13 +3,29 @@
  * refuses to start again until that data is deleted, which deletes the mark, too.
  */
 import type { ClientBase } from 'pg'
+import type { Logger } from '../../platform/observability/log.ts'
+import type { Postgres } from '../../platform/postgres/postgres.ts'
 
 /** The message is for the operator and says what to do. */
 export class DivergedReplica extends Error {
   override readonly name = 'DivergedReplica'
 }
 
-export async function markDiverged(connection: ClientBase, message: string): Promise<void> {
+/** Resolves with the error that must end the replica. Never rejects. */
+export async function markDiverged(
+  postgres: Pick<Postgres, 'connect'>,
+  message: string,
+  logger: Logger,
+): Promise<DivergedReplica> {
+  try {
+    await storeMark(await postgres.connect('mark'), message)
+  } catch (error) {
+    logger.error({ err: error }, 'could not mark the data of this replica as wrong')
+  }
+  return new DivergedReplica(message)
+}
+
+async function storeMark(connection: ClientBase, message: string): Promise<void> {
   await connection.query(`
     CREATE TABLE IF NOT EXISTS replica.suspect (
       one boolean PRIMARY KEY CHECK (one),

@@ -7,7 +7,7 @@ import type { Postgres } from '../../platform/postgres/postgres.ts'
 import type { Clock } from '../ports.ts'
 import type { CheckStatus } from './comparison.ts'
 import type { CheckLog, ConsistencyCheck, Divergence } from './consistency-check.ts'
-import { DivergedReplica, markDiverged } from './diverged.ts'
+import { markDiverged } from './diverged.ts'
 import { startCheckSchedule } from './schedule.ts'
 
 export type CheckedReplica = {
@@ -60,12 +60,7 @@ export function startConsistencyCheck(replica: CheckedReplica): { stop(): void }
 async function endDiverged(replica: CheckedReplica, divergence: Divergence): Promise<void> {
   const { database, logger, onFatal } = replica
   const message = `${describe(replica, divergence)} ${replica.advice}`
-  try {
-    await markDiverged(await database.postgres.connect('mark'), message)
-  } catch (error) {
-    logger.error({ err: error }, 'could not mark the data of this replica as wrong')
-  }
-  onFatal(new DivergedReplica(message))
+  onFatal(await markDiverged(database.postgres, message, logger))
 }
 
 function describe(

@@ -4,13 +4,24 @@
  *
  * Most commands come from callers of other replicas. Nobody here waits for those, so they linger
  * for a moment until more have arrived: a large batch costs little more than a small one.
+ *
+ * The queue *halts* at an index for which its gate is closed, and keeps all that follows.
  */
 import { assert } from '../../common/assert.ts'
 import { AppError } from '../../common/errors.ts'
 import type { Clock } from '../ports.ts'
 import type { Delivered, ProposalId } from '../protocol.ts'
-import type { CommandCodec, LogIndex, Ordered, Position, StateMachine } from '../replicated-log.ts'
-import type { DriverHooks, DriverLimits } from './options.ts'
+import {
+  ApplyFailure,
+  type CommandCodec,
+  entryAt,
+  type LogIndex,
+  type Ordered,
+  type Position,
+  type StateMachine,
+} from '../replicated-log.ts'
+import { Backlog, sizeOf } from './backlog.ts'
+import type { ApplyGate, DriverHooks, DriverLimits } from './options.ts'
 import type { AppliedBatch } from './pending-requests.ts'
 
 type ApplyQueueOptions<C, R> = {
@@ -22,30 +33,33 @@ type ApplyQueueOptions<C, R> = {
   readonly appliedIndex: LogIndex
   /** See DriverOptions. */
   readonly endsBatch: (command: C) => boolean
+  readonly gate?: ApplyGate<C> | undefined
   readonly onApplied: (batch: AppliedBatch<R>) => void
+  readonly onHalted?: () => void
+  /** The entries up to `index` wait behind a closed gate. */
+  readonly onWaiting?: (index: LogIndex) => void
   readonly onFailed: (error: unknown) => void
 }
 
 type Batch<C> = {
+  readonly entries: Delivered[]
   readonly ordered: Ordered<C>[]
   readonly proposals: (ProposalId | undefined)[]
-  readonly upTo: Position
-  readonly sizeBytes: number
 }
 
 export class ApplyQueue<C, R> {
   readonly #options: ApplyQueueOptions<C, R>
-  readonly #queue: Delivered[] = []
-  /** Everything in #queue before this place has been taken. */
-  #head = 0
-  #commands = 0
-  #sizeBytes = 0
+  readonly #backlog = new Backlog()
   #deliveredIndex: LogIndex
   /** A caller or a read of this replica waits until this index is applied. */
   #neededIndex: LogIndex
+  /** The gate has looked ahead up to here. */
+  #shownIndex = 0 as LogIndex
   #lingerTimer: { cancel(): void } | undefined
   #running: Promise<void> | undefined
+  #batchInFlight: Promise<void> | undefined
   #applyingSinceMs: number | undefined
+  #isHalted = false
   #isPaused = false
   #isStopped = false
 
@@ -57,11 +71,16 @@ export class ApplyQueue<C, R> {
 
   /** Commands and bytes that are delivered but not applied yet. */
   get commands(): number {
-    return this.#commands
+    return this.#backlog.commands
   }
 
   get sizeBytes(): number {
-    return this.#sizeBytes
+    return this.#backlog.sizeBytes
+  }
+
+  /** Settled if there is none. */
+  get batchInFlight(): Promise<void> | undefined {
+    return this.#batchInFlight
   }
 
   /** When the batch in flight was given to the database. */
@@ -72,9 +91,10 @@ export class ApplyQueue<C, R> {
   /** Why this replica should accept no more commands. Undefined: there is room. */
   overload(): AppError | undefined {
     const { applyQueueCommands, applyQueueMaxBytes } = this.#options.limits
-    const isFull = this.#commands >= applyQueueCommands || this.#sizeBytes >= applyQueueMaxBytes
-    if (!isFull) return undefined
-    const behind = `This replica is ${this.#commands} commands behind in applying the log`
+    const isFull = this.commands >= applyQueueCommands || this.sizeBytes >= applyQueueMaxBytes
+    // A halted replica takes only the command that ends its halt.
+    if (!isFull || this.#isHalted) return undefined
+    const behind = `This replica is ${this.commands} commands behind in applying the log`
     return new AppError('OVERLOADED', { message: `${behind}. Try again in a moment` })
   }
 
@@ -83,9 +103,7 @@ export class ApplyQueue<C, R> {
     for (const one of delivered) {
       assert(one.index === this.#deliveredIndex + 1, 'the protocol delivers every index in order')
       this.#deliveredIndex = one.index
-      this.#commands += one.commands.length
-      this.#sizeBytes += sizeOf(one)
-      this.#queue.push(one)
+      this.#backlog.add(one)
       if (one.commands.some(({ proposal }) => proposal !== undefined)) this.#neededIndex = one.index
     }
     this.#start()
@@ -99,7 +117,8 @@ export class ApplyQueue<C, R> {
   }
 
   /**
-   * Before an install. Resolves when all that is delivered is applied, or the queue has stopped.
+   * Before an install. Resolves when all that is delivered is applied, or the queue has halted or
+   * stopped.
    */
   async pause(): Promise<'applied' | 'stopped'> {
     this.#isPaused = true
@@ -112,6 +131,8 @@ export class ApplyQueue<C, R> {
   resumeAfter(index: LogIndex): void {
     this.#isPaused = false
     this.#deliveredIndex = index
+    this.#backlog.removeUpTo(index)
+    this.#setHalt(undefined)
   }
 
   /** Resolves when the batch in flight has ended and been reported. Applies nothing more. */
@@ -123,7 +144,8 @@ export class ApplyQueue<C, R> {
 
   /** Applies the next batch, or lets it linger. */
   #start(): void {
-    if (this.#running !== undefined || this.#isEmpty || this.#isStopped) return
+    if (this.#running !== undefined || this.#isStopped) return
+    if (!this.#mayGoOn()) return
     if (this.#isDue()) {
       this.#endLinger()
       this.#running = this.#applyBatches()
@@ -141,35 +163,50 @@ export class ApplyQueue<C, R> {
     this.#lingerTimer = undefined
   }
 
-  get #isEmpty(): boolean {
-    return this.#head === this.#queue.length
+  /** Whether there is a next entry, and the gate is open for it. Halts if it is closed. */
+  #mayGoOn(): boolean {
+    const { gate, commands, onHalted, onWaiting } = this.#options
+    const index = this.#backlog.at(0)?.index
+    if (index === undefined || gate === undefined) return index !== undefined
+    if (gate.isClosed(index) && this.#shownIndex < this.#deliveredIndex) {
+      for (const one of this.#backlog.after(this.#shownIndex)) {
+        for (const { payload } of one.commands) gate.lookAhead(commands.decode(payload))
+      }
+      this.#shownIndex = this.#deliveredIndex
+      onWaiting?.(this.#deliveredIndex)
+    }
+    const wasHalted = this.#isHalted
+    this.#setHalt(gate.isClosed(index) ? index : undefined)
+    if (this.#isHalted && !wasHalted) onHalted?.()
+    return !this.#isHalted
+  }
+
+  #setHalt(index: LogIndex | undefined): void {
+    if (index === undefined && !this.#isHalted) return
+    this.#isHalted = index !== undefined
+    this.#options.gate?.haltAt(index)
   }
 
   /** Whether the next batch must not linger. */
   #isDue(): boolean {
     const { applyLingerMs, applyLingerCommands } = this.#options.limits
-    const next = this.#queue[this.#head]
+    const next = this.#backlog.at(0)
     if (next === undefined) return false
-    const isNeeded = next.index <= this.#neededIndex
-    return isNeeded || applyLingerMs === 0 || this.#commands >= applyLingerCommands
+    const isNeeded = next.index <= Math.max(this.#neededIndex, this.#shownIndex)
+    return isNeeded || applyLingerMs === 0 || this.commands >= applyLingerCommands
   }
 
   async #applyBatches(): Promise<void> {
-    const { stateMachine, clock, hooks, onApplied, onFailed } = this.#options
+    const { gate, onFailed } = this.#options
     try {
-      while (this.#isDue() && !this.#isStopped) {
-        const { ordered, proposals, upTo, sizeBytes } = this.#takeBatch()
-        const startedAtMs = clock.nowMs()
-        this.#applyingSinceMs = startedAtMs
-        const results = await stateMachine.apply(ordered, upTo)
-        this.#applyingSinceMs = undefined
-        assert(results.length === ordered.length, 'apply returns a result for every command')
-        const commands = ordered.length
-        this.#commands -= commands
-        this.#sizeBytes -= sizeBytes
-        hooks.batchApplied?.({ commands, sizeBytes, durationMs: clock.nowMs() - startedAtMs })
-        onApplied({ index: upTo.index, proposals, results })
-      }
+      do {
+        const prepared = gate?.prepare()
+        if (prepared !== undefined) await prepared
+        else {
+          this.#batchInFlight = this.#applyBatch(this.#nextBatch())
+          await this.#batchInFlight
+        }
+      } while (!this.#isStopped && this.#isDue() && this.#mayGoOn())
     } catch (error) {
       this.#isStopped = true
       onFailed(error)
@@ -179,48 +216,60 @@ export class ApplyQueue<C, R> {
     this.#start()
   }
 
+  async #applyBatch({ entries, ordered, proposals }: Batch<C>): Promise<void> {
+    const { stateMachine, gate, clock, hooks, onApplied } = this.#options
+    const first = (entries[0] as Delivered).index
+    const positionAt = (index: LogIndex): Position => ({
+      index,
+      context: entries[index - first]?.context,
+    })
+    const upTo = positionAt((entries.at(-1) as Delivered).index)
+    const startedAtMs = clock.nowMs()
+    this.#applyingSinceMs = startedAtMs
+    let results: R[]
+    try {
+      results = await stateMachine.apply(ordered, upTo, positionAt)
+    } catch (error) {
+      if (!(error instanceof ApplyFailure) || gate === undefined) throw error
+      const { command } = ordered[error.offset] as Ordered<C>
+      gate.failed(entryAt(ordered, error.offset), command, error.cause)
+      return
+    } finally {
+      this.#applyingSinceMs = undefined
+    }
+    const index = results.length < ordered.length ? ordered[results.length - 1]?.index : upTo.index
+    assert(index !== undefined, 'apply makes progress')
+    const { commands, sizeBytes } = this.#backlog.removeUpTo(index)
+    assert(results.length === commands, 'apply returns a result for every command of an index')
+    hooks.batchApplied?.({ commands, sizeBytes, durationMs: clock.nowMs() - startedAtMs })
+    onApplied({ index, proposals: proposals.slice(0, commands), results })
+  }
+
   /** As many whole log indexes as the limits allow: the database's position is always an index. */
-  #takeBatch(): Batch<C> {
-    const { commands, limits, endsBatch } = this.#options
-    const ordered: Ordered<C>[] = []
-    const proposals: (ProposalId | undefined)[] = []
+  #nextBatch(): Batch<C> {
+    const { commands, limits, endsBatch, gate } = this.#options
+    const { entries, ordered, proposals }: Batch<C> = { entries: [], ordered: [], proposals: [] }
     let sizeBytes = 0
-    let last: Delivered | undefined
-    let isEnded = false
-    while (this.#head < this.#queue.length && !isEnded) {
-      const next = this.#queue[this.#head] as Delivered
-      const nextBytes = sizeOf(next)
+    for (let isEnded = false; !isEnded; ) {
+      const next = this.#backlog.at(entries.length)
+      if (next === undefined || gate?.isClosed(next.index)) break
+      const { index } = next
+      sizeBytes += sizeOf(next)
       const fits =
         ordered.length + next.commands.length <= limits.applyBatchCommands &&
-        sizeBytes + nextBytes <= limits.applyBatchMaxBytes
-      if (last !== undefined && !fits) break
-      for (const { payload, proposal } of next.commands) {
+        sizeBytes <= limits.applyBatchMaxBytes
+      if (entries.length > 0 && !fits) break
+      for (const [place, { payload, proposal }] of next.commands.entries()) {
         // Decoded even if it was submitted here, so that all replicas apply the same value.
         const command = commands.decode(payload)
-        ordered.push({ index: next.index, command })
+        const isRefused = gate?.isRefused({ index, place })
+        ordered.push(isRefused ? { index, command, isRefused } : { index, command })
         proposals.push(proposal)
         isEnded ||= endsBatch(command)
       }
-      sizeBytes += nextBytes
-      last = next
-      this.#head += 1
+      entries.push(next)
     }
-    this.#forgetTaken()
-    assert(last !== undefined, 'a batch is taken only from a queue that holds something')
-    return { ordered, proposals, upTo: { index: last.index, context: last.context }, sizeBytes }
+    assert(entries.length > 0, 'a batch is taken only from a queue that holds something')
+    return { entries, ordered, proposals }
   }
-
-  /** Frees the taken part of #queue, but only now and then: so it costs O(1) for each entry. */
-  #forgetTaken(): void {
-    if (this.#head === this.#queue.length) this.#queue.length = 0
-    else if (this.#head < 1_024 || this.#head * 2 < this.#queue.length) return
-    else this.#queue.splice(0, this.#head)
-    this.#head = 0
-  }
-}
-
-function sizeOf(delivered: Delivered): number {
-  let sizeBytes = 0
-  for (const command of delivered.commands) sizeBytes += command.payload.length
-  return sizeBytes
 }

@@ -85,6 +85,11 @@ export class Driver<C, R, M> implements ReplicatedLog<C, R> {
         this.#pending.applied(batch)
         this.#advance({ kind: 'applied', index: batch.index })
       },
+      onHalted: () => {
+        const refusal = options.gate?.refusal()
+        if (refusal !== undefined) this.#pending.halted(refusal)
+      },
+      onWaiting: (index) => this.#advance({ kind: 'halted', index }),
     })
     this.#snapshots = new SnapshotInstaller({
       ...shared,
@@ -119,7 +124,7 @@ export class Driver<C, R, M> implements ReplicatedLog<C, R> {
    */
   submit(command: C, deadline: Deadline): Promise<R> {
     const waitMs = waitMsUntil(deadline, this.#options.clock)
-    const refusal = this.#refusal('submit', waitMs)
+    const refusal = this.#refusal('submit', waitMs, command)
     if (refusal !== undefined) return Promise.reject(refusal)
     const payload = this.#options.commands.encode(command)
     const { commandMaxBytes } = this.#limits
@@ -178,6 +183,11 @@ export class Driver<C, R, M> implements ReplicatedLog<C, R> {
 
   leader(): MemberId | undefined {
     return this.#core.leader?.()
+  }
+
+  /** Resolves when the batch in flight has ended. Later ones obey what the gate says now. */
+  async batchEnded(): Promise<void> {
+    await this.#applyQueue.batchInFlight
   }
 
   load(): DriverLoad {
@@ -357,11 +367,14 @@ export class Driver<C, R, M> implements ReplicatedLog<C, R> {
   }
 
   #unavailableReason(): string | undefined {
-    return stoppedReasons[this.#state] ?? this.#core.unavailableReason()
+    const halt = this.#options.gate?.refusal()?.message
+    return stoppedReasons[this.#state] ?? halt ?? this.#core.unavailableReason()
   }
 
   /** Why a request is not even begun. Such an error is always definite. */
-  #refusal(kind: RequestKind, waitMs: number): AppError | undefined {
+  #refusal(kind: RequestKind, waitMs: number, command?: C): AppError | undefined {
+    const halt = kind === 'action' ? undefined : this.#options.gate?.refusal(command)
+    if (halt !== undefined) return halt
     // Reads go on during the handover: they leave nothing behind for others to take over.
     const stopped = kind === 'barrier' && this.#isWorking ? undefined : stoppedReasons[this.#state]
     const reason = stopped ?? (kind === 'submit' ? this.#core.unavailableReason() : undefined)

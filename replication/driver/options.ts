@@ -1,4 +1,5 @@
 /** What a Driver is made of: its parts, its limits, and hooks for measurements and logs. */
+import type { AppError } from '../../common/errors.ts'
 import type { Member } from '../../common/host-port.ts'
 import type { MemberId } from '../../common/member.ts'
 import type { Random } from '../../common/random.ts'
@@ -11,7 +12,13 @@ import type {
   ProtocolCore,
   Ready,
 } from '../protocol.ts'
-import type { CommandCodec, GroupStatus, LogIndex, StateMachine } from '../replicated-log.ts'
+import type {
+  CommandCodec,
+  EntryId,
+  GroupStatus,
+  LogIndex,
+  StateMachine,
+} from '../replicated-log.ts'
 import type { Heartbeats } from './pace.ts'
 
 export type DriverLimits = {
@@ -97,6 +104,23 @@ export type DriverWatcher<C, M> = {
   completed(done: Completed): void
 }
 
+/** Decides where applying halts, and when it goes on. halt/gate.ts has the rules. */
+export type ApplyGate<C> = {
+  /** The next batch waits for this. It never rejects. */
+  prepare(): Promise<void> | undefined
+  /** Whether this index must not be applied yet. */
+  isClosed(index: LogIndex): boolean
+  isRefused(entry: EntryId): boolean
+  /** The state machine has a bug at this entry. Its index is closed from now on. */
+  failed(entry: EntryId, command: C, error: unknown): void
+  /** Applying waits at this closed index. Undefined: it goes on. */
+  haltAt(index: LogIndex | undefined): void
+  /** During a halt it sees the commands that wait, each once and in order. They may open the index. */
+  lookAhead(command: C): void
+  /** Why a halted replica cannot take this command, or else a read. Undefined: it can. */
+  refusal(command?: C): AppError | undefined
+}
+
 /** How long the driver's queues are at this moment. */
 export type DriverLoad = {
   readonly pendingSubmits: number
@@ -116,6 +140,8 @@ export type DriverOptions<C, R, M> = {
   readonly stateMachine: StateMachine<C, R>
   /** True for a command whose log index must be the last of its batch. Default: none. */
   readonly endsBatch?: (command: C) => boolean
+  /** Without it, a command that cannot be applied stops the replica. */
+  readonly gate?: ApplyGate<NoInfer<C>>
   readonly storage: LogStorage
   readonly transport: Transport
   /** Needed by a core that fetches snapshots. */

@@ -149,6 +149,13 @@ export class PendingRequests<R> {
     }
   }
 
+  /** Applying has halted, so writes and reads would wait in vain. */
+  halted({ message, details }: AppError): void {
+    this.submits.rejectAll(new AppError('UNAVAILABLE', { definite: false, message, details }))
+    this.barriers.rejectAll(new AppError('UNAVAILABLE', { message, details }))
+    this.#passedBarriers.clear()
+  }
+
   /** Indefinite: any of them may have taken effect. */
   rejectAll(message: string, cause?: unknown): void {
     const error = new AppError('UNAVAILABLE', { definite: false, message, cause })

@@ -5,6 +5,8 @@ import { AppError } from '../../common/errors.ts'
 import { formatHostPort, type HostPort } from '../../common/host-port.ts'
 import type { RpcClientOptions } from '../../platform/rpc/channel.ts'
 import { RpcClient } from '../../platform/rpc/client.ts'
+import type { Promised } from '../halt/halt.ts'
+import { refusalsDefinition } from '../halt/service.ts'
 import type { GroupAction } from '../replicated-log.ts'
 import { leaderAmong, type MemberAnswer, parseReport } from './report.ts'
 import { encodeAction, groupDefinition } from './service.ts'
@@ -17,6 +19,7 @@ export type GroupAdminOptions = RpcClientOptions & {
 /** A person is waiting: a member that hangs is soon given up. */
 const statusTimeoutMs = 1_500
 const retryMs = 200
+const refusalTimeoutMs = 10_000
 
 export class GroupAdmin {
   readonly #options: GroupAdminOptions
@@ -71,6 +74,19 @@ export class GroupAdmin {
       await sleep(Math.min(retryMs, remainingMs(deadline, Date.now())))
     }
     throw last
+  }
+
+  /** The first phase of a refusal (halt/halt.proto). */
+  prepare(at: HostPort, promise: Promised): Promise<{ readonly hasApplied: boolean }> {
+    const deadline = { atUnixMs: Date.now() + refusalTimeoutMs }
+    return this.#clientOf(at).call(refusalsDefinition().Prepare, promise, deadline)
+  }
+
+  /** The second phase. Resolves with whether the entry is refused. */
+  async decide(at: HostPort, attempt: Promised, isRefused: boolean): Promise<boolean> {
+    const deadline = { atUnixMs: Date.now() + refusalTimeoutMs }
+    const { Decide } = refusalsDefinition()
+    return (await this.#clientOf(at).call(Decide, { attempt, isRefused }, deadline)).isRefused
   }
 
   close(): void {

@@ -117,6 +117,9 @@ export class RaftCore implements ProtocolCore<RaftMessage> {
         assert(done.index >= raft.appliedIndex, 'entries are applied in order')
         raft.appliedIndex = done.index
         return
+      case 'halted':
+        raft.haltedIndex = done.index
+        return
       case 'appliedDurably':
         assert(done.index <= raft.appliedIndex, 'only what is applied is durably applied')
         if (done.index > raft.appliedDurablyIndex) raft.appliedDurablyIndex = done.index

@@ -126,7 +126,7 @@ function takeAfterPersist(raft: Raft): readonly Outgoing<RaftBody>[] {
 function nextDeliveries(raft: Raft): readonly Delivered[] {
   if (raft.restoring?.kind === 'installing') return []
   const { log, options } = raft
-  const ahead = raft.appliedIndex + options.deliverAheadEntriesMax
+  const ahead = Math.max(raft.appliedIndex, raft.haltedIndex) + options.deliverAheadEntriesMax
   const upTo = Math.min(raft.commitIndex, log.durableIndex, ahead)
   const deliveries: Delivered[] = []
   for (let index = raft.deliveredIndex + 1; index <= upTo; index += 1) {

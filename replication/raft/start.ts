@@ -96,6 +96,7 @@ export function createRaft(given: RaftCoreOptions): Raft {
     deliveredIndex: applied,
     appliedIndex: applied,
     appliedDurablyIndex: applied,
+    haltedIndex: applied,
     verifiedIndex: emptyPrefixIndex,
     uncommittedBytes: 0,
     heldByAllIndex: log.baseIndex,

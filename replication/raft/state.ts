@@ -233,6 +233,8 @@ export type Raft = {
   deliveredIndex: LogIndex
   appliedIndex: LogIndex
   appliedDurablyIndex: LogIndex
+  /** The last entry that was delivered while applying had halted. */
+  haltedIndex: LogIndex
   /**
    * Follower: up to here this log equals that of the leader of `term`. 0 until an append matches.
    */

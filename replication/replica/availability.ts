@@ -33,6 +33,10 @@ export function watchAvailability(
   const report = (): Report__Output => {
     const status = log.status()
     const { appliedIndex, members, protocolDetails } = status
+    // It does not pass by itself, so nobody should wait for it.
+    if (status.halt?.error !== undefined) {
+      return { state: 'OUTAGE', reason: status.reason ?? '', appliedIndex }
+    }
     const lacksMajority = protocolDetails.lacksMajority === true
     const problem = notMemberReason(status) ?? databaseWatch.problem()
     if (problem === undefined && !lacksMajority) {

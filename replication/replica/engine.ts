@@ -15,6 +15,7 @@ import type { GroupStatus, ReplicatedLog } from '../replicated-log.ts'
 import type { AppliedResult, Command } from '../state-machine/application.ts'
 import type { GroupBody } from '../state-machine/group-commands.ts'
 import type { DatabaseWatch } from './watch/database-watch.ts'
+import type { LastBarrier } from './last-barrier.ts'
 import type { ReplicaPlan, ReplicaStateMachine } from './plan.ts'
 
 export type Engine<Body extends { readonly type: string }> = {
@@ -43,6 +44,7 @@ export type EngineOptions<Body extends { readonly type: string }, M> = {
   readonly plan: ReplicaPlan<Body, M>
   /** Whatever an engine starts, it adds here how to stop it. */
   readonly stops: StopList
+  readonly lastBarrier: LastBarrier
   readonly logger: Logger
   /** Called if this replica cannot go on: the process must end. */
   readonly onFatal: (error: unknown) => void

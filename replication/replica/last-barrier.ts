@@ -11,15 +11,22 @@ import type { ReplicatedLog } from '../replicated-log.ts'
  */
 export class LastBarrier {
   readonly #clocks: Clocks
+  readonly #startedAt: Moment
   #beganAt: Moment | undefined
 
   constructor(clocks: Clocks) {
     this.#clocks = clocks
+    this.#startedAt = momentOf(clocks)
   }
 
   /** Infinity until a barrier has passed. */
   ageMs(): number {
     return this.#beganAt ? elapsedMs(this.#beganAt, momentOf(this.#clocks)) : Infinity
+  }
+
+  /** An earlier process of this replica has passed one that began at this time of its clock. */
+  passedBeforeStart(unixMs: number): void {
+    this.#beganAt ??= { steadyMs: this.#startedAt.steadyMs, unixMs }
   }
 
   /** The same log. What passes through it counts. */

@@ -13,14 +13,18 @@ import { Pause, withPauses } from '../backup/pause.ts'
 import { backupService } from '../backup/service.ts'
 import { ConsistencyCheck } from '../consistency-check/consistency-check.ts'
 import { startConsistencyCheck } from '../consistency-check/start.ts'
+import { markDiverged } from '../consistency-check/diverged.ts'
 import { openDriver } from '../driver/open.ts'
 import type { DriverHooks } from '../driver/options.ts'
 import { pollClock, systemClock } from '../driver/timers.ts'
+import { nameOf } from '../halt/halt.ts'
+import { openHalting } from '../halt/open.ts'
 import { linkOver } from '../recording/link.ts'
 import { Recorder } from '../recording/recorder.ts'
 import { recordingsService } from '../recording/service.ts'
 import { jsonCommandCodec } from '../state-machine/command-codec.ts'
 import { endsBatch } from '../state-machine/group-commands.ts'
+import { AppliedRefusedEntry } from '../state-machine/verdicts.ts'
 import { PostgresStateTransfer } from '../transfer/state-transfer.ts'
 import { ownDatabaseUrl } from './config.ts'
 import { CommandTraces } from './watch/command-traces.ts'
@@ -104,16 +108,15 @@ async function drive<Body extends { readonly type: string }, M>(
   // The current addresses of the group's members. Removed members stay in the map, because one of
   // them may have the state to fetch.
   const peers = new Map<MemberId, Member>()
+  const addressesOf = (id: MemberId): Member[] =>
+    [peers.get(id), members.find((member) => member.id === id)].filter((one) => one !== undefined)
   const transfer = await PostgresStateTransfer.open({
     group,
     self: self.id,
     dataDir,
     connect: database.postgres.connect,
     position: () => stateMachine.position(),
-    addressesOf: (id) =>
-      [peers.get(id), members.find((member) => member.id === id)].filter(
-        (member) => member !== undefined,
-      ),
+    addressesOf,
     secret: config.clusterSecret,
     logger,
     limits: config.stateTransfer,
@@ -123,6 +126,8 @@ async function drive<Body extends { readonly type: string }, M>(
   protocol.showMetrics?.(metrics)
   const link = linkOver(protocol.transport)
   const recorder = new Recorder(protocol.gistOf ?? (() => []))
+  const halting = await openHalting({ ...opened, addressOf: (id) => addressesOf(id)[0] })
+  const { gate } = halting
   const driver = await openDriver({
     ...protocol,
     transport: link,
@@ -132,6 +137,7 @@ async function drive<Body extends { readonly type: string }, M>(
     commands: plan.commands ?? jsonCommandCodec(),
     stateMachine: traces?.applyingWith(stateMachine) ?? stateMachine,
     endsBatch,
+    gate,
     storage,
     transfer,
     clock: systemClock,
@@ -142,9 +148,10 @@ async function drive<Body extends { readonly type: string }, M>(
     onPeersChanged: (changed) => {
       for (const peer of changed) peers.set(peer.id, peer)
     },
-    onFatal: onFailed,
+    onFatal: (error) => void markIfWrong(error, opened).then(onFailed),
   })
   stops.add(() => driver.close())
+  const refusals = halting.start(driver, metrics)
   recorder.keepRecording(driver)
   const groupTimeMs = () => stateMachine.groupTime().unixMs
   measured.watch(driver, groupTimeMs)
@@ -196,16 +203,29 @@ async function drive<Body extends { readonly type: string }, M>(
     reads: database.reads,
     databaseWatch,
     metrics,
-    status: () => ({ ...transfer.progress(), ...databaseWatch.status() }),
+    status: () => ({ ...transfer.progress(), ...databaseWatch.status(), ...gate.status() }),
     leader: () => driver.leader(),
     lastCheck: () => check.status(),
-    peerServices: [transfer.service, backup, recordings, ...protocol.peerServices],
+    peerServices: [transfer.service, backup, recordings, refusals, ...protocol.peerServices],
     listening: async () => {
       await identity.checkAgain(() => database.postgres.connect('identity'))
       startWatches()
     },
     prepareToStop: () => driver.prepareToStop(),
   }
+}
+
+/** Rows with the effect of a refused entry are never used again. Never rejects. */
+async function markIfWrong<Body extends { readonly type: string }, M>(
+  error: unknown,
+  { plan, database, logger }: Opened<Body, M>,
+): Promise<unknown> {
+  if (!(error instanceof AppliedRefusedEntry)) return error
+  const message =
+    `${replicaName(plan)} has applied the entry at ${nameOf(error.entry)}, which its group has ` +
+    'refused. Its data is wrong, so it has stopped and does not start with this data. ' +
+    howToReplace({ ...plan, self: plan.self.id })
+  return await markDiverged(database.postgres, message, logger)
 }
 
 function loggingHooks(logger: Logger): DriverHooks {

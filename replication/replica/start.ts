@@ -46,15 +46,15 @@ export async function startReplica<Body extends { readonly type: string }, M>(
   options: StartOptions,
 ): Promise<Replica> {
   const stops = new StopList()
-  const start = { ...options, plan, stops }
+  const lastBarrier = new LastBarrier(systemClock)
+  const start = { ...options, plan, stops, lastBarrier }
   let engine: Engine<Body> | undefined
   try {
     const isShared = plan.config.engines[plan.group] === 'postgres'
     engine = await (isShared ? openSharedDatabase : openReplicated)(start)
-    const lastBarrier = new LastBarrier(systemClock)
     // The barrier of a shared database is free, and without it there are no rows to read.
     if (!isShared) engine = { ...engine, log: lastBarrier.watching(engine.log) }
-    const served = await serve(start, engine, lastBarrier)
+    const served = await serve(start, engine)
     await engine.listening()
     return watch(start, engine, served)
   } catch (error) {
@@ -66,9 +66,8 @@ export async function startReplica<Body extends { readonly type: string }, M>(
 
 /** Starts the gRPC server. Clients do not use it until serveWhenReady() says that it is ready. */
 async function serve<Body extends { readonly type: string }, M>(
-  { plan, stops, logger }: Start<Body, M>,
+  { plan, stops, logger, lastBarrier }: Start<Body, M>,
   engine: Engine<Body>,
-  lastBarrier: LastBarrier,
 ) {
   const { self, members, config } = plan
   const { log: ordered, stateMachine } = engine

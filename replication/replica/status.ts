@@ -1,4 +1,5 @@
 /** What a replica reports about itself and its group, for people and dashboards. */
+import type { MemberId } from '../../common/member.ts'
 import type { CheckStatus } from '../consistency-check/comparison.ts'
 import type { GroupStatus } from '../replicated-log.ts'
 import { stateVersion } from '../state-machine/versions.ts'
@@ -35,6 +36,13 @@ export async function statusReply(
     json: JSON.stringify(status),
     metrics: request.metrics ? await context.metrics.metrics() : '',
   }
+}
+
+/** As far as this replica knows. Not for a shared database, which decides alone. */
+export function votersIn({ protocol, members }: GroupStatus): MemberId[] {
+  const hasVote = ({ role }: Readonly<Record<string, unknown>>): boolean =>
+    protocol === 'sequencer' || role === 'voter' || role === 'leader'
+  return members.filter(({ details }) => hasVote(details)).map(({ id }) => id)
 }
 
 /**

@@ -141,6 +141,7 @@ export class SequencerCore implements ProtocolCore<SequencerMessage> {
         this.#persisted()
         break
       case 'applied':
+      case 'halted':
         delivery.applied(globalSequenceOf(done.index))
         break
       case 'appliedDurably':

@@ -66,6 +66,7 @@ export async function openSharedDatabase<Body extends { readonly type: string },
         { commands },
         'the new primary lacks writes: PostgreSQL must replicate them synchronously',
       ),
+    onBug: ({ body }, err) => logger.error({ err, type: body.type }, 'cannot apply a command'),
     onFatal,
   })
   stops.add(() => log.close())

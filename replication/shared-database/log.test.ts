@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { memberId } from '../../common/member.ts'
 import { ManualClock } from '../driver/manual-clock.fixture.ts'
 import type { DriverLimits } from '../driver/options.ts'
-import type { LogIndex } from '../replicated-log.ts'
+import { ApplyFailure, type LogIndex } from '../replicated-log.ts'
 import { type Connection, SharedLog } from './log.ts'
 import { Reconnecting } from './reconnecting.ts'
 import type { AppliedBatch } from './state-machine.ts'
@@ -11,7 +11,7 @@ import type { AppliedBatch } from './state-machine.ts'
 class HeldConnection implements Connection<string, string> {
   readonly host = 'db1'
   readonly lost: Promise<void>
-  readonly held: { commit(position: number): void; fail(error: Error): void }[] = []
+  readonly held: { commit(position: number, count?: number): void; fail(error: Error): void }[] = []
   readonly #failures: ((error: Error) => void)[] = []
   readonly #seen: string[]
   #reportLost = (): void => {}
@@ -38,7 +38,8 @@ class HeldConnection implements Connection<string, string> {
     this.#seen.push(commands.join())
     return new Promise<AppliedBatch<string>>((resolve, reject) => {
       const results = commands.map((command) => command.toUpperCase())
-      const commit = (position: number) => resolve({ results, position: position as LogIndex })
+      const commit = (position: number, count?: number) =>
+        resolve({ results: results.slice(0, count), position: position as LogIndex })
       this.held.push({ commit, fail: reject })
       this.#failures.push(reject)
     })
@@ -51,6 +52,7 @@ async function open(limits: Partial<DriverLimits> = {}) {
   const connections: HeldConnection[] = []
   const fatal: unknown[] = []
   const forgotten: number[] = []
+  const bugs: string[] = []
   const onFatal = (error: unknown): void => void fatal.push(error)
   const connect = async () => {
     connections.push(new HeldConnection(seen))
@@ -65,6 +67,7 @@ async function open(limits: Partial<DriverLimits> = {}) {
     clock,
     limits,
     onForgotten: (commands) => forgotten.push(commands),
+    onBug: (command) => bugs.push(command),
     onFatal,
   })
   const nextHeld = async () => {
@@ -72,7 +75,7 @@ async function open(limits: Partial<DriverLimits> = {}) {
     await expect.poll(() => held().length, { interval: 1 }).toBeGreaterThan(0)
     return held().shift()
   }
-  return { log, clock, seen, connections, fatal, forgotten, nextHeld }
+  return { log, clock, seen, connections, fatal, forgotten, bugs, nextHeld }
 }
 
 describe('SharedLog', () => {
@@ -89,6 +92,29 @@ describe('SharedLog', () => {
     expect(seen).toEqual(['a,b', 'c,d,e', 'f'])
     expect(log.status()).toMatchObject({ protocol: 'postgres', appliedIndex: 16, writable: true })
     await log.close()
+  })
+
+  it('goes on with the rest of a batch that has ended early', async () => {
+    const { log, clock, seen, forgotten, nextHeld } = await open()
+    const results = ['a', 'b', 'c'].map((command) => log.submit(command, clock.deadlineIn(1_000)))
+    ;(await nextHeld())?.commit(1, 1)
+    ;(await nextHeld())?.commit(3)
+    expect(await Promise.all(results)).toEqual(['A', 'B', 'C'])
+    expect([seen, forgotten]).toEqual([['a,b,c', 'b,c'], []])
+  })
+
+  it('fails only the command that has a bug, and goes on', async () => {
+    const { log, clock, seen, fatal, bugs, nextHeld } = await open()
+    const results = ['a', 'b', 'c'].map((command) => log.submit(command, clock.deadlineIn(1_000)))
+    const settled = Promise.allSettled(results)
+    ;(await nextHeld())?.fail(new ApplyFailure(1, new Error('a bug')))
+    ;(await nextHeld())?.commit(2)
+    expect(await settled).toMatchObject([
+      { value: 'A' },
+      { reason: { code: 'INTERNAL', definite: true } },
+      { value: 'C' },
+    ])
+    expect([seen, bugs, fatal]).toEqual([['a,b,c', 'a,c'], ['b'], []])
   })
 
   it('reports a commit that does not end, and still lets reads pass', async () => {

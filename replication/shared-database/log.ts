@@ -22,7 +22,13 @@ import { pause, TimingWheel, waitMsUntil } from '../driver/timers.ts'
 import { WaitList } from '../driver/wait-list.ts'
 import type { Clock } from '../ports.ts'
 import type { ProposalId } from '../protocol.ts'
-import type { GroupStatus, LogIndex, MemberStatus, ReplicatedLog } from '../replicated-log.ts'
+import {
+  ApplyFailure,
+  type GroupStatus,
+  type LogIndex,
+  type MemberStatus,
+  type ReplicatedLog,
+} from '../replicated-log.ts'
 import type { Losable, Reconnecting } from './reconnecting.ts'
 import type { AppliedBatch } from './state-machine.ts'
 
@@ -46,6 +52,8 @@ export type SharedLogOptions<C, R> = {
   readonly hooks?: DriverHooks
   /** The database has forgotten this many commands whose results this process has returned. */
   readonly onForgotten: (commands: number) => void
+  /** This command cannot be applied. Its caller gets INTERNAL, and all others go on. */
+  readonly onBug: (command: C, error: unknown) => void
   /** Called once, if this process cannot go on: it must end. */
   readonly onFatal: (error: unknown) => void
 }
@@ -162,7 +170,8 @@ export class SharedLog<C, R> implements ReplicatedLog<C, R> {
     await setImmediate()
     try {
       while (this.#queue.length > 0 && this.#stopReason === undefined) {
-        await this.#applyNext(this.#queue.splice(0, this.#limits.applyBatchCommands))
+        const left = await this.#applyNext(this.#queue.splice(0, this.#limits.applyBatchCommands))
+        this.#queue.unshift(...left)
       }
     } catch (error) {
       this.#fail(error)
@@ -171,30 +180,43 @@ export class SharedLog<C, R> implements ReplicatedLog<C, R> {
     }
   }
 
-  async #applyNext(batch: readonly Waiting<C>[]): Promise<void> {
+  /** Returns those that are left for the next batch. */
+  async #applyNext(batch: readonly Waiting<C>[]): Promise<readonly Waiting<C>[]> {
     const { clock, hooks } = this.#options
     const startedAtMs = clock.nowMs()
     const applied = await this.#applyUntilKnown(batch.map(({ command }) => command))
+    if (applied instanceof ApplyFailure) return this.#withoutCulprit(batch, applied)
     if (applied === undefined) {
       const message = 'this database service is stopping; the request may have taken effect'
       const error = new AppError('UNAVAILABLE', { definite: false, message })
       for (const { id } of batch) this.#submits.reject(id, error)
-      return
+      return []
     }
     const { results, position } = applied
-    assert(results.length === batch.length, 'apply returns a result for every command')
-    const forgotten = this.#appliedIndex - (position - batch.length)
+    const commands = results.length
+    assert(commands > 0, 'apply makes progress')
+    const forgotten = this.#appliedIndex - (position - commands)
     if (forgotten > 0) this.#options.onForgotten(forgotten)
     this.#appliedIndex = position
-    const durationMs = clock.nowMs() - startedAtMs
-    hooks?.batchApplied?.({ commands: batch.length, sizeBytes: 0, durationMs })
-    batch.forEach(({ id }, place) => {
+    hooks?.batchApplied?.({ commands, sizeBytes: 0, durationMs: clock.nowMs() - startedAtMs })
+    batch.slice(0, commands).forEach(({ id }, place) => {
       this.#submits.resolve(id, results[place] as R)
     })
+    return batch.slice(commands)
+  }
+
+  /** A command has no place in the order before its commit. So only its own caller is concerned. */
+  #withoutCulprit(batch: readonly Waiting<C>[], failure: ApplyFailure): readonly Waiting<C>[] {
+    const { id, command } = batch[failure.offset] as Waiting<C>
+    this.#options.onBug(command, failure.cause)
+    this.#submits.reject(id, new AppError('INTERNAL', { message: failure.message, cause: failure }))
+    return batch.filter((waiting) => waiting.id !== id)
   }
 
   /** Undefined if this process must stop before the database has answered. */
-  async #applyUntilKnown(commands: readonly C[]): Promise<AppliedBatch<R> | undefined> {
+  async #applyUntilKnown(
+    commands: readonly C[],
+  ): Promise<AppliedBatch<R> | ApplyFailure | undefined> {
     const { database, clock } = this.#options
     for (let pauseMs = 0; ; pauseMs = Math.min(2 * pauseMs + 50, retryMaxMs)) {
       if (this.#stopReason !== undefined && database.problem() !== undefined) return undefined
@@ -205,6 +227,7 @@ export class SharedLog<C, R> implements ReplicatedLog<C, R> {
         const applied = await connection.apply(commands)
         if (connection.problem() === undefined) return applied
       } catch (error) {
+        if (error instanceof ApplyFailure) return error
         if (!isPassing(error)) throw error
         connection.close(error)
       } finally {

@@ -8,11 +8,12 @@
 import type { Client } from 'pg'
 import { RowCache } from '../../platform/postgres/tables/committed-rows.ts'
 import { SqlTableSession } from '../../platform/postgres/tables/table-session.ts'
-import type { LogIndex } from '../replicated-log.ts'
+import type { LogIndex, Position } from '../replicated-log.ts'
 import type { Application, AppliedResult, Command } from '../state-machine/application.ts'
-import { type Applied, BatchApplier } from '../state-machine/batch-applier.ts'
+import type { Applied } from '../state-machine/batch-applier.ts'
+import { type BegunBatch, commitBatch } from '../state-machine/commit-batch.ts'
 import type { GroupBody } from '../state-machine/group-commands.ts'
-import { planningSql, positionStatement, readApplied } from '../state-machine/sql-state-machine.ts'
+import { planningSql, readApplied } from '../state-machine/sql-state-machine.ts'
 import { readPositionSql } from '../state-machine/state-tables.ts'
 import { updateTables } from '../state-machine/migrations.ts'
 import { stateVersion } from '../state-machine/versions.ts'
@@ -68,9 +69,16 @@ export class SharedStateMachine<Body extends { readonly type: string }> {
     return this.#applied
   }
 
+  /** May apply only the first commands, if they are much work. Throws ApplyFailure. */
   async apply(
     commands: readonly Command<Body | GroupBody>[],
   ): Promise<AppliedBatch<AppliedResult>> {
+    const { results, applied } = await commitBatch(this.#application, () => this.#begin(commands))
+    this.#applied = applied
+    return { results, position: applied.position.index }
+  }
+
+  async #begin(commands: readonly Command<Body | GroupBody>[]): Promise<BegunBatch<Body>> {
     const session = new SqlTableSession(this.#client, this.#committed)
     const { rows } = await session.begin({ text: `${readPositionSql} FOR UPDATE`, values: [] })
     if (rows[0]?.applied !== this.#applied.position.index) {
@@ -82,11 +90,8 @@ export class SharedStateMachine<Body extends { readonly type: string }> {
     const before = this.#applied.position.index
     const indexOf = (place: number): LogIndex => (before + place + 1) as LogIndex
     const batch = commands.map((command, place) => ({ index: indexOf(place), command }))
-    const applier = new BatchApplier(session, this.#application, this.#applied)
-    const results = await applier.run(batch)
-    const position = { index: indexOf(batch.length - 1), context: undefined }
-    await session.commit(positionStatement(position))
-    this.#applied = { ...applier.applied, position }
-    return { results, position: position.index }
+    const positionAt = (index: LogIndex): Position => ({ index, context: undefined })
+    const upTo = positionAt(indexOf(batch.length - 1))
+    return { session, applied: this.#applied, batch, upTo, positionAt }
   }
 }

@@ -88,6 +88,8 @@ export interface Application<Body extends { readonly type: string }> {
    * backwards. If the outcome is a refusal, all changes are undone.
    */
   apply(body: Body, tables: TableSession, groupTimeMs: number): Promise<Outcome<unknown>>
+  /** Whether the operator may refuse this command if `apply` fails at it. Default: none. */
+  mayRefuse?(body: Body): boolean
   /**
    * Called when group time reaches a new second, to expire data. Must be deterministic, too. If it
    * resolves with `more`, it is called again, a few times at most.

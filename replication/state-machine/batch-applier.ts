@@ -3,19 +3,19 @@
  * they change goes into the feed.
  */
 import { assert } from '../../common/assert.ts'
-import { refuse, succeed } from '../../common/errors.ts'
+import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import type { SqlTableSession } from '../../platform/postgres/tables/table-session.ts'
 import { extent, theOne } from '../feed/feed.ts'
 import { beginFeed, Recorder, trimFeed } from '../feed/record.ts'
-import type { LogIndex, Ordered, Position } from '../replicated-log.ts'
-import type { AppliedResult, Application, Command, RequestContext } from './application.ts'
 import {
-  type ClockBody,
-  type GroupBody,
-  isCheckCommand,
-  isClockCommand,
-  isUpgradeCommand,
-} from './group-commands.ts'
+  type EntryId,
+  entryAt,
+  type LogIndex,
+  type Ordered,
+  type Position,
+} from '../replicated-log.ts'
+import type { AppliedResult, Application, Command, RequestContext } from './application.ts'
+import { type ClockBody, type GroupBody, isClockCommand, isGroupCommand } from './group-commands.ts'
 import {
   forgetTimeMs,
   type GroupTime,
@@ -35,6 +35,7 @@ import {
   type ResultRow,
   resultsTable,
 } from './state-tables.ts'
+import { applyVerdict, noteRefused } from './verdicts.ts'
 import { type GroupVersions, stateVersion } from './versions.ts'
 
 /** What a batch starts from. Replaced as a whole when its transaction has committed. */
@@ -48,7 +49,18 @@ export type Applied = {
   readonly versions: GroupVersions
 }
 
+type RunOptions = {
+  /** Ends before the next log index once the commands have handled `workMaxBytes` of rows. */
+  readonly mayEndEarly?: boolean
+  /** Loads and writes the rows of each command apart, so that a failure belongs to that command. */
+  readonly isSingly?: boolean
+}
+
+/** Callers get their results, and memory is freed, at least this often. */
+const workMaxBytes = 8 * 1024 * 1024
 const forgetEveryMs = 10_000
+/** At each step of group time. After a long outage, the results of a whole day have expired. */
+const forgottenMax = 20_000
 const expiryRunsMax = 5
 /** Replicas of older versions write no feed, so it begins when the group has left them behind. */
 const feedSinceVersion = 5
@@ -56,6 +68,7 @@ const feedSinceVersion = 5
 export class BatchApplier<Body extends { readonly type: string }> {
   /** As of the command under way. */
   applied: Applied
+  readonly results: AppliedResult[] = []
   readonly #session: SqlTableSession
   readonly #application: Application<Body>
   /** Commands up to here were applied in an earlier transaction. */
@@ -68,46 +81,58 @@ export class BatchApplier<Body extends { readonly type: string }> {
     this.#appliedIndex = applied.position.index
   }
 
-  async run(batch: readonly Ordered<Command<Body | GroupBody>>[]): Promise<AppliedResult[]> {
-    const results: AppliedResult[] = []
+  /** Appends to `results`. If it rejects, the failure is at the first command without a result. */
+  async run(
+    batch: readonly Ordered<Command<Body | GroupBody>>[],
+    { mayEndEarly = false, isSingly = false }: RunOptions = {},
+  ): Promise<void> {
+    const session = this.#session
     let prefetchedTo = 0
-    for (const [place, { index, command }] of batch.entries()) {
-      await this.#session.makeRoom()
-      if (isClockCommand(command)) {
-        results.push(await this.#clock(index, command.body))
-        continue
+    for (const [place, { index, command, isRefused }] of batch.entries()) {
+      const beginsIndex = place > 0 && index !== batch[place - 1]?.index
+      if (mayEndEarly && beginsIndex && session.workBytes > workMaxBytes) return
+      await session.makeRoom()
+      let result: AppliedResult
+      if (isGroupCommand(command)) result = await this.#ofGroup(index, command.body)
+      else if (isRefused) result = await this.#refused(entryAt(batch, place), command.request)
+      else {
+        const end = isSingly ? place + 1 : batch.length
+        if (place >= prefetchedTo)
+          prefetchedTo = place + (await this.#prefetch(batch.slice(place, end)))
+        result = await this.#once(index, command as Command<Body>)
       }
-      if (isUpgradeCommand(command)) {
-        this.#upgrade(command.body.version)
-        results.push({ outcome: succeed({}), replayed: false })
-        continue
-      }
-      if (isCheckCommand(command)) {
-        results.push({ outcome: succeed({}), replayed: false })
-        continue
-      }
-      if (place >= prefetchedTo) prefetchedTo = await this.#prefetch(batch, place)
-      results.push(await this.#once(index, command as Command<Body>))
+      // Any SQL first writes the rows that were put.
+      if (isSingly) await session.execute('SELECT', [], [])
+      this.results.push(result)
     }
-    return results
+  }
+
+  async #ofGroup(index: LogIndex, body: GroupBody): Promise<AppliedResult> {
+    if (body.type === 'clock') return await this.#clock(index, body)
+    if (body.type === 'upgrade') this.#upgrade(body.version)
+    if (body.type === 'verdict') await applyVerdict(body, this.#session, this.applied.time)
+    return { outcome: succeed({}), replayed: false }
+  }
+
+  /** If it is a late copy of a request that has had its effect, that result stays. */
+  async #refused(entry: EntryId, request: RequestContext): Promise<AppliedResult> {
+    noteRefused(entry, this.#session, this.applied.time)
+    const stored = await this.#storedResult(request)
+    if (stored !== undefined) return replayOf(stored, request)
+    return await this.#store(request, refuse('REQUEST_REFUSED'))
   }
 
   /**
-   * Loads the rows that the commands from `place` on need, up to the next clock command. A clock
-   * may delete expired rows with SQL, which drops all loaded rows. Returns where it stopped.
+   * Loads the rows that these commands need, up to the next clock command. A clock may delete
+   * expired rows with SQL, which drops all loaded rows. Returns how many it has covered.
    */
-  async #prefetch(
-    batch: readonly Ordered<Command<Body | GroupBody>>[],
-    place: number,
-  ): Promise<number> {
-    const commands: Command<Body>[] = []
-    let end = place
-    for (; end < batch.length; end += 1) {
-      const command = batch[end]?.command
-      if (command === undefined || isClockCommand(command)) break
-      if (!isCheckCommand(command) && !isUpgradeCommand(command))
-        commands.push(command as Command<Body>)
-    }
+  async #prefetch(next: readonly Ordered<Command<Body | GroupBody>>[]): Promise<number> {
+    const clockAt = next.findIndex(({ command }) => isClockCommand(command))
+    const end = clockAt < 0 ? next.length : clockAt
+    const commands = next
+      .slice(0, end)
+      .filter(({ command, isRefused }) => !isRefused && !isGroupCommand(command))
+      .map(({ command }) => command as Command<Body>)
     const keys = commands.flatMap(({ request }) => idsOf(request).map((id) => ({ request_id: id })))
     const bodies = commands.map(({ body }) => body).filter((body) => !isRestoreBody(body))
     await Promise.all([
@@ -120,15 +145,8 @@ export class BatchApplier<Body extends { readonly type: string }> {
 
   /** Applies the command, or returns the stored result of its request id. */
   async #once(index: LogIndex, { request, body }: Command<Body>): Promise<AppliedResult> {
-    const { fingerprint } = request
     const stored = await this.#storedResult(request)
-    if (stored !== undefined) {
-      const differs = fingerprint !== '' && stored.fingerprint !== ''
-      if (differs && fingerprint !== stored.fingerprint) {
-        return { outcome: refuse('IDEMPOTENCY_MISMATCH'), replayed: false }
-      }
-      return { outcome: stored.outcome, replayed: true }
-    }
+    if (stored !== undefined) return replayOf(stored, request)
     // This refusal is not stored: nothing has happened, and a new copy may succeed.
     if (index <= this.#appliedIndex || isTooOld(this.applied.time, request.submittedAtMs)) {
       return { outcome: refuse('REQUEST_TOO_OLD'), replayed: false }
@@ -156,6 +174,12 @@ export class BatchApplier<Body extends { readonly type: string }> {
     if (outcome.ok) session.keepCommand()
     else await session.undoCommand()
     if (outcome.ok) await tables.record(time.unixMs)
+    return await this.#store(request, outcome)
+  }
+
+  async #store(request: RequestContext, outcome: Outcome<unknown>): Promise<AppliedResult> {
+    const { time } = this.applied
+    const session = this.#session
     session.put(resultsTable, {
       request_id: request.requestId,
       fingerprint: request.fingerprint,
@@ -217,10 +241,12 @@ export class BatchApplier<Body extends { readonly type: string }> {
   }
 
   async #groupTimeMoved(before: GroupTime): Promise<void> {
-    const { time, forgottenMs } = this.applied
+    const { time, forgottenMs, versions } = this.applied
     if (mayForget(time) && time.unixMs >= forgottenMs + forgetEveryMs) {
-      await this.#session.execute(deleteExpiredResultsSql, [forgetTimeMs(time)], [resultsTable])
-      this.applied = { ...this.applied, forgottenMs: time.unixMs }
+      const limit = versions.group >= 15 ? forgottenMax : null
+      const values = [forgetTimeMs(time), limit]
+      const { rows } = await this.#session.execute(deleteExpiredResultsSql, values, [resultsTable])
+      if (rows[0]?.count !== limit) this.applied = { ...this.applied, forgottenMs: time.unixMs }
     }
     await this.#expire(before)
     this.#session.put(groupTimeTable, {
@@ -250,6 +276,14 @@ export class BatchApplier<Body extends { readonly type: string }> {
     }
     await tables.record(time.unixMs)
   }
+}
+
+function replayOf(stored: ResultRow, { fingerprint }: RequestContext): AppliedResult {
+  const areKnown = fingerprint !== '' && stored.fingerprint !== ''
+  if (areKnown && fingerprint !== stored.fingerprint) {
+    return { outcome: refuse('IDEMPOTENCY_MISMATCH'), replayed: false }
+  }
+  return { outcome: stored.outcome, replayed: true }
 }
 
 function idsOf({ requestId, formerRequestId }: RequestContext): string[] {

@@ -6,10 +6,11 @@
  *   upgrade  all replicas run a new version, and from now on commands may be written in it
  *   hash     each replica hashes its rows as of exactly this position
  *   hashed   the hashes of one replica. Like `hash`, this changes no row.
+ *   verdict  whether the operator's attempt to refuse an earlier entry has succeeded (halt/gate.ts)
  */
 import { assert } from '../../common/assert.ts'
 import type { MemberId } from '../../common/member.ts'
-import type { LogIndex } from '../replicated-log.ts'
+import type { EntryId, LogIndex } from '../replicated-log.ts'
 import type { Command } from './application.ts'
 import type { Readings } from './group-time.ts'
 import type { StateReport } from './state-hash.ts'
@@ -56,7 +57,14 @@ export type HashedBody = {
   readonly report: StateReport
 }
 
-export type GroupBody = ClockBody | UpgradeBody | HashBody | HashedBody
+/** Only the first verdict on an attempt counts. */
+export type VerdictBody = EntryId & {
+  readonly type: 'verdict'
+  readonly attempt: string
+  readonly isRefused: boolean
+}
+
+export type GroupBody = ClockBody | UpgradeBody | HashBody | HashedBody | VerdictBody
 
 /** They may be applied twice without harm, so they need no request id and no stored result. */
 const noRequest = { requestId: '', fingerprint: '', retention: 'brief', submittedAtMs: 0 } as const
@@ -89,6 +97,10 @@ export function hashedCommand(body: Omit<HashedBody, 'type'>): Command<HashedBod
   return { request: noRequest, body: { type: 'hashed', ...body } }
 }
 
+export function verdictCommand(body: Omit<VerdictBody, 'type'>): Command<VerdictBody> {
+  return { request: noRequest, body: { type: 'verdict', ...body } }
+}
+
 type AnyCommand = Command<{ readonly type: string }>
 
 export function isClockCommand(command: AnyCommand): command is Command<ClockBody> {
@@ -101,6 +113,19 @@ export function isUpgradeCommand(command: AnyCommand): command is Command<Upgrad
 
 export function isCheckCommand(command: AnyCommand): command is Command<HashBody | HashedBody> {
   return command.body.type === 'hash' || command.body.type === 'hashed'
+}
+
+export function isVerdictCommand(command: AnyCommand): command is Command<VerdictBody> {
+  return command.body.type === 'verdict'
+}
+
+export function isGroupCommand(command: AnyCommand): command is Command<GroupBody> {
+  return (
+    isClockCommand(command) ||
+    isUpgradeCommand(command) ||
+    isCheckCommand(command) ||
+    isVerdictCommand(command)
+  )
 }
 
 /** A `hash` must be the last of its batch, or the rows would hold effects of later commands. */

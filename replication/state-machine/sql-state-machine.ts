@@ -10,14 +10,20 @@ import { assert } from '../../common/assert.ts'
 import { memberId } from '../../common/member.ts'
 import { type CommittedRows, RowCache } from '../../platform/postgres/tables/committed-rows.ts'
 import { SqlTableSession } from '../../platform/postgres/tables/table-session.ts'
-import type { Statement } from '../../platform/postgres/tables/table-sql.ts'
-import type { LogIndex, Ordered, Position, StateMachine } from '../replicated-log.ts'
+import {
+  ApplyFailure,
+  type LogIndex,
+  type Ordered,
+  type Position,
+  type StateMachine,
+} from '../replicated-log.ts'
 import type { AppliedResult, Application, Command } from './application.ts'
-import { type Applied, BatchApplier } from './batch-applier.ts'
+import type { Applied } from './batch-applier.ts'
+import { commitBatch } from './commit-batch.ts'
 import { type CheckObserver, endsBatch, type GroupBody, isCheckCommand } from './group-commands.ts'
 import { type GroupTime, noGroupTime, type Readings } from './group-time.ts'
 import { updateTables } from './migrations.ts'
-import { type ClockRow, movePositionSql, positionFrom, readPositionSql } from './state-tables.ts'
+import { type ClockRow, positionFrom, readPositionSql } from './state-tables.ts'
 import type { GroupVersions } from './versions.ts'
 
 /** Plans always use the index, even if they were made when the table was small. */
@@ -107,6 +113,7 @@ export class SqlStateMachine<Body extends { readonly type: string }>
   async apply(
     batch: readonly Ordered<Command<Body | GroupBody>>[],
     upTo: Position,
+    positionAt?: (index: LogIndex) => Position,
   ): Promise<AppliedResult[]> {
     assert(!this.#applying, 'one batch at a time')
     // Only a restart can find out whether the failed batch is in the database.
@@ -118,16 +125,19 @@ export class SqlStateMachine<Body extends { readonly type: string }>
     )
     this.#applying = true
     try {
-      const session = new SqlTableSession(this.#client, this.#committed)
-      const applier = new BatchApplier(session, this.#application, this.#applied)
-      const results = await applier.run(batch)
-      await session.commit(positionStatement(upTo))
+      const { results, applied } = await commitBatch(this.#application, async () => ({
+        session: new SqlTableSession(this.#client, this.#committed),
+        applied: this.#applied,
+        batch,
+        upTo,
+        positionAt,
+      }))
       const before = this.#applied.position.index
-      this.#applied = { ...applier.applied, position: upTo }
-      await this.#tellObserver(batch, before)
+      this.#applied = applied
+      await this.#tellObserver(batch.slice(0, results.length), before)
       return results
     } catch (error) {
-      this.#failure = error
+      if (!(error instanceof ApplyFailure)) this.#failure = error
       throw error
     } finally {
       this.#applying = false
@@ -148,10 +158,6 @@ export class SqlStateMachine<Body extends { readonly type: string }>
       else await this.#observer?.hashOrdered(command.body, { ...at, readings })
     }
   }
-}
-
-export function positionStatement({ index, context }: Position): Statement {
-  return { text: movePositionSql, values: [index, context ?? null] }
 }
 
 export async function readApplied(client: Client): Promise<Applied> {

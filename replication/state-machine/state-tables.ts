@@ -128,7 +128,16 @@ export async function isGroupAt(version: number, tables: TableSession): Promise<
   return ((await tables.get(groupVersionTable, { one: true }))?.version ?? 1) >= version
 }
 
-export const deleteExpiredResultsSql = 'DELETE FROM state.results WHERE kept_until_ms <= $1'
+/** Deletes the $2 oldest results that have expired at $1. NULL: all of them. */
+export const deleteExpiredResultsSql = `
+  WITH deleted AS (
+    DELETE FROM state.results WHERE request_id IN (
+      SELECT request_id FROM state.results WHERE kept_until_ms <= $1
+      ORDER BY kept_until_ms, request_id LIMIT $2
+    )
+    RETURNING 1
+  )
+  SELECT count(*)::integer AS count FROM deleted`
 
 export const movePositionSql =
   'UPDATE replica.position SET applied = $1::bigint, context = $2::bytea WHERE one'

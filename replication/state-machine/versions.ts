@@ -20,7 +20,7 @@ export const stateVersion = 15
  * names the new one. Replace it without raising the version only if no stored byte changes, as when
  * a type is renamed.
  */
-export const stateShape = '1b45f4140094695d'
+export const stateShape = 'df60863d50c7ef47'
 
 /** The oldest version whose replicas work in one group with those of this one. */
 export const oldestRolling = 9

@@ -329,6 +329,11 @@ describe('durability', () => {
     group.member(0).applyHeld = true
     group.proposeAll(0, ['a', 'b', 'c', 'd', 'e'])
     expect(group.texts(0)).toEqual(['a', 'b', 'c'])
+    // Unless applying has halted: a later entry may end the halt.
+    const core = group.core(0)
+    core.advance({ kind: 'halted', index: core.state.deliveredIndex })
+    group.propose(0, 'f')
+    expect(group.texts(0)).toEqual(['a', 'b', 'c', 'd', 'e', 'f'])
   })
 })
 

@@ -51,9 +51,9 @@ export class CommandTraces {
     return {
       position: () => stateMachine.position(),
       reload: () => stateMachine.reload(),
-      apply: (batch, upTo) => {
+      apply: (batch, ...positions) => {
         const commands = batch.map(({ command }) => command)
-        return this.apply(commands, () => stateMachine.apply(batch, upTo))
+        return this.apply(commands, () => stateMachine.apply(batch, ...positions))
       },
     }
   }

@@ -4,6 +4,7 @@ import { quorumOf } from '../../../common/member.ts'
 import { addGauge, createMetrics, type Metrics } from '../../../platform/observability/metrics.ts'
 import type { DriverHooks, DriverLoad } from '../../driver/options.ts'
 import type { GroupStatus } from '../../replicated-log.ts'
+import { votersIn } from '../status.ts'
 
 /** 0.25 ms … 4 s: from a commit on an SSD to what callers still wait for. */
 const secondsBuckets = [
@@ -76,11 +77,9 @@ export function createReplicaMetrics(name: string): ReplicaMetrics {
   }
 }
 
-function quorumFor({ protocol, self, members }: GroupStatus): number {
+function quorumFor(status: GroupStatus): number {
   // The database decides, so any one member is enough.
-  if (protocol === 'postgres') return 1
-  const hasVote = ({ role }: Readonly<Record<string, unknown>>): boolean =>
-    protocol === 'sequencer' || role === 'voter' || role === 'leader'
-  const voters = members.filter(({ details }) => hasVote(details))
-  return voters.some(({ id }) => id === self) ? quorumOf(voters.length) : 0
+  if (status.protocol === 'postgres') return 1
+  const voters = votersIn(status)
+  return voters.includes(status.self) ? quorumOf(voters.length) : 0
 }

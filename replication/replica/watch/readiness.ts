@@ -19,8 +19,8 @@ const laterReminderPolls = 60
 /**
  * Sets the health service to SERVING once a first barrier has passed and the group has a time: then
  * this replica has caught up with everything that was acknowledged before it started. If the
- * replica stops being a member of its group, or its database hangs, it stops serving. It starts
- * over when that has ended.
+ * replica stops being a member of its group, halts, or its database hangs, it stops serving. It
+ * starts over when that has ended.
  */
 export function serveWhenReady(options: {
   readonly log: Log
@@ -54,7 +54,8 @@ export function serveWhenReady(options: {
     announce()
   }
   const watchService = (): void => {
-    const problem = notMemberReason(log.status()) ?? databaseWatch.problem()
+    const status = log.status()
+    const problem = notMemberReason(status) ?? status.halt ?? databaseWatch.problem()
     if (problem === undefined) return
     timer.cancel()
     isCaughtUp = false

@@ -4,12 +4,17 @@ import type { Client } from 'pg'
 import type { Postgres } from '../../../platform/postgres/postgres.ts'
 import type { LogIndex } from '../../../replication/replicated-log.ts'
 import type { AppliedResult, Command } from '../../../replication/state-machine/application.ts'
-import { type ClockBody, clockCommand } from '../../../replication/state-machine/group-commands.ts'
+import {
+  clockCommand,
+  type GroupBody,
+  verdictCommand,
+} from '../../../replication/state-machine/group-commands.ts'
+import { succeed } from '../../../common/errors.ts'
 import { memberId } from '../../../common/member.ts'
 import { SqlStateMachine } from '../../../replication/state-machine/sql-state-machine.ts'
 import { stateHash } from '../../../replication/state-machine/state-hash.ts'
 import { connectTo, emptiedDatabase, Places } from './postgres-fixture.ts'
-import { application, clock, command, ordered } from './state-machine-fixture.ts'
+import { accounts, application, clock, command, ordered } from './state-machine-fixture.ts'
 import type { Body } from './state-machine-fixture.ts'
 
 const places = new Places()
@@ -22,7 +27,7 @@ afterAll(() => places.clean())
 const minute = 60_000
 const start = 1_800_000_000_000
 
-type AnyCommand = Command<Body | ClockBody>
+type AnyCommand = Command<Body | GroupBody>
 
 /** A state machine with an empty database. It counts the indexes itself. */
 class Machine {
@@ -175,14 +180,54 @@ describe('apply', () => {
     await one.end()
   })
 
-  it('writes nothing of a batch that fails, and accepts no further batch', async () => {
+  it('names the command that has a bug, writes nothing of its batch, and goes on', async () => {
     const one = await Machine.create()
-    const add = command({ type: 'add', owner: 'a', amount: 5 })
-    await expect(one.apply(add, command({ type: 'break' }))).rejects.toThrow('a bug')
-    await expect(one.apply(add)).rejects.toThrow('a bug')
+    await one.client.query('ALTER TABLE state.accounts ADD CHECK (balance < 100)')
+    const add = (amount: number) => command({ type: 'add', owner: 'a', amount })
+    const sql = command({ type: 'addToAll', amount: 1, refuse: false })
+    const thrown = one.apply(add(5), sql, command({ type: 'break' }), add(1))
+    await expect(thrown).rejects.toMatchObject({ offset: 2, cause: { message: 'a bug' } })
+    // PostgreSQL finds this one only when the rows are written.
+    const violated = one.apply(add(60), add(60), add(1))
+    await expect(violated).rejects.toMatchObject({ offset: 1, cause: { code: '23514' } })
     expect(await one.balances()).toEqual({})
     expect(await one.rows('SELECT applied FROM replica.position')).toEqual([{ applied: 0 }])
+    await one.apply(add(7))
+    expect(await one.balances()).toEqual({ a: 7 })
     await one.end()
+  })
+
+  it('does not take a lost connection for a bug, and accepts no further batch', async () => {
+    const one = await Machine.create()
+    await one.end()
+    const add = command({ type: 'add', owner: 'a', amount: 5 })
+    const error = await one.apply(add).catch((thrown: unknown) => thrown)
+    expect(error).toMatchObject({ name: 'Error' })
+    await expect(one.apply(add)).rejects.toBe(error)
+    await expect(one.machine.reload()).rejects.toBe(error)
+  })
+
+  it('ends a batch early, after a whole index, when its commands are much work', async () => {
+    const client = await emptiedDatabase(postgres, 'one')
+    const notes = ['x'.repeat(3_000_000)]
+    let kind = 0
+    const heavy: typeof application = {
+      ...application,
+      async apply(body, tables) {
+        kind += 1
+        tables.put(accounts, { owner: body.type, kind, balance: 0, notes })
+        return succeed({})
+      },
+    }
+    const machine = await SqlStateMachine.open(client, heavy)
+    const batch = [1, 2, 2, 2, 3].map((index) => ({
+      index: index as LogIndex,
+      command: command({ type: 'break' }),
+    }))
+    const positionAt = (index: LogIndex) => ({ index, context: Uint8Array.of(index) })
+    expect(await machine.apply(batch, positionAt(3 as LogIndex), positionAt)).toHaveLength(4)
+    expect(await machine.reload()).toEqual(positionAt(2 as LogIndex))
+    await client.end()
   })
 
   it('skips commands that were applied before a restart', async () => {
@@ -194,6 +239,56 @@ describe('apply', () => {
     expect(results[1]).toEqual({ outcome: { ok: true, value: { balance: 5 } }, replayed: true })
     expect(one.machine.groupTime().unixMs).toBe(start)
     expect(await one.balances()).toEqual({})
+    await one.end()
+  })
+})
+
+describe('a refused entry', () => {
+  const entry = { index: 2 as LogIndex, place: 1 }
+  const add = command({ type: 'add', owner: 'a', amount: 5 })
+  const poison = command({ type: 'add', owner: 'b', amount: 1 })
+  const verdict = (isRefused: boolean, attempt = 'first') =>
+    verdictCommand({ ...entry, attempt, isRefused })
+
+  /** The entry is the second command of its index. */
+  async function machineAfter(second: AnyCommand, isRefused: boolean) {
+    const before = await Machine.create()
+    await before.apply(clock(0, start))
+    const { index } = entry
+    const batch = [
+      { index, command: add },
+      { index, command: second, isRefused },
+    ]
+    await before.machine.apply(batch, { index, context: undefined })
+    return await Machine.over(before.client)
+  }
+
+  it('has no effect, and a repeat of its request gets a definite error', async () => {
+    const one = await machineAfter(poison, true)
+    const [repeat] = await one.apply(poison, verdict(true))
+    expect(repeat).toEqual({ outcome: { ok: false, code: 'REQUEST_REFUSED' }, replayed: true })
+    expect(await one.balances()).toEqual({ a: 5 })
+    await one.end()
+  })
+
+  it('keeps the result of an earlier copy, and is still known when that has expired', async () => {
+    const one = await machineAfter(add, true)
+    expect(await one.apply(add)).toMatchObject([{ outcome: { value: { balance: 5 } } }])
+    await one.passTo(start + 20 * minute)
+    expect(await one.rows('SELECT request_id FROM state.results')).toEqual([
+      { request_id: 'refused/2/1' },
+    ])
+    await one.apply(verdict(true))
+    await one.end()
+  })
+
+  it('stops a replica that has applied it, unless that attempt was withdrawn', async () => {
+    const one = await machineAfter(poison, false)
+    await one.apply(verdict(false), verdict(true))
+    await expect(one.apply(verdict(true, 'second'))).rejects.toMatchObject({
+      name: 'AppliedRefusedEntry',
+      entry,
+    })
     await one.end()
   })
 })
@@ -242,7 +337,7 @@ describe('reload', () => {
     await one.end()
   })
 
-  it('is refused during apply, and after a failed batch', async () => {
+  it('is refused during apply', async () => {
     const one = await Machine.create()
     const applied = one.apply(command({ type: 'add', owner: 'a', amount: 5 }))
     await expect(one.machine.reload()).rejects.toThrow('nothing is applied')
@@ -250,8 +345,6 @@ describe('reload', () => {
     const reloaded = one.machine.reload()
     await expect(one.apply()).rejects.toThrow('one batch at a time')
     await reloaded
-    await expect(one.apply(command({ type: 'break' }))).rejects.toThrow('a bug')
-    await expect(one.machine.reload()).rejects.toThrow('a bug')
     await one.end()
   })
 })
@@ -311,6 +404,34 @@ describe('group time', () => {
     expect(await one.rows('SELECT count(*) AS n FROM state.results')).toEqual([{ n: 0 }])
     await one.end()
   })
+
+  it.each([
+    [14, [0, 0]],
+    [15, [1, 0]],
+  ])(
+    'a group of version %i has %j of 20,001 expired results left at its next steps',
+    async (version, left) => {
+      const one = await Machine.create()
+      const clockAt = (unixMs: number) => {
+        const { request, body } = clock(0, unixMs)
+        return { request, body: { ...body, version } }
+      }
+      await one.apply(clockAt(start))
+      await one.client.query(
+        `INSERT INTO state.results SELECT n, '', '{}', 0, 1 FROM generate_series(1, 20001) AS n`,
+      )
+      // The first clock is a gap, during which nothing is deleted.
+      const steps = Array.from({ length: 6 }, (_, at) => clockAt(start + (at + 1) * 59_000))
+      await one.apply(...steps)
+      const counts = []
+      for (const afterMs of [6 * minute, 6 * minute + 1]) {
+        await one.apply(clockAt(start + afterMs))
+        counts.push(...(await one.rows('SELECT count(*) AS n FROM state.results')))
+      }
+      expect(counts).toEqual(left.map((n) => ({ n })))
+      await one.end()
+    },
+  )
 
   it('deletes nothing right after all members were down', async () => {
     const one = await Machine.create()

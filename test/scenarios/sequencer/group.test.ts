@@ -39,6 +39,27 @@ describe('a group of one', () => {
   })
 })
 
+it.each([
+  ['nothing', 2],
+  ['halted', 6],
+] as const)('members that report %s of their entries order %i of six', (reports, ordered) => {
+  const lines: string[] = []
+  const config = { applyBacklogMaxEntries: 2 }
+  const three = new ScenarioGroup({
+    members: 3,
+    config,
+    reports,
+    trace: (line) => lines.push(line),
+  })
+  for (const { id } of three.members) three.start(id)
+  for (const text of 'abcdef') {
+    three.settle()
+    three.propose(0, text)
+    for (let ticks = 0; ticks < 5; ticks += 1) three.tick()
+  }
+  expect(lines.filter((line) => line.startsWith('0 delivers'))).toHaveLength(ordered)
+})
+
 describe('an unavailable group says why', () => {
   const reasonAt = ({ members }: ScenarioGroup, id: number) =>
     members[id]?.core?.unavailableReason()

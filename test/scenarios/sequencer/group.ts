@@ -48,6 +48,8 @@ type Member = {
 export type GroupOptions = {
   readonly members: number
   readonly config?: Partial<SequencerConfig>
+  /** What members report of the entries that they deliver. Default: `applied`. */
+  readonly reports?: 'applied' | 'halted' | 'nothing'
   readonly trace?: (line: string) => void
 }
 
@@ -284,7 +286,8 @@ export class ScenarioGroup {
       this.#trace(`${id} delivers ${index - 1}: ${texts.join(', ')}`)
       const attempts = commands.map(({ proposal }) => ({ request: proposal ?? 0, attempt: 0 }))
       disk.applied.push({ index, context, commands: attempts })
-      member.core?.advance({ kind: 'applied', index })
+      const { reports = 'applied' } = this.#options
+      if (reports !== 'nothing') member.core?.advance({ kind: reports, index })
     }
     for (const { id: barrier, index } of ready.barriers) {
       this.#trace(`${id} barrier ${barrier} passes at ${index - 1}`)

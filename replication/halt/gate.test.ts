@@ -1,0 +1,135 @@
+/** One replica: where it halts, what it promises, and how a verdict lets it go on. */
+import { describe, expect, it } from 'vitest'
+import { silent } from '../../platform/testing/log.ts'
+import { stateOf } from '../driver/driver.fixture.ts'
+import { ManualClock, pending } from '../driver/manual-clock.fixture.ts'
+import type { Promised } from './halt.ts'
+import { withdrawAbandoned } from './open.ts'
+import { commandOf, HaltingReplica, promiseOf, verdictOn } from './replica.fixture.ts'
+import { decide, prepare } from './service.ts'
+
+const late = () => ({ atUnixMs: Date.now() + 3_600_000 })
+const proposed = ({ journal }: HaltingReplica) =>
+  journal.filter((line) => line.startsWith('propose'))
+
+describe('a bug', () => {
+  it('halts the replica at its entry, after the indexes before it', async () => {
+    const replica = new HaltingReplica()
+    await replica.deliver('a', 'b', ['c', 'poison'], 'd')
+    expect([replica.applied, replica.fatal]).toEqual([['a', 'b'], []])
+    expect(replica.log.status()).toMatchObject({
+      writable: false,
+      appliedIndex: 2,
+      reason: expect.stringMatching(/3\.2 \(poison\): a bug.*\.\/agora refuse products 3\.2/),
+    })
+  })
+
+  it('fails the calls that wait and refuses new ones, but lets the protocol go on', async () => {
+    const replica = new HaltingReplica()
+    const { log } = replica
+    const waiting = [log.submit(commandOf('a'), late()), log.barrier(late())].map((call) =>
+      call.catch((error: unknown) => error),
+    )
+    await replica.deliver('poison')
+    const halt = (definite: boolean) => ({ definite, details: { halted: true } })
+    expect(await Promise.all(waiting)).toMatchObject([halt(false), halt(true)])
+    await expect(log.submit(commandOf('b'), late())).rejects.toMatchObject(halt(true))
+    await expect(log.barrier(late())).rejects.toMatchObject(halt(true))
+    await replica.deliver('c', 'd')
+    expect(replica.journal).toContain('advance halted 3')
+  })
+
+  it('is never skipped by time, or by a verdict on another entry', async () => {
+    const replica = new HaltingReplica()
+    await replica.deliver(['poison', 'a'], verdictOn(promiseOf(1, 1), true))
+    replica.clock.pass(60_000)
+    await replica.deliver('b')
+    expect(replica.applied).toEqual([])
+  })
+})
+
+describe('a verdict', () => {
+  it('refuses one command of an index, and the replica halts at the next bug', async () => {
+    const replica = new HaltingReplica()
+    await replica.deliver(['a', 'poison', 'b', 'poison'], 'c', verdictOn(promiseOf(1, 1), true))
+    expect([replica.applied, replica.gate.halt]).toMatchObject([[], { index: 1, place: 3 }])
+    await replica.deliver(verdictOn(promiseOf(1, 3, 'second'), true))
+    expect([replica.applied, replica.gate.halt]).toEqual([['a', 'b', 'c'], undefined])
+    expect(replica.log.status().writable).toBe(true)
+  })
+
+  it.each([
+    [true, ['a']],
+    [false, ['poison', 'a']],
+  ])('with isRefused %s comes first, and counts', async (isRefused, applied) => {
+    const promise = promiseOf(1)
+    const replica = new HaltingReplica({ isCorrected: true, promises: [promise] })
+    await replica.deliver('poison', 'a')
+    expect(replica.applied).toEqual([])
+    await replica.deliver(verdictOn(promise, isRefused), verdictOn(promise, !isRefused))
+    expect(replica.applied).toEqual(applied)
+  })
+
+  it('is ordered only by a replica that has failed at the entry, and has promised', async () => {
+    const promise = promiseOf(1)
+    const [failed, payment] = [new HaltingReplica(), new HaltingReplica({ promises: [promise] })]
+    const corrected = new HaltingReplica({ isCorrected: true, promises: [promise] })
+    await Promise.all([failed.deliver('poison'), corrected.deliver('poison')])
+    await payment.deliver('poisonedPayment')
+    for (const replica of [failed, payment, corrected]) {
+      await expect(decide(replica, promise, true, late())).rejects.toThrow('has not halted at 1')
+      expect(proposed(replica)).toEqual([])
+    }
+    await prepare(failed, promise)
+    const decided = decide(failed, promise, true, late())
+    expect(proposed(failed)).toEqual([expect.stringContaining('"isRefused":true')])
+    await failed.deliver(verdictOn(promise, false))
+    expect(await decided).toBe(false)
+  })
+})
+
+describe('a promise', () => {
+  it('is stored, and kept by a corrected build that has not come to the entry yet', async () => {
+    const replica = new HaltingReplica({ isCorrected: true })
+    expect(await prepare(replica, promiseOf(2))).toBe(true)
+    await replica.deliver('a', 'poison', 'b')
+    expect([replica.applied, replica.stored]).toEqual([['a'], [promiseOf(2)]])
+  })
+
+  it('is not given if the batch in flight applies the entry', async () => {
+    const replica = new HaltingReplica({ isCorrected: true })
+    const database = pending<void>()
+    replica.database = database.promise
+    await replica.deliver('poison')
+    const prepared = prepare(replica, promiseOf(1))
+    expect(await stateOf(prepared)).toBe('waiting')
+    database.resolve()
+    expect([await prepared, replica.stored, replica.gate.status()]).toEqual([false, [], {}])
+  })
+
+  it('of the others is kept by a member that was away', async () => {
+    const answer = pending<Promised[]>()
+    const answers = [answer.promise]
+    const replica = new HaltingReplica({ isCorrected: true, askOthers: () => answers.shift() })
+    await replica.deliver('a', 'poison', 'b')
+    expect(replica.applied).toEqual([])
+    answer.resolve([promiseOf(2)])
+    await replica.deliver('c')
+    expect(replica.applied).toEqual(['a'])
+    await replica.deliver(verdictOn(promiseOf(2), true))
+    expect(replica.applied).toEqual(['a', 'b', 'c'])
+  })
+
+  it('is withdrawn if its verdict does not come, so a corrected build goes on', async () => {
+    const replica = new HaltingReplica({ isCorrected: true, promises: [promiseOf(1)] })
+    const clock = new ManualClock()
+    withdrawAbandoned(replica, clock, silent)
+    await replica.deliver('poison')
+    clock.pass(45_000)
+    expect(proposed(replica)).toEqual([])
+    clock.pass(5_000)
+    expect(proposed(replica)).toEqual([expect.stringContaining('"isRefused":false')])
+    await replica.deliver(verdictOn(promiseOf(1), false))
+    expect(replica.applied).toEqual(['poison'])
+  })
+})

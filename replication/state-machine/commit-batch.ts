@@ -1,0 +1,51 @@
+/**
+ * Applies a batch in one transaction. If a bug makes that fail, it rolls back and tries the commands
+ * one by one, to find out which of them is at fault.
+ */
+import { isBug } from '../../platform/postgres/errors.ts'
+import type { SqlTableSession } from '../../platform/postgres/tables/table-session.ts'
+import { ApplyFailure, type LogIndex, type Ordered, type Position } from '../replicated-log.ts'
+import type { Application, AppliedResult, Command } from './application.ts'
+import { type Applied, BatchApplier } from './batch-applier.ts'
+import type { GroupBody } from './group-commands.ts'
+import { movePositionSql } from './state-tables.ts'
+import { AppliedRefusedEntry } from './verdicts.ts'
+
+/** A new session, what it starts from, and the arguments of StateMachine.apply(). */
+export type BegunBatch<Body extends { readonly type: string }> = {
+  readonly session: SqlTableSession
+  readonly applied: Applied
+  readonly batch: readonly Ordered<Command<Body | GroupBody>>[]
+  readonly upTo: Position
+  readonly positionAt: ((index: LogIndex) => Position) | undefined
+}
+
+type Committed = { readonly results: AppliedResult[]; readonly applied: Applied }
+
+/**
+ * Calls `begin` for each attempt. After an ApplyFailure nothing has changed. After any other error,
+ * nobody knows whether the batch was committed.
+ */
+export async function commitBatch<Body extends { readonly type: string }>(
+  application: Application<Body>,
+  begin: () => Promise<BegunBatch<Body>>,
+): Promise<Committed> {
+  for (let isSingly = false; ; isSingly = true) {
+    const { session, applied, batch, upTo, positionAt } = await begin()
+    const applier = new BatchApplier(session, application, applied)
+    const { results } = applier
+    try {
+      await applier.run(batch, { mayEndEarly: positionAt !== undefined, isSingly })
+      const last = results.length < batch.length ? batch[results.length - 1] : undefined
+      const position = (last && positionAt?.(last.index)) ?? upTo
+      const values = [position.index, position.context ?? null]
+      await session.commit({ text: movePositionSql, values })
+      return { results, applied: { ...applier.applied, position } }
+    } catch (error) {
+      if (error instanceof AppliedRefusedEntry || !isBug(error)) throw error
+      if (!(await session.abandon())) throw error
+      if (!isSingly) continue
+      throw results.length < batch.length ? new ApplyFailure(results.length, error) : error
+    }
+  }
+}
