@@ -24,6 +24,7 @@ export function customersApplication(): Application<CustomersCommand> {
     translations: [...translations, ...dispatch.gate],
     prefetch: dispatch.prefetch,
     apply,
+    mayRefuse: dispatch.mayRefuse,
     groupTimeMoved: sweep,
     groupTimeCorrected: postpone,
     restored,

@@ -40,6 +40,7 @@ export function productsApplication(currency: string, group = 1): Application<Pr
     translations: [...commands.gate, ...translations],
     prefetch: commands.prefetch,
     apply: applyInGroup(group),
+    mayRefuse: commands.mayRefuse,
     // Offers to stores and holding times end. Reservations wait for a confirm or a release.
     async groupTimeMoved(tables, groupTimeMs) {
       await keepCounterInMemory(tables)

@@ -105,6 +105,7 @@ type Step = z.output<typeof purchaseStep>
 export const advanceCalls = {
   advancePurchase: command('advancePurchase', {
     since: 1,
+    mustApply: ({ to }) => to !== 'reserved' && to !== 'unpaid',
     callers: ['sellers', 'buyers'],
     refusals: [
       'PURCHASE_NOT_FOUND',

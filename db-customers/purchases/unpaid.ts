@@ -29,6 +29,7 @@ const cancellation = takeOver.omit({ expected: true }).extend({ buyerId: field.a
 export const unpaidCalls = {
   claimUnpaidPurchase: command('claimUnpaidPurchase', {
     since: 14,
+    mustApply: true,
     callers: ['buyers'],
     refusals: ['PURCHASE_NOT_FOUND', 'ILLEGAL_TRANSITION', 'STALE_CLAIM'],
     shape: earlyClaim,

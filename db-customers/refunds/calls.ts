@@ -69,6 +69,7 @@ const refundStep = z.object({
 export const refundCalls = {
   openRefund: command('openRefund', {
     since: 7,
+    mustApply: ({ sellerId }) => sellerId === 0,
     callers: ['sellers', 'buyers'],
     // A seller refunds its own sales, and a buyer server what an order owes.
     callersWith({ sellerId, reason, lines, postageOf }) {
@@ -84,6 +85,7 @@ export const refundCalls = {
 
   advanceRefund: command('advanceRefund', {
     since: 7,
+    mustApply: true,
     callers: ['buyers'],
     refusals: ['REFUND_NOT_FOUND'],
     shape: refundStep,

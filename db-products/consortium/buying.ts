@@ -31,6 +31,7 @@ const delivery = ofTrade.extend({
 export const buyingCalls = {
   noteHold: command('noteHold', {
     since: 9,
+    mustApply: true,
     callers: ['buyers'],
     refusals: ['PURCHASE_NOT_FOUND'],
     shape: fromJson(holdAnswer),
@@ -40,6 +41,7 @@ export const buyingCalls = {
 
   noteDelivery: command('noteDelivery', {
     since: 9,
+    mustApply: true,
     callers: ['buyers'],
     shape: fromJson(delivery),
     apply: noteDelivery,
@@ -49,6 +51,7 @@ export const buyingCalls = {
   /** The customers group has this refund now. */
   noteRefund: command('noteRefund', {
     since: 9,
+    mustApply: true,
     callers: ['buyers'],
     shape: fromJson(ofTrade.extend({ refundId: field.purchaseId })),
     async apply({ partner, purchaseId, refundId }, tables) {

@@ -43,6 +43,7 @@ const newRefund = ownRefund.extend({
 export const tradedRefundCalls = {
   refundTradedSale: command('refundTradedSale', {
     since: 12,
+    mustApply: true,
     callers: ['sellers'],
     route: 'seller',
     refusals: ['SALE_NOT_FOUND', 'NOT_REFUNDABLE'],

@@ -89,6 +89,7 @@ export const sellingCalls = {
 
   settleHold: command('settleHold', {
     since: 9,
+    mustApply: true,
     callers: ['buyers'],
     shape: (context) => fromJson(settlement).transform(makingOrders(context)),
     apply: settleHold,

@@ -24,6 +24,7 @@ export const partnerPaymentCalls = {
   /** None is ever removed. The opposite amount corrects a mistake. */
   recordPartnerPayment: command('recordPartnerPayment', {
     since: 14,
+    mustApply: true,
     callers: onlyOperator,
     route: 'chosen',
     shape: z.object({ payment }),

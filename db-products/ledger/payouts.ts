@@ -67,6 +67,7 @@ export const payoutCalls = {
 
   markPayout: command('markPayout', {
     since: 14,
+    mustApply: true,
     callers: onlyOperator,
     route: 'seller',
     refusals: ['PAYOUT_NOT_FOUND', 'PAYOUT_REFUSED'],
@@ -77,6 +78,7 @@ export const payoutCalls = {
 
   enterPayout: command('enterPayout', {
     since: 14,
+    mustApply: true,
     callers: onlyOperator,
     route: 'seller',
     refusals: ['PAYOUT_REFUSED'],

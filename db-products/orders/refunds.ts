@@ -27,6 +27,7 @@ export const orderRefundCalls = {
   /** This refund has ended. A repeat changes nothing. */
   closeOrderRefund: command('closeOrderRefund', {
     since: 12,
+    mustApply: true,
     callers: ['buyers'],
     route: 'chosen',
     shape: z.object({ refundId: field.purchaseId }),

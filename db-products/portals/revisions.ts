@@ -53,6 +53,7 @@ export const revisionCalls = {
    */
   endRevision: command('endRevision', {
     since: 12,
+    mustApply: true,
     callers: ['partners'],
     shape: z.object({ purchaseId: reservationOfOrder, revision: positive, isHeard: z.boolean() }),
     async apply({ purchaseId: purchase_id, revision, isHeard }, tables, groupTimeMs) {

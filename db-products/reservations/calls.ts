@@ -105,6 +105,7 @@ export const reservationCalls = {
 
   confirm: command('confirm', {
     since: 1,
+    mustApply: true,
     callers: ['sellers', 'buyers'],
     route: 'chosen',
     refusals: ['PURCHASE_NOT_FOUND', 'ILLEGAL_TRANSITION'],
@@ -132,6 +133,7 @@ export const reservationCalls = {
 
   bookSale: command('bookSale', {
     since: 11,
+    mustApply: true,
     // Only the operator.
     callers: [],
     route: 'chosen',
@@ -143,6 +145,7 @@ export const reservationCalls = {
 
   release: command('release', {
     since: 1,
+    mustApply: true,
     callers: ['sellers', 'buyers'],
     route: 'chosen',
     refusals: ['ILLEGAL_TRANSITION'],

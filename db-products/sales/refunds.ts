@@ -39,6 +39,7 @@ type Refund = z.output<typeof refund> & { readonly tellsPartners?: true | undefi
 export const refundCalls = {
   countRefund: command('countRefund', {
     since: 7,
+    mustApply: true,
     callers: ['buyers'],
     route: 'chosen',
     refusals: ['NOT_REFUNDABLE'],

@@ -33,6 +33,7 @@ export const endingCalls = {
   /** The refund of this order has ended. A repeat changes nothing. */
   closeStoreOrder: command('closeStoreOrder', {
     since: 8,
+    mustApply: true,
     callers: ['buyers'],
     route: 'chosen',
     shape: z.object({ id: serialNumber }),

@@ -75,6 +75,7 @@ export const reportCalls = {
   /** Without reports, it only says that the till is there. */
   takeReports: command('takeReports', {
     since: 8,
+    mustApply: true,
     callers: ['sellers', 'buyers'],
     route: 'store',
     refusals: ['UNAUTHENTICATED'],

@@ -48,6 +48,11 @@ export type CommandDeclaration<Fields, Value, Reply, Context> = Common<Fields, C
    * (costly-calls.ts). Undefined: with these fields it is cheap.
    */
   readonly costlyFor?: (command: NoInfer<Fields>) => number | string | undefined
+  /**
+   * It records what has happened elsewhere, such as a payment or a till's sale, or it settles that.
+   * So the operator cannot refuse it if `apply` has a bug (docs/operating/halts.md).
+   */
+  readonly mustApply?: true | ((command: NoInfer<Fields>) => boolean)
   /** If it succeeds, the reply waits this long: until leases on the old rows have run out. */
   readonly answersAfterMs?: number
   /** Names rows that `apply` will read, so that a batch loads them together. Only for speed. */
@@ -155,6 +160,7 @@ export type Dispatch<Command> = {
   /** In two round trips. It may miss rows: those are loaded when a command asks for them. */
   prefetch(commands: readonly Command[], tables: TableSession): Promise<void>
   apply(command: Command, tables: TableSession, groupTimeMs: number): Promise<Outcome<unknown>>
+  mayRefuse(command: Command): boolean
   /** Refuses commands that some replicas do not know yet. */
   readonly gate: readonly Translation<Command>[]
 }
@@ -186,6 +192,11 @@ export function dispatchTo<Command extends { readonly type: string }>(
           await byType.get(one.type)?.[round]?.(one as never, keys, tables)
         await keys.load(tables)
       }
+    },
+    mayRefuse(command) {
+      // An unknown type means that this build is too old.
+      const { mustApply = false } = byType.get(command.type) ?? { mustApply: true }
+      return !(typeof mustApply === 'function' ? mustApply(command as never) : mustApply)
     },
     // Still older replicas are never in one group with this one.
     gate: [...versions]

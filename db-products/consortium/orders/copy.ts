@@ -29,6 +29,7 @@ const told = ofTrade.extend({
 export const copyCalls = {
   takeNews: command('takeNews', {
     since: 12,
+    mustApply: true,
     callers: ['buyers'],
     route: 'chosen',
     shape: told,
