@@ -12,6 +12,7 @@ import {
 } from '../cluster/control/command-line.ts'
 import { addDoctorCommand } from '../cluster/doctor/command-line.ts'
 import { addMembersCommands } from '../cluster/members/command-line.ts'
+import { addRefuseCommand } from '../cluster/refuse/command-line.ts'
 import { addMonitoringCommands } from '../cluster/monitoring/command-line.ts'
 import { addSecretCommands } from '../cluster/secrets/command-line.ts'
 import { addStartServerGroupCommand, addUpCommand } from '../cluster/start/command-line.ts'
@@ -59,6 +60,7 @@ const commands: Readonly<Record<string, readonly ((program: Command) => void)[]>
   'Maintain the cluster:': [
     addRestartCommand,
     addMembersCommands,
+    addRefuseCommand,
     addStartServerGroupCommand,
     addSecretCommands,
   ],

@@ -108,10 +108,11 @@ async function restart(
 ): Promise<string | undefined> {
   const { part, process } = target
   const { name, group } = process
+  // Other members that have halted still order entries, and wait for this very restart.
+  const counts = (one: ProcessStatus): boolean =>
+    teamOf(one) === teamOf(process) && (one.name === name || one.replication?.halt === undefined)
   const problemsNow = async (): Promise<Map<string, string>> =>
-    groupProblems(
-      (await readStatus(cluster, group)).filter((one) => teamOf(one) === teamOf(process)),
-    )
+    groupProblems((await readStatus(cluster, group)).filter(counts))
 
   const missing = await whatRemains(timeoutMs, async () => {
     const problems = await problemsNow()

@@ -8,6 +8,7 @@ import type { Cluster } from '../cluster.ts'
 import { isDatabaseGroup, teamOf, type PlannedProcess } from '../plan.ts'
 import { portProblems } from '../start/ports.ts'
 import { describeProcess } from '../status/format-status.ts'
+import { haltedGroups } from '../status/halts.ts'
 import { groupsWithoutMajority, salvageAdvice } from '../status/lost-majority.ts'
 import { type ProcessStatus, readStatus, statusExitCode } from '../status/status.ts'
 import { checkConnections } from './connections.ts'
@@ -37,6 +38,7 @@ export async function checkCluster(
     ...groupsWithoutMajority(status).map((group) =>
       error(group, 'too few members answer with their data', `start the others. ${salvageAdvice}`),
     ),
+    ...haltedGroups(status).map(({ group, found, advice }) => error(group, found, advice)),
     ...withInvalidRules(status).map((name) => warning(name, invalidRulesNote, howToCheckRules)),
     ...(await checkConnections(cluster, status)),
     ...checkClocks(status),
@@ -68,7 +70,9 @@ export function checkProcesses(status: readonly ProcessStatus[]): Finding[] {
     .filter(({ state }) => state !== 'ready')
   if (problems.length === 0) return [ok('cluster', `all ${status.length} processes are ready`)]
   const isServing = statusExitCode(status) === 0
-  return problems.map(({ process, state, details }) => {
+  // Halted replicas get one finding for their group.
+  const others = problems.filter(({ state }) => state !== 'HALTED')
+  return others.map(({ process, state, details }) => {
     const { name, group } = process
     const found = [state.toLowerCase(), ...details].join(', ')
     // A database group works without some of its members.

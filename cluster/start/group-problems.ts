@@ -9,8 +9,9 @@ import { aboutProducts, type Cluster } from '../cluster.ts'
 import { connectToCustomers, connectToProducts, connectToSharing } from '../members/group.ts'
 import { formatList } from '../format.ts'
 import { teamOf } from '../plan.ts'
+import { haltedGroups, haltNote } from '../status/halts.ts'
 import { groupsWithoutMajority, tooFewMembers } from '../status/lost-majority.ts'
-import { readStatus } from '../status/status.ts'
+import { type ProcessStatus, readStatus } from '../status/status.ts'
 
 /** Most starts are over by then, and looking slows them down. */
 const firstLookMs = 6_000
@@ -80,28 +81,39 @@ export function watchGroups(
 }
 
 /**
- * The survivors of a lost majority can be salvaged only while they run, so a start must not give
- * up on them. Resolves when every group takes writes. False if no majority is missing.
+ * The survivors of a lost majority can be salvaged only while they run, and an entry is refused by
+ * running replicas. So a start must not give up on them. Resolves when their groups work again, and
+ * with false if there are none.
  */
-export async function outwaitLostMajority(
+export async function outwaitStuckGroups(
   cluster: Cluster,
   say: (line: string) => void,
   signal: AbortSignal,
 ): Promise<boolean> {
-  let broken: string[] = []
+  let stuck = new Map<string, string>()
   // On a busy machine, a survivor may miss one look.
-  for (let looks = 0; looks < 3 && broken.length === 0; looks += 1) {
-    broken = groupsWithoutMajority(await readStatus(cluster))
+  for (let looks = 0; looks < 3 && stuck.size === 0; looks += 1) {
+    stuck = stuckGroups(await readStatus(cluster))
   }
-  if (broken.length === 0) return false
-  for (const group of broken) say(tooFewMembers(group))
+  if (stuck.size === 0) return false
+  for (const note of stuck.values()) say(note)
   say('Agora is not ready, but its processes go on running. Ctrl-C stops everything.')
   while (!signal.aborted) {
     await sleep(waitEveryMs, undefined, { ref: false })
-    const writing = (await readStatus(cluster)).filter((one) => one.replication?.writable)
-    if (broken.every((group) => writing.some((one) => teamOf(one) === group))) break
+    const status = await readStatus(cluster)
+    const takesWrites = (group: string): boolean =>
+      status.some((one) => teamOf(one) === group && one.replication?.writable)
+    if ([...stuck.keys()].every(takesWrites) && haltedGroups(status).length === 0) break
   }
   return true
+}
+
+/** What the operator should know about each. */
+function stuckGroups(status: readonly ProcessStatus[]): Map<string, string> {
+  return new Map([
+    ...groupsWithoutMajority(status).map((group) => [group, tooFewMembers(group)] as const),
+    ...haltedGroups(status).map((halted) => [halted.group, haltNote(halted)] as const),
+  ])
 }
 
 type GroupState = {

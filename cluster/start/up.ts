@@ -22,7 +22,7 @@ import { stopLeftovers } from '../control/down.ts'
 import { currencyProblem } from './currency.ts'
 import { dataProblems } from './data-problems.ts'
 import { databaseProblems } from './database-problems.ts'
-import { outwaitLostMajority, watchGroups } from './group-problems.ts'
+import { outwaitStuckGroups, watchGroups } from './group-problems.ts'
 import { portProblems } from './ports.ts'
 import { waitUntilReady } from '../processes/readiness.ts'
 import type { Sites } from './sites.ts'
@@ -189,7 +189,7 @@ async function allReady(
   if (isTTY) process.stderr.write('\r\u001b[K')
   if (waiting.signal.aborted) return true
   const isFailed = !notReady.every(({ isBlocked }) => isBlocked)
-  if (isFailed && (await outwaitLostMajority(cluster, say, waiting.signal))) {
+  if (isFailed && (await outwaitStuckGroups(cluster, say, waiting.signal))) {
     return waiting.signal.aborted || (await allReady(cluster, plans, waiting))
   }
   for (const { plan, reason, isBlocked } of notReady) {

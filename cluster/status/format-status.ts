@@ -4,8 +4,10 @@ import { unreachable } from '../../common/assert.ts'
 import { tiers } from '../../common/fair-queue.ts'
 import { styled } from '../../platform/terminal/style.ts'
 import { type Column, formatTable } from '../../platform/terminal/table.ts'
+import { nameOf } from '../../replication/halt/halt.ts'
 import { notMemberReason, type ReplicaStatus } from '../../replication/replica/status.ts'
 import { teamOf } from '../plan.ts'
+import { haltedGroups, haltNote } from './halts.ts'
 import { groupsWithoutMajority, tooFewMembers } from './lost-majority.ts'
 import type { ProcessStatus } from './status.ts'
 
@@ -42,6 +44,7 @@ export function formatStatus(processes: readonly ProcessStatus[], width = Infini
   const notes = [
     ...new Set([...processes.flatMap(describeComparison), ...processes.flatMap(describeWaiting)]),
     ...groupsWithoutMajority(processes).map(tooFewMembers),
+    ...haltedGroups(processes).map(haltNote),
   ]
   return notes.length === 0 ? table : `${table}\n\n${notes.join('\n')}`
 }
@@ -66,7 +69,7 @@ function describeWaiting({ purchases }: ProcessStatus): string[] {
 }
 
 type Description = {
-  readonly state: 'ready' | 'NOT READY' | 'DOWN' | 'PAUSED' | 'OUTSIDE'
+  readonly state: 'ready' | 'NOT READY' | 'DOWN' | 'PAUSED' | 'OUTSIDE' | 'HALTED'
   readonly details: readonly string[]
 }
 
@@ -80,6 +83,9 @@ export function describeProcess(process: ProcessStatus): Description {
   }
   const outside = replication && notMemberReason(replication)
   if (outside !== undefined) return { state: 'OUTSIDE', details: [outside] }
+  const halt = replication?.halt
+  // The note on its group has the error.
+  if (halt !== undefined) return { state: 'HALTED', details: [`at ${nameOf(halt)} (${halt.type})`] }
   if (!probe.ready) {
     return { state: 'NOT READY', details: [lastError ?? replication?.reason ?? probe.reason] }
   }

@@ -6,6 +6,7 @@ groups:
       - alert: AgoraGroupTakesNoWrites
         expr: >-
           max by (group) (agora_replica_writable) == 0
+          unless max by (group) (agora_replica_halted) == 1
           or sum by (group) (up{job="agora", group=~"customers|products.*"}) == 0
           unless on () sum(up{job="agora"}) == 0
         for: 30s
@@ -13,6 +14,15 @@ groups:
         annotations:
           summary: The {{ $labels.group }} group takes no writes. Start its members that are down.
           help: docs/operating/troubleshooting.md#too-few-members
+
+      - alert: AgoraReplicaHalted
+        expr: max by (group, position, command) (agora_replica_halted) == 1
+        labels: { severity: critical }
+        annotations:
+          summary: >-
+            Replicas of the {{ $labels.group }} group have halted at position {{ $labels.position }}
+            ({{ $labels.command }}). Install a corrected build, or see ./agora status on refusing it.
+          help: docs/operating/halts.md#what-to-do
 
       # Members without a vote do not count. Those of 0.2.0 do not tell their quorum.
       - alert: AgoraNoMemberToSpare

@@ -4,6 +4,7 @@ import { constants } from 'node:os'
 import process from 'node:process'
 import { AppError, errorTable } from '../../common/errors.ts'
 import { progress } from '../../platform/terminal/progress.ts'
+import { isHalt } from '../../replication/halt/halt.ts'
 import { say } from '../../roles/cli/output.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
 import { toldSettings } from '../../cluster/start/currency.ts'
@@ -14,6 +15,8 @@ import { callAllGroups } from './group-calls.ts'
 import { secretMarkOf } from './lost-time.ts'
 import { inBatches, PaymentLedger } from './payments.ts'
 import { takeSnapshots } from './snapshots.ts'
+
+const haltedAdvice = 'To copy the data as it is before that entry: ./agora backup --salvage FILE'
 
 /** Throws UsageError, AppError, or the error of the file system. Then there is no file. */
 export async function backup(cluster: Cluster, path: string): Promise<void> {
@@ -69,7 +72,8 @@ async function copyAll(cluster: Cluster, writer: BackupWriter): Promise<number> 
     return snapshots.pausedMs
   } catch (error) {
     if (!(error instanceof AppError && errorTable[error.code].retry === 'elsewhere')) throw error
-    throw new AppError(error.code, { message: `${error.message}\n${salvageAdvice}`, cause: error })
+    const advice = isHalt(error) ? haltedAdvice : salvageAdvice
+    throw new AppError(error.code, { message: `${error.message}\n${advice}`, cause: error })
   } finally {
     for (const one of opened) one.close()
   }

@@ -15,7 +15,10 @@ Exit codes: 0 done, 1 failed, 2 refused, 7 a group or the payment service does n
 export function addBackupCommands(program: Command): void {
   addClusterCommand(program, 'backup', 'copy the whole marketplace into a file while it is used')
     .argument('<file>', 'a new file; the usual ending is .gz')
-    .option('--salvage', 'after a group has lost a majority of its disks: copy what is left')
+    .option(
+      '--salvage',
+      'if a group has halted, or lost a majority of its disks: copy what is left',
+    )
     .option('--fill-from <backup>', 'with --salvage: take from this file what has no survivor')
     .option('--json', 'with --salvage: print the report as JSON')
     .addHelpText(

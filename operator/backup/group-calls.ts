@@ -48,9 +48,9 @@ export class GroupCalls {
       return (await client.call(definition[name] as never, request, deadline)) as ReplyOf<Name>
     } catch (error) {
       if (!(error instanceof AppError)) throw error
-      const { code, definite, message } = error
+      const { code, definite, message, details } = error
       const about = `${this.group}-${member.id}: ${message}`
-      throw new AppError(code, { definite, message: about, cause: error })
+      throw new AppError(code, { definite, message: about, details, cause: error })
     }
   }
 

@@ -12,6 +12,7 @@ import { assert } from '../../common/assert.ts'
 import { AppError, errorTable } from '../../common/errors.ts'
 import type { Member } from '../../common/host-port.ts'
 import type { ListedPayment } from '../../payment-soap/ledger-copy.ts'
+import { isHalt } from '../../replication/halt/halt.ts'
 import type { BegunExport } from '../../replication/transfer/exports.ts'
 import type { GroupCalls } from './group-calls.ts'
 import type { PaymentLedger } from './payments.ts'
@@ -71,7 +72,7 @@ async function answering(calls: GroupCalls): Promise<readonly Chosen[]> {
   const isSlow = first.up.length === 0 && first.errors.some(isTimeout)
   const { up, errors } = isSlow ? await probe(calls, lastProbeTimeoutMs) : first
   if (up.length > 0) return up
-  throw errors[0]
+  throw errors.find(isHalt) ?? errors[0]
 }
 
 const isTimeout = (error: unknown): boolean =>

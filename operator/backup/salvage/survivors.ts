@@ -43,7 +43,7 @@ export async function surveyGroup(cluster: Cluster, group: ReplicaGroup): Promis
     const answers = await askAll(cluster, group)
     const survey = surveyOf(answers)
     const isApplying = answers.some(
-      ({ status }) => status && agreedIn(status) > status.appliedIndex,
+      ({ status }) => status && status.halt === undefined && agreedIn(status) > status.appliedIndex,
     )
     if (survey.takesWrites || !isApplying || performance.now() > giveUpAtMs) return survey
   }

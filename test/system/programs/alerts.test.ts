@@ -72,6 +72,15 @@ const situations: [name: string, metrics: Metrics, firing: string[]][] = [
   ['2 of 5 on a shared PostgreSQL', processes('products', 'uuddd', 1), [down]],
   ['2 of 4', processes('products', 'rrdd', 3), [noWrites, down]],
   ['a whole group is down', processes('products', 'ddd'), [noWrites, down]],
+  [
+    'a group has halted',
+    {
+      ...processes('products', 'rrr', 2),
+      [`agora_replica_halted{${of('products-0', 'products')},position="7",command="vote"}`]:
+        constant(1),
+    },
+    ['critical AgoraReplicaHalted'],
+  ],
   ['no payment service', { [payment]: constant(0) }, ['critical AgoraNoPayments', down]],
   [
     'nothing is reached',
