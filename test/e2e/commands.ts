@@ -11,6 +11,7 @@ import { existingCluster } from '../../cluster/cluster.ts'
 import { addFaultCommands, addRestartCommand } from '../../cluster/control/command-line.ts'
 import type { ClusterDirectory } from '../../cluster/directory.ts'
 import { addMembersCommands } from '../../cluster/members/command-line.ts'
+import { addRefuseCommand } from '../../cluster/refuse/command-line.ts'
 import { formatStatus } from '../../cluster/status/format-status.ts'
 import { withPurchases } from '../../cluster/status/purchases.ts'
 import { readStatus } from '../../cluster/status/status.ts'
@@ -53,6 +54,7 @@ export type Name =
   | (typeof officeCommands)[number]
   | 'kill'
   | 'members'
+  | 'refuse'
   | 'restart'
   | 'wipe'
 
@@ -111,6 +113,7 @@ async function asOperator(dataDir: string, words: readonly string[]): Promise<nu
   addFaultCommands(program)
   addRestartCommand(program)
   addMembersCommands(program)
+  addRefuseCommand(program)
   addAuditCommand(program)
   addSettleCommand(program)
   addPurchaseCommands(program)

@@ -1,9 +1,12 @@
-/** Three of five disks are lost in each group while people trade. What is left fills a new marketplace. */
+/**
+ * Groups of five halt at a bug. Then three of five disks are lost in each group while people trade.
+ * What is left fills a new marketplace.
+ */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { afterAll, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { createBuyerClient } from '../../../buyer/api.ts'
 import { type Cluster, existingCluster } from '../../../cluster/cluster.ts'
 import { checkCluster } from '../../../cluster/doctor/cluster.ts'
@@ -28,6 +31,7 @@ import { startCluster, type TestCluster } from '../../../torture/cluster/tempora
 import { kill, startAgain } from '../../e2e/outages.ts'
 import { newBuyer, newSeller } from '../../e2e/people.ts'
 import { contentsOf, halfPurchases } from './backups.ts'
+import { haltTests, withPlantedBug } from './halts.ts'
 import { arePayoutsLocked } from './restored-payouts.ts'
 
 const folder = folderForAll()
@@ -35,12 +39,15 @@ const [earlier, rescue] = [join(folder, 'earlier.gz'), join(folder, 'rescue.gz')
 const lost = ['customers', 'products'].flatMap((group) => [0, 1, 2].map((id) => `${group}-${id}`))
 let cluster: TestCluster
 let itemId: string
+beforeAll(async () => {
+  cluster = await start('5', withPlantedBug)
+})
 afterAll(() => cluster.remove())
 
-function start(replicas: string): Promise<TestCluster> {
+function start(replicas: string, settings = {}): Promise<TestCluster> {
   return startCluster({
     flags: ['--customers', replicas, '--products', replicas, '--sellers', '1', '--buyers', '1'],
-    environment: { ARGON2_MEMORY_KIB: '1024' },
+    environment: { ARGON2_MEMORY_KIB: '1024', ...settings },
   })
 }
 
@@ -79,8 +86,9 @@ async function startTrade({ report }: TestCluster, signal: AbortSignal) {
   return { more, ended }
 }
 
+describe('a bug in apply', () => haltTests(() => cluster))
+
 it('the survivors of three lost disks in each group can be salvaged', async () => {
-  cluster = await start('5')
   const whole = existingCluster(cluster.directory.path)
   const stop = new AbortController()
   const trade = await startTrade(cluster, stop.signal)
@@ -176,7 +184,9 @@ async function expectSalvage(whole: Cluster): Promise<void> {
     groups: [{ source: 'customers-4' }, { source: earlier, position: null }],
     payments: { answers: false },
   })
-  expect((await readContents(filled)).totals['products.items']).toBe(1)
+  const itemsIn = async (path: string) => (await readContents(path)).totals['products.items']
+  expect(await itemsIn(filled)).toBeGreaterThan(0)
+  expect(await itemsIn(filled)).toBe(await itemsIn(earlier))
 }
 
 /** What a products group has if it is further than the customers group. Resolves with the id. */
