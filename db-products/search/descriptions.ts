@@ -3,7 +3,7 @@
  * the vocabulary, so a term costs 2 bytes, and 12 more if no other item of its segment has it.
  */
 import { HashTable } from './hash-table.ts'
-import { hashOf, hashOfLetters, inDescription } from './postings.ts'
+import { hashOf, hashOfLetters } from './postings.ts'
 import { TermShare } from './term-share.ts'
 import { smallWords, termLengthMax, termsOfText } from './terms.ts'
 
@@ -23,35 +23,34 @@ export class Descriptions {
   /** Folding is slow, and in any language most words are frequent ones. */
   readonly #remembered = new Map<string, readonly number[]>()
   /** The variants of a listing usually come one after the other. */
-  #latest = { text: '', hashes: [] as readonly number[] }
-
-  /**
-   * What the index takes of a description. `besides`: the hashes of the name and the keywords, which
-   * are left out. `replaced`: how many terms it had taken of the item's description before.
-   */
-  take(
-    text: string,
-    item: { sellerId: number; besides: readonly number[]; replaced: number },
-  ): readonly number[] {
-    if (text !== this.#latest.text) this.#latest = { text, hashes: this.#hashesOf(text) }
-    const named = this.#seenOnly(text === '' ? [] : item.besides)
-    const terms: number[] = []
-    for (const hash of this.#latest.hashes) {
-      if (named.get(hash) === 0 && terms.length < termsMax) terms.push(inDescription(hash))
-    }
-    return this.#share.take(terms, item.sellerId, item.replaced)
+  #latest: { readonly text: string; readonly hash: number; terms?: readonly number[] } = {
+    text: '',
+    hash: hashOf(''),
   }
 
-  #seenOnly(hashes: readonly number[]): HashTable {
-    this.#seen.clear()
-    for (const hash of hashes) this.#seen.swap(hash, 1)
-    return this.#seen
+  /** Of the whole text. */
+  hashOf(text: string): number {
+    return this.#known(text).hash
+  }
+
+  /** What the index takes of a description. `replaced`: how many terms it had taken of the one before. */
+  take(text: string, item: { sellerId: number; replaced: number }): readonly number[] {
+    const known = this.#known(text)
+    known.terms ??= this.#hashesOf(text).slice(0, termsMax)
+    return this.#share.take(known.terms, item.sellerId, item.replaced)
+  }
+
+  #known(text: string) {
+    if (text !== this.#latest.text) this.#latest = { text, hash: hashOf(text) }
+    return this.#latest
   }
 
   /** Each once, in the order of the text. */
   #hashesOf(text: string): number[] {
     const hashes: number[] = []
-    const seen = this.#seenOnly(smallHashes)
+    const seen = this.#seen
+    seen.clear()
+    for (const hash of smallHashes) seen.swap(hash, 1)
     for (let at = 0; at < text.length && hashes.length < termsMax; at += 1) {
       const end = endOfPlainWord(text, at)
       if (end > at) {

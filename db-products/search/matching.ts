@@ -1,5 +1,5 @@
 /** Finds the words that stand for each term of a search, where they are, and what they are worth. */
-import { hashOf, inDescription, type Posting } from './postings.ts'
+import { hashOf, type Posting } from './postings.ts'
 import type { Candidate, Match } from './scoring.ts'
 import type { Segment } from './segment.ts'
 import { singularsAndPlurals, type Vocabulary } from './vocabulary.ts'
@@ -14,6 +14,8 @@ type Word = {
   readonly roughWorth: number
   /** By segment. */
   readonly postings: readonly (Posting | undefined)[]
+  /** For a word in descriptions: the same word in names and keywords. */
+  readonly named?: Word | undefined
 }
 
 export type Term = {
@@ -33,15 +35,17 @@ export function lookUp(
   { segments, vocabulary }: Words,
   isKnown: (isFound: boolean) => boolean,
 ): Term {
-  const at = (hash: number, own: number, roughWorth = own): Word[] => {
-    const postings = segments.map((segment) => segment.postings.find(hash))
-    return postings.some(Boolean) ? [{ worth: own, roughWorth, postings }] : []
+  const at = (part: 'named' | 'described', word: string, own: number, rough = own): Word[] => {
+    const hash = hashOf(word)
+    const postings = segments.map((segment) => segment[part].find(hash))
+    return postings.some(Boolean) ? [{ worth: own, roughWorth: rough, postings }] : []
   }
   const lessened = (full: number): number => Math.round((full * worth.inDescription) / 100)
-  const anywhere = (word: string, own: number, rough = own): Word[] => [
-    ...at(hashOf(word), own, rough),
-    ...at(inDescription(hashOf(word)), lessened(own), lessened(rough)),
-  ]
+  const anywhere = (word: string, own: number, rough = own): Word[] => {
+    const named = at('named', word, own, rough)
+    const described = at('described', word, lessened(own), lessened(rough))
+    return [...named, ...described.map((one) => ({ ...one, named: named[0] }))]
+  }
   const itself = anywhere(text, worth.itself)
   const others = singularsAndPlurals(text)
   const isFound = itself.length > 0
@@ -52,7 +56,7 @@ export function lookUp(
     .flatMap(({ word, similarity }, number) => {
       const own = Math.round((similarity * worth.similarMax) / 100)
       // A long text has some word that resembles any term. Only the best correction counts there.
-      return number === 0 && !isSpeltRight ? anywhere(word, own) : at(hashOf(word), own)
+      return number === 0 && !isSpeltRight ? anywhere(word, own) : at('named', word, own)
     })
   const forms = others.flatMap((word) => anywhere(word, worth.otherNumber, worth.itself))
   return { isFound, forms: [...itself, ...forms], similar }
@@ -61,10 +65,10 @@ export function lookUp(
 /** How many listings have the term, or else the word that is most similar to it. */
 export function listingsWith({ forms, similar }: Term, segments: readonly Segment[]): number {
   let count = 0
-  for (const { postings } of forms.length > 0 ? forms : similar.slice(0, 1)) {
+  for (const { postings, named } of forms.length > 0 ? forms : similar.slice(0, 1)) {
     segments.forEach((segment, number) => {
       const posting = postings[number]
-      if (posting !== undefined) count += segment.listingsIn(posting)
+      if (posting !== undefined) count += segment.listingsIn(posting, named?.postings[number])
     })
   }
   return count

@@ -45,10 +45,15 @@ export class Postings {
   set(place: number, hashes: readonly number[]): void {
     this.#waiting ??= new WaitingTerms(segmentItems)
     this.#waiting.set(place, hashes)
-    if (this.#remembered.size > 0) this.#remembered.clear()
+    this.forget()
     const { itemCount, entryCount } = this.#waiting
     const termsMax = Math.max(waitingMax.terms, waitingMax.share * this.#packed.places.length)
     if (itemCount >= waitingMax.items || entryCount >= termsMax) this.pack()
+  }
+
+  /** Drops what searches have worked out. */
+  forget(): void {
+    if (this.#remembered.size > 0) this.#remembered.clear()
   }
 
   /** Undefined: no item has the term. */
@@ -62,6 +67,16 @@ export class Postings {
     if (this.#remembered.size >= rememberedMax) this.#remembered.clear()
     this.#remembered.set(hash, posting)
     return posting
+  }
+
+  /** Unlike find(), it stops at the first item. */
+  has(hash: number): boolean {
+    if (this.#waiting?.has(hash)) return true
+    const { hashes, starts, places } = this.#packed
+    const at = firstNotBelow(hashes, hash)
+    if (hashes[at] !== hash) return false
+    const firstEntries = this.#waiting?.firstEntries
+    return places.subarray(starts[at], starts[at + 1]).some((place) => !firstEntries?.[place])
   }
 
   #placesOf(hash: number): Uint16Array {
@@ -184,9 +199,4 @@ function hashOfPart(text: string, from: number, to: number, caseBit: number): nu
     low = Math.imul(low ^ (low >>> 13) ^ code, 0x85ebca6b)
   }
   return (high >>> 12) * 2 ** 32 + (low >>> 0)
-}
-
-/** In a description, a word is another term than in a name or a keyword. */
-export function inDescription(hash: number): number {
-  return -1 - hash
 }

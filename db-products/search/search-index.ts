@@ -76,30 +76,40 @@ export class SearchIndex {
 
   /** An item that has not been added yet is left for add(). */
   update(item: IndexedItem): void {
-    const { serial, name, keywords, details, listing } = item
+    const { serial, listing } = item
     if (serial > this.lastSerial) return
     const segment = this.#segmentOf(serial)
     const place = serial - segment.firstSerial
     const to = listing?.id ?? noListing
     this.variants.move(serial, { from: segment.listings[place] as number, to })
     segment.set(place, item)
-    // With the listing, because postings remember how many listings they have.
-    const textHash = hashOf([to, name, ...keywords, '', details?.description].join('\n'))
-    if (segment.textHashes[place] === textHash) return
-    segment.textHashes[place] = textHash
-    this.#setTerms(segment, place, item)
+    this.#setNames(segment, place, item)
+    this.#setDescription(segment, place, item)
   }
 
-  #setTerms(segment: Segment, place: number, item: IndexedItem): void {
-    const { name, keywords, details, seller_id: sellerId } = item
+  #setDescription(segment: Segment, place: number, item: IndexedItem): void {
+    const text = item.details?.description ?? ''
+    const hash = text === '' ? 0 : this.#descriptions.hashOf(text)
+    if (segment.descriptionHashes[place] === hash) return
+    segment.descriptionHashes[place] = hash
+    const replaced = segment.describedBy[place] as number
+    const described = this.#descriptions.take(text, { sellerId: item.seller_id, replaced })
+    segment.describedBy[place] = described.length
+    segment.described.set(place, described)
+  }
+
+  #setNames(segment: Segment, place: number, item: IndexedItem): void {
+    const { name, keywords, listing, seller_id: sellerId } = item
+    // With the listing, because postings remember how many listings they have.
+    const hash = hashOf([listing?.id ?? noListing, name, ...keywords].join('\n'))
+    if (segment.nameHashes[place] === hash) return
+    segment.nameHashes[place] = hash
     const terms = termsOfItem(name, keywords).map(hashOf)
     const named = this.#namesShare.take(terms, sellerId, segment.namedBy[place] as number)
     segment.namedBy[place] = named.length
-    const replaced = segment.describedBy[place] as number
-    const text = details?.description ?? ''
-    const described = this.#descriptions.take(text, { sellerId, besides: named, replaced })
-    segment.describedBy[place] = described.length
-    segment.postings.set(place, named.concat(described))
+    segment.named.set(place, named)
+    // Its counts of listings depend on these.
+    segment.described.forget()
     const words = wordsOfItem(name, keywords)
     const isEdit = place < segment.size
     // Faster than edits can bring new words.
@@ -109,7 +119,7 @@ export class SearchIndex {
 
   #isInUse(word: string): boolean {
     const hash = hashOf(word)
-    return this.#segments.some(({ postings }) => postings.find(hash) !== undefined)
+    return this.#segments.some(({ named }) => named.has(hash))
   }
 
   #segmentOf(serial: number): Segment {

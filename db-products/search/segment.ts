@@ -1,6 +1,6 @@
 /** A part of the search index: items with consecutive serials, their terms, and what filters them. */
 import type { ItemCondition, ItemRow } from '../items/tables.ts'
-import { type Posting, Postings, segmentItems } from './postings.ts'
+import { hasPlace, type Posting, Postings, segmentItems } from './postings.ts'
 
 /** With this many terms in all its items a segment is full, too. Otherwise packing could take long. */
 const termsMax = 1_500_000
@@ -41,7 +41,9 @@ export class Segment {
   readonly firstSerial: number
   size = 0
   hasRoom = true
-  readonly postings = new Postings()
+  /** Apart, so that new keywords for a thousand variants do not index their description again. */
+  readonly named = new Postings()
+  readonly described = new Postings()
   /** Votes up minus votes down. */
   readonly votes = new Int32Array(segmentItems)
   /** Or `soldOut`, also for a hidden item. */
@@ -49,8 +51,9 @@ export class Segment {
   readonly listings = new Float64Array(segmentItems)
   /** No item is beyond these. */
   readonly bounds = { votesMax: 0, priceMin: Number.MAX_SAFE_INTEGER, priceMax: 0 }
-  /** A hash of everything that an item's terms come from, to notice an edit. */
-  readonly textHashes = new Float64Array(segmentItems)
+  /** Hashes of everything that these two come from, to notice an edit. */
+  readonly nameHashes = new Float64Array(segmentItems)
+  readonly descriptionHashes = new Float64Array(segmentItems)
   /** How many terms of its name and keywords are in the index, and how many of its description. */
   readonly namedBy = new Uint16Array(segmentItems)
   readonly describedBy = new Uint16Array(segmentItems)
@@ -65,13 +68,15 @@ export class Segment {
   /** The item at the next place has been set, with its terms. */
   grow(): void {
     this.size += 1
-    if (this.size >= segmentItems || this.postings.size >= termsMax) this.close()
+    const terms = this.named.size + this.described.size
+    if (this.size >= segmentItems || terms >= termsMax) this.close()
   }
 
   /** It gets no more items. */
   close(): void {
     this.hasRoom = false
-    this.postings.pack()
+    this.named.pack()
+    this.described.pack()
   }
 
   /** Everything but the terms. */
@@ -99,12 +104,16 @@ export class Segment {
     return price >= minPrice && (maxPrice === undefined || price <= maxPrice)
   }
 
-  /** Counts variants that follow each other once: a dress in 30 sizes makes no word common. */
-  listingsIn(posting: Posting): number {
+  /**
+   * Counts variants that follow each other once: a dress in 30 sizes makes no word common. For a word
+   * in descriptions, it leaves out the items that are `named` by it, too.
+   */
+  listingsIn(posting: Posting, named?: Posting): number {
     if (posting.listings !== undefined) return posting.listings
     let count = 0
     let previous = noListing
     for (const place of posting.places) {
+      if (named !== undefined && hasPlace(named, place)) continue
       const listing = this.listings[place] as number
       if (listing === noListing || listing !== previous) count += 1
       previous = listing

@@ -37,6 +37,14 @@ export class WaitingTerms {
     return this.#latest.hashes().sort()
   }
 
+  has(hash: number): boolean {
+    for (let entry = this.#latest.get(hash); entry !== 0; ) {
+      if (entry >= (this.firstEntries[this.#entries[2 * entry] as number] as number)) return true
+      entry = this.#entries[2 * entry + 1] as number
+    }
+    return false
+  }
+
   /** In the order in which they were set. */
   placesOf(hash: number): number[] {
     const places: number[] = []
