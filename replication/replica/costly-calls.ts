@@ -25,6 +25,11 @@ const waitingMax = 1_000
 const rememberedMax = 10_000
 /** Of the time that a client has used, half is forgotten after this time. */
 const halfLifeMs = 10_000
+/**
+ * After a long write, those of its account that wait do so for this share of its time more. A purchase
+ * has several steps, and each would otherwise wait for another of them.
+ */
+const rest = { share: 0.5, minMs: 50, maxMs: 300 }
 
 type Waiting = { readonly client: Client; readonly begin: () => void }
 
@@ -68,13 +73,20 @@ export class CostlyCalls {
     try {
       return await call()
     } finally {
-      this.#running.splice(this.#running.indexOf(client), 1)
       const atMs = this.#nowMs()
       for (const key of keysOf(client)) {
         this.#used.set(key, { ms: this.#usedLatelyMs(key) + atMs - startedAtMs, atMs })
       }
-      this.#beginNext()
+      const restMs = Math.min(rest.maxMs, rest.share * (atMs - startedAtMs))
+      const mustRest = this.#isForWrites && restMs >= rest.minMs && this.#waitingAt(client) > 0
+      if (mustRest) setTimeout(() => this.#leave(client), restMs)
+      else this.#leave(client)
     }
+  }
+
+  #leave(client: Client): void {
+    this.#running.splice(this.#running.indexOf(client), 1)
+    this.#beginNext()
   }
 
   #mayBegin(client: Client): boolean {

@@ -23,6 +23,8 @@ export type ReplicaDatabase<Body extends { readonly type: string }> = {
   readonly checks: Pool
   /** One connection for asking whether the database still answers. */
   readonly probes: Pool
+  /** Since the last answer to the state machine. A large batch has many statements. */
+  readonly applyingSilentMs: () => number
 }
 
 type DatabaseOptions<Body extends { readonly type: string }> = Pick<
@@ -61,6 +63,10 @@ export async function openDatabase<Body extends { readonly type: string }>(
   const postgres = await startPostgres({ dataDir, runtimeName: name, databaseUrl, logger })
   try {
     const applying = await postgres.connect('apply', { synchronousCommit: 'off', pipeline: true })
+    let answeredAtMs = performance.now()
+    applying.connection.on('readyForQuery', () => {
+      answeredAtMs = performance.now()
+    })
     await refuseDiverged(applying)
     await options.checkData?.(applying)
     // One after the other: both create the schema `replica`.
@@ -81,6 +87,7 @@ export async function openDatabase<Body extends { readonly type: string }>(
       reads: { pool, rows: stateMachine.committedRows ?? noCommittedRows },
       checks: postgres.pool('checks', 1, { settings: { statement_timeout: checkTimeout } }),
       probes: postgres.pool('probes', 1),
+      applyingSilentMs: () => performance.now() - answeredAtMs,
     }
   } catch (error) {
     const explained = await postgres.explain(error)

@@ -158,7 +158,8 @@ async function drive<Body extends { readonly type: string }, M>(
   const databaseWatch = new DatabaseWatch({
     ask: () => database.probes.query('SELECT 1'),
     // While a backup pauses the group, a batch is in flight, but the database has nothing to do.
-    busyMs: () => (opened.pause.isOn ? 0 : driver.load().databaseBusyMs),
+    busyMs: () =>
+      opened.pause.isOn ? 0 : Math.min(driver.load().databaseBusyMs, database.applyingSilentMs()),
     clock: pollClock,
   })
   stops.add(() => databaseWatch.stop())

@@ -47,11 +47,13 @@ export function writeCall<Body extends { readonly type: string }, Value, Reply>(
         throw new AppError('FORBIDDEN', { message: `Only the operator may give this ${body.type}` })
       }
       const request = contextOfCommand(message.context, groupTimeMs())
-      const submit = () => databaseWatch.answer(() => log.submit({ request, body }, deadline))
+      const submit = () => log.submit({ request, body }, deadline)
       const account = costlyFor?.(body as never)
-      const result = await (account === undefined || costlyWrites === undefined
-        ? submit()
-        : costlyWrites.run(writerOf(account), deadline, submit))
+      const result = await databaseWatch.answer(() =>
+        account === undefined || costlyWrites === undefined
+          ? submit()
+          : costlyWrites.run(writerOf(account), deadline, submit),
+      )
       const { value, replayed } = resultOf<Value>(result)
       if (answersAfterMs !== undefined) await new Promise((end) => setTimeout(end, answersAfterMs))
       return reply(value, replayed)
