@@ -1,5 +1,6 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { pick, type Random, seededRandom } from '../../common/random.ts'
+import { Descriptions } from './descriptions.ts'
 import { segmentItems } from './postings.ts'
 import { type Rank, type Sort, serialOf } from './ranking.ts'
 import { type Query, SearchIndex } from './search-index.ts'
@@ -130,6 +131,20 @@ it('beyond their share, the items of one seller get only their first terms [Q3]'
     [4, 3, 2, 1],
     [4, 2, 1],
   ])
+})
+
+it('new keywords leave the terms of a description alone, and an item counts once for a word', () => {
+  const lamps = Array.from({ length: 200 }, () => described('A brass lamp'))
+  const { index } = shop(...lamps)
+  const counts = () => index.find(['brass', 'lamp'], firstPage).counts.withTerm
+  expect(counts()).toEqual([200, 200])
+  const take = vi.spyOn(Descriptions.prototype, 'take')
+  onTestFinished(() => take.mockRestore())
+  index.update({ ...plain, ...lamps[0], keywords: ['brass'] })
+  expect(take).not.toHaveBeenCalled()
+  expect(counts()).toEqual([200, 200])
+  index.update({ ...plain, keywords: ['brass'] })
+  expect(counts()).toEqual([200, 199])
 })
 
 describe('ranks', () => {

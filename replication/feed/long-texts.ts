@@ -21,18 +21,13 @@ type Reference = { readonly sameAs: number; readonly field: string; readonly res
 
 const referenceStart = '{"sameAs":'
 
-export function shownOf({ show, longField: field }: Kind, row: AnyRow): Shown | undefined {
-  const whole = show(row)
-  if (whole === undefined) return undefined
+/** `whole`: what `show` of the kind has returned. */
+export function shownOf({ longField: field }: Kind, whole: object): Shown {
   const text = field && (whole as AnyRow)[field]
   if (field === undefined || typeof text !== 'string' || text.length < longFromLength) {
     return { json: JSON.stringify(whole) }
   }
   return { json: JSON.stringify({ ...whole, [field]: null }), long: { field, text, whole } }
-}
-
-export function looksTheSame(one: Shown | undefined, other: Shown | undefined): boolean {
-  return one?.json === other?.json && one?.long?.text === other?.long?.text
 }
 
 export function wholeData({ json, long }: Shown): string {

@@ -9,7 +9,6 @@ import { isGroupAt } from '../state-machine/state-tables.ts'
 import { type ChangeRow, changes, extent, type Feed, type Kind, theOne } from './feed.ts'
 import {
   dataWithReferences,
-  looksTheSame,
   referencesSinceVersion,
   type Shown,
   shownOf,
@@ -113,12 +112,23 @@ type Made = Pick<ChangeRow, 'kind' | 'op' | 'key' | 'owner'> & { readonly shown:
 function changeOf({ kind, before, after }: Used): Made[] {
   const row = after ?? before
   if (row === undefined || after === before) return []
-  const [was, is] = [before, after].map((one) => one && shownOf(kind, one))
-  const shown = is ?? was
-  if (shown === undefined || looksTheSame(is, was)) return []
+  const [was, is] = [before, after].map((one) => one && kind.show(one))
+  const whole = is ?? was
+  if (whole === undefined || (was && is && haveSameJson(was as AnyRow, is as AnyRow))) return []
   const op = was === undefined ? 'ADD' : is === undefined ? 'DELETE' : 'UPDATE'
   const owner = kind.owner === undefined ? null : (row[kind.owner] as number)
-  return [{ kind: kind.name, op, key: kind.keyOf(row), shown, owner }]
+  return [{ kind: kind.name, op, key: kind.keyOf(row), shown: shownOf(kind, whole), owner }]
+}
+
+/** It stops at the first field that differs, and writes no JSON of equal texts, which may be long. */
+function haveSameJson(one: AnyRow, other: AnyRow): boolean {
+  const namesIn = (row: AnyRow) => Object.keys(row).filter((name) => row[name] !== undefined)
+  for (const name in one) {
+    if (one[name] !== other[name] && JSON.stringify(one[name]) !== JSON.stringify(other[name])) {
+      return false
+    }
+  }
+  return namesIn(one).join() === namesIn(other).join()
 }
 
 /** Begins the feed, unless it has begun. The time becomes its epoch. */

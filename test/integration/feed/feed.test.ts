@@ -1,12 +1,16 @@
 /** The feed of the products group in real databases, without a protocol: two replicas, one log. */
 import type { Client, QueryConfig } from 'pg'
-import { afterEach, expect, it } from 'vitest'
+import { afterEach, expect, it, vi } from 'vitest'
 import { memberId } from '../../../common/member.ts'
 import { pick, type Random, seededRandom } from '../../../common/random.ts'
 import { productsApplication } from '../../../db-products/application.ts'
 import type { ProductsCommand } from '../../../db-products/calls.ts'
 import { productsFeed } from '../../../db-products/feed.ts'
-import type { ReadSource } from '../../../platform/postgres/tables/committed-rows.ts'
+import {
+  noCommittedRows,
+  type ReadSource,
+} from '../../../platform/postgres/tables/committed-rows.ts'
+import { rowBytes } from '../../../platform/postgres/tables/row-bytes.ts'
 import { type Feed, usuallyKept } from '../../../replication/feed/feed.ts'
 import { type Change, type PageQuery, readPage } from '../../../replication/feed/page.ts'
 import type { LogIndex } from '../../../replication/replicated-log.ts'
@@ -222,4 +226,73 @@ it('a page has bounded size however large its rows are, and reads few that it do
     expect(rowsRead).toBeLessThan(280)
     expect(copyOf([...first.changes, ...(await replica.read(first.cursor)).changes]).size).toBe(300)
   }
+})
+
+const descriptionOf = (listing: number) => `${listing}`.padEnd(10_000, 'あ')
+
+/** Listings of 100 variants with the longest description, and a command that edits all of them. */
+function longListings(count: number) {
+  const each = Array.from({ length: count }, (_, listing) => listing)
+  const lamp = { name: 'Lamp', category: 0, keywords: [], price: 1, quantity: 1 }
+  const variantsOf = (listing: number) =>
+    Array.from({ length: 100 }, (_, size) => ({
+      ...{ ...lamp, condition: 'new' as const, sku: '', handle: `lamp-${listing}` },
+      options: [{ name: 'Size', value: `${size}` }],
+      details: size === 0 ? { description: descriptionOf(listing) } : {},
+    }))
+  const edits = (keyword: string) =>
+    each.map((listing) => ({
+      item: { id: `0-${100 * listing + 1}`, category: 0, serial: 100 * listing + 1 },
+      keywords: [keyword],
+    }))
+  return {
+    created: each.map((n) => write({ type: 'createItems', sellerId: 1, items: variantsOf(n) })),
+    edit: (keyword: string) => write({ type: 'editItems', sellerId: 1, edits: edits(keyword) }),
+  }
+}
+
+it('sixteen edits of a thousand long variants are applied together, and write little', async () => {
+  const replica = await openReplica()
+  const { created, edit } = longListings(10)
+  await replica.apply(clock(0), ...created)
+  const query = vi.spyOn(replica.database, 'query')
+  await replica.apply(...Array.from({ length: 16 }, (_, round) => edit(`round${round}`)))
+  const sent = query.mock.calls.map(([statement]) => rowBytes(statement))
+  expect(Math.max(...sent)).toBeLessThan(4_000_000)
+  // Each edit changes 30 MB of what readers see.
+  expect(sent.reduce((sum, bytes) => sum + bytes)).toBeLessThan(16_000_000)
+  const { rows } = await replica.database.query(`
+    SELECT keywords, length(details ->> 'description') AS length, count(*),
+           (SELECT last FROM state.feed) AS changes
+    FROM state.items GROUP BY 1, 2`)
+  expect(rows).toEqual([{ keywords: ['round15'], length: 10_000, count: 1_000, changes: 17_000 }])
+})
+
+it('readers get the same long texts before the upgrade and after it, also after a trim', async () => {
+  const [old, upgraded] = [await openReplica({ changes: 150 }), await openReplica({ changes: 150 })]
+  const { created, edit } = longListings(2)
+  await old.apply({ ...clock(0), body: { ...clock(0).body, version: 14 } })
+  await upgraded.apply(clock(0))
+  const got: Change[][] = []
+  for (const replica of [old, upgraded]) {
+    await replica.apply(...created)
+    const { cursor } = await replica.read('now')
+    await replica.apply(edit('new'))
+    let page = await replica.read(cursor, { limit: 25 })
+    page = await replica.read(page.cursor, { limit: 25 })
+    // It trims these 50, which are half of the first listing.
+    await replica.apply(clock(5_000))
+    const changes: Change[] = []
+    while (page.phase === 'BEHIND') {
+      page = await replica.read(page.cursor, {}, { ...replica.source, rows: noCommittedRows })
+      expect(rowBytes(page.changes)).toBeLessThan(4_000_000)
+      changes.push(...page.changes)
+    }
+    got.push(changes)
+  }
+  const sql = 'SELECT kind, op, key, data, number AS position FROM state.changes ORDER BY number'
+  const stored: Change[] = (await old.database.query(sql)).rows
+  expect(stored.length).toBe(150)
+  expect(JSON.parse(stored[0]?.data ?? '').description).toBe(descriptionOf(0))
+  expect(got).toEqual([stored, stored])
 })

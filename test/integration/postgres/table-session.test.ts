@@ -3,6 +3,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import type { Client } from 'pg'
 import { RowCache } from '../../../platform/postgres/tables/committed-rows.ts'
 import { SqlTableSession } from '../../../platform/postgres/tables/table-session.ts'
+import type { Statement } from '../../../platform/postgres/tables/table-sql.ts'
 import { defineTable } from '../../../platform/postgres/tables/tables.ts'
 import { freshDatabase, Places } from './postgres-fixture.ts'
 
@@ -143,6 +144,71 @@ describe('a table session', () => {
       { place: 1, doc: 'new' },
       { place: 3, doc: { at: 3 } },
     ])
+  })
+
+  it('writes large rows in several statements, all or none', async () => {
+    const large = Array.from({ length: 5 }, (_, at) => thing('a', at, 'x'.repeat(1_000_000)))
+    const write = async (last: Statement) => {
+      const one = session()
+      for (const row of large) one.put(things, row)
+      await one.commit(last)
+    }
+    await expect(write({ text: 'SELECT 1 / $1::int', values: [0] })).rejects.toThrow('zero')
+    expect((await client.query('SELECT place FROM things')).rows).toEqual([])
+    statements = []
+    await write(nothing)
+    expect(statements.filter((text) => text.includes('INSERT')).length).toBe(3)
+    expect((await client.query('SELECT * FROM things ORDER BY place')).rows).toEqual(large)
+  })
+
+  it('sends a large value only if the database has another', async () => {
+    const [long, other] = [{ text: 'x'.repeat(5_000) }, { text: 'y'.repeat(5_000) }]
+    const keys = [0, 1, 2, 3, 4].map((place) => ({ id: 'a', place }))
+    const before = session()
+    for (const { place } of keys) before.put(things, thing('a', place, long))
+    await before.commit(nothing)
+    const one = session()
+    await one.prefetch(things, keys)
+    const put = (place: number, doc: object, n = 8) =>
+      one.put(things, { ...thing('a', place, { ...doc }), n })
+    put(0, long)
+    put(1, other)
+    put(1, other, 9)
+    one.remove(things, { id: 'a', place: 2 })
+    put(3, other)
+    await one.select('SELECT')
+    put(2, long)
+    put(3, long)
+    one.beginCommand()
+    put(4, other)
+    await one.undoCommand()
+    put(4, long)
+    await one.commit(nothing)
+    expect(
+      statements.filter((text) => /INSERT.*"on" = excluded."on", "raw"/.test(text)).length,
+    ).toBe(2)
+    expect((await client.query('SELECT n, doc FROM things ORDER BY place')).rows).toEqual(
+      [long, other, long, long, long].map((doc, place) => ({ doc, n: place === 1 ? 9 : 8 })),
+    )
+  })
+
+  it('drops its rows when it holds too many, and then reads no older ones', async () => {
+    const committed = new RowCache()
+    const before = new SqlTableSession(client, committed)
+    before.put(things, thing('a', 0, 'old'))
+    await before.commit(nothing)
+    // Only cached, which spares the database 50 MB.
+    committed.set(things, 'large\x000', thing('large', 0), 50 * 2 ** 20)
+    const one = new SqlTableSession(client, committed)
+    one.put(things, thing('a', 0, 'new'))
+    statements = []
+    await one.makeRoom()
+    expect(statements).toEqual([])
+    expect(await one.get(things, { id: 'large', place: 0 })).toBeDefined()
+    await one.makeRoom()
+    expect(await one.get(things, { id: 'large', place: 0 })).toBeUndefined()
+    expect(await one.get(things, { id: 'a', place: 0 })).toMatchObject({ doc: 'new' })
+    await one.commit(nothing)
   })
 
   it('writes nothing when any statement fails', async () => {
