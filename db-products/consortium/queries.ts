@@ -1,6 +1,6 @@
 /** The queries about partners: their catalogues, the trades with them, and what each side owes. */
 import { z } from 'zod'
-import { findRows, selectRows } from '../../platform/postgres/tables/committed-rows.ts'
+import { cutPage, findRows, selectRows } from '../../platform/postgres/tables/committed-rows.ts'
 import { counters } from '../../replication/state-machine/counters.ts'
 import { query } from '../declare.ts'
 import * as field from '../fields.ts'
@@ -11,7 +11,7 @@ import { findRoster } from './roster.ts'
 import { catalogues, trades } from './tables.ts'
 import { heldBy, type Trade } from './trades.ts'
 
-/** A trade has up to 100 lines, and a gRPC message at most 4 MiB. */
+/** A page of large trades has fewer. */
 export const TRADES_PER_PAGE = 200
 
 const side = z.enum(['buying', 'selling'])
@@ -64,7 +64,7 @@ export const consortiumQueries = {
     callers: ['buyers'],
     shape: fromJson(z.object({ partner, after })),
     answer: async (asked, { pool }) =>
-      asJson(await selectRows<Trade>(pool, 'due trades', dueSql, valuesOf(asked))),
+      asPage(await selectRows<Trade>(pool, 'due trades', dueSql, valuesOf(asked))),
   }),
 
   listMonth: query({
@@ -72,7 +72,7 @@ export const consortiumQueries = {
     shape: fromJson(z.object({ partner, month, after })),
     async answer(asked, { pool }) {
       const values = [...valuesOf(asked), asked.month]
-      return asJson(await selectRows<Trade>(pool, 'trades of a month', monthSql, values))
+      return asPage(await selectRows<Trade>(pool, 'trades of a month', monthSql, values))
     },
   }),
 
@@ -90,6 +90,9 @@ export const consortiumQueries = {
     },
   }),
 }
+
+/** Callers go on until a page is empty. */
+const asPage = (found: readonly Trade[]) => asJson(cutPage(found, TRADES_PER_PAGE).page)
 
 function valuesOf(asked: { readonly partner: string; readonly after?: z.output<typeof after> }) {
   return [asked.partner, asked.after?.side ?? '', asked.after?.purchase_id ?? '']

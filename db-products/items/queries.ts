@@ -20,6 +20,7 @@ import type { GetItemsRequest, ItemList__Output } from '../gen/index.ts'
 import { orNothing, splitByGroup } from '../groups/ask.ts'
 import type { ProductGroup } from '../groups/route.ts'
 import { asBuyersSee, asMarked, readMarkings } from '../office/hidden.ts'
+import { briefColumns, findBriefItems, selectBriefItems } from './brief.ts'
 import { catalogueList, itemList, type ItemPage, variantMessage } from './messages.ts'
 import { basisOf, readFeedFirst } from './renewal.ts'
 import { belongsTo } from './rows.ts'
@@ -145,7 +146,8 @@ async function findItems(source: ReadSource, request: z.output<typeof byIds>): P
   )
   if (wanted.size === 0) return []
   const serials = [...wanted.values()].map(({ serial }) => serial)
-  const found = knownItems(source, serials) ?? (await selectItems(source, serials))
+  const select = request.inFull ? selectItems : selectBriefItems
+  const found = knownItems(source, serials) ?? (await select(source, serials))
   const { sellerId } = request
   const asked = found.filter((item) => sellerId === 0 || belongsTo(item, sellerId))
   const bySerial = new Map(asked.map((item) => [item.serial, item]))
@@ -170,14 +172,14 @@ function selectItems({ pool }: ReadSource, serials: readonly number[]): Promise<
   return selectRows<ItemRow>(pool, 'items', text, [serials])
 }
 
-/** The items of its listing, with itself. None if it is no variant. */
+/** The items of its listing, with itself, perhaps without long details. None if it is no variant. */
 export async function findVariants(source: ReadSource, item: ItemRow): Promise<ItemRow[]> {
   if (item.listing === null) return []
   const key = { seller_id: item.seller_id, handle: item.listing.handle }
   const [listing] = await findRows(source, listings, [key])
-  const keys = listing?.serials.map((serial) => ({ serial })) ?? []
-  if (keys.length < 2 && item.listing.options.length === 0) return []
-  return (await findRows(source, items, keys)).filter((variant) => variant !== undefined)
+  const serials = listing?.serials ?? []
+  if (serials.length < 2 && item.listing.options.length === 0) return []
+  return (await findBriefItems(source, serials)).filter((variant) => variant !== undefined)
 }
 
 /** Newest first, sold out or not. */
@@ -191,7 +193,7 @@ async function listSellerItems(
     SOLD_OUT: 'quantity = 0',
   }[filters.availability]
   const text = `
-    SELECT * FROM state.items
+    SELECT ${briefColumns} FROM state.items
     WHERE seller_id = $1 AND serial < $2 AND NOT is_removed AND ${available}
     ORDER BY serial DESC LIMIT $3`
   const values = [filters.sellerId, before, limit + 1]

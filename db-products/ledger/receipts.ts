@@ -26,6 +26,11 @@ const creditNotesSql = `
   SELECT * FROM state.credit_notes WHERE order_id = $1
   ORDER BY entry_id LIMIT ${CREDIT_NOTES_SHOWN_MAX}`
 
+/** A gRPC message has at most 4 MiB. */
+const creditNotesBytesMax = 3_900_000
+/** In a message, without its name. */
+const lineBytesMax = 18
+
 export const receiptQueries = {
   /** RECEIPT_NOT_FOUND for an order from before the ledger. */
   getReceipt: query({
@@ -76,8 +81,17 @@ async function issuedFor(
   return {
     issuer: legalMessage(issuer),
     receipt: documentOf({ number, issued_at_ms, lines, postage, tax }, order),
-    creditNotes: notes.map((note) => documentOf(note, order)),
+    creditNotes: asManyAsFit(notes.map((note) => documentOf(note, order))),
   }
+}
+
+/** Each may repeat the names of all lines. Those that are left out are in the ledger. */
+function asManyAsFit(notes: readonly Document__Output[]): Document__Output[] {
+  let bytes = 0
+  return notes.filter(({ lines }) => {
+    for (const { name } of lines) bytes += Buffer.byteLength(name) + lineBytesMax
+    return bytes <= creditNotesBytesMax
+  })
 }
 
 function documentOf(

@@ -10,6 +10,7 @@ import { query } from '../declare.ts'
 import * as field from '../fields.ts'
 import type { Item__Output, ItemList__Output, ListManagedItemsRequest } from '../gen/index.ts'
 import type { ProductGroup } from '../groups/route.ts'
+import { briefColumns } from '../items/brief.ts'
 import { itemMessage, variantMessage } from '../items/messages.ts'
 import { findVariants } from '../items/queries.ts'
 import { type ItemRow, items } from '../items/tables.ts'
@@ -73,7 +74,8 @@ export const managedItemQueries = {
         ...(sellerId === undefined ? [] : ['seller_id BETWEEN $3 AND $3']),
       ].join(' AND ')
       const order = sellerId === undefined ? 'serial DESC' : 'seller_id DESC, serial DESC'
-      const text = `SELECT * FROM state.items WHERE ${conditions} ORDER BY ${order} LIMIT $2`
+      const text = `
+        SELECT ${briefColumns} FROM state.items WHERE ${conditions} ORDER BY ${order} LIMIT $2`
       const name = `managed items ${onlyHidden} ${sellerId !== undefined}`
       const values = [before, limit + 1, ...(sellerId === undefined ? [] : [sellerId])]
       const found = await selectRows<ItemRow>(source.pool, name, text, values)

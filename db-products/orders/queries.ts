@@ -4,7 +4,7 @@ import { z } from 'zod'
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { orderStates } from '../../common/orders/orders.ts'
-import { selectRows } from '../../platform/postgres/tables/committed-rows.ts'
+import { fittingSql, selectRows } from '../../platform/postgres/tables/committed-rows.ts'
 import { pageLimit } from '../../replication/replica/requests.ts'
 import { decodeCursor, encodeCursor } from '../cursor.ts'
 import { query } from '../declare.ts'
@@ -72,13 +72,22 @@ export const orderQueries = {
 
 type Due = { readonly parts: StoreOrderRow[] | null; readonly orders: SellerOrderRow[] | null }
 
+/** At most: each shipment, return and refund may name all lines, and the lines have names. */
+const orderBytes = `40 * jsonb_array_length(lines) * (25 + jsonb_array_length(shipments)
+  + jsonb_array_length(returns) + jsonb_array_length(refunds))`
+
 /** Picked by chance, because the oldest may be those that Stripe cannot refund now. */
-const someOf = (from: string): string => `(
-  SELECT jsonb_agg(one ORDER BY id) FROM (SELECT * FROM ${from} ORDER BY random() LIMIT $1) AS one)`
+function someOf(from: string, bytes: string): string {
+  const some = `SELECT *, random() AS chance FROM ${from} ORDER BY chance LIMIT $1`
+  const fitting = fittingSql(some, { bytes, order: 'chance' })
+  return `(SELECT jsonb_agg(one ORDER BY id) FROM (${fitting}) AS one)`
+}
+
+const partBytes = '1000 * jsonb_array_length(lines)'
 
 const dueSql = `
-  SELECT ${someOf("state.store_orders WHERE state = 'refunding'")} AS parts,
-         ${someOf('state.seller_orders WHERE is_due')} AS orders`
+  SELECT ${someOf("state.store_orders WHERE state = 'refunding'", partBytes)} AS parts,
+         ${someOf('state.seller_orders WHERE is_due', orderBytes)} AS orders`
 
 export type Shown = SellerOrderRow & Pick<OrderView, 'parts'>
 
@@ -99,9 +108,6 @@ type Listed = z.output<typeof listed> & {
 }
 
 const showIn = (currency: string) => (order: Shown) => orderMessage(order, currency)
-
-/** A message may have 4 MiB. */
-const PAGE_MAX_BYTES = 2_000_000
 
 /** Newest first. The place in this order is the same in all groups, and so is the cursor. */
 export async function listOrders(
@@ -126,19 +132,15 @@ export async function listOrders(
     ...texts.map(([column], place) => `${column} = $${4 + place}`),
     `(placed_at_ms${noIndex}, id) < ($1, $2)`,
   ].join(' AND ')
-  const text = `${shownSql} WHERE ${conditions}
-                ORDER BY placed_at_ms${noIndex} DESC, id DESC LIMIT $3`
+  const text = fittingSql(
+    `${shownSql} WHERE ${conditions} ORDER BY placed_at_ms${noIndex} DESC, id DESC LIMIT $3`,
+    { bytes: orderBytes, order: 'placed_at_ms DESC, id DESC' },
+  )
   const name = `orders ${of?.[0]} ${state} ${hasOpenReturn} ${texts.map(([column]) => column)}`
   const values = [...before, limit + 1, ...texts.map(([, value]) => value), ...(of ? [of[1]] : [])]
-  const found = await selectRows<Shown>(pool, name, text, values)
-  let bytes = 0
-  const orders = found.slice(0, limit).flatMap((order) => {
-    const message = show(order)
-    if (bytes > PAGE_MAX_BYTES) return []
-    bytes += Buffer.byteLength(JSON.stringify(message))
-    return message
-  })
-  return pageOf(orders, found.length > orders.length, asked)
+  const rows = await selectRows<Shown & { found: number }>(pool, name, text, values)
+  const orders = rows.slice(0, limit).map(show)
+  return pageOf(orders, (rows[0]?.found ?? 0) > orders.length, asked)
 }
 
 type Filters = Pick<FindOrdersRequest, 'state' | 'hasOpenReturn' | 'purchaseId' | 'addressId'>

@@ -12,6 +12,7 @@ import type {
 } from '../gen/index.ts'
 import { splitByGroup, thoseThatAnswer } from '../groups/ask.ts'
 import type { ProductGroup } from '../groups/route.ts'
+import { briefColumns } from '../items/brief.ts'
 import { itemList } from '../items/messages.ts'
 import type { ItemRow } from '../items/tables.ts'
 import { readMarkings, unmarkedSellers } from '../office/hidden.ts'
@@ -49,14 +50,14 @@ const salesCounted = 1_000
 /** The items with the most units among the latest sales, if they are still for sale. */
 async function listBestsellers(source: ReadSource, limit: number): Promise<Counted[]> {
   const text = `
-    SELECT items.*, sold::bigint AS count
+    SELECT ${briefColumns}, sold::bigint AS count
     FROM (
-      SELECT serial, sum(quantity - refunded) AS sold, max(sale_serial) AS latest
+      SELECT serial AS sold_serial, sum(quantity - refunded) AS sold, max(sale_serial) AS latest
       FROM (SELECT * FROM state.sales ORDER BY sale_serial DESC LIMIT ${salesCounted}) AS sales
       GROUP BY serial
     ) AS counted
     -- OFFSET 0 makes PostgreSQL look each item up, instead of walking through all of them.
-    CROSS JOIN LATERAL (SELECT * FROM state.items WHERE serial = counted.serial OFFSET 0) AS items
+    CROSS JOIN LATERAL (SELECT * FROM state.items WHERE serial = sold_serial OFFSET 0) AS items
     WHERE ${isForSale('$2')} AND sold > 0
     ORDER BY sold DESC, latest DESC LIMIT $1`
   const unmarked = unmarkedSellers(await readMarkings(source))

@@ -6,11 +6,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import { z } from 'zod'
 import { HOUSE_SELLER } from '../../common/ids.ts'
 import { AMOUNT_MAX } from '../../common/money.ts'
-import {
-  cutPage,
-  findRows,
-  type ReadSource,
-} from '../../platform/postgres/tables/committed-rows.ts'
+import { cutPage, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import { integer, pageLimit } from '../../replication/replica/requests.ts'
 import { findUnreachable } from '../consortium/catalogue.ts'
 import { decodeCursor, encodeCursor } from '../cursor.ts'
@@ -18,8 +14,9 @@ import { query } from '../declare.ts'
 import * as field from '../fields.ts'
 import type { ItemList__Output, ItemRank, SearchReply } from '../gen/index.ts'
 import { mergedSearch } from '../groups/search.ts'
+import { findBriefItems } from '../items/brief.ts'
 import { itemList, type ItemPage } from '../items/messages.ts'
-import { type ItemRow, items } from '../items/tables.ts'
+import type { ItemRow } from '../items/tables.ts'
 import { readMarkings, unmarkedSellers } from '../office/hidden.ts'
 import type { IndexFollower } from './follower.ts'
 import { type Rank, serialOf, type Sort } from './ranking.ts'
@@ -127,8 +124,7 @@ async function searchItems(
   const byWords = words && index.find(words, query)
   const { ranks, isPartial } = byWords ?? index.list(query)
   const { page, last } = cutPage(ranks, limit)
-  const keys = page.map((rank) => ({ serial: serialOf(rank) }))
-  const rows = await findRows(source, items, keys)
+  const rows = await findBriefItems(source, page.map(serialOf))
   const found = page.flatMap((rank, place) => {
     const item = rows[place]
     return item !== undefined && isStillOffered(item, filters) ? { item, rank } : []

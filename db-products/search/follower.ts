@@ -17,10 +17,12 @@ import { type ChangeRow, type Extent, extent, theOne } from '../../replication/f
 import { goesOnFrom, readChanges } from '../../replication/feed/read.ts'
 import { counters } from '../../replication/state-machine/counters.ts'
 import type { ShownOffer } from '../feed.ts'
-import { items } from '../items/tables.ts'
+import { type ItemRow, items } from '../items/tables.ts'
 import { SearchIndex } from './search-index.ts'
 
 const rowsAtOnce = 500
+/** Of rows that are read from the database at once, going by the ones before. */
+const bytesAtOnce = 2_000_000
 /** Then other work of this process comes first, such as Raft's heartbeats. */
 const workMaxMs = 10
 const waitMaxMs = 1_000
@@ -47,6 +49,7 @@ export class IndexFollower {
   #isRescanDue = false
   #isBuilt = false
   #pauseAtMs = 0
+  #partRows = 100
   #running: Promise<unknown> = Promise.resolve()
   /** The round that has not begun yet. All who ask meanwhile share it. */
   #next: Promise<SearchIndex> | undefined
@@ -122,10 +125,7 @@ export class IndexFollower {
       const keys = numbersAfter(this.#index.lastSerial, target.lastSerial).map((serial) => ({
         serial,
       }))
-      for (const item of await findRows(target.source, items, keys)) {
-        if (item !== undefined) this.#index.add(item)
-        if (performance.now() >= this.#pauseAtMs) await this.#pause()
-      }
+      await this.#forEachItem(target.source, keys, (item) => this.#index.add(item))
       if (this.#index.lastSerial === keys.at(-1)?.serial) continue
       this.#index.lastSerial = await endOfGap(this.#index.lastSerial, target)
     }
@@ -165,9 +165,24 @@ export class IndexFollower {
   }
 
   async #update(source: ReadSource, keys: readonly { readonly serial: number }[]): Promise<void> {
-    for (const item of await findRows(source, items, keys)) {
-      if (item !== undefined) this.#index.update(item)
-      if (performance.now() >= this.#pauseAtMs) await this.#pause()
+    await this.#forEachItem(source, keys, (item) => this.#index.update(item))
+  }
+
+  async #forEachItem(
+    source: ReadSource,
+    keys: readonly { readonly serial: number }[],
+    take: (item: ItemRow) => void,
+  ): Promise<void> {
+    for (let from = 0; from < keys.length; ) {
+      const part = await findRows(source, items, keys.slice(from, from + this.#partRows))
+      from += part.length
+      // Descriptions are most of a large row, and take up to three bytes for each unit.
+      const bytes = part.reduce((sum, one) => sum + 3 * (one?.details?.description?.length ?? 0), 1)
+      this.#partRows = Math.min(rowsAtOnce, Math.ceil((part.length * bytesAtOnce) / bytes))
+      for (const item of part) {
+        if (item !== undefined) take(item)
+        if (performance.now() >= this.#pauseAtMs) await this.#pause()
+      }
     }
   }
 }

@@ -14,6 +14,7 @@ import { integer, pageLimit } from '../../replication/replica/requests.ts'
 import { decodeCursor, encodeCursor, serialBefore } from '../cursor.ts'
 import { query } from '../declare.ts'
 import * as field from '../fields.ts'
+import { briefColumns } from '../items/brief.ts'
 import type { ItemRow } from '../items/tables.ts'
 import { noStore, serialNumber, tillsStore, wrongKey } from './access.ts'
 import {
@@ -39,6 +40,8 @@ import {
 
 /** Recording that a till is there is an ordered write, so it is not done at each of its calls. */
 const TOUCH_AFTER_MS = 8_000
+/** A shelf may take 2 kB, and a gRPC message 4 MiB. */
+const PART_SHELVES = 1_000
 
 const ofSeller = z.object({ sellerId: field.accountId })
 const paged = ofSeller.extend({ cursor: z.string(), limit: pageLimit })
@@ -50,12 +53,16 @@ export const storeQueries = {
     callers: ['sellers', 'buyers'],
     route: 'store',
     refusals: ['UNAUTHENTICATED'],
-    shape: tillsStore.extend({ epoch: counted, position: counted }),
+    shape: tillsStore.extend({
+      epoch: counted,
+      position: counted,
+      inParts: z.boolean().optional(),
+    }),
     async answer(asked, source, { currency, groupTimeMs }) {
       const store = await findTill(source, asked)
-      const news = await readNews(source, store, { ...asked, currency })
+      const { news, hasMore } = await readNews(source, store, { ...asked, currency })
       const needsTouch = groupTimeMs() - (store.heard_at_ms ?? 0) >= TOUCH_AFTER_MS
-      return { json: JSON.stringify(news), needsTouch }
+      return { json: JSON.stringify(news), needsTouch, hasMore }
     },
   }),
 
@@ -66,7 +73,8 @@ export const storeQueries = {
     shape: tillsStore,
     async answer(asked, source) {
       const { id: storeId, position } = await findTill(source, asked)
-      const [now] = await selectRows<NewsRow>(source.pool, 'news', newsSql, [storeId, position])
+      const values = [storeId, position, PART_SHELVES]
+      const [now] = await selectRows<NewsRow>(source.pool, 'news', newsSql, values)
       const parts = (now?.open ?? []).flatMap((part) => {
         const addressId = part.state === 'accepted' && now && wholeOf(part, now)?.address_id
         return addressId ? { id: part.id, offer: part.offer, addressId } : []
@@ -120,13 +128,19 @@ async function findTill(
   throw new AppError('UNAUTHENTICATED', wrongKey(id))
 }
 
-type NewsRow = StoreRow & { changed: ShelfWithItem[]; open: StoreOrderRow[]; wholes: Whole[] }
+type NewsRow = StoreRow & {
+  changed: ShelfWithItem[]
+  open: StoreOrderRow[]
+  wholes: Whole[]
+  /** The position of the first shelf that is left for the next part. */
+  rest_at: number | null
+}
 
 const wholeOf = ({ order_id }: StoreOrderRow, { wholes }: NewsRow): Whole | undefined =>
   wholes.find(({ id }) => id === order_id)
 
 const newsSql = `
-  SELECT store.*,
+  SELECT store.*, rest.position AS rest_at,
     (SELECT coalesce(jsonb_agg(to_jsonb(shelf) || to_jsonb(item) ORDER BY shelf.serial), '[]')
      FROM state.shelves AS shelf
      CROSS JOIN LATERAL (
@@ -134,6 +148,7 @@ const newsSql = `
        FROM state.items WHERE serial = shelf.serial OFFSET 0
      ) AS item
      WHERE shelf.store_id = store.id AND shelf.position > $2
+       AND (rest.position IS NULL OR shelf.position < rest.position)
        AND ($2 > 0 OR NOT item.is_removed OR own + online + promised > 0)) AS changed,
     parts.open,
     (SELECT coalesce(jsonb_agg(whole), '[]') FROM (
@@ -146,30 +161,43 @@ const newsSql = `
     FROM state.store_orders AS one
     WHERE one.id = ANY (ARRAY(SELECT (jsonb_array_elements(store.orders) ->> 'id')::bigint))
   ) AS parts
+  LEFT JOIN LATERAL (
+    SELECT position FROM state.shelves WHERE store_id = store.id AND position > $2
+    ORDER BY position OFFSET $3 LIMIT 1
+  ) AS rest ON true
   WHERE store.id = $1`
 
-/** What has changed since the till's `position`. Null: nothing. */
+type Wanted = Pick<TillNews, 'epoch' | 'position'> & {
+  readonly currency: string
+  readonly inParts?: boolean | undefined
+}
+
+/** What has changed since the till's `position`. Null: nothing. For parts, see whole-news.ts. */
 async function readNews(
   source: ReadSource,
   store: StoreRow,
-  { currency, ...known }: Pick<TillNews, 'epoch' | 'position'> & { readonly currency: string },
-): Promise<TillNews | null> {
+  { currency, inParts, ...known }: Wanted,
+): Promise<{ readonly news: TillNews | null; readonly hasMore: boolean }> {
   const [{ epoch = 0 } = {}] = await findRows(source, extent, [theOne])
   const since = known.epoch === epoch && known.position <= store.position ? known.position : 0
-  if (since === store.position) return null
-  const [now] = await selectRows<NewsRow>(source.pool, 'news', newsSql, [store.id, since])
-  if (now === undefined) return null
-  return {
+  const none = { news: null, hasMore: false }
+  if (since === store.position) return none
+  const values = [store.id, since, inParts ? PART_SHELVES : Number.MAX_SAFE_INTEGER]
+  const [now] = await selectRows<NewsRow>(source.pool, 'news', newsSql, values)
+  if (now === undefined) return none
+  const hasMore = now.rest_at !== null
+  const news = {
     name: now.name,
     openedAt: timeOf(now.opened_at_ms),
     epoch,
-    position: now.position,
+    position: now.rest_at === null ? now.position : now.rest_at - 1,
     lastReport: now.last_report,
     countRound: now.count_round,
     isWhole: since === 0,
     shelves: now.changed.map((shelf) => showShelf(shelf, currency)),
-    orders: now.open.map((part) => showOffer(part, wholeOf(part, now), now.open)),
+    orders: hasMore ? [] : now.open.map((part) => showOffer(part, wholeOf(part, now), now.open)),
   }
+  return { news, hasMore }
 }
 
 function listStores(pool: Pool, sellerId: number) {
@@ -205,7 +233,9 @@ const stockSql = `
     WHERE seller_id = $1 AND serial >= $2 AND serial < $3
     GROUP BY serial ORDER BY serial DESC
   ) AS spread
-  CROSS JOIN LATERAL (SELECT * FROM state.items WHERE serial = spread.serial OFFSET 0) AS item
+  CROSS JOIN LATERAL (
+    SELECT ${briefColumns} FROM state.items WHERE serial = spread.serial OFFSET 0
+  ) AS item
   WHERE NOT item.is_removed AND ($4 < 0 OR item.category = $4)
   ORDER BY spread.serial DESC LIMIT $5`
 

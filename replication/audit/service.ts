@@ -1,6 +1,7 @@
 /** The gRPC service of audit.proto. */
 import type { Pool } from 'pg'
 import { z } from 'zod'
+import { pageBytesMax } from '../../platform/postgres/tables/committed-rows.ts'
 import type { RpcService } from '../../platform/rpc/authorization.ts'
 import { loadService } from '../../platform/rpc/proto.ts'
 import type { ServiceContext } from '../replica/plan.ts'
@@ -12,8 +13,6 @@ import { keysSql, recordsSql, type View, type Views } from './views.ts'
 export const pageKeysMax = 500
 /** One record may add up a million rows. */
 export const pageTimeoutMs = 60_000
-/** A gRPC message has at most 4 MiB, and a character up to 3 bytes. */
-const pageCharactersMax = 1_000_000
 
 export function auditDefinition(): AuditDefinition {
   return loadService('replication/audit/audit.proto', 'agora.audit.v1.Audit')
@@ -37,7 +36,7 @@ export function auditService(context: AuditContext, views: Views): RpcService {
         context,
         z.object({ view, keys: z.array(z.string()).max(pageKeysMax) }),
         async ({ pool }, { view, keys }) => ({
-          json: asManyAsFit(await selectTexts(pool, recordsSql(view), [keys])),
+          json: await selectTexts(pool, asManyAsFit(recordsSql(view)), [keys]),
           groupTimeMs: context.groupTimeMs(),
           diverged: [...(context.lastCheck()?.diverged ?? [])],
         }),
@@ -69,11 +68,12 @@ async function selectTexts(pool: Pool, sql: string, values: unknown[]): Promise<
   }
 }
 
-/** At least one. */
-function asManyAsFit(records: readonly string[]): string[] {
-  let characters = 0
-  return records.filter(({ length }, place) => {
-    characters += length
-    return place === 0 || characters <= pageCharactersMax
-  })
+/** At least one. The others stay in the database. */
+function asManyAsFit(records: string): string {
+  return `
+    SELECT text FROM (
+      SELECT text, row_number() OVER so_far AS place, sum(octet_length(text)) OVER so_far AS bytes
+      FROM (${records}) AS records WINDOW so_far AS (ROWS UNBOUNDED PRECEDING)
+    ) AS counted
+    WHERE place = 1 OR bytes <= ${pageBytesMax} ORDER BY place`
 }

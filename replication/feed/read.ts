@@ -2,6 +2,7 @@
 import { AppError } from '../../common/errors.ts'
 import {
   findRows,
+  fittingSql,
   noCommittedRows,
   type ReadSource,
   selectRows,
@@ -45,19 +46,14 @@ export async function requireKept({ pool }: ReadSource, position: Position): Pro
 /** Bounds the work for a reader that is far behind, and wants few of the changes. */
 const scannedMax = 20_000
 
-/** Of the data of the changes that are selected at once. The last one may go beyond it. */
-const selectedBytesMax = 2 * 2 ** 20
-
-/** octet_length() does not fetch a long value. */
-const changesSql = `
-  SELECT * FROM (
-    SELECT *, sum(octet_length(data)) OVER (ORDER BY number ROWS UNBOUNDED PRECEDING) AS bytes
-    FROM state.changes
-    WHERE number > $1 AND number <= $2 AND kind = ANY($3::text[])
-      AND ($4::bigint IS NULL OR owner = $4)
-    ORDER BY number LIMIT $5
-  ) AS selected
-  WHERE bytes - octet_length(data) < ${selectedBytesMax} ORDER BY number`
+const changesSql = fittingSql(
+  `SELECT * FROM state.changes
+   WHERE number > $1 AND number <= $2 AND kind = ANY($3::text[])
+     AND ($4::bigint IS NULL OR owner = $4)
+   ORDER BY number LIMIT $5`,
+  // This function does not fetch a long value.
+  { bytes: 'octet_length(data)', order: 'number' },
+)
 
 type Changes = {
   readonly found: readonly ChangeRow[]
@@ -93,7 +89,7 @@ export async function readChanges(
   // The next change is not in memory.
   const end = Math.min(upTo, reached + scannedMax)
   const values = [reached, end, kinds, owner ?? null, limit]
-  const selected = await selectRows<ChangeRow & { bytes: number }>(
+  const selected = await selectRows<ChangeRow & { found: number }>(
     source.pool,
     'changes',
     changesSql,
@@ -102,7 +98,7 @@ export async function readChanges(
   // Afterwards, because a trim may have come in between. It would leave a gap that nobody sees.
   await requireKept(source, after)
   const last = selected.at(-1)
-  const isFull = last !== undefined && (selected.length >= limit || last.bytes >= selectedBytesMax)
+  const isFull = last !== undefined && (selected.length >= limit || selected.length < last.found)
   return { found: selected, reached: isFull ? last.number : end, isFull }
 }
 

@@ -142,8 +142,32 @@ export type Page<Row> = {
   readonly last: Row | undefined
 }
 
-/** `found`: up to `limit` + 1 rows. The additional one shows that there is a next page. */
+/** A gRPC message has at most 4 MiB, and may be larger than its rows. */
+export const pageBytesMax = 2_000_000
+
+/**
+ * `found`: up to `limit` + 1 rows. The additional one shows that there is a next page. A page of large
+ * rows has fewer than `limit`, but at least one.
+ */
 export function cutPage<Row>(found: readonly Row[], limit: number): Page<Row> {
-  const page = found.slice(0, limit)
-  return { page, last: found.length > limit ? page.at(-1) : undefined }
+  let bytes = 0
+  const page = found.slice(0, limit).filter((row, place) => {
+    bytes += rowBytes(row)
+    return place === 0 || bytes <= pageBytesMax
+  })
+  return { page, last: found.length > page.length ? page.at(-1) : undefined }
+}
+
+/**
+ * SQL for the first rows of the statement `rows` that fit on a page, so that the others are not even
+ * sent. The last one may go beyond it. `bytes` estimates a row, and the column `found` counts them all.
+ */
+export function fittingSql(rows: string, { bytes, order }: Record<'bytes' | 'order', string>) {
+  return `
+    SELECT * FROM (
+      SELECT *, count(*) OVER () AS found, coalesce(sum(${bytes}) OVER (
+        ORDER BY ${order} ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING), 0) AS bytes_before
+      FROM (${rows}) AS given
+    ) AS counted
+    WHERE bytes_before < ${pageBytesMax} ORDER BY ${order}`
 }

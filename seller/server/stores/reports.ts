@@ -8,6 +8,7 @@ import {
   type TillNews,
   type TillRequest,
 } from '../../../common/stores.ts'
+import { getWholeNews } from '../../../db-products/api.ts'
 import type { Api } from '../../../platform/http/api.ts'
 import * as field from '../../../roles/api/fields.ts'
 import type { Products } from '../../../roles/server/groups.ts'
@@ -55,7 +56,7 @@ export async function answerTill(
   deadline: Deadline,
 ): Promise<TillAnswer> {
   const { storeId, keyHash, epoch, position } = asked
-  const read = () => products.getTillNews({ storeId, keyHash, epoch, position }, { deadline })
+  const read = () => getWholeNews(products, { storeId, keyHash, epoch, position }, deadline)
   // First, so that nobody without the key causes a write.
   let news = await read()
   const before: TillNews | null = JSON.parse(news.json)

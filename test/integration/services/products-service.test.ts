@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import {
   type CreateItemRequest,
   createProductsClient,
+  getWholeNews,
   type Item__Output,
   type ProductsClient,
   type SearchRequest,
@@ -614,6 +615,73 @@ describe('the replica', () => {
     expect(found.items.map(({ id }) => id)).toEqual([kept.id])
     const next = await putUp({ category: 30 })
     expect(Number(next.id.split('-')[1])).toBeGreaterThan(Number(kept.id.split('-')[1]))
+  })
+})
+
+describe('answers that would not fit into a message', () => {
+  const name = '🧸'.repeat(200)
+  const sellerId = 77
+  const keyHash = 'a'.repeat(64)
+  const run = (sql: string) =>
+    withDatabase(dataDir, 'products-0', (connection) => connection.query(sql))
+  const lines = `(
+    SELECT jsonb_agg(jsonb_build_object(
+      'serial', n, 'category', 3, 'name', '${name}', 'sku', '', 'price', 1, 'sale', n,
+      'quantity', 1, 'shipped', 0, 'cancelled', 0, 'returned', 0, 'refunded', 0))
+    FROM generate_series(1, 100) AS n)`
+  let storeId = 0
+
+  beforeAll(async () => {
+    const store = { sellerId, keyHash, name: 'Store', answerWithinSeconds: 60, waitSeconds: 60 }
+    storeId = JSON.parse((await client.openStore({ context: once(), ...store }, soon())).json).id
+  })
+
+  test('a till gets all its 5,000 shelves', async () => {
+    const { id } = await putUp({ name, sellerId, quantity: 0 })
+    await run(`
+      CREATE TEMP TABLE copies AS SELECT items.*, n FROM state.items, generate_series(1, 5000) AS n
+        WHERE serial = ${id.split('-')[1]};
+      UPDATE copies SET serial = 1000000 + n;
+      ALTER TABLE copies DROP n;
+      INSERT INTO state.items TABLE copies;
+      INSERT INTO state.shelves (store_id, serial, seller_id, own, online, promised, recall,
+                                 recall_online, sold, corrected, count_round, position, stocked_position)
+        SELECT ${storeId}, 1000000 + n, ${sellerId}, 1, 0, 0, 0, 0, 0, 0, 0, n, 0
+        FROM generate_series(1, 5000) AS n;
+      UPDATE state.stores SET position = 5000 WHERE id = ${storeId}`)
+    await stop()
+    await start()
+    const read = async (known: object) =>
+      JSON.parse((await getWholeNews(client, { storeId, keyHash, ...known }, soon().deadline)).json)
+    const whole = await read({})
+    expect([whole.isWhole, whole.position, whole.shelves.length]).toEqual([true, 5_000, 5_000])
+    const later = await read({ epoch: whole.epoch, position: 3_500 })
+    expect([later.isWhole, later.position, later.shelves.length]).toEqual([false, 5_000, 1_500])
+    await run('DELETE FROM state.shelves; DELETE FROM state.items WHERE serial > 1000000')
+  })
+
+  test('lists of large orders and receipts have shorter pages, and miss nothing', async () => {
+    await run(`
+      INSERT INTO state.reports (store_id, number, id, kind, at_ms, sold)
+        SELECT ${storeId}, n, 'r', 'sale', 0, ${lines} FROM generate_series(1, 60) AS n;
+      INSERT INTO state.store_orders (id, seller_id, purchase_id, state, offer, lines, passed_by, placed_at_ms)
+        SELECT 9000 + n, ${sellerId}, 'p', 'refunding', 0, ${lines}, '[]', 0
+        FROM generate_series(1, 60) AS n;
+      INSERT INTO state.seller_orders (id, seller_id, purchase_id, state, has_open_return, is_due,
+          lines, postage, postage_state, shipments, returns, refunds, refund_count, is_restored, placed_at_ms)
+        SELECT 9000 + n, ${sellerId}, 'p' || n, 'open', false, false, ${lines}, 0, 'paid', '[]', '[]', '[]', 0, false, 0
+        FROM generate_series(1, 60) AS n`)
+    for (const list of [client.listReceipts, client.listStoreOrders, client.listSellerOrders]) {
+      const found = new Set<string>()
+      let cursor = ''
+      do {
+        const page = await list({ sellerId, storeId, cursor, limit: 100 }, soon())
+        for (const one of 'json' in page ? page.json : page.orders) found.add(JSON.stringify(one))
+        cursor = page.nextCursor
+      } while (cursor !== '')
+      expect(found.size).toBe(60)
+    }
+    expect((await client.listOrdersToRefund({ limit: 100 }, soon())).json.length).toBe(20)
   })
 })
 

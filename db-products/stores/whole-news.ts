@@ -1,0 +1,35 @@
+/** A till needs all its news in one answer, and 5,000 shelves may not fit into one gRPC message. */
+import type { Deadline } from '../../common/deadline.ts'
+import type { TillNews, TillShelf } from '../../common/stores.ts'
+import type { GetTillNewsRequest, TillNewsReply__Output } from '../gen/index.ts'
+import type { ProductGroup } from '../groups/route.ts'
+
+/**
+ * Like getTillNews, but it asks for one part after the other. A shelf that changes meanwhile comes
+ * again, so the news are exactly those at the moment of the last part.
+ */
+export async function getWholeNews(
+  products: Pick<ProductGroup, 'getTillNews'>,
+  request: GetTillNewsRequest,
+  deadline: Deadline,
+): Promise<TillNewsReply__Output> {
+  let reply = await products.getTillNews({ ...request, inParts: true }, { deadline })
+  if (!reply.hasMore) return reply
+  const shelves = new Map<string, TillShelf>()
+  let isWhole = false
+  for (;;) {
+    // A part ends before the position of its store, so the next one has news.
+    const part: TillNews = JSON.parse(reply.json)
+    if (part.isWhole) shelves.clear()
+    isWhole ||= part.isWhole
+    for (const shelf of part.shelves) shelves.set(shelf.itemId, shelf)
+    if (!reply.hasMore) {
+      return {
+        ...reply,
+        json: JSON.stringify({ ...part, isWhole, shelves: [...shelves.values()] }),
+      }
+    }
+    const { epoch, position } = part
+    reply = await products.getTillNews({ ...request, epoch, position, inParts: true }, { deadline })
+  }
+}
