@@ -2,6 +2,7 @@
  * Writes the feed while commands are applied. Its rows go through the same TableSession as the
  * effects and the position, so they are committed together or not at all.
  */
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import { assert } from '../../common/assert.ts'
 import { type AnyRow, keyText } from '../../platform/postgres/tables/table-sql.ts'
 import type { Table, TableSession } from '../../platform/postgres/tables/tables.ts'
@@ -17,6 +18,9 @@ import {
 
 /** A row that a command has used. `before` is undefined also if the command has not read it. */
 type Used = { readonly kind: Kind; readonly before: AnyRow | undefined; after: AnyRow | undefined }
+
+/** Then other work of this process comes first, such as heartbeats. */
+const rowsPerTurnMax = 250
 
 /**
  * The tables for one command. It notes what the command does to the rows of the feed's kinds.
@@ -72,7 +76,13 @@ export class Recorder implements TableSession {
 
   /** Call it after the command has succeeded. Adds one change for each row that looks different. */
   async record(groupTimeMs: number): Promise<void> {
-    const made = [...this.#used.values()].flatMap(changeOf)
+    const made: Made[] = []
+    let seen = 0
+    for (const used of this.#used.values()) {
+      made.push(...changeOf(used))
+      seen += 1
+      if (seen % rowsPerTurnMax === 0) await nextTurn()
+    }
     if (made.length === 0) return
     const before = await this.#tables.get(extent, theOne)
     if (before === undefined) return

@@ -1,5 +1,5 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import type { AppError } from '../../common/errors.ts'
 import { CostlyCalls } from './costly-calls.ts'
 
@@ -98,8 +98,24 @@ test('an account has one write under way, and its others are to be repeated', as
   for (const account of ['a', 'a', 'a', 'b']) void write(account)
   expect(await write('a', 1, later(5))).toBe('OVERLOADED true')
   expect(begun).toEqual(['a1', 'b1'])
-  await endFirst()
+  await endFirst(10)
   expect(begun).toEqual(['a1', 'b1', 'a1'])
+})
+
+test('after a long write, the waiting ones of its account leave others a moment', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+  onTestFinished(() => void vi.useRealTimers())
+  const { read: write, begun, endFirst } = open({ runningMax: 6, isForWrites: true })
+  for (const account of ['a', 'a']) void write(account)
+  await endFirst(400)
+  await vi.advanceTimersByTimeAsync(299)
+  expect(begun).toEqual(['a1'])
+  await vi.advanceTimersByTimeAsync(1)
+  expect(begun).toEqual(['a1', 'a1'])
+  // Whoever sends one after the other does not wait.
+  await endFirst(400)
+  void write('a')
+  expect(begun).toEqual(['a1', 'a1', 'a1'])
 })
 
 test('nobody waits beyond the deadline', async () => {

@@ -7,6 +7,7 @@
  * statement is atomic, and nobody changes what it has read. A transaction starts when a batch runs
  * SQL of its own, or needs several statements.
  */
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Client } from 'pg'
 import { assert } from '../../../common/assert.ts'
 import type { RowCache } from './committed-rows.ts'
@@ -40,6 +41,8 @@ const nothing: Statement = { text: 'SELECT', values: [] }
 const heldBytesMax = 48 * 2 ** 20
 /** Rows may be a hundred bytes or a hundred thousand. The first part of a load shows which. */
 const loadedRows = { first: 128, growthMax: 8 }
+/** Rows in memory never wait for anything. After so many, heartbeats and callers get their turn. */
+const putsPerTurnMax = 200
 
 export class SqlTableSession implements TableSession {
   readonly #client: Client
@@ -55,6 +58,7 @@ export class SqlTableSession implements TableSession {
   #workBytes = 0
   /** Of the rows in `#tables`, and of some that have left it. */
   #heldBytes = 0
+  #putsThisTurn = 0
 
   /** `committed` must contain no row that has changed since. */
   constructor(client: Client, committed: RowCache) {
@@ -74,6 +78,10 @@ export class SqlTableSession implements TableSession {
     table: Table<Row, Key>,
     key: Pick<Row, Key>,
   ): Promise<Row | undefined> {
+    if (this.#putsThisTurn >= putsPerTurnMax) {
+      this.#putsThisTurn = 0
+      await nextTurn()
+    }
     const rows = this.#rowsOf(table)
     const text = keyText(rows.table, key)
     const known = this.#knownOf(rows, text, key as AnyRow)
@@ -108,6 +116,7 @@ export class SqlTableSession implements TableSession {
     const { added, dropped } = changedBytes(stored, before?.row)
     const bytes = before?.row === undefined ? added : before.bytes + added - dropped
     this.#workBytes += added
+    this.#putsThisTurn += 1
     this.#change(rows, { row: stored, key: stored, bytes })
   }
 

@@ -242,12 +242,13 @@ function longListings(count: number) {
     }))
   const edits = (keyword: string) =>
     each.map((listing) => ({
-      item: { id: `0-${100 * listing + 1}`, category: 0, serial: 100 * listing + 1 },
+      item: { category: 0, serial: 100 * listing + 1 },
       keywords: [keyword],
     }))
   return {
     created: each.map((n) => write({ type: 'createItems', sellerId: 1, items: variantsOf(n) })),
-    edit: (keyword: string) => write({ type: 'editItems', sellerId: 1, edits: edits(keyword) }),
+    edit: (keyword: string) =>
+      write({ type: 'editItems', sellerId: 1, picturesMaxBytes: 0, edits: edits(keyword) }),
   }
 }
 
