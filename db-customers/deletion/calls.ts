@@ -4,7 +4,7 @@
  *
  *   waiting   the holder or the operator has asked. The account can only finish its open orders.
  *   erasing   nothing is open any more, and `eraseAccount` has erased its rows here.
- *   done      the products groups have erased theirs, and `eraseTraces` the copies here.
+ *   done      the products groups have erased theirs, and `eraseTraces` the rest and the copies here.
  */
 import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
@@ -15,6 +15,8 @@ import {
 } from '../../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { pageLimit } from '../../replication/replica/requests.ts'
+import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
+import { stepsSinceVersion } from '../../replication/state-machine/steps.ts'
 import { rewriteTraces, traceCursor } from '../../replication/state-machine/traces.ts'
 import { accountKeyMessage } from '../accounts/messages.ts'
 import { provenAccount } from '../accounts/passwords.ts'
@@ -22,7 +24,7 @@ import { type AccountRow, accounts } from '../accounts/tables.ts'
 import { command, query } from '../declare.ts'
 import * as field from '../fields.ts'
 import type { Deletions__Output } from '../gen/index.ts'
-import { eraseRows } from './erase.ts'
+import { eraseMore, eraseRows } from './erase.ts'
 import { tracesOf } from './traces.ts'
 
 const oneAccount = z.object({ account: field.accountKey })
@@ -34,7 +36,13 @@ const deletionPage = z.object({
   limit: pageLimit,
 })
 
-const erasure = z.object({ accounts: z.array(field.accountKey).max(100), cursor: traceCursor })
+/** The cursor while rows are left that `eraseAccount` has not reached. */
+const MORE_ROWS = 'e'
+
+const erasure = z.object({
+  accounts: z.array(field.accountKey).max(100),
+  cursor: traceCursor.or(z.literal(MORE_ROWS)),
+})
 
 const isPayingSql = (buyerId: string): string => `(
   EXISTS (
@@ -135,7 +143,13 @@ async function eraseTraces(
     if (account?.deletion === 'erasing') erasing.push(account)
   }
   if (erasing.length === 0) return succeed({ nextCursor: '' })
-  const nextCursor = await rewriteTraces(cursor, tracesOf(erasing), tables)
+  const from = cursor === MORE_ROWS ? '' : cursor
+  if (from === '' && (await isGroupAt(stepsSinceVersion, tables))) {
+    for (const account of erasing) {
+      if (await eraseMore(account, tables)) return succeed({ nextCursor: MORE_ROWS })
+    }
+  }
+  const nextCursor = await rewriteTraces(from, tracesOf(erasing), tables)
   if (nextCursor === '') {
     for (const account of erasing) tables.put(accounts, { ...account, deletion: 'done' })
   }

@@ -4,7 +4,8 @@
  */
 import { DELETED_NAME } from '../../common/office/standing.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import { dropMailsOf } from '../../replication/mail/rows.ts'
+import { mailsOfAccount } from '../../replication/mail/rows.ts'
+import { type BulkChange, changeSome } from '../../replication/state-machine/steps.ts'
 import { type AccountRow, accounts, attempts, usernames } from '../accounts/tables.ts'
 import { addresses } from '../addresses/tables.ts'
 import { savedCarts } from '../carts/tables.ts'
@@ -16,46 +17,53 @@ import { accountKey } from '../screening/activity.ts'
 import { activity } from '../screening/tables.ts'
 import { removeSession, sessionsOfAccount } from '../sessions/rows.ts'
 
-type Erasure = readonly [table: { readonly name: string }, sql: string]
-
 /** $1: the role, $2: the id. */
-const ofAnyAccount: readonly Erasure[] = [
-  [emails, 'DELETE FROM state.emails WHERE role = $1 AND account_id = $2'],
-  [outbox, 'DELETE FROM state.outbox WHERE role = $1 AND account_id = $2'],
-  [actions, "UPDATE state.actions SET note = '' WHERE role = $1 AND account_id = $2"],
+const ofAnyAccount: readonly BulkChange[] = [
+  { table: emails, where: 'role = $1 AND account_id = $2' },
+  { table: outbox, where: 'role = $1 AND account_id = $2' },
+  { table: actions, where: "role = $1 AND account_id = $2 AND note <> ''", set: "note = ''" },
+  mailsOfAccount,
 ]
 
 /** $1: the id. The feed shows neither the facts of a purchase, with its IP address, nor the note. */
-const ofBuyers: readonly Erasure[] = [
-  [addresses, 'DELETE FROM state.addresses WHERE buyer_id = $1'],
-  [savedCarts, 'DELETE FROM state.saved_carts WHERE buyer_id = $1'],
-  [itemReports, 'DELETE FROM state.item_reports WHERE buyer_id = $1'],
-  [
-    purchases,
-    `UPDATE state.purchases SET facts = NULL, screening = screening || '{"note": ""}'
-     WHERE buyer_id = $1`,
-  ],
+const ofBuyers: readonly BulkChange[] = [
+  { table: addresses, where: 'buyer_id = $1' },
+  { table: savedCarts, where: 'buyer_id = $1' },
+  { table: itemReports, where: 'buyer_id = $1' },
+  {
+    table: purchases,
+    where: `buyer_id = $1 AND (facts IS NOT NULL OR NOT screening @> '{"note": ""}')`,
+    set: `facts = NULL, screening = screening || '{"note": ""}'`,
+  },
 ]
 
-const failedLoginsSql = `
-  DELETE FROM state.attempts
-  WHERE kind = 'login_failed_for_username' AND role = $1 AND username_key = $2`
+/** If one step does not reach them all, the others end with their windows (sweep.ts). */
+const failedLogins: BulkChange = {
+  table: attempts,
+  where: "kind = 'login_failed_for_username' AND role = $1 AND username_key = $2",
+}
 
 /** What is left of the names of an account. */
 export function erasedNames(id: number): Pick<AccountRow, 'username' | 'username_key' | 'name'> {
   return { username: `deleted-${id}`, username_key: '', name: DELETED_NAME }
 }
 
-/** The username is free afterwards. */
+/** Erases some of the rows that an account may have any number of. False: none was left. */
+export async function eraseMore({ role, id }: AccountRow, tables: TableSession): Promise<boolean> {
+  let erased = 0
+  for (const rows of ofAnyAccount) erased += (await changeSome(rows, [role, id], tables)).changed
+  for (const rows of role === 'buyer' ? ofBuyers : []) {
+    erased += (await changeSome(rows, [id], tables)).changed
+  }
+  return erased > 0
+}
+
+/** The username is free afterwards. A long history needs eraseMore(), too. */
 export async function eraseRows(account: AccountRow, tables: TableSession): Promise<void> {
   const { role, id, username_key } = account
-  for (const [table, sql] of ofAnyAccount) await tables.execute(sql, [role, id], [table])
-  if (role === 'buyer') {
-    for (const [table, sql] of ofBuyers) await tables.execute(sql, [id], [table])
-    tables.remove(activity, accountKey(id))
-  }
-  await tables.execute(failedLoginsSql, [role, username_key], [attempts])
-  await dropMailsOf(account, tables)
+  await eraseMore(account, tables)
+  if (role === 'buyer') tables.remove(activity, accountKey(id))
+  await changeSome(failedLogins, [role, username_key], tables)
   for (const one of await sessionsOfAccount({ role, account_id: id }, tables)) {
     removeSession(one, tables)
   }

@@ -4,6 +4,7 @@ import { AppError, type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { findRows, selectRows } from '../../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
+import { changeSome } from '../../replication/state-machine/steps.ts'
 import { type AttemptKey, countAttempt, findAllowance } from '../accounts/attempts.ts'
 import { command, query } from '../declare.ts'
 import * as field from '../fields.ts'
@@ -24,7 +25,7 @@ const OPERATORS_LISTED_MAX = 1_000
 
 const endSessionsSql =
   'DELETE FROM state.operator_sessions WHERE username_key = $1 AND token_hash <> $2'
-const endExpiredSql = 'DELETE FROM state.operator_sessions WHERE expires_at_ms < $1'
+const expired = { table: operatorSessions, where: 'expires_at_ms < $1' }
 
 /** A count of its own, so that visitors of the shop cannot lock the office. */
 const failuresAt = (address: string): AttemptKey => ({
@@ -156,7 +157,7 @@ export const operatorCalls = {
   }),
 }
 
-/** Also removes the sessions that have expired, of all operators. */
+/** Also removes some sessions that have expired, of all operators. */
 async function createSession(
   { usernameKey: username_key, checkedHash, tokenHash, lastsSeconds }: z.output<typeof newSession>,
   tables: TableSession,
@@ -164,7 +165,7 @@ async function createSession(
 ): Promise<Outcome<Operator__Output>> {
   const operator = await tables.get(operators, { username_key })
   if (operator?.password_hash !== checkedHash) return refuse('BAD_CREDENTIALS')
-  await tables.execute(endExpiredSql, [groupTimeMs], [operatorSessions])
+  await changeSome(expired, [groupTimeMs], tables)
   const expires_at_ms = groupTimeMs + lastsSeconds * 1000
   tables.put(operatorSessions, { token_hash: tokenHash, username_key, expires_at_ms })
   return succeed(operatorMessage(operator))

@@ -6,6 +6,7 @@ import { cutPage, type ReadSource } from '../../platform/postgres/tables/committ
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer, pageLimit, problem } from '../../replication/replica/requests.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
+import { changeSome } from '../../replication/state-machine/steps.ts'
 import { refuseRestricted } from '../accounts/restriction.ts'
 import { command, query } from '../declare.ts'
 import * as field from '../fields.ts'
@@ -31,7 +32,7 @@ const reportPage = z.object({
 })
 
 const countSql = 'SELECT count(*) FROM state.item_reports WHERE buyer_id = $1'
-const closeSql = 'DELETE FROM state.item_reports WHERE item_id = $1 RETURNING buyer_id'
+const ofItem = { table: itemReports, where: 'item_id = $1' }
 
 export const reportCalls = {
   reportItem: command('reportItem', {
@@ -53,13 +54,13 @@ export const reportCalls = {
     answer: listReports,
   }),
 
+  /** Closes some. Repeat it until it closes none. */
   closeItemReports: command('closeItemReports', {
     since: 13,
     callers: [],
     shape: z.object({ itemId: field.itemId }),
     async apply({ itemId }, tables) {
-      const { rows } = await tables.execute(closeSql, [itemId], [itemReports])
-      return succeed({ closed: rows.length })
+      return succeed({ closed: (await changeSome(ofItem, [itemId], tables)).changed })
     },
     reply: ({ closed }) => ({ closed }),
   }),

@@ -62,12 +62,15 @@ async function closeReports(
   ids: readonly string[],
 ): Promise<number> {
   const { customers } = call.office
-  const replies = await Promise.all(
-    ids.map((itemId) =>
-      customers.closeItemReports({ context: context(`close ${itemId}`), itemId }, call.soon()),
-    ),
-  )
-  return replies.reduce((sum, { closed }) => sum + closed, 0)
+  async function closeAllOf(itemId: string): Promise<number> {
+    for (let sum = 0; ; ) {
+      const step = context(sum === 0 ? `close ${itemId}` : `close ${itemId} after ${sum}`)
+      const { closed } = await customers.closeItemReports({ context: step, itemId }, call.soon())
+      if (closed === 0) return sum
+      sum += closed
+    }
+  }
+  return (await Promise.all(ids.map(closeAllOf))).reduce((sum, closed) => sum + closed, 0)
 }
 
 /** All those of the item, even if a restore has lost the item itself. */

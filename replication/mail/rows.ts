@@ -7,6 +7,7 @@ import type { AccountRole } from '../../common/office/standing.ts'
 import { defineTable, type TableSession } from '../../platform/postgres/tables/tables.ts'
 import { nextNumber } from '../state-machine/counters.ts'
 import { isGroupAt } from '../state-machine/state-tables.ts'
+import type { BulkChange } from '../state-machine/steps.ts'
 
 export type MailRow = {
   id: number
@@ -70,7 +71,5 @@ export async function restoreMails(gap: number, tables: TableSession): Promise<v
   await tables.execute('DELETE FROM state.mails', [], [mails])
 }
 
-export async function dropMailsOf({ role, id }: Addressee, tables: TableSession): Promise<void> {
-  const sql = 'DELETE FROM state.mails WHERE role = $1 AND account_id = $2'
-  await tables.execute(sql, [role, id], [mails])
-}
+/** For changeSome(), with a role and an id. */
+export const mailsOfAccount: BulkChange = { table: mails, where: 'role = $1 AND account_id = $2' }

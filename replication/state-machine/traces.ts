@@ -8,7 +8,8 @@ import { z } from 'zod'
 import type { Outcome } from '../../common/errors.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { type ChangeRow, changes, extent, theOne } from '../feed/feed.ts'
-import { type ResultRow, resultsTable } from './state-tables.ts'
+import { isGroupAt, type ResultRow, resultsTable } from './state-tables.ts'
+import { stepsSinceVersion } from './steps.ts'
 
 /** Both functions must be deterministic, and leave alone what is not meant. */
 export type Traces = {
@@ -26,11 +27,22 @@ export const traceCursor = z
 
 /** Each bounds the time for which one command holds up the others. */
 const RESULTS_MAX = 1_000
+const RESULTS_MAX_BYTES = 2 * 2 ** 20
 const CHANGES_MAX = 10_000
 
+/** One result after the other, so that it reads none beyond $3 bytes. */
 const resultsSql = `
-  SELECT request_id, outcome::text ~ $2 AS matches FROM state.results
-  WHERE request_id > $1 ORDER BY request_id LIMIT ${RESULTS_MAX}`
+  WITH RECURSIVE looked (place, request_id, matches, bytes) AS (
+    SELECT 0, $1::text COLLATE "C", false, 0::bigint
+    UNION ALL
+    SELECT place + 1, next.request_id, next.json ~ $2, bytes + octet_length(next.json)
+    FROM looked, LATERAL (
+      SELECT request_id, outcome::text AS json FROM state.results
+      WHERE request_id > looked.request_id ORDER BY request_id LIMIT 1
+    ) AS next
+    WHERE place < ${RESULTS_MAX} AND bytes < $3
+  )
+  SELECT request_id, matches, bytes >= $3 AS is_full FROM looked WHERE place > 0 ORDER BY place`
 
 const changesSql = `
   SELECT * FROM state.changes
@@ -57,8 +69,10 @@ export async function rewriteTraces(
   tables: TableSession,
 ): Promise<string> {
   if (cursor.startsWith('c')) return await rewriteChanges(Number(cursor.slice(1)), traces, tables)
-  const { rows } = await tables.select(resultsSql, [cursor.slice(1), traces.resultsWith])
-  const looked = rows as (Pick<ResultRow, 'request_id'> & { matches: boolean })[]
+  const isLimited = await isGroupAt(stepsSinceVersion, tables)
+  const maxBytes = isLimited ? RESULTS_MAX_BYTES : Number.MAX_SAFE_INTEGER
+  const { rows } = await tables.select(resultsSql, [cursor.slice(1), traces.resultsWith, maxBytes])
+  const looked = rows as (Pick<ResultRow, 'request_id'> & { matches: boolean; is_full: boolean })[]
   const keys = looked.filter(({ matches }) => matches).map(({ request_id }) => ({ request_id }))
   await tables.prefetch(resultsTable, keys)
   for (const key of keys) {
@@ -67,7 +81,8 @@ export async function rewriteTraces(
     if (!isDeepStrictEqual(outcome, stored.outcome))
       tables.put(resultsTable, { ...stored, outcome })
   }
-  if (looked.length === RESULTS_MAX) return `r${looked.at(-1)?.request_id}`
+  const last = looked.at(-1)
+  if (last?.is_full || looked.length === RESULTS_MAX) return `r${last?.request_id}`
   return await rewriteChanges(0, traces, tables)
 }
 
