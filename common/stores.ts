@@ -7,6 +7,8 @@ export const storeLimits = {
   stores: 100,
   /** Different items in one store. A till gets them all in one answer. */
   shelves: 5_000,
+  /** Into which one order is split, in all its time. */
+  parts: 200,
   /** Reports in one request of a till. */
   reports: 500,
   /** Lines in one report. */

@@ -49,7 +49,8 @@ export function productsApplication(currency: string, group = 1): Application<Pr
         await markMoreItems(tables),
         await releaseDue(tables, groupTimeMs),
       ]
-      return left.includes('more') ? 'more' : 'done'
+      // One order can weigh as much as all other steps together.
+      return left.includes('more') && !left.includes('heavy') ? 'more' : 'done'
     },
     async groupTimeCorrected(tables, byMs) {
       await postpone(tables, byMs)

@@ -165,3 +165,6 @@ export const picturesMaxBytes = integer(0, Number.MAX_SAFE_INTEGER)
 
 /** More lines than a cart holds. It bounds what one command can change. */
 export const LINES_MAX = 1000
+
+/** For `costlyFor`. Each line rewrites an item, and its change in the feed has all its texts. */
+export const areManyLines = (lines: readonly unknown[]): boolean => lines.length > 10

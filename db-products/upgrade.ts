@@ -179,6 +179,8 @@ export const translations: readonly Translation<ProductsCommand>[] = [
   { from: 12, back: withoutOrders },
   { from: 12, back: withoutSharedOrders },
   { from: 14, back: withoutLedger },
+  // Version 14 takes all reports at once.
+  { from: 15, back: (one) => (one.type === 'takeReports' ? { ...one, inSteps: undefined } : one) },
   // A detail needs no entry of its own: its rule says since when it exists.
   ...detailNames.map((name) => ({
     from: detailRules[name].since,

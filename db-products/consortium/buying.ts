@@ -5,7 +5,9 @@
  */
 import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
+import { AMOUNT_MAX } from '../../common/money.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { evidence, ofTrade, tradeShapes } from './fields.ts'
@@ -80,6 +82,11 @@ async function noteHold(
     ...line,
     price: held.find((one) => one.itemId === line.itemId)?.price ?? line.price,
   }))
+  // No server accepts such prices. Their sum could not be stored, and would stop every replica.
+  const worth = lines.reduce((sum, { price, quantity }) => sum + price * quantity, 0)
+  if (worth > AMOUNT_MAX && (await isGroupAt(15, tables))) {
+    return refuse('INVALID_ARGUMENT', { message: 'The total of the trade would be too large' })
+  }
   return succeed(
     putTrade({ ...trade, state: 'held', lines, parcels: parcels ?? null }, tables, evidence),
   )

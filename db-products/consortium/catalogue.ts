@@ -6,6 +6,7 @@
 import { findRows, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { type ItemRow, items } from '../items/tables.ts'
+import { Step } from '../step.ts'
 import { copyKeyOf, withdraw } from './copies.ts'
 import { type CatalogueRow, catalogues, type OfferRow, offers } from './tables.ts'
 
@@ -63,11 +64,12 @@ export async function sweep(catalogue: CatalogueRow, tables: TableSession): Prom
   const { rows } = await tables.select(staleOffersSql, [catalogue.partner, catalogue.load])
   const stale = rows as OfferRow[]
   await tables.prefetch(offers, stale)
-  await tables.prefetch(items, stale.map(copyKeyOf))
-  for (const key of stale) {
+  const step = await Step.begin(tables)
+  const copies = stale.map((key) => ({ ...copyKeyOf(key), key }))
+  for await (const { key } of step.through(items, copies)) {
     // The feed must see the row before it changes.
     const row = await tables.get(offers, key)
-    if (row !== undefined) await withdraw(row, catalogue, tables)
+    if (row !== undefined) await withdraw(row, catalogue, step)
   }
-  return stale.length < SWEPT_AT_ONCE
+  return !step.isFull && stale.length < SWEPT_AT_ONCE
 }

@@ -19,6 +19,7 @@ import {
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { lastNumber, nextNumber } from '../../replication/state-machine/counters.ts'
 import { command } from '../declare.ts'
+import { areManyLines } from '../fields.ts'
 import { findItem } from '../items/rows.ts'
 import { type ItemRow, items } from '../items/tables.ts'
 import { asOffered } from '../office/hidden.ts'
@@ -34,6 +35,7 @@ import {
 } from '../reservations/holds.ts'
 import { reservations, type ReservedDelivery } from '../reservations/tables.ts'
 import { type Goods, reserveDelivery } from '../shipping/quote.ts'
+import { Step } from '../step.ts'
 import { withdrawOffers } from './catalogue.ts'
 import { count, evidence, month, ofTrade, partner, tradeShapes } from './fields.ts'
 import { asJson, fromJson } from './messages.ts'
@@ -78,6 +80,7 @@ export const sellingCalls = {
     since: 9,
     callers: ['buyers'],
     shape: fromJson(holdRequest),
+    costlyFor: ({ lines, partner }) => (areManyLines(lines) ? `partner ${partner}` : undefined),
     prefetch({ partner, purchaseId, lines }, keys) {
       keys.add(trades, keyOf(partner, purchaseId))
       keys.add(reservations, { purchase_id: reservationIdOf(partner, purchaseId) })
@@ -109,7 +112,8 @@ export const sellingCalls = {
 const REVOKED_AT_ONCE = 20
 
 export const heldTradesSql = `
-  SELECT * FROM state.trades WHERE partner = $1 AND is_due AND side = 'selling' AND state = 'held'
+  SELECT partner, side, purchase_id FROM state.trades
+  WHERE partner = $1 AND is_due AND side = 'selling' AND state = 'held'
   ORDER BY purchase_id LIMIT ${REVOKED_AT_ONCE}`
 
 const keyOf = (partner: string, purchase_id: string): TradeKey => ({
@@ -267,10 +271,16 @@ async function revoke(
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<Revoked>> {
-  const held = (await tables.select(heldTradesSql, [partner])).rows as TradeRow[]
-  for (const trade of held) await end(trade, { outcome: 'released' }, tables, groupTimeMs)
-  const isDone =
-    held.length < REVOKED_AT_ONCE && (!withdraws || (await withdrawOffers(partner, tables)))
+  const step = await Step.begin(tables)
+  const held: TradeRow[] = []
+  for (const key of (await tables.select(heldTradesSql, [partner])).rows as TradeKey[]) {
+    if (step.isFull) break
+    const trade = await tradeAt(key, tables)
+    await end(trade, { outcome: 'released' }, step, groupTimeMs)
+    held.push(trade)
+  }
+  const holdsMore = step.isFull || held.length === REVOKED_AT_ONCE
+  const isDone = !holdsMore && (!withdraws || (await withdrawOffers(partner, tables)))
   return succeed({
     purchases: held.length,
     units: unitsIn(held.flatMap(({ lines }) => lines)),

@@ -5,12 +5,15 @@
 import { isDeepStrictEqual } from 'node:util'
 import { z } from 'zod'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import { type Addressee, dropMailsOf } from '../../replication/mail/rows.ts'
+import { type Addressee, mailsOfAccount } from '../../replication/mail/rows.ts'
 import { lastNumber } from '../../replication/state-machine/counters.ts'
+import { changeSome } from '../../replication/state-machine/steps.ts'
 import { erasePayee } from '../ledger/payees.ts'
+import { orderAt } from '../orders/rows.ts'
 import { type SellerOrderRow, sellerOrders } from '../orders/tables.ts'
 import { reservations } from '../reservations/tables.ts'
 import { shipping } from '../shipping/tables.ts'
+import { Step } from '../step.ts'
 import { stores } from '../stores/tables.ts'
 import { ERASED, erasedPlace, withoutWords } from './words.ts'
 
@@ -23,7 +26,8 @@ const ORDERS_MAX = 200
 const RESERVATIONS_MAX = 5_000
 
 const ordersSql = (owner: string): string => `
-  SELECT * FROM state.seller_orders WHERE ${owner} = $1 AND (placed_at_ms, id) > ($2, $3)
+  SELECT id, placed_at_ms FROM state.seller_orders
+  WHERE ${owner} = $1 AND (placed_at_ms, id) > ($2, $3)
   ORDER BY placed_at_ms, id LIMIT ${ORDERS_MAX}`
 
 /** No index leads to them, and a released one has no order. */
@@ -44,17 +48,19 @@ export async function eraseWords(
   const [placedAtMs = 0, id = 0] = cursor.slice(1).split('-').map(Number)
   const values = [account.id, placedAtMs, id]
   const { rows } = await tables.select(ordersSql(`${account.role}_id`), values)
-  const orders = rows as SellerOrderRow[]
-  for (const order of orders) {
+  const found = rows as Pick<SellerOrderRow, 'id' | 'placed_at_ms'>[]
+  const step = await Step.begin(tables)
+  let reached = `o${placedAtMs}-${id}`
+  for await (const key of step.through(sellerOrders, found)) {
+    const order = await orderAt(key.id, step)
     const wordless = withoutWords(order, account.role)
     if (!isDeepStrictEqual(wordless, order)) tables.put(sellerOrders, wordless)
+    reached = `o${key.placed_at_ms}-${key.id}`
   }
-  const last = orders[ORDERS_MAX - 1]
-  if (last !== undefined) return `o${last.placed_at_ms}-${last.id}`
-  await dropMailsOf(account, tables)
+  if (step.isFull || found.length === ORDERS_MAX) return reached
+  if (!(await changeSome(mailsOfAccount, [account.role, account.id], tables)).isDone) return reached
   if (account.role === 'buyer') return ''
-  await erasePayee(account.id, tables)
-  return await eraseStores(account.id, tables)
+  return (await erasePayee(account.id, tables)) ? await eraseStores(account.id, tables) : reached
 }
 
 async function eraseStores(seller_id: number, tables: TableSession): Promise<string> {
@@ -73,13 +79,15 @@ async function eraseInReservations(
   const wanted = JSON.stringify([{ sellerId, pickup: {} }])
   const { rows } = await tables.select(reservationsSql, [after, wanted])
   const looked = rows as { purchase_id: string; has_pickup: boolean | null }[]
+  const step = await Step.begin(tables)
   for (const { purchase_id } of looked.filter(({ has_pickup }) => has_pickup)) {
-    const reservation = await tables.get(reservations, { purchase_id })
+    const reservation = await step.get(reservations, { purchase_id })
     if (!reservation?.delivery) continue
     const sellers = reservation.delivery.sellers.map((one) =>
       one.sellerId === sellerId && one.pickup ? { ...one, pickup: erasedPlace(one.pickup) } : one,
     )
     tables.put(reservations, { ...reservation, delivery: { ...reservation.delivery, sellers } })
+    if (step.isFull) return `r${purchase_id}`
   }
   const last = looked[RESERVATIONS_MAX - 1]
   return last === undefined ? '' : `r${last.purchase_id}`

@@ -14,6 +14,7 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { writeMail } from '../../replication/mail/rows.ts'
 import { onlyOperator } from '../../replication/replica/declarations.ts'
 import { integer } from '../../replication/replica/requests.ts'
+import { changeSome } from '../../replication/state-machine/steps.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { unlessOfHouse } from '../orders/access.ts'
@@ -99,11 +100,18 @@ export const payeeCalls = {
   }),
 }
 
-const eraseBankSql = 'UPDATE state.payouts SET bank = NULL WHERE seller_id = $1'
+const paidAccounts = {
+  table: payouts,
+  where: 'seller_id = $1 AND bank IS NOT NULL',
+  set: 'bank = NULL',
+}
 
-/** For a deleted account. Its ledger and its receipts stay, because they are the books. */
-export async function erasePayee(seller_id: number, tables: TableSession): Promise<void> {
-  if ((await tables.get(payees, { seller_id })) === undefined) return
+/**
+ * For a deleted account. Its ledger and its receipts stay, because they are the books. Returns
+ * whether all is done.
+ */
+export async function erasePayee(seller_id: number, tables: TableSession): Promise<boolean> {
+  if ((await tables.get(payees, { seller_id })) === undefined) return true
   await updatePayee(seller_id, { bank: null, legal: null }, tables)
-  await tables.execute(eraseBankSql, [seller_id], [payouts])
+  return (await changeSome(paidAccounts, [seller_id], tables)).isDone
 }

@@ -3,6 +3,7 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { counters, lastNumber } from '../../replication/state-machine/counters.ts'
 import { orderAt } from '../orders/rows.ts'
 import { sellerOrders } from '../orders/tables.ts'
+import { Step } from '../step.ts'
 import { bookChanges, nextRelease } from './orders.ts'
 import { orderBooks, type ReleaseRow, releases } from './tables.ts'
 
@@ -19,15 +20,17 @@ export async function releaseDue(
   if (((await lastNumber(nextRelease, tables)) || Infinity) > groupTimeMs) return 'done'
   const earliest = (await tables.select(earliestReleasesSql)).rows as ReleaseRow[]
   const due = earliest.slice(0, RELEASED_AT_ONCE).filter((one) => one.due_at_ms <= groupTimeMs)
-  const next = earliest[due.length]
-  tables.put(counters, { name: nextRelease, value: next?.due_at_ms ?? 0 })
-  const keys = due.map(({ order_id }) => ({ order_id, id: order_id }))
-  await tables.prefetch(sellerOrders, keys)
+  const keys = due.map((one) => ({ ...one, id: one.order_id }))
   await tables.prefetch(orderBooks, keys)
-  for (const { order_id, shipment } of due) {
+  const step = await Step.begin(tables)
+  let released = 0
+  for await (const { order_id, shipment } of step.through(sellerOrders, keys)) {
     tables.remove(releases, { order_id, shipment })
-    await bookChanges(await orderAt(order_id, tables), tables, { shipment, atMs: groupTimeMs })
+    await bookChanges(await orderAt(order_id, step), tables, { shipment, atMs: groupTimeMs })
+    released += 1
   }
+  const next = earliest[released]
+  tables.put(counters, { name: nextRelease, value: next?.due_at_ms ?? 0 })
   return next !== undefined && next.due_at_ms <= groupTimeMs ? 'more' : 'done'
 }
 

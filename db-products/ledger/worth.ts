@@ -5,7 +5,7 @@
 import { addAmounts, type SomeAmounts } from '../../common/ledger/entries.ts'
 import { shareOf } from '../../common/ledger/rates.ts'
 import type { OrderLine, SellerOrderRow, Shipment } from '../orders/tables.ts'
-import { countOf } from '../orders/units.ts'
+import { countsOf } from '../orders/units.ts'
 import type { OrderBooksRow } from './tables.ts'
 
 /** From the variables of the replica that gets the call. They travel in the command that sells. */
@@ -19,9 +19,9 @@ export function worthOf(
   order: Order,
   { commissions, released }: Pick<OrderBooksRow, 'commissions' | 'released'>,
 ): SomeAmounts {
-  const releasedUnits = order.shipments.slice(0, released).flatMap(({ lines }) => lines)
+  const releasedUnits = countsOf(order.shipments.slice(0, released).flatMap(({ lines }) => lines))
   const ofLines = order.lines.map((line, place) =>
-    worthOfLine(line, commissions[place] ?? 0, countOf(line.serial, releasedUnits)),
+    worthOfLine(line, commissions[place] ?? 0, releasedUnits.get(line.serial) ?? 0),
   )
   const postage = order.postage_state === 'refunded' ? 0 : order.postage
   const available = order.postage_state === 'paid' && released > 0 ? postage : 0

@@ -5,6 +5,7 @@
  */
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { itemAt, items } from '../items/tables.ts'
+import { Step } from '../step.ts'
 import { markFor, markingsIn } from './hidden.ts'
 import { type Marking, markings, type StandingRow, standings } from './tables.ts'
 
@@ -39,14 +40,16 @@ async function takeStep(
 ): Promise<'more' | 'done'> {
   const { rows } = await tables.select(itemsToMarkSql, [marking.sellerId, marking.after])
   const keys = rows as { serial: number }[]
-  await tables.prefetch(items, keys)
-  for (const { serial } of keys) {
-    const item = await itemAt(serial, tables)
+  const step = await Step.begin(tables)
+  let after = marking.after
+  for await (const { serial } of step.through(items, keys)) {
+    const item = await itemAt(serial, step)
     const hidden = markFor(marking.state, item.hidden)
     if (hidden?.by !== item.hidden?.by) tables.put(items, { ...item, hidden })
+    after = serial
   }
-  const last = keys[MARKED_AT_ONCE - 1]
-  const sellers = last ? [...others, { ...marking, after: last.serial }] : others
+  const hasMore = step.isFull || keys.length === MARKED_AT_ONCE
+  const sellers = hasMore ? [...others, { ...marking, after }] : others
   if (sellers.length > 0) tables.put(markings, { one: true, sellers })
   else tables.remove(markings, { one: true })
   return sellers.length > 0 ? 'more' : 'done'

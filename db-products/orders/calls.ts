@@ -31,6 +31,11 @@ const shipment = sellersOrder.extend({
 
 const cancellation = ownOrder.safeExtend({ lines: wantedLines, reason })
 
+/** Without lines, a command takes all that is open. So it cannot be repeated. */
+function costlyFor({ lines, sellerId, buyerId }: Omit<z.output<typeof cancellation>, 'reason'>) {
+  return field.areManyLines(lines) ? (sellerId ?? `buyer ${buyerId}`) : undefined
+}
+
 export const orderCalls = {
   shipOrder: command('shipOrder', {
     since: 12,
@@ -39,6 +44,7 @@ export const orderCalls = {
     route: 'order',
     refusals: ['ORDER_NOT_FOUND', 'ORDER_NOT_OPEN', 'QUANTITY_LIMIT'],
     shape: shipment,
+    costlyFor,
     apply: shipOrder,
     reply: orderReply,
   }),
@@ -50,6 +56,7 @@ export const orderCalls = {
     route: 'order',
     refusals: ['ORDER_NOT_FOUND', 'ORDER_NOT_OPEN', 'QUANTITY_LIMIT'],
     shape: cancellation,
+    costlyFor,
     apply: cancelOrder,
     reply: orderReply,
   }),

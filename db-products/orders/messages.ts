@@ -4,6 +4,7 @@ import { type Outcome, succeed } from '../../common/errors.ts'
 import { itemId } from '../../common/ids.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { columnsOf } from '../../replication/state-machine/results.ts'
+import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import type { Context } from '../declare.ts'
 import type {
   DueRefund__Output,
@@ -16,6 +17,7 @@ import { storeAt } from '../stores/units.ts'
 import { withParts } from './parts.ts'
 import { senderOfOrder } from './rows.ts'
 import type { SellerOrderRow, Units } from './tables.ts'
+import { plus } from './units.ts'
 
 const shownColumns = [
   'id',
@@ -38,7 +40,8 @@ const shownColumns = [
 ] as const
 
 /** A part that a store has, or that waits for one. */
-export type ShownPart = Pick<StoreOrderRow, 'id' | 'state' | 'store_id' | 'lines'> & {
+export type ShownPart = Pick<StoreOrderRow, 'id' | 'state' | 'store_id'> & {
+  readonly lines: readonly Units[]
   readonly store_name: string | null
 }
 
@@ -51,7 +54,10 @@ export async function viewOf(
   tables: TableSession,
 ): Promise<Outcome<OrderView>> {
   const parts: ShownPart[] = []
-  for (const { id, state, store_id, lines } of (await withParts(order, tables)).parts) {
+  // Older replicas store the names of the lines again with each part.
+  const isBrief = await isGroupAt(15, tables)
+  for (const { id, state, store_id, lines: named } of (await withParts(order, tables)).parts) {
+    const lines = isBrief ? plus(named) : named
     const store_name = store_id === null ? null : (await storeAt(store_id, tables)).name
     if (state !== 'warehouse') parts.push({ id, state, store_id, lines, store_name })
   }

@@ -15,17 +15,25 @@ export function unitsBy<Line extends { readonly serial: number }>(
     .filter(({ quantity }) => quantity > 0)
 }
 
+/** Like countOf(), for many items of one list. They keep the order in which they first appear. */
+export function countsOf(units: readonly Units[]): Map<number, number> {
+  const counts = new Map<number, number>()
+  for (const { serial, quantity } of units) counts.set(serial, (counts.get(serial) ?? 0) + quantity)
+  return counts
+}
+
 export function plus(...lists: readonly (readonly Units[])[]): Units[] {
-  const all = lists.flat()
-  const serials = [...new Set(all.map(({ serial }) => serial))].map((serial) => ({ serial }))
-  return unitsBy(serials, ({ serial }) => countOf(serial, all))
+  const sums = [...countsOf(lists.flat())].map(([serial, quantity]) => ({ serial, quantity }))
+  return sums.filter(({ quantity }) => quantity > 0)
 }
 
 export function minus(units: readonly Units[], taken: readonly Units[]): Units[] {
-  return unitsBy(units, ({ serial, quantity }) => quantity - countOf(serial, taken))
+  const counts = countsOf(taken)
+  return unitsBy(units, ({ serial, quantity }) => quantity - (counts.get(serial) ?? 0))
 }
 
 /** What both have. */
 export function atMost(units: readonly Units[], limit: readonly Units[]): Units[] {
-  return unitsBy(units, ({ serial, quantity }) => Math.min(quantity, countOf(serial, limit)))
+  const counts = countsOf(limit)
+  return unitsBy(units, ({ serial, quantity }) => Math.min(quantity, counts.get(serial) ?? 0))
 }

@@ -37,6 +37,9 @@ const upload = z
   .object({ ...field.ownItem, picture, picturesMaxBytes: field.picturesMaxBytes })
   .transform(field.withItem)
 
+/** Each variant of the listing is written again. */
+const costlyFor = ({ sellerId }: { readonly sellerId: number }): number => sellerId
+
 export const pictureCalls = {
   /** Replaces the first picture. */
   setPicture: command('setPicture', {
@@ -45,6 +48,7 @@ export const pictureCalls = {
     route: 'item',
     refusals: ['ITEM_NOT_FOUND', 'VERSION_MISMATCH', 'QUANTITY_LIMIT'],
     shape: upload,
+    costlyFor,
     prefetch: prefetchItem,
     apply: (command, tables) =>
       edited(command, tables, async (item) => {
@@ -62,6 +66,7 @@ export const pictureCalls = {
     route: 'item',
     refusals: ['ITEM_NOT_FOUND', 'VERSION_MISMATCH', 'QUANTITY_LIMIT'],
     shape: upload,
+    costlyFor,
     prefetch: prefetchItem,
     apply: (command, tables) =>
       edited(command, tables, async (item) => {
@@ -85,6 +90,7 @@ export const pictureCalls = {
     route: 'item',
     refusals: ['ITEM_NOT_FOUND', 'VERSION_MISMATCH'],
     shape: z.object(field.ownItem).transform(field.withItem),
+    costlyFor,
     prefetch: prefetchItem,
     apply(command, tables) {
       const seller = { sellerId: command.sellerId, picturesMaxBytes: 0 }

@@ -6,12 +6,19 @@ import { z } from 'zod'
 import { refuse, succeed } from '../../common/errors.ts'
 import { findRows } from '../../platform/postgres/tables/committed-rows.ts'
 import { integer } from '../../replication/replica/requests.ts'
+import { changeSome } from '../../replication/state-machine/steps.ts'
 import { command, query } from '../declare.ts'
 import { label } from './fields.ts'
 import { bookmarks } from './tables.ts'
 
 const unusedKeptMs = 30 * 24 * 3_600_000
-const deleteUnusedSql = 'DELETE FROM state.bookmarks WHERE claimed_until_ms < $1'
+const unused = { table: bookmarks, where: 'claimed_until_ms < $1' }
+
+/** PostgreSQL cannot index a longer key, and every replica would stop. */
+const NAME_MAX_BYTES = 2_692
+const bookmarkName = label.refine((name) => Buffer.byteLength(name) <= NAME_MAX_BYTES, {
+  error: `must be at most ${NAME_MAX_BYTES} bytes`,
+})
 
 export const bookmarkCalls = {
   /** Stores the cursor, and takes or renews the claim. STALE_CLAIM while another holder has one. */
@@ -20,7 +27,7 @@ export const bookmarkCalls = {
     callers: ['partners'],
     refusals: ['STALE_CLAIM'],
     shape: z.object({
-      name: label,
+      name: bookmarkName,
       cursor: label.optional(),
       holder: label,
       claimMs: integer(0, 2 ** 32),
@@ -36,7 +43,7 @@ export const bookmarkCalls = {
       ) {
         return refuse('STALE_CLAIM', { message: `${before.holder} holds the claim` })
       }
-      if (!before) await tables.execute(deleteUnusedSql, [groupTimeMs - unusedKeptMs], [bookmarks])
+      if (!before) await changeSome(unused, [groupTimeMs - unusedKeptMs], tables)
       const cursor = given.cursor ?? before?.cursor ?? ''
       tables.put(bookmarks, { name, cursor, holder, claimed_until_ms: groupTimeMs + claimMs })
       return succeed({ cursor })

@@ -14,6 +14,7 @@ import { integer } from '../../replication/replica/requests.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
 import { command, query } from '../declare.ts'
 import { showOrder } from '../feed.ts'
+import { areManyLines } from '../fields.ts'
 import { skus } from '../items/tables.ts'
 import { confirm, hold, release } from '../reservations/holds.ts'
 import type { ReservationLine } from '../reservations/tables.ts'
@@ -35,6 +36,9 @@ const givenOrder = field.putFields.extend({
 
 type PutOrder = z.output<typeof givenOrder>
 
+const costlyFor = ({ lines, clientId }: PutOrder): string | undefined =>
+  areManyLines(lines) ? `client ${clientId}` : undefined
+
 const givenStep = z.object({
   order: givenOrder,
   groupCount: integer(1, SLOTS),
@@ -42,7 +46,8 @@ const givenStep = z.object({
     .object({
       purchaseId: field.reservationOfOrder,
       revision: field.positive,
-      lines: field.partLines,
+      // Nothing here checks their units, so they must not be this group's own.
+      lines: field.partLines.refine((all) => all.every(isElsewhere), 'must lie in other groups'),
       refusalCode: z.enum(['', 'ITEM_NOT_FOUND', 'OUT_OF_STOCK', 'ILLEGAL_TRANSITION']),
       refusalMessage: field.label,
     })
@@ -66,6 +71,7 @@ export const orderCalls = {
     callers: ['partners'],
     refusals: refusalsOfOrders,
     shape: givenOrder,
+    costlyFor,
     prefetch({ id, clientId, lines }, keys) {
       keys.add(orders, { id })
       keys.add(clients, { id: clientId })
@@ -85,6 +91,7 @@ export const orderCalls = {
     callers: ['partners'],
     refusals: refusalsOfOrders,
     shape: givenStep,
+    costlyFor: ({ order }) => costlyFor(order),
     apply: takeStep,
     reply: orderReply,
   }),

@@ -83,6 +83,7 @@ const reserving = command('reserve', {
     'PURCHASE_ABANDONED',
   ],
   shape: purchase,
+  costlyFor: ({ lines, buyerId }) => (field.areManyLines(lines) ? `buyer ${buyerId}` : undefined),
   prefetch({ purchaseId, buyerId, lines }, keys) {
     keys.add(reservations, { purchase_id: purchaseId })
     for (const one of lines) prefetchItem(one, keys)

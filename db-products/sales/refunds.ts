@@ -15,7 +15,7 @@ import { type Counted, countInOrders, type Repaid } from '../orders/refunds.ts'
 import { openOf } from '../orders/rows.ts'
 import { countOf, minus } from '../orders/units.ts'
 import { sender } from '../shipping/fields.ts'
-import { dropRefunded } from '../stores/refunded.ts'
+import { RefundedParts } from '../stores/refunded.ts'
 import { countInSale, restock } from './restock.ts'
 import { refunds, type SaleRow } from './tables.ts'
 
@@ -96,6 +96,7 @@ export async function countUnits(
   tables: TableSession,
 ): Promise<Counted[]> {
   const orders = await countInOrders(repaid, tables)
+  const parts = new RefundedParts(tables)
   for (const { serial, quantity } of repaid.lines) {
     const found = sold.find((one) => one.serial === serial)
     if (found === undefined) continue
@@ -105,8 +106,9 @@ export async function countUnits(
     const units = quantity - countOf(serial, moved)
     if (units === 0) continue
     const open = order && countOf(serial, openOf(order))
-    await moveUnits(sale, { units, open, isRestocked }, tables)
+    await moveUnits(sale, { units, open, isRestocked, parts }, tables)
   }
+  parts.store()
   return orders
 }
 
@@ -115,16 +117,17 @@ type Refunded = {
   readonly units: number
   readonly open: number | undefined
   readonly isRestocked: boolean
+  readonly parts: RefundedParts
 }
 
 async function moveUnits(
   sale: SaleRow,
-  { units, open, isRestocked }: Refunded,
+  { units, open, isRestocked, parts }: Refunded,
   tables: TableSession,
 ): Promise<void> {
   const { stores } = await itemAt(sale.serial, tables)
   const owed = open ?? sale.quantity - sale.refunded
-  const { backOnSale = 0, stillOpen = 0 } = stores ? await dropRefunded(sale, owed, tables) : {}
+  const { backOnSale = 0, stillOpen = 0 } = stores ? await parts.drop(sale, owed) : {}
   const counts = { units: units - backOnSale, stillOpen: open ?? stillOpen }
   if (isRestocked) await restock(sale.sale_serial, counts, tables)
 }

@@ -27,14 +27,16 @@ import {
 import { unitsBy } from '../orders/units.ts'
 import { saleAt } from '../sales/restock.ts'
 import { type SaleRow, sales } from '../sales/tables.ts'
+import { Step } from '../step.ts'
 import { reasons } from './messages.ts'
-import { isOnline, type Part, partsOf } from './routing.ts'
+import { isOnline, type Part, partsOf, withinLimit } from './routing.ts'
 import {
   beforeRestore,
   HELD_AT_LOST_TIME,
   IS_OPEN,
   isRestored,
   type Setback,
+  shelves,
   type StoreOrderLine,
   type StoreOrderRow,
   storeOrders,
@@ -97,7 +99,8 @@ export async function placeParts(
 
 /** Stores a waiting order at its next place. If it is split, the first part keeps its id. */
 async function route(order: StoreOrderRow, tables: TableSession, groupTimeMs: number) {
-  for (const [index, part] of (await partsOf(order, tables, groupTimeMs)).entries()) {
+  const parts = await withinLimit(await partsOf(order, tables, groupTimeMs), order, tables)
+  for (const [index, part] of parts.entries()) {
     const id = index === 0 ? order.id : await nextNumber('store_order', tables)
     const piece = { ...order, ...unassigned, id, lines: part.lines }
     tables.put(storeOrders, { ...piece, ...(await send(piece, part, tables, groupTimeMs)) })
@@ -155,6 +158,8 @@ export async function cancel(order: StoreOrderRow, why: Setback, tables: TableSe
 
 /** Sets online units aside for waiting lines. With −1 the lines wait again. */
 export async function setAside(store_id: number, lines: Lines, sign: 1 | -1, tables: TableSession) {
+  const keys = lines.map(({ serial }) => ({ store_id, serial }))
+  await tables.prefetch(shelves, keys)
   for (const { serial, quantity } of lines) {
     const units = sign * quantity
     await updateShelf(
@@ -258,20 +263,22 @@ const LINES_AT_ONCE = 100
 
 /**
  * Routes the first of these orders, which wait or whose offer has ended. The others stay due, and
- * follow when group time moves. Returns whether it has reached its limit.
+ * follow when group time moves. `heavy`: it has stopped because of the size of their rows.
  */
 export async function routeSome(
   orders: readonly StoreOrderRow[],
   tables: TableSession,
   groupTimeMs: number,
-): Promise<boolean> {
+): Promise<'more' | 'heavy' | 'done'> {
+  const step = await Step.begin(tables)
   let lines = 0
   for (const order of orders) {
-    await route(await endOffer(order, tables, groupTimeMs), tables, groupTimeMs)
+    await route(await endOffer(order, step, groupTimeMs), step, groupTimeMs)
     lines += order.lines.length
-    if (lines >= LINES_AT_ONCE) return true
+    if (step.isFull) return 'heavy'
+    if (lines >= LINES_AT_ONCE) return 'more'
   }
-  return false
+  return 'done'
 }
 
 async function endOffer(order: StoreOrderRow, tables: TableSession, groupTimeMs: number) {
@@ -298,10 +305,10 @@ export async function selectOrders(sql: string, value: number | string, tables: 
 export async function routeDueOrders(
   tables: TableSession,
   groupTimeMs: number,
-): Promise<'more' | 'done'> {
+): Promise<'more' | 'heavy' | 'done'> {
   if ((await lastNumber('store', tables)) === 0) return 'done'
   const due = await selectOrders(ordersSql.due, groupTimeMs, tables)
-  return (await routeSome(due, tables, groupTimeMs)) ? 'more' : 'done'
+  return await routeSome(due, tables, groupTimeMs)
 }
 
 const postponeSql = [

@@ -11,18 +11,45 @@ import {
   unassigned,
 } from './orders.ts'
 import { split } from './routing.ts'
-import { type StoreOrderRow, storeOrders } from './tables.ts'
+import { isOpen, type StoreOrderRow, storeOrders } from './tables.ts'
 
-/**
- * Shrinks the open parts of a refunded sale to at most `owed` units. Those that leave are for sale
- * again, unless the warehouse had them: it may have sent them already.
- */
-export async function dropRefunded(
-  { purchase_id, serial }: SaleRow,
-  owed: number,
+/** The open parts of a purchase. One refund reads and stores each once, however many lines it has. */
+export class RefundedParts {
+  readonly #tables: TableSession
+  /** The newest first. Undefined until a line needs them. */
+  #open: readonly StoreOrderRow[] | undefined
+  readonly #changed = new Map<number, StoreOrderRow>()
+
+  constructor(tables: TableSession) {
+    this.#tables = tables
+  }
+
+  /**
+   * Shrinks those of a sale to at most `owed` units. The units that leave are for sale again, unless
+   * the warehouse had them: it may have sent them already.
+   */
+  async drop({ purchase_id, serial }: SaleRow, owed: number): Promise<Dropped> {
+    this.#open ??= await selectOrders(ordersSql.ofPurchase, purchase_id, this.#tables)
+    const open = this.#open.map((part) => this.#changed.get(part.id) ?? part).filter(isOpen)
+    const { changed, ...dropped } = await dropFrom(open, { serial, owed }, this.#tables)
+    for (const part of changed) this.#changed.set(part.id, part)
+    return dropped
+  }
+
+  /** Call it after the last line. */
+  store(): void {
+    for (const part of this.#changed.values()) this.#tables.put(storeOrders, part)
+  }
+}
+
+type Dropped = { readonly backOnSale: number; readonly stillOpen: number }
+
+async function dropFrom(
+  orders: readonly StoreOrderRow[],
+  { serial, owed }: { readonly serial: number; readonly owed: number },
   tables: TableSession,
-): Promise<{ readonly backOnSale: number; readonly stillOpen: number }> {
-  const orders = await selectOrders(ordersSql.ofPurchase, purchase_id, tables)
+): Promise<Dropped & { readonly changed: readonly StoreOrderRow[] }> {
+  const changed: StoreOrderRow[] = []
   const open = unitsIn(
     orders.flatMap(({ lines }) => lines.filter((line) => line.serial === serial)),
   )
@@ -41,7 +68,7 @@ export async function dropRefunded(
       backOnSale += unitsIn(dropped)
     }
     const cancelled = { ...order, ...unassigned, state: 'cancelled', setback: 'refunded' } as const
-    tables.put(storeOrders, kept.length === 0 ? cancelled : { ...order, lines: kept })
+    changed.push(kept.length === 0 ? cancelled : { ...order, lines: kept })
   }
-  return { backOnSale, stillOpen }
+  return { backOnSale, stillOpen, changed }
 }

@@ -7,7 +7,7 @@ import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { AMOUNT_MAX, QUANTITY_MAX } from '../../common/money.ts'
 import { reportIdPattern, reportKinds, storeLimits, takesBack } from '../../common/stores.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import { integer } from '../../replication/replica/requests.ts'
+import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import { lastNumber } from '../../replication/state-machine/counters.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
@@ -16,6 +16,7 @@ import { items } from '../items/tables.ts'
 import { showInLedger } from '../ledger/book.ts'
 import { grantRequest } from '../orders/cancel.ts'
 import { notePartMoved } from '../orders/rows.ts'
+import { Step } from '../step.ts'
 import { serialNumber, tillsStore, wrongKey } from './access.ts'
 import { count, takeOff } from './counting.ts'
 import { jsonReply } from './messages.ts'
@@ -69,6 +70,8 @@ const reportsOfTill = tillsStore.extend({
     }),
   /** Since version 12, a receipt says where its units came from. */
   notesPlaces: z.boolean().default(true).optional(),
+  /** The caller sends the reports again that are `left`. Missing before version 15. */
+  inSteps: unlessEmpty(z.literal(true)),
 })
 
 export const reportCalls = {
@@ -80,9 +83,15 @@ export const reportCalls = {
     route: 'store',
     refusals: ['UNAUTHENTICATED'],
     shape: reportsOfTill,
+    costlyFor({ storeId, reports: told }) {
+      // An answer has no lines, but moves those of its order.
+      const hasAnswer = told.some(({ order }) => order !== null)
+      const isCostly = hasAnswer || field.areManyLines(told.flatMap(({ lines }) => lines))
+      return isCostly ? `store ${storeId}` : undefined
+    },
     prefetch({ storeId, reports: told }, keys) {
       keys.add(stores, { id: storeId })
-      for (const { itemId } of told.flatMap(({ lines }) => lines)) {
+      for (const { itemId } of told.flatMap(({ lines }) => lines).slice(0, storeLimits.linesEach)) {
         keys.add(items, { serial: itemId.serial })
         keys.add(shelves, { store_id: storeId, serial: itemId.serial })
       }
@@ -104,11 +113,13 @@ type Context = {
   readonly withdrawn: Set<number>
 }
 
+/** `left`: so many reports at the end are not taken. One void alone can move a hundred items. */
 async function takeReports(
-  { storeId: id, keyHash, reports: told, notesPlaces = false }: z.output<typeof reportsOfTill>,
+  command: z.output<typeof reportsOfTill>,
   tables: TableSession,
   groupTimeMs: number,
-): Promise<Outcome<object>> {
+): Promise<Outcome<{ readonly left?: number }>> {
+  const { storeId: id, keyHash, reports: told, notesPlaces = false, inSteps } = command
   const store = await tables.get(stores, { id })
   if (store?.key_hash !== keyHash) return refuse('UNAUTHENTICATED', wrongKey(id))
   tables.put(stores, { ...store, heard_at_ms: groupTimeMs })
@@ -116,14 +127,21 @@ async function takeReports(
     reports,
     told.map((one) => ({ store_id: id, number: one.number, id: one.id })),
   )
-  const context: Context = { store_id: id, tables, groupTimeMs, notesPlaces, withdrawn: new Set() }
-  for (const report of told) await takeOnce(report, context)
+  const step = await Step.begin(tables)
+  const withdrawn = new Set<number>()
+  const context: Context = { store_id: id, tables: step, groupTimeMs, notesPlaces, withdrawn }
+  let left = told.length
+  for (const report of told) {
+    if (inSteps && step.isFull) break
+    await takeOnce(report, context)
+    left -= 1
+  }
   // Only now, so that no order comes back to this store and is withdrawn again and again.
   const waiting = isOnline(store, groupTimeMs)
     ? await stillWaiting(context)
     : await selectOrders(ordersSql.waiting, store.seller_id, tables)
   await routeSome(waiting, tables, groupTimeMs)
-  return succeed({})
+  return succeed(left > 0 ? { left } : {})
 }
 
 /** After a restore, a later report may have brought an order back. */

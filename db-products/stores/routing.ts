@@ -2,7 +2,11 @@
  * Decides who delivers an order. It depends on nothing but rows and group time, so no coordinator
  * is needed: whichever replicas are alive decide the same.
  */
+import { storeLimits } from '../../common/stores.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { nextNumber } from '../../replication/state-machine/counters.ts'
+import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
+import { stepsSinceVersion } from '../../replication/state-machine/steps.ts'
 import { itemAt, type ItemRow } from '../items/tables.ts'
 import { orderAt } from '../orders/rows.ts'
 import {
@@ -89,6 +93,24 @@ export async function partsOf(
 }
 
 /**
+ * Each part may become a shipment in the row of its order, which must not grow without end. So at
+ * the limit, only the first of these parts goes on, and the other units are cancelled.
+ */
+export async function withinLimit(
+  parts: readonly Part[],
+  { order_id, lines }: StoreOrderRow,
+  tables: TableSession,
+): Promise<readonly Part[]> {
+  const [first] = parts
+  const added = parts.filter((part) => part !== first && part.to !== 'nobody').length
+  if (!first || added === 0 || order_id === null) return parts
+  if (!(await isGroupAt(stepsSinceVersion, tables))) return parts
+  const splits = await nextNumber(`splits of order ${order_id}`, tables, added)
+  if (splits < storeLimits.parts) return parts
+  return [first, { to: 'nobody', lines: split(lines, unitsOf(first.lines))[1], why: 'gone' }]
+}
+
+/**
  * Any store that has its units may have delivered it since the backup. So it is offered only if
  * there is no other, and then also to a store that is offline. Otherwise it waits for its seller.
  */
@@ -150,7 +172,11 @@ export function split<Line extends ItemLine>(
   stock: ReadonlyMap<number, number>,
 ): [readonly Line[], readonly Line[]] {
   const resized = (quantityOf: (line: Line) => number): Line[] =>
-    lines.map((line) => ({ ...line, quantity: quantityOf(line) })).filter((one) => one.quantity > 0)
+    lines
+      .filter((line) => quantityOf(line) > 0)
+      .map((line) =>
+        quantityOf(line) === line.quantity ? line : { ...line, quantity: quantityOf(line) },
+      )
   const there = (line: Line): number => coveredBy(stock, line)
   return [resized(there), resized((line) => line.quantity - there(line))]
 }

@@ -121,10 +121,8 @@ export async function shelvesOf(item: ItemRow, tables: TableSession): Promise<Sh
 }
 
 /** For a change of the item that tills show, such as its price. */
-export async function tellTills({ serial, stores: spread }: ItemRow, tables: TableSession) {
-  for (const store_id of spread?.ids ?? []) {
-    await updateShelf({ store_id, serial }, unchanged, tables)
-  }
+export async function tellTills(item: ItemRow, tables: TableSession): Promise<void> {
+  for (const shelf of await shelvesOf(item, tables)) await updateShelf(shelf, unchanged, tables)
 }
 
 /** For an item that is removed. Its shelves stay, but no longer count towards the limit. */

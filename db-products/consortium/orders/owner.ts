@@ -14,6 +14,7 @@ import { isSellerGone, returnable, sellerIsGone } from '../../orders/returns.ts'
 import { openOf, orderAt, putOrder } from '../../orders/rows.ts'
 import { type Return, type SellerOrderRow, sellerOrders } from '../../orders/tables.ts'
 import { atMost, minus, plus, unitsBy } from '../../orders/units.ts'
+import { Step } from '../../step.ts'
 import { serialNumber } from '../../stores/access.ts'
 import { count, ofTrade } from '../fields.ts'
 import { trades } from '../tables.ts'
@@ -45,15 +46,17 @@ export const sharedOrderCalls = {
     reply: () => ({}),
   }),
 
-  /** The customers group has erased the addresses of these orders. */
+  /** The customers group has erased their addresses. Those that it leaves out are listed again. */
   noteErasure: command('noteErasure', {
     since: 12,
     callers: ['buyers'],
     route: 'chosen',
     shape: z.object({ orderIds: z.array(serialNumber).max(ERASED_AT_ONCE) }),
     async apply({ orderIds }, tables) {
-      for (const id of orderIds) {
-        const order = await tables.get(sellerOrders, { id })
+      const step = await Step.begin(tables)
+      const keys = orderIds.map((id) => ({ id }))
+      for await (const key of step.through(sellerOrders, keys)) {
+        const order = await step.get(sellerOrders, key)
         if (order?.sharing?.side !== 'selling') continue
         tables.put(sellerOrders, { ...order, sharing: { ...order.sharing, keepsAddress: false } })
       }

@@ -73,8 +73,13 @@ export async function answerTill(
       order: order ?? null,
       position,
     }))
-    const context = { requestId: randomUUID() }
-    await products.takeReports({ context, storeId, keyHash, reports }, { deadline })
+    let left = reports.length
+    do {
+      const context = { requestId: randomUUID() }
+      const rest = reports.slice(reports.length - left)
+      const step = { context, storeId, keyHash, reports: rest, inSteps: true }
+      left = JSON.parse((await products.takeReports(step, { deadline })).json).left ?? 0
+    } while (left > 0)
     news = await read()
   }
   return { taken: asked.reports.map(({ number }) => number), news: JSON.parse(news.json) }
