@@ -11,7 +11,7 @@ import {
   unassigned,
 } from './orders.ts'
 import { split } from './routing.ts'
-import { isOpen, type StoreOrderRow, storeOrders } from './tables.ts'
+import { isOpen, shelves, type StoreOrderRow, storeOrders } from './tables.ts'
 
 /** The open parts of a purchase. One refund reads and stores each once, however many lines it has. */
 export class RefundedParts {
@@ -49,6 +49,8 @@ async function dropFrom(
   { serial, owed }: { readonly serial: number; readonly owed: number },
   tables: TableSession,
 ): Promise<Dropped & { readonly changed: readonly StoreOrderRow[] }> {
+  const keys = orders.flatMap(({ store_id }) => (store_id === null ? [] : { store_id, serial }))
+  await tables.prefetch(shelves, keys)
   const changed: StoreOrderRow[] = []
   const open = unitsIn(
     orders.flatMap(({ lines }) => lines.filter((line) => line.serial === serial)),

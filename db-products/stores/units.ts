@@ -10,6 +10,9 @@ import { assert } from '../../common/assert.ts'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { QUANTITY_MAX } from '../../common/money.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { counters, nextNumber } from '../../replication/state-machine/counters.ts'
+import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
+import { stepsSinceVersion } from '../../replication/state-machine/steps.ts'
 import { type ItemRow, items } from '../items/tables.ts'
 import { type ShelfKey, type ShelfRow, shelves, type StoreRow, stores } from './tables.ts'
 
@@ -120,8 +123,24 @@ export async function shelvesOf(item: ItemRow, tables: TableSession): Promise<Sh
   return found
 }
 
-/** For a change of the item that tills show, such as its price. */
+/** A thousand items in a hundred stores are too many shelves for one command. */
+export const TOLD_AT_ONCE = 2_000
+/** An item in so few stores never waits. */
+const FEW_STORES = 5
+
+/** Rows of `counters`. `told`: shelves since group time has last moved. `item`: one that waits. */
+export const telling = { told: 'shelves told', item: 'untold item ' } as const
+
+/** For a change of the item that tills show, such as its price. It may wait for untold.ts. */
 export async function tellTills(item: ItemRow, tables: TableSession): Promise<void> {
+  const count = item.stores?.ids.length ?? 0
+  const mayWait = count > FEW_STORES && (await isGroupAt(stepsSinceVersion, tables))
+  if (mayWait && (await nextNumber(telling.told, tables, count)) > TOLD_AT_ONCE) {
+    tables.put(counters, { name: `${telling.item}${item.serial}`, value: item.serial })
+  } else await touchShelves(item, tables)
+}
+
+export async function touchShelves(item: ItemRow, tables: TableSession): Promise<void> {
   for (const shelf of await shelvesOf(item, tables)) await updateShelf(shelf, unchanged, tables)
 }
 
