@@ -4,7 +4,7 @@
  *
  *   waiting   the holder or the operator has asked. The account can only finish its open orders.
  *   erasing   nothing is open any more, and `eraseAccount` has erased its rows here.
- *   done      the products groups have erased theirs, and `eraseTraces` the rest and the copies here.
+ *   done      the products groups have erased theirs, and `eraseTraces` all that is left here.
  */
 import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'

@@ -13,7 +13,7 @@ import {
 import { split } from './routing.ts'
 import { isOpen, shelves, type StoreOrderRow, storeOrders } from './tables.ts'
 
-/** The open parts of a purchase. One refund reads and stores each once, however many lines it has. */
+/** The open parts of a purchase. A refund reads and stores each once, for all its lines. */
 export class RefundedParts {
   readonly #tables: TableSession
   /** The newest first. Undefined until a line needs them. */
@@ -25,7 +25,7 @@ export class RefundedParts {
   }
 
   /**
-   * Shrinks those of a sale to at most `owed` units. The units that leave are for sale again, unless
+   * Shrinks a sale's parts to at most `owed` units. Those that leave are for sale again, unless
    * the warehouse had them: it may have sent them already.
    */
   async drop({ purchase_id, serial }: SaleRow, owed: number): Promise<Dropped> {

@@ -1,0 +1,106 @@
+/** Items: variants × description, items × stores, and all items of a seller. */
+import {
+  HANDLE_LENGTH_MAX,
+  itemLimits,
+  OPTION_LENGTH_MAX,
+  OPTIONS_MAX,
+  PICTURES_MAX,
+  VARIANTS_MAX,
+} from '../../../../common/listings.ts'
+import { REASON_LENGTH_MAX } from '../../../../common/office/standing.ts'
+import { PICTURE_MAX_BYTES } from '../../../../common/pictures.ts'
+import { storeLimits } from '../../../../common/stores.ts'
+import { LINES_MAX } from '../../../../db-products/fields.ts'
+import { LISTED_MAX } from '../../../../db-products/items/listings.ts'
+import { bytes, letters, text, times, usd } from '../values.ts'
+import {
+  addDetails,
+  details,
+  handOut,
+  idOf,
+  keywords,
+  newItem,
+  purchaseOf,
+  sellerId,
+  story,
+} from './goods.ts'
+
+const optionNames = times(OPTIONS_MAX, () => text(OPTION_LENGTH_MAX))
+/** The options take the rest of a variant's name. */
+const listingName = () => text(itemLimits.itemNameMax - OPTIONS_MAX * (OPTION_LENGTH_MAX + 3))
+
+const variantOf = (handle: string) => ({
+  ...{ ...newItem(), name: listingName(), handle },
+  options: optionNames.map((name) => ({ name, value: text(OPTION_LENGTH_MAX) })),
+})
+
+/** All that the variants share. */
+const editOf = (serial: number) => ({
+  ...{ itemId: idOf(serial), name: listingName(), price: usd(99) },
+  ...{ keywords: { values: keywords() }, details: details() },
+})
+
+const seller = { sellerId, picturesMaxBytes: 0 }
+const own = { ...seller, itemId: idOf(1), ifVersion: 0 }
+
+export const listingStory = story({
+  name: 'a listing of the most variants, in the most stores',
+  commands: [
+    ...['createItem', 'editItem', 'changePrice', 'changeUnits'],
+    ...['setPicture', 'addPicture', 'removePicture', 'setItemHidden'],
+  ] as const,
+  async run(group) {
+    const handle = text(HANDLE_LENGTH_MAX)
+    const items = times(VARIANTS_MAX - 1, () => variantOf(handle))
+    await group.prepare('createItems', { sellerId, items })
+    const upload = (size: number) => ({
+      ...own,
+      picture: { type: 'image/png', bytes: bytes(size) },
+    })
+    await group.prepare('addPicture', ...times(PICTURES_MAX - 1, () => upload(100)))
+    await group.prepare('editItem', { ...own, edit: editOf(1) })
+    await group.check('small', 'createItem', { sellerId, ...variantOf(handle) })
+    await handOut(group, { stores: storeLimits.stores, shelves: VARIANTS_MAX, online: 1 })
+
+    await group.check('large', 'addPicture', upload(PICTURE_MAX_BYTES))
+    await group.check('large', 'setPicture', upload(PICTURE_MAX_BYTES))
+    await group.check('medium', 'changePrice', { ...own, price: usd(98) })
+    await group.check('large', 'editItem', { ...own, edit: editOf(1) })
+    await group.checkTime('medium', 1_000, 'SELECT FROM state.shelves WHERE position = 1')
+    await group.check('small', 'changeUnits', { ...own, change: 1 })
+    const hiding = { itemId: idOf(1), isHidden: true, reason: text(REASON_LENGTH_MAX) }
+    await group.check('small', 'setItemHidden', hiding)
+    await group.check('large', 'removePicture', own)
+  },
+})
+
+export const batchStory = story({
+  name: 'a thousand items in one command',
+  commands: ['createItems', 'editItems', 'bookSale', 'removeItems'],
+  async run(group) {
+    const handles = times(LISTED_MAX / VARIANTS_MAX, () => letters(8))
+    const sized = (size: number) => [{ name: 'Size', value: String(size) }]
+    const firsts = handles.map((handle) => ({
+      ...variantOf(handle),
+      details: details(),
+      options: sized(0),
+    }))
+    await group.prepare('createItems', { sellerId, items: firsts })
+    // Each is small, and takes the texts of its listing.
+    const joining = handles.flatMap((handle) =>
+      times(VARIANTS_MAX - 1, (number) => ({
+        ...{ ...newItem(), name: 'Shoe', keywords: [], handle },
+        options: sized(number),
+      })),
+    )
+    await group.check('huge', 'createItems', { sellerId, items: joining })
+    // The feed stores a description that a listing shares only once.
+    await addDetails(group)
+    const edits = times(LISTED_MAX, (serial) => ({ itemId: idOf(serial), price: usd(99) }))
+    await group.check('huge', 'editItems', { ...seller, edits })
+
+    // The shape of a reservation allows more lines than any server sends.
+    await group.check('huge', 'bookSale', purchaseOf(LINES_MAX))
+    await group.check('huge', 'removeItems', { sellerId, itemIds: times(LISTED_MAX, idOf) })
+  },
+})

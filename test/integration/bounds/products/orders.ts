@@ -1,0 +1,147 @@
+/** Orders: lines × description, lines × sellers, lines × shipments, and long histories. */
+import { expect } from 'vitest'
+import { orderRefundId, orderLimits } from '../../../../common/orders/orders.ts'
+import { ERASED_AT_ONCE } from '../../../../db-products/consortium/orders/owner.ts'
+import { items } from '../../../../db-products/items/tables.ts'
+import { orderBooks, releases } from '../../../../db-products/ledger/tables.ts'
+import { sellerOrders } from '../../../../db-products/orders/tables.ts'
+import { reservations } from '../../../../db-products/reservations/tables.ts'
+import { mails } from '../../../../replication/mail/rows.ts'
+import { resultsTable } from '../../../../replication/state-machine/state-tables.ts'
+import { HOLD_MS } from '../group.ts'
+import { checkSettleMails, checkToTheEnd } from '../shared.ts'
+import { newId, times } from '../values.ts'
+import {
+  addDetails,
+  buyerId,
+  idOf,
+  lengthen,
+  LINES,
+  linesOf,
+  newStore,
+  parcel,
+  placeOf,
+  price,
+  type Products,
+  purchaseOf,
+  putUp,
+  reason,
+  sell,
+  sellerId,
+  story,
+} from './goods.ts'
+import { legal } from './ledger.ts'
+
+export const saleStory = story({
+  name: 'a full cart, with each line from another seller',
+  commands: ['reserve', 'release', 'confirm', 'countRefund', 'vote'],
+  async run(group) {
+    await putUp(group, LINES, 'seller_id + n')
+    const zones = [{ countries: ['US'], first: price, further: 0 }]
+    await group.prepare(
+      'setShipping',
+      ...times(LINES, (sellerId) => ({ sellerId, zones, pickup: [] })),
+    )
+    await group.prepare(
+      'setLegalDetails',
+      ...times(LINES, (sellerId) => ({ sellerId, legal: legal() })),
+    )
+
+    const [given, bought] = [purchaseOf(LINES), purchaseOf(LINES)]
+    await group.prepare('reserve', bought)
+    await addDetails(group)
+    await group.check('large', 'reserve', given)
+    await group.check('large', 'release', given)
+    await group.check('large', 'confirm', bought)
+
+    await group.check('small', 'vote', { buyerId, itemId: idOf(1), up: true })
+    const refund = { refundId: newId(), restock: true, postageOf: times(LINES, String) }
+    await group.check('large', 'countRefund', { ...bought, ...refund })
+  },
+})
+
+const orderId = 1
+
+/** With the most lines, shipments, returns and refunds. Its buyer collects it at a store. */
+async function longestOrder(group: Products): Promise<{ readonly purchaseId: string }> {
+  await putUp(group, LINES)
+  await group.prepare('openStore', newStore())
+  await group.prepare('setShipping', { sellerId, zones: [], pickup: [placeOf(1)] })
+  const purchase = purchaseOf(LINES, 1_000)
+  await sell(group, { ...purchase, delivery: { ...purchase.delivery, pickup: [1] } })
+  await lengthen(group, orderId)
+  await addDetails(group)
+  return purchase
+}
+
+export const orderStory = story({
+  name: 'the longest order',
+  commands: ['cancelOrder', 'shipOrder', 'requestReturn', 'decideReturn', 'closeOrderRefund'],
+  async run(group) {
+    const { purchaseId } = await longestOrder(group)
+    const lines = linesOf(LINES)
+    await group.check('large', 'cancelOrder', { orderId, buyerId, lines, reason: reason() })
+    await group.check('large', 'shipOrder', { orderId, sellerId, lines: [], ...parcel() })
+    await group.check('large', 'requestReturn', { orderId, buyerId, lines, reason: reason() })
+    const decision = { number: orderLimits.returns, refund: true, restock: true, answer: reason() }
+    await group.check('large', 'decideReturn', { orderId, sellerId, ...decision })
+    const refundId = orderRefundId(orderId, 1)
+    await group.check('medium', 'countRefund', { refundId, purchaseId, lines, restock: true })
+    await group.check('medium', 'closeOrderRefund', { refundId })
+  },
+})
+
+export const historyStory = story({
+  name: 'a seller with a long history, which is suspended and deleted',
+  commands: [
+    ...['setSellerStanding', 'closeSeller', 'noteErasure'],
+    ...['eraseAccount', 'eraseTraces', 'settleMails'],
+  ] as const,
+  async run(group) {
+    await longestOrder(group)
+    await group.prepare('shipOrder', { orderId, sellerId, lines: [], ...parcel() })
+    await checkSettleMails(group)
+    const orders = 2
+    await group.copyRow(sellerOrders, 5, { id: 'id + n' })
+    await group.copyRow(orderBooks, 5, { order_id: 'order_id + n' })
+    await group.copyRow(reservations, 40, { purchase_id: "'r' || n" })
+    await group.copyRow(mails, 300, { id: 'id + n', role: "'seller'" })
+    await group.copyRow(
+      resultsTable,
+      40,
+      { request_id: "'copy-' || n" },
+      "outcome -> 'value' ? 'delivery'",
+    )
+
+    // All holding times end at one moment.
+    await group.alter('DELETE FROM state.releases WHERE shipment > 1')
+    await group.copyRow(releases, 5, { order_id: 'order_id + n' })
+    await group.checkTime('large', HOLD_MS, 'SELECT FROM state.releases')
+    await group.alter('DELETE FROM state.seller_orders WHERE id > $1', [orders])
+
+    await group.check('medium', 'setSellerStanding', { sellerId, isSuspended: true, revision: 1 })
+    expect(await group.rows('SELECT FROM state.items WHERE hidden IS NULL')).not.toEqual([])
+    await group.alter('UPDATE state.items SET hidden = NULL')
+    await group.copyRow(items, LINES, { serial: 'serial + n' })
+    await group.check('medium', 'closeSeller', { sellerId })
+    await group.checkTime('large', 1_000, 'SELECT FROM state.items WHERE hidden IS NULL')
+
+    const sharing = { side: 'selling', partner: 'a', keepsAddress: true }
+    await group.alter('UPDATE state.seller_orders SET sharing = $1', [sharing])
+    await group.check('medium', 'noteErasure', { orderIds: times(ERASED_AT_ONCE, Number) })
+    const kept = "SELECT FROM state.seller_orders WHERE sharing ->> 'keepsAddress' = 'true'"
+    expect(await group.rows(kept)).toHaveLength(orders - 1)
+
+    const account = { role: 'seller', id: sellerId }
+    await checkToTheEnd(group, 'eraseAccount', { account })
+    const accounts = times(100, (id) => ({ ...account, id }))
+    await checkToTheEnd(group, 'eraseTraces', { accounts })
+    const placesSql = `
+      SELECT pickup ->> 'where' AS place FROM state.seller_orders
+      UNION SELECT delivery #>> '{sellers,0,pickup,where}' FROM state.reservations
+      UNION SELECT outcome #>> '{value,pickup,where}' FROM state.results
+        WHERE outcome -> 'value' ? 'shipments'`
+    expect(await group.rows(placesSql)).toEqual([{ place: '' }])
+    expect(await group.rows("SELECT FROM state.mails WHERE role = 'seller'")).toEqual([])
+  },
+})

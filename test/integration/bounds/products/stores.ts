@@ -1,0 +1,134 @@
+/** Stores: lines × stores, reports × receipts, offers that end together, and endless splitting. */
+import { expect } from 'vitest'
+import { AMOUNT_MAX } from '../../../../common/money.ts'
+import { countryCodes } from '../../../../common/orders/countries.ts'
+import { shippingLimits } from '../../../../common/orders/shipping.ts'
+import { storeLimits } from '../../../../common/stores.ts'
+import { letters, newId, times } from '../values.ts'
+import {
+  addDetails,
+  buyerId,
+  handOut,
+  idOf,
+  keyHash,
+  lengthen,
+  LINES,
+  linesOf,
+  newStore,
+  parcel,
+  placeOf,
+  price,
+  type Products,
+  purchaseOf,
+  putUp,
+  reason,
+  sell,
+  sellerId,
+  story,
+} from './goods.ts'
+
+const { stores } = storeLimits
+const orderId = 1
+
+const reportOf = (number: number, kind: string, more: object = {}) => ({
+  ...{ number, id: letters(32), atMs: 0, kind, lines: [], position: 1, order: null },
+  ...more,
+})
+
+const tillsLines = (count: number) => linesOf(count).map((line) => ({ ...line, price }))
+
+/** As the seller servers send them. Some are left after the first step. */
+function checkReports(group: Products, reports: readonly object[]): Promise<void> {
+  const request = { storeId: 1, keyHash, inSteps: true, reports }
+  return group.checkSteps<{ left?: number }>('large', 'takeReports', request, ({ left }) =>
+    left === undefined ? undefined : { ...request, reports: reports.slice(-left) },
+  )
+}
+
+export const spreadStory = story({
+  name: 'an order that each of the most stores has a part of',
+  commands: ['setShipping', 'setStock', 'changeStore'],
+  async run(group) {
+    await putUp(group, LINES)
+    await handOut(group, { stores, shelves: LINES, online: 4 })
+    const zones = times(shippingLimits.zones, (number) => ({
+      countries: countryCodes.filter((_, place) => place % shippingLimits.zones === number - 1),
+      ...{ first: price, further: 0, freeFrom: AMOUNT_MAX },
+    }))
+    await group.check('small', 'setShipping', { sellerId, zones, pickup: times(stores, placeOf) })
+
+    const purchase = purchaseOf(LINES, 4 * stores)
+    await group.prepare('reserve', purchase)
+    await addDetails(group)
+    await group.check('spread', 'confirm', purchase)
+    await group.check('small', 'changeStore', { ...newStore(), storeId: 1 })
+    await group.check('small', 'setStock', { sellerId, storeId: 1, itemId: idOf(1), own: 1 })
+
+    const shipment = { orderId, sellerId, lines: linesOf(LINES), ...parcel() }
+    await group.check('large', 'shipOrder', shipment)
+    const refund = { refundId: newId(), restock: true, lines: linesOf(LINES, 3 * stores) }
+    await group.check('spread', 'countRefund', { ...purchase, ...refund })
+    await group.check('large', 'cancelOrder', { orderId, buyerId, lines: [], reason: reason() })
+  },
+})
+
+export const tillStory = story({
+  name: 'a store with all that it can report',
+  commands: ['openStore', 'takeReports', 'endOrder', 'closeStoreOrder'],
+  async run(group) {
+    await putUp(group, LINES)
+    await handOut(group, { stores: 1, shelves: LINES, online: 1_000 })
+    await group.check('small', 'openStore', newStore())
+    await sell(group, ...times(4, () => purchaseOf(LINES)))
+    await lengthen(group, orderId)
+    await addDetails(group)
+
+    // A void has no lines, so the limit of a request's lines does not hold for it.
+    const sales = [LINES, LINES / 4, LINES / 4].map((count, place) =>
+      reportOf(place + 1, 'sale', { lines: tillsLines(count) }),
+    )
+    const idle = times(storeLimits.reports - sales.length, (n) => reportOf(3 + n, 'start'))
+    await checkReports(group, [...sales, ...idle])
+    const voids = sales.map(({ number, id }) =>
+      reportOf(storeLimits.reports + number, 'void', { receipt: { number, id } }),
+    )
+    await checkReports(group, voids)
+    expect(await group.rows('SELECT FROM state.shelves WHERE online + promised <> 1000')).toEqual(
+      [],
+    )
+
+    const order = { id: orderId, offer: 1 }
+    const handed = [reportOf(1_000, 'hand-over', { order, lines: tillsLines(LINES) })]
+    await group.check('medium', 'takeReports', { storeId: 1, keyHash, reports: handed })
+    await group.check('large', 'endOrder', { sellerId, id: 2, state: 'cancelled' })
+    await group.checkTime('large', 10_000, "SELECT FROM state.store_orders WHERE state = 'offered'")
+
+    // Only a sale from before there were orders has this state.
+    await group.alter("UPDATE state.store_orders SET state = 'refunding' WHERE id = 2")
+    await group.check('small', 'closeStoreOrder', { id: 2 })
+  },
+})
+
+export const splitStory = story({
+  name: 'an order that its seller splits again and again',
+  commands: [],
+  async run(group) {
+    await putUp(group, 1)
+    await handOut(group, { stores: 1, shelves: 1, online: 1_000 })
+    await sell(group, purchaseOf(1, 1_000))
+    // Each sale takes a unit of the offer away, and the warehouse gets a part for that unit.
+    const rounds = storeLimits.parts + 5
+    const sale = (number: number) => reportOf(number, 'sale', { lines: tillsLines(1) })
+    const requests = times(rounds, (number) => ({ storeId: 1, keyHash, reports: [sale(number)] }))
+    await group.prepare('takeReports', ...requests)
+
+    const sql = `
+      SELECT state, count(*)::int AS parts, sum((lines #>> '{0,quantity}')::int)::int AS units
+      FROM state.store_orders GROUP BY state ORDER BY state`
+    expect(await group.rows(sql)).toEqual([
+      { state: 'cancelled', parts: 6, units: 6 },
+      { state: 'offered', parts: 1, units: 1_000 - rounds },
+      { state: 'warehouse', parts: storeLimits.parts - 1, units: storeLimits.parts - 1 },
+    ])
+  },
+})
