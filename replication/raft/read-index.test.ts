@@ -123,6 +123,22 @@ describe('ReadIndex (dissertation, 6.4)', () => {
     expect(passed).toHaveLength(2)
   })
 
+  it('takes a reply that comes after its request was repeated, but not for later reads', () => {
+    const { group, passed } = groupOf(3)
+    group.elect(0)
+    group.heartbeat(0)
+    const first = group.read(1)
+    while (group.deliverOne(({ message }) => message.kind !== 'readIndexReply'));
+    const second = group.read(1)
+    group.tick(1, group.core(1).state.options.readRetryTicks)
+    const repeated = group.drop(ofKind('readIndexRequest'))
+    group.settle()
+    expect(passed.map(({ barrier }) => barrier)).toEqual([first])
+    group.network.push(...repeated)
+    group.settle()
+    expect(passed.map(({ barrier }) => barrier)).toEqual([first, second])
+  })
+
   it('ignores a reply to an earlier incarnation', () => {
     const { group, passed } = groupOf(3)
     group.elect(0)

@@ -54,29 +54,38 @@ export function drainBarriers(raft: Raft): void {
 
 /** A request or its reply may be lost: sends a new one for all barriers that wait by now. */
 export function tickBarriers(raft: Raft): void {
-  const { asked } = raft.barriers
+  const { leader, barriers } = raft
+  const { asked } = barriers
   if (asked === undefined || raft.now - asked.askedTick < raft.options.readRetryTicks) return
-  requeueAsked(raft, undefined)
+  if (leader === undefined || asked.ids.size === 0) requeueAsked(raft, undefined)
+  else ask(raft, leader)
 }
 
 function ask(raft: Raft, leader: MemberId): void {
   const { barriers, incarnation } = raft
   const token = barriers.nextToken
   barriers.nextToken = (token + 1) as ReadToken
-  barriers.asked = { token, ids: new Set(barriers.waiting), askedTick: raft.now }
+  const ids = barriers.asked?.ids ?? new Map<BarrierId, ReadToken>()
+  for (const id of barriers.waiting) ids.set(id, token)
+  barriers.asked = { ids, askedTick: raft.now }
   barriers.waiting.clear()
   raft.outbox.send.push({ to: leader, message: { kind: 'readIndexRequest', incarnation, token } })
 }
 
-/** The read index holds for all barriers of the request, because they came before it was sent. */
+/**
+ * The read index holds for all barriers that came before its request was sent. That need not be the
+ * latest request: a leader that is slow, or far away, answers each only after it has been repeated.
+ */
 export function receiveReadIndexReply(raft: Raft, message: ReadIndexReply): void {
   const { asked } = raft.barriers
-  if (message.incarnation !== raft.incarnation || message.token !== asked?.token) return
-  raft.barriers.asked = undefined
-  pass(raft, asked.ids, message.readIndex)
+  if (message.incarnation !== raft.incarnation || asked === undefined) return
+  const covered = [...asked.ids].flatMap(([id, first]) => (first <= message.token ? id : []))
+  for (const id of covered) asked.ids.delete(id)
+  if (asked.ids.size === 0) raft.barriers.asked = undefined
+  pass(raft, covered, message.readIndex)
 }
 
-/** Replaces an earlier request of the same member, which has given that one up. */
+/** Replaces an earlier request of the same member. The later one covers its barriers, too. */
 export function receiveReadIndexRequest(
   raft: Raft,
   from: MemberId,
@@ -150,7 +159,7 @@ function finishRound(raft: Raft, leader: Leader): void {
 export function requeueAsked(raft: Raft, left: Leader | undefined): void {
   const { barriers } = raft
   for (const id of left?.readRound?.local ?? []) barriers.waiting.add(id)
-  for (const id of barriers.asked?.ids ?? []) barriers.waiting.add(id)
+  for (const id of barriers.asked?.ids.keys() ?? []) barriers.waiting.add(id)
   barriers.asked = undefined
 }
 

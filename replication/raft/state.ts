@@ -145,14 +145,14 @@ export type PendingProposals = {
 export type PendingBarriers = {
   /** For the next request to the leader, or for the next read round if this member leads. */
   readonly waiting: Set<BarrierId>
-  /** The request in flight, one at a time. Barriers that come meanwhile share the next one. */
+  /** The request in flight, and its repeats. Barriers that come meanwhile share the next one. */
   asked: AskedBarriers | undefined
   nextToken: ReadToken
 }
 
 export type AskedBarriers = {
-  readonly token: ReadToken
-  readonly ids: Set<BarrierId>
+  /** Each with the first request that was sent after it came. */
+  readonly ids: Map<BarrierId, ReadToken>
   readonly askedTick: number
 }
 
@@ -224,6 +224,8 @@ export type Raft = {
   /** Ticks since this member heard the leader, gave a vote or began a campaign. */
   electionElapsed: number
   electionTimeout: number
+  /** See election/patience.ts. */
+  patienceTicks: number
 
   /**
    * applied <= delivered <= commit, and delivered <= log.durableIndex: what is applied is in this
