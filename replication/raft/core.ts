@@ -37,6 +37,7 @@ import type { Raft } from './state.ts'
 import { activityOf, statusOf } from './status.ts'
 import { step } from './step.ts'
 import { mayStop, stepAside, tickHandover } from './election/transfer.ts'
+import { noteDisconnected, tickPatience } from './election/patience.ts'
 import type { RaftMessage } from './types.ts'
 
 export class RaftCore implements ProtocolCore<RaftMessage> {
@@ -57,6 +58,7 @@ export class RaftCore implements ProtocolCore<RaftMessage> {
     raft.now += 1
     if (raft.role.kind === 'leader') tickLeader(raft, raft.role)
     else tickElection(raft)
+    tickPatience(raft)
     tickForwards(raft)
     tickBarriers(raft)
     tickFormation(raft)
@@ -75,6 +77,11 @@ export class RaftCore implements ProtocolCore<RaftMessage> {
     if (from === raft.self) return
     raft.lastHeard.set(from, raft.now)
     step(raft, from, message)
+  }
+
+  /** The stream from this member has ended. The next tick acts on that. */
+  disconnected(member: MemberId): void {
+    noteDisconnected(this.#raft, member)
   }
 
   propose(proposal: Proposal): void {

@@ -92,6 +92,7 @@ export function createRaft(given: RaftCoreOptions): Raft {
     leaderlessSince: 0,
     electionElapsed: 0,
     electionTimeout: given.random.integer(options.electionMinTicks, options.electionMaxTicks),
+    patienceTicks: 0,
     commitIndex: applied,
     deliveredIndex: applied,
     appliedIndex: applied,

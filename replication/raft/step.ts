@@ -21,6 +21,7 @@ import {
 } from './membership/formation.ts'
 import { receiveForward } from './replication/proposals.ts'
 import { followCommit, receiveHeartbeat } from './election/heartbeat.ts'
+import { noteDelay } from './election/patience.ts'
 import { recordRoundReply, receiveReadIndexReply, receiveReadIndexRequest } from './read-index.ts'
 import { receiveAppend } from './replication/receive-append.ts'
 import { probeIfSilent, receiveAccepted, receiveRefused } from './replication/replication.ts'
@@ -194,6 +195,7 @@ function receiveHeartbeatReply(
 function recognizeLeader(raft: Raft, from: MemberId): void {
   assert(raft.role.kind !== 'leader', 'a term has one leader (Election Safety)')
   assert(raft.leader === undefined || raft.leader === from, 'a term has one leader')
+  noteDelay(raft)
   becomeFollower(raft, raft.term, from)
   raft.electionElapsed = 0
 }

@@ -20,12 +20,14 @@ export async function openRaft(
   { raft }: RaftConfig,
 ): Promise<Protocol<RaftMessage>> {
   const random = seededRandom(randomInt(0x1_0000_0000))
+  let core: RaftCore | undefined
   const transport = new GrpcPeers({
     self: self.id,
     members,
     group,
     secret: config.clusterSecret,
     logger,
+    onDisconnected: (member) => core?.disconnected(member),
     loss: { share: config.datagramLoss, random },
   })
   return {
@@ -34,8 +36,8 @@ export async function openRaft(
     transport,
     tickMs,
     heartbeats: { everyMs: raft.heartbeatMs, timeoutMs: raft.electionMinMs },
-    createCore: (durable) =>
-      new RaftCore({
+    createCore: (durable) => {
+      core = new RaftCore({
         self: self.id,
         members,
         newDisk: asDisk(randomInt(1, 2 ** 48 - 1)),
@@ -44,7 +46,9 @@ export async function openRaft(
         random,
         durable,
         options: raftOptionsFrom({ tickMs, ...raft }),
-      }),
+      })
+      return core
+    },
     peerServices: [transport.service],
   }
 }

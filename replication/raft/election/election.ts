@@ -6,6 +6,7 @@ import type { MemberId } from '../../../common/member.ts'
 import { hasSeat } from '../membership/configuration.ts'
 import { becomeCandidate, becomeFollower, becomeLeader, becomePreCandidate } from '../roles.ts'
 import { mayLead } from '../membership/seats.ts'
+import { patienceOf } from './patience.ts'
 import { lastEntry, type Raft, type Votes } from '../state.ts'
 import {
   asTerm,
@@ -19,7 +20,7 @@ import {
 /** A tick of a member that does not lead. */
 export function tickElection(raft: Raft): void {
   raft.electionElapsed += 1
-  if (raft.electionElapsed < raft.electionTimeout) return
+  if (raft.electionElapsed < raft.electionTimeout + patienceOf(raft)) return
   if (mayCampaign(raft)) askForPreVotes(raft)
   else becomeFollower(raft, raft.term, undefined, { restartTimer: true })
 }
@@ -36,7 +37,8 @@ function mayCampaign(raft: Raft): boolean {
  */
 export function hearsLeader(raft: Raft): boolean {
   if (raft.role.kind === 'leader') return true
-  return raft.leader !== undefined && raft.electionElapsed < raft.options.electionMinTicks
+  const trustTicks = raft.options.electionMinTicks + patienceOf(raft)
+  return raft.leader !== undefined && raft.electionElapsed < trustTicks
 }
 
 function askForPreVotes(raft: Raft): void {

@@ -158,6 +158,7 @@ export class Group {
     const member = this.member(id)
     member.core = undefined
     member.writing = undefined
+    for (const { core } of this.members) core?.disconnected(member.id)
   }
 
   tick(id: number, times = 1): void {

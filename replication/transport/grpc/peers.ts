@@ -56,6 +56,8 @@ export type GrpcPeersOptions = {
   readonly queueMaxBytes?: number
   /** How long the stream to a member that is no peer stays open after the last message. */
   readonly strangerIdleMs?: number
+  /** The stream from this member has ended, as it does when its process dies. */
+  readonly onDisconnected?: (member: MemberId) => void
   /** For drills: drops this share of the messages. */
   readonly loss?: { readonly share: number; readonly random: Random }
 }
@@ -173,7 +175,9 @@ export class GrpcPeers implements Transport {
     this.#incoming.get(from)?.(status.ABORTED, 'the peer has opened a newer stream')
     this.#incoming.set(from, end)
     const forget = (): void => {
-      if (this.#incoming.get(from) === end) this.#incoming.delete(from)
+      if (this.#incoming.get(from) !== end) return
+      this.#incoming.delete(from)
+      this.#options.onDisconnected?.(from)
     }
     call.on('data', (frame: Buffer) => {
       if (open) this.#take(from, frame, end)
