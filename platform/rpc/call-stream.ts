@@ -168,8 +168,8 @@ export class CallStream {
       metadata,
     )
     const openedAtMs = performance.now()
-    const packer = new Packer<Call>((call) => {
-      if (this.#open === open) stream.write(call)
+    const packer = new Packer<Call>((call, onWritten) => {
+      if (this.#open === open) stream.write(call, onWritten)
     })
     const open: OpenStream = { stream, packer, calls: new Map(), openedAtMs, lastAnswerAtMs: 0 }
     stream.on('data', (answer: Answer__Output) => {

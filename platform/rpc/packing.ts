@@ -9,19 +9,23 @@ const packedMaxBytes = 256 * 1024
 export class Packer<Message extends { more?: Message[] }> {
   /** Set it when the receiver has said that it reads `more`. Older versions do not. */
   isUnderstood = false
-  readonly #write: (message: Message) => void
+  readonly #write: (message: Message, onWritten: () => void) => void
   #collected: Message[] = []
   #sizeBytes = 0
+  #writing = 0
 
-  constructor(write: (message: Message) => void) {
+  constructor(write: (message: Message, onWritten: () => void) => void) {
     this.#write = write
   }
 
-  /** It leaves when the event loop has dealt with all that has arrived. */
+  /**
+   * It leaves when the event loop has dealt with all that has arrived, and the last message has left.
+   * A stream takes turns of the loop for each message, so in a busy process they would pile up.
+   */
   add(message: Message, sizeBytes: number): void {
     if (!this.isUnderstood || this.#sizeBytes + sizeBytes > packedMaxBytes) this.flush()
     this.#sizeBytes += sizeBytes
-    if (this.#collected.push(message) === 1) setImmediate(() => this.flush())
+    if (this.#collected.push(message) === 1) setImmediate(() => this.#flushIfFree())
   }
 
   flush(): void {
@@ -30,6 +34,14 @@ export class Packer<Message extends { more?: Message[] }> {
     this.#collected = []
     this.#sizeBytes = 0
     first.more = more
-    this.#write(first)
+    this.#writing += 1
+    this.#write(first, () => {
+      this.#writing -= 1
+      this.#flushIfFree()
+    })
+  }
+
+  #flushIfFree(): void {
+    if (this.#writing === 0) this.flush()
   }
 }

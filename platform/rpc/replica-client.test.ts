@@ -217,6 +217,24 @@ describe('a call that fails at one replica', () => {
     },
   )
 
+  it('leaves the next calls at a replica that has answered others meanwhile', () =>
+    withGrowingLimit(async (attemptTimeoutMs) => {
+      const busy = await serve(async ({ text }) => {
+        return text === 'hangs' ? await new Promise(() => {}) : { heardBy: 'a' }
+      })
+      // If it were taken for failed, no health check would bring it back.
+      busy.setServing(false)
+      const limits = { attemptTimeoutMs, longPollMs: 0 }
+      const client = connect([busy.port, (await serve(heardBy('b'))).port], limits)
+      let isAnswered = false
+      const hanging = client.call('Say', { text: 'hangs' }, within(60_000)).finally(() => {
+        isAnswered = true
+      })
+      while (!isAnswered) await client.call('Say', {}, within(60_000))
+      expect(await hanging).toMatchObject({ heardBy: 'b' })
+      expect(await client.call('Say', {}, within(60_000))).toMatchObject({ heardBy: 'a' })
+    }))
+
   it('stays at the replica where it waits for its turn', async () => {
     let asked = 0
     const waitsTwice = async () => {

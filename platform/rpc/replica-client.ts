@@ -13,7 +13,7 @@ import type { HostPort } from '../../common/host-port.ts'
 import { type Random, seededRandom } from '../../common/random.ts'
 import { startSpan } from '../observability/traces.ts'
 import { type CallOutcome, CallStream } from './call-stream.ts'
-import { createClient, type RpcClientOptions } from './channel.ts'
+import { createClient, MESSAGE_MAX_BYTES, type RpcClientOptions } from './channel.ts'
 import { isServing } from './client.ts'
 import { NOT_SERVED } from './errors.ts'
 import { askAvailability } from './outage/ask.ts'
@@ -91,6 +91,11 @@ const HEALTH_CHECK_TIMEOUT_MS = 1_000
  * keepalives would wake both processes for ever. One that has carried calls keeps its stream.
  */
 const closingUnused = { 'grpc.client_idle_timeout_ms': 15_000 }
+/**
+ * So many bytes of answers may be on their way. With HTTP/2's 64 KiB, a few pages of items fill the
+ * window. A busy server opens it once in a turn of its event loop, and all other answers wait.
+ */
+const wideWindow = { 'grpc-node.flow_control_window': MESSAGE_MAX_BYTES }
 const BACKOFF_FIRST_MS = 20
 const BACKOFF_MAX_MS = 400
 /** With less time left, an answer could not arrive in time. */
@@ -104,7 +109,7 @@ export function createReplicaClient<Definition extends ServiceDefinition>(
   assert(members.length > 0, 'a group has members')
   const random = options.random ?? seededRandom(Math.floor(Math.random() * 2 ** 32))
   const connections = members.map((member, index): Connection => {
-    const client = createClient(member, options, closingUnused)
+    const client = createClient(member, options, { ...closingUnused, ...wideWindow })
     const stream = new CallStream(client, {
       longPollMs,
       onLeader: (leader) => replicas.follow(members.findIndex(({ id }) => id === leader)),
@@ -201,7 +206,9 @@ export function createReplicaClient<Definition extends ServiceDefinition>(
         failed(replica, outcome.error.message, requestId)
         return { kind: 'failed', error: outcome.error, weight: weights.noConnection }
       case 'timeout': {
-        if (atUnixMs < deadline.atUnixMs) {
+        // One that has lately answered other calls is busy. With more such calls it counts as slow.
+        const isBusy = replica.answeredAtMs > performance.now() - attemptTimeoutMs / 2
+        if (atUnixMs < deadline.atUnixMs && !isBusy) {
           replicas.failed(replica, `no answer within ${attemptTimeoutMs} ms`, requestId)
           stream.closeIfSilent(startedAtMs)
         } else void replicas.doubted(replica.index, requestId)

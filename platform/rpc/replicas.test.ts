@@ -154,3 +154,18 @@ describe('a replica that failed', () => {
     expect(vi.getTimerCount()).toBe(0)
   })
 })
+
+it.each([
+  [false, 1],
+  [true, 0],
+])(
+  'after a health check in vain, and other answers: %s, it asks replica %i',
+  async (answers, next) => {
+    const replicas = create()
+    serving[0] = false
+    const doubt = replicas.doubted(0)
+    vi.advanceTimersByTime(1)
+    if (answers) replicas.succeeded(replicas.at(0))
+    expect([await doubt, chosen(replicas).index]).toEqual([!answers, next])
+  },
+)

@@ -12,6 +12,8 @@ export type Replica = {
   healthySinceMs: number
   /** How long to wait after a failure before the first health check. */
   firstCheckMs: number
+  /** When it last answered, other than by saying that it cannot serve. */
+  answeredAtMs: number
   /** Of this caller. */
   openCalls: number
   /** When it gave its latest slow answers, the oldest first. */
@@ -68,6 +70,7 @@ export class Replicas {
       isHealthy: true,
       healthySinceMs: Number.NEGATIVE_INFINITY,
       firstCheckMs: options.checkIntervalMs,
+      answeredAtMs: Number.NEGATIVE_INFINITY,
       openCalls: 0,
       slowAtMs: [],
     }))
@@ -114,6 +117,7 @@ export class Replicas {
 
   /** The replica has answered. `requestId`: of the request that it answered. */
   succeeded(replica: Replica, requestId?: string): void {
+    replica.answeredAtMs = this.#options.nowMs()
     if (replica.isHealthy) return
     replica.isHealthy = true
     replica.healthySinceMs = this.#options.nowMs()
@@ -138,16 +142,19 @@ export class Replicas {
 
   /**
    * The replica has been silent for a moment, which alone says little. Resolves with true if a health
-   * check then shows that it has failed. Never rejects.
+   * check then shows that it has failed. If it answers calls meanwhile, only the check was slow, as
+   * it is when this process is overloaded. Never rejects.
    */
   async doubted(index: number, requestId?: string): Promise<boolean> {
     const replica = this.#replicas[index]
     if (replica === undefined || this.#doubted.has(replica)) return false
     this.#doubted.add(replica)
+    const sinceMs = this.#options.nowMs()
     const isServing = await this.#options.checkHealth(replica.index)
     this.#doubted.delete(replica)
-    if (!isServing) this.failed(replica, 'no answer to a health check', requestId)
-    return !isServing
+    if (isServing || replica.answeredAtMs > sinceMs) return false
+    this.failed(replica, 'no answer to a health check', requestId)
+    return true
   }
 
   close(): void {

@@ -79,7 +79,7 @@ class OpenStream {
   readonly #stream: CallStream
   readonly #caller: Role | undefined
   readonly #served: Served
-  readonly #packer = new Packer<Answer>((answer) => this.#write(answer))
+  readonly #packer = new Packer<Answer>((answer, onWritten) => this.#write(answer, onWritten))
   #openCalls = 0
   #isDraining = false
   #isClosed = false
@@ -188,13 +188,13 @@ class OpenStream {
     this.#packer.add(answer, sizeBytes + ENVELOPE_BYTES)
   }
 
-  #write(answer: Answer): void {
+  #write(answer: Answer, onWritten: () => void): void {
     if (this.#isClosed) return
     const leader = this.#served.leader()
     if (leader !== undefined) answer.leader = leader
     answer.readsMore = true
     // Reads no further calls until the caller has read its answers.
-    if (!this.#stream.write(answer)) this.#stream.pause()
+    if (!this.#stream.write(answer, onWritten)) this.#stream.pause()
   }
 
   #endWhenIdle(): void {
