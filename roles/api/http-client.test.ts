@@ -62,6 +62,24 @@ describe('a client of several servers', () => {
     expect(keyOf(bad.seen[0] as IncomingMessage)).toMatch(/^[\w-]{36}$/)
   })
 
+  it('waits for the Retry-After of an overloaded server, or gives up if that is too late', async () => {
+    const waits = ['0.2', '3600']
+    const atMs: number[] = []
+    const { url } = await serverThat(() => {
+      atMs.push(performance.now())
+      return {
+        status: 503,
+        body: { code: 'OVERLOADED' },
+        headers: { 'retry-after': waits.shift() },
+      }
+    })
+    const api = createApiClient({ servers: [url, url] })
+    await expect(api.request(write)).rejects.toMatchObject({ retryAfterSeconds: 3_600 })
+    const [first = 0, second = 0] = atMs
+    expect(second - first).toBeGreaterThan(200)
+    api.close()
+  })
+
   it('gives up after the timeout when no server answers', async () => {
     const api = createApiClient({ servers: ['http://127.0.0.1:9'], giveUpAfterMs: 300 })
     const problem = await api.request(write).catch((error: unknown) => error)

@@ -147,11 +147,13 @@ export function createApiClient(options: ClientOptions): ApiClient {
       }
       // The reason that a server gave tells more than a timeout of the last attempt.
       if (!isUnreached(result)) answered = result
-      const isLast = attempts === options.attemptsMax || Date.now() + pauseMs >= giveUpAtMs
-      if (isLast) throw answered ?? result
+      // Also before it asks another server: all of them share the groups.
+      const askedMs = result.code === 'OVERLOADED' ? (result.retryAfterSeconds ?? 0) * 1_000 : 0
+      const isLate = Date.now() + askedMs + pauseMs >= giveUpAtMs
+      if (attempts === options.attemptsMax || isLate) throw answered ?? result
       // Try each server once without a pause, unless they are busy.
       if (attempts >= servers.length || result.code === 'OVERLOADED') {
-        await sleep(randomInt(Math.ceil(pauseMs / 2), pauseMs + 1))
+        await sleep(askedMs + randomInt(Math.ceil(pauseMs / 2), pauseMs + 1))
         signal?.throwIfAborted()
         pauseMs = Math.min(pauseMs * 2, LONGEST_PAUSE_MS)
       }
