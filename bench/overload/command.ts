@@ -10,7 +10,7 @@ import { positive, positives, say, whole } from '../command-line.ts'
 import { NewCluster, type Target } from '../marketplace/cluster.ts'
 import { type ProcessorUse, readProcessorUse, totalMs, usedBetween } from '../processor-time.ts'
 import { formatRatios, machineLine, median, table } from '../report.ts'
-import { NO_ANSWER } from './connections.ts'
+import { HELD_BACK, NO_ANSWER } from './connections.ts'
 import { Load, latencyOf, type Outcome, successesPerSecond, usualAfterMs } from './loads.ts'
 import { isSuccess, Shoppers } from './shoppers.ts'
 
@@ -143,6 +143,7 @@ const header = [
   'p50 ms',
   'p99 ms',
   'refused',
+  'held back',
   'no answer',
   'other',
   'sent late, most ms',
@@ -159,12 +160,11 @@ function cellsOf({ peak, overload, usualAfterMs, upsets }: Pair): string[] {
     outcomes.filter(({ status }) => !isSuccess(status)),
     ({ status }) => status,
   )
-  const others = [...failed].filter(([status]) => status !== 503 && status !== NO_ANSWER)
+  const expected = [503, HELD_BACK, NO_ANSWER]
+  const others = [...failed].filter(([status]) => !expected.includes(status))
   return [
     ...[peak.perSecond, overload.perSecond, p50Ms, p99Ms].map((figure) => figure.toFixed(0)),
-    ...[503, NO_ANSWER].map((status) =>
-      percent((failed.get(status)?.length ?? 0) / outcomes.length),
-    ),
+    ...expected.map((status) => percent((failed.get(status)?.length ?? 0) / outcomes.length)),
     others.map(([status, { length }]) => `${length} × ${status}`).join(', ') || '0',
     outcomes.reduce((most, { lateMs }) => Math.max(most, lateMs), 0).toFixed(0),
     usualAfterMs === Infinity ? 'not yet' : (usualAfterMs / 1_000).toFixed(1),

@@ -8,7 +8,10 @@ import process from 'node:process'
 /** Instead of a status: the client has given up, or the connection has ended. */
 export const NO_ANSWER = 0
 
-export type OnAnswer = (status: number) => void
+/** Instead of a status: the call was not sent, because its client waits for a Retry-After. */
+export const HELD_BACK = 1
+
+export type OnAnswer = (status: number, retryAfterSeconds?: number) => void
 
 /** Servers limit the connections of each address. Only Linux has more than one for loopback. */
 const addresses = process.platform === 'linux' ? 250 : 0
@@ -21,17 +24,20 @@ const readBuffer = Buffer.alloc(65_536)
 type Bytes = Uint8Array | string
 type Call = { readonly sentAtMs: number; readonly onAnswer: OnAnswer }
 
+const headerIn = (text: string, header: RegExp): number => Number(header.exec(text)?.[1] ?? 0)
+
 /** One request at a time. It understands only answers with a Content-Length, or without a body. */
 class Connection {
   readonly socket: Socket
   call: Call | undefined
   #head = ''
   #status = NO_ANSWER
+  #retryAfterSeconds = 0
   #bodyBytesLeft = 0
 
   constructor(server: URL, number: number, onAnswer: OnAnswer) {
     const callback = (length: number): boolean => {
-      if (this.#read(length)) onAnswer(this.#status)
+      if (this.#read(length)) onAnswer(this.#status, this.#retryAfterSeconds)
       return true
     }
     this.socket = connect({
@@ -55,8 +61,9 @@ class Connection {
     const headEnd = text.indexOf('\r\n\r\n')
     this.#head = headEnd < 0 ? text : ''
     if (headEnd < 0) return false
-    const bodyBytes = Number(/\r\nContent-Length: (\d+)/.exec(text)?.[1] ?? 0)
+    const bodyBytes = headerIn(text, /\r\nContent-Length: (\d+)/)
     this.#status = Number(text.slice(9, 12))
+    this.#retryAfterSeconds = this.#status === 503 ? headerIn(text, /\r\nRetry-After: (\d+)/) : 0
     this.#bodyBytesLeft = headEnd + 4 + bodyBytes - text.length
     return this.#bodyBytesLeft === 0
   }
@@ -114,15 +121,15 @@ export class Connections {
 
   #connect(): Connection | undefined {
     if (this.#open.size >= openMax) return undefined
-    const end = (status: number): void => {
+    const end: OnAnswer = (status, retryAfterSeconds) => {
       const { call } = connection
       connection.call = undefined
-      call?.onAnswer(status)
+      call?.onAnswer(status, retryAfterSeconds)
     }
     this.#opened += 1
-    const connection = new Connection(this.#server, this.#opened, (status) => {
+    const connection = new Connection(this.#server, this.#opened, (status, afterSeconds) => {
       this.#idle.push(connection)
-      end(status)
+      end(status, afterSeconds)
     })
     connection.socket.once('close', () => {
       this.#open.delete(connection)

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { HELD_BACK } from './connections.ts'
 import { type Outcome, successesPerSecond, usualAfterMs } from './loads.ts'
 
 /** Ten calls a second for six seconds. They take 10 ms and succeed, unless `change` says otherwise. */
@@ -16,6 +17,7 @@ it.each<[string, (dueMs: number) => Partial<Outcome>, number]>([
   ['nothing', () => ({}), 0],
   ['slow calls', (dueMs) => (dueMs < 1_500 ? { tookMs: 21 } : {}), 1_500],
   ['one refusal', (dueMs) => (dueMs === 1_700 ? { status: 503 } : {}), 2_000],
+  ['a call that is held back', (dueMs) => (dueMs === 700 ? { status: HELD_BACK } : {}), 1_000],
   ['calls without an answer', () => ({ status: 0 }), Infinity],
 ])('tells when the latency is usual again after %s', (_name, change, afterMs) => {
   expect(usualAfterMs(callsWith(change), 10)).toBe(afterMs)

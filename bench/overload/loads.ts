@@ -1,7 +1,7 @@
 /** Offers calls in a closed loop or at fixed rates, and works out what became of them. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { summarise } from '../measure.ts'
-import { NO_ANSWER, type OnAnswer } from './connections.ts'
+import { HELD_BACK, NO_ANSWER, type OnAnswer } from './connections.ts'
 import { isSuccess } from './shoppers.ts'
 
 export type Callers = {
@@ -105,6 +105,9 @@ export function latencyOf(outcomes: readonly Outcome[]) {
   )
 }
 
+const isUnserved = (status: number): boolean =>
+  status === NO_ANSWER || status === HELD_BACK || status >= 500
+
 const windowMs = 500
 /** So many windows in a row must be usual. */
 const usualWindows = 4
@@ -118,7 +121,7 @@ export function usualAfterMs(outcomes: readonly Outcome[], usualMedianMs: number
   let sinceMs = 0
   for (let fromMs = 0; fromMs < lastMs; fromMs += windowMs) {
     const calls = outcomes.filter(({ dueMs }) => dueMs >= fromMs && dueMs < fromMs + windowMs)
-    const hasFailure = calls.some(({ status }) => status === NO_ANSWER || status >= 500)
+    const hasFailure = calls.some(({ status }) => isUnserved(status))
     if (hasFailure || latencyOf(calls).p50Ms > 2 * usualMedianMs) sinceMs = fromMs + windowMs
     else if (fromMs + windowMs - sinceMs >= usualWindows * windowMs) return sinceMs
   }

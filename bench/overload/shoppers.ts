@@ -1,6 +1,6 @@
 /**
  * The calls of the mix `shop`, for an open loop: each is drawn by itself, in the proportions of that
- * mix, and waits for no other.
+ * mix, and waits for no other. It comes from any of the clients, which honour Retry-After.
  */
 import { randomUUID } from 'node:crypto'
 import { createBuyerClient } from '../../buyer/api.ts'
@@ -9,7 +9,7 @@ import { goodCard, signUp } from '../../demo/people.ts'
 import type { ItemBody } from '../../roles/api/bodies.ts'
 import { pathWithQuery } from '../../roles/api/http-client.ts'
 import { searches } from '../marketplace/mixes.ts'
-import { Connections, type OnAnswer } from './connections.ts'
+import { Connections, HELD_BACK, type OnAnswer } from './connections.ts'
 
 /** More than can have a write under way at once. */
 const shopperCount = 400
@@ -23,6 +23,8 @@ type Shopper = { readonly token: string; lines: number }
 
 export class Shoppers {
   readonly #servers: readonly Connections[]
+  /** After a refusal, a client sends nothing until then. */
+  readonly #clients = Array.from({ length: shopperCount }, () => ({ waitsUntilMs: 0 }))
   readonly #random = seededRandom(1)
   readonly #reads: Uint8Array[] = []
   readonly #itemIds: string[] = []
@@ -42,6 +44,18 @@ export class Shoppers {
   }
 
   call(onAnswer: OnAnswer): void {
+    const client = pick(this.#clients, this.#random)
+    if (performance.now() < client.waitsUntilMs) {
+      setImmediate(onAnswer, HELD_BACK)
+      return
+    }
+    this.#send((status, retryAfterSeconds) => {
+      if (retryAfterSeconds) client.waitsUntilMs = performance.now() + retryAfterSeconds * 1_000
+      onAnswer(status)
+    })
+  }
+
+  #send(onAnswer: OnAnswer): void {
     const server = pick(this.#servers, this.#random)
     const shopper = this.#random.next() < writeShare ? this.#free.pop() : undefined
     if (shopper === undefined) {
@@ -53,11 +67,11 @@ export class Shoppers {
     const request = isBuying
       ? post('/v1/purchases', shopper.token, { card: goodCard })
       : post('/v1/cart/items', shopper.token, { itemId, quantity: 1 })
-    server.send(request, (status) => {
+    server.send(request, (status, retryAfterSeconds) => {
       if (isBuying && status !== 503) shopper.lines = 0
       if (!isBuying && isSuccess(status)) shopper.lines += 1
       this.#free.push(shopper)
-      onAnswer(status)
+      onAnswer(status, retryAfterSeconds)
     })
   }
 
