@@ -17,7 +17,7 @@ import { Crowd } from '../marketplace/crowd.ts'
 import { mixes } from '../marketplace/mixes.ts'
 import { describeMachine } from '../report.ts'
 import { type Condition, conditions, type Scene } from './conditions.ts'
-import { type FailureRun, formatFailures, openPage } from './report.ts'
+import { type FailureRun, formatFailures, missesOf, openPage } from './report.ts'
 
 type Flags = {
   readonly clients: readonly number[]
@@ -57,9 +57,9 @@ async function measure(flags: Flags, scope: Scope): Promise<Report> {
   }
   // After the table is printed, so that an error in writing the page loses no result.
   scope.stops.add(() => page?.write(runs))
-  const isFailed = runs.some(({ summary }) => summary.errorCount > 0)
+  const misses = missesOf(runs)
   const machine = `Machine (${new Date().toISOString().slice(0, 10)}): ${describeMachine()}.`
-  return { paragraphs: [machine, formatFailures(runs)], isFailed }
+  return { paragraphs: [machine, formatFailures(runs), ...misses], isFailed: misses.length > 0 }
 }
 
 async function measureLoad(target: Target, count: number, flags: Flags, signal: AbortSignal) {

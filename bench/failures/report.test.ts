@@ -1,11 +1,11 @@
-/** What `./agora bench failures --into` writes. */
+/** What `./agora bench failures --into` writes, and when the command fails. */
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { summariseRecordings } from '../measure.ts'
 import { conditions } from './conditions.ts'
-import { openPage } from './report.ts'
+import { missesOf, openPage } from './report.ts'
 
 it('puts the table and two charts between the marks of a page, and nothing else', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'agora-bench-'))
@@ -32,3 +32,19 @@ it('puts the table and two charts between the marks of a page, and nothing else'
   ])
   expect(readdirSync(join(folder, 'pictures'))).toHaveLength(2)
 })
+
+it.each([
+  ['10+10', 'two servers fail', 2_500, {}, 0],
+  ['10+10', 'two servers fail', 2_501, {}, 1],
+  ['100+100', 'two servers fail', 9_000, {}, 0],
+  ['1+1', 'no failure', 4, { 'buy UNAVAILABLE': 1 }, 1],
+])(
+  'judges %s, %s, with a call of %i ms and the errors %o',
+  (load, condition, ms, errors, misses) => {
+    const runs = [4, ms].map((slowestMs) => {
+      const recording = { elapsedMs: 1_000, latenciesMs: { buy: [2, slowestMs] }, longestGapMs: 7 }
+      return { load, condition, summary: summariseRecordings([{ ...recording, errors }]) }
+    })
+    expect(missesOf(runs)).toHaveLength(misses)
+  },
+)

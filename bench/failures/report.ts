@@ -71,6 +71,21 @@ export function formatFailures(runs: readonly FailureRun[]): string {
   ].join('\n\n')
 }
 
+/** With more clients, calls take this long for want of processor time alone. */
+const bound = { load: '10+10', condition: 'two servers fail', slowestMs: 2_500 }
+
+/** Why the command fails, in sentences. Empty if it does not. */
+export function missesOf(runs: readonly FailureRun[]): string[] {
+  const { load, condition, slowestMs } = bound
+  const errors = sum(runs.map(({ summary }) => summary.errorCount))
+  const worstMs = Math.max(0, ...summariesOf(runs, load, condition).map(({ all }) => all.worstMs))
+  const slow = `The slowest call of "${load}, ${condition}" took ${worstMs.toFixed(0)} ms.`
+  return [
+    ...(errors > 0 ? [`Calls that ended with an error: ${errors}. None may.`] : []),
+    ...(worstMs > slowestMs ? [`${slow} The limit is ${slowestMs} ms.`] : []),
+  ]
+}
+
 /** One panel for each number of clients, because their figures are far apart. */
 function drawFigure(runs: readonly FailureRun[], { title, of }: Chart): Promise<string> {
   const loads = loadsOf(runs)
