@@ -33,7 +33,7 @@ export type Problem = {
 export function problemFromError(error: AppError, detail: string, requestId: string): Problem {
   const { http: status, title } = errorTable[error.code]
   // A header says whether this is a repeat; the body is the same.
-  const { replayed: _, awaitsUpgrade: _inDetail, ...details } = error.details
+  const { replayed: _, awaitsUpgrade: _inDetail, waitsForTurn: _own, ...details } = error.details
   return {
     ...details,
     type: `urn:agora:problem:${error.code.toLowerCase().replaceAll('_', '-')}`,
