@@ -20,8 +20,11 @@ import type { Permit, Turns } from './turns.ts'
 const IN_PROGRESS_MAX = 1_000
 /** For reading the record once more when the time to answer is up. */
 const LATEST_TIMEOUT_MS = 500
-/** By then, a purchase that another server was opening when it died is on record. */
-const REPEAT_CHECK_AFTER_MS = 2_000
+/**
+ * After each of these waits in the line, a request asks whether it is a repeat. In a rush, a purchase
+ * that another server was opening when it died may take seconds to be on record.
+ */
+const REPEAT_CHECKS_AFTER_MS = [1_000, 4_000]
 const DRAIN_POLL_MS = 20
 
 export type CheckoutRequest = {
@@ -126,10 +129,7 @@ export function createCheckout(options: CheckoutOptions): Checkout {
   async function waitForPermit({ beforeWaiting, address }: CheckoutRequest): Promise<Permit> {
     const { tier, isOpened } = await beforeWaiting()
     const waiting = turns.waitInLine(tier, address)
-    const early = await within(waiting, REPEAT_CHECK_AFTER_MS)
-    if (early !== undefined) return early
-    const isRepeat = await Promise.race([isOpened().catch(() => false), waiting.then(() => false)])
-    if (!isRepeat) return await waiting
+    if (!(await provesRepeat(isOpened, waiting))) return await waiting
     // It skips the line. If its first server has died, the card must come before recovery does.
     waiting.then(
       (permit) => permit.end(),
@@ -161,6 +161,19 @@ export function createCheckout(options: CheckoutOptions): Checkout {
       return purchase
     }
   }
+}
+
+/** False as soon as the wait is over. A question that gets no answer is asked again. */
+async function provesRepeat(isOpened: () => Promise<boolean>, waiting: Promise<Permit>) {
+  const waitsMs = [...REPEAT_CHECKS_AFTER_MS]
+  const isOver = waiting.then(() => 'over' as const)
+  for (let [waitMs] = waitsMs; waitMs !== undefined; [waitMs] = waitsMs) {
+    if (await within(isOver, waitMs)) return false
+    const answer = await Promise.race([isOpened().catch(() => 'unknown' as const), isOver])
+    if (answer === true || answer === 'over') return answer === true
+    if (answer === false) waitsMs.shift()
+  }
+  return false
 }
 
 /** Undefined when `work` takes longer. */

@@ -24,6 +24,7 @@ import {
   HOPELESS_WORK_MS,
   RECOVERY_INTERVAL_MS,
   RECOVERY_WORK_MS,
+  RUSH_GRACE_MS,
   STALLED_AFTER_MS,
 } from './timing.ts'
 import type { Turns } from './turns.ts'
@@ -63,7 +64,10 @@ export function startRecovery(options: RecoveryOptions): { stop(): Promise<void>
   const stopped = new Promise((resolve) => signal.addEventListener('abort', resolve))
   const soon = () => ({ atUnixMs: clock.nowMs() + LIST_TIMEOUT_MS })
   const wanted = { idleMs: STALLED_AFTER_MS, limit: PURCHASES_MAX, withUnpaid: watch !== undefined }
-  const list = () => records.listStalled(wanted, soon())
+  const list = () => {
+    const idleMs = wanted.idleMs + (options.turns.isRush ? RUSH_GRACE_MS : 0)
+    return records.listStalled({ ...wanted, idleMs }, soon())
+  }
   const failed = (error: unknown): void => {
     if (!(error instanceof AppError && isRetryable(error))) options.onError(error)
   }

@@ -1,7 +1,7 @@
 /**
  * How long the parts of a purchase may take. Together they keep the promise that a purchase whose
- * server died is settled within 30 s (rule P12): 13 s until it counts as stalled, 5 s by which
- * group time may lag, 2.5 s until the next round of recovery, and the work itself.
+ * server died is settled within 30 s (rule P12): 13 s until it counts as stalled, or 18 s in a rush,
+ * 5 s by which group time may lag, 2.5 s until the next round of recovery, and the work itself.
  */
 
 /**
@@ -16,6 +16,8 @@ export const RETRY_TAKES_OVER_MS = 500
  * its claim has expired, so that a request which has the card can always claim it first.
  */
 export const STALLED_AFTER_MS = 13_000
+/** In a rush they wait another step of group time, because repeats are slow to arrive then. */
+export const RUSH_GRACE_MS = 5_000
 /** The longest pause between two rounds of recovery. Half the interval of the groups' clocks. */
 export const RECOVERY_INTERVAL_MS = 2_500
 /** How long recovery works on one purchase: less than a claim lasts. */

@@ -69,9 +69,14 @@ export class Turns {
     return this.#busy.driving === 0 && !this.#isAdmitting
   }
 
+  /** Whether purchases wait, in this line or in the queue. */
+  get isRush(): boolean {
+    return this.#line.length + this.#queueLength > 0
+  }
+
   /** A turn, if one is free and nobody is waiting for it. */
   takeFree(): Permit | undefined {
-    const isWanted = this.#isAdmitting || this.#line.length + this.#queueLength > 0
+    const isWanted = this.#isAdmitting || this.isRush
     const isFree = this.#busy.driving < this.#options.atOnce && !isWanted
     return isFree ? this.#permit('driving') : undefined
   }

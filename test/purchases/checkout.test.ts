@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { createCheckout } from '../../buyer/purchase/checkout.ts'
 import type { Ports } from '../../buyer/purchase/ports.ts'
 import { purchaseIn } from '../../buyer/purchase/services.ts'
@@ -120,6 +120,29 @@ it('an address that repeats a purchase a thousand times leaves room for others [
   letPay()
   await checkout.drain(60_000)
   await expect(buy('thief')).resolves.toMatchObject({ isRepeat: true })
+})
+
+it('a repeat leaves the line, also if its purchase is recorded late or a read fails [W4]', async () => {
+  const { ports } = await openMarket()
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+  onTestFinished(() => void vi.useRealTimers())
+  const turns = turnsOf(ports)
+  vi.spyOn(turns, 'takeFree').mockReturnValue(undefined)
+  vi.spyOn(turns, 'waitInLine').mockReturnValue(new Promise(() => undefined))
+  const skips = vi.spyOn(turns, 'withoutTurn')
+  const isOpened = vi.fn(async () => true)
+  isOpened.mockRejectedValueOnce(new AppError('UNAVAILABLE')).mockResolvedValueOnce(false)
+  const checkout = createCheckout({ ports, turns, report: () => undefined, answerWithinMs: 0 })
+  const answer = checkout.run({
+    claimedBy: 'me',
+    address: '192.0.2.1',
+    deadline: { atUnixMs: Infinity, requestId: 'r-me' },
+    beforeWaiting: async () => ({ tier: 'standard', isOpened }),
+    open: () => Promise.reject(new Error('it goes on')),
+  })
+  await Promise.all([expect(answer).rejects.toThrow('it goes on'), vi.runAllTimersAsync()])
+  expect(isOpened).toHaveBeenCalledTimes(3)
+  expect(skips).toHaveReturnedWith(expect.objectContaining({ queue: { max: 100 } }))
 })
 
 describe('the id of the HTTP request', () => {

@@ -1,5 +1,5 @@
 /** The pace of recovery, in virtual time. purchases.test.ts checks what it does. */
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import type { Ports, Refund } from '../../buyer/purchase/ports.ts'
 import { startRecovery } from '../../buyer/purchase/recovery.ts'
 import { RECOVERY_INTERVAL_MS } from '../../buyer/purchase/timing.ts'
@@ -37,4 +37,27 @@ it('works off a backlog of refunds without pausing between its pages', async () 
   })
   await time.run(RECOVERY_INTERVAL_MS + 1_000)
   expect(open.size).toBe(0)
+})
+
+it.each([
+  [false, 13_000],
+  [true, 18_000],
+])('in a rush: %s, it takes purchases that have stood for %i ms', async (isRush, idleMs) => {
+  const random = seededRandom(1)
+  const time = new VirtualTime(random)
+  const listStalled = vi.fn(async (_: object) => ({
+    purchases: [],
+    refunds: [],
+    queued: noneQueued,
+  }))
+  const services = { records: { listStalled }, reservations: { listDueRefunds: async () => [] } }
+  startRecovery({
+    ports: { clock: new ModelServer('buyer-0', time), random, ...services } as unknown as Ports,
+    turns: { isRush } as Turns,
+    claimedBy: 'me',
+    report: () => undefined,
+    onError: (error) => expect.fail(String(error)),
+  })
+  await time.run(RECOVERY_INTERVAL_MS + 1)
+  expect(listStalled.mock.lastCall?.[0]).toMatchObject({ idleMs })
 })
