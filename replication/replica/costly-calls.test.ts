@@ -108,7 +108,7 @@ test('after a long write, the waiting ones of its account leave others a moment'
   const { read: write, begun, endFirst } = open({ runningMax: 6, isForWrites: true })
   for (const account of ['a', 'a']) void write(account)
   await endFirst(400)
-  await vi.advanceTimersByTimeAsync(299)
+  await vi.advanceTimersByTimeAsync(199)
   expect(begun).toEqual(['a1'])
   await vi.advanceTimersByTimeAsync(1)
   expect(begun).toEqual(['a1', 'a1'])

@@ -29,7 +29,7 @@ const halfLifeMs = 10_000
  * After a long write, those of its account that wait do so for this share of its time more. A purchase
  * has several steps, and each would otherwise wait for another of them.
  */
-const rest = { share: 0.75, minMs: 75, maxMs: 400 }
+const rest = { share: 0.5, minMs: 50, maxMs: 200 }
 
 type Waiting = { readonly client: Client; readonly begin: () => void }
 
