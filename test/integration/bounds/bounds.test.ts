@@ -2,7 +2,7 @@
  * Gives each declared command its largest input on the largest state that it touches, and holds
  * its work to a bound. "Adding a command" in CONTRIBUTING.md says how to add a case.
  */
-import { describe, expect, expectTypeOf, it } from 'vitest'
+import { assertType, describe, expect, it } from 'vitest'
 import { customersApplication } from '../../../db-customers/application.ts'
 import { customersCalls, type CustomersCommand } from '../../../db-customers/calls.ts'
 import { productsApplication } from '../../../db-products/application.ts'
@@ -34,8 +34,8 @@ type LeftOut<Type, Stories extends readonly Story<string>[]> = Exclude<
   Type,
   Stories[number]['commands'][number]
 >
-expectTypeOf<LeftOut<ProductsCommand['type'], typeof ofProducts>>().toEqualTypeOf<never>()
-expectTypeOf<LeftOut<CustomersCommand['type'], typeof ofCustomers>>().toEqualTypeOf<never>()
+assertType<Record<LeftOut<ProductsCommand['type'], typeof ofProducts>, never>>({})
+assertType<Record<LeftOut<CustomersCommand['type'], typeof ofCustomers>, never>>({})
 
 function boundTests(application: unknown, calls: Calls[], stories: readonly Story<string>[]): void {
   const declared = calls.flatMap((service) => Object.values(service))
