@@ -81,7 +81,11 @@ async function record(
     return advanced
   } catch (error) {
     if (isClaimLost(error)) return 'lost'
-    if (!(error instanceof AppError && error.code === 'QUANTITY_LIMIT')) throw error
+    const code = error instanceof AppError ? error.code : undefined
+    // Under the next claim, the same step would halt the group again.
+    if (code === 'REQUEST_REFUSED' && step.to !== 'releasing')
+      return await record(purchase, abandonAfter(error), context)
+    if (code !== 'QUANTITY_LIMIT') throw error
     return await record(purchase, { to: 'releasing', failure: noRoom }, context)
   }
 }
