@@ -4,8 +4,14 @@ import { AppError, isRetryable } from '../../common/errors.ts'
 import type { MemberId } from '../../common/member.ts'
 import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { adviceOn, describeHalt, isSameEntry } from '../../replication/halt/halt.ts'
-import { planRefusal, type RefusalPlan, refuse } from '../../replication/halt/refuse.ts'
+import {
+  isRefusedAlready,
+  planRefusal,
+  type RefusalPlan,
+  refuse,
+} from '../../replication/halt/refuse.ts'
 import { GroupAdmin } from '../../replication/operator/client.ts'
+import type { MemberReport } from '../../replication/operator/report.ts'
 import type { Halt } from '../../replication/replicated-log.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { say } from '../../roles/cli/output.ts'
@@ -37,7 +43,12 @@ export async function refuseEntry({ config }: Cluster, wanted: Wanted): Promise<
 }
 
 async function refuseAt(admin: GroupAdmin, { group, position, yes }: Wanted): Promise<ExitCode> {
-  const plan = planRefusal(await admin.askAll(), group, position)
+  const answers = await admin.askAll()
+  if (isRefusedAlready(answers, position)) {
+    say(`The entry at ${position} is refused already.`)
+    return exitCodes.ok
+  }
+  const plan = planRefusal(answers, group, position)
   say(`${group} has ${describeHalt(plan.halt)}`)
   if (plan.away.length > 0) {
     say(warningAbout(plan.away, group))
@@ -70,25 +81,22 @@ async function isConfirmed(): Promise<boolean> {
   return await confirm({ message: 'Refuse it anyway?', default: false }, { output: process.stderr })
 }
 
-/** More entries may wait with the same bug. Undefined: a member has applied all that was ordered. */
+/** The entries that were ordered meanwhile may have the same bug. Undefined: they are applied. */
 async function nextHalt(admin: GroupAdmin, plan: RefusalPlan): Promise<Halt | 'slow' | undefined> {
-  let orderedIndex: number | undefined
+  const look = async () => (await admin.askAll()).flatMap(({ report }) => report ?? [])
+  const orderedIndex = Math.max(...(await look()).map(agreedIndexOf))
   const giveUpAtMs = performance.now() + resumeWithinMs
   for (; performance.now() < giveUpAtMs; await sleep(pollMs)) {
-    const reports = (await admin.askAll()).flatMap(({ report }) => report ?? [])
-    const halts = reports.flatMap(({ halt }) => (halt?.error === undefined ? [] : halt))
-    const next = halts.find((halt) => !isSameEntry(halt, plan.halt))
+    const reports = await look()
+    const failures = reports.flatMap(({ halt }) => (halt?.error === undefined ? [] : halt))
+    const next = failures.find((halt) => !isSameEntry(halt, plan.halt))
     if (next !== undefined) return next
-    const needed =
-      orderedIndex ??
-      Math.max(
-        ...reports.map(
-          ({ protocolDetails: { commitIndex, deliveredUpTo = 0 } }) =>
-            commitIndex ?? deliveredUpTo + 1,
-        ),
-      )
-    orderedIndex = needed
-    if (reports.some(({ writable, appliedIndex }) => writable && appliedIndex >= needed)) return
+    if (reports.some((one) => one.writable && one.appliedIndex >= orderedIndex)) return undefined
   }
   return 'slow'
+}
+
+/** The sequencer counts from 0. */
+function agreedIndexOf({ protocolDetails }: MemberReport): number {
+  return protocolDetails.commitIndex ?? (protocolDetails.deliveredUpTo ?? 0) + 1
 }

@@ -145,7 +145,7 @@ export class ApplyQueue<C, R> {
   /** Applies the next batch, or lets it linger. */
   #start(): void {
     if (this.#running !== undefined || this.#isStopped) return
-    if (!this.#mayGoOn()) return
+    if (this.#backlog.at(0) === undefined || this.#tryGate() === 'closed') return
     if (this.#isDue()) {
       this.#endLinger()
       this.#running = this.#applyBatches()
@@ -163,22 +163,27 @@ export class ApplyQueue<C, R> {
     this.#lingerTimer = undefined
   }
 
-  /** Whether there is a next entry, and the gate is open for it. Halts if it is closed. */
-  #mayGoOn(): boolean {
-    const { gate, commands, onHalted, onWaiting } = this.#options
+  /** Halts if the gate is closed for the next entry, and ends the halt if it is open. */
+  #tryGate(): 'open' | 'closed' {
+    const { gate, onHalted } = this.#options
     const index = this.#backlog.at(0)?.index
-    if (index === undefined || gate === undefined) return index !== undefined
-    if (gate.isClosed(index) && this.#shownIndex < this.#deliveredIndex) {
-      for (const one of this.#backlog.after(this.#shownIndex)) {
-        for (const { payload } of one.commands) gate.lookAhead(commands.decode(payload))
-      }
-      this.#shownIndex = this.#deliveredIndex
-      onWaiting?.(this.#deliveredIndex)
-    }
+    if (index === undefined || gate === undefined) return 'open'
+    if (gate.isClosed(index)) this.#showBacklog(gate)
     const wasHalted = this.#isHalted
     this.#setHalt(gate.isClosed(index) ? index : undefined)
     if (this.#isHalted && !wasHalted) onHalted?.()
-    return !this.#isHalted
+    return this.#isHalted ? 'closed' : 'open'
+  }
+
+  /** One of the commands that wait may open the gate. If none does, the protocol delivers more. */
+  #showBacklog(gate: ApplyGate<C>): void {
+    const { commands, onWaiting } = this.#options
+    if (this.#shownIndex === this.#deliveredIndex) return
+    for (const one of this.#backlog.after(this.#shownIndex)) {
+      for (const { payload } of one.commands) gate.lookAhead(commands.decode(payload))
+    }
+    this.#shownIndex = this.#deliveredIndex
+    onWaiting?.(this.#deliveredIndex)
   }
 
   #setHalt(index: LogIndex | undefined): void {
@@ -200,13 +205,13 @@ export class ApplyQueue<C, R> {
     const { gate, onFailed } = this.#options
     try {
       do {
-        const prepared = gate?.prepare()
-        if (prepared !== undefined) await prepared
+        const waiting = gate?.beforeBatch()
+        if (waiting !== undefined) await waiting
         else {
           this.#batchInFlight = this.#applyBatch(this.#nextBatch())
           await this.#batchInFlight
         }
-      } while (!this.#isStopped && this.#isDue() && this.#mayGoOn())
+      } while (!this.#isStopped && this.#isDue() && this.#tryGate() === 'open')
     } catch (error) {
       this.#isStopped = true
       onFailed(error)

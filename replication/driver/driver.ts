@@ -86,8 +86,8 @@ export class Driver<C, R, M> implements ReplicatedLog<C, R> {
         this.#advance({ kind: 'applied', index: batch.index })
       },
       onHalted: () => {
-        const refusal = options.gate?.refusal()
-        if (refusal !== undefined) this.#pending.halted(refusal)
+        const reason = options.gate?.whyHalted()
+        if (reason !== undefined) this.#pending.halted(reason)
       },
       onWaiting: (index) => this.#advance({ kind: 'halted', index }),
     })
@@ -367,13 +367,13 @@ export class Driver<C, R, M> implements ReplicatedLog<C, R> {
   }
 
   #unavailableReason(): string | undefined {
-    const halt = this.#options.gate?.refusal()?.message
+    const halt = this.#options.gate?.whyHalted()?.message
     return stoppedReasons[this.#state] ?? halt ?? this.#core.unavailableReason()
   }
 
   /** Why a request is not even begun. Such an error is always definite. */
   #refusal(kind: RequestKind, waitMs: number, command?: C): AppError | undefined {
-    const halt = kind === 'action' ? undefined : this.#options.gate?.refusal(command)
+    const halt = kind === 'action' ? undefined : this.#options.gate?.whyHalted(command)
     if (halt !== undefined) return halt
     // Reads go on during the handover: they leave nothing behind for others to take over.
     const stopped = kind === 'barrier' && this.#isWorking ? undefined : stoppedReasons[this.#state]

@@ -107,7 +107,7 @@ export type DriverWatcher<C, M> = {
 /** Decides where applying halts, and when it goes on. halt/gate.ts has the rules. */
 export type ApplyGate<C> = {
   /** The next batch waits for this. It never rejects. */
-  prepare(): Promise<void> | undefined
+  beforeBatch(): Promise<void> | undefined
   /** Whether this index must not be applied yet. */
   isClosed(index: LogIndex): boolean
   isRefused(entry: EntryId): boolean
@@ -118,7 +118,7 @@ export type ApplyGate<C> = {
   /** During a halt it sees the commands that wait, each once and in order. They may open the index. */
   lookAhead(command: C): void
   /** Why a halted replica cannot take this command, or else a read. Undefined: it can. */
-  refusal(command?: C): AppError | undefined
+  whyHalted(command?: C): AppError | undefined
 }
 
 /** How long the driver's queues are at this moment. */

@@ -70,6 +70,15 @@ describe('a verdict', () => {
     expect(replica.applied).toEqual(applied)
   })
 
+  it('ends the promises of an earlier attempt, whose command was interrupted', async () => {
+    const [first, second] = [promiseOf(1), promiseOf(1, 0, 'second')]
+    const replica = new HaltingReplica({ promises: [first, second] })
+    await replica.deliver('poison', 'a', verdictOn(second, true))
+    expect(replica.applied).toEqual(['a'])
+    expect(await decide(replica, first, true, late())).toBe(true)
+    expect(proposed(replica)).toEqual([])
+  })
+
   it('is ordered only by a replica that has failed at the entry, and has promised', async () => {
     const promise = promiseOf(1)
     const [failed, payment] = [new HaltingReplica(), new HaltingReplica({ promises: [promise] })]

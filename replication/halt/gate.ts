@@ -12,7 +12,7 @@ import type { ApplyGate } from '../driver/options.ts'
 import type { EntryId, Halt, LogIndex } from '../replicated-log.ts'
 import type { Command } from '../state-machine/application.ts'
 import { isVerdictCommand, type VerdictBody } from '../state-machine/group-commands.ts'
-import { adviceOn, describeHalt, isSameEntry, type Promised } from './halt.ts'
+import { adviceOn, describeHalt, isSameEntry, nameOf, type Promised } from './halt.ts'
 
 type AnyCommand = Command<{ readonly type: string }>
 
@@ -51,7 +51,10 @@ export class Gate<C extends AnyCommand> implements ApplyGate<C> {
 
   /** For the replica's status. */
   status(): { readonly halt?: Halt; readonly promises?: readonly Promised[] } {
-    const [halt, promises] = [this.#halt, [...this.#promises.values()]]
+    const halt = this.#halt
+    const promises = [...this.#promises.values()].map((one) =>
+      this.isRefused(one) ? { ...one, isRefused: true } : one,
+    )
     return { ...(halt && { halt }), ...(promises.length > 0 && { promises }) }
   }
 
@@ -70,14 +73,14 @@ export class Gate<C extends AnyCommand> implements ApplyGate<C> {
     return this.#verdicts.get(attempt)
   }
 
-  /** Those about this index that have no verdict. */
+  /** Those about this index that have no verdict, unless another attempt has refused their entry. */
   openPromises(index: LogIndex): Promised[] {
     return [...this.#promises.values()].filter(
-      (one) => one.index === index && !this.#verdicts.has(one.attempt),
+      (one) => one.index === index && !this.#verdicts.has(one.attempt) && !this.isRefused(one),
     )
   }
 
-  prepare(): Promise<void> | undefined {
+  beforeBatch(): Promise<void> | undefined {
     return this.#options.askOthers()?.then((promises) => {
       for (const promise of promises) this.keep(promise)
     })
@@ -93,8 +96,11 @@ export class Gate<C extends AnyCommand> implements ApplyGate<C> {
   }
 
   failed(entry: EntryId, command: C, cause: unknown): void {
-    // Not even its refusal could be stored, so nothing would end this halt.
-    if (this.isRefused(entry)) throw cause
+    if (this.isRefused(entry)) {
+      throw new Error(`cannot store the refusal of ${nameOf(entry)}: ${messageOf(cause)}`, {
+        cause,
+      })
+    }
     const error = messageOf(cause).slice(0, errorLengthMax)
     const isRefusable = this.#options.mayRefuse(command)
     this.#failure = { halt: { ...entry, type: command.body.type, error, isRefusable }, cause }
@@ -116,7 +122,7 @@ export class Gate<C extends AnyCommand> implements ApplyGate<C> {
     if (!this.#verdicts.has(body.attempt)) this.#verdicts.set(body.attempt, body)
   }
 
-  refusal(command?: C): AppError | undefined {
+  whyHalted(command?: C): AppError | undefined {
     const halt = this.#halt
     if (halt === undefined || (command && isVerdictCommand(command))) return undefined
     const message = `${describeHalt(halt)}. ${adviceOn(halt, this.#options.group)}`

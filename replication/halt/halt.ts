@@ -17,6 +17,9 @@ const entry = {
 export const promiseSchema = z.object({ ...entry, attempt: z.string().min(1).max(100) })
 export type Promised = z.output<typeof promiseSchema>
 
+/** In a status. `isRefused`: the replica has seen such a verdict since it started. */
+export const reportedPromiseSchema = promiseSchema.extend({ isRefused: z.boolean().optional() })
+
 export const haltSchema: z.ZodType<Halt> = z.object({
   ...entry,
   error: z.string().optional(),

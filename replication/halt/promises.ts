@@ -7,7 +7,7 @@ import type { RpcClientOptions } from '../../platform/rpc/channel.ts'
 import { RpcClient } from '../../platform/rpc/client.ts'
 import { parseReport } from '../operator/report.ts'
 import { groupDefinition } from '../operator/service.ts'
-import { inTouchMs, type Promised } from './halt.ts'
+import { inTouchMs, type Promised, promiseSchema } from './halt.ts'
 
 export async function storedPromises(connection: Pick<ClientBase, 'query'>): Promise<Promised[]> {
   const { rows } = await connection.query(`SELECT to_regclass('replica.promises') AS found`)
@@ -93,7 +93,7 @@ export class Inquiry {
       return await new Promise<boolean>((resolve, reject) => {
         const ask = async (client: RpcClient): Promise<void> => {
           const { json } = await client.call(groupDefinition().GetStatus, {}, deadline)
-          found.push(...(parseReport(json)?.promises ?? []))
+          found.push(...(parseReport(json)?.promises ?? []).map((one) => promiseSchema.parse(one)))
           answered += 1
           if (answered >= needed) resolve(true)
         }

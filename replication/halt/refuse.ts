@@ -24,6 +24,12 @@ export type RefusalCalls = {
   decide(at: MemberAnswer, promise: Promised, isRefused: boolean): Promise<boolean>
 }
 
+/** As far as the members remember. They forget it when they restart. */
+export function isRefusedAlready(answers: readonly MemberAnswer[], position: string): boolean {
+  const promises = answers.flatMap(({ report }) => report?.promises ?? [])
+  return promises.some((one) => one.isRefused === true && nameOf(one) === position)
+}
+
 /** `position`: as nameOf() writes it. Throws a definite AppError that says what is in the way. */
 export function planRefusal(
   answers: readonly MemberAnswer[],

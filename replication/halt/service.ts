@@ -16,7 +16,10 @@ import { isSameEntry, nameOf, type Promised, promiseSchema } from './halt.ts'
 
 /** The parts of one replica that a refusal needs. */
 export type Refusing = {
-  readonly gate: Pick<Gate<never>, 'halt' | 'keep' | 'forget' | 'verdictOn' | 'openPromises'>
+  readonly gate: Pick<
+    Gate<never>,
+    'halt' | 'isRefused' | 'keep' | 'forget' | 'verdictOn' | 'openPromises'
+  >
   readonly log: Pick<ReplicatedLog<Command<VerdictBody>, unknown>, 'submit' | 'status'> & {
     batchEnded(): Promise<void>
   }
@@ -74,15 +77,18 @@ export async function decide(
 ): Promise<boolean> {
   const { attempt, index, place } = promise
   let failure: unknown
-  if (gate.verdictOn(attempt) === undefined) {
+  // Another attempt may be faster.
+  const outcome = (): boolean | undefined =>
+    gate.isRefused(promise) || gate.verdictOn(attempt)?.isRefused
+  if (outcome() === undefined) {
     requireHalt(gate, promise, isRefused)
     log.submit(verdictCommand({ attempt, index, place, isRefused }), deadline).catch((error) => {
       failure = error
     })
   }
   for (; ; await sleep(pollMs)) {
-    const verdict = gate.verdictOn(attempt)
-    if (verdict !== undefined) return verdict.isRefused
+    const known = outcome()
+    if (known !== undefined) return known
     if (failure !== undefined) throw failure
     if (remainingMs(deadline, Date.now()) === 0) {
       throw new AppError('DEADLINE_EXCEEDED', { definite: false })

@@ -7,7 +7,7 @@ import { unreachable } from '../../common/assert.ts'
 import type { HostPort } from '../../common/host-port.ts'
 import { jsonIn } from '../../common/json.ts'
 import { type MemberId, memberId } from '../../common/member.ts'
-import { haltSchema, promiseSchema } from '../halt/halt.ts'
+import { haltSchema, reportedPromiseSchema } from '../halt/halt.ts'
 
 /** Undefined when the value is missing or not as expected. */
 function optional<Output, Input>(schema: z.ZodType<Output, Input>) {
@@ -121,7 +121,7 @@ const reportSchema = z.object({
   /** While the member fetches or installs the state of another one. */
   stateTransfer: optional(stateTransfer),
   halt: optional(haltSchema),
-  promises: optional(z.array(promiseSchema)),
+  promises: optional(z.array(reportedPromiseSchema)),
 })
 
 export type MemberReport = z.infer<typeof reportSchema>

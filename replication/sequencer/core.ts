@@ -142,6 +142,7 @@ export class SequencerCore implements ProtocolCore<SequencerMessage> {
         break
       case 'applied':
       case 'halted':
+        // Only flow control goes by this. Trimming goes by what is applied durably.
         delivery.applied(globalSequenceOf(done.index))
         break
       case 'appliedDurably':

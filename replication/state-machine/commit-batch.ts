@@ -34,18 +34,20 @@ export async function commitBatch<Body extends { readonly type: string }>(
     const { session, applied, batch, upTo, positionAt } = await begin()
     const applier = new BatchApplier(session, application, applied)
     const { results } = applier
+    let isCommitting = false
     try {
       await applier.run(batch, { mayEndEarly: positionAt !== undefined, isSingly })
       const last = results.length < batch.length ? batch[results.length - 1] : undefined
       const position = (last && positionAt?.(last.index)) ?? upTo
       const values = [position.index, position.context ?? null]
+      isCommitting = true
       await session.commit({ text: movePositionSql, values })
       return { results, applied: { ...applier.applied, position } }
     } catch (error) {
       if (error instanceof AppliedRefusedEntry || !isBug(error)) throw error
       if (!(await session.abandon())) throw error
       if (!isSingly) continue
-      throw results.length < batch.length ? new ApplyFailure(results.length, error) : error
+      throw isCommitting ? error : new ApplyFailure(results.length, error)
     }
   }
 }
