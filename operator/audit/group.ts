@@ -5,6 +5,7 @@ import type { ReplicaGroup } from '../../cluster/plan.ts'
 import { AppError, isRetryable } from '../../common/errors.ts'
 import { RpcClient } from '../../platform/rpc/client.ts'
 import { auditDefinition, pageKeysMax, pageTimeoutMs } from '../../replication/audit/service.ts'
+import { isHalt } from '../../replication/halt/halt.ts'
 import type { Difference } from './difference.ts'
 
 /** The record of one key as JSON, by the name of the replica that has it. */
@@ -105,7 +106,8 @@ export class AuditedGroup {
       // Those that were left out may be back.
       this.#silent.clear()
       if (performance.now() < giveUpAtMs) continue
-      const [[name, { message }]] = failures as [[string, AppError]]
+      const telling = failures.find(([, error]) => isHalt(error)) ?? failures[0]
+      const [name, { message }] = telling as [string, AppError]
       const about = `No replica of ${this.name} can be read (${name}: ${message}).`
       throw new AppError('UNAVAILABLE', { message: about })
     }

@@ -1,5 +1,6 @@
 /** What a salvage has found, and what may be missing, for programs and for people. */
 import { formatList } from '../../../cluster/format.ts'
+import { runbook } from '../../../replication/halt/halt.ts'
 import type { Survey } from './survivors.ts'
 
 export type GroupReport = Omit<Survey, 'best' | 'loggedIndex'> & {
@@ -32,6 +33,17 @@ export type SalvageReport = {
 export const fillAdvice = 'add --fill-from and your latest backup'
 
 export function formatSalvage({ file, groups, payments }: SalvageReport, summary: string): string {
+  const isHalted = ({ haltedAt }: GroupReport): boolean => haltedAt !== undefined
+  if (groups.some(isHalted) && groups.every((group) => isHalted(group) || group.takesWrites)) {
+    return [
+      `${file}: ${summary}.`,
+      '',
+      ...groups.map((one) => headlineOf(one) + (isHalted(one) ? ', where it has halted' : '')),
+      ...aboutLedger(payments),
+      '',
+      `Keep this file to be safe. You need no restore to end the halt: see ${runbook}`,
+    ].join('\n')
+  }
   return [
     `${file}: ${summary}.`,
     '',

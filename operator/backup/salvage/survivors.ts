@@ -8,6 +8,7 @@ import { askReplica } from '../../../cluster/status/status.ts'
 import { AppError } from '../../../common/errors.ts'
 import type { Member } from '../../../common/host-port.ts'
 import { quorumOf } from '../../../common/member.ts'
+import { nameOf } from '../../../replication/halt/halt.ts'
 import type { ReplicaStatus } from '../../../replication/replica/status.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 
@@ -24,6 +25,8 @@ export type Survivor = Answer & { readonly status: ReplicaStatus }
 export type Survey = {
   readonly best: Survivor | undefined
   readonly takesWrites: boolean
+  /** The position at which the best survivor has halted, if it has. */
+  readonly haltedAt?: string
   /** The end of the longest log. */
   readonly loggedIndex: number
   readonly silent: readonly string[]
@@ -86,8 +89,10 @@ export function surveyOf(answers: readonly Answer[]): Survey {
   const without = (all: readonly Answer[], some: readonly Answer[]): string[] =>
     all.filter((one) => !some.includes(one)).map(({ name }) => name)
   const split = checks.filter(({ outcome }) => outcome === 'split')
+  const halt = sound[0]?.status.halt
   return {
     best: sound[0],
+    ...(halt && { haltedAt: nameOf(halt) }),
     // Members accept writes for some seconds after they have lost their majority.
     takesWrites:
       sound.length >= quorumOf(answers.length) && sound.some(({ status }) => status.writable),

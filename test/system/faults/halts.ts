@@ -12,7 +12,7 @@ import { messageOf } from '../../../common/errors.ts'
 import { createProductsClient } from '../../../db-products/api.ts'
 import { goodCard, lamp, password } from '../../../demo/people.ts'
 import { backup } from '../../../operator/backup/backup.ts'
-import type { SalvageReport } from '../../../operator/backup/salvage/report.ts'
+import { formatSalvage, type SalvageReport } from '../../../operator/backup/salvage/report.ts'
 import { silent as logger } from '../../../platform/testing/log.ts'
 import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
 import { eventually, seldom, until } from '../../../platform/until.ts'
@@ -64,6 +64,8 @@ export function haltTests(cluster: () => TestCluster): void {
     expect(run.stderr).toContain(`No answer from ${group}-4`)
     expect(run.stderr).toContain('may be lost')
     expect(run.stderr).toContain(`${group} takes writes again`)
+    const again = await command(cluster(), 'refuse', group, position)
+    expect(again).toMatchObject({ status: 0, stderr: expect.stringContaining('refused already') })
   }
 
   async function expectAllWell(): Promise<void> {
@@ -174,8 +176,9 @@ export function haltTests(cluster: () => TestCluster): void {
     expect(problem).toMatch(/halted at position.*before that entry: \.\/agora backup --salvage/s)
     const run = await cluster().agoraMeanwhile(['backup', '--salvage', path, '--json'])
     expect(run.status, run.stderr).toBe(0)
-    const { groups }: SalvageReport = JSON.parse(run.stdout)
-    expect(groups[1]).toMatchObject({ position: Number(position) - 1, takesWrites: false })
+    const report: SalvageReport = JSON.parse(run.stdout)
+    expect(report.groups[1]).toMatchObject({ position: Number(position) - 1, haltedAt: position })
+    expect(formatSalvage(report, '')).toContain('You need no restore')
   }
 
   it('a member that has applied the entry prevents its refusal, or is rebuilt if it was away', async () => {
