@@ -53,10 +53,11 @@ const plainLetters: Readonly<Record<string, string>> = {
 }
 
 /** Most texts are as plain as this, and need none of the costly steps. */
-const plain = /^[A-Za-z0-9 ]{0,64}$/
+const plain = /^[A-Za-z0-9 ,]{0,64}$/
+const ascii = /^[ -~]*$/
 
 function fold(text: string): string {
-  if (plain.test(text)) return text.toLowerCase()
+  if (ascii.test(text)) return text.toLowerCase()
   return (
     foldCase(foldCase(text.replace(marks, ' ')))
       .normalize('NFD')
@@ -151,7 +152,7 @@ function terms(
   const found = new Set<string>()
   for (const text of new Set(texts)) {
     if (plain.test(text)) {
-      for (const term of text.split(' ')) if (term !== '') found.add(term)
+      for (const term of text.split(/[ ,]/)) if (term !== '') found.add(term)
       continue
     }
     for (const [, run, words, symbol] of text.matchAll(pieces)) {
@@ -180,5 +181,5 @@ function wordsOf(words: string): string[] {
 }
 
 function shortened(term: string): string {
-  return [...term].slice(0, termLengthMax).join('')
+  return term.length <= termLengthMax ? term : [...term].slice(0, termLengthMax).join('')
 }
