@@ -22,7 +22,7 @@ export type TableChanges = {
   readonly table: AnyTable
   readonly put: readonly AnyRow[]
   readonly removed: readonly AnyRow[]
-  /** All rows of `put` exist, and these columns keep the values that they have. */
+  /** If there are any, all rows of `put` exist, lack these columns, and keep their values. */
   readonly kept: readonly string[]
 }
 
@@ -108,7 +108,8 @@ function writeText(changes: readonly TableChanges[], last: Statement): string {
   const parameter = parametersAfter(last.values.length)
   const parts: string[] = []
   for (const { table, put, removed, kept } of changes) {
-    if (put.length > 0) parts.push(upsert(table, kept, parameter))
+    if (put.length > 0)
+      parts.push(kept.length > 0 ? update(table, kept, parameter) : upsert(table, parameter))
     if (removed.length > 0) {
       const using = joinOf(table, 'USING', 'WHERE', parameter)
       parts.push(`DELETE FROM ${table.name} t ${using}`)
@@ -119,18 +120,32 @@ function writeText(changes: readonly TableChanges[], last: Statement): string {
   return `WITH ${expressions.join(', ')} ${last.text}`
 }
 
-function upsert(table: AnyTable, kept: readonly string[], parameter: Parameter): string {
+function upsert(table: AnyTable, parameter: Parameter): string {
   const columns = Object.keys(table.columns)
   const names = columns.map(quote).join(', ')
-  const types = columns.map((column) => `${quote(column)} ${table.columns[column]}`).join(', ')
-  const changed = columns.filter((column) => !table.key.includes(column) && !kept.includes(column))
+  const changed = columns.filter((column) => !table.key.includes(column))
   const assignments = changed.map((column) => `${quote(column)} = excluded.${quote(column)}`)
   const resolution = changed.length === 0 ? 'NOTHING' : `UPDATE SET ${assignments.join(', ')}`
   return (
     `INSERT INTO ${table.name} (${names}) ` +
-    `SELECT * FROM jsonb_to_recordset(${parameter('jsonb')}) AS given(${types}) ` +
+    `SELECT * FROM ${givenRows(table, columns, parameter)} ` +
     `ON CONFLICT (${table.key.map(quote).join(', ')}) DO ${resolution}`
   )
+}
+
+function update(table: AnyTable, kept: readonly string[], parameter: Parameter): string {
+  const columns = Object.keys(table.columns).filter((column) => !kept.includes(column))
+  const changed = columns.filter((column) => !table.key.includes(column)).map(quote)
+  const equal = table.key.map(quote).map((name) => `t.${name} = given.${name}`)
+  return (
+    `UPDATE ${table.name} t SET ${changed.map((name) => `${name} = given.${name}`).join(', ')} ` +
+    `FROM ${givenRows(table, columns, parameter)} WHERE ${equal.join(' AND ')}`
+  )
+}
+
+function givenRows(table: AnyTable, columns: readonly string[], parameter: Parameter): string {
+  const types = columns.map((column) => `${quote(column)} ${table.columns[column]}`)
+  return `jsonb_to_recordset(${parameter('jsonb')}) AS given(${types.join(', ')})`
 }
 
 /** `JOIN unnest(…) AS k(a, b) ON t.a = k.a AND t.b = k.b`, or the same with USING and WHERE. */

@@ -17,6 +17,8 @@ export type ChangedTable = { readonly table: AnyTable; readonly rows: readonly C
 export const statementBytesMax = 2 * 2 ** 20
 /** PostgreSQL compresses a value of about this size, and stores it apart from its row. */
 const largeBytes = 2_000
+/** More than the commands of a usual batch change in one table. */
+const manyRows = 200
 
 type Group = TableChanges & { readonly put: AnyRow[]; readonly removed: AnyRow[] }
 
@@ -28,7 +30,9 @@ export function writeParts(changed: readonly ChangedTable[]): TableChanges[][] {
   for (const { table, rows } of changed) {
     let group: Group | undefined
     for (const one of rows) {
-      const { kept, row, bytes } = withoutKept(table, one)
+      const sent = withoutKept(table, one, rows.length >= manyRows)
+      if (sent === undefined) continue
+      const { kept, row, bytes } = sent
       if (partBytes > 0 && partBytes + bytes > statementBytesMax) {
         part = []
         parts.push(part)
@@ -53,22 +57,26 @@ function groupIn(part: Group[], table: AnyTable, kept: readonly string[]): Group
 }
 
 const isSame = (one: readonly string[], other: readonly string[]): boolean =>
-  one === other || one.join() === other.join()
+  one.length === other.length && one.every((column, place) => column === other[place])
 
 const none: readonly string[] = []
 
-/** Large values that have not changed stay where they are. An empty text stands in for each. */
-function withoutKept(table: AnyTable, { row, stored, bytes }: ChangedRow) {
-  if (bytes < largeBytes || row === undefined || stored === undefined) {
-    return { kept: none, row, bytes }
+/**
+ * Values that have not changed stay where they are: large ones, and all if the rows are many. Each
+ * choice of columns is another statement to plan, so a few small rows are sent whole. Undefined: nothing
+ * has changed.
+ */
+function withoutKept(table: AnyTable, { row, stored, bytes }: ChangedRow, areMany: boolean) {
+  const whole = { kept: none, row, bytes }
+  if (row === undefined || stored === undefined || (!areMany && bytes < largeBytes)) return whole
+  const kept: string[] = []
+  const sent: Record<string, unknown> = {}
+  for (const column in table.columns) {
+    const value = row[column]
+    const isKept = value === stored[column] && (areMany || rowBytes(value) >= largeBytes)
+    if (isKept && !table.key.includes(column)) kept.push(column)
+    else sent[column] = value
   }
-  const kept = Object.keys(table.columns).filter(
-    (column) =>
-      row[column] === stored[column] &&
-      !table.key.includes(column) &&
-      rowBytes(row[column]) >= largeBytes,
-  )
-  const sent = { ...row }
-  for (const column of kept) sent[column] = ''
-  return { kept, row: sent, bytes: rowBytes(sent) }
+  const isAllKept = Object.keys(sent).length === table.key.length
+  return isAllKept ? undefined : { kept, row: sent, bytes: rowBytes(sent) }
 }

@@ -184,12 +184,26 @@ describe('a table session', () => {
     await one.undoCommand()
     put(4, long)
     await one.commit(nothing)
-    expect(
-      statements.filter((text) => /INSERT.*"on" = excluded."on", "raw"/.test(text)).length,
-    ).toBe(2)
+    expect(statements.filter((text) => /"on" = given."on", "raw"/.test(text)).length).toBe(2)
     expect((await client.query('SELECT n, doc FROM things ORDER BY place')).rows).toEqual(
       [long, other, long, long, long].map((doc, place) => ({ doc, n: place === 1 ? 9 : 8 })),
     )
+  })
+
+  it('sends only the values that have changed, if the rows are many', async () => {
+    const rows = Array.from({ length: 300 }, (_, place) => thing('a', place, { place }))
+    const before = session()
+    for (const row of rows) before.put(things, row)
+    await before.commit(nothing)
+    const one = session()
+    await one.prefetch(things, rows)
+    const changes = [{}, { n: null }, { on: false, doc: [1], raw: Buffer.from([1, 2]) }]
+    const changed = [...rows.map((row) => ({ ...row, ...changes[row.place % 3] })), thing('b', 0)]
+    for (const row of changed) one.put(things, row)
+    statements = []
+    await one.commit(nothing)
+    expect(statements.join()).toContain('UPDATE things t SET "n" = given."n" FROM')
+    expect((await client.query('SELECT * FROM things ORDER BY id, place')).rows).toEqual(changed)
   })
 
   it('drops its rows when it holds too many, and then reads no older ones', async () => {
