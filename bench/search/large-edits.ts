@@ -84,6 +84,8 @@ export async function measureLargeEdits(flags: EditFlags, scope: Scope): Promise
     servers: target.sellers,
     ca: target.ca,
     signal: () => signal,
+    // The edits take turns, so the last one waits for all others.
+    giveUpAfterMs: flags.edits * 10_000,
   })
   await signUp(seller, 'with-variants')
   const ids = await createListings(seller, target.currency)

@@ -247,6 +247,23 @@ describe('a call that fails at one replica', () => {
     expect(reply).toMatchObject({ heardBy: 'the first' })
   })
 
+  it('sends the next such calls there, too, although it would prefer another', async () => {
+    const refusing = (details: object, name: string) => {
+      let asked = 0
+      return async () => {
+        asked += 1
+        if (asked === 1) throw new AppError('OVERLOADED', { details: { ...details } })
+        return { heardBy: name }
+      }
+    }
+    const preferred = await serve(refusing({}, 'the preferred'))
+    const second = await serve(refusing({ waitsForTurn: true }, 'the second'))
+    const client = connect([preferred.port, second.port])
+    for (let call = 0; call < 2; call += 1) {
+      expect(await client.call('Say', {}, within(60_000))).toMatchObject({ heardBy: 'the second' })
+    }
+  })
+
   it('asks a replica that is outside its group only once', async () => {
     let asked = 0
     const outsider = await serve(async () => {

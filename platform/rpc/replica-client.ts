@@ -96,6 +96,7 @@ const closingUnused = { 'grpc.client_idle_timeout_ms': 15_000 }
  * window. A busy server opens it once in a turn of its event loop, and all other answers wait.
  */
 const wideWindow = { 'grpc-node.flow_control_window': MESSAGE_MAX_BYTES }
+const TURNS_STAY_MS = 10_000
 const BACKOFF_FIRST_MS = 20
 const BACKOFF_MAX_MS = 400
 /** With less time left, an answer could not arrive in time. */
@@ -153,6 +154,8 @@ export function createReplicaClient<Definition extends ServiceDefinition>(
     },
     nowMs: () => performance.now(),
   })
+  /** By method: where such a call has lately waited for its turn. That replica then seems slow. */
+  const turns = new Map<string, { readonly replica: Replica; readonly untilMs: number }>()
   let isClosed = false
 
   /** Undefined if all that are worth asking have been tried. */
@@ -160,6 +163,12 @@ export function createReplicaClient<Definition extends ServiceDefinition>(
     const survivor = isLocal ? outage.survivors().find((index) => !tried.has(index)) : undefined
     if (survivor !== undefined) return replicas.at(survivor)
     return givesUp ? undefined : replicas.choose(tried)
+  }
+
+  /** An account's expensive writes take turns at one replica. At each of five, they would not. */
+  function placeOfTurns(method: string): Replica | undefined {
+    const known = turns.get(method)
+    return known?.replica.isHealthy && performance.now() < known.untilMs ? known.replica : undefined
   }
 
   function failed(replica: Replica, reason: string, requestId: string | undefined): void {
@@ -186,7 +195,7 @@ export function createReplicaClient<Definition extends ServiceDefinition>(
       replica.openCalls -= 1
     })
     const tookMs = performance.now() - startedAtMs - longPollMs
-    replicas.noteDuration(replica, { tookMs, callsBefore })
+    replicas.noteDuration(replica, { method: method.path, tookMs, callsBefore })
     span.end({ code: codeOf(outcome) })
     switch (outcome.kind) {
       case 'reply':
@@ -230,11 +239,11 @@ export function createReplicaClient<Definition extends ServiceDefinition>(
       let backoffMs = BACKOFF_FIRST_MS
       let reason: Failure | undefined
       let allDefinite = true
-      /** An account's expensive writes take turns at one replica. At each of five, they would not. */
-      let waitsAt: Replica | undefined
+      let waitsAt = placeOfTurns(name)
       while (!isClosed && remainingMs(deadline, Date.now()) >= ATTEMPT_MIN_MS) {
         const hopeless = deadline.waitsInOutage === false ? outage.reason : undefined
-        const replica = waitsAt ?? choose(tried, isLocal, hopeless !== undefined)
+        const replica =
+          (hopeless === undefined && waitsAt) || choose(tried, isLocal, hopeless !== undefined)
         if (replica === undefined) {
           if (hopeless !== undefined) throw outageError(hopeless, allDefinite)
           if (deadline.waitsForUpgrade === false && reason?.error.details.awaitsUpgrade) break
@@ -254,6 +263,7 @@ export function createReplicaClient<Definition extends ServiceDefinition>(
         if (reason === undefined || result.weight >= reason.weight) reason = result
         allDefinite &&= error.definite
         waitsAt = error.details.waitsForTurn === true ? replica : undefined
+        if (waitsAt) turns.set(name, { replica, untilMs: performance.now() + TURNS_STAY_MS })
         if (!idempotent && !error.definite) break
         if (error.code === 'OVERLOADED') await pause(random.integer(5, 2 * backoffMs), deadline)
       }

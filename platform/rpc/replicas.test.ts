@@ -68,11 +68,21 @@ describe('choosing', () => {
     const replicas = create()
     const slow = chosen(replicas)
     for (let answers = 0; answers < 3; answers += 1) {
-      replicas.noteDuration(slow, { tookMs: 500, callsBefore: 0 })
+      replicas.noteDuration(slow, { method: 'write', tookMs: 500, callsBefore: 0 })
+      replicas.noteDuration(slow, { method: 'read', tookMs: 5, callsBefore: 0 })
     }
     expect(chosen(replicas)).not.toBe(slow)
     await vi.advanceTimersByTimeAsync(10_000)
     expect(chosen(replicas)).toBe(slow)
+  })
+
+  it('stays at one whose answers are slow only now and then', () => {
+    const replicas = create()
+    const leader = chosen(replicas)
+    for (const tookMs of [500, 5, 500, 500, 5, 500]) {
+      replicas.noteDuration(leader, { method: 'write', tookMs, callsBefore: 0 })
+    }
+    expect(chosen(replicas)).toBe(leader)
   })
 
   it.each([
@@ -82,7 +92,7 @@ describe('choosing', () => {
     const replicas = create()
     const busy = chosen(replicas)
     for (let answers = 0; answers < 3; answers += 1) {
-      replicas.noteDuration(busy, { tookMs, callsBefore: 25 })
+      replicas.noteDuration(busy, { method: 'write', tookMs, callsBefore: 25 })
     }
     expect(chosen(replicas) === busy).toBe(stays)
   })

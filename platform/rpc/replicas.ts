@@ -16,8 +16,8 @@ export type Replica = {
   answeredAtMs: number
   /** Of this caller. */
   openCalls: number
-  /** When it gave its latest slow answers, the oldest first. */
-  slowAtMs: readonly number[]
+  /** Its latest slow answers, the oldest first. */
+  slow: readonly { readonly method: string; readonly atMs: number }[]
 }
 
 export type ReplicasOptions = {
@@ -72,7 +72,7 @@ export class Replicas {
       firstCheckMs: options.checkIntervalMs,
       answeredAtMs: Number.NEGATIVE_INFINITY,
       openCalls: 0,
-      slowAtMs: [],
+      slow: [],
     }))
   }
 
@@ -87,9 +87,7 @@ export class Replicas {
     const untried = this.#replicas.filter(({ index }) => !tried.has(index))
     const healthy = untried.filter(({ isHealthy }) => isHealthy)
     const sinceMs = this.#options.nowMs() - SLOW.withinMs
-    const quick = healthy.filter(
-      ({ slowAtMs }) => (slowAtMs.at(-SLOW.answers) ?? sinceMs) <= sinceMs,
-    )
+    const quick = healthy.filter(({ slow }) => (slow.at(-SLOW.answers)?.atMs ?? sinceMs) <= sinceMs)
     const best = quick.length > 0 ? quick : healthy
     const first = best.find((replica) => replica === this.#leader) ?? best[0]
     if (first === undefined) return this.#anyOf(untried)
@@ -100,14 +98,22 @@ export class Replicas {
     return second.openCalls < first.openCalls ? second : first
   }
 
-  /** A replica may work, but with a slow disk, or while it still builds its search index. */
+  /**
+   * A replica may work, but with a slow disk, or while it still builds its search index. A quick answer
+   * makes up for a slow one of its method: that has only met a large entry, as it would anywhere.
+   */
   noteDuration(
     replica: Replica,
-    call: { readonly tookMs: number; readonly callsBefore: number },
+    call: { readonly method: string; readonly tookMs: number; readonly callsBefore: number },
   ): void {
     const { alone, perCallBefore, max } = SLOW_MS
-    if (call.tookMs <= Math.min(alone + call.callsBefore * perCallBefore, max)) return
-    replica.slowAtMs = [...replica.slowAtMs, this.#options.nowMs()].slice(-SLOW.answers)
+    const { method } = call
+    if (call.tookMs > Math.min(alone + call.callsBefore * perCallBefore, max)) {
+      replica.slow = [...replica.slow, { method, atMs: this.#options.nowMs() }].slice(-SLOW.answers)
+      return
+    }
+    const madeUpFor = replica.slow.findLastIndex((one) => one.method === method)
+    if (madeUpFor >= 0) replica.slow = replica.slow.toSpliced(madeUpFor, 1)
   }
 
   /** A replica has said which one leads. -1: none that this caller knows. */

@@ -102,20 +102,25 @@ test('an account has one write under way, and its others are to be repeated', as
   expect(begun).toEqual(['a1', 'b1', 'a1'])
 })
 
-test('after a long write, the waiting ones of its account leave others a moment', async () => {
+test('after a long write, the waiting ones of its account let the group rest', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
   onTestFinished(() => void vi.useRealTimers())
   const { read: write, begun, endFirst } = open({ runningMax: 6, isForWrites: true })
   for (const account of ['a', 'a']) void write(account)
   await endFirst(400)
-  await vi.advanceTimersByTimeAsync(199)
+  await vi.advanceTimersByTimeAsync(2_399)
   expect(begun).toEqual(['a1'])
   await vi.advanceTimersByTimeAsync(1)
   expect(begun).toEqual(['a1', 'a1'])
-  // Whoever sends one after the other does not wait.
+  // Also if nobody waits at this moment, because a refused one is about to be repeated.
   await endFirst(400)
   void write('a')
-  expect(begun).toEqual(['a1', 'a1', 'a1'])
+  expect(begun).toHaveLength(2)
+  await vi.advanceTimersByTimeAsync(2_400)
+  // Whoever goes on to send one after the other does not wait.
+  await endFirst(5_000)
+  void write('a')
+  expect(begun).toHaveLength(4)
 })
 
 test('nobody waits beyond the deadline', async () => {

@@ -26,10 +26,12 @@ const rememberedMax = 10_000
 /** Of the time that a client has used, half is forgotten after this time. */
 const halfLifeMs = 10_000
 /**
- * After a long write, those of its account that wait do so for this share of its time more. A purchase
- * has several steps, and each would otherwise wait for another of them.
+ * An account that sends long writes faster than they end rests after each, `times` as long as it took.
+ * The other replicas apply it meanwhile, and a purchase does not meet another one at each step.
  */
-const rest = { share: 0.5, minMs: 50, maxMs: 200 }
+const rest = { afterMs: 100, times: 6, maxMs: 3_000 }
+/** One that got no turn is repeated within this time. */
+const repeatedWithinMs = 5_000
 
 type Waiting = { readonly client: Client; readonly begin: () => void }
 
@@ -44,6 +46,10 @@ export class CostlyCalls {
   readonly #running: Client[] = []
   /** By address and by account. */
   readonly #used = new LruMap<string, { readonly ms: number; readonly atMs: number }>(rememberedMax)
+  /** Their call has ended, but they keep its place in #running. */
+  readonly #resting = new Set<string>()
+  /** When each account last had two writes here at once. */
+  readonly #overlappedAtMs = new LruMap<string, number>(rememberedMax)
   readonly #nowMs: () => number
 
   constructor(
@@ -77,14 +83,23 @@ export class CostlyCalls {
       for (const key of keysOf(client)) {
         this.#used.set(key, { ms: this.#usedLatelyMs(key) + atMs - startedAtMs, atMs })
       }
-      const restMs = Math.min(rest.maxMs, rest.share * (atMs - startedAtMs))
-      const mustRest = this.#isForWrites && restMs >= rest.minMs && this.#waitingAt(client) > 0
-      if (mustRest) setTimeout(() => this.#leave(client), restMs)
-      else this.#leave(client)
+      const restMs = this.#restMs(client, atMs - startedAtMs)
+      if (restMs === 0) this.#leave(client)
+      else {
+        this.#resting.add(client.address)
+        setTimeout(() => this.#leave(client), restMs).unref()
+      }
     }
   }
 
+  #restMs({ address }: Client, tookMs: number): number {
+    const overlapAgoMs = this.#nowMs() - (this.#overlappedAtMs.get(address) ?? -Infinity)
+    const mustRest = tookMs >= rest.afterMs && overlapAgoMs < repeatedWithinMs
+    return mustRest ? Math.min(rest.maxMs, rest.times * tookMs) : 0
+  }
+
   #leave(client: Client): void {
+    this.#resting.delete(client.address)
     this.#running.splice(this.#running.indexOf(client), 1)
     this.#beginNext()
   }
@@ -105,6 +120,10 @@ export class CostlyCalls {
   async #wait(client: Client, deadline: Deadline): Promise<void> {
     if (this.#waitingAt(client) >= waitingPerAddressMax) throw this.#tooMany()
     if (this.#waiting.size >= waitingMax) throw this.#busy()
+    const hasOther = this.#runningAt(client) > 0 && !this.#resting.has(client.address)
+    if (this.#isForWrites && (hasOther || this.#waitingAt(client) > 0)) {
+      this.#overlappedAtMs.set(client.address, this.#nowMs())
+    }
     const waitMs = Math.min(this.#waitMaxMs, remainingMs(deadline, Date.now()))
     await new Promise<void>((resolve, reject) => {
       const giveUp = (): void => {
