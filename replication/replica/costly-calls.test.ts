@@ -123,6 +123,13 @@ test('after a long write, the waiting ones of its account let the group rest', a
   expect(begun).toHaveLength(4)
 })
 
+test('an account that rests keeps no other waiting', async () => {
+  const { read: write, begun, endFirst } = open({ runningMax: 1, isForWrites: true })
+  for (const account of ['a', 'a', 'b']) void write(account)
+  await endFirst(400)
+  expect(begun).toEqual(['a1', 'b1'])
+})
+
 test('nobody waits beyond the deadline', async () => {
   const { read, begun, endFirst } = open({ runningMax: 2 })
   void read('a')

@@ -46,7 +46,7 @@ export class CostlyCalls {
   readonly #running: Client[] = []
   /** By address and by account. */
   readonly #used = new LruMap<string, { readonly ms: number; readonly atMs: number }>(rememberedMax)
-  /** Their call has ended, but they keep its place in #running. */
+  /** Their call has ended. They stay in #running, but take no place from others. */
   readonly #resting = new Set<string>()
   /** When each account last had two writes here at once. */
   readonly #overlappedAtMs = new LruMap<string, number>(rememberedMax)
@@ -88,6 +88,7 @@ export class CostlyCalls {
       else {
         this.#resting.add(client.address)
         setTimeout(() => this.#leave(client), restMs).unref()
+        this.#beginNext()
       }
     }
   }
@@ -105,7 +106,8 @@ export class CostlyCalls {
   }
 
   #mayBegin(client: Client): boolean {
-    return this.#running.length < this.#runningMax && this.#runningAt(client) < this.#ownMax
+    const working = this.#running.length - this.#resting.size
+    return working < this.#runningMax && this.#runningAt(client) < this.#ownMax
   }
 
   #runningAt({ address }: Client): number {
