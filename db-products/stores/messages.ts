@@ -102,6 +102,7 @@ export const reasons: Readonly<Record<Setback, string>> = {
   refused: 'The stores that have these units cannot deliver them.',
   unanswered: 'No store that has these units has answered in time.',
   gone: 'The store no longer has these units. They were sold at its counter, or are missing.',
+  scattered: 'This order would need too many parcels. Please order these units again.',
   seller: 'The seller has cancelled this order.',
   buyer: 'The buyer has cancelled this order.',
   refunded: 'It was refunded before it was delivered.',

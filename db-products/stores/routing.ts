@@ -4,7 +4,7 @@
  */
 import { storeLimits } from '../../common/stores.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import { nextNumber } from '../../replication/state-machine/counters.ts'
+import { lastNumber, nextNumber } from '../../replication/state-machine/counters.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { stepsSinceVersion } from '../../replication/state-machine/steps.ts'
 import { itemAt, type ItemRow } from '../items/tables.ts'
@@ -94,20 +94,23 @@ export async function partsOf(
 
 /**
  * Each part may become a shipment in the row of its order, which must not grow without end. So at
- * the limit, only the first of these parts goes on, and the other units are cancelled.
+ * the limit, the units that would need another part are cancelled.
  */
 export async function withinLimit(
   parts: readonly Part[],
   { order_id, lines }: StoreOrderRow,
   tables: TableSession,
 ): Promise<readonly Part[]> {
-  const [first] = parts
-  const added = parts.filter((part) => part !== first && part.to !== 'nobody').length
-  if (!first || added === 0 || order_id === null) return parts
+  const added = parts.slice(1).filter(({ to }) => to !== 'nobody')
+  if (added.length === 0 || order_id === null) return parts
   if (!(await isGroupAt(stepsSinceVersion, tables))) return parts
-  const splits = await nextNumber(`splits of order ${order_id}`, tables, added)
-  if (splits < storeLimits.parts) return parts
-  return [first, { to: 'nobody', lines: split(lines, unitsOf(first.lines))[1], why: 'gone' }]
+  const splits = `splits of order ${order_id}`
+  const over = added.slice(storeLimits.parts - 1 - (await lastNumber(splits, tables)))
+  await nextNumber(splits, tables, added.length - over.length)
+  if (over.length === 0) return parts
+  const kept = parts.filter((part) => !over.includes(part))
+  const rest = kept.reduce((left, part) => split(left, unitsOf(part.lines))[1], lines)
+  return [...kept, { to: 'nobody', lines: rest, why: 'scattered' }]
 }
 
 /**

@@ -7,8 +7,12 @@ import { telling, TOLD_AT_ONCE, touchShelves } from './units.ts'
 
 const ITEMS_AT_ONCE = 200
 
+/** A row of `counters`: the item at which the last step has ended. */
+const lastTold = 'last item told'
+
 const untoldSql = `
-  SELECT name, value AS serial FROM state.counters WHERE name > $1::text AND name < $1::text || '~'
+  SELECT name, value AS serial FROM state.counters
+  WHERE name > $1::text || $2::text AND name < $1::text || '~'
   ORDER BY name LIMIT ${ITEMS_AT_ONCE}`
 
 /** While items wait, the count of told shelves stays above its limit. So no other needs SQL. */
@@ -18,18 +22,25 @@ export async function tellMoreTills(tables: TableSession): Promise<void> {
   if (told > 0 && isDone) tables.remove(counters, { name: telling.told })
 }
 
-/** True: none is left. */
+/** Steps go round, so items that change again and again hold up no others. True: none is left. */
 async function tellSome(tables: TableSession): Promise<boolean> {
-  const { rows } = await tables.select(untoldSql, [telling.item])
+  const after = await lastNumber(lastTold, tables)
+  const { rows } = await tables.select(untoldSql, [telling.item, String(after)])
   const untold = rows as { name: string; serial: number }[]
   const step = await Step.begin(tables)
   let shelves = 0
+  let count = 0
   for await (const { name, serial } of step.through(items, untold)) {
     const item = await itemAt(serial, step)
     await touchShelves(item, tables)
     tables.remove(counters, { name })
     shelves += item.stores?.ids.length ?? 0
-    if (shelves >= TOLD_AT_ONCE) return false
+    count += 1
+    if (shelves >= TOLD_AT_ONCE || count === ITEMS_AT_ONCE || step.isFull) {
+      tables.put(counters, { name: lastTold, value: serial })
+      return false
+    }
   }
-  return !step.isFull && untold.length < ITEMS_AT_ONCE
+  if (after > 0) tables.remove(counters, { name: lastTold })
+  return after === 0
 }

@@ -19,13 +19,20 @@ import { batchStory, listingStory } from './products/items.ts'
 import { ledgerStory } from './products/ledger.ts'
 import { historyStory, orderStory, saleStory } from './products/orders.ts'
 import { portalStory } from './products/portals.ts'
-import { spreadStory, splitStory, tillStory } from './products/stores.ts'
+import {
+  repricingStory,
+  scatterStory,
+  spreadStory,
+  splitStory,
+  tillStory,
+} from './products/stores.ts'
 
 const postgres = scratchPostgres()
 
 const ofProducts = [
   ...[listingStory, batchStory, saleStory, orderStory, historyStory, ledgerStory],
-  ...[spreadStory, splitStory, tillStory, portalStory, sellingStory, buyingStory, rosterStory],
+  ...[spreadStory, splitStory, scatterStory, repricingStory, tillStory],
+  ...[portalStory, sellingStory, buyingStory, rosterStory],
 ]
 const ofCustomers = [accountStory, erasureStory, cartStory, purchaseStory, officeStory]
 

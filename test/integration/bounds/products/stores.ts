@@ -4,7 +4,7 @@ import { AMOUNT_MAX } from '../../../../common/money.ts'
 import { countryCodes } from '../../../../common/orders/countries.ts'
 import { shippingLimits } from '../../../../common/orders/shipping.ts'
 import { storeLimits } from '../../../../common/stores.ts'
-import { letters, newId, times } from '../values.ts'
+import { letters, newId, times, usd } from '../values.ts'
 import {
   addDetails,
   buyerId,
@@ -130,5 +130,42 @@ export const splitStory = story({
       { state: 'offered', parts: 1, units: 1_000 - rounds },
       { state: 'warehouse', parts: storeLimits.parts - 1, units: storeLimits.parts - 1 },
     ])
+  },
+})
+
+export const scatterStory = story({
+  name: 'a split that passes the limit of parts',
+  commands: [],
+  async run(group) {
+    await putUp(group, 1)
+    await handOut(group, { stores: 10, shelves: 1, online: 1 })
+    const splits = [`splits of order ${orderId}`, storeLimits.parts - 4]
+    await group.alter('INSERT INTO state.counters VALUES ($1, $2)', splits)
+    await sell(group, purchaseOf(1, 10))
+
+    const sql = `
+      SELECT state, setback, sum((lines #>> '{0,quantity}')::int)::int AS units
+      FROM state.store_orders GROUP BY state, setback ORDER BY state`
+    expect(await group.rows(sql)).toEqual([
+      { state: 'cancelled', setback: 'scattered', units: 6 },
+      { state: 'offered', setback: null, units: 4 },
+    ])
+  },
+})
+
+export const repricingStory = story({
+  name: 'prices that change faster than tills are told',
+  commands: [],
+  async run(group) {
+    const items = 50
+    await putUp(group, items)
+    await handOut(group, { stores, shelves: items, online: 1 })
+    for (const round of times(4, (number) => number)) {
+      const edits = times(items, (serial) => ({ itemId: idOf(serial), price: usd(round) }))
+      await group.prepare('editItems', { sellerId, picturesMaxBytes: 0, edits })
+      await group.tick(1_000)
+    }
+    expect(await group.rows('SELECT FROM state.shelves WHERE position = 1')).toHaveLength(0)
+    await group.checkTime('medium', 1_000, "SELECT FROM state.counters WHERE name LIKE '%told%'")
   },
 })
