@@ -29,7 +29,7 @@ it('refuses reads early as it refuses other requests later, and still answers pr
   const { ask } = await overloadedServer()
   const refusalOf = async (method: string, more = {}) => {
     const answer = await ask('/hang', { method, headers: { 'X-Request-Id': 'mine', ...more } })
-    const names = ['Content-Type', 'Cache-Control', 'Retry-After', 'X-Request-Id']
+    const names = ['Content-Type', 'Cache-Control', 'X-Request-Id']
     const headers = names.map((name) => answer.headers.get(name))
     const origin = answer.headers.get('Access-Control-Allow-Origin')
     return { status: answer.status, body: await answer.json(), headers, origin }
@@ -41,6 +41,15 @@ it('refuses reads early as it refuses other requests later, and still answers pr
   expect(await refusalOf('GET', { Origin: origin })).toEqual({ ...early, origin })
   expect((await ask('/livez')).status).toBe(200)
   expect(await (await ask('/metrics')).text()).toMatch(/^agora_http_requests_shed_total.* 4$/m)
+})
+
+it('spreads the return of refused clients over three seconds', async () => {
+  const { ask } = await overloadedServer()
+  const waits = []
+  for (const method of ['GET', 'POST', 'GET', 'POST']) {
+    waits.push((await ask('/hang', { method })).headers.get('Retry-After'))
+  }
+  expect(waits).toEqual(['2', '3', '1', '2'])
 })
 
 it('begins waiting requests when others are answered', async () => {

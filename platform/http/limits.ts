@@ -72,7 +72,7 @@ export function limitWork(
       if (!admission.shed(address)) return next()
       const requestId = chooseRequestId(request)
       noteRefusal(requestId, address)
-      sendOverloaded(response, requestId)
+      sendOverloaded(response, requestId, admission.nextRetryAfterSeconds())
     },
     admit(request, response, next) {
       // Its client has left while the body was unpacked. No event would tell `admission` of that.
@@ -80,6 +80,7 @@ export function limitWork(
       const address = clientAddressOf(request)
       const refuse = (): void => {
         noteRefusal(requestIdOf(request), address)
+        response.setHeader('Retry-After', admission.nextRetryAfterSeconds())
         sendProblem(response, overloaded, requestIdOf(request))
       }
       enter(admission, { address, begin: next, refuse }, response)
@@ -93,13 +94,13 @@ function isPlainRead({ method, headers, path }: Request): boolean {
 }
 
 /** What sendProblem() would send. In an overload, each refusal takes time from those who are served. */
-function sendOverloaded(response: Response, requestId: string): void {
+function sendOverloaded(response: Response, requestId: string, afterSeconds: number): void {
   const json = JSON.stringify({ ...overloadedProblem, requestId })
   response.writeHead(overloadedProblem.status, {
     'Content-Type': 'application/problem+json; charset=utf-8',
     'Content-Length': Buffer.byteLength(json),
     'Cache-Control': 'no-store',
-    'Retry-After': '1',
+    'Retry-After': afterSeconds,
     [REQUEST_ID_HEADER]: requestId,
   })
   response.end(json)

@@ -85,7 +85,7 @@ export function sendProblem(response: Response, error: AppError, requestId: stri
   const problem = problemFromError(error, detailFor(response, error), requestId)
   if (problem.status === 401) response.setHeader('WWW-Authenticate', 'Bearer')
   if (error.details.replayed === true) response.setHeader('Idempotent-Replayed', 'true')
-  if (problem.status === 429 || problem.status === 503) {
+  if ((problem.status === 429 || problem.status === 503) && !response.hasHeader('Retry-After')) {
     response.setHeader('Retry-After', String(retryAfterSeconds(error)))
   }
   response.setHeader('Cache-Control', 'no-store')

@@ -9,8 +9,8 @@ afterEach(() => {
 })
 
 /** A server whose groups answer its requests in order, `perSecond` of them, none before `leastMs`. */
-function serverOf({ perSecond, leastMs = 10 }: { perSecond: number; leastMs?: number }) {
-  const admission = new Admission(2_000)
+function serverOf({ perSecond = 0, leastMs = 10, isBusy = false }) {
+  const admission = new Admission(2_000, undefined, () => isBusy)
   const working: { entrant: Entrant; sinceMs: number; onAnswer(): void }[] = []
   const seen = { refused: 0, tookMs: [] as number[] }
   let credit = 0
@@ -63,7 +63,19 @@ it('serves at its full rate under five times the load, and is as quick as before
   expect(overloaded.longestMs).toBeLessThan(700)
   pass(2_000, crowd(1))
   expect(pass(1_000, crowd(1))).toEqual({ refused: 0, answered: 100, longestMs: 10 })
+  // Refused clients return for three seconds.
+  expect(admission.isShedding).toBe(true)
+  pass(1_100)
   expect([admission.isShedding, admission.size, vi.getTimerCount()]).toEqual([false, 0, 0])
+})
+
+it('begins half as many while it sheds, but only if it is short of processor time', () => {
+  const begun = (isBusy: boolean, eachStep: number): number => {
+    const { working, pass, crowd } = serverOf({ perSecond: 50, isBusy })
+    pass(eachStep === 1 ? 1_500 : 5_000, crowd(eachStep))
+    return working.length
+  }
+  expect([begun(true, 10), begun(false, 10), begun(true, 1)]).toEqual([24, 48, 48])
 })
 
 it('refuses none of 200 clients that wait for their answers, also on a slow machine', () => {

@@ -5,6 +5,7 @@
  */
 import { assert } from '../../../common/assert.ts'
 import { AddressSlots } from '../rate-limit.ts'
+import { watchEventLoop } from './event-loop.ts'
 
 export type Entrant = {
   readonly address: string
@@ -13,7 +14,10 @@ export type Entrant = {
   refuse(): void
 }
 
-/** However slow the server is. It leaves room beside the purchases that have a turn (32). */
+/**
+ * However slow the server is. It leaves room beside the purchases that have a turn (32). A server that
+ * sheds and is short of processor time has half as many: more would only make each other late.
+ */
 const PLACES_MIN = 48
 /** There is a place for each request that has ended in this time. So that is their mean duration. */
 const TARGET_MS = 250
@@ -25,13 +29,15 @@ const HOLD_MAX_MS = 2_000
 const PATIENCE_MS = { usual: 4_000, short: 1_000 }
 /** Waiting requests for each place. More cannot begin within the short patience. */
 const LONG_LINE = PATIENCE_MS.short / TARGET_MS
-/** Shedding ends so long after the last refusal. */
-const SHED_FOR_MS = 1_000
+/** Refused clients are told to wait for 1 to so many seconds in turn. Otherwise they return together. */
+const RETRY_AFTER_MAX_SECONDS = 3
+/** Shedding ends so long after the last refusal. By then the refused clients are back. */
+const SHED_FOR_MS = (RETRY_AFTER_MAX_SECONDS + 1) * 1_000
 const CHECK_EVERY_MS = 100
 
 export class Admission {
   readonly #max: number
-  readonly #placesMin: number
+  readonly #placesMin: number | undefined
   readonly #slots: AddressSlots
   /** All that wait or have begun. */
   readonly #entered = new Set<Entrant>()
@@ -41,15 +47,19 @@ export class Admission {
   readonly #waiting = new Map<string, Map<Entrant, number>>()
   /** A count of requests that fades with the time constant TARGET_MS. */
   #ended = { count: 0, atMs: 0 }
+  readonly #looksBusy: () => boolean
+  #isBusy = false
+  #retryAfterSeconds = 0
   #waitingCount = 0
   #shedUntilMs = -Infinity
   #timer: NodeJS.Timeout | undefined
 
   /**
    * `max`: requests that wait or have begun. One address may have half of them. `placesMin`: so many
-   * requests never wait.
+   * requests never wait. Undefined: the usual number.
    */
-  constructor(max: number, placesMin: number = PLACES_MIN) {
+  constructor(max: number, placesMin?: number, looksBusy: () => boolean = watchEventLoop()) {
+    this.#looksBusy = looksBusy
     this.#max = max
     this.#placesMin = placesMin
     this.#slots = new AddressSlots(Math.ceil(max / 2))
@@ -69,6 +79,12 @@ export class Admission {
     if (!this.#sheds(address, nowMs)) return false
     this.#shedUntilMs = nowMs + SHED_FOR_MS
     return true
+  }
+
+  /** For the Retry-After of a refusal. */
+  nextRetryAfterSeconds(): number {
+    this.#retryAfterSeconds = (this.#retryAfterSeconds % RETRY_AFTER_MAX_SECONDS) + 1
+    return this.#retryAfterSeconds
   }
 
   enter(entrant: Entrant): void {
@@ -125,7 +141,9 @@ export class Admission {
   }
 
   #places(nowMs: number): number {
-    return Math.max(this.#placesMin, this.#endedLately(nowMs))
+    const isCrowded = this.#isBusy && nowMs < this.#shedUntilMs
+    const least = this.#placesMin ?? (isCrowded ? PLACES_MIN / 2 : PLACES_MIN)
+    return Math.max(least, this.#endedLately(nowMs))
   }
 
   #endedLately(nowMs: number): number {
@@ -169,6 +187,7 @@ export class Admission {
   /** Runs while requests wait. */
   #check(): void {
     const nowMs = performance.now()
+    this.#isBusy = this.#looksBusy()
     this.#beginNext(nowMs)
     const isLong = this.#waitingCount > LONG_LINE * this.#places(nowMs)
     const patienceMs = isLong || nowMs < this.#shedUntilMs ? PATIENCE_MS.short : PATIENCE_MS.usual
