@@ -21,6 +21,7 @@ import { type ShopAddresses, shopOriginFor } from './hosted/return-url.ts'
 import { requireBoughtCart } from './same-cart.ts'
 import type { Checkout, CheckoutAnswer } from './checkout.ts'
 import type { Purchase } from './ports.ts'
+import { createRepeatCheck } from './repeats.ts'
 import { purchaseIn } from './services.ts'
 import { CLAIM_SECONDS } from './timing.ts'
 
@@ -69,6 +70,7 @@ export function createBuy({ customers, checkout, config, serverName }: BuyOption
   const isExcused = ({ state, failure, buyerId }: Purchase): boolean =>
     (state !== 'failed' && state !== 'releasing') ||
     (failure?.code === 'OUT_OF_STOCK' && tooLate.take(`${buyerId}`, performance.now()).waitMs === 0)
+  const isOnRecord = createRepeatCheck(customers)
 
   return async (order) => {
     const { request, card, cartVersion, inAdditionTo = [] } = order
@@ -100,9 +102,7 @@ export function createBuy({ customers, checkout, config, serverName }: BuyOption
       const { tier, idempotency } = await order.identify()
       beginWaiting(order.response)
       hasWaited = true
-      const isOpened = async () =>
-        (await findOpened(customers, idempotency, fromNow())) !== undefined
-      return { tier, isOpened }
+      return { tier, isOpened: () => isOnRecord(purchaseIdFrom(idempotency)) }
     }
     const { deadline } = order
     const delayMs = delayMsOf(order.response)

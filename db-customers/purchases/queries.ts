@@ -69,6 +69,16 @@ export const purchaseQueries = {
     },
   }),
 
+  listOpenedPurchases: query({
+    callers: ['buyers'],
+    shape: z.object({ ids: z.array(field.purchaseId).max(10_000) }),
+    async answer({ ids }, { pool }) {
+      const text = 'SELECT id FROM state.purchases WHERE id = ANY($1::text[])'
+      const opened = await selectRows<{ id: string }>(pool, 'opened', text, [ids])
+      return { ids: opened.map(({ id }) => id) }
+    },
+  }),
+
   browsePurchases: query({
     callers: [],
     shape: operatorPage,

@@ -1,0 +1,52 @@
+/**
+ * Finds out which requests in the line are repeats. In a rush, hundreds ask each second, and a call
+ * for each would take the time that the group needs for the purchases. So they share one call.
+ */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { AppError } from '../../common/errors.ts'
+import type { Customers } from '../../roles/server/groups.ts'
+
+const GATHER_MS = 100
+const TIMEOUT_MS = 6_000
+const ASKED_MAX = 1_000
+
+type Question = { readonly id: string; answer(opened: Promise<ReadonlySet<string>>): void }
+
+/** The function that it returns tells whether a purchase is on record. */
+export function createRepeatCheck(
+  customers: Pick<Customers, 'listOpenedPurchases' | 'getPurchase'>,
+): (purchaseId: string) => Promise<boolean> {
+  const questions: Question[] = []
+  let isAsking = false
+
+  async function openedAmong(ids: string[]): Promise<ReadonlySet<string>> {
+    const deadline = { atUnixMs: Date.now() + TIMEOUT_MS, waitsForUpgrade: false }
+    try {
+      return new Set((await customers.listOpenedPurchases({ context: {}, ids }, { deadline })).ids)
+    } catch (error) {
+      if (!(error instanceof AppError && error.details.awaitsUpgrade === true)) throw error
+      const reads = await Promise.allSettled(
+        ids.map((purchaseId) => customers.getPurchase({ context: {}, purchaseId }, { deadline })),
+      )
+      return new Set(ids.filter((_, place) => reads[place]?.status === 'fulfilled'))
+    }
+  }
+
+  async function askAll(): Promise<void> {
+    isAsking = true
+    while (questions.length > 0) {
+      await sleep(GATHER_MS)
+      const asked = questions.splice(0, ASKED_MAX)
+      const opened = openedAmong(asked.map(({ id }) => id))
+      for (const { answer } of asked) answer(opened)
+      await opened.catch(() => undefined)
+    }
+    isAsking = false
+  }
+
+  return async (id) => {
+    const opened = new Promise<ReadonlySet<string>>((answer) => questions.push({ id, answer }))
+    if (!isAsking) void askAll()
+    return (await opened).has(id)
+  }
+}
