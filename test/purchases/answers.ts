@@ -64,6 +64,8 @@ export const customersAnswers: Answers = {
   'open refunds': (tables) => tables.all(refunds).filter(({ state }) => isRefundOpen(state)),
   refunds: (tables, [ids]) =>
     tables.all(refunds).filter(({ purchase_id }) => (ids as string[]).includes(purchase_id)),
+  opened: (tables, [ids]) =>
+    tables.all(purchases).filter(({ id }) => (ids as string[]).includes(id)),
   ended: (tables, [ids]) =>
     tables
       .all(purchases)

@@ -396,6 +396,8 @@ describe('purchases', () => {
         { ...write(), purchaseId: id, expected, claimedBy: 'buyer-2', claimSeconds: 60 },
         soon(),
       )
+    const asked = { ...read, ids: [id, randomUUID()] }
+    expect(await client.listOpenedPurchases(asked, soon())).toEqual({ ids: [id] })
     expect(await codeOf(claim(1))).toBe('STALE_CLAIM')
     await until(async () => (await stalled()).includes(id))
     const standing = (idleMs: number) =>
