@@ -47,6 +47,9 @@ export function postgresqlConf(options: { readonly maxConnections: number }): st
     bgwriter_delay: '10s',
     autovacuum_max_workers: 1,
     autovacuum_naptime: '30s',
+    // ANALYZE sorts each column of 300 times as many rows, jsonb too. With the usual 100, all replicas
+    // spend a second on that at the same moment, and most often when they are busiest.
+    default_statistics_target: 10,
     jit: 'off',
     update_process_title: 'off',
 
