@@ -35,6 +35,7 @@ const header = [
   'standard, s',
   'premium : standard',
   'longest, s',
+  'sent within, s',
 ]
 
 /** Fails if a unit, a payment or a buyer was not treated as promised. */
@@ -79,5 +80,6 @@ function cellsOf(result: SpikeResult): string[] {
     seconds(medianMs.standard),
     (medianMs.premium / medianMs.standard).toFixed(2),
     seconds(longestMs),
+    seconds(result.sentWithinMs),
   ]
 }

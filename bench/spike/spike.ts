@@ -1,6 +1,6 @@
 /** Many buyers want the same item within seconds. It says who has waited how long, and for what. */
 import { randomUUID } from 'node:crypto'
-import { setTimeout as sleep } from 'node:timers/promises'
+import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises'
 import { type BuyerClient, createBuyerClient } from '../../buyer/api.ts'
 import type { Tier } from '../../common/fair-queue.ts'
 import { errorTable } from '../../common/errors.ts'
@@ -30,6 +30,8 @@ export type SpikeOptions = {
 export type SpikeResult = {
   /** How many buyers were told what: `completed`, or the code of an error. */
   readonly outcomes: Readonly<Record<string, number>>
+  /** Longer than `withinMs` if this process was short of processor time. */
+  readonly sentWithinMs: number
   /** As the seller sees it. */
   readonly sold: number
   /** Payments in the ledger that are taken, and that still hold money. */
@@ -46,6 +48,7 @@ type Buyer = { readonly client: BuyerClient; readonly tier: Tier }
 
 const price = 1_999
 const preparedAtOnce = 50
+const overdueAtOnce = 50
 const giveUpAfterMs = 120_000
 
 async function eachOf<T>(all: readonly T[], work: (one: T) => Promise<void>): Promise<void> {
@@ -101,16 +104,28 @@ async function spike(cluster: Cluster, buyers: readonly Buyer[], options: SpikeO
 
   const before = await countPayments(cluster)
   const outcomes: Record<string, number> = {}
-  const waits = await Promise.all(
-    ready.map(async ({ buy, tier }, n) => {
-      await sleep((n * withinMs) / ready.length)
-      if (n === Math.floor(ready.length / 2)) halfway?.()
-      const sentAtMs = performance.now()
-      const outcome = await buy().then(() => 'completed', codeOf)
+  const waiting: Promise<{ tier: Tier; waitMs: number }>[] = []
+  const beganAtMs = performance.now()
+  for (const [n, { buy, tier }] of ready.entries()) {
+    // Real buyers have a machine each. So if this process is late, it still reads its sockets now
+    // and then, and a repeat does not wait here until all others are sent.
+    const dueInMs = beganAtMs + (n * withinMs) / ready.length - performance.now()
+    if (dueInMs > 0) await sleep(dueInMs)
+    else if (n % overdueAtOnce === 0) await nextTurn()
+    if (n === Math.floor(ready.length / 2)) halfway?.()
+    const sentAtMs = performance.now()
+    const note = (outcome: string) => {
       outcomes[outcome] = (outcomes[outcome] ?? 0) + 1
       return { tier, waitMs: performance.now() - sentAtMs }
-    }),
-  )
+    }
+    waiting.push(
+      buy()
+        .then(() => 'completed', codeOf)
+        .then(note),
+    )
+  }
+  const sentWithinMs = performance.now() - beganAtMs
+  const waits = await Promise.all(waiting)
   const after = await countPayments(cluster)
   await seller.login(account)
   const { itemsSold: sold } = await seller.rating().finally(() => seller.close())
@@ -118,6 +133,7 @@ async function spike(cluster: Cluster, buyers: readonly Buyer[], options: SpikeO
     median(waits.filter((one) => one.tier === tier).map(({ waitMs }) => waitMs))
   return {
     outcomes,
+    sentWithinMs,
     sold,
     charged: after.charged - before.charged,
     held: after.held - before.held,
