@@ -3,11 +3,13 @@ import { AppError } from '../../common/errors.ts'
 import { createRepeatCheck } from './repeats.ts'
 
 function checkWith(failure?: AppError) {
-  const listOpenedPurchases = vi.fn(async ({ ids }) => ({ ids: ids.filter((id) => id === 'p7') }))
+  const listOpenedPurchases = vi.fn(async ({ ids }: { ids: string[] }) => ({
+    ids: ids.filter((id) => id === 'p7'),
+  }))
   if (failure) listOpenedPurchases.mockRejectedValueOnce(failure)
-  const getPurchase = async ({ purchaseId }) =>
+  const getPurchase = async ({ purchaseId }: { purchaseId: string }) =>
     purchaseId === 'p7' ? {} : Promise.reject(new AppError('PURCHASE_NOT_FOUND'))
-  const isOnRecord = createRepeatCheck({ listOpenedPurchases, getPurchase })
+  const isOnRecord = createRepeatCheck({ listOpenedPurchases, getPurchase } as never)
   return { isOnRecord, listOpenedPurchases }
 }
 
