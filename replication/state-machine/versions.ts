@@ -20,7 +20,7 @@ export const stateVersion = 15
  * names the new one. Replace it without raising the version only if no stored byte changes, as when
  * a type is renamed.
  */
-export const stateShape = '4889cfd9a7e7dd4f'
+export const stateShape = 'c09f848a40344f99'
 
 /** The oldest version whose replicas work in one group with those of this one. */
 export const oldestRolling = 9

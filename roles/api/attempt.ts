@@ -99,12 +99,14 @@ function watchServer(
 ): { readonly gone: AbortSignal; stop(): void } {
   const gone = new AbortController()
   const stopped = new AbortController()
+  // A false alarm costs the place in a line, and in a rush both ends are slow.
+  const timeout = Math.max(PROBE_TIMEOUT_MS, intervalMs / 3)
   const watch = async (): Promise<void> => {
     const { signal } = stopped
     try {
       for (;;) {
         await sleep(intervalMs, undefined, { signal })
-        await http.get(`${server}/livez`, { timeout: PROBE_TIMEOUT_MS, signal })
+        await http.get(`${server}/livez`, { timeout, signal })
       }
     } catch {
       if (!signal.aborted) gone.abort()
