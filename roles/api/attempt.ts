@@ -99,8 +99,7 @@ function watchServer(
 ): { readonly gone: AbortSignal; stop(): void } {
   const gone = new AbortController()
   const stopped = new AbortController()
-  // A false alarm costs the place in a line, and in a rush both ends are slow.
-  const timeout = Math.max(PROBE_TIMEOUT_MS, intervalMs / 3)
+  const timeout = probeTimeoutMs(intervalMs)
   const watch = async (): Promise<void> => {
     const { signal } = stopped
     try {
@@ -115,6 +114,10 @@ function watchServer(
   void watch()
   return { gone: gone.signal, stop: () => stopped.abort() }
 }
+
+/** Longer for the rare probes from a line: in a rush, a false alarm would cost the place in it. */
+export const probeTimeoutMs = (intervalMs: number): number =>
+  Math.max(PROBE_TIMEOUT_MS, Math.floor(intervalMs / 3))
 
 export function isAlive(http: AxiosInstance, server: string): Promise<boolean> {
   return http.get(`${server}/livez`, { timeout: PROBE_TIMEOUT_MS }).then(
