@@ -12,21 +12,19 @@ const { listBuyerOrders: list } = orderQueries
 const deadline = { atUnixMs: Infinity }
 const filters = { buyerId: 1, state: '', hasOpenReturn: false, purchaseId: '', addressId: '' }
 
-/** Two such orders fill a message. */
-const huge = 'x'.repeat(1_100_000)
-
-/** A group with these orders, newest first, each as its time and its id. */
-function groupWith(orders: readonly (readonly [number, number])[], text = ''): ProductGroup {
+/** A group with these orders, newest first, each as its time and its id. So many fit on a page. */
+function groupWith(orders: readonly (readonly [number, number])[], fitting = 100): ProductGroup {
   const lists = { lines: [], parts: [], shipments: [], returns: [] }
   const rows = orders.map(([placed_at_ms, id]) => ({
     ...lists,
     id,
     placed_at_ms,
-    purchase_id: text,
+    purchase_id: '',
   }))
   const query = async ({ values: [atMs, id, limit] }: { values: [number, number, number] }) => {
     const older = rows.filter((row) => (row.placed_at_ms - atMs || row.id - id) < 0)
-    return { rows: older.slice(0, limit) }
+    const found = Math.min(older.length, limit)
+    return { rows: older.slice(0, Math.min(found, fitting)).map((row) => ({ ...row, found })) }
   }
   const source = { pool: { query } } as unknown as ReadSource
   const listBuyerOrders = (request: FindOrdersRequest) =>
@@ -64,7 +62,7 @@ it('has each order once, newest first, also if two are of the same moment', asyn
 })
 
 it('ends a page where a group has cut its own, so that it skips nothing', async () => {
-  const groups = [groupWith(first, huge), groupWith(second)]
+  const groups = [groupWith(first, 2), groupWith(second)]
   expect(await pagesOf(groups, 7)).toEqual([
     [4, 23, 3],
     [2, 22, 1, 21],

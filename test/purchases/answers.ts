@@ -182,6 +182,7 @@ export const productsAnswers: Answers = {
       {
         ...store,
         changed,
+        rest_at: null,
         wholes: tables.all(sellerOrders),
         open: ordersIn(tables, (one) => !!store?.orders.some((at) => at.id === one.id)),
       },

@@ -70,6 +70,7 @@ export const neverToClients: Readonly<Partial<Record<ErrorCode, string>>> = {
   FORBIDDEN: 'only from the payment service',
   PAYMENT_UNAVAILABLE: 'the purchase continues in the background: 202',
   INTERNAL: 'a bug',
+  REQUEST_REFUSED: 'a bug, whose entry the operator has refused',
   ROUTE_NOT_FOUND: 'not from an operation',
   METHOD_NOT_ALLOWED: 'not from an operation',
 }

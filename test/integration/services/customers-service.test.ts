@@ -397,7 +397,7 @@ describe('purchases', () => {
         soon(),
       )
     const asked = { ...read, ids: [id, randomUUID()] }
-    expect(await client.listOpenedPurchases(asked, soon())).toEqual({ ids: [id] })
+    expect(await client.listOpenedPurchases(asked, soon())).toMatchObject({ ids: [id] })
     expect(await codeOf(claim(1))).toBe('STALE_CLAIM')
     await until(async () => (await stalled()).includes(id))
     const standing = (idleMs: number) =>
