@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import type { Client } from 'pg'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
-import { RowCache } from '../../../platform/postgres/tables/committed-rows.ts'
+import { fittingSql, RowCache } from '../../../platform/postgres/tables/committed-rows.ts'
 import { SqlTableSession } from '../../../platform/postgres/tables/table-session.ts'
 import { defineTable } from '../../../platform/postgres/tables/tables.ts'
 import { freshDatabase, Places } from './postgres-fixture.ts'
@@ -177,4 +177,14 @@ test('beyond the limit in bytes, the largest table loses its oldest rows', () =>
   committed.clearTable(counts)
   for (const id of [1, 2, 3]) committed.set(counts, `${id}`, { id, n: 0 }, 300)
   expect(kept()).toEqual([1, 2, 3])
+})
+
+test.each([
+  [10, [5, 4, 3, 2, 1]],
+  [1_100_000, [5, 4]],
+  [9_000_000, [5]],
+])('of five rows with %i bytes, PostgreSQL sends %j and counts all', async (bytes, ids) => {
+  const five = 'SELECT generate_series(1, 5) AS id'
+  const { rows } = await client.query(fittingSql(five, { bytes: `${bytes}`, order: 'id DESC' }))
+  expect(rows.map(({ id, found }) => [id, Number(found)])).toEqual(ids.map((id) => [id, 5]))
 })
