@@ -23,7 +23,7 @@ it('purchases keep the rules in 150 runs, which reach every state', async () => 
 
 it('stores keep the rules in 100 runs, in which orders reach every state', async () => {
   // Shrinking these scenarios can take many minutes.
-  const runs = { seed: 2, numRuns: 100, endOnFailure: true }
+  const runs = { seed: 3, numRuns: 100, endOnFailure: true }
   const reached = await expectRulesKept(storeScenarios, run, runs)
   const all = [...storeOrderStates, 'refused', 'unanswered', 'gone', 'seller']
   expect(reached).toEqual(expect.arrayContaining(all.map((one) => `order ${one}`)))
