@@ -5,7 +5,6 @@ import { seededRandom } from '../common/random.ts'
 import { openHome, routesForPartners } from '../consortium/http.ts'
 import { startMembership } from '../consortium/membership.ts'
 import { startMail } from '../mail/start.ts'
-import { loadSdk } from '../payment-stripe/api.ts'
 import { loadConfigOrExit } from '../platform/config.ts'
 import { createRequestLog } from '../platform/observability/request-log.ts'
 import { createShopApp, openShopProcess, serveShop } from '../roles/server/process.ts'
@@ -41,8 +40,8 @@ const { name, groups, logger } = shop
 const requestLog = createRequestLog(logger)
 
 const providers = connectProviders(config, PAYMENT_TIMEOUT_MS)
-// Otherwise the first purchase would spend its time on this.
-if (providers.hosted) await loadSdk()
+// Otherwise the first purchase would wait for this, and that may be one from a server that has died.
+await providers.prepare()
 const onTrouble = (trouble: string, error: unknown): void =>
   logger.error({ err: error }, `${trouble}; no purchase or refund can succeed at this server`)
 const watched = watchPayments(providers.payments, onTrouble)

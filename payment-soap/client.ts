@@ -68,6 +68,8 @@ export type PaymentClient = {
   getPayment(reference: string, deadline?: Deadline): Promise<PaymentResult>
   /** Reverses a payment. An unknown reference is refused from then on. A decline stays. */
   voidPayment(reference: string, deadline?: Deadline): Promise<PaymentResult>
+  /** Loads the library and the WSDL, which the first call does otherwise. It sends nothing. */
+  prepare(): Promise<void>
   close(): void
 }
 
@@ -92,7 +94,7 @@ export function createPaymentClient(options: PaymentClientOptions): PaymentClien
   const transport = { request: http } as unknown as Pick<IOptions, 'request'>
   let connecting: Promise<Client> | undefined
 
-  /** With the first call, because it would delay the start of a server. */
+  /** Not sooner than needed: most commands of the operator make no call. */
   async function connect(): Promise<Client> {
     const { createClientAsync } = await import('soap')
     const wsdl = assetPath('payment-soap/payment.wsdl')
@@ -151,6 +153,10 @@ export function createPaymentClient(options: PaymentClientOptions): PaymentClien
       call('GetPayment', { reference }, deadline).then(readLookUp),
     voidPayment: (reference, deadline) =>
       call('VoidPayment', { reference }, deadline).then(readPayment),
+    async prepare() {
+      connecting ??= connect()
+      await connecting
+    },
     close,
   }
 }

@@ -1,6 +1,7 @@
 /** The clients of the payment providers, for buyer servers and for the operator's commands. */
 import { createPaymentClient } from '../../payment-soap/client.ts'
 import { type paymentConfig, paymentTls } from '../../payment-soap/config.ts'
+import { loadSdk } from '../../payment-stripe/api.ts'
 import { createStripeClient } from '../../payment-stripe/client.ts'
 import type { StripeConfig } from '../../payment-stripe/config.ts'
 import type { ProcessConfig } from '../../platform/config.ts'
@@ -14,13 +15,14 @@ export type ProvidersConfig = Pick<ProcessConfig, 'tls'> &
 export function connectProviders(
   { paymentUrl: url, payment, tls, stripe }: ProvidersConfig,
   timeoutMs: number,
-): Providers & { close(): void } {
+): Providers & { prepare(): Promise<unknown>; close(): void } {
   const trusted = paymentTls(url, tls, payment.clusterSecret)?.trusted
   const payments = createPaymentClient({ url, apiKey: payment.apiKey, timeoutMs, trusted })
   const hosted = stripe && createStripeClient({ ...stripe, timeoutMs })
   return {
     payments,
     hosted,
+    prepare: () => Promise.all([payments.prepare(), hosted && loadSdk()]),
     close() {
       payments.close()
       hosted?.close()

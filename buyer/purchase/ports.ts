@@ -252,7 +252,7 @@ export type Reservations = {
 }
 
 /** The payment service. The purchase's id is the payment's reference. */
-export type Payments = Omit<PaymentClient, 'close'>
+export type Payments = Omit<PaymentClient, 'prepare' | 'close'>
 
 /** The provider with a payment page of its own. */
 export type HostedPayments = Omit<HostedPaymentClient, 'close'>
