@@ -102,7 +102,8 @@ export const reasons: Readonly<Record<Setback, string>> = {
   refused: 'The stores that have these units cannot deliver them.',
   unanswered: 'No store that has these units has answered in time.',
   gone: 'The store no longer has these units. They were sold at its counter, or are missing.',
-  scattered: 'This order would need too many parcels. Please order these units again.',
+  scattered:
+    'It has been split too often. It waits until one store, or your warehouse, has all these units.',
   seller: 'The seller has cancelled this order.',
   buyer: 'The buyer has cancelled this order.',
   refunded: 'It was refunded before it was delivered.',
@@ -113,7 +114,8 @@ export const reasons: Readonly<Record<Setback, string>> = {
 
 export function showOrder(order: StoreOrderRow): StoreOrderBody {
   const { id, state, setback } = order
-  const hasReason = state === 'refunding' || state === 'cancelled' || isRestored(order)
+  const isHeldUp = isRestored(order) || (state === 'waiting' && setback === 'scattered')
+  const hasReason = state === 'refunding' || state === 'cancelled' || isHeldUp
   return {
     id,
     ...(order.order_id !== null && { orderId: order.order_id }),

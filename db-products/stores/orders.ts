@@ -99,7 +99,8 @@ export async function placeParts(
 
 /** Stores a waiting order at its next place. If it is split, the first part keeps its id. */
 async function route(order: StoreOrderRow, tables: TableSession, groupTimeMs: number) {
-  const parts = await withinLimit(await partsOf(order, tables, groupTimeMs), order, tables)
+  const wanted = await partsOf(order, tables, groupTimeMs)
+  const parts = await withinLimit(wanted, order, tables, groupTimeMs)
   for (const [index, part] of parts.entries()) {
     const id = index === 0 ? order.id : await nextNumber('store_order', tables)
     const piece = { ...order, ...unassigned, id, lines: part.lines }
@@ -131,7 +132,7 @@ async function send(
       }
       return { state: 'warehouse' }
     case 'wait':
-      return { due_at_ms: part.untilMs }
+      return { due_at_ms: part.untilMs, setback: part.why ?? order.setback }
     case 'nobody':
       return await cancel(order, part.why, tables)
   }

@@ -42,7 +42,7 @@ type Lines = readonly StoreOrderLine[]
 export type Part = { readonly lines: Lines } & (
   | { readonly to: 'store'; readonly store: StoreRow }
   | { readonly to: 'warehouse' }
-  | { readonly to: 'wait'; readonly untilMs: number | null }
+  | { readonly to: 'wait'; readonly untilMs: number | null; readonly why?: Setback }
   | { readonly to: 'nobody'; readonly why: Setback }
 )
 
@@ -94,23 +94,25 @@ export async function partsOf(
 
 /**
  * Each part may become a shipment in the row of its order, which must not grow without end. So at
- * the limit, the units that would need another part are cancelled.
+ * the limit, the last part takes the rest, and waits until somebody can deliver it as a whole.
  */
 export async function withinLimit(
   parts: readonly Part[],
   { order_id, lines }: StoreOrderRow,
   tables: TableSession,
+  groupTimeMs: number,
 ): Promise<readonly Part[]> {
-  const added = parts.slice(1).filter(({ to }) => to !== 'nobody')
-  if (added.length === 0 || order_id === null) return parts
+  const open = parts.filter(({ to }) => to !== 'nobody')
+  if (open.length <= 1 || order_id === null) return parts
   if (!(await isGroupAt(stepsSinceVersion, tables))) return parts
   const splits = `splits of order ${order_id}`
-  const over = added.slice(storeLimits.parts - 1 - (await lastNumber(splits, tables)))
-  await nextNumber(splits, tables, added.length - over.length)
-  if (over.length === 0) return parts
-  const kept = parts.filter((part) => !over.includes(part))
+  const room = storeLimits.parts - 1 - (await lastNumber(splits, tables))
+  await nextNumber(splits, tables, Math.min(room, open.length - 1))
+  if (open.length - 1 <= room) return parts
+  const kept = [...open.slice(0, room), ...parts.filter((part) => !open.includes(part))]
   const rest = kept.reduce((left, part) => split(left, unitsOf(part.lines))[1], lines)
-  return [...kept, { to: 'nobody', lines: rest, why: 'scattered' }]
+  const untilMs = groupTimeMs + RETRY_MS
+  return kept.toSpliced(room, 0, { to: 'wait', lines: rest, untilMs, why: 'scattered' })
 }
 
 /**

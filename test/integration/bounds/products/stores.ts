@@ -126,8 +126,7 @@ export const splitStory = story({
       SELECT state, count(*)::int AS parts, sum((lines #>> '{0,quantity}')::int)::int AS units
       FROM state.store_orders GROUP BY state ORDER BY state`
     expect(await group.rows(sql)).toEqual([
-      { state: 'cancelled', parts: 6, units: 6 },
-      { state: 'offered', parts: 1, units: 1_000 - rounds },
+      { state: 'waiting', parts: 1, units: 1_000 - (storeLimits.parts - 1) },
       { state: 'warehouse', parts: storeLimits.parts - 1, units: storeLimits.parts - 1 },
     ])
   },
@@ -147,8 +146,21 @@ export const scatterStory = story({
       SELECT state, setback, sum((lines #>> '{0,quantity}')::int)::int AS units
       FROM state.store_orders GROUP BY state, setback ORDER BY state`
     expect(await group.rows(sql)).toEqual([
-      { state: 'cancelled', setback: 'scattered', units: 6 },
-      { state: 'offered', setback: null, units: 4 },
+      { state: 'offered', setback: null, units: 3 },
+      { state: 'waiting', setback: 'scattered', units: 7 },
+    ])
+
+    await group.alter(`
+      UPDATE state.stores SET answer_within_s = 600;
+      UPDATE state.store_orders SET state = 'accepted', due_at_ms = NULL WHERE state = 'offered'`)
+    await group.prepare('setStock', { sellerId, storeId: 10, itemId: idOf(1), online: 7 })
+    for (let seconds = 0; seconds < 65; seconds += 5) {
+      await group.alter('UPDATE state.stores SET heard_at_ms = $1', [group.nowMs])
+      await group.tick(5_000)
+    }
+    expect(await group.rows(sql)).toMatchObject([
+      { state: 'accepted', units: 3 },
+      { state: 'offered', units: 7 },
     ])
   },
 })
