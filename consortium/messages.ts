@@ -4,7 +4,7 @@
 import { z } from 'zod'
 import { parsePurchaseId } from '../common/ids.ts'
 import { itemLimits } from '../common/listings.ts'
-import { CREDIT_NOTES_SHOWN_MAX } from '../common/ledger/payouts.ts'
+import { CREDIT_NOTES_SHOWN_MAX, CREDIT_NOTES_SKIPPED_MAX } from '../common/ledger/payouts.ts'
 import { type Currency, impliedDecimals } from '../common/money.ts'
 import { holdRefusals } from '../common/trades.ts'
 import { textProblem } from '../common/unicode.ts'
@@ -131,13 +131,17 @@ const document = z.object({
 })
 
 /** `POST /receipts/{purchase}`: that of the order with this item. Null: it has none. */
-export const receiptRequest = z.object({ itemId: shape.itemId })
+export const receiptRequest = z.object({
+  itemId: shape.itemId,
+  skipNotes: z.int().min(0).max(CREDIT_NOTES_SKIPPED_MAX).default(0),
+})
 export const receiptAnswer = z.object({
   issued: z
     .object({
       issuer: legalDetails.nullable(),
       receipt: document,
       creditNotes: z.array(document).max(CREDIT_NOTES_SHOWN_MAX),
+      hasMoreNotes: z.boolean().default(false),
     })
     .nullable(),
 })

@@ -61,3 +61,4 @@ export const legalLimits = { name: 200, lines: 6, lineLength: 100, taxId: 40 } a
 
 /** For one order, so that they fit into a message. The ledger has all refunds. */
 export const CREDIT_NOTES_SHOWN_MAX = 1_000
+export const CREDIT_NOTES_SKIPPED_MAX = 1_000_000_000

@@ -3,20 +3,22 @@ import type { z } from 'zod'
 import { type Deadline, unlessTooOld } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { groupOfItem } from '../../common/product-groups.ts'
-import type { IssuedReceipt__Output, PartnersOrder__Output } from '../../db-products/api.ts'
+import type { IssuedReceipt__Output } from '../../db-products/api.ts'
+import type { ReceiptQuestion } from '../../roles/server/receipts.ts'
 import type { Link, Shop } from '../link.ts'
 import { PAGE_MAX_BYTES, receiptAnswer, type receiptRequest } from '../messages.ts'
 
 /** `link` is undefined if it is no longer a partner. */
 export async function receiptAt(
   link: Link | undefined,
-  { partner, purchaseId, itemId }: PartnersOrder__Output,
+  { partner, purchaseId, itemId, skipNotes }: ReceiptQuestion,
 ): Promise<IssuedReceipt__Output> {
   const none = (message: string): AppError => new AppError('RECEIPT_NOT_FOUND', { message })
   if (link === undefined) throw none(`${partner} has the receipt, and is no longer a partner.`)
+  const body = { itemId, ...(skipNotes > 0 && { skipNotes }) }
   const { reply } = await link
     .ask({
-      ...{ method: 'POST', path: `/receipts/${purchaseId}`, body: { itemId } },
+      ...{ method: 'POST', path: `/receipts/${purchaseId}`, body },
       ...{ reply: receiptAnswer, ifUnknown: { issued: null } },
       ...{ patienceMs: 3_000, answerMaxBytes: PAGE_MAX_BYTES },
     })
@@ -38,12 +40,12 @@ type Asked = {
 
 export async function answerReceipt(
   { shop, partner, purchaseId, deadline }: Asked,
-  { itemId }: z.output<typeof receiptRequest>,
+  { itemId, skipNotes }: z.output<typeof receiptRequest>,
 ): Promise<{ readonly issued: IssuedReceipt__Output | null }> {
   const group = shop.groups[groupOfItem(itemId) - 1]
   // Another of our servers may know that group.
   if (group === undefined) throw new AppError('UNAVAILABLE')
-  const asked = { context: {}, order: { partner, purchaseId, itemId } }
+  const asked = { context: {}, order: { partner, purchaseId, itemId }, skipNotes }
   try {
     return { issued: await group.getTradedReceipt(asked, { deadline: unlessTooOld(deadline) }) }
   } catch (error) {

@@ -2,10 +2,15 @@
 import { z } from 'zod'
 import { AppError } from '../../common/errors.ts'
 import { HOUSE_SELLER } from '../../common/ids.ts'
-import { CREDIT_NOTES_SHOWN_MAX, type LegalDetails } from '../../common/ledger/payouts.ts'
+import {
+  CREDIT_NOTES_SHOWN_MAX,
+  CREDIT_NOTES_SKIPPED_MAX,
+  type LegalDetails,
+} from '../../common/ledger/payouts.ts'
 import { taxIn } from '../../common/ledger/rates.ts'
 import { reservationIdOf } from '../../common/trades.ts'
 import { type ReadSource, selectRows } from '../../platform/postgres/tables/committed-rows.ts'
+import { integer } from '../../replication/replica/requests.ts'
 import { ofTrade } from '../consortium/fields.ts'
 import { query } from '../declare.ts'
 import * as field from '../fields.ts'
@@ -24,12 +29,20 @@ import { type CreditNoteRow, orderBooks } from './tables.ts'
 
 const creditNotesSql = `
   SELECT * FROM state.credit_notes WHERE order_id = $1
-  ORDER BY entry_id LIMIT ${CREDIT_NOTES_SHOWN_MAX}`
+  ORDER BY entry_id OFFSET $2 LIMIT ${CREDIT_NOTES_SHOWN_MAX + 1}`
 
-/** A gRPC message has at most 4 MiB. */
+/** A gRPC message has at most 4 MiB, and so has the JSON that a partner takes. */
 const creditNotesBytesMax = 3_900_000
 /** In a message, without its name. */
 const lineBytesMax = 18
+
+const bytesInMessage = ({ lines }: Document__Output): number =>
+  lines.reduce((sum, { name }) => sum + Buffer.byteLength(name) + lineBytesMax, 0)
+const bytesInJson = (note: Document__Output): number => Buffer.byteLength(JSON.stringify(note))
+
+type Page = { readonly skipNotes: number; readonly bytesOf: (note: Document__Output) => number }
+
+const page = z.object({ skipNotes: integer(0, CREDIT_NOTES_SKIPPED_MAX).default(0) })
 
 export const receiptQueries = {
   /** RECEIPT_NOT_FOUND for an order from before the ledger. */
@@ -37,13 +50,14 @@ export const receiptQueries = {
     callers: ['sellers', 'buyers'],
     route: 'order',
     refusals: ['ORDER_NOT_FOUND', 'RECEIPT_NOT_FOUND'],
-    shape: ownOrder,
-    async answer(named, source) {
+    shape: ownOrder.safeExtend(page.shape),
+    async answer({ skipNotes, ...named }, source) {
       const order = await rowsIn(source).get(sellerOrders, { id: named.orderId })
       if (!isOwn(order, named)) throw new AppError('ORDER_NOT_FOUND', noOrder(named.orderId))
       const { id: orderId, purchase_id: purchaseId, origin, lines } = order
       const about = { orderId, purchaseId, sellerId: order.seller_id ?? HOUSE_SELLER }
-      if (origin === null) return { ...about, issued: await issuedFor(order, source) }
+      const wanted = { skipNotes, bytesOf: bytesInMessage }
+      if (origin === null) return { ...about, issued: await issuedFor(order, wanted, source) }
       const itemId = lines[0]?.idAtPartner ?? ''
       return { ...about, atPartner: { partner: origin.partner, purchaseId, itemId } }
     },
@@ -53,20 +67,21 @@ export const receiptQueries = {
     callers: ['buyers'],
     route: 'chosen',
     refusals: ['RECEIPT_NOT_FOUND'],
-    shape: z.object({ order: ofTrade.extend({ itemId: field.itemReference }) }),
-    async answer({ order: { partner, purchaseId, itemId } }, source) {
+    shape: page.extend({ order: ofTrade.extend({ itemId: field.itemReference }) }),
+    async answer({ order: { partner, purchaseId, itemId }, skipNotes }, source) {
       const values = [reservationIdOf(partner, purchaseId)]
       const name = 'orders of a purchase'
       const all = await selectRows<SellerOrderRow>(source.pool, name, ordersOfPurchaseSql, values)
       const order = all.find(({ lines }) => countOf(itemId.serial, lines) > 0)
-      if (order !== undefined) return await issuedFor(order, source)
-      throw new AppError('RECEIPT_NOT_FOUND')
+      if (order === undefined) throw new AppError('RECEIPT_NOT_FOUND')
+      return await issuedFor(order, { skipNotes, bytesOf: bytesInJson }, source)
     },
   }),
 }
 
 async function issuedFor(
   order: SellerOrderRow,
+  { skipNotes, bytesOf }: Page,
   source: ReadSource,
 ): Promise<IssuedReceipt__Output> {
   const { id, lines, postage, placed_at_ms: issued_at_ms } = order
@@ -77,21 +92,25 @@ async function issuedFor(
   }
   const { receipt_number: number, issuer } = books
   const tax = taxIn(totalOf(lines, postage), issuer?.taxPpm ?? 0)
-  const notes = await selectRows<CreditNoteRow>(source.pool, 'credit notes', creditNotesSql, [id])
+  const notes = await selectRows<CreditNoteRow>(source.pool, 'credit notes', creditNotesSql, [
+    id,
+    skipNotes,
+  ])
+  // Each may repeat the names of all lines.
+  const creditNotes: Document__Output[] = []
+  let bytes = 0
+  for (const row of notes.slice(0, CREDIT_NOTES_SHOWN_MAX)) {
+    const note = documentOf(row, order)
+    bytes += bytesOf(note)
+    if (bytes > creditNotesBytesMax) break
+    creditNotes.push(note)
+  }
   return {
     issuer: legalMessage(issuer),
     receipt: documentOf({ number, issued_at_ms, lines, postage, tax }, order),
-    creditNotes: asManyAsFit(notes.map((note) => documentOf(note, order))),
+    creditNotes,
+    ...(creditNotes.length < notes.length && { hasMoreNotes: true }),
   }
-}
-
-/** Each may repeat the names of all lines. Those that are left out are in the ledger. */
-function asManyAsFit(notes: readonly Document__Output[]): Document__Output[] {
-  let bytes = 0
-  return notes.filter(({ lines }) => {
-    for (const { name } of lines) bytes += Buffer.byteLength(name) + lineBytesMax
-    return bytes <= creditNotesBytesMax
-  })
 }
 
 function documentOf(

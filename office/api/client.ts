@@ -9,7 +9,13 @@ import type {
 import type { WriteOptions } from '../../roles/api/account-client.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
 import type { LoginRequest, PageBody, PasswordRequest, RefundBody } from '../../roles/api/bodies.ts'
-import { type ApiClient, type ClientOptions, createApiClient } from '../../roles/api/http-client.ts'
+import {
+  type ApiClient,
+  type ClientOptions,
+  createApiClient,
+  pathWithQuery,
+} from '../../roles/api/http-client.ts'
+import { wholeReceipt } from '../../roles/api/order-client.ts'
 import type { OrderReceiptBody } from '../../roles/api/receipts.ts'
 import type * as body from './bodies.ts'
 import type * as marketplace from './marketplace-bodies.ts'
@@ -151,7 +157,13 @@ function purchaseMethods(api: ApiClient) {
     getOrder: (id: number): Promise<body.ManagedOrderBody> => api.get(`/v1/orders/${id}`),
     /** With its credit notes. RECEIPT_NOT_FOUND for an order from before the ledger. */
     receipt: (orderId: number): Promise<OrderReceiptBody> =>
-      api.call({ method: 'get', path: `/v1/orders/${orderId}/receipt`, ...slow }),
+      wholeReceipt((query) =>
+        api.call({
+          method: 'get',
+          path: pathWithQuery(`/v1/orders/${orderId}/receipt`, query),
+          ...slow,
+        }),
+      ),
   }
 }
 

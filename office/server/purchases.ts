@@ -1,5 +1,6 @@
 /** The routes about purchases, their reviews, refunds and orders. */
 import { page, refund as refundBody } from '../../roles/api/bodies.ts'
+import { receiptPage } from '../../roles/api/order-fields.ts'
 import { receipt } from '../../roles/api/receipts.ts'
 import { order, purchase, purchaseDetail } from '../api/bodies.ts'
 import * as asked from '../api/requests.ts'
@@ -104,9 +105,10 @@ export function addPurchaseRoutes(route: Routes): void {
       id: 'getReceipt',
       summary: 'Show the receipt of an order, with its credit notes',
       params: asked.numbered,
+      query: receiptPage,
       answer: receipt,
       problems: ['ORDER_NOT_FOUND', 'RECEIPT_NOT_FOUND', 'PARTNER_UNAVAILABLE'],
     },
-    (call, { params }) => getReceipt(call, params.id),
+    (call, { params, query }) => getReceipt(call, params.id, query),
   )
 }

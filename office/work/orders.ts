@@ -40,7 +40,11 @@ export async function getOrder(call: OfficeCall, id: number): Promise<ManagedOrd
 }
 
 /** As its buyer gets it. ORDER_NOT_FOUND, RECEIPT_NOT_FOUND, PARTNER_UNAVAILABLE. */
-export async function getReceipt(call: OfficeCall, id: number): Promise<OrderReceiptBody> {
+export async function getReceipt(
+  call: OfficeCall,
+  id: number,
+  { skipNotes = 0 }: { readonly skipNotes?: number },
+): Promise<OrderReceiptBody> {
   const { customers, products, config } = call.office
   const request = { context: {}, orderId: checked(asked.numbered, { id }).id }
   const order = orderIn(await products.getManagedOrder(request, call.soon()))
@@ -55,7 +59,7 @@ export async function getReceipt(call: OfficeCall, id: number): Promise<OrderRec
     },
   }
   const owner = order.soldBy ? given({ buyerId: order.buyerId }) : { sellerId: order.sellerId }
-  return await readReceipt(sources, { orderId: request.orderId, ...owner }, deadline)
+  return await readReceipt(sources, { orderId: request.orderId, skipNotes, ...owner }, deadline)
 }
 
 /** Newest first. */

@@ -4,6 +4,7 @@ import * as work from '../../office/work/money/balances.ts'
 import { getSums } from '../../office/work/money/sums.ts'
 import { getReceipt } from '../../office/work/orders.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
+import { wholeReceipt } from '../../roles/api/order-client.ts'
 import { describeReceipt } from '../../roles/cli/orders/receipt.ts'
 import { describeFields, printResult } from '../../roles/cli/output.ts'
 import { given } from '../../roles/server/wire.ts'
@@ -71,6 +72,6 @@ export async function setLegal(desk: Desk, flags: LegalFlags): Promise<void> {
 }
 
 export async function receipt(desk: Desk, orderId: number): Promise<void> {
-  const found = await getReceipt(desk.call(), orderId)
+  const found = await wholeReceipt((query) => getReceipt(desk.call(), orderId, query))
   printResult(desk, found, describeReceipt(found, desk.currencyDecimals))
 }

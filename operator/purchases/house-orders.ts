@@ -5,6 +5,7 @@ import { orderLimits } from '../../common/orders/orders.ts'
 import type { Order__Output, OrderReply__Output } from '../../db-products/api.ts'
 import { checked } from '../../office/work/office.ts'
 import { recorded } from '../../office/work/record.ts'
+import { wholeReceipt } from '../../roles/api/order-client.ts'
 import { cancellation, orderUnits, typedIfAny } from '../../roles/api/order-fields.ts'
 import type { OrderBody } from '../../roles/api/orders.ts'
 import type { OrderContext } from '../../roles/cli/orders/commands.ts'
@@ -64,7 +65,9 @@ function shipperAt({ customers, products, call }: Desk): Shipper {
     receipt(orderId) {
       const { currency } = call().office.config
       const sources = { products, currency, sellerName: async () => name }
-      return readReceipt(sources, { sellerId, orderId }, soon().deadline)
+      return wholeReceipt(({ skipNotes = 0 }) =>
+        readReceipt(sources, { sellerId, orderId, skipNotes }, soon().deadline),
+      )
     },
     async shipOrder(id, body = {}) {
       const { lines = [], ...told } = checked(shipment, body)

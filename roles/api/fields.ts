@@ -51,7 +51,7 @@ export function integer(min: number, max: number) {
 }
 
 /** An integer in a query or a path. */
-function integerText(min: number, max: number) {
+export function integerText(min: number, max: number) {
   const error = `must be an integer from ${min} to ${max}`
   return z
     .string({ error: 'must be given once' })

@@ -20,6 +20,19 @@ export type CancellationRequest = {
   readonly reason?: string | undefined
 }
 
+/** With all its credit notes. `read` gets a query for each answer that it takes. */
+export async function wholeReceipt(
+  read: (query: { readonly skipNotes?: number }) => Promise<OrderReceiptBody>,
+): Promise<OrderReceiptBody> {
+  const { hasMoreNotes, ...receipt } = await read({})
+  for (let hasMore = hasMoreNotes; hasMore; ) {
+    const next = await read({ skipNotes: receipt.creditNotes.length })
+    receipt.creditNotes.push(...next.creditNotes)
+    hasMore = next.creditNotes.length > 0 ? next.hasMoreNotes : undefined
+  }
+  return receipt
+}
+
 export function orderMethods(api: ApiClient) {
   return {
     /** Newest first. */
@@ -28,7 +41,8 @@ export function orderMethods(api: ApiClient) {
     /** ORDER_NOT_FOUND */
     getOrder: (id: number): Promise<OrderBody> => api.get(`/v1/orders/${id}`),
     /** ORDER_NOT_FOUND, RECEIPT_NOT_FOUND; for the order of a partner, PARTNER_UNAVAILABLE. */
-    receipt: (id: number): Promise<OrderReceiptBody> => api.get(`/v1/orders/${id}/receipt`),
+    receipt: (id: number): Promise<OrderReceiptBody> =>
+      wholeReceipt((query) => api.get(`/v1/orders/${id}/receipt`, query)),
     /** The refund follows within seconds. A buyer's may only be `requested`. ORDER_NOT_OPEN. */
     cancelOrder: (
       id: number,

@@ -1,5 +1,6 @@
 /** The fields of requests about orders and addresses. */
 import { z } from 'zod'
+import { CREDIT_NOTES_SKIPPED_MAX } from '../../common/ledger/payouts.ts'
 import { recipientLimits } from '../../common/orders/address.ts'
 import { countryProblem } from '../../common/orders/countries.ts'
 import { orderLimits, orderStates } from '../../common/orders/orders.ts'
@@ -52,6 +53,13 @@ export const address = z.strictObject(
 )
 
 export const orderParams = z.strictObject({ id: field.orderId })
+
+export const receiptPage = z.object({
+  skipNotes: field
+    .integerText(0, CREDIT_NOTES_SKIPPED_MAX)
+    .default(0)
+    .meta({ description: 'Leaves out the first so many credit notes.' }),
+})
 
 /** A cart has at most so many lines. */
 const LINES_MAX = 100

@@ -40,6 +40,9 @@ export const receipt = document
     creditNotes: z.array(document.meta({ id: 'CreditNote' })).meta({
       description: 'One for each refund, oldest first. Their amounts are positive.',
     }),
+    hasMoreNotes: z.literal(true).optional().meta({
+      description: 'Not all credit notes fit into this answer. Ask for the rest with `skipNotes`.',
+    }),
   })
   .meta({ id: 'OrderReceipt' })
 

@@ -4,7 +4,7 @@ import type { Order__Output, OrderReply__Output } from '../../db-products/api.ts
 import type { Api } from '../../platform/http/api.ts'
 import type { RouteReply } from '../../platform/http/route.ts'
 import { page } from '../api/bodies.ts'
-import { cancellation, orderFilters, orderParams } from '../api/order-fields.ts'
+import { cancellation, orderFilters, orderParams, receiptPage } from '../api/order-fields.ts'
 import { order, type OrderBody } from '../api/orders.ts'
 import { receipt } from '../api/receipts.ts'
 import { orderBody, orderIn, readRecipients } from './order-bodies.ts'
@@ -116,17 +116,18 @@ function addReceipt(api: Api, options: OrderOptions): void {
       summary: 'Show the receipt of an order, and a credit note for each refund',
       session: true,
       params: orderParams,
+      query: receiptPage,
       replies: { 200: { description: 'The receipt', schema: receipt } },
       problems: ['ORDER_NOT_FOUND', 'RECEIPT_NOT_FOUND', ...ofPartners],
     },
-    async ({ request, params: { id: orderId }, deadline }) => {
+    async ({ request, params: { id: orderId }, query, deadline }) => {
       const { account } = await sessionOf({ request, deadline }, sessions)
       const sources: ReceiptSources = {
         ...{ products: groups.products, currency: config.currency, receiptAt },
         sellerName: async (seller) =>
           (await options.sellerName?.(seller, deadline)) ?? account.name,
       }
-      const named = { orderId, ...ownerOf(options, account.id) }
+      const named = { orderId, ...query, ...ownerOf(options, account.id) }
       return { body: await readReceipt(sources, named, deadline) }
     },
   )

@@ -12,8 +12,10 @@ import type { DocumentBody, OrderReceiptBody } from '../api/receipts.ts'
 import type { Products } from './groups.ts'
 import { timeOf } from './wire.ts'
 
+export type ReceiptQuestion = PartnersOrder__Output & { readonly skipNotes: number }
+
 /** Rejects with RECEIPT_NOT_FOUND or PARTNER_UNAVAILABLE. */
-export type ReceiptAtPartner = (order: PartnersOrder__Output) => Promise<IssuedReceipt__Output>
+export type ReceiptAtPartner = (asked: ReceiptQuestion) => Promise<IssuedReceipt__Output>
 
 export type ReceiptSources = {
   readonly products: Pick<Products, 'getReceipt'>
@@ -26,12 +28,13 @@ export type ReceiptSources = {
 /** `named`: the order, and its seller or its buyer. Rejects with ORDER_NOT_FOUND, too. */
 export async function readReceipt(
   { products, currency, sellerName, receiptAt }: ReceiptSources,
-  named: Omit<GetReceiptRequest, 'context'>,
+  named: Omit<GetReceiptRequest, 'context'> & { readonly skipNotes: number },
   deadline: Deadline,
 ): Promise<OrderReceiptBody> {
   const found = await products.getReceipt({ context: {}, ...named }, { deadline })
   const { orderId, purchaseId, sellerId, atPartner } = found
-  const issued = atPartner ? await receiptAt?.(atPartner) : found.issued
+  const { skipNotes } = named
+  const issued = atPartner ? await receiptAt?.({ ...atPartner, skipNotes }) : found.issued
   if (!issued?.receipt) throw new AppError('RECEIPT_NOT_FOUND')
   const { issuer, receipt, creditNotes } = issued
   const partner = atPartner && { soldBy: atPartner.partner }
@@ -46,6 +49,7 @@ export async function readReceipt(
     },
     ...documentBody(receipt, currency),
     creditNotes: creditNotes.map((note) => documentBody(note, currency)),
+    ...(issued.hasMoreNotes && { hasMoreNotes: true }),
   }
 }
 

@@ -5,6 +5,7 @@ import type { BuyerClient } from '../../../buyer/api.ts'
 import { lamp, usd } from '../../../demo/people.ts'
 import { eventually, until } from '../../../platform/until.ts'
 import type { ItemBody } from '../../../roles/api/bodies.ts'
+import { createApiClient } from '../../../roles/api/http-client.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import type { SellerClient } from '../../../seller/api.ts'
 import { command } from '../commands.ts'
@@ -115,6 +116,9 @@ export function orderTests(three: () => Three): void {
           ...issued,
         })
       })
+      const api = createApiClient({ servers: [buyer.server], token: buyer.token })
+      const later = await api.get(`/v1/orders/${id}/receipt`, { skipNotes: 1 }).finally(api.close)
+      expect(later).toMatchObject({ creditNotes: issued.creditNotes.slice(1) })
       expect(await seller.balance()).toMatchObject({ pending: usd(price + 700) })
       const kept = [
         await sud.json('evidence', 'nord', purchaseId),

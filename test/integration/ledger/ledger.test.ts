@@ -1,6 +1,8 @@
 /** The ledger and the receipts of a products group, with their SQL. */
 import { describe, expect, it } from 'vitest'
 import { allOf } from '../../../common/ledger/entries.ts'
+import { wholeReceipt } from '../../../roles/api/order-client.ts'
+import { readReceipt } from '../../../roles/server/receipts.ts'
 import { scratchPostgres } from '../postgres/postgres-fixture.ts'
 import { HOLD_MS, openGroup } from './group.ts'
 import { payoutTests } from './payouts.ts'
@@ -134,6 +136,34 @@ it('credit notes add up to the receipt, with its tax and its issuer [M17]', asyn
   const asStranger = calls.getReceipt({ orderId: order.own.orderId, buyerId: 5 })
   await expect(asStranger).rejects.toMatchObject({ code: 'ORDER_NOT_FOUND' })
 })
+
+it.each([
+  { what: 'many', notes: 2_001, lines: 1, pages: [1_000, 1_000, 1] },
+  { what: 'long', notes: 50, lines: 100, pages: [47, 3] },
+])(
+  '$what credit notes come in pages, and none is missing [M17]',
+  async ({ notes, lines, pages }) => {
+    const { sell, calls, client } = await openGroup(postgres())
+    const { own } = await sell()
+    await client.query(`
+    UPDATE state.seller_orders SET lines = (
+      SELECT jsonb_agg(lines -> 0 || jsonb_build_object('serial', n, 'name', repeat('🧸', 200)))
+      FROM generate_series(1, ${lines}) AS n);
+    INSERT INTO state.credit_notes (order_id, entry_id, number, issued_at_ms, lines, postage, tax)
+      SELECT id, n, n, 0, lines, 0, 0 FROM state.seller_orders, generate_series(1, ${notes}) AS n`)
+    const sources = { products: calls, currency: 'USD', sellerName: async () => 'Mugs' } as never
+    const lengths: number[] = []
+    const whole = await wholeReceipt(async ({ skipNotes = 0 }) => {
+      const page = await readReceipt(sources, { ...own, skipNotes }, { atUnixMs: Infinity })
+      lengths.push(page.creditNotes.length)
+      return page
+    })
+    expect(lengths).toEqual(pages)
+    expect(whole).not.toHaveProperty('hasMoreNotes')
+    const numbers = Array.from({ length: notes }, (_, place) => String(place + 1))
+    expect(whole.creditNotes.map(({ number }) => number)).toEqual(numbers)
+  },
+)
 
 it('each restore begins a new series of numbers [M18]', async () => {
   const { sell, restore } = await openGroup(postgres())
