@@ -158,10 +158,18 @@ describe('a command', () => {
 
   it('counts as activity even when it is refused', async () => {
     const { command, asked } = world({ needsTouch: true })
-    await command(done)
-    expect(asked('touchSession')).toBe(1)
     await expect(command(refused('OUT_OF_STOCK'))).rejects.toMatchObject({ code: 'OUT_OF_STOCK' })
-    expect(asked('touchSession')).toBe(2)
+    expect(asked('touchSession')).toBe(1)
+  })
+
+  it.each([
+    { idleMs: 180_000, writes: 0 },
+    { idleMs: 180_001, writes: 1 },
+  ])('needs $writes further writes after $idleMs ms without activity', async (wanted) => {
+    const { command, asked, time } = world({ needsTouch: true })
+    time.unixMs = 1_000 + wanted.idleMs
+    await command(done)
+    expect(asked('touchSession')).toBe(wanted.writes)
   })
 
   it.each(['UNAUTHENTICATED', 'SESSION_EXPIRED', 'UNAVAILABLE'] as const)(

@@ -37,7 +37,10 @@ type CheckAndRead = <T>(
 export type Sessions = {
   readonly role: Role
   check(request: Request, deadline: RequestDeadline): Promise<Session>
-  /** Cheaper, but it may be a moment out of date. A command must check the session afterwards. */
+  /**
+   * Cheaper, but it may be a moment out of date. A command must follow within two minutes, to check
+   * the session and record the activity.
+   */
   glance(request: Request, deadline: RequestDeadline): Promise<Session>
   /**
    * Checks the session, and at the same time reads something else. The read waits for the check if
@@ -66,9 +69,12 @@ type KnownToken = { readonly accountId: number; leasedAt?: Moment }
 
 /** A `ReadContext` that spares the barrier. */
 type Hurry = { readonly local: true } | { readonly leaseMs: number }
+type Manner = { readonly hurry?: Hurry; readonly isCommandNext?: boolean }
 
 /** Each entry takes some 200 bytes. */
 const TOKENS_MAX = 20_000
+/** A session with so much time left lasts until the command after a glance. */
+const GLANCE_COVERS_MS = 120_000
 
 export function createSessions(
   customers: Customers,
@@ -94,12 +100,18 @@ export function createSessions(
     }
   }
 
-  async function lookUp(hash: Buffer, deadline: RequestDeadline, hurry?: Hurry): Promise<Session> {
+  async function lookUp(
+    hash: Buffer,
+    deadline: RequestDeadline,
+    { hurry, isCommandNext = false }: Manner = {},
+  ): Promise<Session> {
     const request = { context: hurry ?? { local: false }, role, tokenHash: hash }
     const reply = await forgetIfEnded(hash, customers.checkSession(request, { deadline }))
-    const { account, idleTimeoutSeconds } = reply
+    const { account, idleTimeoutSeconds, lastActivityMs } = reply
     assert(account !== null, 'a session has an account')
-    await recordActivity(hash, reply, deadline)
+    // In a rush, that would be another write for each purchase. This clock only gives a hint.
+    const leftMs = lastActivityMs + idleTimeoutSeconds * 1_000 - clocks.nowUnixMs()
+    if (!isCommandNext || leftMs < GLANCE_COVERS_MS) await recordActivity(hash, reply, deadline)
     // Not before: only recording the activity shows whether the session has expired.
     tokens.set(keyOf(hash), tokens.get(keyOf(hash)) ?? { accountId: account.id })
     return { account, tokenHash: hash, idleTimeoutSeconds }
@@ -123,9 +135,13 @@ export function createSessions(
       touching.finally(() => recording.delete(key)),
     )
   }
-  async function lookUpIn(hurry: Hurry, hash: Buffer, deadline: RequestDeadline): Promise<Session> {
+  async function lookUpIn(
+    manner: Manner,
+    hash: Buffer,
+    deadline: RequestDeadline,
+  ): Promise<Session> {
     try {
-      return await lookUp(hash, deadline, hurry)
+      return await lookUp(hash, deadline, manner)
     } catch (error) {
       // The replica may not know a new session yet.
       if (!(error instanceof AppError && error.code === 'UNAUTHENTICATED')) throw error
@@ -137,11 +153,11 @@ export function createSessions(
    * session.
    */
   const glance = (hash: Buffer, deadline: RequestDeadline): Promise<Session> =>
-    lookUpIn({ local: true }, hash, deadline)
+    lookUpIn({ hurry: { local: true }, isCommandNext: true }, hash, deadline)
 
   async function lease(hash: Buffer, deadline: RequestDeadline): Promise<Session> {
     const beganAt = momentOf(clocks)
-    const session = await lookUpIn({ leaseMs: SESSION_LEASE_MS }, hash, deadline)
+    const session = await lookUpIn({ hurry: { leaseMs: SESSION_LEASE_MS } }, hash, deadline)
     const known = tokens.get(keyOf(hash))
     if (known !== undefined) known.leasedAt = beganAt
     return session
