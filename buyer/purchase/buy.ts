@@ -9,6 +9,7 @@ import { deriveKey, signText } from '../../platform/secrets/cluster-key.ts'
 import type { Idempotency } from '../../platform/http/idempotency.ts'
 import { beginWaiting, delayMsOf } from '../../platform/http/limits.ts'
 import { AddressLimiter, clientAddressOf } from '../../platform/http/rate-limit.ts'
+import { TaskQueue } from '../../roles/server/accounts/task-queue.ts'
 import { AttemptCounter } from '../../roles/server/attempt-limits.ts'
 import {
   type Customers,
@@ -24,6 +25,12 @@ import type { Purchase } from './ports.ts'
 import { createRepeatCheck } from './repeats.ts'
 import { purchaseIn } from './services.ts'
 import { CLAIM_SECONDS } from './timing.ts'
+
+/**
+ * Requests whose buyers are looked up for the line. They hold none of the server's places: the
+ * repeats from a server that has died come all at once, and would make it shed load.
+ */
+const ARRIVALS = { atOnce: 64, waiting: 2_000 }
 
 export type Opened = { readonly purchase: Purchase; readonly replayed: boolean }
 /** Opens a purchase of this session's cart, once for this key. */
@@ -71,6 +78,7 @@ export function createBuy({ customers, checkout, config, serverName }: BuyOption
     (state !== 'failed' && state !== 'releasing') ||
     (failure?.code === 'OUT_OF_STOCK' && tooLate.take(`${buyerId}`, performance.now()).waitMs === 0)
   const isOnRecord = createRepeatCheck(customers)
+  const arrivals = new TaskQueue(ARRIVALS.atOnce, ARRIVALS.waiting)
 
   return async (order) => {
     const { request, card, cartVersion, inAdditionTo = [] } = order
@@ -99,9 +107,9 @@ export function createBuy({ customers, checkout, config, serverName }: BuyOption
       }, deadline)
     }
     const beforeWaiting = async () => {
-      const { tier, idempotency } = await order.identify()
       beginWaiting(order.response)
       hasWaited = true
+      const { tier, idempotency } = await arrivals.run(order.identify, address)
       return { tier, isOpened: () => isOnRecord(purchaseIdFrom(idempotency)) }
     }
     const { deadline } = order
