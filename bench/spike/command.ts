@@ -6,6 +6,7 @@ import { positive, say } from '../command-line.ts'
 import { generousLimits } from '../../cluster/generous-limits.ts'
 import { NewCluster } from '../marketplace/cluster.ts'
 import { machineLine, table } from '../report.ts'
+import { lowerPriority } from './priority.ts'
 import { runSpike, type SpikeResult } from './spike.ts'
 
 type SpikeFlags = Readonly<
@@ -45,7 +46,9 @@ async function measure(flags: SpikeFlags, scope: Scope): Promise<Report> {
   // The usual limits, although all buyers have one address. Only their passwords are cheap.
   const usual = Object.fromEntries(Object.keys(generousLimits).map((name) => [name, '']))
   const settings = { ...usual, ARGON2_MEMORY_KIB: '1024' }
-  const { cluster } = await new NewCluster(scope, { settings }).start(flags.basePort)
+  const target = await new NewCluster(scope, { settings }).start(flags.basePort)
+  const { cluster } = target
+  await lowerPriority(await target.processes())
   say('Warming up: the processes need time to compile their code ...')
   await runSpike(cluster, { ...options, purchases: 800, units: 600, withinMs: 4_000 })
   const faults = {
