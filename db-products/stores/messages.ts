@@ -11,6 +11,7 @@ import type {
   StockBody,
   StoreBody,
   StoreOrderBody,
+  TillNews,
   TillOrder,
   TillShelf,
 } from '../../common/stores.ts'
@@ -162,6 +163,22 @@ function showWhole(
     ...(units > 0 && { cancelRequest: units < unitsIn(lines) ? 'some' : 'all' }),
     ...(fromSeller.length > 0 && { fromSeller }),
   }
+}
+
+/** A gRPC message has at most 4 MiB. */
+const NEWS_BYTES_MAX = 4_190_000
+const SHORT_NAME_LENGTH = 12
+
+/** Each of 200 pickups may name 99 lines that others bring. If that is too long, their names are cut. */
+export function newsJson(news: TillNews | null): string {
+  const json = JSON.stringify(news)
+  if (news === null || Buffer.byteLength(json) <= NEWS_BYTES_MAX) return json
+  const shortened = (line: OrderLine): OrderLine => {
+    const start = [...line.name].slice(0, SHORT_NAME_LENGTH).join('')
+    return start === line.name ? line : { ...line, name: `${start}…` }
+  }
+  const orders = news.orders.map((one) => ({ ...one, fromSeller: one.fromSeller?.map(shortened) }))
+  return JSON.stringify({ ...news, orders })
 }
 
 /** `atStore`: all parts that its store has. */

@@ -19,6 +19,7 @@ import type { ItemRow } from '../items/tables.ts'
 import { noStore, serialNumber, tillsStore, wrongKey } from './access.ts'
 import {
   jsonList,
+  newsJson,
   type ShelfWithItem,
   showOffer,
   showOrder,
@@ -40,8 +41,8 @@ import {
 
 /** Recording that a till is there is an ordered write, so it is not done at each of its calls. */
 const TOUCH_AFTER_MS = 8_000
-/** A shelf may take 2 kB, and a gRPC message 4 MiB. */
-const PART_SHELVES = 1_000
+/** A shelf may take 2 kB. The last part also has the orders, in up to 3 MB. */
+const PART_SHELVES = 500
 
 const ofSeller = z.object({ sellerId: field.accountId })
 const paged = ofSeller.extend({ cursor: z.string(), limit: pageLimit })
@@ -62,7 +63,7 @@ export const storeQueries = {
       const store = await findTill(source, asked)
       const { news, hasMore } = await readNews(source, store, { ...asked, currency })
       const needsTouch = groupTimeMs() - (store.heard_at_ms ?? 0) >= TOUCH_AFTER_MS
-      return { json: JSON.stringify(news), needsTouch, hasMore }
+      return { json: newsJson(news), needsTouch, hasMore }
     },
   }),
 
