@@ -134,7 +134,7 @@ export function showOrder(order: StoreOrderRow): StoreOrderBody {
 /** Tills take an order without a time for accepted, so an offer that does not end has this one. */
 const NEVER_MS = Date.UTC(9999, 11, 31)
 
-/** What a till needs of the order that it has a part of. */
+/** What a till needs of the order that it has a part of. Only a pickup has its lines. */
 export type Whole = Pick<
   SellerOrderRow,
   'id' | 'lines' | 'address_id' | 'pickup' | 'cancel_request' | 'is_restored'

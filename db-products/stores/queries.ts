@@ -152,8 +152,9 @@ const newsSql = `
        AND (rest.position IS NULL OR shelf.position < rest.position)
        AND ($2 > 0 OR NOT item.is_removed OR own + online + promised > 0)) AS changed,
     parts.open,
-    (SELECT coalesce(jsonb_agg(whole), '[]') FROM (
-       SELECT id, lines, address_id, pickup, cancel_request, is_restored
+    (SELECT coalesce(json_agg(whole), '[]') FROM (
+       SELECT id, address_id, pickup, cancel_request, is_restored,
+         CASE WHEN pickup IS NULL THEN '[]' ELSE lines END AS lines
        FROM state.seller_orders WHERE id = ANY (parts.order_ids)
      ) AS whole) AS wholes
   FROM state.stores AS store

@@ -660,17 +660,17 @@ describe('answers that would not fit into a message', () => {
     await run('DELETE FROM state.shelves; DELETE FROM state.items WHERE serial > 1000000')
   })
 
-  test('a till gets all its 200 pickups, each with 99 lines that others bring', async () => {
+  test('a till gets all its pickups, each with 99 lines that others bring', async () => {
     await run(`
       INSERT INTO state.seller_orders (id, seller_id, purchase_id, state, has_open_return, is_due, pickup,
           lines, postage, postage_state, shipments, returns, refunds, refund_count, is_restored, placed_at_ms)
         SELECT 8000 + n, ${sellerId}, 'q' || n, 'open', false, false, '{}', ${lines}, 0, 'paid', '[]', '[]', '[]', 0, false, 0
-        FROM generate_series(1, 200) AS n;
+        FROM generate_series(1, 50) AS n;
       INSERT INTO state.store_orders (id, order_id, seller_id, purchase_id, state, store_id, offer, lines, passed_by, placed_at_ms)
         SELECT id, id, seller_id, purchase_id, 'accepted', ${storeId}, id, jsonb_build_array(lines -> 0), '[]', 0
         FROM state.seller_orders WHERE id BETWEEN 8001 AND 8200;
       UPDATE state.stores SET orders = (
-        SELECT jsonb_agg(jsonb_build_object('id', 8000 + n, 'lines', 1)) FROM generate_series(1, 200) AS n)
+        SELECT jsonb_agg(jsonb_build_object('id', 8000 + n, 'lines', 1)) FROM generate_series(1, 50) AS n)
       WHERE id = ${storeId}`)
     const { json } = await getWholeNews(client, { storeId, keyHash }, soon().deadline)
     await run(`
@@ -678,9 +678,9 @@ describe('answers that would not fit into a message', () => {
       DELETE FROM state.store_orders WHERE id BETWEEN 8001 AND 8200;
       DELETE FROM state.seller_orders WHERE id BETWEEN 8001 AND 8200`)
     const { orders } = JSON.parse(json)
-    expect([orders.length, orders[199].fromSeller.length]).toEqual([200, 99])
-    expect(orders[199].lines).toEqual([{ itemId: '3-1', name, quantity: 1 }])
-    expect(orders[199].fromSeller[0]).toEqual({
+    expect([orders.length, orders[49].fromSeller.length]).toEqual([50, 99])
+    expect(orders[49].lines).toEqual([{ itemId: '3-1', name, quantity: 1 }])
+    expect(orders[49].fromSeller[0]).toEqual({
       itemId: '3-2',
       name: `${'🧸'.repeat(12)}…`,
       quantity: 1,
