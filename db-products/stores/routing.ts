@@ -111,8 +111,13 @@ export async function withinLimit(
   if (open.length - 1 <= room) return parts
   const kept = [...open.slice(0, room), ...parts.filter((part) => !open.includes(part))]
   const rest = kept.reduce((left, part) => split(left, unitsOf(part.lines))[1], lines)
-  const untilMs = groupTimeMs + RETRY_MS
-  return kept.toSpliced(room, 0, { to: 'wait', lines: rest, untilMs, why: 'scattered' })
+  const warehouse: Stock = new Map()
+  for (const { serial } of rest) warehouse.set(serial, warehouseOf(await itemAt(serial, tables)))
+  const last: Part =
+    split(rest, warehouse)[1].length === 0
+      ? { to: 'warehouse', lines: rest }
+      : { to: 'wait', lines: rest, untilMs: groupTimeMs + RETRY_MS, why: 'scattered' }
+  return kept.toSpliced(room, 0, last)
 }
 
 /**

@@ -107,7 +107,7 @@ export const storeOrder = z
     purchaseId,
     state: z.enum(storeOrderStates).meta({
       description:
-        '`waiting`: for a store that is offline. `warehouse`: you deliver it yourself. ' +
+        '`waiting`: for a store that is offline, or as `reason` says. `warehouse`: you deliver it yourself. ' +
         '`refunding`, then `cancelled`: nobody can deliver it, or you have cancelled it.',
       examples: ['offered'],
     }),

@@ -126,8 +126,7 @@ export const splitStory = story({
       SELECT state, count(*)::int AS parts, sum((lines #>> '{0,quantity}')::int)::int AS units
       FROM state.store_orders GROUP BY state ORDER BY state`
     expect(await group.rows(sql)).toEqual([
-      { state: 'waiting', parts: 1, units: 1_000 - (storeLimits.parts - 1) },
-      { state: 'warehouse', parts: storeLimits.parts - 1, units: storeLimits.parts - 1 },
+      { state: 'warehouse', parts: storeLimits.parts, units: 1_000 },
     ])
   },
 })
@@ -138,6 +137,8 @@ export const scatterStory = story({
   async run(group) {
     await putUp(group, 1)
     await handOut(group, { stores: 10, shelves: 1, online: 1 })
+    // The warehouse is empty.
+    await group.alter('UPDATE state.items SET quantity = 10, put_up = 10')
     const splits = [`splits of order ${orderId}`, storeLimits.parts - 4]
     await group.alter('INSERT INTO state.counters VALUES ($1, $2)', splits)
     await sell(group, purchaseOf(1, 10))
@@ -153,7 +154,13 @@ export const scatterStory = story({
     await group.alter(`
       UPDATE state.stores SET answer_within_s = 600;
       UPDATE state.store_orders SET state = 'accepted', due_at_ms = NULL WHERE state = 'offered'`)
-    await group.prepare('setStock', { sellerId, storeId: 10, itemId: idOf(1), online: 7 })
+    const moves = times(7, (n) => ({
+      sellerId,
+      storeId: 3 + n,
+      itemId: idOf(1),
+      online: n < 7 ? 0 : 7,
+    }))
+    await group.prepare('setStock', ...moves)
     for (let seconds = 0; seconds < 65; seconds += 5) {
       await group.alter('UPDATE state.stores SET heard_at_ms = $1', [group.nowMs])
       await group.tick(5_000)
