@@ -1,6 +1,7 @@
 /** The methods for orders that the clients of sellers and buyers have in common. */
 import type { OrderState } from '../../common/orders/orders.ts'
 import type { WriteOptions } from './account-client.ts'
+import { ApiProblem } from './api-problem.ts'
 import type { PageBody, PageQuery } from './bodies.ts'
 import { type ApiClient, pathWithQuery } from './http-client.ts'
 import type { OrderBody, OrderUnits } from './orders.ts'
@@ -27,6 +28,11 @@ export async function wholeReceipt(
   const { hasMoreNotes, ...receipt } = await read({})
   for (let hasMore = hasMoreNotes; hasMore; ) {
     const next = await read({ skipNotes: receipt.creditNotes.length })
+    if (next.creditNotes[0]?.number === receipt.creditNotes[0]?.number) {
+      const detail =
+        'This receipt has more credit notes than a server or replica of 0.3.0 can show.'
+      throw new ApiProblem(503, { code: 'UNAVAILABLE', detail })
+    }
     receipt.creditNotes.push(...next.creditNotes)
     hasMore = next.creditNotes.length > 0 ? next.hasMoreNotes : undefined
   }

@@ -159,6 +159,9 @@ it.each([
       return page
     })
     expect(lengths).toEqual(pages)
+    const withoutPages = () =>
+      readReceipt(sources, { ...own, skipNotes: 0 }, { atUnixMs: Infinity })
+    await expect(wholeReceipt(withoutPages)).rejects.toMatchObject({ code: 'UNAVAILABLE' })
     expect(whole).not.toHaveProperty('hasMoreNotes')
     const numbers = Array.from({ length: notes }, (_, place) => String(place + 1))
     expect(whole.creditNotes.map(({ number }) => number)).toEqual(numbers)
