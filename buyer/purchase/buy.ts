@@ -28,7 +28,8 @@ import { CLAIM_SECONDS } from './timing.ts'
 
 /**
  * Requests whose buyers are looked up for the line. They hold none of the server's places: the
- * repeats from a server that has died come all at once, and would make it shed load.
+ * repeats from a server that has died come all at once, and would make it shed load. Their
+ * deadline runs meanwhile, so a group that hangs keeps nobody here for long.
  */
 const ARRIVALS = { atOnce: 64, waiting: 2_000 }
 

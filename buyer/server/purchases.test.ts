@@ -49,6 +49,24 @@ describe('buying', () => {
     expect(groups.requestsOf('openPurchase')).toEqual([])
   })
 
+  it('counts as activity even if it gets no further than the line [S5]', async () => {
+    const checkSession: typeof session.checkSession = async (...call) => ({
+      ...(await session.checkSession(...call)),
+      needsTouch: true,
+      idleTimeoutSeconds: 300,
+      lastActivityMs: Date.now() - 30_000,
+    })
+    const groups = fakeGroups({ ...session, checkSession, touchSession: checkSession })
+    const run: Checkout['run'] = async ({ beforeWaiting }) => {
+      await beforeWaiting()
+      expect(groups.requestsOf('touchSession')).toEqual([])
+      throw new AppError('OVERLOADED')
+    }
+    const { http } = await buyerServer(groups, { checkout: { ...onlyOpening, run } })
+    expect((await http.post('/v1/purchases', { card })).data.code).toBe('OVERLOADED')
+    await expect.poll(() => groups.requestsOf('touchSession')).toHaveLength(1)
+  })
+
   it('reads a card as people and browsers write it', async () => {
     const cards: unknown[] = []
     const noting: Checkout = {

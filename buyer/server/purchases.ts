@@ -22,6 +22,8 @@ import { purchaseIn, purchaseOf, tierOf } from '../purchase/services.ts'
 import { ANSWER_WITHIN_MS } from '../purchase/timing.ts'
 import type { BuyerOptions } from './options.ts'
 
+const ACTIVITY_WITHIN_MS = 5_000
+
 export function addPurchaseOperations(api: Api, options: BuyerOptions): void {
   addBuy(api, options)
   addHistory(api, options)
@@ -108,16 +110,26 @@ function addBuy(api: Api, options: BuyerOptions): void {
         idempotency ??= keyOf(request, accountId, options)
         return idempotency
       }
-      const inSession: Order['inSession'] = (open, by) =>
-        sessions.command(request, by, ({ accountId, tokenHash }) =>
+      let hasOnlyGlanced = false
+      const inSession: Order['inSession'] = (open, by) => {
+        hasOnlyGlanced = false
+        return sessions.command(request, by, ({ accountId, tokenHash }) =>
           open(tokenHash, onlyKey(accountId)),
         )
+      }
       const identify = async () => {
         const { account } = await sessions.glance(request, deadline)
+        hasOnlyGlanced = true
         return { tier: tierOf(account), idempotency: onlyKey(account.id) }
       }
       const order = { request, response, deadline, card, cartVersion, identify, inSession }
-      return replyTo(await buy({ ...order, inAdditionTo }), response)
+      try {
+        return replyTo(await buy({ ...order, inAdditionTo }), response)
+      } finally {
+        // It has left the line without a command, and still counts as activity in its session.
+        const soon = { ...deadline, atUnixMs: Date.now() + ACTIVITY_WITHIN_MS }
+        if (hasOnlyGlanced) sessions.check(request, soon).catch(() => undefined)
+      }
     },
   )
 }
