@@ -8,7 +8,11 @@ function checkWith(failure?: AppError) {
   }))
   if (failure) listOpenedPurchases.mockRejectedValueOnce(failure)
   const getPurchase = async ({ purchaseId }: { purchaseId: string }) =>
-    purchaseId === 'p7' ? {} : Promise.reject(new AppError('PURCHASE_NOT_FOUND'))
+    purchaseId === 'p7'
+      ? {}
+      : Promise.reject(
+          new AppError(purchaseId === 'slow' ? 'DEADLINE_EXCEEDED' : 'PURCHASE_NOT_FOUND'),
+        )
   const isOnRecord = createRepeatCheck({ listOpenedPurchases, getPurchase } as never)
   return { isOnRecord, listOpenedPurchases }
 }
@@ -31,4 +35,11 @@ it('asks replicas of 0.3.0 for each purchase', async () => {
     new AppError('UNAVAILABLE', { details: { awaitsUpgrade: true } }),
   )
   expect(await Promise.all(['p6', 'p7'].map(isOnRecord))).toEqual([false, true])
+})
+
+it('does not take their silence for a no', async () => {
+  const { isOnRecord } = checkWith(
+    new AppError('UNAVAILABLE', { details: { awaitsUpgrade: true } }),
+  )
+  await expect(isOnRecord('slow')).rejects.toMatchObject({ code: 'DEADLINE_EXCEEDED' })
 })

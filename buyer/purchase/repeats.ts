@@ -13,6 +13,11 @@ const ASKED_MAX = 1_000
 
 type Question = { readonly id: string; answer(opened: Promise<ReadonlySet<string>>): void }
 
+function noneIfMissing(error: unknown): string[] {
+  if (error instanceof AppError && error.code === 'PURCHASE_NOT_FOUND') return []
+  throw error
+}
+
 /** The function that it returns tells whether a purchase is on record. */
 export function createRepeatCheck(
   customers: Pick<Customers, 'listOpenedPurchases' | 'getPurchase'>,
@@ -26,10 +31,12 @@ export function createRepeatCheck(
       return new Set((await customers.listOpenedPurchases({ context: {}, ids }, { deadline })).ids)
     } catch (error) {
       if (!(error instanceof AppError && error.details.awaitsUpgrade === true)) throw error
-      const reads = await Promise.allSettled(
-        ids.map((purchaseId) => customers.getPurchase({ context: {}, purchaseId }, { deadline })),
+      const reads = ids.map((purchaseId) =>
+        customers
+          .getPurchase({ context: {}, purchaseId }, { deadline })
+          .then(() => [purchaseId], noneIfMissing),
       )
-      return new Set(ids.filter((_, place) => reads[place]?.status === 'fulfilled'))
+      return new Set((await Promise.all(reads)).flat())
     }
   }
 
