@@ -29,7 +29,7 @@ export function overloadBench(): Command {
     .description('measure the mix "shop" at several times its peak rate, and afterwards')
     .option('--times <n>', 'the offered rate, as a multiple of the peak', positive, 5)
     .option('--clients <list>', 'closed loops; the fastest gives the peak', positives, [100, 300])
-    .option('--seconds <n>', 'of the overload; each closed loop takes a quarter', positive, 20)
+    .option('--seconds <n>', 'of the overload, and of each closed loop', positive, 20)
     .option('--timeout <seconds>', 'after which a client gives up', positive, 3)
     .option(
       '--connections <n>',
@@ -49,12 +49,14 @@ type Phase = {
   readonly durationMs: number
   readonly use: ProcessorUse
 }
-type Pair = {
-  readonly peak: Phase
+type Round = {
+  /** One for each number of clients. */
+  readonly loops: readonly Phase[]
   readonly overload: Phase
   readonly usualAfterMs: number
   readonly upsets: readonly number[]
 }
+type Pair = Round & { readonly peak: Phase }
 
 /** Fails if the median misses a bar, or if a group took the overload for a failure. */
 async function measure(flags: OverloadFlags, scope: Scope): Promise<Report> {
@@ -70,13 +72,15 @@ async function measure(flags: OverloadFlags, scope: Scope): Promise<Report> {
   say('Warming up ...')
   await shoppers.gather(target.buyers, signal)
   await warmUp(load, flags)
-  const pairs: Pair[] = []
-  while (pairs.length < flags.repeat) {
+  const rounds: Round[] = []
+  while (rounds.length < flags.repeat) {
     await shoppers.openConnections(flags.connections)
-    const pair = await measurePair(load, target, flags)
-    const [peak, served] = [pair.peak, pair.overload].map(({ perSecond }) => perSecond.toFixed(0))
-    say(`Pair ${pairs.push(pair)}: ${peak} calls/s at the peak, ${served} under overload`)
+    const round = await measureRound(load, target, flags)
+    const rate = ({ perSecond }: Phase): string => perSecond.toFixed(0)
+    const [closed, served] = [round.loops.map(rate).join(' and '), rate(round.overload)]
+    say(`Pair ${rounds.push(round)}: ${closed} calls/s in closed loops, ${served} under overload`)
   }
+  const pairs = withPeaks(rounds)
   const rates = (phase: 'peak' | 'overload') => pairs.map((pair) => pair[phase].perSecond)
   const share = median(pairs.map(({ peak, overload }) => overload.perSecond / peak.perSecond))
   const afterMs = median(pairs.map((pair) => pair.usualAfterMs))
@@ -93,6 +97,15 @@ async function measure(flags: OverloadFlags, scope: Scope): Promise<Report> {
   }
 }
 
+/** The same number of clients for all. The best of each round would be the machine's best moment. */
+function withPeaks(rounds: readonly Round[]): Pair[] {
+  const candidates = (rounds[0]?.loops ?? []).map((_, place) =>
+    rounds.flatMap((round) => (round.loops[place] ? { ...round, peak: round.loops[place] } : [])),
+  )
+  const rateOf = (pairs: readonly Pair[]): number => median(pairs.map(({ peak }) => peak.perSecond))
+  return candidates.reduce((best, one) => (rateOf(one) > rateOf(best) ? one : best))
+}
+
 /** Also the code that refuses calls. */
 async function warmUp(load: Load, { clients, times, warmUp }: OverloadFlags): Promise<void> {
   const durationMs = warmUp * 1_000
@@ -101,7 +114,7 @@ async function warmUp(load: Load, { clients, times, warmUp }: OverloadFlags): Pr
   await load.answered()
 }
 
-async function measurePair(load: Load, target: Target, flags: OverloadFlags): Promise<Pair> {
+async function measureRound(load: Load, target: Target, flags: OverloadFlags): Promise<Round> {
   const processes = await target.processes()
   if (processes.length > 0) processes.push({ kind: 'clients', pid: process.pid })
   const run = async (durationMs: number, offer: () => Promise<Outcome[]>): Promise<Phase> => {
@@ -113,7 +126,8 @@ async function measurePair(load: Load, target: Target, flags: OverloadFlags): Pr
   const overloadMs = flags.seconds * 1_000
   const loops: Phase[] = []
   for (const clients of flags.clients) {
-    loops.push(await run(overloadMs / 4, () => load.closedLoop(clients, overloadMs / 4)))
+    // As long as the overload: a short loop ends before its writes and its sessions take their share.
+    loops.push(await run(overloadMs, () => load.closedLoop(clients, overloadMs)))
     await load.answered()
   }
   const peak = loops.reduce((best, one) => (one.perSecond > best.perSecond ? one : best))
@@ -124,7 +138,7 @@ async function measurePair(load: Load, target: Target, flags: OverloadFlags): Pr
   const after = await load.openLoop(lightShare * peak.perSecond, lightMs.after)
   await load.answered()
   const upsets = (await countUpsets(target)).map((count, at) => count - (upsetsBefore[at] ?? 0))
-  return { peak, overload, usualAfterMs: usualAfterMs(after, latencyOf(usual).p50Ms), upsets }
+  return { loops, overload, usualAfterMs: usualAfterMs(after, latencyOf(usual).p50Ms), upsets }
 }
 
 /** So far: elections, changes of view, and how often a server has taken a replica for failed. */
