@@ -1,7 +1,6 @@
 import { EventEmitter } from 'node:events'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { expect, it } from 'vitest'
-import { goodCard } from '../../demo/people.ts'
 import { hasWaited } from '../../platform/http/limits.ts'
 import { createBuy } from './buy.ts'
 
@@ -18,7 +17,7 @@ it('a crowd that arrives for the line holds no places, and is looked up 64 at a 
   } as never)
   const lookUps: (() => void)[] = []
   const identify = () => new Promise((found) => lookUps.push(() => found({ tier: 'premium' })))
-  const order = { request: { ip: '192.0.2.1' }, deadline: {}, card: goodCard, identify }
+  const order = { request: { ip: '192.0.2.1' }, deadline: {}, card: { number: '4242' }, identify }
   const responses = Array.from({ length: 100 }, () =>
     Object.assign(new EventEmitter(), { locals: {} }),
   )

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { AppError } from '../../common/errors.ts'
-import { fakeGroups } from '../../roles/testing/fake-groups.ts'
+import { account, fakeGroups } from '../../roles/testing/fake-groups.ts'
 import { badFields } from '../../roles/testing/serve.ts'
 import type { Checkout } from '../purchase/checkout.ts'
 import { buyerServer, onlyOpening, session } from '../testing/serve.ts'
@@ -50,8 +50,9 @@ describe('buying', () => {
   })
 
   it('counts as activity even if it gets no further than the line [S5]', async () => {
-    const checkSession: typeof session.checkSession = async (...call) => ({
-      ...(await session.checkSession(...call)),
+    const checkSession = async () => ({
+      account: account({ role: 'BUYER' }),
+      replayed: false,
       needsTouch: true,
       idleTimeoutSeconds: 300,
       lastActivityMs: Date.now() - 30_000,
