@@ -40,7 +40,7 @@ const { name, groups, logger } = shop
 const requestLog = createRequestLog(logger)
 
 const providers = connectProviders(config, PAYMENT_TIMEOUT_MS)
-// Otherwise the first purchase would wait for this, and that may be one from a server that has died.
+// Otherwise the first purchase would wait for this. After a failover, it is late already.
 await providers.prepare()
 const onTrouble = (trouble: string, error: unknown): void =>
   logger.error({ err: error }, `${trouble}; no purchase or refund can succeed at this server`)

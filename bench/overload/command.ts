@@ -97,7 +97,7 @@ async function measure(flags: OverloadFlags, scope: Scope): Promise<Report> {
   }
 }
 
-/** The same number of clients for all. The best of each round would be the machine's best moment. */
+/** Uses one number of clients for all rounds. Taking each round's best loop would favour noise. */
 function withPeaks(rounds: readonly Round[]): Pair[] {
   const candidates = (rounds[0]?.loops ?? []).map((_, place) =>
     rounds.flatMap((round) => (round.loops[place] ? { ...round, peak: round.loops[place] } : [])),
@@ -126,7 +126,7 @@ async function measureRound(load: Load, target: Target, flags: OverloadFlags): P
   const overloadMs = flags.seconds * 1_000
   const loops: Phase[] = []
   for (const clients of flags.clients) {
-    // As long as the overload: a short loop ends before its writes and its sessions take their share.
+    // As long as the overload. A short loop can miss the writes that keep the sessions alive.
     loops.push(await run(overloadMs, () => load.closedLoop(clients, overloadMs)))
     await load.answered()
   }

@@ -11,7 +11,7 @@ const nice = constants.priority.PRIORITY_BELOW_NORMAL
 /** Linux lets an ordinary user change one autogroup in 100 ms. */
 const AUTOGROUP_PAUSE_MS = 110
 
-/** Lets this process run before these. Among themselves, they keep equal shares. */
+/** Gives all these processes the same low priority, so that the benchmark runs first. */
 export async function lowerPriority(processes: readonly Counted[]): Promise<void> {
   for (const pid of pidsOf(processes)) unlessEnded(() => setPriority(pid, nice))
   // With autogroups, a priority counts only within a session, and each process has its own.

@@ -126,7 +126,7 @@ function addBuy(api: Api, options: BuyerOptions): void {
       try {
         return replyTo(await buy({ ...order, inAdditionTo }), response)
       } finally {
-        // It has left the line without a command, and still counts as activity in its session.
+        // A request that leaves the line without a command still counts as activity in its session.
         const soon = { ...deadline, atUnixMs: Date.now() + ACTIVITY_WITHIN_MS }
         if (hasOnlyGlanced) sessions.check(request, soon).catch(() => undefined)
       }

@@ -21,7 +21,7 @@ export type CancellationRequest = {
   readonly reason?: string | undefined
 }
 
-/** With all its credit notes. `read` gets a query for each answer that it takes. */
+/** Reads page after page, until the receipt has all its credit notes. */
 export async function wholeReceipt(
   read: (query: { readonly skipNotes?: number }) => Promise<OrderReceiptBody>,
 ): Promise<OrderReceiptBody> {

@@ -109,7 +109,8 @@ export function createSessions(
     const reply = await forgetIfEnded(hash, customers.checkSession(request, { deadline }))
     const { account, idleTimeoutSeconds, lastActivityMs } = reply
     assert(account !== null, 'a session has an account')
-    // In a rush, that would be another write for each purchase. This clock only gives a hint.
+    // The command records the activity, so a second write is needed only if the session may end
+    // first. If this clock is wrong, the group still decides when it ends.
     const leftMs = lastActivityMs + idleTimeoutSeconds * 1_000 - clocks.nowUnixMs()
     if (!isCommandNext || leftMs < GLANCE_COVERS_MS) await recordActivity(hash, reply, deadline)
     // Not before: only recording the activity shows whether the session has expired.
