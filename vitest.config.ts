@@ -33,7 +33,7 @@ const setupFiles = ['test/runner/measure.ts', 'test/seeds/fast-check.ts']
 const isBuilt = ['test', 'test:system'].includes(process.env.npm_lifecycle_event ?? '')
 
 /** Simulated purchases with partners, at Stripe, and after a restore. */
-const optionalSweeps = 'test/purchases/{owners,hosted,restored}/*.test.ts'
+const optionalSweeps = 'test/simulation/marketplace/{owners,hosted,restored}/*.test.ts'
 
 type Project = TestProjectInlineConfiguration
 

@@ -8,7 +8,7 @@ import { assetPath } from '../platform/assets.ts'
 import type { TortureReport } from '../torture/report/report.ts'
 
 /**
- * A slow machine needs more than the 30 s of rule P12, and longer pauses. test/purchases checks the
+ * A slow machine needs more than the 30 s of rule P12, and longer pauses. The simulation checks the
  * rule in simulated time, and the command checks both by default.
  */
 const patience = ['--settle-within', '300', '--pause-max', '300']

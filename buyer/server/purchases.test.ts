@@ -12,7 +12,7 @@ const card = {
   securityCode: '123',
 }
 
-// Purchases that run through all services are in test/purchases/buying.test.ts.
+// Purchases that run through all services are in test/simulation/marketplace/buying.test.ts.
 describe('buying', () => {
   it.each(['CART_EMPTY', 'PURCHASE_IN_PROGRESS'] as const)('returns %s as 409', async (code) => {
     const openPurchase = () => Promise.reject(new AppError(code))

@@ -1,4 +1,5 @@
 /** Calls the office's views and actions as the command line does: without a server or a login. */
+import { randomUUID } from 'node:crypto'
 import { unlessTooOld } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { commandLineCall, type Office, openOffice } from '../../office/work/office.ts'
@@ -33,3 +34,10 @@ export async function mayLackOperators(cluster: Configured): Promise<boolean> {
     throw error
   }
 }
+
+const timeoutMs = 10_000
+
+/** The options of a call to a group. */
+export const soon = () => ({ deadline: { atUnixMs: Date.now() + timeoutMs } })
+
+export const newWrite = () => ({ requestId: randomUUID(), fingerprint: '', keepForADay: false })

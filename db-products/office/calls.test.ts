@@ -1,4 +1,7 @@
-/** Hiding goods. test/purchases/ has its races with purchases, and test/e2e/ who sees what. */
+/**
+ * Hiding goods. test/simulation/marketplace/ has its races with purchases, and test/e2e/ who sees
+ * what.
+ */
 import { beforeEach, expect, it } from 'vitest'
 import { mails } from '../../replication/mail/rows.ts'
 import { groupVersionTable } from '../../replication/state-machine/state-tables.ts'

@@ -1,4 +1,7 @@
-/** The edges of the commands for orders. test/purchases/orders/ has their races, and the stores. */
+/**
+ * The edges of the commands for orders. test/simulation/marketplace/orders/ has their races, and
+ * the stores.
+ */
 import { beforeEach, expect, it } from 'vitest'
 import type { Outcome } from '../../common/errors.ts'
 import { orderLimits } from '../../common/orders/orders.ts'

@@ -1,4 +1,4 @@
-/** Who gets an order. test/purchases/stores checks the units, under faults. */
+/** Who gets an order. test/simulation/marketplace/stores checks the units, under faults. */
 import { describe, expect, it } from 'vitest'
 import { assert } from '../../common/assert.ts'
 import { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'

@@ -15,7 +15,8 @@ const pureCore = ['common', 'replication/protocol', 'replication/replicated-log'
 /** What those need who start and operate the marketplace. */
 const marketplace = [
   ...[...base, 'replication', ...databases, ...payments],
-  ...['roles', 'buyer', 'seller', 'consortium', 'mail', 'portals', 'till', 'office'],
+  ...['roles', 'buyer', 'seller', 'consortium', 'mail', 'portals', 'till'],
+  ...['office/api', 'office/config', 'office/server', 'office/work'],
 ]
 
 /** From the bottom up. The longest name that fits a file counts. */
@@ -39,11 +40,33 @@ export const mayImport = {
   office: [...base, ...databases, ...payments, 'roles', 'consortium', 'mail', 'seller', 'buyer'],
   demo: [...base, 'roles', 'seller'],
   cluster: [...marketplace, 'demo'],
-  operator: [...marketplace, 'cluster', 'payment-soap/ledger-copy', 'payment-soap/ledger-pages'],
+  'audit-and-recovery': [
+    ...marketplace,
+    'cluster',
+    'payment-soap/ledger-copy',
+    'payment-soap/ledger-pages',
+  ],
+  'office/cli': [...marketplace, 'cluster', 'audit-and-recovery'],
   deploy: [...marketplace, 'cluster'],
-  bench: [...marketplace, 'demo', 'cluster', 'operator', 'db-products/search'],
-  torture: [...marketplace, 'demo', 'cluster', 'operator', 'deploy', 'bench'],
-  launcher: [...marketplace, 'demo', 'cluster', 'operator', 'bench', 'torture'],
+  bench: [...marketplace, 'demo', 'cluster', 'audit-and-recovery', 'db-products/search'],
+  torture: [
+    ...marketplace,
+    'demo',
+    'cluster',
+    'audit-and-recovery',
+    'office/cli',
+    'deploy',
+    'bench',
+  ],
+  launcher: [
+    ...marketplace,
+    'demo',
+    'cluster',
+    'audit-and-recovery',
+    'office/cli',
+    'bench',
+    'torture',
+  ],
   // It runs in a browser, so it imports no platform.
   web: [
     ...['common', ...clients, 'seller/import', 'payment-soap/card', 'consortium/views', 'till'],
@@ -53,6 +76,9 @@ export const mayImport = {
   scripts: ['platform/testing'],
 }
 
+/** These count as top-level folders. The cluster starts an office, whose commands use the cluster. */
+export const ownLayers = ['office/cli']
+
 const ofRoles = (part) => ['buyer', 'seller', 'roles'].map((folder) => `${folder}/${part}`)
 
 /** Borders within the folders above. */
@@ -60,4 +86,5 @@ export const neverImports = [
   { from: ofRoles('api'), to: [...ofRoles('server'), ...ofRoles('cli')] },
   { from: ofRoles('cli'), to: ofRoles('server') },
   { from: ofRoles('server'), to: ofRoles('cli') },
+  { from: ['office/api', 'office/config', 'office/server', 'office/work'], to: ['office/cli'] },
 ]

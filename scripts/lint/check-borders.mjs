@@ -11,10 +11,15 @@ const tables = 'scripts/lint/borders.mjs'
 /**
  * @type {{
  *   mayImport: Record<string, string[]>,
+ *   ownLayers: string[],
  *   neverImports: { from: string[], to: string[] }[],
  * }}
  */
-const { mayImport, neverImports } = await import(pathToFileURL(join(root, tables)).href)
+const {
+  mayImport,
+  ownLayers = [],
+  neverImports,
+} = await import(pathToFileURL(join(root, tables)).href)
 
 /** @type {(path: string) => boolean} */
 const isTest = (path) => /^test\/|\.(test|fixture)\.\w+$|\/testing[/.]/.test(path)
@@ -22,7 +27,9 @@ const isTest = (path) => /^test\/|\.(test|fixture)\.\w+$|\/testing[/.]/.test(pat
 const isIn = (path, names) =>
   names.some((name) => path === `${name}.ts` || path.startsWith(`${name}/`))
 /** @type {(path: string) => string} */
-const topOf = (path) => path.split('/')[0].replace(/\.ts$/, '')
+const topOf = (path) =>
+  ownLayers.find((layer) => `${path}/`.startsWith(`${layer}/`)) ??
+  path.split('/')[0].replace(/\.ts$/, '')
 
 /** @type {(folder: string) => string[]} */
 function sourcesIn(folder) {

@@ -3,7 +3,7 @@
  * for a few seconds, and so does a products replica that hands over. On a machine that stalls, that
  * would fail tests of other things, so their clusters extend these limits to a minute. A server
  * still drives a purchase for 30 s at most.
- * test/purchases/ checks the usual limits, in simulated time.
+ * test/simulation/marketplace/ checks the usual limits, in simulated time.
  */
 import { rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

@@ -4,7 +4,7 @@ import { z } from 'zod'
 import { assert } from '../../common/assert.ts'
 import { detailNames } from '../../common/item-details.ts'
 import { memberId } from '../../common/member.ts'
-import { formatVersion as backupVersion } from '../../operator/backup/file.ts'
+import { formatVersion as backupVersion } from '../../audit-and-recovery/backup/file.ts'
 import { directoryVersion } from '../../cluster/directory.ts'
 import { customersCalls } from '../../db-customers/calls.ts'
 import * as products from '../../db-products/calls.ts'
@@ -59,8 +59,8 @@ export const formats: Readonly<Record<string, Format>> = {
   backup: {
     version: backupVersion,
     shape: [
-      ...typesIn('operator/backup/file.ts'),
-      ...typesIn('operator/backup/lines.ts', /^Row$/),
+      ...typesIn('audit-and-recovery/backup/file.ts'),
+      ...typesIn('audit-and-recovery/backup/lines.ts', /^Row$/),
     ].sort(),
   },
   ledger: { version: ledgerVersion, shape: typesIn('payment-soap/records.ts', /^Line|Record$/) },

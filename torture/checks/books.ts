@@ -1,7 +1,7 @@
 /** Runs `./agora audit` in both marketplaces, as their operators would. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { AuditReport } from '../../operator/audit/audit.ts'
-import { addsUpAtRest } from '../../operator/audit/equation.ts'
+import type { AuditReport } from '../../audit-and-recovery/audit/audit.ts'
+import { addsUpAtRest } from '../../audit-and-recovery/audit/equation.ts'
 import type { TortureCluster } from '../cluster/cluster.ts'
 
 export type AuditedBooks = {

@@ -186,7 +186,7 @@ it('while a group is silent the other one sells, and the silent one holds nothin
   expect(await unitsOf(buyer, ids)).toEqual([0, 5])
 })
 
-// test/purchases/owners has a fault at every step.
+// test/simulation/marketplace/owners has a fault at every step.
 it.each([
   ['confirm', 'products2', goodCard],
   ['release', 'products2', decliningCard],

@@ -18,7 +18,7 @@ import {
 import { eventually, until } from '../../../platform/until.ts'
 import { lamp } from '../../../demo/people.ts'
 import { existingCluster } from '../../../cluster/cluster.ts'
-import { audit } from '../../../operator/audit/audit.ts'
+import { audit } from '../../../audit-and-recovery/audit/audit.ts'
 import { readLedger } from '../../../torture/checks/ledger.ts'
 import { withUsualLimit } from '../patience.ts'
 import { buyCart, newBuyer } from '../people.ts'

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { operatorCluster } from '../../../cluster/cluster.ts'
 import { withHome } from '../../../cluster/consortium/home.ts'
-import { statements } from '../../../operator/audit/partners.ts'
+import { statements } from '../../../audit-and-recovery/audit/partners.ts'
 import { needs } from '../../../platform/testing/needs.ts'
 import { folderOnDisk } from '../../runner/scratch.ts'
 import { browser } from '../../system/pages/chromium.ts'

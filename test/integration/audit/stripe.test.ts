@@ -1,7 +1,7 @@
 /** The audit of the stored data of version 10, as if one of its purchases had been paid at Stripe. */
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest'
 import { usd } from '../../../demo/people.ts'
-import { AuditedStripe } from '../../../operator/audit/stripe.ts'
+import { AuditedStripe } from '../../../audit-and-recovery/audit/stripe.ts'
 import type { Payments } from '../../../payment-soap/payments.ts'
 import type { StripeOptions } from '../../../payment-stripe/api.ts'
 import { createStripeClient } from '../../../payment-stripe/client.ts'

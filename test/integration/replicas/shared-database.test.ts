@@ -2,7 +2,7 @@
 import type { Client } from 'pg'
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
 import { lockCounter, seriesCounter } from '../../../db-products/ledger/restored.ts'
-import { afterRestore } from '../../../operator/backup/after-restore.ts'
+import { afterRestore } from '../../../audit-and-recovery/backup/after-restore.ts'
 import type { Postgres } from '../../../platform/postgres/postgres.ts'
 import { connectTo, Places, urlOf } from '../postgres/postgres-fixture.ts'
 import { checkSharedDatabase } from '../../../cluster/doctor/shared-database.ts'

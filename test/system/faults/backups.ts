@@ -2,8 +2,8 @@
 import type { PurchaseState } from '../../../common/purchase-states.ts'
 import type { PurchaseRow } from '../../../db-customers/purchases/tables.ts'
 import type { ReservationRow } from '../../../db-products/reservations/tables.ts'
-import { readBackup } from '../../../operator/backup/read.ts'
-import type { Row } from '../../../operator/backup/lines.ts'
+import { readBackup } from '../../../audit-and-recovery/backup/read.ts'
+import type { Row } from '../../../audit-and-recovery/backup/lines.ts'
 import type { DatabaseGroup } from '../../../cluster/plan.ts'
 import type { ListedPayment } from '../../../payment-soap/ledger-copy.ts'
 

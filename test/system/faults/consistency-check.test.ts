@@ -27,7 +27,7 @@ import {
   command,
   ordered,
 } from '../../integration/postgres/state-machine-fixture.ts'
-import { AuditedGroup } from '../../../operator/audit/group.ts'
+import { AuditedGroup } from '../../../audit-and-recovery/audit/group.ts'
 import { secret } from '../../integration/replicas/replica-fixture.ts'
 import { startThree, type ThreeReplicas } from '../../integration/replicas/three-replicas.ts'
 

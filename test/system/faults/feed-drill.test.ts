@@ -5,8 +5,8 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { expect, it } from 'vitest'
 import { assetPath } from '../../../platform/assets.ts'
-import type { FeedDrillReport } from '../../feed-drill/main.ts'
-import { mosquitto } from '../../feed-drill/processes.ts'
+import type { FeedDrillReport } from '../../drills/feed/main.ts'
+import { mosquitto } from '../../drills/feed/processes.ts'
 import { need, needs } from '../../../platform/testing/needs.ts'
 import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
 
@@ -18,7 +18,7 @@ const readersAnywhere = ['gRPC stream', 'seller events', 'embedded broker', 'web
 
 async function expectDrillToPass(readers: readonly string[]): Promise<FeedDrillReport> {
   const file = join(folder, 'report.json')
-  const words = [assetPath('dist/test/feed-drill/main.js'), ...flags, '--report', file]
+  const words = [assetPath('dist/test/drills/feed/main.js'), ...flags, '--report', file]
   await promisify(execFile)(process.execPath, words).catch(({ stdout, stderr }) =>
     expect.fail(stdout + stderr),
   )

@@ -11,8 +11,11 @@ import { askReplica, readStatus } from '../../../cluster/status/status.ts'
 import { messageOf } from '../../../common/errors.ts'
 import { createProductsClient } from '../../../db-products/api.ts'
 import { goodCard, lamp, password } from '../../../demo/people.ts'
-import { backup } from '../../../operator/backup/backup.ts'
-import { formatSalvage, type SalvageReport } from '../../../operator/backup/salvage/report.ts'
+import { backup } from '../../../audit-and-recovery/backup/backup.ts'
+import {
+  formatSalvage,
+  type SalvageReport,
+} from '../../../audit-and-recovery/backup/salvage/report.ts'
 import { silent as logger } from '../../../platform/testing/log.ts'
 import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
 import { eventually, seldom, until } from '../../../platform/until.ts'

@@ -1,11 +1,11 @@
-/** Many random purchases that are paid on Stripe's page: see test/purchases/hosted/. */
+/** Many random purchases paid on Stripe's page: see test/simulation/marketplace/hosted/. */
 import { expect, it } from 'vitest'
 import { purchaseStates } from '../../../common/purchase-states.ts'
-import { atStripe } from '../../purchases/hosted/scenario.ts'
-import { orderScenarios } from '../../purchases/orders/scenario.ts'
-import { expectRulesKept } from '../../purchases/property.ts'
-import { run } from '../../purchases/run.ts'
-import { hidingScenarios } from '../../purchases/scenario.ts'
+import { atStripe } from '../../simulation/marketplace/hosted/scenario.ts'
+import { orderScenarios } from '../../simulation/marketplace/orders/scenario.ts'
+import { expectRulesKept } from '../../simulation/marketplace/property.ts'
+import { run } from '../../simulation/marketplace/run.ts'
+import { hidingScenarios } from '../../simulation/marketplace/scenario.ts'
 
 it('purchases at Stripe keep the rules in 100 runs, in which they end in every way', async () => {
   const runs = { seed: 2, numRuns: 100, endOnFailure: true }

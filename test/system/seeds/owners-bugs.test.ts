@@ -1,8 +1,8 @@
 import { describe, it } from 'vitest'
-import { expectBugFound } from '../../purchases/planted.ts'
-import { bugs } from '../../purchases/owners/bugs.ts'
-import { run } from '../../purchases/owners/run.ts'
-import { scenarios } from '../../purchases/owners/scenario.ts'
+import { expectBugFound } from '../../simulation/marketplace/planted.ts'
+import { bugs } from '../../simulation/marketplace/owners/bugs.ts'
+import { run } from '../../simulation/marketplace/owners/run.ts'
+import { scenarios } from '../../simulation/marketplace/owners/scenario.ts'
 
 describe('the property test of purchases with several owners finds each planted bug', () => {
   it.each(Object.entries(bugs))('%s', async (name, bug) => {

@@ -1,8 +1,12 @@
-/** Many random purchases in three marketplaces: see test/purchases/owners/world.ts. */
+/** Many random purchases in three marketplaces: see test/simulation/marketplace/owners/world.ts. */
 import { it } from 'vitest'
-import { run } from '../../purchases/owners/run.ts'
-import { hostedScenarios, orderScenarios, scenarios } from '../../purchases/owners/scenario.ts'
-import { expectRulesKept } from '../../purchases/property.ts'
+import { run } from '../../simulation/marketplace/owners/run.ts'
+import {
+  hostedScenarios,
+  orderScenarios,
+  scenarios,
+} from '../../simulation/marketplace/owners/scenario.ts'
+import { expectRulesKept } from '../../simulation/marketplace/property.ts'
 
 it('purchases with several owners keep the rules in 15 runs', async () => {
   await expectRulesKept(scenarios, run, { seed: 2, numRuns: 15, endOnFailure: true })

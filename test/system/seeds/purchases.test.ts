@@ -1,12 +1,12 @@
-/** Many random purchases in one marketplace, without and with stores: see test/purchases/run.ts. */
+/** Many random purchases without and with stores: see test/simulation/marketplace/run.ts. */
 import { expect, it } from 'vitest'
 import { purchaseStates } from '../../../common/purchase-states.ts'
 import { storeOrderStates } from '../../../common/stores.ts'
-import { moneyScenarios } from '../../purchases/money/scenario.ts'
-import { orderScenarios } from '../../purchases/orders/scenario.ts'
-import { expectRulesKept } from '../../purchases/property.ts'
-import { run } from '../../purchases/run.ts'
-import { hidingScenarios, storeScenarios } from '../../purchases/scenario.ts'
+import { moneyScenarios } from '../../simulation/marketplace/money/scenario.ts'
+import { orderScenarios } from '../../simulation/marketplace/orders/scenario.ts'
+import { expectRulesKept } from '../../simulation/marketplace/property.ts'
+import { run } from '../../simulation/marketplace/run.ts'
+import { hidingScenarios, storeScenarios } from '../../simulation/marketplace/scenario.ts'
 
 it('purchases keep the rules in 150 runs, which reach every state', async () => {
   const reached = await expectRulesKept(hidingScenarios, run, { seed: 2, numRuns: 150 })

@@ -2,7 +2,7 @@
 import { join } from 'node:path'
 import { expect } from 'vitest'
 import { lamp, password } from '../../../demo/people.ts'
-import { readContents } from '../../../operator/backup/restore.ts'
+import { readContents } from '../../../audit-and-recovery/backup/restore.ts'
 import { stateVersion } from '../../../replication/state-machine/versions.ts'
 import { differences } from '../../../torture/cluster/databases.ts'
 import { type ClusterOptions, startCluster } from '../../../torture/cluster/temporary-cluster.ts'

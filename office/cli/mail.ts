@@ -1,0 +1,77 @@
+/** `./agora mail outbox`, `show` and `due`. */
+import { AppError } from '../../common/errors.ts'
+import type { DueMailBody, KeptMailBody } from '../api/marketplace-bodies.ts'
+import { listDueMails, listOutbox } from '../work/mails.ts'
+import {
+  describeFields,
+  figure,
+  printResult,
+  printTable,
+  type ShownColumn,
+  say,
+  shownTime,
+} from '../../roles/cli/output.ts'
+import type { ListFlags } from './flags.ts'
+import type { Desk } from './connection.ts'
+import { timeColumn, whoText, wordsColumn } from './columns.ts'
+import { printList, readList, sayMissing } from './print.ts'
+
+const SHORT_ID_LENGTH = 8
+const unreadable = 'It cannot be read, because it was sealed with another CLUSTER_SECRET.'
+
+/** Without its brackets, which a shell would take for redirections. */
+const bareId = (messageId: string): string => messageId.replace(/^<|>$/g, '')
+
+function whyKept({ isGivenUp, mail }: KeptMailBody): string {
+  return isGivenUp ? `given up: ${mail?.problem ?? ''}` : 'no mail server'
+}
+
+const outboxColumns: readonly ShownColumn<KeptMailBody>[] = [
+  { title: 'id', value: ({ messageId }) => bareId(messageId).slice(0, SHORT_ID_LENGTH) },
+  timeColumn('kept at', ({ keptAt }) => keptAt),
+  { title: 'to', value: ({ mail, account }) => mail?.to ?? whoText(account) },
+  { title: 'subject', value: ({ mail }) => mail?.subject ?? unreadable, mayCut: true },
+  wordsColumn('not sent', whyKept),
+]
+
+const dueColumns: readonly ShownColumn<DueMailBody>[] = [
+  { title: 'kind', value: ({ kind }) => kind },
+  { title: 'for', value: ({ account }) => whoText(account) },
+  timeColumn('caused at', ({ causedAt }) => causedAt),
+  figure('attempts', ({ attempts }) => attempts),
+  { title: 'next attempt', value: ({ dueAt }) => shownTime(dueAt) },
+  wordsColumn('problem', ({ problem }) => problem ?? ''),
+]
+
+export async function outbox(desk: Desk, flags: ListFlags): Promise<void> {
+  const list = await readList(flags, (page) => listOutbox(desk.call(), page))
+  printList(desk, list, outboxColumns, 'The outbox is empty.')
+}
+
+/** `id`: the start of its Message-ID. Undefined: the newest. */
+export async function show(desk: Desk, id: string | undefined): Promise<void> {
+  // The outbox has a few hundred mails at most.
+  const limit = id === undefined ? 1 : Number.POSITIVE_INFINITY
+  const { items } = await readList({ limit }, (page) => listOutbox(desk.call(), page))
+  const kept = items.find(({ messageId }) => bareId(messageId).startsWith(bareId(id ?? '')))
+  if (kept === undefined) {
+    const message = id === undefined ? 'The outbox is empty.' : `The outbox has no mail ${id}.`
+    throw new AppError('ROUTE_NOT_FOUND', { message })
+  }
+  const { messageId, keptAt, mail } = kept
+  const head = describeFields({
+    id: bareId(messageId),
+    'kept at': shownTime(keptAt),
+    'not sent': whyKept(kept),
+    ...(mail && { to: mail.to, subject: mail.subject }),
+  })
+  printResult(desk, kept, `${head}\n\n${mail?.text.trimEnd() ?? unreadable}`)
+}
+
+export async function due(desk: Desk): Promise<void> {
+  const found = await listDueMails(desk.call())
+  const { items, count } = found
+  printTable(desk, found, items, dueColumns, 'No mail waits to be sent.')
+  if (count > items.length && !desk.json) say(`These are ${items.length} of ${count}.`)
+  sayMissing(found)
+}

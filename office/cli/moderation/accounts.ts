@@ -1,0 +1,97 @@
+/** The commands of `./agora accounts`. */
+import type { AccountRole } from '../../../common/office/standing.ts'
+import type { ManagedAccountBody } from '../../api/bodies.ts'
+import { accountNamed, listAccounts } from '../../work/accounts.ts'
+import { find as findAnything, getAccount } from '../../work/find.ts'
+import * as standing from '../../work/standing.ts'
+import { describeFields, printResult, shownTime } from '../../../roles/cli/output.ts'
+import type { ListFlags } from '../flags.ts'
+import * as columns from '../columns.ts'
+import { printList, readList, sayMissing, section } from '../print.ts'
+import type { Desk } from '../connection.ts'
+import { noteOf, type ReasonFlags, reasonOf } from './reason.ts'
+
+type Named = { readonly role: AccountRole; readonly username: string }
+
+const { accountColumns } = columns
+
+function erasedWhen(role: AccountRole): string {
+  const balance = role === 'seller' ? ', and their balance is 0' : ''
+  return `as soon as no order of theirs is open${balance}`
+}
+
+const isBeingDeleted = ({ deletion }: ManagedAccountBody): boolean =>
+  deletion !== null && deletion !== 'done'
+
+export async function suspend(desk: Desk, named: Named, flags: ReasonFlags): Promise<void> {
+  const key = await accountNamed(desk.call(), named)
+  const account = await standing.suspendAccount(desk.call(), key, reasonOf(flags))
+  const effect = key.role === 'seller' ? 'their items are off sale' : 'cannot buy'
+  printResult(desk, account, `The ${key.role} ${account.username} is suspended, and ${effect}.`)
+}
+
+export async function reinstate(desk: Desk, named: Named, flags: ReasonFlags): Promise<void> {
+  const key = await accountNamed(desk.call(), named)
+  const account = await standing.reinstateAccount(desk.call(), key, noteOf(flags))
+  const text = `The ${key.role} ${account.username} is not suspended any more.`
+  const deletion = ` The deletion goes on: the account is erased ${erasedWhen(key.role)}.`
+  printResult(desk, account, isBeingDeleted(account) ? text + deletion : text)
+}
+
+export async function approve(desk: Desk, named: Named, flags: ReasonFlags): Promise<void> {
+  const key = await accountNamed(desk.call(), named)
+  const account = await standing.approveAccount(desk.call(), key, noteOf(flags))
+  printResult(desk, account, `The ${key.role} ${account.username} is approved.`)
+}
+
+export async function remove(desk: Desk, named: Named, flags: ReasonFlags): Promise<void> {
+  const key = await accountNamed(desk.call(), named)
+  const account = await standing.deleteAccount(desk.call(), key, noteOf(flags))
+  printResult(desk, account, `The ${key.role} ${named.username} is erased ${erasedWhen(key.role)}.`)
+}
+
+export async function show(desk: Desk, named: Named): Promise<void> {
+  const found = await getAccount(desk.call(), await accountNamed(desk.call(), named))
+  const { account, purchases, items, orders, actions } = found
+  const fields = describeFields({
+    [account.role]: `${account.username} (id ${account.id})`,
+    name: account.name,
+    since: shownTime(account.createdAt),
+    'e-mail': account.email ?? 'none',
+    ...(account.pendingEmail && { unconfirmed: account.pendingEmail }),
+    ...(account.tier && { tier: account.tier }),
+    standing: columns.standingText(account),
+    ...(isBeingDeleted(account) && { erased: erasedWhen(account.role) }),
+    ...(account.reason && { reason: account.reason }),
+  })
+  const sections = [
+    ...section(desk, 'Latest purchases', purchases.items, columns.purchaseColumns),
+    ...section(desk, 'Latest items', items.items, columns.itemColumns),
+    ...section(desk, 'Latest orders', orders.items, columns.orderColumns),
+    ...section(desk, 'Latest entries of the record', actions.items, columns.actionColumns),
+  ]
+  printResult(desk, found, [fields, ...sections].join('\n\n'))
+  sayMissing(found)
+}
+
+export async function find(desk: Desk, text: string): Promise<void> {
+  const { accounts: items } = await findAnything(desk.call(), text)
+  printList(desk, { items, cursor: null }, accountColumns, 'No account was found.')
+}
+
+export async function list(
+  desk: Desk,
+  role: AccountRole,
+  flags: ListFlags & { readonly suspended?: boolean },
+): Promise<void> {
+  const which = flags.suspended ? 'suspended' : 'all'
+  const found = await readList(flags, (page) => listAccounts(desk.call(), { ...page, role, which }))
+  const whenEmpty = flags.suspended ? `No ${role} is suspended.` : `There are no ${role}s.`
+  printList(desk, found, accountColumns, whenEmpty)
+}
+
+export async function waiting(desk: Desk, flags: ListFlags): Promise<void> {
+  const filters = { role: 'seller', which: 'unapproved' } as const
+  const found = await readList(flags, (page) => listAccounts(desk.call(), { ...page, ...filters }))
+  printList(desk, found, accountColumns, 'No seller waits for approval.')
+}

@@ -1,0 +1,118 @@
+/** The commands of `./agora balances`. */
+import type { ManagedBalanceBody } from '../../api/money/bodies.ts'
+import { leftOutTexts } from '../../api/money/words.ts'
+import * as work from '../../work/money/balances.ts'
+import { getSums } from '../../work/money/sums.ts'
+import { saveFileFrom } from '../../../platform/atomic-file.ts'
+import { UsageError } from '../../../roles/cli/failures.ts'
+import {
+  describeFields,
+  figure,
+  moneyColumn,
+  printResult,
+  type ShownColumn,
+  say,
+  shownTime,
+} from '../../../roles/cli/output.ts'
+import { entryColumns, printPieces } from '../../../seller/cli/money/lists.ts'
+import { counted } from '../../../seller/import/summary.ts'
+import type { ListFlags } from '../flags.ts'
+import { wordsColumn } from '../columns.ts'
+import { printList, readList, sayMissing, section } from '../print.ts'
+import type { Desk } from '../connection.ts'
+import {
+  amountIn,
+  leftOutColumns,
+  moneyText,
+  payeeColumn,
+  payeeText,
+  type SellerFlags,
+  sellerIdOf,
+} from './terms.ts'
+
+const balanceColumns: readonly ShownColumn<ManagedBalanceBody>[] = [
+  figure('id', ({ sellerId }) => sellerId),
+  payeeColumn,
+  moneyColumn('pending', ({ pending }) => pending),
+  moneyColumn('available', ({ available }) => available),
+  moneyColumn('in transit', ({ inTransit }) => inTransit),
+  { ...moneyColumn('paid out', ({ paidOut }) => paidOut), mayDrop: true },
+  wordsColumn('left out of runs', ({ obstacle }) => (obstacle ? leftOutTexts[obstacle] : '')),
+]
+
+export async function sums(desk: Desk): Promise<void> {
+  const found = await getSums(desk.call())
+  const { sellers, payable, payableSellers } = found
+  const money = moneyText.bind(undefined, desk)
+  const fields = describeFields({
+    'owed to sellers': [
+      money(sellers.owed),
+      `${money(sellers.pending)} pending, ${money(sellers.available)} available, ${money(sellers.inTransit)} in transit`,
+    ],
+    'payable now': `${money(payable)} to ${counted(payableSellers, 'seller')}`,
+    'paid out': money(sellers.paidOut),
+    'commission earned': money(sellers.commission),
+    'adjustments given': money(sellers.adjusted),
+    'own items sold': money(found.house),
+  })
+  const leftOut = section(desk, 'A run would leave out', found.leftOut, leftOutColumns)
+  printResult(desk, found, [fields, ...leftOut].join('\n\n'))
+  if (found.isLocked) say('Payouts are locked since a restore: ./agora payouts lock')
+  sayMissing(found)
+}
+
+export async function list(desk: Desk, flags: ListFlags): Promise<void> {
+  const found = await readList(flags, (page) => work.listBalances(desk.call(), page))
+  printList(desk, found, balanceColumns, 'No seller has a balance yet.')
+}
+
+export async function show(desk: Desk, flags: SellerFlags): Promise<void> {
+  const balance = await work.getBalance(desk.call(), await sellerIdOf(desk, flags))
+  const { bank, obstacle } = balance
+  const money = moneyText.bind(undefined, desk)
+  const fields = describeFields({
+    seller: `${payeeText(balance)} (id ${balance.sellerId})`,
+    pending: money(balance.pending),
+    available: money(balance.available),
+    'in transit': money(balance.inTransit),
+    'paid out': money(balance.paidOut),
+    commission: `${money(balance.commission)} so far, and now ${balance.commissionPercent} %`,
+    'bank account': bank
+      ? [bank.holder, `${bank.number} ${bank.bankCode}`.trim(), `since ${shownTime(bank.setAt)}`]
+      : 'none',
+    ...(obstacle && { 'left out of runs': leftOutTexts[obstacle] }),
+  })
+  printResult(desk, balance, fields)
+}
+
+export async function ledger(desk: Desk, flags: SellerFlags & ListFlags): Promise<void> {
+  const id = await sellerIdOf(desk, flags)
+  const found = await readList(flags, (page) => work.listEntries(desk.call(), id, page))
+  printList(desk, found, entryColumns, 'This ledger has no entry yet.')
+}
+
+export async function statement(
+  desk: Desk,
+  { month, file, ...flags }: SellerFlags & { readonly month: string; readonly file: string },
+): Promise<void> {
+  if (file === '-' && desk.json) {
+    throw new UsageError('A statement is CSV. With --json, name a file for it.')
+  }
+  const pieces = work.sellerStatement(desk.call(), { id: await sellerIdOf(desk, flags), month })
+  if (file === '-') return await printPieces(pieces)
+  await saveFileFrom(file, pieces)
+  printResult(desk, { month, file }, `Wrote the statement of ${month} to ${file}.`)
+}
+
+type AdjustFlags = { readonly add?: string; readonly take?: string; readonly reason: string }
+
+export async function adjust(desk: Desk, flags: SellerFlags & AdjustFlags): Promise<void> {
+  const { add, take, reason } = flags
+  if (add === undefined && take === undefined) throw new UsageError('Give --add or --take.')
+  const amount =
+    take === undefined ? amountIn(add ?? '', '--add', desk) : -amountIn(take, '--take', desk)
+  const id = await sellerIdOf(desk, flags)
+  const balance = await work.adjustBalance(desk.call(), id, { amount, reason })
+  const text = `Now ${payeeText(balance)} has ${moneyText(desk, balance.available)} available.`
+  printResult(desk, balance, text)
+}

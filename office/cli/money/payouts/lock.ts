@@ -1,0 +1,93 @@
+/** The commands of `./agora payouts` for the time after a restore. */
+import { AppError } from '../../../../common/errors.ts'
+import type { LockBody, PayoutsEnteredBody } from '../../../api/money/bodies.ts'
+import { BANK_FILE_MAX_BYTES } from '../../../api/money/words.ts'
+import * as work from '../../../work/money/lock.ts'
+import { readBytes } from '../../../../platform/text-file.ts'
+import { UsageError } from '../../../../roles/cli/failures.ts'
+import { figure, printResult, type ShownColumn } from '../../../../roles/cli/output.ts'
+import { counted } from '../../../../seller/import/summary.ts'
+import { wordsColumn } from '../../columns.ts'
+import { section } from '../../print.ts'
+import type { Desk } from '../../connection.ts'
+import { amountIn } from '../terms.ts'
+import { printMarked } from './marks.ts'
+import { countText, runColumns } from './runs.ts'
+
+const steps = `Enter all that the bank has got, paid or not. Destroy unsent files, also those of colleagues.
+  What Agora knows:      ./agora payouts list
+  For each file:         ./agora payouts enter-file FILE --total AMOUNT --reference TEXT
+  Or for each payout:    ./agora payouts enter PAYOUT AMOUNT --reference TEXT
+  When none is missing:  ./agora payouts unlock --yes`
+
+function printLock(desk: Desk, lock: LockBody): void {
+  const { reason, runsInDoubt, advice } = lock
+  const sections = [
+    ...(reason === null ? ['Payouts are not locked.'] : [reason, steps]),
+    ...section(desk, 'Runs in doubt', runsInDoubt, runColumns),
+    ...(advice === null ? [] : [`${advice}\nTo see them: ./agora payouts list RUN --state open`]),
+  ]
+  printResult(desk, lock, sections.join('\n\n'))
+}
+
+export async function show(desk: Desk): Promise<void> {
+  printLock(desk, await work.getLock(desk.call()))
+}
+
+export async function unlock(desk: Desk, { yes }: { readonly yes?: boolean }): Promise<void> {
+  if (!yes) {
+    throw new UsageError(
+      'Confirm that every payout that the bank has got is entered, and that unsent files are ' +
+        'destroyed. Afterwards none can be entered, and a run pays a missing one again.\n' +
+        'To confirm, add: --yes',
+    )
+  }
+  printLock(desk, await work.unlockPayouts(desk.call()))
+}
+
+const afterUnlocking = `Payouts are not locked. Before the next run, look for each one in ./agora payouts list.
+  If it is open:     ./agora payouts paid PAYOUT --reference TEXT
+  If it is missing:  ./agora balances adjust SELLER --take AMOUNT --reason TEXT
+Otherwise the next run pays a missing one again.`
+
+/** For `catch`: says what takes the place of entering, if it is too late for that. */
+function advisingIfUnlocked(desk: Desk): (error: unknown) => Promise<never> {
+  return async (error) => {
+    if (!(error instanceof AppError && error.code === 'PAYOUT_REFUSED')) throw error
+    const lock = await work.getLock(desk.call()).catch(() => undefined)
+    if (lock?.isLocked !== false) throw error
+    throw new AppError(error.code, { message: `${error.message}\n${afterUnlocking}` })
+  }
+}
+
+type Lost = { readonly id: string; readonly amount: string; readonly reference: string }
+
+export async function enter(desk: Desk, { id, amount, reference }: Lost): Promise<void> {
+  const request = { id, amount: amountIn(amount, 'The amount', desk), reference }
+  printMarked(desk, await work.enterPayout(desk.call(), request).catch(advisingIfUnlocked(desk)))
+}
+
+/** As bytes, because spreadsheets also save as Windows-1252, and as workbooks. */
+export const loadBankFile = (path: string): Buffer => readBytes(path, BANK_FILE_MAX_BYTES)
+
+const problemColumns: readonly ShownColumn<PayoutsEnteredBody['problems'][number]>[] = [
+  figure('line', ({ line }) => line),
+  { title: 'payout', value: ({ payoutId }) => payoutId },
+  wordsColumn('why', ({ problem }) => problem),
+]
+
+type FileFlags = { readonly total: string; readonly reference: string }
+
+export async function enterFile(desk: Desk, path: string, flags: FileFlags): Promise<void> {
+  const total = amountIn(flags.total, '--total', desk)
+  const base64 = loadBankFile(path).toString('base64')
+  const request = { base64, total, reference: flags.reference }
+  const done = await work.enterBankFile(desk.call(), request).catch(advisingIfUnlocked(desk))
+  const { entered, known, problems } = done
+  const sentences = `Entered ${countText(desk, entered)}. Known already: ${known}.`
+  const sections = section(desk, 'Not entered', problems, problemColumns)
+  printResult(desk, done, [sentences, ...sections].join('\n\n'))
+  if (problems.length === 0) return
+  const message = `Look at the ${counted(problems.length, 'line')} left over before you unlock.`
+  throw new AppError('PAYOUT_REFUSED', { message })
+}

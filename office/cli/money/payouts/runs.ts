@@ -1,0 +1,137 @@
+/** The commands of `./agora payouts` about runs and their files. */
+import { createHash } from 'node:crypto'
+import { accessSync, constants, statSync } from 'node:fs'
+import { dirname } from 'node:path'
+import { AppError, messageOf } from '../../../../common/errors.ts'
+import type { BankWarningBody, RunBody, RunMadeBody } from '../../../api/money/bodies.ts'
+import { warningTexts } from '../../../api/money/words.ts'
+import { fetchBankFile, getRun } from '../../../work/money/bank-file.ts'
+import { fetchesText } from '../../../work/money/history.ts'
+import { finishRun, listRuns, makeRun } from '../../../work/money/runs.ts'
+import { commandLineCall } from '../../../work/office.ts'
+import { saveFile } from '../../../../platform/atomic-file.ts'
+import { writeFileContent } from '../../../../platform/terminal/style.ts'
+import { UsageError } from '../../../../roles/cli/failures.ts'
+import {
+  describeFields,
+  figure,
+  moneyColumn,
+  printResult,
+  printTable,
+  type ShownColumn,
+  say,
+  shownTime,
+} from '../../../../roles/cli/output.ts'
+import { counted } from '../../../../seller/import/summary.ts'
+import { whoText } from '../../columns.ts'
+import { sayMissing, section } from '../../print.ts'
+import type { Desk } from '../../connection.ts'
+import { amountIn, leftOutColumns, moneyText } from '../terms.ts'
+
+function stateOf({ isComplete, isBeforeRestore, counts, total }: RunBody): string {
+  if (isBeforeRestore && counts.open.payouts > 0) return 'in doubt since a restore'
+  if (!isComplete && !isBeforeRestore) return 'interrupted'
+  if (total.payouts === 0) return 'nothing to pay'
+  return counts.open.payouts > 0 ? 'open' : 'settled'
+}
+
+export const runColumns: readonly ShownColumn<RunBody>[] = [
+  { title: 'run', value: ({ id }) => id },
+  { title: 'made at', value: ({ madeAt }) => shownTime(madeAt) },
+  figure('payouts', ({ total }) => total.payouts),
+  moneyColumn('amount', ({ total }) => total.amount),
+  figure('open', ({ counts }) => counts.open.payouts),
+  { title: 'state', value: stateOf },
+]
+
+export const countText = (desk: Desk, { payouts, amount }: RunBody['total']): string =>
+  `${counted(payouts, 'payout')} ${payouts === 1 ? 'of' : 'totalling'} ${moneyText(desk, amount)}`
+
+const finishText = (id: string): string => `To finish run ${id}: ./agora payouts finish ${id}`
+
+type RunFlags = { readonly minimum?: string; readonly key?: string }
+
+export async function make(desk: Desk, { minimum, key }: RunFlags): Promise<void> {
+  // In a script, a variable without a value. All its runs would be the same one.
+  if (key === '') throw new UsageError('--key is empty.')
+  const request = minimum === undefined ? {} : { minimum: amountIn(minimum, '--minimum', desk) }
+  const hashed = key && createHash('sha256').update(`run ${key}`).digest('base64url')
+  printMade(desk, await makeRun(commandLineCall(desk.call().office, hashed), request))
+}
+
+export async function finish(desk: Desk, id: string): Promise<void> {
+  printMade(desk, await finishRun(desk.call(), id))
+}
+
+function printMade(desk: Desk, made: RunMadeBody): void {
+  const { run, nothingToPay, leftOut } = made
+  const what = nothingToPay ? `nothing to pay. ${nothingToPay}` : `${countText(desk, run.total)}.`
+  const sections = section(desk, 'Left out', leftOut, leftOutColumns)
+  printResult(desk, made, [`Run ${run.id} has ${what}`, ...sections].join('\n\n'))
+  sayMissing(made)
+  if (stateOf(run) === 'open') say(`For the bank: ./agora payouts file ${run.id}`)
+}
+
+export async function list(desk: Desk, limit: number): Promise<void> {
+  const found = await listRuns(desk.call(), { limit })
+  printTable(desk, found, found.items, runColumns, 'There has been no run yet.')
+  for (const run of found.items) if (stateOf(run) === 'interrupted') say(finishText(run.id))
+}
+
+function sayWarnings(warnings: readonly BankWarningBody[]): void {
+  for (const { payoutId, seller, why } of warnings) {
+    say(`Check payout ${payoutId} to ${whoText(seller)}. ${warningTexts[why]}`)
+  }
+}
+
+export async function show(desk: Desk, id: string): Promise<void> {
+  const found = await getRun(desk.call(), id)
+  const { run, fetches } = found
+  const counts = Object.entries(run.counts).filter(([, { payouts }]) => payouts > 0)
+  const fields = describeFields({
+    run: run.id,
+    'made at': shownTime(run.madeAt),
+    state: stateOf(run),
+    ...(run.minimum.amount > 1 && { minimum: moneyText(desk, run.minimum) }),
+    ...Object.fromEntries(counts.map(([state, count]) => [state, countText(desk, count)])),
+    file: fetches.length > 0 ? fetchesText(run.id, fetches) : 'The record has no fetch.',
+  })
+  printResult(desk, found, fields)
+  sayWarnings(found.warnings)
+  if (stateOf(run) === 'interrupted') say(finishText(run.id))
+}
+
+/** Before the fetch is recorded. An older file must stay, because a restore may need it. */
+function requireRoomAt(path: string): void {
+  try {
+    const about = statSync(path, { throwIfNoEntry: false })
+    if (about?.isFile() || about?.isDirectory()) throw new Error('It exists already.')
+    if (about === undefined) accessSync(dirname(path), constants.W_OK)
+  } catch (error) {
+    throw new UsageError(`Cannot write ${path}. ${messageOf(error)}`)
+  }
+}
+
+type FileFlags = { readonly file: string | undefined; readonly again?: number }
+
+export async function saveBankFile(desk: Desk, id: string, flags: FileFlags): Promise<void> {
+  const { file = `payouts-${id.toUpperCase()}.csv`, again } = flags
+  if (file === '') throw new UsageError('The name of the file is empty.')
+  if (file === '-' && desk.json) throw new UsageError('The file is CSV. With --json, name it.')
+  if (file !== '-') requireRoomAt(file)
+  const { text, ...told } = await fetchBankFile(desk.call(), id, { lastFetch: again }).catch(
+    (error: unknown) => {
+      if (!(error instanceof AppError) || error.details.lastFetch === undefined) throw error
+      const flag = `--again ${error.details.lastFetch} (the number of the latest fetch in the record)`
+      const message = `${error.message}\nTo confirm, add: ${flag}`
+      throw new AppError(error.code, { message })
+    },
+  )
+  if (file === '-') writeFileContent(text)
+  else {
+    saveFile(file, text)
+    printResult(desk, { ...told, file }, `Wrote ${countText(desk, told)} to ${file}.`)
+  }
+  sayWarnings(told.warnings)
+  say(`Give it to the bank once, and keep it. Then: ./agora payouts paid ${id} --reference TEXT`)
+}

@@ -1,0 +1,62 @@
+/** Prints the lists and the views of the office. */
+import { terminalWidth } from '../../platform/terminal/style.ts'
+import { formatTable } from '../../platform/terminal/table.ts'
+import type { PageBody } from '../../roles/api/bodies.ts'
+import { PAGE_LIMIT_MAX } from '../../roles/api/fields.ts'
+import { printTable, type ShownColumn, say, withDecimals } from '../../roles/cli/output.ts'
+import type { ListFlags } from './flags.ts'
+import type { Desk } from './connection.ts'
+
+type ReadPage<Row> = (page: {
+  readonly limit: number
+  readonly cursor: string | undefined
+}) => Promise<PageBody<Row>>
+
+/** What `--json` prints of a list. `cursor` is null at its end. */
+type List<Row> = { readonly items: readonly Row[]; readonly cursor: string | null }
+
+/** Reads page after page, up to the limit. */
+export async function readList<Row>(flags: ListFlags, read: ReadPage<Row>): Promise<List<Row>> {
+  const items: Row[] = []
+  let cursor: string | null | undefined = flags.cursor
+  do {
+    const limit = Math.min(flags.limit - items.length, PAGE_LIMIT_MAX)
+    const page: PageBody<Row> = await read({ limit, cursor })
+    items.push(...page.items)
+    cursor = new URLSearchParams(page.next?.split('?')[1]).get('cursor')
+  } while (cursor !== null && items.length < flags.limit)
+  return { items, cursor }
+}
+
+export function printList<Row>(
+  desk: Desk,
+  list: List<Row>,
+  columns: readonly ShownColumn<Row>[],
+  whenEmpty: string,
+): void {
+  printTable(desk, list, list.items, columns, whenEmpty)
+  if (list.cursor !== null && !desk.json) say(`For more: --cursor '${list.cursor}'`)
+}
+
+export function tableOf<Row>(
+  { currencyDecimals }: Desk,
+  rows: readonly Row[],
+  columns: readonly ShownColumn<Row>[],
+): string {
+  return formatTable(rows, withDecimals(columns, currencyDecimals), { width: terminalWidth() })
+}
+
+/** A table under its heading. Nothing if there are no rows. */
+export function section<Row>(
+  desk: Desk,
+  heading: string,
+  rows: readonly Row[],
+  columns: readonly ShownColumn<Row>[],
+): string[] {
+  return rows.length === 0 ? [] : [`${heading}:\n${tableOf(desk, rows, columns)}`]
+}
+
+/** What a view lacks because a group has not answered. */
+export function sayMissing({ missing }: { readonly missing: readonly string[] }): void {
+  for (const sentence of missing) say(sentence)
+}

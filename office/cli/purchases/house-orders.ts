@@ -1,0 +1,98 @@
+/** The orders of the marketplace's own items. Nobody can log in as their seller. */
+import { z } from 'zod'
+import { HOUSE_SELLER } from '../../../common/ids.ts'
+import { orderLimits } from '../../../common/orders/orders.ts'
+import type { Order__Output, OrderReply__Output } from '../../../db-products/api.ts'
+import { checked } from '../../work/office.ts'
+import { recorded } from '../../work/record.ts'
+import { wholeReceipt } from '../../../roles/api/order-client.ts'
+import { cancellation, orderUnits, typedIfAny } from '../../../roles/api/order-fields.ts'
+import type { OrderBody } from '../../../roles/api/orders.ts'
+import type { OrderContext } from '../../../roles/cli/orders/commands.ts'
+import type { WriteContext } from '../../../roles/server/groups.ts'
+import { orderBody, orderIn, readRecipients } from '../../../roles/server/order-bodies.ts'
+import { readReceipt } from '../../../roles/server/receipts.ts'
+import type { Shipper } from '../../../seller/cli/orders.ts'
+import { soon } from '../../../cluster/office/calls.ts'
+import type { Desk } from '../connection.ts'
+
+const sellerId = HOUSE_SELLER
+
+/** These are checked as at a seller server, because buyers see the texts. */
+const shipment = z.object({
+  lines: orderUnits,
+  carrier: typedIfAny(orderLimits.carrier, ''),
+  trackingNumber: typedIfAny(orderLimits.trackingNumber, ''),
+})
+const decision = z.object({ answer: typedIfAny(orderLimits.reason, '') })
+
+export function houseOrders(desk: Desk): OrderContext<Shipper> {
+  const { json, currencyDecimals } = desk
+  return { client: shipperAt(desk), json, currencyDecimals, typed: (words) => `./agora ${words}` }
+}
+
+type Write = { readonly context: WriteContext; readonly sellerId: number; readonly orderId: number }
+
+function shipperAt({ customers, products, call }: Desk): Shipper {
+  const name = 'The marketplace'
+  const bodiesOf = async (orders: readonly Order__Output[]): Promise<OrderBody[]> => {
+    const ids = orders.map(({ addressId }) => addressId)
+    const recipients = await readRecipients(customers, ids, soon().deadline)
+    return orders.map((order) => orderBody(order, recipients.get(order.addressId)))
+  }
+  const bodyOf = async (reply: Promise<OrderReply__Output>): Promise<OrderBody> =>
+    (await bodiesOf([orderIn(await reply)]))[0] as OrderBody
+  const change = (
+    action: string,
+    orderId: number,
+    send: (write: Write) => Promise<OrderReply__Output>,
+  ): Promise<OrderBody> => {
+    const entry = { action, subject: `order ${orderId}`, worksBeforeUpgrade: true }
+    return bodyOf(
+      recorded(call(), entry, ({ context }) =>
+        send({ context: context('order'), sellerId, orderId }),
+      ),
+    )
+  }
+  return {
+    me: async () => ({ name }),
+    async listOrders({ returns, state = '', purchaseId = '', cursor = '', limit = 20 } = {}) {
+      const asked = { context: {}, sellerId, state, purchaseId, cursor, limit }
+      const page = await products.listSellerOrders({ ...asked, hasOpenReturn: !!returns }, soon())
+      const next = page.nextCursor ? `?${new URLSearchParams({ cursor: page.nextCursor })}` : null
+      return { items: await bodiesOf(page.orders), next }
+    },
+    getOrder: (orderId) => bodyOf(products.getOrder({ context: {}, sellerId, orderId }, soon())),
+    receipt(orderId) {
+      const { currency } = call().office.config
+      const sources = { products, currency, sellerName: async () => name }
+      return wholeReceipt(({ skipNotes = 0 }) =>
+        readReceipt(sources, { sellerId, orderId, skipNotes }, soon().deadline),
+      )
+    },
+    async shipOrder(id, body = {}) {
+      const { lines = [], ...told } = checked(shipment, body)
+      return await change('ship order', id, (write) =>
+        products.shipOrder({ ...write, lines, ...told }, soon()),
+      )
+    },
+    async cancelOrder(id, body = {}) {
+      const { lines = [], reason } = checked(cancellation, body)
+      return await change('cancel order', id, (write) =>
+        products.cancelOrder({ ...write, lines, reason }, soon()),
+      )
+    },
+    async decideReturn({ orderId, number }, { state, restock = false, answer }) {
+      const told = {
+        number,
+        refund: state === 'refunded',
+        restock,
+        ...checked(decision, { answer }),
+      }
+      const action = told.refund ? 'accept return' : 'refuse return'
+      return await change(action, orderId, (write) =>
+        products.decideReturn({ ...write, ...told }, soon()),
+      )
+    },
+  }
+}

@@ -1,0 +1,97 @@
+/** `./agora overview`, `find`, `unpaid` and `record`. */
+import type { OverviewBody } from '../api/marketplace-bodies.ts'
+import * as asked from '../api/requests.ts'
+import { accountNamed } from '../work/accounts.ts'
+import { find as findAnything } from '../work/find.ts'
+import { checked } from '../work/office.ts'
+import { overview as readOverview } from '../work/overview.ts'
+import { listPurchases } from '../work/purchases.ts'
+import { listActions } from '../work/record.ts'
+import { formatTable } from '../../platform/terminal/table.ts'
+import { UsageError } from '../../roles/cli/failures.ts'
+import { figure, moneyColumn, printResult, type ShownColumn, say } from '../../roles/cli/output.ts'
+import type { ListFlags } from './flags.ts'
+import type { Desk } from './connection.ts'
+import * as columns from './columns.ts'
+import { printList, readList, sayMissing, section, tableOf } from './print.ts'
+
+const dayColumns: readonly ShownColumn<OverviewBody['days'][number]>[] = [
+  { title: 'day', value: ({ date }) => date },
+  figure('purchases', ({ purchases }) => purchases),
+  moneyColumn('paid', ({ amount }) => amount),
+  moneyColumn('refunded', ({ refunded }) => refunded),
+]
+
+export async function overview(
+  desk: Desk,
+  flags: { readonly days: string; readonly timeZone?: string },
+): Promise<void> {
+  // Node knows no zone if TZ is not valid.
+  const { days, timeZone = new Intl.DateTimeFormat().resolvedOptions().timeZone } = flags
+  const query = checked(asked.overview, { days, timeZone })
+  const found = await readOverview(desk.call(), query)
+  const sales = tableOf(desk, [...found.days, { date: 'total', ...found.total }], dayColumns)
+  printResult(desk, found, `${waitingText(found)}\n\nSales (${found.timeZone}):\n${sales}`)
+  if (found.waiting.paymentProblems === null) {
+    say('Stripe has not answered in time. To wait for it: ./agora payment-problems')
+  }
+  sayMissing(found)
+}
+
+function waitingText({ waiting }: OverviewBody): string {
+  const all: readonly (readonly [what: string, count: number, command: string])[] = [
+    ['purchases under review', waiting.reviews, 'screening list'],
+    ['reports about items', waiting.reports, 'items reports'],
+    ['new sellers', waiting.unapprovedSellers, 'accounts waiting'],
+    ['mails that are stuck', waiting.mailsStuck, 'mail due'],
+    ['mails that were given up', waiting.mailsGivenUp, 'mail outbox'],
+    ['payouts are locked', Number(waiting.payoutsLocked), 'payouts lock'],
+    ['interrupted runs', waiting.interruptedRuns, 'payouts runs'],
+    ['open payouts', waiting.openPayouts, 'payouts list --state open'],
+    ['problems at Stripe', waiting.paymentProblems ?? 0, 'payment-problems'],
+    ['purchases that are not paid yet', waiting.unpaid, 'unpaid'],
+    ['paused partners', waiting.pausedPartners.length, 'consortium'],
+  ]
+  const some = all.filter(([, count]) => count > 0)
+  if (some.length === 0) return 'Nothing waits for a decision.'
+  return formatTable(some, [
+    { title: 'waiting', value: ([what]) => what },
+    figure('count', ([, count]) => count),
+    { title: 'see', value: ([, , command]) => `./agora ${command}` },
+  ])
+}
+
+export async function find(desk: Desk, text: string): Promise<void> {
+  const found = await findAnything(desk.call(), text)
+  const sections = [
+    ...section(desk, 'Accounts', found.accounts, columns.accountColumns),
+    ...section(desk, 'Items', found.items, columns.itemColumns),
+    ...section(desk, 'Purchases', found.purchases, columns.purchaseColumns),
+    ...section(desk, 'Orders', found.orders, columns.orderColumns),
+  ]
+  if (sections.length > 0 || desk.json) printResult(desk, found, sections.join('\n\n'))
+  else say('Nothing was found. A hidden item is found only by its id.')
+  sayMissing(found)
+}
+
+export async function unpaid(desk: Desk, flags: ListFlags): Promise<void> {
+  const list = await readList(flags, (page) =>
+    listPurchases(desk.call(), { ...page, which: 'unpaid' }),
+  )
+  printList(desk, list, columns.purchaseColumns, 'No purchase waits for its payment.')
+}
+
+export async function record(
+  desk: Desk,
+  { role, username }: { readonly role: string | undefined; readonly username: string | undefined },
+  flags: ListFlags,
+): Promise<void> {
+  if (role !== undefined && username === undefined) {
+    throw new UsageError(`Name the ${role}, as in: ./agora record ${role} ada`)
+  }
+  const key = role && username ? await accountNamed(desk.call(), { role, username }) : undefined
+  const list = await readList(flags, (page) =>
+    listActions(desk.call(), { ...page, role: key?.role, accountId: key?.id }),
+  )
+  printList(desk, list, columns.actionColumns, 'Nothing is recorded yet.')
+}

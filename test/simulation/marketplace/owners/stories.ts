@@ -1,0 +1,70 @@
+/** Scenarios with orders in which everything happens once, and the bugs that they must find. */
+import { droppedAddresses } from '../../../../db-customers/addresses/tables.ts'
+import type { CommandNamed, ProductsCommand } from '../../../../db-products/calls.ts'
+import type { PlantedBug } from './bugs.ts'
+import { cartOf } from './moments.ts'
+import { calm, type Deed, type Orders, type Scenario } from './scenario.ts'
+
+export const deed = (kind: Deed['kind'], line: number, units = 0, afterMs = 0): Deed => ({
+  ...{ kind, line, units, afterMs },
+})
+
+/** sud buys three units of each of these items. */
+export function story(
+  items: readonly number[],
+  orders: Orders,
+  more?: Partial<Scenario>,
+): Scenario {
+  const lines = items.map((item) => ({ item, quantity: 3 }))
+  return { ...calm, carts: [cartOf([], { lines })], orders, ...more }
+}
+
+/** At the two groups of nord. The first order is split and partly returned, the second never leaves. */
+export const wholeLife = [
+  deed('seller ships', 0, 1, 3_000),
+  deed('buyer cancels', 0, 1),
+  deed('seller refunds', 1, 1),
+  deed('buyer returns', 0, 1),
+  deed('seller ships', 0),
+  deed('seller accepts', 0),
+  deed('seller cancels', 1, 1),
+  deed('operator refunds', 1, 1, 6_000),
+]
+
+/** Changes one type of command before it is applied. */
+function inCommand<Type extends ProductsCommand['type']>(
+  type: Type,
+  change: (body: CommandNamed<Type>) => Partial<CommandNamed<Type>>,
+): PlantedBug {
+  return {
+    products:
+      (apply) =>
+      (body, ...rest) =>
+        apply(body.type === type ? { ...body, ...change(body as never) } : body, ...rest),
+  }
+}
+
+export const orderBugs: Readonly<Record<string, PlantedBug>> = {
+  "the operator's refund stays at home": inCommand('countRefund', () => ({
+    tellsPartners: undefined,
+  })),
+  'the owner holds without postage': inCommand('holdUnits', () => ({ delivery: undefined })),
+  "a sale to a partner's buyer is not in the ledger": inCommand('settleHold', () => ({
+    terms: undefined,
+  })),
+  'the copy misses shipments': inCommand('takeNews', ({ news }) => ({
+    news: news && { ...news, shipments: news.shipments.map((one) => ({ ...one, lines: [] })) },
+  })),
+  'a return is refunded twice': inCommand('takeNews', ({ news }) => ({
+    news: news && {
+      ...news,
+      lines: news.lines.map((one) => ({ ...one, returned: 2 * one.returned })),
+    },
+  })),
+  'a late message brings an address back': {
+    customers: (apply) => (body, tables, nowMs) => {
+      if (body.type === 'keepAddress') tables.remove(droppedAddresses, { id: body.addressId })
+      return apply(body, tables, nowMs)
+    },
+  },
+}

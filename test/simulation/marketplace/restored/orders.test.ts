@@ -1,0 +1,137 @@
+/** What becomes of an order that is from before some of its refunds. */
+import { expect, it } from 'vitest'
+import { ordersIn, type PurchaseBooks } from '../../../../audit-and-recovery/audit/checks/books.ts'
+import { checkPurchase } from '../../../../audit-and-recovery/audit/checks/purchase.ts'
+import { identityOf } from '../../../../audit-and-recovery/audit/difference.ts'
+import { adviceOn } from '../../../../audit-and-recovery/settle/advice.ts'
+import { explainRepayment } from '../../../../audit-and-recovery/settle/lost-refunds.ts'
+import { settlePurchase } from '../../../../audit-and-recovery/settle/purchase.ts'
+import { termsOf } from '../../../../audit-and-recovery/settle/terms.ts'
+import { addressId, deadline, id, type Parts } from './parts.ts'
+import { type Act, act, tell } from './stories.ts'
+
+const postage = { seen: 30, paid: 30 }
+const lineIn = (books: PurchaseBooks) => ordersIn(books)[0]?.lines[0]
+
+/** The order is from before all refunds. With `isRecordLost`, so is the purchase. */
+async function restored(acts: readonly Act[], { isRecordLost = false } = {}): Promise<Parts> {
+  const parts = await tell({ groups: [1], postage, acts })
+  const shipped = acts.filter((one) => one === 'ship').length
+  parts.goBack(1, (books) => lineIn(books)?.shipped === shipped)
+  if (isRecordLost) parts.goBack(0, ({ purchase }) => purchase?.state === 'completed')
+  return parts
+}
+
+async function settle(parts: Parts): Promise<string[]> {
+  const done: string[] = []
+  for await (const step of settlePurchase(parts.books(), parts.steps)) done.push(step)
+  return done
+}
+
+const differencesIn = (parts: Parts): string[] => checkPurchase(parts.books()).map(identityOf)
+const repaid = ({ payments }: Parts): string[] =>
+  payments.repaid.map(({ reference, amount }) => `${reference} ${amount.amount}`)
+
+it('a lost sale is booked with its address, and the postage that was paid', async () => {
+  const parts = await tell({ groups: [1], postage: { seen: 50, paid: 30 } })
+  parts.goBack(1, ({ groups }) => groups[0]?.reservation?.state === 'held')
+  parts.goBack(0, ({ purchase }) => purchase?.state === 'pending')
+  await settle(parts)
+  parts.moments[1]?.[2]?.()
+  expect(await settle(parts)).toEqual(['booked the sale of 2 × 3-1'])
+  const order = { state: 'open', postage: 30, address_id: addressId, is_restored: true }
+  expect([ordersIn(parts.books()), differencesIn(parts)]).toMatchObject([[order], []])
+})
+
+it.each([
+  ['cancel', { state: 'shipped', lines: [{ cancelled: 1, returned: 0 }] }],
+  ['return', { state: 'open', lines: [{ cancelled: 0, returned: 1 }] }],
+] as const)('a half shipped order catches up with a lost %s', async (lost, order) => {
+  const parts = await restored(['ship', lost])
+  await settle(parts)
+  expect([ordersIn(parts.books()), differencesIn(parts)]).toMatchObject([[order], []])
+})
+
+it('a return that was asked for before the backup cannot be refunded again', async () => {
+  const parts = await tell({ groups: [1], postage, acts: ['ship', 'ship', 'return'] })
+  parts.goBack(1, (books) => JSON.stringify(ordersIn(books)).includes('requested'))
+  await settle(parts)
+  expect(ordersIn(parts.books())).toMatchObject([{ returns: [{ state: 'refunded' }] }])
+})
+
+it('the postage of a parcel that has left since the backup does not go back', async () => {
+  const parts = await tell({ groups: [1], postage, acts: ['ship', 'ship', 'refund the sale'] })
+  parts.goBack(1, (books) => lineIn(books)?.shipped === 0)
+  await settle(parts)
+  await parts.recover()
+  expect([repaid(parts), differencesIn(parts)]).toEqual([['r 200'], []])
+})
+
+it('the next cancellation of a settled order has a new id, and is paid', async () => {
+  const parts = await restored(['cancel'], { isRecordLost: true })
+  expect(await settle(parts)).toEqual(['booked refund order-1-1 of 1 × 3-1, without restocking'])
+  await act(parts, 'cancel the rest')
+  expect([repaid(parts), differencesIn(parts)]).toEqual([['order-1-1 100', 'order-1-2 130'], []])
+})
+
+it('a cancellation that is repeated before settling is not paid again', async () => {
+  const parts = await restored(['cancel'], { isRecordLost: true })
+  await act(parts, 'cancel')
+  expect([repaid(parts), differencesIn(parts)]).toEqual([['order-1-1 100'], []])
+})
+
+it('a larger one under the id of a recorded refund gets the rest', async () => {
+  const parts = await restored(['cancel'])
+  await act(parts, 'cancel the rest')
+  await settle(parts)
+  expect([repaid(parts), differencesIn(parts)]).toEqual([['order-1-1 100', 'order-1-0 130'], []])
+})
+
+it('a larger one under an id that only the payment service has is named', async () => {
+  const parts = await restored(['cancel'], { isRecordLost: true })
+  Object.assign(parts.ports, {
+    payments: { ...parts.steps.payments, refundPayment: async () => 'OTHER_AMOUNT' },
+  })
+  await act(parts, 'cancel the rest')
+  expect([await settle(parts), repaid(parts)]).toEqual([[], ['order-1-1 100']])
+  expect(differencesIn(parts)).toContain(`refund-failed ${id} 1 3-1`)
+  expect(adviceOn(parts.books(), checkPurchase(parts.books())).join()).toContain('settle the rest')
+})
+
+it('an amount tells several units, but not which of two items with one price', async () => {
+  const parts = await tell({ groups: [1] })
+  const bought = await parts.ports.records.get(id, deadline)
+  const explain = (prices: readonly number[], amount: number) => {
+    const lines = bought.lines.flatMap(({ reserved, ...line }) =>
+      prices.map((price, place) => ({
+        ...line,
+        itemId: `3-${place + 1}`,
+        ...(reserved && { reserved: { ...reserved, price: { amount: price, currency: 'USD' } } }),
+      })),
+    )
+    const repayment = { reference: 'order-9-1', amount }
+    return explainRepayment(repayment, { ...bought, lines }, parts.books())?.lines
+  }
+  expect(explain([100, 70, 45], 240)).toEqual([
+    { itemId: '3-1', quantity: 1 },
+    { itemId: '3-2', quantity: 2 },
+  ])
+  expect([explain([100, 100], 100), explain([100, 70], 71)]).toEqual([undefined, undefined])
+})
+
+it("a partner's postage that has fallen is known from its trade", async () => {
+  const parts = await tell({ groups: [1], postage })
+  const { groups, payment, ...rest } = parts.goBack(0, ({ purchase }) => purchase !== null)
+  const { delivery, ...opened } = await parts.ports.records.get(id, deadline)
+  const seen = ['nord/7', 'nord/8'].map((sender) => ({ sender, amount: 50, lines: [] }))
+  const parcels = [7, 8].map((sellerId) => ({ sellerId, postage: sellerId }))
+  const trades = [{ partner: 'nord', lines: [], parcels }]
+  const books = {
+    ...rest,
+    groups: groups.map((one, place) => (place === 0 ? { ...one, trades } : one)),
+    payment: { ...payment, amount: 245 },
+  }
+  const purchase = { ...opened, ...(delivery && { delivery: { ...delivery, postage: seen } }) }
+  const terms = await termsOf(purchase, books as unknown as PurchaseBooks, parts.steps)
+  expect(terms?.postage?.map(({ amount }) => amount)).toEqual([30, 7, 8])
+})

@@ -1,0 +1,145 @@
+/** Purchases as they have happened before a disaster, made by the real code. */
+import { drive } from '../../../../buyer/purchase/drive.ts'
+import { assert } from '../../../../common/assert.ts'
+import { type ItemId, itemId } from '../../../../common/ids.ts'
+import { senderOf } from '../../../../common/orders/shipping.ts'
+import { slotStart } from '../../../../common/product-groups.ts'
+import { ordersIn } from '../../../../audit-and-recovery/audit/checks/books.ts'
+import { newWrite, soon } from '../../../../cluster/office/calls.ts'
+import { card } from '../market.ts'
+import { addressId, deadline, id, Parts } from './parts.ts'
+
+export type Story = {
+  /** Of the items in the cart, each with two units at 100. Each group has a seller of its own. */
+  readonly groups: readonly number[]
+  /** It falls after the cart is filled. */
+  readonly price?: number
+  readonly isQueued?: boolean
+  readonly review?: 'approved' | 'refused'
+  readonly isDeclined?: boolean
+  /** One unit goes back, and then the rest. */
+  readonly isRefunded?: boolean
+  /** Of each seller, as the cart has shown it and as it is paid. Without it, there is no address. */
+  readonly postage?: { readonly seen: number; readonly paid: number }
+  /** What happens to the first order afterwards. */
+  readonly acts?: readonly Act[]
+}
+
+/** Each is for one unit, but `cancel the rest` and `refund the sale`. */
+export type Act = 'ship' | 'cancel' | 'cancel the rest' | 'return' | 'refund the sale'
+
+/** The first group has the units from this moment on. Before, it lacks them or the item. */
+export const stocked = 2
+
+const tokenHash = 'ab'.repeat(32)
+const itemOf = (group: number) => ({ category: 3, serial: slotStart(group) + 1 })
+const idOf = (group: number): ItemId => itemId(3, itemOf(group).serial)
+
+export async function tell(story: Story): Promise<Parts> {
+  const parts = new Parts()
+  await fillCart(parts, story)
+  if (story.postage) await chooseDelivery(parts, story.groups, story.postage)
+  if (story.groups.includes(2)) await offer(parts, 2, story)
+  parts.isRemembering = true
+  for (const part of [0, 1, 2, 3]) parts.remember(part)
+  await offer(parts, 1, story)
+  await buy(parts, story)
+  await parts.recover()
+  const some = [{ itemId: idOf(1), quantity: 1 }]
+  for (const [place, lines] of story.isRefunded ? [some, []].entries() : []) {
+    const refund = { refundId: `r${place}`, purchaseId: id, lines, restock: true }
+    await parts.steps.customers.openRefund({ ...refund, context: newWrite() }, soon())
+    await parts.recover()
+  }
+  for (const one of story.acts ?? []) await act(parts, one)
+  // Steps that change nothing, such as a look-up, make no moment of their own.
+  for (const [part, moments] of parts.moments.entries()) {
+    const seen = moments.map((moment) => {
+      moment()
+      const tables = [parts.customers, ...parts.products][part]?.tables.contents()
+      return JSON.stringify(tables ?? parts.books().payment)
+    })
+    parts.moments[part] = moments.filter((_, place) => seen[place] !== seen[place - 1])
+  }
+  await parts.markAsRestored()
+  parts.isRemembering = false
+  return parts
+}
+
+/** Resolves when the buyer servers have done their part. */
+export async function act(parts: Parts, what: Act): Promise<void> {
+  const [{ customers }, group] = [parts.steps, parts.steps.products[0]]
+  assert(group !== undefined, 'there are two groups')
+  const [order] = ordersIn(parts.books())
+  const lines = [{ itemId: idOf(1), quantity: 1 }]
+  const about = () => ({ context: newWrite(), orderId: order?.id ?? 0 })
+  if (what === 'ship') await group.shipOrder({ ...about(), sellerId: 1, lines }, soon())
+  else if (what === 'return') {
+    const asked = await group.requestReturn(
+      { ...about(), buyerId: 1, lines, reason: 'Red' },
+      soon(),
+    )
+    const number = asked.order?.returns.length ?? 0
+    await group.decideReturn({ ...about(), sellerId: 1, number, refund: true }, soon())
+  } else if (what === 'refund the sale') {
+    const all = { refundId: 'r', sellerId: 1, lines: [{ itemId: idOf(1), quantity: 2 }] }
+    await customers.openRefund({ context: newWrite(), purchaseId: id, ...all }, soon())
+  } else {
+    await group.cancelOrder(
+      { ...about(), sellerId: 1, ...(what === 'cancel' && { lines }) },
+      soon(),
+    )
+  }
+  await parts.recover()
+}
+
+async function chooseDelivery(
+  { customers, products }: Parts,
+  groups: readonly number[],
+  { seen, paid }: NonNullable<Story['postage']>,
+): Promise<void> {
+  const recipient = { name: 'Ada', line1: '12 Main Street', city: 'Boulder', country: 'US' }
+  await customers.apply({ type: 'setDelivery', tokenHash, addressId, recipient, pickup: [] })
+  const postage = groups.map((group) => {
+    return { sender: senderOf(group), amount: seen, lines: [{ itemId: idOf(group), quantity: 2 }] }
+  })
+  await customers.apply({ type: 'acceptCartPrices', tokenHash, prices: [], postage })
+  const zones = [{ countries: ['US'], first: paid, further: 0 }]
+  for (const sellerId of groups) {
+    await products[sellerId - 1]?.apply({ type: 'setShipping', sellerId, zones, pickup: [] })
+  }
+}
+
+async function fillCart({ customers }: Parts, { groups }: Story): Promise<void> {
+  const ada = { role: 'buyer', username: 'ada', usernameKey: 'ada', name: 'Ada' } as const
+  const limits = { address: '', limit: 0, windowSeconds: 60 }
+  await customers.apply({ type: 'createAccount', ...ada, passwordHash: '$argon2id$', ...limits })
+  const session = { role: 'buyer', accountId: 1, tokenHash, idleTimeoutSeconds: 300 } as const
+  await customers.apply({ type: 'createSession', ...session })
+  for (const group of groups) {
+    const line = { itemId: idOf(group), quantity: 2, price: { amount: 100, currency: 'USD' } }
+    await customers.apply({ type: 'addToCart', tokenHash, ...line, available: 2 })
+  }
+}
+
+async function offer({ products }: Parts, number: number, { price }: Story): Promise<void> {
+  const group = products[number - 1]
+  assert(group !== undefined, 'there are two groups')
+  const thing = { name: 'thing', category: 3, keywords: [], condition: 'new' as const }
+  await group.apply({ type: 'createItem', sellerId: number, ...thing, price: 100, quantity: 1 })
+  const edit = { sellerId: number, item: itemOf(number), ifVersion: 0 }
+  await group.apply({ type: 'changeUnits', ...edit, change: 4 })
+  if (price !== undefined) await group.apply({ type: 'changePrice', ...edit, price })
+}
+
+async function buy(parts: Parts, { isQueued, review, isDeclined }: Story): Promise<void> {
+  const { ports } = parts
+  parts.isCardGood = !isDeclined
+  const rule = { verdict: 'review', rule: 'a rule', lackedFacts: false } as const
+  const screening = { ...rule, approvesAtLimit: review === 'approved', decidedBy: '', note: '' }
+  parts.verdict = review && { screening, reviewSeconds: 60 }
+  const claim = { claimedBy: 'buyer-0', claimSeconds: 8, cardLast4: card.number.slice(-4) }
+  await parts.customers.apply({ type: 'openPurchase', tokenHash, purchaseId: id, ...claim })
+  const queue = isQueued ? { max: 10 } : undefined
+  await drive(await ports.records.get(id, deadline), { ports, deadline, card, queue })
+}
