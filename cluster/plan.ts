@@ -222,8 +222,8 @@ export const defaultShape: ClusterShape = {
  * (https://fetch.spec.whatwg.org/#port-blocking). Those below 1024 are left out.
  */
 const blockedPorts: ReadonlySet<number> = new Set([
-  ...[1719, 1720, 1723, 2049, 3659, 4045, 4190, 5060, 5061, 6000, 6566],
-  ...[6665, 6666, 6667, 6668, 6669, 6679, 6697, 10080],
+  1719, 1720, 1723, 2049, 3659, 4045, 4190, 5060, 5061, 6000, 6566, 6665, 6666, 6667, 6668, 6669,
+  6679, 6697, 10080,
 ])
 
 type WebPorts = { readonly ports: readonly number[]; readonly next: number }

@@ -164,8 +164,23 @@ const anyOf = (...scripts: string[]) =>
   `[${scripts.map((script) => String.raw`\p{scx=${script}}`).join('')}]`
 /** Scripts whose letters take another form beside a joiner or a non-joiner. */
 const joining = anyOf(
-  ...['Arab', 'Syrc', 'Nkoo', 'Mong', 'Tibt', 'Mymr', 'Khmr', 'Sinh', 'Deva', 'Beng'],
-  ...['Guru', 'Gujr', 'Orya', 'Taml', 'Telu', 'Knda', 'Mlym'],
+  'Arab',
+  'Syrc',
+  'Nkoo',
+  'Mong',
+  'Tibt',
+  'Mymr',
+  'Khmr',
+  'Sinh',
+  'Deva',
+  'Beng',
+  'Guru',
+  'Gujr',
+  'Orya',
+  'Taml',
+  'Telu',
+  'Knda',
+  'Mlym',
 )
 const emoji = String.raw`[\p{Extended_Pictographic}\p{Emoji_Modifier}\ufe0f]`
 const tag = String.raw`[\u{e0030}-\u{e0039}\u{e0061}-\u{e007a}]`

@@ -126,7 +126,9 @@ const keyOf = ({ partner, id, evidence }: Asked) => ({
 
 /** Without the evidence: such a request may have an address. */
 const aboutOrder = ({ home, shop, partner, id, deadline }: Asked) => ({
-  ...{ home, shop, deadline },
+  home,
+  shop,
+  deadline,
   partner: partner.name,
   purchaseId: parse(messages.purchaseId, id),
 })
@@ -183,7 +185,9 @@ async function hold(asked: Asked): Promise<z.output<typeof messages.holdAnswer>>
   }
   const terms = {
     ...keyOf(asked),
-    ...{ month, followsOrders, delivery },
+    month,
+    followsOrders,
+    delivery,
     unitsMax: Math.floor(partner.unitsMax / home.books.length),
   }
   const trades = await Promise.all(

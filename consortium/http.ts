@@ -64,7 +64,10 @@ export function openHome(config: HomeConfig, logger: Logger): Home & { close(): 
     }
   }
   return {
-    ...{ self, feed, send, books: connected.books },
+    self,
+    feed,
+    send,
+    books: connected.books,
     currency: config.currency,
     currencyDecimals: config.currencyDecimals,
     partners: config.partners,

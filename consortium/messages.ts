@@ -127,7 +127,9 @@ const document = z.object({
   lines: z
     .array(z.object({ name: itemName, quantity: z.int().min(1), price: shape.price }))
     .max(100),
-  ...{ postage: amount, total: amount, tax: amount },
+  postage: amount,
+  total: amount,
+  tax: amount,
 })
 
 /** `POST /receipts/{purchase}`: that of the order with this item. Null: it has none. */

@@ -6,7 +6,9 @@ import { type OfferChange, olderOfferOf, type ShownItem } from '../db-products/a
 export function offeredItem(shown: ShownItem): OfferChange['item'] {
   const { category, condition, quantity, picture, listing, options = [] } = shown
   return {
-    ...{ category, condition, quantity },
+    category,
+    condition,
+    quantity,
     name: listing?.name ?? shown.name,
     keywords: [...shown.keywords],
     price: shown.price.amount,

@@ -7,7 +7,10 @@ import { postageText } from './views.ts'
 
 const line = { itemId: '3-1', quantity: 2, price: 500 }
 const entry = (purchaseId: string, more: Partial<StatementEntry> = {}): StatementEntry => ({
-  ...{ purchaseId, side: 'selling', isOpen: false, lines: [line] },
+  purchaseId,
+  side: 'selling',
+  isOpen: false,
+  lines: [line],
   ...more,
 })
 

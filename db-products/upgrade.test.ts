@@ -18,8 +18,14 @@ const inVersion9 = (body: ProductsCommand): unknown => inVersion(9, body)
 const fields = { name: 'Lamp', category: 4, keywords: ['desk'], quantity: 5 }
 const stored = { ...fields, condition: 'new', price: 900 }
 const message = {
-  ...{ ...fields, condition: 'NEW', price: { amount: 900, currency: 'USD' } },
-  ...{ details: {}, sku: '', handle: '', options: [], countId: '' },
+  ...fields,
+  condition: 'NEW',
+  price: { amount: 900, currency: 'USD' },
+  details: {},
+  sku: '',
+  handle: '',
+  options: [],
+  countId: '',
 }
 const seller = { sellerId: 1, itemsMax: 0, nameMax: 200 }
 
@@ -28,7 +34,9 @@ it('an item without new fields is put up exactly as version 9 does it', () => {
   expect(inVersion9(one)).toEqual({ type: 'createItem', sellerId: 1, itemsMax: 0, ...stored })
   const batch = parse(createItems, { ...seller, items: [{ ...message, sku: 'A' }] })
   expect(inVersion9(batch)).toEqual({
-    ...{ type: 'createItems', sellerId: 1, itemsMax: 0 },
+    type: 'createItems',
+    sellerId: 1,
+    itemsMax: 0,
     items: [{ ...stored, sku: 'A' }],
   })
 })

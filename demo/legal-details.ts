@@ -23,8 +23,10 @@ export async function setLegalDetails(
   if (business === undefined) return
   const [street, town, taxPercent] = business
   const details = {
-    ...{ name: `${name} LLC`, addressLines: [street, town, 'United States'] },
-    ...{ taxId: `DEMO-${username.toUpperCase()}`, taxPercent },
+    name: `${name} LLC`,
+    addressLines: [street, town, 'United States'],
+    taxId: `DEMO-${username.toUpperCase()}`,
+    taxPercent,
   }
   try {
     if ((await client.legalDetails()) === null) await client.setLegalDetails(details)

@@ -14,7 +14,10 @@ describe('SMTP_URL', () => {
   it('is taken apart', () => {
     const SMTP_URL = 'smtps://me%40x.example:p%2Fw@Mail.example?name=shop.example'
     expect(load({ SMTP_URL, MAIL_FROM }).mail.smtp).toEqual({
-      ...{ host: 'mail.example', port: 465, tls: 'implicit', name: 'shop.example' },
+      host: 'mail.example',
+      port: 465,
+      tls: 'implicit',
+      name: 'shop.example',
       login: { user: 'me@x.example', pass: 'p/w' },
     })
   })

@@ -5,8 +5,12 @@ import { type Message, Smtp } from './smtp.ts'
 import { openMailbox, type SmtpStep } from './testing/mail-server.ts'
 
 const message: Message = {
-  ...{ from: 'shop@market.example', fromName: 'Agora', to: 'ada@buyers.example' },
-  ...{ subject: 'Hello', text: 'One\n.\nTwo\n', html: '<p>One</p>' },
+  from: 'shop@market.example',
+  fromName: 'Agora',
+  to: 'ada@buyers.example',
+  subject: 'Hello',
+  text: 'One\n.\nTwo\n',
+  html: '<p>One</p>',
   messageId: '<1@market.example>',
   date: new Date('2026-01-02T03:04:05Z'),
 }
@@ -46,7 +50,9 @@ it('sends several mails over one connection, and opens another when that is gone
   await mailbox.reopen()
   expect([await send(), greetings]).toEqual([{ kind: 'sent' }, 2])
   expect(mailbox.mails[2]?.parsed).toMatchObject({
-    ...{ messageId: message.messageId, date: message.date.toISOString(), text: message.text },
+    messageId: message.messageId,
+    date: message.date.toISOString(),
+    text: message.text,
     from: { name: 'Agora', address: message.from },
     headers: expect.arrayContaining([
       expect.objectContaining({ key: 'auto-submitted', value: 'auto-generated' }),

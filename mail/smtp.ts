@@ -79,7 +79,9 @@ export class Smtp {
   #newConnection(): SMTPConnection {
     const { host, port, tls, name } = this.#server
     const connection = new SMTPConnection({
-      ...{ host, port, name },
+      host,
+      port,
+      name,
       secure: tls === 'implicit',
       requireTLS: tls === 'required',
       ignoreTLS: tls === 'never',
@@ -144,7 +146,10 @@ function bytesOf(message: Message): Promise<Buffer> {
     from: { name: inHeader(fromName), address: from },
     to: { name: '', address: to },
     subject: inHeader(subject),
-    ...{ text, html, messageId, date },
+    text,
+    html,
+    messageId,
+    date,
     // RFC 3834, and the same for Exchange: no holiday notes in return.
     headers: { 'Auto-Submitted': 'auto-generated', 'X-Auto-Response-Suppress': 'OOF, AutoReply' },
     disableFileAccess: true,

@@ -87,7 +87,10 @@ function rowsBelow(path: string, lines: readonly string[], { at, delimiter }: He
     parse(lines.join('\n'), {
       delimiter,
       from_line: at + 2,
-      ...{ relax_quotes: true, relax_column_count: true, skip_empty_lines: true, ltrim: true },
+      relax_quotes: true,
+      relax_column_count: true,
+      skip_empty_lines: true,
+      ltrim: true,
       max_record_size: 2 ** 16,
       on_record: (cells: string[], { lines: line }) => {
         rows.push({ cells: cells.map((cell) => cell.trim()), line })

@@ -15,8 +15,14 @@ const folder = folderForEach()
 
 const lamps = (quantity: number) => [{ itemId: '2-1', name: 'Lamp', quantity }]
 const accepted: TillOrder = {
-  ...{ id: 15, orderId: 12, offer: 4, state: 'accepted', purchaseId: 'p1', answerBy: null },
-  ...{ delivery: 'shipping', lines: lamps(3) },
+  id: 15,
+  orderId: 12,
+  offer: 4,
+  state: 'accepted',
+  purchaseId: 'p1',
+  answerBy: null,
+  delivery: 'shipping',
+  lines: lamps(3),
 }
 const offered: TillOrder = { ...accepted, state: 'offered', answerBy: '' }
 const tillWith = (order: TillOrder): Till =>

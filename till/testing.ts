@@ -11,7 +11,10 @@ export const lamp: TillShelf = {
   sku: 'LAMP-1',
   barcode: '036000291452',
   countRound: 0,
-  ...{ own: 2, online: 1, promised: 0, recall: 0 },
+  own: 2,
+  online: 1,
+  promised: 0,
+  recall: 0,
 }
 
 /** Answers the next request of the till: all its reports are taken, and this is the store now. */

@@ -19,7 +19,11 @@ const ownOf = (till: Till) => till.books.floor.shelves.get('2-1')?.own
 const plenty = { shelves: [{ ...lamp, own: 1_000_000 }] }
 
 const offer: TillOrder = {
-  ...{ id: 7, offer: 12, state: 'offered', purchaseId: 'p1', answerBy: '' },
+  id: 7,
+  offer: 12,
+  state: 'offered',
+  purchaseId: 'p1',
+  answerBy: '',
   lines: [{ itemId: '2-1', name: 'Lamp', quantity: 1 }],
 }
 

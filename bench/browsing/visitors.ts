@@ -20,7 +20,10 @@ export async function visit(load: Load, seconds: number, signal: AbortSignal): P
   setMaxListeners(0, signal)
   const loops = load.visitors.map(({ server, headers }) =>
     runClosedLoop({
-      ...{ name: load.name, outstanding: 1, warmUpMs: 500, measuredMs: seconds * 1_000 },
+      name: load.name,
+      outstanding: 1,
+      warmUpMs: 500,
+      measuredMs: seconds * 1_000,
       call: async () => JSON.parse(await textAt(server + load.nextPath(), { agent, headers })),
       codeOf: String,
       signal,

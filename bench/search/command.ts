@@ -69,7 +69,17 @@ async function compare(flags: SearchFlags, scope: Scope): Promise<Report> {
 function itemOf(number: number): IndexedItem {
   const { price, keywords = [], name, category, condition, quantity } = generatedItem(number, 'USD')
   return {
-    ...{ serial: number + 1, seller_id: number % 10, name, keywords, details: null, listing: null },
-    ...{ current_category: category, condition, price: price.amount, quantity, up: 0, down: 0 },
+    serial: number + 1,
+    seller_id: number % 10,
+    name,
+    keywords,
+    details: null,
+    listing: null,
+    current_category: category,
+    condition,
+    price: price.amount,
+    quantity,
+    up: 0,
+    down: 0,
   }
 }

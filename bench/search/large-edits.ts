@@ -35,7 +35,9 @@ async function createListings(seller: SellerClient, currency: string): Promise<s
   const ids: string[] = []
   for (let listing = 0; listing < LISTED_MAX / VARIANTS_MAX; listing += 1) {
     const variants = Array.from({ length: VARIANTS_MAX }, (_, size) => ({
-      ...{ ...lamp, price: { ...lamp.price, currency }, handle: `lamp-${listing}` },
+      ...lamp,
+      price: { ...lamp.price, currency },
+      handle: `lamp-${listing}`,
       options: [{ name: 'Size', value: `${size}` }],
       // The others get it from their listing.
       ...(size === 0 && { description: japanese(listing) }),

@@ -97,7 +97,11 @@ describe('categories', () => {
 describe('an item that was renamed in the cart', () => {
   const message = 'Mug is now called Cup.'
   const cart = {
-    ...{ version: 'mug', pricesVersion: 'cup', total: mug.price, saved: false, purchaseId: null },
+    version: 'mug',
+    pricesVersion: 'cup',
+    total: mug.price,
+    saved: false,
+    purchaseId: null,
     lines: [{ itemId: '2-1', name: 'Cup', quantity: 1, price: mug.price }],
     problems: [{ itemId: '2-1', code: 'PRICE_ROSE', renamed: true, message }],
   }
@@ -127,7 +131,11 @@ describe('an item that was renamed in the cart', () => {
 
 describe('a cart that another session is buying', () => {
   const cart = {
-    ...{ version: 'mug', pricesVersion: 'mug', total: mug.price, saved: true, purchaseId: null },
+    version: 'mug',
+    pricesVersion: 'mug',
+    total: mug.price,
+    saved: true,
+    purchaseId: null,
     lines: [{ itemId: '2-1', name: 'Mug', quantity: 1, price: mug.price }],
     problems: [],
     otherPurchases: [{ purchaseId: 'p1', completed: false, itemIds: ['2-1'] }],

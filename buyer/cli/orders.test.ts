@@ -14,7 +14,11 @@ const oneMug = [{ itemId: '2-1', quantity: 1 }]
 const goodCard = { name: 'B', number: '4', expiration: '12/39', securityCode: '123' }
 
 const cart = {
-  ...{ version: 'v', pricesVersion: 'v', saved: false, purchaseId: null, problems: [] },
+  version: 'v',
+  pricesVersion: 'v',
+  saved: false,
+  purchaseId: null,
+  problems: [],
   lines: [{ itemId: '2-1', name: 'Mug', quantity: 1, price: usd(1_200) }],
   sellers: [{ sellerId: 7, name: 'Ann\u001b[2J', itemIds: ['2-1'], postage: usd(500) }],
   delivery: { addressId: 'a1', address: order.address, pickup: [] },
@@ -107,7 +111,9 @@ describe('orders', () => {
   it('say what the seller has yet to bring to a pickup, and its code', async () => {
     const byHand = { ...order.shipments[0], carrier: null, trackingNumber: null }
     const collected = {
-      ...{ ...order, delivery: 'pickup', pickupCode: 'K7QF' },
+      ...order,
+      delivery: 'pickup',
+      pickupCode: 'K7QF',
       pickup: { storeId: 3, name: 'Quay', where: '' },
       shipments: [byHand, { ...byHand, storeName: 'Quay' }, { ...byHand, trackingNumber: '1' }],
     }
@@ -144,8 +150,13 @@ it('purchases show the postage, and count it among what is refunded', async () =
     createdAt: order.placedAt,
   }
   const purchase = {
-    ...{ id: 'p1', state: 'completed', failure: null, card: { last4: '4242' } },
-    ...{ postage: usd(500), total: usd(1_700), refunds: [refund] },
+    id: 'p1',
+    state: 'completed',
+    failure: null,
+    card: { last4: '4242' },
+    postage: usd(500),
+    total: usd(1_700),
+    refunds: [refund],
     lines: [{ ...cart.lines[0], refunded: 1 }],
     transitions: [{ state: 'pending', at: order.placedAt }],
   }
@@ -160,8 +171,13 @@ it('purchases show the postage, and count it among what is refunded', async () =
 
 it('purchases tell those that were cancelled or not paid from those that have failed', async () => {
   const items = ['PURCHASE_CANCELLED', 'PURCHASE_EXPIRED', 'OUT_OF_STOCK'].map((code, at) => ({
-    ...{ id: `p${at}`, state: 'failed', failure: { code, message: 'No.' }, card: { last4: '' } },
-    ...{ total: usd(1_200), lines: [], transitions: [{ state: 'pending', at: order.placedAt }] },
+    id: `p${at}`,
+    state: 'failed',
+    failure: { code, message: 'No.' },
+    card: { last4: '' },
+    total: usd(1_200),
+    lines: [],
+    transitions: [{ state: 'pending', at: order.placedAt }],
   }))
   const { run } = await buyer({ 'GET /v1/purchases': { items, next: null } })
   expect((await run('purchases')).said).toMatch(

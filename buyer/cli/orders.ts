@@ -28,7 +28,8 @@ function whereText(order: OrderBody): string {
 const list: OrderList = {
   description: 'list your orders, newest first (the default)',
   columns: [
-    ...[orderColumn.number, orderColumn.placedAt],
+    orderColumn.number,
+    orderColumn.placedAt,
     { title: 'seller', value: ({ sellerName }) => sellerName ?? '', mayDrop: true },
     orderColumn.units,
     { ...moneyColumn<OrderBody>('total', ({ total }) => total), mayDrop: true },

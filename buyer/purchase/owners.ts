@@ -90,7 +90,8 @@ export function reservations(
       const call = delivery ? 'reserveForDelivery' : 'reserve'
       const request = {
         context: contextOf(call, purchaseId),
-        ...{ purchaseId, buyerId },
+        purchaseId,
+        buyerId,
         delivery: delivery ? wantedDelivery(delivery) : null,
       }
       let othersMayHold = groupsOf(lines).length > 1

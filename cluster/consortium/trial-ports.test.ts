@@ -40,7 +40,10 @@ it('no number of marketplaces and groups needs a port twice', () => {
 it('any other options give each port once, or are refused with the port that is needed twice', () => {
   const [size, servers] = [fc.constantFrom(1, 3, 5, 7), fc.integer({ min: 1, max: 40 })]
   const shapes = fc.record({
-    ...{ customers: size, products: size, sellers: servers, buyers: servers },
+    customers: size,
+    products: size,
+    sellers: servers,
+    buyers: servers,
     portals: fc.nat(20),
     productGroups: fc.integer({ min: 1, max: 8 }),
   })

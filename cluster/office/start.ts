@@ -22,7 +22,9 @@ export async function startOffice(cluster: Cluster, start: OfficeStart): Promise
   const { clusterPage, logger = createLogger({ name: 'office', level: 'error' }) } = start
   const serveAt = (address: HostPort): Promise<ServedOffice> =>
     serveOffice({
-      ...{ config, logger, address },
+      config,
+      logger,
+      address,
       withoutTls: start.address === undefined,
       clusterPage: () => clusterPage,
       ownEntry: (name) => ownEntry(cluster, name),

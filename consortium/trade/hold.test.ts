@@ -28,8 +28,12 @@ function market(name: string, other: string, currencyDecimals: number | undefine
   const partner = { name: other, urls: [other], publicKey, unitsMax: 10 }
   let steadyMs = 0
   const home = {
-    ...{ self: identityOf(name, `the secret of ${name}`), currency: 'HUF', currencyDecimals },
-    ...{ partners: [partner], books: [{ write }], warn: () => undefined },
+    self: identityOf(name, `the secret of ${name}`),
+    currency: 'HUF',
+    currencyDecimals,
+    partners: [partner],
+    books: [{ write }],
+    warn: () => undefined,
     clock: { nowMs: Date.now, steadyMs: () => (steadyMs += 5_000), sleep: async () => undefined },
   } as unknown as Home
   return { home, partner, written }

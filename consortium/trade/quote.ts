@@ -65,7 +65,10 @@ export async function answerQuote(
   const parcels = replies
     .flatMap(({ quotes }) => quotes)
     .map(({ sellerId, itemIds, postage, freeFrom, obstacle }) => ({
-      ...{ sellerId, itemIds, postage, freeFrom },
+      sellerId,
+      itemIds,
+      postage,
+      freeFrom,
       ...(obstacle && { isUndeliverable: true }),
     }))
   return { parcels }

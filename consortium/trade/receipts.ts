@@ -18,9 +18,13 @@ export async function receiptAt(
   const body = { itemId, ...(skipNotes > 0 && { skipNotes }) }
   const { reply } = await link
     .ask({
-      ...{ method: 'POST', path: `/receipts/${purchaseId}`, body },
-      ...{ reply: receiptAnswer, ifUnknown: { issued: null } },
-      ...{ patienceMs: 3_000, answerMaxBytes: PAGE_MAX_BYTES },
+      method: 'POST',
+      path: `/receipts/${purchaseId}`,
+      body,
+      reply: receiptAnswer,
+      ifUnknown: { issued: null },
+      patienceMs: 3_000,
+      answerMaxBytes: PAGE_MAX_BYTES,
     })
     .catch((cause: unknown) => {
       if (!(cause instanceof AppError)) throw cause

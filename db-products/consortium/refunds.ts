@@ -133,7 +133,10 @@ async function refundTradedSale(
   const sold = await countCancelled(trade, tables)
   await refundUnits(sold, { lines: [{ serial: sale.serial, quantity }], restock }, tables)
   const refund = {
-    ...{ id: named.refundId, sale_serial: saleId, quantity, restock },
+    id: named.refundId,
+    sale_serial: saleId,
+    quantity,
+    restock,
     cancelled: line.cancelled + quantity,
     opened_at_ms: groupTimeMs,
   }

@@ -19,7 +19,10 @@ const seller = { sellerId: 1, picturesMaxBytes: 0 }
 const size = (value: string) => [{ name: 'Size', value }]
 const shirt = { name: 'Shirt', category: 2, keywords: [], condition: 'new', price: 100 } as const
 const newItem = (more: Partial<NewItem> = {}) => ({
-  ...{ ...shirt, keywords: [], quantity: 5, details: {} },
+  ...shirt,
+  keywords: [],
+  quantity: 5,
+  details: {},
   ...more,
   sku: more.sku ?? '',
 })
@@ -189,12 +192,15 @@ const anyCommand: fc.Arbitrary<ProductsCommand> = fc.oneof(
     .record(place, some)
     .map((one) => ({ type: 'createItems' as const, ...seller, items: [newItem(one)] })),
   fc.tuple(serial, anyEdit).map(([n, edit]) => ({
-    ...{ type: 'editItems' as const, ...seller },
+    type: 'editItems' as const,
+    ...seller,
     edits: [{ ...edit, item: at(n) }],
   })),
   fc.tuple(serial, fc.constantFrom(...hashes), fc.boolean()).map(([n, hash, replaces]) => ({
-    ...{ type: replaces ? ('setPicture' as const) : ('addPicture' as const), ...seller },
-    ...{ item: at(n), ifVersion: 0 },
+    type: replaces ? ('setPicture' as const) : ('addPicture' as const),
+    ...seller,
+    item: at(n),
+    ifVersion: 0,
     picture: { hash, type: 'image/png' as const, base64: btoa(hash) },
   })),
   serial.map((n) => ({ type: 'removeItems' as const, ...seller, items: [at(n)] })),

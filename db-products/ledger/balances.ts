@@ -92,8 +92,12 @@ export const balanceQueries = {
     callers: ['sellers'],
     route: 'seller',
     shape: z.object({
-      ...{ sellerId: field.sellerId, fromMs: time, beforeMs: time, newestFirst: z.boolean() },
-      ...{ cursor: z.string(), limit: integer(1, 1_000) },
+      sellerId: field.sellerId,
+      fromMs: time,
+      beforeMs: time,
+      newestFirst: z.boolean(),
+      cursor: z.string(),
+      limit: integer(1, 1_000),
     }),
     async answer({ cursor, limit, ...filters }, { pool }) {
       const { sellerId, fromMs, beforeMs, newestFirst } = filters

@@ -28,8 +28,15 @@ export async function openBooks(
   const reference = await drawDocumentNumber('receipt', order, tables)
   const booked = worthOf(order, { commissions, released: 0 })
   tables.put(orderBooks, {
-    ...{ order_id, commissions, hold_ms: terms.holdMs, receipt_number: reference, issuer: legal },
-    ...{ shipments: 0, released: 0, credited: lines.map(() => 0), booked },
+    order_id,
+    commissions,
+    hold_ms: terms.holdMs,
+    receipt_number: reference,
+    issuer: legal,
+    shipments: 0,
+    released: 0,
+    credited: lines.map(() => 0),
+    booked,
   })
   const note = itemsNote(lines)
   await book({ seller_id, kind: 'sale', order_id, reference, note, change: booked }, tables)
@@ -98,7 +105,10 @@ async function bookRefund(
   const taxOf = ({ goods = 0, postage = 0 }: SomeAmounts): number =>
     taxIn(goods + postage, before.issuer?.taxPpm ?? 0)
   tables.put(creditNotes, {
-    ...{ order_id, entry_id: entry.id, number, issued_at_ms: entry.at_ms },
+    order_id,
+    entry_id: entry.id,
+    number,
+    issued_at_ms: entry.at_ms,
     lines: lines.map(({ serial, quantity }) => ({ serial, quantity })),
     postage: allOf(before.booked).postage - allOf(after).postage,
     // As a difference, so that all credit notes together have the tax of the receipt.

@@ -11,8 +11,11 @@ import { changedReply, signedAmount } from './payees.ts'
 import { type PartnerPaymentRow, partnerPayments } from './tables.ts'
 
 const payment = z.object({
-  ...{ id: field.purchaseId, partner, month },
-  ...{ amount: signedAmount, reference: field.text(NOTE_LENGTH_MAX) },
+  id: field.purchaseId,
+  partner,
+  month,
+  amount: signedAmount,
+  reference: field.text(NOTE_LENGTH_MAX),
 })
 
 /** Operators enter them by hand, a few in a month. */

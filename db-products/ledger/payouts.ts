@@ -261,8 +261,15 @@ async function enterPayout(
 export function payoutMessage(payout: PayoutRow): Payout__Output {
   const { amount, state, bank, reference, reason, marked_at_ms: markedAtMs } = payout
   return {
-    ...{ id: idOf(payout), runId: payout.run_id, sellerId: payout.seller_id },
-    ...{ amount, state, bank, reference, reason, madeAtMs: payout.made_at_ms },
+    id: idOf(payout),
+    runId: payout.run_id,
+    sellerId: payout.seller_id,
+    amount,
+    state,
+    bank,
+    reference,
+    reason,
+    madeAtMs: payout.made_at_ms,
     ...(markedAtMs !== null && { markedAtMs }),
   }
 }

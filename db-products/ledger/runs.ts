@@ -86,7 +86,11 @@ export const runQueries = {
       const series = (await rowsIn(source).get(counters, { name: seriesCounter }))?.value ?? 0
       return {
         runs: found.map(({ id, groups, minimum, counts, ...run }) => ({
-          ...{ id, groups, minimum, counts, madeAtMs: run.made_at_ms },
+          id,
+          groups,
+          minimum,
+          counts,
+          madeAtMs: run.made_at_ms,
           isComplete: run.after_seller_id === null,
           isBeforeRestore: run.series !== series,
         })),

@@ -100,8 +100,13 @@ async function asCopy(
   const copy = { ...order, origin, lines, is_restored: false }
   if (parcel === undefined) return { ...copy, address_id: null }
   const sharing: Following = {
-    ...{ side: 'buying', partner, sellerId: parcel.sellerId },
-    ...{ revision: 1, parts: [], heard: 0, returns: 0 },
+    side: 'buying',
+    partner,
+    sellerId: parcel.sellerId,
+    revision: 1,
+    parts: [],
+    heard: 0,
+    returns: 0,
     wish: { number: 0, lines: [], reason: '' },
     mustAsk: order.address_id !== null || order.is_restored,
   }

@@ -9,8 +9,18 @@ import { TermShare } from './term-share.ts'
 import { termsAskedFor } from './terms.ts'
 
 const plain: IndexedItem = {
-  ...{ serial: 1, seller_id: 1, name: 'Thing', keywords: [], details: null, listing: null },
-  ...{ current_category: 0, condition: 'new', price: 100, quantity: 1, up: 0, down: 0 },
+  serial: 1,
+  seller_id: 1,
+  name: 'Thing',
+  keywords: [],
+  details: null,
+  listing: null,
+  current_category: 0,
+  condition: 'new',
+  price: 100,
+  quantity: 1,
+  up: 0,
+  down: 0,
 }
 const firstPage: Query = { filters: {}, sort: 'best', after: undefined, count: 20 }
 const described = (description: string) => ({ details: { description } })

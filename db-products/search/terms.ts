@@ -46,10 +46,26 @@ const marks = /[™℠®©℗]|\p{Emoji_Modifier}/gu
 
 /** Letters that Unicode does not decompose, as people without them on their keyboard write them. */
 const plainLetters: Readonly<Record<string, string>> = {
-  ...{ ı: 'i', ø: 'o', đ: 'd', ð: 'd', ħ: 'h', ł: 'l', ŧ: 't', þ: 'th', æ: 'ae', œ: 'oe' },
-  ...{ ə: 'e', ŋ: 'n', ĸ: 'k', ƒ: 'f', '×': 'x' },
+  ı: 'i',
+  ø: 'o',
+  đ: 'd',
+  ð: 'd',
+  ħ: 'h',
+  ł: 'l',
+  ŧ: 't',
+  þ: 'th',
+  æ: 'ae',
+  œ: 'oe',
+  ə: 'e',
+  ŋ: 'n',
+  ĸ: 'k',
+  ƒ: 'f',
+  '×': 'x',
   // Persian and Arabic keyboards have different letters that look alike.
-  ...{ ک: 'ك', ی: 'ي', ى: 'ي', ہ: 'ه' },
+  ک: 'ك',
+  ی: 'ي',
+  ى: 'ي',
+  ہ: 'ه',
 }
 
 /** Most texts are as plain as this, and need none of the costly steps. */
@@ -71,7 +87,15 @@ function fold(text: string): string {
 }
 
 const unspaced = [
-  ...['Han', 'Hiragana', 'Katakana', 'Hangul', 'Thai', 'Lao', 'Khmer', 'Myanmar', 'Tibetan'],
+  'Han',
+  'Hiragana',
+  'Katakana',
+  'Hangul',
+  'Thai',
+  'Lao',
+  'Khmer',
+  'Myanmar',
+  'Tibetan',
 ].map((script) => `\\p{Script=${script}}`)
 const run = `[${unspaced.join('')}\u30fc]+`
 const word = `(?:(?!${run})[\\p{L}\\p{N}\\p{M}])+`

@@ -3,8 +3,17 @@ import { showOffer, type Whole } from './messages.ts'
 import type { StoreOrderRow } from './tables.ts'
 
 const part: StoreOrderRow = {
-  ...{ id: 15, order_id: 12, seller_id: 1, purchase_id: 'p1', store_id: 3, offer: 4 },
-  ...{ state: 'accepted', passed_by: [], setback: null, placed_at_ms: 0, due_at_ms: null },
+  id: 15,
+  order_id: 12,
+  seller_id: 1,
+  purchase_id: 'p1',
+  store_id: 3,
+  offer: 4,
+  state: 'accepted',
+  passed_by: [],
+  setback: null,
+  placed_at_ms: 0,
+  due_at_ms: null,
   lines: [{ sale: 1, serial: 1, category: 2, name: 'Lamp', quantity: 2 }],
 }
 

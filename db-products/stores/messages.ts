@@ -89,7 +89,10 @@ export function showShelf(shelf: ShelfWithItem, currency: string): TillShelf {
     isRemoved: shelf.is_removed,
     sku: shelf.sku,
     barcode: shelf.barcode ?? null,
-    ...{ own, online, promised, recall },
+    own,
+    online,
+    promised,
+    recall,
     countRound: shelf.count_round,
   }
 }

@@ -149,14 +149,12 @@ function unusable({ line, name }: Assignment, hosts: readonly Host[]): SettingsP
     return [wrong(line, 'this is not the name of a variable', 'use only A to Z, digits and _')]
   }
   const made = [
-    ...[
-      'CUSTOMER_DBS',
-      'PRODUCT_DBS',
-      'SELLER_SERVERS',
-      'BUYER_SERVERS',
-      'PAYMENT_URL',
-      'DATA_DIR',
-    ],
+    'CUSTOMER_DBS',
+    'PRODUCT_DBS',
+    'SELLER_SERVERS',
+    'BUYER_SERVERS',
+    'PAYMENT_URL',
+    'DATA_DIR',
     ...hosts.flatMap(({ productGroup }) =>
       productGroup === undefined ? [] : ['PRODUCT_GROUPS', productDbsVariable(productGroup)],
     ),

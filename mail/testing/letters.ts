@@ -21,28 +21,56 @@ function sourcesOf({ itemNames = ['Desk Lamp', 'Linen Shade'], name, ...scene }:
   const { soldBy = '', pickup = null } = scene.order ?? {}
   const sellerId = soldBy ? HOUSE_SELLER : 7
   const lines = itemNames.map((itemName, place) => ({
-    ...{ itemId: `4-${place}`, name: itemName, sku: '', sellerId, soldBy, price: usd(4_490) },
-    ...{ quantity: 2, shipped: 0, cancelled: 0, returned: 0, refunded: 0 },
+    itemId: `4-${place}`,
+    name: itemName,
+    sku: '',
+    sellerId,
+    soldBy,
+    price: usd(4_490),
+    quantity: 2,
+    shipped: 0,
+    cancelled: 0,
+    returned: 0,
+    refunded: 0,
   }))
   const one = [{ itemId: '4-0', quantity: 1 }]
   const parcel = { carrier: name ?? 'USPS', trackingNumber: '9400 1000 0000 0034 0434', atMs: 0 }
   const order: Order__Output = {
-    ...{ id: 12, sellerId, soldBy, purchaseId: 'p1', state: 'open', lines, postage: usd(500) },
-    ...{ addressId: 'a', pickup, parts: [], cancellation: null, placedAtMs: 0 },
-    ...{ isPostageRefunded: false, isRestored: false, isUntracked: false },
+    id: 12,
+    sellerId,
+    soldBy,
+    purchaseId: 'p1',
+    state: 'open',
+    lines,
+    postage: usd(500),
+    addressId: 'a',
+    pickup,
+    parts: [],
+    cancellation: null,
+    placedAtMs: 0,
+    isPostageRefunded: false,
+    isRestored: false,
+    isUntracked: false,
     shipments: [{ ...parcel, lines: one, storeId: 0, storeName: '' }],
     returns: [{ state: 'requested', lines: one, reason: 'It flickers', answer: '', atMs: 0 }],
     ...scene.order,
   }
   const postage = [{ sender: soldBy ? `${soldBy}/7` : '7', amount: 500 }]
   const purchase = {
-    ...{ id: 'p1', lines, postage, cardLast4: '4242', total: usd(lines.length * 8_980 + 500) },
+    id: 'p1',
+    lines,
+    postage,
+    cardLast4: '4242',
+    total: usd(lines.length * 8_980 + 500),
     delivery: { pickup: pickup ? [pickup.storeId] : [] },
   }
   const refund = { purchaseId: 'p1', lines: one, postage, total: usd(4_990), reason: name ?? '' }
   const payout = {
-    ...{ id: 'K7M2Q9XW4B-7', amount: 16_164, bank: { number: 'DE89370400440532013000' } },
-    ...{ reference: name ?? 'SEPA 4711', reason: name ?? 'The account is closed.' },
+    id: 'K7M2Q9XW4B-7',
+    amount: 16_164,
+    bank: { number: 'DE89370400440532013000' },
+    reference: name ?? 'SEPA 4711',
+    reason: name ?? 'The account is closed.',
   }
   const groups = {
     customers: { getPurchase: async () => ({ purchase }), getRefund: async () => ({ refund }) },
@@ -89,8 +117,20 @@ export const samples = {
 
 export async function letterOf(fields: Partial<Mail>, scene: Scene = {}): Promise<Letter> {
   const mail: Mail = {
-    ...{ id: 1, role: 'buyer', accountId: 7, causedAtMs: 0, attempts: 0, dueAtMs: 0, problem: '' },
-    ...{ kind: '', about: '12', number: 1, lines: [], by: '', text: '', ...fields },
+    id: 1,
+    role: 'buyer',
+    accountId: 7,
+    causedAtMs: 0,
+    attempts: 0,
+    dueAtMs: 0,
+    problem: '',
+    kind: '',
+    about: '12',
+    number: 1,
+    lines: [],
+    by: '',
+    text: '',
+    ...fields,
   }
   const addressed = { group: '', mail, to: 'ada@buyers.example', username: scene.name ?? 'ada' }
   const letter = await writeLetter(addressed, sourcesOf(scene), { atUnixMs: 0 })

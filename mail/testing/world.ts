@@ -154,7 +154,11 @@ export class World {
     this.calls.contacts += 1
     const ids = mails.map(({ accountId }) => accountId).filter((id) => id < NOBODY)
     return ids.map((id) => ({
-      ...{ role: 'buyer', id, username: '', confirmStamp: 'current', resetStamp: 'current' },
+      role: 'buyer',
+      id,
+      username: '',
+      confirmStamp: 'current',
+      resetStamp: 'current',
       email: addressOf(id),
       pendingEmail: `new-${addressOf(id)}`,
     }))

@@ -36,7 +36,12 @@ export function serveSite(app: Express, office: Office): void {
     ])
     const otherServers = othersThan(request.get('Host') ?? '', officeOrigins(config))
     const settings: OfficeSettings = {
-      ...{ currency, currencyDecimals, categoryNames, brand, otherServers, hasOperators },
+      currency,
+      currencyDecimals,
+      categoryNames,
+      brand,
+      otherServers,
+      hasOperators,
       shopUrl: config.siteUrls.buyer[0] ?? siteAt(config, config.buyerServers, request),
       deskUrl: config.siteUrls.seller[0] ?? siteAt(config, config.sellerServers, request),
       paymentProvider: config.paymentProvider,

@@ -50,7 +50,8 @@ export async function getReceipt(
   const order = orderIn(await products.getManagedOrder(request, call.soon()))
   const { deadline } = call.soon()
   const sources: ReceiptSources = {
-    ...{ products, currency: config.currency },
+    products,
+    currency: config.currency,
     sellerName: (seller) => sellerNames(customers)(seller, deadline),
     async receiptAt(copy) {
       const home = await call.office.home(deadline)

@@ -47,7 +47,13 @@ function bodyOf(purchase: Purchase, nameOf: NameOf): ManagedPurchaseBody {
     sumOfPostage(purchase.postage.filter(({ isRefunded }) => !isRefunded)),
   )
   return {
-    ...{ id, state, lines, postage, total, cardLast4, failure },
+    id,
+    state,
+    lines,
+    postage,
+    total,
+    cardLast4,
+    failure,
     buyer: nameOf(buyerOf(purchase)),
     refundable: { ...total, amount: state === 'completed' ? left : 0 },
     payBy: state === 'unpaid' ? timeOf(purchase.claimExpiresAtMs) : null,

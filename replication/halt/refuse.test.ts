@@ -8,13 +8,18 @@ import { planRefusal, type RefusalCalls, refuse } from './refuse.ts'
 /** h: has halted at 7; b: is behind; a: has applied it; -: away; l: a learner that has halted. */
 function group(states: string, { isRefusable = true, protocol = 'raft' } = {}): MemberAnswer[] {
   const seats = [...states].map((state, id) => ({
-    ...{ id, host: 'here', port: id },
+    id,
+    host: 'here',
+    port: id,
     role: state === 'l' ? 'learner' : 'voter',
   }))
   const halt = { index: 7, place: 0, type: 'vote', error: 'a bug', isRefusable }
   return [...states].map((state, self) => {
     const status = {
-      ...{ protocol, self, writable: false, members: seats },
+      protocol,
+      self,
+      writable: false,
+      members: seats,
       appliedIndex: { a: 7, b: 2 }[state] ?? 6,
       protocolDetails: protocol === 'raft' ? { configuration: seats } : {},
       ...('hl'.includes(state) && { halt }),

@@ -56,8 +56,15 @@ export class HaltingReplica {
     const never = () => Promise.reject(new Error('not asked'))
     const nothing = (): undefined => undefined
     this.log = new Driver({
-      ...{ protocol: 'raft', self: memberId(0), tickMs: 10, appliedIndex: 0 as LogIndex },
-      ...{ core: this.core, codec: textCodec, commands, gate: this.gate, clock: this.clock },
+      protocol: 'raft',
+      self: memberId(0),
+      tickMs: 10,
+      appliedIndex: 0 as LogIndex,
+      core: this.core,
+      codec: textCodec,
+      commands,
+      gate: this.gate,
+      clock: this.clock,
       stateMachine: {
         position: never,
         reload: never,
@@ -72,7 +79,10 @@ export class HaltingReplica {
       },
       storage: { load: never, write: nothing, trim: never, close: never },
       transport: {
-        ...{ send: nothing, broadcast: nothing, setPeers: nothing, onMessage: nothing },
+        send: nothing,
+        broadcast: nothing,
+        setPeers: nothing,
+        onMessage: nothing,
         close: never,
       },
       onFatal: (error) => void this.fatal.push(error),

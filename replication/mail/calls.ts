@@ -89,6 +89,11 @@ function mailMessage(mail: MailRow) {
     attempts: mail.attempts,
     dueAtMs: mail.due_at_ms,
     problem: mail.problem,
-    ...{ kind, about, number, lines: [...lines], by, text },
+    kind,
+    about,
+    number,
+    lines: [...lines],
+    by,
+    text,
   }
 }

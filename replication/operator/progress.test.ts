@@ -29,8 +29,11 @@ function progress(
 }
 
 const transferOf = (receivedBytes: number) => ({
-  ...{ kind: 'fetching', source: 1, index: 9 },
-  ...{ receivedBytes, totalBytes: 100 },
+  kind: 'fetching',
+  source: 1,
+  index: 9,
+  receivedBytes,
+  totalBytes: 100,
 })
 const withFifth = (seat: Omit<FakeSeat, 'id'>, more: Partial<FakeGroup> = {}): FakeGroup => ({
   leader: 0,

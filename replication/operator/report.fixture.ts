@@ -45,7 +45,11 @@ export function statusJson(group: FakeGroup, self: number, more: object = {}): s
       lastIndex,
       commitIndex: lastIndex,
       configuration: seats.map(({ id, role = 'voter' }) => ({
-        ...{ id, role, disk: 17 + id, host: '127.0.0.1', port: basePort + 5 * id },
+        id,
+        role,
+        disk: 17 + id,
+        host: '127.0.0.1',
+        port: basePort + 5 * id,
       })),
       configurationIndex: 7,
       configurationCommitted: committed,
@@ -77,7 +81,9 @@ export function configuredMembers(ids: readonly number[]) {
 
 export const customersMembers = (count: number): Member[] =>
   Array.from({ length: count }, (_, id) => ({
-    ...{ id: memberId(id), host: '127.0.0.1', port: 6080 + 5 * id },
+    id: memberId(id),
+    host: '127.0.0.1',
+    port: 6080 + 5 * id,
   }))
 
 export type FakeMember = {
@@ -130,10 +136,18 @@ export function customersAnswer(member: FakeMember, count = 5): MemberAnswer {
       members: others,
       stateTransfer,
       protocolDetails: {
-        ...{ state, condition, viewId, viewMembers, installed, transitions },
-        ...{ quorum: Math.floor(count / 2) + 1, nextGlobalSequence: next },
+        state,
+        condition,
+        viewId,
+        viewMembers,
+        installed,
+        transitions,
+        quorum: Math.floor(count / 2) + 1,
+        nextGlobalSequence: next,
         nextSequencer: viewMembers?.[next % viewMembers.length],
-        ...{ receivedUpTo: next - 1, stableUpTo: next - 1, deliveredUpTo: next - 1 },
+        receivedUpTo: next - 1,
+        stableUpTo: next - 1,
+        deliveredUpTo: next - 1,
       },
     }),
   )

@@ -22,8 +22,11 @@ describe('the status of the customers group', () => {
     expect(view).toMatchObject({ writable: true, reason: '', quorum: 3, isFounded: true })
     expect(view.views).toEqual([
       {
-        ...{ id: fiveMemberView, members: [0, 1, 2, 3, 4], entered: [0, 1, 2, 3, 4] },
-        ...{ nextGlobalSequence: 32, nextSequencer: 2 },
+        id: fiveMemberView,
+        members: [0, 1, 2, 3, 4],
+        entered: [0, 1, 2, 3, 4],
+        nextGlobalSequence: 32,
+        nextSequencer: 2,
       },
     ])
     expect(view.members.map(({ receivedUpTo }) => receivedUpTo)).toEqual([30, 30, 30, 31, 30])
@@ -46,7 +49,9 @@ describe('the status of the customers group', () => {
       silentAnswer(2),
     )
     expect(view.members[2]).toMatchObject({
-      ...{ problem: 'connect ECONNREFUSED', state: undefined, receivedUpTo: undefined },
+      problem: 'connect ECONNREFUSED',
+      state: undefined,
+      receivedUpTo: undefined,
       isHeldBack: true,
       notHeardBy: [{ id: 0, forMs: 9_000 }, { id: 1 }],
     })

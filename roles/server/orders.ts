@@ -123,7 +123,9 @@ function addReceipt(api: Api, options: OrderOptions): void {
     async ({ request, params: { id: orderId }, query, deadline }) => {
       const { account } = await sessionOf({ request, deadline }, sessions)
       const sources: ReceiptSources = {
-        ...{ products: groups.products, currency: config.currency, receiptAt },
+        products: groups.products,
+        currency: config.currency,
+        receiptAt,
         sellerName: async (seller) =>
           (await options.sellerName?.(seller, deadline)) ?? account.name,
       }

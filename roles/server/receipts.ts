@@ -39,7 +39,9 @@ export async function readReceipt(
   const { issuer, receipt, creditNotes } = issued
   const partner = atPartner && { soldBy: atPartner.partner }
   return {
-    ...{ orderId, purchaseId, ...partner },
+    orderId,
+    purchaseId,
+    ...partner,
     sellerName: await sellerName({ sellerId, ...partner }),
     issuer: issuer && {
       name: issuer.name,

@@ -7,8 +7,12 @@ import { createSettings } from './settings.ts'
 const categoryNames = { 0: 'Other', 1: 'Books' }
 const defaults = { name: 'Agora', pages: [], categoryNames }
 const unset: Settings__Output = {
-  ...{ name: '', colour: '', logoHash: '' },
-  ...{ categories: [], pages: [], sellersNeedApproval: false },
+  name: '',
+  colour: '',
+  logoHash: '',
+  categories: [],
+  pages: [],
+  sellersNeedApproval: false,
 }
 
 function cache() {
@@ -29,12 +33,17 @@ it('whatever the operator has not set has its default', async () => {
 it('the operator’s categories replace those of the configuration', async () => {
   const { getSettings, current } = cache()
   getSettings.mockResolvedValue({
-    ...{ ...unset, name: 'Souk', colour: '#0b6e4f', logoHash: 'ab' },
+    ...unset,
+    name: 'Souk',
+    colour: '#0b6e4f',
+    logoHash: 'ab',
     categories: [{ id: 9, name: 'Spices' }],
     pages: [{ slug: 'terms', title: 'Terms', text: '' }],
   })
   expect(await current()).toEqual({
-    ...{ name: 'Souk', colour: '#0b6e4f', logo: '/logos/ab' },
+    name: 'Souk',
+    colour: '#0b6e4f',
+    logo: '/logos/ab',
     categoryNames: { 0: 'Other', 9: 'Spices' },
     pages: [{ slug: 'terms', title: 'Terms' }],
   })

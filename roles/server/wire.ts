@@ -45,7 +45,10 @@ export function accountBody(account: Account__Output): AccountBody {
   const { id, username, name, createdAtMs, standing: state, standingReason: reason } = account
   const isKept = state === 'unapproved' || state === 'suspended'
   return {
-    ...{ id, username, name, createdAt: timeOf(createdAtMs) },
+    id,
+    username,
+    name,
+    createdAt: timeOf(createdAtMs),
     ...(isKept && { standing: { state, reason } }),
     ...(account.deletion === 'waiting' && { isBeingDeleted: true }),
   }

@@ -60,20 +60,41 @@ export const shirt: ItemBody = {
 
 /** Three mugs, of which one has left. */
 export const order: OrderBody = {
-  ...{ id: 12, purchaseId: 'p1', sellerId: 7, state: 'open', placedAt: '2026-01-01T12:00:00.000Z' },
+  id: 12,
+  purchaseId: 'p1',
+  sellerId: 7,
+  state: 'open',
+  placedAt: '2026-01-01T12:00:00.000Z',
   lines: [
     {
-      ...{ itemId: '2-1', name: 'Mug', sku: 'M1', price: usd(1_200) },
-      ...{ quantity: 3, open: 2, shipped: 1, cancelled: 0, returned: 0 },
+      itemId: '2-1',
+      name: 'Mug',
+      sku: 'M1',
+      price: usd(1_200),
+      quantity: 3,
+      open: 2,
+      shipped: 1,
+      cancelled: 0,
+      returned: 0,
     },
   ],
-  ...{ postage: usd(500), total: usd(4_100), refunded: usd(0), delivery: 'shipping' },
+  postage: usd(500),
+  total: usd(4_100),
+  refunded: usd(0),
+  delivery: 'shipping',
   address: { name: 'Ada', line1: '1 Main St', city: 'Boston', postalCode: '02108', country: 'US' },
-  ...{ pickup: null, parts: [], cancellation: null, returns: [] },
+  pickup: null,
+  parts: [],
+  cancellation: null,
+  returns: [],
   shipments: [
     {
-      ...{ lines: [{ itemId: '2-1', quantity: 1 }], carrier: 'USPS', trackingNumber: '9400' },
-      ...{ storeId: null, storeName: null, shippedAt: '2026-01-02T12:00:00.000Z' },
+      lines: [{ itemId: '2-1', quantity: 1 }],
+      carrier: 'USPS',
+      trackingNumber: '9400',
+      storeId: null,
+      storeName: null,
+      shippedAt: '2026-01-02T12:00:00.000Z',
     },
   ],
 }

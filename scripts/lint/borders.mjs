@@ -14,9 +14,21 @@ const clients = ['buyer/api', 'seller/api', 'roles/api']
 const pureCore = ['common', 'replication/protocol', 'replication/replicated-log']
 /** What those need who start and operate the marketplace. */
 const marketplace = [
-  ...[...base, 'replication', ...databases, ...payments],
-  ...['roles', 'buyer', 'seller', 'consortium', 'mail', 'portals', 'till'],
-  ...['office/api', 'office/config', 'office/server', 'office/work'],
+  ...base,
+  'replication',
+  ...databases,
+  ...payments,
+  'roles',
+  'buyer',
+  'seller',
+  'consortium',
+  'mail',
+  'portals',
+  'till',
+  'office/api',
+  'office/config',
+  'office/server',
+  'office/work',
 ]
 
 /** From the bottom up. The longest name that fits a file counts. */
@@ -69,8 +81,16 @@ export const mayImport = {
   ],
   // It runs in a browser, so it imports no platform.
   web: [
-    ...['common', ...clients, 'seller/import', 'payment-soap/card', 'consortium/views', 'till'],
-    ...['cluster/page', 'replication/recording', 'office/api', 'docs'],
+    'common',
+    ...clients,
+    'seller/import',
+    'payment-soap/card',
+    'consortium/views',
+    'till',
+    'cluster/page',
+    'replication/recording',
+    'office/api',
+    'docs',
   ],
   index: ['common', ...clients],
   scripts: ['platform/testing'],

@@ -65,7 +65,9 @@ function destinationText(order: OrderBody): string {
 const list: OrderList = {
   description: 'list the open orders, and the returns that wait for you (the default)',
   columns: [
-    ...[orderColumn.number, orderColumn.placedAt, orderColumn.units],
+    orderColumn.number,
+    orderColumn.placedAt,
+    orderColumn.units,
     { title: 'to', value: destinationText, mayCut: true, fit: wrap },
     { ...moneyColumn<OrderBody>('total', ({ total }) => total), mayDrop: true },
     orderColumn.state,

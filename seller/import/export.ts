@@ -28,7 +28,13 @@ export function* exportParts(
 function exported(item: OwnItem, server: string): ExportedItem {
   const { id, handle, sku, category, keywords, condition, options = [], pictures = [] } = item
   return {
-    ...{ id, handle, sku, category, keywords, condition, options },
+    id,
+    handle,
+    sku,
+    category,
+    keywords,
+    condition,
+    options,
     name: listingNameOf(item),
     price: item.price.amount,
     quantity: item.warehouse,

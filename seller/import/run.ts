@@ -45,7 +45,10 @@ export class ImportRun {
   constructor({ layout, columns, items }: Catalogue, plan: Plan) {
     this.#plan = plan
     this.outcome = {
-      ...{ created: 0, existing: plan.knownIds.length, invalid: plan.problems.length, updated: 0 },
+      created: 0,
+      existing: plan.knownIds.length,
+      invalid: plan.problems.length,
+      updated: 0,
       problems: [...plan.problems],
       layout,
       listings: new Set(items.map((item) => item.handle ?? item)).size,

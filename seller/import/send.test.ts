@@ -6,7 +6,11 @@ import { sendEdits, sendItems } from './send.ts'
 it('a batch fits the limits, and has the description of each listing once', async () => {
   const entries = Array.from({ length: 1_200 }, (_, at) => ({
     item: {
-      ...{ name: 'Shirt', category: 2, keywords: [], quantity: 1, description: 'ü'.repeat(3_000) },
+      name: 'Shirt',
+      category: 2,
+      keywords: [],
+      quantity: 1,
+      description: 'ü'.repeat(3_000),
       condition: 'new' as const,
       price: { amount: 1, currency: 'USD' },
       handle: `shirt-${Math.floor(at / 70)}`,

@@ -135,7 +135,8 @@ function addOpenRefund(api: Api, options: SellerOptions): void {
           refundId: `r${unique}`,
           purchaseId: sale.purchaseId,
           lines: [{ itemId: sale.itemId, quantity }],
-          ...{ sellerId, restock },
+          sellerId,
+          restock,
         },
         { deadline },
       )

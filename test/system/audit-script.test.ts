@@ -18,7 +18,10 @@ beforeEach(() => {
   const needs = { dependencies: { sold: '1.0.0' }, devDependencies: { tried: '1.0.0' } }
   write('package.json', { name: 'shop', version: '1.0.0', ...needs })
   write('package-lock.json', {
-    ...{ name: 'shop', version: '1.0.0', lockfileVersion: 3, requires: true },
+    name: 'shop',
+    version: '1.0.0',
+    lockfileVersion: 3,
+    requires: true,
     packages: {
       '': { name: 'shop', version: '1.0.0', ...needs },
       'node_modules/sold': { version: '1.0.0' },

@@ -12,8 +12,12 @@ const item = {
   ],
 }
 const look = (invokedAtMs: number, price: number, ageSeconds: number, tookMs = 10): Look => ({
-  ...{ item, price, ageSeconds, maxStaleSeconds: 30 },
-  ...{ invokedAtMs, returnedAtMs: invokedAtMs + tookMs },
+  item,
+  price,
+  ageSeconds,
+  maxStaleSeconds: 30,
+  invokedAtMs,
+  returnedAtMs: invokedAtMs + tookMs,
 })
 const found = (one: Look, slowClocks: Parameters<typeof checkAges>[1] = []) =>
   checkAges([one], slowClocks).findings.map(({ text }) => text)

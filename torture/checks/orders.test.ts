@@ -11,8 +11,14 @@ const line = { itemId: '4-1', name: 'Lamp', price: usd(100), ...units }
 const shipment = { lines: [{ itemId: '4-1', quantity: 2 }], trackingNumber: 't1' }
 const changed = (change: object): OrderBody =>
   ({
-    ...{ id: 1, purchaseId: 'p1', sellerId: 7, state: 'shipped', postage: usd(30) },
-    ...{ lines: [line], shipments: [shipment], cancellation: null },
+    id: 1,
+    purchaseId: 'p1',
+    sellerId: 7,
+    state: 'shipped',
+    postage: usd(30),
+    lines: [line],
+    shipments: [shipment],
+    cancellation: null,
     returns: [{ number: 1, state: 'refunded' }],
     ...change,
   }) as OrderBody

@@ -175,7 +175,10 @@ export class Patroni {
       bootstrap: {
         // The shortest times that Patroni accepts. A dead primary is replaced, not restarted.
         dcs: {
-          ...{ ttl: 20, loop_wait: 1, retry_timeout: 3, primary_start_timeout: 0 },
+          ttl: 20,
+          loop_wait: 1,
+          retry_timeout: 3,
+          primary_start_timeout: 0,
           synchronous_mode: true,
           postgresql: { use_pg_rewind: true, parameters: { max_connections: 200 } },
         },

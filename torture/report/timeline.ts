@@ -38,7 +38,12 @@ export function drawTimeline({ startMs, endMs, calls, faults }: Run): Promise<st
   })
   const kinds = [...new Set(faults.map(({ kind }) => kind))].sort().reverse()
   const bars = (name: string, color: string, until: 'untilMs' | 'recoveredMs'): SeriesOption => ({
-    ...{ name, type: 'custom', color, xAxisIndex: 2, yAxisIndex: 2, renderItem: bar(color) },
+    name,
+    type: 'custom',
+    color,
+    xAxisIndex: 2,
+    yAxisIndex: 2,
+    renderItem: bar(color),
     encode: { x: [1, 2], y: 0 },
     data: faults.map((fault) => {
       const endsMs = fault[until] ?? (until === 'untilMs' ? fault.fromMs : endMs)
@@ -71,8 +76,11 @@ export function drawTimeline({ startMs, endMs, calls, faults }: Run): Promise<st
         { gridIndex: 2, type: 'category', data: kinds, axisLabel: { interval: 0 } },
       ],
       series: [
-        ...[rate('known', blue), rate('refused', colours[5]), rate('unknown', orange)],
-        ...[latency('median', green, 'p50Ms'), latency('99 %', colours[4], 'p99Ms')],
+        rate('known', blue),
+        rate('refused', colours[5]),
+        rate('unknown', orange),
+        latency('median', green, 'p50Ms'),
+        latency('99 %', colours[4], 'p99Ms'),
         ...(kinds.length === 0
           ? []
           : [bars('until ready again', '#f3c9ab', 'recoveredMs'), bars('fault', red, 'untilMs')]),

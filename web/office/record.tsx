@@ -26,8 +26,13 @@ export function RecordPage() {
 }
 
 const pagesOf: Readonly<Record<string, string>> = {
-  ...{ item: 'items', purchase: 'purchases', order: 'orders', seller: 'sellers', buyer: 'buyers' },
-  ...{ run: 'payouts', payout: 'payouts' },
+  item: 'items',
+  purchase: 'purchases',
+  order: 'orders',
+  seller: 'sellers',
+  buyer: 'buyers',
+  run: 'payouts',
+  payout: 'payouts',
 }
 
 /** `hide item` and `item 3-1042` read as `Hide item: 3-1042`, with a link to its page. */

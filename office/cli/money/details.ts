@@ -58,8 +58,10 @@ type LegalFlags = {
 
 export async function setLegal(desk: Desk, flags: LegalFlags): Promise<void> {
   const changes = given({
-    ...{ name: flags.name, addressLines: flags.address },
-    ...{ taxId: flags.taxId, taxPercent: flags.taxPercent },
+    name: flags.name,
+    addressLines: flags.address,
+    taxId: flags.taxId,
+    taxPercent: flags.taxPercent,
   })
   if (Object.keys(changes).length === 0) throw new UsageError(`Say what to change: ${SET_LEGAL}`)
   const { legal } = await work.getLegalDetails(desk.call())

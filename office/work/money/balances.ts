@@ -33,10 +33,13 @@ function balanceBody(
 ): ManagedBalanceBody {
   const { sellerId, hasOwnCommission, obstacle } = balance
   return {
-    ...{ sellerId, seller: nameOf(sellerOf(balance)) },
+    sellerId,
+    seller: nameOf(sellerOf(balance)),
     ...totalsBody(call, balance.totals),
-    ...{ commissionPercent: percentOf(balance.commissionPpm), hasOwnCommission },
-    ...{ bank: datedBankBody(balance.bank), legal: legalBody(balance.legal) },
+    commissionPercent: percentOf(balance.commissionPpm),
+    hasOwnCommission,
+    bank: datedBankBody(balance.bank),
+    legal: legalBody(balance.legal),
     obstacle: sellerId === HOUSE_SELLER || obstacle === '' ? null : (obstacle as PayoutObstacle),
   }
 }

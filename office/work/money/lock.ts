@@ -24,8 +24,10 @@ export async function getLock(call: OfficeCall): Promise<LockBody> {
   const [{ isLocked }, runs] = await Promise.all([readSums(call), findRuns(call, [...runIds])])
   const runsInDoubt = runs.filter((run) => run.isBeforeRestore).map((run) => runBody(call, run))
   return {
-    ...{ isLocked, reason: isLocked ? lockReason : null },
-    ...{ runsInDoubt, advice: runsInDoubt.length > 0 ? advice : null },
+    isLocked,
+    reason: isLocked ? lockReason : null,
+    runsInDoubt,
+    advice: runsInDoubt.length > 0 ? advice : null,
   }
 }
 
@@ -70,8 +72,10 @@ export async function enterPayout(
   const key = keyOfPayout(id)
   const sum = formatMoney(moneyAt(call)(amount), call.office.config.currencyDecimals)
   const entry = {
-    ...{ action: 'enter payout', subject: `payout ${id}` },
-    ...{ note: `${sum}: ${reference}`, account: sellerOf(key) },
+    action: 'enter payout',
+    subject: `payout ${id}`,
+    note: `${sum}: ${reference}`,
+    account: sellerOf(key),
   }
   const reply = await recorded(call, entry, () => enter(call, { ...key, amount }, reference))
   return await markedBody(call, reply)

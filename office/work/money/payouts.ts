@@ -27,10 +27,15 @@ async function payoutBodies(
 ): Promise<ManagedPayoutBody[]> {
   const nameOf = await lookUpNames(call, payouts.map(sellerOf))
   return payouts.map(({ id, runId, sellerId, reference, reason, markedAtMs, ...payout }) => ({
-    ...{ id, runId, sellerId, seller: nameOf(sellerOf({ sellerId })) },
+    id,
+    runId,
+    sellerId,
+    seller: nameOf(sellerOf({ sellerId })),
     amount: moneyAt(call)(payout.amount),
     state: payout.state as PayoutState,
-    ...{ bank: datedBankBody(payout.bank), reference, reason },
+    bank: datedBankBody(payout.bank),
+    reference,
+    reason,
     madeAt: timeOf(payout.madeAtMs),
     markedAt: markedAtMs === undefined ? null : timeOf(markedAtMs),
   }))

@@ -72,7 +72,11 @@ export async function listPaymentProblems({ office }: OfficeCall): Promise<Payme
   counts.set(office, { askedAtMs: performance.now(), asked: Promise.resolve(), found })
   const search = `https://dashboard.stripe.com/${isTestKey(settings.secretKey) ? 'test/' : ''}search`
   const items = problems.map(({ id, purchaseId, amount, status, reason, dueAtUnixMs, ...one }) => ({
-    ...{ id, kind: kinds[one.kind], purchaseId, amount, at: timeOf(one.atUnixMs) },
+    id,
+    kind: kinds[one.kind],
+    purchaseId,
+    amount,
+    at: timeOf(one.atUnixMs),
     detail: reason === undefined ? status : `${status}: ${reason}`,
     dueAt: dueAtUnixMs === undefined ? null : timeOf(dueAtUnixMs),
     advice: one.sentence,

@@ -6,7 +6,7 @@ import { fetchBankFile, getRun } from './bank-file.ts'
 import { cancelPayout, markRunPaid } from './payouts.ts'
 import { finishRun, makeRun } from './runs.ts'
 
-type Action = { readonly serial: number; readonly requestId: string; isDone: boolean }
+type Action = { readonly serial: number; readonly requestId: string; atMs: number; isDone: boolean }
 type Written = { readonly context: { readonly requestId: string } }
 
 const outage = (): never => {
@@ -21,7 +21,7 @@ function fakeRecord() {
       const known = actions.find((one) => one.requestId === requestId)
       if (known !== undefined) return known
       last += 1
-      actions.unshift({ ...action, ...{ atMs: 0 }, serial: last, requestId, isDone: false })
+      actions.unshift({ ...action, atMs: 0, serial: last, requestId, isDone: false })
       return { serial: last }
     },
     async endAction({ serial, isDone }: Action) {
@@ -60,7 +60,11 @@ function newMarket() {
   }))
   const of = (runId: string) => payouts.filter((one) => one.runId === runId)
   const runOf = (id: string) => ({
-    ...{ id, madeAtMs: 0, groups: 2, minimum: 1, isBeforeRestore: false },
+    id,
+    madeAtMs: 0,
+    groups: 2,
+    minimum: 1,
+    isBeforeRestore: false,
     isComplete: stepsOf.get(id)?.every((step) => step === 2),
     counts: [{ state: 'open', payouts: of(id).length, amount: 100 * of(id).length }],
   })

@@ -33,11 +33,17 @@ export function runBody(call: OfficeCall, run: PayoutRun__Output): RunBody {
     }
   }
   return {
-    ...{ id, madeAt: timeOf(run.madeAtMs), minimum: money(run.minimum) },
-    ...{ isComplete, isBeforeRestore, total: count() },
+    id,
+    madeAt: timeOf(run.madeAtMs),
+    minimum: money(run.minimum),
+    isComplete,
+    isBeforeRestore,
+    total: count(),
     counts: {
-      ...{ open: count('open'), paid: count('paid') },
-      ...{ bounced: count('bounced'), cancelled: count('cancelled') },
+      open: count('open'),
+      paid: count('paid'),
+      bounced: count('bounced'),
+      cancelled: count('cancelled'),
     },
   }
 }

@@ -1,12 +1,16 @@
 import { describe, expect, it } from 'vitest'
 import { memberId } from '../../../common/member.ts'
+import type { RaftOptions } from '../options.ts'
 import { Group, type GroupEvent } from '../testing/group.ts'
 import { live, watch } from '../testing/openings.ts'
 import { asIndex } from '../types.ts'
 
 const small = { retainEntriesMax: 8, trimStepEntries: 2, promoteLagEntries: 1 }
 
-function behind(options = small, prepare: (group: Group) => void = () => undefined) {
+function behind(
+  options: Partial<RaftOptions> = small,
+  prepare: (group: Group) => void = () => undefined,
+) {
   const { group, events } = watch({ members: 3, options })
   prepare(group)
   group.elect(0)
@@ -32,7 +36,7 @@ describe('trimming with a member that is down', () => {
   })
 
   it('keeps retainSizeMaxBytes and no more', () => {
-    const { group } = behind({ ...small, retainEntriesMax: 1_000, ...{ retainSizeMaxBytes: 300 } })
+    const { group } = behind({ ...small, retainEntriesMax: 1_000, retainSizeMaxBytes: 300 })
     const { log } = group.core(0).state
     expect(log.lastIndex - log.baseIndex).toBeLessThanOrEqual(300 / 27 + 2)
   })

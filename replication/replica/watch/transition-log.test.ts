@@ -5,7 +5,11 @@ import type { GroupStatus } from '../../replicated-log.ts'
 import { TransitionLog } from './transition-log.ts'
 
 const step = (number: number, msAgo = 5) => ({
-  ...{ number, msAgo, from: 'a', to: 'b', reason: `reason ${number}` },
+  number,
+  msAgo,
+  from: 'a',
+  to: 'b',
+  reason: `reason ${number}`,
 })
 
 /** Each poll gets the next of these, and the last one again and again. */

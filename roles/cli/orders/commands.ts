@@ -40,7 +40,9 @@ export function inSession<Client extends OrderClient & CliContext['client']>(
     const context = opened()
     const { client, json, seen } = context
     return work({
-      ...{ client, json, seen },
+      client,
+      json,
+      seen,
       get currencyDecimals() {
         return context.currencyDecimals
       },

@@ -28,7 +28,9 @@ export function describeReceipt(receipt: OrderReceiptBody, decimals: number | un
     return [
       styled('stdout', 'bold', oneLine(`${title} ${document.number}`)),
       oneLine(`${document.issuedAt.slice(0, 10)}, for ${about}`),
-      ...['', ...from.map(oneLine), ''],
+      '',
+      ...from.map(oneLine),
+      '',
       formatTable(rowsOf(document), withDecimals(columns, decimals)),
       ...(issuer?.taxPercent ? ['', `${tax} at ${issuer.taxPercent} %.`] : []),
     ].join('\n')

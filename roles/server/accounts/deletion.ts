@@ -45,7 +45,9 @@ export function addDeletion(api: Api, options: AccountOptions): void {
       const idempotency = keyOf(request, tokenHash(bearerToken(request)).toString('hex'), options)
       try {
         const { accountId, replayed } = await writeWithPassword(call, options, {
-          ...{ password: body.password, step: STEP, idempotency },
+          password: body.password,
+          step: STEP,
+          idempotency,
           async write(proof, accountId) {
             // A repeat has no hash. It gets the first answer, whatever was sold since.
             const isNew = proof.checkedHash !== ''

@@ -82,7 +82,10 @@ describe('strangers cause no ordered write and no hash', () => {
   async function creating(known: object) {
     const groups = fakeGroups({
       getCreationLimit: async () => ({
-        ...{ attemptsLeft: 10, retryAfterMs: 0, taken: true, answered: false },
+        attemptsLeft: 10,
+        retryAfterMs: 0,
+        taken: true,
+        answered: false,
         ...known,
       }),
       createAccount: async () => ({ account: account(), replayed: true }),

@@ -125,7 +125,10 @@ describe('put', () => {
     const { handle } = (sent[0]?.body ?? {}) as { handle?: string }
     expect(handle).toMatch(/^shirt-\w{8}$/)
     const variant = (value: string) => ({
-      ...{ ...common, keywords: [], handle, sku: `SH-${value}-BLUE` },
+      ...common,
+      keywords: [],
+      handle,
+      sku: `SH-${value}-BLUE`,
       options: [size(value), colour('Blue')],
     })
     expect(sent[0]?.body).toEqual({ ...variant('S'), description: 'Linen' })

@@ -138,7 +138,10 @@ function requestOf(line: Line, { options: market, handles }: Context): ItemReque
   const { name, sku, options, keywords = [], condition = 'new', quantity = 1 } = line
   const handle = lacksIdentity(line) ? takeHandle(derivedHandle(line), handles) : line.handle
   return {
-    ...{ name, keywords, condition, quantity },
+    name,
+    keywords,
+    condition,
+    quantity,
     category: line.category ?? market.defaultCategory,
     price: { amount: line.price, currency: market.currency },
     ...line.details,

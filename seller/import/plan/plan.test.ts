@@ -17,8 +17,17 @@ const usd = (amount: number) => ({ amount, currency: 'USD' })
 
 function own(serial: number, name: string, fields: Partial<OwnItem> = {}): OwnItem {
   return {
-    ...{ id: `3-${serial}`, sellerId: 1, name, category: 3, keywords: [], condition: 'new' },
-    ...{ price: usd(1_200), quantity: 10, warehouse: 10, countId: '10', version: 1 },
+    id: `3-${serial}`,
+    sellerId: 1,
+    name,
+    category: 3,
+    keywords: [],
+    condition: 'new',
+    price: usd(1_200),
+    quantity: 10,
+    warehouse: 10,
+    countId: '10',
+    version: 1,
     feedback: { up: 0, down: 0 },
     createdAt: '2026-03-01T12:00:00.000Z',
     ...fields,
@@ -27,7 +36,9 @@ function own(serial: number, name: string, fields: Partial<OwnItem> = {}): OwnIt
 
 const apron = (serial: number, size: string, fields: Partial<OwnItem> = {}): OwnItem =>
   own(serial, `Apron, ${size}`, {
-    ...{ handle: 'apron', listing: { id: '1', name: 'Apron' }, description: 'Linen.' },
+    handle: 'apron',
+    listing: { id: '1', name: 'Apron' },
+    description: 'Linen.',
     options: [{ name: 'Size', value: size }],
     ...fields,
   })

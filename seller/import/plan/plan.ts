@@ -18,7 +18,12 @@ export function planImport(read: Catalogue, own: readonly OwnItem[], options: Pl
   const file = completed(read, own)
   const matches = matchLines(file.items, own)
   const plan: Plan = {
-    ...{ newItems: [], edits: [], knownIds: [], galleries: [], differences: [], notes: [] },
+    newItems: [],
+    edits: [],
+    knownIds: [],
+    galleries: [],
+    differences: [],
+    notes: [],
     problems: [...file.problems],
   }
   const lineOf = new Map([...matches.itemOf].map(([line, item]) => [item, line]))

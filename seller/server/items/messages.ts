@@ -11,7 +11,13 @@ import type { ItemEdit, ItemRequest } from '../../api/item-requests.ts'
 export function newItemMessage(item: ItemRequest) {
   const { name, category, price, quantity, sku = '', handle = '', countId = '' } = item
   return {
-    ...{ name, category, price, quantity, sku, handle, countId },
+    name,
+    category,
+    price,
+    quantity,
+    sku,
+    handle,
+    countId,
     keywords: [...item.keywords],
     condition: conditions[item.condition],
     details: detailsIn(item),
@@ -22,7 +28,12 @@ export function newItemMessage(item: ItemRequest) {
 export function editMessage(itemId: string, edit: ItemEdit): Edit {
   const { name, category, price, sku, handle, count, keywords, options, pictures } = edit
   return given({
-    ...{ itemId, name, category, price, sku, handle },
+    itemId,
+    name,
+    category,
+    price,
+    sku,
+    handle,
     count: count && given(count),
     condition: edit.condition && conditions[edit.condition],
     details: detailsIn(edit),

@@ -61,7 +61,8 @@ function addBankAccount(api: Api, options: AccountOptions): void {
       const { password, ...bank } = call.body
       const { deadline } = call
       const { replayed } = await writeWithPassword(call, options, {
-        ...{ password, step: 'bank account' },
+        password,
+        step: 'bank account',
         write: ({ context }, sellerId) =>
           options.groups.products.setBankAccount({ context, sellerId, bank }, { deadline }),
       })

@@ -54,9 +54,12 @@ function mainAmountOf(kind: string, change: Amounts): number {
 export function entryBody(entry: LedgerEntry__Output, currency: string): LedgerEntryBody {
   const { id, kind, orderId, reference, note } = entry
   return {
-    ...{ id, at: timeOf(entry.atMs), kind: kind as EntryKind },
+    id,
+    at: timeOf(entry.atMs),
+    kind: kind as EntryKind,
     ...(orderId !== undefined && { orderId }),
-    ...{ reference, note },
+    reference,
+    note,
     amount: { amount: mainAmountOf(kind, amountsIn(entry.change)), currency },
     change: amountsBody(entry.change, currency),
     balance: { amount: owedIn(amountsIn(entry.totals)), currency },
@@ -66,9 +69,13 @@ export function entryBody(entry: LedgerEntry__Output, currency: string): LedgerE
 export function payoutBody(payout: Payout__Output, currency: string): SellerPayoutBody {
   const { id, amount, state, bank, reference, reason, markedAtMs } = payout
   return {
-    ...{ id, amount: { amount, currency }, state: state as PayoutState },
+    id,
+    amount: { amount, currency },
+    state: state as PayoutState,
     accountEnding: bank?.number.slice(-4) ?? '',
-    ...{ reference, reason, madeAt: timeOf(payout.madeAtMs) },
+    reference,
+    reason,
+    madeAt: timeOf(payout.madeAtMs),
     ...(markedAtMs !== undefined && { markedAt: timeOf(markedAtMs) }),
   }
 }

@@ -14,8 +14,12 @@ import { createSellerClient, type SellerClient } from '../../api.ts'
 import { sellerServer } from '../../testing/serve.ts'
 
 const refund: LedgerEntry__Output = {
-  ...{ id: 17, atMs: Date.parse('2025-12-31T23:59:59.999Z'), kind: 'refund', orderId: 12 },
-  ...{ reference: '7-C000001', note: '1 × Mug' },
+  id: 17,
+  atMs: Date.parse('2025-12-31T23:59:59.999Z'),
+  kind: 'refund',
+  orderId: 12,
+  reference: '7-C000001',
+  note: '1 × Mug',
   change: allOf({ goods: -333, commission: -33, available: -300 }),
   totals: allOf({ available: -5 }),
 }

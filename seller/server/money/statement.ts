@@ -35,7 +35,14 @@ const amountTitles: Readonly<Record<keyof Amounts, string>> = {
 const amountColumns = Object.keys(amountTitles) as readonly (keyof Amounts)[]
 
 const header = csvHeader([
-  ...['time (UTC)', 'kind', 'entry', 'order', 'reference', 'note', 'currency', 'balance'],
+  'time (UTC)',
+  'kind',
+  'entry',
+  'order',
+  'reference',
+  'note',
+  'currency',
+  'balance',
   ...Object.values(amountTitles),
 ])
 
@@ -47,13 +54,13 @@ function cellsOf(row: Row, { currency, currencyDecimals }: Currency): string[] {
   return [
     // Spreadsheets read this form as a time, and that of ISO 8601 as text.
     timeOf(row.atMs).slice(0, 19).replace('T', ' '),
-    ...[
-      kind,
-      String(id ?? ''),
-      String(orderId ?? ''),
-      ...[reference, note].map((text = '') => asHarmlessText(text)),
-    ],
-    ...[currency, decimal(owedIn(amountsIn(row.totals)))],
+
+    kind,
+    String(id ?? ''),
+    String(orderId ?? ''),
+    ...[reference, note].map((text = '') => asHarmlessText(text)),
+    currency,
+    decimal(owedIn(amountsIn(row.totals))),
     ...amountColumns.map((name) => (change ? decimal(change[name]) : '')),
   ]
 }

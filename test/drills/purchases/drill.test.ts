@@ -51,7 +51,11 @@ it('the report of the drill counts what torture has recorded', async () => {
   // It has waited before the repeat.
   expect(longestCallMs).toBeGreaterThan(100)
   expect(report).toEqual({
-    ...{ calls: 3, refusals: 1, repeated: 1, attempts: 2, completed: 1 },
+    calls: 3,
+    refusals: 1,
+    repeated: 1,
+    attempts: 2,
+    completed: 1,
     failed: { PAYMENT_DECLINED: 1 },
     faults: [{ ...fault, packetsDropped: 4 }],
     wrong: ['A unit is missing'],

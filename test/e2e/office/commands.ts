@@ -156,7 +156,9 @@ function marketplaceCommands(market: () => Market): void {
     await said('settings', 'pages', 'set', 'house-rules', fileWith(fromWindows))
     await eventually(async () =>
       expect(await buyer.marketplace()).toMatchObject({
-        ...{ name: 'Hillside', colour: '#336699', logo: expect.any(String) },
+        name: 'Hillside',
+        colour: '#336699',
+        logo: expect.any(String),
         pages: expect.arrayContaining([{ slug: 'house-rules', title: 'House rules' }]),
       }),
     )

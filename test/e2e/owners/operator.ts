@@ -15,7 +15,9 @@ export function operatorOf({ directory, report }: Pick<TestCluster, 'directory' 
   const soon = () => ({ deadline: { atUnixMs: Date.now() + 60_000 } })
   const write = () => ({ requestId: randomUUID() })
   return {
-    ...{ products, soon, write },
+    products,
+    soon,
+    write,
     hide: (itemId: string, reason: string) =>
       products.setItemHidden({ context: write(), itemId, isHidden: true, reason }, soon()),
     unhide: (itemId: string) => products.setItemHidden({ context: write(), itemId }, soon()),

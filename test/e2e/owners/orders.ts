@@ -112,7 +112,10 @@ export function orderTests(three: () => Three): void {
       })
       await eventually(async () => {
         expect(await buyer.receipt(id)).toEqual({
-          ...{ orderId: id, purchaseId, sellerName: 'nord', soldBy: 'nord' },
+          orderId: id,
+          purchaseId,
+          sellerName: 'nord',
+          soldBy: 'nord',
           ...issued,
         })
       })

@@ -62,7 +62,13 @@ async function marketplaceOf(name: string, report: ReadyReport) {
   const sellers = [await newSeller(report), await newSeller(report)] as const
   const visitor = await newBuyer(report)
   return {
-    ...{ name, report, directory, partners, json, sellers, visitor },
+    name,
+    report,
+    directory,
+    partners,
+    json,
+    sellers,
+    visitor,
     signal: (target: string, signal: NodeJS.Signals) =>
       process.kill(directory.findProcess(target)?.pid ?? Number.NaN, signal),
     /** A new item with a name of its own. */
@@ -136,7 +142,9 @@ export async function startThree() {
   const open = (name: string) => marketplaceOf(name, reports[name] as ReadyReport)
   const [sud, nord, est] = await Promise.all([open('sud'), open('nord'), open('est')])
   return {
-    ...{ sud, nord, est },
+    sud,
+    nord,
+    est,
     /** Without naming a marketplace. */
     run: (...args: string[]) => agora(dataDir, args),
     async remove(): Promise<void> {

@@ -112,7 +112,10 @@ export function editRules(cluster: () => TestCluster): void {
 export function listingRules(cluster: () => TestCluster): void {
   const report = () => cluster().report
   const shirt = (size: string, more: Partial<ItemRequest> = {}): ItemRequest => ({
-    ...{ ...lamp, name: 'Shirt', handle: 'shirt', options: [{ name: 'Size', value: size }] },
+    ...lamp,
+    name: 'Shirt',
+    handle: 'shirt',
+    options: [{ name: 'Size', value: size }],
     ...more,
   })
   const idsOf = async (seller: SellerClient, items: ItemRequest[]) =>

@@ -37,7 +37,12 @@ export function townAt(cluster: TestCluster) {
       (await seller.listStoreOrders()).items.filter(({ purchaseId }) => purchaseId === id).reverse()
     const placeOf = ({ state, storeId }: StoreOrderBody) => [state, storeId ?? []].flat().join(' ')
     return {
-      ...{ street, seller, buyer, sellerName, buyerName, itemId },
+      street,
+      seller,
+      buyer,
+      sellerName,
+      buyerName,
+      itemId,
       async open(units: { own?: number; online?: number }, settings = {}) {
         const store = await street.open(settings)
         await seller.setStock(store.id, { itemId, ...units })

@@ -106,10 +106,15 @@ describe('in the data of version 10', () => {
     expect([...differences.keys()]).toEqual([])
     expect(terms).toEqual({
       ...noTerms,
-      ...{ charged: 20_040, refunded: 2_500 },
-      ...{ balances: 9_660, paidToSellers: 300, commission: 1_040 },
-      ...{ paidToPartners: 70, debtToPartners: -1_380 },
-      ...{ earlierSales: 8_450, adjustments: -600 },
+      charged: 20_040,
+      refunded: 2_500,
+      balances: 9_660,
+      paidToSellers: 300,
+      commission: 1_040,
+      paidToPartners: 70,
+      debtToPartners: -1_380,
+      earlierSales: 8_450,
+      adjustments: -600,
     })
     expect(addsUpAtRest(terms)).toBe(true)
   })

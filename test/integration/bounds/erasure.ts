@@ -114,7 +114,10 @@ export function erasureTests(postgres: () => Postgres): void {
       { type: 'setShipping', sellerId: 7, zones, pickup: [{ storeId: 1, where: 'Quokka Lane' }] },
     )
     const reserve = (purchaseId: string, buyerId: number, serial = 1) => ({
-      ...{ type: 'reserve', purchaseId, buyerId, currency: 'USD' },
+      type: 'reserve',
+      purchaseId,
+      buyerId,
+      currency: 'USD',
       lines: [{ item: { ...item, serial }, quantity: 1, ceiling: 1 }],
     })
     const cancelled = (at: number, buyerId: number, reason: string) => [

@@ -121,7 +121,12 @@ function answer(
   return [
     200,
     {
-      ...{ lines, version, pricesVersion, total, saved: false, problems },
+      lines,
+      version,
+      pricesVersion,
+      total,
+      saved: false,
+      problems,
       ...(deliveries && { sellers: [], delivery }),
       purchaseId: isOpen ? purchase.id : null,
     },

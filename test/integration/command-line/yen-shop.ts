@@ -23,7 +23,11 @@ export const manyItems = Array.from({ length: 2_000 }, (_, index) => ({
   feedback: { up: 0, down: 0 },
 }))
 export const cart = {
-  ...{ version: 'v1', pricesVersion: 'v1', saved: false, problems: [], purchaseId: null },
+  version: 'v1',
+  pricesVersion: 'v1',
+  saved: false,
+  problems: [],
+  purchaseId: null,
   lines: [{ itemId: '2-1', quantity: 1 }],
   total: { amount: 8_990, currency: 'JPY' },
 }

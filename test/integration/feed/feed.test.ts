@@ -236,7 +236,10 @@ function longListings(count: number) {
   const lamp = { name: 'Lamp', category: 0, keywords: [], price: 1, quantity: 1 }
   const variantsOf = (listing: number) =>
     Array.from({ length: 100 }, (_, size) => ({
-      ...{ ...lamp, condition: 'new' as const, sku: '', handle: `lamp-${listing}` },
+      ...lamp,
+      condition: 'new' as const,
+      sku: '',
+      handle: `lamp-${listing}`,
       options: [{ name: 'Size', value: `${size}` }],
       details: size === 0 ? { description: descriptionOf(listing) } : {},
     }))

@@ -41,8 +41,12 @@ const packed = (start: string, piece: string): Make =>
     return Buffer.concat([gzipSync(start), ...Array<Buffer>(600).fill(megabyte)])
   })
 const header = `${JSON.stringify({
-  ...{ format: 'agora backup', version: 1, id: '0123456789abcdef', stateVersion: 10 },
-  ...{ takenAt: '2026-01-01T00:00:00.000Z', currency: 'USD' },
+  format: 'agora backup',
+  version: 1,
+  id: '0123456789abcdef',
+  stateVersion: 10,
+  takenAt: '2026-01-01T00:00:00.000Z',
+  currency: 'USD',
   tables: { customers: [{ name: 'a', columns: [{ name: 'b', type: 'text' }] }], products: [] },
 })}\n`
 

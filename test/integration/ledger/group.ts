@@ -95,7 +95,9 @@ export async function openGroup(postgres: Postgres, { number = 1, version = stat
     const units = (count: number) => [{ itemId: item, quantity: count }]
     let refunds = 0
     return {
-      ...{ own, units, purchaseId },
+      own,
+      units,
+      purchaseId,
       ship: (count = quantity) =>
         apply({ type: 'shipOrder', ...own, lines: units(count), carrier: '', trackingNumber: '' }),
       refund(count: number, fields: object = {}) {
@@ -108,7 +110,11 @@ export async function openGroup(postgres: Postgres, { number = 1, version = stat
   }
 
   return {
-    ...{ client, calls, apply, pass, sell },
+    client,
+    calls,
+    apply,
+    pass,
+    sell,
     nowMs: () => nowMs,
     totals: async (sellerId = 7) => (await calls.getBalance({ sellerId })).totals,
     async entries(sellerId = 7) {

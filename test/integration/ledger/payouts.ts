@@ -35,7 +35,9 @@ export function payoutTests(open: (options?: object) => Promise<Group>): void {
     expect(await calls.getLedgerSums({})).toMatchObject({
       sellers: { available: 1_794, commission: 0 },
       house: { available: 999, commission: 0 },
-      ...{ payable: 999, payableSellers: 2, isLocked: false },
+      payable: 999,
+      payableSellers: 2,
+      isLocked: false,
     })
     const { balances } = await calls.listBalances({ afterSellerId: 0, limit: 0 })
     expect(balances.map(({ obstacle }) => obstacle)).toEqual([

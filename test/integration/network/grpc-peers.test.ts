@@ -299,8 +299,11 @@ describe('gRPC peer transport', () => {
     for (let count = 1; count <= 33; count += 1) {
       const self = { id: memberId(9 + count), host: '127.0.0.1', port: 1 }
       const peers = new GrpcPeers({
-        ...{ self: self.id, members: [...members, self], group: 'test' },
-        ...{ secret: 'a secret of the cluster', logger: silent },
+        self: self.id,
+        members: [...members, self],
+        group: 'test',
+        secret: 'a secret of the cluster',
+        logger: silent,
       })
       closers.push(() => peers.close())
       await eventually(() => {

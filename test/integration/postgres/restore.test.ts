@@ -139,7 +139,11 @@ it('a replica that was down finds the restored items in searches, and those afte
   ]
   await new Promise<void>((resolve, reject) => {
     const queue = new ApplyQueue({
-      ...{ stateMachine, commands, endsBatch, clock: systemClock, hooks: {} },
+      stateMachine,
+      commands,
+      endsBatch,
+      clock: systemClock,
+      hooks: {},
       limits: defaultDriverLimits,
       appliedIndex: 0 as LogIndex,
       onApplied: (batch) => batch.index === missed.length && resolve(),

@@ -64,7 +64,12 @@ beforeEach(async () => {
 const nothing = { text: 'SELECT', values: [] }
 const session = () => new SqlTableSession(client, new RowCache())
 const thing = (id: string, place: number, doc: unknown = null): ThingRow => ({
-  ...{ id, place, doc, n: 7, on: true, raw: null },
+  id,
+  place,
+  doc,
+  n: 7,
+  on: true,
+  raw: null,
 })
 
 /** Commands carry no NUL and no half surrogate pairs. */

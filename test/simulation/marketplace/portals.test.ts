@@ -146,7 +146,10 @@ it('an order holds in all groups or in none, changes, and is delivered', async (
   }
   await put({ [near]: 1, [far]: 2, [farther]: 3 }, { isNew: true })(portal)
   await market.groups[1]?.apply({
-    ...{ type: 'changePrice', sellerId: 2, ifVersion: 0, price: 7 },
+    type: 'changePrice',
+    sellerId: 2,
+    ifVersion: 0,
+    price: 7,
     item: { category: 0, serial: slotStart(2) + 1 },
   })
   await put({ [far]: 1, [farther]: 0 })(portal)

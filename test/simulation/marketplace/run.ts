@@ -176,7 +176,8 @@ async function openRefund(world: World, index: number, refund: Refund & { n: num
     refundId: `r-${index}-${n}` as PurchaseId,
     purchaseId: purchase.id as PurchaseId,
     sellerId: quantity === 0 ? 0 : sellerId,
-    ...{ lines, restock },
+    lines,
+    restock,
   })
 }
 

@@ -149,7 +149,11 @@ export function createWorld(scenario: Scenario, { bug, onSold }: WorldOptions): 
   const stripe: ModelStripe | undefined =
     hosted &&
     new ModelStripe({
-      ...{ network, currency, seed: scenario.seed, faultRate: hosted.faultRate, bug: bug?.stripe },
+      network,
+      currency,
+      seed: scenario.seed,
+      faultRate: hosted.faultRate,
+      bug: bug?.stripe,
       onCaptured(id, amount) {
         charged(id, amount)
         for (const problem of checkCapture(world, id)) complain(problem)
@@ -180,7 +184,10 @@ export function createWorld(scenario: Scenario, { bug, onSold }: WorldOptions): 
     products: groups[0] as Group<ProductsCommand>,
     owners,
     ledger,
-    ...{ money, currency, accountant, operators },
+    money,
+    currency,
+    accountant,
+    operators,
     groupsFrom,
     payments,
     payers,

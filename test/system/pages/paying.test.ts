@@ -36,7 +36,9 @@ describe('in a browser, with Stripe', needs(browser), () => {
   const environment = () => ({
     ...payingAt(stripe),
     SESSION_IDLE_SECONDS: '86400',
-    ...{ ARGON2_MEMORY_KIB: '1024', COMMISSION_PERCENT: '10', PAYOUT_HOLD_DAYS: '0' },
+    ARGON2_MEMORY_KIB: '1024',
+    COMMISSION_PERCENT: '10',
+    PAYOUT_HOLD_DAYS: '0',
   })
 
   // No webhook is ever sent, so the servers must ask.

@@ -35,7 +35,13 @@ export function useDelivery(seen: CartBody) {
   const isAllCollected = sellers.every((seller) => storeOf(seller) !== undefined)
   const isWriting = written !== undefined && !isAllCollected
   return {
-    ...{ addresses, addressId, written, write, placesOf, storeOf, isAllCollected },
+    addresses,
+    addressId,
+    written,
+    write,
+    placesOf,
+    storeOf,
+    isAllCollected,
     isBusy: action.isBusy,
     error: action.error,
     /** Only now may the card be asked for. */

@@ -13,9 +13,21 @@ function orderWith(
 ): OrderBody {
   const line = { itemId: '2-1', name: 'Shoe', price: money, quantity: 9 }
   return {
-    ...{ id: 1, purchaseId: 'p', sellerId: 1, state: 'open', placedAt: at },
-    ...{ postage: money, total: money, refunded: money, delivery: 'shipping', address: null },
-    ...{ pickup: null, parts: [], shipments: [], cancellation: null, returns: [] },
+    id: 1,
+    purchaseId: 'p',
+    sellerId: 1,
+    state: 'open',
+    placedAt: at,
+    postage: money,
+    total: money,
+    refunded: money,
+    delivery: 'shipping',
+    address: null,
+    pickup: null,
+    parts: [],
+    shipments: [],
+    cancellation: null,
+    returns: [],
     lines: [{ ...line, open: 0, shipped: 0, cancelled: 0, returned: 0, ...counts }],
     ...rest,
   }
@@ -81,8 +93,12 @@ it.each([
 
 it('offers a return only of units that are neither refunded nor asked for', () => {
   const returns = (['refunded', 'declined', 'requested'] as const).map((state, place) => ({
-    ...{ number: place + 1, state, lines: units(place + 1) },
-    ...{ reason: 'Too small', answer: null, requestedAt: at },
+    number: place + 1,
+    state,
+    lines: units(place + 1),
+    reason: 'Too small',
+    answer: null,
+    requestedAt: at,
   }))
   expect(returnable(orderWith({ shipped: 9, returned: 1 }, { returns }))).toEqual(units(5))
 })

@@ -18,7 +18,10 @@ import {
 } from './people.ts'
 
 export const newAction = () => ({
-  ...{ operator: text(32), action: text(40), subject: text(200), note: text(1_000) },
+  operator: text(32),
+  action: text(40),
+  subject: text(200),
+  note: text(1_000),
   account,
 })
 

@@ -26,19 +26,24 @@ export const newNames = () => ({
 })
 
 export const newAccount = () => ({
-  ...{ role, name: text(NAME_LENGTH_MAX), passwordHash },
-  ...{ ...newNames(), ...client },
+  role,
+  name: text(NAME_LENGTH_MAX),
+  passwordHash,
+  ...newNames(),
+  ...client,
 })
 
 /** Also serves as the request of a call that acts for the session. */
 export const newSession = () => ({
-  ...{ role, accountId: account.id, tokenHash: bytes(32), checkedHash: passwordHash },
-  ...{
-    idleTimeoutSeconds: 600,
-    address: client.address,
-    program: text(200),
-    sessionsMax: SESSIONS,
-  },
+  role,
+  accountId: account.id,
+  tokenHash: bytes(32),
+  checkedHash: passwordHash,
+
+  idleTimeoutSeconds: 600,
+  address: client.address,
+  program: text(200),
+  sessionsMax: SESSIONS,
 })
 
 export type Session = ReturnType<typeof newSession>

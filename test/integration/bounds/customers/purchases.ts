@@ -27,7 +27,9 @@ const claim = { claimedBy: letters(128), claimSeconds: 10 }
 const addition = (line: object) => ({ ...line, price, renames: 1, available: 1_000 })
 
 const deliveryFor = (session: Session) => ({
-  ...{ ...session, addressId: letters(128), recipient: newRecipient() },
+  ...session,
+  addressId: letters(128),
+  recipient: newRecipient(),
   pickup: times(shippingLimits.pickup, Number),
 })
 
@@ -39,15 +41,27 @@ const acceptanceFor = (session: Session, linesOf: (place: number) => readonly ob
 })
 
 export const newPurchase = (session: Session) => ({
-  ...{ ...session, ...claim, purchaseId: newId(), inAdditionTo: [] as string[] },
-  ...{ cardLast4: '4242', cardTag: letters(16), address: client.address },
+  ...session,
+  ...claim,
+  purchaseId: newId(),
+  inAdditionTo: [] as string[],
+  cardLast4: '4242',
+  cardTag: letters(16),
+  address: client.address,
 })
 
 const hosted = { provider: letters(32), returnUrl: letters(4_096), limitSeconds: 600, unitsMax: 0 }
 
 export const stepOf = ({ purchaseId }: { purchaseId: string }, to: string, more: object = {}) => ({
-  ...{ purchaseId, claim: 1, to, lines: [], authorizationId: letters(128), claimSeconds: 10 },
-  ...{ failureCode: '', failureMessage: '', ...more },
+  purchaseId,
+  claim: 1,
+  to,
+  lines: [],
+  authorizationId: letters(128),
+  claimSeconds: 10,
+  failureCode: '',
+  failureMessage: '',
+  ...more,
 })
 
 async function fillCart(group: Customers, session: Session) {

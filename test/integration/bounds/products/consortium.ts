@@ -54,7 +54,9 @@ export const sellingStory = story({
 
     const asked = { lines: linesOf(LINES), reason: reason() }
     const wishes = {
-      ...{ sellerId, itemId: idOf(1), shipments: 0 },
+      sellerId,
+      itemId: idOf(1),
+      shipments: 0,
       cancellation: { ...asked, number: 1 },
       return: { ...asked, number: orderLimits.returns },
     }
@@ -114,7 +116,11 @@ export const buyingStory = story({
 
     const [lines, storeName] = [linesOf(LINES), text(200)]
     const news = {
-      ...{ sellerId, revision: 2, isPostageRefunded: true, shipmentsBefore: 180, heard: 0 },
+      sellerId,
+      revision: 2,
+      isPostageRefunded: true,
+      shipmentsBefore: 180,
+      heard: 0,
       lines: lines.map(({ itemId }) => ({ itemId, shipped: 200, cancelled: 1, returned: 1 })),
       parts: times(ENTRIES_MAX, () => ({ state: 'accepted', storeName, lines })),
       shipments: times(ENTRIES_MAX, () => ({ ...parcel(), lines, storeName, atMs: 2 ** 47 })),

@@ -29,8 +29,14 @@ export const details = () => forEachDetail((_, { lengthMax }) => text(lengthMax)
 
 /** Without details, which take long to draw and to check. addDetails() gives them to many. */
 export const newItem = () => ({
-  ...{ name: text(itemLimits.itemNameMax), category: 99, keywords: keywords(), condition: 'NEW' },
-  ...{ price: usd(price), quantity: QUANTITY_MAX / 2, details: {}, sku: letters(64) },
+  name: text(itemLimits.itemNameMax),
+  category: 99,
+  keywords: keywords(),
+  condition: 'NEW',
+  price: usd(price),
+  quantity: QUANTITY_MAX / 2,
+  details: {},
+  sku: letters(64),
 })
 
 /** Each item gets a description of its own. Call it late, because it slows all that follows. */
@@ -65,8 +71,11 @@ export async function sell(group: Products, ...purchases: readonly object[]): Pr
 }
 
 export const newStore = () => ({
-  ...{ sellerId, name: text(NAME_LENGTH_MAX), keyHash },
-  ...{ answerWithinSeconds: 10, waitSeconds: storeLimits.waitSeconds.max },
+  sellerId,
+  name: text(NAME_LENGTH_MAX),
+  keyHash,
+  answerWithinSeconds: 10,
+  waitSeconds: storeLimits.waitSeconds.max,
 })
 
 export const placeOf = (storeId: number) => ({ storeId, where: text(shippingLimits.whereLength) })

@@ -30,14 +30,19 @@ const optionNames = times(OPTIONS_MAX, () => text(OPTION_LENGTH_MAX))
 const listingName = () => text(itemLimits.itemNameMax - OPTIONS_MAX * (OPTION_LENGTH_MAX + 3))
 
 const variantOf = (handle: string) => ({
-  ...{ ...newItem(), name: listingName(), handle },
+  ...newItem(),
+  name: listingName(),
+  handle,
   options: optionNames.map((name) => ({ name, value: text(OPTION_LENGTH_MAX) })),
 })
 
 /** All that the variants share. */
 const editOf = (serial: number) => ({
-  ...{ itemId: idOf(serial), name: listingName(), price: usd(99) },
-  ...{ keywords: { values: keywords() }, details: details() },
+  itemId: idOf(serial),
+  name: listingName(),
+  price: usd(99),
+  keywords: { values: keywords() },
+  details: details(),
 })
 
 const seller = { sellerId, picturesMaxBytes: 0 }
@@ -89,7 +94,10 @@ export const batchStory = story({
     // Each is small, and takes the texts of its listing.
     const joining = handles.flatMap((handle) =>
       times(VARIANTS_MAX - 1, (number) => ({
-        ...{ ...newItem(), name: 'Shoe', keywords: [], handle },
+        ...newItem(),
+        name: 'Shoe',
+        keywords: [],
+        handle,
         options: sized(number),
       })),
     )

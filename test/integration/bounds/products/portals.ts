@@ -12,7 +12,11 @@ const newId = (): string => text(64)
 const unitsOf = (serial: number) => ({ productId: `item:${idOf(serial)}`, quantity: 1 })
 
 const lineOf = (serial: number) => ({
-  ...{ serial, category: 99, sellerId, quantity: 1, price },
+  serial,
+  category: 99,
+  sellerId,
+  quantity: 1,
+  price,
   name: text(itemLimits.itemNameMax),
 })
 

@@ -31,7 +31,13 @@ const { stores } = storeLimits
 const orderId = 1
 
 const reportOf = (number: number, kind: string, more: object = {}) => ({
-  ...{ number, id: letters(32), atMs: 0, kind, lines: [], position: 1, order: null },
+  number,
+  id: letters(32),
+  atMs: 0,
+  kind,
+  lines: [],
+  position: 1,
+  order: null,
   ...more,
 })
 
@@ -53,7 +59,9 @@ export const spreadStory = story({
     await handOut(group, { stores, shelves: LINES, online: 4 })
     const zones = times(shippingLimits.zones, (number) => ({
       countries: countryCodes.filter((_, place) => place % shippingLimits.zones === number - 1),
-      ...{ first: price, further: 0, freeFrom: AMOUNT_MAX },
+      first: price,
+      further: 0,
+      freeFrom: AMOUNT_MAX,
     }))
     await group.check('small', 'setShipping', { sellerId, zones, pickup: times(stores, placeOf) })
 

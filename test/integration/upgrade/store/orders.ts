@@ -58,8 +58,10 @@ async function openShop(scene: Scene): Promise<Shop> {
   }
   const { id: itemId } = await seller.keep<ItemBody>('post', '/v1/items', {
     ...item('Teapot', 5, 2_000),
-    ...{ description: 'Holds a litre.', barcode: '4006381333931' },
-    ...{ handle: 'teapot', options: [{ name: 'Colour', value: 'blue' }] },
+    description: 'Holds a litre.',
+    barcode: '4006381333931',
+    handle: 'teapot',
+    options: [{ name: 'Colour', value: 'blue' }],
   })
   for (const side of ['front', 'back']) {
     await seller.keep('post', `/v1/items/${itemId}/pictures`, { base64: png(side, 40) })

@@ -29,7 +29,10 @@ type Story = Partial<HostedPlan> & {
 /** Two units at 330. */
 function tell({ payer, cart, more, bug, ...plan }: Story, seed: number): Promise<Run> {
   const scenario: Scenario = {
-    ...{ ...calm, seed, items: [{ quantity: 5, price: 330 }], carts: [{ ...calmCart, ...cart }] },
+    ...calm,
+    seed,
+    items: [{ quantity: 5, price: 330 }],
+    carts: [{ ...calmCart, ...cart }],
     hosted: { ...calmPlan, payers: [{ ...goodPayer, ...payer }], ...plan },
     money: { acts: [] },
     ...more,

@@ -40,8 +40,12 @@ export const goodPayer: Payer = {
 }
 
 export const calmPlan: HostedPlan = {
-  ...{ payers: [goodPayer], deliveries: [[100]], hintedDieAfter: Infinity },
-  ...{ faultRate: 0, repairAtMs: undefined, unitsMax: 0 },
+  payers: [goodPayer],
+  deliveries: [[100]],
+  hintedDieAfter: Infinity,
+  faultRate: 0,
+  repairAtMs: undefined,
+  unitsMax: 0,
 }
 
 const oneOf = fc.constantFrom

@@ -88,7 +88,9 @@ export class ModelStripe implements Takings {
     }
     const client = createStripeClient({
       ...settingsOf(currency),
-      ...{ timeoutMs: 3_000, transport: bug(transport), nowUnixMs: this.nowUnixMs },
+      timeoutMs: 3_000,
+      transport: bug(transport),
+      nowUnixMs: this.nowUnixMs,
     })
     const ahead = (by?: Deadline) => by && { ...by, atUnixMs: by.atUnixMs + this.#aheadMs }
     return {

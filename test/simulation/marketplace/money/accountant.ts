@@ -104,7 +104,9 @@ export class Accountant {
     })
     const of = (name: keyof Worth): number => sumOf(all, (one) => one[name])
     return {
-      ...{ goods: of('goods'), postage: of('postage'), commission: of('commission') },
+      goods: of('goods'),
+      postage: of('postage'),
+      commission: of('commission'),
       released: of('released'),
     }
   }
@@ -204,6 +206,12 @@ type Comparison = {
 }
 
 const rules = {
-  ...{ goods: 'M8', postage: 'M8', commission: 'M6, M8', adjusted: 'M19' },
-  ...{ inTransit: 'M11', paidOut: 'M11, M12', pending: 'M7', available: 'M7' },
+  goods: 'M8',
+  postage: 'M8',
+  commission: 'M6, M8',
+  adjusted: 'M19',
+  inTransit: 'M11',
+  paidOut: 'M11, M12',
+  pending: 'M7',
+  available: 'M7',
 }

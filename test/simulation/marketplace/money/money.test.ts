@@ -22,14 +22,22 @@ const deed = (afterMs: number, what: Deed['what'], units = 0): Deed => {
 /** Three units at 333 from each seller, with a commission of 10 %. */
 async function termsAfter(deeds: readonly Deed[], money: Partial<MoneyPlan>, sellers = 1) {
   const orders: OrderPlan = {
-    ...{ groups: 2, terms: [], destinations: [], deeds: [deeds], finishesAfterMs: 0 },
-    ...{ declined: undefined, restoredAtMs: undefined },
+    groups: 2,
+    terms: [],
+    destinations: [],
+    deeds: [deeds],
+    finishesAfterMs: 0,
+    declined: undefined,
+    restoredAtMs: undefined,
   }
   const item = { quantity: 3, price: 333 }
   const items: Scenario['items'] = [item, { ...item, sellerId: 2 }]
   const lines = [0, 1].slice(0, sellers).map((item) => ({ item, quantity: 3 }))
   const { problems, terms } = await run({
-    ...{ ...calm, items, orders, carts: [{ ...calmCart, lines }] },
+    ...calm,
+    items,
+    orders,
+    carts: [{ ...calmCart, lines }],
     money: { terms: { commissionPpm: 100_000, holdMs: 0 }, ledgerFromMs: 0, acts: [], ...money },
   })
   expect(problems).toEqual([])

@@ -83,7 +83,8 @@ function checkPayments(world: World, market: Market, expect: Expect): void {
 
 const asBuyerSees = (order: SellerOrderRow): string =>
   JSON.stringify({
-    ...{ state: order.state, postage: [order.postage, order.postage_state] },
+    state: order.state,
+    postage: [order.postage, order.postage_state],
     lines: order.lines.map((one) => [one.price, one.shipped, one.cancelled, one.returned]),
     shipments: order.shipments.map((one) => [one.trackingNumber, one.lines[0]?.quantity]),
     returns: order.returns.map(({ state, answer, reason }) => [state, answer, reason]),

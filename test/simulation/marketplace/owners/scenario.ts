@@ -180,7 +180,9 @@ export const orderScenarios: fc.Arbitrary<Scenario> = fc
   .tuple(scenarios, fc.array(fc.array(deed, { minLength: 3, maxLength: 6 }), { minLength: 3 }))
   .map(([scenario, deeds]) => ({
     ...scenario,
-    ...{ lie: undefined, unitsMax: 100, orders: { deeds } },
+    lie: undefined,
+    unitsMax: 100,
+    orders: { deeds },
     mishapRate: Math.min(scenario.mishapRate, 0.15),
     carts: scenario.carts
       .slice(0, 3)

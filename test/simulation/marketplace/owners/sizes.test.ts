@@ -19,7 +19,10 @@ it('a hold of 100 lines from 100 sellers fits, also at a partner of 0.2.0', () =
   // Together they cost the most that is allowed.
   const ceiling = AMOUNT_MAX / 100 / quantity
   const hold = messages.holdRequest.parse({
-    ...{ month: '2026-12', currency: 'USD', currencyDecimals: 2, followsOrders: true },
+    month: '2026-12',
+    currency: 'USD',
+    currencyDecimals: 2,
+    followsOrders: true,
     lines: units.map(({ serial }) => {
       return { itemId: `9-${serial}`, quantity, ceiling, wordsHash: 'x'.repeat(12) }
     }),
@@ -42,7 +45,9 @@ it.each([10, 100])('the news of an order fit, with %i lines in each shipment', (
     })),
     parts: times(50, () => ({ state: 'accepted', store_name: longest(100), lines })),
     shipments: times(300, () => ({
-      ...{ lines, atMs: 2e12, store: { id: 1, name: longest(100) } },
+      lines,
+      atMs: 2e12,
+      store: { id: 1, name: longest(100) },
       carrier: longest(orderLimits.carrier),
       trackingNumber: longest(orderLimits.trackingNumber),
     })),

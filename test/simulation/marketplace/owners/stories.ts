@@ -6,7 +6,10 @@ import { cartOf } from './moments.ts'
 import { calm, type Deed, type Orders, type Scenario } from './scenario.ts'
 
 export const deed = (kind: Deed['kind'], line: number, units = 0, afterMs = 0): Deed => ({
-  ...{ kind, line, units, afterMs },
+  kind,
+  line,
+  units,
+  afterMs,
 })
 
 /** sud buys three units of each of these items. */

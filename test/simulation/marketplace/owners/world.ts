@@ -159,7 +159,10 @@ export class World {
     const { hosted, seed } = scenario
     if (hosted === undefined) return undefined
     const stripe = new ModelStripe({
-      ...{ network, seed, currency: market.currency, faultRate: hosted.faultRate },
+      network,
+      seed,
+      currency: market.currency,
+      faultRate: hosted.faultRate,
       onCaptured: (id, amount): void => {
         this.#checks.checkCharge(this, name, id, amount)
         for (const problem of checkCapture(market, id)) complain(problem)

@@ -61,8 +61,12 @@ export function storedOrderTests(cluster: () => TestCluster, isRestored: boolean
     await office.markPayoutPaid(open?.id ?? '', { reference: 'Transfer 2', withoutFile: true })
     // Three units stay sold, with the postage of four orders.
     expect(await seller.balance()).toMatchObject({
-      ...{ goods: usd(6_000), postage: usd(2_400), commission: usd(600), adjusted: usd(1_200) },
-      ...{ inTransit: usd(0), paidOut: usd(4_400 + 1_200) },
+      goods: usd(6_000),
+      postage: usd(2_400),
+      commission: usd(600),
+      adjusted: usd(1_200),
+      inTransit: usd(0),
+      paidOut: usd(4_400 + 1_200),
     })
     await expectNoDifferences(cluster())
   })
