@@ -80,12 +80,12 @@ function addCommands(program: Command, context: () => CliContext<BuyerClient>): 
 async function countCart(context: CliContext<BuyerClient>): Promise<void> {
   const { client, username, unitsInCart } = context
   if (username === undefined || unitsInCart !== undefined) return
-  const asked = client.cart().then(
+  const reading = client.cart().then(
     (cart) => {
       context.unitsInCart = unitsIn(cart.lines)
     },
     // The prompt then shows no number. The next command will report the problem.
     () => undefined,
   )
-  await Promise.race([asked, sleep(CART_WITHIN_MS)])
+  await Promise.race([reading, sleep(CART_WITHIN_MS)])
 }

@@ -51,7 +51,7 @@ export type Report = {
   })[]
   /** The sale that a void or a return takes back. */
   readonly receipt?: { readonly number: number; readonly id: string } | undefined
-  /** In a count: the position of the last news that the till had. */
+  /** In a count: the position of the last update that the till had. */
   readonly position?: number | undefined
   /** What it answers, gives up or hands over. */
   readonly order?: { readonly id: number; readonly offer: number } | undefined
@@ -139,12 +139,12 @@ export type TillOrder = Part & {
   readonly fromSeller?: readonly OrderLine[] | undefined
 }
 
-/** Where an accepted order goes. It is never part of the news, which tills keep for long. */
+/** Where an accepted order goes. It is never part of an update, which tills keep for long. */
 export type TillAddress = Pick<TillOrder, 'id' | 'offer'> &
   Pick<Recipient, 'contact' | 'shippingMethod'> & { readonly address: Address }
 
 /** A store at one moment, for its till. */
-export type TillNews = {
+export type TillUpdate = {
   readonly name: string
   /** Tells it from a store of another marketplace with the same number. */
   readonly openedAt: string
@@ -161,7 +161,7 @@ export type TillNews = {
   readonly orders: readonly TillOrder[]
 }
 
-export type TillRequest = Pick<TillNews, 'epoch' | 'position'> & {
+export type TillRequest = Pick<TillUpdate, 'epoch' | 'position'> & {
   readonly reports: readonly Report[]
 }
 
@@ -169,7 +169,7 @@ export type TillRequest = Pick<TillNews, 'epoch' | 'position'> & {
  * `taken`: the numbers of the reports of the request, or none if the till must first hear that the
  * marketplace has forgotten earlier ones. `news`: null if nothing has changed.
  */
-export type TillAnswer = { readonly taken: readonly number[]; readonly news: TillNews | null }
+export type TillAnswer = { readonly taken: readonly number[]; readonly news: TillUpdate | null }
 
 export type StoreBody = {
   readonly id: number

@@ -10,7 +10,7 @@ import type { Partner } from './config.ts'
 import { firstBooks, type Home, type Shop } from './link.ts'
 import * as messages from './messages.ts'
 import { offeredItem, olderOffer } from './offers.ts'
-import { answerNews, answerWishes } from './trade/orders.ts'
+import { answerUpdate, answerRequests } from './trade/orders.ts'
 import { answerQuote } from './trade/quote.ts'
 import { answerReceipt } from './trade/receipts.ts'
 import { type Answer, claimedSigner, isSignedBy, type Request, signAnswer } from './signatures.ts'
@@ -21,7 +21,7 @@ const AGE_MAX_MS = 300_000
 const DAY_MS = 86_400_000
 const CHANGES_PER_PAGE = 500
 
-type Asked = {
+type PartnerCall = {
   readonly home: Home
   readonly partner: Partner
   /** The purchase or month in the path. */
@@ -31,22 +31,22 @@ type Asked = {
   readonly evidence: string
 } & Answering
 
-/** `onWait`: a partner's request may now wait for news. */
+/** `onWait`: a partner's request may now wait for updates. */
 type Answering = { readonly shop: Shop; readonly deadline: Deadline; readonly onWait?: () => void }
 
-const operations: Readonly<Record<string, (asked: Asked) => Promise<object>>> = {
+const operations: Readonly<Record<string, (call: PartnerCall) => Promise<object>>> = {
   'GET /catalogue': sendCatalogue,
   'POST /quotes': ({ shop, body, deadline }) =>
     answerQuote(shop, parse(messages.quoteRequest, body), deadline),
   'PUT /holds/{id}': hold,
   'PUT /holds/{id}/outcome': settle,
   'POST /purchases/{id}': answerInquiry,
-  'PUT /orders/{id}/wishes': (asked) =>
-    answerWishes(aboutOrder(asked), parse(messages.wishesRequest, asked.body)),
-  'PUT /orders/{id}/news': (asked) =>
-    answerNews(aboutOrder(asked), parse(messages.newsRequest, asked.body)),
-  'POST /receipts/{id}': (asked) =>
-    answerReceipt(aboutOrder(asked), parse(messages.receiptRequest, asked.body)),
+  'PUT /orders/{id}/wishes': (call) =>
+    answerRequests(aboutOrder(call), parse(messages.orderRequests, call.body)),
+  'PUT /orders/{id}/news': (call) =>
+    answerUpdate(aboutOrder(call), parse(messages.orderUpdate, call.body)),
+  'POST /receipts/{id}': (call) =>
+    answerReceipt(aboutOrder(call), parse(messages.receiptRequest, call.body)),
   'GET /statements/{id}': ({ home, partner, id, cursor, deadline }) =>
     readStatementPage(
       home,
@@ -118,14 +118,14 @@ function parse<Parsed>(shape: z.ZodType<Parsed>, given: unknown): Parsed {
   })
 }
 
-const keyOf = ({ partner, id, evidence }: Asked) => ({
+const keyOf = ({ partner, id, evidence }: PartnerCall) => ({
   partner: partner.name,
   purchaseId: parse(messages.purchaseId, id),
   evidence,
 })
 
 /** Without the evidence: such a request may have an address. */
-const aboutOrder = ({ home, shop, partner, id, deadline }: Asked) => ({
+const aboutOrder = ({ home, shop, partner, id, deadline }: PartnerCall) => ({
   home,
   shop,
   deadline,
@@ -141,7 +141,7 @@ const allBooksOf = (home: Home, itemIds: readonly string[]) => [
   ...new Set(itemIds.map((id) => booksOf(home, id))),
 ]
 
-async function sendCatalogue({ home, cursor, deadline, onWait }: Asked) {
+async function sendCatalogue({ home, cursor, deadline, onWait }: PartnerCall) {
   onWait?.()
   const read = async (from: string) => {
     const query = { cursor: from, kinds: ['item'], limit: CHANGES_PER_PAGE, wait: from !== '' }
@@ -168,11 +168,11 @@ async function sendCatalogue({ home, cursor, deadline, onWait }: Asked) {
  * Each group decides about its own items, and allows its share of the partner's units. If one
  * refuses, the others hold until the partner releases the purchase.
  */
-async function hold(asked: Asked): Promise<z.output<typeof messages.holdAnswer>> {
-  const { home, partner, deadline } = asked
+async function hold(call: PartnerCall): Promise<z.output<typeof messages.holdAnswer>> {
+  const { home, partner, deadline } = call
   const { month, lines, followsOrders, delivery, ...theirs } = parse(
     messages.holdRequest,
-    asked.body,
+    call.body,
   )
   const problem = messages.currencyProblem(theirs, home, partner)
   if (problem !== undefined) {
@@ -184,7 +184,7 @@ async function hold(asked: Asked): Promise<z.output<typeof messages.holdAnswer>>
     throw new AppError('INVALID_ARGUMENT', { message: `It is not ${month} here` })
   }
   const terms = {
-    ...keyOf(asked),
+    ...keyOf(call),
     month,
     followsOrders,
     delivery,
@@ -212,15 +212,15 @@ async function hold(asked: Asked): Promise<z.output<typeof messages.holdAnswer>>
   }
 }
 
-async function settle(asked: Asked): Promise<z.output<typeof messages.outcomeAnswer>> {
-  const { outcome, itemIds, ...repaid } = parse(messages.outcomeRequest, asked.body)
-  const told = { ...keyOf(asked), outcome, ...repaid }
+async function settle(call: PartnerCall): Promise<z.output<typeof messages.outcomeAnswer>> {
+  const { outcome, itemIds, ...repaid } = parse(messages.outcomeRequest, call.body)
+  const told = { ...keyOf(call), outcome, ...repaid }
   // Another of our servers may know that group. Then "we deliver nothing" would be wrong.
-  if (outcome === 'sold' && itemIds.some((id) => groupOfItem(id) > asked.home.books.length)) {
+  if (outcome === 'sold' && itemIds.some((id) => groupOfItem(id) > call.home.books.length)) {
     throw new AppError('UNAVAILABLE')
   }
   const trades = await Promise.all(
-    allBooksOf(asked.home, itemIds).map((books) => books.write('settleHold', told, asked.deadline)),
+    allBooksOf(call.home, itemIds).map((books) => books.write('settleHold', told, call.deadline)),
   )
   const sold = trades.flatMap((trade) => (trade?.state === 'sold' ? trade : []))
   return {
@@ -232,14 +232,14 @@ async function settle(asked: Asked): Promise<z.output<typeof messages.outcomeAns
 }
 
 /** We record a trade before we ask for its hold. So if there is no record, we say `released`. */
-async function answerInquiry(asked: Asked): Promise<z.output<typeof messages.inquiryAnswer>> {
-  const { delivers } = parse(messages.inquiry, asked.body)
-  const key = keyOf(asked)
-  const books = firstBooks(asked.home)
+async function answerInquiry(call: PartnerCall): Promise<z.output<typeof messages.inquiryAnswer>> {
+  const { delivers } = parse(messages.inquiry, call.body)
+  const key = keyOf(call)
+  const books = firstBooks(call.home)
   const wanted = { partner: key.partner, side: 'buying', purchase_id: key.purchaseId } as const
   const trade = await (delivers.length > 0
-    ? books.write('noteDelivery', { ...key, delivers, isAnswer: false }, asked.deadline)
-    : books.read('getTrade', wanted, asked.deadline))
+    ? books.write('noteDelivery', { ...key, delivers, isAnswer: false }, call.deadline)
+    : books.read('getTrade', wanted, call.deadline))
   const { state = 'released' } = trade ?? {}
   return { outcome: state === 'asked' || state === 'held' ? 'open' : state }
 }

@@ -12,8 +12,8 @@ import {
   type OpenRefund,
   repeatedly,
   type Settling,
-  type Told,
-  tell,
+  type OutcomeNotice,
+  sendOutcome,
 } from './trade/settle.ts'
 
 /** The partners, as owners of units. */
@@ -22,7 +22,7 @@ export type PartnerOwners = {
   /** See holdAt(). */
   hold(partner: string, hold: Hold): Promise<Granted>
   /** Returns at once. If the partner misses it, it is told again later. */
-  tell(partner: string, told: Told): void
+  sendOutcome(partner: string, notice: OutcomeNotice): void
 }
 
 /** It neither fails nor takes long, whatever the partner does. */
@@ -44,10 +44,10 @@ export function joinConsortium(home: Home): Consortium {
       if (link !== undefined) return await holdAt(home, link, hold)
       throw new AppError('PARTNER_UNAVAILABLE', { message: `${partner} is no longer a partner.` })
     },
-    tell(partner, told) {
+    sendOutcome(partner, notice) {
       const link = links.get(partner)
       if (link === undefined) return
-      tell(home, link, told).catch((error: unknown) =>
+      sendOutcome(home, link, notice).catch((error: unknown) =>
         home.warn(partner, 'a partner will be told an outcome later', error),
       )
     },

@@ -49,6 +49,6 @@ export function startMembership(
       if (!isKnown) await watch.refresh()
       return await joined.receipt(order)
     },
-    tell: (partner, told) => joined.tell(partner, told),
+    sendOutcome: (partner, notice) => joined.sendOutcome(partner, notice),
   }
 }

@@ -33,8 +33,8 @@ export function currencyProblem(
   ours: Currency,
   { hasOurDecimals }: Pick<Partner, 'hasOurDecimals'>,
 ): string | undefined {
-  const untold = hasOurDecimals ? ours.currencyDecimals : impliedDecimals(theirs.currency)
-  const { currency, currencyDecimals = untold } = theirs
+  const implied = hasOurDecimals ? ours.currencyDecimals : impliedDecimals(theirs.currency)
+  const { currency, currencyDecimals = implied } = theirs
   if (currency !== ours.currency) return `its prices are in ${currency}, not ${ours.currency}`
   if (currencyDecimals === ours.currencyDecimals) return undefined
   return currencyDecimals === undefined
@@ -108,16 +108,16 @@ export const outcomeAnswer = z.object({
 export const inquiry = z.object({ delivers: shape.delivered })
 export const inquiryAnswer = z.object({ outcome: z.enum([...outcome.options, 'open']) })
 
-/** `PUT /orders/{purchase}/wishes`. The answer has no news if the owner has no such order. */
-export const wishesRequest = z.object({
+/** `PUT /orders/{purchase}/wishes`. The answer has no update if the owner has no such order. */
+export const orderRequests = z.object({
   wishes: sharedOrderShapes.wishes,
   /** The customers group checks its fields. */
   recipient: z.record(z.string(), z.string()).optional(),
 })
-export const wishesAnswer = z.object({ news: sharedOrderShapes.news.nullable() })
+export const orderRequestsAnswer = z.object({ news: sharedOrderShapes.news.nullable() })
 
 /** `PUT /orders/{purchase}/news` */
-export const { news: newsRequest, receipt: newsAnswer } = sharedOrderShapes
+export const { news: orderUpdate, receipt: orderUpdateAnswer } = sharedOrderShapes
 
 const amount = z.int().min(0)
 const itemName = z.string().refine((name) => !textProblem(name, 1, itemLimits.itemNameMax))

@@ -42,7 +42,7 @@ export type { ProductGroup } from './groups/route.ts'
 export type { Products } from './groups/router.ts'
 export { LISTED_MAX } from './items/listings.ts'
 export { fitsVersion9 } from './items/new-item.ts'
-export { getWholeNews } from './stores/whole-news.ts'
+export { getWholeUpdate } from './stores/whole-update.ts'
 export { legalDetails } from './ledger/payees.ts'
 export { worthOf } from './ledger/worth.ts'
 

@@ -16,7 +16,7 @@ import { restoreOrders } from './orders/cancel.ts'
 import { keepCounterInMemory } from './search/follower.ts'
 import { postpone, routeDueOrders } from './stores/orders.ts'
 import { restoreStores } from './stores/restored.ts'
-import { tellMoreTills } from './stores/untold.ts'
+import { notifyMoreTills } from './stores/unsynced.ts'
 import { migrations, translations } from './upgrade.ts'
 
 const commands = dispatchTo<ProductsCommand>(...services)
@@ -45,7 +45,7 @@ export function productsApplication(currency: string, group = 1): Application<Pr
     // Offers to stores and holding times end. Reservations wait for a confirm or a release.
     async groupTimeMoved(tables, groupTimeMs) {
       await keepCounterInMemory(tables)
-      await tellMoreTills(tables)
+      await notifyMoreTills(tables)
       const left = [
         await routeDueOrders(tables, groupTimeMs),
         await markMoreItems(tables),

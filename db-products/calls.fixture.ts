@@ -21,7 +21,7 @@ import { items } from './items/tables.ts'
 
 export const apply = withDeclaredRefusals(applyInGroup(1), ...services)
 
-type Parsed<Call> = Call extends { answer(asked: infer Fields, ...others: never[]): unknown }
+type Parsed<Call> = Call extends { answer(request: infer Fields, ...others: never[]): unknown }
   ? Fields
   : CommandOf<Call>
 

@@ -44,10 +44,10 @@ export async function startMail(
       const holder = `${shop.name}/${id}`
       return customers.claimWork(
         { context: unkeyedContext(), work: 'mail', holder, claimMs },
-        soon(),
+        withDeadline(),
       )
     },
-    write: (addressed) => writeLetter(addressed, sources, soon().deadline),
+    write: (addressed) => writeLetter(addressed, sources, withDeadline().deadline),
     send:
       smtp &&
       ((addressed, letter, signal) => {
@@ -66,7 +66,7 @@ export async function startMail(
         isGivenUp: problem !== undefined,
         sealed: sealKeptMail(kept, config.clusterSecret),
       }
-      return customers.keepMail({ context: unkeyedContext(), mail }, soon())
+      return customers.keepMail({ context: unkeyedContext(), mail }, withDeadline())
     },
     events,
   }
@@ -86,15 +86,16 @@ async function loadSmtp(server: SmtpServer): Promise<Smtp> {
   return new loaded.Smtp(server)
 }
 
-const soon = (): { readonly deadline: Deadline } => ({
+const withDeadline = (): { readonly deadline: Deadline } => ({
   deadline: unlessTooOld({ atUnixMs: Date.now() + CALL_TIMEOUT_MS }),
 })
 
 function mailsOf(name: string, group: Pick<Customers, 'listMails' | 'settleMails'>): MailGroup {
   return {
     name,
-    list: ({ limit, local }) => group.listMails({ context: { local }, limit }, soon()),
-    settle: (settlement) => group.settleMails({ context: unkeyedContext(), ...settlement }, soon()),
+    list: ({ limit, local }) => group.listMails({ context: { local }, limit }, withDeadline()),
+    settle: (settlement) =>
+      group.settleMails({ context: unkeyedContext(), ...settlement }, withDeadline()),
   }
 }
 
@@ -104,7 +105,7 @@ const accountOf = ({ role, accountId: id }: Mail) =>
 async function contactsFor(mails: readonly Mail[], customers: Customers): Promise<Contact[]> {
   const byAccount = groupBy(mails, ({ role, accountId }) => `${role} ${accountId}`)
   const accounts = [...byAccount.values()].map(([mail]) => accountOf(mail))
-  const { contacts } = await customers.getContacts({ context: {}, accounts }, soon())
+  const { contacts } = await customers.getContacts({ context: {}, accounts }, withDeadline())
   return contacts.flatMap(({ account, ...addresses }) => {
     if (account === null) return []
     const { id, username } = account

@@ -161,12 +161,12 @@ export function createPaymentClient(options: PaymentClientOptions): PaymentClien
   }
 }
 
-function readRefund(answer: unknown, asked: Money): RefundResult {
+function readRefund(answer: unknown, requested: Money): RefundResult {
   const refund = childOf(answer, 'refund')
   const status = childOf(refund, 'status')
   if (status === 'DECLINED') return status
   if (status !== 'REFUNDED') throw unavailable('the answer has an unknown status')
-  return Number(childOf(refund, 'amount')) === asked.amount ? status : 'OTHER_AMOUNT'
+  return Number(childOf(refund, 'amount')) === requested.amount ? status : 'OTHER_AMOUNT'
 }
 
 function readLookUp(answer: unknown): PaymentResult {

@@ -132,8 +132,8 @@ export class Payments {
     const earlier = findRefund(known, refundReference)
     if (earlier !== undefined) return await this.#durable(earlier)
     const atMs = this.#options.nowUnixMs()
-    const asked = { type: 'refund', reference, refundReference, amount, atMs } as const
-    const refund = { ...asked, approved: canFollow(known, { ...asked, approved: true }) }
+    const query = { type: 'refund', reference, refundReference, amount, atMs } as const
+    const refund = { ...query, approved: canFollow(known, { ...query, approved: true }) }
     await this.#record(refund)
     return refund
   }

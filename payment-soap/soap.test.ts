@@ -126,8 +126,8 @@ describe('over SOAP', () => {
     // This opens the connection, so the charge is on its way before its time can run out.
     expect(await client.getPayment('p1')).toEqual({ status: 'UNKNOWN' })
     const silent = request('p1', '4000000000002008')
-    const soon = { atUnixMs: Date.now() + 300 }
-    expect(await failure(client.processPayment(silent, soon))).toMatchObject({
+    const shortDeadline = { atUnixMs: Date.now() + 300 }
+    expect(await failure(client.processPayment(silent, shortDeadline))).toMatchObject({
       code: 'PAYMENT_UNAVAILABLE',
       definite: false,
     })

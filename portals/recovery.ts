@@ -8,7 +8,7 @@ import { Warnings } from '../platform/observability/warnings.ts'
 const everyMs = 2_000
 const timeoutMs = 5_000
 
-const soon = () => ({ deadline: { atUnixMs: Date.now() + timeoutMs } })
+const withDeadline = () => ({ deadline: { atUnixMs: Date.now() + timeoutMs } })
 
 /** Runs until `signal` is aborted, and never rejects. */
 export async function recoverOrders(
@@ -17,7 +17,7 @@ export async function recoverOrders(
 ): Promise<void> {
   const warnings = new Warnings(logger)
   while (!signal.aborted) {
-    const errors = await orders.finishDue(soon).catch((error: unknown) => [error])
+    const errors = await orders.finishDue(withDeadline).catch((error: unknown) => [error])
     for (const reason of errors.map(messageOf)) {
       warnings.warn(reason, { reason }, 'cannot tell all products groups about an order')
     }

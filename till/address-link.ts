@@ -14,7 +14,7 @@ const PATIENCE_MS = 2_000
 export class AddressLink {
   readonly #journal: Journal
   #isFetching = false
-  #soon: Promise<unknown> = Promise.resolve()
+  #waiting: Promise<unknown> = Promise.resolve()
 
   constructor(journal: Journal) {
     this.#journal = journal
@@ -29,14 +29,14 @@ export class AddressLink {
       this.#isFetching = false
       api.close()
     })
-    this.#soon = Promise.race([fetched, sleep(PATIENCE_MS, undefined, { ref: false })])
-    this.#soon.catch(() => undefined)
+    this.#waiting = Promise.race([fetched, sleep(PATIENCE_MS, undefined, { ref: false })])
+    this.#waiting.catch(() => undefined)
   }
 
   /** Resolves when the latest request has ended, or has taken too long. Rejects if the disk fails. */
   async arrival(): Promise<void> {
-    await this.#soon.finally(() => {
-      this.#soon = Promise.resolve()
+    await this.#waiting.finally(() => {
+      this.#waiting = Promise.resolve()
     })
   }
 

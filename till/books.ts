@@ -1,12 +1,12 @@
 /**
  * All that a till knows. It follows from the entries of its journal, and from nothing else.
  *
- * The stock that it shows is the last news of the marketplace, with the reports on top that are
- * not taken yet. When they are, the answer brings news that includes them.
+ * The stock that it shows is the last update of the marketplace, with the reports on top that are
+ * not taken yet. When they are, the answer brings an update that includes them.
  */
 import {
   type TillAnswer,
-  type TillNews,
+  type TillUpdate,
   type TillOrder,
   type TillShelf,
   takesBack,
@@ -22,14 +22,14 @@ export type Connection = {
   /** The certificates to trust (PEM), if the servers have their own authority. */
   readonly ca?: string | undefined
   readonly key: string
-  /** See TillNews. */
+  /** See TillUpdate. */
   readonly openedAt: string
 }
 
 /** `isKeyRefused`: the marketplace answers, but wants another key. */
 export type Outage = { readonly sinceMs: number; readonly isKeyRefused: boolean }
 
-type Facts = Pick<TillNews, 'name' | 'epoch' | 'position' | 'lastReport' | 'countRound'> & {
+type Facts = Pick<TillUpdate, 'name' | 'epoch' | 'position' | 'lastReport' | 'countRound'> & {
   readonly connection: Connection | null
   /** Null while the marketplace answers. */
   readonly outage: Outage | null
@@ -154,8 +154,8 @@ export class Books {
         if (entry.answered === undefined) this.#answered.add(entry.facts.receipts)
         this.#note(entry.facts)
         break
-      // It may have been news, so all is asked for again. Or a report, so its number is left out,
-      // and the marketplace asks for a count.
+      // It may have been an update, so all is asked for again. Or a report, so its number is left
+      // out, and the marketplace asks for a count.
       case 'damaged':
         this.#note({ position: 0, lastNumber: this.facts.lastNumber + 1 })
         break
@@ -187,7 +187,7 @@ export class Books {
   }
 
   #applyAnswer({ answer, atMs, isBeforeUpgrade }: Extract<Entry, { type: 'answer' }>): void {
-    const { taken, news } = answer
+    const { taken, news: update } = answer
     const numbers = new Set(taken)
     const answered = this.pending.filter(({ number }) => numbers.has(number))
     this.#answered.add(answered, atMs)
@@ -202,13 +202,13 @@ export class Books {
       owed: isBeforeUpgrade ? [...owed, ...answered.filter(takesBack)] : owed,
       latestMs: Math.max(this.facts.latestMs, atMs ?? 0),
     })
-    if (news === null) return
+    if (update === null) return
 
-    const { name, epoch, position, lastReport, countRound, orders, isWhole } = news
-    if (epoch !== this.facts.epoch) this.#noteLost(news.shelves)
-    this.#noteDoubts(answered, news)
+    const { name, epoch, position, lastReport, countRound, orders, isWhole } = update
+    if (epoch !== this.facts.epoch) this.#noteLost(update.shelves)
+    this.#noteDoubts(answered, update)
     // During an upgrade, some replicas tell no codes. The known ones stay.
-    const told = news.shelves.map((shelf) => ({ ...this.#shelves.get(shelf.itemId), ...shelf }))
+    const told = update.shelves.map((shelf) => ({ ...this.#shelves.get(shelf.itemId), ...shelf }))
     if (isWhole) this.#shelves.clear()
     for (const shelf of told) this.#shelves.set(shelf.itemId, shelf)
     this.#note({ name, epoch, position, lastReport, countRound, orders })
@@ -216,7 +216,7 @@ export class Books {
   }
 
   /** A new round of counting has other causes, and is for all shelves. */
-  #noteDoubts(answered: readonly Booked[], { shelves, countRound }: TillNews): void {
+  #noteDoubts(answered: readonly Booked[], { shelves, countRound }: TillUpdate): void {
     const voids = answered.filter(({ kind }) => kind === 'void')
     const voidsInDoubt = countRound === this.facts.countRound ? { ...this.facts.voidsInDoubt } : {}
     for (const { itemId, countRound: counted } of shelves) {

@@ -46,17 +46,19 @@ export async function connectTill(
   address: Omit<Connection, 'openedAt'>,
 ): Promise<string | undefined> {
   const api = clientFor(address, new AbortController().signal)
-  const { news } = await send(api, address.storeId, { epoch: 0, position: 0, reports: [] }).finally(
-    api.close,
-  )
-  assert(news !== null, 'a store is past position 0')
+  const { news: update } = await send(api, address.storeId, {
+    epoch: 0,
+    position: 0,
+    reports: [],
+  }).finally(api.close)
+  assert(update !== null, 'a store is past position 0')
   makePrivateFolder(folder)
   const journal = new Journal(folder)
   try {
     const before = journal.read().facts.connection
-    const isSame = before?.storeId === address.storeId && before.openedAt === news.openedAt
+    const isSame = before?.storeId === address.storeId && before.openedAt === update.openedAt
     const aside = before === null || isSame ? undefined : journal.putAside()
-    new Till(journal).connect({ ...address, openedAt: news.openedAt })
+    new Till(journal).connect({ ...address, openedAt: update.openedAt })
     return aside
   } finally {
     journal.close()

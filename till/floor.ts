@@ -1,7 +1,7 @@
 /**
  * The shelves and orders of a store as the cashier sees them. It does to them what the products
  * group will do when it takes the same reports (db-products/stores/reports.ts). If the two differ,
- * because the group knows more, its news corrects this.
+ * because the group knows more, its update corrects this.
  */
 import {
   type Places,
@@ -94,11 +94,11 @@ export class Floor {
     const shelf = this.shelves.get(itemId)
     const found = shelf === undefined ? 0 : quantity - unitsOn(shelf)
     if (found < 0) this.#takeOff({ itemId, quantity: -found })
-    // No round asks for it again until the news says so.
+    // No round asks for it again until an update says so.
     this.#change(itemId, ({ own }) => ({ own: own + Math.max(0, found), countRound: Infinity }))
   }
 
-  /** Some of them may go to the warehouse. The news will tell. */
+  /** Some of them may go to the warehouse. The next update will tell. */
   #giveBack({ itemId, quantity }: Units): void {
     this.#change(itemId, ({ own, online, recall }) => {
       const units = Math.min(quantity, own)

@@ -1,17 +1,19 @@
-/** Carries the reports of a till to the seller servers, and brings back the news of its store. */
+/**
+ * Carries the reports of a till to the seller servers, and brings back the updates of its store.
+ */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type TillAnswer, type TillRequest, takesBack } from '../common/stores.ts'
 import { ApiProblem, awaitsUpgrade } from '../roles/api/api-problem.ts'
 import { type ApiClient, createApiClient } from '../roles/api/http-client.ts'
 import type { AddressLink } from './address-link.ts'
 import type { Connection } from './books.ts'
-import type { Till, Wish } from './till.ts'
+import type { Till, RequestKind } from './till.ts'
 
-/** How often a running till asks for news. */
+/** How often a running till asks for an update. */
 const INTERVAL_MS = 2_000
 /** How often it tries whether the marketplace is upgraded, while it waits for that. */
 const UPGRADE_INTERVAL_MS = 30_000
-/** Codes that were edited during an upgrade are in no news, so it asks for all now and then. */
+/** Codes that were edited during an upgrade are in no update, so it asks for all now and then. */
 const ALL_SHELVES_INTERVAL_MS = 3_600_000
 
 type Address = Omit<Connection, 'openedAt'>
@@ -60,14 +62,14 @@ export class Link {
   }
 
   /**
-   * Sends all reports, and gets the news. Resolves with false if the marketplace cannot be reached,
-   * or has been silent for `patienceMs`. Rejects only if the disk fails.
+   * Sends all reports, and gets an update. Resolves with false if the marketplace cannot be
+   * reached, or has been silent for `patienceMs`. Rejects only if the disk fails.
    */
   async catchUp(patienceMs = 60_000, onProgress?: (left: number) => void): Promise<boolean> {
     for (;;) {
       const sinceMs = Date.now()
       const silence = sleep(patienceMs, 'silent' as const, { ref: false })
-      const outcome = await Promise.race([this.#soon(), silence])
+      const outcome = await Promise.race([this.#withDeadline(), silence])
       if (outcome === 'silent') this.#fail(sinceMs, 'No server answers in time')
       if (outcome !== true) return false
       const { pending, facts } = this.#till.books
@@ -89,7 +91,7 @@ export class Link {
 
   /** Sends new reports now, without anybody waiting for it. keepInTouch() reports errors. */
   hurry(): void {
-    if (this.#till.books.facts.outage === null) this.#soon().catch(() => undefined)
+    if (this.#till.books.facts.outage === null) this.#withDeadline().catch(() => undefined)
   }
 
   /** The next exchange also fetches all shelves, not only those that have changed. */
@@ -103,7 +105,7 @@ export class Link {
   }
 
   /** One exchange after the other, so that reports arrive in their order. */
-  #soon(): Promise<boolean> {
+  #withDeadline(): Promise<boolean> {
     this.#next ??= this.#last.then(() => {
       this.#next = undefined
       return this.#exchange()
@@ -122,10 +124,11 @@ export class Link {
       this.#client = { api: clientFor(connection, signal), of: connection }
     }
     const [{ api }, sinceMs] = [this.#client, Date.now()]
-    const ask = (wish?: Wish): Promise<boolean> => this.#ask(api, connection.storeId, wish)
+    const ask = (kind?: RequestKind): Promise<boolean> => this.#ask(api, connection.storeId, kind)
     try {
       if (!(await ask())) await ask('before the upgrade')
-      if (this.#till.books.pending.length === 0) for (const wish of this.#wishes()) await ask(wish)
+      if (this.#till.books.pending.length === 0)
+        for (const kind of this.#extraKinds()) await ask(kind)
       this.#addresses?.fetch(connection.storeId, () => clientFor(connection, signal), signal)
       this.problem = undefined
       return true
@@ -138,23 +141,23 @@ export class Link {
   }
 
   /** Resolves with false if the marketplace is too old for the voids and returns among them. */
-  async #ask(api: ApiClient, storeId: number, wish: Wish | undefined): Promise<boolean> {
-    const asked = this.#till.ask(wish)
+  async #ask(api: ApiClient, storeId: number, kind: RequestKind | undefined): Promise<boolean> {
+    const sent = this.#till.ask(kind)
     try {
-      const { answer, atMs } = await sendTimed(api, storeId, asked.request)
+      const { answer, atMs } = await sendTimed(api, storeId, sent.request)
       this.#closing.signal.throwIfAborted()
       this.#till.noteDecimals(api.currencyDecimals)
-      this.#till.takeAnswer(asked, answer)
+      this.#till.takeAnswer(sent, answer)
       if (!Number.isNaN(atMs)) this.#till.noteClock(atMs)
       return true
     } catch (error) {
-      if (needsUpgrade(error) && asked.request.reports.some(takesBack)) return false
+      if (needsUpgrade(error) && sent.request.reports.some(takesBack)) return false
       throw error
     }
   }
 
   /** What is due besides the usual exchange. */
-  *#wishes(): Generator<Wish> {
+  *#extraKinds(): Generator<RequestKind> {
     const { facts, floor } = this.#till.books
     const nowMs = performance.now()
     const lacksCodes = [...floor.shelves.values()].some(({ sku }) => sku === undefined)

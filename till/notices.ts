@@ -9,7 +9,7 @@ export type Notice = {
   readonly order: Part
   /**
    * `buyer`: the till has agreed to a cancellation. `seller`: an accepted order was cancelled or
-   * refunded. `unaccepted`: an offer has ended. `withdrawn`: the news does not say why, as when
+   * refunded. `unaccepted`: an offer has ended. `withdrawn`: the update does not say why, as when
    * the till has accepted too late, or after a restore.
    */
   readonly cause: 'buyer' | 'seller' | 'unaccepted' | 'withdrawn'
@@ -37,7 +37,7 @@ export function noticeAbout(order: TillOrder, cause: Notice['cause']): Notice {
   return { id: `${offer}-${unitsIn(lines)}`, order: { id, orderId }, cause, lines, ...partial }
 }
 
-/** Compares the orders that the cashier has seen with those of the news. */
+/** Compares the orders that the cashier has seen with those of the update. */
 export function lossesOf(
   seen: Iterable<FloorOrder>,
   { orders, isRestored }: { readonly orders: readonly TillOrder[]; readonly isRestored: boolean },

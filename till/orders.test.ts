@@ -119,8 +119,8 @@ describe('the cashier', () => {
     const asked = till.ask()
     till.answer('hand-over', accepted)
     const orders = [{ ...accepted, cancelRequest: 'all' as const }]
-    const news = { ...till.books.facts, openedAt: '', isWhole: false, shelves: [], orders }
-    till.takeAnswer(asked, { taken: [], news })
+    const update = { ...till.books.facts, openedAt: '', isWhole: false, shelves: [], orders }
+    till.takeAnswer(asked, { taken: [], news: update })
     expect(till.books.pending).toMatchObject([{ kind: 'hand-over' }])
     answerWith(till)
     expect(told()).toEqual([])

@@ -90,9 +90,9 @@ function serveActions(routes: Express, { till, link }: OpenTill): void {
     till.sell(sale.lines, sale),
   )
   const receipt = z.object({ id, receipt: z.int() })
-  post('/v1/voids', receipt, (wish) => till.takeBack(wish.receipt, undefined, wish.id))
-  post('/v1/returns', receipt.extend({ lines: lines(field.units) }), (wish) =>
-    till.takeBack(wish.receipt, wish.lines, wish.id),
+  post('/v1/voids', receipt, (request) => till.takeBack(request.receipt, undefined, request.id))
+  post('/v1/returns', receipt.extend({ lines: lines(field.units) }), (request) =>
+    till.takeBack(request.receipt, request.lines, request.id),
   )
   post('/v1/counts', z.object({ lines: lines(field.unitsForSale) }), (counted) =>
     till.count(counted.lines),
@@ -101,5 +101,5 @@ function serveActions(routes: Express, { till, link }: OpenTill): void {
     till.answer(answer.action, answer),
   )
   post('/v1/dismissals', z.object({ ids: z.array(z.string()) }), ({ ids }) => till.dismiss(ids))
-  post('/v1/network', z.object({ isOn: z.boolean() }), (wish) => till.switchNetwork(wish))
+  post('/v1/network', z.object({ isOn: z.boolean() }), (request) => till.switchNetwork(request))
 }

@@ -29,8 +29,8 @@ export function returnOf(
   const isVoid = wanted === undefined
   const back = receipt.lines.flatMap((line, at) => {
     const { itemId, returned = 0 } = line
-    const asked = wanted?.find((one) => one.itemId === itemId)?.quantity ?? 0
-    const units = isVoid ? line.quantity - returned : asked
+    const requested = wanted?.find((one) => one.itemId === itemId)?.quantity ?? 0
+    const units = isVoid ? line.quantity - returned : requested
     if (units === 0) return []
     const isCounted = isVoid && later.some((one) => isCountOf(itemId, one) && one.number > number)
     const from = sale.notes?.places?.[at]

@@ -1,5 +1,5 @@
 /** Test support: a till that has heard from its store, without a marketplace. */
-import type { TillNews, TillShelf } from '../common/stores.ts'
+import type { TillUpdate, TillShelf } from '../common/stores.ts'
 import { Journal } from './journal.ts'
 import { Till } from './till.ts'
 
@@ -18,9 +18,9 @@ export const lamp: TillShelf = {
 }
 
 /** Answers the next request of the till: all its reports are taken, and this is the store now. */
-export function answerWith(till: Till, news: Partial<TillNews> = {}): void {
-  const asked = till.ask()
-  const taken = asked.request.reports.map(({ number }) => number)
+export function answerWith(till: Till, update: Partial<TillUpdate> = {}): void {
+  const sent = till.ask()
+  const taken = sent.request.reports.map(({ number }) => number)
   const usual = {
     name: 'Main Street',
     openedAt: '',
@@ -31,12 +31,12 @@ export function answerWith(till: Till, news: Partial<TillNews> = {}): void {
   }
   const { position, lastReport } = till.books.facts
   const now = { position: position + 1, lastReport: taken.at(-1) ?? lastReport, shelves: [lamp] }
-  till.takeAnswer(asked, { taken, news: { ...usual, ...now, ...news } })
+  till.takeAnswer(sent, { taken, news: { ...usual, ...now, ...update } })
 }
 
-export function stockedTill(folder: string, news: Partial<TillNews> = {}): Till {
+export function stockedTill(folder: string, update: Partial<TillUpdate> = {}): Till {
   const till = new Till(new Journal(folder))
   till.connect({ storeId: 3, servers: ['http://127.0.0.1:9'], key: 'k'.repeat(43), openedAt: '' })
-  answerWith(till, news)
+  answerWith(till, update)
   return till
 }

@@ -80,8 +80,8 @@ describe('a till', () => {
     const asked = till.ask()
     till.sell(lamps(1))
     const { facts } = till.books
-    const news = { ...facts, openedAt: '', isWhole: false, shelves: [{ ...lamp, recall: 2 }] }
-    till.takeAnswer(asked, { taken: [], news })
+    const update = { ...facts, openedAt: '', isWhole: false, shelves: [{ ...lamp, recall: 2 }] }
+    till.takeAnswer(asked, { taken: [], news: update })
     expect(till.books.pending.at(-1)).toMatchObject({ kind: 'give-back', lines: lamps(1) })
     expect(ownOf(till)).toBe(0)
   })
@@ -107,8 +107,11 @@ describe('a till', () => {
 describe('a till whose marketplace is restored', () => {
   const dayMs = 86_400_000
   const restoredTo = (till: Till, lastReport: number): string[] => {
-    const news = { ...till.books.facts, openedAt: '', isWhole: true, ...plenty }
-    till.takeAnswer(till.ask(), { taken: [], news: { ...news, epoch: news.epoch + 1, lastReport } })
+    const update = { ...till.books.facts, openedAt: '', isWhole: true, ...plenty }
+    till.takeAnswer(till.ask(), {
+      taken: [],
+      news: { ...update, epoch: update.epoch + 1, lastReport },
+    })
     return kindsIn(till)
   }
 

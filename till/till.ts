@@ -30,14 +30,14 @@ export type Disk = {
 export type OrderAction = 'accept' | 'refuse' | 'hand-over'
 
 /** `answers`: how many answers the till had stored when it asked. */
-export type Asked = {
+export type SentRequest = {
   readonly request: TillRequest
   readonly answers: number
-  readonly wish?: Wish | undefined
+  readonly kind?: RequestKind | undefined
 }
 
 /** What a request asks for, if not the usual. booked.ts explains the last two. */
-export type Wish = 'all shelves' | 'before the upgrade' | 'owed reports'
+export type RequestKind = 'all shelves' | 'before the upgrade' | 'owed reports'
 
 const randomId = (): string => randomBytes(8).toString('hex')
 
@@ -130,33 +130,33 @@ export class Till {
   }
 
   /** The oldest reports that are not taken yet. */
-  ask(wish?: Wish): Asked {
+  ask(kind?: RequestKind): SentRequest {
     const { pending, facts } = this.books
     let lines = 0
-    const due = wish === 'owed reports' ? facts.owed : pending
+    const due = kind === 'owed reports' ? facts.owed : pending
     const reports = due
       .slice(0, storeLimits.reports)
       .filter((report) => {
         lines += report.lines.length
         return lines <= storeLimits.lines
       })
-      .map(wish === 'before the upgrade' ? asSentBeforeUpgrade : asSent)
+      .map(kind === 'before the upgrade' ? asSentBeforeUpgrade : asSent)
     // With reports, the marketplace needs the true position to tell whether it has lost some.
-    const position = wish === 'all shelves' && reports.length === 0 ? 0 : facts.position
-    return { request: { epoch: facts.epoch, position, reports }, answers: facts.answers, wish }
+    const position = kind === 'all shelves' && reports.length === 0 ? 0 : facts.position
+    return { request: { epoch: facts.epoch, position, reports }, answers: facts.answers, kind }
   }
 
-  takeAnswer(asked: Asked, answer: TillAnswer): void {
+  takeAnswer(sent: SentRequest, answer: TillAnswer): void {
     const isNothing = answer.news === null && answer.taken.length === 0
-    if (!isNothing || this.books.facts.outage !== null) this.#noteAnswer(asked, answer)
+    if (!isNothing || this.books.facts.outage !== null) this.#noteAnswer(sent, answer)
     if (recalledIn(this.books).length > 0) this.#giveBack()
     if (requestedIn(this.books).length > 0) this.#agreeToCancel()
   }
 
-  #noteAnswer({ answers, wish }: Asked, answer: TillAnswer): void {
+  #noteAnswer({ answers, kind }: SentRequest, answer: TillAnswer): void {
     this.#disk.write((books) => {
       const { facts } = books
-      // Another process was faster, and its news may be newer.
+      // Another process was faster, and its update may be newer.
       if (facts.answers !== answers || facts.isNetworkOff) return []
       // One side has lost reports. Unless this till can send them all again, the marketplace does
       // not expect its next number, so a report with that number makes it ask for a count.
@@ -170,7 +170,7 @@ export class Till {
           ? [{ type: 'facts', facts: { unsureUpTo: facts.lastNumber } }]
           : []
       const atMs = Math.round(this.#nowMs())
-      const how = wish === 'before the upgrade' && { isBeforeUpgrade: true as const }
+      const how = kind === 'before the upgrade' && { isBeforeUpgrade: true as const }
       const { orders = facts.orders, epoch = facts.epoch } = answer.news ?? {}
       const isRestored = isOutOfStep || epoch !== facts.epoch
       const lost = noting(lossesOf(books.floor.orders.values(), { orders, isRestored }), books)

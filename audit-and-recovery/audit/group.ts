@@ -132,9 +132,9 @@ export class AuditedGroup {
         else failures.push([replica.name, error])
       }
     }
-    const asked = this.#replicas.filter(({ name }) => !this.#silent.has(name))
-    if (!this.#isShared) await Promise.all(asked.map((replica) => askOne(replica)))
-    else for (const replica of asked) if (answers.size === 0) await askOne(replica)
+    const answering = this.#replicas.filter(({ name }) => !this.#silent.has(name))
+    if (!this.#isShared) await Promise.all(answering.map((replica) => askOne(replica)))
+    else for (const replica of answering) if (answers.size === 0) await askOne(replica)
     return { answers: new Map([...answers].sort(([a], [b]) => (a < b ? -1 : 1))), failures }
   }
 }

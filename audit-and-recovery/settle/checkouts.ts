@@ -2,7 +2,7 @@
 import { hostedIn } from '../../buyer/purchase/providers.ts'
 import { isOpen } from '../../common/purchase-states.ts'
 import type { PurchaseBooks } from '../audit/checks/books.ts'
-import { soon } from '../../cluster/office/calls.ts'
+import { withDeadline } from '../../cluster/office/calls.ts'
 import type { Settling, Steps } from './steps.ts'
 
 /** Money that was taken goes back only if the operator has named its checkout in `unwanted`. */
@@ -17,7 +17,7 @@ export async function* voidOtherCheckouts(
     const status = payment?.status
     if (status === 'VOIDED' || (status === undefined && mayBeNew)) continue
     if (status === 'APPROVED' && !unwanted.includes(checkoutId)) continue
-    await hostedIn(steps).voidPayment({ reference, checkoutId }, soon().deadline)
+    await hostedIn(steps).voidPayment({ reference, checkoutId }, withDeadline().deadline)
     yield status ? `voided the payment of ${checkoutId}` : 'closed its payment page'
   }
 }

@@ -1,7 +1,7 @@
 /** `./agora refund` for a purchase that is lost or has failed, but whose payment or sale is there. */
 import { AppError } from '../../common/errors.ts'
 import { leftOf, type PurchaseBooks, shown } from '../audit/checks/books.ts'
-import { soon } from '../../cluster/office/calls.ts'
+import { withDeadline } from '../../cluster/office/calls.ts'
 import { countAllAsRefunded, lastRefundId } from './refunds.ts'
 import { endHolds, isAnywhere, paymentsIn, type Settling, type Steps } from './steps.ts'
 
@@ -18,10 +18,13 @@ export async function* giveBack(
   if (payment !== null && amount.amount > 0) {
     // A purchase that has failed has a voided payment, like all others that have.
     if (payment.status === 'AUTHORIZED' || (purchase !== null && payment.refunds.length === 0)) {
-      await paymentsIn(books, steps).voidPayment(id, soon().deadline)
+      await paymentsIn(books, steps).voidPayment(id, withDeadline().deadline)
     } else {
       const request = { reference: lastRefundId(id), paymentReference: id, amount }
-      if ((await paymentsIn(books, steps).refundPayment(request, soon().deadline)) !== 'REFUNDED') {
+      if (
+        (await paymentsIn(books, steps).refundPayment(request, withDeadline().deadline)) !==
+        'REFUNDED'
+      ) {
         const message = 'The payment service has declined the refund. Nothing has changed.'
         throw new AppError('NOT_REFUNDABLE', { message })
       }

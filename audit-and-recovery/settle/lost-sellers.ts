@@ -2,7 +2,7 @@
 import { AppError } from '../../common/errors.ts'
 import { HOUSE_SELLER } from '../../common/ids.ts'
 import type { ProductGroup } from '../../roles/server/groups.ts'
-import { newWrite, soon } from '../../cluster/office/calls.ts'
+import { newWrite, withDeadline } from '../../cluster/office/calls.ts'
 import { type Steps, unlessRefused } from './steps.ts'
 
 export type LostItem = {
@@ -24,7 +24,7 @@ export async function removeItemsIfLost(
 ): Promise<LostSeller | undefined> {
   if (sellerId === HOUSE_SELLER) return undefined
   try {
-    await customers.getAccount({ context: {}, role: 'SELLER', id: sellerId }, soon())
+    await customers.getAccount({ context: {}, role: 'SELLER', id: sellerId }, withDeadline())
     return undefined
   } catch (error) {
     if (!(error instanceof AppError && error.code === 'ACCOUNT_NOT_FOUND')) throw error
@@ -32,9 +32,15 @@ export async function removeItemsIfLost(
   const items: LostItem[] = []
   let cursor = ''
   do {
-    const page = await group.listSellerItems({ context: {}, sellerId, cursor, limit: 100 }, soon())
+    const page = await group.listSellerItems(
+      { context: {}, sellerId, cursor, limit: 100 },
+      withDeadline(),
+    )
     for (const { id, name, quantity } of page.items) {
-      const removal = group.removeItems({ context: newWrite(), sellerId, itemIds: [id] }, soon())
+      const removal = group.removeItems(
+        { context: newWrite(), sellerId, itemIds: [id] },
+        withDeadline(),
+      )
       items.push({ id, name, quantity, isRemoved: (await unlessRefused(removal)) !== undefined })
     }
     cursor = page.nextCursor

@@ -1,7 +1,7 @@
 /** Settles an order at a portal whose products groups were restored from different moments. */
 import type { PortalOrders } from '../../db-products/api.ts'
 import type { PurchaseBooks } from '../audit/checks/books.ts'
-import { newWrite, soon } from '../../cluster/office/calls.ts'
+import { newWrite, withDeadline } from '../../cluster/office/calls.ts'
 import type { Settling } from './steps.ts'
 
 export const isPortalOrder = (id: string): boolean => /^order:\d+$/.test(id)
@@ -15,13 +15,13 @@ export async function* settlePortalOrder(
   const order = first?.order ?? null
   const hasEnded = (state: string) => others.some(({ reservation }) => reservation?.state === state)
   if (order?.state === 'open' && hasEnded('confirmed')) {
-    await orders.put({ id: order.id, deliver: true, context: newWrite() }, soon())
+    await orders.put({ id: order.id, deliver: true, context: newWrite() }, withDeadline())
     yield `delivered the order ${order.id} again`
   } else if (order?.state === 'open' && hasEnded('released')) {
-    await orders.delete({ id: order.id, context: newWrite() }, soon())
+    await orders.delete({ id: order.id, context: newWrite() }, withDeadline())
     yield `cancelled the order ${order.id} again`
   }
   const groups = others.map((_, place) => place + 2)
-  await orders.tellAgain({ purchaseId, orderId: order?.id ?? '', groups }, soon())
+  await orders.tellAgain({ purchaseId, orderId: order?.id ?? '', groups }, withDeadline())
   yield `told all products groups how ${order ? `the order ${order.id} stands` : 'the order has ended'}`
 }

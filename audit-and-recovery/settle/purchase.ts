@@ -14,7 +14,7 @@ import type { Purchase, SeenPayment, Step } from '../../buyer/purchase/ports.ts'
 import { purchaseRecords } from '../../buyer/purchase/services.ts'
 import type { WantedDelivery } from '../../db-products/api.ts'
 import { leftOf, type PurchaseBooks } from '../audit/checks/books.ts'
-import { newWrite, soon } from '../../cluster/office/calls.ts'
+import { newWrite, withDeadline } from '../../cluster/office/calls.ts'
 import { countAllAsRefunded, settleRefunds } from './refunds.ts'
 import {
   endHolds,
@@ -56,7 +56,7 @@ async function* settleUnknown(books: PurchaseBooks, steps: Steps): Settling {
     return
   }
   if (payment?.status === 'AUTHORIZED') {
-    await paymentsIn(books, steps).voidPayment(id, soon().deadline)
+    await paymentsIn(books, steps).voidPayment(id, withDeadline().deadline)
     yield 'voided the authorization'
   }
   yield* endHolds(books, 'release', steps)
@@ -71,21 +71,24 @@ type PurchaseRecord = {
 
 async function openRecord(id: string, { customers }: Steps): Promise<PurchaseRecord> {
   const records = purchaseRecords(customers)
-  let purchase = await records.get(id, soon().deadline)
+  let purchase = await records.get(id, withDeadline().deadline)
   return {
     now: () => purchase,
     async advance(step) {
-      purchase = await records.advance(purchase, step, soon().deadline)
+      purchase = await records.advance(purchase, step, withDeadline().deadline)
     },
     async notePayment(payment) {
       const claim = { purchaseId: id, expected: purchase.claim, claimedBy: 'operator', payment }
-      purchase = await records.claimUnpaid(claim, soon().deadline)
+      purchase = await records.claimUnpaid(claim, withDeadline().deadline)
     },
     /** The queue has one way out. The servers go on with those that were before it. */
     async admit() {
       while (purchase.state === 'queued') {
-        await records.admit({ id: randomUUID(), count: 1, claimedBy: 'operator' }, soon().deadline)
-        purchase = await records.get(id, soon().deadline)
+        await records.admit(
+          { id: randomUUID(), count: 1, claimedBy: 'operator' },
+          withDeadline().deadline,
+        )
+        purchase = await records.get(id, withDeadline().deadline)
       }
     },
   }
@@ -100,7 +103,7 @@ async function* giveUp(record: PurchaseRecord, books: PurchaseBooks, steps: Step
   const isInDoubt =
     isFailed || failure.code === leftToOperator.code || isAnywhere(books, 'confirmed')
   if (status === 'AUTHORIZED' || (status === 'APPROVED' && !isInDoubt)) {
-    await paymentsIn(books, steps).voidPayment(books.id, soon().deadline)
+    await paymentsIn(books, steps).voidPayment(books.id, withDeadline().deadline)
     yield 'voided the payment'
   }
   yield* endHolds(books, 'release', steps)
@@ -116,10 +119,11 @@ async function refuseLateCalls(
   books: PurchaseBooks,
   steps: Steps,
 ): Promise<void> {
-  if (books.payment === null) await paymentsIn(books, steps).voidPayment(id, soon().deadline)
+  if (books.payment === null)
+    await paymentsIn(books, steps).voidPayment(id, withDeadline().deadline)
   for (const { group, reservation, own } of ownersIn(books, steps)) {
     if (reservation !== null || own(lines).length === 0) continue
-    await group.release({ context: newWrite(), purchaseId: id }, soon())
+    await group.release({ context: newWrite(), purchaseId: id }, withDeadline())
   }
 }
 
@@ -137,11 +141,11 @@ async function* complete(record: PurchaseRecord, books: PurchaseBooks, steps: St
   if (isIn('unpaid', 'review')) await record.advance({ to: 'approved' })
   const { id: reference, total: amount, authorizationId: recorded = 'lost' } = record.now()
   if (books.payment?.status === 'AUTHORIZED') {
-    await paymentsIn(books, steps).capturePayment({ reference, amount }, soon().deadline)
+    await paymentsIn(books, steps).capturePayment({ reference, amount }, withDeadline().deadline)
     yield 'captured the payment'
   }
   if (isIn('reserved', 'approved')) {
-    const payment = await paymentsIn(books, steps).getPayment(reference, soon().deadline)
+    const payment = await paymentsIn(books, steps).getPayment(reference, withDeadline().deadline)
     const authorizationId = 'authorizationId' in payment ? payment.authorizationId : recorded
     await record.advance({ to: 'paid', authorizationId })
   }
@@ -167,7 +171,7 @@ async function leavePage(
     const page = { id: books.checkoutId, url: checkout.returnUrl }
     await record.advance({ to: 'unpaid', checkout: page, limitSeconds: checkout.limitSeconds })
   }
-  const payment = await paymentsIn(books, steps).getPayment(books.id, soon().deadline)
+  const payment = await paymentsIn(books, steps).getPayment(books.id, withDeadline().deadline)
   if (!('authorizationId' in payment) || record.now().authorizationId !== undefined) return
   const { authorizationId, charged } = payment
   await record.notePayment({ authorizationId, last4: charged?.last4 ?? '', tag: '' })
@@ -190,7 +194,7 @@ async function* bookSales(
     })
     if (reservation !== null || lines.length === 0) continue
     const request = { context: newWrite(), purchaseId, buyerId, lines, delivery: asPaid(purchase) }
-    const booked = await unlessRefused(group.bookSale(request, soon()))
+    const booked = await unlessRefused(group.bookSale(request, withDeadline()))
     if (booked === undefined) unbooked.push(owner)
     else yield `booked the sale of ${goodsText(lines)}`
   }
@@ -207,9 +211,11 @@ function asPaid({ delivery, postage: paid }: Purchase): WantedDelivery | null {
 /** A sale that cannot be booked is done with once its buyer has all the money back. */
 async function* closeRefunded(id: string, unbooked: readonly Owner[], steps: Steps): Settling {
   for (const { group, own } of unbooked) {
-    const lines = own((await purchaseRecords(steps.customers).get(id, soon().deadline)).lines)
+    const lines = own(
+      (await purchaseRecords(steps.customers).get(id, withDeadline().deadline)).lines,
+    )
     if (lines.some(({ quantity, refunded }) => refunded < quantity)) continue
-    await group.release({ context: newWrite(), purchaseId: id }, soon())
+    await group.release({ context: newWrite(), purchaseId: id }, withDeadline())
     yield `gave up the sale of ${goodsText(lines)}, which is refunded`
   }
 }

@@ -7,7 +7,7 @@ import { moneyOf } from '../../roles/server/wire.ts'
 import { ordersIn, type PurchaseBooks, withItemId } from '../audit/checks/books.ts'
 import { reservedPostage } from '../audit/checks/postage.ts'
 import { sum } from '../audit/difference.ts'
-import { newWrite, soon } from '../../cluster/office/calls.ts'
+import { newWrite, withDeadline } from '../../cluster/office/calls.ts'
 import { explainRepayment, type LostRefund, unpaidRefundOf } from './lost-refunds.ts'
 import {
   goodsText,
@@ -21,7 +21,7 @@ import {
 /** For a completed purchase. */
 export async function* settleRefunds(books: PurchaseBooks, steps: Steps): Settling {
   const { id: purchaseId, refunds, payment } = books
-  const current = () => purchaseRecords(steps.customers).get(purchaseId, soon().deadline)
+  const current = () => purchaseRecords(steps.customers).get(purchaseId, withDeadline().deadline)
   for (const { id, state } of refunds) if (state !== 'failed') yield* finish(id, books, steps)
   for (const repayment of payment?.refunds ?? []) {
     if (refunds.some(({ id }) => id === repayment.reference)) continue
@@ -38,7 +38,9 @@ export async function* settleRefunds(books: PurchaseBooks, steps: Steps): Settli
 
 async function* record({ id, ...what }: LostRefund, books: PurchaseBooks, steps: Steps): Settling {
   const request = { context: newWrite(), refundId: id, purchaseId: books.id, ...what }
-  if (await unlessRefused(steps.customers.openRefund({ ...request, isLost: true }, soon()))) {
+  if (
+    await unlessRefused(steps.customers.openRefund({ ...request, isLost: true }, withDeadline()))
+  ) {
     yield* finish(id, books, steps)
   }
 }
@@ -46,7 +48,7 @@ async function* record({ id, ...what }: LostRefund, books: PurchaseBooks, steps:
 /** Takes each step of a refund, also those that its record has behind it. */
 async function* finish(refundId: string, books: PurchaseBooks, steps: Steps): Settling {
   const [{ customers }, payments] = [steps, paymentsIn(books, steps)]
-  const { refund } = await customers.getRefund({ context: {}, refundId }, soon())
+  const { refund } = await customers.getRefund({ context: {}, refundId }, withDeadline())
   // It may have failed since the books were read.
   if (refund === null || refund.state === 'failed') return
   const { purchaseId, lines, postage, restock, state } = refund
@@ -59,12 +61,14 @@ async function* finish(refundId: string, books: PurchaseBooks, steps: Steps): Se
       paymentReference: purchaseId,
       amount: moneyOf(refund.total),
     }
-    const answer = hasPayment ? await payments.refundPayment(request, soon().deadline) : undefined
+    const answer = hasPayment
+      ? await payments.refundPayment(request, withDeadline().deadline)
+      : undefined
     if (answer === 'REFUNDED') yield `had the payment service make refund ${refundId}`
     else if (state === 'pending') return
   }
   const advance = (to: string) =>
-    customers.advanceRefund({ context: newWrite(), refundId, to }, soon())
+    customers.advanceRefund({ context: newWrite(), refundId, to }, withDeadline())
   if (state === 'pending') await advance('repaid')
   const isCounted = await count(refund, books, steps)
   if (state !== 'completed') await advance('completed')
@@ -108,7 +112,7 @@ async function count(
     }
     // Postage does not say which group has its order.
     if (request.lines.length + postage.length === 0) continue
-    if (!(await unlessRefused(group.countRefund(request, soon())))) isCounted = false
+    if (!(await unlessRefused(group.countRefund(request, withDeadline())))) isCounted = false
   }
   return isCounted
 }

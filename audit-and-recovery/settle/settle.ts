@@ -3,10 +3,10 @@
  * purchases to settle, and a second one what is left. It can be repeated at any time.
  */
 import type { Cluster } from '../../cluster/cluster.ts'
-import { soon, withOffice } from '../../cluster/office/calls.ts'
+import { withDeadline, withOffice } from '../../cluster/office/calls.ts'
 import { AppError } from '../../common/errors.ts'
 import { commandLineCall } from '../../office/work/office.ts'
-import { beginEntry } from '../../office/work/record.ts'
+import { beginEntry } from '../../office/work/audit-log.ts'
 import { progress } from '../../platform/terminal/progress.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { printResult } from '../../roles/cli/output.ts'
@@ -202,9 +202,9 @@ async function name(
   if (isPortalOrder(subject)) return { ...about, advice: [portalOrderAdvice] }
   const { purchase, payment, currency } = books
   const taken = payment?.status === 'APPROVED' ? { amount: leftOf(payment), currency } : undefined
-  const known = await paymentsIn(books, steps).getPayment(subject, soon().deadline)
-  const asked = { context: {}, purchaseId: subject, buyerId: 0 }
-  const recorded = purchase && (await steps.customers.getPurchase(asked, soon())).purchase
+  const known = await paymentsIn(books, steps).getPayment(subject, withDeadline().deadline)
+  const request = { context: {}, purchaseId: subject, buyerId: 0 }
+  const recorded = purchase && (await steps.customers.getPurchase(request, withDeadline())).purchase
   return {
     ...about,
     amount: taken ?? purchase?.total ?? null,

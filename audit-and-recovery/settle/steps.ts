@@ -19,7 +19,7 @@ import {
   type PurchaseBooks,
   withItemId,
 } from '../audit/checks/books.ts'
-import { newWrite, soon } from '../../cluster/office/calls.ts'
+import { newWrite, withDeadline } from '../../cluster/office/calls.ts'
 
 export type Steps = Providers & {
   readonly customers: Customers
@@ -97,7 +97,7 @@ export async function* endHolds(
 ): Settling {
   for (const { group, reservation } of ownersIn(books, steps)) {
     if (reservation?.state !== 'held') continue
-    await group[end]({ context: newWrite(), purchaseId: books.id }, soon())
+    await group[end]({ context: newWrite(), purchaseId: books.id }, withDeadline())
     const goods = goodsText(reservation.lines.map(withItemId))
     yield end === 'confirm' ? `booked the sale of ${goods}` : `released ${goods}`
   }

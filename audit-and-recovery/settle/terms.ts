@@ -4,7 +4,7 @@ import { type Postage, senderOf, sumOfPostage } from '../../common/orders/shippi
 import { type PurchaseBooks, withItemId } from '../audit/checks/books.ts'
 import { reservedPostage } from '../audit/checks/postage.ts'
 import { sum } from '../audit/difference.ts'
-import { soon } from '../../cluster/office/calls.ts'
+import { withDeadline } from '../../cluster/office/calls.ts'
 import { ownersIn, type Steps } from './steps.ts'
 
 type Terms = Omit<ReservedTerms, 'price'> & { readonly price: number }
@@ -42,7 +42,7 @@ export async function termsOf(
   for (const { group, own } of ownersIn(books, steps)) {
     const ids = own(missing).map(({ itemId }) => itemId)
     if (ids.length === 0) continue
-    const { items } = await group.getItems({ context: {}, ids }, soon())
+    const { items } = await group.getItems({ context: {}, ids }, withDeadline())
     for (const { id, sellerId, name, soldBy } of items) {
       const price = amounts.get(id)
       if (price) terms.set(id, { sellerId, name, soldBy, price })

@@ -205,10 +205,10 @@ function paragraphsOf(
 ): string[] {
   const { members, apply, size, seconds, warmUp, repeat, grpc } = flags
   const applied = apply === 'none' ? 'nothing applied' : 'one row applied per command'
-  const asked = grpc ? 'client over gRPC on the same machine' : 'calls made inside the member'
+  const caller = grpc ? 'client over gRPC on the same machine' : 'calls made inside the member'
   return [
     machineLine(),
-    `${members} members, ${about}, ${applied}, ${size}-byte commands, ${asked}; ` +
+    `${members} members, ${about}, ${applied}, ${size}-byte commands, ${caller}; ` +
       `${seconds} s each after ${warmUp} s of warming up, ${repeat === 1 ? 'one run' : `medians of ${repeat} runs`}.`,
     formatLoads(systems.slice(0, variants.length), systems[variants.length]),
   ]

@@ -25,8 +25,11 @@ export function memberService(
     await log.barrier(deadline)
     return appliedIndex()
   }
-  const soon = (): Deadline => ({ atUnixMs: Date.now() + ownCallTimeoutMs })
-  const own = { write: (bytes: Buffer) => write(bytes, soon()), read: () => read(soon()) }
+  const newDeadline = (): Deadline => ({ atUnixMs: Date.now() + ownCallTimeoutMs })
+  const own = {
+    write: (bytes: Buffer) => write(bytes, newDeadline()),
+    read: () => read(newDeadline()),
+  }
   const answer = <Request, Reply>(work: (request: Request, call: UnaryCall) => Promise<Reply>) =>
     unary(work, { requestLog })
 

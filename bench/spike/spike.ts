@@ -7,7 +7,7 @@ import { errorTable } from '../../common/errors.ts'
 import { createCustomersClient } from '../../db-customers/api.ts'
 import { goodCard, password } from '../../demo/people.ts'
 import { PaymentLedger } from '../../audit-and-recovery/backup/payments.ts'
-import { newWrite, soon } from '../../cluster/office/calls.ts'
+import { newWrite, withDeadline } from '../../cluster/office/calls.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
 import { serverUrls } from '../../cluster/plan.ts'
 import { createLogger } from '../../platform/observability/log.ts'
@@ -84,7 +84,7 @@ async function logIn({ config }: Cluster, buyers: readonly Buyer[]): Promise<voi
     const { id: accountId } = await client.createAccount(account)
     await client.login(account)
     if (tier === 'premium')
-      await customers.setTier({ context: newWrite(), accountId, tier }, soon())
+      await customers.setTier({ context: newWrite(), accountId, tier }, withDeadline())
   }).finally(() => customers.close())
 }
 

@@ -66,8 +66,8 @@ export function addOrdersCommand(program: Command, context: () => CliContext<Buy
       run((context) => {
         const change = context.client.requestReturn(id, { lines: namedUnits(units), reason })
         return changeOrder(context, { id, change }, (order) => {
-          const asked = unitsText(order, order.returns.at(-1)?.lines ?? [])
-          return `You have asked to return ${asked}. Order ${id} will show the seller's answer.`
+          const units = unitsText(order, order.returns.at(-1)?.lines ?? [])
+          return `You have asked to return ${units}. Order ${id} will show the seller's answer.`
         })
       }),
     )

@@ -33,13 +33,13 @@ export async function buyWithProgress(
   const settled = new AbortController()
   let said: string | undefined
   const tell = (purchase: PurchaseBody): void => {
-    const news = `Purchase ${purchase.id} is ${purchase.state}: ${waitingFor(purchase)}`
+    const summary = `Purchase ${purchase.id} is ${purchase.state}: ${waitingFor(purchase)}`
     // `buy` reports the outcome, a moment later.
-    if (settled.signal.aborted || !isOpen(purchase.state) || news === said) return
+    if (settled.signal.aborted || !isOpen(purchase.state) || summary === said) return
     if (said === undefined) announce(context, purchase.id)
-    said = news
-    context.waitingFor = news
-    say(`${news} …`)
+    said = summary
+    context.waitingFor = summary
+    say(`${summary} …`)
     if (purchase.payment) sayWhereToPay(context, purchase.id, purchase.payment.url)
   }
   void watchPurchase(context.client, tell, settled.signal)

@@ -21,7 +21,7 @@ const PAGE_LENGTH = 100
 const WAITING_MAX = 10_000
 const PAUSE_MAX_MS = 300_000
 
-const soon = (): { deadline: Deadline } => ({
+const withDeadline = (): { deadline: Deadline } => ({
   deadline: { atUnixMs: Date.now() + CALL_TIMEOUT_MS },
 })
 
@@ -42,8 +42,11 @@ export class Eraser {
     let cursor = ''
     do {
       // What a replica knows is enough: no purchase is opened after the deletion was asked for.
-      const asked = { context: { local: true }, cursor, limit: PAGE_LENGTH }
-      const { deletions, nextCursor } = await groups.customers.listDeletions(asked, soon())
+      const request = { context: { local: true }, cursor, limit: PAGE_LENGTH }
+      const { deletions, nextCursor } = await groups.customers.listDeletions(
+        request,
+        withDeadline(),
+      )
       const erased: AccountKey[] = []
       for (const { account, ...state } of deletions) {
         if (account && (await this.#begin(account, state).catch(onError))) erased.push(account)
@@ -66,14 +69,17 @@ export class Eraser {
     if (isPaying || (known && nowMs < known.nextMs)) return false
     // First of all, so that no order can come after the answer below.
     if (account.role === 'SELLER' && known === undefined) {
-      await products.closeSeller({ context: unkeyedContext(), sellerId: account.id }, soon())
+      await products.closeSeller(
+        { context: unkeyedContext(), sellerId: account.id },
+        withDeadline(),
+      )
     }
     const sinceMs = known?.sinceMs ?? nowMs
     const nextMs = nowMs + Math.min((nowMs - sinceMs) / 10, PAUSE_MAX_MS)
     this.#waiting.set(name, { sinceMs, nextMs })
     if (await this.#hasOpenBusiness(account)) return false
     if (deletion === 'waiting') {
-      await customers.eraseAccount({ context: unkeyedContext(), account }, soon())
+      await customers.eraseAccount({ context: unkeyedContext(), account }, withDeadline())
       // Until its sessions ended just now, it could still ask for a return.
       if (await this.#hasOpenBusiness(account)) return false
     }
@@ -82,8 +88,8 @@ export class Eraser {
   }
 
   async #hasOpenBusiness(account: AccountKey): Promise<boolean> {
-    const asked = { context: {}, account: inProducts(account) }
-    const open = await this.#options.groups.products.getOpenBusiness(asked, soon())
+    const request = { context: {}, account: inProducts(account) }
+    const open = await this.#options.groups.products.getOpenBusiness(request, withDeadline())
     return open.orderIds.length > 0 || open.holdsUnits || open.hasBalance
   }
 
@@ -92,18 +98,23 @@ export class Eraser {
     const { groups, productGroups } = this.#options
     const { customers } = groups
     const claim = await takeClaim((holder, claimMs) =>
-      customers.claimWork({ context: unkeyedContext(), work: 'erasure', holder, claimMs }, soon()),
+      customers.claimWork(
+        { context: unkeyedContext(), work: 'erasure', holder, claimMs },
+        withDeadline(),
+      ),
     )
     try {
       const named = accounts.map(inProducts)
       for (const group of productGroups) {
         for (const account of named) {
-          await this.#toTheEnd((step) => group.eraseAccount({ ...step, account }, soon()))
+          await this.#toTheEnd((step) => group.eraseAccount({ ...step, account }, withDeadline()))
         }
-        await this.#toTheEnd((step) => group.eraseTraces({ ...step, accounts: named }, soon()))
+        await this.#toTheEnd((step) =>
+          group.eraseTraces({ ...step, accounts: named }, withDeadline()),
+        )
       }
       // Last, because its last step ends the deletion.
-      await this.#toTheEnd((step) => customers.eraseTraces({ ...step, accounts }, soon()))
+      await this.#toTheEnd((step) => customers.eraseTraces({ ...step, accounts }, withDeadline()))
     } finally {
       await claim.end()
     }

@@ -75,7 +75,7 @@ export function createBuy({ customers, checkout, config, serverName }: BuyOption
   )
   /** By buyer. Many who share an address may be too late for the same item, each of them once. */
   const tooLate = new AddressLimiter(1 / windowSeconds, 1)
-  const isExcused = ({ state, failure, buyerId }: Purchase): boolean =>
+  const isExempt = ({ state, failure, buyerId }: Purchase): boolean =>
     (state !== 'failed' && state !== 'releasing') ||
     (failure?.code === 'OUT_OF_STOCK' && tooLate.take(`${buyerId}`, performance.now()).waitMs === 0)
   const isOnRecord = createRepeatCheck(customers)
@@ -117,7 +117,7 @@ export function createBuy({ customers, checkout, config, serverName }: BuyOption
     const delayMs = delayMsOf(order.response)
     const wanted = { open, beforeWaiting, card, claimedBy, address, delayMs, deadline }
     const answer = await checkout.run(wanted)
-    if (!answer.isRepeat && !isExcused(answer.purchase)) failures.add(address)
+    if (!answer.isRepeat && !isExempt(answer.purchase)) failures.add(address)
     return answer
   }
 }
@@ -152,9 +152,9 @@ export async function findOpened(
   idempotency: Idempotency,
   deadline: RequestDeadline,
 ): Promise<Purchase | undefined> {
-  const asked = { context: {}, purchaseId: purchaseIdFrom(idempotency), buyerId: 0 }
+  const request = { context: {}, purchaseId: purchaseIdFrom(idempotency), buyerId: 0 }
   try {
-    return purchaseIn(await customers.getPurchase(asked, { deadline }))
+    return purchaseIn(await customers.getPurchase(request, { deadline }))
   } catch (error) {
     if (error instanceof AppError && error.code === 'PURCHASE_NOT_FOUND') return undefined
     throw error
@@ -205,8 +205,8 @@ async function openOnce(
   const requireSameCart = async ({ wasOpened }: { wasOpened: boolean }): Promise<void> => {
     const cart = await customers.getCart({ context: {}, tokenHash }, { deadline })
     if (cart.lines.length === 0 || cart.lockedByPurchase !== '') return
-    const asked = { context: {}, purchaseId, buyerId: 0 }
-    const purchase = wasOpened && purchaseIn(await customers.getPurchase(asked, { deadline }))
+    const request = { context: {}, purchaseId, buyerId: 0 }
+    const purchase = wasOpened && purchaseIn(await customers.getPurchase(request, { deadline }))
     requireBoughtCart(cart, purchase || undefined, cartVersion)
   }
   const opened = await writeOnce(idempotency, 'open', write).catch(async (error: unknown) => {

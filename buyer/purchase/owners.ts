@@ -26,7 +26,7 @@ const HINT_WITHIN_MS = 1_000
 const noPartners: PartnerOwners = {
   hasPartners: () => false,
   hold: () => Promise.reject(new AppError('PARTNER_UNAVAILABLE')),
-  tell: () => undefined,
+  sendOutcome: () => undefined,
 }
 
 export function reservations(
@@ -63,7 +63,7 @@ export function reservations(
           const itemIds = settled.lines.flatMap((line) =>
             line.soldBy === partner ? line.idAtPartner : [],
           )
-          partners.tell(partner, { purchaseId, outcome, itemIds })
+          partners.sendOutcome(partner, { purchaseId, outcome, itemIds })
         }
       })
     }
@@ -78,15 +78,15 @@ export function reservations(
     async seemInStock({ lines }, ofPurchase) {
       const deadline = { ...ofPurchase, atUnixMs: Date.now() + HINT_WITHIN_MS }
       const lists = await atEach(lines, (group, own) => {
-        const asked = { context: { local: true }, ids: own.map(({ itemId }) => itemId) }
-        return group.getItems(asked, { deadline })
+        const request = { context: { local: true }, ids: own.map(({ itemId }) => itemId) }
+        return group.getItems(request, { deadline })
       }).catch(() => [])
       const items = lists.flatMap((list) => list.items)
       const leftOf = (itemId: string) => items.find(({ id }) => id === itemId)?.quantity ?? Infinity
       return lines.every(({ itemId, quantity }) => leftOf(itemId) >= quantity)
     },
-    async reserve(asked, deadline) {
-      const { purchaseId, buyerId, lines, delivery } = asked
+    async reserve(query, deadline) {
+      const { purchaseId, buyerId, lines, delivery } = query
       const call = delivery ? 'reserveForDelivery' : 'reserve'
       const request = {
         context: contextOf(call, purchaseId),
@@ -102,7 +102,7 @@ export function reservations(
           group[call]({ ...request, lines: own }, { deadline }),
         )
         othersMayHold = true
-        return await heldByPartners(reply, asked, partners)
+        return await heldByPartners(reply, query, partners)
       }).catch((error: unknown) => {
         throw explained(error, { othersMayHold }, currencyDecimals)
       })
@@ -129,11 +129,11 @@ function partnersIn(lines: ReservationReply__Output['lines']): string[] {
 /** A group's reservation, once the partners hold their lines, and with their prices and postage. */
 async function heldByPartners(
   { lines, month, postage }: ReservationReply__Output,
-  { purchaseId, lines: asked, delivery }: ReserveRequest,
+  { purchaseId, lines: requested, delivery }: ReserveRequest,
   partners: PartnerOwners,
 ): Promise<Reserved> {
   const wantedFrom = (partner: string) =>
-    asked.flatMap(({ itemId: copyId, quantity, ceiling }) => {
+    requested.flatMap(({ itemId: copyId, quantity, ceiling }) => {
       const line = lines.find((one) => one.itemId === copyId && one.soldBy === partner)
       if (line === undefined) return []
       return {

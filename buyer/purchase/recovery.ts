@@ -8,7 +8,7 @@ import type { RequestDeadline } from '../../common/deadline.ts'
 import { AppError, isRetryable } from '../../common/errors.ts'
 import { shuffled } from '../../common/random.ts'
 import { drive, isClaimLost } from './drive.ts'
-import { type Looking, lookLast } from './hosted/news.ts'
+import { type Looking, lookLast } from './hosted/updates.ts'
 import { rememberPostponed } from './hosted/postponed.ts'
 import type { PaymentWatch } from './hosted/watch.ts'
 import type {
@@ -62,11 +62,11 @@ export function startRecovery(options: RecoveryOptions): { stop(): Promise<void>
   const stopping = new AbortController()
   const { signal } = stopping
   const stopped = new Promise((resolve) => signal.addEventListener('abort', resolve))
-  const soon = () => ({ atUnixMs: clock.nowMs() + LIST_TIMEOUT_MS })
+  const newDeadline = () => ({ atUnixMs: clock.nowMs() + LIST_TIMEOUT_MS })
   const wanted = { idleMs: STALLED_AFTER_MS, limit: PURCHASES_MAX, withUnpaid: watch !== undefined }
   const list = () => {
     const idleMs = wanted.idleMs + (options.turns.isRush ? RUSH_GRACE_MS : 0)
-    return records.listStalled({ ...wanted, idleMs }, soon())
+    return records.listStalled({ ...wanted, idleMs }, newDeadline())
   }
   const failed = (error: unknown): void => {
     if (!(error instanceof AppError && isRetryable(error))) options.onError(error)
@@ -82,7 +82,7 @@ export function startRecovery(options: RecoveryOptions): { stop(): Promise<void>
     }
   const refundOrders: Lane = async () => {
     for (let done = PURCHASES_MAX; done >= PURCHASES_MAX && !signal.aborted; ) {
-      const orders = await reservations.listDueRefunds(PURCHASES_MAX, soon())
+      const orders = await reservations.listDueRefunds(PURCHASES_MAX, newDeadline())
       done = await workOff(orders.map(ofOrder), options)
     }
   }

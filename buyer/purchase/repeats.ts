@@ -44,9 +44,9 @@ export function createRepeatCheck(
     isAsking = true
     while (questions.length > 0) {
       await sleep(GATHER_MS)
-      const asked = questions.splice(0, ASKED_MAX)
-      const opened = openedAmong(asked.map(({ id }) => id))
-      for (const { answer } of asked) answer(opened)
+      const batch = questions.splice(0, ASKED_MAX)
+      const opened = openedAmong(batch.map(({ id }) => id))
+      for (const { answer } of batch) answer(opened)
       await opened.catch(() => undefined)
     }
     isAsking = false

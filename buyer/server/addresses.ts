@@ -80,8 +80,8 @@ async function endedPurchases(
   named: { readonly buyerId: number; readonly addressId: string },
   deadline: Deadline,
 ): Promise<number> {
-  const asked = { context: {}, ...named }
-  const use = await customers.getAddressUse(asked, { deadline }).catch((error: unknown) => {
+  const request = { context: {}, ...named }
+  const use = await customers.getAddressUse(request, { deadline }).catch((error: unknown) => {
     // The command says so, too, unless this is the repeat of a request that has erased it.
     if (error instanceof AppError && error.code === 'ADDRESS_NOT_FOUND') return undefined
     throw error
@@ -92,7 +92,7 @@ async function endedPurchases(
       message: `${what} still needs this address. Erase it afterwards.`,
     })
   if (use.openPurchaseId !== '') throw inUse(`Purchase ${use.openPurchaseId}`)
-  const open = { ...asked, state: 'open', limit: 1 }
+  const open = { ...request, state: 'open', limit: 1 }
   const [order] = (await products.listBuyerOrders(open, { deadline })).orders
   if (order !== undefined) throw inUse(`Order ${order.id}`)
   return use.purchases

@@ -110,9 +110,9 @@ function addShowItem(api: CatalogueApi, { groups, sessions }: BuyerOptions): voi
       problems: ['ITEM_NOT_FOUND'],
     },
     async ({ request, params, deadline }) => {
-      const asked = { ids: [params.id], inFull: true, ...(deadline.older && { withBasis: true }) }
+      const fields = { ids: [params.id], inFull: true, ...(deadline.older && { withBasis: true }) }
       const { items, basis } = await browse(sessions, { request, deadline }, () =>
-        groups.products.getItems({ context: {}, ...asked }, { deadline }),
+        groups.products.getItems({ context: {}, ...fields }, { deadline }),
       )
       const item = items[0]
       if (item === undefined) throw itemNotFound(params.id)

@@ -39,23 +39,23 @@ export function addMyData(api: Api, options: BuyerOptions, body: AccountView['bo
 
 function partsInCustomers({ groups: { customers } }: BuyerOptions): Record<string, Part> {
   return {
-    addresses: listPart(rememberedAddress, async function* ({ account, soon }) {
-      const { addresses } = await customers.listAddresses({ buyerId: account.id }, soon())
+    addresses: listPart(rememberedAddress, async function* ({ account, withDeadline }) {
+      const { addresses } = await customers.listAddresses({ buyerId: account.id }, withDeadline())
       yield addresses.flatMap(({ id, recipient }) =>
         recipient ? { id, ...recipientFields(recipient) } : [],
       )
     }),
-    savedCart: listPart(cartLine, async function* ({ account, soon }) {
-      const { lines } = await customers.getSavedCart({ buyerId: account.id }, soon())
+    savedCart: listPart(cartLine, async function* ({ account, withDeadline }) {
+      const { lines } = await customers.getSavedCart({ buyerId: account.id }, withDeadline())
       yield lines.map(({ itemId, quantity, price }) => ({
         itemId,
         quantity,
         price: moneyOf(price),
       }))
     }),
-    purchases: listPart(purchaseWithAddress, ({ account, soon }) =>
+    purchases: listPart(purchaseWithAddress, ({ account, withDeadline }) =>
       pagesOf(
-        (page) => customers.listPurchases({ ...page, buyerId: account.id }, soon()),
+        (page) => customers.listPurchases({ ...page, buyerId: account.id }, withDeadline()),
         ({ purchases }) =>
           purchases.map((one) => ({
             ...purchaseBody(purchaseOf(one)),
@@ -63,9 +63,9 @@ function partsInCustomers({ groups: { customers } }: BuyerOptions): Record<strin
           })),
       ),
     ),
-    reports: listPart(report, ({ account, soon }) =>
+    reports: listPart(report, ({ account, withDeadline }) =>
       pagesOf(
-        (page) => customers.listOwnItemReports({ ...page, buyerId: account.id }, soon()),
+        (page) => customers.listOwnItemReports({ ...page, buyerId: account.id }, withDeadline()),
         ({ reports }) =>
           reports.map(({ itemId, reason, reportedAtMs }) => {
             return { itemId, reason, reportedAt: timeOf(reportedAtMs) }
@@ -80,13 +80,14 @@ function partsInProducts(options: BuyerOptions): Record<string, Part> {
   return {
     orders: listPart(order, (reader) =>
       pagesOf(
-        (page) => products.listBuyerOrders({ ...page, buyerId: reader.account.id }, reader.soon()),
+        (page) =>
+          products.listBuyerOrders({ ...page, buyerId: reader.account.id }, reader.withDeadline()),
         ({ orders }) => orderBodies(orders, reader, options),
       ),
     ),
-    votes: listPart(vote, ({ account, soon }) =>
+    votes: listPart(vote, ({ account, withDeadline }) =>
       pagesOf(
-        (page) => products.listVotes({ ...page, buyerId: account.id }, soon()),
+        (page) => products.listVotes({ ...page, buyerId: account.id }, withDeadline()),
         ({ votes }) => votes.map(({ itemId, up }) => ({ itemId, vote: up ? 'up' : 'down' })),
       ),
     ),
@@ -96,10 +97,10 @@ function partsInProducts(options: BuyerOptions): Record<string, Part> {
 /** As GET /v1/orders shows them to the buyer. */
 async function orderBodies(
   orders: readonly Order__Output[],
-  { soon }: Reader,
+  { withDeadline }: Reader,
   { groups, sellerName }: BuyerOptions,
 ): Promise<OrderBody[]> {
-  const { deadline } = soon()
+  const { deadline } = withDeadline()
   const ids = orders.map(({ addressId }) => addressId)
   const recipients = await readRecipients(groups.customers, ids, deadline)
   const bodies = orders.map((one) => orderBody(one, recipients.get(one.addressId)))

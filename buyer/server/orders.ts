@@ -45,8 +45,8 @@ function addReturn(api: Api, options: OrderOptions): void {
         options,
         'order',
       )
-      const asked = { context, orderId, buyerId, lines, reason }
-      const reply = await options.groups.products.requestReturn(asked, { deadline })
+      const fields = { context, orderId, buyerId, lines, reason }
+      const reply = await options.groups.products.requestReturn(fields, { deadline })
       return { ...(await replyWithOrder(reply, options, deadline)), status: 201 }
     },
   )

@@ -1,7 +1,7 @@
 import express from 'express'
 import { expect, it } from 'vitest'
 import type { StripeSettings } from '../../payment-stripe/config.ts'
-import type { Hint } from '../purchase/hosted/news.ts'
+import type { Hint } from '../purchase/hosted/updates.ts'
 import { withPaymentHints } from './payment-hints.ts'
 import { once } from 'node:events'
 import type { AddressInfo } from 'node:net'

@@ -127,8 +127,8 @@ function addBuy(api: Api, options: BuyerOptions): void {
         return replyTo(await buy({ ...order, inAdditionTo }), response)
       } finally {
         // A request that leaves the line without a command still counts as activity in its session.
-        const soon = { ...deadline, atUnixMs: Date.now() + ACTIVITY_WITHIN_MS }
-        if (hasOnlyGlanced) sessions.check(request, soon).catch(() => undefined)
+        const shortDeadline = { ...deadline, atUnixMs: Date.now() + ACTIVITY_WITHIN_MS }
+        if (hasOnlyGlanced) sessions.check(request, shortDeadline).catch(() => undefined)
       }
     },
   )
@@ -207,9 +207,9 @@ function addShowPurchase(api: Api, { groups, sessions, awaitOutcome }: BuyerOpti
     },
     async ({ request, response, params: { id }, deadline }) => {
       const read = async (buyerId: number, atUnixMs = deadline.atUnixMs) => {
-        const asked = { context: {}, purchaseId: id, buyerId }
+        const request = { context: {}, purchaseId: id, buyerId }
         const options = { deadline: { ...deadline, atUnixMs } }
-        return purchaseIn(await groups.customers.getPurchase(asked, options))
+        return purchaseIn(await groups.customers.getPurchase(request, options))
       }
       const waitMs = preferredWaitMs(request)
       const untilMs = Date.now() + waitMs - delayMsOf(response)

@@ -78,13 +78,13 @@ export function addSearch(api: Api, { groups, sessions }: BuyerOptions): void {
       },
     },
     async ({ request, query, deadline }) => {
-      const asked = searchRequest(query)
+      const search = searchRequest(query)
       const address = clientAddressOf(request)
       const found = await browse(sessions, { request, deadline }, (accountId) =>
-        groups.products.search({ ...asked, context: { address, accountId } }, { deadline }),
+        groups.products.search({ ...search, context: { address, accountId } }, { deadline }),
       )
       // Older replicas ignore these two, and would answer another question. They have no listings.
-      if (!found.counts && (asked.sort !== 'BEST' || 'sellerId' in asked)) {
+      if (!found.counts && (search.sort !== 'BEST' || 'sellerId' in search)) {
         const message = 'Sorting and searching by seller need an upgrade that is under way'
         throw new AppError('UNAVAILABLE', { message, details: { awaitsUpgrade: true } })
       }

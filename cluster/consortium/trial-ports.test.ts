@@ -5,11 +5,15 @@ import { ConfigError } from '../../platform/config-reader.ts'
 import { clusterConfig } from '../config.ts'
 import { type ClusterShape, localAddresses, planCluster } from '../plan.ts'
 import { trialNames } from './trial-folders.ts'
-import { basePortsOf, type Wish } from './trial-ports.ts'
+import { basePortsOf, type PortRequest } from './trial-ports.ts'
 
 const small = { customers: 1, products: 1, sellers: 1, buyers: 1 }
 
-const wishes = (count: number, shape: Wish['shape'], lastPorts: number[] = []): Wish[] =>
+const requests = (
+  count: number,
+  shape: PortRequest['shape'],
+  lastPorts: number[] = [],
+): PortRequest[] =>
   trialNames.slice(0, count).map((name, place) => ({ name, shape, lastPort: lastPorts[place] }))
 
 /** TCP and UDP, and both pages. Each process has its metrics there; PostgreSQL needs no port. */
@@ -21,8 +25,8 @@ function portsOf(shape: ClusterShape): number[] {
   })
 }
 
-function twiceIn(count: number, shape: Wish['shape'], given?: number): number[] {
-  const bases = basePortsOf(wishes(count, shape), given)
+function twiceIn(count: number, shape: PortRequest['shape'], given?: number): number[] {
+  const bases = basePortsOf(requests(count, shape), given)
   const ports = bases.flatMap((basePort) => portsOf({ ...shape, basePort })).sort()
   return ports.filter((port, place) => port === ports[place - 1])
 }
@@ -61,16 +65,16 @@ it('any other options give each port once, or are refused with the port that is 
 
 it('marketplaces with data keep their ports, and new ones make way for them', () => {
   const four = { ...small, productGroups: 4 }
-  expect(basePortsOf(wishes(4, small), undefined)).toEqual([5_000, 5_250, 5_500, 5_750])
-  expect(basePortsOf(wishes(3, four, [5_000, 5_250]), undefined)).toEqual([5_000, 5_250, 6_000])
+  expect(basePortsOf(requests(4, small), undefined)).toEqual([5_000, 5_250, 5_500, 5_750])
+  expect(basePortsOf(requests(3, four, [5_000, 5_250]), undefined)).toEqual([5_000, 5_250, 6_000])
   for (const given of [undefined, 7_000]) {
     const last = [7_000, 7_250, 8_000]
-    expect(basePortsOf(wishes(3, small, last), given)).toEqual(last)
+    expect(basePortsOf(requests(3, small, last), given)).toEqual(last)
   }
 })
 
 it('refuses more groups than fit between such marketplaces, until they may move', () => {
-  const grown = wishes(3, { ...small, productGroups: 4 }, [5_000, 5_250, 5_500])
+  const grown = requests(3, { ...small, productGroups: 4 }, [5_000, 5_250, 5_500])
   expect(() => basePortsOf(grown, undefined)).toThrow(/sud and est .* port 5500.*--base-port 7000/)
   expect(basePortsOf(grown, 7_000)).toEqual([7_000, 7_250, 8_000])
 })

@@ -71,16 +71,16 @@ export async function upTrial(options: TrialOptions): Promise<number> {
 }
 
 function planAll({ dataDir, count, shape: given, readyTimeoutMs }: TrialOptions): Marketplace[] {
-  const wishes = trialNames.slice(0, count).map((name) => {
+  const requests = trialNames.slice(0, count).map((name) => {
     const directory = trialDirectory(openDirectory(dataDir).path, name)
     // A marketplace that has data goes on with the processes that it was made with.
-    const asked = { ...(madeWith(directory) ? {} : small), ...given }
+    const wanted = { ...(madeWith(directory) ? {} : small), ...given }
     const lastPort = lastShape(directory)?.basePort
-    return { name, directory, asked, shape: completeShape(directory, asked), lastPort }
+    return { name, directory, wanted, shape: completeShape(directory, wanted), lastPort }
   })
-  const ports = basePortsOf(wishes, given.basePort)
-  return wishes.map(({ name, directory, asked }, place) => {
-    const shape = { ...asked, basePort: ports[place] as number }
+  const ports = basePortsOf(requests, given.basePort)
+  return requests.map(({ name, directory, wanted }, place) => {
+    const shape = { ...wanted, basePort: ports[place] as number }
     return plan(name, directory, { shape, readyTimeoutMs })
   })
 }

@@ -118,14 +118,14 @@ async function refused(
 
 async function follow(
   group: ProductsConnection,
-  asked: Change,
+  request: Change,
   timeoutMs: number,
 ): Promise<Outcome> {
   const startedAtMs = performance.now()
   let reported = ''
   let reportedAtMs = Number.NEGATIVE_INFINITY
   for (;;) {
-    const progress = progressOf(asked, await group.look())
+    const progress = progressOf(request, await group.look())
     const elapsedMs = performance.now() - startedAtMs
     if (progress.done) {
       say(`Done after ${(elapsedMs / 1_000).toFixed(1)} s: ${progress.message}.`)

@@ -25,9 +25,9 @@ export async function withOffice<T>(
 
 /** True also if the customers group does not say, because advice does no harm. */
 export async function mayLackOperators(cluster: Configured): Promise<boolean> {
-  const soon = () => ({ deadline: unlessTooOld({ atUnixMs: Date.now() + ASK_TIMEOUT_MS }) })
+  const withDeadline = () => ({ deadline: unlessTooOld({ atUnixMs: Date.now() + ASK_TIMEOUT_MS }) })
   try {
-    const ask = (office: Office) => listOperators({ ...commandLineCall(office), soon })
+    const ask = (office: Office) => listOperators({ ...commandLineCall(office), withDeadline })
     return (await withOffice(cluster, ask)).items.length === 0
   } catch (error) {
     if (error instanceof AppError) return true
@@ -38,6 +38,6 @@ export async function mayLackOperators(cluster: Configured): Promise<boolean> {
 const timeoutMs = 10_000
 
 /** The options of a call to a group. */
-export const soon = () => ({ deadline: { atUnixMs: Date.now() + timeoutMs } })
+export const withDeadline = () => ({ deadline: { atUnixMs: Date.now() + timeoutMs } })
 
 export const newWrite = () => ({ requestId: randomUUID(), fingerprint: '', keepForADay: false })

@@ -26,7 +26,7 @@ export type ClusterEvent = (
 export type DatabaseGroup = 'customers' | ProductGroupName
 
 /** The answer to `GET /v1/events`. */
-export type News = {
+export type PageUpdate = {
   /** Another one whenever the server begins to watch. The events before are then gone. */
   readonly id: string
   readonly nowMs: number

@@ -37,11 +37,12 @@ export class WatchedMember {
     const writes = load.writes - (before ?? load).writes
     const writesMs = load.writesMs - (before ?? load).writesMs
     const queues = [load.waitingCalls, load.toApply]
-    const isNews = writes > 0 || queues.join() !== [before?.waitingCalls, before?.toApply].join()
+    const hasChanged =
+      writes > 0 || queues.join() !== [before?.waitingCalls, before?.toApply].join()
     this.#before = recording
     return [
       ...recording.events,
-      ...(isNews ? [{ kind: 'load' as const, ...load, writes, writesMs, atMs: nowMs }] : []),
+      ...(hasChanged ? [{ kind: 'load' as const, ...load, writes, writesMs, atMs: nowMs }] : []),
     ].map((event) => ({ ...event, process: this.#name, atMs: event.atMs + this.#offsetMs }))
   }
 

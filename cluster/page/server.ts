@@ -63,7 +63,7 @@ export async function serveClusterPage(
     const query = z.object({ id: z.string().default(''), from: z.coerce.number().default(0) })
     routes.get(
       '/v1/events',
-      route({ query }, async (input) => ({ body: watch.current().news(input.query) })),
+      route({ query }, async (input) => ({ body: watch.current().update(input.query) })),
     )
     controls?.serve(routes)
     servePages(routes, 'cluster', () => ({ settings, otherOrigins: [] }))

@@ -19,7 +19,7 @@ import {
   type Condition,
   eventsSince,
   keptMs,
-  type News,
+  type PageUpdate,
 } from './events.ts'
 import { WatchedMember } from './member.ts'
 
@@ -62,8 +62,8 @@ export class ClusterWatch {
   }
 
   /** The events from `from` on, or all of them if `id` is that of an earlier watch. */
-  news(asked: { readonly id: string; readonly from: number }): News {
-    const from = asked.id === this.#id ? asked.from : 0
+  update(request: { readonly id: string; readonly from: number }): PageUpdate {
+    const from = request.id === this.#id ? request.from : 0
     return {
       id: this.#id,
       nowMs: monotonicMs(),

@@ -56,8 +56,8 @@ export function addUpCommand(program: Command): void {
 /** Resolves with the exit code once everything has stopped again. */
 async function runUp(flags: OptionValues): Promise<number> {
   const { customers, products, productGroups, sellers, buyers, basePort, dataDir } = flags
-  const asked = flags.portals ?? flags.partners
-  const portals = asked === true ? 2 : asked
+  const wanted = flags.portals ?? flags.partners
+  const portals = wanted === true ? 2 : wanted
   const all = { customers, products, productGroups, sellers, buyers, portals, basePort }
   const shape = Object.fromEntries(Object.entries(all).filter(([, value]) => value !== undefined))
   const options = {

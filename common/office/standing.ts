@@ -1,4 +1,7 @@
-/** What keeps an account from trading: the operator's decision, or its holder's wish to delete it. */
+/**
+ * What keeps an account from trading: the operator's decision, or its holder's request to delete
+ * it.
+ */
 
 export type AccountRole = 'seller' | 'buyer'
 

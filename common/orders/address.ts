@@ -19,7 +19,7 @@ export type Address = {
 export type Recipient = Address & {
   /** A phone number or an e-mail address, for the carrier. */
   readonly contact?: string | undefined
-  /** A wish, in the words of a bookstore's page. It does not change the postage. */
+  /** A preference, in the words of a bookstore's page. It does not change the postage. */
   readonly shippingMethod?: string | undefined
 }
 

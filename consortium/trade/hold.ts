@@ -125,7 +125,7 @@ const unavailable = (message: string) => new AppError('PARTNER_UNAVAILABLE', { m
 function refusalOf(
   { code, lines: reasons }: HoldRefusal,
   {
-    lines: asked,
+    lines: requested,
     partner,
     currency,
   }: Hold & { readonly partner: string; readonly currency: string },
@@ -145,7 +145,7 @@ function refusalOf(
     const message = `The postage of ${partner} has risen. Accept it in the cart, and buy again.`
     return new AppError(code, { message })
   }
-  const lines = asked.flatMap(({ itemId, copyId }) => {
+  const lines = requested.flatMap(({ itemId, copyId }) => {
     const reason = reasons.find((one) => one.itemId === itemId)
     return reason ? { ...reason, itemId: copyId, price: { amount: reason.price, currency } } : []
   })

@@ -1,6 +1,7 @@
 /**
- * Carries news and wishes about shared orders (db-products/consortium/orders/), and their addresses.
- * An address goes from one customers group to the other, and is stored nowhere on its way.
+ * Carries updates and requests about shared orders (db-products/consortium/orders/), and their
+ * addresses. An address goes from one customers group to the other, and is stored nowhere on its
+ * way.
  */
 import type { z } from 'zod'
 import { type Deadline, unlessTooOld } from '../../common/deadline.ts'
@@ -31,13 +32,13 @@ async function ordersOrNone<Order>(
   }
 }
 
-export async function* untoldOrders(
+export async function* unsyncedOrders(
   { home, group }: Place,
   partner: string,
 ): AsyncGenerator<UntoldOrder__Output> {
   for (let afterId = 0; ; ) {
-    const asked = { context: local, partner, afterId }
-    const orders = await ordersOrNone(home, (options) => group.listUntoldOrders(asked, options))
+    const request = { context: local, partner, afterId }
+    const orders = await ordersOrNone(home, (options) => group.listUntoldOrders(request, options))
     const last = orders.at(-1)
     if (last === undefined) return
     afterId = last.id
@@ -45,39 +46,42 @@ export async function* untoldOrders(
   }
 }
 
-export async function tellOrder(
+export async function syncOrder(
   place: Place,
   link: Link,
   order: UntoldOrder__Output,
 ): Promise<void> {
   const { home, shop, group } = place
-  const { id: orderId, purchaseId, news, wishes, addressId } = order
-  const soon = () => ({ deadline: deadlineOf(home) })
+  const { id: orderId, purchaseId, news: update, wishes: requests, addressId } = order
+  const withDeadline = () => ({ deadline: deadlineOf(home) })
   const call = { method: 'PUT', answerMaxBytes: messages.ORDER_MAX_BYTES } as const
-  if (news !== null) {
+  if (update !== null) {
     const path = `/orders/${purchaseId}/news`
     const { reply: receipt } = await link.ask({
       ...call,
       path,
-      body: news,
-      reply: messages.newsAnswer,
+      body: update,
+      reply: messages.orderUpdateAnswer,
     })
-    const noted = { context: unkeyedContext(), orderId, sentRevision: news.revision, receipt }
-    await group.noteReceipt(noted, soon())
+    const noted = { context: unkeyedContext(), orderId, sentRevision: update.revision, receipt }
+    await group.noteReceipt(noted, withDeadline())
   }
-  if (wishes !== null) {
+  if (requests !== null) {
     const { addresses = [] } = addressId
-      ? await shop.customers.getAddresses({ context: {}, ids: [addressId] }, soon())
+      ? await shop.customers.getAddresses({ context: {}, ids: [addressId] }, withDeadline())
       : {}
-    const body = { wishes, recipient: addresses[0]?.recipient ?? undefined }
+    const body = { wishes: requests, recipient: addresses[0]?.recipient ?? undefined }
     const path = `/orders/${purchaseId}/wishes`
-    const { reply } = await link.ask({ ...call, path, body, reply: messages.wishesAnswer })
-    const about = { partner: link.partner.name, purchaseId, sellerId: wishes.sellerId }
-    await group.takeNews({ context: unkeyedContext(), ...about, ...reply, isAnswer: true }, soon())
+    const { reply } = await link.ask({ ...call, path, body, reply: messages.orderRequestsAnswer })
+    const about = { partner: link.partner.name, purchaseId, sellerId: requests.sellerId }
+    await group.takeNews(
+      { context: unkeyedContext(), ...about, ...reply, isAnswer: true },
+      withDeadline(),
+    )
   }
 }
 
-type Asked = {
+type PartnerCall = {
   readonly home: Home
   readonly shop: Shop
   readonly partner: string
@@ -85,11 +89,11 @@ type Asked = {
   readonly deadline: Deadline
 }
 
-export async function answerWishes(
-  { home, shop, partner, purchaseId, deadline }: Asked,
-  { wishes, recipient }: z.output<typeof messages.wishesRequest>,
+export async function answerRequests(
+  { home, shop, partner, purchaseId, deadline }: PartnerCall,
+  { wishes: requests, recipient }: z.output<typeof messages.orderRequests>,
 ): Promise<object> {
-  const place = groupOfItem(wishes.itemId) - 1
+  const place = groupOfItem(requests.itemId) - 1
   const [books, group] = [home.books[place], shop.groups[place]]
   // Another of our servers may know that group. Then "there is no such order" would be wrong.
   if (books === undefined || group === undefined) throw new AppError('UNAVAILABLE')
@@ -100,36 +104,42 @@ export async function answerWishes(
       const message = 'The outcome of the purchase must come first.'
       throw new AppError('ILLEGAL_TRANSITION', { message })
     }
-    const parcel = trade?.parcels?.find(({ sellerId }) => sellerId === wishes.sellerId)
+    const parcel = trade?.parcels?.find(({ sellerId }) => sellerId === requests.sellerId)
     // Only the end of an order erases it, so there must be one.
     if (trade?.state === 'sold' && parcel?.needsAddress) {
-      const addressId = addressIdOf(reservationIdOf(partner, purchaseId), wishes.sellerId)
+      const addressId = addressIdOf(reservationIdOf(partner, purchaseId), requests.sellerId)
       const kept = { context: unkeyedContext(), addressId, recipient }
       await shop.customers.keepAddress(kept, { deadline })
     }
   }
-  const taken = { partner, purchaseId, wishes }
+  const taken = { partner, purchaseId, wishes: requests }
   return await group.takeWishes({ context: unkeyedContext(), ...taken }, { deadline })
 }
 
 /** The first group has all that we buy. */
-export async function answerNews(
-  { shop, partner, purchaseId, deadline }: Asked,
-  news: z.output<typeof messages.newsRequest>,
+export async function answerUpdate(
+  { shop, partner, purchaseId, deadline }: PartnerCall,
+  update: z.output<typeof messages.orderUpdate>,
 ): Promise<object> {
-  const told = { context: unkeyedContext(), partner, purchaseId, sellerId: news.sellerId, news }
+  const told = {
+    context: unkeyedContext(),
+    partner,
+    purchaseId,
+    sellerId: update.sellerId,
+    news: update,
+  }
   return await (shop.groups[0] as ProductGroup).takeNews(told, { deadline })
 }
 
 /** Erases the addresses of the orders that have ended. An order is listed until that is done. */
 export async function eraseAddresses({ home, shop, group }: Place): Promise<void> {
-  const soon = () => ({ deadline: deadlineOf(home) })
+  const withDeadline = () => ({ deadline: deadlineOf(home) })
   for (let context = local; ; context = { local: false }) {
     const orders = await ordersOrNone(home, (options) => group.listErasable({ context }, options))
     if (orders.length === 0) return
     const ids = orders.map(({ addressId }) => addressId)
-    await shop.customers.dropAddresses({ context: unkeyedContext(), ids }, soon())
+    await shop.customers.dropAddresses({ context: unkeyedContext(), ids }, withDeadline())
     const orderIds = orders.map(({ orderId }) => orderId)
-    await group.noteErasure({ context: unkeyedContext(), orderIds }, soon())
+    await group.noteErasure({ context: unkeyedContext(), orderIds }, withDeadline())
   }
 }

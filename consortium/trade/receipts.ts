@@ -35,7 +35,7 @@ export async function receiptAt(
   return reply.issued
 }
 
-type Asked = {
+type PartnerCall = {
   readonly shop: Shop
   readonly partner: string
   readonly purchaseId: string
@@ -43,15 +43,15 @@ type Asked = {
 }
 
 export async function answerReceipt(
-  { shop, partner, purchaseId, deadline }: Asked,
+  { shop, partner, purchaseId, deadline }: PartnerCall,
   { itemId, skipNotes }: z.output<typeof receiptRequest>,
 ): Promise<{ readonly issued: IssuedReceipt__Output | null }> {
   const group = shop.groups[groupOfItem(itemId) - 1]
   // Another of our servers may know that group.
   if (group === undefined) throw new AppError('UNAVAILABLE')
-  const asked = { context: {}, order: { partner, purchaseId, itemId }, skipNotes }
+  const request = { context: {}, order: { partner, purchaseId, itemId }, skipNotes }
   try {
-    return { issued: await group.getTradedReceipt(asked, { deadline: unlessTooOld(deadline) }) }
+    return { issued: await group.getTradedReceipt(request, { deadline: unlessTooOld(deadline) }) }
   } catch (error) {
     if (!(error instanceof AppError)) throw error
     if (error.code === 'RECEIPT_NOT_FOUND' || error.details.awaitsUpgrade) return { issued: null }

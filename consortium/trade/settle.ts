@@ -16,7 +16,7 @@ import {
 } from '../../db-products/api.ts'
 import { deadlineOf, firstBooks, type Home, type Link } from '../link.ts'
 import { inquiryAnswer, outcomeAnswer, type outcomeRequest } from '../messages.ts'
-import { type Place, tellOrder, untoldOrders } from './orders.ts'
+import { type Place, syncOrder, unsyncedOrders } from './orders.ts'
 
 /** Opens the refund in the customers group, once. False: the purchase is not completed yet. */
 export type OpenRefund = (
@@ -25,13 +25,17 @@ export type OpenRefund = (
 ) => Promise<boolean>
 
 /** `itemIds`: at the partner. It asks only the groups that have them. */
-export type Told = {
+export type OutcomeNotice = {
   readonly purchaseId: string
   readonly outcome: TradeOutcome
   readonly itemIds: readonly string[]
 } & Pick<z.output<typeof outcomeRequest>, 'refunded' | 'postageOf'>
 
-export async function tell(home: Home, link: Link, { purchaseId, ...body }: Told): Promise<void> {
+export async function sendOutcome(
+  home: Home,
+  link: Link,
+  { purchaseId, ...body }: OutcomeNotice,
+): Promise<void> {
   const path = `/holds/${purchaseId}/outcome`
   const { reply, evidence } = await link.ask({ method: 'PUT', path, body, reply: outcomeAnswer })
   const noted = { partner: link.partner.name, purchaseId, evidence, ...reply, isAnswer: true }
@@ -73,7 +77,13 @@ function exchange(home: Home, link: Link, books: Books, trade: Trade): Promise<v
     repaid > cancelled ? { itemId, quantity: repaid } : [],
   )
   const postageOf = postageOwed(trade).flatMap((one) => (one.isPostageRepaid ? [] : one.sellerId))
-  return tell(home, link, { purchaseId: trade.purchase_id, outcome, itemIds, refunded, postageOf })
+  return sendOutcome(home, link, {
+    purchaseId: trade.purchase_id,
+    outcome,
+    itemIds,
+    refunded,
+    postageOf,
+  })
 }
 
 const PAUSE_MS = 2_000
@@ -110,9 +120,9 @@ async function* dueExchanges(place: Place, books: Books, link: Link): AsyncGener
     const key = `1 ${trade.side} ${trade.purchase_id}`
     yield { key, make: () => exchange(home, link, books, trade) }
   }
-  for await (const order of untoldOrders(place, link.partner.name)) {
+  for await (const order of unsyncedOrders(place, link.partner.name)) {
     const key = `2 ${String(order.id).padStart(16, '0')}`
-    yield { key, make: () => tellOrder(place, link, order) }
+    yield { key, make: () => syncOrder(place, link, order) }
   }
 }
 
@@ -156,9 +166,12 @@ export async function keepSettling(
 
 export async function* dueTrades(home: Home, books: Books, partner: string): AsyncGenerator<Trade> {
   for (let after: Trade | undefined; ; ) {
-    const asked = { partner, after: after && { side: after.side, purchase_id: after.purchase_id } }
+    const request = {
+      partner,
+      after: after && { side: after.side, purchase_id: after.purchase_id },
+    }
     // A row that is out of date costs a message, and changes nothing.
-    const page = await books.read('listDue', asked, deadlineOf(home), { local: true })
+    const page = await books.read('listDue', request, deadlineOf(home), { local: true })
     after = page.at(-1)
     if (after === undefined) return
     yield* page

@@ -71,18 +71,18 @@ export const passwordCalls = {
 }
 
 async function getCredentials(
-  asked: z.output<typeof passwordCheck>,
+  request: z.output<typeof passwordCheck>,
   source: ReadSource,
   { groupTimeMs }: Context,
 ): Promise<Credentials> {
-  const { role, usernameKey, limit, requestId } = asked
+  const { role, usernameKey, limit, requestId } = request
   const { pool } = source
   const text = `
     SELECT accounts.* FROM state.usernames
     JOIN state.accounts ON accounts.role = usernames.role AND accounts.id = usernames.account_id
     WHERE usernames.role = $1 AND usernames.username_key = $2`
   const [account] = await selectRows<AccountRow>(pool, 'credentials', text, [role, usernameKey])
-  const allowance = await findAllowance(source, failedLoginKeys(asked), limit, groupTimeMs())
+  const allowance = await findAllowance(source, failedLoginKeys(request), limit, groupTimeMs())
   // Last, because a change of password that is applied meanwhile also changes the account.
   const answered = requestId !== '' && (await isAnswered(pool, requestId))
   if (!account) return { found: false, ...allowance, answered }

@@ -186,8 +186,8 @@ describe('merging [C15]', () => {
   it('changes nothing while the group is of version 10, and says so', async () => {
     const { world } = await twoSessions({ isOld: true })
     await world.put('a', '3-2')
-    const asked = { body: { type: 'mergeCart', tokenHash: 'a' }, request: {} as never } as const
-    const { body } = inGroupVersion<CustomersCommand>(asked, 10, customersApplication())
+    const request = { body: { type: 'mergeCart', tokenHash: 'a' }, request: {} as never } as const
+    const { body } = inGroupVersion<CustomersCommand>(request, 10, customersApplication())
     expect(body.type).toBe('acceptCartPrices')
     expect(await world.must(body)).toMatchObject({ saved: false, lines: { length: 2 } })
     expect(world.tables.all(savedCarts)).toMatchObject([{ lines: { length: 1 } }])

@@ -43,7 +43,7 @@ export const sendingCalls = {
   getContacts: query({
     callers: ['sellers', 'buyers'],
     shape: z.object({ accounts: z.array(field.accountKey).max(500) }),
-    answer: async (asked, source) => ({ contacts: await findContacts(asked.accounts, source) }),
+    answer: async (request, source) => ({ contacts: await findContacts(request.accounts, source) }),
   }),
 
   /** A mail that is there already stays as it is. */
@@ -58,10 +58,10 @@ export const sendingCalls = {
   listOutbox: query({
     callers: [],
     shape: z.object({ cursor: field.beforeSerial, limit: pageLimit }),
-    async answer(asked, { pool }) {
-      const limit = Math.min(asked.limit, OUTBOX_PAGE_MAX)
+    async answer(request, { pool }) {
+      const limit = Math.min(request.limit, OUTBOX_PAGE_MAX)
       const text = 'SELECT * FROM state.outbox WHERE serial < $1 ORDER BY serial DESC LIMIT $2'
-      const found = await selectRows<OutboxRow>(pool, 'outbox', text, [asked.cursor, limit + 1])
+      const found = await selectRows<OutboxRow>(pool, 'outbox', text, [request.cursor, limit + 1])
       const { page, last } = cutPage(found, limit)
       return { mails: page.map(outboxMessage), nextCursor: String(last?.serial ?? '') }
     },

@@ -1,5 +1,5 @@
 /**
- * The record of who did what. An action may be decided by any group, or by a partner. So it is
+ * The audit log: who did what. An action may be decided by any group, or by a partner. So it is
  * written down before it begins, and marked when it has ended: none can take effect unrecorded.
  */
 import { z } from 'zod'
@@ -49,7 +49,7 @@ export const actionCalls = {
     reply: ({ serial }) => ({ serial }),
   }),
 
-  /** What is done stays in the record for ever. */
+  /** What is done stays in the audit log for ever. */
   endAction: command('endAction', {
     since: 13,
     callers: [],

@@ -52,16 +52,16 @@ export const claimCalls = {
   listStalledPurchases: query({
     callers: ['sellers', 'buyers'],
     shape: idleFor.extend({ withUnpaid: z.boolean() }),
-    async answer(asked, source, { groupTimeMs }): Promise<Unattended__Output> {
-      const stalled = await findStalled(source.pool, asked, groupTimeMs())
+    async answer(request, source, { groupTimeMs }): Promise<Unattended__Output> {
+      const stalled = await findStalled(source.pool, request, groupTimeMs())
       const open = await selectRows<RefundRow>(source.pool, 'open refunds', refundsSql, [
-        asked.limit,
+        request.limit,
       ])
       return {
         purchases: stalled.map(purchaseMessage),
         refunds: open.map(refundMessage),
         queued: lengthsOf(await findQueue(source)),
-        unpaid: asked.withUnpaid ? await findUnpaid(source.pool, groupTimeMs()) : [],
+        unpaid: request.withUnpaid ? await findUnpaid(source.pool, groupTimeMs()) : [],
       }
     },
   }),
@@ -69,10 +69,10 @@ export const claimCalls = {
   listStandingPurchases: query({
     callers: ['sellers', 'buyers'],
     shape: idleFor,
-    async answer(asked, { pool }, { groupTimeMs }) {
+    async answer(request, { pool }, { groupTimeMs }) {
       const nowMs = groupTimeMs()
-      const stalled = await findStalled(pool, asked, nowMs)
-      return purchaseList(stalled.filter((one) => one.stepped_at_ms < nowMs - asked.idleMs))
+      const stalled = await findStalled(pool, request, nowMs)
+      return purchaseList(stalled.filter((one) => one.stepped_at_ms < nowMs - request.idleMs))
     },
   }),
 }

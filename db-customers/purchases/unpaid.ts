@@ -1,6 +1,6 @@
 /**
- * Ends the wait of an unpaid purchase before its time limit: the provider has news, or the buyer
- * cancels. Both take the claim, so only the first of them counts.
+ * Ends the wait of an unpaid purchase before its time limit: the provider has an update, or the
+ * buyer cancels. Both take the claim, so only the first of them counts.
  */
 import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'

@@ -119,9 +119,9 @@ async function openRefund(
   if (!purchase) {
     return refuse('PURCHASE_NOT_FOUND', { message: `There is no purchase ${purchaseId}` })
   }
-  const asked = linesToRefund(body, purchase)
-  if (!asked.ok) return asked
-  const lines = asked.value
+  const requested = linesToRefund(body, purchase)
+  if (!requested.ok) return requested
+  const lines = requested.value
   const postage = postageLeft(purchase, isForAll(body) ? 'all' : (body.postageOf ?? []))
   if (lines.length + postage.length === 0) {
     const message = `All of purchase ${purchaseId} is refunded already`
@@ -169,9 +169,9 @@ function linesToRefund(
   const { lines: named, sellerId, reason } = body
   const no = (message: string) => refuse('NOT_REFUNDABLE', { message })
   if (state !== 'completed') return no(`Purchase ${id} is not completed. Its state is: ${state}`)
-  const [asked] = named
+  const [requested] = named
   // A seller may have refunded an order before it turned out that nobody can deliver it.
-  if (asked === undefined || reason !== undefined) {
+  if (requested === undefined || reason !== undefined) {
     const mostOf = (itemId: string) => (isForAll(body) ? Infinity : unitsOf(itemId, named))
     const rest = lines
       .map((line) => ({
@@ -181,14 +181,14 @@ function linesToRefund(
       .filter(({ quantity }) => quantity > 0)
     return succeed(rest)
   }
-  const line = lines.find(({ itemId }) => itemId === asked.itemId)
+  const line = lines.find(({ itemId }) => itemId === requested.itemId)
   if (line === undefined || (sellerId !== 0 && line.sellerId !== sellerId)) {
-    return no(`You have not sold item ${asked.itemId} in purchase ${id}`)
+    return no(`You have not sold item ${requested.itemId} in purchase ${id}`)
   }
   const left = leftOf(line)
   if (left === 0) return no('All units of this sale are refunded already')
-  if (left < asked.quantity) return no(`Only ${left} of the units of this sale can be refunded`)
-  return succeed([asked])
+  if (left < requested.quantity) return no(`Only ${left} of the units of this sale can be refunded`)
+  return succeed([requested])
 }
 
 /** A step that was taken before changes nothing. */

@@ -39,8 +39,8 @@ export const sessionQueries = {
     callers: ['sellers', 'buyers'],
     refusals: ['UNAUTHENTICATED'],
     shape: field.ownSession,
-    async answer(asked, source, context) {
-      const found = await findWithAccount(asked, source)
+    async answer(request, source, context) {
+      const found = await findWithAccount(request, source)
       if (found === undefined) throw new AppError('UNAUTHENTICATED')
       return sessionReply(found, false, context)
     },

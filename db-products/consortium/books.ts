@@ -37,7 +37,7 @@ export type Books = {
   /** `local`: it may be out of date. */
   read<Name extends NameOf<JsonQuery>>(
     name: Name,
-    asked: Parameters<Calls[Name]['answer']>[0],
+    request: Parameters<Calls[Name]['answer']>[0],
     deadline: Deadline,
     context?: { readonly local: boolean },
   ): Promise<FoundBy<Calls[Name]>>
@@ -55,8 +55,8 @@ export function booksOver(client: Client): Books {
       const request = { context: { requestId: randomUUID() }, json: JSON.stringify(fields) }
       return JSON.parse((await client[name](request, { deadline })).json)
     },
-    async read(name, asked, deadline, context = { local: false }) {
-      const request = { context, json: JSON.stringify(asked) }
+    async read(name, query, deadline, context = { local: false }) {
+      const request = { context, json: JSON.stringify(query) }
       return JSON.parse((await client[name](request, { deadline })).json)
     },
     async readRoster(deadline, context = { local: false }) {

@@ -12,7 +12,7 @@ import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { evidence, ofTrade, tradeShapes } from './fields.ts'
 import { asJson, fromJson } from './messages.ts'
-import { hasUnheardRefunds, takeOwnersWord } from './repaying.ts'
+import { hasUnacknowledgedRefunds, takeOwnersWord } from './repaying.ts'
 import { type TradeLine, type TradeParcel, trades } from './tables.ts'
 import { buyingKey, putTrade, type Trade, tradeView } from './trades.ts'
 
@@ -110,7 +110,7 @@ async function noteDelivery(
         (postageOf?.includes(sellerId) ?? true)),
   }
   const lowered = await takeOwnersWord(trade, said, tables)
-  const is_untold = trade.is_untold && (!isAnswer || hasUnheardRefunds(lowered, postageOf))
+  const is_untold = trade.is_untold && (!isAnswer || hasUnacknowledgedRefunds(lowered, postageOf))
   if (lowered === trade && is_untold === trade.is_untold) return succeed(tradeView(trade))
   return succeed(putTrade({ ...lowered, is_untold }, tables, evidence))
 }

@@ -63,15 +63,15 @@ export const consortiumQueries = {
   listDue: query({
     callers: ['buyers'],
     shape: fromJson(z.object({ partner, after })),
-    answer: async (asked, { pool }) =>
-      asPage(await selectRows<Trade>(pool, 'due trades', dueSql, valuesOf(asked))),
+    answer: async (request, { pool }) =>
+      asPage(await selectRows<Trade>(pool, 'due trades', dueSql, valuesOf(request))),
   }),
 
   listMonth: query({
     callers: ['buyers'],
     shape: fromJson(z.object({ partner, month, after })),
-    async answer(asked, { pool }) {
-      const values = [...valuesOf(asked), asked.month]
+    async answer(request, { pool }) {
+      const values = [...valuesOf(request), request.month]
       return asPage(await selectRows<Trade>(pool, 'trades of a month', monthSql, values))
     },
   }),
@@ -80,9 +80,9 @@ export const consortiumQueries = {
   getBalance: query({
     callers: ['buyers'],
     shape: fromJson(z.object({ partner, month })),
-    async answer(asked, source) {
-      const [held] = await findRows(source, counters, [{ name: heldBy(asked.partner) }])
-      const values = [asked.partner, asked.month]
+    async answer(request, source) {
+      const [held] = await findRows(source, counters, [{ name: heldBy(request.partner) }])
+      const values = [request.partner, request.month]
       type Sum = Pick<Trade, 'side' | 'amount'>
       const sums = await selectRows<Sum>(source.pool, 'balance', sumsSql, values)
       const sumOf = (wanted: Trade['side']) => sums.find((one) => one.side === wanted)?.amount ?? 0
@@ -94,6 +94,6 @@ export const consortiumQueries = {
 /** Callers go on until a page is empty. */
 const asPage = (found: readonly Trade[]) => asJson(cutPage(found, TRADES_PER_PAGE).page)
 
-function valuesOf(asked: { readonly partner: string; readonly after?: z.output<typeof after> }) {
-  return [asked.partner, asked.after?.side ?? '', asked.after?.purchase_id ?? '']
+function valuesOf(request: { readonly partner: string; readonly after?: z.output<typeof after> }) {
+  return [request.partner, request.after?.side ?? '', request.after?.purchase_id ?? '']
 }

@@ -128,8 +128,8 @@ async function refundTradedSale(
         : `Only ${left} of the units of this sale can be refunded`
     return refuse('NOT_REFUNDABLE', { message })
   }
-  const untold = { ...line, heard: line.heard ?? line.cancelled }
-  putTrade({ ...trade, lines: trade.lines.with(trade.lines.indexOf(line), untold) }, tables)
+  const unsynced = { ...line, heard: line.heard ?? line.cancelled }
+  putTrade({ ...trade, lines: trade.lines.with(trade.lines.indexOf(line), unsynced) }, tables)
   const sold = await countCancelled(trade, tables)
   await refundUnits(sold, { lines: [{ serial: sale.serial, quantity }], restock }, tables)
   const refund = {
@@ -141,7 +141,7 @@ async function refundTradedSale(
     opened_at_ms: groupTimeMs,
   }
   tables.put(tradedRefunds, refund)
-  return succeed(viewOf(refund, sale, untold))
+  return succeed(viewOf(refund, sale, unsynced))
 }
 
 /**

@@ -135,7 +135,7 @@ export async function countInTrades(
  * Whether the owner still asks for money that we do not have. `postageOf` is from its answer. An
  * older owner has none, and never learns of our refunds, so we go on owing for them.
  */
-export function hasUnheardRefunds(
+export function hasUnacknowledgedRefunds(
   trade: TradeRow,
   postageOf: readonly number[] | undefined,
 ): boolean {

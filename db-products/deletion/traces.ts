@@ -2,12 +2,12 @@
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import type { Addressee } from '../../replication/mail/rows.ts'
 import { mapObjects, type Traces } from '../../replication/state-machine/traces.ts'
-import type { News } from '../consortium/orders/shapes.ts'
+import type { OrderUpdate } from '../consortium/orders/shapes.ts'
 import type { OrderView } from '../orders/messages.ts'
 import { sellerOrders } from '../orders/tables.ts'
 import type { PickupPlace } from '../shipping/tables.ts'
 import { stores } from '../stores/tables.ts'
-import { ERASED, erasedPlace, newsWithoutWords, withoutWords } from './words.ts'
+import { ERASED, erasedPlace, updateWithoutWords, withoutWords } from './words.ts'
 
 export function tracesOf(erased: readonly Addressee[], tables: TableSession): Traces {
   const isErased = (role: Addressee['role'], id: number | null | undefined): boolean =>
@@ -31,8 +31,8 @@ export function tracesOf(erased: readonly Addressee[], tables: TableSession): Tr
   function inView(view: object): object | Promise<object> {
     if ('cancel_request' in view) return inOrder(view as OrderView)
     if ('shipmentsBefore' in view) {
-      const news = view as News
-      return isErased('seller', news.sellerId) ? newsWithoutWords(news) : news
+      const update = view as OrderUpdate
+      return isErased('seller', update.sellerId) ? updateWithoutWords(update) : update
     }
     return 'where' in view ? inPlace(view as PickupPlace) : view
   }

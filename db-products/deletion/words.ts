@@ -1,6 +1,6 @@
 /** What an order or a place of pickup looks like without the words of a deleted account. */
 import type { AccountRole } from '../../common/office/standing.ts'
-import type { News } from '../consortium/orders/shapes.ts'
+import type { OrderUpdate } from '../consortium/orders/shapes.ts'
 import type { SellerOrderRow } from '../orders/tables.ts'
 import type { PickupPlace } from '../shipping/tables.ts'
 
@@ -56,10 +56,10 @@ export function withoutWords<Order extends Worded>(order: Order, deleted: Accoun
 }
 
 /** For what we have told a partner about the order of a deleted seller. */
-export function newsWithoutWords(news: News): News {
-  const { parts, shipments, cancellation, returns } = news
+export function updateWithoutWords(update: OrderUpdate): OrderUpdate {
+  const { parts, shipments, cancellation, returns } = update
   return {
-    ...news,
+    ...update,
     parts: parts.map((one) => ({ ...one, storeName: erased(one.storeName) })),
     shipments: shipments.map((one) => ({ ...one, storeName: erased(one.storeName) })),
     cancellation: cancellation && { ...cancellation, reason: erased(cancellation.reason) },

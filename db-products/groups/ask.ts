@@ -64,12 +64,12 @@ export function firstFound<Found>(
   find: (group: ProductGroup, number: number) => Promise<Found | undefined>,
 ): Promise<Found | undefined> {
   return new Promise((resolve, reject) => {
-    const asked = groups.map(async (group, place) => {
+    const calls = groups.map(async (group, place) => {
       const found = await find(group, place + 1)
       if (found !== undefined) resolve(found)
     })
-    void Promise.allSettled(asked)
-      .then(() => Promise.all(asked))
+    void Promise.allSettled(calls)
+      .then(() => Promise.all(calls))
       .then(() => resolve(undefined), reject)
   })
 }

@@ -56,8 +56,8 @@ async function readAll(
   const pages = sources.map(({ cursor }, n) => found[n] ?? stillAt(cursor))
   if (query.wait && pages.every(({ changes, phase }) => phase === 'CAUGHT_UP' && !changes[0])) {
     const waits = feeds.map(async (feed, n) => {
-      const asked = { ...query, cursor: pages[n]?.cursor ?? '', limit, withState: false }
-      return { n, page: await feed.read(asked, deadline) }
+      const request = { ...query, cursor: pages[n]?.cursor ?? '', limit, withState: false }
+      return { n, page: await feed.read(request, deadline) }
     })
     const { n, page } = await Promise.race(waits)
     pages[n] = page

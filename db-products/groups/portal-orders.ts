@@ -50,20 +50,20 @@ export class PortalOrders {
       if (isMissing && namesOthers) return this.#putInSteps(order, options)
       throw error
     })
-    if (revision) await briefly(options, (soon) => this.#tell(revision, soon))
+    if (revision) await briefly(options, (withDeadline) => this.#tell(revision, withDeadline))
   }
 
   async delete(request: DeleteRequest, options: Options): Promise<void> {
     const { revision } = await this.#first.deleteOrder(request, options)
-    if (revision) await briefly(options, (soon) => this.#tell(revision, soon))
+    if (revision) await briefly(options, (withDeadline) => this.#tell(revision, withDeadline))
   }
 
   /** Finishes what other portals have left. Resolves with the errors of those that must wait. */
   async finishDue(options: () => Options): Promise<unknown[]> {
     const errors: unknown[] = []
     for (let afterPurchaseId: string | undefined = ''; afterPurchaseId !== undefined; ) {
-      const asked: { afterPurchaseId: string } = { afterPurchaseId }
-      const { revisions } = await this.#first.listDueRevisions(asked, options())
+      const request: { afterPurchaseId: string } = { afterPurchaseId }
+      const { revisions } = await this.#first.listDueRevisions(request, options())
       await Promise.all(
         revisions.map((due) => this.#takeOver(due, options()).catch((error) => errors.push(error))),
       )
@@ -102,7 +102,7 @@ export class PortalOrders {
       }
     } catch (error) {
       const failed = attempt
-      if (failed) await briefly(options, (soon) => this.#takeOver(failed, soon))
+      if (failed) await briefly(options, (withDeadline) => this.#takeOver(failed, withDeadline))
       throw error
     }
   }
@@ -165,7 +165,7 @@ export class PortalOrders {
 }
 
 /** For work on which the caller's answer does not depend. If it fails, finishDue() repeats it. */
-async function briefly({ deadline }: Options, work: (soon: Options) => Promise<void>) {
+async function briefly({ deadline }: Options, work: (withDeadline: Options) => Promise<void>) {
   await orNothing(deadline, work).catch((error: unknown) => {
     if (!(error instanceof AppError)) throw error
   })

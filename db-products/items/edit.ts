@@ -9,7 +9,7 @@ import { integer } from '../../replication/replica/requests.ts'
 import type { RowKeys } from '../../replication/state-machine/prefetch.ts'
 import { command, type Context } from '../declare.ts'
 import * as field from '../fields.ts'
-import { clearShelves, shelvesOf, tellTills, withUnits } from '../stores/units.ts'
+import { clearShelves, shelvesOf, notifyTills, withUnits } from '../stores/units.ts'
 import { LISTED_MAX, serialsOfListings } from './listings.ts'
 import { itemReply } from './messages.ts'
 import { type Refused, refusedAt } from './outcomes.ts'
@@ -37,7 +37,7 @@ export const editCalls = {
     prefetch: prefetchItem,
     apply: (command, tables) =>
       edited(command, tables, async (item) => {
-        await tellTills(item, tables)
+        await notifyTills(item, tables)
         return succeed({ ...item, price: command.price })
       }),
     reply: itemReply,

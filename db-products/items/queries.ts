@@ -71,19 +71,19 @@ export const itemQueries = {
     callers: ['sellers', 'buyers'],
     route: getFromEachGroup,
     shape: byIds,
-    async answer(asked, given, { currency, groupTimeMs }) {
-      const first = asked.withBasis ? await readFeedFirst(given) : undefined
+    async answer(request, given, { currency, groupTimeMs }) {
+      const first = request.withBasis ? await readFeedFirst(given) : undefined
       const source = first?.source ?? given
       const due = await readMarkings(source)
-      const isForSeller = asked.sellerId !== 0
+      const isForSeller = request.sellerId !== 0
       const marked = (rows: readonly ItemRow[]): ItemRow[] => rows.map((row) => asMarked(row, due))
-      const isShown = ({ hidden }: ItemRow): boolean => isForSeller || !asked.inFull || !hidden
-      const rows = marked(await findItems(source, asked)).filter(isShown)
+      const isShown = ({ hidden }: ItemRow): boolean => isForSeller || !request.inFull || !hidden
+      const rows = marked(await findItems(source, request)).filter(isShown)
       const found = isForSeller ? rows : rows.map(asBuyersSee)
       const unreachable = await findUnreachable(source, found, groupTimeMs())
-      const shown = { isWhole: asked.inFull, unreachable }
+      const shown = { isWhole: request.inFull, unreachable }
       const list = itemList({ items: found, nextCursor: '' }, currency, shown)
-      if (!asked.inFull || found[0] === undefined) return list
+      if (!request.inFull || found[0] === undefined) return list
       const listed = marked(await findVariants(source, found[0])).filter(isShown)
       const variants = listed.map((row) => variantMessage(row, currency))
       const basis = basisOf(found[0], listed, { feed: first?.feed, due })
@@ -99,8 +99,8 @@ export const itemQueries = {
     shape: pageOfSeller,
     // Those that are sold out may be few among many.
     isCostly: true,
-    answer: async (asked, source, { currency }) =>
-      itemList(await markedPage(source, () => listSellerItems(source.pool, asked)), currency),
+    answer: async (request, source, { currency }) =>
+      itemList(await markedPage(source, () => listSellerItems(source.pool, request)), currency),
   }),
 
   listCatalogue: query({
@@ -108,8 +108,8 @@ export const itemQueries = {
     route: 'seller',
     shape: pageOfCatalogue,
     isCostly: true,
-    answer: async (asked, source, { currency }) =>
-      catalogueList(await markedPage(source, () => listCatalogue(source.pool, asked)), currency),
+    answer: async (request, source, { currency }) =>
+      catalogueList(await markedPage(source, () => listCatalogue(source.pool, request)), currency),
   }),
 }
 
@@ -149,8 +149,8 @@ async function findItems(source: ReadSource, request: z.output<typeof byIds>): P
   const select = request.inFull ? selectItems : selectBriefItems
   const found = knownItems(source, serials) ?? (await select(source, serials))
   const { sellerId } = request
-  const asked = found.filter((item) => sellerId === 0 || belongsTo(item, sellerId))
-  const bySerial = new Map(asked.map((item) => [item.serial, item]))
+  const own = found.filter((item) => sellerId === 0 || belongsTo(item, sellerId))
+  const bySerial = new Map(own.map((item) => [item.serial, item]))
   return [...wanted.values()]
     .map(({ serial, category }) => ({ item: bySerial.get(serial), category }))
     .flatMap(({ item, category }) => (item?.category === category ? [item] : []))

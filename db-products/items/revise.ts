@@ -12,7 +12,7 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import * as field from '../fields.ts'
 import { exchangePictures } from '../pictures/uses.ts'
-import { tellTills, warehouseOf, withUnits } from '../stores/units.ts'
+import { notifyTills, warehouseOf, withUnits } from '../stores/units.ts'
 import {
   itemsOfListing,
   joinListing,
@@ -107,8 +107,8 @@ export async function revise(
   }
   const revised = withShared(own, shared, edit.condition)
   const hasNewCode = revised.sku !== item.sku || revised.details?.barcode !== item.details?.barcode
-  const isNews = revised.name !== item.name || revised.price !== item.price
-  if (isNews || (hasNewCode && editor.tellsCodes)) await tellTills(item, tables)
+  const hasChanged = revised.name !== item.name || revised.price !== item.price
+  if (hasChanged || (hasNewCode && editor.tellsCodes)) await notifyTills(item, tables)
   return succeed({ item: revised, othersChanged: await share(shared, destination.others, tables) })
 }
 
@@ -226,7 +226,7 @@ async function share(
   if (first === undefined || JSON.stringify(sharedBy(first)) === JSON.stringify(shared)) return 0
   for (const other of others) {
     const changed = withShared(other, shared)
-    if (changed.name !== other.name) await tellTills(other, tables)
+    if (changed.name !== other.name) await notifyTills(other, tables)
     tables.put(items, { ...changed, version: other.version + 1 })
   }
   return others.length

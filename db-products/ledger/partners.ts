@@ -43,8 +43,8 @@ export const partnerPaymentCalls = {
     callers: onlyOperator,
     route: 'chosen',
     shape: z.object({ partner: partner.or(z.literal('')), month: month.or(z.literal('')) }),
-    async answer(asked, { pool }) {
-      const values = [asked.partner, asked.month]
+    async answer(request, { pool }) {
+      const values = [request.partner, request.month]
       const found = await selectRows<PartnerPaymentRow>(
         pool,
         'partner payments',

@@ -50,11 +50,15 @@ const payoutList = query({
   callers: onlyOperator,
   route: mergePayouts,
   shape: wantedPayouts,
-  async answer(asked, { pool }) {
-    const { state, cursor, limit } = asked
+  async answer(request, { pool }) {
+    const { state, cursor, limit } = request
     const place = z.tuple([z.int(), runId, z.int()])
-    const before = decodeCursor(cursor, filtersOf(asked), place) ?? [Number.MAX_SAFE_INTEGER, '', 0]
-    const given = Object.entries({ run_id: asked.runId, seller_id: asked.sellerId }).filter(
+    const before = decodeCursor(cursor, filtersOf(request), place) ?? [
+      Number.MAX_SAFE_INTEGER,
+      '',
+      0,
+    ]
+    const given = Object.entries({ run_id: request.runId, seller_id: request.sellerId }).filter(
       ([, value]) => value,
     )
     // The state is part of the statement, so that its plan can use the partial index.
@@ -69,7 +73,7 @@ const payoutList = query({
     const values = [...before, limit + 1, ...given.map(([, value]) => value)]
     const found = await selectRows<PayoutRow>(pool, name, text, values)
     const { page, last } = cutPage(found.map(payoutMessage), limit)
-    return { payouts: [...page], nextCursor: cursorAfter(last, asked) }
+    return { payouts: [...page], nextCursor: cursorAfter(last, request) }
   },
 })
 
@@ -112,8 +116,8 @@ export const runQueries = {
     callers: ['buyers'],
     route: 'seller',
     shape: ofSeller,
-    async answer(asked, source, context) {
-      const { payouts, nextCursor } = await payoutList.answer(asked, source, context)
+    async answer(request, source, context) {
+      const { payouts, nextCursor } = await payoutList.answer(request, source, context)
       return { payouts: payouts.map(withEndingOnly), nextCursor }
     },
   }),
@@ -130,8 +134,8 @@ function filtersOf({ runId = '', sellerId, state = '' }: Filters): object {
   return { payoutsOf: runId, sellerId: sellerId ?? 0, state }
 }
 
-function cursorAfter(last: Payout__Output | undefined, asked: Filters): string {
-  return last ? encodeCursor(filtersOf(asked), [last.madeAtMs, last.runId, last.sellerId]) : ''
+function cursorAfter(last: Payout__Output | undefined, request: Filters): string {
+  return last ? encodeCursor(filtersOf(request), [last.madeAtMs, last.runId, last.sellerId]) : ''
 }
 
 const compareIds = (a: string, b: string): number => Number(a > b) - Number(a < b)
@@ -158,8 +162,8 @@ async function mergeRuns(
   deadline: Deadline,
 ): Promise<RunList__Output> {
   const ask = async (runIds: string[]): Promise<PayoutRun__Output[]> => {
-    const asked = { ...request, runIds }
-    const lists = await Promise.all(groups.map((one) => one.listRuns(asked, { deadline })))
+    const fields = { ...request, runIds }
+    const lists = await Promise.all(groups.map((one) => one.listRuns(fields, { deadline })))
     return [
       ...groupBy(
         lists.flatMap((list) => list.runs),

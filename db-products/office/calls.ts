@@ -107,8 +107,8 @@ async function setItemHidden(
   const item = { ...before, hidden: markFor(state, isHidden ? { by: 'item', reason } : null) }
   tables.put(items, item)
   await copyChanged(item, tables)
-  const isNews = reasonOf(item.hidden) !== '' && reason !== reasonOf(before.hidden)
-  if (isNews && item.seller_id !== HOUSE_SELLER && !item.is_removed) {
+  const hasChanged = reasonOf(item.hidden) !== '' && reason !== reasonOf(before.hidden)
+  if (hasChanged && item.seller_id !== HOUSE_SELLER && !item.is_removed) {
     const about = itemId(item.category, item.serial)
     const seller = { role: 'seller', id: item.seller_id } as const
     await writeMail(seller, { kind: 'hidden', about, text: reason }, tables, groupTimeMs)

@@ -34,7 +34,10 @@ const pageOfItems = z
     cursor: z.string(),
     limit: pageLimit,
   })
-  .transform((asked) => ({ ...asked, before: serialBefore(asked.cursor, filtersOf(asked)) }))
+  .transform((request) => ({
+    ...request,
+    before: serialBefore(request.cursor, filtersOf(request)),
+  }))
 
 export const managedItemQueries = {
   /** With its long details, and all variants of its listing. */
@@ -63,8 +66,8 @@ export const managedItemQueries = {
     callers: [],
     route: listInAllGroups,
     shape: pageOfItems,
-    async answer(asked, source, { currency }) {
-      const { onlyHidden, sellerId, before, limit } = asked
+    async answer(request, source, { currency }) {
+      const { onlyHidden, sellerId, before, limit } = request
       const due = await readMarkings(source)
       const conditions = [
         'serial < $1',
@@ -82,7 +85,7 @@ export const managedItemQueries = {
       const { page, last } = cutPage(found, limit)
       return {
         items: page.map((row) => itemMessage(asMarked(row, due), currency)),
-        nextCursor: last ? encodeCursor(filtersOf(asked), [last.serial]) : '',
+        nextCursor: last ? encodeCursor(filtersOf(request), [last.serial]) : '',
         counts: [],
       }
     },

@@ -56,7 +56,7 @@ it('needs no SQL while there is nothing to mark', async () => {
 
 const sellerId = fc.constantFrom(1, 2)
 const serial = fc.constantFrom(1, 2, ITEMS / 2, ITEMS - 1, ITEMS)
-const deed = fc.oneof(
+const action = fc.oneof(
   fc.record({ is: fc.constant('standing' as const), sellerId, isSuspended: fc.boolean() }),
   fc.record({ is: fc.constant('hiding' as const), serial, isHidden: fc.boolean() }),
   fc.record({ is: fc.constant('adding' as const), sellerId }),
@@ -65,8 +65,8 @@ const deed = fc.oneof(
 
 it('whatever happens between the steps, exactly the right items are hidden, and then marked', async () => {
   const property = fc.asyncProperty(
-    fc.array(deed, { minLength: 8, maxLength: 12 }),
-    async (deeds) => {
+    fc.array(action, { minLength: 8, maxLength: 12 }),
+    async (actions) => {
       const tables = market()
       const suspended = new Map<number, boolean>()
       const hidden = new Map<number, boolean>()
@@ -77,7 +77,7 @@ it('whatever happens between the steps, exactly the right items are hidden, and 
           return asMarked(item, due).hidden?.by !== (hidden.get(item.serial) ? 'item' : bySeller)
         })
       }
-      for (const [n, one] of deeds.entries()) {
+      for (const [n, one] of actions.entries()) {
         if (one.is === 'standing') {
           suspended.set(one.sellerId, one.isSuspended)
           await apply({ type: 'setSellerStanding', ...one, revision: n + 1 }, tables, 1)

@@ -41,12 +41,12 @@ export const managedOrderQueries = {
     route: listInAllGroups,
     shape: pageOfOrders,
     answer({ buyerId, sellerId, ...page }, { pool }, { currency }) {
-      const asked = { ...page, state: '', hasOpenReturn: false, addressId: '' } as const
+      const request = { ...page, state: '', hasOpenReturn: false, addressId: '' } as const
       const show = (order: Shown): Order__Output => managedOrder(order, currency)
       if (buyerId !== undefined)
-        return listOrders(pool, { ...asked, of: ['buyer_id', buyerId] }, show)
-      if (sellerId === undefined) return listOrders(pool, asked, show)
-      return listOrders(pool, { ...asked, of: ['seller_id', sellerId] }, show)
+        return listOrders(pool, { ...request, of: ['buyer_id', buyerId] }, show)
+      if (sellerId === undefined) return listOrders(pool, request, show)
+      return listOrders(pool, { ...request, of: ['seller_id', sellerId] }, show)
     },
   }),
 }

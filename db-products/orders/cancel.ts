@@ -9,7 +9,7 @@ import { freeUnits, type Placed, unitsIn, withParts } from './parts.ts'
 import { noteCancellation, openOf, orderAt, putOrder, withRequest } from './rows.ts'
 import {
   type CancelRequest,
-  type Following,
+  type ReplicaSync,
   type SellerOrderRow,
   sellerOrders,
   type Units,
@@ -56,27 +56,27 @@ export async function cancelForBuyer(
 ): Promise<SellerOrderRow> {
   const lines = atMost(wanted, surelyOpen(placed))
   const order = await cancelNow(placed, { lines, reason, by: 'buyer' }, tables)
-  const asked = plus(placed.order.cancel_request?.lines ?? [], minus(wanted, lines))
-  for (const { state, store_id } of asked.length > 0 ? placed.parts : []) {
+  const requested = plus(placed.order.cancel_request?.lines ?? [], minus(wanted, lines))
+  for (const { state, store_id } of requested.length > 0 ? placed.parts : []) {
     if (state === 'accepted' && store_id !== null) await updateStore(store_id, () => ({}), tables)
   }
-  return await putOrder(withRequest(order, asked, reason), tables)
+  return await putOrder(withRequest(order, requested, reason), tables)
 }
 
 /** For a copy. Its owner decides, when it hears of this. */
 export async function askOwner(
-  copy: SellerOrderRow & { readonly sharing: Following },
+  copy: SellerOrderRow & { readonly sharing: ReplicaSync },
   { lines, reason }: CancelRequest,
   tables: TableSession,
 ): Promise<SellerOrderRow> {
-  const asked = withRequest(copy, plus(copy.cancel_request?.lines ?? [], lines), reason)
+  const updated = withRequest(copy, plus(copy.cancel_request?.lines ?? [], lines), reason)
   const cancelled = unitsBy(copy.lines, (line) => line.cancelled)
   const wish = {
     number: copy.sharing.wish.number + 1,
-    lines: plus(cancelled, asked.cancel_request?.lines ?? []),
+    lines: plus(cancelled, updated.cancel_request?.lines ?? []),
     reason,
   }
-  return await putOrder({ ...asked, sharing: { ...copy.sharing, wish } }, tables)
+  return await putOrder({ ...updated, sharing: { ...copy.sharing, wish } }, tables)
 }
 
 /** For an order of which a store has just given up a part. That is how a till agrees. */

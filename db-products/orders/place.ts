@@ -15,7 +15,7 @@ import type { ReservationLine, ReservationRow } from '../reservations/tables.ts'
 import type { SaleRow } from '../sales/tables.ts'
 import { isFromBeforeRestore, placeParts } from '../stores/orders.ts'
 import { putOrder } from './rows.ts'
-import type { Following, OrderLine, SellerOrderRow } from './tables.ts'
+import type { ReplicaSync, OrderLine, SellerOrderRow } from './tables.ts'
 
 type Sold = {
   readonly reservation: ReservationRow
@@ -99,7 +99,7 @@ async function asCopy(
   const origin = { partner, sender: senderOf(parcel?.sellerId ?? HOUSE_SELLER, partner) }
   const copy = { ...order, origin, lines, is_restored: false }
   if (parcel === undefined) return { ...copy, address_id: null }
-  const sharing: Following = {
+  const sharing: ReplicaSync = {
     side: 'buying',
     partner,
     sellerId: parcel.sellerId,

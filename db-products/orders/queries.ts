@@ -45,16 +45,16 @@ export const orderQueries = {
     callers: ['sellers'],
     route: 'seller',
     shape: listed.extend({ sellerId: field.sellerId }),
-    answer: (asked, { pool }, { currency }) =>
-      listOrders(pool, { ...asked, of: ['seller_id', asked.sellerId] }, showIn(currency)),
+    answer: (request, { pool }, { currency }) =>
+      listOrders(pool, { ...request, of: ['seller_id', request.sellerId] }, showIn(currency)),
   }),
 
   listBuyerOrders: query({
     callers: ['buyers'],
     route: listInAllGroups,
     shape: listed.extend({ buyerId: field.accountId }),
-    answer: (asked, { pool }, { currency }) =>
-      listOrders(pool, { ...asked, of: ['buyer_id', asked.buyerId] }, showIn(currency)),
+    answer: (request, { pool }, { currency }) =>
+      listOrders(pool, { ...request, of: ['buyer_id', request.buyerId] }, showIn(currency)),
   }),
 
   /** `json` has the stores' orders that are not part of an order. */
@@ -112,12 +112,15 @@ const showIn = (currency: string) => (order: Shown) => orderMessage(order, curre
 /** Newest first. The place in this order is the same in all groups, and so is the cursor. */
 export async function listOrders(
   pool: Pool,
-  asked: Listed,
+  request: Listed,
   show: (order: Shown) => Order__Output,
 ): Promise<OrderList__Output> {
-  const { of, state, hasOpenReturn, purchaseId, addressId, cursor, limit } = asked
+  const { of, state, hasOpenReturn, purchaseId, addressId, cursor, limit } = request
   const last = Number.MAX_SAFE_INTEGER
-  const before = decodeCursor(cursor, filtersOf(asked), z.tuple([z.int(), z.int()])) ?? [last, last]
+  const before = decodeCursor(cursor, filtersOf(request), z.tuple([z.int(), z.int()])) ?? [
+    last,
+    last,
+  ]
   const texts = Object.entries({ purchase_id: purchaseId, address_id: addressId }).filter(
     ([, value]) => value !== '',
   )
@@ -140,7 +143,7 @@ export async function listOrders(
   const values = [...before, limit + 1, ...texts.map(([, value]) => value), ...(of ? [of[1]] : [])]
   const rows = await selectRows<Shown & { found: number }>(pool, name, text, values)
   const orders = rows.slice(0, limit).map(show)
-  return pageOf(orders, (rows[0]?.found ?? 0) > orders.length, asked)
+  return pageOf(orders, (rows[0]?.found ?? 0) > orders.length, request)
 }
 
 type Filters = Pick<FindOrdersRequest, 'state' | 'hasOpenReturn' | 'purchaseId' | 'addressId'>

@@ -61,8 +61,10 @@ const no = (message: string): Outcome<never> => refuse('NOT_RETURNABLE', { messa
 
 /** What the buyer has, and has not asked to return yet. */
 export function returnable(order: SellerOrderRow): Units[] {
-  const asked = order.returns.flatMap(({ state, lines }) => (state === 'requested' ? lines : []))
-  return minus(keptOf(order), asked)
+  const requested = order.returns.flatMap(({ state, lines }) =>
+    state === 'requested' ? lines : [],
+  )
+  return minus(keptOf(order), requested)
 }
 
 /** Nobody would answer a request. */
@@ -92,9 +94,9 @@ async function requestReturn(
   const lines = choose(order, wanted, { units, verb: 'returned' })
   if (typeof lines === 'string') return no(lines)
   const added = { state: 'requested', lines, reason, answer: '', atMs: groupTimeMs } as const
-  const asked = await putOrder({ ...order, returns: [...order.returns, added] }, tables)
-  await mailChanges(order, asked, tables)
-  return await viewOf(asked, tables)
+  const updated = await putOrder({ ...order, returns: [...order.returns, added] }, tables)
+  await mailChanges(order, updated, tables)
+  return await viewOf(updated, tables)
 }
 
 async function decideReturn(
@@ -104,15 +106,15 @@ async function decideReturn(
   const found = await findOrder(named, tables)
   if (!found.ok) return found
   const order = found.value
-  const asked = order.returns[number - 1]
-  if (asked === undefined) {
+  const requested = order.returns[number - 1]
+  if (requested === undefined) {
     return refuse('ORDER_NOT_FOUND', { message: `Order ${order.id} has no return ${number}.` })
   }
-  if (asked.state !== 'requested') return no(`This return is already ${asked.state}.`)
+  if (requested.state !== 'requested') return no(`This return is already ${requested.state}.`)
   const state = refund ? 'refunded' : 'declined'
-  const returns = order.returns.with(number - 1, { ...asked, state, answer })
+  const returns = order.returns.with(number - 1, { ...requested, state, answer })
   // A refund of the sale may have covered some of these units meanwhile.
-  const lines = refund ? atMost(asked.lines, keptOf(order)) : []
+  const lines = refund ? atMost(requested.lines, keptOf(order)) : []
   if (isRestocked) await putBack(order, lines, tables)
   const decided = counting({ ...order, returns }, 'returned', lines)
   const due = { lines, isRestocked, reason: RETURN_REASON }

@@ -50,7 +50,9 @@ export async function putOrder(
   return row
 }
 
-/** Every change after the sale is news for the partner. A copy has only its wishes to tell. */
+/**
+ * Every change after the sale is an update for the partner. A copy has only its requests to send.
+ */
 function sharingOf({
   sharing,
   returns,
@@ -60,9 +62,9 @@ function sharingOf({
     const revision = sharing.revision + 1
     return { sharing: { ...sharing, revision }, untold_to: revision > 1 ? sharing.partner : null }
   }
-  const hasWishes =
+  const hasRequests =
     sharing.mustAsk || sharing.wish.number > sharing.heard || returns.length > sharing.returns
-  return { sharing, untold_to: hasWishes ? sharing.partner : null }
+  return { sharing, untold_to: hasRequests ? sharing.partner : null }
 }
 
 /** A part has moved to another store, or was accepted. The copy at a partner shows that, too. */
@@ -74,7 +76,7 @@ export async function notePartMoved(
   await putOrder(await orderAt(order_id, tables), tables)
 }
 
-/** The till of a pickup shows what else the buyer gets, so it needs news when that changes. */
+/** The till of a pickup shows what else the buyer gets, so it needs an update when that changes. */
 export async function notePickupChanged({ pickup }: SellerOrderRow, tables: TableSession) {
   if (pickup !== null) await updateStore(pickup.storeId, () => ({}), tables)
 }

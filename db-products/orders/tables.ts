@@ -63,7 +63,7 @@ export type OrderRefund = {
 export type OrderOrigin = { readonly partner: string; readonly sender: string }
 
 /** Our order for the buyer of a partner, which keeps a copy of it. */
-export type Telling = {
+export type OwnerSync = {
   readonly side: 'selling'
   readonly partner: string
   /** Counts the changes of the order and of its parts. The first is the sale. */
@@ -77,7 +77,7 @@ export type Telling = {
 }
 
 /** Our copy of a partner's order. */
-export type Following = Pick<Telling, 'partner' | 'revision' | 'heard'> & {
+export type ReplicaSync = Pick<OwnerSync, 'partner' | 'revision' | 'heard'> & {
   readonly side: 'buying'
   readonly sellerId: number
   readonly parts: readonly {
@@ -91,9 +91,11 @@ export type Following = Pick<Telling, 'partner' | 'revision' | 'heard'> & {
   readonly returns: number
   /** The owner lacks the address, or we have come from a backup. */
   readonly mustAsk: boolean
-  /** We have come from a backup. So until the owner answers, its news may be old to the buyer. */
+  /**
+   * We have come from a backup. So until the owner answers, its updates may be old to the buyer.
+   */
   readonly isBehind?: true | undefined
-  /** Our buyer's account is deleted. The owner's news must not bring its words back. */
+  /** Our buyer's account is deleted. The owner's updates must not bring its words back. */
   readonly isErased?: true
 }
 
@@ -131,7 +133,7 @@ export type SellerOrderRow = {
   /** It was open in a backup, so it may have been shipped since. */
   is_restored: boolean
   /** Null unless we and a partner keep each other informed about it (consortium/orders/). */
-  sharing: Telling | Following | null
+  sharing: OwnerSync | ReplicaSync | null
   /** That partner, while it has yet to hear something. */
   untold_to: string | null
   placed_at_ms: number

@@ -1,7 +1,7 @@
 /**
  * Orders with the items of other groups, as the first group keeps them. It alone decides an order.
  * The others hold its units under the id of its reservation (parts.ts), and a portal carries the
- * news in numbered *revisions* (groups/portal-orders.ts).
+ * updates in numbered *revisions* (groups/portal-orders.ts).
  *
  * Lines grow in the other group first, under a revision that is an *attempt*. They shrink, and are
  * sold or released there, after the decision. So an order never has units that nobody holds. Each

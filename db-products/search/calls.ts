@@ -60,20 +60,20 @@ const searchRequest = z
     path: ['minPrice'],
     error: 'must not be above maxPrice',
   })
-  .transform((asked) => {
-    const { category, keywords, condition, minPrice, maxPrice, sellerId } = asked
+  .transform((request) => {
+    const { category, keywords, condition, minPrice, maxPrice, sellerId } = request
     // An empty box asks for nothing. The terms are sorted, so that their order does not matter to
     // the cursor.
     const isEmpty = keywords.every((text) => text.trim() === '')
     const words = isEmpty ? undefined : termsAskedFor(keywords).sort()
     // Defaults are undefined, so that a list has the same cursors as at replicas of version 9. Those
     // say `terms` for `words`, so each side refuses a cursor with the scores of the other.
-    const order = { sort: sorts[asked.sort], isGrouped: asked.grouped || undefined }
+    const order = { sort: sorts[request.sort], isGrouped: request.grouped || undefined }
     const filters = { category, condition, minPrice, maxPrice, sellerId, words, ...order }
-    const at = decodeCursor(asked.cursor, filters, position)
+    const at = decodeCursor(request.cursor, filters, position)
     const after: Rank | undefined = at && [at[0], at[1], at[2]]
-    const { limit, withRanks, speltRight } = asked
-    return { filters, after, weighing: at?.[3] ?? asked.weighing, limit, withRanks, speltRight }
+    const { limit, withRanks, speltRight } = request
+    return { filters, after, weighing: at?.[3] ?? request.weighing, limit, withRanks, speltRight }
   })
 
 export const searchCalls = {
@@ -82,8 +82,8 @@ export const searchCalls = {
     route: mergedSearch,
     shape: searchRequest,
     isCostly: true,
-    async answer(asked, source, { follower, currency, groupTimeMs }) {
-      const found = await searchItems(source, follower, asked)
+    async answer(request, source, { follower, currency, groupTimeMs }) {
+      const found = await searchItems(source, follower, request)
       const unreachable = await findUnreachable(source, found.items, groupTimeMs())
       return searchReply(found, itemList(found, currency, { unreachable }), currency)
     },
@@ -102,17 +102,27 @@ type SearchPage = ItemPage & {
 async function searchItems(
   source: ReadSource,
   follower: IndexFollower,
-  { filters: asked, after, weighing, limit, withRanks, speltRight }: z.output<typeof searchRequest>,
+  {
+    filters: requested,
+    after,
+    weighing,
+    limit,
+    withRanks,
+    speltRight,
+  }: z.output<typeof searchRequest>,
 ): Promise<SearchPage> {
   // Otherwise a queue of searches that need no SQL would keep the protocol waiting.
   await nextTurn()
   const unmarked = unmarkedSellers(await readMarkings(source))
-  const filters = { ...asked, withoutSellers: unmarked.length > 0 ? new Set(unmarked) : undefined }
+  const filters = {
+    ...requested,
+    withoutSellers: unmarked.length > 0 ? new Set(unmarked) : undefined,
+  }
   const index = await follower.current()
   const { words, isGrouped } = filters
   const sort: Sort = filters.sort ?? 'best'
   const knownElsewhere = withRanks ? speltRight : undefined
-  const query: Query = {
+  const fields: Query = {
     filters,
     sort,
     isGrouped,
@@ -121,8 +131,8 @@ async function searchItems(
     weighing,
     knownElsewhere,
   }
-  const byWords = words && index.find(words, query)
-  const { ranks, isPartial } = byWords ?? index.list(query)
+  const byWords = words && index.find(words, fields)
+  const { ranks, isPartial } = byWords ?? index.list(fields)
   const { page, last } = cutPage(ranks, limit)
   const rows = await findBriefItems(source, page.map(serialOf))
   const found = page.flatMap((rank, place) => {
@@ -131,7 +141,7 @@ async function searchItems(
   })
   // Whoever merges pages keeps the weighing, once for all groups.
   const kept = byWords && !withRanks ? [weighingText(byWords.weighing)] : []
-  const cursorAfter = (rank: Rank): string => encodeCursor(asked, [...rank, ...kept])
+  const cursorAfter = (rank: Rank): string => encodeCursor(requested, [...rank, ...kept])
   return {
     items: found.map(({ item }) => item),
     offered: isGrouped ? found.map(({ item }) => offeredWith(item, index.variants, filters)) : [],

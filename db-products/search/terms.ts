@@ -131,9 +131,9 @@ export function wordsOfItem(name: string, keywords: readonly string[]): string[]
 
 /** The terms to look for. */
 export function termsAskedFor(texts: readonly string[]): string[] {
-  const asked = [...new Set(texts.flatMap((text) => orSigns(typedTerms(fold(text)), text)))]
-  const telling = asked.filter((term) => !smallWords.has(term))
-  return (telling.length > 0 ? telling : asked).slice(0, askedTermsMax)
+  const terms = [...new Set(texts.flatMap((text) => orSigns(typedTerms(fold(text)), text)))]
+  const telling = terms.filter((term) => !smallWords.has(term))
+  return (telling.length > 0 ? telling : terms).slice(0, askedTermsMax)
 }
 
 /** `1 tb` also asks for `1tb`, which a pack of 1 with 2 TB does not have. */

@@ -96,10 +96,10 @@ export class Vocabulary {
     const trigrams = trigramsOf(term)
     const letters = trigrams.length - 1
     if (letters < 3) return []
-    const asked = new Set(trigrams)
+    const wanted = new Set(trigrams)
     const least = letters >= longWordMin ? 0.4 : 0.5
     const mayBeMisspelt = letters > 3 && !isSpeltRight
-    const near = mayBeMisspelt ? this.#sharing(asked, least) : this.#longerForms(term, trigrams)
+    const near = mayBeMisspelt ? this.#sharing(wanted, least) : this.#longerForms(term, trigrams)
     const swapped = mayBeMisspelt ? withLettersSwapped(term) : []
     const forms = singularsAndPlurals(term)
     const words = new Set([
@@ -111,7 +111,7 @@ export class Vocabulary {
       swapped.includes(word) || lacksOneLetter(term, word) || lacksOneLetter(word, term)
     const share = (word: string) =>
       Math.max(
-        similarityOf(asked, word),
+        similarityOf(wanted, word),
         mayBeMisspelt && isSlip(word) ? slipSimilarity : 0,
         // `fly` has few trigrams of `flies`.
         forms.includes(word) ? least : 0,
@@ -175,9 +175,9 @@ function trigramsOf(word: string): string[] {
 }
 
 /** From 0 to 1, for the part of the word that fits best. */
-function similarityOf(asked: ReadonlySet<string>, word: string): number {
+function similarityOf(wanted: ReadonlySet<string>, word: string): number {
   const trigrams = trigramsOf(word)
-  const areAsked = trigrams.map((trigram) => asked.has(trigram))
+  const areAsked = trigrams.map((trigram) => wanted.has(trigram))
   const earlier = trigrams.map((trigram, at) =>
     at === 0 ? -1 : trigrams.lastIndexOf(trigram, at - 1),
   )
@@ -191,7 +191,7 @@ function similarityOf(asked: ReadonlySet<string>, word: string): number {
       if ((earlier[at] as number) >= from) continue
       if (areAsked[at]) common += 1
       else others += 1
-      best = Math.max(best, common / (asked.size + others))
+      best = Math.max(best, common / (wanted.size + others))
     }
   }
   return best

@@ -11,7 +11,7 @@ import type {
   StockBody,
   StoreBody,
   StoreOrderBody,
-  TillNews,
+  TillUpdate,
   TillOrder,
   TillShelf,
 } from '../../common/stores.ts'
@@ -169,19 +169,22 @@ function showWhole(
 }
 
 /** A gRPC message has at most 4 MiB. */
-const NEWS_BYTES_MAX = 4_190_000
+const UPDATE_BYTES_MAX = 4_190_000
 const SHORT_NAME_LENGTH = 12
 
 /** Each of 200 pickups may name 99 lines that others bring. If that is too long, their names are cut. */
-export function newsJson(news: TillNews | null): string {
-  const json = JSON.stringify(news)
-  if (news === null || Buffer.byteLength(json) <= NEWS_BYTES_MAX) return json
+export function updateJson(update: TillUpdate | null): string {
+  const json = JSON.stringify(update)
+  if (update === null || Buffer.byteLength(json) <= UPDATE_BYTES_MAX) return json
   const shortened = (line: OrderLine): OrderLine => {
     const start = [...line.name].slice(0, SHORT_NAME_LENGTH).join('')
     return start === line.name ? line : { ...line, name: `${start}…` }
   }
-  const orders = news.orders.map((one) => ({ ...one, fromSeller: one.fromSeller?.map(shortened) }))
-  return JSON.stringify({ ...news, orders })
+  const orders = update.orders.map((one) => ({
+    ...one,
+    fromSeller: one.fromSeller?.map(shortened),
+  }))
+  return JSON.stringify({ ...update, orders })
 }
 
 /** `atStore`: all parts that its store has. */

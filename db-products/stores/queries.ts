@@ -2,7 +2,7 @@
 import type { Pool } from 'pg'
 import { z } from 'zod'
 import { AppError } from '../../common/errors.ts'
-import type { TillNews } from '../../common/stores.ts'
+import type { TillUpdate } from '../../common/stores.ts'
 import {
   cutPage,
   findRows,
@@ -19,7 +19,7 @@ import type { ItemRow } from '../items/tables.ts'
 import { noStore, serialNumber, tillsStore, wrongKey } from './access.ts'
 import {
   jsonList,
-  newsJson,
+  updateJson,
   type ShelfWithItem,
   showOffer,
   showOrder,
@@ -59,11 +59,11 @@ export const storeQueries = {
       position: counted,
       inParts: z.boolean().optional(),
     }),
-    async answer(asked, source, { currency, groupTimeMs }) {
-      const store = await findTill(source, asked)
-      const { news, hasMore } = await readNews(source, store, { ...asked, currency })
+    async answer(request, source, { currency, groupTimeMs }) {
+      const store = await findTill(source, request)
+      const { news: update, hasMore } = await readUpdate(source, store, { ...request, currency })
       const needsTouch = groupTimeMs() - (store.heard_at_ms ?? 0) >= TOUCH_AFTER_MS
-      return { json: newsJson(news), needsTouch, hasMore }
+      return { json: updateJson(update), needsTouch, hasMore }
     },
   }),
 
@@ -72,10 +72,10 @@ export const storeQueries = {
     route: 'store',
     refusals: ['UNAUTHENTICATED'],
     shape: tillsStore,
-    async answer(asked, source) {
-      const { id: storeId, position } = await findTill(source, asked)
+    async answer(request, source) {
+      const { id: storeId, position } = await findTill(source, request)
       const values = [storeId, position, PART_SHELVES]
-      const [now] = await selectRows<NewsRow>(source.pool, 'news', newsSql, values)
+      const [now] = await selectRows<UpdateRow>(source.pool, 'news', updateSql, values)
       const parts = (now?.open ?? []).flatMap((part) => {
         const addressId = part.state === 'accepted' && now && wholeOf(part, now)?.address_id
         return addressId ? { id: part.id, offer: part.offer, addressId } : []
@@ -98,15 +98,15 @@ export const storeQueries = {
     callers: ['sellers', 'buyers'],
     route: 'seller',
     shape: paged.extend({ item: field.itemReference.optional() }),
-    answer: async (asked, { pool }) =>
-      jsonList(await listStock(pool, asked), (item) => showStock(item, item.shelves)),
+    answer: async (request, { pool }) =>
+      jsonList(await listStock(pool, request), (item) => showStock(item, item.shelves)),
   }),
 
   listStoreOrders: query({
     callers: ['sellers', 'buyers'],
     route: 'seller',
     shape: paged.extend({ onlyOpen: z.boolean() }),
-    answer: async (asked, { pool }) => jsonList(await listOrders(pool, asked), showOrder),
+    answer: async (request, { pool }) => jsonList(await listOrders(pool, request), showOrder),
   }),
 
   listReceipts: query({
@@ -114,8 +114,8 @@ export const storeQueries = {
     route: 'seller',
     refusals: ['STORE_NOT_FOUND'],
     shape: paged.extend({ storeId: serialNumber }),
-    answer: async (asked, source, { currency }) =>
-      jsonList(await listReceipts(source, asked), (row) => showReceipt(row, currency)),
+    answer: async (request, source, { currency }) =>
+      jsonList(await listReceipts(source, request), (row) => showReceipt(row, currency)),
   }),
 }
 
@@ -129,7 +129,7 @@ async function findTill(
   throw new AppError('UNAUTHENTICATED', wrongKey(id))
 }
 
-type NewsRow = StoreRow & {
+type UpdateRow = StoreRow & {
   changed: ShelfWithItem[]
   open: StoreOrderRow[]
   wholes: Whole[]
@@ -137,10 +137,10 @@ type NewsRow = StoreRow & {
   rest_at: number | null
 }
 
-const wholeOf = ({ order_id }: StoreOrderRow, { wholes }: NewsRow): Whole | undefined =>
+const wholeOf = ({ order_id }: StoreOrderRow, { wholes }: UpdateRow): Whole | undefined =>
   wholes.find(({ id }) => id === order_id)
 
-const newsSql = `
+const updateSql = `
   SELECT store.*, rest.position AS rest_at,
     (SELECT coalesce(jsonb_agg(to_jsonb(shelf) || to_jsonb(item) ORDER BY shelf.serial), '[]')
      FROM state.shelves AS shelf
@@ -169,26 +169,26 @@ const newsSql = `
   ) AS rest ON true
   WHERE store.id = $1`
 
-type Wanted = Pick<TillNews, 'epoch' | 'position'> & {
+type Wanted = Pick<TillUpdate, 'epoch' | 'position'> & {
   readonly currency: string
   readonly inParts?: boolean | undefined
 }
 
-/** What has changed since the till's `position`. Null: nothing. For parts, see whole-news.ts. */
-async function readNews(
+/** What has changed since the till's `position`. Null: nothing. For parts, see whole-update.ts. */
+async function readUpdate(
   source: ReadSource,
   store: StoreRow,
   { currency, inParts, ...known }: Wanted,
-): Promise<{ readonly news: TillNews | null; readonly hasMore: boolean }> {
+): Promise<{ readonly news: TillUpdate | null; readonly hasMore: boolean }> {
   const [{ epoch = 0 } = {}] = await findRows(source, extent, [theOne])
   const since = known.epoch === epoch && known.position <= store.position ? known.position : 0
   const none = { news: null, hasMore: false }
   if (since === store.position) return none
   const values = [store.id, since, inParts ? PART_SHELVES : Number.MAX_SAFE_INTEGER]
-  const [now] = await selectRows<NewsRow>(source.pool, 'news', newsSql, values)
+  const [now] = await selectRows<UpdateRow>(source.pool, 'news', updateSql, values)
   if (now === undefined) return none
   const hasMore = now.rest_at !== null
-  const news = {
+  const update = {
     name: now.name,
     openedAt: timeOf(now.opened_at_ms),
     epoch,
@@ -199,7 +199,7 @@ async function readNews(
     shelves: now.changed.map((shelf) => showShelf(shelf, currency)),
     orders: hasMore ? [] : now.open.map((part) => showOffer(part, wholeOf(part, now), now.open)),
   }
-  return { news, hasMore }
+  return { news: update, hasMore }
 }
 
 function listStores(pool: Pool, sellerId: number) {
@@ -244,12 +244,12 @@ const stockSql = `
 /** The items that were handed out to stores, newest first; or only `item`. */
 function listStock(
   pool: Pool,
-  asked: Paged & { readonly item?: Pick<ItemRow, 'serial' | 'category'> | undefined },
+  request: Paged & { readonly item?: Pick<ItemRow, 'serial' | 'category'> | undefined },
 ): Promise<Page<StockRow>> {
-  const { sellerId, item } = asked
+  const { sellerId, item } = request
   return pageBy<StockRow>(
     ({ serial }) => serial,
-    { ...asked, list: 'stock' },
+    { ...request, list: 'stock' },
     (before, count) => {
       const among = item ? [item.serial, item.serial + 1, item.category] : [0, before, -1]
       return selectRows(pool, 'stock', stockSql, [sellerId, ...among, count])
@@ -260,9 +260,9 @@ function listStock(
 /** Newest first. */
 function listOrders(
   pool: Pool,
-  asked: Paged & { readonly onlyOpen: boolean },
+  request: Paged & { readonly onlyOpen: boolean },
 ): Promise<Page<StoreOrderRow>> {
-  const { sellerId, onlyOpen } = asked
+  const { sellerId, onlyOpen } = request
   const text = `
     SELECT * FROM state.store_orders WHERE seller_id = $1 AND id < $2
     ${onlyOpen ? `AND ${IS_OPEN}` : ''}
@@ -270,7 +270,7 @@ function listOrders(
   const name = onlyOpen ? 'open store orders' : 'store orders'
   return pageBy<StoreOrderRow>(
     ({ id }) => id,
-    { ...asked, list: 'orders' },
+    { ...request, list: 'orders' },
     (before, count) => selectRows(pool, name, text, [sellerId, before, count]),
   )
 }

@@ -38,9 +38,9 @@ export async function takeReturn(
   const [sold, back]: [ReceiptLine[], ReceiptLine[]] = [[], []]
   for (const line of receipt.sold) {
     const { from: _, returned = 0, isVoid: __, ...named } = line
-    const [left, asked] = [line.quantity - returned, wanted.get(line.serial) ?? 0]
-    const units = isVoid ? left : Math.min(left, asked)
-    wanted.set(line.serial, asked - units)
+    const [left, requested] = [line.quantity - returned, wanted.get(line.serial) ?? 0]
+    const units = isVoid ? left : Math.min(left, requested)
+    wanted.set(line.serial, requested - units)
     sold.push(
       units === 0 ? line : { ...line, returned: returned + units, ...(isVoid && { isVoid }) },
     )

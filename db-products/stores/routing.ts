@@ -22,7 +22,7 @@ import { shelvesOf, storeAt, warehouseOf } from './units.ts'
 
 /** A till says every ten seconds or so that it is there. */
 const ONLINE_FOR_MS = 30_000
-/** A store with so much open gets no more. This bounds its news, and the work of its reports. */
+/** A store with so much open gets no more. This bounds its updates, and the work of its reports. */
 const OPEN_MAX = { orders: 200, lines: 1_000 }
 /** A waiting order is looked at this often, and when a store of its seller comes back. */
 const RETRY_MS = 60_000

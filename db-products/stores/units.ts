@@ -124,19 +124,21 @@ export async function shelvesOf(item: ItemRow, tables: TableSession): Promise<Sh
 }
 
 /** A thousand items in a hundred stores are too many shelves for one command. */
-export const TOLD_AT_ONCE = 2_000
+export const NOTIFIED_AT_ONCE = 2_000
 /** An item in so few stores never waits. */
 const FEW_STORES = 5
 
-/** Rows of `counters`. `told`: shelves since group time has last moved. `item`: one that waits. */
-export const telling = { told: 'shelves told', item: 'untold item ' } as const
+/**
+ * Rows of `counters`. `notified`: shelves since group time has last moved. `item`: one that waits.
+ */
+export const notifyCounters = { notified: 'shelves told', item: 'untold item ' } as const
 
-/** For a change of the item that tills show, such as its price. It may wait for untold.ts. */
-export async function tellTills(item: ItemRow, tables: TableSession): Promise<void> {
+/** For a change of the item that tills show, such as its price. It may wait for unsynced.ts. */
+export async function notifyTills(item: ItemRow, tables: TableSession): Promise<void> {
   const count = item.stores?.ids.length ?? 0
   const mayWait = count > FEW_STORES && (await isGroupAt(stepsSinceVersion, tables))
-  if (mayWait && (await nextNumber(telling.told, tables, count)) > TOLD_AT_ONCE) {
-    tables.put(counters, { name: `${telling.item}${item.serial}`, value: item.serial })
+  if (mayWait && (await nextNumber(notifyCounters.notified, tables, count)) > NOTIFIED_AT_ONCE) {
+    tables.put(counters, { name: `${notifyCounters.item}${item.serial}`, value: item.serial })
   } else await touchShelves(item, tables)
 }
 
@@ -146,7 +148,7 @@ export async function touchShelves(item: ItemRow, tables: TableSession): Promise
 
 /** For an item that is removed. Its shelves stay, but no longer count towards the limit. */
 export async function clearShelves(item: ItemRow, tables: TableSession): Promise<void> {
-  await tellTills(item, tables)
+  await notifyTills(item, tables)
   for (const id of item.stores?.ids ?? []) {
     await updateStore(id, (store) => ({ shelves: store.shelves - 1 }), tables)
   }

@@ -28,7 +28,7 @@ async function orderOf({ mail, groups, deadline }: Occasion): Promise<OrderBody>
   return orderBody(orderIn(await groups.products.getOrder(wanted, { deadline })), undefined)
 }
 
-const atDesk = ({ id }: OrderBody): Content['link'] => ({
+const runConnected = ({ id }: OrderBody): Content['link'] => ({
   label: 'Open the order',
   path: `/orders/${id}`,
 })
@@ -55,7 +55,7 @@ export async function orderMail(occasion: Occasion): Promise<Content> {
       { kind: 'rows', rows },
       says(deliveryText(order)),
     ],
-    link: atDesk(order),
+    link: runConnected(order),
   }
 }
 
@@ -69,7 +69,7 @@ function deliveryText({ pickup, delivery, parts }: OrderBody): string {
 export async function shipmentMail(occasion: Occasion): Promise<Content | undefined> {
   const order = await orderOf(occasion)
   const shipment = order.shipments[occasion.mail.number - 1]
-  // A partner's news can take a shipment back.
+  // A partner's update can take a shipment back.
   if (shipment === undefined) return undefined
   const { carrier, trackingNumber } = shipment
   const lines = linesFor(shipment.lines, order.lines)
@@ -137,15 +137,15 @@ export async function cancellationMail(occasion: Occasion): Promise<Content> {
           : 'You get your money back. The refund has a mail of its own.',
       ),
     ],
-    link: isSeller ? atDesk(order) : inShop(order),
+    link: isSeller ? runConnected(order) : inShop(order),
   }
 }
 
 export async function returnMail(occasion: Occasion): Promise<Content | undefined> {
   const order = await orderOf(occasion)
-  const asked = order.returns[occasion.mail.number - 1]
-  if (asked === undefined) return undefined
-  const lines = linesFor(asked.lines, order.lines)
+  const request = order.returns[occasion.mail.number - 1]
+  if (request === undefined) return undefined
+  const lines = linesFor(request.lines, order.lines)
   return {
     subject: `Return requested: ${summaryOf(lines)} (order ${order.id})`,
     heading: 'A buyer asks for a return',
@@ -154,6 +154,6 @@ export async function returnMail(occasion: Occasion): Promise<Content | undefine
       { kind: 'rows', rows: lines.map((line) => pricedRow(line, occasion)) },
       says('At the desk you can read why, and refund them or decline.'),
     ],
-    link: atDesk(order),
+    link: runConnected(order),
   }
 }

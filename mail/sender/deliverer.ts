@@ -3,7 +3,7 @@ import { unreachable } from '../../common/assert.ts'
 import { messageOf } from '../../common/errors.ts'
 import { GROUP_TIME_STEP_MS } from '../../roles/server/claim.ts'
 import type { Addressed, Delivery, Disposition, Letter, Ports } from './ports.ts'
-import { EXCUSED_DELAY_MS, hasWaitedTooLong, isOutage, nextDelayMs } from './timing.ts'
+import { DEFERRAL_MS, hasWaitedTooLong, isOutage, nextDelayMs } from './timing.ts'
 
 /** The longest time for which a mail server that has failed is left alone. */
 const BACKOFF_MAX_MS = 20_000
@@ -27,7 +27,7 @@ export type Attempt = {
 /** `maySend` is asked at the last moment. `signal` cuts a connection. */
 export type Permit = { readonly maySend: () => boolean; readonly signal: AbortSignal }
 
-export const excused = (problem: string, delayMs = EXCUSED_DELAY_MS): Disposition => ({
+export const deferred = (problem: string, delayMs = DEFERRAL_MS): Disposition => ({
   kind: 'postponed',
   delayMs: Math.ceil(delayMs),
   problem,
@@ -50,10 +50,10 @@ export class Deliverer {
   }
 
   /** For a mail that is not tried, because the mail server has failed. Undefined: try it. */
-  excuse({ mail }: Addressed): Disposition | undefined {
+  defer({ mail }: Addressed): Disposition | undefined {
     if (this.#trouble === undefined || hasWaitedTooLong(mail)) return undefined
     const backoffMs = Math.max(0, this.#trouble.untilMs - performance.now())
-    return excused(this.#trouble.problem, backoffMs + GROUP_TIME_STEP_MS)
+    return deferred(this.#trouble.problem, backoffMs + GROUP_TIME_STEP_MS)
   }
 
   /** Never rejects. */
@@ -65,7 +65,7 @@ export class Deliverer {
       return await this.#deliver(addressed, letter, permit)
     } catch (error) {
       if (permit.signal.aborted) return { disposition: undefined }
-      if (isOutage(error)) return { disposition: excused('A database does not answer') }
+      if (isOutage(error)) return { disposition: deferred('A database does not answer') }
       this.#ports.events.failed(`a mail of the kind "${addressed.mail.kind}" has failed`, error)
       const problem = `It cannot be made: ${messageOf(error)}`
       return { disposition: await this.#defer(addressed, letter, problem) }
@@ -116,7 +116,7 @@ export class Deliverer {
     }
     const problem = anonymous(told, addressed)
     this.#ports.events.trouble(problem)
-    return { disposition: excused(problem, 2 * EXCUSED_DELAY_MS) }
+    return { disposition: deferred(problem, 2 * DEFERRAL_MS) }
   }
 
   /** The longer the trouble has lasted, the longer the mail server is left alone. */
@@ -131,7 +131,7 @@ export class Deliverer {
     this.#ports.events.trouble(problem)
     if (hasWaitedTooLong(addressed.mail)) return await this.#giveUp(addressed, letter, told)
     // It comes after the others next time, in case it is the cause.
-    return excused(problem, backoffMs + 2 * GROUP_TIME_STEP_MS)
+    return deferred(problem, backoffMs + 2 * GROUP_TIME_STEP_MS)
   }
 
   async #defer(
@@ -157,7 +157,7 @@ export class Deliverer {
     try {
       await keep(addressed, { ...(letter ?? blank), problem: told })
     } catch (error) {
-      if (isOutage(error)) return excused(problem)
+      if (isOutage(error)) return deferred(problem)
       events.failed('the outbox does not take a mail', error)
     }
     events.givenUp(addressed, problem)

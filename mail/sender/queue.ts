@@ -4,7 +4,7 @@
  */
 import { groupBy } from '../../common/group-by.ts'
 import type { Backlog } from './backlog.ts'
-import { type Deliverer, excused, type Permit } from './deliverer.ts'
+import { type Deliverer, deferred, type Permit } from './deliverer.ts'
 import type { Addressed, Disposition } from './ports.ts'
 
 /** Some providers allow no more connections. */
@@ -46,7 +46,7 @@ export class SendQueue {
   /** Starts what can start. Call it often, because attempts become slow with time. */
   advance(): void {
     if (!this.#permit.maySend()) return
-    if (this.#deliverer.isBackingOff) this.#excuseAll()
+    if (this.#deliverer.isBackingOff) this.#deferAll()
     const nowMs = performance.now()
     const all = [...this.#running.values()]
     const quick = all.filter(({ startedAtMs }) => nowMs - startedAtMs < SLOW_MS)
@@ -57,7 +57,7 @@ export class SendQueue {
         free -= 1
         this.#start(one)
       } else if (earlier !== undefined && nowMs - earlier.startedAtMs > STUCK_MS) {
-        this.#leave(one, excused('An earlier mail to this address takes long'))
+        this.#leave(one, deferred('An earlier mail to this address takes long'))
       }
     }
   }
@@ -67,7 +67,7 @@ export class SendQueue {
     const own = [...this.#waiting].filter((one) => one.backlog === backlog)
     for (const mails of groupBy(own, ({ addressed }) => addressed.to).values()) {
       for (const one of mails.slice(WAITING_PER_ADDRESS_MAX)) {
-        this.#leave(one, excused('Many mails to this address come first'))
+        this.#leave(one, deferred('Many mails to this address come first'))
       }
     }
   }
@@ -90,15 +90,15 @@ export class SendQueue {
       .then(({ disposition, isTrouble }) => {
         this.#running.delete(addressed.to)
         backlog.decide(addressed.mail, disposition)
-        if (isTrouble) this.#excuseAll()
+        if (isTrouble) this.#deferAll()
         this.advance()
       })
     this.#running.set(addressed.to, { startedAtMs: performance.now(), done })
   }
 
-  #excuseAll(): void {
+  #deferAll(): void {
     for (const one of this.#waiting) {
-      const disposition = this.#deliverer.excuse(one.addressed)
+      const disposition = this.#deliverer.defer(one.addressed)
       if (disposition !== undefined) this.#leave(one, disposition)
     }
   }

@@ -5,7 +5,7 @@ import type { Mail } from './ports.ts'
 /** For each call to a group. */
 export const CALL_TIMEOUT_MS = 6_000
 /** For a mail that must wait for something else: a group, or another mail to its address. */
-export const EXCUSED_DELAY_MS = 15_000
+export const DEFERRAL_MS = 15_000
 
 const FIRST_DELAY_MS = 5_000
 const DELAY_MAX_MS = 3_600_000

@@ -21,7 +21,7 @@ import type * as body from './bodies.ts'
 import type * as marketplace from './marketplace-bodies.ts'
 import { balanceMethods, payoutMethods, providerMethods, runMethods } from './money/client.ts'
 import type { PartnerPaymentRequest } from './money/requests.ts'
-import type * as asked from './requests.ts'
+import type * as requests from './requests.ts'
 import { slow, writer } from './writer.ts'
 
 export type OfficeClient = ReturnType<typeof createOfficeClient>
@@ -89,29 +89,29 @@ function operatorMethods(api: ApiClient) {
     /** FORBIDDEN for oneself. */
     removeOperator: (username: string, options?: WriteOptions): Operator =>
       remove(`/v1/operators/${part(username)}`, undefined, options),
-    /** The record, newest first. */
-    listActions: (query: asked.ActionsQuery = {}): Promise<PageBody<body.ActionBody>> =>
+    /** The audit log, newest first. */
+    listActions: (query: requests.ActionsQuery = {}): Promise<PageBody<body.ActionBody>> =>
       api.get('/v1/actions', query),
   }
 }
 
 function accountMethods(api: ApiClient) {
   type Account = Promise<body.ManagedAccountBody>
-  const pathOf = ({ role, id }: asked.AccountKey): string => `/v1/accounts/${role}/${id}`
+  const pathOf = ({ role, id }: requests.AccountKey): string => `/v1/accounts/${role}/${id}`
   const action =
     <Request>(verb: string) =>
-    (account: asked.AccountKey, request?: Request, options?: WriteOptions): Account =>
+    (account: requests.AccountKey, request?: Request, options?: WriteOptions): Account =>
       writer(api, 'post')(`${pathOf(account)}/${verb}`, request, options)
   return {
-    listAccounts: (query: asked.AccountsQuery): Promise<PageBody<body.ManagedAccountBody>> =>
+    listAccounts: (query: requests.AccountsQuery): Promise<PageBody<body.ManagedAccountBody>> =>
       api.get('/v1/accounts', query),
-    getAccount: (account: asked.AccountKey): Promise<body.AccountDetailBody> =>
+    getAccount: (account: requests.AccountKey): Promise<body.AccountDetailBody> =>
       api.get(pathOf(account)),
-    suspendAccount: action<asked.ReasonRequest>('suspend'),
-    reinstateAccount: action<asked.NoteRequest>('reinstate'),
-    approveAccount: action<asked.NoteRequest>('approve'),
+    suspendAccount: action<requests.ReasonRequest>('suspend'),
+    reinstateAccount: action<requests.NoteRequest>('reinstate'),
+    approveAccount: action<requests.NoteRequest>('approve'),
     /** It is final. It is erased when its open orders have ended, and its balance is 0. */
-    deleteAccount: action<asked.NoteRequest>('delete'),
+    deleteAccount: action<requests.NoteRequest>('delete'),
     setTier: (buyerId: number, tier: Tier, options?: WriteOptions): Account =>
       writer(api, 'put')(`/v1/buyers/${buyerId}/tier`, { tier }, options),
   }
@@ -123,17 +123,17 @@ function itemMethods(api: ApiClient) {
     (id: string, request?: Request, options?: WriteOptions): Promise<Body> =>
       writer(api, 'post', slow)(`/v1/items/${part(id)}/${verb}`, request, options)
   return {
-    listItems: (query: asked.ItemsQuery = {}): Promise<PageBody<body.ManagedItemBody>> =>
+    listItems: (query: requests.ItemsQuery = {}): Promise<PageBody<body.ManagedItemBody>> =>
       api.get('/v1/items', query),
     getItem: (id: string): Promise<body.ItemDetailBody> => api.get(`/v1/items/${part(id)}`),
     /** Also closes its reports. */
-    hideItem: action<asked.HidingRequest, body.ItemsChangedBody>('hide'),
-    unhideItem: action<asked.UnhidingRequest, body.ItemsChangedBody>('unhide'),
+    hideItem: action<requests.HidingRequest, body.ItemsChangedBody>('hide'),
+    unhideItem: action<requests.UnhidingRequest, body.ItemsChangedBody>('unhide'),
     /** Oldest first. */
-    listReports: (query: asked.ReportsQuery = {}): Promise<PageBody<body.ReportBody>> =>
+    listReports: (query: requests.ReportsQuery = {}): Promise<PageBody<body.ReportBody>> =>
       api.get('/v1/reports', query),
     /** All those of the item. */
-    dismissReports: action<asked.NoteRequest, body.ReportsDismissedBody>('dismiss-reports'),
+    dismissReports: action<requests.NoteRequest, body.ReportsDismissedBody>('dismiss-reports'),
   }
 }
 
@@ -144,15 +144,16 @@ function purchaseMethods(api: ApiClient) {
       writer(api, 'post')(`/v1/purchases/${part(id)}/${noun}`, request, options)
   type Purchases = Promise<PageBody<body.ManagedPurchaseBody>>
   return {
-    listPurchases: (query: asked.PurchasesQuery = {}): Purchases => api.get('/v1/purchases', query),
+    listPurchases: (query: requests.PurchasesQuery = {}): Purchases =>
+      api.get('/v1/purchases', query),
     getPurchase: (id: string): Promise<body.PurchaseDetailBody> =>
       api.get(`/v1/purchases/${part(id)}`),
     /** A buyer server finishes it within seconds: see `followRefund`. NOT_REFUNDABLE. */
-    refund: action<asked.RefundRequest, RefundBody>('refunds'),
+    refund: action<requests.RefundRequest, RefundBody>('refunds'),
     getRefund: (id: string): Promise<RefundBody> => api.get(`/v1/refunds/${part(id)}`),
     /** A buyer server ends the purchase within seconds. */
-    decideReview: action<asked.ReviewRequest, body.ManagedPurchaseBody>('review'),
-    listOrders: (query: asked.OrdersQuery = {}): Promise<PageBody<body.ManagedOrderBody>> =>
+    decideReview: action<requests.ReviewRequest, body.ManagedPurchaseBody>('review'),
+    listOrders: (query: requests.OrdersQuery = {}): Promise<PageBody<body.ManagedOrderBody>> =>
       api.get('/v1/orders', query),
     getOrder: (id: number): Promise<body.ManagedOrderBody> => api.get(`/v1/orders/${id}`),
     /** With its credit notes. RECEIPT_NOT_FOUND for an order from before the ledger. */
@@ -172,26 +173,29 @@ function marketplaceMethods(api: ApiClient) {
   const pathOf = (slug: string): string => `/v1/settings/pages/${part(slug)}`
   type Settings = Promise<marketplace.SettingsBody>
   return {
-    overview: (query: asked.OverviewQuery = {}): Promise<marketplace.OverviewBody> =>
+    overview: (query: requests.OverviewQuery = {}): Promise<marketplace.OverviewBody> =>
       api.get('/v1/overview', query),
     /** By username, e-mail address, id, or the words of an item. */
     find: (text: string): Promise<body.FoundBody> => api.get('/v1/search', { text }),
     links: (): Promise<marketplace.LinksBody> => api.get('/v1/links'),
     getSettings: (): Settings => api.get('/v1/settings'),
     /** Changes only what is given. */
-    changeSettings: (request: asked.SettingsRequest, options?: WriteOptions): Settings =>
+    changeSettings: (request: requests.SettingsRequest, options?: WriteOptions): Settings =>
       writer(api, 'patch')('/v1/settings', request, options),
     setLogo: (base64: string, options?: WriteOptions): Settings =>
       put('/v1/settings/logo', { base64 }, options),
     removeLogo: (options?: WriteOptions): Settings =>
       remove('/v1/settings/logo', undefined, options),
     getLegalPage: (slug: string): Promise<marketplace.LegalPageBody> => api.get(pathOf(slug)),
-    setLegalPage: (slug: string, page: asked.LegalPageRequest, options?: WriteOptions): Settings =>
-      put(pathOf(slug), page, options),
+    setLegalPage: (
+      slug: string,
+      page: requests.LegalPageRequest,
+      options?: WriteOptions,
+    ): Settings => put(pathOf(slug), page, options),
     removeLegalPage: (slug: string, options?: WriteOptions): Settings =>
       remove(pathOf(slug), undefined, options),
     /** The mails that no mail server has taken, newest first. */
-    listOutbox: (query: asked.CursorQuery = {}): Promise<PageBody<marketplace.KeptMailBody>> =>
+    listOutbox: (query: requests.CursorQuery = {}): Promise<PageBody<marketplace.KeptMailBody>> =>
       api.get('/v1/outbox', query),
     /** The mails that have yet to be sent. */
     listDueMails: (): Promise<marketplace.DueMailsBody> => api.get('/v1/mails'),

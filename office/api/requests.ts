@@ -186,19 +186,19 @@ export const passwordChange = z.strictObject({
 })
 
 /** What has a default may be left out. */
-export type Asked<Shape extends z.ZodType> = {
+export type QueryOf<Shape extends z.ZodType> = {
   readonly [Name in keyof z.input<Shape>]: z.output<Shape>[Name & keyof z.output<Shape>] | undefined
 }
 
 export type AccountKey = z.output<typeof accountKey>
-export type CursorQuery = Asked<typeof page>
-export type OverviewQuery = Asked<typeof overview>
-export type AccountsQuery = Asked<typeof accounts>
-export type ItemsQuery = Asked<typeof items>
-export type ReportsQuery = Asked<typeof reports>
-export type PurchasesQuery = Asked<typeof purchases>
-export type OrdersQuery = Asked<typeof orders>
-export type ActionsQuery = Asked<typeof actions>
+export type CursorQuery = QueryOf<typeof page>
+export type OverviewQuery = QueryOf<typeof overview>
+export type AccountsQuery = QueryOf<typeof accounts>
+export type ItemsQuery = QueryOf<typeof items>
+export type ReportsQuery = QueryOf<typeof reports>
+export type PurchasesQuery = QueryOf<typeof purchases>
+export type OrdersQuery = QueryOf<typeof orders>
+export type ActionsQuery = QueryOf<typeof actions>
 export type ReasonRequest = z.input<typeof withReason>
 export type NoteRequest = z.input<typeof withNote>
 export type HidingRequest = z.input<typeof hiding>

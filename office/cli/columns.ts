@@ -1,4 +1,6 @@
-/** How the operator's commands show accounts, items, purchases, orders and the record as tables. */
+/**
+ * How the operator's commands show accounts, items, purchases, orders and the audit log as tables.
+ */
 import type * as body from '../api/bodies.ts'
 import { wrap } from '../../platform/terminal/fit.ts'
 import { orderColumn } from '../../roles/cli/orders/commands.ts'

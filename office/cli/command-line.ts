@@ -2,7 +2,7 @@
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { addClusterCommand, parseAddress } from '../../cluster/flags.ts'
 import { wholeNumber } from '../../roles/cli/program.ts'
-import { addDeskCommand, addListCommand, atDesk, roleArgument } from './flags.ts'
+import { addOfficeCommand, addListCommand, runConnected, roleArgument } from './flags.ts'
 
 const views = () => import('./views.ts')
 const operators = () => import('./operators.ts')
@@ -29,23 +29,25 @@ export function addOfficeCommands(program: Command): void {
     .addHelpText('after', '\nIt needs the whole CLUSTER_SECRET. See docs/operating/office.md.')
     .action(async (flags) => (await import('./serve.ts')).office(flags))
 
-  addDeskCommand(program, 'overview', 'show what waits for a decision, and the sales per day')
+  addOfficeCommand(program, 'overview', 'show what waits for a decision, and the sales per day')
     .addOption(
       new Option('--days <n>', 'how many days').choices(['7', '30', '90', '365']).default('7'),
     )
     .option('--time-zone <zone>', "such as Europe/Berlin (default: this machine's)")
-    .action((flags) => atDesk(flags, async (desk) => (await views()).overview(desk, flags)))
+    .action((flags) =>
+      runConnected(flags, async (connection) => (await views()).overview(connection, flags)),
+    )
 
-  addDeskCommand(
+  addOfficeCommand(
     program,
     'find <text...>',
     'find accounts, items, purchases and orders by name, e-mail address or id',
   ).action((words: string[], flags) =>
-    atDesk(flags, async (desk) => (await views()).find(desk, words.join(' '))),
+    runConnected(flags, async (connection) => (await views()).find(connection, words.join(' '))),
   )
 
   addListCommand(program, 'unpaid', "list the purchases that wait at Stripe's page").action(
-    (flags) => atDesk(flags, async (desk) => (await views()).unpaid(desk, flags)),
+    (flags) => runConnected(flags, async (connection) => (await views()).unpaid(connection, flags)),
   )
 }
 
@@ -56,7 +58,9 @@ export function addRecordCommands(program: Command): void {
     .addArgument(roleArgument('[role]'))
     .argument('[username]', 'only what concerns this account')
     .action((role, username: string | undefined, flags) =>
-      atDesk(flags, async (desk) => (await views()).record(desk, { role, username }, flags)),
+      runConnected(flags, async (connection) =>
+        (await views()).record(connection, { role, username }, flags),
+      ),
     )
 }
 
@@ -65,36 +69,40 @@ function addOperatorCommands(parent: Command): void {
     '--password-file <file>',
     'read the password from the first line of this file (- is standard input)',
   ] as const
-  addDeskCommand(parent, 'add <username>', 'add an operator; asks for a password')
+  addOfficeCommand(parent, 'add <username>', 'add an operator; asks for a password')
     .option(...passwordFile)
     .action((username: string, flags) =>
-      atDesk(flags, async (desk) => (await operators()).add(desk, username, flags)),
+      runConnected(flags, async (connection) =>
+        (await operators()).add(connection, username, flags),
+      ),
     )
-  addDeskCommand(parent, 'list', 'list the operators').action((flags) =>
-    atDesk(flags, async (desk) => (await operators()).list(desk)),
+  addOfficeCommand(parent, 'list', 'list the operators').action((flags) =>
+    runConnected(flags, async (connection) => (await operators()).list(connection)),
   )
-  addDeskCommand(parent, 'password <username>', 'set a new password, and end all their logins')
+  addOfficeCommand(parent, 'password <username>', 'set a new password, and end all their logins')
     .option(...passwordFile)
     .action((username: string, flags) =>
-      atDesk(flags, async (desk) => (await operators()).password(desk, username, flags)),
+      runConnected(flags, async (connection) =>
+        (await operators()).password(connection, username, flags),
+      ),
     )
-  addDeskCommand(parent, 'remove <username>', 'remove an operator, and end their logins').action(
+  addOfficeCommand(parent, 'remove <username>', 'remove an operator, and end their logins').action(
     (username: string, flags) =>
-      atDesk(flags, async (desk) => (await operators()).remove(desk, username)),
+      runConnected(flags, async (connection) => (await operators()).remove(connection, username)),
   )
 }
 
 function addMailCommands(parent: Command): void {
   addListCommand(parent, 'outbox', 'list the mails that no mail server has taken').action((flags) =>
-    atDesk(flags, async (desk) => (await mail()).outbox(desk, flags)),
+    runConnected(flags, async (connection) => (await mail()).outbox(connection, flags)),
   )
   // An id may begin with a hyphen, and must not be taken for a flag.
-  addDeskCommand(parent, 'show [id]', 'show a mail of the outbox (default: the newest)')
+  addOfficeCommand(parent, 'show [id]', 'show a mail of the outbox (default: the newest)')
     .allowUnknownOption()
     .action((id: string | undefined, flags) =>
-      atDesk(flags, async (desk) => (await mail()).show(desk, id)),
+      runConnected(flags, async (connection) => (await mail()).show(connection, id)),
     )
-  addDeskCommand(parent, 'due', 'list the mails that have yet to be sent').action((flags) =>
-    atDesk(flags, async (desk) => (await mail()).due(desk)),
+  addOfficeCommand(parent, 'due', 'list the mails that have yet to be sent').action((flags) =>
+    runConnected(flags, async (connection) => (await mail()).due(connection)),
   )
 }

@@ -13,9 +13,9 @@ import { UsageError } from '../../roles/cli/failures.ts'
 import { say } from '../../roles/cli/output.ts'
 import type { Groups } from '../../roles/server/groups.ts'
 import { type Cluster, operatorCluster } from '../../cluster/cluster.ts'
-import { soon, withOffice } from '../../cluster/office/calls.ts'
+import { withDeadline, withOffice } from '../../cluster/office/calls.ts'
 
-export type Desk = Groups &
+export type Connection = Groups &
   Currency & {
     readonly json: boolean
     readonly cluster: Cluster
@@ -24,9 +24,9 @@ export type Desk = Groups &
   }
 
 /** Resolves with the exit code. */
-export async function withDesk(
+export async function withConnection(
   { dataDir, json = false }: { readonly dataDir?: string; readonly json?: boolean },
-  work: (desk: Desk) => Promise<void>,
+  work: (connection: Connection) => Promise<void>,
 ): Promise<number> {
   const cluster = operatorCluster(dataDir)
   const { currency, currencyDecimals } = cluster.config
@@ -65,13 +65,13 @@ function reportFailure(error: unknown): number {
 
 /** At most `limit` purchases of all buyers. */
 export async function* browse(
-  { customers }: Desk,
+  { customers }: Connection,
   which: NonNullable<BrowsePurchasesRequest['which']>,
   limit: number,
 ): AsyncGenerator<Purchase> {
   for (let cursor = '', left = limit; left > 0; ) {
-    const asked = { context: {}, which, cursor, limit: Math.min(left, 100) }
-    const { purchases, nextCursor } = await customers.browsePurchases(asked, soon())
+    const request = { context: {}, which, cursor, limit: Math.min(left, 100) }
+    const { purchases, nextCursor } = await customers.browsePurchases(request, withDeadline())
     yield* purchases.map(purchaseOf)
     left = nextCursor === '' ? 0 : left - purchases.length
     cursor = nextCursor

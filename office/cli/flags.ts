@@ -2,20 +2,20 @@
 import { Argument, type Command } from 'commander'
 import { addClusterCommand } from '../../cluster/flags.ts'
 import { wholeNumber } from '../../roles/cli/program.ts'
-import type { Desk } from './connection.ts'
+import type { Connection } from './connection.ts'
 
-export type DeskFlags = { readonly dataDir?: string; readonly json?: boolean }
+export type OfficeFlags = { readonly dataDir?: string; readonly json?: boolean }
 
 export type ListFlags = { readonly limit: number; readonly cursor?: string }
 
 /** Adds a command that calls the groups. */
-export function addDeskCommand(parent: Command, name: string, description: string): Command {
+export function addOfficeCommand(parent: Command, name: string, description: string): Command {
   return addClusterCommand(parent, name, description).option('--json', 'print the result as JSON')
 }
 
 /** Adds a command that prints a list. Its action gets ListFlags. */
 export function addListCommand(parent: Command, name: string, description: string): Command {
-  return addDeskCommand(parent, name, description)
+  return addOfficeCommand(parent, name, description)
     .option('--limit <n>', 'how many to show at most', wholeNumber(1), 20)
     .option('--cursor <cursor>', 'go on where an earlier list has ended')
 }
@@ -30,7 +30,10 @@ export function collect<Value>(parse: (text: string) => Value) {
 }
 
 /** Sets the exit code. */
-export async function atDesk(flags: DeskFlags, work: (desk: Desk) => Promise<void>): Promise<void> {
-  const { withDesk } = await import('./connection.ts')
-  process.exitCode = await withDesk(flags, work)
+export async function runConnected(
+  flags: OfficeFlags,
+  work: (connection: Connection) => Promise<void>,
+): Promise<void> {
+  const { withConnection } = await import('./connection.ts')
+  process.exitCode = await withConnection(flags, work)
 }

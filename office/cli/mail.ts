@@ -12,7 +12,7 @@ import {
   shownTime,
 } from '../../roles/cli/output.ts'
 import type { ListFlags } from './flags.ts'
-import type { Desk } from './connection.ts'
+import type { Connection } from './connection.ts'
 import { timeColumn, whoText, wordsColumn } from './columns.ts'
 import { printList, readList, sayMissing } from './print.ts'
 
@@ -43,16 +43,16 @@ const dueColumns: readonly ShownColumn<DueMailBody>[] = [
   wordsColumn('problem', ({ problem }) => problem ?? ''),
 ]
 
-export async function outbox(desk: Desk, flags: ListFlags): Promise<void> {
-  const list = await readList(flags, (page) => listOutbox(desk.call(), page))
-  printList(desk, list, outboxColumns, 'The outbox is empty.')
+export async function outbox(connection: Connection, flags: ListFlags): Promise<void> {
+  const list = await readList(flags, (page) => listOutbox(connection.call(), page))
+  printList(connection, list, outboxColumns, 'The outbox is empty.')
 }
 
 /** `id`: the start of its Message-ID. Undefined: the newest. */
-export async function show(desk: Desk, id: string | undefined): Promise<void> {
+export async function show(connection: Connection, id: string | undefined): Promise<void> {
   // The outbox has a few hundred mails at most.
   const limit = id === undefined ? 1 : Number.POSITIVE_INFINITY
-  const { items } = await readList({ limit }, (page) => listOutbox(desk.call(), page))
+  const { items } = await readList({ limit }, (page) => listOutbox(connection.call(), page))
   const kept = items.find(({ messageId }) => bareId(messageId).startsWith(bareId(id ?? '')))
   if (kept === undefined) {
     const message = id === undefined ? 'The outbox is empty.' : `The outbox has no mail ${id}.`
@@ -65,13 +65,13 @@ export async function show(desk: Desk, id: string | undefined): Promise<void> {
     'not sent': whyKept(kept),
     ...(mail && { to: mail.to, subject: mail.subject }),
   })
-  printResult(desk, kept, `${head}\n\n${mail?.text.trimEnd() ?? unreadable}`)
+  printResult(connection, kept, `${head}\n\n${mail?.text.trimEnd() ?? unreadable}`)
 }
 
-export async function due(desk: Desk): Promise<void> {
-  const found = await listDueMails(desk.call())
+export async function due(connection: Connection): Promise<void> {
+  const found = await listDueMails(connection.call())
   const { items, count } = found
-  printTable(desk, found, items, dueColumns, 'No mail waits to be sent.')
-  if (count > items.length && !desk.json) say(`These are ${items.length} of ${count}.`)
+  printTable(connection, found, items, dueColumns, 'No mail waits to be sent.')
+  if (count > items.length && !connection.json) say(`These are ${items.length} of ${count}.`)
   sayMissing(found)
 }

@@ -2,13 +2,13 @@
 import { AppError } from '../../common/errors.ts'
 import { usernameKey } from '../../common/unicode.ts'
 import type { OperatorBody } from '../api/marketplace-bodies.ts'
-import * as asked from '../api/requests.ts'
+import * as requests from '../api/requests.ts'
 import { checked } from '../work/office.ts'
 import * as operators from '../work/operators.ts'
 import { readNewSecret } from '../../platform/terminal/secrets.ts'
 import { password as rule } from '../../roles/api/fields.ts'
 import { printResult, type ShownColumn, shownTime } from '../../roles/cli/output.ts'
-import type { Desk } from './connection.ts'
+import type { Connection } from './connection.ts'
 import { printList } from './print.ts'
 
 type PasswordFlags = { readonly passwordFile?: string }
@@ -27,38 +27,46 @@ function readPassword({ passwordFile: file }: PasswordFlags): Promise<string> {
 }
 
 /** So that nobody types a password twice in vain. The group decides all the same. */
-async function exists(desk: Desk, username: string): Promise<boolean> {
-  const key = usernameKey(checked(asked.operatorKey, { username }).username)
-  const { items } = await operators.listOperators(desk.call())
+async function exists(connection: Connection, username: string): Promise<boolean> {
+  const key = usernameKey(checked(requests.operatorKey, { username }).username)
+  const { items } = await operators.listOperators(connection.call())
   return items.some((one) => usernameKey(one.username) === key)
 }
 
-export async function add(desk: Desk, username: string, flags: PasswordFlags): Promise<void> {
-  if (await exists(desk, username)) {
+export async function add(
+  connection: Connection,
+  username: string,
+  flags: PasswordFlags,
+): Promise<void> {
+  if (await exists(connection, username)) {
     const message = `${username} is an operator already. For a new password: ./agora operators password`
     throw new AppError('USERNAME_TAKEN', { message })
   }
   const password = await readPassword(flags)
-  const added = await operators.addOperator(desk.call(), { username, password })
-  printResult(desk, added, `${added.username} is an operator, and can log in at the office.`)
+  const added = await operators.addOperator(connection.call(), { username, password })
+  printResult(connection, added, `${added.username} is an operator, and can log in at the office.`)
 }
 
-export async function list(desk: Desk): Promise<void> {
-  const { items } = await operators.listOperators(desk.call())
+export async function list(connection: Connection): Promise<void> {
+  const { items } = await operators.listOperators(connection.call())
   const whenEmpty = 'There is no operator yet. To make one: ./agora operators add NAME'
-  printList(desk, { items, cursor: null }, columns, whenEmpty)
+  printList(connection, { items, cursor: null }, columns, whenEmpty)
 }
 
-export async function password(desk: Desk, username: string, flags: PasswordFlags): Promise<void> {
-  if (!(await exists(desk, username))) {
+export async function password(
+  connection: Connection,
+  username: string,
+  flags: PasswordFlags,
+): Promise<void> {
+  if (!(await exists(connection, username))) {
     throw new AppError('ACCOUNT_NOT_FOUND', { message: `There is no operator ${username}.` })
   }
   const login = { username, password: await readPassword(flags) }
-  const changed = await operators.setOperatorPassword(desk.call(), login)
-  printResult(desk, changed, `${changed.username} has a new password, and must log in again.`)
+  const changed = await operators.setOperatorPassword(connection.call(), login)
+  printResult(connection, changed, `${changed.username} has a new password, and must log in again.`)
 }
 
-export async function remove(desk: Desk, username: string): Promise<void> {
-  const removed = await operators.removeOperator(desk.call(), username)
-  printResult(desk, removed, `${removed.username} is no longer an operator.`)
+export async function remove(connection: Connection, username: string): Promise<void> {
+  const removed = await operators.removeOperator(connection.call(), username)
+  printResult(connection, removed, `${removed.username} is no longer an operator.`)
 }

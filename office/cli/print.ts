@@ -5,7 +5,7 @@ import type { PageBody } from '../../roles/api/bodies.ts'
 import { PAGE_LIMIT_MAX } from '../../roles/api/fields.ts'
 import { printTable, type ShownColumn, say, withDecimals } from '../../roles/cli/output.ts'
 import type { ListFlags } from './flags.ts'
-import type { Desk } from './connection.ts'
+import type { Connection } from './connection.ts'
 
 type ReadPage<Row> = (page: {
   readonly limit: number
@@ -29,17 +29,17 @@ export async function readList<Row>(flags: ListFlags, read: ReadPage<Row>): Prom
 }
 
 export function printList<Row>(
-  desk: Desk,
+  connection: Connection,
   list: List<Row>,
   columns: readonly ShownColumn<Row>[],
   whenEmpty: string,
 ): void {
-  printTable(desk, list, list.items, columns, whenEmpty)
-  if (list.cursor !== null && !desk.json) say(`For more: --cursor '${list.cursor}'`)
+  printTable(connection, list, list.items, columns, whenEmpty)
+  if (list.cursor !== null && !connection.json) say(`For more: --cursor '${list.cursor}'`)
 }
 
 export function tableOf<Row>(
-  { currencyDecimals }: Desk,
+  { currencyDecimals }: Connection,
   rows: readonly Row[],
   columns: readonly ShownColumn<Row>[],
 ): string {
@@ -48,12 +48,12 @@ export function tableOf<Row>(
 
 /** A table under its heading. Nothing if there are no rows. */
 export function section<Row>(
-  desk: Desk,
+  connection: Connection,
   heading: string,
   rows: readonly Row[],
   columns: readonly ShownColumn<Row>[],
 ): string[] {
-  return rows.length === 0 ? [] : [`${heading}:\n${tableOf(desk, rows, columns)}`]
+  return rows.length === 0 ? [] : [`${heading}:\n${tableOf(connection, rows, columns)}`]
 }
 
 /** What a view lacks because a group has not answered. */

@@ -1,17 +1,17 @@
 /** `./agora overview`, `find`, `unpaid` and `record`. */
 import type { OverviewBody } from '../api/marketplace-bodies.ts'
-import * as asked from '../api/requests.ts'
+import * as requests from '../api/requests.ts'
 import { accountNamed } from '../work/accounts.ts'
 import { find as findAnything } from '../work/find.ts'
 import { checked } from '../work/office.ts'
 import { overview as readOverview } from '../work/overview.ts'
 import { listPurchases } from '../work/purchases.ts'
-import { listActions } from '../work/record.ts'
+import { listActions } from '../work/audit-log.ts'
 import { formatTable } from '../../platform/terminal/table.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { figure, moneyColumn, printResult, type ShownColumn, say } from '../../roles/cli/output.ts'
 import type { ListFlags } from './flags.ts'
-import type { Desk } from './connection.ts'
+import type { Connection } from './connection.ts'
 import * as columns from './columns.ts'
 import { printList, readList, sayMissing, section, tableOf } from './print.ts'
 
@@ -23,15 +23,15 @@ const dayColumns: readonly ShownColumn<OverviewBody['days'][number]>[] = [
 ]
 
 export async function overview(
-  desk: Desk,
+  connection: Connection,
   flags: { readonly days: string; readonly timeZone?: string },
 ): Promise<void> {
   // Node knows no zone if TZ is not valid.
   const { days, timeZone = new Intl.DateTimeFormat().resolvedOptions().timeZone } = flags
-  const query = checked(asked.overview, { days, timeZone })
-  const found = await readOverview(desk.call(), query)
-  const sales = tableOf(desk, [...found.days, { date: 'total', ...found.total }], dayColumns)
-  printResult(desk, found, `${waitingText(found)}\n\nSales (${found.timeZone}):\n${sales}`)
+  const query = checked(requests.overview, { days, timeZone })
+  const found = await readOverview(connection.call(), query)
+  const sales = tableOf(connection, [...found.days, { date: 'total', ...found.total }], dayColumns)
+  printResult(connection, found, `${waitingText(found)}\n\nSales (${found.timeZone}):\n${sales}`)
   if (found.waiting.paymentProblems === null) {
     say('Stripe has not answered in time. To wait for it: ./agora payment-problems')
   }
@@ -61,37 +61,38 @@ function waitingText({ waiting }: OverviewBody): string {
   ])
 }
 
-export async function find(desk: Desk, text: string): Promise<void> {
-  const found = await findAnything(desk.call(), text)
+export async function find(connection: Connection, text: string): Promise<void> {
+  const found = await findAnything(connection.call(), text)
   const sections = [
-    ...section(desk, 'Accounts', found.accounts, columns.accountColumns),
-    ...section(desk, 'Items', found.items, columns.itemColumns),
-    ...section(desk, 'Purchases', found.purchases, columns.purchaseColumns),
-    ...section(desk, 'Orders', found.orders, columns.orderColumns),
+    ...section(connection, 'Accounts', found.accounts, columns.accountColumns),
+    ...section(connection, 'Items', found.items, columns.itemColumns),
+    ...section(connection, 'Purchases', found.purchases, columns.purchaseColumns),
+    ...section(connection, 'Orders', found.orders, columns.orderColumns),
   ]
-  if (sections.length > 0 || desk.json) printResult(desk, found, sections.join('\n\n'))
+  if (sections.length > 0 || connection.json) printResult(connection, found, sections.join('\n\n'))
   else say('Nothing was found. A hidden item is found only by its id.')
   sayMissing(found)
 }
 
-export async function unpaid(desk: Desk, flags: ListFlags): Promise<void> {
+export async function unpaid(connection: Connection, flags: ListFlags): Promise<void> {
   const list = await readList(flags, (page) =>
-    listPurchases(desk.call(), { ...page, which: 'unpaid' }),
+    listPurchases(connection.call(), { ...page, which: 'unpaid' }),
   )
-  printList(desk, list, columns.purchaseColumns, 'No purchase waits for its payment.')
+  printList(connection, list, columns.purchaseColumns, 'No purchase waits for its payment.')
 }
 
 export async function record(
-  desk: Desk,
+  connection: Connection,
   { role, username }: { readonly role: string | undefined; readonly username: string | undefined },
   flags: ListFlags,
 ): Promise<void> {
   if (role !== undefined && username === undefined) {
     throw new UsageError(`Name the ${role}, as in: ./agora record ${role} ada`)
   }
-  const key = role && username ? await accountNamed(desk.call(), { role, username }) : undefined
+  const key =
+    role && username ? await accountNamed(connection.call(), { role, username }) : undefined
   const list = await readList(flags, (page) =>
-    listActions(desk.call(), { ...page, role: key?.role, accountId: key?.id }),
+    listActions(connection.call(), { ...page, role: key?.role, accountId: key?.id }),
   )
-  printList(desk, list, columns.actionColumns, 'Nothing is recorded yet.')
+  printList(connection, list, columns.actionColumns, 'Nothing is recorded yet.')
 }

@@ -1,7 +1,7 @@
 /** The routes about the accounts of sellers and buyers. */
 import { page } from '../../roles/api/bodies.ts'
 import { account, accountDetail } from '../api/bodies.ts'
-import * as asked from '../api/requests.ts'
+import * as requests from '../api/requests.ts'
 import { listAccounts } from '../work/accounts.ts'
 import { getAccount } from '../work/find.ts'
 import * as work from '../work/standing.ts'
@@ -9,7 +9,7 @@ import type { Routes } from './routes.ts'
 
 const path = '/v1/accounts/{role}/{id}'
 const problems = ['ACCOUNT_NOT_FOUND'] as const
-const decision = { method: 'post', params: asked.accountKey, answer: account, problems } as const
+const decision = { method: 'post', params: requests.accountKey, answer: account, problems } as const
 
 export function addAccountRoutes(route: Routes): void {
   route(
@@ -18,7 +18,7 @@ export function addAccountRoutes(route: Routes): void {
       path: '/v1/accounts',
       id: 'listAccounts',
       summary: 'List sellers or buyers, newest first',
-      query: asked.accounts,
+      query: requests.accounts,
       answer: page(account),
     },
     (call, { query }) => listAccounts(call, query),
@@ -29,7 +29,7 @@ export function addAccountRoutes(route: Routes): void {
       path,
       id: 'getAccount',
       summary: 'Show an account, with its latest purchases or items, orders and record',
-      params: asked.accountKey,
+      params: requests.accountKey,
       answer: accountDetail,
       problems,
     },
@@ -42,7 +42,7 @@ export function addAccountRoutes(route: Routes): void {
       id: 'suspendAccount',
       summary: 'Suspend an account. Its holder sees the reason',
       description: "It succeeds once a seller's items are off sale. Open orders go on.",
-      body: asked.withReason,
+      body: requests.withReason,
     },
     (call, { params, body }) => work.suspendAccount(call, params, body),
   )
@@ -52,7 +52,7 @@ export function addAccountRoutes(route: Routes): void {
       path: `${path}/reinstate`,
       id: 'reinstateAccount',
       summary: 'End a suspension',
-      body: asked.withNote,
+      body: requests.withNote,
       problems: [...problems, 'ILLEGAL_TRANSITION'],
     },
     (call, { params, body }) => work.reinstateAccount(call, params, body),
@@ -63,7 +63,7 @@ export function addAccountRoutes(route: Routes): void {
       path: `${path}/approve`,
       id: 'approveAccount',
       summary: 'Approve a new seller',
-      body: asked.withNote,
+      body: requests.withNote,
       problems: [...problems, 'ILLEGAL_TRANSITION'],
     },
     (call, { params, body }) => work.approveAccount(call, params, body),
@@ -76,7 +76,7 @@ export function addAccountRoutes(route: Routes): void {
       summary: "Delete an account at its holder's request",
       description:
         'It is final. It is erased when its open orders have ended, and its balance is 0.',
-      body: asked.withNote,
+      body: requests.withNote,
     },
     (call, { params, body }) => work.deleteAccount(call, params, body),
   )
@@ -86,8 +86,8 @@ export function addAccountRoutes(route: Routes): void {
       path: '/v1/buyers/{id}/tier',
       id: 'setTier',
       summary: "Set a buyer's tier",
-      params: asked.numbered,
-      body: asked.tier,
+      params: requests.numbered,
+      body: requests.tier,
       answer: account,
       problems,
     },

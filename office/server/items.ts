@@ -1,12 +1,12 @@
 /** The routes about items, and about what buyers have reported. */
 import { page } from '../../roles/api/bodies.ts'
 import { item, itemDetail, itemsChanged, report, reportsDismissed } from '../api/bodies.ts'
-import * as asked from '../api/requests.ts'
+import * as requests from '../api/requests.ts'
 import { dismissReports, hideItem, unhideItem } from '../work/hiding.ts'
 import { getItem, listItems, listReports } from '../work/items.ts'
 import type { Routes } from './routes.ts'
 
-const ofItem = { params: asked.itemKey, problems: ['ITEM_NOT_FOUND'] } as const
+const ofItem = { params: requests.itemKey, problems: ['ITEM_NOT_FOUND'] } as const
 
 export function addItemRoutes(route: Routes): void {
   route(
@@ -15,7 +15,7 @@ export function addItemRoutes(route: Routes): void {
       path: '/v1/items',
       id: 'listItems',
       summary: 'List items, also hidden ones, newest first',
-      query: asked.items,
+      query: requests.items,
       answer: page(item),
     },
     (call, { query }) => listItems(call, query),
@@ -38,7 +38,7 @@ export function addItemRoutes(route: Routes): void {
       path: '/v1/items/{id}/hide',
       id: 'hideItem',
       summary: 'Take an item off sale, and close its reports. Its seller sees the reason',
-      body: asked.hiding,
+      body: requests.hiding,
       answer: itemsChanged,
     },
     (call, { params, body }) => hideItem(call, params.id, body),
@@ -50,7 +50,7 @@ export function addItemRoutes(route: Routes): void {
       path: '/v1/items/{id}/unhide',
       id: 'unhideItem',
       summary: 'Bring a hidden item back',
-      body: asked.unhiding,
+      body: requests.unhiding,
       answer: itemsChanged,
     },
     (call, { params, body }) => unhideItem(call, params.id, body),
@@ -61,7 +61,7 @@ export function addItemRoutes(route: Routes): void {
       path: '/v1/reports',
       id: 'listReports',
       summary: 'List the open reports, oldest first',
-      query: asked.reports,
+      query: requests.reports,
       answer: page(report),
     },
     (call, { query }) => listReports(call, query),
@@ -73,7 +73,7 @@ export function addItemRoutes(route: Routes): void {
       path: '/v1/items/{id}/dismiss-reports',
       id: 'dismissReports',
       summary: 'Close the reports of an item, and leave it on sale',
-      body: asked.withNote,
+      body: requests.withNote,
       answer: reportsDismissed,
     },
     (call, { params, body }) => dismissReports(call, params.id, body),

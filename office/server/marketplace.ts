@@ -1,7 +1,7 @@
 /** The routes about the marketplace as a whole: the overview, finding, mail and the settings. */
 import { found } from '../api/bodies.ts'
 import * as body from '../api/marketplace-bodies.ts'
-import * as asked from '../api/requests.ts'
+import * as requests from '../api/requests.ts'
 import { find } from '../work/find.ts'
 import { listDueMails, listOutbox } from '../work/mails.ts'
 import { overview } from '../work/overview.ts'
@@ -18,7 +18,7 @@ export function addOverviewRoutes(route: Routes, clusterPage: () => string | und
       path: '/v1/overview',
       id: 'overview',
       summary: 'Show what waits for a decision, and the sales per day',
-      query: asked.overview,
+      query: requests.overview,
       answer: body.overview,
     },
     (call, { query }) => overview(call, query),
@@ -32,7 +32,7 @@ export function addOverviewRoutes(route: Routes, clusterPage: () => string | und
       description:
         'By an id, the start of a username, a confirmed e-mail address, or the words of an item ' +
         'that is on sale.',
-      query: asked.search,
+      query: requests.search,
       answer: found,
     },
     (call, { query }) => find(call, query.text),
@@ -63,7 +63,7 @@ export function addOverviewRoutes(route: Routes, clusterPage: () => string | und
       path: '/v1/outbox',
       id: 'listOutbox',
       summary: 'List the mails that no mail server has taken, newest first',
-      query: asked.page,
+      query: requests.page,
       answer: body.outbox,
     },
     (call, { query }) => listOutbox(call, query),
@@ -79,7 +79,7 @@ export function addSettingsRoutes(route: Routes): void {
       method: 'patch',
       id: 'changeSettings',
       summary: 'Change those that are given. All servers follow within seconds',
-      body: asked.settings,
+      body: requests.settings,
     },
     (call, input) => work.changeSettings(call, input.body),
   )
@@ -91,7 +91,7 @@ export function addSettingsRoutes(route: Routes): void {
       id: 'setLogo',
       summary: 'Set the logo',
       description: 'The body may also be the file itself, with a Content-Type such as image/png.',
-      body: asked.logo,
+      body: requests.logo,
     },
     (call, input) => work.setLogo(call, input.body.base64),
   )
@@ -102,7 +102,7 @@ export function addSettingsRoutes(route: Routes): void {
   const page = {
     ...all,
     path: `${PAGES_PATH}{slug}`,
-    params: asked.legalPageKey,
+    params: requests.legalPageKey,
     problems: ['PAGE_NOT_FOUND'],
   } as const
   route(
@@ -115,7 +115,7 @@ export function addSettingsRoutes(route: Routes): void {
       method: 'put',
       id: 'setLegalPage',
       summary: 'Add or replace a legal page, such as the terms',
-      body: asked.legalPage,
+      body: requests.legalPage,
       problems: ['QUANTITY_LIMIT'],
     },
     (call, input) => work.setLegalPage(call, input.params.slug, input.body),

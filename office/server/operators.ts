@@ -8,10 +8,10 @@ import { unkeyedContext } from '../../roles/server/groups.ts'
 import { newToken, tokenHash } from '../../roles/server/sessions.ts'
 import { action } from '../api/bodies.ts'
 import { operator, session } from '../api/marketplace-bodies.ts'
-import * as asked from '../api/requests.ts'
+import * as requests from '../api/requests.ts'
 import type { Office } from '../work/office.ts'
 import * as work from '../work/operators.ts'
-import { listActions } from '../work/record.ts'
+import { listActions } from '../work/audit-log.ts'
 import { LOGIN_PATH, operatorSessionOf } from './gate.ts'
 import { createPasswordCheck, type PasswordCheck } from './password-check.ts'
 import type { Routes } from './routes.ts'
@@ -34,7 +34,7 @@ function addLogin(api: Api, office: Office, checkPassword: PasswordCheck): void 
       id: 'login',
       summary: 'Log in for 12 hours',
       tag,
-      body: asked.login,
+      body: requests.login,
       replies: { 201: { description: 'The new session', schema: session } },
       problems: ['BAD_CREDENTIALS'],
     },
@@ -59,7 +59,7 @@ function addOwnAccount(route: Routes, checkPassword: PasswordCheck): void {
     { method: 'delete', path: '/v1/sessions/current', id: 'logout', summary: 'Log out' },
     async (call, { request }) => {
       const ending = { context: unkeyedContext(), tokenHash: operatorSessionOf(request).tokenHash }
-      await call.office.customers.endOperatorSession(ending, call.soon())
+      await call.office.customers.endOperatorSession(ending, call.withDeadline())
     },
   )
   route(
@@ -72,7 +72,7 @@ function addOwnAccount(route: Routes, checkPassword: PasswordCheck): void {
       path: '/v1/me/password',
       id: 'changePassword',
       summary: 'Change your password. Your other sessions end',
-      body: asked.passwordChange,
+      body: requests.passwordChange,
       answer: operator,
       problems: ['WRONG_PASSWORD'],
     },
@@ -108,7 +108,7 @@ function addOthers(route: Routes): void {
       path: '/v1/operators',
       id: 'addOperator',
       summary: 'Add an operator, who can do all that you can',
-      body: asked.newOperator,
+      body: requests.newOperator,
       answer: operator,
       problems: ['USERNAME_TAKEN'],
     },
@@ -120,7 +120,7 @@ function addOthers(route: Routes): void {
       path: '/v1/operators/{username}',
       id: 'removeOperator',
       summary: 'Remove another operator, whose sessions end',
-      params: asked.operatorKey,
+      params: requests.operatorKey,
       answer: operator,
       problems: ['ACCOUNT_NOT_FOUND', 'FORBIDDEN'],
     },
@@ -132,7 +132,7 @@ function addOthers(route: Routes): void {
       path: '/v1/actions',
       id: 'listActions',
       summary: 'List what operators have done, newest first',
-      query: asked.actions,
+      query: requests.actions,
       answer: page(action),
     },
     (call, { query }) => listActions(call, query),

@@ -38,8 +38,8 @@ async function checkPassword(
   const { failedLoginsPerWindow: limit, windowSeconds } = config.rateLimits
   const address = clientAddressOf(request)
   const options = { deadline: unlessTooOld(deadline) }
-  const asked = { context: {}, usernameKey: usernameKey(username), address, limit }
-  const known = await customers.getOperatorCredentials(asked, options)
+  const fields = { context: {}, usernameKey: usernameKey(username), address, limit }
+  const known = await customers.getOperatorCredentials(fields, options)
   const passwords = await office.passwords()
   const isLocked = known.retryAfterMs > 0
   const fits = (given: string): Promise<boolean> =>

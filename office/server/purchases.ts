@@ -3,7 +3,7 @@ import { page, refund as refundBody } from '../../roles/api/bodies.ts'
 import { receiptPage } from '../../roles/api/order-fields.ts'
 import { receipt } from '../../roles/api/receipts.ts'
 import { order, purchase, purchaseDetail } from '../api/bodies.ts'
-import * as asked from '../api/requests.ts'
+import * as requests from '../api/requests.ts'
 import { getOrder, getReceipt, listOrders } from '../work/orders.ts'
 import { decideReview, getPurchase, listPurchases } from '../work/purchases.ts'
 import { getRefund, refund } from '../work/refunds.ts'
@@ -16,7 +16,7 @@ export function addPurchaseRoutes(route: Routes): void {
       path: '/v1/purchases',
       id: 'listPurchases',
       summary: 'List purchases: all, those for which a rule has fired, under review, or unpaid',
-      query: asked.purchases,
+      query: requests.purchases,
       answer: page(purchase),
     },
     (call, { query }) => listPurchases(call, query),
@@ -27,7 +27,7 @@ export function addPurchaseRoutes(route: Routes): void {
       path: '/v1/purchases/{id}',
       id: 'getPurchase',
       summary: 'Show a purchase, with its refunds, orders and facts',
-      params: asked.purchaseKey,
+      params: requests.purchaseKey,
       answer: purchaseDetail,
       problems: ['PURCHASE_NOT_FOUND'],
     },
@@ -40,8 +40,8 @@ export function addPurchaseRoutes(route: Routes): void {
       id: 'decideReview',
       summary: 'Approve or refuse a purchase that is under review',
       description: 'A buyer server ends the purchase within seconds.',
-      params: asked.purchaseKey,
-      body: asked.review,
+      params: requests.purchaseKey,
+      body: requests.review,
       answer: purchase,
       problems: ['PURCHASE_NOT_FOUND', 'ILLEGAL_TRANSITION'],
     },
@@ -56,8 +56,8 @@ export function addPurchaseRoutes(route: Routes): void {
       description:
         'A buyer server finishes the refund within seconds. Refunded units that have not left ' +
         'are cancelled. If that leaves nothing of an order to ship, its postage is refunded, too.',
-      params: asked.purchaseKey,
-      body: asked.refund,
+      params: requests.purchaseKey,
+      body: requests.refund,
       answer: refundBody,
       problems: ['PURCHASE_NOT_FOUND', 'NOT_REFUNDABLE'],
     },
@@ -69,7 +69,7 @@ export function addPurchaseRoutes(route: Routes): void {
       path: '/v1/refunds/{id}',
       id: 'getRefund',
       summary: 'Show a refund',
-      params: asked.refundKey,
+      params: requests.refundKey,
       answer: refundBody,
       problems: ['REFUND_NOT_FOUND'],
     },
@@ -81,7 +81,7 @@ export function addPurchaseRoutes(route: Routes): void {
       path: '/v1/orders',
       id: 'listOrders',
       summary: 'List orders, newest first',
-      query: asked.orders,
+      query: requests.orders,
       answer: page(order),
     },
     (call, { query }) => listOrders(call, query),
@@ -92,7 +92,7 @@ export function addPurchaseRoutes(route: Routes): void {
       path: '/v1/orders/{id}',
       id: 'getOrder',
       summary: 'Show an order, with its shipments, returns and address',
-      params: asked.numbered,
+      params: requests.numbered,
       answer: order,
       problems: ['ORDER_NOT_FOUND'],
     },
@@ -104,7 +104,7 @@ export function addPurchaseRoutes(route: Routes): void {
       path: '/v1/orders/{id}/receipt',
       id: 'getReceipt',
       summary: 'Show the receipt of an order, with its credit notes',
-      params: asked.numbered,
+      params: requests.numbered,
       query: receiptPage,
       answer: receipt,
       problems: ['ORDER_NOT_FOUND', 'RECEIPT_NOT_FOUND', 'PARTNER_UNAVAILABLE'],

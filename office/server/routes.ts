@@ -66,6 +66,6 @@ function callOf(office: Office, request: Request, deadline: RequestDeadline): Of
     office,
     operator: username,
     idempotency: idempotencyOf(request, scope),
-    soon: () => options,
+    withDeadline: () => options,
   }
 }

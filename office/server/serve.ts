@@ -18,7 +18,7 @@ import { groupsReadiness } from '../../roles/server/readiness.ts'
 import { BANK_FILE_MAX_BYTES } from '../api/money/words.ts'
 import type { OfficeConfig } from '../config.ts'
 import { commandLineCall, type Office, openOffice } from '../work/office.ts'
-import { tellUntoldStandings } from '../work/standing.ts'
+import { syncStandings } from '../work/standing.ts'
 import { addAccountRoutes } from './accounts.ts'
 import { gate } from './gate.ts'
 import { addItemRoutes } from './items.ts'
@@ -142,16 +142,16 @@ function createOfficeApp(office: Office, options: OfficeOptions): Express {
   })
 }
 
-/** After the start, and while a standing is known to be untold. */
+/** After the start, and while a standing is known to be unsynced. */
 const SOON_MS = 5_000
 const RARELY_MS = 30_000
 
-/** Tells the products groups what an office has left untold. It never rejects. */
+/** Tells the products groups what an office has left unsynced. It never rejects. */
 async function finishStandings(office: Office, signal: AbortSignal): Promise<void> {
   for (let pauseMs = SOON_MS; !signal.aborted; ) {
     try {
       await sleep(pauseMs, undefined, { signal, ref: false })
-      pauseMs = (await tellUntoldStandings(commandLineCall(office))) > 0 ? SOON_MS : RARELY_MS
+      pauseMs = (await syncStandings(commandLineCall(office))) > 0 ? SOON_MS : RARELY_MS
     } catch (error) {
       // The customers group is down or too old, which others report.
       office.logger.debug({ reason: messageOf(error) }, 'cannot look for untold standings')

@@ -6,7 +6,7 @@ import type { ManagedAccount__Output } from '../../db-customers/api.ts'
 import type { PageBody } from '../../roles/api/bodies.ts'
 import { timeOf } from '../../roles/server/wire.ts'
 import type { ManagedAccountBody } from '../api/bodies.ts'
-import * as asked from '../api/requests.ts'
+import * as requests from '../api/requests.ts'
 import { keyMessage, wireRoles } from './names.ts'
 import { checked, type OfficeCall, pageOf } from './office.ts'
 
@@ -33,21 +33,23 @@ export function managedAccountBody(managed: ManagedAccount__Output): ManagedAcco
 /** ACCOUNT_NOT_FOUND */
 export async function readAccount(
   call: OfficeCall,
-  key: asked.AccountKey,
+  key: requests.AccountKey,
 ): Promise<ManagedAccountBody> {
-  const request = { context: {}, account: keyMessage(checked(asked.accountKey, key)) }
-  return managedAccountBody(await call.office.customers.getManagedAccount(request, call.soon()))
+  const request = { context: {}, account: keyMessage(checked(requests.accountKey, key)) }
+  return managedAccountBody(
+    await call.office.customers.getManagedAccount(request, call.withDeadline()),
+  )
 }
 
 /** For the command line, where people name accounts by their usernames. ACCOUNT_NOT_FOUND. */
 export async function accountNamed(
   call: OfficeCall,
   given: { readonly role: string; readonly username: string },
-): Promise<asked.AccountKey> {
-  const { role, username } = checked(asked.accountByName, given)
+): Promise<requests.AccountKey> {
+  const { role, username } = checked(requests.accountByName, given)
   for (const key of [usernameKey(username), ...formerUsernameKeys(username)]) {
     const request = { context: {}, role: wireRoles[role], usernameKey: key }
-    const { account } = await call.office.customers.getCredentials(request, call.soon())
+    const { account } = await call.office.customers.getCredentials(request, call.withDeadline())
     if (account !== null) return { role, id: account.id }
   }
   throw new AppError('ACCOUNT_NOT_FOUND', { message: `There is no ${role} ${username}.` })
@@ -58,11 +60,14 @@ const wireLists = { all: 'ALL_ACCOUNTS', unapproved: 'UNAPPROVED', suspended: 'S
 /** Newest first. */
 export async function listAccounts(
   call: OfficeCall,
-  given: asked.AccountsQuery,
+  given: requests.AccountsQuery,
 ): Promise<PageBody<ManagedAccountBody>> {
-  const query = checked(asked.accounts, given)
+  const query = checked(requests.accounts, given)
   const { role, which, cursor = '', limit } = query
   const request = { context: {}, role: wireRoles[role], which: wireLists[which], cursor, limit }
-  const { accounts, nextCursor } = await call.office.customers.findAccounts(request, call.soon())
+  const { accounts, nextCursor } = await call.office.customers.findAccounts(
+    request,
+    call.withDeadline(),
+  )
   return pageOf(accounts.map(managedAccountBody), '/v1/accounts', query, nextCursor)
 }

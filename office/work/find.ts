@@ -9,14 +9,14 @@ import type {
   ManagedAccountBody,
   ManagedItemBody,
 } from '../api/bodies.ts'
-import * as asked from '../api/requests.ts'
+import * as requests from '../api/requests.ts'
 import { managedAccountBody, readAccount } from './accounts.ts'
 import { itemBodies, listItems, readItem } from './items.ts'
 import { subjectOf, wireRoles } from './names.ts'
 import { checked, type OfficeCall, Parts, unlessNotFound } from './office.ts'
 import { getOrder, listOrders } from './orders.ts'
 import { listPurchases, purchaseBody, readPurchase } from './purchases.ts'
-import { listActions } from './record.ts'
+import { listActions } from './audit-log.ts'
 
 /** Of each kind. */
 const limit = 10
@@ -25,7 +25,7 @@ const listOf = <One>(one: One | undefined): One[] => (one === undefined ? [] : [
 
 /** By the start of a username, an e-mail address, an id, or the words of an item on sale. */
 export async function find(call: OfficeCall, given: string): Promise<FoundBody> {
-  const { text } = checked(asked.search, { text: given })
+  const { text } = checked(requests.search, { text: given })
   const [, digits] = /^#?([1-9]\d{0,14})$/.exec(text) ?? []
   const number = digits === undefined ? undefined : Number(digits)
   const parts = new Parts(call)
@@ -55,7 +55,7 @@ async function findAccounts(
     id === undefined ? [] : readAccount(call, { role, id }).catch(unlessNotFound).then(listOf),
     ...filters.map(async (filter) => {
       const request = { context: {}, role: wireRoles[role], ...filter, limit }
-      const { accounts } = await call.office.customers.findAccounts(request, call.soon())
+      const { accounts } = await call.office.customers.findAccounts(request, call.withDeadline())
       return accounts.map(managedAccountBody)
     }),
   ])
@@ -72,11 +72,13 @@ async function findItems(
     return itemBodies(call, listOf(await readItem(call, text).catch(unlessNotFound)))
   }
   const request = { context: {}, keywords: [text], limit }
-  const found = await call.office.products.search(request, call.soon()).catch((error: unknown) => {
-    // The text may be an address or an id, which the search need not accept.
-    if (error instanceof AppError && error.code === 'INVALID_ARGUMENT') return undefined
-    throw error
-  })
+  const found = await call.office.products
+    .search(request, call.withDeadline())
+    .catch((error: unknown) => {
+      // The text may be an address or an id, which the search need not accept.
+      if (error instanceof AppError && error.code === 'INVALID_ARGUMENT') return undefined
+      throw error
+    })
   if (found?.lacksGroups) onIncomplete()
   return itemBodies(call, found?.items ?? [])
 }
@@ -84,7 +86,7 @@ async function findItems(
 /** ACCOUNT_NOT_FOUND */
 export async function getAccount(
   call: OfficeCall,
-  key: asked.AccountKey,
+  key: requests.AccountKey,
 ): Promise<AccountDetailBody> {
   const account = await readAccount(call, key)
   const { role, id } = account

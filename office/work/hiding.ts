@@ -1,11 +1,11 @@
 /** Takes items off sale, brings them back, and closes what buyers have reported about them. */
 import type { Item__Output } from '../../db-products/api.ts'
 import type { ItemsChangedBody, ReportsDismissedBody } from '../api/bodies.ts'
-import * as asked from '../api/requests.ts'
+import * as requests from '../api/requests.ts'
 import { itemBodies, readItem } from './items.ts'
 import { sellerOf } from './names.ts'
 import { checked, type OfficeCall, unlessNotFound } from './office.ts'
-import { type Begun, finishing, recorded } from './record.ts'
+import { type Begun, finishing, audited } from './audit-log.ts'
 
 type Change = { readonly isHidden: boolean; readonly note: string; readonly wholeListing: boolean }
 
@@ -13,9 +13,9 @@ type Change = { readonly isHidden: boolean; readonly note: string; readonly whol
 export async function hideItem(
   call: OfficeCall,
   id: string,
-  request: asked.HidingRequest,
+  request: requests.HidingRequest,
 ): Promise<ItemsChangedBody> {
-  const { reason, wholeListing } = checked(asked.hiding, request)
+  const { reason, wholeListing } = checked(requests.hiding, request)
   return await setHidden(call, id, { isHidden: true, note: reason, wholeListing })
 }
 
@@ -23,9 +23,9 @@ export async function hideItem(
 export async function unhideItem(
   call: OfficeCall,
   id: string,
-  request: asked.UnhidingRequest = {},
+  request: requests.UnhidingRequest = {},
 ): Promise<ItemsChangedBody> {
-  return await setHidden(call, id, { ...checked(asked.unhiding, request), isHidden: false })
+  return await setHidden(call, id, { ...checked(requests.unhiding, request), isHidden: false })
 }
 
 async function setHidden(call: OfficeCall, id: string, change: Change): Promise<ItemsChangedBody> {
@@ -34,11 +34,11 @@ async function setHidden(call: OfficeCall, id: string, change: Change): Promise<
   const others = wholeListing ? item.variants.map((one) => one.id).filter((one) => one !== id) : []
   const action = `${isHidden ? 'hide' : 'unhide'} ${others.length > 0 ? 'listing' : 'item'}`
   const entry = { action, subject: `item ${id}`, note, account: sellerOf(item) }
-  return await recorded(call, entry, async (begun) => {
+  return await audited(call, entry, async (begun) => {
     const set = (itemId: string): Promise<unknown> => {
       const request = { itemId, isHidden, reason: isHidden ? note : '' }
       const context = begun.context(`hide ${itemId}`)
-      return call.office.products.setItemHidden({ ...request, context }, call.soon())
+      return call.office.products.setItemHidden({ ...request, context }, call.withDeadline())
     }
     await set(id)
     const done = `Item ${id} is ${isHidden ? 'hidden' : 'no longer hidden'}`
@@ -65,7 +65,10 @@ async function closeReports(
   async function closeAllOf(itemId: string): Promise<number> {
     for (let sum = 0; ; ) {
       const step = context(sum === 0 ? `close ${itemId}` : `close ${itemId} after ${sum}`)
-      const { closed } = await customers.closeItemReports({ context: step, itemId }, call.soon())
+      const { closed } = await customers.closeItemReports(
+        { context: step, itemId },
+        call.withDeadline(),
+      )
       if (closed === 0) return sum
       sum += closed
     }
@@ -77,13 +80,13 @@ async function closeReports(
 export async function dismissReports(
   call: OfficeCall,
   id: string,
-  request: asked.NoteRequest = {},
+  request: requests.NoteRequest = {},
 ): Promise<ReportsDismissedBody> {
-  const { note } = checked(asked.withNote, request)
+  const { note } = checked(requests.withNote, request)
   const item = await readItem(call, id).catch((error) => unlessReported(call, id, error))
   const account = item && sellerOf(item)
   const entry = { action: 'dismiss reports', subject: `item ${id}`, note, account }
-  const reportsClosed = await recorded(call, entry, (begun) => closeReports(call, begun, [id]))
+  const reportsClosed = await audited(call, entry, (begun) => closeReports(call, begun, [id]))
   return { reportsClosed }
 }
 
@@ -94,7 +97,7 @@ async function unlessReported(
 ): Promise<Item__Output | undefined> {
   unlessNotFound(error)
   const request = { context: {}, itemId, limit: 1 }
-  const { reports } = await call.office.customers.listItemReports(request, call.soon())
+  const { reports } = await call.office.customers.listItemReports(request, call.withDeadline())
   if (reports.length === 0) throw error
   return undefined
 }

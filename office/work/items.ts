@@ -4,7 +4,7 @@ import type { Item__Output } from '../../db-products/api.ts'
 import type { PageBody } from '../../roles/api/bodies.ts'
 import { given, ownItemBody, timeOf } from '../../roles/server/wire.ts'
 import type { ItemDetailBody, ManagedItemBody, ReportBody } from '../api/bodies.ts'
-import * as asked from '../api/requests.ts'
+import * as requests from '../api/requests.ts'
 import { readAccount } from './accounts.ts'
 import { buyerOf, lookUpNames, sellerOf } from './names.ts'
 import { checked, type OfficeCall, Parts, pageOf, unlessNotFound } from './office.ts'
@@ -24,8 +24,8 @@ export async function itemBodies(
 
 /** ITEM_NOT_FOUND */
 export async function readItem(call: OfficeCall, id: string): Promise<Item__Output> {
-  const request = { context: {}, itemId: checked(asked.itemKey, { id }).id }
-  const { item } = await call.office.products.getManagedItem(request, call.soon())
+  const request = { context: {}, itemId: checked(requests.itemKey, { id }).id }
+  const { item } = await call.office.products.getManagedItem(request, call.withDeadline())
   assert(item !== null, 'a reply about an item contains it')
   return item
 }
@@ -47,24 +47,30 @@ export async function getItem(call: OfficeCall, id: string): Promise<ItemDetailB
 /** Newest first. */
 export async function listItems(
   call: OfficeCall,
-  filters: asked.ItemsQuery = {},
+  filters: requests.ItemsQuery = {},
 ): Promise<PageBody<ManagedItemBody> & { readonly items: ManagedItemBody[] }> {
-  const query = checked(asked.items, filters)
+  const query = checked(requests.items, filters)
   const { which, sellerId, cursor = '', limit } = query
   const request = { onlyHidden: which === 'hidden', ...given({ sellerId }), cursor, limit }
-  const page = await call.office.products.listManagedItems({ ...request, context: {} }, call.soon())
+  const page = await call.office.products.listManagedItems(
+    { ...request, context: {} },
+    call.withDeadline(),
+  )
   return pageOf(await itemBodies(call, page.items), '/v1/items', query, page.nextCursor)
 }
 
 /** Oldest first. */
 export async function listReports(
   call: OfficeCall,
-  filters: asked.ReportsQuery = {},
+  filters: requests.ReportsQuery = {},
 ): Promise<PageBody<ReportBody> & { readonly items: ReportBody[] }> {
-  const query = checked(asked.reports, filters)
+  const query = checked(requests.reports, filters)
   const { itemId = '', cursor = '', limit } = query
   const request = { context: {}, itemId, cursor, limit }
-  const { reports, nextCursor } = await call.office.customers.listItemReports(request, call.soon())
+  const { reports, nextCursor } = await call.office.customers.listItemReports(
+    request,
+    call.withDeadline(),
+  )
   const parts = new Parts(call)
   const found = await Promise.all(
     [...new Set(reports.map((report) => report.itemId))].map((id) =>

@@ -5,7 +5,7 @@ import type { PageBody } from '../../roles/api/bodies.ts'
 import type { Customers } from '../../roles/server/groups.ts'
 import { timeOf } from '../../roles/server/wire.ts'
 import type { DueMailsBody, KeptMailBody } from '../api/marketplace-bodies.ts'
-import * as asked from '../api/requests.ts'
+import * as requests from '../api/requests.ts'
 import { keyIn, lookUpNames } from './names.ts'
 import { checked, type OfficeCall, Parts, pageOf } from './office.ts'
 
@@ -28,10 +28,10 @@ export async function readDueMails(
   const { customers, productGroups } = call.office
   const request = { context: {}, limit: LISTED_MAX, withPostponed: true }
   const lists = await Promise.all([
-    customers.listMails(request, call.soon()),
+    customers.listMails(request, call.withDeadline()),
     ...productGroups.map((group, place) =>
       parts.read(`The mails of ${productGroupName(place + 1)}`, (part) =>
-        group.listMails(request, part.soon()),
+        group.listMails(request, part.withDeadline()),
       ),
     ),
   ])
@@ -41,7 +41,7 @@ export async function readDueMails(
   }
 }
 
-const recipientOf = ({ role, accountId: id }: Mail): asked.AccountKey => ({
+const recipientOf = ({ role, accountId: id }: Mail): requests.AccountKey => ({
   role: role === 'seller' ? 'seller' : 'buyer',
   id,
 })
@@ -68,12 +68,12 @@ export async function listDueMails(call: OfficeCall): Promise<DueMailsBody> {
 /** The mails that no mail server has taken, newest first. */
 export async function listOutbox(
   call: OfficeCall,
-  given: asked.CursorQuery = {},
+  given: requests.CursorQuery = {},
 ): Promise<PageBody<KeptMailBody>> {
-  const query = checked(asked.page, given)
+  const query = checked(requests.page, given)
   const { customers, config } = call.office
   const request = { context: {}, cursor: query.cursor ?? '', limit: query.limit }
-  const { mails, nextCursor } = await customers.listOutbox(request, call.soon())
+  const { mails, nextCursor } = await customers.listOutbox(request, call.withDeadline())
   const nameOf = await lookUpNames(
     call,
     mails.map(({ account }) => keyIn(account)),

@@ -1,4 +1,4 @@
-/** The groups and the record name accounts by their ids. Views look up who that is. */
+/** The groups and the audit log name accounts by their ids. Views look up who that is. */
 import { HOUSE_SELLER } from '../../common/ids.ts'
 import type { AccountKey__Output } from '../../db-customers/api.ts'
 import type { AccountNameBody } from '../api/bodies.ts'
@@ -25,7 +25,7 @@ export function buyerOf({ buyerId: id }: { readonly buyerId?: number }): Account
   return id ? { role: 'buyer', id } : undefined
 }
 
-/** As the record names it. */
+/** As the audit log names it. */
 export const subjectOf = ({ role, id }: AccountKey): string => `${role} ${id}`
 
 /** Null for nobody, and for an account that a restore has lost. */
@@ -40,7 +40,7 @@ export async function lookUpNames(
   const names = new Map<string, AccountNameBody>()
   const lookUp = async ([subject, key]: [string, AccountKey]): Promise<void> => {
     const reply = await call.office.customers
-      .getAccount({ context: {}, ...keyMessage(key) }, call.soon())
+      .getAccount({ context: {}, ...keyMessage(key) }, call.withDeadline())
       .catch(unlessNotFound)
     if (!reply?.account) return
     names.set(subject, { ...key, username: reply.account.username, name: reply.account.name })

@@ -41,7 +41,7 @@ export type OfficeCall = {
   readonly operator: string
   readonly idempotency: Idempotency
   /** The options of the next call to a group. */
-  soon(): { readonly deadline: Deadline }
+  withDeadline(): { readonly deadline: Deadline }
 }
 
 const STRIPE_TIMEOUT_MS = 8_000
@@ -103,7 +103,7 @@ export function commandLineCall(office: Office, key: string = randomUUID()): Off
     office,
     operator: '',
     idempotency: { requestIdFor, fingerprint: '', keepForADay: false },
-    soon: () => ({ deadline: unlessTooOld({ atUnixMs: Date.now() + COMMAND_TIMEOUT_MS }) }),
+    withDeadline: () => ({ deadline: unlessTooOld({ atUnixMs: Date.now() + COMMAND_TIMEOUT_MS }) }),
   }
 }
 
@@ -152,10 +152,13 @@ export class Parts {
     what: string,
     read: (call: OfficeCall) => Promise<Part>,
   ): Promise<Part | undefined> {
-    const { deadline } = this.#call.soon()
+    const { deadline } = this.#call.withDeadline()
     const atUnixMs = deadline.atUnixMs - Math.ceil(remainingMs(deadline, Date.now()) / 3)
     try {
-      return await read({ ...this.#call, soon: () => ({ deadline: { ...deadline, atUnixMs } }) })
+      return await read({
+        ...this.#call,
+        withDeadline: () => ({ deadline: { ...deadline, atUnixMs } }),
+      })
     } catch (error) {
       if (!(error instanceof AppError) || errorTable[error.code].retry === undefined) throw error
       this.lacks(what)

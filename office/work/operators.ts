@@ -6,9 +6,9 @@ import type { Operator__Output } from '../../db-customers/api.ts'
 import type { LoginRequest, PageBody } from '../../roles/api/bodies.ts'
 import { given, timeOf } from '../../roles/server/wire.ts'
 import type { OperatorBody } from '../api/marketplace-bodies.ts'
-import * as asked from '../api/requests.ts'
+import * as requests from '../api/requests.ts'
 import { checked, type OfficeCall } from './office.ts'
-import { type Entry, recorded, wasBegun } from './record.ts'
+import { type Entry, audited, wasBegun } from './audit-log.ts'
 
 export function operatorIn(reply: { readonly operator: Operator__Output | null }): OperatorBody {
   assert(reply.operator !== null, 'a reply about an operator contains it')
@@ -17,12 +17,15 @@ export function operatorIn(reply: { readonly operator: Operator__Output | null }
 
 /** All of them, by username. */
 export async function listOperators(call: OfficeCall): Promise<PageBody<OperatorBody>> {
-  const { operators } = await call.office.customers.listOperators({ context: {} }, call.soon())
+  const { operators } = await call.office.customers.listOperators(
+    { context: {} },
+    call.withDeadline(),
+  )
   return { items: operators.map((operator) => operatorIn({ operator })), next: null }
 }
 
 async function credentialsOf({ office, operator }: OfficeCall, request: LoginRequest) {
-  const { username, password } = checked(asked.newOperator, request)
+  const { username, password } = checked(requests.newOperator, request)
   const passwordHash = await (await office.passwords()).hash(password, operator)
   return { username, usernameKey: usernameKey(username), passwordHash }
 }
@@ -31,8 +34,11 @@ async function credentialsOf({ office, operator }: OfficeCall, request: LoginReq
 export async function addOperator(call: OfficeCall, request: LoginRequest): Promise<OperatorBody> {
   const credentials = await credentialsOf(call, request)
   const entry = { action: 'add operator', subject: `operator ${credentials.username}` }
-  const added = await recorded(call, entry, ({ context }) =>
-    call.office.customers.addOperator({ ...credentials, context: context('add') }, call.soon()),
+  const added = await audited(call, entry, ({ context }) =>
+    call.office.customers.addOperator(
+      { ...credentials, context: context('add') },
+      call.withDeadline(),
+    ),
   )
   return operatorIn(added)
 }
@@ -56,24 +62,24 @@ export async function setOperatorPassword(
   tokenHash?: Buffer,
 ): Promise<OperatorBody> {
   const { username, ...credentials } = await credentialsOf(call, request)
-  const changed = await recorded(call, passwordEntry(username), ({ context }) => {
+  const changed = await audited(call, passwordEntry(username), ({ context }) => {
     const change = { ...credentials, ...given({ tokenHash }), context: context('password') }
-    return call.office.customers.setOperatorPassword(change, call.soon())
+    return call.office.customers.setOperatorPassword(change, call.withDeadline())
   })
   return operatorIn(changed)
 }
 
 /** Ends the operator's sessions. ACCOUNT_NOT_FOUND; FORBIDDEN for oneself. */
 export async function removeOperator(call: OfficeCall, name: string): Promise<OperatorBody> {
-  const { username } = checked(asked.operatorKey, { username: name })
+  const { username } = checked(requests.operatorKey, { username: name })
   const key = usernameKey(username)
   if (key === usernameKey(call.operator)) {
     throw new AppError('FORBIDDEN', { message: 'You cannot remove yourself. Another operator can' })
   }
   const entry = { action: 'remove operator', subject: `operator ${username}` }
-  const removed = await recorded(call, entry, ({ context }) => {
+  const removed = await audited(call, entry, ({ context }) => {
     const removal = { context: context('remove'), usernameKey: key }
-    return call.office.customers.removeOperator(removal, call.soon())
+    return call.office.customers.removeOperator(removal, call.withDeadline())
   })
   return operatorIn(removed)
 }

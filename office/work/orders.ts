@@ -10,7 +10,7 @@ import { orderBody, orderIn, readRecipients } from '../../roles/server/order-bod
 import { type ReceiptSources, readReceipt } from '../../roles/server/receipts.ts'
 import { given } from '../../roles/server/wire.ts'
 import type { ManagedOrderBody } from '../api/bodies.ts'
-import * as asked from '../api/requests.ts'
+import * as requests from '../api/requests.ts'
 import { buyerOf, lookUpNames, sellerOf } from './names.ts'
 import { checked, type OfficeCall, pageOf } from './office.ts'
 
@@ -20,7 +20,7 @@ export async function orderBodies(
 ): Promise<ManagedOrderBody[]> {
   const addressIds = orders.map(({ addressId }) => addressId)
   const [recipients, nameOf] = await Promise.all([
-    readRecipients(call.office.customers, addressIds, call.soon().deadline),
+    readRecipients(call.office.customers, addressIds, call.withDeadline().deadline),
     lookUpNames(call, [...orders.map(sellerOf), ...orders.map(buyerOf)]),
   ])
   return orders.map((order) => ({
@@ -32,8 +32,8 @@ export async function orderBodies(
 
 /** ORDER_NOT_FOUND */
 export async function getOrder(call: OfficeCall, id: number): Promise<ManagedOrderBody> {
-  const request = { context: {}, orderId: checked(asked.numbered, { id }).id }
-  const order = orderIn(await call.office.products.getManagedOrder(request, call.soon()))
+  const request = { context: {}, orderId: checked(requests.numbered, { id }).id }
+  const order = orderIn(await call.office.products.getManagedOrder(request, call.withDeadline()))
   const [body] = await orderBodies(call, [order])
   assert(body !== undefined, 'each order has a body')
   return body
@@ -46,9 +46,9 @@ export async function getReceipt(
   { skipNotes = 0 }: { readonly skipNotes?: number },
 ): Promise<OrderReceiptBody> {
   const { customers, products, config } = call.office
-  const request = { context: {}, orderId: checked(asked.numbered, { id }).id }
-  const order = orderIn(await products.getManagedOrder(request, call.soon()))
-  const { deadline } = call.soon()
+  const request = { context: {}, orderId: checked(requests.numbered, { id }).id }
+  const order = orderIn(await products.getManagedOrder(request, call.withDeadline()))
+  const { deadline } = call.withDeadline()
   const sources: ReceiptSources = {
     products,
     currency: config.currency,
@@ -66,10 +66,13 @@ export async function getReceipt(
 /** Newest first. */
 export async function listOrders(
   call: OfficeCall,
-  filters: asked.OrdersQuery = {},
+  filters: requests.OrdersQuery = {},
 ): Promise<PageBody<ManagedOrderBody> & { readonly items: ManagedOrderBody[] }> {
-  const query = checked(asked.orders, filters)
+  const query = checked(requests.orders, filters)
   const request = { context: {}, ...given(query) }
-  const { orders, nextCursor } = await call.office.products.listManagedOrders(request, call.soon())
+  const { orders, nextCursor } = await call.office.products.listManagedOrders(
+    request,
+    call.withDeadline(),
+  )
   return pageOf(await orderBodies(call, orders), '/v1/orders', query, nextCursor)
 }

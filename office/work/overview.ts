@@ -1,7 +1,7 @@
 /** The first page: what waits for a decision, and the sales per day. */
 import type { SalesOfPeriod__Output } from '../../db-customers/api.ts'
 import type { OverviewBody } from '../api/marketplace-bodies.ts'
-import * as asked from '../api/requests.ts'
+import * as requests from '../api/requests.ts'
 import { lastDays } from './days.ts'
 import { isStuck, readDueMails } from './mails.ts'
 import { waitingMoney } from './money/waiting.ts'
@@ -9,17 +9,17 @@ import { checked, type OfficeCall, Parts } from './office.ts'
 
 export async function overview(
   call: OfficeCall,
-  query: asked.OverviewQuery = {},
+  query: requests.OverviewQuery = {},
 ): Promise<OverviewBody> {
-  const { days: count, timeZone } = checked(asked.overview, query)
+  const { days: count, timeZone } = checked(requests.overview, query)
   const { office } = call
   const days = lastDays(count, timeZone, Date.now())
   const startsMs = days.map(({ startMs }) => startMs)
   const parts = new Parts(call)
   const [{ sales, ...waiting }, { mails }, home, money] = await Promise.all([
-    office.customers.getOverview({ context: {}, startsMs }, call.soon()),
+    office.customers.getOverview({ context: {}, startsMs }, call.withDeadline()),
     readDueMails(call, parts),
-    parts.read('Paused partners', (part) => office.home(part.soon().deadline)),
+    parts.read('Paused partners', (part) => office.home(part.withDeadline().deadline)),
     waitingMoney(call, parts),
   ])
   const { currency } = office.config

@@ -8,7 +8,7 @@ import { dueTrades } from '../../consortium/trade/settle.ts'
 import type { Freed } from '../../consortium/views.ts'
 import { oneLine } from '../../platform/terminal/style.ts'
 import type { OfficeCall } from './office.ts'
-import { recorded } from './record.ts'
+import { audited } from './audit-log.ts'
 
 type Action<Result> = {
   readonly action: string
@@ -23,14 +23,14 @@ type Ending = { readonly force: boolean }
 /** A name may be anything that was typed. The work says what is wrong with it. */
 const SUBJECT_LENGTH_MAX = 100
 
-/** The consortium's commands take no idempotency key, so the record tells what is a repeat. */
+/** The consortium's commands take no idempotency key, so the audit log tells what is a repeat. */
 async function once<Result>(
   call: OfficeCall,
   { action, subject, work, whenDone }: Action<Result>,
 ): Promise<Result> {
   const home = await call.office.home()
   const entry = { action, subject: oneLine(subject).slice(0, SUBJECT_LENGTH_MAX) }
-  return await recorded(call, { ...entry, worksBeforeUpgrade: true }, async ({ isDone }) =>
+  return await audited(call, { ...entry, worksBeforeUpgrade: true }, async ({ isDone }) =>
     isDone ? whenDone(home) : work(home),
   )
 }

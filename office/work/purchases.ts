@@ -7,11 +7,11 @@ import type { PageBody } from '../../roles/api/bodies.ts'
 import { PAGE_LIMIT_MAX } from '../../roles/api/fields.ts'
 import { refundBody, timeOf } from '../../roles/server/wire.ts'
 import type { ManagedPurchaseBody, PurchaseDetailBody } from '../api/bodies.ts'
-import * as asked from '../api/requests.ts'
+import * as requests from '../api/requests.ts'
 import { buyerOf, lookUpNames, type NameOf, sellerOf } from './names.ts'
 import { checked, type OfficeCall, Parts, pageOf } from './office.ts'
 import { orderBodies } from './orders.ts'
-import { finishing, recorded } from './record.ts'
+import { finishing, audited } from './audit-log.ts'
 
 function namesIn(call: OfficeCall, purchases: readonly Purchase[]): Promise<NameOf> {
   const lines = purchases.flatMap((purchase) => purchase.lines)
@@ -74,8 +74,8 @@ function screeningOf(purchase: Purchase): ManagedPurchaseBody['screening'] {
 
 /** PURCHASE_NOT_FOUND */
 export async function readPurchase(call: OfficeCall, id: string): Promise<Purchase> {
-  const request = { context: {}, purchaseId: checked(asked.purchaseKey, { id }).id }
-  return purchaseIn(await call.office.customers.getPurchase(request, call.soon()))
+  const request = { context: {}, purchaseId: checked(requests.purchaseKey, { id }).id }
+  return purchaseIn(await call.office.customers.getPurchase(request, call.withDeadline()))
 }
 
 export async function getPurchase(call: OfficeCall, id: string): Promise<PurchaseDetailBody> {
@@ -88,10 +88,13 @@ export async function getPurchase(call: OfficeCall, id: string): Promise<Purchas
     parts.read('Its orders', async (part) => {
       // It has at most one order for each of its lines.
       const request = { context: {}, purchaseId: id, limit: PAGE_LIMIT_MAX }
-      return orderBodies(part, (await products.listManagedOrders(request, part.soon())).orders)
+      return orderBodies(
+        part,
+        (await products.listManagedOrders(request, part.withDeadline())).orders,
+      )
     }),
     parts.read('Its facts', (part) =>
-      gatherFacts(subjects, { purchase: found, products, ...part.soon() }),
+      gatherFacts(subjects, { purchase: found, products, ...part.withDeadline() }),
     ),
   ])
   const facts = Object.entries<object>(known).flatMap(([subject, about]) =>
@@ -111,15 +114,15 @@ const wireLists = {
 
 export async function listPurchases(
   call: OfficeCall,
-  filters: asked.PurchasesQuery = {},
+  filters: requests.PurchasesQuery = {},
 ): Promise<PageBody<ManagedPurchaseBody> & { readonly items: ManagedPurchaseBody[] }> {
-  const query = checked(asked.purchases, filters)
+  const query = checked(requests.purchases, filters)
   const { which, buyerId, cursor = '', limit } = query
   const { customers } = call.office
   const request = { context: {}, cursor, limit }
   const page = await (buyerId === undefined
-    ? customers.browsePurchases({ ...request, which: wireLists[which] }, call.soon())
-    : customers.listPurchases({ ...request, buyerId }, call.soon()))
+    ? customers.browsePurchases({ ...request, which: wireLists[which] }, call.withDeadline())
+    : customers.listPurchases({ ...request, buyerId }, call.withDeadline()))
   const purchases = page.purchases.map(purchaseOf)
   const nameOf = await namesIn(call, purchases)
   const bodies = purchases.map((purchase) => bodyOf(purchase, nameOf))
@@ -130,9 +133,9 @@ export async function listPurchases(
 export async function decideReview(
   call: OfficeCall,
   purchaseId: string,
-  request: asked.ReviewRequest,
+  request: requests.ReviewRequest,
 ): Promise<ManagedPurchaseBody> {
-  const { approve, note } = checked(asked.review, request)
+  const { approve, note } = checked(requests.review, request)
   const entry = {
     action: approve ? 'approve purchase' : 'refuse purchase',
     subject: `purchase ${purchaseId}`,
@@ -140,9 +143,9 @@ export async function decideReview(
     account: buyerOf(await readPurchase(call, purchaseId)),
     worksBeforeUpgrade: true,
   }
-  const decided = await recorded(call, entry, ({ context }) => {
+  const decided = await audited(call, entry, ({ context }) => {
     const decision = { context: context('decide'), purchaseId, approve, note }
-    return call.office.customers.decideReview(decision, call.soon())
+    return call.office.customers.decideReview(decision, call.withDeadline())
   })
   return await finishing('The review is decided.', () => purchaseBody(call, purchaseIn(decided)))
 }

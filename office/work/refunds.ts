@@ -6,13 +6,13 @@ import { AppError } from '../../common/errors.ts'
 import { unitsIn } from '../../common/money.ts'
 import type { RefundBody } from '../../roles/api/bodies.ts'
 import { given, refundBody } from '../../roles/server/wire.ts'
-import * as asked from '../api/requests.ts'
+import * as requests from '../api/requests.ts'
 import { buyerOf } from './names.ts'
 import { checked, type OfficeCall, unlessNotFound } from './office.ts'
 import { readPurchase } from './purchases.ts'
-import { recorded } from './record.ts'
+import { audited } from './audit-log.ts'
 
-type Wanted = z.output<typeof asked.refund>
+type Wanted = z.output<typeof requests.refund>
 
 /**
  * The group takes several lines, or postage, only with a reason. That is in the feed for ever, so
@@ -24,9 +24,9 @@ const REASON = 'The marketplace has refunded this.'
 export async function refund(
   call: OfficeCall,
   purchaseId: string,
-  request: asked.RefundRequest = {},
+  request: requests.RefundRequest = {},
 ): Promise<RefundBody> {
-  const wanted = checked(asked.refund, request)
+  const wanted = checked(requests.refund, request)
   const { lines = [], postageOf, restock } = wanted
   const purchase = await readPurchase(call, purchaseId)
   const unique = createHash('sha256').update(call.idempotency.requestIdFor('refund'))
@@ -45,10 +45,10 @@ export async function refund(
   }
   const reason = lines.length > 1 || postageOf ? REASON : ''
   const opening = { refundId, purchaseId, lines, restock, reason, ...given({ postageOf }) }
-  const opened = await recorded(call, entry, ({ context }) => {
+  const opened = await audited(call, entry, ({ context }) => {
     // Somebody else may have refunded some of it since it was read.
     const exactly = { ...opening, isExact: true, context: context('refund') }
-    return call.office.customers.openRefund(exactly, call.soon())
+    return call.office.customers.openRefund(exactly, call.withDeadline())
   })
   return refundBody(opened.refund)
 }
@@ -81,6 +81,6 @@ function noteOf({ lines = [], postageOf, restock, note }: Wanted): string {
 
 /** REFUND_NOT_FOUND */
 export async function getRefund(call: OfficeCall, id: string): Promise<RefundBody> {
-  const request = { context: {}, refundId: checked(asked.refundKey, { id }).id }
-  return refundBody((await call.office.customers.getRefund(request, call.soon())).refund)
+  const request = { context: {}, refundId: checked(requests.refundKey, { id }).id }
+  return refundBody((await call.office.customers.getRefund(request, call.withDeadline())).refund)
 }

@@ -8,9 +8,9 @@ import { logoPath } from '../../roles/server/settings.ts'
 import { given } from '../../roles/server/wire.ts'
 import { readPicture } from '../../seller/pictures/read.ts'
 import type { LegalPageBody, SettingsBody } from '../api/marketplace-bodies.ts'
-import * as asked from '../api/requests.ts'
+import * as requests from '../api/requests.ts'
 import { checked, type OfficeCall } from './office.ts'
-import { type Entry, recorded } from './record.ts'
+import { type Entry, audited } from './audit-log.ts'
 
 function settingsBody({ office }: OfficeCall, settings: Settings__Output): SettingsBody {
   const { name, colour, logoHash, categories, sellersNeedApproval, pages } = settings
@@ -28,7 +28,10 @@ function settingsBody({ office }: OfficeCall, settings: Settings__Output): Setti
 }
 
 export async function getSettings(call: OfficeCall): Promise<SettingsBody> {
-  return settingsBody(call, await call.office.customers.getSettings({ context: {} }, call.soon()))
+  return settingsBody(
+    call,
+    await call.office.customers.getSettings({ context: {} }, call.withDeadline()),
+  )
 }
 
 async function change(
@@ -36,10 +39,10 @@ async function change(
   entry: Entry,
   write: (context: WriteContext) => Promise<Settings__Output>,
 ): Promise<SettingsBody> {
-  return settingsBody(call, await recorded(call, entry, ({ context }) => write(context('change'))))
+  return settingsBody(call, await audited(call, entry, ({ context }) => write(context('change'))))
 }
 
-/** The record takes a note of 1,000 characters. */
+/** The audit log takes a note of 1,000 characters. */
 const LISTED_LENGTH_MAX = 800
 
 function listed(categories: SettingsBody['categories']): string {
@@ -50,9 +53,9 @@ function listed(categories: SettingsBody['categories']): string {
 /** Changes only what is given. */
 export async function changeSettings(
   call: OfficeCall,
-  request: asked.SettingsRequest,
+  request: requests.SettingsRequest,
 ): Promise<SettingsBody> {
-  const { name, colour, categories, sellersNeedApproval } = checked(asked.settings, request)
+  const { name, colour, categories, sellersNeedApproval } = checked(requests.settings, request)
   const changes = [
     name !== undefined && `name: ${name || 'the default'}`,
     colour !== undefined && `colour: ${colour || 'the default'}`,
@@ -67,7 +70,7 @@ export async function changeSettings(
   const fields = given({ name, colour, sellersNeedApproval, categories: names })
   const entry = { action: 'change settings', subject: 'settings', note: changes.join('; ') }
   return await change(call, entry, (context) =>
-    call.office.customers.changeSettings({ ...fields, context }, call.soon()),
+    call.office.customers.changeSettings({ ...fields, context }, call.withDeadline()),
   )
 }
 
@@ -87,41 +90,44 @@ function readLogo(base64: string): ReturnType<typeof readPicture> {
 }
 
 export async function setLogo(call: OfficeCall, base64: string): Promise<SettingsBody> {
-  const logo = readLogo(checked(asked.logo, { base64 }).base64)
+  const logo = readLogo(checked(requests.logo, { base64 }).base64)
   return await change(call, { action: 'set logo', subject: 'settings' }, (context) =>
-    call.office.customers.setLogo({ context, logo }, call.soon()),
+    call.office.customers.setLogo({ context, logo }, call.withDeadline()),
   )
 }
 
 export function removeLogo(call: OfficeCall): Promise<SettingsBody> {
   return change(call, { action: 'remove logo', subject: 'settings' }, (context) =>
-    call.office.customers.setLogo({ context }, call.soon()),
+    call.office.customers.setLogo({ context }, call.withDeadline()),
   )
 }
 
 /** PAGE_NOT_FOUND */
 export async function getLegalPage(call: OfficeCall, slug: string): Promise<LegalPageBody> {
-  const request = { context: {}, ...checked(asked.legalPageKey, { slug }) }
-  return await call.office.customers.getLegalPage(request, call.soon())
+  const request = { context: {}, ...checked(requests.legalPageKey, { slug }) }
+  return await call.office.customers.getLegalPage(request, call.withDeadline())
 }
 
 /** Adds or replaces it. QUANTITY_LIMIT. */
 export async function setLegalPage(
   call: OfficeCall,
   slug: string,
-  request: asked.LegalPageRequest,
+  request: requests.LegalPageRequest,
 ): Promise<SettingsBody> {
-  const page = { ...checked(asked.legalPageKey, { slug }), ...checked(asked.legalPage, request) }
+  const page = {
+    ...checked(requests.legalPageKey, { slug }),
+    ...checked(requests.legalPage, request),
+  }
   const entry = { action: 'set page', subject: `page ${slug}`, note: page.title }
   return await change(call, entry, (context) =>
-    call.office.customers.setLegalPage({ context, page }, call.soon()),
+    call.office.customers.setLegalPage({ context, page }, call.withDeadline()),
   )
 }
 
 /** PAGE_NOT_FOUND */
 export async function removeLegalPage(call: OfficeCall, slug: string): Promise<SettingsBody> {
-  const key = checked(asked.legalPageKey, { slug })
+  const key = checked(requests.legalPageKey, { slug })
   return await change(call, { action: 'remove page', subject: `page ${slug}` }, (context) =>
-    call.office.customers.removeLegalPage({ context, ...key }, call.soon()),
+    call.office.customers.removeLegalPage({ context, ...key }, call.withDeadline()),
   )
 }

@@ -2,11 +2,11 @@
 import type { AccountReply__Output } from '../../db-customers/api.ts'
 import { unkeyedContext } from '../../roles/server/groups.ts'
 import type { ManagedAccountBody } from '../api/bodies.ts'
-import * as asked from '../api/requests.ts'
+import * as requests from '../api/requests.ts'
 import { readAccount } from './accounts.ts'
 import { keyMessage, subjectOf } from './names.ts'
 import { checked, type OfficeCall } from './office.ts'
-import { finishing, recorded } from './record.ts'
+import { finishing, audited } from './audit-log.ts'
 
 type Decision = {
   readonly decision: 'suspend' | 'reinstate' | 'approve'
@@ -16,41 +16,44 @@ type Decision = {
 
 export async function suspendAccount(
   call: OfficeCall,
-  key: asked.AccountKey,
-  request: asked.ReasonRequest,
+  key: requests.AccountKey,
+  request: requests.ReasonRequest,
 ): Promise<ManagedAccountBody> {
-  const { reason } = checked(asked.withReason, request)
+  const { reason } = checked(requests.withReason, request)
   return await decide(call, key, { decision: 'suspend', note: reason })
 }
 
 export async function reinstateAccount(
   call: OfficeCall,
-  key: asked.AccountKey,
-  request: asked.NoteRequest = {},
+  key: requests.AccountKey,
+  request: requests.NoteRequest = {},
 ): Promise<ManagedAccountBody> {
-  return await decide(call, key, { decision: 'reinstate', ...checked(asked.withNote, request) })
+  return await decide(call, key, { decision: 'reinstate', ...checked(requests.withNote, request) })
 }
 
 export async function approveAccount(
   call: OfficeCall,
-  key: asked.AccountKey,
-  request: asked.NoteRequest = {},
+  key: requests.AccountKey,
+  request: requests.NoteRequest = {},
 ): Promise<ManagedAccountBody> {
-  return await decide(call, key, { decision: 'approve', ...checked(asked.withNote, request) })
+  return await decide(call, key, { decision: 'approve', ...checked(requests.withNote, request) })
 }
 
 async function decide(
   call: OfficeCall,
-  key: asked.AccountKey,
+  key: requests.AccountKey,
   { decision, note }: Decision,
 ): Promise<ManagedAccountBody> {
   const { role, id } = await readAccount(call, key)
   const account = { role, id }
   const entry = { action: `${decision} account`, subject: subjectOf(account), note, account }
   const isSuspension = decision === 'suspend'
-  return await recorded(call, entry, async ({ context }) => {
+  return await audited(call, entry, async ({ context }) => {
     const decided = { account: keyMessage(account), decision, reason: isSuspension ? note : '' }
-    await call.office.customers.setStanding({ ...decided, context: context('decide') }, call.soon())
+    await call.office.customers.setStanding(
+      { ...decided, context: context('decide') },
+      call.withDeadline(),
+    )
     const done = isSuspension ? 'suspended' : `${decision}d`
     const isLeft = isSuspension ? 'still be on sale' : 'not be on sale yet'
     const left = `The seller is ${done} now, but its items may ${isLeft}. An office finishes this as soon as it can, and so does a repeat.`
@@ -66,25 +69,34 @@ async function decide(
 async function tellStanding(call: OfficeCall, sellerId: number): Promise<void> {
   const { customers, products } = call.office
   const asking = { context: {}, account: keyMessage({ role: 'seller', id: sellerId }) }
-  const { account, revision, isUntold } = await customers.getManagedAccount(asking, call.soon())
+  const { account, revision, isUntold } = await customers.getManagedAccount(
+    asking,
+    call.withDeadline(),
+  )
   if (!isUntold) return
   const isSuspended = account?.standing === 'suspended'
   const standing = { context: unkeyedContext(), sellerId, isSuspended, revision }
-  await products.setSellerStanding(standing, call.soon())
-  await customers.noteStandingTold({ context: unkeyedContext(), sellerId, revision }, call.soon())
+  await products.setSellerStanding(standing, call.withDeadline())
+  await customers.noteStandingTold(
+    { context: unkeyedContext(), sellerId, revision },
+    call.withDeadline(),
+  )
 }
 
 /**
  * Finishes what offices have left between the two groups. Resolves with the number of sellers for
  * which that has failed.
  */
-export async function tellUntoldStandings(call: OfficeCall): Promise<number> {
+export async function syncStandings(call: OfficeCall): Promise<number> {
   let failed = 0
   let cursor = ''
   do {
     // A local read does not wake an idle group.
     const request = { context: { local: true }, role: 'SELLER', which: 'UNTOLD', cursor } as const
-    const page = await call.office.customers.findAccounts({ ...request, limit: 20 }, call.soon())
+    const page = await call.office.customers.findAccounts(
+      { ...request, limit: 20 },
+      call.withDeadline(),
+    )
     // Side by side, so that a products group that is down does not hold up the others.
     const told = await Promise.allSettled(
       page.accounts.map(({ account }) => tellStanding(call, account?.id ?? 0)),
@@ -98,22 +110,23 @@ export async function tellUntoldStandings(call: OfficeCall): Promise<number> {
 /** It is final. The buyer servers erase the account when its open orders have ended. */
 export async function deleteAccount(
   call: OfficeCall,
-  key: asked.AccountKey,
-  request: asked.NoteRequest = {},
+  key: requests.AccountKey,
+  request: requests.NoteRequest = {},
 ): Promise<ManagedAccountBody> {
-  const { note } = checked(asked.withNote, request)
+  const { note } = checked(requests.withNote, request)
   const { role, id } = await readAccount(call, key)
   const account = { role, id }
   const entry = { subject: subjectOf(account), note, account }
   const { customers, products } = call.office
-  return await recorded(call, { ...entry, action: 'delete account' }, async ({ context }) => {
+  return await audited(call, { ...entry, action: 'delete account' }, async ({ context }) => {
     const deleting = { context: context('delete'), account: keyMessage(account) }
-    await customers.deleteAccount(deleting, call.soon())
+    await customers.deleteAccount(deleting, call.withDeadline())
     const left =
       'The seller is being deleted, but its items may still be on sale. ' +
       'A buyer server finishes this as soon as it can, and so does a repeat.'
     const closing = { context: context('close'), sellerId: id }
-    if (role === 'seller') await finishing(left, () => products.closeSeller(closing, call.soon()))
+    if (role === 'seller')
+      await finishing(left, () => products.closeSeller(closing, call.withDeadline()))
     return await finishing('The account is being deleted.', () => readAccount(call, account))
   })
 }
@@ -124,12 +137,12 @@ export async function changeTier(
   buyerId: number,
   request: { readonly tier: string },
 ): Promise<AccountReply__Output> {
-  const { tier } = checked(asked.tier, request)
-  const account = checked(asked.accountKey, { role: 'buyer', id: buyerId })
+  const { tier } = checked(requests.tier, request)
+  const account = checked(requests.accountKey, { role: 'buyer', id: buyerId })
   const entry = { action: 'set tier', subject: subjectOf(account), note: tier, account }
-  return await recorded(call, { ...entry, worksBeforeUpgrade: true }, ({ context }) => {
+  return await audited(call, { ...entry, worksBeforeUpgrade: true }, ({ context }) => {
     const change = { context: context('tier'), accountId: account.id, tier }
-    return call.office.customers.setTier(change, call.soon())
+    return call.office.customers.setTier(change, call.withDeadline())
   })
 }
 

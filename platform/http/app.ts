@@ -138,7 +138,7 @@ function measure(requestLog: RequestLog, durations: Histogram): RequestHandler {
       const status = response.writableFinished ? response.statusCode : 499
       const route: string = request.route?.path ?? 'none'
       const method = usualMethods.has(request.method) ? request.method : 'other'
-      // Waiting for news is not slowness.
+      // Waiting for updates is not slowness.
       if (!hasWaited(response)) durations.observe({ method, route, status }, durationMs / 1_000)
       const { code, reason } = response.locals
       if (reason !== undefined) {
@@ -147,8 +147,8 @@ function measure(requestLog: RequestLog, durations: Histogram): RequestHandler {
       }
       // Clients can cause refusals and slow connections as often as they like.
       const workMs = workMsOf(response)
-      const isNews = workMs !== undefined && (status >= 500 || workMs > SLOW_MS)
-      const level = isNews ? 'info' : 'debug'
+      const isNotable = workMs !== undefined && (status >= 500 || workMs > SLOW_MS)
+      const level = isNotable ? 'info' : 'debug'
       if (!requestLog.writes(level)) return
       const path = request.path.slice(0, PATH_SHOWN_MAX)
       const line = { method: request.method, path, status, reason }

@@ -105,8 +105,8 @@ function pathOf({ baseUrl, path }: Request): string {
 /** With another If-Match, a request asks for another change. */
 function fingerprintOf(request: Request, secret: string, ifMatch: string | undefined): string {
   // Routes treat a missing body as an empty one, too.
-  const asked = [request.body ?? {}, request.query, ...(ifMatch === undefined ? [] : [ifMatch])]
-  const seen = canonical(asked)
+  const parts = [request.body ?? {}, request.query, ...(ifMatch === undefined ? [] : [ifMatch])]
+  const seen = canonical(parts)
   return signText(deriveKey(secret, 'fingerprint'), JSON.stringify(seen))
 }
 

@@ -137,7 +137,7 @@ const DELAY_MS = 'delayMs'
 const WORK_MS = 'workMs'
 const WAITING = 'waiting'
 
-/** From now on this request only waits for news. The caller must bound how many do. */
+/** From now on this request only waits for updates. The caller must bound how many do. */
 export function beginWaiting(response: Response): void {
   response.locals[WAITING] = true
   response.emit(WAITING)

@@ -61,8 +61,8 @@ async function start({ say, level = 'info', secret = SECRET, isGone }: WorldOpti
   })
   onTestFinished(() => client.close())
   const ask = route({}, async ({ deadline }) => {
-    const soon = Object.assign(limit, { requestId: deadline.requestId })
-    return { body: await client.call('Say', {}, { deadline: soon, idempotent: true }) }
+    const shortDeadline = Object.assign(limit, { requestId: deadline.requestId })
+    return { body: await client.call('Say', {}, { deadline: shortDeadline, idempotent: true }) }
   })
   const addRoutes = (app: Express): void => {
     app.get('/', ask)

@@ -11,15 +11,15 @@ export function traceQueries<Source extends Client | Pool>(
   within: () => readonly Deadline[],
 ): Source {
   const send: Query = source.query.bind(source)
-  const query: Query = async (asked, ...more) => {
+  const query: Query = async (request, ...more) => {
     const work = within()
-    if (work.length === 0) return await send(asked, ...more)
-    const text = typeof asked === 'string' ? asked : asked.text
+    if (work.length === 0) return await send(request, ...more)
+    const text = typeof request === 'string' ? request : request.text
     const attributes = { 'db.system.name': 'postgresql' }
     const start = { name: summaryOf(text), kind: 'client', attributes } as const
     const spans = work.map((deadline) => startSpan(start, deadline))
     try {
-      return await send(asked, ...more)
+      return await send(request, ...more)
     } finally {
       for (const span of spans) span.end()
     }

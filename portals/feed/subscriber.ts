@@ -44,7 +44,7 @@ export function isKnownFilter(filter: string): boolean {
   return [...topics, noticeTopic, ...wildcards].includes(filter)
 }
 
-const soon = () => ({ deadline: { atUnixMs: Date.now() + callTimeoutMs } })
+const withDeadline = () => ({ deadline: { atUnixMs: Date.now() + callTimeoutMs } })
 
 export class Subscriber {
   readonly #client: Client
@@ -77,7 +77,8 @@ export class Subscriber {
   static async open(client: Client, options: SubscriberOptions): Promise<Subscriber> {
     const subscriber = new Subscriber(client, options)
     if (client.clean) {
-      const [json] = (await options.group.getBookmarks({ names: [client.id] }, soon())).cursors
+      const [json] = (await options.group.getBookmarks({ names: [client.id] }, withDeadline()))
+        .cursors
       if (json) await subscriber.#put({ takesOver: true, cursor: '' })
       return subscriber
     }
@@ -186,7 +187,7 @@ export class Subscriber {
   #put(change: { readonly cursor?: string; readonly takesOver?: boolean }) {
     const claim = { name: this.#client.id, holder: this.#holder, claimMs }
     const context = { requestId: randomUUID() }
-    return this.#options.group.putBookmark({ context, ...claim, ...change }, soon())
+    return this.#options.group.putBookmark({ context, ...claim, ...change }, withDeadline())
   }
 
   /** MQTT has no other way to report a failure. The client connects again, perhaps elsewhere. */

@@ -80,12 +80,14 @@ export async function* follow(
     const startedAtMs = performance.now()
     // The reader learns at once that it has caught up.
     const wait = before?.phase === 'CAUGHT_UP'
-    const asked = { ...query, cursor: before?.cursor ?? query.cursor, wait }
-    const page = await feed.read(asked, { atUnixMs: Date.now() + callTimeoutMs }).catch((error) => {
-      if (signal.aborted) return
-      if (!(onProblem && error instanceof AppError && isRetryable(error))) throw error
-      onProblem(error)
-    })
+    const request = { ...query, cursor: before?.cursor ?? query.cursor, wait }
+    const page = await feed
+      .read(request, { atUnixMs: Date.now() + callTimeoutMs })
+      .catch((error) => {
+        if (signal.aborted) return
+        if (!(onProblem && error instanceof AppError && isRetryable(error))) throw error
+        onProblem(error)
+      })
     if (signal.aborted) return
     if (page) yield page
     const leftMs = page ? startedAtMs + paceMs(page, before) - performance.now() : retryAfterMs

@@ -100,8 +100,8 @@ export class Inquiry {
         const unlessSilent = (error: unknown): void => {
           if (!(error instanceof AppError)) reject(error)
         }
-        const asked = clients.map((client) => ask(client).catch(unlessSilent))
-        void Promise.all(asked).then(() => resolve(false))
+        const calls = clients.map((client) => ask(client).catch(unlessSilent))
+        void Promise.all(calls).then(() => resolve(false))
       })
     } finally {
       for (const client of clients) client.close()

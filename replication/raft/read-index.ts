@@ -19,13 +19,13 @@ import type { Leader, Raft } from './state.ts'
 import type { ReadIndexReply, ReadIndexRequest, ReadToken, Round } from './types.ts'
 
 export function readBarrier(raft: Raft, id: BarrierId): void {
-  const { waiting, asked } = raft.barriers
+  const { waiting, inFlight } = raft.barriers
   const reason = refusalReason(raft)
   if (reason !== undefined) {
     reject(raft, id, 'UNAVAILABLE', reason)
     return
   }
-  const count = waiting.size + (asked?.ids.size ?? 0)
+  const count = waiting.size + (inFlight?.ids.size ?? 0)
   if (count >= raft.options.pendingBarriersMax) {
     const message = `${count} reads are already waiting at this replica.`
     reject(raft, id, 'OVERLOADED', message)
@@ -36,7 +36,7 @@ export function readBarrier(raft: Raft, id: BarrierId): void {
 
 export function abandonBarrier(raft: Raft, id: BarrierId): void {
   raft.barriers.waiting.delete(id)
-  raft.barriers.asked?.ids.delete(id)
+  raft.barriers.inFlight?.ids.delete(id)
   if (raft.role.kind === 'leader') raft.role.readRound?.local.delete(id)
 }
 
@@ -48,16 +48,16 @@ export function drainBarriers(raft: Raft): void {
     beginRound(raft, raft.role)
     return
   }
-  if (raft.leader === undefined || raft.barriers.asked !== undefined) return
+  if (raft.leader === undefined || raft.barriers.inFlight !== undefined) return
   if (raft.barriers.waiting.size > 0) ask(raft, raft.leader)
 }
 
 /** A request or its reply may be lost: sends a new one for all barriers that wait by now. */
 export function tickBarriers(raft: Raft): void {
   const { leader, barriers } = raft
-  const { asked } = barriers
-  if (asked === undefined || raft.now - asked.askedTick < raft.options.readRetryTicks) return
-  if (leader === undefined || asked.ids.size === 0) requeueAsked(raft, undefined)
+  const { inFlight } = barriers
+  if (inFlight === undefined || raft.now - inFlight.askedTick < raft.options.readRetryTicks) return
+  if (leader === undefined || inFlight.ids.size === 0) requeueInFlight(raft, undefined)
   else ask(raft, leader)
 }
 
@@ -65,9 +65,9 @@ function ask(raft: Raft, leader: MemberId): void {
   const { barriers, incarnation } = raft
   const token = barriers.nextToken
   barriers.nextToken = (token + 1) as ReadToken
-  const ids = barriers.asked?.ids ?? new Map<BarrierId, ReadToken>()
+  const ids = barriers.inFlight?.ids ?? new Map<BarrierId, ReadToken>()
   for (const id of barriers.waiting) ids.set(id, token)
-  barriers.asked = { ids, askedTick: raft.now }
+  barriers.inFlight = { ids, askedTick: raft.now }
   barriers.waiting.clear()
   raft.outbox.send.push({ to: leader, message: { kind: 'readIndexRequest', incarnation, token } })
 }
@@ -77,11 +77,11 @@ function ask(raft: Raft, leader: MemberId): void {
  * latest request: a leader that is slow, or far away, answers each only after it has been repeated.
  */
 export function receiveReadIndexReply(raft: Raft, message: ReadIndexReply): void {
-  const { asked } = raft.barriers
-  if (message.incarnation !== raft.incarnation || asked === undefined) return
-  const covered = [...asked.ids].flatMap(([id, first]) => (first <= message.token ? id : []))
-  for (const id of covered) asked.ids.delete(id)
-  if (asked.ids.size === 0) raft.barriers.asked = undefined
+  const { inFlight } = raft.barriers
+  if (message.incarnation !== raft.incarnation || inFlight === undefined) return
+  const covered = [...inFlight.ids].flatMap(([id, first]) => (first <= message.token ? id : []))
+  for (const id of covered) inFlight.ids.delete(id)
+  if (inFlight.ids.size === 0) raft.barriers.inFlight = undefined
   pass(raft, covered, message.readIndex)
 }
 
@@ -156,16 +156,16 @@ function finishRound(raft: Raft, leader: Leader): void {
  * The request in flight may never be answered, so its barriers wait for the next one. `left`: the
  * leadership that this member has just lost, with the barriers of its read round.
  */
-export function requeueAsked(raft: Raft, left: Leader | undefined): void {
+export function requeueInFlight(raft: Raft, left: Leader | undefined): void {
   const { barriers } = raft
   for (const id of left?.readRound?.local ?? []) barriers.waiting.add(id)
-  for (const id of barriers.asked?.ids.keys() ?? []) barriers.waiting.add(id)
-  barriers.asked = undefined
+  for (const id of barriers.inFlight?.ids.keys() ?? []) barriers.waiting.add(id)
+  barriers.inFlight = undefined
 }
 
 /** Called while this member refuses reads. `reason` comes from refusalReason(). */
 export function rejectBarriers(raft: Raft, reason: string): void {
-  requeueAsked(raft, undefined)
+  requeueInFlight(raft, undefined)
   for (const id of raft.barriers.waiting) reject(raft, id, 'UNAVAILABLE', reason)
   raft.barriers.waiting.clear()
 }

@@ -7,7 +7,7 @@ import type { MemberId } from '../../common/member.ts'
 import { configurationEntry, noopEntry } from './log/entry.ts'
 import { originKey, requeueForwarded } from './replication/proposals.ts'
 import { newProgress } from './replication/progress.ts'
-import { requeueAsked } from './read-index.ts'
+import { requeueInFlight } from './read-index.ts'
 import { refreshMembers } from './membership/seats.ts'
 import { settleHandover } from './election/transfer.ts'
 import { configurationOf, type Leader, nextIndexAfter, type Raft } from './state.ts'
@@ -109,7 +109,7 @@ function openingEntry(raft: Raft, index: Leader['termStartIndex']): Entry {
  */
 function stepDown(raft: Raft, left: Leader, isLater: boolean): void {
   const { change, transfer } = left
-  requeueAsked(raft, left)
+  requeueInFlight(raft, left)
   const lost = (message: string) => ({ code: 'UNAVAILABLE', definite: false, message }) as const
   if (change !== undefined) {
     const error = lost('This member no longer leads. The change may still take effect.')
@@ -152,5 +152,5 @@ function follow(raft: Raft, leader: MemberId | undefined): void {
   if (leader === undefined) raft.leaderlessSince = raft.now
   else settleHandover(raft, leader)
   requeueForwarded(raft)
-  requeueAsked(raft, undefined)
+  requeueInFlight(raft, undefined)
 }

@@ -105,7 +105,7 @@ export function createRaft(given: RaftCoreOptions): Raft {
     trimCheckedTick: 0,
     appliedContext: undefined,
     proposals: { byId: new Map(), waiting: new Set(), sizeBytes: 0, nextRetryTick: 0 },
-    barriers: { waiting: new Set(), asked: undefined, nextToken: 1 as ReadToken },
+    barriers: { waiting: new Set(), inFlight: undefined, nextToken: 1 as ReadToken },
     outbox: {
       send: [],
       afterPersist: [],

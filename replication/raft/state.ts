@@ -146,11 +146,11 @@ export type PendingBarriers = {
   /** For the next request to the leader, or for the next read round if this member leads. */
   readonly waiting: Set<BarrierId>
   /** The request in flight, and its repeats. Barriers that come meanwhile share the next one. */
-  asked: AskedBarriers | undefined
+  inFlight: BarriersInFlight | undefined
   nextToken: ReadToken
 }
 
-export type AskedBarriers = {
+export type BarriersInFlight = {
   /** Each with the first request that was sent after it came. */
   readonly ids: Map<BarrierId, ReadToken>
   readonly askedTick: number

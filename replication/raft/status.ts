@@ -43,7 +43,7 @@ export function statusOf(raft: Raft): CoreStatus {
       appliedIndex: raft.appliedIndex,
       heldByAllIndex: raft.heldByAllIndex,
       pendingProposals: raft.proposals.byId.size,
-      pendingBarriers: raft.barriers.waiting.size + (raft.barriers.asked?.ids.size ?? 0),
+      pendingBarriers: raft.barriers.waiting.size + (raft.barriers.inFlight?.ids.size ?? 0),
     },
   }
 }

@@ -44,9 +44,9 @@ export class Recorder<M> implements DriverWatcher<AnyCommand, M> {
   }
 
   /** Returns the events from `from` on, or all if `id` is not that of this recording. */
-  read(member: Member, asked: { readonly id: string; readonly from: number }): Recording {
+  read(member: Member, request: { readonly id: string; readonly from: number }): Recording {
     const tape = this.keepRecording(member)
-    return tape.read(asked.id === tape.id ? asked.from : 0)
+    return tape.read(request.id === tape.id ? request.from : 0)
   }
 
   proposed(id: ProposalId, command: AnyCommand): void {

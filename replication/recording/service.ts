@@ -12,14 +12,14 @@ export function recordingsDefinition(): RecordingsDefinition {
 }
 
 type Options = {
-  readonly read: (asked: ReadRequest__Output) => Recording
+  readonly read: (request: ReadRequest__Output) => Recording
   readonly link: Pick<Link, 'disturb'>
   readonly requestLog: RequestLog
 }
 
 export function recordingsService({ read, link, requestLog }: Options): RpcService {
   const implementation: RecordingsHandlers = {
-    Read: unary(async (asked) => ({ json: JSON.stringify(read(asked)) }), { requestLog }),
+    Read: unary(async (request) => ({ json: JSON.stringify(read(request)) }), { requestLog }),
     Disturb: unary(
       async (wanted) => {
         requestLog.warnings.warn(

@@ -79,7 +79,11 @@ export type CommandDeclaration<Fields, Value, Reply, Context> = Common<Fields, C
 export type QueryDeclaration<Fields, Reply, Context> = Common<Fields, Context> & {
   /** Its cost depends on what is asked for, so clients share the time for it (costly-calls.ts). */
   readonly isCostly?: true
-  readonly answer: (asked: NoInfer<Fields>, source: ReadSource, context: Context) => Promise<Reply>
+  readonly answer: (
+    request: NoInfer<Fields>,
+    source: ReadSource,
+    context: Context,
+  ) => Promise<Reply>
 }
 
 /** `route` says which group gets the call, if there are several of a kind. */

@@ -72,7 +72,7 @@ export function serviceOf<
         : readCall(
             replica,
             shape as Parser<never>,
-            (source, asked) => call.answer(asked, source, context),
+            (source, request) => call.answer(request, source, context),
             call.isCostly && costlyReads,
           )
     return { name, callers: call.callers, handler }

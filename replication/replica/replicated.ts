@@ -185,7 +185,7 @@ async function drive<Body extends { readonly type: string }, M>(
   }
   const requestLog = createRequestLog(logger)
   const recordings = recordingsService({
-    read: (asked) => recorder.read(driver, asked),
+    read: (request) => recorder.read(driver, request),
     link,
     requestLog,
   })

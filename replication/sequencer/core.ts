@@ -329,11 +329,11 @@ export class SequencerCore implements ProtocolCore<SequencerMessage> {
       noteReader(streak, self)
       // Asks only as many members as a quorum needs. If one does not answer, tick.ts asks the
       // others, too.
-      const asked =
+      const recipients =
         soleSender(this.#node, state.viewState) === self
           ? partnersOf(self, view, quorum)
           : peers.heardLast(barriers.answersNeeded, round)
-      for (const to of asked) outbox.send(to, [{ kind: 'barrierAsk', round }])
+      for (const to of recipients) outbox.send(to, [{ kind: 'barrierAsk', round }])
     }
     const passed = barriers.takePassed()
     if (passed === undefined) return []

@@ -25,7 +25,7 @@ export type ApiRequest = ReadOptions & {
    * server is alive, each time that `attemptTimeoutMs` has passed.
    */
   readonly lineMs?: number
-  /** The server may wait for news before it answers, so `onCall` is not told. */
+  /** The server may wait for updates before it answers, so `onCall` is not told. */
   readonly isPatient?: boolean
   /** False: it is not repeated if a group refuses it until an upgrade, which may take hours. */
   readonly waitsForUpgrade?: boolean

@@ -51,9 +51,9 @@ function askLine(
     })
     const redraw = async (): Promise<void> => {
       const now = await text()
-      const news = alerts?.() ?? []
-      if (now === terminal.getPrompt() && news.length === 0) return
-      if (news.length > 0) alertAbove(terminal, news)
+      const pending = alerts?.() ?? []
+      if (now === terminal.getPrompt() && pending.length === 0) return
+      if (pending.length > 0) alertAbove(terminal, pending)
       terminal.setPrompt(now)
       terminal.prompt(true)
     }

@@ -83,11 +83,11 @@ export async function readCommands(parts: CommandReader): Promise<ExitCode> {
 async function forgetEndedSession(context: CliContext): Promise<void> {
   const { client } = context
   if (client.token === undefined) return
-  const asked = client.me().catch((error: unknown) => {
+  const reading = client.me().catch((error: unknown) => {
     // The next command reports any other problem.
     if (error instanceof ApiProblem && error.status === 401) forgetSession(context, client.token)
   })
-  await Promise.race([asked, sleep(SESSION_WITHIN_MS)])
+  await Promise.race([reading, sleep(SESSION_WITHIN_MS)])
 }
 
 function keep(history: HistoryFile, line: string): void {

@@ -71,9 +71,9 @@ function addList(api: Api, options: OrderOptions): void {
     },
     async ({ request, query, deadline }) => {
       const { limit, cursor = '', state = '', purchaseId = '', returns } = query
-      const asked = { context: {}, limit, cursor, state, purchaseId, hasOpenReturn: !!returns }
+      const fields = { context: {}, limit, cursor, state, purchaseId, hasOpenReturn: !!returns }
       const { orders, nextCursor } = await sessions.checkAndRead(request, deadline, (id) =>
-        groups.products[list]({ ...asked, ...ownerOf(options, id) }, { deadline }),
+        groups.products[list]({ ...fields, ...ownerOf(options, id) }, { deadline }),
       )
       return { body: pageBody(request, await bodiesOf(orders, options, deadline), nextCursor) }
     },

@@ -15,7 +15,7 @@ import { timeOf } from './wire.ts'
 export type ReceiptQuestion = PartnersOrder__Output & { readonly skipNotes: number }
 
 /** Rejects with RECEIPT_NOT_FOUND or PARTNER_UNAVAILABLE. */
-export type ReceiptAtPartner = (asked: ReceiptQuestion) => Promise<IssuedReceipt__Output>
+export type ReceiptAtPartner = (request: ReceiptQuestion) => Promise<IssuedReceipt__Output>
 
 export type ReceiptSources = {
   readonly products: Pick<Products, 'getReceipt'>

@@ -29,8 +29,8 @@ async function askUntilAnswered({ groups, ...shared }: Options): Promise<Partial
   try {
     for (let attempts = 1; ; attempts += 1) {
       const deadline = { atUnixMs: Date.now() + TIMEOUT_MS }
-      const asked = clients.map((client) => client.getStatus({}, { deadline }))
-      const reply = await Promise.any(asked).catch(() => undefined)
+      const calls = clients.map((client) => client.getStatus({}, { deadline }))
+      const reply = await Promise.any(calls).catch(() => undefined)
       if (reply !== undefined) return JSON.parse(reply.json).madeWith ?? {}
       if (attempts === 3) shared.logger.warn('waiting for a products replica to tell the decimals')
       await sleep(PAUSE_MS)

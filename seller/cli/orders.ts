@@ -96,7 +96,7 @@ function notesAbout(order: OrderBody, { typed }: OrderContext): string[] {
   const answer = isRestored
     ? `If that has not left: ${typed(`orders cancel ${id} ${operands.join(' ')}`)}`
     : 'The till agrees by itself when it is online, unless it has handed that over.'
-  const asked = cancellation?.lines
+  const requested = cancellation?.lines
     ? [`The buyer asks to cancel ${unitsText(order, cancellation.lines)}. ${answer}`]
     : []
   const returns = waitingReturns(order).map(
@@ -104,11 +104,11 @@ function notesAbout(order: OrderBody, { typed }: OrderContext): string[] {
       `The buyer wants to return ${unitsText(order, lines)} ("${reason}"). ` +
       `To agree: ${typed(`orders refund-return ${id} ${number}`)}`,
   )
-  return [...atStores, ...toBring, ...asked, ...returns].map((note) => `Order ${id}: ${note}`)
+  return [...atStores, ...toBring, ...requested, ...returns].map((note) => `Order ${id}: ${note}`)
 }
 
 function addShip(orders: Command, run: WithOrders<Shipper>): void {
-  const news = (order: OrderBody): string => {
+  const summary = (order: OrderBody): string => {
     const sent = unitsText(order, order.shipments.at(-1)?.lines ?? [])
     const verb = order.delivery === 'pickup' ? 'Handed over' : 'Shipped'
     return `${verb} ${sent} of order ${order.id}.${stillOpenText(order)}`
@@ -126,7 +126,7 @@ function addShip(orders: Command, run: WithOrders<Shipper>): void {
         const order = await context.client.getOrder(id)
         if (trackingNumber && !again) requireNewNumber(order, trackingNumber)
         const shipment = { lines: unitsOf(order, units), carrier, trackingNumber }
-        await changeOrder(context, { id, change: context.client.shipOrder(id, shipment) }, news)
+        await changeOrder(context, { id, change: context.client.shipOrder(id, shipment) }, summary)
       }),
     )
 }

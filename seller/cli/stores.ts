@@ -84,9 +84,9 @@ function addSettings(stores: Command, context: () => Context): void {
         'how long an order waits for it while it is offline (at first: a day)',
         wholeNumber(0),
       )
-  const printKey = (made: StoreKeyBody, news: string): void => {
+  const printKey = (made: StoreKeyBody, summary: string): void => {
     const how = `At its till, run this and paste the key: ${connectCommand(made.id)}`
-    printResult(context(), made, `${news} Its key is shown only now:\n\n  ${made.key}\n\n${how}`)
+    printResult(context(), made, `${summary} Its key is shown only now:\n\n  ${made.key}\n\n${how}`)
   }
   withLimits(stores.command('open <name>').description('open a store')).action(
     async (name: string, { answerWithin: answerWithinSeconds, wait: waitSeconds }) => {

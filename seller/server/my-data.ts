@@ -30,29 +30,32 @@ export function addMyData(api: Api, options: SellerOptions): void {
 
 function onlineParts({ groups: { products }, config }: SellerOptions): Record<string, Part> {
   return {
-    rating: valuePart(rating, async ({ account, soon }) =>
-      ratingBody(await products.getSellerRating({ sellerId: account.id }, soon())),
+    rating: valuePart(rating, async ({ account, withDeadline }) =>
+      ratingBody(await products.getSellerRating({ sellerId: account.id }, withDeadline())),
     ),
-    shipping: valuePart(shippingTerms, async ({ account, soon }) =>
-      shippingBody(await products.getShipping({ sellerId: account.id }, soon()), config.currency),
+    shipping: valuePart(shippingTerms, async ({ account, withDeadline }) =>
+      shippingBody(
+        await products.getShipping({ sellerId: account.id }, withDeadline()),
+        config.currency,
+      ),
     ),
-    items: listPart(catalogueItem, ({ account: { id: sellerId }, address, soon }) => {
+    items: listPart(catalogueItem, ({ account: { id: sellerId }, address, withDeadline }) => {
       const context = { address, accountId: sellerId }
       return pagesOf(
-        ({ cursor }) => products.listCatalogue({ context, sellerId, cursor }, soon()),
+        ({ cursor }) => products.listCatalogue({ context, sellerId, cursor }, withDeadline()),
         ({ items }) => items.map(catalogueBody),
       )
     }),
-    sales: listPart(sale, ({ account, soon }) =>
+    sales: listPart(sale, ({ account, withDeadline }) =>
       pagesOf(
-        (page) => products.listSales({ ...page, sellerId: account.id }, soon()),
+        (page) => products.listSales({ ...page, sellerId: account.id }, withDeadline()),
         ({ sales }) => sales.map(saleBody),
       ),
     ),
     // The addresses belong to the buyers. In a file, they could not erase them any more.
-    orders: listPart(order, ({ account, soon }) =>
+    orders: listPart(order, ({ account, withDeadline }) =>
       pagesOf(
-        (page) => products.listSellerOrders({ ...page, sellerId: account.id }, soon()),
+        (page) => products.listSellerOrders({ ...page, sellerId: account.id }, withDeadline()),
         ({ orders }) => orders.map((one) => orderBody(one, undefined)),
       ),
     ),
@@ -64,28 +67,34 @@ const entriesOf = ({ json }: JsonList__Output): object[] => json.map((entry) => 
 function partsOfStores({ groups: { products } }: SellerOptions): Record<string, Part> {
   const receiptOfStore = z.object({ storeId: fromOne, ...receipt.shape })
   return {
-    stores: listPart(store, async function* ({ account, soon }) {
-      yield entriesOf(await products.listStores({ sellerId: account.id }, soon()))
+    stores: listPart(store, async function* ({ account, withDeadline }) {
+      yield entriesOf(await products.listStores({ sellerId: account.id }, withDeadline()))
     }),
-    stock: listPart(stock, ({ account, soon }) =>
-      pagesOf((page) => products.listStock({ ...page, sellerId: account.id }, soon()), entriesOf),
+    stock: listPart(stock, ({ account, withDeadline }) =>
+      pagesOf(
+        (page) => products.listStock({ ...page, sellerId: account.id }, withDeadline()),
+        entriesOf,
+      ),
     ),
-    receipts: listPart(receiptOfStore, async function* ({ account: { id: sellerId }, soon }) {
-      for (const json of (await products.listStores({ sellerId }, soon())).json) {
-        const storeId: number = JSON.parse(json).id
-        yield* pagesOf(
-          (page) => products.listReceipts({ ...page, sellerId, storeId }, soon()),
-          (page) => entriesOf(page).map((one) => ({ storeId, ...one })),
-        )
-      }
-    }),
+    receipts: listPart(
+      receiptOfStore,
+      async function* ({ account: { id: sellerId }, withDeadline }) {
+        for (const json of (await products.listStores({ sellerId }, withDeadline())).json) {
+          const storeId: number = JSON.parse(json).id
+          yield* pagesOf(
+            (page) => products.listReceipts({ ...page, sellerId, storeId }, withDeadline()),
+            (page) => entriesOf(page).map((one) => ({ storeId, ...one })),
+          )
+        }
+      },
+    ),
   }
 }
 
 function moneyParts({ groups: { products }, config }: SellerOptions): Record<string, Part> {
   const { currency } = config
-  const balanceOf = ({ account, soon }: Reader) =>
-    products.getBalance({ sellerId: account.id }, soon())
+  const balanceOf = ({ account, withDeadline }: Reader) =>
+    products.getBalance({ sellerId: account.id }, withDeadline())
   return {
     bankAccount: valuePart(orNull(money.bankAccount), async (reader) =>
       bankBody((await balanceOf(reader)).bank),
@@ -96,18 +105,18 @@ function moneyParts({ groups: { products }, config }: SellerOptions): Record<str
     balance: valuePart(money.balance, async (reader) =>
       balanceBody(await balanceOf(reader), currency),
     ),
-    ledger: listPart(money.ledgerEntry, ({ account: { id: sellerId }, soon }) =>
+    ledger: listPart(money.ledgerEntry, ({ account: { id: sellerId }, withDeadline }) =>
       pagesOf(
-        (page) => products.listEntries({ ...page, sellerId, newestFirst: true }, soon()),
+        (page) => products.listEntries({ ...page, sellerId, newestFirst: true }, withDeadline()),
         ({ entries }) => entries.map((one) => entryBody(one, currency)),
       ),
     ),
     // With the whole account of each, because an earlier one is kept only there.
     payouts: listPart(
       z.object({ ...money.sellerPayout.shape, bankAccount: orNull(money.bankAccount) }),
-      ({ account, soon }) =>
+      ({ account, withDeadline }) =>
         pagesOf(
-          (page) => products.listSellerPayouts({ ...page, sellerId: account.id }, soon()),
+          (page) => products.listSellerPayouts({ ...page, sellerId: account.id }, withDeadline()),
           ({ payouts }) =>
             payouts.map((one) => ({
               ...payoutBody(one, currency),

@@ -114,7 +114,7 @@ function addOpenRefund(api: Api, options: SellerOptions): void {
       const unique = idempotency.requestIdFor('refund').slice(0, 22)
       if (partnerOfReservation(sale.purchaseId) !== undefined) {
         const context = writeContext(idempotency, 'open')
-        const asked = {
+        const request = {
           context,
           refundId: TRADED + unique,
           sellerId,
@@ -122,7 +122,7 @@ function addOpenRefund(api: Api, options: SellerOptions): void {
           quantity,
           restock,
         }
-        const traded = await groups.products.refundTradedSale(asked, { deadline })
+        const traded = await groups.products.refundTradedSale(request, { deadline })
         return opened(tradedRefundBody(traded), traded.replayed)
       }
       if (parsePurchaseId(sale.purchaseId) === undefined) {
@@ -182,10 +182,10 @@ function addShowRefund(api: Api, { groups, sessions }: SellerOptions): void {
     },
     async ({ request, params: { id: refundId }, deadline }) => {
       const body = await sessions.checkAndRead(request, deadline, async (sellerId) => {
-        const asked = { context: {}, refundId, sellerId }
+        const request = { context: {}, refundId, sellerId }
         return refundId.startsWith(TRADED)
-          ? tradedRefundBody(await groups.products.getTradedRefund(asked, { deadline }))
-          : refundBody((await groups.customers.getRefund(asked, { deadline })).refund)
+          ? tradedRefundBody(await groups.products.getTradedRefund(request, { deadline }))
+          : refundBody((await groups.customers.getRefund(request, { deadline })).refund)
       })
       return { body }
     },

@@ -4,7 +4,7 @@ import { createBuyerClient, type ReadOptions } from '../../buyer/api.ts'
 import { operatorCluster } from '../../cluster/cluster.ts'
 import { connectToProductGroups } from '../../db-products/api.ts'
 import { usd } from '../../demo/people.ts'
-import { newWrite, soon } from '../../cluster/office/calls.ts'
+import { newWrite, withDeadline } from '../../cluster/office/calls.ts'
 import { silent } from '../../platform/testing/log.ts'
 import { eventually, until } from '../../platform/until.ts'
 import { differences } from '../../torture/cluster/databases.ts'
@@ -60,11 +60,14 @@ export function browsingRules(cluster: () => TestCluster): void {
       putUp(seller, { name: 'Lamp', handle: 'lamp', options: [{ name: 'Size', value }] })
     const [{ id, sellerId }, other] = [await variant('S'), await variant('M')]
     const isRenewedAfter = async (change: () => Promise<unknown>): Promise<boolean> => {
-      const { basis } = await all.getItems({ ids: [id], inFull: true, withBasis: true }, soon())
+      const { basis } = await all.getItems(
+        { ids: [id], inFull: true, withBasis: true },
+        withDeadline(),
+      )
       await change()
       const { upTo, subjects } = await all.listChangedSubjects(
         { after: basis?.position ?? null },
-        soon(),
+        withDeadline(),
       )
       expect(upTo).not.toBeNull()
       return !subjects.some((subject) => basis?.subjects.includes(subject))
@@ -72,7 +75,7 @@ export function browsingRules(cluster: () => TestCluster): void {
     const hide = (isHidden: boolean) => () =>
       all.setItemHidden(
         { context: newWrite(), itemId: other.id, isHidden, reason: isHidden ? 'No.' : '' },
-        soon(),
+        withDeadline(),
       )
     const changes = {
       sale: () => buyer.addToCart(id, 1).then(() => buyCart(buyer)),
@@ -85,7 +88,7 @@ export function browsingRules(cluster: () => TestCluster): void {
       suspension: () =>
         all.setSellerStanding(
           { context: newWrite(), sellerId, isSuspended: true, revision: 1 },
-          soon(),
+          withDeadline(),
         ),
     }
     expect(await isRenewedAfter(() => putUp(seller))).toBe(true)

@@ -24,7 +24,7 @@ const shapes: Readonly<Record<string, string>> = {
   'ledger 2': '8e60ef44b5929f75',
   'till 2': '71471b1d74ff5c6f',
   'till 3': '6657785fcb26f8d1',
-  'till 4': '7c422b683a12eeb2',
+  'till 4': '57038018ccd4df23',
   'logins 2': '96ec8b5a6c27af01',
   'directory 2': '3ec16b486e865036',
 }

@@ -72,7 +72,7 @@ export const formats: Readonly<Record<string, Format>> = {
       ...typesIn('till/notices.ts'),
       ...typesIn(
         'common/stores.ts',
-        /^(Units|Part|Places|Report|ShelfUnits|Till(Answer|News|Order|Shelf))$/,
+        /^(Units|Part|Places|Report|ShelfUnits|Till(Answer|Update|Order|Shelf))$/,
       ),
     ],
   },

@@ -43,8 +43,11 @@ export async function refresh(context: Context): Promise<void> {
   else await catchUp(context)
 }
 
-/** If the books refuse `work`, it gets a second try with news: the seller may have changed them. */
-export async function withFreshNews<Value>(context: Context, work: () => Value): Promise<Value> {
+/**
+ * If the books refuse `work`, it gets a second try after an update: the seller may have changed
+ * them.
+ */
+export async function withFreshUpdate<Value>(context: Context, work: () => Value): Promise<Value> {
   try {
     return work()
   } catch (error) {

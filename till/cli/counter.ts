@@ -9,7 +9,7 @@ import { figure, moneyColumn, printTable, say, type ShownColumn } from '../../ro
 import { examples } from '../../roles/cli/program.ts'
 import { unitsInWords } from '../typed-units.ts'
 import { counted, type Shelf, shelvesOf } from '../view.ts'
-import { type Context, itemsNow, refresh, sayNeeds, withFreshNews } from './context.ts'
+import { type Context, itemsNow, refresh, sayNeeds, withFreshUpdate } from './context.ts'
 import { addOrders } from './orders.ts'
 import { addSelling } from './selling.ts'
 
@@ -55,7 +55,7 @@ function addCounting(program: Command, context: () => Context): void {
     .addHelpText('after', examples('count', 'count 2-1 7', 'count LAMP-RED 7 4006381333931 0'))
     .action(async (words: string[]) => {
       await refresh(context())
-      const typed = await withFreshNews(context(), () => unitsInWords(words, itemsNow(context())))
+      const typed = await withFreshUpdate(context(), () => unitsInWords(words, itemsNow(context())))
       const before = shelvesOf(context().open().till.books)
       const lines = words.length > 0 ? typed : await askForCounts(before, context())
       if (words.length > 0) context().open().till.count(lines)

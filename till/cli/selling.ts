@@ -26,7 +26,7 @@ import { readOrders } from '../order-file.ts'
 import { findSale } from '../returns.ts'
 import { itemWithCode, unitsInWords } from '../typed-units.ts'
 import { counted, type Receipt, receiptsOf, titleOf } from '../view.ts'
-import { type Context, itemsNow, linesText, refresh, sayNeeds, withFreshNews } from './context.ts'
+import { type Context, itemsNow, linesText, refresh, sayNeeds, withFreshUpdate } from './context.ts'
 
 const timeOf = (atMs: number): string => shownTime(new Date(atMs).toISOString())
 
@@ -162,7 +162,7 @@ async function sell(words: string[], anyway: boolean, context: Context) {
   const { till } = context.open()
   const lines = (): Units[] => unitsInWords(words, itemsNow(context), 1)
   try {
-    return await withFreshNews(context, () => till.sell(lines(), { anyway }))
+    return await withFreshUpdate(context, () => till.sell(lines(), { anyway }))
   } catch (error) {
     const isShort = error instanceof AppError && error.code === 'OUT_OF_STOCK'
     if (!isShort || !process.stdin.isTTY || context.json) throw error
@@ -177,7 +177,7 @@ async function sell(words: string[], anyway: boolean, context: Context) {
 /** A code alone on a line. It asks nothing, because the next scan would be the answer. */
 export async function sellScanned(code: string, context: Context): Promise<void> {
   const { till } = context.open()
-  const receipt = await withFreshNews(context, () => {
+  const receipt = await withFreshUpdate(context, () => {
     const itemId = itemWithCode(code, itemsNow(context))
     const outcome = attempt(() => till.sell([{ itemId, quantity: 1 }]))
     if (!(outcome instanceof AppError)) return outcome
@@ -197,7 +197,7 @@ async function sellFile(file: string, { anyway, again }: FileFlags, context: Con
   const { till } = context.open()
   // A pipe has no real path.
   const path = file.startsWith('/dev/') ? file : realpathSync(file)
-  const plan = await withFreshNews(context, () => planSales(till, { path, orders, again }))
+  const plan = await withFreshUpdate(context, () => planSales(till, { path, orders, again }))
   const { before, afterLine, left } = plan
   if (afterLine !== undefined) {
     const reprint = context.typed(`receipts ${before.receipt}`)

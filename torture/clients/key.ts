@@ -102,7 +102,7 @@ export function lineOf({ client, input, fromMs, answer }: Operation<Input, unkno
     typeof value === 'string'
       ? value
       : JSON.stringify(value).replace(/"/g, '').replace(/[:,]/g, '$& ')
-  const asked = Object.keys(details).length === 0 ? verb : `${verb} ${fields(details)}`
-  const text = `${client}: ${asked} → ${answer === undefined ? 'unknown' : fields(answer.output)}`
+  const description = Object.keys(details).length === 0 ? verb : `${verb} ${fields(details)}`
+  const text = `${client}: ${description} → ${answer === undefined ? 'unknown' : fields(answer.output)}`
   return { fromMs, untilMs: answer?.atMs, text }
 }

@@ -139,9 +139,9 @@ function giveBack(state: 'refunded' | 'declined'): Move {
   return async (order, buyer, desk) => {
     const { seller, random } = desk
     const ask: Attempt<OrderBody> = (key) => buyer.requestReturn(order.id, { reason: 'Dim' }, key)
-    const asked = await change('ask for a return', order, ask, desk)
-    if (!asked.ok) return
-    const which = { orderId: order.id, number: asked.value.returns.length }
+    const updated = await change('ask for a return', order, ask, desk)
+    if (!updated.ok) return
+    const which = { orderId: order.id, number: updated.value.returns.length }
     const decision = { state, restock: state === 'refunded' && random.next() < 0.5 }
     await change('decide a return', order, (key) => seller.decideReturn(which, decision, key), desk)
   }

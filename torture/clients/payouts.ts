@@ -9,7 +9,7 @@ import { parseHostPort } from '../../common/host-port.ts'
 import { pick } from '../../common/random.ts'
 import { connectToProductGroups } from '../../db-products/api.ts'
 import { password } from '../../demo/people.ts'
-import { soon } from '../../cluster/office/calls.ts'
+import { withDeadline } from '../../cluster/office/calls.ts'
 import { createLogger } from '../../platform/observability/log.ts'
 import type { Products } from '../../roles/server/groups.ts'
 import type { SellerClient } from '../../seller/api.ts'
@@ -99,11 +99,11 @@ async function payOnce(desk: Desk): Promise<void> {
   const run = { runId, groups: groups.each.length, minimum: 1 }
   for (const group of groups.each) {
     await history.require('make a run', (key) =>
-      group.advanceRun({ context: contextOf(key), ...run }, soon()),
+      group.advanceRun({ context: contextOf(key), ...run }, withDeadline()),
     )
   }
   const { payouts } = await history.require('list payouts', () =>
-    groups.all.listPayouts({ context: {}, runId, limit: 100 }, soon()),
+    groups.all.listPayouts({ context: {}, runId, limit: 100 }, withDeadline()),
   )
   for (const { id, sellerId, amount } of payouts) {
     const transfer = desk.transfers.get(id) ?? { sellerId, amount, marks: pick(fates, random) }
@@ -118,13 +118,13 @@ async function payOnce(desk: Desk): Promise<void> {
 /** Few orders are shipped and kept, so most runs would otherwise have nothing to pay. */
 async function adjust({ groups, adjusted, random, history }: Desk): Promise<void> {
   const { balances } = await history.require('list balances', () =>
-    groups.all.listBalances({ context: {}, limit: 100 }, soon()),
+    groups.all.listBalances({ context: {}, limit: 100 }, withDeadline()),
   )
   if (balances.length === 0) return
   const { sellerId } = pick(balances, random)
   const change = { sellerId, amount: random.integer(1, 900), note: 'A bonus' }
   await history.require('adjust a balance', (key) =>
-    groups.all.adjustBalance({ context: contextOf(key), ...change }, soon()),
+    groups.all.adjustBalance({ context: contextOf(key), ...change }, withDeadline()),
   )
   adjusted.set(sellerId, (adjusted.get(sellerId) ?? 0) + change.amount)
 }
@@ -134,7 +134,7 @@ async function mark(runId: string, { sellerId, marks }: Transfer, { groups, hist
     const request = { runId, sellerId, state, note: 'The bank says so.' }
     const { outcome } = await history.call(
       'mark a payout',
-      (key) => groups.all.markPayout({ context: contextOf(key), ...request }, soon()),
+      (key) => groups.all.markPayout({ context: contextOf(key), ...request }, withDeadline()),
       { about: `${runId}-${sellerId} as ${state}` },
     )
     // The other operator may have marked the next state already.

@@ -132,8 +132,8 @@ export class Patroni {
   async #members(): Promise<readonly { name: string; role: string; state: string }[]> {
     for (const { port } of this.#servers) {
       const { http, close } = createHttpClient()
-      const asked = http.get<{ members: [] }>(`http://127.0.0.1:${port - 5}/cluster`)
-      const answer = await asked.catch(() => undefined).finally(close)
+      const response = http.get<{ members: [] }>(`http://127.0.0.1:${port - 5}/cluster`)
+      const answer = await response.catch(() => undefined).finally(close)
       if (answer !== undefined) return answer.data.members
     }
     return []

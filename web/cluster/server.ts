@@ -1,6 +1,11 @@
 /** The page's own server: its events, its buttons, and the writes that it makes for us. */
 import { signal } from '@preact/signals'
-import type { Action, ClusterPageSettings, DatabaseGroup, News } from '../../cluster/page/events.ts'
+import type {
+  Action,
+  ClusterPageSettings,
+  DatabaseGroup,
+  PageUpdate,
+} from '../../cluster/page/events.ts'
 import { pathWithQuery } from '../../roles/api/http-client.ts'
 import { callerWith, keyFromAddress } from '../kit/own-server.ts'
 import { readSettings } from '../kit/settings.ts'
@@ -12,8 +17,8 @@ const call = callerWith(key, 30_000)
 
 export const canAct = (): boolean => settings.hasControls && key.value !== undefined
 
-export const readNews = (asked: { id: string; from: number }): Promise<News> =>
-  call('get', pathWithQuery('/v1/events', asked))
+export const readUpdate = (request: { id: string; from: number }): Promise<PageUpdate> =>
+  call('get', pathWithQuery('/v1/events', request))
 
 export const act = (process: string, action: Action): Promise<void> =>
   call('post', '/v1/actions', { process, action })

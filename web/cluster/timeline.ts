@@ -5,11 +5,11 @@ import {
   type DatabaseGroup,
   eventsSince,
   keptMs,
-  type News,
+  type PageUpdate,
 } from '../../cluster/page/events.ts'
 import { sleep } from '../kit/client-runtime.ts'
 import { followWrites } from './story/journey.ts'
-import { readNews, settings } from './server.ts'
+import { readUpdate, settings } from './server.ts'
 import { type EventOf, groupOf, type Step } from './story/steps.ts'
 import { isHistory, tellStory } from './story/story.ts'
 
@@ -110,44 +110,44 @@ export function neighbourStep(direction: 'before' | 'after'): Step | undefined {
     : within.find(({ atMs }) => atMs > momentMs.value)
 }
 
-function mergeNews(news: News, isFirst: boolean): void {
-  const all = [...(isFirst ? [] : events.value), ...news.events].sort(byTime)
+function mergeUpdate(update: PageUpdate, isFirst: boolean): void {
+  const all = [...(isFirst ? [] : events.value), ...update.events].sort(byTime)
   // Whoever has left "live" keeps the minute before that, for as long as there is room.
-  const wantedMs = (speed.value === undefined ? news.nowMs : leftLiveAtMs) - keptMs
+  const wantedMs = (speed.value === undefined ? update.nowMs : leftLiveAtMs) - keptMs
   const sinceMs = Math.max(
     wantedMs,
-    news.nowMs - storyKeptMs,
+    update.nowMs - storyKeptMs,
     all.at(-eventsMax)?.atMs ?? -Infinity,
   )
   const watchedSinceMs = isFirst
-    ? (all.find(({ kind }) => kind === 'sent')?.atMs ?? news.nowMs)
+    ? (all.find(({ kind }) => kind === 'sent')?.atMs ?? update.nowMs)
     : firstMs.value
   firstMs.value = Math.max(sinceMs, watchedSinceMs)
   events.value = eventsSince(all, sinceMs)
-  const told = news.events.filter(isHistory)
+  const told = update.events.filter(isHistory)
   if (isFirst || told.length > 0) {
     history.value = eventsSince(
       [...(isFirst ? [] : history.value), ...told].sort(byTime),
-      news.nowMs - storyKeptMs,
+      update.nowMs - storyKeptMs,
     )
   }
-  if (news.processes.join() !== processes.value.join()) processes.value = news.processes
+  if (update.processes.join() !== processes.value.join()) processes.value = update.processes
   // An answer that was slow on its way makes the server's clock seem behind.
-  const aheadMs = news.nowMs - performance.now()
+  const aheadMs = update.nowMs - performance.now()
   if (isFirst || aheadMs > serverAheadMs || aheadMs < serverAheadMs - 5_000) serverAheadMs = aheadMs
   if (isFirst) goLive()
 }
 
 async function follow(): Promise<never> {
-  let asked = { id: '', from: 0 }
+  let request = { id: '', from: 0 }
   for (;;) {
-    const news = await readNews(asked).catch(() => undefined)
-    isConnected.value = news !== undefined
-    if (news !== undefined) {
-      batch(() => mergeNews(news, news.id !== asked.id))
-      asked = { id: news.id, from: news.next }
+    const update = await readUpdate(request).catch(() => undefined)
+    isConnected.value = update !== undefined
+    if (update !== undefined) {
+      batch(() => mergeUpdate(update, update.id !== request.id))
+      request = { id: update.id, from: update.next }
     }
-    await sleep(news === undefined ? 1_000 : askEveryMs)
+    await sleep(update === undefined ? 1_000 : askEveryMs)
   }
 }
 

@@ -19,7 +19,7 @@ import { Overview } from './overview.tsx'
 import { shrink } from '../kit/shrink.ts'
 import { PictureInput } from './pictures.tsx'
 import { LatestSales } from './sales.tsx'
-import { changedItems, news, noteItems, seller, session } from './seller.ts'
+import { changedItems, updates, noteItems, seller, session } from './seller.ts'
 
 const availabilities = [
   ['all', 'All'],
@@ -30,14 +30,14 @@ type Availability = (typeof availabilities)[number][0]
 
 export function ItemsPage() {
   const [availability, setAvailability] = useState<Availability>('all')
-  const list = useLoad(`${availability} ${news.items.value}`, () =>
+  const list = useLoad(`${availability} ${updates.items.value}`, () =>
     session.call(() => seller.listItems({ availability, limit: 25 })),
   )
   return (
     <>
       <Heading title="Your items">
         {isRestricted(session) ? (
-          <WhyNot session={session} deed="put up or change items" />
+          <WhyNot session={session} action="put up or change items" />
         ) : (
           <a class="button primary" href="/items/new">
             <Plus size={18} /> Put up an item

@@ -4,10 +4,10 @@ import { useLoad } from '../kit/loading.tsx'
 import { moneyText } from '../kit/market.ts'
 import { shareUp } from '../kit/picture.tsx'
 import { owedOf, useBalance } from './money/summary.tsx'
-import { isLive, news, seller, session } from './seller.ts'
+import { isLive, updates, seller, session } from './seller.ts'
 
 export function Overview() {
-  const { value } = useLoad(String(news.rating.value), () => session.call(() => seller.rating()))
+  const { value } = useLoad(String(updates.rating.value), () => session.call(() => seller.rating()))
   const balance = useBalance().value
   const figures = [
     ['Sold online', value?.itemsSold.toLocaleString()],

@@ -8,7 +8,7 @@ import { toast, toastProblem } from '../kit/frame.tsx'
 import { useAction } from '../kit/loading.tsx'
 import { moneyText } from '../kit/market.ts'
 import { isolated, isUndecided, problemText } from '../kit/words.ts'
-import { news, seller, session } from './seller.ts'
+import { updates, seller, session } from './seller.ts'
 
 type Props = { readonly sale: SaleBody; readonly onClose: () => void }
 
@@ -30,13 +30,13 @@ export function RefundDialog({ sale, onClose }: Props) {
   })
   const send = () =>
     run(async () => {
-      const asked = { quantity, restock: fate === 'restock' }
+      const request = { quantity, restock: fate === 'restock' }
       const write = { idempotencyKey: idempotencyKey.current }
-      const opened = await session.call(() => seller.refund(sale.id, asked, write))
+      const opened = await session.call(() => seller.refund(sale.id, request, write))
       const ended = await followRefund(opened, seller.getRefund).catch(toastProblem)
       const how = ended?.state === 'completed' ? 'went' : 'is on its way'
       if (ended) toast(`${moneyText(ended.total)} ${how} back to the buyer.`)
-      news.sales.value += 1
+      updates.sales.value += 1
       onClose()
     })
   const isFixed = isBusy || isUndecided(error)

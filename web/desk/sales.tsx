@@ -10,11 +10,11 @@ import { isolated, timeText } from '../kit/words.ts'
 import { canHaveOrder } from './orders/order-page.tsx'
 import { LiveBadge, Overview } from './overview.tsx'
 import { RefundDialog } from './refund.tsx'
-import { news, seller, session } from './seller.ts'
+import { updates, seller, session } from './seller.ts'
 import { CounterSales } from './stores/counter-sales.tsx'
 
 function useSales(limit: number) {
-  return useLoad(String(news.sales.value), () => session.call(() => seller.listSales({ limit })))
+  return useLoad(String(updates.sales.value), () => session.call(() => seller.listSales({ limit })))
 }
 
 export function SalesPage() {

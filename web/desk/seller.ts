@@ -1,4 +1,4 @@
-/** What all pages of the desk share: the client, the session, and the news from the feed. */
+/** What all pages of the desk share: the client, the session, and the updates from the feed. */
 import { batch, signal } from '@preact/signals'
 import { createSellerClient } from '../../seller/api.ts'
 import type { ChangeBody } from '../../seller/api/change-bodies.ts'
@@ -16,7 +16,7 @@ export const session = new Session('seller', seller)
 export const changedItems = signal<ReadonlyMap<string, ItemBody | null>>(new Map())
 
 /** Counters that trigger a reload. */
-export const news = { items: signal(0), sales: signal(0), rating: signal(0), orders: signal(0) }
+export const updates = { items: signal(0), sales: signal(0), rating: signal(0), orders: signal(0) }
 
 export const isLive = signal(true)
 
@@ -26,7 +26,7 @@ const changedItemsMax = 2_000
 export function noteItems(changes: readonly (readonly [id: string, now: ItemBody | null])[]): void {
   const all = new Map([...changedItems.value, ...changes])
   changedItems.value = all.size > changedItemsMax ? new Map() : all
-  if (all.size > changedItemsMax) news.items.value += 1
+  if (all.size > changedItemsMax) updates.items.value += 1
 }
 
 function apply(changes: readonly ChangeBody[]): void {
@@ -39,10 +39,10 @@ function apply(changes: readonly ChangeBody[]): void {
   const isStopped = session.account.value?.standing !== undefined
   if (edits.some(({ data }) => (data?.hidden?.by === 'seller') !== isStopped))
     void session.refreshAccount()
-  if (edits.length < items.length) news.items.value += 1
-  if (sales.length > 0) news.sales.value += 1
+  if (edits.length < items.length) updates.items.value += 1
+  if (sales.length > 0) updates.sales.value += 1
   // A vote is a change of its item.
-  if (changes.length > 0) news.rating.value += 1
+  if (changes.length > 0) updates.rating.value += 1
   // A refund changes its sale.
   for (const { data } of sales.filter(({ op }) => op === 'ADD').slice(-3)) {
     toast(`Sold: ${data.quantity} × ${isolated(abridged(data.name))} at ${moneyText(data.price)}`)
@@ -52,7 +52,7 @@ function apply(changes: readonly ChangeBody[]): void {
 /** The feed has nothing from before its cursor. */
 function loadEverythingAgain(): void {
   changedItems.value = new Map()
-  for (const counter of Object.values(news)) counter.value += 1
+  for (const counter of Object.values(updates)) counter.value += 1
 }
 
 /** Reads the feed for as long as this session lasts. Its cursor is good at any server. */

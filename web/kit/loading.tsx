@@ -22,15 +22,15 @@ const RETRY_IN_PAUSE_MS = 4_000
  */
 export function useLoad<Value>(key: string, load: () => Promise<Value>): Loading<Value> {
   const [round, setRound] = useState(0)
-  const asked = `${round} ${key}`
-  const [answer, setAnswer] = useState<{ asked?: string; value?: Value; error?: unknown }>({})
+  const requestKey = `${round} ${key}`
+  const [answer, setAnswer] = useState<{ requestKey?: string; value?: Value; error?: unknown }>({})
   useEffect(() => {
     let isWanted = true
     const attempt = (): void =>
       void load().then(
-        (value) => isWanted && setAnswer({ asked, value }),
+        (value) => isWanted && setAnswer({ requestKey, value }),
         (error) => {
-          if (isWanted) setAnswer({ asked, error })
+          if (isWanted) setAnswer({ requestKey, error })
           if (isPaused(error)) setTimeout(() => isWanted && attempt(), RETRY_IN_PAUSE_MS)
         },
       )
@@ -38,8 +38,8 @@ export function useLoad<Value>(key: string, load: () => Promise<Value>): Loading
     return () => {
       isWanted = false
     }
-  }, [asked])
-  const isBusy = answer.asked !== asked
+  }, [requestKey])
+  const isBusy = answer.requestKey !== requestKey
   const reload = () => setRound((before) => before + 1)
   return { value: answer.value, error: isBusy ? undefined : answer.error, isBusy, reload }
 }
@@ -88,9 +88,9 @@ export function useAction(onError?: (error: unknown) => void) {
       await work()
       setState({ isBusy: false })
     } catch (error) {
-      const isNews = !(error instanceof Cancelled)
-      setState({ isBusy: false, error: isNews ? error : undefined })
-      if (isNews) onError?.(error)
+      const hasChanged = !(error instanceof Cancelled)
+      setState({ isBusy: false, error: hasChanged ? error : undefined })
+      if (hasChanged) onError?.(error)
     }
     isRunning.current = false
   }

@@ -23,7 +23,7 @@ import { PartnersPage } from './partners/page.tsx'
 import { StatementPage } from './partners/statement.tsx'
 import { PayoutsPage } from './payouts/page.tsx'
 import { RunPage } from './payouts/run-page.tsx'
-import { RecordPage } from './record.tsx'
+import { AuditLogPage } from './audit-log.tsx'
 import { SalesPage } from './sales/lists.tsx'
 import { OrderPage, OrderReceiptPage } from './sales/order-page.tsx'
 import { PurchasePage } from './sales/purchase-page.tsx'
@@ -73,7 +73,7 @@ const pages: readonly SitePage[] = [
   },
   { path: '/partners', page: PartnersPage, link: { text: 'Partners', icon: Handshake } },
   { path: '/partners/:id', page: StatementPage },
-  { path: '/record', page: RecordPage, link: { text: 'Record', icon: ScrollText } },
+  { path: '/record', page: AuditLogPage, link: { text: 'Record', icon: ScrollText } },
   { path: '/settings', page: SettingsPage, link: { text: 'Settings', icon: Settings } },
 ]
 

@@ -61,7 +61,7 @@ export function useLasting(error: unknown): unknown {
 /** Whether nothing at all can be ordered. Otherwise a button that cannot work says so when pressed. */
 export const isAllPaused = (): boolean => paused.value === 'all'
 
-/** Stands beside a button that is off because of isAllPaused(). `deed` follows "You can". */
-export function WhilePaused({ deed }: { readonly deed: string }) {
-  return isAllPaused() ? <p class="muted">You can {deed} as soon as the pause is over.</p> : null
+/** Stands beside a button that is off because of isAllPaused(). `action` follows "You can". */
+export function WhilePaused({ action }: { readonly action: string }) {
+  return isAllPaused() ? <p class="muted">You can {action} as soon as the pause is over.</p> : null
 }

@@ -128,8 +128,8 @@ function Payment({ seen, delivering }: PaymentProps) {
         {isBlocked(seen) && !isBusy && !isRepeat && (
           <p class="muted">You can pay once the notes on this page are settled.</p>
         )}
-        <WhyNot session={session} deed="pay" />
-        <WhilePaused deed="pay" />
+        <WhyNot session={session} action="pay" />
+        <WhilePaused action="pay" />
         <LegalNote before="you pay" />
         <div class="stack" onPointerDown={isOff ? undefined : notePress}>
           <Button type="submit" look="primary" icon={LockKeyhole} isBusy={isBusy} isOff={isOff}>

@@ -15,7 +15,7 @@ import { browse, useCatalog } from './catalog.ts'
 import { Tiles } from './items.tsx'
 import { Seller, sellerName, useSeller } from './seller.tsx'
 
-type Asked = Partial<
+type SearchParams = Partial<
   Record<'q' | 'category' | 'condition' | 'min' | 'max' | 'seller' | 'sort', string>
 >
 
@@ -31,19 +31,19 @@ const sorts = [
 const sortsFor = (q = '') => (q.trim() === '' ? sorts.slice(1) : sorts)
 
 /** Reads and changes the search in the address. A whole search is one entry in the history. */
-function useAsked(): [Asked, (change: Asked) => void] {
+function useParams(): [SearchParams, (change: SearchParams) => void] {
   const { path, query, route } = useLocation()
   const isHere = path === '/search'
-  const asked: Asked = isHere ? query : {}
-  const change = (changed: Asked): void => {
-    const entries = Object.entries({ ...asked, ...changed }).filter(([, value]) => value !== '')
+  const params: SearchParams = isHere ? query : {}
+  const change = (changed: SearchParams): void => {
+    const entries = Object.entries({ ...params, ...changed }).filter(([, value]) => value !== '')
     route(`/search?${new URLSearchParams(entries)}`, isHere)
   }
-  return [asked, change]
+  return [params, change]
 }
 
 export function SearchBox() {
-  const [{ q = '' }, change] = useAsked()
+  const [{ q = '' }, change] = useParams()
   return (
     <search class="search-box">
       <Search size={18} />
@@ -77,7 +77,15 @@ const amountIn = (text = ''): number | undefined =>
   parseAmount(text.trim(), settings.currencyDecimals)
 
 /** Leaves out what cannot be meant. The fields say why. */
-function queryOf({ q, category = '', condition, min, max, seller = '', sort }: Asked): SearchQuery {
+function queryOf({
+  q,
+  category = '',
+  condition,
+  min,
+  max,
+  seller = '',
+  sort,
+}: SearchParams): SearchQuery {
   const [minPrice, maxPrice] = [amountIn(min), amountIn(max)]
   return {
     keywords: q ? [q] : undefined,
@@ -99,13 +107,13 @@ function nextPage(next: string): Promise<PageBody<ItemBody>> {
 }
 
 export function SearchPage() {
-  const [asked, change] = useAsked()
-  const query = queryOf(asked)
+  const [params, change] = useParams()
+  const query = queryOf(params)
   const settled = useSettled(JSON.stringify(query))
   const found = useCatalog(settled, () =>
     browse((options) => buyer.search(JSON.parse(settled), options)),
   )
-  const words = asked.q?.trim()
+  const words = params.q?.trim()
   const seller = useSeller(query.seller)
   const goods = seller.value ? `All goods of ${isolated(sellerName(seller.value))}` : 'All items'
   const everything = query.category === undefined ? goods : categoryName(query.category)
@@ -119,7 +127,7 @@ export function SearchPage() {
           </Button>
         </Seller>
       )}
-      <Filters asked={asked} query={query} change={change} />
+      <Filters params={params} query={query} change={change} />
       <Paged from={found} nextPage={nextPage}>
         {(items) => (
           <>
@@ -165,14 +173,14 @@ const conditions = [
 ] as const
 
 type FiltersProps = {
-  readonly asked: Asked
+  readonly params: SearchParams
   readonly query: SearchQuery
-  change(changed: Asked): void
+  change(changed: SearchParams): void
 }
 
-function Filters({ asked, query, change }: FiltersProps) {
+function Filters({ params, query, change }: FiltersProps) {
   const price = (name: 'min' | 'max', used: number | undefined) => {
-    const text = asked[name] ?? ''
+    const text = params[name] ?? ''
     // `19.` is on its way to `19.99`.
     const isWrong = text !== '' && !/^\d+[.,]\d?$/.test(text) && amountIn(text) === undefined
     const isTooLow = amountIn(text) !== undefined && used === undefined
@@ -202,8 +210,8 @@ function Filters({ asked, query, change }: FiltersProps) {
       <Field label={`Price up to (${settings.currency})`} {...price('max', query.maxPrice)} />
       <Select
         label="Sort by"
-        value={query.sort ?? sortsFor(asked.q)[0]?.[0] ?? ''}
-        options={sortsFor(asked.q)}
+        value={query.sort ?? sortsFor(params.q)[0]?.[0] ?? ''}
+        options={sortsFor(params.q)}
         onChange={(sort) => change({ sort })}
       />
     </fieldset>

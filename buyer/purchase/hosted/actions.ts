@@ -74,7 +74,7 @@ const expired: PurchaseFailure = {
   message: 'The purchase was not paid in time. You pay nothing for it.',
 }
 
-/** Whoever has claimed the purchase has recorded its payment, if one was there (news.ts). */
+/** Whoever has claimed the purchase has recorded its payment, if one was there (updates.ts). */
 export async function endWait(purchase: Purchase, context: Context): Promise<Step> {
   const { ports, deadline, payment } = context
   const { authorizationId } = purchase

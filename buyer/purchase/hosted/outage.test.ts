@@ -31,8 +31,8 @@ it('while Stripe is down, recovery releases units, and ends what does not need S
   const ports = {
     records: {
       listStalled: async () => ({ purchases, refunds, unpaid: [], queued: noneQueued }),
-      claim: async (asked: { purchaseId: string }) =>
-        purchases.find(({ id }) => id === asked.purchaseId),
+      claim: async (request: { purchaseId: string }) =>
+        purchases.find(({ id }) => id === request.purchaseId),
       advance,
       advanceRefund: advance,
     },

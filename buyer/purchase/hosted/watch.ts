@@ -10,7 +10,7 @@ import { AppError, isRetryable } from '../../../common/errors.ts'
 import { isClaimLost } from '../drive.ts'
 import type { Ports, ReportProblem, Unpaid } from '../ports.ts'
 import { RECOVERY_WORK_MS } from '../timing.ts'
-import { followHint, type Hint, type Looking, lookAt } from './news.ts'
+import { followHint, type Hint, type Looking, lookAt } from './updates.ts'
 
 /** Of all servers together. Stripe allows 25 of one kind, and in test mode 25 in all. */
 const ASKS_PER_SECOND = 10

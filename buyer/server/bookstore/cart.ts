@@ -52,8 +52,8 @@ export async function fillCart(call: Call): Promise<Buffer> {
 async function findOffers(line: BookOrder['items'][number], call: Call): Promise<Wanted> {
   const { name, quantity } = line
   const context = { address: clientAddressOf(call.request) }
-  const asked = { context, keywords: [name], limit: 100 }
-  const { items } = await call.groups.products.search(asked, { deadline: call.deadline })
+  const request = { context, keywords: [name], limit: 100 }
+  const { items } = await call.groups.products.search(request, { deadline: call.deadline })
   const fitting = items
     .filter((one) => foldCase(one.name) === foldCase(name) && one.quantity >= quantity)
     .sort((a, b) => moneyOf(a.price).amount - moneyOf(b.price).amount)

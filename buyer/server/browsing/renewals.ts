@@ -44,15 +44,18 @@ export class Renewals {
   }
 
   async #renew(group: number, epoch: number): Promise<void> {
-    const asked = [...this.#entries].flatMap(([key, entry]) => {
+    const renewing = [...this.#entries].flatMap(([key, entry]) => {
       const { basis } = entry
       return basis?.group === group && basis.position.epoch === epoch ? { key, entry, basis } : []
     })
-    const number = asked.reduce((min, { basis }) => Math.min(min, basis.position.number), Infinity)
+    const number = renewing.reduce(
+      (min, { basis }) => Math.min(min, basis.position.number),
+      Infinity,
+    )
     const askedAt = momentOf(this.#options.clocks)
     const { upTo, subjects } = await this.#askChanges(group, { epoch, number })
     const changed = new Set(subjects)
-    for (const { key, entry, basis } of asked) {
+    for (const { key, entry, basis } of renewing) {
       const isDue = elapsedMs(entry.readAt, askedAt) > RENEWABLE_MS
       if (basis.subjects.some((subject) => changed.has(subject))) this.#entries.delete(key)
       else if (upTo === null || isDue) entry.basis = undefined

@@ -68,8 +68,8 @@ export function addDeliveryOperations(api: Api, options: BuyerOptions): void {
     },
     ({ request, body: { address, contact, addressId = '', pickup }, deadline }) =>
       changeCart({ request, deadline }, options, async (write) => {
-        const asked = { context: {}, tokenHash: write.tokenHash }
-        const { lines } = await customers.getCart(asked, { deadline })
+        const request = { context: {}, tokenHash: write.tokenHash }
+        const { lines } = await customers.getCart(request, { deadline })
         // During an upgrade this fails, and the cart can still be bought without a delivery.
         const hurried = { deadline: unlessTooOld(deadline) }
         await products.quoteDelivery({ context: {}, lines }, hurried)

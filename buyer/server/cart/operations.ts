@@ -207,8 +207,8 @@ function addMergeCart(api: Api, options: BuyerOptions): void {
     },
     ({ request, deadline }) =>
       changeCart({ request, deadline }, options, async (write) => {
-        const asked = { context: {}, tokenHash: write.tokenHash }
-        const now = await customers.getCart(asked, { deadline })
+        const request = { context: {}, tokenHash: write.tokenHash }
+        const now = await customers.getCart(request, { deadline })
         // An older replica would refuse the call, and count as unavailable for all other calls.
         if (!now.canMerge) return { cart: now }
         const cart = await customers.mergeCart(write, { deadline })

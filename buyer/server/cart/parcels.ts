@@ -69,8 +69,8 @@ async function readItems(
 ): Promise<Items> {
   const ids = lines.map(({ itemId }) => itemId).filter((itemId) => !known.has(itemId))
   if (ids.length === 0) return known
-  const asked = { context: {}, ids, mayLack: true }
-  const { items } = await groups.products.getItems(asked, { deadline })
+  const request = { context: {}, ids, mayLack: true }
+  const { items } = await groups.products.getItems(request, { deadline })
   return new Map([...known, ...items.map((item) => [item.id, item] as const)])
 }
 
@@ -113,9 +113,9 @@ async function withQuotes(
   deadline: Deadline,
 ): Promise<Parcel[]> {
   const lines = parcels.flatMap((parcel) => parcel.lines)
-  const asked = { context: {}, lines, country, pickup }
+  const request = { context: {}, lines, country, pickup }
   const { quotes = [], unquoted = [] } =
-    lines.length > 0 ? await groups.products.quoteDelivery(asked, { deadline }) : {}
+    lines.length > 0 ? await groups.products.quoteDelivery(request, { deadline }) : {}
   const idsAtPartner = new Map(unquoted.map((one) => [one.itemId, one.idAtPartner]))
   const quoted = parcels.map(async (parcel): Promise<Parcel[]> => {
     if (parcel.soldBy) {

@@ -1,6 +1,6 @@
 /**
- * Our copy of a partner's order follows the owner's news. Whatever they say, the copy stays within
- * what was bought, and our buyer is refunded for all that it shows as cancelled or returned.
+ * Our copy of a partner's order follows the owner's updates. Whatever they say, the copy stays
+ * within what was bought, and our buyer is refunded for all that it shows as cancelled or returned.
  */
 import { z } from 'zod'
 import { type Outcome, succeed } from '../../../common/errors.ts'
@@ -12,13 +12,18 @@ import * as field from '../../fields.ts'
 import { mailChanges } from '../../mail/orders.ts'
 import { followingRefunds, ordersOfPurchase } from '../../orders/refunds.ts'
 import { orderAt, putOrder, withRequest } from '../../orders/rows.ts'
-import type { Following, OrderLine, SellerOrderRow, Shipment } from '../../orders/tables.ts'
+import type { ReplicaSync, OrderLine, SellerOrderRow, Shipment } from '../../orders/tables.ts'
 import { minus, unitsBy } from '../../orders/units.ts'
 import { ofTrade } from '../fields.ts'
 import { type OwnersWord, takeOwnersWord } from '../repaying.ts'
 import { buyingKey, putTrade, tradeAt } from '../trades.ts'
 import { idAtOwner, unitsNamed } from './messages.ts'
-import { type News, type Receipt, sharedOrderShapes as shape, SHIPMENTS_MAX } from './shapes.ts'
+import {
+  type OrderUpdate,
+  type Receipt,
+  sharedOrderShapes as shape,
+  SHIPMENTS_MAX,
+} from './shapes.ts'
 
 const told = ofTrade.extend({
   sellerId: field.sellerId,
@@ -38,37 +43,37 @@ export const copyCalls = {
   }),
 }
 
-type Copy = SellerOrderRow & { readonly sharing: Following }
+type Copy = SellerOrderRow & { readonly sharing: ReplicaSync }
 
 const isCopy = (order: SellerOrderRow): order is Copy => order.sharing?.side === 'buying'
 
 async function takeNews(
-  { partner, purchaseId, sellerId, news, isAnswer }: z.output<typeof told>,
+  { partner, purchaseId, sellerId, news: update, isAnswer }: z.output<typeof told>,
   tables: TableSession,
 ): Promise<Outcome<Receipt>> {
   const found = (await ordersOfPurchase(purchaseId, tables))
     .filter(isCopy)
     .find(({ sharing }) => sharing.partner === partner && sharing.sellerId === sellerId)
-  if (found === undefined || news === null) {
+  if (found === undefined || update === null) {
     if (found) await putOrder(givenUp(found), tables)
     // The owner need not tell us again.
     return succeed({ revision: 0, shipments: SHIPMENTS_MAX })
   }
   const known = found.sharing.revision
   const answered = { ...found.sharing, mustAsk: false, isBehind: undefined }
-  const asked = isAnswer ? { ...found, sharing: answered } : found
-  const shipments = news.revision < known ? found.shipments : shipmentsWith(found, news)
-  if (news.revision > known) {
-    const changed = withNews({ ...asked, shipments }, news)
+  const updated = isAnswer ? { ...found, sharing: answered } : found
+  const shipments = update.revision < known ? found.shipments : shipmentsWith(found, update)
+  if (update.revision > known) {
+    const changed = withUpdate({ ...updated, shipments }, update)
     const copy = found.sharing.isErased ? withoutWords(changed, 'buyer') : changed
     await putOrder(followingRefunds(copy), tables)
-    await refundAsTold(copy, news, tables)
-  } else await putOrder({ ...asked, shipments }, tables)
+    await refundAsUpdated(copy, update, tables)
+  } else await putOrder({ ...updated, shipments }, tables)
   if (!found.sharing.isBehind) await mailChanges(found, await orderAt(found.id, tables), tables)
-  return succeed({ revision: Math.max(known, news.revision), shipments: shipments.length })
+  return succeed({ revision: Math.max(known, update.revision), shipments: shipments.length })
 }
 
-/** The owner has no such order, so nobody would ever answer its wishes. */
+/** The owner has no such order, so nobody would ever answer its requests. */
 function givenUp(copy: Copy): SellerOrderRow {
   const returns = copy.returns.map((one) =>
     one.state === 'requested' ? { ...one, state: 'declined' as const } : one,
@@ -76,41 +81,44 @@ function givenUp(copy: Copy): SellerOrderRow {
   return { ...copy, sharing: null, address_id: null, cancel_request: null, returns }
 }
 
-function shipmentsWith(copy: Copy, news: News): readonly Shipment[] {
+function shipmentsWith(copy: Copy, update: OrderUpdate): readonly Shipment[] {
   const { shipments: had } = copy
-  if (news.shipmentsBefore > had.length) return had
-  const added = news.shipments.map(({ lines, storeName: name, ...told }) => {
+  if (update.shipmentsBefore > had.length) return had
+  const added = update.shipments.map(({ lines, storeName: name, ...told }) => {
     return { ...told, lines: unitsNamed(copy, lines), store: name ? { id: 0, name } : null }
   })
-  const all = [...had.slice(0, news.shipmentsBefore), ...added].slice(0, SHIPMENTS_MAX)
+  const all = [...had.slice(0, update.shipmentsBefore), ...added].slice(0, SHIPMENTS_MAX)
   // The same revision may come in several messages, and in any order.
-  return news.revision === copy.sharing.revision && all.length < had.length ? had : all
+  return update.revision === copy.sharing.revision && all.length < had.length ? had : all
 }
 
-function withNews(copy: Copy, news: News): SellerOrderRow & Pick<Copy, 'sharing'> {
+function withUpdate(copy: Copy, update: OrderUpdate): SellerOrderRow & Pick<Copy, 'sharing'> {
   const { wish } = copy.sharing
-  const sharing: Following = {
+  const sharing: ReplicaSync = {
     ...copy.sharing,
-    revision: news.revision,
-    heard: news.heard,
+    revision: update.revision,
+    heard: update.heard,
     // After a restore, the owner has heard of later ones than we know.
-    wish: { ...wish, number: Math.max(wish.number, news.heard) },
-    returns: Math.min(news.returns.length, copy.returns.length),
-    parts: news.parts.map((part) => ({ ...part, lines: unitsNamed(copy, part.lines) })),
+    wish: { ...wish, number: Math.max(wish.number, update.heard) },
+    returns: Math.min(update.returns.length, copy.returns.length),
+    parts: update.parts.map((part) => ({ ...part, lines: unitsNamed(copy, part.lines) })),
   }
-  const lines = copy.lines.map((line) => lineWith(line, news))
-  const returns = copy.returns.map((one, place) => ({ ...one, ...news.returns[place] }))
-  return { ...withCancellationOf({ ...copy, lines, returns }, news), sharing }
+  const lines = copy.lines.map((line) => lineWith(line, update))
+  const returns = copy.returns.map((one, place) => ({ ...one, ...update.returns[place] }))
+  return { ...withCancellationOf({ ...copy, lines, returns }, update), sharing }
 }
 
-function lineWith(line: OrderLine, { lines }: News): OrderLine {
+function lineWith(line: OrderLine, { lines }: OrderUpdate): OrderLine {
   const said = lines.find(({ itemId }) => itemId === idAtOwner(line)) ?? line
   const shipped = Math.min(said.shipped, line.quantity)
   const cancelled = Math.min(said.cancelled, line.quantity - shipped)
   return { ...line, shipped, cancelled, returned: Math.min(said.returned, shipped) }
 }
 
-function withCancellationOf(copy: Copy, { heard, cancellation: said }: News): SellerOrderRow {
+function withCancellationOf(
+  copy: Copy,
+  { heard, cancellation: said }: OrderUpdate,
+): SellerOrderRow {
   const { wish } = copy.sharing
   const cancellation =
     said && said.state !== 'requested'
@@ -120,7 +128,7 @@ function withCancellationOf(copy: Copy, { heard, cancellation: said }: News): Se
     const requested = said?.state === 'requested' ? unitsNamed(copy, said.lines) : []
     return withRequest({ ...copy, cancellation }, requested, said?.reason)
   }
-  // These news have crossed our wish.
+  // This update has crossed our request.
   const cancelled = unitsBy(copy.lines, (line) => line.cancelled)
   const wanted = minus(wish.lines, cancelled)
   const waiting = withRequest({ ...copy, cancellation }, wanted, wish.reason)
@@ -128,9 +136,13 @@ function withCancellationOf(copy: Copy, { heard, cancellation: said }: News): Se
   return { ...waiting, cancellation: { state: 'declined', by: 'buyer', reason: wish.reason } }
 }
 
-async function refundAsTold(copy: Copy, news: News, tables: TableSession): Promise<void> {
+async function refundAsUpdated(
+  copy: Copy,
+  update: OrderUpdate,
+  tables: TableSession,
+): Promise<void> {
   const { partner, sellerId } = copy.sharing
-  const isPostageRefunded = news.isPostageRefunded || stateOf(copy.lines) === 'cancelled'
+  const isPostageRefunded = update.isPostageRefunded || stateOf(copy.lines) === 'cancelled'
   const said: OwnersWord = {
     delivers({ itemId, quantity }) {
       const line = copy.lines.find((one) => idAtOwner(one) === itemId)
@@ -140,6 +152,6 @@ async function refundAsTold(copy: Copy, news: News, tables: TableSession): Promi
   }
   const trade = await tradeAt(buyingKey(partner, copy.purchase_id), tables)
   const lowered = await takeOwnersWord(trade, said, tables)
-  // News are not kept as evidence. The answer to another outcome says the same, and is kept.
+  // Updates are not kept as evidence. The answer to another outcome says the same, and is kept.
   if (lowered !== trade) putTrade({ ...lowered, is_untold: true }, tables)
 }

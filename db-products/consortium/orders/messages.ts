@@ -1,9 +1,15 @@
-/** Turns orders into news, copies into wishes, and the items of both back into units. */
+/** Turns orders into updates, copies into requests, and the items of both back into units. */
 import { itemId } from '../../../common/ids.ts'
 import { unitsIn } from '../../../common/money.ts'
 import type { OrderNews__Output, OrderUnits__Output, OrderWishes__Output } from '../../gen/index.ts'
 import { cancellationMessage, type OrderView, unitsMessage } from '../../orders/messages.ts'
-import type { Following, OrderLine, SellerOrderRow, Telling, Units } from '../../orders/tables.ts'
+import type {
+  ReplicaSync,
+  OrderLine,
+  SellerOrderRow,
+  OwnerSync,
+  Units,
+} from '../../orders/tables.ts'
 import { countOf, unitsBy } from '../../orders/units.ts'
 import { ENTRIES_MAX, SHIPMENTS_MAX } from './shapes.ts'
 
@@ -33,12 +39,12 @@ function firstOf<Entry extends { readonly lines: readonly unknown[] }>(
 }
 
 /** `had`: how many shipments the partner has. */
-export function newsOf(order: OrderView, telling: Telling, had: number): OrderNews__Output {
+export function updateOf(order: OrderView, owner: OwnerSync, had: number): OrderNews__Output {
   const named = (units: readonly Units[]): OrderUnits__Output[] => unitsMessage(order, units)
   const shipmentsBefore = Math.min(had, order.shipments.length)
   return {
     sellerId: order.seller_id ?? 0,
-    revision: telling.revision,
+    revision: owner.revision,
     lines: order.lines.map((line) => {
       const { shipped, cancelled, returned } = line
       return { itemId: idAtOwner(line), shipped, cancelled, returned }
@@ -55,14 +61,14 @@ export function newsOf(order: OrderView, telling: Telling, had: number): OrderNe
         storeName: store?.name ?? '',
       }),
     ),
-    heard: telling.heard,
+    heard: owner.heard,
     cancellation: cancellationMessage(order),
     returns: order.returns.map(({ state, answer }) => ({ state, answer })),
   }
 }
 
-export function wishesOf(copy: SellerOrderRow, following: Following): OrderWishes__Output {
-  const { sellerId, wish, heard, returns } = following
+export function requestsOf(copy: SellerOrderRow, replica: ReplicaSync): OrderWishes__Output {
+  const { sellerId, wish, heard, returns } = replica
   const named = (units: readonly Units[]): OrderUnits__Output[] =>
     copy.lines
       .map((line) => ({ itemId: idAtOwner(line), quantity: countOf(line.serial, units) }))

@@ -18,10 +18,10 @@ import { Step } from '../../step.ts'
 import { serialNumber } from '../../stores/access.ts'
 import { count, ofTrade } from '../fields.ts'
 import { trades } from '../tables.ts'
-import { newsOf, unitsNamed } from './messages.ts'
-import { sharedOrderShapes as shape, SHIPMENTS_MAX, type Wishes } from './shapes.ts'
+import { updateOf, unitsNamed } from './messages.ts'
+import { sharedOrderShapes as shape, SHIPMENTS_MAX, type OrderRequests } from './shapes.ts'
 
-const wished = ofTrade.extend({ wishes: shape.wishes })
+const requestsOfTrade = ofTrade.extend({ wishes: shape.wishes })
 const received = z.object({ orderId: serialNumber, sentRevision: count, receipt: shape.receipt })
 
 export const ERASED_AT_ONCE = 100
@@ -32,7 +32,7 @@ export const sharedOrderCalls = {
     callers: ['buyers'],
     route: 'chosen',
     refusals: ['ILLEGAL_TRANSITION'],
-    shape: wished,
+    shape: requestsOfTrade,
     apply: takeWishes,
     reply: (taken) => taken,
   }),
@@ -67,7 +67,7 @@ export const sharedOrderCalls = {
 }
 
 async function takeWishes(
-  { partner, purchaseId, wishes }: z.output<typeof wished>,
+  { partner, purchaseId, wishes: requests }: z.output<typeof requestsOfTrade>,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<TakenWishes__Output>> {
@@ -76,23 +76,23 @@ async function takeWishes(
     return refuse('ILLEGAL_TRANSITION', { message: 'The outcome of the purchase must come first.' })
   }
   const orders = await ordersOfPurchase(reservationIdOf(partner, purchaseId), tables)
-  const found = orders.find(({ seller_id }) => seller_id === wishes.sellerId)
+  const found = orders.find(({ seller_id }) => seller_id === requests.sellerId)
   if (!found?.sharing) return succeed({ news: null })
-  if (wishes.cancellation) await takeCancellation(found, wishes.cancellation, tables)
-  if (wishes.return) {
-    await takeReturn(await orderAt(found.id, tables), wishes.return, tables, groupTimeMs)
+  if (requests.cancellation) await takeCancellation(found, requests.cancellation, tables)
+  if (requests.return) {
+    await takeReturn(await orderAt(found.id, tables), requests.return, tables, groupTimeMs)
   }
   const view = await viewOf(await orderAt(found.id, tables), tables)
   if (!view.ok) return view
   const { sharing } = view.value
   return succeed({
-    news: sharing?.side === 'selling' ? newsOf(view.value, sharing, wishes.shipments) : null,
+    news: sharing?.side === 'selling' ? updateOf(view.value, sharing, requests.shipments) : null,
   })
 }
 
 async function takeCancellation(
   before: SellerOrderRow,
-  { number, lines: named, reason }: NonNullable<Wishes['cancellation']>,
+  { number, lines: named, reason }: NonNullable<OrderRequests['cancellation']>,
   tables: TableSession,
 ): Promise<void> {
   if (before.sharing === null || number <= before.sharing.heard) return
@@ -112,7 +112,7 @@ async function takeCancellation(
 /** Both sides number the returns alike. So one that is not possible is kept, as declined. */
 async function takeReturn(
   order: SellerOrderRow,
-  { number, lines: named, reason }: NonNullable<Wishes['return']>,
+  { number, lines: named, reason }: NonNullable<OrderRequests['return']>,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<void> {
@@ -129,8 +129,8 @@ async function takeReturn(
           answer: isGone ? sellerIsGone : 'These units are refunded, or were not shipped.',
         }
   const added = { ...decision, reason, atMs: groupTimeMs }
-  const asked = await putOrder({ ...order, returns: [...order.returns, added] }, tables)
-  await mailChanges(order, asked, tables)
+  const updated = await putOrder({ ...order, returns: [...order.returns, added] }, tables)
+  await mailChanges(order, updated, tables)
 }
 
 async function noteReceipt(
@@ -140,7 +140,7 @@ async function noteReceipt(
   const order = await tables.get(sellerOrders, { id })
   if (order?.sharing?.side !== 'selling' || order.untold_to === null) return succeed({})
   const { sharing, untold_to } = order
-  // After a restore, the copy may be ahead. Our next news must count all the same.
+  // After a restore, the copy may be ahead. Our next update must count all the same.
   const revision = receipt.revision > sharing.revision ? receipt.revision + 1 : sharing.revision
   const isTold =
     sentRevision === revision &&

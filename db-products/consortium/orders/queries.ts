@@ -7,11 +7,11 @@ import { type Shown, shownSql } from '../../orders/queries.ts'
 import type { SellerOrderRow } from '../../orders/tables.ts'
 import { count, partner } from '../fields.ts'
 import { sellingKeyOf } from '../trades.ts'
-import { newsOf, wishesOf } from './messages.ts'
+import { updateOf, requestsOf } from './messages.ts'
 import { ERASED_AT_ONCE } from './owner.ts'
 
-/** News can have 128 KiB, and a gRPC message 4 MiB. */
-const untoldSql = `${shownSql} WHERE untold_to = $1 AND id > $2 ORDER BY id LIMIT 25`
+/** An update can have 128 KiB, and a gRPC message 4 MiB. */
+const unsyncedSql = `${shownSql} WHERE untold_to = $1 AND id > $2 ORDER BY id LIMIT 25`
 
 const erasableSql = `
   SELECT id, address_id FROM state.seller_orders
@@ -23,8 +23,8 @@ export const sharedOrderQueries = {
     route: 'chosen',
     shape: z.object({ partner, afterId: count }),
     async answer({ partner, afterId }, { pool }) {
-      const found = await selectRows<Shown>(pool, 'untold orders', untoldSql, [partner, afterId])
-      return { orders: found.map(untoldMessage) }
+      const found = await selectRows<Shown>(pool, 'untold orders', unsyncedSql, [partner, afterId])
+      return { orders: found.map(unsyncedMessage) }
     },
   }),
 
@@ -40,14 +40,14 @@ export const sharedOrderQueries = {
   }),
 }
 
-function untoldMessage(order: Shown): UntoldOrder__Output {
+function unsyncedMessage(order: Shown): UntoldOrder__Output {
   const { id, purchase_id, sharing, state } = order
   const needsAddress = sharing?.side === 'buying' && sharing.mustAsk && state === 'open'
   return {
     id,
     purchaseId: sellingKeyOf(purchase_id)?.purchase_id ?? purchase_id,
-    news: sharing?.side === 'selling' ? newsOf(order, sharing, sharing.shipments) : null,
-    wishes: sharing?.side === 'buying' ? wishesOf(order, sharing) : null,
+    news: sharing?.side === 'selling' ? updateOf(order, sharing, sharing.shipments) : null,
+    wishes: sharing?.side === 'buying' ? requestsOf(order, sharing) : null,
     addressId: needsAddress ? (order.address_id ?? '') : '',
   }
 }

@@ -1,6 +1,6 @@
 /**
- * What two marketplaces say about an order. The owner decides, and tells its *news*. The buyer's
- * marketplace keeps a copy, and tells the buyer's *wishes*. Items have the ids of the owner.
+ * What two marketplaces say about an order. The owner decides, and sends *updates*. The buyer's
+ * marketplace keeps a copy, and sends the buyer's *requests*. Items have the ids of the owner.
  */
 import { z } from 'zod'
 import { QUANTITY_MAX } from '../../../common/money.ts'
@@ -25,7 +25,7 @@ const reason = field.textOrNone(orderLimits.reason)
 const storeName = field.textOrNone(200)
 const lines = tradeShapes.units
 
-const wishes = z.object({
+const requests = z.object({
   sellerId: field.sellerId,
   /** One of its items. It shows which products group has the order. */
   itemId: tradeShapes.itemId,
@@ -37,9 +37,9 @@ const wishes = z.object({
   return: z.object({ number: integer(1, orderLimits.returns), lines, reason }).nullable(),
 })
 
-const news = z.object({
+const update = z.object({
   sellerId: field.sellerId,
-  /** Later news have a higher one. */
+  /** Later updates have a higher one. */
   revision: number,
   lines: z
     .array(
@@ -63,7 +63,7 @@ const news = z.object({
       }),
     )
     .max(ENTRIES_MAX),
-  /** The number of the latest cancellation among the wishes that it has got. */
+  /** The number of the latest cancellation among the requests that it has got. */
   heard: number,
   cancellation: z
     .object({ state: z.enum(cancellationStates), by: z.enum(cancellers), reason, lines })
@@ -73,11 +73,11 @@ const news = z.object({
     .max(orderLimits.returns),
 })
 
-/** What the copy has, after it has taken news. */
+/** What the copy has, after it has taken an update. */
 const receipt = z.object({ revision: number, shipments: number })
 
-export const sharedOrderShapes = { wishes, news, receipt }
+export const sharedOrderShapes = { wishes: requests, news: update, receipt }
 
-export type Wishes = z.output<typeof wishes>
-export type News = z.output<typeof news>
+export type OrderRequests = z.output<typeof requests>
+export type OrderUpdate = z.output<typeof update>
 export type Receipt = z.output<typeof receipt>

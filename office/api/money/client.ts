@@ -7,7 +7,7 @@ import { wholeStatement } from '../../../seller/api/statement.ts'
 import type { CursorQuery, NoteRequest } from '../requests.ts'
 import { slow, writer } from '../writer.ts'
 import type * as body from './bodies.ts'
-import type * as asked from './requests.ts'
+import type * as requests from './requests.ts'
 
 const part = encodeURIComponent
 
@@ -38,12 +38,12 @@ export function balanceMethods(api: ApiClient) {
       remove(`${pathOf(sellerId)}/commission`, undefined, options),
     adjustBalance: (
       sellerId: number,
-      request: asked.AdjustmentRequest,
+      request: requests.AdjustmentRequest,
       options?: WriteOptions,
     ): Balance => post(`${pathOf(sellerId)}/adjustments`, request, options),
     /** On the receipts of the marketplace's own items. */
     getLegalDetails: (): Details => api.get('/v1/legal-details'),
-    setLegalDetails: (request: asked.LegalDetailsRequest, options?: WriteOptions): Details =>
+    setLegalDetails: (request: requests.LegalDetailsRequest, options?: WriteOptions): Details =>
       put('/v1/legal-details', request, options),
   }
 }
@@ -57,17 +57,17 @@ export function runMethods(api: ApiClient) {
       post(`${pathOf(runId)}/${verb}`, request, options)
   return {
     /** The idempotency key decides the id of the run. PAYOUTS_LOCKED. */
-    makeRun: (request: asked.NewRunRequest, options?: WriteOptions): Promise<body.RunMadeBody> =>
+    makeRun: (request: requests.NewRunRequest, options?: WriteOptions): Promise<body.RunMadeBody> =>
       post('/v1/payout-runs', request, options),
     finishRun: (runId: string, options?: WriteOptions): Promise<body.RunMadeBody> =>
       post(`${pathOf(runId)}/finish`, undefined, options),
-    listRuns: (query: asked.RunsQuery = {}): Promise<{ readonly items: body.RunBody[] }> =>
+    listRuns: (query: requests.RunsQuery = {}): Promise<{ readonly items: body.RunBody[] }> =>
       api.get('/v1/payout-runs', query),
     getRun: (runId: string): Promise<body.RunDetailBody> => api.get(pathOf(runId)),
     /** PAYOUT_REFUSED if somebody has it, unless `lastFetch` names the newest fetch. */
-    fetchBankFile: action<asked.FetchingRequest, body.BankFileBody>('file'),
+    fetchBankFile: action<requests.FetchingRequest, body.BankFileBody>('file'),
     /** All its open payouts. */
-    markRunPaid: action<asked.PayingRequest, body.RunPaidBody>('paid'),
+    markRunPaid: action<requests.PayingRequest, body.RunPaidBody>('paid'),
   }
 }
 
@@ -80,19 +80,19 @@ export function payoutMethods(api: ApiClient) {
       post(`/v1/payouts/${part(payoutId)}/${state}`, request, options)
   return {
     /** Newest first. */
-    listPayouts: (query: asked.PayoutsQuery = {}): Promise<PageBody<body.ManagedPayoutBody>> =>
+    listPayouts: (query: requests.PayoutsQuery = {}): Promise<PageBody<body.ManagedPayoutBody>> =>
       api.get('/v1/payouts', query),
-    markPayoutPaid: marking<asked.PayingRequest>('paid'),
-    markPayoutBounced: marking<asked.BouncingRequest>('bounced'),
+    markPayoutPaid: marking<requests.PayingRequest>('paid'),
+    markPayoutBounced: marking<requests.BouncingRequest>('bounced'),
     /** PAYOUT_REFUSED without `isUnsent` if its run has fetches, or is from before a restore. */
-    cancelPayout: marking<asked.CancellingRequest>('cancelled'),
+    cancelPayout: marking<requests.CancellingRequest>('cancelled'),
     getPayoutLock: (): Promise<body.LockBody> => api.get('/v1/payout-lock'),
     /** One that the bank has got in the time that a restore has lost. */
-    enterPayout: (request: asked.LostPayoutRequest, options?: WriteOptions): Marked =>
+    enterPayout: (request: requests.LostPayoutRequest, options?: WriteOptions): Marked =>
       post('/v1/payout-lock/payouts', request, options),
     /** All of a file that went to the bank. INVALID_ARGUMENT if it cannot be read. */
     enterBankFile: (
-      request: asked.LostFileRequest,
+      request: requests.LostFileRequest,
       options?: WriteOptions,
     ): Promise<body.PayoutsEnteredBody> => post('/v1/payout-lock/files', request, options),
     /** Confirms that all lost payouts are entered. */

@@ -2,7 +2,7 @@
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { addClusterCommand, dataDirOption } from '../../../cluster/flags.ts'
 import { monthOf, monthPattern } from '../../../common/trades.ts'
-import { atDesk } from '../flags.ts'
+import { runConnected } from '../flags.ts'
 
 const commands = () => import('./commands.ts')
 const joining = () => import('./joining.ts')
@@ -92,7 +92,9 @@ function define(consortium: Command, variable: string): Command {
     .requiredOption('--reference <text>', "the bank's reference")
     .addHelpText('after', '\nThe same amount in the other direction corrects a mistake.')
     .action((name: string, flags) =>
-      atDesk(flags, async (desk) => (await import('./payment.ts')).payment(desk, name, flags)),
+      runConnected(flags, async (connection) =>
+        (await import('./payment.ts')).payment(connection, name, flags),
+      ),
     )
   add('evidence <partner> <purchase>', 'show what a partner has signed about a purchase').action(
     async (name: string, purchaseId: string, flags) =>

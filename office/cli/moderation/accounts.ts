@@ -8,7 +8,7 @@ import { describeFields, printResult, shownTime } from '../../../roles/cli/outpu
 import type { ListFlags } from '../flags.ts'
 import * as columns from '../columns.ts'
 import { printList, readList, sayMissing, section } from '../print.ts'
-import type { Desk } from '../connection.ts'
+import type { Connection } from '../connection.ts'
 import { noteOf, type ReasonFlags, reasonOf } from './reason.ts'
 
 type Named = { readonly role: AccountRole; readonly username: string }
@@ -23,35 +23,59 @@ function erasedWhen(role: AccountRole): string {
 const isBeingDeleted = ({ deletion }: ManagedAccountBody): boolean =>
   deletion !== null && deletion !== 'done'
 
-export async function suspend(desk: Desk, named: Named, flags: ReasonFlags): Promise<void> {
-  const key = await accountNamed(desk.call(), named)
-  const account = await standing.suspendAccount(desk.call(), key, reasonOf(flags))
+export async function suspend(
+  connection: Connection,
+  named: Named,
+  flags: ReasonFlags,
+): Promise<void> {
+  const key = await accountNamed(connection.call(), named)
+  const account = await standing.suspendAccount(connection.call(), key, reasonOf(flags))
   const effect = key.role === 'seller' ? 'their items are off sale' : 'cannot buy'
-  printResult(desk, account, `The ${key.role} ${account.username} is suspended, and ${effect}.`)
+  printResult(
+    connection,
+    account,
+    `The ${key.role} ${account.username} is suspended, and ${effect}.`,
+  )
 }
 
-export async function reinstate(desk: Desk, named: Named, flags: ReasonFlags): Promise<void> {
-  const key = await accountNamed(desk.call(), named)
-  const account = await standing.reinstateAccount(desk.call(), key, noteOf(flags))
+export async function reinstate(
+  connection: Connection,
+  named: Named,
+  flags: ReasonFlags,
+): Promise<void> {
+  const key = await accountNamed(connection.call(), named)
+  const account = await standing.reinstateAccount(connection.call(), key, noteOf(flags))
   const text = `The ${key.role} ${account.username} is not suspended any more.`
   const deletion = ` The deletion goes on: the account is erased ${erasedWhen(key.role)}.`
-  printResult(desk, account, isBeingDeleted(account) ? text + deletion : text)
+  printResult(connection, account, isBeingDeleted(account) ? text + deletion : text)
 }
 
-export async function approve(desk: Desk, named: Named, flags: ReasonFlags): Promise<void> {
-  const key = await accountNamed(desk.call(), named)
-  const account = await standing.approveAccount(desk.call(), key, noteOf(flags))
-  printResult(desk, account, `The ${key.role} ${account.username} is approved.`)
+export async function approve(
+  connection: Connection,
+  named: Named,
+  flags: ReasonFlags,
+): Promise<void> {
+  const key = await accountNamed(connection.call(), named)
+  const account = await standing.approveAccount(connection.call(), key, noteOf(flags))
+  printResult(connection, account, `The ${key.role} ${account.username} is approved.`)
 }
 
-export async function remove(desk: Desk, named: Named, flags: ReasonFlags): Promise<void> {
-  const key = await accountNamed(desk.call(), named)
-  const account = await standing.deleteAccount(desk.call(), key, noteOf(flags))
-  printResult(desk, account, `The ${key.role} ${named.username} is erased ${erasedWhen(key.role)}.`)
+export async function remove(
+  connection: Connection,
+  named: Named,
+  flags: ReasonFlags,
+): Promise<void> {
+  const key = await accountNamed(connection.call(), named)
+  const account = await standing.deleteAccount(connection.call(), key, noteOf(flags))
+  printResult(
+    connection,
+    account,
+    `The ${key.role} ${named.username} is erased ${erasedWhen(key.role)}.`,
+  )
 }
 
-export async function show(desk: Desk, named: Named): Promise<void> {
-  const found = await getAccount(desk.call(), await accountNamed(desk.call(), named))
+export async function show(connection: Connection, named: Named): Promise<void> {
+  const found = await getAccount(connection.call(), await accountNamed(connection.call(), named))
   const { account, purchases, items, orders, actions } = found
   const fields = describeFields({
     [account.role]: `${account.username} (id ${account.id})`,
@@ -65,33 +89,37 @@ export async function show(desk: Desk, named: Named): Promise<void> {
     ...(account.reason && { reason: account.reason }),
   })
   const sections = [
-    ...section(desk, 'Latest purchases', purchases.items, columns.purchaseColumns),
-    ...section(desk, 'Latest items', items.items, columns.itemColumns),
-    ...section(desk, 'Latest orders', orders.items, columns.orderColumns),
-    ...section(desk, 'Latest entries of the record', actions.items, columns.actionColumns),
+    ...section(connection, 'Latest purchases', purchases.items, columns.purchaseColumns),
+    ...section(connection, 'Latest items', items.items, columns.itemColumns),
+    ...section(connection, 'Latest orders', orders.items, columns.orderColumns),
+    ...section(connection, 'Latest entries of the record', actions.items, columns.actionColumns),
   ]
-  printResult(desk, found, [fields, ...sections].join('\n\n'))
+  printResult(connection, found, [fields, ...sections].join('\n\n'))
   sayMissing(found)
 }
 
-export async function find(desk: Desk, text: string): Promise<void> {
-  const { accounts: items } = await findAnything(desk.call(), text)
-  printList(desk, { items, cursor: null }, accountColumns, 'No account was found.')
+export async function find(connection: Connection, text: string): Promise<void> {
+  const { accounts: items } = await findAnything(connection.call(), text)
+  printList(connection, { items, cursor: null }, accountColumns, 'No account was found.')
 }
 
 export async function list(
-  desk: Desk,
+  connection: Connection,
   role: AccountRole,
   flags: ListFlags & { readonly suspended?: boolean },
 ): Promise<void> {
   const which = flags.suspended ? 'suspended' : 'all'
-  const found = await readList(flags, (page) => listAccounts(desk.call(), { ...page, role, which }))
+  const found = await readList(flags, (page) =>
+    listAccounts(connection.call(), { ...page, role, which }),
+  )
   const whenEmpty = flags.suspended ? `No ${role} is suspended.` : `There are no ${role}s.`
-  printList(desk, found, accountColumns, whenEmpty)
+  printList(connection, found, accountColumns, whenEmpty)
 }
 
-export async function waiting(desk: Desk, flags: ListFlags): Promise<void> {
+export async function waiting(connection: Connection, flags: ListFlags): Promise<void> {
   const filters = { role: 'seller', which: 'unapproved' } as const
-  const found = await readList(flags, (page) => listAccounts(desk.call(), { ...page, ...filters }))
-  printList(desk, found, accountColumns, 'No seller waits for approval.')
+  const found = await readList(flags, (page) =>
+    listAccounts(connection.call(), { ...page, ...filters }),
+  )
+  printList(connection, found, accountColumns, 'No seller waits for approval.')
 }

@@ -1,12 +1,12 @@
 /** The commands and flags of `./agora items` and `./agora accounts`. */
 import { type Command, Option } from 'commander'
 import { wholeNumber } from '../../../roles/cli/program.ts'
-import { addDeskCommand, addListCommand, atDesk, roleArgument } from '../flags.ts'
+import { addOfficeCommand, addListCommand, runConnected, roleArgument } from '../flags.ts'
 
 const items = () => import('./items.ts')
 const accounts = () => import('./accounts.ts')
 
-const forRecord = ['--reason <text>', 'why; only for the record'] as const
+const forAuditLog = ['--reason <text>', 'why; only for the record'] as const
 const wholeListing = ['--whole-listing', 'also its other variants'] as const
 
 export function addModerationCommands(program: Command): void {
@@ -19,63 +19,69 @@ export function addModerationCommands(program: Command): void {
 }
 
 function addItemCommands(parent: Command): void {
-  addDeskCommand(parent, 'hide <id>', 'take an item off sale, and close its reports')
+  addOfficeCommand(parent, 'hide <id>', 'take an item off sale, and close its reports')
     .requiredOption('--reason <text>', 'why; its seller sees it')
     .option(...wholeListing)
     .action((id: string, flags) =>
-      atDesk(flags, async (desk) => (await items()).hide(desk, id, flags)),
+      runConnected(flags, async (connection) => (await items()).hide(connection, id, flags)),
     )
-  addDeskCommand(parent, 'unhide <id>', 'bring a hidden item back as it was')
-    .option(...forRecord)
+  addOfficeCommand(parent, 'unhide <id>', 'bring a hidden item back as it was')
+    .option(...forAuditLog)
     .option(...wholeListing)
     .action((id: string, flags) =>
-      atDesk(flags, async (desk) => (await items()).unhide(desk, id, flags)),
+      runConnected(flags, async (connection) => (await items()).unhide(connection, id, flags)),
     )
-  addDeskCommand(parent, 'show <id>', 'show an item and its reports, also a hidden one').action(
-    (id: string, flags) => atDesk(flags, async (desk) => (await items()).show(desk, id)),
+  addOfficeCommand(parent, 'show <id>', 'show an item and its reports, also a hidden one').action(
+    (id: string, flags) =>
+      runConnected(flags, async (connection) => (await items()).show(connection, id)),
   )
   addListCommand(parent, 'list', 'list items, newest first')
     .option('--hidden', 'only the hidden ones')
     .option('--seller <id>', 'only those of the seller with this number', wholeNumber(1))
-    .action((flags) => atDesk(flags, async (desk) => (await items()).list(desk, flags)))
+    .action((flags) =>
+      runConnected(flags, async (connection) => (await items()).list(connection, flags)),
+    )
   addListCommand(parent, 'reports [id]', 'list the reports that wait, oldest first').action(
     (id: string | undefined, flags) =>
-      atDesk(flags, async (desk) => (await items()).reports(desk, id, flags)),
+      runConnected(flags, async (connection) => (await items()).reports(connection, id, flags)),
   )
-  addDeskCommand(parent, 'dismiss <id>', 'close the reports of an item, and leave it on sale')
-    .option(...forRecord)
+  addOfficeCommand(parent, 'dismiss <id>', 'close the reports of an item, and leave it on sale')
+    .option(...forAuditLog)
     .action((id: string, flags) =>
-      atDesk(flags, async (desk) => (await items()).dismiss(desk, id, flags)),
+      runConnected(flags, async (connection) => (await items()).dismiss(connection, id, flags)),
     )
 }
 
 function addAccountCommands(parent: Command): void {
   type Work = 'show' | 'suspend' | 'reinstate' | 'approve' | 'remove'
   const add = (name: string, work: Work, description: string): Command =>
-    addDeskCommand(parent, name, description)
+    addOfficeCommand(parent, name, description)
       .addArgument(roleArgument())
       .argument('<username>')
       .action((role, username: string, flags) =>
-        atDesk(flags, async (desk) => (await accounts())[work](desk, { role, username }, flags)),
+        runConnected(flags, async (connection) =>
+          (await accounts())[work](connection, { role, username }, flags),
+        ),
       )
 
   add('suspend', 'suspend', 'keep an account from buying or selling').requiredOption(
     '--reason <text>',
     'why; its holder sees it',
   )
-  add('reinstate', 'reinstate', 'end a suspension').option(...forRecord)
+  add('reinstate', 'reinstate', 'end a suspension').option(...forAuditLog)
   addListCommand(parent, 'waiting', 'list the new sellers who wait for approval').action((flags) =>
-    atDesk(flags, async (desk) => (await accounts()).waiting(desk, flags)),
+    runConnected(flags, async (connection) => (await accounts()).waiting(connection, flags)),
   )
-  add('approve', 'approve', 'let a new seller offer items').option(...forRecord)
-  addDeskCommand(parent, 'find <text>', 'find accounts by username, e-mail address or id').action(
-    (text: string, flags) => atDesk(flags, async (desk) => (await accounts()).find(desk, text)),
+  add('approve', 'approve', 'let a new seller offer items').option(...forAuditLog)
+  addOfficeCommand(parent, 'find <text>', 'find accounts by username, e-mail address or id').action(
+    (text: string, flags) =>
+      runConnected(flags, async (connection) => (await accounts()).find(connection, text)),
   )
   addListCommand(parent, 'list', 'list accounts, newest first')
     .addArgument(roleArgument())
     .option('--suspended', 'only the suspended ones')
     .action((role, flags) =>
-      atDesk(flags, async (desk) => (await accounts()).list(desk, role, flags)),
+      runConnected(flags, async (connection) => (await accounts()).list(connection, role, flags)),
     )
   add('show', 'show', 'show an account, with its latest purchases, items and orders')
   add(
@@ -84,5 +90,5 @@ function addAccountCommands(parent: Command): void {
     'erase an account for good, once its orders have ended and its balance is 0',
   )
     .addOption(new Option('--yes', 'confirm that this cannot be undone').makeOptionMandatory())
-    .option(...forRecord)
+    .option(...forAuditLog)
 }

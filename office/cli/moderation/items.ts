@@ -7,7 +7,7 @@ import { describeFields, printResult, shownTime } from '../../../roles/cli/outpu
 import type { ListFlags } from '../flags.ts'
 import { hiddenText, itemColumns, reportColumns, sellerText } from '../columns.ts'
 import { printList, readList, section } from '../print.ts'
-import type { Desk } from '../connection.ts'
+import type { Connection } from '../connection.ts'
 import { noteOf, type ReasonFlags, reasonOf } from './reason.ts'
 
 type HidingFlags = ReasonFlags & { readonly wholeListing?: boolean }
@@ -19,61 +19,85 @@ function idsText({ items }: ItemsChangedBody): string {
   return items.length === 1 ? `Item ${ids} is` : `The items ${ids} are`
 }
 
-export async function hide(desk: Desk, id: string, flags: HidingFlags): Promise<void> {
+export async function hide(connection: Connection, id: string, flags: HidingFlags): Promise<void> {
   const { wholeListing = false } = flags
-  const changed = await hideItem(desk.call(), id, { ...reasonOf(flags), wholeListing })
+  const changed = await hideItem(connection.call(), id, { ...reasonOf(flags), wholeListing })
   const { reportsClosed } = changed
   const closed = reportsClosed === 0 ? '' : ` That closes ${reportsText(reportsClosed)}.`
-  printResult(desk, changed, `${idsText(changed)} hidden.${closed}`)
+  printResult(connection, changed, `${idsText(changed)} hidden.${closed}`)
 }
 
-export async function unhide(desk: Desk, id: string, flags: HidingFlags): Promise<void> {
+export async function unhide(
+  connection: Connection,
+  id: string,
+  flags: HidingFlags,
+): Promise<void> {
   const { wholeListing = false } = flags
-  const changed = await unhideItem(desk.call(), id, { ...noteOf(flags), wholeListing })
+  const changed = await unhideItem(connection.call(), id, { ...noteOf(flags), wholeListing })
   const isOffSale = changed.items.some(({ hidden }) => hidden?.by === 'seller')
   const still = isOffSale ? ', but not on sale: the seller is suspended or has left' : ''
-  printResult(desk, changed, `${idsText(changed)} no longer hidden${still}.`)
+  printResult(connection, changed, `${idsText(changed)} no longer hidden${still}.`)
 }
 
-export async function dismiss(desk: Desk, id: string, flags: ReasonFlags): Promise<void> {
-  const dismissed = await dismissReports(desk.call(), id, noteOf(flags))
-  printResult(desk, dismissed, `Dismissed ${reportsText(dismissed.reportsClosed)} of item ${id}.`)
+export async function dismiss(
+  connection: Connection,
+  id: string,
+  flags: ReasonFlags,
+): Promise<void> {
+  const dismissed = await dismissReports(connection.call(), id, noteOf(flags))
+  printResult(
+    connection,
+    dismissed,
+    `Dismissed ${reportsText(dismissed.reportsClosed)} of item ${id}.`,
+  )
 }
 
-export async function show(desk: Desk, id: string): Promise<void> {
-  const found = await getItem(desk.call(), id)
+export async function show(connection: Connection, id: string): Promise<void> {
+  const found = await getItem(connection.call(), id)
   const { item, variants, reports } = found
   const fields = describeFields({
     item: item.id,
     name: item.name,
     seller: sellerText(item),
-    price: formatMoney(item.price, desk.currencyDecimals),
+    price: formatMoney(item.price, connection.currencyDecimals),
     units: String(item.quantity),
     since: shownTime(item.createdAt),
     ...(item.description && { description: item.description.split('\n') }),
     hidden: hiddenText(item) || 'no',
   })
   const sections = [
-    ...section(desk, 'Its listing', variants, itemColumns),
-    ...section(desk, reports.next ? 'The oldest reports' : 'Reports', reports.items, reportColumns),
+    ...section(connection, 'Its listing', variants, itemColumns),
+    ...section(
+      connection,
+      reports.next ? 'The oldest reports' : 'Reports',
+      reports.items,
+      reportColumns,
+    ),
   ]
-  printResult(desk, found, [fields, ...sections].join('\n\n'))
+  printResult(connection, found, [fields, ...sections].join('\n\n'))
 }
 
 export async function list(
-  desk: Desk,
+  connection: Connection,
   flags: ListFlags & { readonly hidden?: boolean; readonly seller?: number },
 ): Promise<void> {
   const filters = { which: flags.hidden ? 'hidden' : 'all', sellerId: flags.seller } as const
-  const found = await readList(flags, (page) => listItems(desk.call(), { ...page, ...filters }))
-  printList(desk, found, itemColumns, flags.hidden ? 'No item is hidden.' : 'There are no items.')
+  const found = await readList(flags, (page) =>
+    listItems(connection.call(), { ...page, ...filters }),
+  )
+  printList(
+    connection,
+    found,
+    itemColumns,
+    flags.hidden ? 'No item is hidden.' : 'There are no items.',
+  )
 }
 
 export async function reports(
-  desk: Desk,
+  connection: Connection,
   itemId: string | undefined,
   flags: ListFlags,
 ): Promise<void> {
-  const found = await readList(flags, (page) => listReports(desk.call(), { ...page, itemId }))
-  printList(desk, found, reportColumns, 'No report waits.')
+  const found = await readList(flags, (page) => listReports(connection.call(), { ...page, itemId }))
+  printList(connection, found, reportColumns, 'No report waits.')
 }

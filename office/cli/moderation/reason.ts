@@ -1,6 +1,6 @@
 /** `--reason` is the office's `reason` if the owner sees it, and its `note` if only operators do. */
 import { z } from 'zod'
-import * as asked from '../../api/requests.ts'
+import * as requests from '../../api/requests.ts'
 import { checked } from '../../work/office.ts'
 
 export type ReasonFlags = { readonly reason?: string }
@@ -10,10 +10,10 @@ function flagAs(rule: z.ZodType<string>, { reason }: ReasonFlags): string {
   return checked(z.object({ '--reason': rule }), { '--reason': reason })['--reason']
 }
 
-export function reasonOf(flags: ReasonFlags): asked.ReasonRequest {
-  return { reason: flagAs(asked.withReason.shape.reason, flags) }
+export function reasonOf(flags: ReasonFlags): requests.ReasonRequest {
+  return { reason: flagAs(requests.withReason.shape.reason, flags) }
 }
 
-export function noteOf(flags: ReasonFlags): asked.NoteRequest {
-  return { note: flagAs(asked.withNote.shape.note, flags) }
+export function noteOf(flags: ReasonFlags): requests.NoteRequest {
+  return { note: flagAs(requests.withNote.shape.note, flags) }
 }

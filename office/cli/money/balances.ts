@@ -19,7 +19,7 @@ import { counted } from '../../../seller/import/summary.ts'
 import type { ListFlags } from '../flags.ts'
 import { wordsColumn } from '../columns.ts'
 import { printList, readList, sayMissing, section } from '../print.ts'
-import type { Desk } from '../connection.ts'
+import type { Connection } from '../connection.ts'
 import {
   amountIn,
   leftOutColumns,
@@ -40,10 +40,10 @@ const balanceColumns: readonly ShownColumn<ManagedBalanceBody>[] = [
   wordsColumn('left out of runs', ({ obstacle }) => (obstacle ? leftOutTexts[obstacle] : '')),
 ]
 
-export async function sums(desk: Desk): Promise<void> {
-  const found = await getSums(desk.call())
+export async function sums(connection: Connection): Promise<void> {
+  const found = await getSums(connection.call())
   const { sellers, payable, payableSellers } = found
-  const money = moneyText.bind(undefined, desk)
+  const money = moneyText.bind(undefined, connection)
   const fields = describeFields({
     'owed to sellers': [
       money(sellers.owed),
@@ -55,21 +55,21 @@ export async function sums(desk: Desk): Promise<void> {
     'adjustments given': money(sellers.adjusted),
     'own items sold': money(found.house),
   })
-  const leftOut = section(desk, 'A run would leave out', found.leftOut, leftOutColumns)
-  printResult(desk, found, [fields, ...leftOut].join('\n\n'))
+  const leftOut = section(connection, 'A run would leave out', found.leftOut, leftOutColumns)
+  printResult(connection, found, [fields, ...leftOut].join('\n\n'))
   if (found.isLocked) say('Payouts are locked since a restore: ./agora payouts lock')
   sayMissing(found)
 }
 
-export async function list(desk: Desk, flags: ListFlags): Promise<void> {
-  const found = await readList(flags, (page) => work.listBalances(desk.call(), page))
-  printList(desk, found, balanceColumns, 'No seller has a balance yet.')
+export async function list(connection: Connection, flags: ListFlags): Promise<void> {
+  const found = await readList(flags, (page) => work.listBalances(connection.call(), page))
+  printList(connection, found, balanceColumns, 'No seller has a balance yet.')
 }
 
-export async function show(desk: Desk, flags: SellerFlags): Promise<void> {
-  const balance = await work.getBalance(desk.call(), await sellerIdOf(desk, flags))
+export async function show(connection: Connection, flags: SellerFlags): Promise<void> {
+  const balance = await work.getBalance(connection.call(), await sellerIdOf(connection, flags))
   const { bank, obstacle } = balance
-  const money = moneyText.bind(undefined, desk)
+  const money = moneyText.bind(undefined, connection)
   const fields = describeFields({
     seller: `${payeeText(balance)} (id ${balance.sellerId})`,
     pending: money(balance.pending),
@@ -82,37 +82,48 @@ export async function show(desk: Desk, flags: SellerFlags): Promise<void> {
       : 'none',
     ...(obstacle && { 'left out of runs': leftOutTexts[obstacle] }),
   })
-  printResult(desk, balance, fields)
+  printResult(connection, balance, fields)
 }
 
-export async function ledger(desk: Desk, flags: SellerFlags & ListFlags): Promise<void> {
-  const id = await sellerIdOf(desk, flags)
-  const found = await readList(flags, (page) => work.listEntries(desk.call(), id, page))
-  printList(desk, found, entryColumns, 'This ledger has no entry yet.')
+export async function ledger(
+  connection: Connection,
+  flags: SellerFlags & ListFlags,
+): Promise<void> {
+  const id = await sellerIdOf(connection, flags)
+  const found = await readList(flags, (page) => work.listEntries(connection.call(), id, page))
+  printList(connection, found, entryColumns, 'This ledger has no entry yet.')
 }
 
 export async function statement(
-  desk: Desk,
+  connection: Connection,
   { month, file, ...flags }: SellerFlags & { readonly month: string; readonly file: string },
 ): Promise<void> {
-  if (file === '-' && desk.json) {
+  if (file === '-' && connection.json) {
     throw new UsageError('A statement is CSV. With --json, name a file for it.')
   }
-  const pieces = work.sellerStatement(desk.call(), { id: await sellerIdOf(desk, flags), month })
+  const pieces = work.sellerStatement(connection.call(), {
+    id: await sellerIdOf(connection, flags),
+    month,
+  })
   if (file === '-') return await printPieces(pieces)
   await saveFileFrom(file, pieces)
-  printResult(desk, { month, file }, `Wrote the statement of ${month} to ${file}.`)
+  printResult(connection, { month, file }, `Wrote the statement of ${month} to ${file}.`)
 }
 
 type AdjustFlags = { readonly add?: string; readonly take?: string; readonly reason: string }
 
-export async function adjust(desk: Desk, flags: SellerFlags & AdjustFlags): Promise<void> {
+export async function adjust(
+  connection: Connection,
+  flags: SellerFlags & AdjustFlags,
+): Promise<void> {
   const { add, take, reason } = flags
   if (add === undefined && take === undefined) throw new UsageError('Give --add or --take.')
   const amount =
-    take === undefined ? amountIn(add ?? '', '--add', desk) : -amountIn(take, '--take', desk)
-  const id = await sellerIdOf(desk, flags)
-  const balance = await work.adjustBalance(desk.call(), id, { amount, reason })
-  const text = `Now ${payeeText(balance)} has ${moneyText(desk, balance.available)} available.`
-  printResult(desk, balance, text)
+    take === undefined
+      ? amountIn(add ?? '', '--add', connection)
+      : -amountIn(take, '--take', connection)
+  const id = await sellerIdOf(connection, flags)
+  const balance = await work.adjustBalance(connection.call(), id, { amount, reason })
+  const text = `Now ${payeeText(balance)} has ${moneyText(connection, balance.available)} available.`
+  printResult(connection, balance, text)
 }

@@ -3,7 +3,7 @@ import { type Command, Option } from 'commander'
 import { dataDirOption } from '../../../cluster/flags.ts'
 import { wholeNumber } from '../../../roles/cli/program.ts'
 import { percent } from '../../../seller/cli/money/details.ts'
-import { addDeskCommand, addListCommand, atDesk } from '../flags.ts'
+import { addOfficeCommand, addListCommand, runConnected } from '../flags.ts'
 import { addPayoutCommands } from './payouts/command-line.ts'
 
 const balances = () => import('./balances.ts')
@@ -20,14 +20,14 @@ export function addMoneyCommands(program: Command): void {
   addCommissionCommands(add('commission', 'show the commission, or set it for one seller'))
   addProblemCommands(add('payment-problems', 'show refunds and disputes that need you at Stripe'))
   addLegalCommands(add('legal-details', "say who issues the receipts of the marketplace's items"))
-  addDeskCommand(program, 'receipt', 'print the receipt of any order, with its credit notes')
+  addOfficeCommand(program, 'receipt', 'print the receipt of any order, with its credit notes')
     .argument('<order>', 'its number', wholeNumber(1))
     .action((id: number, flags) =>
-      atDesk(flags, async (desk) => (await details()).receipt(desk, id)),
+      runConnected(flags, async (connection) => (await details()).receipt(connection, id)),
     )
 }
 
-/** Adds a command like addDeskCommand, which also runs when no command is named. */
+/** Adds a command like addOfficeCommand, which also runs when no command is named. */
 function asDefault(parent: Command, name: string, description: string): Command {
   return parent
     .command(name, { isDefault: true })
@@ -38,31 +38,35 @@ function asDefault(parent: Command, name: string, description: string): Command 
 
 function addBalanceCommands(parent: Command): void {
   asDefault(parent, 'sums', 'show what is owed, what a run would pay, and the commission').action(
-    (flags) => atDesk(flags, async (desk) => (await balances()).sums(desk)),
+    (flags) => runConnected(flags, async (connection) => (await balances()).sums(connection)),
   )
   addListCommand(parent, 'list', 'list the balances of sellers').action((flags) =>
-    atDesk(flags, async (desk) => (await balances()).list(desk, flags)),
+    runConnected(flags, async (connection) => (await balances()).list(connection, flags)),
   )
-  addDeskCommand(parent, 'show <seller>', "show a seller's balance and bank account")
+  addOfficeCommand(parent, 'show <seller>', "show a seller's balance and bank account")
     .option(...byId)
     .action((seller: string, flags) =>
-      atDesk(flags, async (desk) => (await balances()).show(desk, { seller, ...flags })),
+      runConnected(flags, async (connection) =>
+        (await balances()).show(connection, { seller, ...flags }),
+      ),
     )
   addListCommand(parent, 'ledger <seller>', "list what has changed a seller's balance")
     .option(...byId)
     .action((seller: string, flags) =>
-      atDesk(flags, async (desk) => (await balances()).ledger(desk, { seller, ...flags })),
+      runConnected(flags, async (connection) =>
+        (await balances()).ledger(connection, { seller, ...flags }),
+      ),
     )
-  addDeskCommand(parent, 'statement <seller>', "write a seller's entries of a month as CSV")
+  addOfficeCommand(parent, 'statement <seller>', "write a seller's entries of a month as CSV")
     .argument('<month>', 'in UTC, as in 2026-03')
     .argument('[file]', 'where to write it', '-')
     .option(...byId)
     .action((seller: string, month: string, file: string, flags) =>
-      atDesk(flags, async (desk) =>
-        (await balances()).statement(desk, { seller, month, file, ...flags }),
+      runConnected(flags, async (connection) =>
+        (await balances()).statement(connection, { seller, month, file, ...flags }),
       ),
     )
-  addDeskCommand(parent, 'adjust <seller>', 'change what a seller has available')
+  addOfficeCommand(parent, 'adjust <seller>', 'change what a seller has available')
     .addOption(
       new Option('--add <amount>', 'give the seller so much, as in 12.50').conflicts('take'),
     )
@@ -70,7 +74,9 @@ function addBalanceCommands(parent: Command): void {
     .requiredOption('--reason <text>', 'why; the seller sees it')
     .option(...byId)
     .action((seller: string, flags) =>
-      atDesk(flags, async (desk) => (await balances()).adjust(desk, { seller, ...flags })),
+      runConnected(flags, async (connection) =>
+        (await balances()).adjust(connection, { seller, ...flags }),
+      ),
     )
 }
 
@@ -78,43 +84,54 @@ function addCommissionCommands(parent: Command): void {
   asDefault(parent, 'show [seller]', "show the marketplace's rate, or a seller's")
     .option(...byId)
     .action((seller: string | undefined, flags) =>
-      atDesk(flags, async (desk) => (await details()).commission(desk, { seller, ...flags })),
+      runConnected(flags, async (connection) =>
+        (await details()).commission(connection, { seller, ...flags }),
+      ),
     )
-  addDeskCommand(parent, 'set <seller>', 'give a seller another rate, for later sales')
+  addOfficeCommand(parent, 'set <seller>', 'give a seller another rate, for later sales')
     .argument('<percent>', 'as in 7.5', percent)
     .option(...byId)
     .action((seller: string, rate: number, flags) =>
-      atDesk(flags, async (desk) => (await details()).setRate(desk, { seller, ...flags }, rate)),
+      runConnected(flags, async (connection) =>
+        (await details()).setRate(connection, { seller, ...flags }, rate),
+      ),
     )
-  addDeskCommand(parent, 'reset <seller>', 'give a seller the rate of COMMISSION_PERCENT again')
+  addOfficeCommand(parent, 'reset <seller>', 'give a seller the rate of COMMISSION_PERCENT again')
     .option(...byId)
     .action((seller: string, flags) =>
-      atDesk(flags, async (desk) => (await details()).setRate(desk, { seller, ...flags })),
+      runConnected(flags, async (connection) =>
+        (await details()).setRate(connection, { seller, ...flags }),
+      ),
     )
 }
 
 function addLegalCommands(parent: Command): void {
   asDefault(parent, 'show', 'show them').action((flags) =>
-    atDesk(flags, async (desk) => (await details()).showLegal(desk)),
+    runConnected(flags, async (connection) => (await details()).showLegal(connection)),
   )
-  addDeskCommand(parent, 'set', 'change some of them, for later sales')
+  addOfficeCommand(parent, 'set', 'change some of them, for later sales')
     .option('--name <name>', "the marketplace's legal name")
     .option('--address <lines...>', 'the lines of its address, each in quotes')
     .option('--tax-id <id>', "such as a VAT number; '' removes it")
     .option('--tax-percent <rate>', 'the tax that its prices and postage include', percent)
-    .action((flags) => atDesk(flags, async (desk) => (await details()).setLegal(desk, flags)))
+    .action((flags) =>
+      runConnected(flags, async (connection) => (await details()).setLegal(connection, flags)),
+    )
 }
 
 function addProblemCommands(parent: Command): void {
   asDefault(parent, 'list', 'list them, each with what to do').action((flags) =>
-    atDesk(flags, async (desk) => (await problems()).list(desk)),
+    runConnected(flags, async (connection) => (await problems()).list(connection)),
   )
-  addDeskCommand(parent, 'pay-again <id>', 'pay a refund again that has failed').action(
-    (id: string, flags) => atDesk(flags, async (desk) => (await problems()).payAgain(desk, id)),
+  addOfficeCommand(parent, 'pay-again <id>', 'pay a refund again that has failed').action(
+    (id: string, flags) =>
+      runConnected(flags, async (connection) => (await problems()).payAgain(connection, id)),
   )
-  addDeskCommand(parent, 'dismiss <id>', 'take one off the list, until its status changes')
+  addOfficeCommand(parent, 'dismiss <id>', 'take one off the list, until its status changes')
     .option('--note <text>', 'what you have done; only for the record', '')
     .action((id: string, flags) =>
-      atDesk(flags, async (desk) => (await problems()).dismiss(desk, id, flags.note)),
+      runConnected(flags, async (connection) =>
+        (await problems()).dismiss(connection, id, flags.note),
+      ),
     )
 }

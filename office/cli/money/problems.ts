@@ -3,28 +3,32 @@ import type { PaymentProblemBody } from '../../api/money/bodies.ts'
 import { PROBLEM_DAYS, problemTexts } from '../../api/money/words.ts'
 import * as work from '../../work/money/problems.ts'
 import { describeFields, printResult, say, shownTime } from '../../../roles/cli/output.ts'
-import type { Desk } from '../connection.ts'
+import type { Connection } from '../connection.ts'
 import { moneyText } from './terms.ts'
 
-export async function list(desk: Desk): Promise<void> {
-  const found = await work.listPaymentProblems(desk.call())
-  if (found.items.length > 0 || desk.json) {
-    return printResult(desk, found, found.items.map((one) => problemText(desk, one)).join('\n\n'))
+export async function list(connection: Connection): Promise<void> {
+  const found = await work.listPaymentProblems(connection.call())
+  if (found.items.length > 0 || connection.json) {
+    return printResult(
+      connection,
+      found,
+      found.items.map((one) => problemText(connection, one)).join('\n\n'),
+    )
   }
   say(
-    desk.cluster.config.stripe === undefined
+    connection.cluster.config.stripe === undefined
       ? 'This marketplace does not use Stripe.'
       : `No refund or dispute of the last ${PROBLEM_DAYS} days needs you.`,
   )
 }
 
-function problemText(desk: Desk, problem: PaymentProblemBody): string {
+function problemText(connection: Connection, problem: PaymentProblemBody): string {
   const { id, kind, dueAt } = problem
   const command = (name: string): string => `./agora payment-problems ${name} ${id}`
   return describeFields({
     problem: `${problemTexts[kind]} (${problem.detail})`,
     purchase: problem.purchaseId,
-    amount: moneyText(desk, problem.amount),
+    amount: moneyText(connection, problem.amount),
     since: shownTime(problem.at),
     ...(dueAt && { 'answer by': shownTime(dueAt) }),
     'what to do': problem.advice,
@@ -33,14 +37,14 @@ function problemText(desk: Desk, problem: PaymentProblemBody): string {
   })
 }
 
-export async function payAgain(desk: Desk, id: string): Promise<void> {
-  const text = (await work.payRefundAgain(desk.call(), id))
+export async function payAgain(connection: Connection, id: string): Promise<void> {
+  const text = (await work.payRefundAgain(connection.call(), id))
     ? `Stripe pays refund ${id} again. If that fails, it is listed again.`
     : `Refund ${id} has had its second try already, so nothing more is paid.`
-  printResult(desk, { id }, text)
+  printResult(connection, { id }, text)
 }
 
-export async function dismiss(desk: Desk, id: string, note: string): Promise<void> {
-  await work.dismissPaymentProblem(desk.call(), id, { note })
-  printResult(desk, { id }, `${id} is off the list, until its status changes.`)
+export async function dismiss(connection: Connection, id: string, note: string): Promise<void> {
+  await work.dismissPaymentProblem(connection.call(), id, { note })
+  printResult(connection, { id }, `${id} is off the list, until its status changes.`)
 }

@@ -15,14 +15,17 @@ import { leftOutTexts } from '../../api/money/words.ts'
 import { accountNamed } from '../../work/accounts.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import { moneyColumn, type ShownColumn } from '../../../roles/cli/output.ts'
-import type { Desk } from '../connection.ts'
+import type { Connection } from '../connection.ts'
 
 /** With `id`, `seller` is a number. A username may be all digits, so that cannot be guessed. */
 export type SellerFlags = { readonly seller: string; readonly id?: boolean }
 
 /** ACCOUNT_NOT_FOUND */
-export async function sellerIdOf(desk: Desk, { seller, id }: SellerFlags): Promise<number> {
-  if (!id) return (await accountNamed(desk.call(), { role: 'seller', username: seller })).id
+export async function sellerIdOf(
+  connection: Connection,
+  { seller, id }: SellerFlags,
+): Promise<number> {
+  if (!id) return (await accountNamed(connection.call(), { role: 'seller', username: seller })).id
   if (/^\d{1,15}$/.test(seller)) return Number(seller)
   throw new UsageError('With --id, give the number of the seller.')
 }

@@ -1,40 +1,40 @@
 /** `./agora refund` and `./agora tier`. */
 import { AppError } from '../../../common/errors.ts'
-import * as asked from '../../api/requests.ts'
+import * as requests from '../../api/requests.ts'
 import { accountNamed } from '../../work/accounts.ts'
 import { checked } from '../../work/office.ts'
 import { readPurchase } from '../../work/purchases.ts'
-import { recorded } from '../../work/record.ts'
+import { audited } from '../../work/audit-log.ts'
 import * as refunds from '../../work/refunds.ts'
 import { changeTier } from '../../work/standing.ts'
 import { followRefund, refundText } from '../../../roles/api/refunds.ts'
 import { printResult } from '../../../roles/cli/output.ts'
-import { soon } from '../../../cluster/office/calls.ts'
-import type { Desk } from '../connection.ts'
+import { withDeadline } from '../../../cluster/office/calls.ts'
+import type { Connection } from '../connection.ts'
 
 /** Repeating a refund of all is harmless: then nothing is left. */
 export async function refund(
-  desk: Desk,
+  connection: Connection,
   purchaseId: string,
-  wanted: asked.RefundRequest,
+  wanted: requests.RefundRequest,
 ): Promise<void> {
   const opened = await refunds
-    .refund(desk.call(), purchaseId, wanted)
-    .catch((refusal) => refundIfLost(desk, { purchaseId, wanted }, refusal))
+    .refund(connection.call(), purchaseId, wanted)
+    .catch((refusal) => refundIfLost(connection, { purchaseId, wanted }, refusal))
   if (opened === undefined) return
-  const ended = await followRefund(opened, (id) => refunds.getRefund(desk.call(), id))
+  const ended = await followRefund(opened, (id) => refunds.getRefund(connection.call(), id))
   // If the command failed now, the operator would repeat it, and refund more units.
-  const note = await partnersNote(desk, purchaseId, ended.lines).catch(() => '')
-  printResult(desk, ended, refundText(ended, desk.currencyDecimals) + note)
+  const note = await partnersNote(connection, purchaseId, ended.lines).catch(() => '')
+  printResult(connection, ended, refundText(ended, connection.currencyDecimals) + note)
 }
 
 /** `--restock` does not reach the items of partners. */
 async function partnersNote(
-  desk: Desk,
+  connection: Connection,
   purchaseId: string,
   refunded: readonly { readonly itemId: string }[],
 ): Promise<string> {
-  const { lines } = await readPurchase(desk.call(), purchaseId)
+  const { lines } = await readPurchase(connection.call(), purchaseId)
   const those = lines.filter((line) => refunded.some(({ itemId }) => itemId === line.itemId))
   const partners = new Set(those.flatMap(({ reserved }) => reserved?.soldBy || []))
   const sentences = [...partners].map(
@@ -49,36 +49,40 @@ async function partnersNote(
  * whole. Otherwise it throws `refusal`.
  */
 async function refundIfLost(
-  desk: Desk,
-  { purchaseId, wanted }: { readonly purchaseId: string; readonly wanted: asked.RefundRequest },
+  connection: Connection,
+  { purchaseId, wanted }: { readonly purchaseId: string; readonly wanted: requests.RefundRequest },
   refusal: unknown,
 ): Promise<undefined> {
   const code = refusal instanceof AppError ? refusal.code : undefined
   if (code !== 'PURCHASE_NOT_FOUND' && code !== 'NOT_REFUNDABLE') throw refusal
-  const { lines, postageOf, restock, note } = checked(asked.refund, wanted)
+  const { lines, postageOf, restock, note } = checked(requests.refund, wanted)
   if (lines !== undefined || postageOf !== undefined) throw refusal
   const { refundLost } = await import('../../../audit-and-recovery/settle/settle.ts')
   const entry = { action: 'refund lost purchase', subject: `purchase ${purchaseId}`, note }
-  const steps = await recorded(desk.call(), entry, async () => {
-    const done = await refundLost(desk.cluster, { purchaseId, restock })
+  const steps = await audited(connection.call(), entry, async () => {
+    const done = await refundLost(connection.cluster, { purchaseId, restock })
     if (done.length === 0) throw refusal
     return done
   }).catch((error: unknown) => {
     // The processes of 0.2.0 cannot be searched for lost purchases.
     throw error instanceof AppError && error.details.awaitsUpgrade === true ? refusal : error
   })
-  printResult(desk, { purchaseId, steps }, `${purchaseId}: ${steps.join('; ')}.`)
+  printResult(connection, { purchaseId, steps }, `${purchaseId}: ${steps.join('; ')}.`)
 }
 
 /** Without a tier, it shows the present one. It uses only calls that the groups of 0.2.0 know. */
 export async function tier(
-  desk: Desk,
+  connection: Connection,
   { username, tier }: { readonly username: string; readonly tier: string | undefined },
 ): Promise<void> {
-  const { id } = await accountNamed(desk.call(), { role: 'buyer', username })
+  const { id } = await accountNamed(connection.call(), { role: 'buyer', username })
   const { account } = await (tier
-    ? changeTier(desk.call(), id, { tier })
-    : desk.customers.getAccount({ context: {}, role: 'BUYER', id }, soon()))
+    ? changeTier(connection.call(), id, { tier })
+    : connection.customers.getAccount({ context: {}, role: 'BUYER', id }, withDeadline()))
   const result = { id, username: account?.username, tier: tier ?? account?.tier }
-  printResult(desk, result, `${result.username} is ${tier ? 'now ' : ''}a ${result.tier} buyer.`)
+  printResult(
+    connection,
+    result,
+    `${result.username} is ${tier ? 'now ' : ''}a ${result.tier} buyer.`,
+  )
 }

@@ -5,7 +5,7 @@ import { tiers } from '../../../common/fair-queue.ts'
 import { parseItemId } from '../../../common/ids.ts'
 import { wholeNumber } from '../../../roles/cli/program.ts'
 import { addOrdersCommand } from '../../../seller/cli/orders.ts'
-import { addDeskCommand as add, atDesk, collect, type DeskFlags } from '../flags.ts'
+import { addOfficeCommand as add, runConnected, collect, type OfficeFlags } from '../flags.ts'
 
 export function addPurchaseCommands(program: Command): void {
   const screening = program
@@ -14,9 +14,12 @@ export function addPurchaseCommands(program: Command): void {
   add(screening, 'list', 'list the purchases under review, newest first')
     .option('--all', 'all purchases for which a rule has fired')
     .option('--limit <n>', 'how many to show at most', wholeNumber(1), 50)
-    .action((flags) => atDesk(flags, async (desk) => (await reviews()).list(desk, flags)))
+    .action((flags) =>
+      runConnected(flags, async (connection) => (await reviews()).list(connection, flags)),
+    )
   add(screening, 'show <purchase>', 'show any purchase, with the facts that the rules saw').action(
-    (id: string, flags) => atDesk(flags, async (desk) => (await reviews()).show(desk, id)),
+    (id: string, flags) =>
+      runConnected(flags, async (connection) => (await reviews()).show(connection, id)),
   )
   const decisions = {
     approve: 'let a purchase under review go through',
@@ -27,7 +30,9 @@ export function addPurchaseCommands(program: Command): void {
       .option('--note <text>', 'why; the buyer does not see it', '')
       .action((purchaseId: string, { note, ...flags }) => {
         const decision = { purchaseId, approve: name === 'approve', note: note.normalize() }
-        return atDesk(flags, async (desk) => (await reviews()).decide(desk, decision))
+        return runConnected(flags, async (connection) =>
+          (await reviews()).decide(connection, decision),
+        )
       })
   }
   add(screening, 'test <file>', 'check a file of rules, and replay past purchases against it')
@@ -38,7 +43,9 @@ export function addPurchaseCommands(program: Command): void {
       10_000,
     )
     .action((file: string, flags) =>
-      atDesk(flags, async (desk) => (await import('./replay.ts')).replay(desk, file, flags.limit)),
+      runConnected(flags, async (connection) =>
+        (await import('./replay.ts')).replay(connection, file, flags.limit),
+      ),
     )
 
   addHouseOrders(program)
@@ -46,7 +53,9 @@ export function addPurchaseCommands(program: Command): void {
   add(program, 'tier <username>', "show or set a buyer's tier in the queue of purchases")
     .addArgument(new Argument('[tier]').choices(tiers))
     .action((username: string, tier: string | undefined, flags) =>
-      atDesk(flags, async (desk) => (await buyers()).tier(desk, { username, tier })),
+      runConnected(flags, async (connection) =>
+        (await buyers()).tier(connection, { username, tier }),
+      ),
     )
 }
 
@@ -69,14 +78,18 @@ function addRefund(program: Command): void {
     .addHelpText('after', '\nTo see what is left: ./agora find PURCHASE')
     .action((purchaseId: string, { line, postage, restock = false, note, ...flags }) => {
       const wanted = { lines: line, postageOf: postage, restock, note }
-      return atDesk(flags, async (desk) => (await buyers()).refund(desk, purchaseId, wanted))
+      return runConnected(flags, async (connection) =>
+        (await buyers()).refund(connection, purchaseId, wanted),
+      )
     })
 }
 
 function addHouseOrders(program: Command): void {
-  let flags: DeskFlags = {}
+  let flags: OfficeFlags = {}
   const orders = addOrdersCommand(program, (work) =>
-    atDesk(flags, async (desk) => work((await import('./house-orders.ts')).houseOrders(desk))),
+    runConnected(flags, async (connection) =>
+      work((await import('./house-orders.ts')).houseOrders(connection)),
+    ),
   )
     .description("ship or cancel orders of the marketplace's own items, and answer their returns")
     .hook('preAction', (_, command) => {

@@ -4,7 +4,7 @@ import { HOUSE_SELLER } from '../../../common/ids.ts'
 import { orderLimits } from '../../../common/orders/orders.ts'
 import type { Order__Output, OrderReply__Output } from '../../../db-products/api.ts'
 import { checked } from '../../work/office.ts'
-import { recorded } from '../../work/record.ts'
+import { audited } from '../../work/audit-log.ts'
 import { wholeReceipt } from '../../../roles/api/order-client.ts'
 import { cancellation, orderUnits, typedIfAny } from '../../../roles/api/order-fields.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
@@ -13,8 +13,8 @@ import type { WriteContext } from '../../../roles/server/groups.ts'
 import { orderBody, orderIn, readRecipients } from '../../../roles/server/order-bodies.ts'
 import { readReceipt } from '../../../roles/server/receipts.ts'
 import type { Shipper } from '../../../seller/cli/orders.ts'
-import { soon } from '../../../cluster/office/calls.ts'
-import type { Desk } from '../connection.ts'
+import { withDeadline } from '../../../cluster/office/calls.ts'
+import type { Connection } from '../connection.ts'
 
 const sellerId = HOUSE_SELLER
 
@@ -26,18 +26,23 @@ const shipment = z.object({
 })
 const decision = z.object({ answer: typedIfAny(orderLimits.reason, '') })
 
-export function houseOrders(desk: Desk): OrderContext<Shipper> {
-  const { json, currencyDecimals } = desk
-  return { client: shipperAt(desk), json, currencyDecimals, typed: (words) => `./agora ${words}` }
+export function houseOrders(connection: Connection): OrderContext<Shipper> {
+  const { json, currencyDecimals } = connection
+  return {
+    client: shipperAt(connection),
+    json,
+    currencyDecimals,
+    typed: (words) => `./agora ${words}`,
+  }
 }
 
 type Write = { readonly context: WriteContext; readonly sellerId: number; readonly orderId: number }
 
-function shipperAt({ customers, products, call }: Desk): Shipper {
+function shipperAt({ customers, products, call }: Connection): Shipper {
   const name = 'The marketplace'
   const bodiesOf = async (orders: readonly Order__Output[]): Promise<OrderBody[]> => {
     const ids = orders.map(({ addressId }) => addressId)
-    const recipients = await readRecipients(customers, ids, soon().deadline)
+    const recipients = await readRecipients(customers, ids, withDeadline().deadline)
     return orders.map((order) => orderBody(order, recipients.get(order.addressId)))
   }
   const bodyOf = async (reply: Promise<OrderReply__Output>): Promise<OrderBody> =>
@@ -49,7 +54,7 @@ function shipperAt({ customers, products, call }: Desk): Shipper {
   ): Promise<OrderBody> => {
     const entry = { action, subject: `order ${orderId}`, worksBeforeUpgrade: true }
     return bodyOf(
-      recorded(call(), entry, ({ context }) =>
+      audited(call(), entry, ({ context }) =>
         send({ context: context('order'), sellerId, orderId }),
       ),
     )
@@ -57,29 +62,33 @@ function shipperAt({ customers, products, call }: Desk): Shipper {
   return {
     me: async () => ({ name }),
     async listOrders({ returns, state = '', purchaseId = '', cursor = '', limit = 20 } = {}) {
-      const asked = { context: {}, sellerId, state, purchaseId, cursor, limit }
-      const page = await products.listSellerOrders({ ...asked, hasOpenReturn: !!returns }, soon())
+      const request = { context: {}, sellerId, state, purchaseId, cursor, limit }
+      const page = await products.listSellerOrders(
+        { ...request, hasOpenReturn: !!returns },
+        withDeadline(),
+      )
       const next = page.nextCursor ? `?${new URLSearchParams({ cursor: page.nextCursor })}` : null
       return { items: await bodiesOf(page.orders), next }
     },
-    getOrder: (orderId) => bodyOf(products.getOrder({ context: {}, sellerId, orderId }, soon())),
+    getOrder: (orderId) =>
+      bodyOf(products.getOrder({ context: {}, sellerId, orderId }, withDeadline())),
     receipt(orderId) {
       const { currency } = call().office.config
       const sources = { products, currency, sellerName: async () => name }
       return wholeReceipt(({ skipNotes = 0 }) =>
-        readReceipt(sources, { sellerId, orderId, skipNotes }, soon().deadline),
+        readReceipt(sources, { sellerId, orderId, skipNotes }, withDeadline().deadline),
       )
     },
     async shipOrder(id, body = {}) {
       const { lines = [], ...told } = checked(shipment, body)
       return await change('ship order', id, (write) =>
-        products.shipOrder({ ...write, lines, ...told }, soon()),
+        products.shipOrder({ ...write, lines, ...told }, withDeadline()),
       )
     },
     async cancelOrder(id, body = {}) {
       const { lines = [], reason } = checked(cancellation, body)
       return await change('cancel order', id, (write) =>
-        products.cancelOrder({ ...write, lines, reason }, soon()),
+        products.cancelOrder({ ...write, lines, reason }, withDeadline()),
       )
     },
     async decideReturn({ orderId, number }, { state, restock = false, answer }) {
@@ -91,7 +100,7 @@ function shipperAt({ customers, products, call }: Desk): Shipper {
       }
       const action = told.refund ? 'accept return' : 'refuse return'
       return await change(action, orderId, (write) =>
-        products.decideReturn({ ...write, ...told }, soon()),
+        products.decideReturn({ ...write, ...told }, withDeadline()),
       )
     },
   }

@@ -9,8 +9,8 @@ import { terminalWidth } from '../../../platform/terminal/style.ts'
 import { formatTable } from '../../../platform/terminal/table.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import { printResult, withDecimals } from '../../../roles/cli/output.ts'
-import { soon } from '../../../cluster/office/calls.ts'
-import { browse, type Desk } from '../connection.ts'
+import { withDeadline } from '../../../cluster/office/calls.ts'
+import { browse, type Connection } from '../connection.ts'
 import { purchaseColumns } from './reviews.ts'
 
 type Verdict = Screening['verdict']
@@ -21,18 +21,18 @@ type Fired = { readonly rule: string; purchases: number; completed: number }
 const changesShownMax = 20
 
 /** It changes nothing. Throws UsageError if the file is not valid. */
-export async function replay(desk: Desk, file: string, limit: number): Promise<void> {
-  const rules = rulesIn(file, desk)
+export async function replay(connection: Connection, file: string, limit: number): Promise<void> {
+  const rules = rulesIn(file, connection)
   const fired = rules.names.map((rule): Fired => ({ rule, purchases: 0, completed: 0 }))
   const changed: Changed[] = []
   let replayed = 0
   const done = progress.begin(() => `Replaying purchases: ${replayed}`)
   try {
-    for await (const purchase of browse(desk, 'ALL', limit)) {
+    for await (const purchase of browse(connection, 'ALL', limit)) {
       if (!wasScreened(purchase)) continue
       replayed += 1
-      const asked = { purchase, products: desk.products, ...soon() }
-      const { screening } = rules.judge(await gatherFacts(rules.subjects, asked)) ?? {}
+      const request = { purchase, products: connection.products, ...withDeadline() }
+      const { screening } = rules.judge(await gatherFacts(rules.subjects, request)) ?? {}
       const counts = fired.find(({ rule }) => rule === screening?.rule)
       if (counts) counts.purchases += 1
       if (counts && purchase.state === 'completed') counts.completed += 1
@@ -43,7 +43,11 @@ export async function replay(desk: Desk, file: string, limit: number): Promise<v
     done()
   }
   const changes = changed.map(({ id, before, now, rule }) => ({ id, before, now, rule }))
-  printResult(desk, { replayed, fired, changes }, report(replayed, fired, changed, desk))
+  printResult(
+    connection,
+    { replayed, fired, changes },
+    report(replayed, fired, changed, connection),
+  )
 }
 
 /** Not one that was sold out or given up before it came to that. */
@@ -64,7 +68,7 @@ function report(
   replayed: number,
   fired: readonly Fired[],
   changed: readonly Changed[],
-  desk: Desk,
+  connection: Connection,
 ): string {
   if (replayed === 0) return 'The rules are valid. There are no purchases to replay yet.'
   const width = terminalWidth()
@@ -78,7 +82,7 @@ function report(
   const changes = formatTable<Changed>(
     changed.slice(0, changesShownMax),
     [
-      ...withDecimals(purchaseColumns, desk.currencyDecimals),
+      ...withDecimals(purchaseColumns, connection.currencyDecimals),
       { title: 'before', value: ({ before }) => before },
       { title: 'now', value: ({ now }) => now },
       { title: 'rule', value: ({ rule }) => rule, mayCut: true },

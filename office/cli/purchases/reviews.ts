@@ -5,7 +5,7 @@ import { factTypes, gatherFacts, type Subject } from '../../../buyer/screening/f
 import { formatMoney } from '../../../common/money.ts'
 import { isOpen } from '../../../common/purchase-states.ts'
 import { decideReview, readPurchase } from '../../work/purchases.ts'
-import { finishing } from '../../work/record.ts'
+import { finishing } from '../../work/audit-log.ts'
 import { terminalWidth } from '../../../platform/terminal/style.ts'
 import { formatTable } from '../../../platform/terminal/table.ts'
 import {
@@ -18,8 +18,8 @@ import {
   withDecimals,
 } from '../../../roles/cli/output.ts'
 import { timeOf } from '../../../roles/server/wire.ts'
-import { soon } from '../../../cluster/office/calls.ts'
-import { browse, type Desk } from '../connection.ts'
+import { withDeadline } from '../../../cluster/office/calls.ts'
+import { browse, type Connection } from '../connection.ts'
 
 /** A buyer server finds a decided review within 2.5 s. */
 const patienceMs = 15_000
@@ -50,29 +50,37 @@ function outcomeText({ state, screening, claimExpiresAtMs }: Purchase): string {
 }
 
 export async function list(
-  desk: Desk,
+  connection: Connection,
   { all = false, limit }: { readonly all?: boolean; readonly limit: number },
 ): Promise<void> {
   const found: Purchase[] = []
-  for await (const one of browse(desk, all ? 'SCREENED' : 'UNDER_REVIEW', limit)) found.push(one)
-  if (found.length === 0 && !desk.json) {
+  for await (const one of browse(connection, all ? 'SCREENED' : 'UNDER_REVIEW', limit))
+    found.push(one)
+  if (found.length === 0 && !connection.json) {
     return say(all ? 'No rule has fired yet.' : 'No purchase is under review. For others: --all')
   }
   const columns = [
-    ...withDecimals(purchaseColumns, desk.currencyDecimals),
+    ...withDecimals(purchaseColumns, connection.currencyDecimals),
     { title: 'rule', value: ruleText, mayCut: true },
     { title: all ? 'outcome' : 'if nobody decides', value: outcomeText },
   ]
-  printResult(desk, found, formatTable(found, columns, { width: terminalWidth() }))
+  printResult(connection, found, formatTable(found, columns, { width: terminalWidth() }))
   if (found.length === limit) say('There may be more: --limit')
 }
 
-export async function show(desk: Desk, purchaseId: string): Promise<void> {
-  const purchase = await readPurchase(desk.call(), purchaseId)
+export async function show(connection: Connection, purchaseId: string): Promise<void> {
+  const purchase = await readPurchase(connection.call(), purchaseId)
   const { state, screening, failure, buyerId: id } = purchase
-  const { account } = await desk.customers.getAccount({ context: {}, role: 'BUYER', id }, soon())
+  const { account } = await connection.customers.getAccount(
+    { context: {}, role: 'BUYER', id },
+    withDeadline(),
+  )
   const subjects = Object.keys(factTypes) as Subject[]
-  const facts = await gatherFacts(subjects, { purchase, products: desk.products, ...soon() })
+  const facts = await gatherFacts(subjects, {
+    purchase,
+    products: connection.products,
+    ...withDeadline(),
+  })
   const text = describeFields({
     purchase: purchase.id,
     buyer: `${account?.username} (id ${id})`,
@@ -88,35 +96,38 @@ export async function show(desk: Desk, purchaseId: string): Promise<void> {
         .filter(Boolean)
         .join(' '),
     ),
-    total: formatMoney(purchase.total, desk.currencyDecimals),
+    total: formatMoney(purchase.total, connection.currencyDecimals),
     ...(state === 'unpaid' && { 'to be paid by': timeText(purchase.claimExpiresAtMs) }),
     card: purchase.cardLast4 ? `…${purchase.cardLast4}` : 'none',
     facts: Object.entries(facts).flatMap(([subject, about]) =>
       Object.entries(about).map(([name, value]) => `${subject}.${name} = ${JSON.stringify(value)}`),
     ),
   })
-  printResult(desk, { ...purchase, facts }, text)
+  printResult(connection, { ...purchase, facts }, text)
 }
 
 export async function decide(
-  desk: Desk,
+  connection: Connection,
   decision: { readonly purchaseId: string; readonly approve: boolean; readonly note: string },
 ): Promise<void> {
   const { purchaseId, ...verdict } = decision
-  await decideReview(desk.call(), purchaseId, verdict)
+  await decideReview(connection.call(), purchaseId, verdict)
   let purchase = await finishing('The review is decided.', () =>
-    readPurchase(desk.call(), purchaseId),
+    readPurchase(connection.call(), purchaseId),
   )
   const untilMs = Date.now() + patienceMs
   while (isOpen(purchase.state) && Date.now() < untilMs) {
     await sleep(pollMs)
-    purchase = await readPurchase(desk.call(), purchaseId).catch(() => purchase)
+    purchase = await readPurchase(connection.call(), purchaseId).catch(() => purchase)
   }
   const decided = `Purchase ${purchase.id} is ${decision.approve ? 'approved' : 'refused'}.`
-  printResult(desk, purchase, `${decided} ${consequence(purchase, desk)}`)
+  printResult(connection, purchase, `${decided} ${consequence(purchase, connection)}`)
 }
 
-function consequence({ state, total, failure }: Purchase, { currencyDecimals }: Desk): string {
+function consequence(
+  { state, total, failure }: Purchase,
+  { currencyDecimals }: Connection,
+): string {
   if (state === 'completed') return `The buyer has paid ${formatMoney(total, currencyDecimals)}.`
   if (state !== 'failed')
     return 'A buyer server will finish it. Check that one runs: ./agora status'

@@ -1,6 +1,6 @@
 /** The commands and flags of `./agora settings`. */
 import { type Command, InvalidArgumentError, Option } from 'commander'
-import { addDeskCommand, atDesk, collect } from '../flags.ts'
+import { addOfficeCommand, runConnected, collect } from '../flags.ts'
 import type { CategoryChange } from './settings.ts'
 
 const settings = () => import('./settings.ts')
@@ -15,10 +15,10 @@ export function addSettingsCommands(program: Command): void {
   const parent = program
     .command('settings')
     .description("show and change the marketplace's name, logo, colour, categories and legal pages")
-  addDeskCommand(parent, 'show', 'show all settings').action((flags) =>
-    atDesk(flags, async (desk) => (await settings()).show(desk)),
+  addOfficeCommand(parent, 'show', 'show all settings').action((flags) =>
+    runConnected(flags, async (connection) => (await settings()).show(connection)),
   )
-  addDeskCommand(parent, 'set', 'change some settings; all servers follow within seconds')
+  addOfficeCommand(parent, 'set', 'change some settings; all servers follow within seconds')
     .option('--name <name>', "the name in pages and mails; '': the default")
     .option('--colour <colour>', "of buttons and links, as in '#0b6e4f'; '': the default")
     .option(
@@ -35,17 +35,19 @@ export function addSettingsCommands(program: Command): void {
         'no',
       ]),
     )
-    .action((flags) => atDesk(flags, async (desk) => (await settings()).set(desk, flags)))
-  addDeskCommand(parent, 'logo [file]', 'set the logo: JPEG, PNG or WebP, of at most 128 KiB')
+    .action((flags) =>
+      runConnected(flags, async (connection) => (await settings()).set(connection, flags)),
+    )
+  addOfficeCommand(parent, 'logo [file]', 'set the logo: JPEG, PNG or WebP, of at most 128 KiB')
     .option('--remove', 'remove it instead')
     .action((file: string | undefined, flags) =>
-      atDesk(flags, async (desk) => (await settings()).logo(desk, file, flags)),
+      runConnected(flags, async (connection) => (await settings()).logo(connection, file, flags)),
     )
   addPageCommands(parent.command('pages').description('change the terms and other legal pages'))
 }
 
 function addPageCommands(parent: Command): void {
-  addDeskCommand(parent, 'set <slug> <file>', 'add or replace a page; - is standard input')
+  addOfficeCommand(parent, 'set <slug> <file>', 'add or replace a page; - is standard input')
     .option('--title <title>', 'default: its present title, or else the slug')
     .addHelpText(
       'after',
@@ -53,12 +55,15 @@ function addPageCommands(parent: Command): void {
         '\nblank lines between paragraphs, "# headings" and "- lists".',
     )
     .action((slug: string, file: string, { title, ...flags }) =>
-      atDesk(flags, async (desk) => (await settings()).setPage(desk, { slug, file, title })),
+      runConnected(flags, async (connection) =>
+        (await settings()).setPage(connection, { slug, file, title }),
+      ),
     )
-  addDeskCommand(parent, 'show <slug>', 'print the text of a page').action((slug: string, flags) =>
-    atDesk(flags, async (desk) => (await settings()).showPage(desk, slug)),
+  addOfficeCommand(parent, 'show <slug>', 'print the text of a page').action(
+    (slug: string, flags) =>
+      runConnected(flags, async (connection) => (await settings()).showPage(connection, slug)),
   )
-  addDeskCommand(parent, 'remove <slug>', 'remove a page').action((slug: string, flags) =>
-    atDesk(flags, async (desk) => (await settings()).removePage(desk, slug)),
+  addOfficeCommand(parent, 'remove <slug>', 'remove a page').action((slug: string, flags) =>
+    runConnected(flags, async (connection) => (await settings()).removePage(connection, slug)),
   )
 }

@@ -2,12 +2,12 @@
 import { settingLimits } from '../../../common/office/settings.ts'
 import { isPlainText } from '../../../common/unicode.ts'
 import type { SettingsBody } from '../../api/marketplace-bodies.ts'
-import * as asked from '../../api/requests.ts'
+import * as requests from '../../api/requests.ts'
 import * as settings from '../../work/settings.ts'
 import { readBytes, readTextOrInput } from '../../../platform/text-file.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import { describeFields, printResult } from '../../../roles/cli/output.ts'
-import type { Desk } from '../connection.ts'
+import type { Connection } from '../connection.ts'
 
 /** An empty name takes the present one away. */
 export type CategoryChange = { readonly id: number; readonly name: string }
@@ -20,7 +20,7 @@ type SetFlags = {
   readonly approveSellers?: 'yes' | 'no'
 }
 
-function printSettings(desk: Desk, body: SettingsBody): void {
+function printSettings(connection: Connection, body: SettingsBody): void {
   const { name, colour, logo, categories, sellersNeedApproval, pages } = body
   const text = describeFields({
     name,
@@ -30,16 +30,16 @@ function printSettings(desk: Desk, body: SettingsBody): void {
     'approve sellers': sellersNeedApproval ? 'yes' : 'no',
     pages: pages.length === 0 ? 'none' : pages.map(({ slug, title }) => `${slug}: ${title}`),
   })
-  printResult(desk, body, text)
+  printResult(connection, body, text)
 }
 
-export async function show(desk: Desk): Promise<void> {
-  printSettings(desk, await settings.getSettings(desk.call()))
+export async function show(connection: Connection): Promise<void> {
+  printSettings(connection, await settings.getSettings(connection.call()))
 }
 
-export async function set(desk: Desk, flags: SetFlags): Promise<void> {
+export async function set(connection: Connection, flags: SetFlags): Promise<void> {
   const { name, colour, category, usualCategories, approveSellers } = flags
-  const changed = category && (await withChanges(desk, category))
+  const changed = category && (await withChanges(connection, category))
   const request = {
     name,
     colour,
@@ -49,15 +49,15 @@ export async function set(desk: Desk, flags: SetFlags): Promise<void> {
   if (Object.values(request).every((value) => value === undefined)) {
     throw new UsageError('Say what to change: --name, --colour, --category or --approve-sellers.')
   }
-  printSettings(desk, await settings.changeSettings(desk.call(), request))
+  printSettings(connection, await settings.changeSettings(connection.call(), request))
 }
 
 /** The office sets all categories at once. */
 async function withChanges(
-  desk: Desk,
+  connection: Connection,
   changes: readonly CategoryChange[],
 ): Promise<CategoryChange[]> {
-  const { categories } = await settings.getSettings(desk.call())
+  const { categories } = await settings.getSettings(connection.call())
   const byId = new Map([...categories, ...changes].map((one) => [one.id, one]))
   return [...byId.values()].filter(({ name }) => name !== '').sort((a, b) => a.id - b.id)
 }
@@ -68,15 +68,15 @@ export function readLogo(path: string): string {
 }
 
 export async function logo(
-  desk: Desk,
+  connection: Connection,
   file: string | undefined,
   { remove = false }: { readonly remove?: boolean },
 ): Promise<void> {
   if (remove === (file !== undefined)) throw new UsageError('Give either a file or --remove.')
-  const call = desk.call()
+  const call = connection.call()
   const changing =
     file === undefined ? settings.removeLogo(call) : settings.setLogo(call, readLogo(file))
-  printResult(desk, await changing, remove ? 'The logo is removed.' : 'The logo is set.')
+  printResult(connection, await changing, remove ? 'The logo is removed.' : 'The logo is set.')
 }
 
 /** `terms-of-sale` becomes `Terms of sale`. */
@@ -85,7 +85,7 @@ const titleOf = (slug: string): string =>
 
 /** The office says only that a page is not plain text, and nobody finds an invisible character. */
 function refuseControls(text: string, file: string): void {
-  const rule = asked.legalPage.shape.text
+  const rule = requests.legalPage.shape.text
   // The rule lets tabs and other line ends pass. It refuses a page of nothing else, hence the dot.
   const isRefused = (line: string): boolean =>
     !isPlainText(line) && !rule.safeParse(`.${line}`).success
@@ -95,21 +95,24 @@ function refuseControls(text: string, file: string): void {
 
 type PageFile = { readonly slug: string; readonly file: string; readonly title: string | undefined }
 
-export async function setPage(desk: Desk, { slug, file, title: given }: PageFile): Promise<void> {
+export async function setPage(
+  connection: Connection,
+  { slug, file, title: given }: PageFile,
+): Promise<void> {
   const text = await readTextOrInput(file)
   refuseControls(text, file)
-  const { pages } = await settings.getSettings(desk.call())
+  const { pages } = await settings.getSettings(connection.call())
   const title = given ?? pages.find((page) => page.slug === slug)?.title ?? titleOf(slug)
-  const changed = await settings.setLegalPage(desk.call(), slug, { title, text })
-  printResult(desk, changed, `The page ${slug} is set.`)
+  const changed = await settings.setLegalPage(connection.call(), slug, { title, text })
+  printResult(connection, changed, `The page ${slug} is set.`)
 }
 
-export async function showPage(desk: Desk, slug: string): Promise<void> {
-  const page = await settings.getLegalPage(desk.call(), slug)
-  printResult(desk, page, page.text)
+export async function showPage(connection: Connection, slug: string): Promise<void> {
+  const page = await settings.getLegalPage(connection.call(), slug)
+  printResult(connection, page, page.text)
 }
 
-export async function removePage(desk: Desk, slug: string): Promise<void> {
-  const changed = await settings.removeLegalPage(desk.call(), slug)
-  printResult(desk, changed, `The page ${slug} is removed.`)
+export async function removePage(connection: Connection, slug: string): Promise<void> {
+  const changed = await settings.removeLegalPage(connection.call(), slug)
+  printResult(connection, changed, `The page ${slug} is removed.`)
 }

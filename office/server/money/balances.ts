@@ -4,7 +4,7 @@ import { inPieces, sendPiece } from '../../../roles/server/accounts/file-sender.
 import { ledgerEntry } from '../../../seller/api/money-bodies.ts'
 import { newLegalDetails } from '../../../seller/server/money/fields.ts'
 import * as body from '../../api/money/bodies.ts'
-import * as asked from '../../api/money/requests.ts'
+import * as requests from '../../api/money/requests.ts'
 import { page as cursorQuery, numbered } from '../../api/requests.ts'
 import * as work from '../../work/money/balances.ts'
 import { getSums } from '../../work/money/sums.ts'
@@ -57,7 +57,11 @@ function addViews(route: Routes): void {
     },
     (call, { query }) => work.listBalances(call, query),
   )
-  const one = { method: 'get', params: asked.balanceKey, problems: ['ACCOUNT_NOT_FOUND'] } as const
+  const one = {
+    method: 'get',
+    params: requests.balanceKey,
+    problems: ['ACCOUNT_NOT_FOUND'],
+  } as const
   route(
     {
       ...one,
@@ -87,7 +91,7 @@ function addViews(route: Routes): void {
       id: 'getSellerStatement',
       summary: "Download a seller's statement of a month, as the seller gets it",
       description: 'If reading fails midway, the connection is closed before the row `closing`.',
-      params: asked.statementKey,
+      params: requests.statementKey,
       fileType: 'text/csv',
     },
     async (call, { params, response }) => {
@@ -109,7 +113,7 @@ function addChanges(route: Routes): void {
       method: 'put',
       id: 'setCommission',
       summary: 'Give a seller a commission of its own, for later sales',
-      body: asked.commission,
+      body: requests.commission,
     },
     (call, input) => work.setCommission(call, input.params.id, input.body.percent),
   )
@@ -129,7 +133,7 @@ function addChanges(route: Routes): void {
       path: '/v1/balances/{id}/adjustments',
       id: 'adjustBalance',
       summary: 'Add to what a seller has available, or take from it',
-      body: asked.adjustment,
+      body: requests.adjustment,
     },
     (call, input) => work.adjustBalance(call, input.params.id, input.body),
   )

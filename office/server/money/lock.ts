@@ -1,6 +1,6 @@
 /** The routes about the lock that a restore puts on payouts. */
 import * as body from '../../api/money/bodies.ts'
-import * as asked from '../../api/money/requests.ts'
+import * as requests from '../../api/money/requests.ts'
 import * as work from '../../work/money/lock.ts'
 import type { Routes } from '../routes.ts'
 
@@ -24,7 +24,7 @@ export function addLockRoutes(route: Routes): void {
       id: 'enterPayout',
       summary: 'Enter a payout that the bank has got after the backup, paid or not',
       description: 'It counts once for its id.',
-      body: asked.lostPayout,
+      body: requests.lostPayout,
       answer: body.payoutMarked,
       problems: ['ACCOUNT_NOT_FOUND', 'PAYOUT_REFUSED'],
     },
@@ -38,7 +38,7 @@ export function addLockRoutes(route: Routes): void {
       summary: 'Enter all payouts of a file that went to the bank after the backup',
       description:
         'If a line cannot be read, or the total differs, nothing is entered. Each payout counts once.',
-      body: asked.lostFile,
+      body: requests.lostFile,
       answer: body.payoutsEntered,
       problems: ['PAYOUT_REFUSED'],
     },
@@ -50,7 +50,7 @@ export function addLockRoutes(route: Routes): void {
       path: '/v1/payout-lock/unlock',
       id: 'unlockPayouts',
       summary: 'Confirm that no payout is missing, and unlock',
-      body: asked.unlocking,
+      body: requests.unlocking,
       answer: body.lock,
     },
     work.unlockPayouts,

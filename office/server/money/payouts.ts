@@ -1,7 +1,7 @@
 /** The routes about runs, their files and their payouts. */
 import { page } from '../../../roles/api/bodies.ts'
 import * as body from '../../api/money/bodies.ts'
-import * as asked from '../../api/money/requests.ts'
+import * as requests from '../../api/money/requests.ts'
 import { fetchBankFile, getRun } from '../../work/money/bank-file.ts'
 import * as payouts from '../../work/money/payouts.ts'
 import { finishRun, listRuns, makeRun } from '../../work/money/runs.ts'
@@ -24,7 +24,7 @@ function addRuns(route: Routes): void {
       summary: 'Move what sellers have available into payouts',
       description:
         'The Idempotency-Key decides the id of the run, so a repeat finishes the same one.',
-      body: asked.newRun,
+      body: requests.newRun,
       answer: body.runMade,
       problems: ['PAYOUTS_LOCKED', 'PAYOUT_REFUSED'],
     },
@@ -36,7 +36,7 @@ function addRuns(route: Routes): void {
       path: '/v1/payout-runs',
       id: 'listRuns',
       summary: 'List the newest runs',
-      query: asked.runs,
+      query: requests.runs,
       answer: body.runList,
     },
     (call, { query }) => listRuns(call, query),
@@ -47,7 +47,7 @@ function addRuns(route: Routes): void {
       path: '/v1/payout-runs/{id}',
       id: 'getRun',
       summary: 'Show a run, who has fetched its file, and which payouts need a second look',
-      params: asked.runKey,
+      params: requests.runKey,
       answer: body.runDetail,
       problems: ['PAYOUT_NOT_FOUND'],
     },
@@ -56,7 +56,7 @@ function addRuns(route: Routes): void {
 }
 
 function addRunActions(route: Routes): void {
-  const one = { method: 'post', params: asked.runKey } as const
+  const one = { method: 'post', params: requests.runKey } as const
   route(
     {
       ...one,
@@ -75,7 +75,7 @@ function addRunActions(route: Routes): void {
       id: 'fetchBankFile',
       summary: "Fetch the file for the bank, with a complete run's open payouts",
       description: 'If somebody has fetched it before, this is refused without `lastFetch`.',
-      body: asked.fetching,
+      body: requests.fetching,
       answer: body.bankFile,
       problems: [...refusals, 'PAYOUTS_LOCKED'],
     },
@@ -87,7 +87,7 @@ function addRunActions(route: Routes): void {
       path: '/v1/payout-runs/{id}/paid',
       id: 'markRunPaid',
       summary: 'Mark all open payouts of a run as paid',
-      body: asked.paying,
+      body: requests.paying,
       answer: body.runPaid,
       problems: refusals,
     },
@@ -102,14 +102,14 @@ function addPayouts(route: Routes): void {
       path: '/v1/payouts',
       id: 'listPayouts',
       summary: 'List payouts, newest first',
-      query: asked.payouts,
+      query: requests.payouts,
       answer: page(body.payout),
     },
     (call, { query }) => payouts.listPayouts(call, query),
   )
   const one = {
     method: 'post',
-    params: asked.payoutKey,
+    params: requests.payoutKey,
     answer: body.payoutMarked,
     problems: refusals,
   } as const
@@ -119,7 +119,7 @@ function addPayouts(route: Routes): void {
       path: '/v1/payouts/{id}/paid',
       id: 'markPayoutPaid',
       summary: 'Mark a payout as paid',
-      body: asked.paying,
+      body: requests.paying,
     },
     (call, input) => payouts.markPaid(call, input.params.id, input.body),
   )
@@ -130,7 +130,7 @@ function addPayouts(route: Routes): void {
       id: 'markPayoutBounced',
       summary: 'Mark a payout as bounced, also after it was paid',
       description: 'Its money is available again. Runs leave out its bank account.',
-      body: asked.bouncing,
+      body: requests.bouncing,
     },
     (call, input) => payouts.markBounced(call, input.params.id, input.body),
   )
@@ -141,7 +141,7 @@ function addPayouts(route: Routes): void {
       id: 'cancelPayout',
       summary: 'Cancel a payout that was never sent',
       description: 'Its money is available again, so the next run pays it.',
-      body: asked.cancelling,
+      body: requests.cancelling,
     },
     (call, input) => payouts.cancelPayout(call, input.params.id, input.body),
   )

@@ -14,11 +14,11 @@ import { legalMessage, newLegalDetails } from '../../../seller/server/money/fiel
 import { bankBody, entryBody, legalBody } from '../../../seller/server/money/messages.ts'
 import { statementOf } from '../../../seller/server/money/statement.ts'
 import type { HouseDetailsBody, ManagedBalanceBody } from '../../api/money/bodies.ts'
-import * as asked from '../../api/money/requests.ts'
+import * as requests from '../../api/money/requests.ts'
 import { type CursorQuery, numbered, page } from '../../api/requests.ts'
 import { lookUpNames, type NameOf, sellerOf } from '../names.ts'
 import { checked, type OfficeCall, pageOf } from '../office.ts'
-import { finishing, recorded } from '../record.ts'
+import { finishing, audited } from '../audit-log.ts'
 import { moneyAt, readBalances, totalsBody } from './sums.ts'
 
 export function datedBankBody(bank: BankAccount__Output | null): ManagedBalanceBody['bank'] {
@@ -50,7 +50,7 @@ export async function listBalances(
   filters: CursorQuery = {},
 ): Promise<PageBody<ManagedBalanceBody>> {
   const query = checked(page, filters)
-  const { cursor: after } = checked(asked.afterSeller, { cursor: query.cursor || 0 })
+  const { cursor: after } = checked(requests.afterSeller, { cursor: query.cursor || 0 })
   const { balances, hasMore } = await readBalances(call, after, query.limit)
   const nameOf = await lookUpNames(call, balances.map(sellerOf))
   const bodies = balances.map((balance) => balanceBody(call, balance, nameOf))
@@ -59,9 +59,9 @@ export async function listBalances(
 
 /** ACCOUNT_NOT_FOUND, unless a restore has lost the account and left money in its ledger. */
 export async function getBalance(call: OfficeCall, id: number): Promise<ManagedBalanceBody> {
-  const sellerId = checked(asked.balanceKey, { id }).id
+  const sellerId = checked(requests.balanceKey, { id }).id
   const [balance, nameOf] = await Promise.all([
-    call.office.products.getBalance({ context: {}, sellerId }, call.soon()),
+    call.office.products.getBalance({ context: {}, sellerId }, call.withDeadline()),
     lookUpNames(call, [sellerOf({ sellerId })]),
   ])
   const body = balanceBody(call, balance, nameOf)
@@ -80,7 +80,7 @@ export async function listEntries(
   const { products, config } = call.office
   const { sellerId } = await getBalance(call, id)
   const request = { context: {}, sellerId, newestFirst: true, ...given(query) }
-  const { entries, nextCursor } = await products.listEntries(request, call.soon())
+  const { entries, nextCursor } = await products.listEntries(request, call.withDeadline())
   const bodies = entries.map((entry) => entryBody(entry, config.currency))
   return pageOf(bodies, `/v1/balances/${sellerId}/entries`, query, nextCursor)
 }
@@ -90,12 +90,12 @@ export async function* sellerStatement(
   call: OfficeCall,
   key: { readonly id: number; readonly month: string },
 ): AsyncGenerator<string> {
-  const { id: sellerId, month } = checked(asked.statementKey, key)
+  const { id: sellerId, month } = checked(requests.statementKey, key)
   await getBalance(call, sellerId)
   const { products, config } = call.office
-  const soon = () => nextRead(call.soon().deadline)
+  const withDeadline = () => nextRead(call.withDeadline().deadline)
   const { currency, currencyDecimals } = config
-  yield* statementOf({ sellerId, month }, { products, soon, currency, currencyDecimals })
+  yield* statementOf({ sellerId, month }, { products, withDeadline, currency, currencyDecimals })
 }
 
 type Change = {
@@ -111,7 +111,7 @@ async function change(
 ): Promise<ManagedBalanceBody> {
   const { sellerId } = await getBalance(call, checked(numbered, { id }).id)
   const entry = { action, subject: `seller ${sellerId}`, note, account: sellerOf({ sellerId }) }
-  await recorded(call, entry, ({ context }) => write({ context: context('change'), sellerId }))
+  await audited(call, entry, ({ context }) => write({ context: context('change'), sellerId }))
   return await finishing('It is done.', () => getBalance(call, sellerId))
 }
 
@@ -121,12 +121,13 @@ export async function setCommission(
   sellerId: number,
   percent: number | undefined,
 ): Promise<ManagedBalanceBody> {
-  const own = percent === undefined ? undefined : checked(asked.commission, { percent }).percent
+  const own = percent === undefined ? undefined : checked(requests.commission, { percent }).percent
   const rate = given({ commissionPpm: own === undefined ? own : parsePercent(String(own)) })
   return await change(call, sellerId, {
     action: own === undefined ? 'reset commission' : 'set commission',
     note: own === undefined ? '' : `${own} %`,
-    write: (request) => call.office.products.setCommission({ ...request, ...rate }, call.soon()),
+    write: (request) =>
+      call.office.products.setCommission({ ...request, ...rate }, call.withDeadline()),
   })
 }
 
@@ -134,14 +135,15 @@ export async function setCommission(
 export async function adjustBalance(
   call: OfficeCall,
   sellerId: number,
-  request: asked.AdjustmentRequest,
+  request: requests.AdjustmentRequest,
 ): Promise<ManagedBalanceBody> {
-  const { amount, reason } = checked(asked.adjustment, request)
+  const { amount, reason } = checked(requests.adjustment, request)
   const { products, config } = call.office
   return await change(call, sellerId, {
     action: 'adjust balance',
     note: `${formatMoney(moneyAt(call)(amount), config.currencyDecimals)}: ${reason}`,
-    write: (write) => products.adjustBalance({ ...write, amount, note: reason }, call.soon()),
+    write: (write) =>
+      products.adjustBalance({ ...write, amount, note: reason }, call.withDeadline()),
   })
 }
 
@@ -152,18 +154,14 @@ export async function getLegalDetails(call: OfficeCall): Promise<HouseDetailsBod
 /** For the receipts of later sales of the marketplace's own items. */
 export async function setLegalDetails(
   call: OfficeCall,
-  request: asked.LegalDetailsRequest,
+  request: requests.LegalDetailsRequest,
 ): Promise<HouseDetailsBody> {
   const details = checked(newLegalDetails, request)
   const legal = legalMessage(details)
   const note = `${details.name}, ${details.taxPercent} % of tax`
-  await recorded(
-    call,
-    { action: 'set legal details', subject: 'settings', note },
-    ({ context }) => {
-      const write = { context: context('legal'), sellerId: HOUSE_SELLER, legal }
-      return call.office.products.setLegalDetails(write, call.soon())
-    },
-  )
+  await audited(call, { action: 'set legal details', subject: 'settings', note }, ({ context }) => {
+    const write = { context: context('legal'), sellerId: HOUSE_SELLER, legal }
+    return call.office.products.setLegalDetails(write, call.withDeadline())
+  })
   return { legal: legalBody(legal) }
 }

@@ -5,11 +5,11 @@ import { formatAmount, formatMoney } from '../../../common/money.ts'
 import { DAY_MS } from '../../../common/time.ts'
 import type { Balance__Output, Payout__Output } from '../../../db-products/api.ts'
 import type { BankFileBody, BankWarningBody, RunDetailBody } from '../../api/money/bodies.ts'
-import * as asked from '../../api/money/requests.ts'
+import * as requests from '../../api/money/requests.ts'
 import { RECENT_CHANGE_DAYS } from '../../api/money/words.ts'
 import { lookUpNames, sellerOf } from '../names.ts'
 import { checked, type OfficeCall } from '../office.ts'
-import { recorded } from '../record.ts'
+import { audited } from '../audit-log.ts'
 import { fetchesText, fetching, noteOfFetch, readHistory } from './history.ts'
 import { openPayouts } from './payouts.ts'
 import { readRun, requireUnlocked, runBody } from './runs.ts'
@@ -40,9 +40,9 @@ export async function getRun(call: OfficeCall, id: string): Promise<RunDetailBod
 export async function fetchBankFile(
   call: OfficeCall,
   runId: string,
-  request: asked.FetchingRequest = {},
+  request: requests.FetchingRequest = {},
 ): Promise<BankFileBody> {
-  const { lastFetch } = checked(asked.fetching, request)
+  const { lastFetch } = checked(requests.fetching, request)
   const run = await readRun(call, runId)
   const { id } = run
   await requireUnlocked(call)
@@ -51,7 +51,7 @@ export async function fetchBankFile(
   }
   if (!run.isComplete) throw refusal(`Run ${id} was interrupted. Finish it first.`)
   const entry = { action: fetching, subject: `run ${id}`, note: noteOfFetch(lastFetch) }
-  return await recorded(call, entry, async ({ serial }) => {
+  return await audited(call, entry, async ({ serial }) => {
     const { confirmed, cancelled, ...history } = await readHistory(call, run)
     // A repeat keeps its old entry. A later fetch that has not confirmed it is being refused.
     const fetches = history.fetches.filter(

@@ -1,7 +1,7 @@
 /**
- * What the record says about the file of a run. Fetching the file and cancelling a payout each enter
- * the record first, and then read the other entries. So if two operators act at once,
- * the later one always learns of the earlier.
+ * What the audit log says about the file of a run. Fetching the file and cancelling a payout each
+ * enter the audit log first, and then read the other entries. So if two operators act at once, the
+ * later one always learns of the earlier.
  */
 import { DAY_MS } from '../../../common/time.ts'
 import type { PayoutRun__Output } from '../../../db-products/api.ts'
@@ -10,7 +10,7 @@ import { timeOf } from '../../../roles/server/wire.ts'
 import type { FetchBody } from '../../api/money/bodies.ts'
 import type { OfficeCall } from '../office.ts'
 
-/** These names are stored in the record, so they must never change. */
+/** These names are stored in the audit log, so they must never change. */
 export const fetching = 'fetch file for bank'
 export const cancelling = 'cancel payout'
 
@@ -39,12 +39,15 @@ export async function readHistory(
     confirmed: new Map<number, number>(),
     cancelled: new Set<string>(),
   }
-  // The record has the time of another group than the run.
+  // The audit log has the time of another group than the run.
   const sinceMs = run.madeAtMs - DAY_MS
   let cursor = String(beforeSerial ?? '')
   do {
     const request = { context: {}, cursor, limit: PAGE_LIMIT_MAX }
-    const { actions, nextCursor } = await call.office.customers.listActions(request, call.soon())
+    const { actions, nextCursor } = await call.office.customers.listActions(
+      request,
+      call.withDeadline(),
+    )
     for (const { action, subject, serial, atMs, operator, note } of actions) {
       const [, id = ''] = subject.split(' ')
       if (action === cancelling) history.cancelled.add(id)

@@ -4,10 +4,10 @@ import { formatMoney } from '../../../common/money.ts'
 import type { PayoutReply__Output } from '../../../db-products/api.ts'
 import { unkeyedContext } from '../../../roles/server/groups.ts'
 import type { LockBody, PayoutMarkedBody, PayoutsEnteredBody } from '../../api/money/bodies.ts'
-import * as asked from '../../api/money/requests.ts'
+import * as requests from '../../api/money/requests.ts'
 import { sellerOf } from '../names.ts'
 import { checked, type OfficeCall } from '../office.ts'
-import { finishing, recorded } from '../record.ts'
+import { finishing, audited } from '../audit-log.ts'
 import { getBalance } from './balances.ts'
 import { keyOfPayout, markedBody, openPayouts } from './payouts.ts'
 import { readBankFile, type SentPayout } from './read-bank-file.ts'
@@ -34,10 +34,10 @@ export async function getLock(call: OfficeCall): Promise<LockBody> {
 /** The operator confirms that all lost payouts are entered. */
 export async function unlockPayouts(call: OfficeCall): Promise<LockBody> {
   if ((await readSums(call)).isLocked) {
-    await recorded(call, { action: 'unlock payouts', subject: 'payouts' }, () =>
+    await audited(call, { action: 'unlock payouts', subject: 'payouts' }, () =>
       finishing('Payouts may still be locked. Unlock them again.', async () => {
         for (const group of call.office.productGroups) {
-          await group.unlockPayouts({ context: unkeyedContext() }, call.soon())
+          await group.unlockPayouts({ context: unkeyedContext() }, call.withDeadline())
         }
       }),
     )
@@ -57,7 +57,7 @@ async function enter(
     throw new AppError('ACCOUNT_NOT_FOUND', { message })
   })
   const lost = { context: unkeyedContext(), runId, sellerId, amount, reference }
-  const reply = await call.office.products.enterPayout(lost, call.soon())
+  const reply = await call.office.products.enterPayout(lost, call.withDeadline())
   if (reply.payout?.state !== 'cancelled') return reply
   const message = `Payout ${id} is marked as cancelled. If the bank has got it, adjust the balance.`
   throw new AppError('PAYOUT_REFUSED', { message })
@@ -66,9 +66,9 @@ async function enter(
 /** Books one that the bank has got, paid or not. ACCOUNT_NOT_FOUND, PAYOUT_REFUSED. */
 export async function enterPayout(
   call: OfficeCall,
-  request: asked.LostPayoutRequest,
+  request: requests.LostPayoutRequest,
 ): Promise<PayoutMarkedBody> {
-  const { id, amount, reference } = checked(asked.lostPayout, request)
+  const { id, amount, reference } = checked(requests.lostPayout, request)
   const key = keyOfPayout(id)
   const sum = formatMoney(moneyAt(call)(amount), call.office.config.currencyDecimals)
   const entry = {
@@ -77,16 +77,16 @@ export async function enterPayout(
     note: `${sum}: ${reference}`,
     account: sellerOf(key),
   }
-  const reply = await recorded(call, entry, () => enter(call, { ...key, amount }, reference))
+  const reply = await audited(call, entry, () => enter(call, { ...key, amount }, reference))
   return await markedBody(call, reply)
 }
 
 /** Books all payouts of a file that went to the bank. PAYOUT_REFUSED unless they are locked. */
 export async function enterBankFile(
   call: OfficeCall,
-  request: asked.LostFileRequest,
+  request: requests.LostFileRequest,
 ): Promise<PayoutsEnteredBody> {
-  const { base64, total, reference } = checked(asked.lostFile, request)
+  const { base64, total, reference } = checked(requests.lostFile, request)
   const { currency, currencyDecimals } = call.office.config
   const payouts = await readBankFile(Buffer.from(base64, 'base64'), {
     total,
@@ -99,7 +99,7 @@ export async function enterBankFile(
   }
   const subject = `run ${payouts[0]?.runId}`
   const note = `${payouts.length} in the file: ${reference}`
-  return await recorded(call, { action: 'enter file of payouts', subject, note }, () =>
+  return await audited(call, { action: 'enter file of payouts', subject, note }, () =>
     finishing('Some payouts may be missing. Enter the file again.', () =>
       enterAll(call, payouts, reference),
     ),

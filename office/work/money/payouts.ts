@@ -12,10 +12,10 @@ import { PAGE_LIMIT_MAX } from '../../../roles/api/fields.ts'
 import { unkeyedContext } from '../../../roles/server/groups.ts'
 import { given, timeOf } from '../../../roles/server/wire.ts'
 import type { ManagedPayoutBody, PayoutMarkedBody, RunPaidBody } from '../../api/money/bodies.ts'
-import * as asked from '../../api/money/requests.ts'
+import * as requests from '../../api/money/requests.ts'
 import { lookUpNames, sellerOf } from '../names.ts'
 import { checked, type OfficeCall, pageOf } from '../office.ts'
-import { finishing, recorded } from '../record.ts'
+import { finishing, audited } from '../audit-log.ts'
 import { datedBankBody } from './balances.ts'
 import { cancelling, fetchesText, readHistory } from './history.ts'
 import { readRun, runBody } from './runs.ts'
@@ -44,10 +44,13 @@ async function payoutBodies(
 /** Newest first. */
 export async function listPayouts(
   call: OfficeCall,
-  filters: asked.PayoutsQuery = {},
+  filters: requests.PayoutsQuery = {},
 ): Promise<PageBody<ManagedPayoutBody> & { readonly items: ManagedPayoutBody[] }> {
-  const query = checked(asked.payouts, filters)
-  const page = await call.office.products.listPayouts({ context: {}, ...given(query) }, call.soon())
+  const query = checked(requests.payouts, filters)
+  const page = await call.office.products.listPayouts(
+    { context: {}, ...given(query) },
+    call.withDeadline(),
+  )
   return pageOf(await payoutBodies(call, page.payouts), '/v1/payouts', query, page.nextCursor)
 }
 
@@ -56,7 +59,7 @@ export async function* openPayouts(call: OfficeCall, runId = ''): AsyncGenerator
   let cursor = ''
   do {
     const request = { context: {}, runId, state: 'open', cursor, limit: PAGE_LIMIT_MAX }
-    const page = await call.office.products.listPayouts(request, call.soon())
+    const page = await call.office.products.listPayouts(request, call.withDeadline())
     yield page.payouts
     cursor = page.nextCursor
   } while (cursor !== '')
@@ -64,7 +67,7 @@ export async function* openPayouts(call: OfficeCall, runId = ''): AsyncGenerator
 
 /** Throws INVALID_ARGUMENT. */
 export function keyOfPayout(text: string): PayoutKey & { readonly id: string } {
-  const { id } = checked(asked.payoutKey, { id: text })
+  const { id } = checked(requests.payoutKey, { id: text })
   const key = parsePayoutId(id)
   assert(key !== undefined, 'the shape has checked the id')
   return { id, ...key }
@@ -88,7 +91,7 @@ type Mark = {
   readonly action: string
   readonly state: Exclude<PayoutState, 'open'>
   readonly note: string
-  /** It runs when the action is in the record, under `serial`. It may refuse. */
+  /** It runs when the action is in the audit log, under `serial`. It may refuse. */
   readonly allow?: (serial: number) => Promise<void>
 }
 
@@ -110,10 +113,10 @@ async function mark(
 ): Promise<PayoutMarkedBody> {
   const { id, ...key } = keyOfPayout(payoutId)
   const entry = { action, subject: `payout ${id}`, note, account: sellerOf(key) }
-  const reply = await recorded(call, entry, async ({ context, serial }) => {
+  const reply = await audited(call, entry, async ({ context, serial }) => {
     await allow?.(serial)
     const marking = { context: context('mark'), ...key, state, note }
-    return await call.office.products.markPayout(marking, call.soon()).catch((error) => {
+    return await call.office.products.markPayout(marking, call.withDeadline()).catch((error) => {
       throw explained(error, state)
     })
   })
@@ -130,9 +133,9 @@ async function requireFetched(call: OfficeCall, run: PayoutRun__Output): Promise
 export async function markPaid(
   call: OfficeCall,
   id: string,
-  request: asked.PayingRequest,
+  request: requests.PayingRequest,
 ): Promise<PayoutMarkedBody> {
-  const { reference: note, withoutFile } = checked(asked.paying, request)
+  const { reference: note, withoutFile } = checked(requests.paying, request)
   if (!withoutFile) await requireFetched(call, await readRun(call, keyOfPayout(id).runId))
   return await mark(call, id, { action: 'mark payout as paid', state: 'paid', note })
 }
@@ -141,9 +144,9 @@ export async function markPaid(
 export async function markBounced(
   call: OfficeCall,
   id: string,
-  request: asked.BouncingRequest,
+  request: requests.BouncingRequest,
 ): Promise<PayoutMarkedBody> {
-  const { reason: note } = checked(asked.bouncing, request)
+  const { reason: note } = checked(requests.bouncing, request)
   return await mark(call, id, { action: 'mark payout as bounced', state: 'bounced', note })
 }
 
@@ -151,9 +154,9 @@ export async function markBounced(
 export async function cancelPayout(
   call: OfficeCall,
   id: string,
-  request: asked.CancellingRequest,
+  request: requests.CancellingRequest,
 ): Promise<PayoutMarkedBody> {
-  const { reason: note, isUnsent } = checked(asked.cancelling, request)
+  const { reason: note, isUnsent } = checked(requests.cancelling, request)
   const allow = async (serial: number): Promise<void> => {
     if (isUnsent) return
     const run = await readRun(call, keyOfPayout(id).runId)
@@ -172,9 +175,9 @@ export async function cancelPayout(
 export async function markRunPaid(
   call: OfficeCall,
   runId: string,
-  request: asked.PayingRequest,
+  request: requests.PayingRequest,
 ): Promise<RunPaidBody> {
-  const { reference: note, withoutFile } = checked(asked.paying, request)
+  const { reference: note, withoutFile } = checked(requests.paying, request)
   const run = await readRun(call, runId)
   const { id, isComplete, isBeforeRestore } = run
   if (!isComplete && !isBeforeRestore) {
@@ -185,14 +188,14 @@ export async function markRunPaid(
   const markOne = async ({ sellerId }: Payout__Output): Promise<boolean> => {
     const marking = { context: unkeyedContext(), runId: id, sellerId, state: 'paid', note }
     try {
-      return (await call.office.products.markPayout(marking, call.soon())).isChanged
+      return (await call.office.products.markPayout(marking, call.withDeadline())).isChanged
     } catch (error) {
       // Somebody has just marked it as bounced, or cancelled it.
       if (error instanceof AppError && error.code === 'PAYOUT_REFUSED') return false
       throw error
     }
   }
-  return await recorded(call, { action: 'mark run as paid', subject: `run ${id}`, note }, () =>
+  return await audited(call, { action: 'mark run as paid', subject: `run ${id}`, note }, () =>
     finishing(`Some payouts of run ${id} may still be open. Mark it again.`, async () => {
       let marked = 0
       for await (const page of openPayouts(call, id)) {

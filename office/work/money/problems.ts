@@ -7,11 +7,11 @@ import type { StripeProblem } from '../../../payment-stripe/problems.ts'
 import type { StripeRecords } from '../../../payment-stripe/records.ts'
 import { timeOf } from '../../../roles/server/wire.ts'
 import type { PaymentProblemBody, PaymentProblemsBody } from '../../api/money/bodies.ts'
-import * as asked from '../../api/money/requests.ts'
+import * as requests from '../../api/money/requests.ts'
 import { PROBLEM_DAYS } from '../../api/money/words.ts'
 import { type NoteRequest, withNote } from '../../api/requests.ts'
 import { checked, type Office, type OfficeCall } from '../office.ts'
-import { recorded } from '../record.ts'
+import { audited } from '../audit-log.ts'
 
 /** Below the time after which the office's client gives up an attempt. */
 const STRIPE_WITHIN_MS = 15_000
@@ -20,8 +20,8 @@ const COUNT_WAIT_MS = 1_500
 
 const inTime = () => ({ atUnixMs: Date.now() + STRIPE_WITHIN_MS })
 
-/** `asked` resolves with Stripe's answer, or when it has taken too long. */
-type Count = { readonly askedAtMs: number; readonly asked: Promise<void>; found: number | null }
+/** `finished` resolves with Stripe's answer, or when it has taken too long. */
+type Count = { readonly askedAtMs: number; readonly finished: Promise<void>; found: number | null }
 
 const counts = new WeakMap<Office, Count>()
 
@@ -46,12 +46,12 @@ export async function countProblems(office: Office): Promise<number | null> {
         note(null)
       },
     )
-    const asked = Promise.race([counting, sleep(COUNT_WAIT_MS, undefined, { ref: false })])
-    const count: Count = { askedAtMs: performance.now(), asked, found: earlier?.found ?? null }
+    const finished = Promise.race([counting, sleep(COUNT_WAIT_MS, undefined, { ref: false })])
+    const count: Count = { askedAtMs: performance.now(), finished, found: earlier?.found ?? null }
     counts.set(office, count)
   }
   const count = counts.get(office)
-  await count?.asked
+  await count?.finished
   return count?.found ?? null
 }
 
@@ -69,7 +69,7 @@ export async function listPaymentProblems({ office }: OfficeCall): Promise<Payme
   if (office.stripe === undefined || settings === undefined) return { provider, items: [] }
   const problems = await readProblems(office.stripe)
   const found = problems.length
-  counts.set(office, { askedAtMs: performance.now(), asked: Promise.resolve(), found })
+  counts.set(office, { askedAtMs: performance.now(), finished: Promise.resolve(), found })
   const search = `https://dashboard.stripe.com/${isTestKey(settings.secretKey) ? 'test/' : ''}search`
   const items = problems.map(({ id, purchaseId, amount, status, reason, dueAtUnixMs, ...one }) => ({
     id,
@@ -96,14 +96,14 @@ async function remedy<Result>(
   given: string,
   { action, note, work }: Remedy<Result>,
 ): Promise<Result> {
-  const { id } = checked(asked.problemKey, { id: given })
+  const { id } = checked(requests.problemKey, { id: given })
   const { office } = call
   const { stripe } = office
   if (stripe === undefined) {
     throw new AppError('REFUND_NOT_FOUND', { message: 'This marketplace does not use Stripe.' })
   }
   const entry = { action, subject: `Stripe ${id}`, note }
-  const result = await recorded(call, entry, () => work(stripe, id))
+  const result = await audited(call, entry, () => work(stripe, id))
   counts.delete(office)
   return result
 }

@@ -8,9 +8,9 @@ import { PAGE_LIMIT_MAX } from '../../../roles/api/fields.ts'
 import { unkeyedContext } from '../../../roles/server/groups.ts'
 import { timeOf } from '../../../roles/server/wire.ts'
 import type { LeftOutBody, RunBody, RunMadeBody } from '../../api/money/bodies.ts'
-import * as asked from '../../api/money/requests.ts'
+import * as requests from '../../api/money/requests.ts'
 import { checked, type OfficeCall, Parts } from '../office.ts'
-import { finishing, recorded } from '../record.ts'
+import { finishing, audited } from '../audit-log.ts'
 import { findLeftOut, moneyAt, readSums } from './sums.ts'
 
 export const lockReason =
@@ -52,14 +52,14 @@ export async function findRuns(call: OfficeCall, runIds: string[]): Promise<Payo
   const runs: PayoutRun__Output[] = []
   for (let at = 0; at < runIds.length; at += PAGE_LIMIT_MAX) {
     const request = { context: {}, runIds: runIds.slice(at, at + PAGE_LIMIT_MAX) }
-    runs.push(...(await call.office.products.listRuns(request, call.soon())).runs)
+    runs.push(...(await call.office.products.listRuns(request, call.withDeadline())).runs)
   }
   return runs
 }
 
 /** PAYOUT_NOT_FOUND */
 export async function readRun(call: OfficeCall, given: string): Promise<PayoutRun__Output> {
-  const { id } = checked(asked.runKey, { id: given })
+  const { id } = checked(requests.runKey, { id: given })
   const [run] = await findRuns(call, [id])
   if (run !== undefined) return run
   throw new AppError('PAYOUT_NOT_FOUND', { message: `There is no run ${id}.` })
@@ -68,10 +68,10 @@ export async function readRun(call: OfficeCall, given: string): Promise<PayoutRu
 /** Newest first. */
 export async function listRuns(
   call: OfficeCall,
-  query: asked.RunsQuery = {},
+  query: requests.RunsQuery = {},
 ): Promise<{ readonly items: RunBody[] }> {
-  const request = { context: {}, ...checked(asked.runs, query) }
-  const { runs } = await call.office.products.listRuns(request, call.soon())
+  const request = { context: {}, ...checked(requests.runs, query) }
+  const { runs } = await call.office.products.listRuns(request, call.withDeadline())
   return { items: runs.map((run) => runBody(call, run)) }
 }
 
@@ -87,9 +87,9 @@ function runIdOf({ idempotency }: OfficeCall): string {
 /** Moves what is available into payouts. PAYOUTS_LOCKED. */
 export async function makeRun(
   call: OfficeCall,
-  request: asked.NewRunRequest = {},
+  request: requests.NewRunRequest = {},
 ): Promise<RunMadeBody> {
-  const { minimum } = checked(asked.newRun, request)
+  const { minimum } = checked(requests.newRun, request)
   const { productGroups, config } = call.office
   const id = runIdOf(call)
   const least = formatMoney(moneyAt(call)(minimum), config.currencyDecimals)
@@ -98,7 +98,7 @@ export async function makeRun(
     subject: `run ${id}`,
     note: minimum > 1 ? `from ${least}` : '',
   }
-  await recorded(call, entry, async () => {
+  await audited(call, entry, async () => {
     const [begun] = await findRuns(call, [id])
     await advance(call, begun ?? { id, minimum, groups: productGroups.length })
   })
@@ -110,7 +110,7 @@ export async function finishRun(call: OfficeCall, id: string): Promise<RunMadeBo
   const run = await readRun(call, id)
   if (!run.isComplete) {
     const entry = { action: 'finish run', subject: `run ${run.id}` }
-    await recorded(call, entry, () => advance(call, run))
+    await audited(call, entry, () => advance(call, run))
   }
   return await outcomeOf(call, run.id)
 }
@@ -130,7 +130,7 @@ async function advance(call: OfficeCall, plan: Plan): Promise<void> {
     for (const group of call.office.productGroups.slice(0, groups)) {
       for (let isComplete = false; !isComplete; ) {
         const step = { context: unkeyedContext(), runId, minimum, groups }
-        isComplete = (await group.advanceRun(step, call.soon())).isComplete
+        isComplete = (await group.advanceRun(step, call.withDeadline())).isComplete
       }
     }
   })

@@ -8,9 +8,9 @@ import { partnerCalled, readStatement } from '../../../consortium/operator.ts'
 import type { PaidStatement, PartnerPayment } from '../../../consortium/views.ts'
 import type { ProductGroup } from '../../../roles/server/groups.ts'
 import { timeOf } from '../../../roles/server/wire.ts'
-import * as asked from '../../api/money/requests.ts'
+import * as requests from '../../api/money/requests.ts'
 import { checked, type OfficeCall, unlessNotUpgraded } from '../office.ts'
-import { finishing, recorded } from '../record.ts'
+import { finishing, audited } from '../audit-log.ts'
 import { moneyAt } from './sums.ts'
 
 /** `month`: in UTC, as in 2026-03. */
@@ -27,7 +27,7 @@ async function readPayments(
   call: OfficeCall,
   { name: partner, month }: StatementKey,
 ): Promise<PartnerPayment[]> {
-  const options = { deadline: unlessTooOld(call.soon().deadline) }
+  const options = { deadline: unlessTooOld(call.withDeadline().deadline) }
   const list = await firstGroup(call)
     .listPartnerPayments({ context: {}, partner, month }, options)
     .catch(unlessNotUpgraded)
@@ -51,11 +51,11 @@ export async function getStatement(call: OfficeCall, key: StatementKey): Promise
 export async function recordPartnerPayment(
   call: OfficeCall,
   key: StatementKey,
-  request: asked.PartnerPaymentRequest,
+  request: requests.PartnerPaymentRequest,
 ): Promise<PartnerPayment> {
-  const { direction, amount: size, reference } = checked(asked.partnerPayment, request)
+  const { direction, amount: size, reference } = checked(requests.partnerPayment, request)
   const { name: partner } = key
-  const { month } = checked(asked.paidMonth, { month: key.month })
+  const { month } = checked(requests.paidMonth, { month: key.month })
   await partnerCalled(await call.office.home(), partner)
   const amount = direction === 'paid' ? size : -size
   // So it also counts once if another operator enters it, too.
@@ -65,9 +65,9 @@ export async function recordPartnerPayment(
   const note = `${direction} ${sum} for ${month}: ${reference}`
   const entry = { action: 'record payment', subject: `partner ${partner}`, note }
   const isKnown = (await readPayments(call, key)).some((one) => one.id === id)
-  await recorded(call, entry, async ({ context }) => {
+  await audited(call, entry, async ({ context }) => {
     const write = { context: context('pay'), payment: { id, partner, month, amount, reference } }
-    const { replayed } = await firstGroup(call).recordPartnerPayment(write, call.soon())
+    const { replayed } = await firstGroup(call).recordPartnerPayment(write, call.withDeadline())
     if (!isKnown || replayed) return
     const message = 'This payment is recorded already. If it is another, give another reference.'
     throw new AppError('ID_TAKEN', { message })

@@ -31,7 +31,7 @@ export function totalsBody(call: OfficeCall, given: Amounts | null): TotalsBody 
 }
 
 export function readSums(call: OfficeCall): Promise<LedgerSums__Output> {
-  return call.office.products.getLedgerSums({ context: {} }, call.soon())
+  return call.office.products.getLedgerSums({ context: {} }, call.withDeadline())
 }
 
 export function readBalances(
@@ -39,7 +39,10 @@ export function readBalances(
   afterSellerId: number,
   limit = PAGE_LIMIT_MAX,
 ): Promise<BalanceList__Output> {
-  return call.office.products.listBalances({ context: {}, afterSellerId, limit }, call.soon())
+  return call.office.products.listBalances(
+    { context: {}, afterSellerId, limit },
+    call.withDeadline(),
+  )
 }
 
 export async function getSums(call: OfficeCall): Promise<SumsBody> {

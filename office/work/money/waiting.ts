@@ -26,8 +26,11 @@ async function waitingPayouts(call: OfficeCall): Promise<OfPayouts> {
   const { products } = call.office
   const [{ isLocked }, newest, { payouts }] = await Promise.all([
     readSums(call),
-    products.listRuns({ context: {}, limit: NEWEST_RUNS }, call.soon()),
-    products.listPayouts({ context: {}, state: 'open', limit: PAGE_LIMIT_MAX }, call.soon()),
+    products.listRuns({ context: {}, limit: NEWEST_RUNS }, call.withDeadline()),
+    products.listPayouts(
+      { context: {}, state: 'open', limit: PAGE_LIMIT_MAX },
+      call.withDeadline(),
+    ),
   ])
   const listed = new Set(newest.runs.map(({ id }) => id))
   const older = new Set(payouts.map(({ runId }) => runId).filter((id) => !listed.has(id)))

@@ -24,12 +24,12 @@ export function sendHeartbeats(raft: Raft, leader: Leader): void {
  */
 export function sendRound(raft: Raft, leader: Leader): void {
   const isLive = (one: Progress) => Number(isActive(one, raft.now, 2 * raft.options.heartbeatTicks))
-  const asked = [...leader.progress.values()]
+  const due = [...leader.progress.values()]
     .filter(({ member }) => raft.voters.includes(member))
     .sort((a, b) => isLive(b) - isLive(a) || b.ackedRound - a.ackedRound || byLongestLog(a, b))
     .slice(0, raft.quorum - (raft.isVoter ? 1 : 0))
   const message = heartbeat(raft, leader)
-  for (const progress of asked) {
+  for (const progress of due) {
     raft.outbox.send.push({ to: progress.member, message })
     progress.toldCommit = raft.commitIndex
   }
@@ -53,15 +53,15 @@ function heartbeat(raft: Raft, leader: Leader): Heartbeat {
  */
 export function announceCommit(raft: Raft, leader: Leader): void {
   if (leader.waitingMembers.size === 0) return
-  const untold: MemberId[] = []
+  const unsynced: MemberId[] = []
   for (const progress of leader.progress.values()) {
     if (!leader.waitingMembers.has(progress.member)) continue
     if (progress.toldCommit >= raft.commitIndex) continue
     progress.toldCommit = raft.commitIndex
-    untold.push(progress.member)
+    unsynced.push(progress.member)
   }
   leader.waitingMembers.clear()
-  if (untold.length === 0) return
+  if (unsynced.length === 0) return
   const { term, commitIndex } = raft
   const message: CommitAdvanced = {
     kind: 'commitAdvanced',
@@ -69,8 +69,8 @@ export function announceCommit(raft: Raft, leader: Leader): void {
     commitIndex,
     commitTerm: commitTerm(raft),
   }
-  if (untold.length === raft.peers.length) raft.outbox.send.push({ to: 'others', message })
-  else for (const to of untold) raft.outbox.send.push({ to, message })
+  if (unsynced.length === raft.peers.length) raft.outbox.send.push({ to: 'others', message })
+  else for (const to of unsynced) raft.outbox.send.push({ to, message })
 }
 
 /** Callers wait for committed commands at the members that proposed them. */

@@ -22,10 +22,10 @@ export function bestSuccessor(raft: Raft, leader: Leader): MemberId | undefined 
 export function beginTransfer(
   raft: Raft,
   leader: Leader,
-  wish: { readonly to: MemberId; readonly action: ActionId | undefined },
+  request: { readonly to: MemberId; readonly action: ActionId | undefined },
 ): void {
-  leader.transfer = { ...wish, sinceTick: raft.now, told: false }
-  leader.waitingMembers.add(wish.to)
+  leader.transfer = { ...request, sinceTick: raft.now, told: false }
+  leader.waitingMembers.add(request.to)
 }
 
 /** Called for each Ready. Tells the successor to campaign once it has the whole log. */

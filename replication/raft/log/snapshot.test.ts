@@ -56,9 +56,9 @@ describe('a follower that needs trimmed entries', () => {
     const { group, events } = behind()
     group.heal()
     live(group, 20)
-    const wish = events.find(({ kind }) => kind === 'fetching')
+    const request = events.find(({ kind }) => kind === 'fetching')
     const { baseIndex } = group.core(0).state.log
-    expect(wish).toMatchObject({ member: 2, wanted: { from: [1, 0], atLeast: baseIndex } })
+    expect(request).toMatchObject({ member: 2, wanted: { from: [1, 0], atLeast: baseIndex } })
     group.fetch(2, 1)
     group.propose(0, 'after')
     live(group, 20)

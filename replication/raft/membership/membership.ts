@@ -159,8 +159,8 @@ function blankDiskOf(raft: Raft, id: MemberId): Seat['disk'] | undefined {
   return recent ? heard.disk : undefined
 }
 
-function transfer(raft: Raft, leader: Leader, id: ActionId, wished: MemberId | undefined): void {
-  const to = wished ?? bestSuccessor(raft, leader)
+function transfer(raft: Raft, leader: Leader, id: ActionId, wanted: MemberId | undefined): void {
+  const to = wanted ?? bestSuccessor(raft, leader)
   if (to === raft.self) raft.outbox.administered.push({ id, error: undefined })
   else if (to === undefined) refuse(raft, id, 'MEMBERSHIP_REFUSED', 'No other voter answers.')
   else if (!raft.voters.includes(to)) {

@@ -79,37 +79,42 @@ export function extendRebuildDeadline({ config, now }: Node, rebuild: Rebuild): 
   rebuild.deadlineTick = now + ticksOf(config.recoveryTimeoutMs, config)
 }
 
-/** Another member has lost its disk, and runs as incarnation `asked`. */
+/** Another member has lost its disk, and runs as a new incarnation. */
 export function receiveRebuildAsk(
   node: Node,
   from: MemberId,
-  asked: Incarnation,
+  incarnation: Incarnation,
   round: number,
 ): void {
   const { hardState, state } = node
   if (state.kind === 'starting' || hardState.isRecovering || isEmptyDisk(hardState)) return
-  if (knownIncarnation(node, from) <= asked) {
-    if (hardState.fenced.get(from) !== asked) {
-      updateHardState(node, { fenced: new Map([...hardState.fenced, [from, asked]]) })
+  if (knownIncarnation(node, from) <= incarnation) {
+    if (hardState.fenced.get(from) !== incarnation) {
+      updateHardState(node, { fenced: new Map([...hardState.fenced, [from, incarnation]]) })
     }
     // What the lost incarnation sent long ago must not complete a quorum now.
     const inView = incarnationIn(viewOf(state), from)
-    if (inView !== undefined && inView < asked) {
+    if (inView !== undefined && inView < incarnation) {
       node.returnToGather(`member ${from} has lost its disk`)
     }
   }
-  answerRebuild(node, from, asked, round)
+  answerRebuild(node, from, incarnation, round)
 }
 
 /** Tells the member what to continue from, or that it needs a higher incarnation. */
-export function answerRebuild(node: Node, from: MemberId, asked: Incarnation, round: number): void {
+export function answerRebuild(
+  node: Node,
+  from: MemberId,
+  incarnation: Incarnation,
+  round: number,
+): void {
   const { log, outbox, writes } = node
   writes.whenDurable(() => {
     const { installed, promised, isRecovering } = node.hardState
     if (isRecovering) return
     // A later incarnation may have asked during the write.
-    const known = Math.max(knownIncarnation(node, from), asked) as Incarnation
-    const answer = { incarnation: asked, round, known, promised, installed, log: log.extent() }
+    const known = Math.max(knownIncarnation(node, from), incarnation) as Incarnation
+    const answer = { incarnation, round, known, promised, installed, log: log.extent() }
     outbox.send(from, [{ kind: 'rebuildAnswer', ...answer }])
   })
 }

@@ -146,8 +146,8 @@ export class Repair {
     if (part.kind !== 'sequence' && part.kind !== 'request') return
     const key =
       part.kind === 'sequence' ? sequenceKey(part.sequence.globalSequence) : requestKey(part.id)
-    const asked = this.#gaps.get(key)?.first ?? this.#filled.get(key)
-    if (asked !== undefined) this.#answerAskedAtMs = asked.atMs
+    const requested = this.#gaps.get(key)?.first ?? this.#filled.get(key)
+    if (requested !== undefined) this.#answerAskedAtMs = requested.atMs
   }
 
   sequenceRepeated(k: GlobalSequence): void {

@@ -11,7 +11,7 @@ import { viewOf, requestId } from '../view.fixture.ts'
 
 const view = viewOf([0, 1, 2])
 
-const asked: RetransmitRequestPart = {
+const request: RetransmitRequestPart = {
   kind: 'retransmitRequest',
   sequences: [{ first: 0 as GlobalSequence, count: 3 }],
   requests: [runOf(requestId(0), 3)],
@@ -31,7 +31,7 @@ function create(retransmitMaxBytes = 10_000) {
   const retransmitter = new Retransmitter({ log, pool, config, counters })
   /** What member `to` gets. */
   const ask = (to: number, nowMs: number): readonly Part[] => {
-    retransmitter.request(memberId(to), asked)
+    retransmitter.request(memberId(to), request)
     return retransmitter.takeAnswers(nowMs).flatMap(({ parts }) => parts)
   }
   return { retransmitter, ask, counters }
@@ -56,8 +56,8 @@ describe('the answers to retransmit requests', () => {
 
   it('are sent once if the same request came twice', () => {
     const { retransmitter } = create()
-    retransmitter.request(memberId(2), asked)
-    retransmitter.request(memberId(2), asked)
+    retransmitter.request(memberId(2), request)
+    retransmitter.request(memberId(2), request)
     expect(retransmitter.takeAnswers(1)).toHaveLength(1)
     expect(retransmitter.takeAnswers(1)).toHaveLength(0)
   })

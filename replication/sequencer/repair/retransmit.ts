@@ -33,7 +33,7 @@ type Answer = { readonly to: MemberId; readonly parts: readonly Part[] }
 
 export class Retransmitter {
   readonly #options: RetransmitterOptions
-  readonly #waiting: { readonly from: MemberId; readonly asked: RetransmitRequestPart }[] = []
+  readonly #waiting: { readonly from: MemberId; readonly request: RetransmitRequestPart }[] = []
   /** When each thing was last sent to each member, the oldest first. */
   readonly #recent = new Map<string, number>()
   readonly #sentBytes = new Map<MemberId, number>()
@@ -47,8 +47,8 @@ export class Retransmitter {
   }
 
   /** Answered with the next Ready. Above a limit it is dropped: the member will ask again. */
-  request(from: MemberId, asked: RetransmitRequestPart): void {
-    if (this.#waiting.length < maxWaiting) this.#waiting.push({ from, asked })
+  request(from: MemberId, request: RetransmitRequestPart): void {
+    if (this.#waiting.length < maxWaiting) this.#waiting.push({ from, request })
   }
 
   /** An answer without parts is a status. */
@@ -56,19 +56,19 @@ export class Retransmitter {
     if (this.#waiting.length === 0) return []
     this.#forgetRecent(nowMs)
     const answers: Answer[] = []
-    for (const { from, asked } of this.#waiting.splice(0)) {
-      const isForStatus = asked.sequences.length === 0 && asked.requests.length === 0
-      const parts = this.#answer(from, asked, nowMs)
+    for (const { from, request } of this.#waiting.splice(0)) {
+      const isForStatus = request.sequences.length === 0 && request.requests.length === 0
+      const parts = this.#answer(from, request, nowMs)
       if (isForStatus || parts.length > 0) answers.push({ to: from, parts })
     }
     return answers
   }
 
   /** Requests first, so that a sequence message finds the requests that it names. */
-  #answer(to: MemberId, asked: RetransmitRequestPart, nowMs: number): Part[] {
+  #answer(to: MemberId, request: RetransmitRequestPart, nowMs: number): Part[] {
     const { counters, log, pool } = this.#options
     const sequences: Part[] = []
-    for (const { first, count } of asked.sequences) {
+    for (const { first, count } of request.sequences) {
       for (let offset = 0; offset < count; offset += 1) {
         const sequence = log.get(step(first, offset))
         if (sequence === undefined) continue
@@ -79,7 +79,7 @@ export class Retransmitter {
       }
     }
     const requests: Part[] = []
-    for (const id of idsOf(asked.requests)) {
+    for (const id of idsOf(request.requests)) {
       const payload = pool.payload(id)
       if (payload === undefined) continue
       const key = `${to}:${requestKey(id)}`

@@ -157,18 +157,18 @@ async function printList(context: OrderContext, list: OrderList, flags: ListFlag
   if (lists.some(({ length }) => length > limit)) say(`For more: --limit ${5 * limit}`)
 }
 
-/** Prints the order that `change` resolves with, or for people what `news` says about it. */
+/** Prints the order that `change` resolves with, or for people what `summary` says about it. */
 export async function changeOrder(
   context: OrderContext,
   { id, change }: { readonly id: number; readonly change: Promise<OrderBody> },
-  news: (order: OrderBody) => string,
+  summary: (order: OrderBody) => string,
 ): Promise<void> {
   const order = await change.catch((error: unknown) => {
     const advice = `It may have been done. Check first: ${context.typed(`orders show ${id}`)}`
     throw ifInDoubt(error, advice)
   })
   context.seen?.add('order', String(id))
-  printResult(context, order, oneLine(news(order)))
+  printResult(context, order, oneLine(summary(order)))
 }
 
 /** Empty if nothing is. */
@@ -178,7 +178,7 @@ export function stillOpenText(order: OrderBody): string {
 }
 
 export function addCancel(orders: Command, run: WithOrders, role: 'seller' | 'buyer'): void {
-  const news = (order: OrderBody): string => {
+  const summary = (order: OrderBody): string => {
     const { id, state, cancellation } = order
     if (role === 'buyer' && cancellation?.state === 'requested') {
       return (
@@ -199,7 +199,7 @@ export function addCancel(orders: Command, run: WithOrders, role: 'seller' | 'bu
       run(async (context) => {
         const lines = role === 'seller' ? await meantUnits(context, id, units) : namedUnits(units)
         const change = context.client.cancelOrder(id, { lines, reason })
-        await changeOrder(context, { id, change }, news)
+        await changeOrder(context, { id, change }, summary)
       }),
     )
 }

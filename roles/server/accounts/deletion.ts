@@ -1,5 +1,5 @@
 /**
- * Takes the wish to delete an account. The buyer servers do the erasing, once nothing is open
+ * Takes the request to delete an account. The buyer servers do the erasing, once nothing is open
  * (docs/internals/decisions/0053).
  */
 import { z } from 'zod'

@@ -106,10 +106,12 @@ function commonParts(options: RoleOptions, view: AccountView): Parts {
   return {
     exportedAt: valuePart(time, () => new Date().toISOString()),
     account: valuePart(view.schema, ({ account }) => view.body(account)),
-    email: valuePart(email, ({ account, soon }) => readEmail(account.id, options, soon().deadline)),
-    sessions: listPart(listedSession, ({ account: { id: accountId }, tokenHash, soon }) =>
+    email: valuePart(email, ({ account, withDeadline }) =>
+      readEmail(account.id, options, withDeadline().deadline),
+    ),
+    sessions: listPart(listedSession, ({ account: { id: accountId }, tokenHash, withDeadline }) =>
       pagesOf(
-        (page) => customers.listSessions({ ...page, role, accountId, tokenHash }, soon()),
+        (page) => customers.listSessions({ ...page, role, accountId, tokenHash }, withDeadline()),
         ({ sessions }) => sessions.map(listedSessionBody),
       ),
     ),

@@ -87,8 +87,8 @@ export async function readContact(
   { groups, sessions: { role } }: RoleOptions,
   deadline: Deadline,
 ): Promise<Contact__Output | undefined> {
-  const asked = { context: {}, accounts: [{ role, id }] }
-  return (await groups.customers.getContacts(asked, { deadline })).contacts[0]
+  const request = { context: {}, accounts: [{ role, id }] }
+  return (await groups.customers.getContacts(request, { deadline })).contacts[0]
 }
 
 export async function readEmail(

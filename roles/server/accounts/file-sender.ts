@@ -23,7 +23,7 @@ const PIECE_LENGTH = 65_536
 export type Reader = Session & {
   readonly address: string
   /** The options of a call to a group. Each call has a deadline of its own. */
-  soon(): { readonly deadline: RequestDeadline }
+  withDeadline(): { readonly deadline: RequestDeadline }
 }
 
 /** The ending of `name` gives the media type. */
@@ -51,14 +51,14 @@ export class FileSender {
   async send(call: Call, fileFor: (reader: Reader) => File): Promise<void> {
     const { request, response, deadline } = call
     const session = await this.#sessions.check(request, deadline)
-    const soon = () => nextRead(deadline)
-    const reader = { ...session, address: clientAddressOf(request), soon }
+    const withDeadline = () => nextRead(deadline)
+    const reader = { ...session, address: clientAddressOf(request), withDeadline }
     this.#admit(reader)
     try {
       const { name, text } = fileFor(reader)
       for await (const piece of inPieces(text)) {
         // It keeps the session alive, and notices an account that was erased meanwhile.
-        await this.#sessions.check(request, soon().deadline)
+        await this.#sessions.check(request, withDeadline().deadline)
         await sendPiece(response, piece, name)
         if (response.destroyed) return
       }

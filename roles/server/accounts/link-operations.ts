@@ -91,7 +91,7 @@ function addAskForReset(api: Api, options: RoleOptions): void {
       attempts.count(request)
       const earliest = sleep(RESET_ANSWER_MIN_MS)
       const email = tidyEmail(typed)
-      const asked = {
+      const fields = {
         role: sessions.role,
         // A username can look like an address, so such a text is tried as both.
         usernameKey: isUsername(typed) ? await storedKeyOf(typed, options, deadline) : '',
@@ -99,7 +99,7 @@ function addAskForReset(api: Api, options: RoleOptions): void {
         client: clientLimitOf(request, options),
       }
       const { replayed } = await writeOnce(keyOf(request, typed, options), 'ask', (context) =>
-        groups.customers.askForReset({ ...asked, context }, { deadline }),
+        groups.customers.askForReset({ ...fields, context }, { deadline }),
       )
       await earliest
       return { status: 202, replayed }

@@ -178,8 +178,8 @@ async function createAccount(
   const { accountsPerWindow: limit, windowSeconds } = config.rateLimits
   const address = clientAddressOf(request)
   const requestId = idempotency.requestIdFor('create')
-  const asked = { context: {}, role, usernameKey: key, address, limit, requestId }
-  const known = await customers.getCreationLimit(asked, { deadline })
+  const fields = { context: {}, role, usernameKey: key, address, limit, requestId }
+  const known = await customers.getCreationLimit(fields, { deadline })
   const show = (state: Attempts) =>
     showLimit(response, 'accounts', { ...state, limit, windowSeconds })
   // A repeat gets the stored answer, even if the limit has been reached since.

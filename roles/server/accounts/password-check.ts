@@ -59,8 +59,8 @@ async function checkPassword(
   const { failedLoginsPerWindow: limit, windowSeconds } = config.rateLimits
   const lookUp = async (key: string) => {
     const attempt = { role, usernameKey: key, address: clientAddressOf(request) }
-    const asked = { ...attempt, limit, windowSeconds, requestId }
-    return { attempt, known: await customers.getCredentials(asked, { deadline }) }
+    const fields = { ...attempt, limit, windowSeconds, requestId }
+    return { attempt, known: await customers.getCredentials(fields, { deadline }) }
   }
   let latest = await lookUp(usernameKey(username))
   for (const key of formerUsernameKeys(username)) {
@@ -131,6 +131,6 @@ export async function isAnswered(
   deadline: Deadline,
 ): Promise<boolean> {
   // The query needs a username, but `answered` does not depend on it.
-  const asked = { role, usernameKey: '-', requestId }
-  return (await groups.customers.getCredentials(asked, { deadline })).answered
+  const request = { role, usernameKey: '-', requestId }
+  return (await groups.customers.getCredentials(request, { deadline })).answered
 }

@@ -98,9 +98,9 @@ function addCreation(api: Api, options: SellerOptions): void {
       const limits = { itemsMax: config.itemsMax, nameMax: config.itemLimits.itemNameMax }
       const items = valid.map(newItemMessage)
       const create = items.every(fitsVersion9) ? 'createItems' : 'createDetailedItems'
-      const asked = { context, sellerId, ...limits, items }
+      const request = { context, sellerId, ...limits, items }
       const reply =
-        items.length > 0 ? await groups.products[create](asked, { deadline }) : undefined
+        items.length > 0 ? await groups.products[create](request, { deadline }) : undefined
       const existing = new Set(reply?.existing)
       const results: BatchResult[] = resultsOf(reply?.refused ?? [], (place) => ({
         status: existing.has(place) ? 'existing' : 'created',
@@ -141,7 +141,7 @@ function addEditing(api: Api, options: SellerOptions): void {
       const { body, deadline } = call
       const { accountId: sellerId, context } = await beginWrite(call, options, 'edit')
       const { valid, resultsOf } = checkEach(rules, body.edits)
-      const asked = {
+      const request = {
         context,
         sellerId,
         nameMax: config.itemLimits.itemNameMax,
@@ -149,7 +149,7 @@ function addEditing(api: Api, options: SellerOptions): void {
         edits: valid.map(({ id, ...edit }) => editMessage(id, edit)),
       }
       const reply =
-        valid.length > 0 ? await groups.products.editItems(asked, { deadline }) : undefined
+        valid.length > 0 ? await groups.products.editItems(request, { deadline }) : undefined
       const results: EditResult[] = resultsOf(reply?.refused ?? [], () => ({ status: 'edited' }))
       return { body: { results }, replayed: reply?.replayed ?? false }
     },
@@ -182,8 +182,8 @@ function addRemoval(api: Api, options: SellerOptions): void {
     async (call) => {
       const { body, deadline } = call
       const { accountId: sellerId, context } = await beginWrite(call, options, 'remove')
-      const asked = { context, sellerId, itemIds: body.ids }
-      const { removed, replayed } = await groups.products.removeItems(asked, { deadline })
+      const request = { context, sellerId, itemIds: body.ids }
+      const { removed, replayed } = await groups.products.removeItems(request, { deadline })
       return { body: { removed }, replayed }
     },
   )

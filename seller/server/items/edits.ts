@@ -70,8 +70,8 @@ function addFieldsAndUnits(api: Api, options: SellerOptions): void {
       }
       const { itemLimits, picturesMaxBytes } = config
       const limits = { nameMax: itemLimits.itemNameMax, picturesMaxBytes }
-      const asked = { ...editor, ...limits, edit: editMessage(itemId, body) }
-      return itemReply(await products.editItem(asked, { deadline }).catch(refuseField))
+      const fields = { ...editor, ...limits, edit: editMessage(itemId, body) }
+      return itemReply(await products.editItem(fields, { deadline }).catch(refuseField))
     },
   )
   api.operation(

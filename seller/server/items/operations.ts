@@ -45,8 +45,8 @@ function addCreateItem(api: Api, options: SellerOptions): void {
       const item = newItemMessage(body)
       const limits = { itemsMax: config.itemsMax, nameMax: config.itemLimits.itemNameMax }
       const create = fitsVersion9(item) && item.sku === '' ? 'createItem' : 'createDetailedItem'
-      const asked = { ...item, ...limits, context, sellerId }
-      return itemReply(await groups.products[create](asked, { deadline }).catch(refuseField), 201)
+      const request = { ...item, ...limits, context, sellerId }
+      return itemReply(await groups.products[create](request, { deadline }).catch(refuseField), 201)
     },
   )
 }
@@ -101,11 +101,11 @@ function addListItems(api: Api, { groups: { products }, sessions }: SellerOption
     },
     async ({ request, query, deadline }) => {
       const { limit, cursor = '' } = query
-      const asked = { availability: availabilities[query.availability], cursor, limit }
+      const fields = { availability: availabilities[query.availability], cursor, limit }
       const address = clientAddressOf(request)
       const { items, nextCursor } = await sessions.checkAndRead(request, deadline, (sellerId) => {
         const context = { address, accountId: sellerId }
-        return products.listSellerItems({ ...asked, context, sellerId }, { deadline })
+        return products.listSellerItems({ ...fields, context, sellerId }, { deadline })
       })
       return { body: pageBody(request, items.map(ownItemBody), nextCursor) }
     },

@@ -90,9 +90,9 @@ function addLists(api: Api, { groups: { products }, sessions, config }: SellerOp
       replies: { 200: { description: 'A page of entries', schema: page(bodies.ledgerEntry) } },
     },
     async ({ request, query: { limit, cursor = '' }, deadline }) => {
-      const asked = { context: {}, newestFirst: true, cursor, limit }
+      const fields = { context: {}, newestFirst: true, cursor, limit }
       const { entries, nextCursor } = await sessions.checkAndRead(request, deadline, (sellerId) =>
-        products.listEntries({ ...asked, sellerId }, { deadline }),
+        products.listEntries({ ...fields, sellerId }, { deadline }),
       )
       const items = entries.map((entry) => entryBody(entry, config.currency))
       return { body: pageBody(request, items, nextCursor) }
@@ -139,9 +139,12 @@ function addStatement(api: Api, { groups: { products }, sessions, config }: Sell
     },
     async (call) => {
       const { month } = call.params
-      await sender.send(call, ({ account: { id: sellerId }, soon }) => ({
+      await sender.send(call, ({ account: { id: sellerId }, withDeadline }) => ({
         name: `statement-${month}.csv`,
-        text: statementOf({ sellerId, month }, { products, soon, currency, currencyDecimals }),
+        text: statementOf(
+          { sellerId, month },
+          { products, withDeadline, currency, currencyDecimals },
+        ),
       }))
       return {}
     },

@@ -14,7 +14,7 @@ import { amountsIn } from './messages.ts'
 export type StatementSource = Currency & {
   readonly products: Pick<Products, 'getPastTotals' | 'listEntries'>
   /** The options of a call. A long statement outlasts any one deadline. */
-  readonly soon: () => { readonly deadline: Deadline }
+  readonly withDeadline: () => { readonly deadline: Deadline }
 }
 
 const PAGE_LENGTH = 500
@@ -73,18 +73,24 @@ export async function* statementOf(
   { sellerId, month }: { readonly sellerId: number; readonly month: string },
   source: StatementSource,
 ): AsyncGenerator<string> {
-  const { products, soon } = source
+  const { products, withDeadline } = source
   const lines = (rows: readonly Row[]): string => csvOf(rows.map((row) => cellsOf(row, source)))
   const fromMs = Date.parse(`${month}-01T00:00:00Z`)
   const beforeMs = new Date(fromMs).setUTCMonth(Number(month.slice(-2)))
   const isFinal = Date.now() >= beforeMs + GROUP_TIME_LAG_MS
-  const past = await products.getPastTotals({ context: {}, sellerId, beforeMs: [fromMs] }, soon())
+  const past = await products.getPastTotals(
+    { context: {}, sellerId, beforeMs: [fromMs] },
+    withDeadline(),
+  )
   let totals = amountsIn(past.totals[0])
   yield header + lines([{ atMs: fromMs, kind: 'opening', totals }])
-  const asked = { context: {}, sellerId, fromMs, beforeMs, limit: PAGE_LENGTH }
+  const request = { context: {}, sellerId, fromMs, beforeMs, limit: PAGE_LENGTH }
   let cursor = ''
   do {
-    const { entries, nextCursor } = await products.listEntries({ ...asked, cursor }, soon())
+    const { entries, nextCursor } = await products.listEntries(
+      { ...request, cursor },
+      withDeadline(),
+    )
     totals = entries.at(-1)?.totals ?? totals
     yield lines(entries)
     cursor = nextCursor

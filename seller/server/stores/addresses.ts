@@ -1,6 +1,6 @@
 /**
- * The addresses of the orders that a store has accepted. They have a route of their own: the news
- * must flow without the customers group, and tills of 0.2.0 write all news into their journal.
+ * The addresses of the orders that a store has accepted. They have a route of their own: updates
+ * must flow without the customers group, and tills of 0.2.0 write all updates into their journal.
  */
 import { z } from 'zod'
 import type { Api } from '../../../platform/http/api.ts'

@@ -207,8 +207,8 @@ function addLists(api: Api, { groups: { products }, sessions }: SellerOptions): 
       replies: pageOf(bodies.storeOrder),
     },
     (input) => {
-      const asked = { ...given(input.query), onlyOpen: input.query.show === 'open' }
-      return list(input, (sellerId) => products.listStoreOrders({ ...asked, sellerId }, input))
+      const request = { ...given(input.query), onlyOpen: input.query.show === 'open' }
+      return list(input, (sellerId) => products.listStoreOrders({ ...request, sellerId }, input))
     },
   )
   api.operation(
@@ -223,8 +223,8 @@ function addLists(api: Api, { groups: { products }, sessions }: SellerOptions): 
       problems: ['STORE_NOT_FOUND'],
     },
     (input) => {
-      const asked = { ...given(input.query), storeId: input.params.id }
-      return list(input, (sellerId) => products.listReceipts({ ...asked, sellerId }, input))
+      const request = { ...given(input.query), storeId: input.params.id }
+      return list(input, (sellerId) => products.listReceipts({ ...request, sellerId }, input))
     },
   )
 }

@@ -20,9 +20,9 @@ it('sends the reports again that a step has left, and answers when all are taken
     kind: 'start' as const,
     lines: [],
   }))
-  const asked = { storeId: 1, keyHash: '', epoch: 0, position: 0, reports }
+  const request = { storeId: 1, keyHash: '', epoch: 0, position: 0, reports }
 
-  const { taken } = await answerTill(products, asked, { atUnixMs: Infinity })
+  const { taken } = await answerTill(products, request, { atUnixMs: Infinity })
 
   expect(sent).toEqual([numbers, [3, 4, 5], [5]])
   expect(taken).toEqual(numbers)

@@ -5,10 +5,10 @@ import type { Deadline } from '../../../common/deadline.ts'
 import {
   storeLimits,
   type TillAnswer,
-  type TillNews,
+  type TillUpdate,
   type TillRequest,
 } from '../../../common/stores.ts'
-import { getWholeNews } from '../../../db-products/api.ts'
+import { getWholeUpdate } from '../../../db-products/api.ts'
 import type { Api } from '../../../platform/http/api.ts'
 import * as field from '../../../roles/api/fields.ts'
 import type { Products } from '../../../roles/server/groups.ts'
@@ -52,17 +52,17 @@ export function addReports(api: Api, { groups }: SellerOptions): void {
 
 export async function answerTill(
   products: Products,
-  asked: TillRequest & { readonly storeId: number; readonly keyHash: string },
+  request: TillRequest & { readonly storeId: number; readonly keyHash: string },
   deadline: Deadline,
 ): Promise<TillAnswer> {
-  const { storeId, keyHash, epoch, position } = asked
-  const read = () => getWholeNews(products, { storeId, keyHash, epoch, position }, deadline)
+  const { storeId, keyHash, epoch, position } = request
+  const read = () => getWholeUpdate(products, { storeId, keyHash, epoch, position }, deadline)
   // First, so that nobody without the key causes a write.
-  let news = await read()
-  const before: TillNews | null = JSON.parse(news.json)
-  if (before !== null && skipsForgotten(asked, before)) return { taken: [], news: before }
-  if (asked.reports.length > 0 || news.needsTouch) {
-    const reports = asked.reports.map(({ lines, order, receipt, position = 0, ...report }) => ({
+  let reply = await read()
+  const before: TillUpdate | null = JSON.parse(reply.json)
+  if (before !== null && skipsForgotten(request, before)) return { taken: [], news: before }
+  if (request.reports.length > 0 || reply.needsTouch) {
+    const reports = request.reports.map(({ lines, order, receipt, position = 0, ...report }) => ({
       ...report,
       lines: lines.map(({ price = 0, isCounted, ...line }) => ({
         ...line,
@@ -80,9 +80,9 @@ export async function answerTill(
       const step = { context, storeId, keyHash, reports: rest, inSteps: true }
       left = JSON.parse((await products.takeReports(step, { deadline })).json).left ?? 0
     } while (left > 0)
-    news = await read()
+    reply = await read()
   }
-  return { taken: asked.reports.map(({ number }) => number), news: JSON.parse(news.json) }
+  return { taken: request.reports.map(({ number }) => number), news: JSON.parse(reply.json) }
 }
 
 /**
@@ -91,8 +91,8 @@ export async function answerTill(
  */
 function skipsForgotten(
   { epoch, position, reports: [first] }: TillRequest,
-  news: TillNews,
+  update: TillUpdate,
 ): boolean {
-  const isUnaware = epoch !== 0 && (epoch !== news.epoch || position > news.position)
-  return isUnaware && first !== undefined && first.number > news.lastReport + 1
+  const isUnaware = epoch !== 0 && (epoch !== update.epoch || position > update.position)
+  return isUnaware && first !== undefined && first.number > update.lastReport + 1
 }

@@ -6,7 +6,7 @@ import type { ApiRequest } from '../../../roles/api/http-client.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { newBuyer, newSeller, uniqueName } from '../people.ts'
-import { type Asked, ask } from '../rules/asking.ts'
+import { type RawRequest, ask } from '../rules/asking.ts'
 import { offer, paymentOf } from './market.ts'
 
 export const inUs = {
@@ -27,7 +27,7 @@ type Send = <Body = OrderBody>(
   request: string,
   body?: object,
   idempotencyKey?: string,
-) => Promise<Asked & { readonly body: Body }>
+) => Promise<RawRequest & { readonly body: Body }>
 
 function sendTo([server = '']: readonly string[], token: string | undefined): Send {
   return (request, body, idempotencyKey) => {

@@ -27,8 +27,8 @@ export function operatorOf({ directory }: TestCluster) {
   const cluster = existingCluster(directory.path)
   return {
     async adjust(sellerId: number, amount: number, note = 'A correction'): Promise<void> {
-      const asked = { context: unkeyedContext(), sellerId, amount, note }
-      await asOperator(cluster, (products) => products.adjustBalance(asked, inTime()))
+      const request = { context: unkeyedContext(), sellerId, amount, note }
+      await asOperator(cluster, (products) => products.adjustBalance(request, inTime()))
     },
     /** It pays every seller of the cluster who has a bank account. */
     async run(): Promise<void> {
@@ -41,8 +41,8 @@ export function operatorOf({ directory }: TestCluster) {
     /** Marks the newest payout of the seller. */
     async mark(seller: SellerClient, state: PayoutState, note: string): Promise<void> {
       const key = parsePayoutId((await seller.listPayouts()).items[0]?.id ?? '')
-      const asked = { context: unkeyedContext(), ...key, state, note }
-      await asOperator(cluster, (products) => products.markPayout(asked, inTime()))
+      const request = { context: unkeyedContext(), ...key, state, note }
+      await asOperator(cluster, (products) => products.markPayout(request, inTime()))
     },
   }
 }

@@ -11,7 +11,7 @@ import { addOperator } from '../../../office/work/operators.ts'
 import { silent } from '../../../platform/testing/log.ts'
 import { type Market, openMarket } from '../checkout/market.ts'
 
-const soon = () => ({ deadline: { atUnixMs: Date.now() + 120_000 } })
+const withDeadline = () => ({ deadline: { atUnixMs: Date.now() + 120_000 } })
 
 export const olga = { username: 'olga', password }
 export const failedLoginsMax = 4
@@ -62,7 +62,7 @@ export async function openOfficeMarket(backup?: string): Promise<OfficeMarket> {
     await market.remove()
   }
   try {
-    if (backup === undefined) await addOperator({ ...commandLineCall(office), soon }, olga)
+    if (backup === undefined) await addOperator({ ...commandLineCall(office), withDeadline }, olga)
     else expect(await market.agoraMeanwhile(['restore', backup])).toMatchObject({ status: 0 })
     second.token = (await first.login(olga)).token
   } catch (error) {

@@ -5,8 +5,8 @@ import { usd } from '../../../demo/people.ts'
 import { commandLineCall, type OfficeCall } from '../../../office/work/office.ts'
 import { decideReview } from '../../../office/work/purchases.ts'
 import { refund, tier } from '../../../office/cli/purchases/buyers.ts'
-import { newWrite, soon } from '../../../cluster/office/calls.ts'
-import { type Desk, withDesk } from '../../../office/cli/connection.ts'
+import { newWrite, withDeadline } from '../../../cluster/office/calls.ts'
+import { type Connection, withConnection } from '../../../office/cli/connection.ts'
 import type { Customers } from '../../../roles/server/groups.ts'
 import { placed } from '../checkout/shopping.ts'
 import { command } from '../commands.ts'
@@ -24,12 +24,15 @@ export function lapseRules(market: () => OfficeMarket): void {
     return commandLineCall({ ...office, customers })
   }
 
-  async function run(replaced: Partial<Customers>, work: (desk: Desk) => Promise<void>) {
+  async function run(
+    replaced: Partial<Customers>,
+    work: (connection: Connection) => Promise<void>,
+  ) {
     const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true)
     try {
-      const status = await withDesk({ dataDir: market().directory.path }, (desk) => {
+      const status = await withConnection({ dataDir: market().directory.path }, (connection) => {
         const call = () => callWith(replaced)
-        return work({ ...desk, call, customers: call().office.customers })
+        return work({ ...connection, call, customers: call().office.customers })
       })
       return { status, stdout: write.mock.calls.map(([text]) => text).join('') }
     } finally {
@@ -47,17 +50,19 @@ export function lapseRules(market: () => OfficeMarket): void {
       },
     }
     const lines = [{ itemId: shop.itemId, quantity: 1 }]
-    const refunded = await run(replaced, (desk) => refund(desk, purchaseId, { lines }))
+    const refunded = await run(replaced, (connection) => refund(connection, purchaseId, { lines }))
     const [opened] = (await first.getPurchase(purchaseId)).purchase.refunds
     expect(refunded).toEqual({ status: 0, stdout: expect.stringContaining(`${opened?.id}`) })
 
     const { username } = await shopper.client.me()
     expect(
-      await run({ getAccount: down }, (desk) => tier(desk, { username, tier: 'premium' })),
+      await run({ getAccount: down }, (connection) =>
+        tier(connection, { username, tier: 'premium' }),
+      ),
     ).toEqual({ status: 0, stdout: `${username} is now a premium buyer.\n` })
 
     const deciding = callWith({
-      decideReview: () => office.customers.getPurchase({ context: {}, purchaseId }, soon()),
+      decideReview: () => office.customers.getPurchase({ context: {}, purchaseId }, withDeadline()),
       getAccount: down,
     })
     await expect(decideReview(deciding, purchaseId, { approve: true })).rejects.toMatchObject({
@@ -68,9 +73,13 @@ export function lapseRules(market: () => OfficeMarket): void {
 
   it('a refund keeps its refusal if the cluster is too old to look for lost purchases', async () => {
     const tooOld = new AppError('UNAVAILABLE', { details: { awaitsUpgrade: true } })
-    const { status } = await run({ beginAction: () => Promise.reject(tooOld) }, (desk) => {
-      const config = { ...desk.cluster.config, paymentUrl: market().offices[0].url }
-      return refund({ ...desk, cluster: { ...desk.cluster, config } }, `p${'0'.repeat(22)}`, {})
+    const { status } = await run({ beginAction: () => Promise.reject(tooOld) }, (connection) => {
+      const config = { ...connection.cluster.config, paymentUrl: market().offices[0].url }
+      return refund(
+        { ...connection, cluster: { ...connection.cluster, config } },
+        `p${'0'.repeat(22)}`,
+        {},
+      )
     })
     expect(status).toBe(4)
   })
@@ -85,7 +94,7 @@ export function lapseRules(market: () => OfficeMarket): void {
       quantity: 3,
     } as const
     const ofLostSeller = { ...item, context: newWrite(), sellerId: 777_777 }
-    await office.products.createItem(ofLostSeller, soon())
+    await office.products.createItem(ofLostSeller, withDeadline())
     expect((await command(market(), 'settle')).stdout).toContain('seller 777777')
     const { items } = await first.listActions()
     expect(items[0]).toMatchObject({ action: 'settle', isDone: true })

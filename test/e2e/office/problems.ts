@@ -10,7 +10,7 @@ import { codeOf } from '../rules/asking.ts'
 import { commandsOf } from './commands.ts'
 import { clientOf, type OfficeMarket } from './fixture.ts'
 
-const soon = () => ({ atUnixMs: Date.now() + 60_000 })
+const newDeadline = () => ({ atUnixMs: Date.now() + 60_000 })
 
 export function problemRules(market: () => OfficeMarket): void {
   const { said } = commandsOf(market)
@@ -35,9 +35,9 @@ export function problemRules(market: () => OfficeMarket): void {
   async function paid(reference: string): Promise<string> {
     const urls = { successUrl: standIn.url, cancelUrl: standIn.url }
     const wanted = { reference, amount: usd(2_000), description: 'A lamp', limitSeconds: 900 }
-    const { checkoutId } = await stripe.openCheckout({ ...wanted, ...urls }, soon())
+    const { checkoutId } = await stripe.openCheckout({ ...wanted, ...urls }, newDeadline())
     standIn.account.pay(checkoutId)
-    await stripe.capturePayment({ reference, checkoutId, amount: wanted.amount }, soon())
+    await stripe.capturePayment({ reference, checkoutId, amount: wanted.amount }, newDeadline())
     return checkoutId
   }
 
@@ -46,7 +46,7 @@ export function problemRules(market: () => OfficeMarket): void {
     const checkoutId = await paid('pRefunded')
     account.holdRefunds(checkoutId)
     const refund = { reference: 'rOne', paymentReference: 'pRefunded', amount: usd(500) }
-    await stripe.refundPayment({ ...refund, checkoutId }, soon())
+    await stripe.refundPayment({ ...refund, checkoutId }, newDeadline())
     account.refundInDashboard(await paid('pForeign'), 300)
     account.dispute(await paid('pDisputed'))
     const listed = async () => (await office.listPaymentProblems()).items

@@ -31,7 +31,7 @@ export function hidingTests(three: () => Three): void {
     await ours.hide(copy.id, 'Not allowed here')
     expect(await isFound(sud, item)).toBe(false)
     await nord.sellers[1].changeUnits(item.id, 2)
-    const managed = () => ours.products.getManagedItem({ itemId: copy.id }, ours.soon())
+    const managed = () => ours.products.getManagedItem({ itemId: copy.id }, ours.withDeadline())
     await until(async () => (await managed()).item?.quantity === 7, 'the edit has arrived')
     expect(await isFound(sud, item)).toBe(false)
     await expectRefusal()
@@ -42,7 +42,7 @@ export function hidingTests(three: () => Three): void {
 
   it('the office finds the items and the orders of all groups, page by page [X3]', async () => {
     const { est } = three()
-    const { products, soon, hide } = operatorOf(est)
+    const { products, withDeadline, hide } = operatorOf(est)
     const variant = (value: string) => ({ handle: 'cap', options: [{ name: 'Size', value }] })
     const small = await est.offer(variant('S'))
     const [large, other] = [await est.offer(variant('L')), await est.offer({}, 1)]
@@ -52,14 +52,17 @@ export function hidingTests(three: () => Three): void {
     const { id: purchaseId } = await buyCart(buyer)
     for (const { id } of [small, other]) await hide(id, 'A fake')
 
-    const { item } = await products.getManagedItem({ itemId: large.id }, soon())
+    const { item } = await products.getManagedItem({ itemId: large.id }, withDeadline())
     expect(item?.variants.map(({ hidden }) => hidden?.reason)).toEqual(['A fake', undefined])
     expect((await buyer.getItem(large.id)).variants).toMatchObject([{ id: large.id }])
     const pagesOf = async (filters: object): Promise<string[][]> => {
       const pages: string[][] = []
       let cursor = ''
       do {
-        const page = await products.listManagedItems({ ...filters, cursor, limit: 1 }, soon())
+        const page = await products.listManagedItems(
+          { ...filters, cursor, limit: 1 },
+          withDeadline(),
+        )
         pages.push(page.items.map(({ id }) => id))
         cursor = page.nextCursor
       } while (cursor !== '')
@@ -71,14 +74,16 @@ export function hidingTests(three: () => Three): void {
       [small.id],
     ])
 
-    const { orders } = await products.listManagedOrders({ purchaseId }, soon())
+    const { orders } = await products.listManagedOrders({ purchaseId }, withDeadline())
     const [{ id: orderId = 0, buyerId = 0, sellerId = 0 } = {}] = orders
     expect(orders).toHaveLength(2)
-    expect((await products.listManagedOrders({ buyerId }, soon())).orders).toEqual(orders)
-    expect((await products.listManagedOrders({ sellerId }, soon())).orders[0]).toEqual(orders[0])
-    expect((await products.listManagedOrders({}, soon())).orders).toEqual(
+    expect((await products.listManagedOrders({ buyerId }, withDeadline())).orders).toEqual(orders)
+    expect((await products.listManagedOrders({ sellerId }, withDeadline())).orders[0]).toEqual(
+      orders[0],
+    )
+    expect((await products.listManagedOrders({}, withDeadline())).orders).toEqual(
       expect.arrayContaining(orders),
     )
-    expect((await products.getManagedOrder({ orderId }, soon())).order).toEqual(orders[0])
+    expect((await products.getManagedOrder({ orderId }, withDeadline())).order).toEqual(orders[0])
   })
 }

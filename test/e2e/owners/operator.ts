@@ -12,16 +12,17 @@ export function operatorOf({ directory, report }: Pick<TestCluster, 'directory' 
   const secret = directory.readSecret() ?? ''
   const { all: products, close } = connectToProductGroups({ groups, secret, logger: silent })
   onTestFinished(close)
-  const soon = () => ({ deadline: { atUnixMs: Date.now() + 60_000 } })
+  const withDeadline = () => ({ deadline: { atUnixMs: Date.now() + 60_000 } })
   const write = () => ({ requestId: randomUUID() })
   return {
     products,
-    soon,
+    withDeadline,
     write,
     hide: (itemId: string, reason: string) =>
-      products.setItemHidden({ context: write(), itemId, isHidden: true, reason }, soon()),
-    unhide: (itemId: string) => products.setItemHidden({ context: write(), itemId }, soon()),
+      products.setItemHidden({ context: write(), itemId, isHidden: true, reason }, withDeadline()),
+    unhide: (itemId: string) =>
+      products.setItemHidden({ context: write(), itemId }, withDeadline()),
     setStanding: (sellerId: number, standing: { isSuspended: boolean; revision: number }) =>
-      products.setSellerStanding({ context: write(), sellerId, ...standing }, soon()),
+      products.setSellerStanding({ context: write(), sellerId, ...standing }, withDeadline()),
   }
 }

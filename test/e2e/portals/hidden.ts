@@ -25,7 +25,7 @@ export function hidingRules(cluster: () => TestCluster): void {
     const isFound = async (): Promise<boolean[]> => {
       const lists = [
         await buyer.search({ keywords: [name] }),
-        await operator.products.listBestsellers({ limit: 100 }, operator.soon()),
+        await operator.products.listBestsellers({ limit: 100 }, operator.withDeadline()),
       ]
       const inLists = lists.map(({ items }) => items.some((item) => item.id === id))
       return [...inLists, (await partner.retrieve('Product', productId)) !== null]
@@ -36,9 +36,9 @@ export function hidingRules(cluster: () => TestCluster): void {
     await expect(buyer.getItem(id)).rejects.toMatchObject({ code: 'ITEM_NOT_FOUND' })
     await expect(buyCart(buyer)).rejects.toMatchObject({ code: 'OUT_OF_STOCK' })
     expect((await buyer.cart()).lines).toMatchObject([{ itemId: id, available: 0 }])
-    expect((await operator.products.getItems({ ids: [id] }, operator.soon())).items).toMatchObject([
-      { isRemoved: true, keywords: [] },
-    ])
+    expect(
+      (await operator.products.getItems({ ids: [id] }, operator.withDeadline())).items,
+    ).toMatchObject([{ isRemoved: true, keywords: [] }])
     const put = (units: number) => lines({ [productId]: units })
     expect(await partner.create('Order', uniqueName('o'), put(1), client)).toBe(404)
     expect(await partner.update('Order', order, put(3), client)).toBe(404)
@@ -56,18 +56,24 @@ export function hidingRules(cluster: () => TestCluster): void {
   })
 
   it('all items of a suspended seller are gone at once, however many they are [X4]', async () => {
-    const { products, soon, write, setStanding } = operatorOf(cluster())
+    const { products, withDeadline, write, setStanding } = operatorOf(cluster())
     const { report } = cluster()
     const [seller, buyer] = [await newSeller(report), await newBuyer(report)]
     const { sellerId } = (await seller.createItem(lamp)).item
     const items = Array(MARKED_AT_ONCE + 10).fill({ ...lamp, condition: 'NEW' })
-    const { ids } = await products.createItems({ context: write(), sellerId, items }, soon())
+    const { ids } = await products.createItems(
+      { context: write(), sellerId, items },
+      withDeadline(),
+    )
     const id = ids.at(-1) ?? ''
     await buyer.addToCart(id, 1)
     const heard = await listenTo(report.brokers[0], `item:${id}`)
 
     await setStanding(sellerId, { isSuspended: true, revision: 1 })
-    expect(await products.search({ sellerId }, soon())).toMatchObject({ items: [], nextCursor: '' })
+    expect(await products.search({ sellerId }, withDeadline())).toMatchObject({
+      items: [],
+      nextCursor: '',
+    })
     await expect(buyCart(buyer)).rejects.toMatchObject({ code: 'OUT_OF_STOCK' })
     expect((await seller.listItems()).items[0]).toMatchObject({ id, hidden: { by: 'seller' } })
     await until(() => heard.includes('DELETE'), 'the last item is marked')

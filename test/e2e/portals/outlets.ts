@@ -64,12 +64,12 @@ export function outletRules(cluster: () => TestCluster): void {
     const meanwhile = await partner.newClient()
     broker = await startBroker(onDisk)
     await hears(meanwhile)
-    const news = [kept, forgotten, meanwhile].map((id) => `ADD ${id}`)
-    expect(broker.heard.filter((one) => news.includes(one))).toEqual(news.slice(1))
+    const update = [kept, forgotten, meanwhile].map((id) => `ADD ${id}`)
+    expect(broker.heard.filter((one) => update.includes(one))).toEqual(update.slice(1))
 
     await broker.crash()
     broker = await startBroker()
     await until(isSettled, 'the empty broker has the present state')
-    expect(broker.heard).toEqual(expect.arrayContaining(['RESET clients', ...news]))
+    expect(broker.heard).toEqual(expect.arrayContaining(['RESET clients', ...update]))
   })
 }

@@ -8,7 +8,7 @@ import { type ApiAnswer, type ApiRequest, createApiClient } from '../../../roles
 import { lamp, password } from '../../../demo/people.ts'
 import { uniqueName } from '../people.ts'
 
-export type Asked = {
+export type RawRequest = {
   readonly status: number
   readonly code: string | undefined
   readonly body: unknown
@@ -22,7 +22,7 @@ export async function ask(
   server: string,
   token: string | undefined,
   request: ApiRequest,
-): Promise<Asked> {
+): Promise<RawRequest> {
   const client = createApiClient({ servers: [server], token, giveUpAfterMs: 60_000 })
   try {
     const { status, body, headers, isReplayed } = await client.request<unknown>(request)

@@ -5,7 +5,7 @@ import { operatorCluster } from '../../../cluster/cluster.ts'
 import { type CustomersClient, createCustomersClient } from '../../../db-customers/api.ts'
 import { connectToProductGroups } from '../../../db-products/api.ts'
 import { lamp, usd } from '../../../demo/people.ts'
-import { newWrite, soon } from '../../../cluster/office/calls.ts'
+import { newWrite, withDeadline } from '../../../cluster/office/calls.ts'
 import { silent } from '../../../platform/testing/log.ts'
 import { until } from '../../../platform/until.ts'
 import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
@@ -35,7 +35,7 @@ export function moderationRules(cluster: () => TestCluster): void {
 
   const setStanding = (role: 'SELLER' | 'BUYER', id: number, decision: string) => {
     const reason = decision === 'suspend' ? 'Fraud.' : ''
-    return customers.setStanding(write({ account: { role, id }, decision, reason }), soon())
+    return customers.setStanding(write({ account: { role, id }, decision, reason }), withDeadline())
   }
 
   it('a hidden item cannot be found or bought, and its seller sees why [X3]', async () => {
@@ -43,7 +43,7 @@ export function moderationRules(cluster: () => TestCluster): void {
     const { id, name } = await putUp(seller, { name: uniqueName('fake').replace('-', '') })
     const other = await putUp(seller)
     const setHidden = (isHidden: boolean, reason = '') =>
-      products.all.setItemHidden(write({ itemId: id, isHidden, reason }), soon())
+      products.all.setItemHidden(write({ itemId: id, isHidden, reason }), withDeadline())
     const before = await buyer.getItem(id)
     for (const itemId of [id, other.id]) await buyer.addToCart(itemId, 1)
     await setHidden(true, 'A forgery.')
@@ -84,7 +84,7 @@ export function moderationRules(cluster: () => TestCluster): void {
     await setStanding('SELLER', sellerId, 'suspend')
     await products.all.setSellerStanding(
       write({ sellerId, isSuspended: true, revision: 1 }),
-      soon(),
+      withDeadline(),
     )
     expect(await codeOf(buyer.getItem(id))).toBe('ITEM_NOT_FOUND')
     expect((await seller.getItem(id)).item.hidden).toMatchObject({ by: 'seller' })
@@ -103,9 +103,11 @@ export function moderationRules(cluster: () => TestCluster): void {
   it('a report waits for the operator, once for each buyer and item [X5]', async () => {
     const [seller, buyer] = [await newSeller(report()), await newBuyer(report())]
     const { id: itemId } = await putUp(seller)
-    onTestFinished(async () => void (await customers.closeItemReports(write({ itemId }), soon())))
+    onTestFinished(
+      async () => void (await customers.closeItemReports(write({ itemId }), withDeadline())),
+    )
     const open = async () =>
-      (await customers.listItemReports({ context: {}, itemId, limit: 10 }, soon())).reports
+      (await customers.listItemReports({ context: {}, itemId, limit: 10 }, withDeadline())).reports
     await buyer.reportItem(itemId, 'A forgery.', { idempotencyKey: 'first' })
     await buyer.reportItem(itemId, 'Stolen, too.')
     await buyer.reportItem(itemId, 'A forgery.', { idempotencyKey: 'first' })
@@ -115,7 +117,7 @@ export function moderationRules(cluster: () => TestCluster): void {
 
   it('a new seller offers nothing until approved, if the operator wants that [X6]', async () => {
     const demand = (sellersNeedApproval: boolean) =>
-      customers.changeSettings(write({ sellersNeedApproval }), soon())
+      customers.changeSettings(write({ sellersNeedApproval }), withDeadline())
     const earlier = await newSeller(report())
     await demand(true)
     const seller = await newSeller(report()).finally(() => demand(false))
@@ -141,9 +143,12 @@ export function moderationRules(cluster: () => TestCluster): void {
       }, `all servers call the marketplace ${name}`)
     // The name changes last, so a server that shows it knows the rest.
     onTestFinished(async () => {
-      await customers.setLogo(write({}), soon())
-      await customers.removeLegalPage(write({ slug: 'terms' }), soon())
-      await customers.changeSettings(write({ name: '', colour: '', categories: {} }), soon())
+      await customers.setLogo(write({}), withDeadline())
+      await customers.removeLegalPage(write({ slug: 'terms' }), withDeadline())
+      await customers.changeSettings(
+        write({ name: '', colour: '', categories: {} }),
+        withDeadline(),
+      )
       await allShow('Agora')
     })
     await allShow('Agora')
@@ -151,9 +156,9 @@ export function moderationRules(cluster: () => TestCluster): void {
     const page = { slug: 'terms', title: 'Terms', text: 'Be fair.\n\nPay <b>on time</b>.' }
     const brand = { name: 'Tea & <Co>', colour: '#0b6e4f' }
     const names = [{ id: 9, name: 'Spices' }]
-    await customers.setLegalPage(write({ page }), soon())
-    await customers.setLogo(write({ logo: { type: 'image/png', bytes } }), soon())
-    await customers.changeSettings(write({ ...brand, categories: { names } }), soon())
+    await customers.setLegalPage(write({ page }), withDeadline())
+    await customers.setLogo(write({ logo: { type: 'image/png', bytes } }), withDeadline())
+    await customers.changeSettings(write({ ...brand, categories: { names } }), withDeadline())
     await allShow(brand.name)
 
     const logo = `/logos/${createHash('sha256').update(bytes).digest('hex')}`

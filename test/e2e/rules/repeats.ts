@@ -6,12 +6,12 @@ import { withDatabase } from '../../../torture/cluster/databases.ts'
 import { decliningCard, goodCard, lamp, password } from '../../../demo/people.ts'
 import { readLedger } from '../../../torture/checks/ledger.ts'
 import { newBuyer, newSeller, uniqueName } from '../people.ts'
-import { ask, type Asked, codeOf, putUp } from './asking.ts'
+import { ask, type RawRequest, codeOf, putUp } from './asking.ts'
 
 const keptSql = `SELECT kept_until_ms - applied_at_ms AS kept FROM state.results
   WHERE outcome::text LIKE ANY($1)`
 
-function idOf(answer: Asked | undefined): string {
+function idOf(answer: RawRequest | undefined): string {
   return (answer?.body as { id: string } | undefined)?.id ?? ''
 }
 
@@ -88,7 +88,7 @@ export function repeatRules(cluster: () => TestCluster): void {
       const twelve = Array.from({ length: 12 }, (_, n) => servers[n % servers.length] ?? '')
       return Promise.all(twelve.map((server) => ask(server, token, { ...request, idempotencyKey })))
     }
-    const oneAnswer = (answers: readonly Asked[], status: number) => {
+    const oneAnswer = (answers: readonly RawRequest[], status: number) => {
       expect(answers.map((answer) => answer.status)).toEqual(answers.map(() => status))
       expect(new Set(answers.map(({ body }) => JSON.stringify(body))).size).toBe(1)
     }
@@ -164,7 +164,7 @@ export function repeatRules(cluster: () => TestCluster): void {
     expect(declined).toMatchObject({ status: 402, code: 'PAYMENT_DECLINED' })
     const again = await buy(other, goodCard, declinedKey)
     expect(again).toMatchObject({ status: 402, code: 'PAYMENT_DECLINED' })
-    const purchaseOf = ({ body }: Asked) => (body as { purchaseId: string }).purchaseId
+    const purchaseOf = ({ body }: RawRequest) => (body as { purchaseId: string }).purchaseId
     expect(purchaseOf(again)).toBe(purchaseOf(declined))
     const key = uniqueName('k')
     const bought = await buy(server, goodCard, key)

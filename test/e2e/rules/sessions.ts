@@ -37,8 +37,8 @@ export function sessionRules(cluster: () => TestCluster): void {
   it('a session lasts 30 idle days only if the login asks for that [S12]', async () => {
     const username = uniqueName('b')
     const buyer = await newBuyer(report(), username)
-    const secondsWith = async (wish: { stayLoggedIn?: boolean }): Promise<number> =>
-      (await buyer.login({ username, password, ...wish })).idleTimeoutSeconds
+    const secondsWith = async (request: { stayLoggedIn?: boolean }): Promise<number> =>
+      (await buyer.login({ username, password, ...request })).idleTimeoutSeconds
     expect(await secondsWith({})).toBe(300)
     expect(await secondsWith({ stayLoggedIn: true })).toBe(30 * 86_400)
     const sql = `

@@ -42,7 +42,7 @@ export function tillTests(town: () => Town): void {
       ...(await stock())?.shelves[0],
       mustCount: (await seller.listStores())[0]?.mustCount,
     })
-    /** A command waits only a moment for news, and then shows what the till knows. */
+    /** A command waits only a moment for an update, and then shows what the till knows. */
     const stockShows = (text: string) =>
       eventually(async () =>
         expect((await commandLine.till('stock --json')).stdout).toContain(text),
@@ -172,7 +172,7 @@ export function tillTests(town: () => Town): void {
     await link.catchUp()
     answers.push(...(await repeat()))
     expect(answers.map(({ taken }) => taken)).toEqual(Array(4).fill([2]))
-    expect(answers.map(({ news }) => news?.countRound)).toEqual([0, 0, 0, 0])
+    expect(answers.map(({ news: update }) => update?.countRound)).toEqual([0, 0, 0, 0])
     expect((await stock())?.shelves).toMatchObject([{ own: 6, sold: 3 }])
   })
 

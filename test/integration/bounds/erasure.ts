@@ -144,8 +144,8 @@ export function erasureTests(postgres: () => Postgres): void {
     await must(reserve('last', 4), { type: 'confirm', purchaseId: 'last', makesOrders: true })
     const openOrders = async () => {
       const source = { pool: client as never, rows: noCommittedRows }
-      const asked = { account: { role: 'buyer', id: 4 } } as const
-      return (await deletionCalls.getOpenBusiness.answer(asked, source, {} as never)).orderIds
+      const request = { account: { role: 'buyer', id: 4 } } as const
+      return (await deletionCalls.getOpenBusiness.answer(request, source, {} as never)).orderIds
     }
     await client.query('UPDATE state.seller_orders SET is_due = false')
     expect(await openOrders()).toEqual([204])

@@ -48,13 +48,13 @@ export async function startYenShop(tls?: ServerOptions): Promise<YenShop> {
   return { server: `127.0.0.1:${port}`, asked }
 }
 
-function answer(asked: string[]): RequestListener {
+function answer(query: string[]): RequestListener {
   return (request, response) => {
     let sent = ''
     request.setEncoding('utf8').on('data', (part: string) => (sent += part))
     request.on('end', () => {
       const call = `${request.method} ${request.url}`
-      if (request.url !== '/livez') asked.push(`${call} ${sent}`.trim())
+      if (request.url !== '/livez') query.push(`${call} ${sent}`.trim())
       const send = (status: number, body: unknown): void => {
         response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body))
       }

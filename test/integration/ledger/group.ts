@@ -118,7 +118,7 @@ export async function openGroup(postgres: Postgres, { number = 1, version = stat
     nowMs: () => nowMs,
     totals: async (sellerId = 7) => (await calls.getBalance({ sellerId })).totals,
     async entries(sellerId = 7) {
-      const asked = {
+      const request = {
         sellerId,
         fromMs: 0,
         beforeMs: 0,
@@ -126,7 +126,7 @@ export async function openGroup(postgres: Postgres, { number = 1, version = stat
         cursor: '',
         limit: 1000,
       }
-      return (await calls.listEntries(asked)).entries
+      return (await calls.listEntries(request)).entries
     },
     /** A seller who can be paid this much. */
     async owe(sellerId: number, amount: number): Promise<void> {

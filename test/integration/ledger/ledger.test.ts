@@ -190,7 +190,7 @@ it('entries are paged in both directions, and a past balance is that of its last
     await calls.adjustBalance({ sellerId: 8, amount: 100, note: 'A gift' })
   }
   const amounts = async (newestFirst: boolean): Promise<unknown[]> => {
-    const asked = {
+    const request = {
       sellerId: 7,
       fromMs: times[1] ?? 0,
       beforeMs: times[4] ?? 0,
@@ -200,7 +200,7 @@ it('entries are paged in both directions, and a past balance is that of its last
     const found = []
     let cursor = ''
     do {
-      const page = await calls.listEntries({ ...asked, cursor })
+      const page = await calls.listEntries({ ...request, cursor })
       found.push(...page.entries.map(({ change }) => change?.available))
       cursor = page.nextCursor
     } while (cursor !== '')

@@ -154,7 +154,7 @@ export function payoutTests(open: (options?: object) => Promise<Group>): void {
   it('a run is complete when all groups have looked at all their sellers [M11]', async () => {
     const groups = [await open(), await open({ number: 2 })] as const
     const all = routeProducts(groups.map(({ calls }) => calls) as never, async () => 1)
-    const soon = { deadline: { atUnixMs: Infinity } }
+    const options = { deadline: { atUnixMs: Infinity } }
     const account = (sellerId: number) => [
       { type: 'setBankAccount', sellerId, bank },
       { type: 'adjustBalance', sellerId, amount: 10, note: 'A gift' },
@@ -164,7 +164,7 @@ export function payoutTests(open: (options?: object) => Promise<Group>): void {
     const states = []
     for (const group of [groups[0], groups[0], groups[1]]) {
       const { isComplete } = await run(group, first, { groups: 2 })
-      const [whole] = (await all.listRuns({ runIds: [], limit: 1 }, soon)).runs
+      const [whole] = (await all.listRuns({ runIds: [], limit: 1 }, options)).runs
       states.push([isComplete, whole?.isComplete, whole?.counts[0]?.amount])
     }
     expect(states).toEqual([
@@ -176,14 +176,14 @@ export function payoutTests(open: (options?: object) => Promise<Group>): void {
     const paid = []
     let cursor = ''
     do {
-      const page = await all.listPayouts({ ...anyPayout, state: 'open', cursor }, soon)
+      const page = await all.listPayouts({ ...anyPayout, state: 'open', cursor }, options)
       paid.push(...page.payouts.map(({ sellerId }) => sellerId))
       cursor = page.nextCursor
     } while (cursor !== '')
     expect([paid.length, new Set(paid).size]).toEqual([203, 203])
-    const { balances, hasMore } = await all.listBalances({ afterSellerId: 397, limit: 2 }, soon)
+    const { balances, hasMore } = await all.listBalances({ afterSellerId: 397, limit: 2 }, options)
     expect([balances.map(({ sellerId }) => sellerId), hasMore]).toEqual([[399, 400], true])
-    expect((await all.getLedgerSums({}, soon)).sellers).toMatchObject({ inTransit: 2_030 })
+    expect((await all.getLedgerSums({}, options)).sellers).toMatchObject({ inTransit: 2_030 })
   })
 
   it('an account has a balance until its payout is paid, and then loses its bank account [M14, A15]', async () => {

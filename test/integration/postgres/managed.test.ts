@@ -36,7 +36,7 @@ beforeAll(async () => {
 afterAll(() => server.stop())
 afterEach(() => void vi.unstubAllEnvs())
 
-const soon = () => AbortSignal.timeout(60_000)
+const newDeadline = () => AbortSignal.timeout(60_000)
 const configOf = (databaseUrl: string, engine: 'postgres' | 'replicas' = 'postgres') => ({
   engines: { customers: engine, products: engine },
   productGroups: [[]],
@@ -62,7 +62,10 @@ describe('an ordinary role', () => {
       (SELECT count(*)::int FROM products_state.items) AS items, to_regnamespace('state') AS plain`
     expect(await server.run(counts, 'shop')).toEqual([{ accounts: 2, items: 2, plain: null }])
     await server.run('CREATE DATABASE shop_products OWNER shop')
-    const { target } = await findPrimary({ url, runtimeName: 'test', group: 'products' }, soon())
+    const { target } = await findPrimary(
+      { url, runtimeName: 'test', group: 'products' },
+      newDeadline(),
+    )
     expect(target).toMatchObject({ database: 'shop', schemaPrefix: 'products_' })
   })
 
@@ -71,11 +74,11 @@ describe('an ordinary role', () => {
     expect(await databaseProblems(configOf(url))).toEqual([])
     expect(await databasesLike('made')).toEqual([])
     const search = { url, runtimeName: 'test', group: 'customers' }
-    await Promise.all([findPrimary(search, soon()), findPrimary(search, soon())])
+    await Promise.all([findPrimary(search, newDeadline()), findPrimary(search, newDeadline())])
     expect(await databasesLike('made')).toEqual([{ datname: 'made_customers' }])
     await dropDatabase(
       withDatabase(url, () => 'made_customers'),
-      soon(),
+      newDeadline(),
     )
     expect(await databasesLike('made')).toEqual([])
   })
@@ -116,7 +119,7 @@ describe('an ordinary role', () => {
     })
     await other.addOwner('shop')
     const both = at(server.port, other.port)
-    const first = await findPrimary(at(server.port), soon())
+    const first = await findPrimary(at(server.port), newDeadline())
     expect(first.timeline).toBeUndefined()
     let successor: Primary | undefined
     // A host that answers too late is no successor.

@@ -9,7 +9,7 @@ import { type Replica, startReplica } from '../../../replication/replica/start.t
 export const secret = 'a secret for this test only'
 
 /** The options of a call. By default it has enough time on a crowded machine. */
-export const soon = (ms = 60_000) => ({ deadline: { atUnixMs: Date.now() + ms } })
+export const withDeadline = (ms = 60_000) => ({ deadline: { atUnixMs: Date.now() + ms } })
 
 /** Resolves when the replica serves, on a free port. A fatal error fails the run. */
 export async function startProductsReplica(dataDir: string, logger: Logger): Promise<Replica> {

@@ -168,8 +168,8 @@ describe('an interrupted transfer', () => {
 
   it('is continued by the next process, from the same source', async () => {
     const abort = new AbortController()
-    source.beforeChunk = async (asked) => {
-      if (asked === 20) abort.abort(new Error('withdrawn'))
+    source.beforeChunk = async (request) => {
+      if (request === 20) abort.abort(new Error('withdrawn'))
     }
     await expect(receiver.fetch(wanted(41, 0), abort.signal)).rejects.toThrow('withdrawn')
     const present = (await chunksIn(receiver.dataDir, 'incoming')).length
@@ -210,8 +210,8 @@ describe('an interrupted transfer', () => {
     await fillState(other.admin, smallState, 100, 0.25)
     await other.moveTo(43)
     await other.serve()
-    source.beforeChunk = async (asked) => {
-      if (asked === 10) void source.stopServing()
+    source.beforeChunk = async (request) => {
+      if (request === 10) void source.stopServing()
     }
     await receiver.reopen({ patienceMs: 1_000 })
     expect((await receiver.fetch(wanted(41, 0, 2))).index).toBe(43)
@@ -228,7 +228,7 @@ describe('an interrupted transfer', () => {
     const silent = createServer()
     const port = await listenLocally(silent)
     addresses.set(memberId(3), { host: '127.0.0.1', port })
-    source.beforeChunk = (asked) => (asked < 10 ? Promise.resolve() : new Promise(() => {}))
+    source.beforeChunk = (request) => (request < 10 ? Promise.resolve() : new Promise(() => {}))
     await receiver.reopen({ patienceMs: 1_000 })
     try {
       expect((await receiver.fetch(wanted(41, 3, 0, 2))).index).toBe(43)
@@ -242,8 +242,8 @@ describe('an interrupted transfer', () => {
 
   it('goes on when a source dies and returns with another export', async () => {
     let returned: Promise<void> | undefined
-    source.beforeChunk = async (asked) => {
-      if (asked === 10) returned = source.reopenAndServe()
+    source.beforeChunk = async (request) => {
+      if (request === 10) returned = source.reopenAndServe()
     }
     expect((await receiver.fetch(wanted(41, 0))).index).toBe(41)
     await returned
@@ -253,8 +253,8 @@ describe('an interrupted transfer', () => {
   })
 
   it('begins anew when the source finds its export damaged', async () => {
-    source.beforeChunk = async (asked) => {
-      if (asked !== 1) return
+    source.beforeChunk = async (request) => {
+      if (request !== 1) return
       const [first = ''] = await chunksIn(source.dataDir, 'outgoing')
       await truncate(first, 100)
     }

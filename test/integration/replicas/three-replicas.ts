@@ -25,7 +25,7 @@ import { silent as logger } from '../../../platform/testing/log.ts'
 import { type Replica, startReplica } from '../../../replication/replica/start.ts'
 import type { ReplicaStatus } from '../../../replication/replica/status.ts'
 import { firstPort } from '../../../platform/testing/ports.ts'
-import { secret, soon } from './replica-fixture.ts'
+import { secret, withDeadline } from './replica-fixture.ts'
 
 const ids = [0, 1, 2]
 
@@ -103,7 +103,7 @@ export class ThreeReplicas {
     const create = this.name === 'products' ? createProductsClient : createCustomersClient
     const client = this.#askers.get(id) ?? create({ members, secret, logger })
     this.#askers.set(id, client)
-    return JSON.parse((await client.getStatus({}, soon())).json) as ReplicaStatus
+    return JSON.parse((await client.getStatus({}, withDeadline())).json) as ReplicaStatus
   }
 
   async write(count: number): Promise<void> {
@@ -126,7 +126,7 @@ export class ThreeReplicas {
       price: { amount: 500, currency: 'USD' },
       quantity: 3,
     }
-    await this.#products.createItem(item, soon())
+    await this.#products.createItem(item, withDeadline())
   }
 
   async #register(context: Once): Promise<void> {
@@ -143,7 +143,7 @@ export class ThreeReplicas {
       limit: 0,
       windowSeconds: 0,
     }
-    await this.#customers.createAccount(account, soon())
+    await this.#customers.createAccount(account, withDeadline())
   }
 
   async remove(): Promise<void> {

@@ -51,7 +51,7 @@ export class TransferReplica {
   /** Numbers of the chunks that others asked for. */
   readonly asked: number[] = []
   /** Called before each is answered. */
-  beforeChunk: (asked: number) => Promise<void> = async () => {}
+  beforeChunk: (request: number) => Promise<void> = async () => {}
 
   private constructor(
     id: MemberId,

@@ -5,14 +5,14 @@ import type { CustomersClient } from '../../../db-customers/api.ts'
 import { REPORTS_MAX } from '../../../db-customers/reports/calls.ts'
 import { usd } from '../../../demo/people.ts'
 import { errorOf } from '../../../platform/testing/errors.ts'
-import { soon } from '../replicas/replica-fixture.ts'
+import { withDeadline } from '../replicas/replica-fixture.ts'
 
 type Name = Exclude<keyof CustomersClient, 'close'>
 
 export function officeCalls(client: () => CustomersClient): void {
   function call<Called extends Name>(name: Called, fields: Parameters<CustomersClient[Called]>[0]) {
     const request = { context: { requestId: randomUUID() }, ...fields }
-    return client()[name](request as never, soon()) as ReturnType<CustomersClient[Called]>
+    return client()[name](request as never, withDeadline()) as ReturnType<CustomersClient[Called]>
   }
   const codeOf = async (called: Promise<unknown>) => (await errorOf(called)).code
   const nobody = { address: '', limit: 0, windowSeconds: 300 }
@@ -142,9 +142,9 @@ export function officeCalls(client: () => CustomersClient): void {
   test('accounts are found by the beginning of their username, page by page', async () => {
     for (const name of ['find-c', 'find-a', 'fine', 'find-\u{1d4b3}'])
       await newAccount('BUYER', name)
-    const asked = { role: 'BUYER', usernameKey: 'find-', limit: 2 } as const
-    const first = await call('findAccounts', asked)
-    const second = await call('findAccounts', { ...asked, cursor: first.nextCursor })
+    const request = { role: 'BUYER', usernameKey: 'find-', limit: 2 } as const
+    const first = await call('findAccounts', request)
+    const second = await call('findAccounts', { ...request, cursor: first.nextCursor })
     const found = [...first.accounts, ...second.accounts].map(({ account }) => account?.username)
     expect([found, second.nextCursor]).toEqual([['find-a', 'find-c', 'find-\u{1d4b3}'], ''])
   })
@@ -155,12 +155,12 @@ export function officeCalls(client: () => CustomersClient): void {
       await call('setStanding', { account, decision })
       return (await call('getManagedAccount', { account })).revision
     }
-    const untold = async (revision: number) => {
+    const unsynced = async (revision: number) => {
       await call('noteStandingTold', { sellerId: account.id, revision })
       return (await call('findAccounts', { role: 'SELLER', which: 'UNTOLD' })).accounts.length
     }
     const [earlier, later] = [await decide('suspend'), await decide('reinstate')]
-    expect([await untold(earlier), await untold(later)]).toEqual([1, 0])
+    expect([await unsynced(earlier), await unsynced(later)]).toEqual([1, 0])
   })
 
   test('a buyer has only so many open reports [X5]', async () => {

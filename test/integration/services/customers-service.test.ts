@@ -27,7 +27,7 @@ import { type Replica, startReplica } from '../../../replication/replica/start.t
 import { freePort } from '../../../platform/testing/ports.ts'
 import { until } from '../../../platform/until.ts'
 import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
-import { secret, soon } from '../replicas/replica-fixture.ts'
+import { secret, withDeadline } from '../replicas/replica-fixture.ts'
 import { officeCalls } from './customers-office.ts'
 
 const logger = createLogger({ name: 'customers-test', level: 'error' })
@@ -89,13 +89,13 @@ function newAccount(username: string, role: Role = 'BUYER', more: object = {}) {
 }
 
 function createAccount(...given: Parameters<typeof newAccount>) {
-  return client.createAccount(newAccount(...given), soon())
+  return client.createAccount(newAccount(...given), withDeadline())
 }
 
 async function login(accountId: number, idleTimeoutSeconds = 300, role: Role = 'BUYER') {
   const tokenHash = hashOf(randomUUID())
   const request = { ...write(), role, accountId, tokenHash, idleTimeoutSeconds }
-  return { tokenHash, session: await client.createSession(request, soon()) }
+  return { tokenHash, session: await client.createSession(request, withDeadline()) }
 }
 
 /** A session of a new buyer. */
@@ -107,18 +107,18 @@ async function shopper(): Promise<{ buyerId: number; tokenHash: Buffer }> {
 
 function addToCart(tokenHash: Buffer, itemId: string, quantity = 1, more: object = {}) {
   const line = { itemId, quantity, price: usd(100), available: 10 }
-  return client.addToCart({ ...write(), tokenHash, ...line, ...more }, soon())
+  return client.addToCart({ ...write(), tokenHash, ...line, ...more }, withDeadline())
 }
 
 function openPurchase(tokenHash: Buffer, purchaseId: string, claimSeconds = 20) {
   const claim = { claimedBy: 'buyer-1', claimSeconds }
   const request = { ...write(), tokenHash, purchaseId, cardLast4: '4242', ...claim }
-  return client.openPurchase(request, soon())
+  return client.openPurchase(request, withDeadline())
 }
 
 function advance(purchaseId: string, to: AdvancePurchaseRequest['to'], more: object = {}) {
   const request = { ...write(), purchaseId, claim: 1, to, claimSeconds: 20, ...more }
-  return client.advancePurchase(request as AdvancePurchaseRequest, soon())
+  return client.advancePurchase(request as AdvancePurchaseRequest, withDeadline())
 }
 
 const shown = ({ lines }: CartReply__Output) =>
@@ -127,7 +127,7 @@ const shown = ({ lines }: CartReply__Output) =>
 test('a pause for a backup delays calls, and ends none', async () => {
   // Unlike the client of the servers, this one does not repeat a call.
   const once = new RpcClient({ host: '127.0.0.1', port }, { group: 'customers', secret })
-  const { deadline } = soon()
+  const { deadline } = withDeadline()
   // Longer than the database may take to answer.
   const pause = { id: 'pause', forMs: 2_000 }
   await once.call(backupDefinition().TakeSnapshot, { pause }, deadline)
@@ -148,13 +148,13 @@ describe('accounts', () => {
     expect(account).toMatchObject({ role: 'SELLER', username: 'Ann', name: 'Name of Ann' })
     expect(Date.now() - (account?.createdAtMs ?? 0)).toBeLessThan(60_000)
     const id = account?.id ?? 0
-    const found = await client.getAccount({ ...read, role: 'SELLER', id }, soon())
+    const found = await client.getAccount({ ...read, role: 'SELLER', id }, withDeadline())
     expect(found.account).toEqual(account)
     expect(await errorOf(createAccount('ANN', 'SELLER'))).toMatchObject({
       code: 'USERNAME_TAKEN',
       definite: true,
     })
-    const unknown = client.getAccount({ ...read, role: 'SELLER', id: 999_999 }, soon())
+    const unknown = client.getAccount({ ...read, role: 'SELLER', id: 999_999 }, withDeadline())
     expect(await codeOf(unknown)).toBe('ACCOUNT_NOT_FOUND')
   })
 
@@ -179,7 +179,7 @@ describe('accounts', () => {
       const named = { role: 'BUYER' as const, usernameKey }
       return client.getCreationLimit(
         { ...read, ...named, address: '10.0.0.7', limit: 2, requestId },
-        soon(),
+        withDeadline(),
       )
     }
     const free = { attemptsLeft: 2, retryAfterMs: 0, taken: false, answered: false }
@@ -205,7 +205,7 @@ describe('accounts', () => {
     const login = { role: 'BUYER' as const, usernameKey: 'cred', address: '10.0.0.8' }
     const limits = { limit: 2, windowSeconds: 3600 }
     const ask = (usernameKey = 'cred') =>
-      client.getCredentials({ ...read, ...login, ...limits, usernameKey }, soon())
+      client.getCredentials({ ...read, ...login, ...limits, usernameKey }, withDeadline())
     expect(await ask()).toMatchObject({
       found: true,
       account: { username: 'cred' },
@@ -215,7 +215,7 @@ describe('accounts', () => {
     })
     expect(await ask('nobody')).toMatchObject({ found: false, account: null, passwordHash: '' })
     for (const left of [1, 0]) {
-      await client.recordFailedLogin({ ...write(), ...login, windowSeconds: 3600 }, soon())
+      await client.recordFailedLogin({ ...write(), ...login, windowSeconds: 3600 }, withDeadline())
       expect((await ask()).attemptsLeft).toBe(left)
     }
     expect((await ask()).retryAfterMs).toBeGreaterThan(3_500_000)
@@ -227,12 +227,12 @@ describe('accounts', () => {
     const change = (checkedHash: string, requestId: string) =>
       client.changePassword(
         { ...write(requestId), role: 'BUYER', tokenHash, checkedHash, passwordHash: '$argon2id$y' },
-        soon(),
+        withDeadline(),
       )
     expect(await codeOf(change('$argon2id$other', 'late'))).toBe('WRONG_PASSWORD')
-    const asked = { role: 'BUYER' as const, usernameKey: 'changed', address: '', limit: 0 }
+    const request = { role: 'BUYER' as const, usernameKey: 'changed', address: '', limit: 0 }
     const found = (requestId: string) =>
-      client.getCredentials({ ...read, ...asked, windowSeconds: 0, requestId }, soon())
+      client.getCredentials({ ...read, ...request, windowSeconds: 0, requestId }, withDeadline())
     expect((await found('late')).answered).toBe(false)
     await change('$argon2id$x', 'early')
     expect((await found('early')).answered).toBe(true)
@@ -244,13 +244,13 @@ describe('sessions', () => {
     const { account } = await createAccount('sess')
     const { tokenHash, session } = await login(account?.id ?? 0)
     expect(session).toMatchObject({ account, needsTouch: false, idleTimeoutSeconds: 300 })
-    const check = (role: Role) => client.checkSession({ ...read, role, tokenHash }, soon())
+    const check = (role: Role) => client.checkSession({ ...read, role, tokenHash }, withDeadline())
     expect(await check('BUYER')).toMatchObject({ account, needsTouch: false })
-    expect((await client.getCart({ ...read, tokenHash }, soon())).needsTouch).toBe(false)
+    expect((await client.getCart({ ...read, tokenHash }, withDeadline())).needsTouch).toBe(false)
     expect(await codeOf(check('SELLER'))).toBe('UNAUTHENTICATED')
-    await client.endSession({ ...write(), role: 'BUYER', tokenHash }, soon())
+    await client.endSession({ ...write(), role: 'BUYER', tokenHash }, withDeadline())
     expect(await codeOf(check('BUYER'))).toBe('UNAUTHENTICATED')
-    const end = client.endSession({ ...write(), role: 'BUYER', tokenHash }, soon())
+    const end = client.endSession({ ...write(), role: 'BUYER', tokenHash }, withDeadline())
     expect(await codeOf(end)).toBe('UNAUTHENTICATED')
   })
 
@@ -258,11 +258,12 @@ describe('sessions', () => {
     const { account } = await createAccount('idle')
     const { tokenHash } = await login(account?.id ?? 0, 1)
     await addToCart(tokenHash, '1-1')
-    const check = () => client.checkSession({ ...read, role: 'BUYER', tokenHash }, soon())
-    const cart = () => client.getCart({ ...read, tokenHash }, soon())
+    const check = () => client.checkSession({ ...read, role: 'BUYER', tokenHash }, withDeadline())
+    const cart = () => client.getCart({ ...read, tokenHash }, withDeadline())
     await until(async () => (await check()).needsTouch)
     expect((await cart()).needsTouch).toBe(true)
-    const touch = () => client.touchSession({ ...write(), role: 'BUYER', tokenHash }, soon())
+    const touch = () =>
+      client.touchSession({ ...write(), role: 'BUYER', tokenHash }, withDeadline())
     const { lastActivityMs } = await check()
     expect((await touch()).lastActivityMs).toBeGreaterThan(lastActivityMs)
 
@@ -279,10 +280,10 @@ describe('sessions', () => {
     const { buyerId: accountId, tokenHash } = await shopper()
     for (let n = 0; n < 4; n += 1) await login(accountId)
     await shopper()
-    const asked = { ...read, role: 'BUYER', accountId, tokenHash, limit: 2 } as const
-    const pages = [await client.listSessions(asked, soon())]
+    const request = { ...read, role: 'BUYER', accountId, tokenHash, limit: 2 } as const
+    const pages = [await client.listSessions(request, withDeadline())]
     for (let cursor = pages[0]?.nextCursor ?? ''; cursor !== ''; ) {
-      const next = await client.listSessions({ ...asked, cursor }, soon())
+      const next = await client.listSessions({ ...request, cursor }, withDeadline())
       pages.push(next)
       cursor = next.nextCursor
     }
@@ -290,13 +291,13 @@ describe('sessions', () => {
     const listed = pages.flatMap(({ sessions }) => sessions)
     expect(new Set(listed.map(({ id }) => id)).size).toBe(5)
     expect(listed.filter(({ current }) => current)).toHaveLength(1)
-    const bad = client.listSessions({ ...asked, cursor: '1-2' }, soon())
+    const bad = client.listSessions({ ...request, cursor: '1-2' }, withDeadline())
     expect(await codeOf(bad)).toBe('INVALID_ARGUMENT')
   })
 })
 
 async function groupTimeMs(): Promise<number> {
-  const { json } = await client.getStatus({}, soon())
+  const { json } = await client.getStatus({}, withDeadline())
   return JSON.parse(json).groupTimeMs
 }
 
@@ -307,17 +308,20 @@ describe('carts', () => {
     await addToCart(tokenHash, '3-2', 1, { price: usd(50) })
     expect(shown(await addToCart(tokenHash, '3-1', 1))).toEqual(['3-1 x3 @100', '3-2 x1 @50'])
     const line = { ...write(), tokenHash, itemId: '3-1', quantity: 1 }
-    expect(shown(await client.removeFromCart(line, soon()))).toEqual(['3-1 x2 @100', '3-2 x1 @50'])
+    expect(shown(await client.removeFromCart(line, withDeadline()))).toEqual([
+      '3-1 x2 @100',
+      '3-2 x1 @50',
+    ])
     const prices = [{ itemId: '3-2', price: usd(60) }]
-    await client.acceptCartPrices({ ...write(), tokenHash, prices }, soon())
-    expect((await client.saveCart({ ...write(), tokenHash }, soon())).saved).toBe(true)
-    await client.clearCart({ ...write(), tokenHash }, soon())
-    const cart = await client.getCart({ ...read, tokenHash }, soon())
+    await client.acceptCartPrices({ ...write(), tokenHash, prices }, withDeadline())
+    expect((await client.saveCart({ ...write(), tokenHash }, withDeadline())).saved).toBe(true)
+    await client.clearCart({ ...write(), tokenHash }, withDeadline())
+    const cart = await client.getCart({ ...read, tokenHash }, withDeadline())
     expect(cart).toMatchObject({ lines: [], saved: false, lockedByPurchase: '' })
 
     const next = await login(buyerId)
     const { tokenHash: nextHash } = next
-    const started = await client.getCart({ ...read, tokenHash: nextHash }, soon())
+    const started = await client.getCart({ ...read, tokenHash: nextHash }, withDeadline())
     expect(shown(started)).toEqual(['3-1 x2 @100', '3-2 x1 @60'])
     expect(started.saved).toBe(true)
   })
@@ -327,7 +331,7 @@ describe('carts', () => {
     const tooMany = await errorOf(addToCart(tokenHash, '3-1', 11))
     expect(tooMany).toMatchObject({ code: 'OUT_OF_STOCK', details: { available: 10, inCart: 0 } })
     const absent = { ...write(), tokenHash, itemId: '3-1', quantity: 0 }
-    expect(await codeOf(client.removeFromCart(absent, soon()))).toBe('NOT_IN_CART')
+    expect(await codeOf(client.removeFromCart(absent, withDeadline()))).toBe('NOT_IN_CART')
     expect(await codeOf(addToCart(hashOf('nobody'), '3-1'))).toBe('UNAUTHENTICATED')
     const bad = await errorOf(addToCart(tokenHash, 'x', 0, { price: null }))
     expect(bad.fields.map(({ path }) => path).sort()).toEqual(['itemId', 'price', 'quantity'])
@@ -369,11 +373,11 @@ describe('purchases', () => {
       'PAID',
       'COMPLETED',
     ])
-    const account = await client.getAccount({ ...read, role: 'BUYER', id: buyerId }, soon())
+    const account = await client.getAccount({ ...read, role: 'BUYER', id: buyerId }, withDeadline())
     expect(account.account?.itemsPurchased).toBe(2)
-    expect(shown(await client.getCart({ ...read, tokenHash }, soon()))).toEqual([])
+    expect(shown(await client.getCart({ ...read, tokenHash }, withDeadline()))).toEqual([])
     const get = (buyer: number) =>
-      client.getPurchase({ ...read, purchaseId: id, buyerId: buyer }, soon())
+      client.getPurchase({ ...read, purchaseId: id, buyerId: buyer }, withDeadline())
     expect((await get(buyerId)).purchase).toEqual(purchase)
     expect((await get(0)).purchase).toEqual(purchase)
     expect(await codeOf(get(buyerId + 1))).toBe('PURCHASE_NOT_FOUND')
@@ -387,21 +391,21 @@ describe('purchases', () => {
     const stalled = async () => {
       const { purchases } = await client.listStalledPurchases(
         { ...read, idleMs: 500, limit: 10 },
-        soon(),
+        withDeadline(),
       )
       return purchases.map((purchase) => purchase.id)
     }
     const claim = (expected: number) =>
       client.claimPurchase(
         { ...write(), purchaseId: id, expected, claimedBy: 'buyer-2', claimSeconds: 60 },
-        soon(),
+        withDeadline(),
       )
-    const asked = { ...read, ids: [id, randomUUID()] }
-    expect(await client.listOpenedPurchases(asked, soon())).toMatchObject({ ids: [id] })
+    const request = { ...read, ids: [id, randomUUID()] }
+    expect(await client.listOpenedPurchases(request, withDeadline())).toMatchObject({ ids: [id] })
     expect(await codeOf(claim(1))).toBe('STALE_CLAIM')
     await until(async () => (await stalled()).includes(id))
     const standing = (idleMs: number) =>
-      client.listStandingPurchases({ ...read, idleMs, limit: 10 }, soon())
+      client.listStandingPurchases({ ...read, idleMs, limit: 10 }, withDeadline())
     const purchases = expect.arrayContaining([expect.objectContaining({ id, state: 'PENDING' })])
     expect(await standing(500)).toEqual({ purchases, nextCursor: '' })
     expect(await standing(3_600_000)).toEqual({ purchases: [], nextCursor: '' })
@@ -426,7 +430,7 @@ describe('purchases', () => {
       await advance(id, 'FAILED', { failureCode: 'OUT_OF_STOCK' })
     }
     const page = (cursor: string) =>
-      client.listPurchases({ ...read, buyerId, cursor, limit: 2 }, soon())
+      client.listPurchases({ ...read, buyerId, cursor, limit: 2 }, withDeadline())
     const first = await page('')
     expect(first.purchases.map(({ id }) => id)).toEqual([ids[2], ids[1]])
     const second = await page(first.nextCursor)
@@ -450,7 +454,10 @@ describe('purchases', () => {
     }
     const listed: string[] = []
     for (let cursor = '', isFirst = true; isFirst || cursor !== ''; isFirst = false) {
-      const page = await client.listPurchases({ ...read, buyerId, cursor, limit: 100 }, soon())
+      const page = await client.listPurchases(
+        { ...read, buyerId, cursor, limit: 100 },
+        withDeadline(),
+      )
       // Each costs a replica as much as a few carts, so nobody can stop the group with them.
       expect(page.purchases.length).toBeLessThanOrEqual(3)
       expect(page.purchases.every((one) => one.lines[99]?.name === name)).toBe(true)
@@ -497,7 +504,9 @@ describe('a repeated request', () => {
     const first = await add({})
     const again = await add({ requestId, formerRequestId: former })
     expect(again).toEqual({ ...first, replayed: true })
-    expect(shown(await client.getCart({ ...read, tokenHash }, soon()))).toEqual(['1-1 x1 @100'])
+    expect(shown(await client.getCart({ ...read, tokenHash }, withDeadline()))).toEqual([
+      '1-1 x1 @100',
+    ])
     const another = await add({ requestId: randomUUID(), formerRequestId: randomUUID() })
     expect(shown(another)).toEqual(['1-1 x2 @100'])
   })
@@ -512,17 +521,17 @@ describe('for the office and for mail', () => officeCalls(() => client))
 
 describe('a replica', () => {
   test('reports its status and its metrics', async () => {
-    const { json, metrics } = await client.getStatus({ metrics: true }, soon())
+    const { json, metrics } = await client.getStatus({ metrics: true }, withDeadline())
     expect(JSON.parse(json)).toMatchObject({ protocol: 'sequencer', self: 0, writable: true })
     expect(metrics).toMatch(/agora_replica_request_seconds_count\{.*kind="submit",code="OK"/)
     expect(metrics).toMatch(/agora_replica_udp_datagrams_refused_total\{.*reason="replayed"/)
-    expect((await client.getStatus({}, soon())).metrics).toBe('')
+    expect((await client.getStatus({}, withDeadline())).metrics).toBe('')
   })
 
   test('refuses callers with another secret', async () => {
     const options = { group: 'customers', secret: 'another secret, wrong' }
     const stranger = new RpcClient({ host: '127.0.0.1', port }, options)
-    const call = stranger.call(customersDefinition().GetStatus, {}, soon().deadline)
+    const call = stranger.call(customersDefinition().GetStatus, {}, withDeadline().deadline)
     expect(await errorOf(call)).toMatchObject({
       code: 'UNAVAILABLE',
       message: expect.stringContaining('another CLUSTER_SECRET'),
@@ -553,8 +562,8 @@ describe('a replica', () => {
     await start()
 
     const check = { ...read, role: 'BUYER' as const, tokenHash }
-    expect((await client.checkSession(check, soon())).account?.id).toBe(buyerId)
-    const cart = await client.getCart({ ...read, tokenHash }, soon())
+    expect((await client.checkSession(check, withDeadline())).account?.id).toBe(buyerId)
+    const cart = await client.getCart({ ...read, tokenHash }, withDeadline())
     expect(cart).toMatchObject({ lockedByPurchase: id, lines: [{ itemId: '5-1', quantity: 3 }] })
     const again = await createAccount('restart', 'SELLER', write(requestId, 'f'))
     expect(again).toEqual({ ...before, replayed: true })

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import {
   type CreateItemRequest,
   createProductsClient,
-  getWholeNews,
+  getWholeUpdate,
   type Item__Output,
   type ProductsClient,
   type SearchRequest,
@@ -18,7 +18,7 @@ import { until } from '../../../platform/until.ts'
 import type { Replica } from '../../../replication/replica/start.ts'
 import { withDatabase } from '../../../torture/cluster/databases.ts'
 import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
-import { secret, soon, startProductsReplica } from '../replicas/replica-fixture.ts'
+import { secret, withDeadline, startProductsReplica } from '../replicas/replica-fixture.ts'
 
 const logger = createLogger({ name: 'products-test', level: 'error' })
 const seller = 7
@@ -68,13 +68,13 @@ async function putUp(change: Partial<CreateItemRequest> = {}): Promise<Item__Out
     quantity: 5,
     ...change,
   }
-  const { item } = await client.createItem(request, soon())
+  const { item } = await client.createItem(request, withDeadline())
   if (item === null) throw new Error('an item was put up, but not returned')
   return item
 }
 
 async function itemNow(id: string): Promise<Item__Output> {
-  const { items } = await client.getItems({ context: anyReplica, ids: [id] }, soon())
+  const { items } = await client.getItems({ context: anyReplica, ids: [id] }, withDeadline())
   const [item] = items
   if (item === undefined) throw new Error(`there is no item ${id}`)
   return item
@@ -88,12 +88,14 @@ const reserve = (purchaseId: string, id: string, quantity = 1, ceiling = 1999, b
       buyerId,
       lines: [{ itemId: id, quantity, ceiling: usd(ceiling) }],
     },
-    soon(),
+    withDeadline(),
   )
-const confirm = (purchaseId: string) => client.confirm({ context: once(), purchaseId }, soon())
-const release = (purchaseId: string) => client.release({ context: once(), purchaseId }, soon())
+const confirm = (purchaseId: string) =>
+  client.confirm({ context: once(), purchaseId }, withDeadline())
+const release = (purchaseId: string) =>
+  client.release({ context: once(), purchaseId }, withDeadline())
 const vote = (id: string, up: boolean, buyerId = buyer) =>
-  client.vote({ context: once(), buyerId, itemId: id, up }, soon())
+  client.vote({ context: once(), buyerId, itemId: id, up }, withDeadline())
 
 /** The fields of the AppError that a call must end with. */
 async function refusal(call: Promise<unknown>) {
@@ -126,9 +128,9 @@ describe('items', () => {
     const second = await putUp({ sellerId: 8 })
     const wrongCategory = `9-${first.id.split('-')[1]}`
     const ids = [second.id, '3-999999', 'x', wrongCategory, first.id, second.id]
-    const found = await client.getItems({ context: anyReplica, ids }, soon())
+    const found = await client.getItems({ context: anyReplica, ids }, withDeadline())
     expect(found.items.map(({ id }) => id)).toEqual([second.id, first.id])
-    const own = await client.getItems({ context: anyReplica, ids, sellerId: 8 }, soon())
+    const own = await client.getItems({ context: anyReplica, ids, sellerId: 8 }, withDeadline())
     expect(own.items.map(({ id }) => id)).toEqual([second.id])
   })
 
@@ -155,26 +157,29 @@ describe('items', () => {
     })
     const euros = putUp({ price: { amount: 1, currency: 'EUR' } })
     expect(await refusal(euros)).toMatchObject({ code: 'CURRENCY_MISMATCH', definite: true })
-    const nameless = client.confirm({ context: null, purchaseId: 'p' }, soon())
+    const nameless = client.confirm({ context: null, purchaseId: 'p' }, withDeadline())
     expect(await refusal(nameless)).toMatchObject({ fields: ['context.requestId'] })
   })
 
   test('a price changes for its seller, from the version that was seen', async () => {
     const { id } = await putUp()
     const change = { sellerId: seller, itemId: id, price: usd(5), ifVersion: 1 }
-    const changed = await client.changePrice({ context: once(), ...change }, soon())
+    const changed = await client.changePrice({ context: once(), ...change }, withDeadline())
     expect(changed.item).toMatchObject({ price: usd(5), version: 2 })
-    const again = await refusal(client.changePrice({ context: once(), ...change }, soon()))
+    const again = await refusal(client.changePrice({ context: once(), ...change }, withDeadline()))
     expect(again).toMatchObject({ code: 'VERSION_MISMATCH', definite: true })
     const other = { ...change, sellerId: 8, ifVersion: 0 }
-    const foreign = await refusal(client.changePrice({ context: once(), ...other }, soon()))
+    const foreign = await refusal(client.changePrice({ context: once(), ...other }, withDeadline()))
     expect(foreign).toMatchObject({ code: 'ITEM_NOT_FOUND' })
   })
 
   test('units are added and taken away within their limits', async () => {
     const { id } = await putUp({ quantity: 2 })
     const change = (units: number) =>
-      client.changeUnits({ context: once(), sellerId: seller, itemId: id, change: units }, soon())
+      client.changeUnits(
+        { context: once(), sellerId: seller, itemId: id, change: units },
+        withDeadline(),
+      )
     expect((await change(-2)).item).toMatchObject({ quantity: 0, version: 2 })
     expect(await refusal(change(-1))).toMatchObject({ code: 'TOO_FEW_UNITS' })
     expect(await refusal(change(1_000_001))).toMatchObject({ code: 'INVALID_ARGUMENT' })
@@ -188,7 +193,7 @@ describe('items', () => {
     const page = async (availability: 'ALL' | 'ON_SALE' | 'SOLD_OUT', limit: number, cursor = '') =>
       client.listSellerItems(
         { context: anyReplica, sellerId: 77, availability, limit, cursor },
-        soon(),
+        withDeadline(),
       )
     const newestFirst = mine.map(({ id }) => id).reverse()
     const first = await page('ALL', 3)
@@ -219,14 +224,17 @@ describe('costly reads', () => {
   const listOften = (times: number, request: (n: number) => SearchRequest) =>
     Promise.allSettled(
       Array.from({ length: times }, (_, n) =>
-        client.listSellerItems({ ...request(n), sellerId: seller }, soon()),
+        client.listSellerItems({ ...request(n), sellerId: seller }, withDeadline()),
       ),
     )
 
   test('a list that takes too long is answered, and not repeated', async () => {
     await whileLocked('state.items', async () => {
       const tooBroad = { code: 'TOO_BROAD', definite: true }
-      const listing = client.listSellerItems({ sellerId: seller, availability: 'SOLD_OUT' }, soon())
+      const listing = client.listSellerItems(
+        { sellerId: seller, availability: 'SOLD_OUT' },
+        withDeadline(),
+      )
       expect(await refusal(listing)).toMatchObject(tooBroad)
     })
   })
@@ -237,7 +245,7 @@ describe('costly reads', () => {
       const { id } = await putUp({})
       let page: ReturnType<(typeof client)[typeof method]> | undefined
       await whileLocked('state.items', async (waitingSince) => {
-        page = client[method]({ sellerId: seller }, soon())
+        page = client[method]({ sellerId: seller }, withDeadline())
         const attempts = new Set()
         await until(async () => {
           for (const since of await waitingSince()) attempts.add(since)
@@ -256,7 +264,7 @@ describe('costly reads', () => {
       const address = '192.0.2.1'
       answered = listOften(300, () => ({ context: { address } }))
       // These wait for the lock. The row that this search finds is in memory.
-      const { items } = await client.search(others, soon())
+      const { items } = await client.search(others, withDeadline())
       expect(items).toMatchObject([{ id }])
     })
     const codes = (await answered)?.map((one) => one.status === 'rejected' && one.reason.code)
@@ -272,7 +280,7 @@ describe('costly reads', () => {
         areAnswered = true
       })
       // Not from memory: this seller has no row.
-      const rating = await client.getSellerRating({ sellerId: 987_654 }, soon())
+      const rating = await client.getSellerRating({ sellerId: 987_654 }, withDeadline())
       expect([rating.itemsSold, areAnswered]).toEqual([0, false])
     })
     await answered
@@ -282,7 +290,7 @@ describe('costly reads', () => {
 describe('search', () => {
   /** Each test uses its own category. */
   const search = async (category: number, request: SearchRequest = {}) =>
-    client.search({ context: anyReplica, category, limit: 20, ...request }, soon())
+    client.search({ context: anyReplica, category, limit: 20, ...request }, withDeadline())
   const namesIn = async (category: number, request: SearchRequest = {}) =>
     (await search(category, request)).items.map(({ name }) => name)
 
@@ -345,7 +353,7 @@ describe('search', () => {
     expect(await cheap()).toEqual([])
     await client.changePrice(
       { context: once(), sellerId: seller, itemId: id, price: usd(5) },
-      soon(),
+      withDeadline(),
     )
     expect(await cheap()).toEqual(['Quilt'])
     await reserve('quilt', id)
@@ -428,7 +436,7 @@ describe('purchases', () => {
     expect(await confirm('clock')).toMatchObject({ state: 'CONFIRMED', lines: reserved.lines })
     expect(await confirm('clock')).toMatchObject({ state: 'CONFIRMED' })
 
-    const { sales } = await client.listSales({ context: anyReplica, sellerId: 50 }, soon())
+    const { sales } = await client.listSales({ context: anyReplica, sellerId: 50 }, withDeadline())
     expect(sales).toEqual([
       {
         id: expect.any(Number),
@@ -444,12 +452,18 @@ describe('purchases', () => {
     ])
     expect((await vote(id, true)).item).toMatchObject({ up: 1, down: 0, version: 1 })
     expect(await refusal(vote(id, false))).toMatchObject({ code: 'ALREADY_VOTED' })
-    const rating = await client.getSellerRating({ context: anyReplica, sellerId: 50 }, soon())
+    const rating = await client.getSellerRating(
+      { context: anyReplica, sellerId: 50 },
+      withDeadline(),
+    )
     expect(rating).toEqual({ sellerId: 50, up: 1, down: 0, itemsSold: 2 })
   })
 
   test('an unknown seller has a rating of zeros', async () => {
-    const rating = await client.getSellerRating({ context: anyReplica, sellerId: 999 }, soon())
+    const rating = await client.getSellerRating(
+      { context: anyReplica, sellerId: 999 },
+      withDeadline(),
+    )
     expect(rating).toEqual({ sellerId: 999, up: 0, down: 0, itemsSold: 0 })
   })
 
@@ -465,7 +479,7 @@ describe('purchases', () => {
     do {
       const page = await client.listSales(
         { context: anyReplica, sellerId: 51, limit: 2, cursor },
-        soon(),
+        withDeadline(),
       )
       seen.push(...page.sales.map(({ purchaseId }) => purchaseId))
       cursor = page.nextCursor
@@ -535,9 +549,15 @@ describe('repeated requests', () => {
       price: usd(1999),
       quantity: 5,
     } as const
-    const again = await client.createItem({ ...request, keywords: [...request.keywords] }, soon())
+    const again = await client.createItem(
+      { ...request, keywords: [...request.keywords] },
+      withDeadline(),
+    )
     expect(again).toEqual({ item: first, replayed: true })
-    const { items } = await client.listSellerItems({ context: anyReplica, sellerId: 60 }, soon())
+    const { items } = await client.listSellerItems(
+      { context: anyReplica, sellerId: 60 },
+      withDeadline(),
+    )
     expect(items).toHaveLength(1)
   })
 
@@ -546,7 +566,7 @@ describe('repeated requests', () => {
     const context = once('repeat-at-once')
     const change = { context, sellerId: seller, itemId: id, change: -1 }
     const replies = await Promise.all(
-      Array.from({ length: 10 }, () => client.changeUnits(change, soon())),
+      Array.from({ length: 10 }, () => client.changeUnits(change, withDeadline())),
     )
     expect(replies.filter(({ replayed }) => !replayed)).toHaveLength(1)
     expect(new Set(replies.map(({ item }) => item?.quantity))).toEqual(new Set([99]))
@@ -557,9 +577,9 @@ describe('repeated requests', () => {
     const { id } = await putUp({ quantity: 10 })
     const change = { sellerId: seller, itemId: id, change: -1 }
     const former = once()
-    await client.changeUnits({ ...change, context: former }, soon())
+    await client.changeUnits({ ...change, context: former }, withDeadline())
     const context = { ...once(), formerRequestId: former.requestId }
-    const again = await client.changeUnits({ ...change, context }, soon())
+    const again = await client.changeUnits({ ...change, context }, withDeadline())
     expect(again).toMatchObject({ replayed: true, item: { quantity: 9 } })
   })
 
@@ -567,9 +587,14 @@ describe('repeated requests', () => {
     const { id } = await putUp({ quantity: 0 })
     const lines = [{ itemId: id, quantity: 1, ceiling: usd(1999) }]
     const request = { context: once(), purchaseId: 'stubborn', buyerId: buyer, lines }
-    expect(await refusal(client.reserve(request, soon()))).toMatchObject({ code: 'OUT_OF_STOCK' })
-    await client.changeUnits({ context: once(), sellerId: seller, itemId: id, change: 1 }, soon())
-    expect(await refusal(client.reserve(request, soon()))).toMatchObject({
+    expect(await refusal(client.reserve(request, withDeadline()))).toMatchObject({
+      code: 'OUT_OF_STOCK',
+    })
+    await client.changeUnits(
+      { context: once(), sellerId: seller, itemId: id, change: 1 },
+      withDeadline(),
+    )
+    expect(await refusal(client.reserve(request, withDeadline()))).toMatchObject({
       code: 'OUT_OF_STOCK',
       details: { replayed: true },
     })
@@ -585,7 +610,7 @@ describe('repeated requests', () => {
 
 describe('the replica', () => {
   test('reports the status of its group', async () => {
-    const { json } = await client.getStatus({}, soon())
+    const { json } = await client.getStatus({}, withDeadline())
     expect(JSON.parse(json)).toMatchObject({ protocol: 'raft', self: 0, writable: true })
   })
 
@@ -596,13 +621,15 @@ describe('the replica', () => {
     await confirm('sold')
     await vote(kept.id, false)
     const before = await itemNow(kept.id)
-    const sales = await client.listSales({ context: anyReplica, sellerId: 70 }, soon())
+    const sales = await client.listSales({ context: anyReplica, sellerId: 70 }, withDeadline())
 
     await stop()
     await start()
 
     expect(await itemNow(kept.id)).toEqual(before)
-    expect(await client.listSales({ context: anyReplica, sellerId: 70 }, soon())).toEqual(sales)
+    expect(await client.listSales({ context: anyReplica, sellerId: 70 }, withDeadline())).toEqual(
+      sales,
+    )
     const again = await putUp({ sellerId: 70, category: 30, context: once('before-restart') })
     expect(again).toEqual(kept)
     expect(await release('held-over')).toMatchObject({ state: 'RELEASED' })
@@ -610,7 +637,7 @@ describe('the replica', () => {
     expect(await refusal(vote(kept.id, true))).toMatchObject({ code: 'ALREADY_VOTED' })
     const found = await client.search(
       { context: { local: true }, category: 30, keywords: ['shoe'] },
-      soon(),
+      withDeadline(),
     )
     expect(found.items.map(({ id }) => id)).toEqual([kept.id])
     const next = await putUp({ category: 30 })
@@ -633,7 +660,9 @@ describe('answers that would not fit into a message', () => {
 
   beforeAll(async () => {
     const store = { sellerId, keyHash, name: 'Store', answerWithinSeconds: 60, waitSeconds: 60 }
-    storeId = JSON.parse((await client.openStore({ context: once(), ...store }, soon())).json).id
+    storeId = JSON.parse(
+      (await client.openStore({ context: once(), ...store }, withDeadline())).json,
+    ).id
   })
 
   test('a till gets all its 5,000 shelves', async () => {
@@ -652,7 +681,10 @@ describe('answers that would not fit into a message', () => {
     await stop()
     await start()
     const read = async (known: object) =>
-      JSON.parse((await getWholeNews(client, { storeId, keyHash, ...known }, soon().deadline)).json)
+      JSON.parse(
+        (await getWholeUpdate(client, { storeId, keyHash, ...known }, withDeadline().deadline))
+          .json,
+      )
     const whole = await read({})
     expect([whole.isWhole, whole.position, whole.shelves.length]).toEqual([true, 5_000, 5_000])
     const later = await read({ epoch: whole.epoch, position: 3_500 })
@@ -672,7 +704,7 @@ describe('answers that would not fit into a message', () => {
       UPDATE state.stores SET orders = (
         SELECT jsonb_agg(jsonb_build_object('id', 8000 + n, 'lines', 1)) FROM generate_series(1, 50) AS n)
       WHERE id = ${storeId}`)
-    const { json } = await getWholeNews(client, { storeId, keyHash }, soon().deadline)
+    const { json } = await getWholeUpdate(client, { storeId, keyHash }, withDeadline().deadline)
     await run(`
       UPDATE state.stores SET orders = '[]' WHERE id = ${storeId};
       DELETE FROM state.store_orders WHERE id BETWEEN 8001 AND 8200;
@@ -702,13 +734,13 @@ describe('answers that would not fit into a message', () => {
       const found = new Set<string>()
       let cursor = ''
       do {
-        const page = await list({ sellerId, storeId, cursor, limit: 100 }, soon())
+        const page = await list({ sellerId, storeId, cursor, limit: 100 }, withDeadline())
         for (const one of 'json' in page ? page.json : page.orders) found.add(JSON.stringify(one))
         cursor = page.nextCursor
       } while (cursor !== '')
       expect(found.size).toBe(60)
     }
-    expect((await client.listOrdersToRefund({ limit: 100 }, soon())).json.length).toBe(20)
+    expect((await client.listOrdersToRefund({ limit: 100 }, withDeadline())).json.length).toBe(20)
   })
 })
 
@@ -730,7 +762,7 @@ test('a search that is too dear is answered with what it has found [Q9]', async 
   await stop()
   await start()
   const { id } = await putUp({ name, category: 41 })
-  const search = (text: string) => client.search({ keywords: [text], category: 41 }, soon())
+  const search = (text: string) => client.search({ keywords: [text], category: 41 }, withDeadline())
   expect(await search(name)).toMatchObject({ items: [{ id }], partial: true })
   expect(await search('a')).toMatchObject({ items: [{ id }], partial: false })
 })

@@ -18,7 +18,7 @@ import { card, openMarket } from './market.ts'
 import { usePaymentService } from './payment-service.ts'
 
 const service = usePaymentService()
-const soon = () => ({ atUnixMs: Date.now() + 20_000 })
+const newDeadline = () => ({ atUnixMs: Date.now() + 20_000 })
 let purchases = 0
 
 /** A purchase of 2.00 USD that is open, and whose card is not used yet. */
@@ -29,14 +29,14 @@ async function opened() {
   const opening = { purchaseId: reference, cardLast4: '4242', claimedBy: 'me', claimSeconds: 8 }
   const reply = await market.groups.customers.openPurchase(
     { ...opening, context: contextOf('open'), tokenHash: tokenHash(TOKEN) },
-    { deadline: soon() },
+    { deadline: newDeadline() },
   )
   const ports: Ports = { ...market.ports, payments }
   const run = async (purchase: Purchase, other: Partial<Ports> = {}, by = card) =>
     (await drive(purchase, {
       ports: { ...ports, ...other },
       card: by,
-      deadline: soon(),
+      deadline: newDeadline(),
     })) as Purchase
   return { ...market, ports, payments, reference, run, purchase: purchaseIn(reply) }
 }
@@ -133,10 +133,10 @@ describe('a refund that fails says why [R6]', () => {
     expect((await market.run(market.purchase)).state).toBe('completed')
     await meddle(market)
     const units = { id: 'r1', purchaseId, lines: [], reason: '' }
-    await driveRefund(await ports.records.openRefund(units, soon()), ports, soon())
-    const asked = { context: {}, refundId: 'r1' }
+    await driveRefund(await ports.records.openRefund(units, newDeadline()), ports, newDeadline())
+    const request = { context: {}, refundId: 'r1' }
     const refund = refundBody(
-      (await groups.customers.getRefund(asked, { deadline: soon() })).refund,
+      (await groups.customers.getRefund(request, { deadline: newDeadline() })).refund,
     )
     expect(refund).toMatchObject({ state: 'failed', failure: expect.stringMatching(reason) })
     await expect(followRefund(refund, async () => refund)).rejects.toThrow(reason)

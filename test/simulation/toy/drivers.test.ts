@@ -121,7 +121,7 @@ describe('a group of drivers', () => {
     return driver
   }
 
-  const soon = () => ({ atUnixMs: Date.now() + 20_000 })
+  const newDeadline = () => ({ atUnixMs: Date.now() + 20_000 })
 
   it('applies all commands in one order, in batches, also after a restart', async () => {
     const replicas = Array.from({ length: memberCount }, (_, id) => new MemoryReplica(id))
@@ -130,7 +130,7 @@ describe('a group of drivers', () => {
       const results = await Promise.all(
         Array.from({ length: count }, (_, number) => {
           const member = number % memberCount
-          return drivers[member]?.submit(`${count}-${number}`, soon())
+          return drivers[member]?.submit(`${count}-${number}`, newDeadline())
         }),
       )
       expect(results.map((result) => result?.member)).toEqual(
@@ -139,7 +139,7 @@ describe('a group of drivers', () => {
       expect(new Set(results.map((result) => result?.index)).size).toBe(count)
     }
     await submitAll(900)
-    await Promise.all(drivers.map((driver) => driver.barrier(soon())))
+    await Promise.all(drivers.map((driver) => driver.barrier(newDeadline())))
     const counts = replicas.map(({ applied }) => applied.length)
     expect(counts).toEqual([900, 900, 900])
 
@@ -147,7 +147,7 @@ describe('a group of drivers', () => {
     running.clear()
     drivers = await Promise.all(replicas.map((replica, id) => open(memberId(id), replica)))
     await submitAll(300)
-    await Promise.all(drivers.map((driver) => driver.barrier(soon())))
+    await Promise.all(drivers.map((driver) => driver.barrier(newDeadline())))
     const [first, ...others] = replicas.map(({ applied }) => applied)
     expect(new Set(first).size).toBe(1_200)
     for (const other of others) expect(other).toEqual(first)

@@ -18,7 +18,7 @@ import { removePostgresData } from '../../../platform/postgres/embedded/embedded
 import { silent as logger } from '../../../platform/testing/log.ts'
 import { type Replica, startReplica } from '../../../replication/replica/start.ts'
 import { withDatabase } from '../../../torture/cluster/databases.ts'
-import { secret, soon } from '../../integration/replicas/replica-fixture.ts'
+import { secret, withDeadline } from '../../integration/replicas/replica-fixture.ts'
 import { mountSmallDisk, testInNamespace } from '../../small-disk.ts'
 import { firstPort } from '../../../platform/testing/ports.ts'
 import { until } from '../../../platform/until.ts'
@@ -74,7 +74,7 @@ describe('a replica whose disk is full', needs(need('a small disk', disk !== und
       const item = { sellerId: 7, name: 'Lamp', category: 1, keywords, quantity: 3 }
       const request = { context, ...item, condition: 'NEW', price } as const
       try {
-        const reply = await client.createItem(request, soon())
+        const reply = await client.createItem(request, withDeadline())
         acknowledged.push(reply.item?.id ?? '')
       } catch {
         return
@@ -92,7 +92,7 @@ describe('a replica whose disk is full', needs(need('a small disk', disk !== und
     for (let at = 0; at < acknowledged.length; at += 20) {
       const ids = acknowledged.slice(at, at + 20)
       const question = { context: { local: false }, ids }
-      const { items } = await client.getItems(question, soon())
+      const { items } = await client.getItems(question, withDeadline())
       expect(items.map(({ id }) => id).sort()).toEqual([...ids].sort())
     }
   }

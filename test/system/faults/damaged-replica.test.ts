@@ -11,7 +11,7 @@ import { startPostgres } from '../../../platform/postgres/postgres.ts'
 import { silent as logger } from '../../../platform/testing/log.ts'
 import { type Replica, startReplica } from '../../../replication/replica/start.ts'
 import { withDatabase } from '../../../torture/cluster/databases.ts'
-import { secret, soon } from '../../integration/replicas/replica-fixture.ts'
+import { secret, withDeadline } from '../../integration/replicas/replica-fixture.ts'
 import { firstPort } from '../../../platform/testing/ports.ts'
 import { until } from '../../../platform/until.ts'
 import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
@@ -51,7 +51,7 @@ async function putUp(name: string): Promise<void> {
   const item = { sellerId: 7, name, category: 1, keywords: ['lamp'], quantity: 3 }
   const { item: made } = await client.createItem(
     { context, ...item, condition: 'NEW', price },
-    soon(),
+    withDeadline(),
   )
   if (made === null) throw new Error('an item was put up, but not returned')
   acknowledged.push(made.id)
@@ -60,7 +60,7 @@ async function putUp(name: string): Promise<void> {
 async function expectAllAcknowledged(): Promise<void> {
   for (let at = 0; at < acknowledged.length; at += 20) {
     const ids = acknowledged.slice(at, at + 20)
-    const { items } = await client.getItems({ context: { local: false }, ids }, soon())
+    const { items } = await client.getItems({ context: { local: false }, ids }, withDeadline())
     expect(items.map(({ id }) => id).sort()).toEqual([...ids].sort())
   }
 }

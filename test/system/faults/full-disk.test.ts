@@ -28,7 +28,7 @@ import { removePostgresData } from '../../../platform/postgres/embedded/embedded
 import { silent as logger } from '../../../platform/testing/log.ts'
 import { GroupAdmin } from '../../../replication/operator/client.ts'
 import { stateHash } from '../../../replication/state-machine/state-hash.ts'
-import { secret, soon } from '../../integration/replicas/replica-fixture.ts'
+import { secret, withDeadline } from '../../integration/replicas/replica-fixture.ts'
 import { mountSmallDisk, testInNamespace } from '../../small-disk.ts'
 import { firstPort } from '../../../platform/testing/ports.ts'
 import { until } from '../../../platform/until.ts'
@@ -67,7 +67,7 @@ class Writer {
       const item = { sellerId: 7, name: 'Lamp', category: 1, keywords: ['lamp'], quantity: 3 }
       try {
         const request = { context, ...item, condition: 'NEW', price } as const
-        const { item: made } = await this.#client.createItem(request, soon())
+        const { item: made } = await this.#client.createItem(request, withDeadline())
         this.acknowledged.push({ id: made?.id ?? '' })
       } catch (error) {
         this.failures.push(error)
@@ -194,7 +194,10 @@ describe(
       const client = createProductsClient({ members, secret, logger })
       for (let at = 0; at < acknowledged.length; at += 50) {
         const ids = acknowledged.slice(at, at + 50).map(({ id }) => id)
-        const { items } = await client.getItems({ context: { local: false }, ids }, soon(10_000))
+        const { items } = await client.getItems(
+          { context: { local: false }, ids },
+          withDeadline(10_000),
+        )
         expect(items.map(({ id }) => id).sort()).toEqual([...ids].sort())
       }
       client.close()

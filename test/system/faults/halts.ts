@@ -201,10 +201,10 @@ export function haltTests(cluster: () => TestCluster): void {
 
     const linesBefore = logOf('customers-4').length
     cluster().directory.release('customers-4')
-    const news = (): string => logOf('customers-4').slice(linesBefore)
-    await until(() => news().includes('which its group has refused'), 'it stops', seldom)
-    expect(news()).toContain('./agora wipe customers-4')
-    expect(news()).not.toContain('this replica is serving')
+    const update = (): string => logOf('customers-4').slice(linesBefore)
+    await until(() => update().includes('which its group has refused'), 'it stops', seldom)
+    expect(update()).toContain('./agora wipe customers-4')
+    expect(update()).not.toContain('this replica is serving')
     const wiped = await command(cluster(), 'wipe', 'customers-4')
     expect(wiped.status, wiped.stderr).toBe(0)
     await expectAllWell()

@@ -8,7 +8,7 @@ import { createClient } from '../../../platform/rpc/channel.ts'
 import { callUnary, isServing } from '../../../platform/rpc/client.ts'
 import { withDatabase } from '../../../torture/cluster/databases.ts'
 import { eventually, until } from '../../../platform/until.ts'
-import { secret, soon } from '../../integration/replicas/replica-fixture.ts'
+import { secret, withDeadline } from '../../integration/replicas/replica-fixture.ts'
 import {
   type GroupName,
   startThree,
@@ -51,8 +51,13 @@ function clientOf({ members, name: group }: ThreeReplicas, id: number): Client {
 function read(client: Client, name: GroupName): Promise<unknown> {
   const stalled = { context: {}, idleMs: 86_400_000, limit: 1 }
   return name === 'customers'
-    ? callUnary(client, customersDefinition().ListStalledPurchases, stalled, soon())
-    : callUnary(client, productsDefinition().GetSellerRating, { context: {}, sellerId: 1 }, soon())
+    ? callUnary(client, customersDefinition().ListStalledPurchases, stalled, withDeadline())
+    : callUnary(
+        client,
+        productsDefinition().GetSellerRating,
+        { context: {}, sellerId: 1 },
+        withDeadline(),
+      )
 }
 
 /** The one that matters most to its group. */

@@ -21,7 +21,7 @@ import { backup } from '../../../audit-and-recovery/backup/backup.ts'
 import { readContents } from '../../../audit-and-recovery/backup/restore.ts'
 import type { SalvageReport } from '../../../audit-and-recovery/backup/salvage/report.ts'
 import { salvage } from '../../../audit-and-recovery/backup/salvage/salvage.ts'
-import { newWrite, soon } from '../../../cluster/office/calls.ts'
+import { newWrite, withDeadline } from '../../../cluster/office/calls.ts'
 import type { SettleReport } from '../../../audit-and-recovery/settle/report.ts'
 import { connectSteps } from '../../../audit-and-recovery/settle/steps.ts'
 import { assetPath } from '../../../platform/assets.ts'
@@ -194,7 +194,7 @@ async function offerWithoutAccount(): Promise<string> {
   const steps = connectSteps(existingCluster(cluster.directory.path))
   const lost = { sellerId: 77, name: 'Lost lamp', category: 1, price: usd(5), quantity: 3 }
   const request = { ...lost, context: newWrite(), condition: 'NEW' } as const
-  const reply = await steps.products[0]?.createItem(request, soon()).finally(steps.close)
+  const reply = await steps.products[0]?.createItem(request, withDeadline()).finally(steps.close)
   return reply?.item?.id ?? ''
 }
 

@@ -131,7 +131,7 @@ function Start({ prepared, outcome, isOld, onDone }: StartProps) {
           {isBusy ? progress.value : error ? 'Go on' : label}
         </Button>
       </div>
-      <WhyNot session={session} deed="import items" />
+      <WhyNot session={session} action="import items" />
       {error !== undefined && (
         <Notice tone="bad">
           Stopped after {progress.value}. {problemText(error)}

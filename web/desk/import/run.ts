@@ -10,7 +10,7 @@ import { batchLimits } from '../../../roles/api/batch-limits.ts'
 import { stored } from '../../kit/settings.ts'
 import { counted } from '../../kit/words.ts'
 import type { PictureFiles } from './pictures.tsx'
-import { news, seller, session } from '../seller.ts'
+import { updates, seller, session } from '../seller.ts'
 
 export type Import = {
   readonly fileName: string
@@ -102,7 +102,7 @@ export async function runImport(prepared: Prepared): Promise<Outcome> {
     await sendPictures(galleries, run, { client, load: pictures.load, own, update, onProgress })
   }
   finish()
-  news.items.value += 1
+  updates.items.value += 1
   return run.outcome
 }
 
@@ -135,5 +135,5 @@ export async function undoImport(last: Import): Promise<void> {
     ids = ids.slice(batchLimits.items)
     save(ids.length > 0 ? { ...last, ids } : undefined)
   }
-  news.items.value += 1
+  updates.items.value += 1
 }

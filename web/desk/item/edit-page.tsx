@@ -116,7 +116,7 @@ function Editor({ first }: { readonly first: ItemVersion }) {
           <OwnFields {...form} />
         </Section>
         <FormProblem error={error} />
-        <WhyNot session={session} deed="change items" />
+        <WhyNot session={session} action="change items" />
         <div class="row">
           <Button
             type="submit"

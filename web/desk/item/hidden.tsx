@@ -22,7 +22,7 @@ export function HiddenNotice({ hidden }: Props) {
   )
 }
 
-/** For the list. `known` is empty in news from the feed, and in the answer to an edit. */
+/** For the list. `known` is empty in updates from the feed, and in the answer to an edit. */
 export function HiddenReason({ id, known }: { readonly id: string; readonly known: string }) {
   const { value: reason = known } = useLoad(`${id} ${known}`, async () =>
     known === '' ? (await session.call(() => seller.getItem(id))).item.hidden?.reason : known,

@@ -76,7 +76,7 @@ export function NewItemPage() {
         ) : (
           <FormProblem error={error} />
         )}
-        <WhyNot session={session} deed="put items up" />
+        <WhyNot session={session} action="put items up" />
         <div class="row">
           <Button
             type="submit"

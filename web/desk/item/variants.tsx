@@ -42,7 +42,7 @@ export function Variants({ item, onAdded }: Props) {
         <Button icon={Plus} isOff={isRestricted(session)} onClick={() => setAdding(true)}>
           Add a variant
         </Button>
-        <WhyNot session={session} deed="add variants" />
+        <WhyNot session={session} action="add variants" />
       </div>
       {isAdding && <NewVariant item={item} onAdded={onAdded} onClose={() => setAdding(false)} />}
     </Section>

@@ -97,7 +97,7 @@ function BankDialog({ account, onSaved, onClose }: DialogProps) {
     <PasswordDialog
       session={session}
       title="Your bank account"
-      deed="Save the bank account"
+      action="Save the bank account"
       work={save}
       onClose={onClose}
     >

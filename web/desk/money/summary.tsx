@@ -5,11 +5,11 @@ import { obstacleWords } from '../../../seller/api/money-words.ts'
 import { Notice } from '../../kit/components.tsx'
 import { type Loading, useLoad } from '../../kit/loading.tsx'
 import { moneyText } from '../../kit/market.ts'
-import { news, seller, session } from '../seller.ts'
+import { updates, seller, session } from '../seller.ts'
 
 /** The ledger is not in the feed, so this loads whenever the desk has looked for orders. */
 export function useBalance(): Loading<BalanceBody> {
-  return useLoad(String(news.orders.value), () => session.call(() => seller.balance()))
+  return useLoad(String(updates.orders.value), () => session.call(() => seller.balance()))
 }
 
 /** What the marketplace has of the seller's money. It may be negative. */

@@ -8,7 +8,7 @@ import { moneyText } from '../../kit/market.ts'
 import { OrderBadges, unitsText } from '../../kit/orders.tsx'
 import { timeText } from '../../kit/words.ts'
 import { CancelDialog } from './cancel.tsx'
-import { Destination, Lines, Wishes, Words } from './facts.tsx'
+import { Destination, Lines, CarrierNotes, Words } from './facts.tsx'
 import { type ReturnAnswer, ReturnDialog } from './return.tsx'
 import { ShipDialog } from './ship.tsx'
 import { ageText } from './words.ts'
@@ -50,7 +50,7 @@ export function OrderCard({ order, onTask, title }: Props & { readonly title: Co
       <div class="order-body">
         <div class="stack tight">
           <Destination order={order} />
-          <Wishes order={order} />
+          <CarrierNotes order={order} />
         </div>
         <Lines order={order} />
         {state === 'open' && <Actions order={order} onTask={onTask} />}
@@ -114,18 +114,19 @@ function Requests({ order, onTask }: Props) {
           when the buyer collects it.
         </p>
       )}
-      {waitingReturns(order).map((asked) => (
+      {waitingReturns(order).map((request) => (
         <Notice
-          key={asked.number}
+          key={request.number}
           tone="warning"
           action={
             <span class="row">
-              {button('Refund', { asked, state: 'refunded' })}
-              {button('Decline', { asked, state: 'declined' })}
+              {button('Refund', { request, state: 'refunded' })}
+              {button('Decline', { request, state: 'declined' })}
             </span>
           }
         >
-          The buyer wants to return {unitsText(order, asked.lines)}. <Words text={asked.reason} />
+          The buyer wants to return {unitsText(order, request.lines)}.{' '}
+          <Words text={request.reason} />
         </Notice>
       ))}
     </>

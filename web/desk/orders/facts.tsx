@@ -35,7 +35,7 @@ export function Destination({ order }: Props) {
 }
 
 /** What the buyer has said for the carrier. */
-export function Wishes({ order: { contact, shippingMethod } }: Props) {
+export function CarrierNotes({ order: { contact, shippingMethod } }: Props) {
   return (
     <>
       {contact && (

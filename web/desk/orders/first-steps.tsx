@@ -6,7 +6,7 @@ import { EmailHint } from '../../kit/account/email.tsx'
 import { isRestricted, WhyNot } from '../../kit/account/standing.tsx'
 import { Empty } from '../../kit/components.tsx'
 import { Loaded, useLoad } from '../../kit/loading.tsx'
-import { news, seller, session } from '../seller.ts'
+import { updates, seller, session } from '../seller.ts'
 
 async function progress() {
   const [items, orders, terms, bank, legal] = await Promise.all([
@@ -29,7 +29,7 @@ const whoFindsThem = (): string =>
   isRestricted(session) ? 'Buyers cannot find them at present.' : 'Buyers can find them.'
 
 export function NothingToShip() {
-  const steps = useLoad(String(news.items.value), () => session.call(progress))
+  const steps = useLoad(String(updates.items.value), () => session.call(progress))
   return (
     <Loaded from={steps}>
       {({ hasItems, hasOrders, hasTerms, hasBank, hasLegal }) =>
@@ -44,7 +44,7 @@ export function NothingToShip() {
               <Step isDone={hasItems} title="Add your items">
                 <p class="muted">{hasItems ? whoFindsThem() : 'You have no items yet.'}</p>
                 {isRestricted(session) ? (
-                  <WhyNot session={session} deed="add any" />
+                  <WhyNot session={session} action="add any" />
                 ) : (
                   <div class="row">
                     <a class={`button ${hasItems ? '' : 'primary'}`} href="/items/new">

@@ -8,7 +8,7 @@ import type { OrderBody } from '../../../roles/api/orders.ts'
 import { sleep } from '../../kit/client-runtime.ts'
 import type { Loading } from '../../kit/loading.tsx'
 import { hasCode } from '../../kit/words.ts'
-import { news, seller, session } from '../seller.ts'
+import { updates, seller, session } from '../seller.ts'
 import { needsSeller } from './units.ts'
 import { cancelledText } from './words.ts'
 
@@ -69,7 +69,7 @@ function show(all: readonly OrderBody[], hasOlder: boolean): void {
     if (added.length > 0) warnings.value = [...kept, ...added].slice(-WARNINGS_MAX)
     loaded.value = { orders, hasOlder }
     failure.value = undefined
-    news.orders.value += 1
+    updates.orders.value += 1
   })
 }
 
@@ -131,7 +131,7 @@ session.holder.subscribe(() => {
   warnings.value = []
   void refresh()
 })
-news.sales.subscribe(() => void refresh())
+updates.sales.subscribe(() => void refresh())
 
 const refreshIfSeen = (): void => void (document.hidden || refresh())
 setInterval(refreshIfSeen, REFRESH_MS)

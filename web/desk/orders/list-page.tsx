@@ -13,7 +13,7 @@ import { OrderBadges, unitsText } from '../../kit/orders.tsx'
 import { isolated, timeText } from '../../kit/words.ts'
 import { BalanceLink, Obstacle, useBalance } from '../money/summary.tsx'
 import { LiveBadge } from '../overview.tsx'
-import { news, seller } from '../seller.ts'
+import { updates, seller } from '../seller.ts'
 import { LiveList } from '../stores/live-list.tsx'
 import { OrderCard, type Task, TaskDialog } from './card.tsx'
 import { parcelText } from './facts.tsx'
@@ -150,7 +150,7 @@ function Ended({ state }: { readonly state: 'shipped' | 'cancelled' }) {
   return (
     <div class="card stack">
       <LiveList<OrderBody>
-        version={String(news.orders.value)}
+        version={String(updates.orders.value)}
         firstPage={(query) => seller.listOrders({ ...query, state })}
         whenEmpty={`You have no ${state} orders.`}
       >

@@ -8,7 +8,7 @@ import { Empty } from '../../kit/components.tsx'
 import { Heading, NotFound } from '../../kit/frame.tsx'
 import { Loaded, useLoad } from '../../kit/loading.tsx'
 import { moneyText } from '../../kit/market.ts'
-import { news, seller, session } from '../seller.ts'
+import { updates, seller, session } from '../seller.ts'
 import { OrderCard, type Task, TaskDialog } from './card.tsx'
 import { History } from './facts.tsx'
 import { findOrder } from './inbox.ts'
@@ -19,7 +19,7 @@ type IdProps = { readonly id: string }
 export function LiveOrder(
   props: IdProps & { readonly children: (order: OrderBody) => ComponentChildren },
 ) {
-  const order = useLoad(String(news.orders.value), async () =>
+  const order = useLoad(String(updates.orders.value), async () =>
     /^[1-9]\d{0,14}$/.test(props.id) ? await session.call(() => findOrder(Number(props.id))) : null,
   )
   return <Loaded from={order}>{(found) => (found ? props.children(found) : <NotFound />)}</Loaded>

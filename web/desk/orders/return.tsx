@@ -13,21 +13,21 @@ import { Words } from './facts.tsx'
 import { worthOf } from './units.ts'
 
 export type ReturnAnswer = {
-  readonly asked: OrderBody['returns'][number]
+  readonly request: OrderBody['returns'][number]
   readonly state: 'refunded' | 'declined'
 }
 
-export function ReturnDialog({ asked, state, ...props }: DecisionProps & ReturnAnswer) {
+export function ReturnDialog({ request, state, ...props }: DecisionProps & ReturnAnswer) {
   const decision = useDecision(props)
   const { order, isBusy, isFixed } = decision
   const [fate, setFate] = useState('restock')
   const isRefund = state === 'refunded'
   // A refund of the sale may have covered some of the units already.
   const owed = unitsBy(order, ({ itemId, shipped, returned }) =>
-    Math.min(countOf(itemId, asked.lines), shipped - returned),
+    Math.min(countOf(itemId, request.lines), shipped - returned),
   )
   const total = moneyText({ amount: worthOf(order, owed) })
-  const named = { orderId: order.id, number: asked.number }
+  const named = { orderId: order.id, number: request.number }
   const restock = isRefund && fate === 'restock'
   const decide = (answer: string) =>
     decision.send(
@@ -41,7 +41,7 @@ export function ReturnDialog({ asked, state, ...props }: DecisionProps & ReturnA
     <DecisionDialog title={title} decision={decision} isPossible>
       <Form onSubmit={(text) => decide(text('answer'))}>
         <p>
-          {unitsText(order, asked.lines)}: <Words text={asked.reason} />
+          {unitsText(order, request.lines)}: <Words text={request.reason} />
         </p>
         {isRefund && (
           <Choice

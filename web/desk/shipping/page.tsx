@@ -99,7 +99,7 @@ function Terms({ terms, stores }: Props) {
           onChange={(pickup) => setDraft({ zones, pickup })}
         />
         {problem && <Notice tone="bad">{problem}</Notice>}
-        {isStopped() && <WhyNot session={session} deed="change these terms" />}
+        {isStopped() && <WhyNot session={session} action="change these terms" />}
         <div class="row">
           <Button type="submit" look="primary" isBusy={isBusy} isOff={isStopped()}>
             Save the terms

@@ -48,13 +48,13 @@ type Task = 'set' | 'repeat' | 'remove'
 
 export function EmailSection({ session }: Props) {
   const loading = useEmail(session)
-  const [asked, setAsked] = useState<{ readonly task: Task; readonly email: EmailBody }>()
+  const [dialog, setDialog] = useState<{ readonly task: Task; readonly email: EmailBody }>()
   return (
     <Section title="E-mail" note="For news of your orders, and to reset a forgotten password.">
       <Loaded from={loading}>
-        {(email) => <Addresses email={email} onTask={(task) => setAsked({ task, email })} />}
+        {(email) => <Addresses email={email} onTask={(task) => setDialog({ task, email })} />}
       </Loaded>
-      {asked && <TaskDialog session={session} {...asked} onClose={() => setAsked(undefined)} />}
+      {dialog && <TaskDialog session={session} {...dialog} onClose={() => setDialog(undefined)} />}
     </Section>
   )
 }
@@ -110,7 +110,7 @@ function TaskDialog({ task, email: { address, pending }, ...dialog }: TaskProps)
       <PasswordDialog
         {...dialog}
         title="Remove your address?"
-        deed="Remove it"
+        action="Remove it"
         isDangerous
         work={remove}
       >
@@ -122,7 +122,7 @@ function TaskDialog({ task, email: { address, pending }, ...dialog }: TaskProps)
     <PasswordDialog
       {...dialog}
       title={task === 'repeat' ? 'Send the link again' : 'Your e-mail address'}
-      deed="Send the link"
+      action="Send the link"
       work={(password, text) =>
         setEmail(session, { email: text('email').trim(), password }, address)
       }

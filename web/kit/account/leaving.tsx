@@ -94,7 +94,7 @@ export function DeletionSection({ session, onGone }: DeletionProps) {
         <PasswordDialog
           session={session}
           title="Delete your account?"
-          deed="Delete my account"
+          action="Delete my account"
           isDangerous
           work={remove}
           after={() => <Tick label="I know that nobody can undo this" name="isSure" required />}

@@ -39,7 +39,7 @@ export function PasswordSection({ session }: Props) {
         <PasswordDialog
           session={session}
           title="Change your password"
-          deed="Change it"
+          action="Change it"
           work={change}
           after={(error) => <NewPasswordField error={error} />}
           onClose={() => setOpen(false)}

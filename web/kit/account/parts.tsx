@@ -35,7 +35,7 @@ type PasswordDialogProps = {
   readonly session: Session
   readonly title: string
   /** The text of the button. */
-  readonly deed: string
+  readonly action: string
   readonly isDangerous?: boolean
   /** `text` gives the other fields. The dialog closes once this has succeeded. */
   readonly work: (password: string, text: (name: string) => string) => Promise<void>
@@ -49,7 +49,7 @@ type PasswordDialogProps = {
 
 /** For a change that needs the password, so that an open browser is not enough to make it. */
 export function PasswordDialog(props: PasswordDialogProps) {
-  const { session, title, deed, isDangerous, work, onClose, children, after, remedy } = props
+  const { session, title, action, isDangerous, work, onClose, children, after, remedy } = props
   const { isBusy, error, run } = useAction()
   const submit = (text: (name: string) => string) =>
     run(async () => {
@@ -81,7 +81,7 @@ export function PasswordDialog(props: PasswordDialogProps) {
         )}
         <div class="row">
           <Button type="submit" look={isDangerous ? 'danger' : 'primary'} isBusy={isBusy}>
-            {deed}
+            {action}
           </Button>
           <Button onClick={onClose}>Cancel</Button>
         </div>

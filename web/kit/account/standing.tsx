@@ -75,14 +75,14 @@ export function Reason({ text }: { readonly text: string }) {
   )
 }
 
-/** Undefined unless isRestricted(). `deed` follows "You cannot". */
-export function whyNot(session: Session, deed: string): string | undefined {
+/** Undefined unless isRestricted(). `action` follows "You cannot". */
+export function whyNot(session: Session, action: string): string | undefined {
   const restriction = restrictionOf(session)
-  return restriction && `You cannot ${deed} ${restrictions[restriction].during}.`
+  return restriction && `You cannot ${action} ${restrictions[restriction].during}.`
 }
 
 /** Stands beside a button that is off because of isRestricted(). */
-export function WhyNot({ session, deed }: Props & { readonly deed: string }) {
-  const text = whyNot(session, deed)
+export function WhyNot({ session, action }: Props & { readonly action: string }) {
+  const text = whyNot(session, action)
   return text === undefined ? null : <p class="muted">{text}</p>
 }

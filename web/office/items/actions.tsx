@@ -39,8 +39,8 @@ export function Hide({ item, variants }: Props) {
           look="danger"
           reasonHint={`${owner} Buyers do not.`}
           work={async (text) => {
-            const asked = { reason: text('reason'), wholeListing: text('wholeListing') !== '' }
-            const { items } = await office.hideItem(item.id, asked)
+            const request = { reason: text('reason'), wholeListing: text('wholeListing') !== '' }
+            const { items } = await office.hideItem(item.id, request)
             return `${subjectOf(item, items)} hidden.`
           }}
         >
@@ -70,8 +70,8 @@ export function Unhide({ item, variants }: Props) {
           verb="Unhide"
           takesNote
           work={async (text) => {
-            const asked = { note: text('note'), wholeListing: text('wholeListing') !== '' }
-            const { items } = await office.unhideItem(item.id, asked)
+            const request = { note: text('note'), wholeListing: text('wholeListing') !== '' }
+            const { items } = await office.unhideItem(item.id, request)
             const isStillHidden = items.some(({ hidden }) => hidden !== undefined)
             return `${subjectOf(item, items)} ${isStillHidden ? 'now hidden only with the seller' : 'back in the shop'}.`
           }}

@@ -56,8 +56,8 @@ function Add() {
           verb="Add"
           fields={['username', 'password']}
           work={async (text) => {
-            const asked = { username: text('username').trim(), password: text('password') }
-            const { username } = await office.addOperator(asked)
+            const request = { username: text('username').trim(), password: text('password') }
+            const { username } = await office.addOperator(request)
             return `${isolated(username)} is an operator.`
           }}
         >
@@ -119,8 +119,8 @@ function ChangePassword() {
           verb="Change it"
           fields={['currentPassword', 'newPassword']}
           work={async (text) => {
-            const asked = { currentPassword: text('current'), newPassword: text('new') }
-            await office.changePassword(asked)
+            const request = { currentPassword: text('current'), newPassword: text('new') }
+            await office.changePassword(request)
             return 'Your password is changed.'
           }}
         >

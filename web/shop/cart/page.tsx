@@ -45,7 +45,7 @@ export function CartPage() {
             <div class="card stack">
               <Total seen={seen} />
               {isRestricted(session) ? (
-                <WhyNot session={session} deed="check out" />
+                <WhyNot session={session} action="check out" />
               ) : isBlocked(seen) ? (
                 <p class="muted">You can check out once the notes on this page are settled.</p>
               ) : (

@@ -88,7 +88,7 @@ export function AddToCart({ item, values, isLoading, reload }: Props) {
           </Button>
         </div>
       )}
-      {item.quantity > 0 && <WhilePaused deed="add this" />}
+      {item.quantity > 0 && <WhilePaused action="add this" />}
       {refusal !== undefined && <Refusal error={refusal} />}
       {inCart > 0 && (
         <Notice tone="good" action={toCart}>
@@ -118,7 +118,7 @@ export function ChooseFirst({ picking: { range, choice } }: { readonly picking: 
           Add to cart
         </Button>
       </div>
-      <WhilePaused deed="add this" />
+      <WhilePaused action="add this" />
       {isAsked && (
         <Notice tone="warning">
           First choose: {listed(open.map(({ name }) => isolated(name)))}.

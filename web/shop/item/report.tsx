@@ -55,7 +55,7 @@ function ReportForm({ itemId, onSent }: Props & { readonly onSent: () => void })
         problem={fieldProblem(error, 'reason')}
       />
       {problem && <Notice tone="bad">{problem}</Notice>}
-      <WhyNot session={session} deed="report items" />
+      <WhyNot session={session} action="report items" />
       <Button type="submit" look="primary" isBusy={isBusy} isOff={isRestricted(session)}>
         Send the report
       </Button>

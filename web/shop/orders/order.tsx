@@ -34,7 +34,7 @@ export function Order({
   onChange,
 }: Props & { readonly refunds: readonly Refund[]; readonly onChange: () => void }) {
   const { id, sellerName, lines, postage } = order
-  const [asked, setAsked] = useState<RequestKind>()
+  const [dialog, setDialog] = useState<RequestKind>()
   const mayCancel = cancellable(order).length > 0
   const mayReturn = returnable(order).length > 0
   const ownRefunds = refunds.filter((refund) => isAbout(refund, order))
@@ -74,15 +74,19 @@ export function Order({
       <Refunds refunds={ownRefunds} lines={lines} />
       {!order.isUntracked && (
         <div class="row">
-          {mayCancel && <Button onClick={() => setAsked('cancel')}>Cancel items</Button>}
-          {mayReturn && <Button onClick={() => setAsked('return')}>Return items</Button>}
+          {mayCancel && <Button onClick={() => setDialog('cancel')}>Cancel items</Button>}
+          {mayReturn && <Button onClick={() => setDialog('return')}>Return items</Button>}
           <a class="button quiet" href={`/orders/${id}/receipt`}>
             <ReceiptText size={18} /> Receipt
           </a>
         </div>
       )}
-      {asked && (
-        <RequestDialog kind={asked} {...{ order, onChange }} onClose={() => setAsked(undefined)} />
+      {dialog && (
+        <RequestDialog
+          kind={dialog}
+          {...{ order, onChange }}
+          onClose={() => setDialog(undefined)}
+        />
       )}
     </section>
   )

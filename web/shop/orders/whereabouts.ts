@@ -25,8 +25,8 @@ export const cancellable = (order: OrderBody): OrderUnits =>
   openOf(order, order.cancellation?.lines)
 
 export function returnable(order: OrderBody): OrderUnits {
-  const asked = waitingReturns(order).flatMap(({ lines }) => lines)
-  return unitsBy(order, ({ shipped, returned }) => shipped - returned, asked)
+  const requested = waitingReturns(order).flatMap(({ lines }) => lines)
+  return unitsBy(order, ({ shipped, returned }) => shipped - returned, requested)
 }
 
 type Refund = { readonly lines: OrderUnits; readonly reason?: string | null | undefined }

@@ -9,7 +9,7 @@ import { figure, printResult, type ShownColumn } from '../../../../roles/cli/out
 import { counted } from '../../../../seller/import/summary.ts'
 import { wordsColumn } from '../../columns.ts'
 import { section } from '../../print.ts'
-import type { Desk } from '../../connection.ts'
+import type { Connection } from '../../connection.ts'
 import { amountIn } from '../terms.ts'
 import { printMarked } from './marks.ts'
 import { countText, runColumns } from './runs.ts'
@@ -20,21 +20,24 @@ const steps = `Enter all that the bank has got, paid or not. Destroy unsent file
   Or for each payout:    ./agora payouts enter PAYOUT AMOUNT --reference TEXT
   When none is missing:  ./agora payouts unlock --yes`
 
-function printLock(desk: Desk, lock: LockBody): void {
+function printLock(connection: Connection, lock: LockBody): void {
   const { reason, runsInDoubt, advice } = lock
   const sections = [
     ...(reason === null ? ['Payouts are not locked.'] : [reason, steps]),
-    ...section(desk, 'Runs in doubt', runsInDoubt, runColumns),
+    ...section(connection, 'Runs in doubt', runsInDoubt, runColumns),
     ...(advice === null ? [] : [`${advice}\nTo see them: ./agora payouts list RUN --state open`]),
   ]
-  printResult(desk, lock, sections.join('\n\n'))
+  printResult(connection, lock, sections.join('\n\n'))
 }
 
-export async function show(desk: Desk): Promise<void> {
-  printLock(desk, await work.getLock(desk.call()))
+export async function show(connection: Connection): Promise<void> {
+  printLock(connection, await work.getLock(connection.call()))
 }
 
-export async function unlock(desk: Desk, { yes }: { readonly yes?: boolean }): Promise<void> {
+export async function unlock(
+  connection: Connection,
+  { yes }: { readonly yes?: boolean },
+): Promise<void> {
   if (!yes) {
     throw new UsageError(
       'Confirm that every payout that the bank has got is entered, and that unsent files are ' +
@@ -42,7 +45,7 @@ export async function unlock(desk: Desk, { yes }: { readonly yes?: boolean }): P
         'To confirm, add: --yes',
     )
   }
-  printLock(desk, await work.unlockPayouts(desk.call()))
+  printLock(connection, await work.unlockPayouts(connection.call()))
 }
 
 const afterUnlocking = `Payouts are not locked. Before the next run, look for each one in ./agora payouts list.
@@ -51,10 +54,10 @@ const afterUnlocking = `Payouts are not locked. Before the next run, look for ea
 Otherwise the next run pays a missing one again.`
 
 /** For `catch`: says what takes the place of entering, if it is too late for that. */
-function advisingIfUnlocked(desk: Desk): (error: unknown) => Promise<never> {
+function advisingIfUnlocked(connection: Connection): (error: unknown) => Promise<never> {
   return async (error) => {
     if (!(error instanceof AppError && error.code === 'PAYOUT_REFUSED')) throw error
-    const lock = await work.getLock(desk.call()).catch(() => undefined)
+    const lock = await work.getLock(connection.call()).catch(() => undefined)
     if (lock?.isLocked !== false) throw error
     throw new AppError(error.code, { message: `${error.message}\n${afterUnlocking}` })
   }
@@ -62,9 +65,15 @@ function advisingIfUnlocked(desk: Desk): (error: unknown) => Promise<never> {
 
 type Lost = { readonly id: string; readonly amount: string; readonly reference: string }
 
-export async function enter(desk: Desk, { id, amount, reference }: Lost): Promise<void> {
-  const request = { id, amount: amountIn(amount, 'The amount', desk), reference }
-  printMarked(desk, await work.enterPayout(desk.call(), request).catch(advisingIfUnlocked(desk)))
+export async function enter(
+  connection: Connection,
+  { id, amount, reference }: Lost,
+): Promise<void> {
+  const request = { id, amount: amountIn(amount, 'The amount', connection), reference }
+  printMarked(
+    connection,
+    await work.enterPayout(connection.call(), request).catch(advisingIfUnlocked(connection)),
+  )
 }
 
 /** As bytes, because spreadsheets also save as Windows-1252, and as workbooks. */
@@ -78,15 +87,21 @@ const problemColumns: readonly ShownColumn<PayoutsEnteredBody['problems'][number
 
 type FileFlags = { readonly total: string; readonly reference: string }
 
-export async function enterFile(desk: Desk, path: string, flags: FileFlags): Promise<void> {
-  const total = amountIn(flags.total, '--total', desk)
+export async function enterFile(
+  connection: Connection,
+  path: string,
+  flags: FileFlags,
+): Promise<void> {
+  const total = amountIn(flags.total, '--total', connection)
   const base64 = loadBankFile(path).toString('base64')
   const request = { base64, total, reference: flags.reference }
-  const done = await work.enterBankFile(desk.call(), request).catch(advisingIfUnlocked(desk))
+  const done = await work
+    .enterBankFile(connection.call(), request)
+    .catch(advisingIfUnlocked(connection))
   const { entered, known, problems } = done
-  const sentences = `Entered ${countText(desk, entered)}. Known already: ${known}.`
-  const sections = section(desk, 'Not entered', problems, problemColumns)
-  printResult(desk, done, [sentences, ...sections].join('\n\n'))
+  const sentences = `Entered ${countText(connection, entered)}. Known already: ${known}.`
+  const sections = section(connection, 'Not entered', problems, problemColumns)
+  printResult(connection, done, [sentences, ...sections].join('\n\n'))
   if (problems.length === 0) return
   const message = `Look at the ${counted(problems.length, 'line')} left over before you unlock.`
   throw new AppError('PAYOUT_REFUSED', { message })

@@ -9,7 +9,7 @@ import { counted } from '../../../../seller/import/summary.ts'
 import type { ListFlags } from '../../flags.ts'
 import { timeColumn, wordsColumn } from '../../columns.ts'
 import { printList, readList } from '../../print.ts'
-import type { Desk } from '../../connection.ts'
+import type { Connection } from '../../connection.ts'
 import { moneyText, payeeColumn, payeeText, sellerIdOf } from '../terms.ts'
 import { countText } from './runs.ts'
 
@@ -29,20 +29,20 @@ type Filters = {
   readonly seller?: string
 }
 
-export async function list(desk: Desk, flags: ListFlags & Filters): Promise<void> {
+export async function list(connection: Connection, flags: ListFlags & Filters): Promise<void> {
   const { runId, state, seller } = flags
-  const sellerId = seller === undefined ? undefined : await sellerIdOf(desk, { seller })
+  const sellerId = seller === undefined ? undefined : await sellerIdOf(connection, { seller })
   const found = await readList(flags, (page) =>
-    work.listPayouts(desk.call(), { ...page, runId, state, sellerId }),
+    work.listPayouts(connection.call(), { ...page, runId, state, sellerId }),
   )
-  printList(desk, found, payoutColumns, 'There is no such payout.')
+  printList(connection, found, payoutColumns, 'There is no such payout.')
 }
 
-export function printMarked(desk: Desk, marked: PayoutMarkedBody): void {
+export function printMarked(connection: Connection, marked: PayoutMarkedBody): void {
   const { payout, isChanged } = marked
-  const what = `Payout ${payout.id} of ${moneyText(desk, payout.amount)} to ${payeeText(payout)}`
+  const what = `Payout ${payout.id} of ${moneyText(connection, payout.amount)} to ${payeeText(payout)}`
   const state = isChanged ? `is marked as ${payout.state}` : `was marked as ${payout.state} already`
-  printResult(desk, marked, `${what} ${state}.`)
+  printResult(connection, marked, `${what} ${state}.`)
 }
 
 /** For `catch`: names the flag, if the refusal has this detail. */
@@ -54,31 +54,42 @@ function namingFlag(detail: string, flag: string): (error: unknown) => never {
 }
 
 /** `id` is that of a payout or of a run. */
-export async function paid(desk: Desk, id: string, flags: PayingRequest): Promise<void> {
+export async function paid(
+  connection: Connection,
+  id: string,
+  flags: PayingRequest,
+): Promise<void> {
   const request = { reference: flags.reference, withoutFile: flags.withoutFile }
   const refused = namingFlag('lacksFetch', '--without-file')
   if (id.includes('-')) {
-    return printMarked(desk, await work.markPaid(desk.call(), id, request).catch(refused))
+    return printMarked(
+      connection,
+      await work.markPaid(connection.call(), id, request).catch(refused),
+    )
   }
-  const done = await work.markRunPaid(desk.call(), id, request).catch(refused)
+  const done = await work.markRunPaid(connection.call(), id, request).catch(refused)
   const { run, marked } = done
-  const all = `Run ${run.id} has paid ${countText(desk, run.counts.paid)}.`
-  printResult(desk, done, `Marked ${counted(marked, 'payout')} as paid. ${all}`)
+  const all = `Run ${run.id} has paid ${countText(connection, run.counts.paid)}.`
+  printResult(connection, done, `Marked ${counted(marked, 'payout')} as paid. ${all}`)
 }
 
-export async function bounced(desk: Desk, id: string, reason: string): Promise<void> {
-  const marked = await work.markBounced(desk.call(), id, { reason })
-  printMarked(desk, marked)
+export async function bounced(connection: Connection, id: string, reason: string): Promise<void> {
+  const marked = await work.markBounced(connection.call(), id, { reason })
+  printMarked(connection, marked)
   if (marked.isChanged) say('It is available again. No run pays it to the same bank account.')
 }
 
 type CancelFlags = { readonly reason: string; readonly unsent?: boolean }
 
-export async function cancel(desk: Desk, id: string, flags: CancelFlags): Promise<void> {
+export async function cancel(
+  connection: Connection,
+  id: string,
+  flags: CancelFlags,
+): Promise<void> {
   const request = { reason: flags.reason, isUnsent: flags.unsent === true }
   const marked = await work
-    .cancelPayout(desk.call(), id, request)
+    .cancelPayout(connection.call(), id, request)
     .catch(namingFlag('mayBeSent', '--unsent'))
-  printMarked(desk, marked)
+  printMarked(connection, marked)
   if (marked.isChanged) say('It is available again, so the next run pays it.')
 }

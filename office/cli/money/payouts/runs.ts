@@ -25,7 +25,7 @@ import {
 import { counted } from '../../../../seller/import/summary.ts'
 import { whoText } from '../../columns.ts'
 import { sayMissing, section } from '../../print.ts'
-import type { Desk } from '../../connection.ts'
+import type { Connection } from '../../connection.ts'
 import { amountIn, leftOutColumns, moneyText } from '../terms.ts'
 
 function stateOf({ isComplete, isBeforeRestore, counts, total }: RunBody): string {
@@ -44,37 +44,40 @@ export const runColumns: readonly ShownColumn<RunBody>[] = [
   { title: 'state', value: stateOf },
 ]
 
-export const countText = (desk: Desk, { payouts, amount }: RunBody['total']): string =>
-  `${counted(payouts, 'payout')} ${payouts === 1 ? 'of' : 'totalling'} ${moneyText(desk, amount)}`
+export const countText = (connection: Connection, { payouts, amount }: RunBody['total']): string =>
+  `${counted(payouts, 'payout')} ${payouts === 1 ? 'of' : 'totalling'} ${moneyText(connection, amount)}`
 
 const finishText = (id: string): string => `To finish run ${id}: ./agora payouts finish ${id}`
 
 type RunFlags = { readonly minimum?: string; readonly key?: string }
 
-export async function make(desk: Desk, { minimum, key }: RunFlags): Promise<void> {
+export async function make(connection: Connection, { minimum, key }: RunFlags): Promise<void> {
   // In a script, a variable without a value. All its runs would be the same one.
   if (key === '') throw new UsageError('--key is empty.')
-  const request = minimum === undefined ? {} : { minimum: amountIn(minimum, '--minimum', desk) }
+  const request =
+    minimum === undefined ? {} : { minimum: amountIn(minimum, '--minimum', connection) }
   const hashed = key && createHash('sha256').update(`run ${key}`).digest('base64url')
-  printMade(desk, await makeRun(commandLineCall(desk.call().office, hashed), request))
+  printMade(connection, await makeRun(commandLineCall(connection.call().office, hashed), request))
 }
 
-export async function finish(desk: Desk, id: string): Promise<void> {
-  printMade(desk, await finishRun(desk.call(), id))
+export async function finish(connection: Connection, id: string): Promise<void> {
+  printMade(connection, await finishRun(connection.call(), id))
 }
 
-function printMade(desk: Desk, made: RunMadeBody): void {
+function printMade(connection: Connection, made: RunMadeBody): void {
   const { run, nothingToPay, leftOut } = made
-  const what = nothingToPay ? `nothing to pay. ${nothingToPay}` : `${countText(desk, run.total)}.`
-  const sections = section(desk, 'Left out', leftOut, leftOutColumns)
-  printResult(desk, made, [`Run ${run.id} has ${what}`, ...sections].join('\n\n'))
+  const what = nothingToPay
+    ? `nothing to pay. ${nothingToPay}`
+    : `${countText(connection, run.total)}.`
+  const sections = section(connection, 'Left out', leftOut, leftOutColumns)
+  printResult(connection, made, [`Run ${run.id} has ${what}`, ...sections].join('\n\n'))
   sayMissing(made)
   if (stateOf(run) === 'open') say(`For the bank: ./agora payouts file ${run.id}`)
 }
 
-export async function list(desk: Desk, limit: number): Promise<void> {
-  const found = await listRuns(desk.call(), { limit })
-  printTable(desk, found, found.items, runColumns, 'There has been no run yet.')
+export async function list(connection: Connection, limit: number): Promise<void> {
+  const found = await listRuns(connection.call(), { limit })
+  printTable(connection, found, found.items, runColumns, 'There has been no run yet.')
   for (const run of found.items) if (stateOf(run) === 'interrupted') say(finishText(run.id))
 }
 
@@ -84,19 +87,19 @@ function sayWarnings(warnings: readonly BankWarningBody[]): void {
   }
 }
 
-export async function show(desk: Desk, id: string): Promise<void> {
-  const found = await getRun(desk.call(), id)
+export async function show(connection: Connection, id: string): Promise<void> {
+  const found = await getRun(connection.call(), id)
   const { run, fetches } = found
   const counts = Object.entries(run.counts).filter(([, { payouts }]) => payouts > 0)
   const fields = describeFields({
     run: run.id,
     'made at': shownTime(run.madeAt),
     state: stateOf(run),
-    ...(run.minimum.amount > 1 && { minimum: moneyText(desk, run.minimum) }),
-    ...Object.fromEntries(counts.map(([state, count]) => [state, countText(desk, count)])),
+    ...(run.minimum.amount > 1 && { minimum: moneyText(connection, run.minimum) }),
+    ...Object.fromEntries(counts.map(([state, count]) => [state, countText(connection, count)])),
     file: fetches.length > 0 ? fetchesText(run.id, fetches) : 'The record has no fetch.',
   })
-  printResult(desk, found, fields)
+  printResult(connection, found, fields)
   sayWarnings(found.warnings)
   if (stateOf(run) === 'interrupted') say(finishText(run.id))
 }
@@ -114,12 +117,17 @@ function requireRoomAt(path: string): void {
 
 type FileFlags = { readonly file: string | undefined; readonly again?: number }
 
-export async function saveBankFile(desk: Desk, id: string, flags: FileFlags): Promise<void> {
+export async function saveBankFile(
+  connection: Connection,
+  id: string,
+  flags: FileFlags,
+): Promise<void> {
   const { file = `payouts-${id.toUpperCase()}.csv`, again } = flags
   if (file === '') throw new UsageError('The name of the file is empty.')
-  if (file === '-' && desk.json) throw new UsageError('The file is CSV. With --json, name it.')
+  if (file === '-' && connection.json)
+    throw new UsageError('The file is CSV. With --json, name it.')
   if (file !== '-') requireRoomAt(file)
-  const { text, ...told } = await fetchBankFile(desk.call(), id, { lastFetch: again }).catch(
+  const { text, ...told } = await fetchBankFile(connection.call(), id, { lastFetch: again }).catch(
     (error: unknown) => {
       if (!(error instanceof AppError) || error.details.lastFetch === undefined) throw error
       const flag = `--again ${error.details.lastFetch} (the number of the latest fetch in the record)`
@@ -130,7 +138,7 @@ export async function saveBankFile(desk: Desk, id: string, flags: FileFlags): Pr
   if (file === '-') writeFileContent(text)
   else {
     saveFile(file, text)
-    printResult(desk, { ...told, file }, `Wrote ${countText(desk, told)} to ${file}.`)
+    printResult(connection, { ...told, file }, `Wrote ${countText(connection, told)} to ${file}.`)
   }
   sayWarnings(told.warnings)
   say(`Give it to the bank once, and keep it. Then: ./agora payouts paid ${id} --reference TEXT`)

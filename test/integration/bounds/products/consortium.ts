@@ -52,15 +52,15 @@ export const sellingStory = story({
     await lengthen(group, orderId)
     await group.alter(fillEvidenceSql, [evidence, purchaseId])
 
-    const asked = { lines: linesOf(LINES), reason: reason() }
-    const wishes = {
+    const request = { lines: linesOf(LINES), reason: reason() }
+    const requests = {
       sellerId,
       itemId: idOf(1),
       shipments: 0,
-      cancellation: { ...asked, number: 1 },
-      return: { ...asked, number: orderLimits.returns },
+      cancellation: { ...request, number: 1 },
+      return: { ...request, number: orderLimits.returns },
     }
-    await group.check('large', 'takeWishes', { partner, purchaseId, wishes })
+    await group.check('large', 'takeWishes', { partner, purchaseId, wishes: requests })
     const receipt = { revision: 1, shipments: 1 }
     await group.check('medium', 'noteReceipt', { orderId, sentRevision: 1, receipt })
     const refund = { refundId: newId(), sellerId, saleId: 1, quantity: 1, restock: true }
@@ -115,7 +115,7 @@ export const buyingStory = story({
     await lengthen(group, orderId)
 
     const [lines, storeName] = [linesOf(LINES), text(200)]
-    const news = {
+    const update = {
       sellerId,
       revision: 2,
       isPostageRefunded: true,
@@ -127,7 +127,13 @@ export const buyingStory = story({
       cancellation: { state: 'requested', by: 'buyer', reason: reason(), lines },
       returns: times(orderLimits.returns, () => ({ state: 'declined', answer: reason() })),
     }
-    await group.check('large', 'takeNews', { partner, purchaseId, sellerId, news, isAnswer: true })
+    await group.check('large', 'takeNews', {
+      partner,
+      purchaseId,
+      sellerId,
+      news: update,
+      isAnswer: true,
+    })
     const delivery = { purchaseId, evidence, delivers: lines, isAnswer: true }
     await group.check('large', 'noteDelivery', json(delivery))
     await group.check('large', 'noteRefund', json({ purchaseId, refundId: newId() }))

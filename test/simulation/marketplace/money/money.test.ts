@@ -1,7 +1,7 @@
 /** The ledger, payouts and receipts. Every run of ../run.ts checks them: see verdict.ts. */
 import { describe, expect, it } from 'vitest'
 import { noTerms } from '../../../../audit-and-recovery/audit/equation.ts'
-import type { Deed, OrderPlan } from '../orders/plan.ts'
+import type { Action, OrderPlan } from '../orders/plan.ts'
 import { expectBugFound } from '../planted.ts'
 import { expectRulesKept, fixedUnlessAsked } from '../property.ts'
 import { run } from '../run.ts'
@@ -15,17 +15,17 @@ it('the books keep the rules, whatever dies or arrives late [E6, M5, M6, M7, M8,
   await expectRulesKept(moneyScenarios, run, { ...fixedUnlessAsked(6), endOnFailure: true })
 })
 
-const deed = (afterMs: number, what: Deed['what'], units = 0): Deed => {
+const action = (afterMs: number, what: Action['what'], units = 0): Action => {
   return { afterMs, what, units, which: 0, restock: true }
 }
 
 /** Three units at 333 from each seller, with a commission of 10 %. */
-async function termsAfter(deeds: readonly Deed[], money: Partial<MoneyPlan>, sellers = 1) {
+async function termsAfter(actions: readonly Action[], money: Partial<MoneyPlan>, sellers = 1) {
   const orders: OrderPlan = {
     groups: 2,
     terms: [],
     destinations: [],
-    deeds: [deeds],
+    actions: [actions],
     finishesAfterMs: 0,
     declined: undefined,
     restoredAtMs: undefined,
@@ -50,9 +50,9 @@ it.each(currencies)(
     const left = []
     for (const refunds of [0, 1, 2, 3]) {
       const oneByOne = Array.from({ length: refunds }, (_, n) =>
-        deed(3_000 * (n + 1), 'refund a sale', 1),
+        action(3_000 * (n + 1), 'refund a sale', 1),
       )
-      left.push(await termsAfter([deed(0, 'ship'), ...oneByOne], { currency }))
+      left.push(await termsAfter([action(0, 'ship'), ...oneByOne], { currency }))
     }
     const sold = { ...noTerms, charged: 999 }
     expect(left).toEqual([
@@ -73,18 +73,18 @@ it('two operators pay each seller once, at whatever point the first dies [M11]',
   // Two points for each call: the parts of two groups, and then two marks.
   for (let diesAfter = 1; diesAfter <= 9; diesAfter += 1) {
     const acts = [...accounts, runAt(2_000, 0, diesAfter), runAt(2_020, 1), runAt(9_000, 0)]
-    const terms = await termsAfter([deed(0, 'ship')], { acts, fates: [['paid']] }, 2)
+    const terms = await termsAfter([action(0, 'ship')], { acts, fates: [['paid']] }, 2)
     expect(terms, `dies at point ${diesAfter}`).toMatchObject({ paidToSellers: 1_798, balances: 0 })
   }
 })
 
 it('a refund after the payout leaves a debt, unless the payout bounces [M8, M12]', async () => {
-  const deeds = [deed(0, 'ship'), deed(9_000, 'refund a sale', 3)]
+  const actions = [action(0, 'ship'), action(9_000, 'refund a sale', 3)]
   const acts = [...accounts, runAt(2_000, 0)]
   const refunded = { ...noTerms, charged: 999, refunded: 999 }
   const inDebt = { ...refunded, paidToSellers: 899, balances: -899 }
-  expect(await termsAfter(deeds, { acts, fates: [['paid']] })).toEqual(inDebt)
-  expect(await termsAfter(deeds, { acts, fates: [['paid', 'bounced']] })).toEqual(refunded)
+  expect(await termsAfter(actions, { acts, fates: [['paid']] })).toEqual(inDebt)
+  expect(await termsAfter(actions, { acts, fates: [['paid', 'bounced']] })).toEqual(refunded)
 })
 
 describe('the property test finds each planted bug', () => {

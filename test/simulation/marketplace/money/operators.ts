@@ -121,8 +121,8 @@ export class Operators {
     this.#runs.add(runId)
     for (const group of groups) {
       for (let isComplete = false; !isComplete; ) {
-        const asked = { context: this.#newWrite(), runId, groups: groups.length, minimum: 1 }
-        const advancing = operator.ask(group, (client, by) => client.advanceRun(asked, by))
+        const request = { context: this.#newWrite(), runId, groups: groups.length, minimum: 1 }
+        const advancing = operator.ask(group, (client, by) => client.advanceRun(request, by))
         // After a restore, a run cannot be finished. It never gets a file.
         const reply = await advancing.catch(tolerating('PAYOUTS_LOCKED', 'PAYOUT_REFUSED'))
         if (reply === undefined) return

@@ -6,7 +6,7 @@ import { type Run, run } from '../run.ts'
 import { alive, type Cart, calm, calmCart, type Scenario } from '../scenario.ts'
 import type { Cashier } from '../stores/plan.ts'
 import { orderBugs } from './bugs.ts'
-import type { Deed, OrderPlan } from './plan.ts'
+import type { Action, OrderPlan } from './plan.ts'
 import { orderScenarios } from './scenario.ts'
 
 // test/system/seeds/ runs many more.
@@ -14,7 +14,7 @@ it('orders keep the rules, whatever dies or arrives late [J1, J2, J4, J5, J7, J9
   await expectRulesKept(orderScenarios, run, { ...fixedUnlessAsked(6), endOnFailure: true })
 })
 
-const deed = (afterMs: number, what: Deed['what'], units = 0): Deed => {
+const action = (afterMs: number, what: Action['what'], units = 0): Action => {
   return { afterMs, what, units, which: 0, restock: true }
 }
 
@@ -33,7 +33,7 @@ const plan: OrderPlan = {
     return { atMs: 0, sellerId: place + 1, zones, offersPickup: false }
   }),
   destinations: [{ country: 'US', collects: false }],
-  deeds: [],
+  actions: [],
   finishesAfterMs: 0,
   declined: undefined,
   restoredAtMs: undefined,
@@ -52,15 +52,15 @@ async function play(orders: Partial<OrderPlan>, more: Partial<Scenario> = {}) {
 }
 
 describe('one seller ships in parts and takes a unit back, the other cancels', () => {
-  const deeds = [
+  const actions = [
     [
-      deed(0, 'ship', 1),
-      deed(100, 'buyer cancels', 1),
-      deed(200, 'ship'),
-      deed(300, 'ask for a return', 1),
-      deed(400, 'refund a return'),
+      action(0, 'ship', 1),
+      action(100, 'buyer cancels', 1),
+      action(200, 'ship'),
+      action(300, 'ask for a return', 1),
+      action(400, 'refund a return'),
     ],
-    [deed(0, 'seller cancels')],
+    [action(0, 'seller cancels')],
   ]
   const settled = '1349 100 100 1040'
 
@@ -68,7 +68,7 @@ describe('one seller ships in parts and takes a unit back, the other cancels', (
     const seen = new Set<string>()
     for (let diesAfter = 1; diesAfter <= 20; diesAfter += 1) {
       const carts = [{ ...cart, requests: [{ afterMs: 0, key: 0, diesAfter }] }]
-      seen.add((await play({ deeds }, { seed: diesAfter, carts })).money)
+      seen.add((await play({ actions }, { seed: diesAfter, carts })).money)
     }
     expect([...seen].sort()).toEqual(['', settled])
   })
@@ -76,7 +76,7 @@ describe('one seller ships in parts and takes a unit back, the other cancels', (
   it('at whatever point the server of the refunds dies [J10, J12]', async () => {
     // Two points for each call: three lists, and then seven calls for each of three refunds.
     for (let diesAfter = 1; diesAfter <= 2 * (3 + 7 * 3) + 1; diesAfter += 1) {
-      const { money } = await play({ deeds }, { seed: diesAfter, recovering: [diesAfter] })
+      const { money } = await play({ actions }, { seed: diesAfter, recovering: [diesAfter] })
       expect(money, `dies at point ${diesAfter}`).toBe(settled)
     }
   })
@@ -85,16 +85,19 @@ describe('one seller ships in parts and takes a unit back, the other cancels', (
 const firstOnly = { carts: [{ ...cart, lines: cart.lines.slice(0, 1) }], recovering: [alive] }
 
 it('of a shipment and a cancellation at the same moment, either wins, but never both [J11]', async () => {
-  const deeds = [[deed(0, 'ship'), deed(0, 'buyer cancels')]]
+  const actions = [[action(0, 'ship'), action(0, 'buyer cancels')]]
   const seen = new Set<string>()
   for (let seed = 1; seed <= 6; seed += 1)
-    seen.add((await play({ deeds }, { ...firstOnly, seed })).money)
+    seen.add((await play({ actions }, { ...firstOnly, seed })).money)
   expect([...seen].sort()).toEqual(['309', '309 309'])
 })
 
 it('the refund of a sale makes up for a declined one, and cancels nothing more [J13]', async () => {
-  const deeds = [[deed(10_000, 'refund a sale', 1), deed(0, 'buyer cancels', 1)]]
-  const { money, reached } = await play({ deeds, declined: 1, finishesAfterMs: 10_000 }, firstOnly)
+  const actions = [[action(10_000, 'refund a sale', 1), action(0, 'buyer cancels', 1)]]
+  const { money, reached } = await play(
+    { actions, declined: 1, finishesAfterMs: 10_000 },
+    firstOnly,
+  )
   expect(money).toBe('309 100')
   expect(reached).toContain('refund failed')
   expect(reached).not.toContain('cancellation done marketplace')
@@ -108,30 +111,30 @@ it.each([
   async (handsOverMeanwhile, ...wanted) => {
     const cashier: Cashier = { offlineForMs: 20_000, handsOverMeanwhile }
     const limits = { answerWithinSeconds: 45, waitSeconds: 0, offline: undefined }
-    const stores = [{ ...limits, shelves: [[0, 3] as const], deeds: [], cashier }]
-    const deeds = [[deed(15_000, 'buyer cancels')]]
-    const { money, reached } = await play({ deeds }, { ...firstOnly, stores })
+    const stores = [{ ...limits, shelves: [[0, 3] as const], actions: [], cashier }]
+    const actions = [[action(15_000, 'buyer cancels')]]
+    const { money, reached } = await play({ actions }, { ...firstOnly, stores })
     expect(money).toBe(wanted[0])
     expect(reached).toEqual(expect.arrayContaining(['cancellation requested', wanted[1]]))
   },
 )
 
 it('the refund of a sale spares the units that a till has accepted, if others are open [J13]', async () => {
-  const store = { answerWithinSeconds: 45, waitSeconds: 0, offline: undefined, deeds: [] }
+  const store = { answerWithinSeconds: 45, waitSeconds: 0, offline: undefined, actions: [] }
   const cashier: Cashier = { offlineForMs: 20_000, handsOverMeanwhile: true }
   const stores = [
     { ...store, shelves: [[0, 2] as const] },
     { ...store, shelves: [[0, 1] as const], cashier },
   ]
-  const deeds = [[deed(12_000, 'refund a sale', 1)]]
+  const actions = [[action(12_000, 'refund a sale', 1)]]
   // The first store never answers, so its other unit is refunded, too.
-  expect((await play({ deeds }, { ...firstOnly, stores })).money).toBe('309 100 100')
+  expect((await play({ actions }, { ...firstOnly, stores })).money).toBe('309 100 100')
 })
 
 it('a buyer who collects from one seller pays only the postage of the other [J2]', async () => {
   const cashier: Cashier = { offlineForMs: 0, handsOverMeanwhile: true }
   const limits = { answerWithinSeconds: 45, waitSeconds: 0, offline: undefined }
-  const stores = [{ ...limits, shelves: [[0, 2] as const], deeds: [], cashier }]
+  const stores = [{ ...limits, shelves: [[0, 2] as const], actions: [], cashier }]
   const terms = plan.terms.map((one) => ({ ...one, offersPickup: true }))
   const destinations = [{ country: 'US', collects: true }]
   const { money, reached } = await play({ terms, destinations }, { stores })

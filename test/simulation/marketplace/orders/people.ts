@@ -15,7 +15,7 @@ import { groupOfSeller, tokenOf } from '../scenario.ts'
 import { idOf } from '../watch.ts'
 import type { World } from '../world.ts'
 import { recipientOf } from './ledger.ts'
-import type { Deed, OrderPlan, Terms } from './plan.ts'
+import type { Action, OrderPlan, Terms } from './plan.ts'
 
 const directly: Carry = (_deadline, effect) => effect()
 const anyTime = { deadline: { atUnixMs: Infinity } }
@@ -81,9 +81,11 @@ export class People {
     if (!chosen.ok) return
     const cart = await customers.tables.get(carts, { token_hash: tokenHash })
     const lines = (cart?.lines ?? []).map(({ itemId, quantity }) => ({ itemId, quantity }))
-    const asked = { context: {}, lines, country, pickup }
+    const request = { context: {}, lines, country, pickup }
     const replies = await Promise.all(
-      groups.map((group) => group.clientOver<ProductGroup>(directly).quoteDelivery(asked, anyTime)),
+      groups.map((group) =>
+        group.clientOver<ProductGroup>(directly).quoteDelivery(request, anyTime),
+      ),
     )
     const quotes = replies.flatMap((reply) => reply.quotes)
     const postage = quotes.map(({ sellerId, postage: amount, itemIds }) => {
@@ -95,25 +97,25 @@ export class People {
     ledger.saw(tokenHash, { ...to, index, quotes })
   }
 
-  /** Begins the deeds for orders that are new. */
+  /** Begins the actions for orders that are new. */
   noticeOrders(): void {
     const { owners, watch } = this.#world
     for (const { id, purchase_id, seller_id } of owners.all(sellerOrders)) {
       if (this.#isDone.has(id)) continue
       const place = 2 * Number(purchase_id.split('-')[1]) + (seller_id ?? 1) - 1
-      const deeds = this.#plan.deeds[place % this.#plan.deeds.length] ?? []
+      const actions = this.#plan.actions[place % this.#plan.actions.length] ?? []
       this.#isDone.set(id, false)
-      void this.#attend(id, deeds).catch((error) => watch.complain(`order ${id}: ${error}`))
+      void this.#attend(id, actions).catch((error) => watch.complain(`order ${id}: ${error}`))
     }
   }
 
-  async #attend(id: number, deeds: readonly Deed[]): Promise<void> {
+  async #attend(id: number, actions: readonly Action[]): Promise<void> {
     const server = this.#server
     await Promise.all(
-      deeds.map((deed, n) => server.sleep(deed.afterMs).then(() => this.#do(id, deed, n))),
+      actions.map((action, n) => server.sleep(action.afterMs).then(() => this.#do(id, action, n))),
     )
     await server.sleep(this.#plan.finishesAfterMs)
-    for (let what = lastDeedFor(this.#order(id)); what; what = lastDeedFor(this.#order(id))) {
+    for (let what = lastActionFor(this.#order(id)); what; what = lastActionFor(this.#order(id))) {
       const isDone = await this.#do(id, { afterMs: 0, what, which: 0, units: 0, restock: true }, 0)
       if (!isDone) await server.sleep(10_000)
     }
@@ -130,8 +132,8 @@ export class People {
   }
 
   /** Repeats the request until it is answered. False if it is refused. */
-  async #do(id: number, deed: Deed, n: number): Promise<boolean> {
-    const send = this.#requestFor(this.#order(id), deed, n)
+  async #do(id: number, action: Action, n: number): Promise<boolean> {
+    const send = this.#requestFor(this.#order(id), action, n)
     const ports = { clock: this.#server, random: this.#world.network.random }
     try {
       await withRetry((deadline) => send({ deadline }), ports, anyTime.deadline)
@@ -144,7 +146,7 @@ export class People {
 
   #requestFor(
     order: SellerOrderRow,
-    { what, which, units, restock }: Deed,
+    { what, which, units, restock }: Action,
     n: number,
   ): (options: { readonly deadline: Deadline }) => Promise<unknown> {
     const { id: orderId, purchase_id: purchaseId } = order
@@ -190,7 +192,7 @@ export class People {
 }
 
 /** What the seller does so that an order ends. Only the seller can end one from a backup. */
-function lastDeedFor(order: SellerOrderRow): Deed['what'] | undefined {
+function lastActionFor(order: SellerOrderRow): Action['what'] | undefined {
   if (order.has_open_return) return 'refund a return'
   if (order.state !== 'open') return undefined
   return order.is_restored ? 'seller cancels' : 'ship'

@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import type { Zone } from '../../../../common/orders/shipping.ts'
 
-const deedNames = [
+const actionNames = [
   'ship',
   'buyer cancels',
   'seller cancels',
@@ -14,10 +14,10 @@ const deedNames = [
   'refund the purchase',
 ] as const
 
-export type Deed = {
+export type Action = {
   /** After the order was made. */
   readonly afterMs: number
-  readonly what: (typeof deedNames)[number]
+  readonly what: (typeof actionNames)[number]
   /** Which line or part of the order. */
   readonly which: number
   /** 0: all of the order that is possible. */
@@ -43,10 +43,14 @@ export type OrderPlan = {
   /** Carts take these in turn. */
   readonly destinations: readonly (Destination | undefined)[]
   /** The two sellers of the first cart take these in turn, then those of the second, and so on. */
-  readonly deeds: readonly (readonly Deed[])[]
-  /** So long after the last deed, the seller begins to ship the rest and to decide all returns. */
+  readonly actions: readonly (readonly Action[])[]
+  /**
+   * So long after the last action, the seller begins to ship the rest and to decide all returns.
+   */
   readonly finishesAfterMs: number
-  /** The payment service declines the refunds of orders and deeds whose ids end with this number. */
+  /**
+   * The payment service declines the refunds of orders and actions whose ids end with this number.
+   */
   readonly declined: number | undefined
   /** The products groups are restored from a backup of that very moment. */
   readonly restoredAtMs: number | undefined
@@ -83,7 +87,7 @@ const terms = fc
   )
   .map(([first, second, later]) => [first, second, ...later])
 
-const deedAmong = (names: readonly Deed['what'][]): fc.Arbitrary<Deed> =>
+const actionAmong = (names: readonly Action['what'][]): fc.Arbitrary<Action> =>
   fc.record({
     afterMs: oneOf(0, 0, 100, 1_500, 3_000, 5_000, 8_000, 12_000, 20_000),
     what: oneOf(...names),
@@ -94,20 +98,22 @@ const deedAmong = (names: readonly Deed['what'][]): fc.Arbitrary<Deed> =>
 
 /** A return needs a shipment before it, and its decision needs the return. */
 const aReturn = fc
-  .tuple(deedAmong(['ship']), oneOf(0, 0, 1), oneOf('refund a return', 'decline a return'))
-  .map(([shipment, units, decision]): Deed[] => [
+  .tuple(actionAmong(['ship']), oneOf(0, 0, 1), oneOf('refund a return', 'decline a return'))
+  .map(([shipment, units, decision]): Action[] => [
     shipment,
     { ...shipment, what: 'ask for a return', units, afterMs: shipment.afterMs + 1_500 },
     { ...shipment, what: decision, afterMs: shipment.afterMs + 3_000 },
   ])
 
 /** In the second mix, no seller takes away what a till has accepted. */
-const anyDeeds = oneOf<readonly Deed['what'][]>(
-  [...deedNames, 'ship', 'refund a sale'],
+const anyActions = oneOf<readonly Action['what'][]>(
+  [...actionNames, 'ship', 'refund a sale'],
   ['ship', 'buyer cancels', 'buyer cancels', 'ask for a return'],
-).chain((names) => fc.array(deedAmong(names), { minLength: 1, maxLength: 5 }))
+).chain((names) => fc.array(actionAmong(names), { minLength: 1, maxLength: 5 }))
 
-const deeds = fc.tuple(anyDeeds, fc.oneof(aReturn, fc.constant([]))).map((lists) => lists.flat())
+const actions = fc
+  .tuple(anyActions, fc.oneof(aReturn, fc.constant([])))
+  .map((lists) => lists.flat())
 
 export const orderPlans: fc.Arbitrary<OrderPlan> = fc.record({
   groups: oneOf(1, 2, 2),
@@ -120,7 +126,7 @@ export const orderPlans: fc.Arbitrary<OrderPlan> = fc.record({
     ),
     { minLength: 1, maxLength: 3 },
   ),
-  deeds: fc.array(deeds, { minLength: 2, maxLength: 4 }),
+  actions: fc.array(actions, { minLength: 2, maxLength: 4 }),
   finishesAfterMs: oneOf(0, 15_000),
   declined: rarely(oneOf(1, 2)),
   restoredAtMs: rarely(fc.integer({ min: 3_000, max: 25_000 })),

@@ -1,4 +1,4 @@
-/** The scenarios of ../scenario.ts, with a second seller, deliveries, and deeds about orders. */
+/** The scenarios of ../scenario.ts, with a second seller, deliveries, and actions about orders. */
 import fc from 'fast-check'
 import { alive, type Cart, type Scenario, scenarios, storeScenarios } from '../scenario.ts'
 import { cashiers } from '../stores/plan.ts'

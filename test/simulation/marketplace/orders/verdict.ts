@@ -62,8 +62,8 @@ function checkDelivered(world: World, order: SellerOrderRow, expect: Expect): vo
     .filter((one) => one.kind === 'hand-over' && parts.some(({ id }) => id === one.order?.id))
     .flatMap(({ lines }) => lines)
   // A till with an older disk may hand over again.
-  const mayForget = scenario.stores?.some(({ deeds }) =>
-    deeds.some(({ what }) => what === 'restore' || what === 'lose the disk'),
+  const mayForget = scenario.stores?.some(({ actions }) =>
+    actions.some(({ what }) => what === 'restore' || what === 'lose the disk'),
   )
   const isExact = !mayForget && !ledger.overruled.has(order.id)
   for (const { serial, shipped } of order.lines) {

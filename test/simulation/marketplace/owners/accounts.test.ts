@@ -1,4 +1,4 @@
-/** What a partner's news mean for the account of our buyer: its mails, and its deletion. */
+/** What a partner's updates mean for the account of our buyer: its mails, and its deletion. */
 import { expect, it } from 'vitest'
 import { withoutWords } from '../../../../db-products/deletion/words.ts'
 import { sellerOrders } from '../../../../db-products/orders/tables.ts'
@@ -6,7 +6,7 @@ import { type MailRow, mails } from '../../../../replication/mail/rows.ts'
 import type { MemoryTables } from '../../../../replication/state-machine/memory-tables.fixture.ts'
 import type { PlantedBug } from './bugs.ts'
 import { run } from './run.ts'
-import { deed, story } from './stories.ts'
+import { action, story } from './stories.ts'
 
 /** Calls `after` with the tables of the products group that has applied a command. */
 function watching(after: (tables: MemoryTables, type: string) => void): PlantedBug {
@@ -21,14 +21,18 @@ function watching(after: (tables: MemoryTables, type: string) => void): PlantedB
 
 it('each side is told once, also of what happens before the owner has the address', async () => {
   const written = new Set<MailRow>()
-  const deeds = [
-    [deed('seller cancels', 0, 1), deed('seller ships', 0, 0, 3_000), deed('buyer returns', 0, 1)],
+  const actions = [
+    [
+      action('seller cancels', 0, 1),
+      action('seller ships', 0, 0, 3_000),
+      action('buyer returns', 0, 1),
+    ],
   ]
   const collect = (tables: MemoryTables): void => {
     const isAboutMoney = ({ cause }: MailRow) => ['bank', 'payout', 'bounce'].includes(cause.kind)
     for (const mail of tables.all(mails)) if (!isAboutMoney(mail)) written.add(mail)
   }
-  const { problems, reached } = await run(story([2], { deeds }), watching(collect))
+  const { problems, reached } = await run(story([2], { actions }), watching(collect))
   expect([problems, reached.length]).toEqual([[], 3])
   const told = [...written].map(({ role, cause }) => `${role}: ${cause.kind}`)
   const expected = ['buyer: cancellation', 'buyer: shipment', 'seller: order', 'seller: return']
@@ -36,8 +40,12 @@ it('each side is told once, also of what happens before the owner has the addres
 })
 
 it('later news bring no words into the order of a deleted buyer', async () => {
-  const deeds = [
-    [deed('seller ships', 0, 0, 3_000), deed('buyer returns', 0, 1), deed('seller accepts', 0)],
+  const actions = [
+    [
+      action('seller ships', 0, 0, 3_000),
+      action('buyer returns', 0, 1),
+      action('seller accepts', 0),
+    ],
   ]
   const eraseAfterReturn = (tables: MemoryTables): void => {
     for (const order of tables.all(sellerOrders)) {
@@ -45,6 +53,6 @@ it('later news bring no words into the order of a deleted buyer', async () => {
       if (isDue && order.has_open_return) tables.put(sellerOrders, withoutWords(order, 'buyer'))
     }
   }
-  const { orders } = await run(story([2], { deeds }), watching(eraseAfterReturn))
+  const { orders } = await run(story([2], { actions }), watching(eraseAfterReturn))
   expect(orders).toMatchObject([{ returns: [{ state: 'refunded', answer: '(erased)' }] }])
 })

@@ -43,8 +43,8 @@ it('a server that was started without a name signs with the one that is chosen l
   await joining.addPartner(await now(''), line)
   await watch.refresh()
   expect(watch.home.partners).toEqual([nord])
-  const asked = { method: 'GET', target: '/', body: '' }
-  const request = await signRequest(watch.home.self, asked, { to: 'nord', nowMs: 1_000 })
+  const query = { method: 'GET', target: '/', body: '' }
+  const request = await signRequest(watch.home.self, query, { to: 'nord', nowMs: 1_000 })
   expect(claimedSigner({ request })?.name).toBe('sud')
   await expect(joining.nameMarketplace(await now(''), 'west', '')).rejects.toThrow('keeps that')
 })

@@ -28,18 +28,18 @@ export async function withLie(
     return await say({ held: lines.map((line: Line) => ({ ...line, price: 1 })) }, forger)
   }
   const answer = await honest()
-  const { held, changes, delivers, parcels, news, ...rest } = JSON.parse(answer.body)
+  const { held, changes, delivers, parcels, news: update, ...rest } = JSON.parse(answer.body)
   const inParcels = (more: object) => ({ held, parcels: [{ ...parcels[0], ...more }] })
   if (held && lie === 'postage') return await say(inParcels({ postage: parcels[0].postage + 1 }))
   if (held && lie === 'sender') return await say(inParcels({ sellerId: 99 }))
-  if (news && lie === 'counts') {
+  if (update && lie === 'counts') {
     const counts = { shipped: 0, cancelled: 999, returned: 999 }
-    const lines = news.lines.map((line: Line) => ({ ...line, ...counts }))
-    return await say({ news: { ...news, lines, revision: news.revision + 1 } })
+    const lines = update.lines.map((line: Line) => ({ ...line, ...counts }))
+    return await say({ news: { ...update, lines, revision: update.revision + 1 } })
   }
-  if (news && lie === 'text' && home.clock.nowMs() < 16_000) {
+  if (update && lie === 'text' && home.clock.nowMs() < 16_000) {
     const parts = [{ state: 'accepted', storeName: '\u0000\u001b[2J', lines: [] }]
-    return await say({ news: { ...news, parts, revision: news.revision + 1 } })
+    return await say({ news: { ...update, parts, revision: update.revision + 1 } })
   }
   if (held && lie === 'price')
     return await say({ held: held.map((line: Line) => ({ ...line, price: 21 })) })

@@ -7,7 +7,7 @@ import { type SellerOrderRow, sellerOrders } from '../../../../db-products/order
 import { sales } from '../../../../db-products/sales/tables.ts'
 import { sellers } from '../../../../db-products/sellers/tables.ts'
 import { sumOf } from '../money/expected.ts'
-import { postageAt, recipient } from './deeds.ts'
+import { postageAt, recipient } from './actions.ts'
 import type { Name } from './scenario.ts'
 import { rowsOf } from './verdict.ts'
 import type { Market, World } from './world.ts'

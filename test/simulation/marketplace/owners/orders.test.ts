@@ -6,7 +6,7 @@ import { expectRulesKept, fixedUnlessAsked } from '../property.ts'
 import { cartOf } from './moments.ts'
 import { type Run, run } from './run.ts'
 import { orderScenarios, owners, type Scenario } from './scenario.ts'
-import { deed, orderBugs, story, wholeLife } from './stories.ts'
+import { action, orderBugs, story, wholeLife } from './stories.ts'
 
 async function played(scenario: Scenario): Promise<Run> {
   const result = await run(scenario)
@@ -20,7 +20,7 @@ describe('orders of a partner', () => {
   })
 
   it('are split, cancelled and returned while servers die at every step [U13, U14, U15, U16]', async () => {
-    const killed = { deeds: [wholeLife], isKilledAtEveryStep: true }
+    const killed = { actions: [wholeLife], isKilledAtEveryStep: true }
     const { reached, orders } = await played(story([2, 3], killed))
     expect(reached).toEqual(
       expect.arrayContaining([
@@ -38,7 +38,7 @@ describe('orders of a partner', () => {
   it('have the same life if they are paid at Stripe [E6, U13, U16, Y13, Y17]', async () => {
     const items = owners.map(() => ({ quantity: 5, price: 330 }))
     const { orders } = await played(
-      story([2, 3], { deeds: [wholeLife] }, { items, hosted: calmPlan }),
+      story([2, 3], { actions: [wholeLife] }, { items, hosted: calmPlan }),
     )
     expect(orders).toMatchObject([
       { state: 'shipped', postage_state: 'paid', returns: [{ state: 'refunded' }] },
@@ -52,8 +52,8 @@ describe('orders of a partner', () => {
   ])(
     'are %s if a shipment races with a cancellation [J11, U15]',
     async (state, ending, afterMs) => {
-      const deeds = [[deed('buyer cancels', 0), deed('seller ships', 0, 0, afterMs)]]
-      const { orders, reached } = await played(story([2], { deeds }))
+      const actions = [[action('buyer cancels', 0), action('seller ships', 0, 0, afterMs)]]
+      const { orders, reached } = await played(story([2], { actions }))
       expect(orders).toMatchObject([{ state, cancellation: { state: ending, by: 'buyer' } }])
       expect(reached.includes('seller ships')).toBe(state === 'shipped')
     },
@@ -65,22 +65,24 @@ describe('orders of a partner', () => {
   ] as const)(
     'wait for the store that has them, until its %s [U15]',
     async (kind, state, ending) => {
-      const deeds = [[deed('till accepts', 0), deed('buyer cancels', 0), deed(kind, 0, 0, 5_000)]]
-      const { orders, reached } = await played(story([3], { deeds, inStore: 3 }))
+      const actions = [
+        [action('till accepts', 0), action('buyer cancels', 0), action(kind, 0, 0, 5_000)],
+      ]
+      const { orders, reached } = await played(story([3], { actions, inStore: 3 }))
       expect(reached).toHaveLength(3)
       expect(orders).toMatchObject([{ state, cancellation: { state: ending, by: 'buyer' } }])
     },
   )
 
   it('show which store has them, and more shipments than one message holds [U15]', async () => {
-    const shipments = Array.from({ length: ENTRIES_MAX + 1 }, () => deed('seller ships', 0, 1))
-    const deeds = [[...shipments, deed('till accepts', 1, 0, 3_000)]]
+    const shipments = Array.from({ length: ENTRIES_MAX + 1 }, () => action('seller ships', 0, 1))
+    const actions = [[...shipments, action('till accepts', 1, 0, 3_000)]]
     const lines = [2, 3].map((item) => ({ item, quantity: 30 }))
     const more = {
       items: owners.map(() => ({ quantity: 30, price: 10 })),
       carts: [cartOf([], { lines })],
     }
-    const { orders } = await played(story([], { deeds, inStore: 3 }, more))
+    const { orders } = await played(story([], { actions, inStore: 3 }, more))
     expect(orders[0]?.shipments).toHaveLength(ENTRIES_MAX + 1)
     expect(orders[1]?.sharing).toMatchObject({
       parts: [{ state: 'accepted', storeName: 'Main Street' }],
@@ -88,15 +90,15 @@ describe('orders of a partner', () => {
   })
 
   it('are refunded once if the seller and the operator both give them up [U16]', async () => {
-    const deeds = [[deed('seller cancels', 0), deed('operator refunds', 0)]]
-    const { orders, reached } = await played(story([2], { deeds }))
+    const actions = [[action('seller cancels', 0), action('operator refunds', 0)]]
+    const { orders, reached } = await played(story([2], { actions }))
     expect(reached).toEqual(['seller cancels', 'operator refunds'])
     expect(orders).toMatchObject([{ postage_state: 'refunded', lines: [{ refunded: 3 }] }])
   })
 
   it('have no postage and no address while that partner is being upgraded [U17]', async () => {
-    const deeds = [[deed('buyer cancels', 0)]]
-    const { orders, reached } = await played(story([2], { deeds, upgrading: 'nord' }))
+    const actions = [[action('buyer cancels', 0)]]
+    const { orders, reached } = await played(story([2], { actions, upgrading: 'nord' }))
     expect(reached).toEqual([])
     expect(orders).toMatchObject([{ sharing: null, postage: 0, address_id: null }])
   })
@@ -107,17 +109,17 @@ describe('orders of a partner', () => {
     ['counts', 'refunded'],
     ['text', 'completed'],
   ] as const)('do no harm if it lies about the %s [U8, U13]', async (lie, ending) => {
-    const { endings, orders } = await played(story([2], { deeds: [] }, { lie }))
+    const { endings, orders } = await played(story([2], { actions: [] }, { lie }))
     expect(endings).toEqual([ending])
     expect(JSON.stringify(orders)).not.toContain('[2J')
   })
 
   it.each(Object.entries(orderBugs))('show the planted bug: %s', async (_, bug) => {
-    const { problems } = await run(story([2, 3], { deeds: [wholeLife] }), bug)
+    const { problems } = await run(story([2, 3], { actions: [wholeLife] }), bug)
     expect(problems).not.toEqual([])
   })
 
   it('show no problem in that story without a bug', async () => {
-    await played(story([2, 3], { deeds: [wholeLife] }))
+    await played(story([2, 3], { actions: [wholeLife] }))
   })
 })

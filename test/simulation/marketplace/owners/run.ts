@@ -17,7 +17,7 @@ import { page } from '../hosted/plan.ts'
 import { card, turnsOf } from '../market.ts'
 import { LATEST_MS, ModelServer, type Service } from '../network.ts'
 import type { PlantedBug } from './bugs.ts'
-import { attend, chooseDelivery, openStore, zoneAt } from './deeds.ts'
+import { attend, chooseDelivery, openStore, zoneAt } from './actions.ts'
 import { checkOrders } from './orders-verdict.ts'
 import { type Cart, type Name, names, owners, parts, type Scenario } from './scenario.ts'
 import {
@@ -44,7 +44,7 @@ export type Run = {
   readonly endings: readonly string[]
   /** By cart: how long its first request has waited for the end. */
   readonly tookMs: readonly number[]
-  /** The kinds of deeds that were done, and the writes at which servers were killed. */
+  /** The kinds of actions that were done, and the writes at which servers were killed. */
   readonly reached: readonly string[]
   /** Those at the buyers' marketplaces. */
   readonly orders: readonly SellerOrderRow[]
@@ -73,7 +73,7 @@ export async function run(scenario: Scenario, bug?: PlantedBug): Promise<Run> {
     await operators.start(world.network, scenario.seed)
   }
   const done: string[][] = []
-  const people = scenario.orders?.deeds.slice(0, scenario.carts.length) ?? []
+  const people = scenario.orders?.actions.slice(0, scenario.carts.length) ?? []
   for (const index of people.keys()) void attend(world, index).then((own) => done.push(own))
 
   await until(beginMs + (scenario.mishapRate > 0 ? faultsUntilMs + LATEST_MS - beginMs : 6_000))

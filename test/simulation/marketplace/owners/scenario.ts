@@ -45,7 +45,7 @@ export const lies = ['price', 'units', 'stock', 'signature', 'delivery'] as cons
 /** About orders. They matter only in a scenario that has some. */
 export const orderLies = ['postage', 'sender', 'counts', 'text'] as const
 
-export const deedKinds = [
+export const actionKinds = [
   'seller ships',
   'seller cancels',
   'seller refunds',
@@ -57,15 +57,15 @@ export const deedKinds = [
 ] as const
 
 /** Only for an item that lies in a store. */
-export const tillDeeds = {
+export const tillActions = {
   'till accepts': 'accept',
   'till gives up': 'give-up',
   'till hands over': 'hand-over',
 } as const
 
 /** It waits until its order is there, and for a while until it is possible. */
-export type Deed = {
-  readonly kind: (typeof deedKinds)[number] | keyof typeof tillDeeds
+export type Action = {
+  readonly kind: (typeof actionKinds)[number] | keyof typeof tillActions
   /** A place in the lines of its cart. */
   readonly line: number
   /** 0: all that are possible. */
@@ -75,7 +75,7 @@ export type Deed = {
 
 export type Orders = {
   /** By cart, one after the other. */
-  readonly deeds: readonly (readonly Deed[])[]
+  readonly actions: readonly (readonly Action[])[]
   /** At every write after a hold, one server dies before it, and the next one after it. */
   readonly isKilledAtEveryStep?: boolean
   /** The place in `owners` of an item whose units all lie in a store. */
@@ -169,20 +169,20 @@ export const scenarios: fc.Arbitrary<Scenario> = fc.record({
   revokeAtMs: sometimes(fc.integer({ min: 0, max: 8_000 })),
 })
 
-const deed: fc.Arbitrary<Deed> = fc.record({
-  kind: fc.constantFrom(...deedKinds, 'seller ships', 'buyer cancels'),
+const action: fc.Arbitrary<Action> = fc.record({
+  kind: fc.constantFrom(...actionKinds, 'seller ships', 'buyer cancels'),
   line: fc.nat({ max: 3 }),
   units: fc.nat({ max: 2 }),
   afterMs: fc.nat({ max: 2_500 }),
 })
 
 export const orderScenarios: fc.Arbitrary<Scenario> = fc
-  .tuple(scenarios, fc.array(fc.array(deed, { minLength: 3, maxLength: 6 }), { minLength: 3 }))
-  .map(([scenario, deeds]) => ({
+  .tuple(scenarios, fc.array(fc.array(action, { minLength: 3, maxLength: 6 }), { minLength: 3 }))
+  .map(([scenario, actions]) => ({
     ...scenario,
     lie: undefined,
     unitsMax: 100,
-    orders: { deeds },
+    orders: { actions },
     mishapRate: Math.min(scenario.mishapRate, 0.15),
     carts: scenario.carts
       .slice(0, 3)

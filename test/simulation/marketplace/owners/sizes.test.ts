@@ -3,9 +3,9 @@ import { expect, it } from 'vitest'
 import { AMOUNT_MAX, QUANTITY_MAX } from '../../../../common/money.ts'
 import { orderLimits } from '../../../../common/orders/orders.ts'
 import * as messages from '../../../../consortium/messages.ts'
-import { newsOf } from '../../../../db-products/consortium/orders/messages.ts'
+import { updateOf } from '../../../../db-products/consortium/orders/messages.ts'
 import type { OrderView } from '../../../../db-products/orders/messages.ts'
-import type { Telling } from '../../../../db-products/orders/tables.ts'
+import type { OwnerSync } from '../../../../db-products/orders/tables.ts'
 
 const times = <T>(count: number, make: (n: number) => T): T[] =>
   Array.from({ length: count }, (_, n) => make(n))
@@ -54,7 +54,7 @@ it.each([10, 100])('the news of an order fit, with %i lines in each shipment', (
     cancel_request: { lines: units, reason },
     returns: times(orderLimits.returns, () => ({ state: 'declined', answer: reason })),
   }
-  const news = newsOf(order as unknown as OrderView, { revision: 9, heard: 0 } as Telling, 0)
-  expect(messages.newsRequest.parse(news).shipments.length).toBeGreaterThan(0)
-  expect(bytesOf(news)).toBeLessThan(messages.ORDER_MAX_BYTES)
+  const update = updateOf(order as unknown as OrderView, { revision: 9, heard: 0 } as OwnerSync, 0)
+  expect(messages.orderUpdate.parse(update).shipments.length).toBeGreaterThan(0)
+  expect(bytesOf(update)).toBeLessThan(messages.ORDER_MAX_BYTES)
 })

@@ -3,9 +3,9 @@ import { droppedAddresses } from '../../../../db-customers/addresses/tables.ts'
 import type { CommandNamed, ProductsCommand } from '../../../../db-products/calls.ts'
 import type { PlantedBug } from './bugs.ts'
 import { cartOf } from './moments.ts'
-import { calm, type Deed, type Orders, type Scenario } from './scenario.ts'
+import { calm, type Action, type Orders, type Scenario } from './scenario.ts'
 
-export const deed = (kind: Deed['kind'], line: number, units = 0, afterMs = 0): Deed => ({
+export const action = (kind: Action['kind'], line: number, units = 0, afterMs = 0): Action => ({
   kind,
   line,
   units,
@@ -24,14 +24,14 @@ export function story(
 
 /** At the two groups of nord. The first order is split and partly returned, the second never leaves. */
 export const wholeLife = [
-  deed('seller ships', 0, 1, 3_000),
-  deed('buyer cancels', 0, 1),
-  deed('seller refunds', 1, 1),
-  deed('buyer returns', 0, 1),
-  deed('seller ships', 0),
-  deed('seller accepts', 0),
-  deed('seller cancels', 1, 1),
-  deed('operator refunds', 1, 1, 6_000),
+  action('seller ships', 0, 1, 3_000),
+  action('buyer cancels', 0, 1),
+  action('seller refunds', 1, 1),
+  action('buyer returns', 0, 1),
+  action('seller ships', 0),
+  action('seller accepts', 0),
+  action('seller cancels', 1, 1),
+  action('operator refunds', 1, 1, 6_000),
 ]
 
 /** Changes one type of command before it is applied. */
@@ -55,13 +55,16 @@ export const orderBugs: Readonly<Record<string, PlantedBug>> = {
   "a sale to a partner's buyer is not in the ledger": inCommand('settleHold', () => ({
     terms: undefined,
   })),
-  'the copy misses shipments': inCommand('takeNews', ({ news }) => ({
-    news: news && { ...news, shipments: news.shipments.map((one) => ({ ...one, lines: [] })) },
+  'the copy misses shipments': inCommand('takeNews', ({ news: update }) => ({
+    news: update && {
+      ...update,
+      shipments: update.shipments.map((one) => ({ ...one, lines: [] })),
+    },
   })),
-  'a return is refunded twice': inCommand('takeNews', ({ news }) => ({
-    news: news && {
-      ...news,
-      lines: news.lines.map((one) => ({ ...one, returned: 2 * one.returned })),
+  'a return is refunded twice': inCommand('takeNews', ({ news: update }) => ({
+    news: update && {
+      ...update,
+      lines: update.lines.map((one) => ({ ...one, returned: 2 * one.returned })),
     },
   })),
   'a late message brings an address back': {

@@ -11,7 +11,7 @@ import { adviceOn, usualAdvice } from '../../../../audit-and-recovery/settle/adv
 import { giveBack } from '../../../../audit-and-recovery/settle/give-back.ts'
 import { settlePurchase } from '../../../../audit-and-recovery/settle/purchase.ts'
 import type { Settling } from '../../../../audit-and-recovery/settle/steps.ts'
-import { newWrite, soon } from '../../../../cluster/office/calls.ts'
+import { newWrite, withDeadline } from '../../../../cluster/office/calls.ts'
 import { checkDocuments } from '../money/documents.ts'
 import { portion, sumOf } from '../money/expected.ts'
 import { deadline, id, type Parts } from './parts.ts'
@@ -115,7 +115,7 @@ async function expectRefund(parts: Parts, name: string): Promise<void> {
     expect(await giveAllBack(), name).toEqual([])
   } else if (outcomeOf(parts).kept > 0) {
     const refund = { context: newWrite(), refundId: 'rest', purchaseId: id, restock: true }
-    await parts.steps.customers.openRefund(refund, soon())
+    await parts.steps.customers.openRefund(refund, withDeadline())
     await parts.recover()
   }
   expect(outcomeOf(parts).kept, name).toBe(0)

@@ -5,7 +5,7 @@ import { type ItemId, itemId } from '../../../../common/ids.ts'
 import { senderOf } from '../../../../common/orders/shipping.ts'
 import { slotStart } from '../../../../common/product-groups.ts'
 import { ordersIn } from '../../../../audit-and-recovery/audit/checks/books.ts'
-import { newWrite, soon } from '../../../../cluster/office/calls.ts'
+import { newWrite, withDeadline } from '../../../../cluster/office/calls.ts'
 import { card } from '../market.ts'
 import { addressId, deadline, id, Parts } from './parts.ts'
 
@@ -48,7 +48,7 @@ export async function tell(story: Story): Promise<Parts> {
   const some = [{ itemId: idOf(1), quantity: 1 }]
   for (const [place, lines] of story.isRefunded ? [some, []].entries() : []) {
     const refund = { refundId: `r${place}`, purchaseId: id, lines, restock: true }
-    await parts.steps.customers.openRefund({ ...refund, context: newWrite() }, soon())
+    await parts.steps.customers.openRefund({ ...refund, context: newWrite() }, withDeadline())
     await parts.recover()
   }
   for (const one of story.acts ?? []) await act(parts, one)
@@ -73,21 +73,21 @@ export async function act(parts: Parts, what: Act): Promise<void> {
   const [order] = ordersIn(parts.books())
   const lines = [{ itemId: idOf(1), quantity: 1 }]
   const about = () => ({ context: newWrite(), orderId: order?.id ?? 0 })
-  if (what === 'ship') await group.shipOrder({ ...about(), sellerId: 1, lines }, soon())
+  if (what === 'ship') await group.shipOrder({ ...about(), sellerId: 1, lines }, withDeadline())
   else if (what === 'return') {
     const asked = await group.requestReturn(
       { ...about(), buyerId: 1, lines, reason: 'Red' },
-      soon(),
+      withDeadline(),
     )
     const number = asked.order?.returns.length ?? 0
-    await group.decideReturn({ ...about(), sellerId: 1, number, refund: true }, soon())
+    await group.decideReturn({ ...about(), sellerId: 1, number, refund: true }, withDeadline())
   } else if (what === 'refund the sale') {
     const all = { refundId: 'r', sellerId: 1, lines: [{ itemId: idOf(1), quantity: 2 }] }
-    await customers.openRefund({ context: newWrite(), purchaseId: id, ...all }, soon())
+    await customers.openRefund({ context: newWrite(), purchaseId: id, ...all }, withDeadline())
   } else {
     await group.cancelOrder(
       { ...about(), sellerId: 1, ...(what === 'cancel' && { lines }) },
-      soon(),
+      withDeadline(),
     )
   }
   await parts.recover()

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import type { PurchaseBooks } from '../../../../audit-and-recovery/audit/checks/books.ts'
 import { checkPurchase } from '../../../../audit-and-recovery/audit/checks/purchase.ts'
 import type { Difference } from '../../../../audit-and-recovery/audit/difference.ts'
-import { newWrite, soon } from '../../../../cluster/office/calls.ts'
+import { newWrite, withDeadline } from '../../../../cluster/office/calls.ts'
 import { booksToSettle, lookAt } from '../../../../audit-and-recovery/settle/disputes.ts'
 import { settlePurchase } from '../../../../audit-and-recovery/settle/purchase.ts'
 import { id, type Parts } from './parts.ts'
@@ -58,9 +58,12 @@ it('does not count a refund that has failed meanwhile', async () => {
   const parts = await tell({ groups: [1] })
   const { customers } = parts.steps
   const refund = { refundId: 'r1', purchaseId: id, restock: true }
-  await customers.openRefund({ ...refund, context: newWrite() }, soon())
+  await customers.openRefund({ ...refund, context: newWrite() }, withDeadline())
   const read = parts.books()
-  await customers.advanceRefund({ context: newWrite(), refundId: 'r1', to: 'failed' }, soon())
+  await customers.advanceRefund(
+    { context: newWrite(), refundId: 'r1', to: 'failed' },
+    withDeadline(),
+  )
 
   expect(await settle(read, parts)).toEqual([])
   expect(checkPurchase(parts.books())).toEqual([])

@@ -143,9 +143,9 @@ describe('during an upgrade', () => {
         response.writeHead(status, { 'content-type': 'application/json' }).end(text)
       }
       if (request.method === 'GET') return reply(200, {})
-      const asked = (await json(request)) as TillRequest
-      if (state.isOld && asked.reports.some(takesBack)) return reply(400, {})
-      await street.answer(1, asked).then(
+      const query = (await json(request)) as TillRequest
+      if (state.isOld && query.reports.some(takesBack)) return reply(400, {})
+      await street.answer(1, query).then(
         (answer) => reply(200, answer),
         (error: AppError) => reply(503, { code: error.code, detail: publicMessage(error) }),
       )

@@ -13,7 +13,7 @@ const others = [
   'lose the disk',
 ] as const
 
-export type Deed = {
+export type Action = {
   readonly atMs: number
   readonly what: (typeof orderly | typeof others)[number]
   readonly item: number
@@ -28,7 +28,7 @@ export type Store = {
   readonly waitSeconds: number
   /** Its till has no network then. It may have been offline since long before the run. */
   readonly offline: { readonly fromMs: number; readonly forMs: number } | undefined
-  readonly deeds: readonly Deed[]
+  readonly actions: readonly Action[]
   readonly cashier?: Cashier
 }
 
@@ -40,14 +40,14 @@ export const cashiers: fc.Arbitrary<Cashier> = fc.record({
   handsOverMeanwhile: fc.boolean(),
 })
 
-export const isOrderly = ({ what }: Deed): boolean => orderly.some((one) => one === what)
+export const isOrderly = ({ what }: Action): boolean => orderly.some((one) => one === what)
 
 /** From then on all tills are online, and their cashiers deliver whatever they are offered. */
 export const closingTimeMs = 100_000
 
 const few = fc.nat({ max: 3 })
 
-const storeWith = (deeds: readonly Deed['what'][]): fc.Arbitrary<Store> =>
+const storeWith = (actions: readonly Action['what'][]): fc.Arbitrary<Store> =>
   fc.record({
     shelves: fc.array(fc.tuple(fc.nat({ max: 2 }), few), { minLength: 3, maxLength: 3 }),
     answerWithinSeconds: fc.constantFrom(10, 20, 45),
@@ -59,10 +59,10 @@ const storeWith = (deeds: readonly Deed['what'][]): fc.Arbitrary<Store> =>
       }),
       { nil: undefined, freq: 2 },
     ),
-    deeds: fc.array(
+    actions: fc.array(
       fc.record({
         atMs: fc.integer({ min: 0, max: 600 }).map((tenths) => 100 * tenths),
-        what: fc.constantFrom(...deeds),
+        what: fc.constantFrom(...actions),
         item: fc.nat({ max: 2 }),
         numbers: fc.tuple(few, few),
       }),
@@ -71,5 +71,5 @@ const storeWith = (deeds: readonly Deed['what'][]): fc.Arbitrary<Store> =>
   })
 
 export const storePlans = fc
-  .constantFrom<readonly Deed['what'][]>(orderly, [...orderly, ...others])
-  .chain((deeds) => fc.array(storeWith(deeds), { minLength: 1, maxLength: 3 }))
+  .constantFrom<readonly Action['what'][]>(orderly, [...orderly, ...others])
+  .chain((actions) => fc.array(storeWith(actions), { minLength: 1, maxLength: 3 }))

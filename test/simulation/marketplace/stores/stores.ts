@@ -143,7 +143,7 @@ export class Stores {
   }
 
   #isOrderly(storeId: number): boolean {
-    return this.#world().scenario.stores?.[storeId - 1]?.deeds.every(isOrderly) === true
+    return this.#world().scenario.stores?.[storeId - 1]?.actions.every(isOrderly) === true
   }
 
   #checkUnits(): void {

@@ -14,7 +14,7 @@ import type { Group } from '../group.ts'
 import { call, ModelServer, type Network } from '../network.ts'
 import type { Scenario } from '../scenario.ts'
 import { category, idOf, type Watch } from '../watch.ts'
-import { closingTimeMs, type Deed, type Store } from './plan.ts'
+import { closingTimeMs, type Action, type Store } from './plan.ts'
 
 /** What the stores see of the world of a run. */
 export type Surroundings = {
@@ -89,7 +89,7 @@ export class ModelStore {
   }
 
   async open(): Promise<void> {
-    const { answerWithinSeconds, waitSeconds, shelves, deeds, offline } = this.#plan
+    const { answerWithinSeconds, waitSeconds, shelves, actions, offline } = this.#plan
     const { products, network } = this.#world
     const settings = { name: 'a store', keyHash, answerWithinSeconds, waitSeconds }
     await products.apply({ type: 'openStore', sellerId: 1, ...settings })
@@ -99,7 +99,7 @@ export class ModelStore {
     await this.#exchange((request) => this.#answer(directly, request))
     if (offline !== undefined && offline.fromMs < 0)
       this.#world.stores.age(this.id, -offline.fromMs)
-    for (const deed of deeds) network.time.after(deed.atMs, () => void this.#do(deed))
+    for (const action of actions) network.time.after(action.atMs, () => void this.#do(action))
     void this.#keepInTouch(directly).catch((error) => this.#world.watch.complain(String(error)))
   }
 
@@ -155,7 +155,7 @@ export class ModelStore {
     this.#answerAll(['accept'])
   }
 
-  async #do({ what, item, numbers }: Deed): Promise<void> {
+  async #do({ what, item, numbers }: Action): Promise<void> {
     const [units] = numbers
     const line = { itemId: idOf(item + 1), quantity: Math.max(1, units) }
     try {
@@ -194,7 +194,7 @@ export class ModelStore {
     if (order !== undefined) this.#till.answer(action, order)
   }
 
-  async #handOut(item: number, [own, online]: Deed['numbers']): Promise<void> {
+  async #handOut(item: number, [own, online]: Action['numbers']): Promise<void> {
     const shelf = { sellerId: 1, storeId: this.id, itemId: { category, serial: item + 1 } }
     await this.#world.products.apply({ type: 'setStock', ...shelf, own, online })
   }

@@ -41,9 +41,11 @@ function checkTill({ products: { tables }, scenario }: World, store: ModelStore,
     expect(shelf.recall === 0, `T2: ${shelf.recall} units of ${itemId} are still recalled`)
   }
   const rounds = tables.all(stores).find(({ id }) => id === store.id)?.count_round ?? 0
-  const hasRestored = scenario.stores?.[store.id - 1]?.deeds.some(({ what }) => what === 'restore')
+  const hasRestored = scenario.stores?.[store.id - 1]?.actions.some(
+    ({ what }) => what === 'restore',
+  )
   expect(!store.hasLostItsDisk || hasRestored || rounds > 0, 'T5: no count after a lost disk')
-  const isIntact = scenario.stores?.[store.id - 1]?.deeds.every(isOrderly)
+  const isIntact = scenario.stores?.[store.id - 1]?.actions.every(isOrderly)
   expect(!isIntact || rounds === 0, 'T5: a store must count for no reason')
 }
 

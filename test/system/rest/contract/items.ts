@@ -15,8 +15,8 @@ export function itemContract(market: () => Market): void {
     for (const call of [sell, buy]) {
       expect((await call('showItem', { params })).headers.etag).toBe(etag)
       // If-None-Match has no effect, because sales change an item but not its ETag.
-      const asked = { params, headers: { 'If-None-Match': etag } }
-      expect((await call('showItem', asked)).body.quantity).toBe(lamp.quantity)
+      const request = { params, headers: { 'If-None-Match': etag } }
+      expect((await call('showItem', request)).body.quantity).toBe(lamp.quantity)
     }
     const ifMatch = { params, headers: { 'If-Match': etag } }
     const price = { price: usd(5_000) }
@@ -90,11 +90,11 @@ export function itemContract(market: () => Market): void {
   it('show a buyer’s vote once they are bought', async () => {
     const { buy, buyer, itemId } = market()
     const { token } = await newSession(buyer)
-    const asked = { token, params: { id: itemId } }
-    expect(await statusOf(buy('showFeedback', asked))).toBe(403)
+    const request = { token, params: { id: itemId } }
+    expect(await statusOf(buy('showFeedback', request))).toBe(403)
     await buy('addToCart', { token, body: { itemId, quantity: 1 } })
     await buy('buyCart', { token, body: { card: goodCard } })
-    expect((await buy('showFeedback', asked)).body).toEqual({ vote: null })
+    expect((await buy('showFeedback', request)).body).toEqual({ vote: null })
   })
 
   it('are listed in pages without repeats or gaps, even while others are put up', async () => {

@@ -1,4 +1,4 @@
-/** The record of what operators have done. */
+/** The audit log: what operators have done. */
 import { ScrollText } from 'lucide-preact'
 import type { ActionBody } from '../../office/api/bodies.ts'
 import { Badge, Empty } from '../kit/components.tsx'
@@ -8,7 +8,7 @@ import { office } from './office.ts'
 import { Entry, List, Words } from './parts/layout.tsx'
 import { Party } from './parts/links.tsx'
 
-export function RecordPage() {
+export function AuditLogPage() {
   return (
     <>
       <Heading title="Record" />

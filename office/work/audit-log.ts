@@ -1,4 +1,4 @@
-/** The record of who did what. Every action is in it before it begins (decision 0051). */
+/** The audit log: who did what. Every action is in it before it begins (decision 0051). */
 import { unlessTooOld } from '../../common/deadline.ts'
 import { AppError, isRetryable, messageOf } from '../../common/errors.ts'
 import type { Action__Output } from '../../db-customers/api.ts'
@@ -6,7 +6,7 @@ import type { PageBody } from '../../roles/api/bodies.ts'
 import { unkeyedContext, type WriteContext, writeContext } from '../../roles/server/groups.ts'
 import { timeOf } from '../../roles/server/wire.ts'
 import type { ActionBody } from '../api/bodies.ts'
-import * as asked from '../api/requests.ts'
+import * as requests from '../api/requests.ts'
 import { keyIn, keyMessage, lookUpNames } from './names.ts'
 import { checked, type OfficeCall, pageOf } from './office.ts'
 
@@ -18,7 +18,7 @@ export type Entry = {
   /** The operator's words. */
   readonly note?: string
   /** Whom it concerns. The note is erased with this account. */
-  readonly account?: asked.AccountKey | undefined
+  readonly account?: requests.AccountKey | undefined
   /** For commands that 0.2.0 had: they go on unrecorded until the customers group is upgraded. */
   readonly worksBeforeUpgrade?: boolean
 }
@@ -40,7 +40,7 @@ const END_TIMEOUT_MS = 2_000
  * Records the entry, does the work, and marks the entry as done. If the work is refused, the entry
  * is removed. So once it has had any effect, it must fail only through `finishing`.
  */
-export async function recorded<Result>(
+export async function audited<Result>(
   call: OfficeCall,
   entry: Entry,
   work: (begun: Begun) => Promise<Result>,
@@ -80,7 +80,7 @@ export async function beginEntry(call: OfficeCall, entry: Entry): Promise<OpenEn
 export async function wasBegun(call: OfficeCall, entry: Entry): Promise<boolean> {
   const { actions } = await call.office.customers.listActions(
     { context: {}, limit: 1 },
-    call.soon(),
+    call.withDeadline(),
   )
   const stored = await begin(call, entry)
   const isNew = stored.serial > (actions[0]?.serial ?? 0)
@@ -108,7 +108,7 @@ async function begin(call: OfficeCall, entry: Entry): Promise<Action__Output> {
   for (let round = 1; ; round += 1) {
     const context =
       round > ROUNDS_MAX ? unkeyedContext() : writeContext(call.idempotency, `record ${round}`)
-    const options = { deadline: unlessTooOld(call.soon().deadline) }
+    const options = { deadline: unlessTooOld(call.withDeadline().deadline) }
     const { serial } = await customers.beginAction({ context, action: told }, options)
     // A page begins below its cursor. So it has this entry, unless a refusal has removed it.
     const upToIt = { context: {}, cursor: String(serial + 1), limit: 1 }
@@ -123,7 +123,7 @@ async function end(call: OfficeCall, stored: Action__Output, isDone: boolean): P
   const { customers, logger } = call.office
   const { serial } = stored
   // The work may have used up the time of the request.
-  const { deadline: given } = call.soon()
+  const { deadline: given } = call.withDeadline()
   const deadline = { ...given, atUnixMs: Math.max(given.atUnixMs, Date.now() + END_TIMEOUT_MS) }
   await customers
     .endAction({ context: unkeyedContext(), serial, isDone }, { deadline })
@@ -133,13 +133,16 @@ async function end(call: OfficeCall, stored: Action__Output, isDone: boolean): P
 /** Newest first. */
 export async function listActions(
   call: OfficeCall,
-  given: asked.ActionsQuery = {},
+  given: requests.ActionsQuery = {},
 ): Promise<PageBody<ActionBody> & { readonly items: ActionBody[] }> {
-  const query = checked(asked.actions, given)
+  const query = checked(requests.actions, given)
   const { role, accountId: id, cursor = '', limit } = query
   const account = role && id ? keyMessage({ role, id }) : null
   const request = { context: {}, account, cursor, limit }
-  const { actions, nextCursor } = await call.office.customers.listActions(request, call.soon())
+  const { actions, nextCursor } = await call.office.customers.listActions(
+    request,
+    call.withDeadline(),
+  )
   const nameOf = await lookUpNames(
     call,
     actions.map((one) => keyIn(one.account)),

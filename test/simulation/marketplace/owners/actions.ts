@@ -1,4 +1,6 @@
-/** What sellers, buyers and operators do with orders. Each deed is the call that a server makes. */
+/**
+ * What sellers, buyers and operators do with orders. Each action is the call that a server makes.
+ */
 import { AppError } from '../../../../common/errors.ts'
 import { unitsIn } from '../../../../common/money.ts'
 import { senderOf } from '../../../../common/orders/shipping.ts'
@@ -14,7 +16,7 @@ import {
 } from '../../../../roles/server/groups.ts'
 import type { Carry, Group } from '../group.ts'
 import { ModelServer } from '../network.ts'
-import { type Cart, type Deed, type Name, owners, tillDeeds } from './scenario.ts'
+import { type Cart, type Action, type Name, owners, tillActions } from './scenario.ts'
 import { itemAt } from './verdict.ts'
 import type { World } from './world.ts'
 
@@ -87,8 +89,8 @@ function findOrder(world: World, purchase: Purchase, item: number, side: 'seller
 type Purchase = { readonly id: string; readonly market: Name }
 
 /** Rejects with an AppError while it is not possible. */
-async function perform(world: World, purchase: Purchase, item: number, deed: Deed) {
-  const { kind, units: quantity } = deed
+async function perform(world: World, purchase: Purchase, item: number, action: Action) {
+  const { kind, units: quantity } = action
   const found = findOrder(world, purchase, item, /^(seller|till)/.test(kind) ? 'seller' : 'buyer')
   if (found === undefined) throw new AppError('ORDER_NOT_FOUND')
   const { order, part, itemId, group } = found
@@ -113,8 +115,8 @@ async function perform(world: World, purchase: Purchase, item: number, deed: Dee
         return await group.refundTradedSale({ ...refund, ...sale, sellerId }, anyTime)
       }
       const own = { purchaseId: purchase.id, lines: [{ itemId, quantity: quantity || 1 }] }
-      const asked = { ...refund, ...own, sellerId, restock: true }
-      return await customersAt(world, purchase.market).openRefund(asked, anyTime)
+      const request = { ...refund, ...own, sellerId, restock: true }
+      return await customersAt(world, purchase.market).openRefund(request, anyTime)
     }
     case 'till accepts':
     case 'till gives up':
@@ -122,7 +124,13 @@ async function perform(world: World, purchase: Purchase, item: number, deed: Dee
       if (!part?.store_id) throw new AppError('ORDER_NOT_FOUND')
       const lines = kind === 'till hands over' ? [{ itemId, quantity: unitsIn(part.lines) }] : []
       const number = world.newNumber()
-      const report = { number, id: `thereport${number}`, kind: tillDeeds[kind], lines, order: part }
+      const report = {
+        number,
+        id: `thereport${number}`,
+        kind: tillActions[kind],
+        lines,
+        order: part,
+      }
       const reports = { context, storeId: part.store_id, keyHash, reports: [report] }
       return await group.takeReports(reports, anyTime)
     }
@@ -131,15 +139,15 @@ async function perform(world: World, purchase: Purchase, item: number, deed: Dee
     case 'buyer returns':
       return await group.requestReturn({ ...about, buyerId: 1, reason: 'Too small.' }, anyTime)
     case 'operator refunds': {
-      const asked = { ...refund, purchaseId: purchase.id, lines: about.lines }
-      return await customersAt(world, purchase.market).openRefund(asked, anyTime)
+      const request = { ...refund, purchaseId: purchase.id, lines: about.lines }
+      return await customersAt(world, purchase.market).openRefund(request, anyTime)
     }
   }
 }
 
 const LOOK_EVERY_MS = 250
 
-/** Resolves with the kinds of the deeds that were done. */
+/** Resolves with the kinds of the actions that were done. */
 export async function attend(world: World, index: number): Promise<string[]> {
   const { carts, orders } = world.scenario
   const cart = carts[index] as Cart
@@ -148,12 +156,12 @@ export async function attend(world: World, index: number): Promise<string[]> {
   const patienceMs = orders?.isKilledAtEveryStep ? 120_000 : 4_000
   const done: string[] = []
   await person.sleep(cart.atMs)
-  for (const deed of orders?.deeds[index] ?? []) {
-    const item = cart.lines[deed.line % cart.lines.length]?.item ?? 0
-    await person.sleep(deed.afterMs)
+  for (const action of orders?.actions[index] ?? []) {
+    const item = cart.lines[action.line % cart.lines.length]?.item ?? 0
+    await person.sleep(action.afterMs)
     for (const untilMs = person.nowMs() + patienceMs; person.nowMs() < untilMs; ) {
-      if (await perform(world, purchase, item, deed).catch(world.report)) {
-        done.push(deed.kind)
+      if (await perform(world, purchase, item, action).catch(world.report)) {
+        done.push(action.kind)
         break
       }
       await person.sleep(LOOK_EVERY_MS)

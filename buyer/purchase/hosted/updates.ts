@@ -1,6 +1,6 @@
 /**
  * Acts on what the provider says about the page of an unpaid purchase. Asking costs no write. Only
- * news does: the server then takes the claim, and drives the purchase on.
+ * a change does: the server then takes the claim, and drives the purchase on.
  */
 import type { Deadline } from '../../../common/deadline.ts'
 import { AppError } from '../../../common/errors.ts'
@@ -44,8 +44,8 @@ export async function lookLast(purchase: Purchase, looking: Looking): Promise<Pu
   const { ports, deadline } = looking
   const ask = (attempt: Deadline) =>
     paymentsOf(ports, purchase.checkout).getPayment(purchase.id, attempt)
-  const soon = { ...deadline, atUnixMs: ports.clock.nowMs() + LAST_LOOK_WITHIN_MS }
-  const payment = await withRetry(ask, ports, soon).catch((error: unknown) => {
+  const shortDeadline = { ...deadline, atUnixMs: ports.clock.nowMs() + LAST_LOOK_WITHIN_MS }
+  const payment = await withRetry(ask, ports, shortDeadline).catch((error: unknown) => {
     if (error instanceof AppError) return undefined
     throw error
   })
