@@ -6,7 +6,7 @@ import { integer } from '../replication/replica/requests.ts'
 import { command } from './declare.ts'
 import * as field from './fields.ts'
 
-export const claims = defineTable<{ work: string; holder: string; claimed_until_ms: number }>()({
+export const claims = defineTable({
   name: 'state.claims',
   key: ['work'],
   columns: { work: 'text', holder: 'text', claimed_until_ms: 'bigint' },

@@ -129,9 +129,7 @@ class RowPerCommand implements MeasuredStateMachine {
 }
 
 /** `times`: how often this write was applied. More than once is a bug. */
-type Row = { readonly key: string; readonly bytes: Uint8Array; readonly times: number }
-
-const rows = defineTable<Row>()({
+const rows = defineTable({
   name: 'state.bench_rows',
   key: ['key'],
   columns: { key: 'text', bytes: 'bytea', times: 'integer' },

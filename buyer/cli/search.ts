@@ -94,7 +94,7 @@ async function search(keywords: string[], flags: SearchFlags, context: Context):
   const { category, condition, minPrice, maxPrice, seller, sort, groupVariants, limit } = flags
   const amount = async (text: string | undefined): Promise<number | undefined> =>
     text === undefined ? undefined : (await amountFrom(text, context)).amount
-  const fields: SearchQuery = {
+  const query: SearchQuery = {
     keywords,
     category: category === undefined ? undefined : await categoryFrom(category, context),
     condition,
@@ -105,7 +105,7 @@ async function search(keywords: string[], flags: SearchFlags, context: Context):
     variants: groupVariants && 'grouped',
     limit,
   }
-  const page = await readCatalogue(flags, (options) => context.client.search(fields, options))
+  const page = await readCatalogue(flags, (options) => context.client.search(query, options))
   printOffers(context, page, 'Nothing was found.')
   if (page.partial) say('Too many items have these words to look at all. Try fewer words.')
   if (page.incomplete) say('Some items cannot be reached at the moment, and are missing here.')

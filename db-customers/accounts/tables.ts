@@ -2,7 +2,14 @@
 import { assert } from '../../common/assert.ts'
 import type { Tier } from '../../common/fair-queue.ts'
 import type { AccountRole, DeletionState, StandingState } from '../../common/office/standing.ts'
-import { defineTable, type TableSession } from '../../platform/postgres/tables/tables.ts'
+import {
+  defineTable,
+  jsonb,
+  nullable,
+  type RowOf,
+  type TableSession,
+  text,
+} from '../../platform/postgres/tables/tables.ts'
 
 export type Role = AccountRole
 
@@ -18,43 +25,31 @@ export type Standing = {
   readonly lacksApproval?: true
 }
 
-export type AccountRow = {
-  role: Role
-  id: number
-  username: string
-  username_key: string
-  name: string
-  password_hash: string
-  /** Units, without those that were refunded. */
-  items_purchased: number
-  created_at_ms: number
-  tier: Tier
-  /** Null: it is active, and no operator has decided anything about it. */
-  standing: Standing | null
-  deletion: DeletionState | null
-}
-
 export function isErased({ deletion }: Pick<AccountRow, 'deletion'>): boolean {
   return deletion === 'erasing' || deletion === 'done'
 }
 
-export const accounts = defineTable<AccountRow>()({
+export const accounts = defineTable({
   name: 'state.accounts',
   key: ['role', 'id'],
   columns: {
-    role: 'text',
+    role: text<Role>(),
     id: 'bigint',
     username: 'text',
     username_key: 'text',
     name: 'text',
     password_hash: 'text',
+    /** Units, without those that were refunded. */
     items_purchased: 'bigint',
     created_at_ms: 'bigint',
-    tier: 'text',
-    standing: 'jsonb',
-    deletion: 'text',
+    tier: text<Tier>(),
+    /** Null: it is active, and no operator has decided anything about it. */
+    standing: nullable(jsonb<Standing>()),
+    deletion: nullable(text<DeletionState>()),
   },
 })
+
+export type AccountRow = RowOf<typeof accounts>
 
 /** For an id that a session or a purchase has. */
 export async function accountAt(role: Role, id: number, tables: TableSession): Promise<AccountRow> {
@@ -63,41 +58,33 @@ export async function accountAt(role: Role, id: number, tables: TableSession): P
   return account
 }
 
-export type UsernameRow = { role: Role; username_key: string; account_id: number }
-
-export const usernames = defineTable<UsernameRow>()({
+export const usernames = defineTable({
   name: 'state.usernames',
   key: ['role', 'username_key'],
-  columns: { role: 'text', username_key: 'text', account_id: 'bigint' },
+  columns: { role: text<Role>(), username_key: 'text', account_id: 'bigint' },
 })
 
-export type AttemptRow = {
-  kind:
-    | 'account_created'
-    | 'login_failed_at_address'
-    | 'login_failed_for_username'
-    | 'operator_login_failed'
-    | 'link_asked_at_address'
-    | 'links_in_hour'
-    | 'links_in_day'
-  /** For links, a digest of the mailbox (mail/rows.ts). */
-  address: string
-  /** Empty, as username_key is, in counts per address. */
-  role: Role | ''
-  username_key: string
-  count: number
-  window_ends_at_ms: number
-}
-
-export const attempts = defineTable<AttemptRow>()({
+export const attempts = defineTable({
   name: 'state.attempts',
   key: ['kind', 'address', 'role', 'username_key'],
   columns: {
-    kind: 'text',
+    kind: text<
+      | 'account_created'
+      | 'login_failed_at_address'
+      | 'login_failed_for_username'
+      | 'operator_login_failed'
+      | 'link_asked_at_address'
+      | 'links_in_hour'
+      | 'links_in_day'
+    >(),
+    /** For links, a digest of the mailbox (mail/rows.ts). */
     address: 'text',
-    role: 'text',
+    /** Empty, as username_key is, in counts per address. */
+    role: text<Role | ''>(),
     username_key: 'text',
     count: 'bigint',
     window_ends_at_ms: 'bigint',
   },
 })
+
+export type AttemptRow = RowOf<typeof attempts>

@@ -1,7 +1,7 @@
 /** The tables of carts: one for each session of a buyer, and a saved one for each buyer. */
 import type { Money } from '../../common/money.ts'
 import type { Delivery } from '../../common/orders/shipping.ts'
-import { defineTable } from '../../platform/postgres/tables/tables.ts'
+import { defineTable, jsonb, nullable, type RowOf } from '../../platform/postgres/tables/tables.ts'
 
 /**
  * `price`: when the item was added or prices were last accepted. It is the most that will be paid.
@@ -16,37 +16,31 @@ export type CartLine = {
   readonly boughtIn?: readonly string[] | undefined
 }
 
-export type CartRow = {
-  token_hash: string
-  /** In the order in which they were added. */
-  lines: readonly CartLine[]
-  /** The open purchase of this cart. Until it ends, the lines do not change. */
-  locked_by: string | null
-  /**
-   * The saved cart when this one last equalled it: what differs from that are this session's own
-   * changes. Null in sessions that a version before 11 has begun.
-   */
-  base: readonly CartLine[] | null
-  /** It lasts until the cart is bought, and is not saved with it. */
-  delivery: Delivery | null
-}
-
-export const carts = defineTable<CartRow>()({
+export const carts = defineTable({
   name: 'state.carts',
   key: ['token_hash'],
   columns: {
     token_hash: 'text',
-    lines: 'jsonb',
-    locked_by: 'text',
-    base: 'jsonb',
-    delivery: 'jsonb',
+    /** In the order in which they were added. */
+    lines: jsonb<readonly CartLine[]>(),
+    /** The open purchase of this cart. Until it ends, the lines do not change. */
+    locked_by: nullable('text'),
+    /**
+     * The saved cart when this one last equalled it: what differs from that are this session's own
+     * changes. Null in sessions that a version before 11 has begun.
+     */
+    base: nullable(jsonb<readonly CartLine[]>()),
+    /** It lasts until the cart is bought, and is not saved with it. */
+    delivery: nullable(jsonb<Delivery>()),
   },
 })
 
-export type SavedCartRow = { buyer_id: number; lines: readonly CartLine[] }
+export type CartRow = RowOf<typeof carts>
 
-export const savedCarts = defineTable<SavedCartRow>()({
+export const savedCarts = defineTable({
   name: 'state.saved_carts',
   key: ['buyer_id'],
-  columns: { buyer_id: 'bigint', lines: 'jsonb' },
+  columns: { buyer_id: 'bigint', lines: jsonb<readonly CartLine[]>() },
 })
+
+export type SavedCartRow = RowOf<typeof savedCarts>

@@ -2,17 +2,10 @@
  * The tables of the office. Operators are kept apart from sellers and buyers, so that no call of
  * those servers can reach them.
  */
-import { defineTable } from '../../platform/postgres/tables/tables.ts'
+import { defineTable, nullable, type RowOf, text } from '../../platform/postgres/tables/tables.ts'
 import type { Role } from '../accounts/tables.ts'
 
-export type OperatorRow = {
-  username_key: string
-  username: string
-  password_hash: string
-  created_at_ms: number
-}
-
-export const operators = defineTable<OperatorRow>()({
+export const operators = defineTable({
   name: 'state.operators',
   key: ['username_key'],
   columns: {
@@ -23,28 +16,16 @@ export const operators = defineTable<OperatorRow>()({
   },
 })
 
-export type OperatorSessionRow = { token_hash: string; username_key: string; expires_at_ms: number }
+export type OperatorRow = RowOf<typeof operators>
 
-export const operatorSessions = defineTable<OperatorSessionRow>()({
+export const operatorSessions = defineTable({
   name: 'state.operator_sessions',
   key: ['token_hash'],
   columns: { token_hash: 'text', username_key: 'text', expires_at_ms: 'bigint' },
 })
 
 /** `Action` in office.proto explains the columns. */
-export type ActionRow = {
-  serial: number
-  at_ms: number
-  operator: string
-  action: string
-  subject: string
-  note: string
-  role: Role | null
-  account_id: number | null
-  is_done: boolean
-}
-
-export const actions = defineTable<ActionRow>()({
+export const actions = defineTable({
   name: 'state.actions',
   key: ['serial'],
   columns: {
@@ -54,17 +35,19 @@ export const actions = defineTable<ActionRow>()({
     action: 'text',
     subject: 'text',
     note: 'text',
-    role: 'text',
-    account_id: 'bigint',
+    role: nullable(text<Role>()),
+    account_id: nullable('bigint'),
     is_done: 'boolean',
   },
 })
 
-/** By the hour, so that the office can add up the days of any time zone. Minor units. */
-export type HourRow = { start_ms: number; purchases: number; amount: number; refunded: number }
+export type ActionRow = RowOf<typeof actions>
 
-export const salesByHour = defineTable<HourRow>()({
+/** By the hour, so that the office can add up the days of any time zone. Minor units. */
+export const salesByHour = defineTable({
   name: 'state.sales_by_hour',
   key: ['start_ms'],
   columns: { start_ms: 'bigint', purchases: 'bigint', amount: 'bigint', refunded: 'bigint' },
 })
+
+export type HourRow = RowOf<typeof salesByHour>

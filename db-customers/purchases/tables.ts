@@ -4,7 +4,13 @@ import type { Ticket } from '../../common/fair-queue.ts'
 import type { Money } from '../../common/money.ts'
 import type { Delivery, Postage } from '../../common/orders/shipping.ts'
 import type { PurchaseState } from '../../common/purchase-states.ts'
-import { defineTable } from '../../platform/postgres/tables/tables.ts'
+import {
+  defineTable,
+  jsonb,
+  nullable,
+  type RowOf,
+  text,
+} from '../../platform/postgres/tables/tables.ts'
 import type { Screening } from '../screening/tables.ts'
 
 /** Seller, price and name are null until the purchase is `reserved`. */
@@ -43,80 +49,61 @@ export type Checkout = {
   readonly limitSeconds: number
 }
 
-/** The columns that version 6 did not have. Each is null until there is something to say. */
-export type PurchaseExtras = {
-  /** BuyerFacts as JSON; text is cheaper to write at each step. Null if version 6 has opened it. */
-  facts: string | null
-  screening: Screening | null
-  /** While it is `queued`. */
-  ticket: Ticket | null
-  bought_together: readonly Suggestion[] | null
-  /** As in the cart, so its postage is a ceiling. */
-  delivery: Delivery | null
-  /** With a delivery, from `reserved` on. Only of the senders that charge any. */
-  postage: readonly PaidPostage[] | null
-  checkout: Checkout | null
-}
-
-export type PurchaseRow = PurchaseExtras & {
-  id: string
-  serial: number
-  buyer_id: number
-  /** The session whose cart is bought. It may have ended since. */
-  token_hash: string
-  state: PurchaseState
-  lines: readonly PurchaseLine[]
-  /** With postage. Of the ceilings until `reserved`, then of the prices. */
-  total: Money
-  /** With a checkout, it is empty until the payment is authorized. */
-  card_last4: string
-  authorization_id: string | null
-  failure_code: ErrorCode | null
-  failure_message: string | null
-  transitions: readonly PurchaseTransition[]
-  /** When it reached its current state. */
-  stepped_at_ms: number
-  claim: number
-  /** Empty while no server drives it. */
-  claimed_by: string
-  /** While it is unpaid or under review, this is the time limit: then a server claims it and decides. */
-  claim_expires_at_ms: number
-}
-
-export const purchases = defineTable<PurchaseRow>()({
+export const purchases = defineTable({
   name: 'state.purchases',
   key: ['id'],
   columns: {
     id: 'text',
     serial: 'bigint',
     buyer_id: 'bigint',
+    /** The session whose cart is bought. It may have ended since. */
     token_hash: 'text',
-    state: 'text',
-    lines: 'jsonb',
-    total: 'jsonb',
+    state: text<PurchaseState>(),
+    lines: jsonb<readonly PurchaseLine[]>(),
+    /** With postage. Of the ceilings until `reserved`, then of the prices. */
+    total: jsonb<Money>(),
+    /** With a checkout, it is empty until the payment is authorized. */
     card_last4: 'text',
-    authorization_id: 'text',
-    failure_code: 'text',
-    failure_message: 'text',
-    transitions: 'jsonb',
+    authorization_id: nullable('text'),
+    failure_code: nullable(text<ErrorCode>()),
+    failure_message: nullable('text'),
+    transitions: jsonb<readonly PurchaseTransition[]>(),
+    /** When it reached its current state. */
     stepped_at_ms: 'bigint',
     claim: 'bigint',
+    /** Empty while no server drives it. */
     claimed_by: 'text',
+    /**
+     * While it is unpaid or under review, this is the time limit: then a server claims it and
+     * decides.
+     */
     claim_expires_at_ms: 'bigint',
-    facts: 'text',
-    screening: 'jsonb',
-    ticket: 'jsonb',
-    bought_together: 'jsonb',
-    delivery: 'jsonb',
-    postage: 'jsonb',
-    checkout: 'jsonb',
+    /**
+     * BuyerFacts as JSON; text is cheaper to write at each step. Null if version 6 has opened it.
+     */
+    facts: nullable('text'),
+    screening: nullable(jsonb<Screening>()),
+    /** While it is `queued`. */
+    ticket: nullable(jsonb<Ticket>()),
+    bought_together: nullable(jsonb<readonly Suggestion[]>()),
+    /** As in the cart, so its postage is a ceiling. */
+    delivery: nullable(jsonb<Delivery>()),
+    /** With a delivery, from `reserved` on. Only of the senders that charge any. */
+    postage: nullable(jsonb<readonly PaidPostage[]>()),
+    checkout: nullable(jsonb<Checkout>()),
   },
 })
 
-export type UnpaidHoldsRow = { buyer_id: number; purchase_ids: readonly string[] }
+export type PurchaseRow = RowOf<typeof purchases>
 
-export const unpaidHolds = defineTable<UnpaidHoldsRow>()({
+/** The columns that version 6 did not have. Each is null until there is something to say. */
+export type PurchaseExtras = Pick<
+  PurchaseRow,
+  'facts' | 'screening' | 'ticket' | 'bought_together' | 'delivery' | 'postage' | 'checkout'
+>
+
+export const unpaidHolds = defineTable({
   name: 'state.unpaid_holds',
   key: ['buyer_id'],
-  columns: { buyer_id: 'bigint', purchase_ids: 'jsonb' },
+  columns: { buyer_id: 'bigint', purchase_ids: jsonb<readonly string[]>() },
 })

@@ -2,47 +2,39 @@
 import type { Money } from '../../common/money.ts'
 import type { Postage } from '../../common/orders/shipping.ts'
 import type { RefundState } from '../../common/purchase-states.ts'
-import { defineTable } from '../../platform/postgres/tables/tables.ts'
+import {
+  defineTable,
+  jsonb,
+  nullable,
+  type RowOf,
+  text,
+} from '../../platform/postgres/tables/tables.ts'
 
-export type RefundRow = {
-  id: string
-  serial: number
-  purchase_id: string
-  /** Null unless a seller has asked for it. */
-  seller_id: number | null
-  state: RefundState
-  lines: readonly { readonly itemId: string; readonly quantity: number }[]
-  /** Null: none. */
-  postage: readonly Postage[] | null
-  /** With the postage. */
-  total: Money
-  /** The units go back on sale. */
-  restock: boolean
-  opened_at_ms: number
-  /** What has become of its units. Null if a seller or the operator has just refunded them. */
-  reason: string | null
-  /** Why it has failed. Versions before 11 do not say. */
-  failure: string | null
-  /** Of its purchase. Null unless that was paid on a provider's page. */
-  checkout_id: string | null
-}
-
-export const refunds = defineTable<RefundRow>()({
+export const refunds = defineTable({
   name: 'state.refunds',
   key: ['id'],
   columns: {
     id: 'text',
     serial: 'bigint',
     purchase_id: 'text',
-    seller_id: 'bigint',
-    state: 'text',
-    lines: 'jsonb',
-    postage: 'jsonb',
-    total: 'jsonb',
+    /** Null unless a seller has asked for it. */
+    seller_id: nullable('bigint'),
+    state: text<RefundState>(),
+    lines: jsonb<readonly { readonly itemId: string; readonly quantity: number }[]>(),
+    /** Null: none. */
+    postage: nullable(jsonb<readonly Postage[]>()),
+    /** With the postage. */
+    total: jsonb<Money>(),
+    /** The units go back on sale. */
     restock: 'boolean',
     opened_at_ms: 'bigint',
-    reason: 'text',
-    failure: 'text',
-    checkout_id: 'text',
+    /** What has become of its units. Null if a seller or the operator has just refunded them. */
+    reason: nullable('text'),
+    /** Why it has failed. Versions before 11 do not say. */
+    failure: nullable('text'),
+    /** Of its purchase. Null unless that was paid on a provider's page. */
+    checkout_id: nullable('text'),
   },
 })
+
+export type RefundRow = RowOf<typeof refunds>

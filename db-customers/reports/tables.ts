@@ -1,15 +1,7 @@
 /** The table of the items that buyers have reported. A row stays until an operator closes it. */
-import { defineTable } from '../../platform/postgres/tables/tables.ts'
+import { defineTable, type RowOf } from '../../platform/postgres/tables/tables.ts'
 
-export type ItemReportRow = {
-  item_id: string
-  buyer_id: number
-  serial: number
-  reason: string
-  reported_at_ms: number
-}
-
-export const itemReports = defineTable<ItemReportRow>()({
+export const itemReports = defineTable({
   name: 'state.item_reports',
   key: ['item_id', 'buyer_id'],
   columns: {
@@ -20,3 +12,5 @@ export const itemReports = defineTable<ItemReportRow>()({
     reported_at_ms: 'bigint',
   },
 })
+
+export type ItemReportRow = RowOf<typeof itemReports>

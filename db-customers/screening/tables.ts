@@ -1,6 +1,6 @@
 /** What screening stores: in each purchase its facts and its verdict, and the recent activity. */
 import type { Tier } from '../../common/fair-queue.ts'
-import { defineTable } from '../../platform/postgres/tables/tables.ts'
+import { defineTable, type RowOf } from '../../platform/postgres/tables/tables.ts'
 
 /** What an account or an address has done within the last hour, with the purchase itself. */
 export type Activity = {
@@ -34,17 +34,17 @@ export type Screening = {
   readonly note: string
 }
 
-export type ActivityRow = {
-  /** `account 7`, `address 192.0.2.1`. */
-  subject: string
-  /** JSON: see activity.ts. */
-  recent: string
-  /** From then on it says nothing about the last hour. */
-  expires_at_ms: number
-}
-
-export const activity = defineTable<ActivityRow>()({
+export const activity = defineTable({
   name: 'state.activity',
   key: ['subject'],
-  columns: { subject: 'text', recent: 'text', expires_at_ms: 'bigint' },
+  columns: {
+    /** `account 7`, `address 192.0.2.1`. */
+    subject: 'text',
+    /** JSON: see activity.ts. */
+    recent: 'text',
+    /** From then on it says nothing about the last hour. */
+    expires_at_ms: 'bigint',
+  },
 })
+
+export type ActivityRow = RowOf<typeof activity>

@@ -6,7 +6,7 @@ import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { partnerLimits, publicKeyPattern } from '../../common/trades.ts'
 import { findRows, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
-import { defineTable, type TableSession } from '../../platform/postgres/tables/tables.ts'
+import { defineTable, jsonb, type TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer } from '../../replication/replica/requests.ts'
 import { command } from '../declare.ts'
 import { ascii, partner as name } from './fields.ts'
@@ -32,10 +32,10 @@ export type Roster = {
 
 export const emptyRoster: Roster = { ownName: '', partners: [], removed: [] }
 
-const rosters = defineTable<{ id: number; roster: Roster }>()({
+const rosters = defineTable({
   name: 'state.roster',
   key: ['id'],
-  columns: { id: 'bigint', roster: 'jsonb' },
+  columns: { id: 'bigint', roster: jsonb<Roster>() },
 })
 
 const key = { id: 1 }

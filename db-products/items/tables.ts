@@ -2,64 +2,16 @@
 import { assert } from '../../common/assert.ts'
 import type { Details } from '../../common/item-details.ts'
 import type { Option } from '../../common/listings.ts'
-import { defineTable, type TableSession } from '../../platform/postgres/tables/tables.ts'
+import {
+  defineTable,
+  jsonb,
+  nullable,
+  type RowOf,
+  type TableSession,
+  text,
+} from '../../platform/postgres/tables/tables.ts'
 
 export type ItemCondition = 'new' | 'used'
-
-export type ItemRow = {
-  serial: number
-  /** The one in its id, which never changes. */
-  category: number
-  /** The one in which buyers find it. */
-  current_category: number
-  seller_id: number
-  /** With its options, if it has any. */
-  name: string
-  keywords: readonly string[]
-  condition: ItemCondition
-  /**
-   * Null until a command of version 10 or later has written the item. Until then, stored results
-   * and the feed show it exactly as version 9 does.
-   */
-  details: Details | null
-  /** Their hashes. */
-  pictures: readonly string[]
-  sku: string | null
-  listing: InListing | null
-  /** Null until its name or its condition changes. Carts remember the count. */
-  renamed: { readonly count: number; readonly from: string } | null
-  /** Null until its name, keywords or condition change. */
-  older_offer: OlderOffer | null
-  /** Minor units of the deployment's currency. */
-  price: number
-  /** Units for sale. */
-  quantity: number
-  /** Units that are reserved. They are not part of `quantity`. */
-  held: number
-  /**
-   * Units that its seller has put up, less those taken away. No command decides by it: the audit
-   * compares it with where the units are. So only a command that brings or removes units changes
-   * it. What tills find or miss is counted on their shelves.
-   */
-  put_up: number
-  /** Of the latest count of its warehouse. The same count a second time has no effect. */
-  count_id: string | null
-  up: number
-  down: number
-  /** Starts at 1 and is incremented by every edit of the seller. */
-  version: number
-  created_at_ms: number
-  /** Null unless it is a product of the portals. */
-  product: Product | null
-  /** Sold out for good, and in no list. */
-  is_removed: boolean
-  /** Null unless it was handed out to stores. */
-  stores: InStores | null
-  /** Null unless it is a copy of a partner's item (consortium/catalogue.ts). */
-  origin: Origin | null
-  /** Null unless it is hidden. It may lag behind its seller's standing: ask office/hidden.ts. */
-  hidden: Hidden | null
-}
 
 /** By the operator's decision about the item, or with all items of its seller. */
 export type Hidden = { readonly by: 'item'; readonly reason: string } | { readonly by: 'seller' }
@@ -74,7 +26,10 @@ export type InListing = {
 }
 
 /** What partners that cannot edit their copies are told of an item (consortium/older-offer.ts). */
-export type OlderOffer = Pick<ItemRow, 'name' | 'keywords' | 'condition'> & {
+export type OlderOffer = {
+  readonly name: string
+  readonly keywords: readonly string[]
+  readonly condition: ItemCondition
   readonly isFinal: boolean
 }
 
@@ -95,39 +50,66 @@ export type InStores = {
 /** `id`: as the business has chosen it. `fields`: a JSON object, as text. */
 export type Product = { readonly id: string; readonly fields: string }
 
-export const items = defineTable<ItemRow>()({
+export const items = defineTable({
   name: 'state.items',
   key: ['serial'],
   columns: {
     serial: 'bigint',
+    /** The one in its id, which never changes. */
     category: 'integer',
+    /** The one in which buyers find it. */
     current_category: 'integer',
     seller_id: 'bigint',
+    /** With its options, if it has any. */
     name: 'text',
-    keywords: 'jsonb',
-    condition: 'text',
-    details: 'jsonb',
-    pictures: 'jsonb',
-    sku: 'text',
-    listing: 'jsonb',
-    renamed: 'jsonb',
-    older_offer: 'jsonb',
+    keywords: jsonb<readonly string[]>(),
+    condition: text<ItemCondition>(),
+    /**
+     * Null until a command of version 10 or later has written the item. Until then, stored results
+     * and the feed show it exactly as version 9 does.
+     */
+    details: nullable(jsonb<Details>()),
+    /** Their hashes. */
+    pictures: jsonb<readonly string[]>(),
+    sku: nullable('text'),
+    listing: nullable(jsonb<InListing>()),
+    /** Null until its name or its condition changes. Carts remember the count. */
+    renamed: nullable(jsonb<{ readonly count: number; readonly from: string }>()),
+    /** Null until its name, keywords or condition change. */
+    older_offer: nullable(jsonb<OlderOffer>()),
+    /** Minor units of the deployment's currency. */
     price: 'bigint',
+    /** Units for sale. */
     quantity: 'bigint',
+    /** Units that are reserved. They are not part of `quantity`. */
     held: 'bigint',
+    /**
+     * Units that its seller has put up, less those taken away. No command decides by it: the audit
+     * compares it with where the units are. So only a command that brings or removes units changes
+     * it. What tills find or miss is counted on their shelves.
+     */
     put_up: 'bigint',
-    count_id: 'text',
+    /** Of the latest count of its warehouse. The same count a second time has no effect. */
+    count_id: nullable('text'),
     up: 'bigint',
     down: 'bigint',
+    /** Starts at 1 and is incremented by every edit of the seller. */
     version: 'bigint',
     created_at_ms: 'bigint',
-    product: 'jsonb',
+    /** Null unless it is a product of the portals. */
+    product: nullable(jsonb<Product>()),
+    /** Sold out for good, and in no list. */
     is_removed: 'boolean',
-    stores: 'jsonb',
-    origin: 'jsonb',
-    hidden: 'jsonb',
+    /** Null unless it was handed out to stores. */
+    stores: nullable(jsonb<InStores>()),
+    /** Null unless it is a copy of a partner's item (consortium/catalogue.ts). */
+    origin: nullable(jsonb<Origin>()),
+    /** Null unless it is hidden. It may lag behind its seller's standing: ask office/hidden.ts. */
+    hidden: nullable(jsonb<Hidden>()),
   },
 })
+
+export type ItemRow = RowOf<typeof items>
 
 /** For a serial that another row has. */
 export async function itemAt(serial: number, tables: TableSession): Promise<ItemRow> {
@@ -136,7 +118,7 @@ export async function itemAt(serial: number, tables: TableSession): Promise<Item
   return item
 }
 
-export const skus = defineTable<{ seller_id: number; sku: string; item_id: string }>()({
+export const skus = defineTable({
   name: 'state.skus',
   key: ['seller_id', 'sku'],
   columns: { seller_id: 'bigint', sku: 'text', item_id: 'text' },
@@ -144,15 +126,15 @@ export const skus = defineTable<{ seller_id: number; sku: string; item_id: strin
 })
 
 /** `serials`: in the order in which the items have joined it. */
-export type ListingRow = {
-  seller_id: number
-  handle: string
-  id: number
-  serials: readonly number[]
-}
-
-export const listings = defineTable<ListingRow>()({
+export const listings = defineTable({
   name: 'state.listings',
   key: ['seller_id', 'handle'],
-  columns: { seller_id: 'bigint', handle: 'text', id: 'bigint', serials: 'jsonb' },
+  columns: {
+    seller_id: 'bigint',
+    handle: 'text',
+    id: 'bigint',
+    serials: jsonb<readonly number[]>(),
+  },
 })
+
+export type ListingRow = RowOf<typeof listings>

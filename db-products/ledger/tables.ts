@@ -1,229 +1,178 @@
 /** The tables of schema.sql for what the marketplace owes its sellers, and has paid them. */
 import type { EntryKind, SomeAmounts } from '../../common/ledger/entries.ts'
 import type { BankAccount, LegalDetails, PayoutState } from '../../common/ledger/payouts.ts'
-import { defineTable } from '../../platform/postgres/tables/tables.ts'
+import {
+  defineTable,
+  jsonb,
+  nullable,
+  type RowOf,
+  text,
+} from '../../platform/postgres/tables/tables.ts'
 import type { Units } from '../orders/tables.ts'
 
 /** Older replicas have none of these tables. */
 export const ledgerSinceVersion = 14
 
 /** Never changed, and never deleted. */
-export type EntryRow = {
-  id: number
-  seller_id: number
-  at_ms: number
-  kind: EntryKind
-  order_id: number | null
-  reference: string
-  /** The items, the operator's words, or the reference of the bank. */
-  note: string
-  change: SomeAmounts
-  /** Of the seller's entries up to this one. So a past balance is one row, too. */
-  totals: SomeAmounts
-}
-
-export const entries = defineTable<EntryRow>()({
+export const entries = defineTable({
   name: 'state.ledger',
   key: ['id'],
   columns: {
     id: 'bigint',
     seller_id: 'bigint',
     at_ms: 'bigint',
-    kind: 'text',
-    order_id: 'bigint',
+    kind: text<EntryKind>(),
+    order_id: nullable('bigint'),
     reference: 'text',
+    /** The items, the operator's words, or the reference of the bank. */
     note: 'text',
-    change: 'jsonb',
-    totals: 'jsonb',
+    change: jsonb<SomeAmounts>(),
+    /** Of the seller's entries up to this one. So a past balance is one row, too. */
+    totals: jsonb<SomeAmounts>(),
   },
   isReadOnce: true,
 })
 
-/** The time and the totals of a seller's latest entry. */
-export type BalanceRow = { seller_id: number; at_ms: number; totals: SomeAmounts }
+export type EntryRow = RowOf<typeof entries>
 
-export const balances = defineTable<BalanceRow>()({
+/** The time and the totals of a seller's latest entry. */
+export const balances = defineTable({
   name: 'state.balances',
   key: ['seller_id'],
-  columns: { seller_id: 'bigint', at_ms: 'bigint', totals: 'jsonb' },
+  columns: { seller_id: 'bigint', at_ms: 'bigint', totals: jsonb<SomeAmounts>() },
 })
+
+export type BalanceRow = RowOf<typeof balances>
 
 export type StoredAccount = BankAccount & { readonly setAtMs: number }
 
 /** What a seller and the operator have set. */
-export type PayeeRow = {
-  seller_id: number
-  /** Null: that of the marketplace. */
-  commission_ppm: number | null
-  bank: StoredAccount | null
-  /** A payout to this account has come back. */
-  has_bounced: boolean
-  /** The account is being deleted, and is suspended. Its standing says only the former. */
-  is_withheld: boolean
-  legal: LegalDetails | null
-}
-
-export const payees = defineTable<PayeeRow>()({
+export const payees = defineTable({
   name: 'state.payees',
   key: ['seller_id'],
   columns: {
     seller_id: 'bigint',
-    commission_ppm: 'integer',
-    bank: 'jsonb',
+    /** Null: that of the marketplace. */
+    commission_ppm: nullable('integer'),
+    bank: nullable(jsonb<StoredAccount>()),
+    /** A payout to this account has come back. */
     has_bounced: 'boolean',
+    /** The account is being deleted, and is suspended. Its standing says only the former. */
     is_withheld: 'boolean',
-    legal: 'jsonb',
+    legal: nullable(jsonb<LegalDetails>()),
   },
 })
 
-/** The money of an order. Copies and orders from before the ledger have none. */
-export type OrderBooksRow = {
-  order_id: number
-  /** For each line of the order. This and the next three never change. */
-  commissions: readonly number[]
-  hold_ms: number
-  receipt_number: string
-  /** Null: the seller had not told it. */
-  issuer: LegalDetails | null
-  /** How many of the shipments have begun their holding time, and how many have ended it. */
-  shipments: number
-  released: number
-  /** For each line: the units that are on credit notes. */
-  credited: readonly number[]
-  /** The sum of the order's entries. */
-  booked: SomeAmounts
-}
+export type PayeeRow = RowOf<typeof payees>
 
-export const orderBooks = defineTable<OrderBooksRow>()({
+/** The money of an order. Copies and orders from before the ledger have none. */
+export const orderBooks = defineTable({
   name: 'state.order_books',
   key: ['order_id'],
   columns: {
     order_id: 'bigint',
-    commissions: 'jsonb',
+    /** For each line of the order. This and the next three never change. */
+    commissions: jsonb<readonly number[]>(),
     hold_ms: 'bigint',
     receipt_number: 'text',
-    issuer: 'jsonb',
+    /** Null: the seller had not told it. */
+    issuer: nullable(jsonb<LegalDetails>()),
+    /** How many of the shipments have begun their holding time, and how many have ended it. */
     shipments: 'integer',
     released: 'integer',
-    credited: 'jsonb',
-    booked: 'jsonb',
+    /** For each line: the units that are on credit notes. */
+    credited: jsonb<readonly number[]>(),
+    /** The sum of the order's entries. */
+    booked: jsonb<SomeAmounts>(),
   },
 })
 
-/** A shipment in its holding time. Shipments are numbered from 1 in each order. */
-export type ReleaseRow = { order_id: number; shipment: number; due_at_ms: number }
+export type OrderBooksRow = RowOf<typeof orderBooks>
 
-export const releases = defineTable<ReleaseRow>()({
+/** A shipment in its holding time. Shipments are numbered from 1 in each order. */
+export const releases = defineTable({
   name: 'state.releases',
   key: ['order_id', 'shipment'],
   columns: { order_id: 'bigint', shipment: 'integer', due_at_ms: 'bigint' },
   isReadOnce: true,
 })
 
-export type CreditNoteRow = {
-  order_id: number
-  /** Its entry in the ledger. */
-  entry_id: number
-  number: string
-  issued_at_ms: number
-  lines: readonly Units[]
-  postage: number
-  tax: number
-}
+export type ReleaseRow = RowOf<typeof releases>
 
-export const creditNotes = defineTable<CreditNoteRow>()({
+export const creditNotes = defineTable({
   name: 'state.credit_notes',
   key: ['order_id', 'entry_id'],
   columns: {
     order_id: 'bigint',
+    /** Its entry in the ledger. */
     entry_id: 'bigint',
     number: 'text',
     issued_at_ms: 'bigint',
-    lines: 'jsonb',
+    lines: jsonb<readonly Units[]>(),
     postage: 'bigint',
     tax: 'bigint',
   },
   isReadOnce: true,
 })
 
-/** This group's part of a run. */
-export type RunRow = {
-  id: string
-  made_at_ms: number
-  /** How many products groups take part. 0: it was entered after a restore. */
-  groups: number
-  /** The smallest amount that it pays. */
-  minimum: number
-  /** It has yet to look at the sellers after this one. Null: it is complete. */
-  after_seller_id: number | null
-  /** It was made in this series (restored.ts). Null: it was entered after a restore. */
-  series: number | null
-}
+export type CreditNoteRow = RowOf<typeof creditNotes>
 
-export const runs = defineTable<RunRow>()({
+/** This group's part of a run. */
+export const runs = defineTable({
   name: 'state.payout_runs',
   key: ['id'],
   columns: {
     id: 'text',
     made_at_ms: 'bigint',
+    /** How many products groups take part. 0: it was entered after a restore. */
     groups: 'integer',
+    /** The smallest amount that it pays. */
     minimum: 'bigint',
-    after_seller_id: 'bigint',
-    series: 'bigint',
+    /** It has yet to look at the sellers after this one. Null: it is complete. */
+    after_seller_id: nullable('bigint'),
+    /** It was made in this series (restored.ts). Null: it was entered after a restore. */
+    series: nullable('bigint'),
   },
 })
 
-export type PayoutRow = {
-  run_id: string
-  seller_id: number
-  amount: number
-  state: PayoutState
-  /** As it was at the run. Null: the payout was entered after a restore, or its seller is deleted. */
-  bank: StoredAccount | null
-  /** The bank's, once it is paid. */
-  reference: string
-  /** Why it has bounced, or was cancelled. */
-  reason: string
-  made_at_ms: number
-  marked_at_ms: number | null
-}
+export type RunRow = RowOf<typeof runs>
 
-export const payouts = defineTable<PayoutRow>()({
+export const payouts = defineTable({
   name: 'state.payouts',
   key: ['run_id', 'seller_id'],
   columns: {
     run_id: 'text',
     seller_id: 'bigint',
     amount: 'bigint',
-    state: 'text',
-    bank: 'jsonb',
+    state: text<PayoutState>(),
+    /**
+     * As it was at the run. Null: the payout was entered after a restore, or its seller is deleted.
+     */
+    bank: nullable(jsonb<StoredAccount>()),
+    /** The bank's, once it is paid. */
     reference: 'text',
+    /** Why it has bounced, or was cancelled. */
     reason: 'text',
     made_at_ms: 'bigint',
-    marked_at_ms: 'bigint',
+    marked_at_ms: nullable('bigint'),
   },
 })
 
-/** Money that has moved for the statement of a month. Only the first group has these. */
-export type PartnerPaymentRow = {
-  id: string
-  partner: string
-  month: string
-  /** What we have paid. Negative: what we have got. */
-  amount: number
-  reference: string
-  recorded_at_ms: number
-}
+export type PayoutRow = RowOf<typeof payouts>
 
-export const partnerPayments = defineTable<PartnerPaymentRow>()({
+/** Money that has moved for the statement of a month. Only the first group has these. */
+export const partnerPayments = defineTable({
   name: 'state.partner_payments',
   key: ['id'],
   columns: {
     id: 'text',
     partner: 'text',
     month: 'text',
+    /** What we have paid. Negative: what we have got. */
     amount: 'bigint',
     reference: 'text',
     recorded_at_ms: 'bigint',
   },
 })
+
+export type PartnerPaymentRow = RowOf<typeof partnerPayments>

@@ -1,20 +1,20 @@
 /** The tables of schema.sql for sellers whose items are off sale. hidden.ts says how they work. */
-import { defineTable } from '../../platform/postgres/tables/tables.ts'
+import { defineTable, jsonb, type RowOf, text } from '../../platform/postgres/tables/tables.ts'
 
 /** A seller without a row is active. The reason is in the customers group. */
-export type StandingRow = {
-  seller_id: number
-  /** `closed` is final. */
-  state: 'active' | 'suspended' | 'closed'
-  /** Of the standing in the customers group. */
-  revision: number
-}
-
-export const standings = defineTable<StandingRow>()({
+export const standings = defineTable({
   name: 'state.standings',
   key: ['seller_id'],
-  columns: { seller_id: 'bigint', state: 'text', revision: 'bigint' },
+  columns: {
+    seller_id: 'bigint',
+    /** `closed` is final. */
+    state: text<'active' | 'suspended' | 'closed'>(),
+    /** Of the standing in the customers group. */
+    revision: 'bigint',
+  },
 })
+
+export type StandingRow = RowOf<typeof standings>
 
 /** A seller whose items show the new state only up to the serial `after`. */
 export type Marking = {
@@ -24,8 +24,8 @@ export type Marking = {
 }
 
 /** At most one row, and none while all items are marked. The first seller has the next step. */
-export const markings = defineTable<{ one: boolean; sellers: readonly Marking[] }>()({
+export const markings = defineTable({
   name: 'state.markings',
   key: ['one'],
-  columns: { one: 'boolean', sellers: 'jsonb' },
+  columns: { one: 'boolean', sellers: jsonb<readonly Marking[]>() },
 })

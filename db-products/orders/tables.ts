@@ -1,6 +1,12 @@
 /** The table of schema.sql for orders: what one seller owes the buyer of one purchase. */
 import type { Canceller, LineUnits, OrderState, ReturnState } from '../../common/orders/orders.ts'
-import { defineTable } from '../../platform/postgres/tables/tables.ts'
+import {
+  defineTable,
+  jsonb,
+  nullable,
+  type RowOf,
+  text,
+} from '../../platform/postgres/tables/tables.ts'
 import type { PickupPlace } from '../shipping/tables.ts'
 
 export type Units = { readonly serial: number; readonly quantity: number }
@@ -99,72 +105,50 @@ export type ReplicaSync = Pick<OwnerSync, 'partner' | 'revision' | 'heard'> & {
   readonly isErased?: true
 }
 
-export type SellerOrderRow = {
-  /** From the counter of the stores' orders. Its first part at a store has the same id. */
-  id: number
-  /** Null in a copy. */
-  seller_id: number | null
-  /** Null unless it is our copy of an order that a partner owns. */
-  origin: OrderOrigin | null
-  /** That of its reservation. */
-  purchase_id: string
-  /** Null for the buyer of a partner. */
-  buyer_id: number | null
-  /** This follows from the lines, and the next two from `returns` and `refunds`: see putOrder(). */
-  state: OrderState
-  has_open_return: boolean
-  is_due: boolean
-  lines: readonly OrderLine[]
-  postage: number
-  /** `owed`: a refund of it is on its way. */
-  postage_state: 'paid' | 'owed' | 'refunded'
-  /** In the customers group. Null: the buyer has given none, or collects the order. */
-  address_id: string | null
-  pickup: PickupPlace | null
-  shipments: readonly Shipment[]
-  cancel_request: CancelRequest | null
-  /** The latest one that was decided. */
-  cancellation: Cancellation | null
-  returns: readonly Return[]
-  /** Only those that may not have ended yet. */
-  refunds: readonly OrderRefund[]
-  /** How many it has made in all. */
-  refund_count: number
-  /** It was open in a backup, so it may have been shipped since. */
-  is_restored: boolean
-  /** Null unless we and a partner keep each other informed about it (consortium/orders/). */
-  sharing: OwnerSync | ReplicaSync | null
-  /** That partner, while it has yet to hear something. */
-  untold_to: string | null
-  placed_at_ms: number
-}
-
-export const sellerOrders = defineTable<SellerOrderRow>()({
+export const sellerOrders = defineTable({
   name: 'state.seller_orders',
   key: ['id'],
   columns: {
+    /** From the counter of the stores' orders. Its first part at a store has the same id. */
     id: 'bigint',
-    seller_id: 'bigint',
-    origin: 'jsonb',
+    /** Null in a copy. */
+    seller_id: nullable('bigint'),
+    /** Null unless it is our copy of an order that a partner owns. */
+    origin: nullable(jsonb<OrderOrigin>()),
+    /** That of its reservation. */
     purchase_id: 'text',
-    buyer_id: 'bigint',
-    state: 'text',
+    /** Null for the buyer of a partner. */
+    buyer_id: nullable('bigint'),
+    /**
+     * This follows from the lines, and the next two from `returns` and `refunds`: see putOrder().
+     */
+    state: text<OrderState>(),
     has_open_return: 'boolean',
     is_due: 'boolean',
-    lines: 'jsonb',
+    lines: jsonb<readonly OrderLine[]>(),
     postage: 'bigint',
-    postage_state: 'text',
-    address_id: 'text',
-    pickup: 'jsonb',
-    shipments: 'jsonb',
-    cancel_request: 'jsonb',
-    cancellation: 'jsonb',
-    returns: 'jsonb',
-    refunds: 'jsonb',
+    /** `owed`: a refund of it is on its way. */
+    postage_state: text<'paid' | 'owed' | 'refunded'>(),
+    /** In the customers group. Null: the buyer has given none, or collects the order. */
+    address_id: nullable('text'),
+    pickup: nullable(jsonb<PickupPlace>()),
+    shipments: jsonb<readonly Shipment[]>(),
+    cancel_request: nullable(jsonb<CancelRequest>()),
+    /** The latest one that was decided. */
+    cancellation: nullable(jsonb<Cancellation>()),
+    returns: jsonb<readonly Return[]>(),
+    /** Only those that may not have ended yet. */
+    refunds: jsonb<readonly OrderRefund[]>(),
+    /** How many it has made in all. */
     refund_count: 'bigint',
+    /** It was open in a backup, so it may have been shipped since. */
     is_restored: 'boolean',
-    sharing: 'jsonb',
-    untold_to: 'text',
+    /** Null unless we and a partner keep each other informed about it (consortium/orders/). */
+    sharing: nullable(jsonb<OwnerSync | ReplicaSync>()),
+    /** That partner, while it has yet to hear something. */
+    untold_to: nullable('text'),
     placed_at_ms: 'bigint',
   },
 })
+
+export type SellerOrderRow = RowOf<typeof sellerOrders>

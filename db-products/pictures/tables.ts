@@ -1,17 +1,15 @@
 /** The tables of schema.sql for pictures. An item names its pictures by their hashes. */
 import type { PictureType } from '../../common/pictures.ts'
-import { defineTable } from '../../platform/postgres/tables/tables.ts'
+import { defineTable, text } from '../../platform/postgres/tables/tables.ts'
 
-export type PictureRow = { hash: string; type: PictureType; bytes: Uint8Array }
-
-export const pictures = defineTable<PictureRow>()({
+export const pictures = defineTable({
   name: 'state.pictures',
   key: ['hash'],
-  columns: { hash: 'text', type: 'text', bytes: 'bytea' },
+  columns: { hash: 'text', type: text<PictureType>(), bytes: 'bytea' },
   isReadOnce: true,
 })
 
-export const pictureUses = defineTable<{ hash: string; size_bytes: number; items: number }>()({
+export const pictureUses = defineTable({
   name: 'state.picture_uses',
   key: ['hash'],
   columns: { hash: 'text', size_bytes: 'integer', items: 'bigint' },

@@ -1,5 +1,11 @@
 /** The table of schema.sql for reservations, and the stored result of their commands. */
-import { defineTable } from '../../platform/postgres/tables/tables.ts'
+import {
+  defineTable,
+  jsonb,
+  nullable,
+  type RowOf,
+  text,
+} from '../../platform/postgres/tables/tables.ts'
 import type { Origin } from '../items/tables.ts'
 import type { PickupPlace } from '../shipping/tables.ts'
 
@@ -28,30 +34,23 @@ export type ReservedDelivery = {
   }[]
 }
 
-export type ReservationRow = {
-  purchase_id: string
-  state: 'held' | 'confirmed' | 'released'
-  /** Null for an order at a portal, and when it was released before anything was reserved. */
-  buyer_id: number | null
-  /** Those of a purchase are sorted by serial. */
-  lines: readonly ReservationLine[]
-  changed_at_ms: number
-  /** Null if the buyer has chosen none. */
-  delivery: ReservedDelivery | null
-}
-
-export const reservations = defineTable<ReservationRow>()({
+export const reservations = defineTable({
   name: 'state.reservations',
   key: ['purchase_id'],
   columns: {
     purchase_id: 'text',
-    state: 'text',
-    buyer_id: 'bigint',
-    lines: 'jsonb',
+    state: text<'held' | 'confirmed' | 'released'>(),
+    /** Null for an order at a portal, and when it was released before anything was reserved. */
+    buyer_id: nullable('bigint'),
+    /** Those of a purchase are sorted by serial. */
+    lines: jsonb<readonly ReservationLine[]>(),
     changed_at_ms: 'bigint',
-    delivery: 'jsonb',
+    /** Null if the buyer has chosen none. */
+    delivery: nullable(jsonb<ReservedDelivery>()),
   },
 })
+
+export type ReservationRow = RowOf<typeof reservations>
 
 /** `month`: only with the items of partners. While it is held, that of its trades. */
 export type ReservationView = Pick<ReservationRow, 'state' | 'lines'> & {

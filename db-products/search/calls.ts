@@ -122,7 +122,7 @@ async function searchItems(
   const { words, isGrouped } = filters
   const sort: Sort = filters.sort ?? 'best'
   const knownElsewhere = withRanks ? speltRight : undefined
-  const fields: Query = {
+  const query: Query = {
     filters,
     sort,
     isGrouped,
@@ -131,8 +131,8 @@ async function searchItems(
     weighing,
     knownElsewhere,
   }
-  const byWords = words && index.find(words, fields)
-  const { ranks, isPartial } = byWords ?? index.list(fields)
+  const byWords = words && index.find(words, query)
+  const { ranks, isPartial } = byWords ?? index.list(query)
   const { page, last } = cutPage(ranks, limit)
   const rows = await findBriefItems(source, page.map(serialOf))
   const found = page.flatMap((rank, place) => {

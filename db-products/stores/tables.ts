@@ -5,77 +5,47 @@ import {
   type Report,
   type StoreOrderState,
 } from '../../common/stores.ts'
-import { defineTable } from '../../platform/postgres/tables/tables.ts'
+import {
+  defineTable,
+  jsonb,
+  nullable,
+  type RowOf,
+  text,
+} from '../../platform/postgres/tables/tables.ts'
 
-export type StoreRow = {
-  id: number
-  seller_id: number
-  name: string
-  /** The SHA-256 of its till's key, in hex. */
-  key_hash: string
-  /** How long it has to answer an offer. */
-  answer_within_s: number
-  /** How long an order waits for it while it is offline. */
-  wait_s: number
-  opened_at_ms: number
-  /** Null: never. */
-  heard_at_ms: number | null
-  /** The number of the last offer that it got. */
-  last_offer: number
-  last_report: number
-  count_round: number
-  /** Counts the changes that its till must hear of. */
-  position: number
-  /** How many it has, without those of removed items. */
-  shelves: number
-  /** The orders that it is offered or has accepted, each with the number of its lines. */
-  orders: readonly { readonly id: number; readonly lines: number }[]
-}
-
-export const stores = defineTable<StoreRow>()({
+export const stores = defineTable({
   name: 'state.stores',
   key: ['id'],
   columns: {
     id: 'bigint',
     seller_id: 'bigint',
     name: 'text',
+    /** The SHA-256 of its till's key, in hex. */
     key_hash: 'text',
+    /** How long it has to answer an offer. */
     answer_within_s: 'integer',
+    /** How long an order waits for it while it is offline. */
     wait_s: 'integer',
     opened_at_ms: 'bigint',
-    heard_at_ms: 'bigint',
+    /** Null: never. */
+    heard_at_ms: nullable('bigint'),
+    /** The number of the last offer that it got. */
     last_offer: 'bigint',
     last_report: 'bigint',
     count_round: 'bigint',
+    /** Counts the changes that its till must hear of. */
     position: 'bigint',
+    /** How many it has, without those of removed items. */
     shelves: 'integer',
-    orders: 'jsonb',
+    /** The orders that it is offered or has accepted, each with the number of its lines. */
+    orders: jsonb<readonly { readonly id: number; readonly lines: number }[]>(),
   },
 })
 
-export type ShelfKey = { store_id: number; serial: number }
+export type StoreRow = RowOf<typeof stores>
 
 /** One item in one store. See ShelfUnits in common/stores.ts. */
-export type ShelfRow = ShelfKey & {
-  seller_id: number
-  own: number
-  online: number
-  promised: number
-  recall: number
-  /** The part of `recall` that becomes `online`. The rest goes to the warehouse. */
-  recall_online: number
-  /** At the counter. */
-  sold: number
-  /** Units that were found, less those that were missing. */
-  corrected: number
-  count_round: number
-  /** The position of its store when it last changed. */
-  position: number
-  /** The same for the last time that the seller has brought or fetched units. */
-  stocked_position: number
-}
-
-export const shelves = defineTable<ShelfRow>()({
+export const shelves = defineTable({
   name: 'state.shelves',
   key: ['store_id', 'serial'],
   columns: {
@@ -86,14 +56,22 @@ export const shelves = defineTable<ShelfRow>()({
     online: 'bigint',
     promised: 'bigint',
     recall: 'bigint',
+    /** The part of `recall` that becomes `online`. The rest goes to the warehouse. */
     recall_online: 'bigint',
+    /** At the counter. */
     sold: 'bigint',
+    /** Units that were found, less those that were missing. */
     corrected: 'bigint',
     count_round: 'bigint',
+    /** The position of its store when it last changed. */
     position: 'bigint',
+    /** The same for the last time that the seller has brought or fetched units. */
     stocked_position: 'bigint',
   },
 })
+
+export type ShelfRow = RowOf<typeof shelves>
+export type ShelfKey = Pick<ShelfRow, 'store_id' | 'serial'>
 
 export type ItemLine = {
   readonly serial: number
@@ -120,25 +98,6 @@ export type Setback =
   | 'refunded'
   | 'restored'
 
-export type StoreOrderRow = {
-  id: number
-  seller_id: number
-  purchase_id: string
-  state: StoreOrderState
-  /** The store that has it, or has delivered it. */
-  store_id: number | null
-  offer: number
-  lines: readonly StoreOrderLine[]
-  /** The stores that have refused it or let it pass. They are not asked again. */
-  passed_by: readonly number[]
-  setback: Setback | null
-  placed_at_ms: number
-  /** When the offer ends, or a waiting order is looked at again. Otherwise null. */
-  due_at_ms: number | null
-  /** The order that it is a part of. Null for the portals, and for sales before version 12. */
-  order_id: number | null
-}
-
 export const isOpen = ({ state }: StoreOrderRow): boolean =>
   openOrderStates.some((open) => open === state)
 
@@ -159,24 +118,30 @@ export const HELD_AT_LOST_TIME = -1
 /** For SQL. Indexes in schema.sql have the same condition. */
 export const IS_OPEN = `state IN ('${openOrderStates.join("', '")}')`
 
-export const storeOrders = defineTable<StoreOrderRow>()({
+export const storeOrders = defineTable({
   name: 'state.store_orders',
   key: ['id'],
   columns: {
     id: 'bigint',
     seller_id: 'bigint',
     purchase_id: 'text',
-    state: 'text',
-    store_id: 'bigint',
+    state: text<StoreOrderState>(),
+    /** The store that has it, or has delivered it. */
+    store_id: nullable('bigint'),
     offer: 'bigint',
-    lines: 'jsonb',
-    passed_by: 'jsonb',
-    setback: 'text',
+    lines: jsonb<readonly StoreOrderLine[]>(),
+    /** The stores that have refused it or let it pass. They are not asked again. */
+    passed_by: jsonb<readonly number[]>(),
+    setback: nullable(text<Setback>()),
     placed_at_ms: 'bigint',
-    due_at_ms: 'bigint',
-    order_id: 'bigint',
+    /** When the offer ends, or a waiting order is looked at again. Otherwise null. */
+    due_at_ms: nullable('bigint'),
+    /** The order that it is a part of. Null for the portals, and for sales before version 12. */
+    order_id: nullable('bigint'),
   },
 })
+
+export type StoreOrderRow = RowOf<typeof storeOrders>
 
 export type ReceiptLine = ItemLine & {
   /** For one unit. */
@@ -189,26 +154,19 @@ export type ReceiptLine = ItemLine & {
   readonly from?: Places & { readonly corrected: number }
 }
 
-export type ReportRow = {
-  store_id: number
-  number: number
-  id: string
-  kind: Report['kind']
-  at_ms: number
-  /** What a sale has sold, or a void or a return has taken back. Otherwise empty. */
-  sold: readonly ReceiptLine[]
-}
-
-export const reports = defineTable<ReportRow>()({
+export const reports = defineTable({
   name: 'state.reports',
   key: ['store_id', 'number', 'id'],
   columns: {
     store_id: 'bigint',
     number: 'bigint',
     id: 'text',
-    kind: 'text',
+    kind: text<Report['kind']>(),
     at_ms: 'bigint',
-    sold: 'jsonb',
+    /** What a sale has sold, or a void or a return has taken back. Otherwise empty. */
+    sold: jsonb<readonly ReceiptLine[]>(),
   },
   isReadOnce: true,
 })
+
+export type ReportRow = RowOf<typeof reports>

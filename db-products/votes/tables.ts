@@ -1,10 +1,8 @@
 /** The table of schema.sql that says who has bought what, and how they have voted. */
-import { defineTable } from '../../platform/postgres/tables/tables.ts'
+import { defineTable, nullable, text } from '../../platform/postgres/tables/tables.ts'
 
-export type BoughtRow = { buyer_id: number; serial: number; vote: 'up' | 'down' | null }
-
-export const bought = defineTable<BoughtRow>()({
+export const bought = defineTable({
   name: 'state.bought',
   key: ['buyer_id', 'serial'],
-  columns: { buyer_id: 'bigint', serial: 'bigint', vote: 'text' },
+  columns: { buyer_id: 'bigint', serial: 'bigint', vote: nullable(text<'up' | 'down'>()) },
 })

@@ -4,7 +4,13 @@
  */
 import type { Role } from '../../platform/secrets/cluster-secret.ts'
 import type { AnyRow, AnyTable } from '../../platform/postgres/tables/table-sql.ts'
-import { defineTable, type Table } from '../../platform/postgres/tables/tables.ts'
+import {
+  defineTable,
+  nullable,
+  type RowOf,
+  type Table,
+  text,
+} from '../../platform/postgres/tables/tables.ts'
 
 /** What an application contributes. */
 export type Feed = {
@@ -54,58 +60,43 @@ export function defineKind<Row extends object, Key extends keyof Row & string>(
 
 export type Op = 'ADD' | 'UPDATE' | 'DELETE'
 
-export type ChangeRow = {
-  /** 1, 2, 3, … without gaps. */
-  readonly number: number
-  readonly kind: string
-  readonly op: Op
-  readonly key: string
-  /** JSON: the row after the change, or before it was deleted. Read it through long-texts.ts. */
-  readonly data: string
-  readonly owner: number | null
-  /** Group time. */
-  readonly at_ms: number
-  /** Of the data of all changes before this one. */
-  readonly characters: number
-}
-
-export const changes = defineTable<ChangeRow>()({
+export const changes = defineTable({
   name: 'state.changes',
   key: ['number'],
   columns: {
+    /** 1, 2, 3, … without gaps. */
     number: 'bigint',
     kind: 'text',
-    op: 'text',
+    op: text<Op>(),
     key: 'text',
+    /** JSON: the row after the change, or before it was deleted. Read it through long-texts.ts. */
     data: 'text',
-    owner: 'bigint',
+    owner: nullable('bigint'),
+    /** Group time. */
     at_ms: 'bigint',
+    /** Of the data of all changes before this one. */
     characters: 'bigint',
   },
 })
 
-/** The changes from `first` to `last` are kept. No row: the feed has not begun. */
-export type Extent = {
-  readonly one: boolean
-  /** Tells this feed from that of another marketplace, and from its own before a restore. */
-  readonly epoch: number
-  readonly first: number
-  readonly last: number
-  /** Of the data of all changes so far, also of those that are no longer kept. */
-  readonly characters: number
-}
+export type ChangeRow = RowOf<typeof changes>
 
-export const extent = defineTable<Extent>()({
+/** The changes from `first` to `last` are kept. No row: the feed has not begun. */
+export const extent = defineTable({
   name: 'state.feed',
   key: ['one'],
   columns: {
     one: 'boolean',
+    /** Tells this feed from that of another marketplace, and from its own before a restore. */
     epoch: 'bigint',
     first: 'bigint',
     last: 'bigint',
+    /** Of the data of all changes so far, also of those that are no longer kept. */
     characters: 'bigint',
   },
 })
+
+export type Extent = RowOf<typeof extent>
 
 export const theOne = { one: true } as const
 

@@ -4,40 +4,37 @@
  */
 import type { MailCause } from '../../common/office/mail.ts'
 import type { AccountRole } from '../../common/office/standing.ts'
-import { defineTable, type TableSession } from '../../platform/postgres/tables/tables.ts'
+import {
+  defineTable,
+  jsonb,
+  type RowOf,
+  type TableSession,
+  text,
+} from '../../platform/postgres/tables/tables.ts'
 import { nextNumber } from '../state-machine/counters.ts'
 import { isGroupAt } from '../state-machine/state-tables.ts'
 import type { BulkChange } from '../state-machine/steps.ts'
 
-export type MailRow = {
-  id: number
-  role: AccountRole
-  account_id: number
-  cause: MailCause
-  caused_at_ms: number
-  /** That have failed. */
-  attempts: number
-  due_at_ms: number
-  /** Of the last attempt. */
-  problem: string
-}
-
 /** Each group's schema.sql creates it. */
-export const mails = defineTable<MailRow>()({
+export const mails = defineTable({
   name: 'state.mails',
   key: ['id'],
   columns: {
     id: 'bigint',
-    role: 'text',
+    role: text<AccountRole>(),
     account_id: 'bigint',
-    cause: 'jsonb',
+    cause: jsonb<MailCause>(),
     caused_at_ms: 'bigint',
+    /** That have failed. */
     attempts: 'integer',
     due_at_ms: 'bigint',
+    /** Of the last attempt. */
     problem: 'text',
   },
   isReadOnce: true,
 })
+
+export type MailRow = RowOf<typeof mails>
 
 export type Addressee = { readonly role: AccountRole; readonly id: number }
 

@@ -5,7 +5,7 @@
 import { defineTable, type TableSession } from '../../platform/postgres/tables/tables.ts'
 
 /** Each group's schema.sql creates it. */
-export const counters = defineTable<{ name: string; value: number }>()({
+export const counters = defineTable({
   name: 'state.counters',
   key: ['name'],
   columns: { name: 'text', value: 'bigint' },

@@ -3,7 +3,12 @@
  * replicas: results of requests, clocks, group time, version. Schema `replica` is this one's own:
  * the position.
  */
-import { defineTable, type TableSession } from '../../platform/postgres/tables/tables.ts'
+import {
+  defineTable,
+  jsonb,
+  type RowOf,
+  type TableSession,
+} from '../../platform/postgres/tables/tables.ts'
 import { assert } from '../../common/assert.ts'
 import type { Outcome } from '../../common/errors.ts'
 import type { LogIndex, Position } from '../replicated-log.ts'
@@ -57,51 +62,31 @@ export const groupMigrations: readonly Migration[] = [
   },
 ]
 
-export type ResultRow = {
-  readonly request_id: string
-  readonly fingerprint: string
-  readonly outcome: Outcome<unknown>
-  readonly applied_at_ms: number
-  readonly kept_until_ms: number
-}
-
-export const resultsTable = defineTable<ResultRow>()({
+export const resultsTable = defineTable({
   name: 'state.results',
   key: ['request_id'],
   columns: {
     request_id: 'text',
     fingerprint: 'text',
-    outcome: 'jsonb',
+    outcome: jsonb<Outcome<unknown>>(),
     applied_at_ms: 'bigint',
     kept_until_ms: 'bigint',
   },
   isReadOnce: true,
 })
 
-/** The latest reading of each member (group-time.ts). */
-export type ClockRow = {
-  readonly member: number
-  readonly stamp_ms: number
-  readonly ahead_ms: number
-}
+export type ResultRow = RowOf<typeof resultsTable>
 
-export const clockTable = defineTable<ClockRow>()({
+/** The latest reading of each member (group-time.ts). */
+export const clockTable = defineTable({
   name: 'state.clock',
   key: ['member'],
   columns: { member: 'integer', stamp_ms: 'bigint', ahead_ms: 'bigint' },
 })
 
-export type GroupTimeRow = {
-  readonly one: boolean
-  readonly unix_ms: number
-  readonly gap_from_ms: number
-  readonly gap_to_ms: number
-  /** Group time when expired results were last deleted. */
-  readonly forgotten_ms: number
-  readonly corrected_ms: number
-}
+export type ClockRow = RowOf<typeof clockTable>
 
-export const groupTimeTable = defineTable<GroupTimeRow>()({
+export const groupTimeTable = defineTable({
   name: 'state.group_time',
   key: ['one'],
   columns: {
@@ -109,15 +94,14 @@ export const groupTimeTable = defineTable<GroupTimeRow>()({
     unix_ms: 'bigint',
     gap_from_ms: 'bigint',
     gap_to_ms: 'bigint',
+    /** Group time when expired results were last deleted. */
     forgotten_ms: 'bigint',
     corrected_ms: 'bigint',
   },
 })
 
 /** In which version the group writes commands (versions.ts). No row: version 1. */
-export type GroupVersionRow = { readonly one: boolean; readonly version: number }
-
-export const groupVersionTable = defineTable<GroupVersionRow>()({
+export const groupVersionTable = defineTable({
   name: 'state.group_version',
   key: ['one'],
   columns: { one: 'boolean', version: 'integer' },

@@ -20,7 +20,7 @@ export const stateVersion = 15
  * names the new one. Replace it without raising the version only if no stored byte changes, as when
  * a type is renamed.
  */
-export const stateShape = '9f4fd5190210e13d'
+export const stateShape = 'bef0eb859b57d880'
 
 /** The oldest version whose replicas work in one group with those of this one. */
 export const oldestRolling = 9

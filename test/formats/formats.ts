@@ -103,7 +103,7 @@ function shapeOfDatabases(): string[] {
     ...sql.map((text) => text.replace(/--.*|\s/g, '')),
     // Sorted, so that a type may move to another capability.
     ...named(/\/(tables|outcomes)\.ts$/)
-      .flatMap((path) => typesIn(path))
+      .flatMap((path) => (path.endsWith('tables.ts') ? tablesIn(path) : typesIn(path)))
       .sort(),
     ...typesIn('replication/state-machine/group-commands.ts', /Body$/),
     ...typesIn('replication/state-machine/application.ts', /^RequestContext$/),
@@ -137,12 +137,29 @@ function shapeIn(shape: z.core.$ZodType, path: string): string[] {
 
 /** The declarations of the types with such names, without comments and layout. */
 function typesIn(path: string, names = /./): string[] {
-  const code = read(path).replace(/\/\*[\s\S]*?\*\/|\/\/.*/g, '')
-  const types = [...code.matchAll(/^(?:export )?type (\w+)(.*(?:\n[ }>\]].*)*)/gm)]
+  const types = typesAmong(codeOf(path), names)
+  assert(types.length > 0, `${path} declares what is stored`)
+  return types
+}
+
+function typesAmong(code: string, names: RegExp): string[] {
+  return [...code.matchAll(/^(?:export )?type (\w+)(.*(?:\n[ }>\]].*)*)/gm)]
     .filter(([, name = '']) => names.test(name))
     .map(([, name, rest = '']) => name + rest.replace(/readonly |[\s;,]/g, ''))
-  assert(types.length > 0, `${path} declares what is stored`)
-  return types.sort()
+    .sort()
+}
+
+/** The same for the tables of a file, and for the types of what their columns hold. */
+function tablesIn(path: string): string[] {
+  const code = codeOf(path)
+  const tables = code.match(/defineTable\(\{[\s\S]*?^\}\)/gm) ?? []
+  assert(tables.length > 0, `${path} declares tables`)
+  const columns = tables.map((table) => table.replace(/readonly |isReadOnce: true|[\s;,]/g, ''))
+  return [...columns, ...typesAmong(code, /./).filter((type) => !type.includes('=RowOf<'))]
+}
+
+function codeOf(path: string): string {
+  return read(path).replace(/\/\*[\s\S]*?\*\/|\/\/.*/g, '')
 }
 
 function read(path: string): string {

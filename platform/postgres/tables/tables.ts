@@ -6,7 +6,26 @@
 
 export type ColumnType = 'text' | 'bigint' | 'integer' | 'boolean' | 'jsonb' | 'bytea'
 
-/** In `Row`, bigint and integer are safe integers, jsonb is JSON, and bytea is a Uint8Array. */
+declare const holds: unique symbol
+
+/** A column that says what it holds. At run time, it is only its type in SQL. */
+type Column<Value> = ColumnType & { readonly [holds]: Value }
+
+/** What the other columns hold. Numbers are safe integers. */
+type Plain = { text: string; bigint: number; integer: number; boolean: boolean; bytea: Uint8Array }
+
+type Declared = keyof Plain | Column<unknown>
+
+type ValueOf<One> = One extends { readonly [holds]: infer Value } ? Value : Plain[One & keyof Plain]
+
+export const jsonb = <Value>(): Column<Value> => 'jsonb' as Column<Value>
+
+/** For a column with only certain texts. */
+export const text = <Value extends string>(): Column<Value> => 'text' as Column<Value>
+
+export const nullable = <const One extends Declared>(column: One): Column<ValueOf<One> | null> =>
+  column as Column<ValueOf<One> | null>
+
 export type Table<Row extends object, Key extends keyof Row & string = keyof Row & string> = {
   /** With its schema, such as `state.items`. */
   readonly name: string
@@ -17,9 +36,22 @@ export type Table<Row extends object, Key extends keyof Row & string = keyof Row
   readonly isReadOnce?: boolean
 }
 
-export function defineTable<Row extends object>() {
-  return <const Key extends keyof Row & string>(table: Table<Row, Key>): Table<Row, Key> => table
+type RowWith<Columns> = { -readonly [Name in keyof Columns]: ValueOf<Columns[Name]> }
+
+/** The type of its rows follows from `columns`: see RowOf. */
+export function defineTable<
+  const Columns extends Readonly<Record<string, Declared>>,
+  const Key extends keyof Columns & string,
+>(table: {
+  readonly name: string
+  readonly key: readonly Key[]
+  readonly columns: Columns
+  readonly isReadOnce?: boolean
+}): Table<RowWith<Columns>, Key> {
+  return table
 }
+
+export type RowOf<Defined> = Defined extends Table<infer Row, infer _Key> ? Row : never
 
 type Rows = { rows: Record<string, unknown>[] }
 

@@ -7,11 +7,10 @@ import { SqlTableSession } from '../../../platform/postgres/tables/table-session
 import { defineTable } from '../../../platform/postgres/tables/tables.ts'
 import { freshDatabase, Places } from './postgres-fixture.ts'
 
-type CountRow = { readonly id: number; readonly n: number }
 const columns = { id: 'integer', n: 'bigint' } as const
-const counts = defineTable<CountRow>()({ name: 'counts', key: ['id'], columns })
-const others = defineTable<CountRow>()({ name: 'others', key: ['id'], columns })
-const once = defineTable<CountRow>()({ name: 'once', key: ['id'], columns, isReadOnce: true })
+const counts = defineTable({ name: 'counts', key: ['id'], columns })
+const others = defineTable({ name: 'others', key: ['id'], columns })
+const once = defineTable({ name: 'once', key: ['id'], columns, isReadOnce: true })
 const tables = [counts, others, once]
 
 const places = new Places()

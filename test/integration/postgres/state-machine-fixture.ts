@@ -2,7 +2,7 @@
 import type { Outcome } from '../../../common/errors.ts'
 import { refuse, succeed } from '../../../common/errors.ts'
 import { memberId } from '../../../common/member.ts'
-import { defineTable } from '../../../platform/postgres/tables/tables.ts'
+import { defineTable, jsonb } from '../../../platform/postgres/tables/tables.ts'
 import type { TableSession } from '../../../platform/postgres/tables/tables.ts'
 import type { Ordered, LogIndex } from '../../../replication/replicated-log.ts'
 import type {
@@ -13,17 +13,10 @@ import type {
 import { clockCommand } from '../../../replication/state-machine/group-commands.ts'
 import type { ClockBody } from '../../../replication/state-machine/group-commands.ts'
 
-export type AccountRow = {
-  readonly owner: string
-  readonly kind: number
-  readonly balance: number
-  readonly notes: readonly string[]
-}
-
-export const accounts = defineTable<AccountRow>()({
+export const accounts = defineTable({
   name: 'state.accounts',
   key: ['owner', 'kind'],
-  columns: { owner: 'text', kind: 'integer', balance: 'bigint', notes: 'jsonb' },
+  columns: { owner: 'text', kind: 'integer', balance: 'bigint', notes: jsonb<readonly string[]>() },
 })
 
 export type Body =

@@ -4,32 +4,30 @@ import type { Client } from 'pg'
 import { RowCache } from '../../../platform/postgres/tables/committed-rows.ts'
 import { SqlTableSession } from '../../../platform/postgres/tables/table-session.ts'
 import type { Statement } from '../../../platform/postgres/tables/table-sql.ts'
-import { defineTable } from '../../../platform/postgres/tables/tables.ts'
+import {
+  defineTable,
+  jsonb,
+  nullable,
+  type RowOf,
+} from '../../../platform/postgres/tables/tables.ts'
 import { freshDatabase, Places } from './postgres-fixture.ts'
 
-type ThingRow = {
-  readonly id: string
-  readonly place: number
-  readonly n: number | null
-  readonly on: boolean
-  readonly doc: unknown
-  readonly raw: Uint8Array | null
-}
-
-const things = defineTable<ThingRow>()({
+const things = defineTable({
   name: 'things',
   key: ['id', 'place'],
   columns: {
     id: 'text',
     place: 'integer',
-    n: 'bigint',
+    n: nullable('bigint'),
     on: 'boolean',
-    doc: 'jsonb',
-    raw: 'bytea',
+    doc: jsonb<unknown>(),
+    raw: nullable('bytea'),
   },
 })
 
-const tags = defineTable<{ readonly tag: string }>()({
+type ThingRow = RowOf<typeof things>
+
+const tags = defineTable({
   name: 'tags',
   key: ['tag'],
   columns: { tag: 'text' },
