@@ -10,11 +10,13 @@ export type {
   AccountDataBody,
   DeletionBody,
   EmailBody,
+} from './roles/api/account-bodies.ts'
+export type {
   EmailRequest,
   ResetRequest,
   SessionRequest,
-} from './roles/api/account-bodies.ts'
-export type { WriteOptions } from './roles/api/account-client.ts'
+  WriteOptions,
+} from './roles/api/account-client.ts'
 export { ApiProblem, type ProblemBody } from './roles/api/api-problem.ts'
 export type { CategoryBody, ItemBody, PageBody, PageQuery, RefundBody } from './roles/api/bodies.ts'
 export type { ClientOptions, ServerChange } from './roles/api/http-client.ts'

@@ -14,9 +14,10 @@ import { type ReportClient, reportMethods } from './api/reports.ts'
 import { voteMethods } from './api/votes.ts'
 
 export type { ReadOptions } from '../roles/api/http-client.ts'
-export type { BuyerBody, CartBody, CartLineBody, PurchaseBody, SearchQuery } from './api/bodies.ts'
-export type { SeenCart } from './api/cart.ts'
-export type { DeliveryRequest, RememberedAddressBody } from './api/delivery-bodies.ts'
+export type { BuyerBody, CartBody, CartLineBody, PurchaseBody } from './api/bodies.ts'
+export type { DeliveryRequest, SeenCart } from './api/cart.ts'
+export type { SearchQuery } from './api/catalog.ts'
+export type { RememberedAddressBody } from './api/delivery-bodies.ts'
 export type { ReturnRequest } from './api/orders.ts'
 
 export type BuyerClient = AccountClient<BuyerBody> &

@@ -3,9 +3,10 @@
  * the customers group is down.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { TillAddress } from '../common/stores.ts'
 import { ApiProblem } from '../roles/api/api-problem.ts'
 import type { ApiClient } from '../roles/api/http-client.ts'
+import { typedCalls } from '../roles/api/typed-calls.ts'
+import type * as operations from '../seller/api/operations/tills.ts'
 import type { Journal } from './journal.ts'
 
 /** For so long after it was asked for, commands wait for an address. */
@@ -42,7 +43,8 @@ export class AddressLink {
 
   async #ask(api: ApiClient, storeId: number, signal: AbortSignal): Promise<void> {
     try {
-      const { items } = await api.get<{ items: TillAddress[] }>(`/v1/stores/${storeId}/addresses`)
+      const { call } = typedCalls<typeof operations>(api)
+      const { items } = await call('GET /v1/stores/{id}/addresses', { params: { id: storeId } })
       signal.throwIfAborted()
       this.#journal.write((books) => {
         this.#journal.addresses.keep(items, books)

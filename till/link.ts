@@ -2,9 +2,11 @@
  * Carries the reports of a till to the seller servers, and brings back the updates of its store.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type TillAnswer, type TillRequest, takesBack } from '../common/stores.ts'
+import { type TillRequest, takesBack } from '../common/stores.ts'
 import { ApiProblem, awaitsUpgrade } from '../roles/api/api-problem.ts'
 import { type ApiClient, createApiClient } from '../roles/api/http-client.ts'
+import { typedCalls } from '../roles/api/typed-calls.ts'
+import type * as operations from '../seller/api/operations/tills.ts'
 import type { AddressLink } from './address-link.ts'
 import type { Connection } from './books.ts'
 import type { Till, RequestKind } from './till.ts'
@@ -31,8 +33,9 @@ export async function send(api: ApiClient, storeId: number, body: TillRequest) {
 
 /** `atMs`: by the clock of the server, or NaN. */
 async function sendTimed(api: ApiClient, storeId: number, body: TillRequest) {
-  const path = `/v1/stores/${storeId}/reports`
-  const { body: answer, headers } = await api.request<TillAnswer>({ method: 'post', path, body })
+  const { request } = typedCalls<typeof operations>(api)
+  const params = { id: storeId }
+  const { body: answer, headers } = await request('POST /v1/stores/{id}/reports', { params, body })
   const atMs = Date.parse(headers.date ?? '')
   if (Array.isArray(answer?.taken) && answer.news !== undefined) return { answer, atMs }
   throw new ApiProblem(502, { code: 'UNAVAILABLE', detail: 'This is not a server of Agora' })

@@ -230,15 +230,3 @@ export type CartProblemCode = z.infer<typeof cartProblem>['code']
 export type CartBody = z.infer<typeof cart>
 export type OtherPurchaseBody = z.infer<typeof otherPurchase>
 export type PurchaseBody = z.infer<typeof purchase>
-
-export type SearchQuery = {
-  readonly category?: number | undefined
-  readonly keywords?: readonly string[] | undefined
-  readonly condition?: 'new' | 'used' | undefined
-  readonly minPrice?: number | undefined
-  readonly maxPrice?: number | undefined
-  readonly seller?: number | undefined
-  readonly sort?: (typeof sorts)[number] | undefined
-  readonly variants?: 'grouped' | 'separate' | undefined
-  readonly limit?: number | undefined
-}

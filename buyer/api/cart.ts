@@ -1,43 +1,49 @@
 /** The methods of a buyer's client for the cart. Each resolves with the cart as it is then. */
+import type { BodyOf } from '../../platform/http/operation.ts'
 import type { WriteOptions } from '../../roles/api/account-client.ts'
-import { type ApiClient, type ApiRequest, pathWithQuery } from '../../roles/api/http-client.ts'
+import type { ApiClient, ApiRequest } from '../../roles/api/http-client.ts'
+import { typedCalls } from '../../roles/api/typed-calls.ts'
 import type { CartBody, OtherPurchaseBody } from './bodies.ts'
-import type { DeliveryRequest } from './delivery-bodies.ts'
+import type * as operations from './operations/cart.ts'
+
+/** A new address or a remembered one, stores for pickup, or both. */
+export type DeliveryRequest = BodyOf<typeof operations.setDelivery>
 
 /** The cart that the buyer has seen: any answer of the cart's operations. */
 export type SeenCart = Pick<CartBody, 'version' | 'pricesVersion'>
 
 export function cartMethods(api: ApiClient) {
+  const { call } = typedCalls<typeof operations>(api)
   return {
-    cart: (): Promise<CartBody> => api.get('/v1/cart'),
+    cart: (): Promise<CartBody> => call('GET /v1/cart'),
     /** OUT_OF_STOCK when the line would have more units than are for sale. */
     addToCart: (itemId: string, quantity: number, options?: WriteOptions): Promise<CartBody> =>
-      api.call({ method: 'post', path: '/v1/cart/items', body: { itemId, quantity }, ...options }),
+      call('POST /v1/cart/items', { body: { itemId, quantity }, ...options }),
     /** Without a quantity it removes the whole line. NOT_IN_CART. */
-    removeFromCart(itemId: string, quantity?: number, options?: WriteOptions): Promise<CartBody> {
-      const path = pathWithQuery(`/v1/cart/items/${encodeURIComponent(itemId)}`, { quantity })
-      return api.call({ method: 'delete', path, ...options })
-    },
-    clearCart: (options?: WriteOptions): Promise<CartBody> =>
-      api.call({ method: 'delete', path: '/v1/cart', ...options }),
-    saveCart: (options?: WriteOptions): Promise<CartBody> =>
-      api.call({ method: 'post', path: '/v1/cart/save', ...options }),
+    removeFromCart: (
+      itemId: string,
+      quantity?: number,
+      options?: WriteOptions,
+    ): Promise<CartBody> =>
+      call('DELETE /v1/cart/items/{id}', {
+        params: { id: itemId },
+        query: { quantity },
+        ...options,
+      }),
+    clearCart: (options?: WriteOptions): Promise<CartBody> => call('DELETE /v1/cart', options),
+    saveCart: (options?: WriteOptions): Promise<CartBody> => call('POST /v1/cart/save', options),
     /** Saves this session's changes, and takes over those that other sessions have saved. */
-    mergeCart: (options?: WriteOptions): Promise<CartBody> =>
-      api.call({ method: 'post', path: '/v1/cart/merge', ...options }),
+    mergeCart: (options?: WriteOptions): Promise<CartBody> => call('POST /v1/cart/merge', options),
     /** A seller who does not deliver there is named in `problems`. */
     setDelivery: (
       body: DeliveryRequest,
       options?: WriteOptions & Pick<ApiRequest, 'waitsForUpgrade'>,
-    ): Promise<CartBody> =>
-      api.call({ method: 'put', path: '/v1/cart/delivery', body, ...options }),
+    ): Promise<CartBody> => call('PUT /v1/cart/delivery', { body, ...options }),
     clearDelivery: (options?: WriteOptions): Promise<CartBody> =>
-      api.call({ method: 'delete', path: '/v1/cart/delivery', ...options }),
+      call('DELETE /v1/cart/delivery', options),
     /** Accepts the current prices and postage of the seen cart. CART_CHANGED when it has others now. */
-    acceptPrices(seen: SeenCart, options?: WriteOptions): Promise<CartBody> {
-      const body = { pricesVersion: seen.pricesVersion }
-      return api.call({ method: 'post', path: '/v1/cart/prices', body, ...options })
-    },
+    acceptPrices: ({ pricesVersion }: SeenCart, options?: WriteOptions): Promise<CartBody> =>
+      call('POST /v1/cart/prices', { body: { pricesVersion }, ...options }),
   }
 }
 

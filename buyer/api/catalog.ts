@@ -1,38 +1,42 @@
 /** The methods of a buyer's client that find and show items and sellers. They need no account. */
+import type { QueryOf } from '../../platform/http/operation.ts'
 import type { ItemBody, PageBody, PageQuery } from '../../roles/api/bodies.ts'
 import type { ApiClient, ReadOptions } from '../../roles/api/http-client.ts'
 import type { ShippingTermsBody } from '../../roles/api/orders.ts'
-import type { FoundItemBody, SearchQuery, SellerRatingBody } from './bodies.ts'
+import { typedCalls } from '../../roles/api/typed-calls.ts'
+import type { FoundItemBody, SellerRatingBody } from './bodies.ts'
+import type * as operations from './operations/catalog.ts'
 
 type Found = PageBody<FoundItemBody> & { readonly partial?: true; readonly incomplete?: true }
 
-export const itemPath = (itemId: string): string => `/v1/items/${encodeURIComponent(itemId)}`
+type Search = QueryOf<typeof operations.searchItems>
+
+export type SearchQuery = Omit<Search, 'keyword' | 'cursor'> & {
+  readonly keywords?: Search['keyword']
+}
 
 export function catalogMethods(api: ApiClient) {
+  const { call } = typedCalls<typeof operations>(api)
   return {
-    search({ keywords, ...query }: SearchQuery = {}, options?: ReadOptions): Promise<Found> {
-      return api.get('/v1/items', { ...query, keyword: keywords }, options)
-    },
+    search: ({ keywords, ...query }: SearchQuery = {}, options?: ReadOptions): Promise<Found> =>
+      call('GET /v1/items', { query: { ...query, keyword: keywords }, ...options }),
     /** What has sold most lately. */
     bestsellers: async (query?: PageQuery, options?: ReadOptions): Promise<readonly ItemBody[]> =>
-      (await api.get<{ items: ItemBody[] }>('/v1/bestsellers', query, options)).items,
+      (await call('GET /v1/bestsellers', { query, ...options })).items,
     /** Up to three other items that most buyers have bought with these. */
     boughtTogether: async (
       itemIds: readonly string[],
       options?: ReadOptions,
     ): Promise<readonly ItemBody[]> =>
-      (await api.get<{ items: ItemBody[] }>('/v1/bought-together', { item: itemIds }, options))
-        .items,
+      (await call('GET /v1/bought-together', { query: { item: itemIds }, ...options })).items,
     /** ITEM_NOT_FOUND */
-    getItem: (itemId: string, options?: ReadOptions): Promise<ItemBody> =>
-      api.get(itemPath(itemId), {}, options),
+    getItem: (id: string, options?: ReadOptions): Promise<ItemBody> =>
+      call('GET /v1/items/{id}', { params: { id }, ...options }),
     /** ACCOUNT_NOT_FOUND */
-    sellerRating: (sellerId: number, options?: ReadOptions): Promise<SellerRatingBody> =>
-      api.get(`/v1/sellers/${sellerId}/rating`, {}, options),
+    sellerRating: (id: number, options?: ReadOptions): Promise<SellerRatingBody> =>
+      call('GET /v1/sellers/{id}/rating', { params: { id }, ...options }),
     /** With the stores at which buyers can collect. Buying must not wait for it during an upgrade. */
-    sellerShipping(sellerId: number, options?: ReadOptions): Promise<ShippingTermsBody> {
-      const path = `/v1/sellers/${sellerId}/shipping`
-      return api.call({ ...options, method: 'get', path, waitsForUpgrade: false })
-    },
+    sellerShipping: (id: number, options?: ReadOptions): Promise<ShippingTermsBody> =>
+      call('GET /v1/sellers/{id}/shipping', { params: { id }, ...options, waitsForUpgrade: false }),
   }
 }

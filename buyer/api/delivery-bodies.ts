@@ -1,6 +1,5 @@
 /** The bodies that say how a cart is delivered. */
 import { z } from 'zod'
-import type { Address } from '../../common/orders/address.ts'
 import { fromOne, fromZero, itemId, money, orNull, soldBy } from '../../roles/api/bodies.ts'
 import { address, contact, isUntracked, pickupPlace } from '../../roles/api/orders.ts'
 
@@ -41,11 +40,3 @@ export const cartSeller = z
 
 export type RememberedAddressBody = z.infer<typeof rememberedAddress>
 export type CartSellerBody = z.infer<typeof cartSeller>
-
-/** A new address or a remembered one, stores for pickup, or both. */
-export type DeliveryRequest = {
-  readonly address?: Address | undefined
-  readonly contact?: string | undefined
-  readonly addressId?: string | undefined
-  readonly pickup?: readonly number[] | undefined
-}

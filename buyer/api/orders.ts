@@ -1,27 +1,28 @@
 /** The methods of a buyer's client for addresses and orders. */
+import type { BodyOf } from '../../platform/http/operation.ts'
 import type { WriteOptions } from '../../roles/api/account-client.ts'
 import type { ApiClient } from '../../roles/api/http-client.ts'
 import { orderMethods } from '../../roles/api/order-client.ts'
-import type { OrderBody, OrderUnits } from '../../roles/api/orders.ts'
+import type { OrderBody } from '../../roles/api/orders.ts'
+import { typedCalls } from '../../roles/api/typed-calls.ts'
 import type { RememberedAddressBody } from './delivery-bodies.ts'
+import type * as operations from './operations/orders.ts'
 
 /** Without `lines`: all that was shipped. */
-export type ReturnRequest = { readonly reason: string; readonly lines?: OrderUnits | undefined }
+export type ReturnRequest = BodyOf<typeof operations.requestReturn>
 
 export function buyerOrderMethods(api: ApiClient) {
-  /** Buying works without these, so it must not wait for them during an upgrade. */
-  const getUnlessTooOld = <Body>(path: string): Promise<Body> =>
-    api.call({ method: 'get', path, waitsForUpgrade: false })
+  const { call } = typedCalls<typeof operations>(api)
   return {
     ...orderMethods(api),
     /** ORDER_NOT_FOUND, NOT_RETURNABLE */
     requestReturn: (id: number, body: ReturnRequest, options?: WriteOptions): Promise<OrderBody> =>
-      api.call({ method: 'post', path: `/v1/orders/${id}/returns`, body, ...options }),
-    /** The one that was chosen last comes first. */
+      call('POST /v1/orders/{id}/returns', { params: { id }, body, ...options }),
+    /** The one that was chosen last comes first. Buying must not wait for it during an upgrade. */
     addresses: async (): Promise<readonly RememberedAddressBody[]> =>
-      (await getUnlessTooOld<{ items: RememberedAddressBody[] }>('/v1/addresses')).items,
+      (await call('GET /v1/addresses', { waitsForUpgrade: false })).items,
     /** Also from the orders that have it. ADDRESS_NOT_FOUND, ADDRESS_IN_USE. */
     eraseAddress: (id: string, options?: WriteOptions): Promise<void> =>
-      api.call({ method: 'delete', path: `/v1/addresses/${encodeURIComponent(id)}`, ...options }),
+      call('DELETE /v1/addresses/{id}', { params: { id }, ...options }),
   }
 }

@@ -7,9 +7,11 @@ import { ApiProblem, isPaused } from '../../roles/api/api-problem.ts'
 import type { PageBody, PageQuery } from '../../roles/api/bodies.ts'
 import { sleep } from '../../roles/api/client-runtime.ts'
 import type { ApiClient } from '../../roles/api/http-client.ts'
+import { typedCalls } from '../../roles/api/typed-calls.ts'
 import { LINE_WAIT_MAX_MS } from '../purchase/timing.ts'
 import type { PurchaseBody } from './bodies.ts'
 import type { SeenCart } from './cart.ts'
+import type * as operations from './operations/purchases.ts'
 
 /** After the line, servers answer a purchase within 10 s, whether it is settled or not. */
 const PURCHASE_TIMEOUT_MS = 15_000
@@ -31,6 +33,7 @@ type BuyOptions = StartOptions & {
 type GivenCard = Card | undefined
 
 export function purchaseMethods(api: ApiClient) {
+  const { call } = typedCalls<typeof operations>(api)
   return {
     /**
      * Buys the whole cart and waits for the outcome. PAYMENT_DECLINED, OUT_OF_STOCK, PRICE_CHANGED,
@@ -52,15 +55,14 @@ export function purchaseMethods(api: ApiClient) {
     ): Promise<PurchaseBody> => startPurchase(api, seen, card, options),
     /** Newest first. */
     listPurchases: (query?: PageQuery): Promise<PageBody<PurchaseBody>> =>
-      api.get('/v1/purchases', query),
+      call('GET /v1/purchases', { query }),
     /** PURCHASE_NOT_FOUND */
     getPurchase: (purchaseId: string): Promise<PurchaseBody> =>
-      api.get(`/v1/purchases/${encodeURIComponent(purchaseId)}`),
+      call('GET /v1/purchases/{id}', { params: { id: purchaseId } }),
     /** Gives up a purchase that is `unpaid`. PURCHASE_NOT_FOUND, ILLEGAL_TRANSITION */
     cancelPurchase: (purchaseId: string, options?: WriteOptions): Promise<PurchaseBody> =>
-      api.call({
-        method: 'post',
-        path: `/v1/purchases/${encodeURIComponent(purchaseId)}/cancellation`,
+      call('POST /v1/purchases/{id}/cancellation', {
+        params: { id: purchaseId },
         attemptTimeoutMs: PURCHASE_TIMEOUT_MS,
         idempotencyKey: options?.idempotencyKey,
       }),
@@ -74,9 +76,7 @@ async function startPurchase(
   options: StartOptions = {},
 ): Promise<PurchaseBody> {
   const { inAdditionTo = [] } = options
-  return await api.call({
-    method: 'post',
-    path: '/v1/purchases',
+  return await typedCalls<typeof operations>(api).call('POST /v1/purchases', {
     // Older servers refuse the field.
     body: { card, cartVersion, ...(inAdditionTo.length > 0 && { inAdditionTo }) },
     attemptTimeoutMs: PURCHASE_TIMEOUT_MS,
@@ -92,8 +92,13 @@ async function settledPurchase(
   onUnpaid: BuyOptions['onUnpaid'],
 ): Promise<PurchaseBody> {
   const { id: purchaseId } = started
-  const path = `/v1/purchases/${purchaseId}`
-  const request = { path, headers: WAIT, attemptTimeoutMs: PURCHASE_TIMEOUT_MS, isPatient: true }
+  const { call } = typedCalls<typeof operations>(api)
+  const request = {
+    params: { id: purchaseId },
+    headers: WAIT,
+    attemptTimeoutMs: PURCHASE_TIMEOUT_MS,
+    isPatient: true,
+  }
   let giveUpAtMs = Date.now() + SETTLED_WITHIN_MS
   let purchase = started
   let hasToldPage = false
@@ -117,7 +122,7 @@ async function settledPurchase(
       throw new ApiProblem(504, { code: 'DEADLINE_EXCEEDED', detail, purchaseId })
     }
     if (purchase !== started) await sleep(POLL_MS)
-    purchase = await api.call<PurchaseBody>({ method: 'get', ...request }).catch((error) => {
+    purchase = await call('GET /v1/purchases/{id}', request).catch((error) => {
       if (!isPaused(error)) throw error
       const detail = `Purchase ${purchaseId} goes on when the outage is over. Look it up again later.`
       throw new ApiProblem(504, { code: 'DEADLINE_EXCEEDED', detail, purchaseId })

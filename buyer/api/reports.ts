@@ -1,7 +1,8 @@
 /** The method of a buyer's client that reports an item to the operator. */
 import type { WriteOptions } from '../../roles/api/account-client.ts'
 import type { ApiClient } from '../../roles/api/http-client.ts'
-import { itemPath } from './catalog.ts'
+import { typedCalls } from '../../roles/api/typed-calls.ts'
+import type * as operations from './operations/feedback.ts'
 
 export type ReportClient = {
   /**
@@ -12,10 +13,10 @@ export type ReportClient = {
 }
 
 export function reportMethods(api: ApiClient): ReportClient {
+  const { call } = typedCalls<typeof operations>(api)
   return {
-    async reportItem(itemId, reason, options) {
-      const path = `${itemPath(itemId)}/reports`
-      await api.call({ method: 'post', path, body: { reason }, ...options })
+    async reportItem(id, reason, options) {
+      await call('POST /v1/items/{id}/reports', { params: { id }, body: { reason }, ...options })
     },
   }
 }

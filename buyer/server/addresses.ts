@@ -1,14 +1,11 @@
 /** The REST operations for the addresses that a buyer has used. */
-import { z } from 'zod'
-import { unlessTooOld } from '../../common/deadline.ts'
-import type { Deadline } from '../../common/deadline.ts'
+import { type Deadline, unlessTooOld } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import type { Api } from '../../platform/http/api.ts'
-import * as field from '../../roles/api/fields.ts'
 import type { Groups } from '../../roles/server/groups.ts'
 import { recipientFields } from '../../roles/server/order-bodies.ts'
 import { beginWrite } from '../../roles/server/writes.ts'
-import { rememberedAddress } from '../api/delivery-bodies.ts'
+import * as operations from '../api/operations/orders.ts'
 import type { BuyerOptions } from './options.ts'
 
 export function addAddresses(api: Api, options: BuyerOptions): void {
@@ -17,46 +14,23 @@ export function addAddresses(api: Api, options: BuyerOptions): void {
 }
 
 function addList(api: Api, { groups, sessions }: BuyerOptions): void {
-  const schema = z.object({ items: z.array(rememberedAddress) })
-  api.operation(
-    {
-      method: 'get',
-      path: '/v1/addresses',
-      id: 'listAddresses',
-      tag: 'Orders',
-      summary: 'List the addresses that you have chosen for a cart',
-      session: true,
-      replies: { 200: { description: 'Up to 100, the latest first', schema } },
-    },
-    async ({ request, deadline }) => {
-      const { addresses } = await sessions.checkAndRead(request, deadline, (buyerId) =>
-        groups.customers.listAddresses(
-          { context: {}, buyerId },
-          { deadline: unlessTooOld(deadline) },
-        ),
-      )
-      const items = addresses.flatMap(({ id, recipient }) =>
-        recipient ? { id, ...recipientFields(recipient) } : [],
-      )
-      return { body: { items } }
-    },
-  )
+  api.operation(operations.listAddresses, async ({ request, deadline }) => {
+    const { addresses } = await sessions.checkAndRead(request, deadline, (buyerId) =>
+      groups.customers.listAddresses(
+        { context: {}, buyerId },
+        { deadline: unlessTooOld(deadline) },
+      ),
+    )
+    const items = addresses.flatMap(({ id, recipient }) =>
+      recipient ? { id, ...recipientFields(recipient) } : [],
+    )
+    return { body: { items } }
+  })
 }
 
 function addErase(api: Api, options: BuyerOptions): void {
   api.operation(
-    {
-      method: 'delete',
-      path: '/v1/addresses/{id}',
-      id: 'eraseAddress',
-      tag: 'Orders',
-      summary: 'Erase an address, also from the orders that went there',
-      session: true,
-      idempotent: true,
-      params: z.strictObject({ id: field.addressId }),
-      replies: { 204: { description: 'It is erased' } },
-      problems: ['ADDRESS_NOT_FOUND', 'ADDRESS_IN_USE', 'IDEMPOTENCY_MISMATCH'],
-    },
+    operations.eraseAddress,
     async ({ request, params: { id: addressId }, deadline }) => {
       const { groups } = options
       const { accountId: buyerId, context } = await beginWrite(

@@ -6,27 +6,28 @@ import type {
   PaidStatement,
   PartnerPayment,
 } from '../../consortium/views.ts'
+import type { BodyOf } from '../../platform/http/operation.ts'
 import type { WriteOptions } from '../../roles/api/account-client.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
-import type { LoginRequest, PageBody, PasswordRequest, RefundBody } from '../../roles/api/bodies.ts'
-import {
-  type ApiClient,
-  type ClientOptions,
-  createApiClient,
-  pathWithQuery,
-} from '../../roles/api/http-client.ts'
+import type { PageBody, RefundBody } from '../../roles/api/bodies.ts'
+import { type ApiClient, type ClientOptions, createApiClient } from '../../roles/api/http-client.ts'
 import { wholeReceipt } from '../../roles/api/order-client.ts'
 import type { OrderReceiptBody } from '../../roles/api/receipts.ts'
-import type * as body from './bodies.ts'
+import type * as bodies from './bodies.ts'
+import { officeCalls, slow } from './calls.ts'
 import type * as marketplace from './marketplace-bodies.ts'
 import { balanceMethods, payoutMethods, providerMethods, runMethods } from './money/client.ts'
 import type { PartnerPaymentRequest } from './money/requests.ts'
+import type * as accounts from './operations/accounts.ts'
+import type * as items from './operations/items.ts'
+import type * as overview from './operations/marketplace.ts'
+import type * as operators from './operations/operators.ts'
+import type * as partners from './operations/partners.ts'
+import type * as purchases from './operations/purchases.ts'
+import type * as settings from './operations/settings.ts'
 import type * as requests from './requests.ts'
-import { slow, writer } from './writer.ts'
 
 export type OfficeClient = ReturnType<typeof createOfficeClient>
-
-const part = encodeURIComponent
 
 export function createOfficeClient(options: ClientOptions) {
   const api = createApiClient(options)
@@ -60,179 +61,194 @@ export function createOfficeClient(options: ClientOptions) {
 }
 
 function operatorMethods(api: ApiClient) {
-  const [post, remove] = [writer(api, 'post', slow), writer(api, 'delete')]
+  const { read, write } = officeCalls<typeof operators>(api)
   type Operator = Promise<marketplace.OperatorBody>
   return {
     /** BAD_CREDENTIALS, RATE_LIMITED. */
-    async login(request: LoginRequest): Promise<marketplace.OperatorSessionBody> {
-      const session = await post<marketplace.OperatorSessionBody>('/v1/sessions', request)
+    async login(body: requests.LoginRequest): Promise<marketplace.OperatorSessionBody> {
+      const session = await write('POST /v1/sessions', { ...slow, body })
       api.token = session.token
       return session
     },
     /** Also succeeds when the session has ended already. */
     async logout(): Promise<void> {
       const { token } = api
-      await remove('/v1/sessions/current').catch((error) => {
+      await write('DELETE /v1/sessions/current').catch((error) => {
         if (!(error instanceof ApiProblem && error.status === 401)) throw error
       })
       // A login may have overtaken the answer.
       if (api.token === token) api.token = undefined
     },
-    me: (): Operator => api.get('/v1/me'),
+    me: (): Operator => read('GET /v1/me'),
     /** Ends the operator's other sessions. WRONG_PASSWORD, RATE_LIMITED. */
-    changePassword: (request: PasswordRequest, options?: WriteOptions): Operator =>
-      post('/v1/me/password', request, options),
-    listOperators: (): Promise<PageBody<marketplace.OperatorBody>> => api.get('/v1/operators'),
+    changePassword: (
+      body: BodyOf<typeof operators.changePassword>,
+      options?: WriteOptions,
+    ): Operator => write('POST /v1/me/password', { ...slow, body, ...options }),
+    listOperators: (): Promise<PageBody<marketplace.OperatorBody>> => read('GET /v1/operators'),
     /** USERNAME_TAKEN */
-    addOperator: (request: LoginRequest, options?: WriteOptions): Operator =>
-      post('/v1/operators', request, options),
+    addOperator: (body: requests.LoginRequest, options?: WriteOptions): Operator =>
+      write('POST /v1/operators', { ...slow, body, ...options }),
     /** FORBIDDEN for oneself. */
     removeOperator: (username: string, options?: WriteOptions): Operator =>
-      remove(`/v1/operators/${part(username)}`, undefined, options),
+      write('DELETE /v1/operators/{username}', { params: { username }, ...options }),
     /** The audit log, newest first. */
-    listActions: (query: requests.ActionsQuery = {}): Promise<PageBody<body.ActionBody>> =>
-      api.get('/v1/actions', query),
+    listActions: (query?: requests.ActionsQuery): Promise<PageBody<bodies.ActionBody>> =>
+      read('GET /v1/actions', { query }),
   }
 }
 
 function accountMethods(api: ApiClient) {
-  type Account = Promise<body.ManagedAccountBody>
-  const pathOf = ({ role, id }: requests.AccountKey): string => `/v1/accounts/${role}/${id}`
-  const action =
-    <Request>(verb: string) =>
-    (account: requests.AccountKey, request?: Request, options?: WriteOptions): Account =>
-      writer(api, 'post')(`${pathOf(account)}/${verb}`, request, options)
+  const { read, write } = officeCalls<typeof accounts>(api)
+  type Account = Promise<bodies.ManagedAccountBody>
+  const decision =
+    (verb: 'reinstate' | 'approve' | 'delete') =>
+    (params: requests.AccountKey, body?: requests.NoteRequest, options?: WriteOptions): Account =>
+      write(`POST /v1/accounts/{role}/{id}/${verb}`, { params, body, ...options })
   return {
-    listAccounts: (query: requests.AccountsQuery): Promise<PageBody<body.ManagedAccountBody>> =>
-      api.get('/v1/accounts', query),
-    getAccount: (account: requests.AccountKey): Promise<body.AccountDetailBody> =>
-      api.get(pathOf(account)),
-    suspendAccount: action<requests.ReasonRequest>('suspend'),
-    reinstateAccount: action<requests.NoteRequest>('reinstate'),
-    approveAccount: action<requests.NoteRequest>('approve'),
+    listAccounts: (query: requests.AccountsQuery): Promise<PageBody<bodies.ManagedAccountBody>> =>
+      read('GET /v1/accounts', { query }),
+    getAccount: (params: requests.AccountKey): Promise<bodies.AccountDetailBody> =>
+      read('GET /v1/accounts/{role}/{id}', { params }),
+    suspendAccount: (
+      params: requests.AccountKey,
+      body: requests.ReasonRequest,
+      options?: WriteOptions,
+    ): Account => write('POST /v1/accounts/{role}/{id}/suspend', { params, body, ...options }),
+    reinstateAccount: decision('reinstate'),
+    approveAccount: decision('approve'),
     /** It is final. It is erased when its open orders have ended, and its balance is 0. */
-    deleteAccount: action<requests.NoteRequest>('delete'),
+    deleteAccount: decision('delete'),
     setTier: (buyerId: number, tier: Tier, options?: WriteOptions): Account =>
-      writer(api, 'put')(`/v1/buyers/${buyerId}/tier`, { tier }, options),
+      write('PUT /v1/buyers/{id}/tier', { params: { id: buyerId }, body: { tier }, ...options }),
   }
 }
 
 function itemMethods(api: ApiClient) {
-  const action =
-    <Request, Body>(verb: string) =>
-    (id: string, request?: Request, options?: WriteOptions): Promise<Body> =>
-      writer(api, 'post', slow)(`/v1/items/${part(id)}/${verb}`, request, options)
+  const { read, write } = officeCalls<typeof items>(api)
+  type Changed = Promise<bodies.ItemsChangedBody>
   return {
-    listItems: (query: requests.ItemsQuery = {}): Promise<PageBody<body.ManagedItemBody>> =>
-      api.get('/v1/items', query),
-    getItem: (id: string): Promise<body.ItemDetailBody> => api.get(`/v1/items/${part(id)}`),
+    listItems: (query?: requests.ItemsQuery): Promise<PageBody<bodies.ManagedItemBody>> =>
+      read('GET /v1/items', { query }),
+    getItem: (id: string): Promise<bodies.ItemDetailBody> =>
+      read('GET /v1/items/{id}', { params: { id } }),
     /** Also closes its reports. */
-    hideItem: action<requests.HidingRequest, body.ItemsChangedBody>('hide'),
-    unhideItem: action<requests.UnhidingRequest, body.ItemsChangedBody>('unhide'),
+    hideItem: (id: string, body: requests.HidingRequest, options?: WriteOptions): Changed =>
+      write('POST /v1/items/{id}/hide', { ...slow, params: { id }, body, ...options }),
+    unhideItem: (id: string, body?: requests.UnhidingRequest, options?: WriteOptions): Changed =>
+      write('POST /v1/items/{id}/unhide', { ...slow, params: { id }, body, ...options }),
     /** Oldest first. */
-    listReports: (query: requests.ReportsQuery = {}): Promise<PageBody<body.ReportBody>> =>
-      api.get('/v1/reports', query),
+    listReports: (query?: requests.ReportsQuery): Promise<PageBody<bodies.ReportBody>> =>
+      read('GET /v1/reports', { query }),
     /** All those of the item. */
-    dismissReports: action<requests.NoteRequest, body.ReportsDismissedBody>('dismiss-reports'),
+    dismissReports: (
+      id: string,
+      body?: requests.NoteRequest,
+      options?: WriteOptions,
+    ): Promise<bodies.ReportsDismissedBody> =>
+      write('POST /v1/items/{id}/dismiss-reports', { ...slow, params: { id }, body, ...options }),
   }
 }
 
 function purchaseMethods(api: ApiClient) {
-  const action =
-    <Request, Body>(noun: string) =>
-    (id: string, request: Request, options?: WriteOptions): Promise<Body> =>
-      writer(api, 'post')(`/v1/purchases/${part(id)}/${noun}`, request, options)
-  type Purchases = Promise<PageBody<body.ManagedPurchaseBody>>
+  const { read, write } = officeCalls<typeof purchases>(api)
   return {
-    listPurchases: (query: requests.PurchasesQuery = {}): Purchases =>
-      api.get('/v1/purchases', query),
-    getPurchase: (id: string): Promise<body.PurchaseDetailBody> =>
-      api.get(`/v1/purchases/${part(id)}`),
+    listPurchases: (
+      query?: requests.PurchasesQuery,
+    ): Promise<PageBody<bodies.ManagedPurchaseBody>> => read('GET /v1/purchases', { query }),
+    getPurchase: (id: string): Promise<bodies.PurchaseDetailBody> =>
+      read('GET /v1/purchases/{id}', { params: { id } }),
     /** A buyer server finishes it within seconds: see `followRefund`. NOT_REFUNDABLE. */
-    refund: action<requests.RefundRequest, RefundBody>('refunds'),
-    getRefund: (id: string): Promise<RefundBody> => api.get(`/v1/refunds/${part(id)}`),
+    refund: (
+      id: string,
+      body: requests.RefundRequest,
+      options?: WriteOptions,
+    ): Promise<RefundBody> =>
+      write('POST /v1/purchases/{id}/refunds', { params: { id }, body, ...options }),
+    getRefund: (id: string): Promise<RefundBody> =>
+      read('GET /v1/refunds/{id}', { params: { id } }),
     /** A buyer server ends the purchase within seconds. */
-    decideReview: action<requests.ReviewRequest, body.ManagedPurchaseBody>('review'),
-    listOrders: (query: requests.OrdersQuery = {}): Promise<PageBody<body.ManagedOrderBody>> =>
-      api.get('/v1/orders', query),
-    getOrder: (id: number): Promise<body.ManagedOrderBody> => api.get(`/v1/orders/${id}`),
+    decideReview: (
+      id: string,
+      body: requests.ReviewRequest,
+      options?: WriteOptions,
+    ): Promise<bodies.ManagedPurchaseBody> =>
+      write('POST /v1/purchases/{id}/review', { params: { id }, body, ...options }),
+    listOrders: (query?: requests.OrdersQuery): Promise<PageBody<bodies.ManagedOrderBody>> =>
+      read('GET /v1/orders', { query }),
+    getOrder: (id: number): Promise<bodies.ManagedOrderBody> =>
+      read('GET /v1/orders/{id}', { params: { id } }),
     /** With its credit notes. RECEIPT_NOT_FOUND for an order from before the ledger. */
-    receipt: (orderId: number): Promise<OrderReceiptBody> =>
+    receipt: (id: number): Promise<OrderReceiptBody> =>
       wholeReceipt((query) =>
-        api.call({
-          method: 'get',
-          path: pathWithQuery(`/v1/orders/${orderId}/receipt`, query),
-          ...slow,
-        }),
+        read('GET /v1/orders/{id}/receipt', { ...slow, params: { id }, query }),
       ),
   }
 }
 
 function marketplaceMethods(api: ApiClient) {
-  const [put, remove] = [writer(api, 'put'), writer(api, 'delete')]
-  const pathOf = (slug: string): string => `/v1/settings/pages/${part(slug)}`
+  const { read, write } = officeCalls<typeof overview & typeof settings>(api)
   type Settings = Promise<marketplace.SettingsBody>
   return {
-    overview: (query: requests.OverviewQuery = {}): Promise<marketplace.OverviewBody> =>
-      api.get('/v1/overview', query),
+    overview: (query?: requests.OverviewQuery): Promise<marketplace.OverviewBody> =>
+      read('GET /v1/overview', { query }),
     /** By username, e-mail address, id, or the words of an item. */
-    find: (text: string): Promise<body.FoundBody> => api.get('/v1/search', { text }),
-    links: (): Promise<marketplace.LinksBody> => api.get('/v1/links'),
-    getSettings: (): Settings => api.get('/v1/settings'),
+    find: (text: string): Promise<bodies.FoundBody> => read('GET /v1/search', { query: { text } }),
+    links: (): Promise<marketplace.LinksBody> => read('GET /v1/links'),
+    getSettings: (): Settings => read('GET /v1/settings'),
     /** Changes only what is given. */
-    changeSettings: (request: requests.SettingsRequest, options?: WriteOptions): Settings =>
-      writer(api, 'patch')('/v1/settings', request, options),
+    changeSettings: (body: requests.SettingsRequest, options?: WriteOptions): Settings =>
+      write('PATCH /v1/settings', { body, ...options }),
     setLogo: (base64: string, options?: WriteOptions): Settings =>
-      put('/v1/settings/logo', { base64 }, options),
-    removeLogo: (options?: WriteOptions): Settings =>
-      remove('/v1/settings/logo', undefined, options),
-    getLegalPage: (slug: string): Promise<marketplace.LegalPageBody> => api.get(pathOf(slug)),
+      write('PUT /v1/settings/logo', { body: { base64 }, ...options }),
+    removeLogo: (options?: WriteOptions): Settings => write('DELETE /v1/settings/logo', options),
+    getLegalPage: (slug: string): Promise<marketplace.LegalPageBody> =>
+      read('GET /v1/settings/pages/{slug}', { params: { slug } }),
     setLegalPage: (
       slug: string,
-      page: requests.LegalPageRequest,
+      body: requests.LegalPageRequest,
       options?: WriteOptions,
-    ): Settings => put(pathOf(slug), page, options),
+    ): Settings => write('PUT /v1/settings/pages/{slug}', { params: { slug }, body, ...options }),
     removeLegalPage: (slug: string, options?: WriteOptions): Settings =>
-      remove(pathOf(slug), undefined, options),
+      write('DELETE /v1/settings/pages/{slug}', { params: { slug }, ...options }),
     /** The mails that no mail server has taken, newest first. */
-    listOutbox: (query: requests.CursorQuery = {}): Promise<PageBody<marketplace.KeptMailBody>> =>
-      api.get('/v1/outbox', query),
+    listOutbox: (query?: requests.CursorQuery): Promise<PageBody<marketplace.KeptMailBody>> =>
+      read('GET /v1/outbox', { query }),
     /** The mails that have yet to be sent. */
-    listDueMails: (): Promise<marketplace.DueMailsBody> => api.get('/v1/mails'),
+    listDueMails: (): Promise<marketplace.DueMailsBody> => read('GET /v1/mails'),
   }
 }
 
-type PartnerChange = {
-  readonly urls: readonly string[]
-  readonly key: string
-  readonly units: string
-}
-
 function partnerMethods(api: ApiClient) {
-  const post = writer(api, 'post', slow)
-  const pathOf = (name: string): string => `/v1/partners/${part(name)}`
+  const { read, write } = officeCalls<typeof partners>(api)
+  type Named = Promise<{ readonly name: string }>
   return {
-    listPartners: (): Promise<PartnersOverview> =>
-      api.call({ method: 'get', path: '/v1/partners', ...slow }),
+    listPartners: (): Promise<PartnersOverview> => read('GET /v1/partners', slow),
     getStatement: (name: string, month: string): Promise<PaidStatement> =>
-      api.call({ method: 'get', path: `${pathOf(name)}/statements/${part(month)}`, ...slow }),
+      read('GET /v1/partners/{name}/statements/{month}', { ...slow, params: { name, month } }),
     /** Money that has moved for the statement of that month. ID_TAKEN if it is recorded already. */
     recordPartnerPayment: (
-      { name, month }: { readonly name: string; readonly month: string },
-      request: PartnerPaymentRequest,
+      params: { readonly name: string; readonly month: string },
+      body: PartnerPaymentRequest,
       options?: WriteOptions,
     ): Promise<PartnerPayment> =>
-      post(`${pathOf(name)}/statements/${part(month)}/payments`, request, options),
+      write('POST /v1/partners/{name}/statements/{month}/payments', {
+        ...slow,
+        params,
+        body,
+        ...options,
+      }),
     /** What partners need to add this marketplace. Null until it has a name. */
-    getOwnLine: (): Promise<{ readonly line: string | null }> => api.get('/v1/line'),
-    nameMarketplace: (name: string): Promise<{ readonly name: string }> =>
-      post('/v1/name', { name }),
-    addPartner: (line: string): Promise<{ readonly name: string }> =>
-      post('/v1/partners', { line }),
-    changePartner: (name: string, change: PartnerChange): Promise<{ readonly name: string }> =>
-      post(`${pathOf(name)}/change`, change),
-    revokePartner: (name: string): Promise<Freed> => post(`${pathOf(name)}/revoke`),
-    removePartner: (name: string): Promise<Freed> => post(`${pathOf(name)}/remove`),
-    resumePartners: (): Promise<{ readonly resumed: readonly string[] }> => post('/v1/resume'),
+    getOwnLine: (): Promise<{ readonly line: string | null }> => read('GET /v1/line'),
+    nameMarketplace: (name: string): Named => write('POST /v1/name', { ...slow, body: { name } }),
+    addPartner: (line: string): Named => write('POST /v1/partners', { ...slow, body: { line } }),
+    changePartner: (name: string, body: BodyOf<typeof partners.changePartner>): Named =>
+      write('POST /v1/partners/{name}/change', { ...slow, params: { name }, body }),
+    revokePartner: (name: string): Promise<Freed> =>
+      write('POST /v1/partners/{name}/revoke', { ...slow, params: { name } }),
+    removePartner: (name: string): Promise<Freed> =>
+      write('POST /v1/partners/{name}/remove', { ...slow, params: { name } }),
+    resumePartners: (): Promise<{ readonly resumed: readonly string[] }> =>
+      write('POST /v1/resume', slow),
   }
 }

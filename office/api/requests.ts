@@ -8,6 +8,7 @@ import { colourPattern, settingLimits, slugPattern } from '../../common/office/s
 import { REASON_LENGTH_MAX } from '../../common/office/standing.ts'
 import { senderPattern } from '../../common/orders/shipping.ts'
 import { foldCase, isPlainText, nfc } from '../../common/unicode.ts'
+import type { QueryFields } from '../../platform/http/operation.ts'
 import * as field from '../../roles/api/fields.ts'
 import { orderUnits, typed } from '../../roles/api/order-fields.ts'
 
@@ -185,20 +186,16 @@ export const passwordChange = z.strictObject({
   newPassword: field.password,
 })
 
-/** What has a default may be left out. */
-export type QueryOf<Shape extends z.ZodType> = {
-  readonly [Name in keyof z.input<Shape>]: z.output<Shape>[Name & keyof z.output<Shape>] | undefined
-}
-
 export type AccountKey = z.output<typeof accountKey>
-export type CursorQuery = QueryOf<typeof page>
-export type OverviewQuery = QueryOf<typeof overview>
-export type AccountsQuery = QueryOf<typeof accounts>
-export type ItemsQuery = QueryOf<typeof items>
-export type ReportsQuery = QueryOf<typeof reports>
-export type PurchasesQuery = QueryOf<typeof purchases>
-export type OrdersQuery = QueryOf<typeof orders>
-export type ActionsQuery = QueryOf<typeof actions>
+export type CursorQuery = QueryFields<typeof page>
+export type OverviewQuery = QueryFields<typeof overview>
+export type AccountsQuery = QueryFields<typeof accounts>
+export type ItemsQuery = QueryFields<typeof items>
+export type ReportsQuery = QueryFields<typeof reports>
+export type PurchasesQuery = QueryFields<typeof purchases>
+export type OrdersQuery = QueryFields<typeof orders>
+export type ActionsQuery = QueryFields<typeof actions>
+export type LoginRequest = z.input<typeof login>
 export type ReasonRequest = z.input<typeof withReason>
 export type NoteRequest = z.input<typeof withNote>
 export type HidingRequest = z.input<typeof hiding>

@@ -5,12 +5,12 @@ import { unlessOutage, unlessTooOld } from '../../common/deadline.ts'
 import { requestIdOf } from '../../platform/http/request-id.ts'
 import { bearerToken, tokenHash } from '../../roles/server/sessions.ts'
 import type { OperatorBody } from '../api/marketplace-bodies.ts'
+import { login } from '../api/operations/operators.ts'
 import type { Office } from '../work/office.ts'
 import { operatorIn } from '../work/operators.ts'
 
 type Session = { readonly operator: OperatorBody; readonly tokenHash: Buffer }
 
-export const LOGIN_PATH = '/v1/sessions'
 const TIMEOUT_MS = 6_000
 
 const sessions = new WeakMap<Request, Session>()
@@ -19,7 +19,7 @@ const sessions = new WeakMap<Request, Session>()
 export function gate(office: Office): RequestHandler {
   return async (request, _response, next) => {
     const { method, path } = request
-    if (!path.startsWith('/v1/') || (method === 'POST' && path === LOGIN_PATH)) return next()
+    if (!path.startsWith('/v1/') || (method === 'POST' && path === login.path)) return next()
     const hash = tokenHash(bearerToken(request))
     const deadline = { atUnixMs: Date.now() + TIMEOUT_MS, requestId: requestIdOf(request) }
     const reply = await office.customers.checkOperatorSession(

@@ -3,10 +3,10 @@ import type { Request, Response } from 'express'
 import { type Deadline, unlessTooOld } from '../../common/deadline.ts'
 import { usernameKey } from '../../common/unicode.ts'
 import { clientAddressOf } from '../../platform/http/rate-limit.ts'
-import type { LoginRequest } from '../../roles/api/bodies.ts'
 import { KeyedQueues } from '../../roles/server/accounts/task-queue.ts'
 import { afterAttempt, showLimit, tooMany } from '../../roles/server/attempt-limits.ts'
 import { unkeyedContext } from '../../roles/server/groups.ts'
+import type { LoginRequest } from '../api/requests.ts'
 import type { Office } from '../work/office.ts'
 
 type Call = { readonly request: Request; readonly response: Response; readonly deadline: Deadline }

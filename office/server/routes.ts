@@ -1,60 +1,29 @@
-/** Declares the office's operations. All but the login are declared through `Routes`. */
+/** Serves the office's operations. All but the login are added through `Routes`. */
 import type { Request } from 'express'
-import type { ZodType } from 'zod'
 import { type RequestDeadline, unlessTooOld } from '../../common/deadline.ts'
 import { usernameKey } from '../../common/unicode.ts'
-import type { Api, Operation, OperationSchemas } from '../../platform/http/api.ts'
+import type { Api } from '../../platform/http/api.ts'
 import { idempotencyOf } from '../../platform/http/idempotency.ts'
+import type { AnswerOf, DeepReadonly, Operation, ReplyOf } from '../../platform/http/operation.ts'
 import type { RouteInput } from '../../platform/http/route.ts'
 import type { Office, OfficeCall } from '../work/office.ts'
 import { operatorSessionOf } from './gate.ts'
 
-type Declared<Schemas extends OperationSchemas> = Schemas &
-  Pick<Operation<OperationSchemas>, 'method' | 'id' | 'summary' | 'description' | 'problems'> & {
-    /** The gate guards these paths. */
-    readonly path: `/v1/${string}`
-    /** The body of its answer. Without one, the status is 204. */
-    readonly answer?: ZodType
-    /** Instead of `answer`: the work itself sends a file of this media type. */
-    readonly fileType?: string
-  }
+/** A handler returns the body of its answer. It sends a file itself. */
+type Result<Op> =
+  undefined extends AnswerOf<Op> ? Promise<void> : Promise<DeepReadonly<AnswerOf<Op>>>
 
-export type Routes = <const Schemas extends OperationSchemas>(
-  operation: Declared<Schemas>,
-  work: (call: OfficeCall, input: RouteInput<Schemas>) => Promise<unknown>,
+export type Routes = <Op extends Operation & { readonly session: true }>(
+  operation: Op,
+  work: NoInfer<(call: OfficeCall, input: RouteInput<Op>) => Result<Op>>,
 ) => void
 
-/** Returns the `Routes` of a tag. Each of their writes takes an Idempotency-Key. */
-export function routesOf(api: Api, office: Office): (tag: string) => Routes {
-  return (tag) =>
-    <const Schemas extends OperationSchemas>(
-      declared: Declared<Schemas>,
-      work: (call: OfficeCall, input: RouteInput<Schemas>) => Promise<unknown>,
-    ) => {
-      const { method, problems = [] } = declared
-      const idempotent = method !== 'get'
-      const operation: Operation<Schemas> = {
-        ...declared,
-        tag,
-        session: true,
-        idempotent,
-        problems: idempotent ? [...problems, 'IDEMPOTENCY_MISMATCH'] : problems,
-        replies: repliesOf(declared),
-      }
-      api.operation<Schemas>(operation, async (input) => ({
-        body: await work(callOf(office, input.request, input.deadline), input),
-      }))
-    }
-}
-
-function repliesOf({
-  method,
-  answer: schema,
-  fileType: otherType,
-}: Declared<object>): Operation<OperationSchemas>['replies'] {
-  if (otherType) return { 200: { description: 'A file in UTF-8', otherType } }
-  const description = method === 'get' ? 'As it is now' : 'It is done'
-  return schema ? { 200: { description, schema } } : { 204: { description } }
+export function routesOf(api: Api, office: Office): Routes {
+  return (operation, work) =>
+    api.operation(operation, async (input) => {
+      const body = await work(callOf(office, input.request, input.deadline), input)
+      return { body } as ReplyOf<typeof operation>
+    })
 }
 
 function callOf(office: Office, request: Request, deadline: RequestDeadline): OfficeCall {

@@ -16,21 +16,24 @@ import { createMetrics } from '../../platform/observability/metrics.ts'
 import { createRequestLog } from '../../platform/observability/request-log.ts'
 import { groupsReadiness } from '../../roles/server/readiness.ts'
 import { BANK_FILE_MAX_BYTES } from '../api/money/words.ts'
+import { enterBankFile } from '../api/operations/lock.ts'
+import { setLegalPage, setLogo } from '../api/operations/settings.ts'
 import type { OfficeConfig } from '../config.ts'
 import { commandLineCall, type Office, openOffice } from '../work/office.ts'
 import { syncStandings } from '../work/standing.ts'
 import { addAccountRoutes } from './accounts.ts'
 import { gate } from './gate.ts'
 import { addItemRoutes } from './items.ts'
-import { addOverviewRoutes, addSettingsRoutes, LOGO_PATH, PAGES_PATH } from './marketplace.ts'
+import { addOverviewRoutes } from './marketplace.ts'
 import { addBalanceRoutes } from './money/balances.ts'
-import { addLockRoutes, BANK_FILES_PATH } from './money/lock.ts'
+import { addLockRoutes } from './money/lock.ts'
 import { addPayoutRoutes } from './money/payouts.ts'
 import { addProblemRoutes } from './money/problems.ts'
 import { addOperatorRoutes } from './operators.ts'
 import { addPartnerRoutes, type OwnPlace } from './partners.ts'
 import { addPurchaseRoutes } from './purchases.ts'
 import { routesOf } from './routes.ts'
+import { addSettingsRoutes } from './settings.ts'
 import { officeOrigins, serveSite } from './site.ts'
 
 export type OfficeOptions = OwnPlace & {
@@ -96,10 +99,12 @@ const description = `What operators see and do. Each action is recorded.
   \`Currency-Decimals\` says how many of their digits are decimals.
 - Errors are problem documents (RFC 9457). Programs should act on their \`code\`.`
 
+const PAGES_PATH = setLegalPage.path.replace('{slug}', '')
+
 /** Base64 makes a file a third longer. A client that escapes all but ASCII triples a page. */
 function bodyLimitBytesAt(path: string): number | undefined {
-  if (path === LOGO_PATH) return 2 * settingLimits.logoBytes
-  if (path === BANK_FILES_PATH) return 1.5 * BANK_FILE_MAX_BYTES
+  if (path === setLogo.path) return 2 * settingLimits.logoBytes
+  if (path === enterBankFile.path) return 1.5 * BANK_FILE_MAX_BYTES
   return path.startsWith(PAGES_PATH) ? 4 * settingLimits.pageBytes : undefined
 }
 
@@ -114,7 +119,7 @@ function createOfficeApp(office: Office, options: OfficeOptions): Express {
     // The shop's proxy is often on loopback, where any local user could then pretend to be anybody.
     trustedProxies: [],
     corsOrigins: officeOrigins(config).flat(),
-    bodiesAt: (path) => (path === LOGO_PATH ? 'picture' : 'json'),
+    bodiesAt: (path) => (path === setLogo.path ? 'picture' : 'json'),
     bodyLimitBytesAt,
     isForOperators: true,
     admit: gate(office),
@@ -127,16 +132,16 @@ function createOfficeApp(office: Office, options: OfficeOptions): Express {
     const api = createApi(app, { title: 'Agora for operators', version: '1', description })
     const routes = routesOf(api, office)
     addOperatorRoutes(api, routes, office)
-    addOverviewRoutes(routes('Overview and mail'), clusterPage)
-    addAccountRoutes(routes('Accounts'))
-    addItemRoutes(routes('Items and reports'))
-    addPurchaseRoutes(routes('Purchases and orders'))
-    addBalanceRoutes(routes('Balances'))
-    addPayoutRoutes(routes('Payouts'))
-    addLockRoutes(routes('Payouts after a restore'))
-    addProblemRoutes(routes('Problems at Stripe'))
-    addSettingsRoutes(routes('Settings'))
-    addPartnerRoutes(routes('Consortium'), options)
+    addOverviewRoutes(routes, clusterPage)
+    addAccountRoutes(routes)
+    addItemRoutes(routes)
+    addPurchaseRoutes(routes)
+    addBalanceRoutes(routes)
+    addPayoutRoutes(routes)
+    addLockRoutes(routes)
+    addProblemRoutes(routes)
+    addSettingsRoutes(routes)
+    addPartnerRoutes(routes, options)
     api.serveDocs()
     serveSite(app, office)
   })

@@ -3,7 +3,7 @@ import { assert } from '../../common/assert.ts'
 import { AppError } from '../../common/errors.ts'
 import { usernameKey } from '../../common/unicode.ts'
 import type { Operator__Output } from '../../db-customers/api.ts'
-import type { LoginRequest, PageBody } from '../../roles/api/bodies.ts'
+import type { PageBody } from '../../roles/api/bodies.ts'
 import { given, timeOf } from '../../roles/server/wire.ts'
 import type { OperatorBody } from '../api/marketplace-bodies.ts'
 import * as requests from '../api/requests.ts'
@@ -24,14 +24,17 @@ export async function listOperators(call: OfficeCall): Promise<PageBody<Operator
   return { items: operators.map((operator) => operatorIn({ operator })), next: null }
 }
 
-async function credentialsOf({ office, operator }: OfficeCall, request: LoginRequest) {
+async function credentialsOf({ office, operator }: OfficeCall, request: requests.LoginRequest) {
   const { username, password } = checked(requests.newOperator, request)
   const passwordHash = await (await office.passwords()).hash(password, operator)
   return { username, usernameKey: usernameKey(username), passwordHash }
 }
 
 /** USERNAME_TAKEN */
-export async function addOperator(call: OfficeCall, request: LoginRequest): Promise<OperatorBody> {
+export async function addOperator(
+  call: OfficeCall,
+  request: requests.LoginRequest,
+): Promise<OperatorBody> {
   const credentials = await credentialsOf(call, request)
   const entry = { action: 'add operator', subject: `operator ${credentials.username}` }
   const added = await audited(call, entry, ({ context }) =>
@@ -58,7 +61,7 @@ export function repeatsPasswordChange(call: OfficeCall): Promise<boolean> {
  */
 export async function setOperatorPassword(
   call: OfficeCall,
-  request: LoginRequest,
+  request: requests.LoginRequest,
   tokenHash?: Buffer,
 ): Promise<OperatorBody> {
   const { username, ...credentials } = await credentialsOf(call, request)

@@ -2,22 +2,10 @@
  * Describes the responses of an operation for the OpenAPI document: its replies and its problems.
  */
 import type { OpenAPIRegistry, ResponseConfig } from '@asteasolutions/zod-to-openapi'
-import { type ZodType, z } from 'zod'
+import { z } from 'zod'
 import { type ErrorCode, errorTable } from '../../common/errors.ts'
 import { groupBy } from '../../common/group-by.ts'
-
-export type ApiReply = {
-  readonly description: string
-  readonly schema?: ZodType
-  /** A media type that clients can ask for instead of JSON. Without `schema`: the only one. */
-  readonly otherType?: string
-  /** Header names with their descriptions. The reply always has these headers. */
-  readonly headers?: Readonly<Record<string, string>>
-  /** The same for those that it may lack, even if all other replies have them. */
-  readonly optionalHeaders?: Readonly<Record<string, string>>
-}
-
-export type SessionNeed = boolean | 'alsoExpired' | 'optional'
+import type { ApiReply, SessionNeed } from './operation.ts'
 
 type ResponseParts = {
   readonly replies: Readonly<Record<number, ApiReply>>

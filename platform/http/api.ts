@@ -1,9 +1,6 @@
 /**
- * The operations of a REST API. Each is declared once, together with the schemas that check its
- * input. /openapi.json and /docs come from the same declarations, so they always match what the
- * server does.
- *
- * How to add one: "Adding a command" in CONTRIBUTING.md.
+ * Serves the operations of a REST API (operation.ts). /openapi.json and /docs come from the same
+ * declarations as the checks of requests, so they always match what the server does.
  */
 import {
   extendZodWithOpenApi,
@@ -12,55 +9,20 @@ import {
 } from '@asteasolutions/zod-to-openapi'
 import type { Express } from 'express'
 import { type ZodObject, z } from 'zod'
-import type { ErrorCode } from '../../common/errors.ts'
-import {
-  type ApiReply,
-  registerResponseParts,
-  responsesOf,
-  type SessionNeed,
-} from './api-responses.ts'
+import { registerResponseParts, responsesOf } from './api-responses.ts'
 import { serveDocs } from './docs.ts'
 import { IDEMPOTENCY_HEADER } from './idempotency.ts'
 import { beLenientAt } from './lenient.ts'
+import type { Operation, ReplyOf } from './operation.ts'
 import { REQUEST_ID_HEADER } from './request-id.ts'
 import { type RouteInput, type RouteReply, type RouteSchemas, route } from './route.ts'
 import { type Shortcut, setShortcut } from './shortcut.ts'
 
-export type Operation<Schemas extends OperationSchemas> = Schemas & {
-  readonly method: 'get' | 'post' | 'patch' | 'put' | 'delete'
-  /** As in OpenAPI: `/v1/items/{id}`. */
-  readonly path: `/${string}`
-  /** Unique: `createItem`. */
-  readonly id: string
-  /** The documentation groups operations by tag. */
-  readonly tag: string
-  readonly summary: string
-  readonly description?: string
-  /** By HTTP status. */
-  readonly replies: Readonly<Record<number, ApiReply>>
-  /** The errors that this operation can return besides those of any request (api-responses.ts). */
-  readonly problems?: readonly ErrorCode[]
-  /**
-   * Whether it needs a session token. `alsoExpired`: even that of an expired session will do.
-   * `optional`: it needs none, but one that is sent must be valid.
-   */
-  readonly session?: SessionNeed
-  /** Accepts an Idempotency-Key. */
-  readonly idempotent?: boolean
-  /** The other request headers that it uses. */
-  readonly headers?: ZodObject
-}
-
-export type OperationSchemas = RouteSchemas & {
-  readonly params?: ZodObject
-  readonly query?: ZodObject
-}
-
 export type Api = {
   /** Adds an operation to the server and to the documentation. */
-  operation<const Schemas extends OperationSchemas>(
-    operation: Operation<Schemas>,
-    work: (input: RouteInput<Schemas>) => Promise<RouteReply>,
+  operation<const Op extends Operation>(
+    operation: Op,
+    work: NoInfer<(input: RouteInput<Op>) => Promise<ReplyOf<Op>>>,
   ): void
   /** For answers of its operations that lie ready. An API has one. */
   setShortcut(shortcut: Shortcut): void
@@ -154,7 +116,7 @@ const idempotencyHeader = {
     .optional(),
 }
 
-function headersOf({ idempotent, headers }: Operation<OperationSchemas>): ZodObject {
+function headersOf({ idempotent, headers }: Operation): ZodObject {
   const shared = { ...requestIdHeader, ...(idempotent === true ? idempotencyHeader : {}) }
   return z.object({ ...headers?.shape, ...shared })
 }

@@ -29,6 +29,7 @@ export type RouteInput<Schemas extends RouteSchemas> = {
   readonly deadline: RequestDeadline
 }
 
+/** Of any route. That of an operation follows from its declaration: see ReplyOf. */
 export type RouteReply = {
   /** Default: 200, or 204 without a body. */
   readonly status?: number

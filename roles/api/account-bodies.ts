@@ -1,6 +1,6 @@
 /** The bodies for an account's e-mail address, its data and its deletion. */
 import { z } from 'zod'
-import { type AccountBody, fromOne, type ListedSessionBody, type LoginRequest } from './bodies.ts'
+import { type AccountBody, fromOne, type ListedSessionBody } from './bodies.ts'
 
 export const email = z
   .object({
@@ -44,12 +44,3 @@ export type AccountDataBody<Account = AccountBody> = {
   readonly sessions: readonly ListedSessionBody[]
   readonly [part: string]: unknown
 }
-
-export type SessionRequest = LoginRequest & {
-  /** The session ends after 30 idle days, and not after minutes. */
-  readonly stayLoggedIn?: boolean
-}
-
-export type EmailRequest = { readonly email: string; readonly password: string }
-
-export type ResetRequest = { readonly token: string; readonly newPassword: string }

@@ -1,28 +1,24 @@
 /** The operations that the clients for sellers and for buyers have in common. */
 
-import type {
-  AccountDataBody,
-  DeletionBody,
-  EmailBody,
-  EmailRequest,
-  ResetRequest,
-  SessionRequest,
-} from './account-bodies.ts'
+import type { BodyOf } from '../../platform/http/operation.ts'
+import type { AccountDataBody, DeletionBody, EmailBody } from './account-bodies.ts'
 import { ApiProblem } from './api-problem.ts'
 import type {
-  AccountRequest,
   CategoryBody,
   ListedSessionBody,
   PageBody,
   PageQuery,
-  PasswordRequest,
   SessionBody,
   SessionsEndedBody,
 } from './bodies.ts'
-import type { ApiClient, ApiRequest, ReadOptions } from './http-client.ts'
+import type { ApiClient, ReadOptions } from './http-client.ts'
+import type * as accounts from './operations/accounts.ts'
+import type * as email from './operations/email.ts'
+import type * as marketplace from './operations/marketplace.ts'
+import { typedCalls } from './typed-calls.ts'
 
 /** Hashing a password takes time, especially when many people log in at once. */
-const slowPost = { method: 'post', attemptTimeoutMs: 15_000 } as const
+const slow = { attemptTimeoutMs: 15_000 } as const
 
 /** The download of a large account takes minutes. Servers end it after this time. */
 export const DOWNLOAD_MAX_MS = 15 * 60_000
@@ -30,12 +26,18 @@ export const DOWNLOAD_MAX_MS = 15 * 60_000
 /** Default: a new key for each call. */
 export type WriteOptions = { readonly idempotencyKey?: string | undefined }
 
+/** `name` is the username by default. */
+export type AccountRequest = BodyOf<typeof accounts.createAccount>
+/** With `stayLoggedIn`, the session ends after 30 idle days, and not after minutes. */
+export type SessionRequest = BodyOf<typeof accounts.logIn>
+export type EmailRequest = BodyOf<typeof email.setEmail>
+export type ResetRequest = BodyOf<typeof email.resetPassword>
+
 export type AccountClient<Account> = ReturnType<typeof createAccountClient<Account>>
 
+/** `Account`: the schema with which the role's servers declare these operations has this type. */
 export function createAccountClient<Account>(api: ApiClient) {
-  const send = async (request: ApiRequest): Promise<void> => {
-    await api.call(request)
-  }
+  const { call } = typedCalls<typeof accounts & typeof email & typeof marketplace>(api)
   return {
     /**
      * The session token. login() sets it and logout() removes it. Set it to continue an earlier
@@ -59,8 +61,8 @@ export function createAccountClient<Account>(api: ApiClient) {
       return api.currencyDecimals
     },
     /** USERNAME_TAKEN, RATE_LIMITED. */
-    createAccount: (request: AccountRequest, options?: WriteOptions): Promise<Account> =>
-      api.call({ ...slowPost, path: '/v1/accounts', body: request, ...options }),
+    createAccount: (body: AccountRequest, options?: WriteOptions): Promise<Account> =>
+      call('POST /v1/accounts', { ...slow, body, ...options }) as Promise<Account>,
     /** BAD_CREDENTIALS, RATE_LIMITED. */
     async login(request: SessionRequest): Promise<SessionBody> {
       const session = await beginSession(api, request)
@@ -71,64 +73,72 @@ export function createAccountClient<Account>(api: ApiClient) {
     async logout(): Promise<void> {
       const { token } = api
       try {
-        await api.call({ method: 'delete', path: '/v1/sessions/current' })
+        await call('DELETE /v1/sessions/current')
       } catch (error) {
         if (!(error instanceof ApiProblem && error.status === 401)) throw error
       }
       // A login may have overtaken the answer.
       if (api.token === token) api.token = undefined
     },
-    me: (): Promise<Account> => api.get('/v1/me'),
+    me: (): Promise<Account> => call('GET /v1/me') as Promise<Account>,
     /** Ends all other sessions. WRONG_PASSWORD, RATE_LIMITED. */
     changePassword: (
-      request: PasswordRequest,
+      body: BodyOf<typeof accounts.changePassword>,
       options?: WriteOptions,
-    ): Promise<SessionsEndedBody> =>
-      api.call({ ...slowPost, path: '/v1/me/password', body: request, ...options }),
+    ): Promise<SessionsEndedBody> => call('POST /v1/me/password', { ...slow, body, ...options }),
     /** Newest first. */
     listSessions: (query?: PageQuery): Promise<PageBody<ListedSessionBody>> =>
-      api.get('/v1/sessions', query),
+      call('GET /v1/sessions', { query }),
     /** SESSION_NOT_FOUND */
-    async endSession(sessionId: string, options?: WriteOptions): Promise<void> {
-      const path = `/v1/sessions/${encodeURIComponent(sessionId)}`
-      await api.call({ method: 'delete', path, ...options })
+    async endSession(id: string, options?: WriteOptions): Promise<void> {
+      await call('DELETE /v1/sessions/{id}', { params: { id }, ...options })
     },
     endOtherSessions: (options?: WriteOptions): Promise<SessionsEndedBody> =>
-      api.call({ method: 'delete', path: '/v1/sessions/others', ...options }),
-    email: (): Promise<EmailBody> => api.get('/v1/me/email'),
+      call('DELETE /v1/sessions/others', options),
+    email: (): Promise<EmailBody> => call('GET /v1/me/email'),
     /** Sends a link to the address, which is pending until then. WRONG_PASSWORD, RATE_LIMITED. */
-    setEmail: (request: EmailRequest, options?: WriteOptions): Promise<void> =>
-      send({ ...slowPost, method: 'put', path: '/v1/me/email', body: request, ...options }),
+    async setEmail(body: EmailRequest, options?: WriteOptions): Promise<void> {
+      await call('PUT /v1/me/email', { ...slow, body, ...options })
+    },
     /** Removes the confirmed and the pending address. WRONG_PASSWORD, RATE_LIMITED. */
-    removeEmail: (request: { readonly password: string }, options?: WriteOptions): Promise<void> =>
-      send({ ...slowPost, method: 'delete', path: '/v1/me/email', body: request, ...options }),
-    /** Needs no session. `token` follows `#token=` in the link. LINK_INVALID. */
-    confirmEmail: (request: { readonly token: string }, options?: WriteOptions): Promise<void> =>
-      send({ method: 'post', path: '/v1/email-confirmations', body: request, ...options }),
-    /** Needs no session. Also succeeds if there is no such account. RATE_LIMITED. */
-    askForPasswordReset: (
-      request: { readonly usernameOrEmail: string },
+    async removeEmail(
+      body: BodyOf<typeof email.removeEmail>,
       options?: WriteOptions,
-    ): Promise<void> =>
-      send({ method: 'post', path: '/v1/password-resets', body: request, ...options }),
+    ): Promise<void> {
+      await call('DELETE /v1/me/email', { ...slow, body, ...options })
+    },
+    /** Needs no session. `token` follows `#token=` in the link. LINK_INVALID. */
+    async confirmEmail(
+      body: BodyOf<typeof email.confirmEmail>,
+      options?: WriteOptions,
+    ): Promise<void> {
+      await call('POST /v1/email-confirmations', { body, ...options })
+    },
+    /** Needs no session. Also succeeds if there is no such account. RATE_LIMITED. */
+    async askForPasswordReset(
+      body: BodyOf<typeof email.askForPasswordReset>,
+      options?: WriteOptions,
+    ): Promise<void> {
+      await call('POST /v1/password-resets', { body, ...options })
+    },
     /** Needs no session, and ends all sessions of the account. LINK_INVALID. */
-    resetPassword: (request: ResetRequest, options?: WriteOptions): Promise<void> =>
-      send({ ...slowPost, path: '/v1/password-resets/complete', body: request, ...options }),
+    async resetPassword(body: ResetRequest, options?: WriteOptions): Promise<void> {
+      await call('POST /v1/password-resets/complete', { ...slow, body, ...options })
+    },
     /** All that the marketplace keeps about the account. RATE_LIMITED during another download. */
     downloadData: (): Promise<AccountDataBody<Account>> =>
-      api.call({ method: 'get', path: '/v1/me/data', lineMs: DOWNLOAD_MAX_MS }),
+      call('GET /v1/me/data', { lineMs: DOWNLOAD_MAX_MS }) as Promise<AccountDataBody<Account>>,
     /**
      * Final. The account is erased once nothing is open, which ends its sessions. WRONG_PASSWORD,
      * RATE_LIMITED.
      */
     deleteAccount: (
-      request: { readonly password: string },
+      body: BodyOf<typeof accounts.deleteAccount>,
       options?: WriteOptions,
-    ): Promise<DeletionBody> =>
-      api.call({ ...slowPost, path: '/v1/me/deletion', body: request, ...options }),
+    ): Promise<DeletionBody> => call('POST /v1/me/deletion', { ...slow, body, ...options }),
     /** Those that have a name. */
     categories: async (options?: ReadOptions): Promise<readonly CategoryBody[]> =>
-      (await api.get<PageBody<CategoryBody>>('/v1/categories', {}, options)).items,
+      (await call('GET /v1/categories', options)).items,
     /** `next` comes from the page before. `options` are for the pages of a search. */
     nextPage: <Entry>(next: string, options?: ReadOptions): Promise<PageBody<Entry>> =>
       api.get(next, {}, options),
@@ -141,7 +151,7 @@ export function createAccountClient<Account>(api: ApiClient) {
 async function beginSession(api: ApiClient, request: SessionRequest): Promise<SessionBody> {
   const { stayLoggedIn, ...usual } = request
   const post = (body: SessionRequest): Promise<SessionBody> =>
-    api.call({ ...slowPost, path: '/v1/sessions', body })
+    typedCalls<typeof accounts>(api).call('POST /v1/sessions', { ...slow, body })
   if (!stayLoggedIn) return await post(usual)
   try {
     return await post(request)

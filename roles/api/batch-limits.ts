@@ -3,9 +3,6 @@
  * many items keep other writes waiting for some hundredths of a second.
  */
 export const batchLimits = {
-  path: '/v1/items/batch',
-  removalPath: '/v1/items/removals',
-  editsPath: '/v1/items/edits',
   items: 500,
   bytes: 128 * 1024,
 } as const

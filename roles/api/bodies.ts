@@ -190,6 +190,10 @@ export const item = z
   })
   .meta({ id: 'Item' })
 
+export const etagHeader = {
+  ETag: 'The version of the item, for If-Match. Sales do not change it',
+}
+
 export const category = z
   .object({ id: item.shape.category, name: z.string().meta({ examples: ['Kitchen'] }) })
   .meta({ id: 'Category' })
@@ -248,19 +252,7 @@ export function page<Entry extends z.ZodType>(entry: Entry) {
   })
 }
 
-/** Request bodies of both servers. The schemas that check them are with the operations. */
-export type AccountRequest = {
-  readonly username: string
-  readonly password: string
-  /** Default: the username. */
-  readonly name?: string
-}
-
-export type LoginRequest = { readonly username: string; readonly password: string }
-
-export type PasswordRequest = { readonly currentPassword: string; readonly newPassword: string }
-
-export type PageQuery = { readonly limit?: number }
+export type PageQuery = { readonly limit?: number | undefined }
 
 export type AccountBody = z.infer<typeof account>
 export type SessionBody = z.infer<ReturnType<typeof session<typeof account>>>

@@ -12,6 +12,7 @@ import {
   nfc,
   textProblem,
   tidyName,
+  usernameKey,
   usernameProblem,
   withPlainSpaces,
 } from '../../common/unicode.ts'
@@ -76,6 +77,11 @@ export const username = z
 /** Old usernames may contain what new ones may not. */
 export function mayBeUsername(text: string): boolean {
   return isPlainText(text) && codePointLength(text) <= NAME_LENGTH_MAX
+}
+
+/** Invisible characters do not count. */
+export function isUsername(text: string): boolean {
+  return mayBeUsername(text) && usernameKey(text) !== ''
 }
 
 /**

@@ -48,6 +48,5 @@ export const outages = z
   })
   .meta({ id: 'Outages' })
 
-export type OutagesBody = z.infer<typeof outages>
 export type MarketplaceBody = z.infer<typeof marketplace>
 export type LegalPageBody = z.infer<typeof legalPage>

@@ -1,7 +1,9 @@
 /** The methods of both roles' clients that show what the marketplace says about itself. */
 import { isTooOld } from './api-problem.ts'
 import type { ApiClient, ReadOptions } from './http-client.ts'
-import type { LegalPageBody, MarketplaceBody, OutagesBody } from './marketplace-bodies.ts'
+import type { LegalPageBody, MarketplaceBody } from './marketplace-bodies.ts'
+import type * as operations from './operations/marketplace.ts'
+import { typedCalls } from './typed-calls.ts'
 
 export type MarketplaceClient = {
   /** Its name, colour and logo, and the titles of its legal pages. It needs no account. */
@@ -13,12 +15,13 @@ export type MarketplaceClient = {
 }
 
 export function marketplaceMethods(api: ApiClient): MarketplaceClient {
+  const { call } = typedCalls<typeof operations>(api)
   return {
-    marketplace: (options) => api.get('/v1/marketplace', {}, options),
-    legalPage: async (slug, options) =>
-      api.get(`/v1/marketplace/pages/${encodeURIComponent(slug)}`, {}, options),
+    marketplace: (options) => call('GET /v1/marketplace', options),
+    legalPage: (slug, options) =>
+      call('GET /v1/marketplace/pages/{slug}', { params: { slug }, ...options }),
     outages: () =>
-      api.get<OutagesBody>('/v1/outages').then(
+      call('GET /v1/outages').then(
         ({ groups }) => groups,
         (error: unknown) => (isTooOld(error) ? [] : Promise.reject(error)),
       ),

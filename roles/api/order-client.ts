@@ -1,25 +1,18 @@
 /** The methods for orders that the clients of sellers and buyers have in common. */
-import type { OrderState } from '../../common/orders/orders.ts'
+import type { BodyOf, QueryOf } from '../../platform/http/operation.ts'
 import type { WriteOptions } from './account-client.ts'
 import { ApiProblem } from './api-problem.ts'
-import type { PageBody, PageQuery } from './bodies.ts'
-import { type ApiClient, pathWithQuery } from './http-client.ts'
-import type { OrderBody, OrderUnits } from './orders.ts'
+import type { PageBody } from './bodies.ts'
+import type { ApiClient } from './http-client.ts'
+import type * as operations from './operations/orders.ts'
+import type { OrderBody } from './orders.ts'
 import type { OrderReceiptBody } from './receipts.ts'
+import { typedCalls } from './typed-calls.ts'
 
-export type OrderQuery = PageQuery & {
-  /** From the `next` of the page before. */
-  readonly cursor?: string | undefined
-  readonly state?: OrderState | undefined
-  readonly returns?: 'requested' | undefined
-  readonly purchaseId?: string | undefined
-}
+export type OrderQuery = QueryOf<typeof operations.listOrders>
 
 /** Without `lines`: all that has not left. */
-export type CancellationRequest = {
-  readonly lines?: OrderUnits | undefined
-  readonly reason?: string | undefined
-}
+export type CancellationRequest = BodyOf<typeof operations.cancelOrder>
 
 /** Reads page after page, until the receipt has all its credit notes. */
 export async function wholeReceipt(
@@ -40,21 +33,22 @@ export async function wholeReceipt(
 }
 
 export function orderMethods(api: ApiClient) {
+  const { call } = typedCalls<typeof operations>(api)
   return {
     /** Newest first. */
     listOrders: (query: OrderQuery = {}): Promise<PageBody<OrderBody>> =>
-      api.call({ method: 'get', path: pathWithQuery('/v1/orders', query), waitsForUpgrade: false }),
+      call('GET /v1/orders', { query, waitsForUpgrade: false }),
     /** ORDER_NOT_FOUND */
-    getOrder: (id: number): Promise<OrderBody> => api.get(`/v1/orders/${id}`),
+    getOrder: (id: number): Promise<OrderBody> => call('GET /v1/orders/{id}', { params: { id } }),
     /** ORDER_NOT_FOUND, RECEIPT_NOT_FOUND; for the order of a partner, PARTNER_UNAVAILABLE. */
     receipt: (id: number): Promise<OrderReceiptBody> =>
-      wholeReceipt((query) => api.get(`/v1/orders/${id}/receipt`, query)),
+      wholeReceipt((query) => call('GET /v1/orders/{id}/receipt', { params: { id }, query })),
     /** The refund follows within seconds. A buyer's may only be `requested`. ORDER_NOT_OPEN. */
     cancelOrder: (
       id: number,
       body: CancellationRequest = {},
       options?: WriteOptions,
     ): Promise<OrderBody> =>
-      api.call({ method: 'post', path: `/v1/orders/${id}/cancellation`, body, ...options }),
+      call('POST /v1/orders/{id}/cancellation', { params: { id }, body, ...options }),
   }
 }

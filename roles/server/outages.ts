@@ -2,7 +2,7 @@
 import { isOutage } from '../../common/errors.ts'
 import type { Api } from '../../platform/http/api.ts'
 import { shared } from '../../platform/http/probes.ts'
-import { outages } from '../api/marketplace-bodies.ts'
+import * as operations from '../api/operations/marketplace.ts'
 import type { GroupReads } from './readiness.ts'
 
 /** Enough to learn of an outage from the replicas, even if the first one asked is silent. */
@@ -23,16 +23,5 @@ export function addOutages(api: Api, reads: GroupReads): void {
     },
     () => KEEP_MS,
   )
-  api.operation(
-    {
-      method: 'get',
-      path: '/v1/outages',
-      id: 'listOutages',
-      tag: 'Marketplace',
-      summary: 'List the groups that are known to have no majority',
-      description: 'Requests that need one of them get 503 at once, with `outage: true`.',
-      replies: { 200: { description: 'As this server sees it', schema: outages } },
-    },
-    async () => ({ body: { groups: await list() } }),
-  )
+  api.operation(operations.listOutages, async () => ({ body: { groups: await list() } }))
 }

@@ -1,6 +1,5 @@
 /** Converts between messages of the groups and bodies, and between item versions and ETags. */
 import type { Request } from 'express'
-import { z } from 'zod'
 import { assert } from '../../common/assert.ts'
 import { AppError } from '../../common/errors.ts'
 import { detailsIn } from '../../common/item-details.ts'
@@ -157,16 +156,6 @@ export function pageBody<Entry>(
   parameters.set('cursor', nextCursor)
   return { items, next: `${request.path}?${parameters}` }
 }
-
-export const etagHeader = {
-  ETag: 'The version of the item, for If-Match. Sales do not change it',
-}
-export const ifMatchHeader = z.object({
-  'If-Match': z
-    .string()
-    .meta({ description: 'The ETag of the version to change. 412 if the item has changed since.' })
-    .optional(),
-})
 
 /** A strong ETag. The version counts the changes by the seller; sales do not change it. */
 export function etagOf({ version }: Item__Output): string {

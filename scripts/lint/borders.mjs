@@ -48,7 +48,7 @@ export const mayImport = {
   seller: [...base, ...databases, 'roles'],
   buyer: [...base, ...databases, ...payments, 'roles', 'consortium', 'mail'],
   portals: [...base, ...databases, 'roles'],
-  till: [...base, 'roles'],
+  till: [...base, 'roles', 'seller/api/operations'],
   office: [...base, ...databases, ...payments, 'roles', 'consortium', 'mail', 'seller', 'buyer'],
   demo: [...base, 'roles', 'seller'],
   cluster: [...marketplace, 'demo'],

@@ -39,3 +39,5 @@ export const changePage = z.object({
 
 export type ChangeBody = z.infer<typeof change>
 export type ChangePageBody = z.infer<typeof changePage>
+
+export const eventStreamType = 'text/event-stream'

@@ -1,12 +1,15 @@
 /** The methods of a seller's client that put up, show, edit and remove items. */
 import type { ItemLimits } from '../../common/listings.ts'
 import type { Money } from '../../common/money.ts'
+import type { QueryOf } from '../../platform/http/operation.ts'
 import type { WriteOptions } from '../../roles/api/account-client.ts'
-import { batchLimits } from '../../roles/api/batch-limits.ts'
-import type { ItemBody, PageBody, PageQuery } from '../../roles/api/bodies.ts'
-import type { ApiClient, ApiRequest } from '../../roles/api/http-client.ts'
+import type { ItemBody, PageBody } from '../../roles/api/bodies.ts'
+import type { ApiAnswer, ApiClient } from '../../roles/api/http-client.ts'
+import { typedCalls } from '../../roles/api/typed-calls.ts'
 import type { BatchResult, CatalogueItem, EditResult } from './bodies.ts'
 import type { BatchEdit, ItemEdit, ItemRequest } from './item-requests.ts'
+import type * as batches from './operations/batches.ts'
+import type * as operations from './operations/items.ts'
 
 /**
  * `ifMatch`: the ETag of the version to change. VERSION_MISMATCH if the item has changed since.
@@ -16,76 +19,70 @@ export type EditOptions = WriteOptions & { readonly ifMatch?: string | undefined
 /** An item and the ETag of its version. */
 export type ItemVersion = { readonly item: ItemBody; readonly etag: string }
 
-type ItemsQuery = PageQuery & { readonly availability?: 'all' | 'onSale' | 'soldOut' }
+type ItemsQuery = QueryOf<typeof operations.listItems>
 
-const itemPath = (itemId: string): string => `/v1/items/${encodeURIComponent(itemId)}`
+async function versioned(asking: Promise<ApiAnswer<ItemBody>>): Promise<ItemVersion> {
+  const { body, headers } = await asking
+  return { item: body, etag: headers.etag ?? '' }
+}
+
+/** What each edit of an item sends, besides its body. */
+function editOf(id: string, { idempotencyKey, ifMatch }: EditOptions = {}) {
+  const condition = ifMatch !== undefined && { headers: { 'if-match': ifMatch } }
+  return { params: { id }, idempotencyKey, ...condition }
+}
 
 export function itemMethods(api: ApiClient) {
-  const versioned = async (
-    request: ApiRequest,
-    { idempotencyKey, ifMatch }: EditOptions = {},
-  ): Promise<ItemVersion> => {
-    const condition = ifMatch !== undefined && { headers: { 'if-match': ifMatch } }
-    const answer = await api.request<ItemBody>({ idempotencyKey, ...request, ...condition })
-    return { item: answer.body, etag: answer.headers.etag ?? '' }
-  }
+  const { call, request } = typedCalls<typeof operations & typeof batches>(api)
+  const editItem = (itemId: string, edit: ItemEdit, options?: EditOptions): Promise<ItemVersion> =>
+    versioned(request('PATCH /v1/items/{id}', { ...editOf(itemId, options), body: edit }))
   return {
     createItem: (item: ItemRequest, options?: WriteOptions): Promise<ItemVersion> =>
-      versioned({ method: 'post', path: '/v1/items', body: item, ...options }),
+      versioned(request('POST /v1/items', { body: item, ...options })),
     /** One result for each item. See batchLimits for how many. */
-    async createItems(
+    createItems: async (
       items: readonly ItemRequest[],
       options?: WriteOptions,
-    ): Promise<BatchResult[]> {
-      const request = { method: 'post', path: batchLimits.path, body: { items } } as const
-      return (await api.call<{ results: BatchResult[] }>({ ...request, ...options })).results
-    },
+    ): Promise<BatchResult[]> =>
+      (await call('POST /v1/items/batch', { body: { items }, ...options })).results,
     /** ITEM_NOT_FOUND also for an item of another seller. */
-    getItem: async (itemId: string): Promise<ItemVersion> =>
-      versioned({ method: 'get', path: itemPath(itemId) }),
+    getItem: (itemId: string): Promise<ItemVersion> =>
+      versioned(request('GET /v1/items/{id}', { params: { id: itemId } })),
     /** Newest first. */
-    listItems: (query?: ItemsQuery): Promise<PageBody<ItemBody>> => api.get('/v1/items', query),
+    listItems: (query?: ItemsQuery): Promise<PageBody<ItemBody>> =>
+      call('GET /v1/items', { query }),
     /** The first page of all items in full, oldest first. */
-    listCatalogue: (): Promise<PageBody<CatalogueItem>> => api.get('/v1/catalogue'),
-    itemLimits: (): Promise<ItemLimits> => api.get('/v1/item-limits'),
+    listCatalogue: (): Promise<PageBody<CatalogueItem>> => call('GET /v1/catalogue'),
+    itemLimits: (): Promise<ItemLimits> => call('GET /v1/item-limits'),
     /** ID_TAKEN for the SKU of another item. */
-    editItem: async (itemId: string, edit: ItemEdit, options?: EditOptions): Promise<ItemVersion> =>
-      versioned({ method: 'patch', path: itemPath(itemId), body: edit }, options),
+    editItem,
     /** One result for each edit. See batchLimits for how many. */
-    async editItems(edits: readonly BatchEdit[], options?: WriteOptions): Promise<EditResult[]> {
-      const request = { method: 'post', path: batchLimits.editsPath, body: { edits } } as const
-      return (await api.call<{ results: EditResult[] }>({ ...request, ...options })).results
-    },
-    changePrice: async (
-      itemId: string,
-      price: Money,
-      options?: EditOptions,
-    ): Promise<ItemVersion> =>
-      versioned({ method: 'patch', path: itemPath(itemId), body: { price } }, options),
+    editItems: async (edits: readonly BatchEdit[], options?: WriteOptions): Promise<EditResult[]> =>
+      (await call('POST /v1/items/edits', { body: { edits }, ...options })).results,
+    changePrice: (itemId: string, price: Money, options?: EditOptions): Promise<ItemVersion> =>
+      editItem(itemId, { price }, options),
     /** TOO_FEW_UNITS or QUANTITY_LIMIT when there would be less than 0 or more than 10^6 units. */
-    async changeUnits(itemId: string, change: number, options?: EditOptions): Promise<ItemVersion> {
-      const path = `${itemPath(itemId)}/units`
-      return await versioned({ method: 'post', path, body: { change } }, options)
-    },
+    changeUnits: (itemId: string, change: number, options?: EditOptions): Promise<ItemVersion> =>
+      versioned(
+        request('POST /v1/items/{id}/units', { ...editOf(itemId, options), body: { change } }),
+      ),
     /** Replaces the first picture. `base64`: the file. Undefined: the item has none from now on. */
-    async setPicture(
+    setPicture(
       itemId: string,
       base64: string | undefined,
       options?: EditOptions,
     ): Promise<ItemVersion> {
-      const path = `${itemPath(itemId)}/picture`
-      if (base64 === undefined) return await versioned({ method: 'delete', path }, options)
-      return await versioned({ method: 'put', path, body: { base64 } }, options)
+      const edit = editOf(itemId, options)
+      if (base64 === undefined) return versioned(request('DELETE /v1/items/{id}/picture', edit))
+      return versioned(request('PUT /v1/items/{id}/picture', { ...edit, body: { base64 } }))
     },
     /** QUANTITY_LIMIT if it has eight already, or the seller has no room. */
-    async addPicture(itemId: string, base64: string, options?: EditOptions): Promise<ItemVersion> {
-      const path = `${itemPath(itemId)}/pictures`
-      return await versioned({ method: 'post', path, body: { base64 } }, options)
-    },
+    addPicture: (itemId: string, base64: string, options?: EditOptions): Promise<ItemVersion> =>
+      versioned(
+        request('POST /v1/items/{id}/pictures', { ...editOf(itemId, options), body: { base64 } }),
+      ),
     /** Resolves with how many of them the seller had. See batchLimits for how many. */
-    async removeItems(itemIds: readonly string[], options?: WriteOptions): Promise<number> {
-      const request = { path: batchLimits.removalPath, body: { ids: itemIds }, ...options }
-      return (await api.call<{ removed: number }>({ method: 'post', ...request })).removed
-    },
+    removeItems: async (itemIds: readonly string[], options?: WriteOptions): Promise<number> =>
+      (await call('POST /v1/items/removals', { body: { ids: itemIds }, ...options })).removed,
   }
 }

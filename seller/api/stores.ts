@@ -6,46 +6,44 @@ import type {
   StoreBody,
   StoreOrderBody,
 } from '../../common/stores.ts'
+import type { BodyOf, QueryOf } from '../../platform/http/operation.ts'
 import type { WriteOptions } from '../../roles/api/account-client.ts'
 import type { PageBody, PageQuery } from '../../roles/api/bodies.ts'
 import type { ApiClient } from '../../roles/api/http-client.ts'
+import { typedCalls } from '../../roles/api/typed-calls.ts'
+import type * as operations from './operations/stores.ts'
 import type { StoreKeyBody, StoreSettings } from './store-bodies.ts'
 
 /** A number that is left out stays as it is. */
-export type StockRequest = {
-  readonly itemId: string
-  readonly own?: number | undefined
-  readonly online?: number | undefined
-}
+export type StockRequest = BodyOf<typeof operations.setStock>
 
-type StockQuery = PageQuery & { readonly item?: string | undefined }
-type OrdersQuery = PageQuery & { readonly show?: 'all' | 'open' }
+type StockQuery = QueryOf<typeof operations.listStock>
+type OrdersQuery = QueryOf<typeof operations.listStoreOrders>
 
 export function storeMethods(api: ApiClient) {
+  const { call } = typedCalls<typeof operations>(api)
   return {
     openStore: (body: StoreSettings, options?: WriteOptions): Promise<StoreKeyBody> =>
-      api.call({ method: 'post', path: '/v1/stores', body, ...options }),
+      call('POST /v1/stores', { body, ...options }),
     changeStore: (
       id: number,
-      body: Partial<StoreSettings>,
+      body: BodyOf<typeof operations.changeStore>,
       options?: WriteOptions,
-    ): Promise<void> => api.call({ method: 'patch', path: `/v1/stores/${id}`, body, ...options }),
+    ): Promise<void> => call('PATCH /v1/stores/{id}', { params: { id }, body, ...options }),
     replaceStoreKey: (id: number, options?: WriteOptions): Promise<StoreKeyBody> =>
-      api.call({ method: 'post', path: `/v1/stores/${id}/key`, ...options }),
+      call('POST /v1/stores/{id}/key', { params: { id }, ...options }),
     /** ITEM_NOT_FOUND, TOO_FEW_UNITS. */
     setStock: (id: number, body: StockRequest, options?: WriteOptions): Promise<StockBody> =>
-      api.call({ method: 'post', path: `/v1/stores/${id}/stock`, body, ...options }),
+      call('POST /v1/stores/{id}/stock', { params: { id }, body, ...options }),
     /** Only an order of the warehouse, or a restored one, can be `delivered`. ORDER_NOT_FOUND. */
-    endOrder(orderId: number, state: OrderEnding, options?: WriteOptions): Promise<void> {
-      const path = `/v1/store-orders/${orderId}`
-      return api.call({ method: 'patch', path, body: { state }, ...options })
-    },
-    listStores: async (): Promise<readonly StoreBody[]> =>
-      (await api.get<PageBody<StoreBody>>('/v1/stores')).items,
-    listStock: (query?: StockQuery): Promise<PageBody<StockBody>> => api.get('/v1/stock', query),
+    endOrder: (id: number, state: OrderEnding, options?: WriteOptions): Promise<void> =>
+      call('PATCH /v1/store-orders/{id}', { params: { id }, body: { state }, ...options }),
+    listStores: async (): Promise<readonly StoreBody[]> => (await call('GET /v1/stores')).items,
+    listStock: (query?: StockQuery): Promise<PageBody<StockBody>> =>
+      call('GET /v1/stock', { query }),
     listStoreOrders: (query?: OrdersQuery): Promise<PageBody<StoreOrderBody>> =>
-      api.get('/v1/store-orders', query),
+      call('GET /v1/store-orders', { query }),
     listReceipts: (id: number, query?: PageQuery): Promise<PageBody<ReceiptBody>> =>
-      api.get(`/v1/stores/${id}/receipts`, query),
+      call('GET /v1/stores/{id}/receipts', { params: { id }, query }),
   }
 }

@@ -54,7 +54,7 @@ async function change(
   changed: (terms: ShippingTermsBody) => Partial<ShippingRequest>,
 ): Promise<void> {
   const before = await context.client.shipping()
-  const { zones, pickup } = { ...before, ...changed(before) }
+  const { zones, pickup = [] } = { ...before, ...changed(before) }
   if (zones.length + pickup.length === 0) {
     const reset = asTyped(context, 'shipping reset')
     throw new UsageError(`Then nobody could get your goods. To ship anywhere for free: ${reset}`)

@@ -2,58 +2,34 @@
  * The REST operations for sales, their refunds, and the seller's rating. A seller server only opens
  * a refund. The buyer servers drive it, because only they can call the payment service.
  */
-import { z } from 'zod'
 import { AppError } from '../../common/errors.ts'
 import { parsePurchaseId } from '../../common/ids.ts'
 import { partnerOfReservation } from '../../common/trades.ts'
 import type { Sale__Output, TradedRefund__Output } from '../../db-products/api.ts'
 import type { Api } from '../../platform/http/api.ts'
-import type { RouteReply } from '../../platform/http/route.ts'
-import * as bodies from '../../roles/api/bodies.ts'
-import * as field from '../../roles/api/fields.ts'
+import type { ReplyOf } from '../../platform/http/operation.ts'
+import type * as bodies from '../../roles/api/bodies.ts'
 import { writeContext } from '../../roles/server/groups.ts'
 import { moneyOf, pageBody, ratingBody, refundBody, timeOf } from '../../roles/server/wire.ts'
 import { keyOf } from '../../roles/server/writes.ts'
-import { type SaleBody, sale } from '../api/bodies.ts'
+import type { SaleBody } from '../api/bodies.ts'
+import * as operations from '../api/operations/sales.ts'
 import type { SellerOptions } from './options.ts'
 
 export function addSales(api: Api, { groups: { products }, sessions }: SellerOptions): void {
-  api.operation(
-    {
-      method: 'get',
-      path: '/v1/sales',
-      id: 'listSales',
-      tag: 'Sales',
-      summary: 'List your sales, newest first',
-      session: true,
-      query: z.strictObject(field.page),
-      replies: { 200: { description: 'A page of sales', schema: bodies.page(sale) } },
-    },
-    async ({ request, query, deadline }) => {
-      const { limit, cursor = '' } = query
-      const { sales, nextCursor } = await sessions.checkAndRead(request, deadline, (sellerId) =>
-        products.listSales({ context: {}, sellerId, cursor, limit }, { deadline }),
-      )
-      return { body: pageBody(request, sales.map(saleBody), nextCursor) }
-    },
-  )
-  api.operation(
-    {
-      method: 'get',
-      path: '/v1/me/rating',
-      id: 'showRating',
-      tag: 'Sales',
-      summary: 'Get your votes and the number of units you have sold',
-      session: true,
-      replies: { 200: { description: 'The rating', schema: bodies.rating } },
-    },
-    async ({ request, deadline }) => {
-      const rating = await sessions.checkAndRead(request, deadline, (sellerId) =>
-        products.getSellerRating({ context: {}, sellerId }, { deadline }),
-      )
-      return { body: ratingBody(rating) }
-    },
-  )
+  api.operation(operations.listSales, async ({ request, query, deadline }) => {
+    const { limit, cursor = '' } = query
+    const { sales, nextCursor } = await sessions.checkAndRead(request, deadline, (sellerId) =>
+      products.listSales({ context: {}, sellerId, cursor, limit }, { deadline }),
+    )
+    return { body: pageBody(request, sales.map(saleBody), nextCursor) }
+  })
+  api.operation(operations.showRating, async ({ request, deadline }) => {
+    const rating = await sessions.checkAndRead(request, deadline, (sellerId) =>
+      products.getSellerRating({ context: {}, sellerId }, { deadline }),
+    )
+    return { body: ratingBody(rating) }
+  })
 }
 
 export function saleBody(sale: Sale__Output): SaleBody {
@@ -81,32 +57,7 @@ export function addRefunds(api: Api, options: SellerOptions): void {
 function addOpenRefund(api: Api, options: SellerOptions): void {
   const { groups, sessions } = options
   api.operation(
-    {
-      method: 'post',
-      path: '/v1/sales/{id}/refunds',
-      id: 'refundSale',
-      tag: 'Sales',
-      summary: 'Give the buyer back what was paid for units of a sale',
-      session: true,
-      idempotent: true,
-      params: z.strictObject({ id: field.saleId }),
-      body: z.strictObject({
-        quantity: field.units,
-        restock: z
-          .boolean({ error: 'must be true or false' })
-          .default(false)
-          .meta({ description: 'Put the units back on sale.' }),
-      }),
-      replies: {
-        202: {
-          description:
-            'The refund has begun, and takes a few seconds. Location shows how far it is',
-          schema: bodies.refund,
-          headers: { Location: 'The path of the refund' },
-        },
-      },
-      problems: ['SALE_NOT_FOUND', 'NOT_REFUNDABLE', 'IDEMPOTENCY_MISMATCH'],
-    },
+    operations.refundSale,
     async ({ request, params: { id }, body: { quantity, restock }, deadline }) => {
       const sellerId = (await sessions.check(request, deadline)).account.id
       const sale = await groups.products.getSale({ context: {}, id, sellerId }, { deadline })
@@ -145,7 +96,7 @@ function addOpenRefund(api: Api, options: SellerOptions): void {
   )
 }
 
-function opened(body: bodies.RefundBody, replayed: boolean): RouteReply {
+function opened(body: bodies.RefundBody, replayed: boolean): ReplyOf<typeof operations.refundSale> {
   return { status: 202, body, headers: { Location: `/v1/refunds/${body.id}` }, replayed }
 }
 
@@ -168,26 +119,13 @@ function tradedRefundBody(refund: TradedRefund__Output): bodies.RefundBody {
 }
 
 function addShowRefund(api: Api, { groups, sessions }: SellerOptions): void {
-  api.operation(
-    {
-      method: 'get',
-      path: '/v1/refunds/{id}',
-      id: 'showRefund',
-      tag: 'Sales',
-      summary: 'Show one of your refunds',
-      session: true,
-      params: z.strictObject({ id: field.refundId }),
-      replies: { 200: { description: 'The refund', schema: bodies.refund } },
-      problems: ['REFUND_NOT_FOUND'],
-    },
-    async ({ request, params: { id: refundId }, deadline }) => {
-      const body = await sessions.checkAndRead(request, deadline, async (sellerId) => {
-        const request = { context: {}, refundId, sellerId }
-        return refundId.startsWith(TRADED)
-          ? tradedRefundBody(await groups.products.getTradedRefund(request, { deadline }))
-          : refundBody((await groups.customers.getRefund(request, { deadline })).refund)
-      })
-      return { body }
-    },
-  )
+  api.operation(operations.showRefund, async ({ request, params: { id: refundId }, deadline }) => {
+    const body = await sessions.checkAndRead(request, deadline, async (sellerId) => {
+      const request = { context: {}, refundId, sellerId }
+      return refundId.startsWith(TRADED)
+        ? tradedRefundBody(await groups.products.getTradedRefund(request, { deadline }))
+        : refundBody((await groups.customers.getRefund(request, { deadline })).refund)
+    })
+    return { body }
+  })
 }

@@ -4,9 +4,13 @@
  * they are told is recorded.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type BuyerClient, createBuyerClient, type PurchaseBody } from '../../buyer/api.ts'
+import {
+  type BuyerClient,
+  createBuyerClient,
+  type DeliveryRequest,
+  type PurchaseBody,
+} from '../../buyer/api.ts'
 import type { CartBody } from '../../buyer/api/bodies.ts'
-import type { DeliveryRequest } from '../../buyer/api/delivery-bodies.ts'
 import { pick } from '../../common/random.ts'
 import { createSellerClient } from '../../seller/api.ts'
 import type { ItemBody, PageBody } from '../../roles/api/bodies.ts'

@@ -1,8 +1,8 @@
 /** Who is logged in. All windows of a browser share the session, and it outlasts a reload. */
 import { signal } from '@preact/signals'
-import type { AccountClient } from '../../roles/api/account-client.ts'
+import type { AccountClient, AccountRequest } from '../../roles/api/account-client.ts'
 import { ApiProblem, isPaused } from '../../roles/api/api-problem.ts'
-import type { AccountBody, AccountRequest } from '../../roles/api/bodies.ts'
+import type { AccountBody } from '../../roles/api/bodies.ts'
 import { Cancelled } from './loading.tsx'
 import { stored } from './settings.ts'
 import { hasCode } from './words.ts'

@@ -3,8 +3,8 @@
  * stays as it is, and its calls wait for the next login.
  */
 import { batch, signal } from '@preact/signals'
+import type { LoginRequest } from '../../office/api/requests.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
-import type { LoginRequest } from '../../roles/api/bodies.ts'
 import { Cancelled } from '../kit/loading.tsx'
 import { stored } from '../kit/settings.ts'
 import { office, site } from './office.ts'

@@ -4,9 +4,10 @@
  */
 import { Counter } from 'prom-client'
 import { z } from 'zod'
-import type { Api, Operation, OperationSchemas } from '../../../platform/http/api.ts'
+import type { Api } from '../../../platform/http/api.ts'
+import { alreadySent, type Operation } from '../../../platform/http/operation.ts'
 import { REQUEST_ID_HEADER } from '../../../platform/http/request-id.ts'
-import type { RouteInput, RouteReply } from '../../../platform/http/route.ts'
+import type { RouteReply } from '../../../platform/http/route.ts'
 import { realClocks } from '../../../platform/moment.ts'
 import { addGauge, type Metrics } from '../../../platform/observability/metrics.ts'
 import { OLDER_DATA_MAX_SECONDS } from '../../../roles/server/older-data.ts'
@@ -20,14 +21,10 @@ import { hasToken, Replies } from './replies.ts'
  * The body of each operation must depend on nothing but the URL, and on reads with the given deadline.
  * If that has `older`, the session is checked already, and the reply's headers are dropped.
  */
-export type CatalogueApi = Omit<Api, 'operation'> & {
-  operation<const Schemas extends OperationSchemas>(
-    operation: Operation<Schemas>,
-    work: (
-      input: RouteInput<Schemas>,
-    ) => Promise<RouteReply & { readonly basis?: Basis | undefined }>,
-  ): void
-}
+export type CatalogueApi = Api
+
+/** A reply may have this, too. The cache then renews its answer without loading it again. */
+export type Renewable = { readonly basis?: Basis | undefined }
 
 const CACHE_MAX_BYTES = 32 * 1024 * 1024
 
@@ -54,7 +51,8 @@ export function catalogueApi(
         const seconds = acceptedAgeSeconds(request.headers['cache-control'])
         if (seconds === 0) return await work(input)
         const load: Load = async (older) => {
-          const { body, basis } = await work({ ...input, deadline: { ...deadline, older } })
+          const reply = await work({ ...input, deadline: { ...deadline, older } })
+          const { body, basis } = reply as RouteReply & Renewable
           return { json: JSON.stringify(body), basis }
         }
         // Not at the same time, or the answer would grow older than it says.
@@ -63,7 +61,7 @@ export function catalogueApi(
         }
         const answer = await cache.get(request.originalUrl, seconds * 1_000, load)
         replies.send(response, answer, seconds)
-        return {}
+        return alreadySent
       })
     },
   }
@@ -81,7 +79,7 @@ const requestHeaders = z.object({
     }),
 })
 
-function documented(operation: Operation<OperationSchemas>): Operation<OperationSchemas> {
+function documented(operation: Operation): Operation {
   const replies = Object.entries(operation.replies).map(([status, { headers = {}, ...reply }]) => {
     const own = Object.entries(headers).map(([name, says]) => [name, `${says}. Not with max-stale`])
     const optionalHeaders = {

@@ -4,9 +4,10 @@ import type { Deadline } from '../../../common/deadline.ts'
 import { AppError, type ErrorCode } from '../../../common/errors.ts'
 import type { CartReply__Output } from '../../../db-customers/api.ts'
 import { idempotencyOf } from '../../../platform/http/idempotency.ts'
-import type { RouteReply } from '../../../platform/http/route.ts'
+import type { Reply } from '../../../platform/http/operation.ts'
 import { type Customers, writeContext, writeOnce } from '../../../roles/server/groups.ts'
 import { afterWrite, type Call, type SessionWrite } from '../../../roles/server/writes.ts'
+import type { CartBody } from '../../api/bodies.ts'
 import { usedBefore, versionOf } from '../../purchase/same-cart.ts'
 import type { BuyerOptions } from '../options.ts'
 import { type Items, type Parcel, postageToRecord, readFacts } from './parcels.ts'
@@ -28,7 +29,7 @@ export async function changeCart(
   { request, deadline }: Call,
   options: BuyerOptions,
   change: (write: SessionWrite) => Promise<Changed>,
-): Promise<RouteReply> {
+): Promise<Reply<CartBody>> {
   const { groups, sessions, config } = options
   const { cart, items, write } = await sessions.command(request, deadline, async (holder) => {
     const { accountId, tokenHash } = holder

@@ -4,118 +4,136 @@ import type { PageBody } from '../../../roles/api/bodies.ts'
 import type { ApiClient } from '../../../roles/api/http-client.ts'
 import type { LedgerEntryBody } from '../../../seller/api/money-bodies.ts'
 import { wholeStatement } from '../../../seller/api/statement.ts'
+import { officeCalls, slow } from '../calls.ts'
+import type * as balances from '../operations/balances.ts'
+import type * as lock from '../operations/lock.ts'
+import type * as payouts from '../operations/payouts.ts'
+import type * as problems from '../operations/problems.ts'
 import type { CursorQuery, NoteRequest } from '../requests.ts'
-import { slow, writer } from '../writer.ts'
-import type * as body from './bodies.ts'
+import type * as bodies from './bodies.ts'
 import type * as requests from './requests.ts'
 
-const part = encodeURIComponent
-
 export function balanceMethods(api: ApiClient) {
-  const [post, put, remove] = [writer(api, 'post'), writer(api, 'put'), writer(api, 'delete')]
-  const pathOf = (sellerId: number): string => `/v1/balances/${sellerId}`
-  type Balance = Promise<body.ManagedBalanceBody>
-  type Details = Promise<body.HouseDetailsBody>
+  const { read, write } = officeCalls<typeof balances>(api)
+  type Balance = Promise<bodies.ManagedBalanceBody>
+  type Details = Promise<bodies.HouseDetailsBody>
   return {
-    getSums: (): Promise<body.SumsBody> => api.get('/v1/sums'),
+    getSums: (): Promise<bodies.SumsBody> => read('GET /v1/sums'),
     /** Those with an entry in their ledger, by the id of the seller. */
-    listBalances: (query: CursorQuery = {}): Promise<PageBody<body.ManagedBalanceBody>> =>
-      api.get('/v1/balances', query),
-    getBalance: (sellerId: number): Balance => api.get(pathOf(sellerId)),
+    listBalances: (query?: CursorQuery): Promise<PageBody<bodies.ManagedBalanceBody>> =>
+      read('GET /v1/balances', { query }),
+    getBalance: (id: number): Balance => read('GET /v1/balances/{id}', { params: { id } }),
     /** Newest first. */
-    listEntries: (sellerId: number, query: CursorQuery = {}): Promise<PageBody<LedgerEntryBody>> =>
-      api.get(`${pathOf(sellerId)}/entries`, query),
+    listEntries: (id: number, query?: CursorQuery): Promise<PageBody<LedgerEntryBody>> =>
+      read('GET /v1/balances/{id}/entries', { params: { id }, query }),
     /** The whole CSV file for a month such as `2026-03`. */
-    async getSellerStatement(sellerId: number, month: string): Promise<string> {
-      const path = `${pathOf(sellerId)}/statements/${part(month)}`
-      const file = { type: 'text/csv', as: 'arraybuffer' } as const
-      return wholeStatement(await api.call({ method: 'get', path, file, lineMs: DOWNLOAD_MAX_MS }))
+    async getSellerStatement(id: number, month: string): Promise<string> {
+      const bytes = await read('GET /v1/balances/{id}/statements/{month}', {
+        params: { id, month },
+        file: { type: 'text/csv', as: 'arraybuffer' },
+        lineMs: DOWNLOAD_MAX_MS,
+      })
+      return wholeStatement(bytes as ArrayBuffer)
     },
     /** For later sales. */
-    setCommission: (sellerId: number, percent: number, options?: WriteOptions): Balance =>
-      put(`${pathOf(sellerId)}/commission`, { percent }, options),
-    resetCommission: (sellerId: number, options?: WriteOptions): Balance =>
-      remove(`${pathOf(sellerId)}/commission`, undefined, options),
+    setCommission: (id: number, percent: number, options?: WriteOptions): Balance =>
+      write('PUT /v1/balances/{id}/commission', { params: { id }, body: { percent }, ...options }),
+    resetCommission: (id: number, options?: WriteOptions): Balance =>
+      write('DELETE /v1/balances/{id}/commission', { params: { id }, ...options }),
     adjustBalance: (
-      sellerId: number,
-      request: requests.AdjustmentRequest,
+      id: number,
+      body: requests.AdjustmentRequest,
       options?: WriteOptions,
-    ): Balance => post(`${pathOf(sellerId)}/adjustments`, request, options),
+    ): Balance => write('POST /v1/balances/{id}/adjustments', { params: { id }, body, ...options }),
     /** On the receipts of the marketplace's own items. */
-    getLegalDetails: (): Details => api.get('/v1/legal-details'),
-    setLegalDetails: (request: requests.LegalDetailsRequest, options?: WriteOptions): Details =>
-      put('/v1/legal-details', request, options),
+    getLegalDetails: (): Details => read('GET /v1/legal-details'),
+    setLegalDetails: (body: requests.LegalDetailsRequest, options?: WriteOptions): Details =>
+      write('PUT /v1/legal-details', { body, ...options }),
   }
 }
 
 export function runMethods(api: ApiClient) {
-  const post = writer(api, 'post')
-  const pathOf = (runId: string): string => `/v1/payout-runs/${part(runId)}`
-  const action =
-    <Request, Body>(verb: string) =>
-    (runId: string, request?: Request, options?: WriteOptions): Promise<Body> =>
-      post(`${pathOf(runId)}/${verb}`, request, options)
+  const { read, write } = officeCalls<typeof payouts>(api)
   return {
     /** The idempotency key decides the id of the run. PAYOUTS_LOCKED. */
-    makeRun: (request: requests.NewRunRequest, options?: WriteOptions): Promise<body.RunMadeBody> =>
-      post('/v1/payout-runs', request, options),
-    finishRun: (runId: string, options?: WriteOptions): Promise<body.RunMadeBody> =>
-      post(`${pathOf(runId)}/finish`, undefined, options),
-    listRuns: (query: requests.RunsQuery = {}): Promise<{ readonly items: body.RunBody[] }> =>
-      api.get('/v1/payout-runs', query),
-    getRun: (runId: string): Promise<body.RunDetailBody> => api.get(pathOf(runId)),
+    makeRun: (body: requests.NewRunRequest, options?: WriteOptions): Promise<bodies.RunMadeBody> =>
+      write('POST /v1/payout-runs', { body, ...options }),
+    finishRun: (id: string, options?: WriteOptions): Promise<bodies.RunMadeBody> =>
+      write('POST /v1/payout-runs/{id}/finish', { params: { id }, ...options }),
+    listRuns: (query?: requests.RunsQuery): Promise<{ readonly items: bodies.RunBody[] }> =>
+      read('GET /v1/payout-runs', { query }),
+    getRun: (id: string): Promise<bodies.RunDetailBody> =>
+      read('GET /v1/payout-runs/{id}', { params: { id } }),
     /** PAYOUT_REFUSED if somebody has it, unless `lastFetch` names the newest fetch. */
-    fetchBankFile: action<requests.FetchingRequest, body.BankFileBody>('file'),
+    fetchBankFile: (
+      id: string,
+      body?: requests.FetchingRequest,
+      options?: WriteOptions,
+    ): Promise<bodies.BankFileBody> =>
+      write('POST /v1/payout-runs/{id}/file', { params: { id }, body, ...options }),
     /** All its open payouts. */
-    markRunPaid: action<requests.PayingRequest, body.RunPaidBody>('paid'),
+    markRunPaid: (
+      id: string,
+      body: requests.PayingRequest,
+      options?: WriteOptions,
+    ): Promise<bodies.RunPaidBody> =>
+      write('POST /v1/payout-runs/{id}/paid', { params: { id }, body, ...options }),
   }
 }
 
 export function payoutMethods(api: ApiClient) {
-  const post = writer(api, 'post')
-  type Marked = Promise<body.PayoutMarkedBody>
-  const marking =
-    <Request>(state: string) =>
-    (payoutId: string, request: Request, options?: WriteOptions): Marked =>
-      post(`/v1/payouts/${part(payoutId)}/${state}`, request, options)
+  const { read, write } = officeCalls<typeof payouts & typeof lock>(api)
+  type Marked = Promise<bodies.PayoutMarkedBody>
   return {
     /** Newest first. */
-    listPayouts: (query: requests.PayoutsQuery = {}): Promise<PageBody<body.ManagedPayoutBody>> =>
-      api.get('/v1/payouts', query),
-    markPayoutPaid: marking<requests.PayingRequest>('paid'),
-    markPayoutBounced: marking<requests.BouncingRequest>('bounced'),
+    listPayouts: (query?: requests.PayoutsQuery): Promise<PageBody<bodies.ManagedPayoutBody>> =>
+      read('GET /v1/payouts', { query }),
+    markPayoutPaid: (id: string, body: requests.PayingRequest, options?: WriteOptions): Marked =>
+      write('POST /v1/payouts/{id}/paid', { params: { id }, body, ...options }),
+    markPayoutBounced: (
+      id: string,
+      body: requests.BouncingRequest,
+      options?: WriteOptions,
+    ): Marked => write('POST /v1/payouts/{id}/bounced', { params: { id }, body, ...options }),
     /** PAYOUT_REFUSED without `isUnsent` if its run has fetches, or is from before a restore. */
-    cancelPayout: marking<requests.CancellingRequest>('cancelled'),
-    getPayoutLock: (): Promise<body.LockBody> => api.get('/v1/payout-lock'),
+    cancelPayout: (id: string, body: requests.CancellingRequest, options?: WriteOptions): Marked =>
+      write('POST /v1/payouts/{id}/cancelled', { params: { id }, body, ...options }),
+    getPayoutLock: (): Promise<bodies.LockBody> => read('GET /v1/payout-lock'),
     /** One that the bank has got in the time that a restore has lost. */
-    enterPayout: (request: requests.LostPayoutRequest, options?: WriteOptions): Marked =>
-      post('/v1/payout-lock/payouts', request, options),
+    enterPayout: (body: requests.LostPayoutRequest, options?: WriteOptions): Marked =>
+      write('POST /v1/payout-lock/payouts', { body, ...options }),
     /** All of a file that went to the bank. INVALID_ARGUMENT if it cannot be read. */
     enterBankFile: (
-      request: requests.LostFileRequest,
+      body: requests.LostFileRequest,
       options?: WriteOptions,
-    ): Promise<body.PayoutsEnteredBody> => post('/v1/payout-lock/files', request, options),
+    ): Promise<bodies.PayoutsEnteredBody> =>
+      write('POST /v1/payout-lock/files', { body, ...options }),
     /** Confirms that all lost payouts are entered. */
-    unlockPayouts: (options?: WriteOptions): Promise<body.LockBody> =>
-      post('/v1/payout-lock/unlock', { isConfirmed: true }, options),
+    unlockPayouts: (options?: WriteOptions): Promise<bodies.LockBody> =>
+      write('POST /v1/payout-lock/unlock', { body: { isConfirmed: true }, ...options }),
   }
 }
 
 export function providerMethods(api: ApiClient) {
-  const post = writer(api, 'post', slow)
-  const path = '/v1/payment-problems'
+  const { read, write } = officeCalls<typeof problems>(api)
   return {
     /** As Stripe tells them now. None with the mock provider. */
-    listPaymentProblems: (): Promise<body.PaymentProblemsBody> =>
-      api.call({ method: 'get', path, ...slow }),
+    listPaymentProblems: (): Promise<bodies.PaymentProblemsBody> =>
+      read('GET /v1/payment-problems', slow),
     /** `id`: that of a problem of the kind `refund_failed`. */
     payRefundAgain: (id: string, options?: WriteOptions): Promise<void> =>
-      post(`${path}/${part(id)}/pay-again`, undefined, options),
+      write('POST /v1/payment-problems/{id}/pay-again', { ...slow, params: { id }, ...options }),
     /** It is listed again only if its status changes. */
     dismissPaymentProblem: (
       id: string,
-      request?: NoteRequest,
+      body?: NoteRequest,
       options?: WriteOptions,
-    ): Promise<void> => post(`${path}/${part(id)}/dismiss`, request, options),
+    ): Promise<void> =>
+      write('POST /v1/payment-problems/{id}/dismiss', {
+        ...slow,
+        params: { id },
+        body,
+        ...options,
+      }),
   }
 }

@@ -3,10 +3,11 @@ import { z } from 'zod'
 import { NOTE_LENGTH_MAX } from '../../../common/ledger/entries.ts'
 import { parsePayoutId, payoutStates, runIdPattern } from '../../../common/ledger/payouts.ts'
 import { AMOUNT_MAX } from '../../../common/money.ts'
+import type { JsonFields, QueryFields } from '../../../platform/http/operation.ts'
 import * as field from '../../../roles/api/fields.ts'
 import { typed } from '../../../roles/api/order-fields.ts'
 import { month, percent } from '../../../seller/api/money-fields.ts'
-import { type QueryOf, asNumber, flag, id, page } from '../requests.ts'
+import { asNumber, flag, id, page } from '../requests.ts'
 
 const amount = field.integer(1, AMOUNT_MAX).meta({ description: 'In minor units.' })
 const reference = typed([1, NOTE_LENGTH_MAX], 'Transfer 2026-0412')
@@ -98,10 +99,10 @@ export const partnerPayment = z.strictObject({
 
 export type { LegalDetailsRequest } from '../../../seller/api/money.ts'
 export type AdjustmentRequest = z.input<typeof adjustment>
-export type RunsQuery = QueryOf<typeof runs>
+export type RunsQuery = QueryFields<typeof runs>
 export type NewRunRequest = z.input<typeof newRun>
-export type FetchingRequest = QueryOf<typeof fetching>
-export type PayoutsQuery = QueryOf<typeof payouts>
+export type FetchingRequest = JsonFields<typeof fetching>
+export type PayoutsQuery = QueryFields<typeof payouts>
 export type PayingRequest = z.input<typeof paying>
 export type BouncingRequest = z.input<typeof bouncing>
 export type CancellingRequest = z.input<typeof cancelling>

@@ -10,8 +10,13 @@ import { nextRead } from '../../../roles/server/accounts/file-sender.ts'
 import type { WriteContext } from '../../../roles/server/groups.ts'
 import { given, timeOf } from '../../../roles/server/wire.ts'
 import type { LedgerEntryBody } from '../../../seller/api/money-bodies.ts'
-import { legalMessage, newLegalDetails } from '../../../seller/server/money/fields.ts'
-import { bankBody, entryBody, legalBody } from '../../../seller/server/money/messages.ts'
+import { newLegalDetails } from '../../../seller/api/money-requests.ts'
+import {
+  bankBody,
+  entryBody,
+  legalBody,
+  legalMessage,
+} from '../../../seller/server/money/messages.ts'
 import { statementOf } from '../../../seller/server/money/statement.ts'
 import type { HouseDetailsBody, ManagedBalanceBody } from '../../api/money/bodies.ts'
 import * as requests from '../../api/money/requests.ts'

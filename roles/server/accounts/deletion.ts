@@ -2,20 +2,19 @@
  * Takes the request to delete an account. The buyer servers do the erasing, once nothing is open
  * (docs/internals/decisions/0053).
  */
-import { z } from 'zod'
 import type { Deadline } from '../../../common/deadline.ts'
 import { AppError } from '../../../common/errors.ts'
 import { allOf } from '../../../common/ledger/entries.ts'
 import { formatMoney } from '../../../common/money.ts'
 import type { Api } from '../../../platform/http/api.ts'
-import { type DeletionBody, deletion } from '../../api/account-bodies.ts'
+import type { DeletionBody } from '../../api/account-bodies.ts'
 import * as field from '../../api/fields.ts'
+import * as operations from '../../api/operations/accounts.ts'
 import { unkeyedContext } from '../groups.ts'
 import type { RoleOptions } from '../process.ts'
 import { bearerToken, tokenHash } from '../sessions.ts'
 import { keyOf } from '../writes.ts'
 import { type AccountOptions, isAnswered, writeWithPassword } from './password-check.ts'
-import { tag } from './session-operations.ts'
 
 const STEP = 'deletion'
 
@@ -23,49 +22,32 @@ const nothingOpen: DeletionBody = { openOrderIds: [], hasPurchasesUnderWay: fals
 
 export function addDeletion(api: Api, options: AccountOptions): void {
   const isSeller = options.sessions.role === 'SELLER'
-  api.operation(
-    {
-      method: 'post',
-      path: '/v1/me/deletion',
-      id: 'deleteAccount',
-      summary: 'Delete your account. This cannot be undone',
-      description:
-        'The account can then only finish its open purchases and orders. Within seconds of the ' +
-        'last one, its names, addresses and own words are erased, and its sessions end.',
-      tag,
-      session: true,
-      idempotent: true,
-      body: z.strictObject({ password: field.presentPassword }),
-      replies: { 202: { description: 'What the deletion waits for now', schema: deletion } },
-      problems: isSeller ? ['WRONG_PASSWORD', 'BALANCE_OPEN'] : ['WRONG_PASSWORD'],
-    },
-    async (call) => {
-      const { request, body, deadline } = call
-      // Keys belong to the session here, because a repeat may find the account erased.
-      const idempotency = keyOf(request, tokenHash(bearerToken(request)).toString('hex'), options)
-      try {
-        const { accountId, replayed } = await writeWithPassword(call, options, {
-          password: body.password,
-          step: STEP,
-          idempotency,
-          async write(proof, accountId) {
-            // A repeat has no hash. It gets the first answer, whatever was sold since.
-            const isNew = proof.checkedHash !== ''
-            if (isSeller && isNew) await refuseOpenBalance(accountId, options, deadline)
-            return await options.groups.customers.askForDeletion(proof, { deadline })
-          },
-        })
-        const open = await closeBusiness(accountId, options, deadline).catch(throwAsIndefinite)
-        return { status: 202, body: open, replayed }
-      } catch (error) {
-        const hasNoSession = error instanceof AppError && error.code === 'UNAUTHENTICATED'
-        if (hasNoSession && (await isAnswered(idempotency.requestIdFor(STEP), options, deadline))) {
-          return { status: 202, body: nothingOpen, replayed: true }
-        }
-        throw error
+  api.operation(operations.deleteAccount({ isSeller }), async (call) => {
+    const { request, body, deadline } = call
+    // Keys belong to the session here, because a repeat may find the account erased.
+    const idempotency = keyOf(request, tokenHash(bearerToken(request)).toString('hex'), options)
+    try {
+      const { accountId, replayed } = await writeWithPassword(call, options, {
+        password: body.password,
+        step: STEP,
+        idempotency,
+        async write(proof, accountId) {
+          // A repeat has no hash. It gets the first answer, whatever was sold since.
+          const isNew = proof.checkedHash !== ''
+          if (isSeller && isNew) await refuseOpenBalance(accountId, options, deadline)
+          return await options.groups.customers.askForDeletion(proof, { deadline })
+        },
+      })
+      const open = await closeBusiness(accountId, options, deadline).catch(throwAsIndefinite)
+      return { status: 202, body: open, replayed }
+    } catch (error) {
+      const hasNoSession = error instanceof AppError && error.code === 'UNAUTHENTICATED'
+      if (hasNoSession && (await isAnswered(idempotency.requestIdFor(STEP), options, deadline))) {
+        return { status: 202, body: nothingOpen, replayed: true }
       }
-    },
-  )
+      throw error
+    }
+  })
 }
 
 /** A sale may still come in between. Then the erasing waits for its money. */

@@ -4,15 +4,16 @@
  */
 import { type ZodType, z } from 'zod'
 import type { Api } from '../../../platform/http/api.ts'
+import { alreadySent } from '../../../platform/http/operation.ts'
 import { email } from '../../api/account-bodies.ts'
 import { listedSession, time } from '../../api/bodies.ts'
 import { PAGE_LIMIT_MAX } from '../../api/fields.ts'
+import * as operations from '../../api/operations/accounts.ts'
 import type { RoleOptions } from '../process.ts'
 import { listedSessionBody } from '../wire.ts'
 import { readEmail } from './email-operations.ts'
 import { FileSender, type Reader } from './file-sender.ts'
 import type { AccountView } from './operations.ts'
-import { tag } from './session-operations.ts'
 
 export type { Reader }
 
@@ -50,11 +51,11 @@ export function listPart(
   }
 }
 
-type PageAsked = { readonly cursor: string; readonly limit: number }
+type PageRequest = { readonly cursor: string; readonly limit: number }
 
 /** The entries of each page of a group's list. */
 export async function* pagesOf<Page extends { readonly nextCursor: string }, Entry>(
-  read: (page: PageAsked) => Promise<Page>,
+  read: (page: PageRequest) => Promise<Page>,
   entriesOf: (page: Page) => readonly Entry[] | Promise<readonly Entry[]>,
 ): AsyncGenerator<readonly Entry[]> {
   let cursor = ''
@@ -71,33 +72,13 @@ export function addDownload(api: Api, options: RoleOptions, view: AccountView, o
   const parts = { ...commonParts(options, view), ...own }
   const fields = Object.entries(parts).map(([name, { schema }]) => [name, schema] as const)
   const sender = new FileSender(options.sessions, 'Your data')
-  api.operation(
-    {
-      method: 'get',
-      path: '/v1/me/data',
-      id: 'downloadData',
-      summary: 'Download all that the marketplace keeps about you',
-      description:
-        'One at a time. Its lists are read one after the other, not at one moment. If that fails ' +
-        'midway, the connection is closed before the JSON ends.',
-      tag,
-      session: true,
-      replies: {
-        200: {
-          description: 'A JSON file',
-          schema: z.object(Object.fromEntries(fields)),
-          headers: { 'Content-Disposition': 'An attachment, with a name for the file' },
-        },
-      },
-    },
-    async (call) => {
-      await sender.send(call, (reader) => ({
-        name: `${options.sessions.role.toLowerCase()}-${reader.account.id}.json`,
-        text: jsonOf(parts, reader),
-      }))
-      return {}
-    },
-  )
+  api.operation(operations.downloadData(Object.fromEntries(fields)), async (call) => {
+    await sender.send(call, (reader) => ({
+      name: `${options.sessions.role.toLowerCase()}-${reader.account.id}.json`,
+      text: jsonOf(parts, reader),
+    }))
+    return alreadySent
+  })
 }
 
 function commonParts(options: RoleOptions, view: AccountView): Parts {

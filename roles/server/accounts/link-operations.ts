@@ -4,11 +4,10 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Request } from 'express'
-import { z } from 'zod'
 import type { Deadline } from '../../../common/deadline.ts'
 import { AppError } from '../../../common/errors.ts'
 import { isEmail, type LinkKind } from '../../../common/office/mail.ts'
-import { formerUsernameKeys, usernameKey, withPlainSpaces } from '../../../common/unicode.ts'
+import { formerUsernameKeys, usernameKey } from '../../../common/unicode.ts'
 import type { Api } from '../../../platform/http/api.ts'
 import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
 import * as field from '../../api/fields.ts'
@@ -16,31 +15,14 @@ import { AttemptCounter } from '../attempt-limits.ts'
 import { type WriteContext, writeContext, writeOnce } from '../groups.ts'
 import type { RoleOptions } from '../process.ts'
 import { keyOf } from '../writes.ts'
-import { tidyEmail } from './email-address.ts'
+import { tidyEmail } from '../../api/email-address.ts'
+import * as operations from '../../api/operations/email.ts'
 import { clientLimitOf, readContact } from './email-operations.ts'
 import { type Link, linkIn } from './link-tokens.ts'
 import { isAnswered } from './password-check.ts'
-import { tag } from './session-operations.ts'
 
 /** The group does a little more for an account that exists. This time hides the difference. */
 const RESET_ANSWER_MIN_MS = 200
-
-const token = z
-  .string(field.notText)
-  .trim()
-  .meta({ description: 'What follows `#token=` in the link.', examples: ['q3Zk…'] })
-
-const isUsername = (text: string): boolean => field.mayBeUsername(text) && usernameKey(text) !== ''
-
-const usernameOrEmail = z
-  .string(field.notText)
-  .overwrite(withPlainSpaces)
-  .refine((text) => isUsername(text) || isEmail(tidyEmail(text)), {
-    error: 'must be a username or an e-mail address',
-  })
-  .meta({ minLength: 1, examples: ['ada@example.com'] })
-
-const shared = { method: 'post', tag, idempotent: true } as const
 
 export function addLinkOperations(api: Api, options: RoleOptions): void {
   addConfirmation(api, options)
@@ -49,22 +31,11 @@ export function addLinkOperations(api: Api, options: RoleOptions): void {
 }
 
 function addConfirmation(api: Api, options: RoleOptions): void {
-  api.operation(
-    {
-      ...shared,
-      path: '/v1/email-confirmations',
-      id: 'confirmEmail',
-      summary: 'Confirm an e-mail address with the link that was sent to it',
-      body: z.strictObject({ token }),
-      replies: { 204: { description: 'Mails go to this address from now on' } },
-      problems: ['LINK_INVALID'],
-    },
-    async ({ request, body, deadline }) => {
-      const { write } = await openLink('confirm', body.token, { request, deadline }, options)
-      const { replayed } = await options.groups.customers.confirmEmail(write, { deadline })
-      return { replayed }
-    },
-  )
+  api.operation(operations.confirmEmail, async ({ request, body, deadline }) => {
+    const { write } = await openLink('confirm', body.token, { request, deadline }, options)
+    const { replayed } = await options.groups.customers.confirmEmail(write, { deadline })
+    return { replayed }
+  })
 }
 
 function addAskForReset(api: Api, options: RoleOptions): void {
@@ -74,19 +45,7 @@ function addAskForReset(api: Api, options: RoleOptions): void {
   const refusal = 'Too many mails have been asked for'
   const attempts = new AttemptCounter(2 * failedLoginsPerWindow, windowSeconds, refusal)
   api.operation(
-    {
-      ...shared,
-      path: '/v1/password-resets',
-      id: 'askForPasswordReset',
-      summary: 'Ask for a link that resets a forgotten password',
-      body: z.strictObject({ usernameOrEmail }),
-      replies: {
-        202: {
-          description: 'If there is such an account with a confirmed address, it gets a link',
-        },
-      },
-      problems: ['IDEMPOTENCY_MISMATCH'],
-    },
+    operations.askForPasswordReset,
     async ({ request, body: { usernameOrEmail: typed }, deadline }) => {
       attempts.count(request)
       const earliest = sleep(RESET_ANSWER_MIN_MS)
@@ -94,7 +53,7 @@ function addAskForReset(api: Api, options: RoleOptions): void {
       const fields = {
         role: sessions.role,
         // A username can look like an address, so such a text is tried as both.
-        usernameKey: isUsername(typed) ? await storedKeyOf(typed, options, deadline) : '',
+        usernameKey: field.isUsername(typed) ? await storedKeyOf(typed, options, deadline) : '',
         email: isEmail(email) ? email : '',
         client: clientLimitOf(request, options),
       }
@@ -125,25 +84,14 @@ async function storedKeyOf(
 
 function addReset(api: Api, options: RoleOptions): void {
   const { groups, passwords } = options
-  api.operation(
-    {
-      ...shared,
-      path: '/v1/password-resets/complete',
-      id: 'resetPassword',
-      summary: 'Set a new password with the link that was sent. All sessions end',
-      body: z.strictObject({ token, newPassword: field.password }),
-      replies: { 204: { description: 'Log in with the new password' } },
-      problems: ['LINK_INVALID'],
-    },
-    async ({ request, body, deadline }) => {
-      const { write, works } = await openLink('reset', body.token, { request, deadline }, options)
-      const passwordHash = works
-        ? await passwords.hash(body.newPassword, clientAddressOf(request))
-        : 'repeated'
-      const reset = { ...write, passwordHash }
-      return { replayed: (await groups.customers.resetPassword(reset, { deadline })).replayed }
-    },
-  )
+  api.operation(operations.resetPassword, async ({ request, body, deadline }) => {
+    const { write, works } = await openLink('reset', body.token, { request, deadline }, options)
+    const passwordHash = works
+      ? await passwords.hash(body.newPassword, clientAddressOf(request))
+      : 'repeated'
+    const reset = { ...write, passwordHash }
+    return { replayed: (await groups.customers.resetPassword(reset, { deadline })).replayed }
+  })
 }
 
 type OpenedLink = {

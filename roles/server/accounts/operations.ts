@@ -1,15 +1,16 @@
 /** Creates accounts, and logs sellers and buyers in and out. */
 import type { Request, Response } from 'express'
-import { z } from 'zod'
+import type { z } from 'zod'
 import { assert } from '../../../common/assert.ts'
 import type { Deadline } from '../../../common/deadline.ts'
 import { AppError } from '../../../common/errors.ts'
-import { NAME_LENGTH_MAX, usernameKey, withPlainSpaces } from '../../../common/unicode.ts'
+import { usernameKey } from '../../../common/unicode.ts'
 import type { Account__Output } from '../../../db-customers/api.ts'
 import type { Api } from '../../../platform/http/api.ts'
+import type { BodyOf } from '../../../platform/http/operation.ts'
 import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
-import { type AccountBody, type SessionBody, session } from '../../api/bodies.ts'
-import * as field from '../../api/fields.ts'
+import type { AccountBody, SessionBody } from '../../api/bodies.ts'
+import * as operations from '../../api/operations/accounts.ts'
 import {
   AttemptCounter,
   type Attempts,
@@ -26,38 +27,13 @@ import { addDeletion } from './deletion.ts'
 import { addEmailOperations } from './email-operations.ts'
 import { addLinkOperations } from './link-operations.ts'
 import { type AccountOptions, type Checked, createPasswordCheck } from './password-check.ts'
-import { addSessionOperations, tag } from './session-operations.ts'
+import { addSessionOperations } from './session-operations.ts'
 
 /** How a role shows its accounts. */
 export type AccountView = {
   readonly body: (account: Account__Output) => AccountBody
   readonly schema: z.ZodType<AccountBody>
 }
-
-const accountRequest = z.strictObject({
-  username: field.username,
-  password: field.password,
-  name: field.name.meta({ description: 'Default: the username.' }).optional(),
-})
-
-/**
- * Less strict than for a new account: a password that is too short is wrong, not invalid, and old
- * usernames may contain what new ones may not.
- */
-const loginRequest = z.strictObject({
-  username: z
-    .string({ error: 'must be a string' })
-    .overwrite(withPlainSpaces)
-    .refine(field.mayBeUsername, { error: 'must be a username' })
-    // Invisible characters do not count.
-    .refine((text) => usernameKey(text) !== '', { error: 'must not be empty' })
-    .meta({ minLength: 1, maxLength: NAME_LENGTH_MAX, examples: ['ada'] }),
-  password: field.presentPassword,
-  stayLoggedIn: z
-    .boolean({ error: 'must be true or false' })
-    .meta({ description: 'The session ends after 30 idle days, and not after minutes.' })
-    .optional(),
-})
 
 const DAY_SECONDS = 86_400
 const STAY_SECONDS = 30 * DAY_SECONDS
@@ -77,17 +53,7 @@ export function addAccountOperations(
   // Twice as many as accounts, so that there is room for taken names and repeated requests.
   const attempts = new AttemptCounter(2 * accountsPerWindow, windowSeconds, tooManyAccounts)
   api.operation(
-    {
-      method: 'post',
-      path: '/v1/accounts',
-      id: 'createAccount',
-      summary: 'Create an account',
-      tag,
-      idempotent: true,
-      body: accountRequest,
-      replies: { 201: { description: 'The account', schema: view.schema } },
-      problems: ['USERNAME_TAKEN', 'IDEMPOTENCY_MISMATCH'],
-    },
+    operations.createAccount(view.schema),
     async ({ request, response, body: wanted, deadline }) => {
       attempts.count(request)
       const reply = await createAccount(request, response, wanted, deadline, options)
@@ -96,21 +62,7 @@ export function addAccountOperations(
     },
   )
   api.operation(
-    {
-      method: 'post',
-      path: '/v1/sessions',
-      id: 'logIn',
-      summary: 'Log in',
-      tag,
-      body: loginRequest,
-      replies: {
-        201: {
-          description: 'The session token and the account',
-          schema: session(view.schema),
-        },
-      },
-      problems: ['BAD_CREDENTIALS'],
-    },
+    operations.logIn(view.schema),
     async ({ request, response, body: wanted, deadline }) => {
       const checked = await checkPassword({ request, response, deadline }, wanted)
       if (checked === undefined) throw new AppError('BAD_CREDENTIALS')
@@ -120,39 +72,17 @@ export function addAccountOperations(
       return { status: 201, body: await begun }
     },
   )
-  api.operation(
-    {
-      method: 'delete',
-      path: '/v1/sessions/current',
-      id: 'logOut',
-      summary: 'Log out. The cart is deleted unless it was saved',
-      tag,
-      session: 'alsoExpired',
-      replies: { 204: { description: 'The session has ended' } },
-    },
-    async ({ request, deadline }) => {
-      const ended = { role: sessions.role, tokenHash: tokenHash(bearerToken(request)) }
-      // Anybody can invent a token. Only a session that exists is worth an ordered write.
-      await customers.checkSession({ ...ended, context: {} }, { deadline })
-      await customers.endSession({ ...ended, context: unkeyedContext() }, { deadline })
-      return {}
-    },
-  )
-  api.operation(
-    {
-      method: 'get',
-      path: '/v1/me',
-      id: 'showMe',
-      summary: 'The account of the session',
-      tag,
-      session: true,
-      replies: { 200: { description: 'The account', schema: view.schema } },
-    },
-    async ({ request, deadline }) => {
-      const { account } = await sessions.check(request, deadline)
-      return { body: view.body(account) }
-    },
-  )
+  api.operation(operations.logOut, async ({ request, deadline }) => {
+    const ended = { role: sessions.role, tokenHash: tokenHash(bearerToken(request)) }
+    // Anybody can invent a token. Only a session that exists is worth an ordered write.
+    await customers.checkSession({ ...ended, context: {} }, { deadline })
+    await customers.endSession({ ...ended, context: unkeyedContext() }, { deadline })
+    return {}
+  })
+  api.operation(operations.showMe(view.schema), async ({ request, deadline }) => {
+    const { account } = await sessions.check(request, deadline)
+    return { body: view.body(account) }
+  })
   addSessionOperations(api, { ...options, checkPassword })
   addEmailOperations(api, { ...options, checkPassword })
   addLinkOperations(api, options)
@@ -166,7 +96,7 @@ const tooManyAccounts = 'Too many attempts to create accounts from this address'
 async function createAccount(
   request: Request,
   response: Response,
-  { username, password, name = username }: z.output<typeof accountRequest>,
+  { username, password, name = username }: BodyOf<typeof operations.createAccount>,
   deadline: Deadline,
   options: RoleOptions,
 ) {

@@ -4,9 +4,7 @@ import type { Response } from 'express'
 import { AppError } from '../../../common/errors.ts'
 import { type Change, type FeedClient, follow, type Page } from '../../../db-products/api.ts'
 import { detailFor } from '../../../platform/http/problem.ts'
-import type { ChangeBody } from '../../api/change-bodies.ts'
-
-export const eventStreamType = 'text/event-stream'
+import { type ChangeBody, eventStreamType } from '../../api/change-bodies.ts'
 
 /** Proxies close connections that are silent for long. It also renews the client's cursor. */
 const heartbeatMs = 10_000

@@ -1,60 +1,20 @@
 /** `GET /v1/changes`: the feed of a seller's own items and sales, in pages or as a stream. */
 import type { Request } from 'express'
-import { z } from 'zod'
 import { AppError } from '../../../common/errors.ts'
 import type { Page } from '../../../db-products/api.ts'
 import type { Api } from '../../../platform/http/api.ts'
-import * as field from '../../../roles/api/fields.ts'
+import { alreadySent } from '../../../platform/http/operation.ts'
 import { pageBody } from '../../../roles/server/wire.ts'
-import { changePage } from '../../api/change-bodies.ts'
+import { eventStreamType } from '../../api/change-bodies.ts'
+import * as operations from '../../api/operations/changes.ts'
 import type { SellerOptions } from '../options.ts'
-import { changeBody, eventStreamType, sendEvents } from './event-stream.ts'
+import { changeBody, sendEvents } from './event-stream.ts'
 import { Watchers } from './watchers.ts'
-
-const path = '/v1/changes'
-
-const description = `Without a cursor you get your items and sales as they are now, then every change.
-Apply them in order, store the \`cursor\`, and go on with it at any server.
-
-With \`Accept: ${eventStreamType}\` the answer is a stream of server-sent events that does not end.
-Each message is one change, and event ids are cursors.`
-
-const query = z.strictObject({
-  cursor: field.page.cursor.meta({
-    description: 'Where to go on. `now`: without the present state.',
-  }),
-  limit: field.page.limit
-    .unwrap()
-    .meta({ default: field.PAGE_LIMIT_MAX })
-    .default(field.PAGE_LIMIT_MAX),
-  wait: z
-    .enum(['true', 'false'], { error: 'must be true or false' })
-    .meta({ description: 'If there is nothing new, wait up to two seconds for it.' })
-    .default('false'),
-})
-
-const headers = z.object({
-  'Last-Event-ID': z.string().meta({ description: 'Counts instead of `cursor`.' }).optional(),
-})
 
 export function addChanges(api: Api, { feed, sessions }: SellerOptions): void {
   const watchers = new Watchers()
   api.operation(
-    {
-      method: 'get',
-      path,
-      id: 'listChanges',
-      tag: 'Changes',
-      summary: 'Follow your items and sales as they change',
-      description,
-      session: true,
-      query,
-      headers,
-      replies: {
-        200: { description: 'The next changes', schema: changePage, otherType: eventStreamType },
-      },
-      problems: ['CURSOR_EXPIRED'],
-    },
+    operations.listChanges,
     async ({ request, response, query: { limit, ...given }, deadline }) => {
       const owner = (await sessions.check(request, deadline)).account.id
       const cursor = request.get('Last-Event-ID') || (given.cursor ?? '')
@@ -67,7 +27,7 @@ export function addChanges(api: Api, { feed, sessions }: SellerOptions): void {
       const checkSession = () =>
         sessions.check(request, { ...deadline, atUnixMs: Date.now() + checkTimeoutMs })
       await sendEvents(response, page, { feed, owner, checkSession })
-      return {}
+      return alreadySent
     },
   )
 }
@@ -81,5 +41,8 @@ function bodyOf(request: Request, { changes, cursor, phase }: Page) {
 
 function withFreshStart(error: unknown): never {
   if (!(error instanceof AppError && error.code === 'CURSOR_EXPIRED')) throw error
-  throw new AppError(error.code, { message: error.message, details: { next: path } })
+  throw new AppError(error.code, {
+    message: error.message,
+    details: { next: operations.listChanges.path },
+  })
 }

@@ -4,7 +4,9 @@ import { AppError } from '../../../common/errors.ts'
 import { detailsIn } from '../../../common/item-details.ts'
 import { pictureHashIn } from '../../../common/pictures.ts'
 import type { Edit, ItemReply__Output } from '../../../db-products/api.ts'
-import { invalid, type RouteReply } from '../../../platform/http/route.ts'
+import type { Reply } from '../../../platform/http/operation.ts'
+import { invalid } from '../../../platform/http/route.ts'
+import type { ItemBody } from '../../../roles/api/bodies.ts'
 import { conditions, etagOf, given, ownItemBody } from '../../../roles/server/wire.ts'
 import type { ItemEdit, ItemRequest } from '../../api/item-requests.ts'
 
@@ -43,10 +45,9 @@ export function editMessage(itemId: string, edit: ItemEdit): Edit {
   })
 }
 
-export function itemReply({ item, replayed }: ItemReply__Output, status = 200): RouteReply {
+export function itemReply({ item, replayed }: ItemReply__Output): Reply<ItemBody> {
   assert(item !== null, 'the group returns the changed item')
-  const location = status === 201 && { Location: `/v1/items/${item.id}` }
-  return { status, body: ownItemBody(item), headers: { ETag: etagOf(item), ...location }, replayed }
+  return { body: ownItemBody(item), headers: { ETag: etagOf(item) }, replayed }
 }
 
 /** A field that the group refuses is reported like one that the server refuses. */

@@ -1,4 +1,6 @@
 /** Turns the ledger's messages into bodies. The office shows the same ones. */
+import type { z } from 'zod'
+import { assert } from '../../../common/assert.ts'
 import {
   type Amounts,
   allOf,
@@ -8,7 +10,7 @@ import {
   owedIn,
 } from '../../../common/ledger/entries.ts'
 import type { PayoutObstacle, PayoutState } from '../../../common/ledger/payouts.ts'
-import { percentOf } from '../../../common/ledger/rates.ts'
+import { parsePercent, percentOf } from '../../../common/ledger/rates.ts'
 import { DAY_MS } from '../../../common/time.ts'
 import type {
   Balance__Output,
@@ -26,6 +28,7 @@ import type {
   LegalDetailsBody,
   SellerPayoutBody,
 } from '../../api/money-bodies.ts'
+import type { newLegalDetails } from '../../api/money-requests.ts'
 
 export const amountsIn = (message: Amounts | null | undefined): Amounts => allOf(message ?? {})
 
@@ -80,14 +83,28 @@ export function payoutBody(payout: Payout__Output, currency: string): SellerPayo
   }
 }
 
+export function bankBody(bank: Omit<BankAccount__Output, 'setAtMs'>): BankAccountBody
+export function bankBody(bank: Omit<BankAccount__Output, 'setAtMs'> | null): BankAccountBody | null
 export function bankBody(
   bank: Omit<BankAccount__Output, 'setAtMs'> | null,
 ): BankAccountBody | null {
   return bank && { holder: bank.holder, number: bank.number, bankCode: bank.bankCode }
 }
 
+export function legalBody(legal: LegalDetails__Output): LegalDetailsBody
+export function legalBody(legal: LegalDetails__Output | null): LegalDetailsBody | null
 export function legalBody(legal: LegalDetails__Output | null): LegalDetailsBody | null {
   if (legal === null) return null
   const { name, addressLines, taxId, taxPpm } = legal
   return { name, addressLines, taxId, taxPercent: percentOf(taxPpm) }
+}
+
+export function legalMessage({
+  taxPercent,
+  ...details
+}: z.output<typeof newLegalDetails>): LegalDetails__Output {
+  // From its digits, because 8.2 × 10000 is not 82000 in floating point.
+  const taxPpm = parsePercent(String(taxPercent))
+  assert(taxPpm !== undefined, 'the schema has checked the rate')
+  return { ...details, taxPpm }
 }

@@ -1,8 +1,7 @@
 /** The rules of docs/using/rules.md about several products groups. The cluster begins with one. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { Street } from '../../../bench/stores/street.ts'
-import type { BuyerClient } from '../../../buyer/api.ts'
-import type { SearchQuery } from '../../../buyer/api/bodies.ts'
+import type { BuyerClient, SearchQuery } from '../../../buyer/api.ts'
 import { groupOfItem } from '../../../common/product-groups.ts'
 import { createProductsFeed, follow } from '../../../db-products/api.ts'
 import { parseMember } from '../../../common/host-port.ts'

@@ -1,6 +1,5 @@
 /** A search waits only a moment for each products group, and says so if it lacks one. */
-import type { BuyerClient } from '../../../buyer/api.ts'
-import type { SearchQuery } from '../../../buyer/api/bodies.ts'
+import type { BuyerClient, SearchQuery } from '../../../buyer/api.ts'
 import { allPages } from '../../../common/pages.ts'
 import { seldom, until } from '../../../platform/until.ts'
 import type { ItemBody } from '../../../roles/api/bodies.ts'

@@ -1,6 +1,6 @@
 /** Rules of orders, sellers and listings in a search (docs/using/rules.md), through a cluster. */
 import { expect, it } from 'vitest'
-import type { SearchQuery } from '../../../buyer/api/bodies.ts'
+import type { SearchQuery } from '../../../buyer/api.ts'
 import type { ItemBody } from '../../../roles/api/bodies.ts'
 import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { usd } from '../../../demo/people.ts'

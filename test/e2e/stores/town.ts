@@ -1,6 +1,6 @@
 /** What the tests of stores share: a cluster, and for each test a seller with one item. */
 import { Street } from '../../../bench/stores/street.ts'
-import type { DeliveryRequest } from '../../../buyer/api/delivery-bodies.ts'
+import type { DeliveryRequest } from '../../../buyer/api.ts'
 import type { StoreOrderBody } from '../../../common/stores.ts'
 import { seldom, until } from '../../../platform/until.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'

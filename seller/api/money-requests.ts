@@ -1,18 +1,15 @@
 /** The fields of requests about bank accounts, legal details and statements. */
 import { z } from 'zod'
-import { assert } from '../../../common/assert.ts'
 import {
   accountNumberPattern,
   bankCodePattern,
   HOLDER_LENGTH_MAX,
   legalLimits,
-} from '../../../common/ledger/payouts.ts'
-import { parsePercent } from '../../../common/ledger/rates.ts'
-import { isCountry } from '../../../common/orders/countries.ts'
-import type { LegalDetails__Output } from '../../../db-products/api.ts'
-import * as field from '../../../roles/api/fields.ts'
-import { typed, typedIfAny } from '../../../roles/api/order-fields.ts'
-import { percent } from '../../api/money-fields.ts'
+} from '../../common/ledger/payouts.ts'
+import { isCountry } from '../../common/orders/countries.ts'
+import * as field from '../../roles/api/fields.ts'
+import { typed, typedIfAny } from '../../roles/api/order-fields.ts'
+import { percent } from './money-fields.ts'
 
 /** Banks print numbers in groups, and text that is copied from them has invisible characters. */
 const compact = (text: string): string =>
@@ -73,16 +70,6 @@ export const newLegalDetails = z.strictObject({
     description: 'The rate that your prices and postage include. At most four decimals.',
   }),
 })
-
-export function legalMessage({
-  taxPercent,
-  ...details
-}: z.output<typeof newLegalDetails>): LegalDetails__Output {
-  // From its digits, because 8.2 × 10000 is not 82000 in floating point.
-  const taxPpm = parsePercent(String(taxPercent))
-  assert(taxPpm !== undefined, 'the schema has checked the rate')
-  return { ...details, taxPpm }
-}
 
 const DAYS_MAX = 366
 const DAYS = 30

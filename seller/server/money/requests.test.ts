@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { month } from '../../api/money-fields.ts'
-import { legalMessage, newBankAccount, newLegalDetails } from './fields.ts'
+import { legalMessage } from './messages.ts'
+import { newBankAccount, newLegalDetails } from '../../api/money-requests.ts'
 
 const numberIn = (number: string): string | undefined =>
   newBankAccount.safeParse({ holder: 'Ann', number, password: 'x' }).data?.number

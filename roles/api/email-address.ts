@@ -1,8 +1,8 @@
 /** Reads e-mail addresses as people type them. */
 import { domainToASCII } from 'node:url'
 import { z } from 'zod'
-import { EMAIL_LENGTH_MAX, isEmail } from '../../../common/office/mail.ts'
-import * as field from '../../api/fields.ts'
+import { EMAIL_LENGTH_MAX, isEmail } from '../../common/office/mail.ts'
+import * as field from './fields.ts'
 
 const beyondAscii = /\P{ASCII}/u
 /** domainToASCII() reads a URL: it would drop a path, and decode `%41`. */

@@ -1,0 +1,133 @@
+/** The REST operations for buying the cart, and for purchases. */
+import { z } from 'zod'
+import { defineOperation } from '../../../platform/http/operation.ts'
+import { page } from '../../../roles/api/bodies.ts'
+import * as field from '../../../roles/api/fields.ts'
+import * as bodies from '../bodies.ts'
+import { paymentCard } from '../payment-card.ts'
+
+const cardRefused =
+  "must be left out: this marketplace takes no card numbers. The buyer pays on Stripe's page"
+
+/** With a payment page. A client that was written for cards must be told, not ignored. */
+const noCard = z.never({ error: cardRefused }).optional().meta({
+  description: 'Never send one. The answer has the address at which to pay.',
+})
+
+const cartVersion = bodies.cartVersion.optional().meta({
+  description:
+    'Of the cart that the buyer has seen. If the cart is another one now, nothing is bought ' +
+    '(CART_CHANGED). Without it, you buy whatever is in the cart.',
+})
+
+const inAdditionTo = z
+  .array(field.purchaseId, { error: 'must be a list of purchase ids' })
+  .optional()
+  .meta({
+    description:
+      "The ids of the cart's `otherPurchases`, if the buyer wants their items a second time. If " +
+      'one is missing, nothing is bought (PURCHASE_IN_PROGRESS or ALREADY_BOUGHT).',
+    examples: [[]],
+  })
+
+const location = { Location: 'The path of the purchase' }
+
+const ofPage = ['QUANTITY_LIMIT', 'PURCHASE_CANCELLED', 'PURCHASE_EXPIRED'] as const
+
+/** `isHosted`: buyers pay on the provider's page. */
+export function buyCart({ isHosted }: { readonly isHosted: boolean }) {
+  const card = isHosted ? noCard : paymentCard
+  const purchaseRequest = z.strictObject({ card, cartVersion, inAdditionTo })
+  return defineOperation({
+    method: 'post',
+    path: '/v1/purchases',
+    id: 'buyCart',
+    tag: 'Purchases',
+    summary: 'Buy everything in the cart, or nothing',
+    session: true,
+    idempotent: true,
+    body: purchaseRequest,
+    replies: {
+      201: { description: 'The completed purchase', schema: bodies.purchase, headers: location },
+      202: {
+        description:
+          (isHosted
+            ? 'Send the buyer to `payment.url`, as soon as it has one. Until then it '
+            : 'It ') +
+          'waits in the queue or for a review, or has not ended within 10 s. Get the path ' +
+          'in Location for the outcome',
+        schema: bodies.purchase,
+        headers: location,
+      },
+    },
+    problems: [
+      'ACCOUNT_RESTRICTED',
+      'CART_EMPTY',
+      'CART_CHANGED',
+      'ALREADY_BOUGHT',
+      'IDEMPOTENCY_MISMATCH',
+      'CURRENCY_MISMATCH',
+      'PURCHASE_IN_PROGRESS',
+      'OUT_OF_STOCK',
+      'PRICE_CHANGED',
+      'PARTNER_UNAVAILABLE',
+      'UNDELIVERABLE',
+      'PAYMENT_DECLINED',
+      'PURCHASE_REFUSED',
+      'PURCHASE_ABANDONED',
+      ...(isHosted ? ofPage : []),
+    ],
+  })
+}
+
+export const listPurchases = defineOperation({
+  method: 'get',
+  path: '/v1/purchases',
+  id: 'listPurchases',
+  tag: 'Purchases',
+  summary: 'List your purchases, newest first',
+  session: true,
+  query: z.strictObject(field.page),
+  replies: {
+    200: { description: 'A page of purchases', schema: page(bodies.purchase) },
+  },
+})
+
+const preferHeader = z.object({
+  Prefer: z
+    .string()
+    .meta({ description: '`wait=10`: if it has not ended, wait for that, up to 10 s (RFC 7240).' })
+    .optional(),
+})
+
+export const showPurchase = defineOperation({
+  method: 'get',
+  path: '/v1/purchases/{id}',
+  id: 'showPurchase',
+  tag: 'Purchases',
+  summary: 'Show one of your purchases',
+  session: true,
+  params: z.strictObject({ id: field.purchaseId }),
+  headers: preferHeader,
+  replies: { 200: { description: 'The purchase', schema: bodies.purchase } },
+  problems: ['PURCHASE_NOT_FOUND'],
+})
+
+export const cancelPurchase = defineOperation({
+  method: 'post',
+  path: '/v1/purchases/{id}/cancellation',
+  id: 'cancelPurchase',
+  tag: 'Purchases',
+  summary: 'Give up a purchase that waits for its payment',
+  description: 'Its units go back on sale, and its cart is unlocked.',
+  session: true,
+  idempotent: true,
+  params: z.strictObject({ id: field.purchaseId }),
+  replies: {
+    200: {
+      description: 'The purchase: `failed`, or `releasing` until the provider has answered',
+      schema: bodies.purchase,
+    },
+  },
+  problems: ['PURCHASE_NOT_FOUND', 'ILLEGAL_TRANSITION', 'IDEMPOTENCY_MISMATCH'],
+})

@@ -1,0 +1,77 @@
+/** The office's operations for the accounts of sellers and buyers. */
+import { page } from '../../../roles/api/bodies.ts'
+import { account, accountDetail } from '../bodies.ts'
+import * as requests from '../requests.ts'
+import { operationsOf } from './define.ts'
+
+const define = operationsOf('Accounts')
+
+export const listAccounts = define({
+  method: 'get',
+  path: '/v1/accounts',
+  id: 'listAccounts',
+  summary: 'List sellers or buyers, newest first',
+  query: requests.accounts,
+  answer: page(account),
+})
+
+const problems = ['ACCOUNT_NOT_FOUND'] as const
+
+export const getAccount = define({
+  method: 'get',
+  path: '/v1/accounts/{role}/{id}',
+  id: 'getAccount',
+  summary: 'Show an account, with its latest purchases or items, orders and record',
+  params: requests.accountKey,
+  answer: accountDetail,
+  problems,
+})
+
+const decision = { method: 'post', params: requests.accountKey, answer: account, problems } as const
+
+export const suspendAccount = define({
+  ...decision,
+  path: '/v1/accounts/{role}/{id}/suspend',
+  id: 'suspendAccount',
+  summary: 'Suspend an account. Its holder sees the reason',
+  description: "It succeeds once a seller's items are off sale. Open orders go on.",
+  body: requests.withReason,
+})
+
+export const reinstateAccount = define({
+  ...decision,
+  path: '/v1/accounts/{role}/{id}/reinstate',
+  id: 'reinstateAccount',
+  summary: 'End a suspension',
+  body: requests.withNote,
+  problems: [...problems, 'ILLEGAL_TRANSITION'],
+})
+
+export const approveAccount = define({
+  ...decision,
+  path: '/v1/accounts/{role}/{id}/approve',
+  id: 'approveAccount',
+  summary: 'Approve a new seller',
+  body: requests.withNote,
+  problems: [...problems, 'ILLEGAL_TRANSITION'],
+})
+
+export const deleteAccount = define({
+  ...decision,
+  path: '/v1/accounts/{role}/{id}/delete',
+  id: 'deleteAccount',
+  summary: "Delete an account at its holder's request",
+  description: 'It is final. It is erased when its open orders have ended, and its balance is 0.',
+  body: requests.withNote,
+})
+
+export const setTier = define({
+  method: 'put',
+  path: '/v1/buyers/{id}/tier',
+  id: 'setTier',
+  summary: "Set a buyer's tier",
+  params: requests.numbered,
+  body: requests.tier,
+  answer: account,
+  problems,
+})

@@ -1,0 +1,110 @@
+/** The office's operations for balances, commission, and the marketplace's own legal details. */
+import { page } from '../../../roles/api/bodies.ts'
+import { ledgerEntry } from '../../../seller/api/money-bodies.ts'
+import { newLegalDetails } from '../../../seller/api/money-requests.ts'
+import * as body from '../money/bodies.ts'
+import * as requests from '../money/requests.ts'
+import { numbered, page as cursorQuery } from '../requests.ts'
+import { operationsOf } from './define.ts'
+
+const define = operationsOf('Balances')
+
+const legal = { path: '/v1/legal-details', answer: body.houseDetails } as const
+
+export const getLegalDetails = define({
+  ...legal,
+  method: 'get',
+  id: 'getLegalDetails',
+  summary: "Show who issues the receipts of the marketplace's own items",
+})
+
+export const setLegalDetails = define({
+  ...legal,
+  method: 'put',
+  id: 'setLegalDetails',
+  summary: 'Replace these details, for later sales',
+  body: newLegalDetails,
+})
+
+export const getSums = define({
+  method: 'get',
+  path: '/v1/sums',
+  id: 'getSums',
+  summary: 'Show what is owed to sellers, what a run would pay, and the commission',
+  answer: body.sums,
+})
+
+export const listBalances = define({
+  method: 'get',
+  path: '/v1/balances',
+  id: 'listBalances',
+  summary: 'List the balances of the sellers whose ledger has an entry',
+  query: cursorQuery,
+  answer: page(body.balance),
+})
+
+const anyView = {
+  method: 'get',
+  params: requests.balanceKey,
+  problems: ['ACCOUNT_NOT_FOUND'],
+} as const
+
+export const getBalance = define({
+  ...anyView,
+  path: '/v1/balances/{id}',
+  id: 'getBalance',
+  summary: "Show a seller's balance, bank account and legal details",
+  description: 'Seller 0 is the marketplace itself.',
+  answer: body.balance,
+})
+
+export const listEntries = define({
+  ...anyView,
+  path: '/v1/balances/{id}/entries',
+  id: 'listEntries',
+  summary: "List the entries of a seller's ledger, newest first",
+  query: cursorQuery,
+  answer: page(ledgerEntry),
+})
+
+export const getSellerStatement = define({
+  ...anyView,
+  path: '/v1/balances/{id}/statements/{month}',
+  id: 'getSellerStatement',
+  summary: "Download a seller's statement of a month, as the seller gets it",
+  description: 'If reading fails midway, the connection is closed before the row `closing`.',
+  params: requests.statementKey,
+  fileType: 'text/csv',
+})
+
+const anyChange = {
+  params: numbered,
+  answer: body.balance,
+  problems: ['ACCOUNT_NOT_FOUND'],
+} as const
+
+const commission = { ...anyChange, path: '/v1/balances/{id}/commission' } as const
+
+export const setCommission = define({
+  ...commission,
+  method: 'put',
+  id: 'setCommission',
+  summary: 'Give a seller a commission of its own, for later sales',
+  body: requests.commission,
+})
+
+export const resetCommission = define({
+  ...commission,
+  method: 'delete',
+  id: 'resetCommission',
+  summary: "Give a seller the marketplace's commission again",
+})
+
+export const adjustBalance = define({
+  ...anyChange,
+  method: 'post',
+  path: '/v1/balances/{id}/adjustments',
+  id: 'adjustBalance',
+  summary: 'Add to what a seller has available, or take from it',
+  body: requests.adjustment,
+})

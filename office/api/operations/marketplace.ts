@@ -1,0 +1,53 @@
+/** The office's operations for the overview, finding and mail. */
+import { found } from '../bodies.ts'
+import * as body from '../marketplace-bodies.ts'
+import * as requests from '../requests.ts'
+import { operationsOf } from './define.ts'
+
+const define = operationsOf('Overview and mail')
+
+export const overview = define({
+  method: 'get',
+  path: '/v1/overview',
+  id: 'overview',
+  summary: 'Show what waits for a decision, and the sales per day',
+  query: requests.overview,
+  answer: body.overview,
+})
+
+export const find = define({
+  method: 'get',
+  path: '/v1/search',
+  id: 'find',
+  summary: 'Find accounts, items, a purchase or an order',
+  description:
+    'By an id, the start of a username, a confirmed e-mail address, or the words of an item ' +
+    'that is on sale.',
+  query: requests.search,
+  answer: found,
+})
+
+export const links = define({
+  method: 'get',
+  path: '/v1/links',
+  id: 'links',
+  summary: 'Tell the address of the cluster page',
+  answer: body.links,
+})
+
+export const listDueMails = define({
+  method: 'get',
+  path: '/v1/mails',
+  id: 'listDueMails',
+  summary: 'List the mails that have yet to be sent',
+  answer: body.dueMails,
+})
+
+export const listOutbox = define({
+  method: 'get',
+  path: '/v1/outbox',
+  id: 'listOutbox',
+  summary: 'List the mails that no mail server has taken, newest first',
+  query: requests.page,
+  answer: body.outbox,
+})

@@ -1,0 +1,37 @@
+/** The office's operations for refunds and disputes at Stripe. */
+import { paymentProblems } from '../money/bodies.ts'
+import { problemKey } from '../money/requests.ts'
+import { PROBLEM_DAYS } from '../money/words.ts'
+import { withNote } from '../requests.ts'
+import { operationsOf } from './define.ts'
+
+const define = operationsOf('Problems at Stripe')
+
+export const listPaymentProblems = define({
+  method: 'get',
+  path: '/v1/payment-problems',
+  id: 'listPaymentProblems',
+  summary: 'List disputes, and refunds that are pending, have failed or were made at Stripe',
+  description: `Those of the last ${PROBLEM_DAYS} days, as Stripe tells them now.`,
+  answer: paymentProblems,
+  problems: ['PAYMENT_UNAVAILABLE'],
+})
+
+export const payRefundAgain = define({
+  method: 'post',
+  path: '/v1/payment-problems/{id}/pay-again',
+  id: 'payRefundAgain',
+  summary: 'Pay a refund again that has failed',
+  params: problemKey,
+  problems: ['REFUND_NOT_FOUND', 'NOT_REFUNDABLE', 'PAYMENT_UNAVAILABLE'],
+})
+
+export const dismissPaymentProblem = define({
+  method: 'post',
+  path: '/v1/payment-problems/{id}/dismiss',
+  id: 'dismissPaymentProblem',
+  summary: 'Take a problem off the list, until its status changes',
+  params: problemKey,
+  body: withNote,
+  problems: ['REFUND_NOT_FOUND', 'PAYMENT_UNAVAILABLE'],
+})

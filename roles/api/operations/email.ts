@@ -1,0 +1,93 @@
+/** The REST operations for an account's e-mail address, and for the links that are sent to it. */
+import { z } from 'zod'
+import { isEmail } from '../../../common/office/mail.ts'
+import { withPlainSpaces } from '../../../common/unicode.ts'
+import { defineOperation } from '../../../platform/http/operation.ts'
+import * as bodies from '../account-bodies.ts'
+import { emailAddress, tidyEmail } from '../email-address.ts'
+import * as field from '../fields.ts'
+import { tag } from './accounts.ts'
+
+const ownEmail = { path: '/v1/me/email', tag, session: true } as const
+
+export const showEmail = defineOperation({
+  ...ownEmail,
+  method: 'get',
+  id: 'showEmail',
+  summary: 'Show your e-mail address',
+  replies: { 200: { description: 'Null where you have none', schema: bodies.email } },
+})
+
+export const setEmail = defineOperation({
+  ...ownEmail,
+  method: 'put',
+  id: 'setEmail',
+  summary: 'Set your e-mail address',
+  description:
+    'It is pending until the link that is sent to it is used. Setting it again sends another ' +
+    'link. Setting the confirmed address drops the pending one.',
+  idempotent: true,
+  body: z.strictObject({ email: emailAddress, password: field.presentPassword }),
+  replies: { 204: { description: 'The address is pending, unless it was confirmed before' } },
+  problems: ['WRONG_PASSWORD', 'IDEMPOTENCY_MISMATCH'],
+})
+
+export const removeEmail = defineOperation({
+  ...ownEmail,
+  method: 'delete',
+  id: 'removeEmail',
+  summary: 'Remove your e-mail address, and a pending one',
+  idempotent: true,
+  body: z.strictObject({ password: field.presentPassword }),
+  replies: { 204: { description: 'You get no more mails' } },
+  problems: ['WRONG_PASSWORD'],
+})
+
+const anyLink = { method: 'post', tag, idempotent: true } as const
+
+const token = z
+  .string(field.notText)
+  .trim()
+  .meta({ description: 'What follows `#token=` in the link.', examples: ['q3Zk…'] })
+
+export const confirmEmail = defineOperation({
+  ...anyLink,
+  path: '/v1/email-confirmations',
+  id: 'confirmEmail',
+  summary: 'Confirm an e-mail address with the link that was sent to it',
+  body: z.strictObject({ token }),
+  replies: { 204: { description: 'Mails go to this address from now on' } },
+  problems: ['LINK_INVALID'],
+})
+
+const usernameOrEmail = z
+  .string(field.notText)
+  .overwrite(withPlainSpaces)
+  .refine((text) => field.isUsername(text) || isEmail(tidyEmail(text)), {
+    error: 'must be a username or an e-mail address',
+  })
+  .meta({ minLength: 1, examples: ['ada@example.com'] })
+
+export const askForPasswordReset = defineOperation({
+  ...anyLink,
+  path: '/v1/password-resets',
+  id: 'askForPasswordReset',
+  summary: 'Ask for a link that resets a forgotten password',
+  body: z.strictObject({ usernameOrEmail }),
+  replies: {
+    202: {
+      description: 'If there is such an account with a confirmed address, it gets a link',
+    },
+  },
+  problems: ['IDEMPOTENCY_MISMATCH'],
+})
+
+export const resetPassword = defineOperation({
+  ...anyLink,
+  path: '/v1/password-resets/complete',
+  id: 'resetPassword',
+  summary: 'Set a new password with the link that was sent. All sessions end',
+  body: z.strictObject({ token, newPassword: field.password }),
+  replies: { 204: { description: 'Log in with the new password' } },
+  problems: ['LINK_INVALID'],
+})

@@ -1,0 +1,180 @@
+/** The REST operations for a seller's items, one at a time. */
+import { z } from 'zod'
+import { PICTURES_MAX } from '../../../common/listings.ts'
+import { PICTURE_MAX_BYTES } from '../../../common/pictures.ts'
+import { defineOperation } from '../../../platform/http/operation.ts'
+import * as bodies from '../../../roles/api/bodies.ts'
+import * as field from '../../../roles/api/fields.ts'
+import { catalogueItem } from '../bodies.ts'
+import { type ItemRules, itemEdit, itemRequest } from '../item-requests.ts'
+
+export function createItem(rules: ItemRules) {
+  return defineOperation({
+    method: 'post',
+    path: '/v1/items',
+    id: 'createItem',
+    tag: 'Items',
+    summary: 'Put an item up for sale',
+    session: true,
+    idempotent: true,
+    body: itemRequest(rules),
+    replies: {
+      201: {
+        description: 'The new item, with its id',
+        schema: bodies.item,
+        headers: { ...bodies.etagHeader, Location: 'The path of the item' },
+      },
+    },
+    problems: ['ID_TAKEN', 'QUANTITY_LIMIT', 'IDEMPOTENCY_MISMATCH'],
+  })
+}
+
+export const showItem = defineOperation({
+  method: 'get',
+  path: '/v1/items/{id}',
+  id: 'showItem',
+  tag: 'Items',
+  summary: 'Get one of your items',
+  session: true,
+  params: field.itemParams,
+  replies: {
+    200: { description: 'The item', schema: bodies.item, headers: bodies.etagHeader },
+  },
+  problems: ['ITEM_NOT_FOUND'],
+})
+
+export const listItems = defineOperation({
+  method: 'get',
+  path: '/v1/items',
+  id: 'listItems',
+  tag: 'Items',
+  summary: 'List your items, newest first',
+  session: true,
+  query: z.strictObject({
+    ...field.page,
+    availability: z
+      .enum(['all', 'onSale', 'soldOut'], { error: 'must be all, onSale or soldOut' })
+      .default('all'),
+  }),
+  replies: { 200: { description: 'A page of items', schema: bodies.page(bodies.item) } },
+  problems: ['TOO_BROAD'],
+})
+
+const ifMatchHeader = z.object({
+  'If-Match': z
+    .string()
+    .meta({ description: 'The ETag of the version to change. 412 if the item has changed since.' })
+    .optional(),
+})
+
+const anyEdit = {
+  tag: 'Items',
+  headers: ifMatchHeader,
+  session: true,
+  idempotent: true,
+  params: field.itemParams,
+  replies: {
+    200: { description: 'The item as it is now', schema: bodies.item, headers: bodies.etagHeader },
+  },
+  problems: ['ITEM_NOT_FOUND', 'VERSION_MISMATCH', 'IDEMPOTENCY_MISMATCH'],
+} as const
+
+const aboutEdits = `Fields that are left out stay as they are. An empty text removes a description, \
+a barcode, an SKU or a handle. The id stays, also in another category.
+
+For a variant, a new name, category, description, keywords or pictures are those of its whole listing. \
+Buyers who have the item in their cart must accept a new name or condition before they can buy it.`
+
+export function changePrice(rules: ItemRules) {
+  return defineOperation({
+    ...anyEdit,
+    method: 'patch',
+    path: '/v1/items/{id}',
+    id: 'changePrice',
+    summary: 'Edit an item: its price, or any other of its fields',
+    description: aboutEdits,
+    body: itemEdit(rules).refine((edit) => Object.keys(edit).length > 0, {
+      error: 'must have a field to change, such as price',
+      when: ({ issues }) => issues.length === 0,
+    }),
+    problems: [...anyEdit.problems, 'ID_TAKEN', 'TOO_FEW_UNITS', 'QUANTITY_LIMIT'],
+  })
+}
+
+export const changeUnits = defineOperation({
+  ...anyEdit,
+  method: 'post',
+  path: '/v1/items/{id}/units',
+  id: 'changeUnits',
+  summary: 'Add units for sale, or remove them',
+  body: z.strictObject({ change: field.unitsChange }),
+  problems: [...anyEdit.problems, 'TOO_FEW_UNITS', 'QUANTITY_LIMIT'],
+})
+
+const aboutPictures = `Takes JPEG, PNG or WebP of at most ${PICTURE_MAX_BYTES / 1024} KiB, or 8 KiB of \
+SVG with nothing but shapes. Instead of JSON you can send the file itself, with a \`Content-Type\` \
+such as \`image/jpeg\`.`
+
+const onePixel =
+  'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg=='
+
+const base64 = z.base64({ error: 'must be a file in base64' }).meta({ examples: [onePixel] })
+
+const anyUpload = {
+  ...anyEdit,
+  description: aboutPictures,
+  body: z.strictObject({ base64 }),
+  problems: [...anyEdit.problems, 'QUANTITY_LIMIT'],
+} as const
+
+export const setPicture = defineOperation({
+  ...anyUpload,
+  method: 'put',
+  path: '/v1/items/{id}/picture',
+  id: 'setPicture',
+  summary: 'Give an item a picture, or replace its first one',
+})
+
+export const addPicture = defineOperation({
+  ...anyUpload,
+  method: 'post',
+  path: '/v1/items/{id}/pictures',
+  id: 'addPicture',
+  summary: `Add a picture after the others. An item has at most ${PICTURES_MAX}`,
+})
+
+export const removePicture = defineOperation({
+  ...anyEdit,
+  method: 'delete',
+  path: '/v1/items/{id}/picture',
+  id: 'removePicture',
+  summary: 'Remove all pictures of an item',
+})
+
+export const listCatalogue = defineOperation({
+  method: 'get',
+  path: '/v1/catalogue',
+  id: 'listCatalogue',
+  tag: 'Items',
+  summary: 'List your items with their descriptions and their stock, oldest first',
+  session: true,
+  query: z.strictObject({ cursor: field.page.cursor }),
+  replies: { 200: { description: 'Up to 250 items', schema: bodies.page(catalogueItem) } },
+})
+
+const limit = (example: number) => bodies.fromOne.meta({ examples: [example] })
+
+const limits = z.object({
+  itemNameMax: limit(200),
+  keywordsMax: limit(20),
+  keywordLengthMax: limit(40),
+})
+
+export const showItemLimits = defineOperation({
+  method: 'get',
+  path: '/v1/item-limits',
+  id: 'showItemLimits',
+  tag: 'Items',
+  summary: 'Show how long the name and the keywords of an item may be in this marketplace',
+  replies: { 200: { description: 'Lengths are in characters', schema: limits } },
+})

@@ -1,0 +1,135 @@
+/** The REST operations for a seller's shipping terms, shipments and returns. */
+import { z } from 'zod'
+import { countryProblem } from '../../../common/orders/countries.ts'
+import { orderLimits } from '../../../common/orders/orders.ts'
+import {
+  OTHER_COUNTRIES,
+  repeatedCountry,
+  shippingLimits,
+} from '../../../common/orders/shipping.ts'
+import { defineOperation } from '../../../platform/http/operation.ts'
+import * as field from '../../../roles/api/fields.ts'
+import { orderParams, orderUnits, typedIfAny } from '../../../roles/api/order-fields.ts'
+import { order, shippingTerms } from '../../../roles/api/orders.ts'
+
+const write = { tag: 'Orders', session: true, idempotent: true } as const
+
+export const shipOrder = defineOperation({
+  ...write,
+  method: 'post',
+  path: '/v1/orders/{id}/shipments',
+  id: 'shipOrder',
+  summary: 'Say that units have left, or that the buyer has collected them from you',
+  description:
+    'You can also ship units that wait for a store or are offered to one, if your warehouse ' +
+    'has them. Those that a store has accepted are for its till to hand over.',
+  params: orderParams,
+  body: z.strictObject({
+    lines: orderUnits.meta({ description: 'Without it: all that you can ship.' }),
+    carrier: typedIfAny(orderLimits.carrier, 'USPS'),
+    trackingNumber: typedIfAny(orderLimits.trackingNumber, '9400 1000 0000 0000 0000 00'),
+  }),
+  replies: { 201: { description: 'The order, with its new shipment last', schema: order } },
+  problems: ['ORDER_NOT_FOUND', 'ORDER_NOT_OPEN', 'QUANTITY_LIMIT', 'IDEMPOTENCY_MISMATCH'],
+})
+
+export const decideReturn = defineOperation({
+  ...write,
+  method: 'patch',
+  path: '/v1/orders/{id}/returns/{number}',
+  id: 'decideReturn',
+  summary: 'Refund or decline a return',
+  description: 'The refund follows within seconds. It does not include the postage.',
+  params: orderParams.extend({ number: field.returnNumber }),
+  body: z.strictObject({
+    state: z.enum(['refunded', 'declined'], { error: 'must be refunded or declined' }),
+    restock: z
+      .boolean({ error: 'must be true or false' })
+      .default(false)
+      .meta({ description: 'Put the refunded units back on sale.' }),
+    answer: typedIfAny(orderLimits.reason, 'Thank you, it has arrived.'),
+  }),
+  replies: { 200: { description: 'The order', schema: order } },
+  problems: ['ORDER_NOT_FOUND', 'NOT_RETURNABLE', 'IDEMPOTENCY_MISMATCH'],
+})
+
+const ofShipping = {
+  path: '/v1/shipping',
+  tag: 'Orders',
+  session: true,
+  replies: { 200: { description: 'Your terms', schema: shippingTerms } },
+} as const
+
+export const showShipping = defineOperation({
+  ...ofShipping,
+  method: 'get',
+  id: 'showShipping',
+  summary: 'Show your shipping terms. Until you set any, you ship anywhere for free',
+})
+
+const countries = z
+  .array(
+    z
+      .string({ error: 'must be a string' })
+      .overwrite((code) => code.trim().toUpperCase())
+      .refine(
+        ...field.without((code) => (code === OTHER_COUNTRIES ? undefined : countryProblem(code))),
+      )
+      .meta({ examples: ['US'] }),
+    { error: 'must be a list' },
+  )
+  .min(1, { error: 'must not be empty' })
+  .meta({ description: 'Codes of ISO 3166-1, or `*` for all that no other zone names.' })
+
+const list = <Entry extends z.ZodType>(entry: Entry, max: number) =>
+  z
+    .array(entry, { error: 'must be a list' })
+    .max(max, { error: `must have at most ${max} entries` })
+
+const pickup = z.strictObject({
+  storeId: field.integer(1, Number.MAX_SAFE_INTEGER).meta({ examples: [3] }),
+  where: typedIfAny(shippingLimits.whereLength, '12 Main Street, 9 to 5'),
+  name: z
+    .string()
+    .optional()
+    .meta({ description: 'Ignored, so that you can send back what you got.' }),
+})
+
+function newTerms(currency: string) {
+  const amount = field.price(currency, 0)
+  const zone = z.strictObject({
+    countries,
+    first: amount.meta({ description: 'The postage for the first unit of an order.' }),
+    further: amount.meta({ description: 'For each further unit.' }),
+    freeFrom: amount.nullish().meta({ description: 'Goods of this total are shipped for free.' }),
+  })
+  return z
+    .strictObject({
+      zones: list(zone, shippingLimits.zones).refine((zones) => !repeatedCountry(zones), {
+        error: ({ input }) => `name ${repeatedCountry(input as z.output<typeof zone>[])} twice`,
+      }),
+      pickup: list(pickup, shippingLimits.pickup)
+        .refine((all) => new Set(all.map(({ storeId }) => storeId)).size === all.length, {
+          error: 'must name each store once',
+        })
+        .default([])
+        .meta({ description: 'Your stores at which buyers can collect their orders, for free.' }),
+    })
+    .refine((terms) => terms.zones.length + terms.pickup.length > 0, {
+      path: ['zones'],
+      error: 'must not be empty without pickup. To ship anywhere, name the country *',
+    })
+}
+
+export function setShipping(currency: string) {
+  return defineOperation({
+    ...ofShipping,
+    method: 'put',
+    id: 'setShipping',
+    summary: 'Replace your shipping terms',
+    description: 'Buyers who have seen a lower postage must accept the new one before they buy.',
+    idempotent: true,
+    body: newTerms(currency),
+    problems: ['STORE_NOT_FOUND', 'IDEMPOTENCY_MISMATCH'],
+  })
+}

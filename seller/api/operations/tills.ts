@@ -1,0 +1,51 @@
+/** The REST operations for tills. They need the key of a store, and no session. */
+import { z } from 'zod'
+import { storeLimits } from '../../../common/stores.ts'
+import { defineOperation } from '../../../platform/http/operation.ts'
+import * as field from '../../../roles/api/fields.ts'
+import { tillAddress, tillAnswer, tillRequest } from '../store-bodies.ts'
+
+const aboutReports = `Send the key of the store as \`Authorization: Bearer …\`.
+
+- Send the oldest reports that are not taken yet, and repeat them until they are. Each counts once.
+- Keep them afterwards. If \`lastReport\` falls, the marketplace was restored: send those after it again.
+- A \`void\` or a \`return\` names its \`receipt\`, and takes back no more than is left on it. During an upgrade it may get 400 or 503: send it again later.
+- If an order has a \`cancelRequest\` and has not left, report \`give-up\` and have its units put back. What the buyer still wants is offered again. A \`hand-over\` declines the request.
+- For a pickup, tell the buyer of the units in \`fromSeller\`, which this store does not hand over.
+- Units that vanish from \`orders\` were cancelled, shipped by the seller or passed on. Tell the cashier.
+- A request has at most ${storeLimits.lines} lines and 256 KiB.
+- Call every few seconds, also without reports. Otherwise the store goes offline.`
+
+export const sendReports = defineOperation({
+  method: 'post',
+  path: '/v1/stores/{id}/reports',
+  id: 'sendReports',
+  tag: 'Tills',
+  summary: 'Report what has happened at a till, and get the news of its store',
+  description: aboutReports,
+  params: z.strictObject({ id: field.storeId }),
+  body: tillRequest,
+  replies: {
+    200: { description: 'All reports are taken, or none after a restore', schema: tillAnswer },
+  },
+  problems: ['UNAUTHENTICATED'],
+})
+
+const aboutAddresses = `Send the key of the store as \`Authorization: Bearer …\`.
+
+- Ask when the news has an \`accepted\` order whose \`delivery\` is \`shipping\`. After a 503, go on with the reports, and ask again later.
+- Keep addresses out of logs, and delete each one when its order is handed over, refused, given up or gone from the news.`
+
+const addresses = z.object({ items: z.array(tillAddress) })
+
+export const listTillAddresses = defineOperation({
+  method: 'get',
+  path: '/v1/stores/{id}/addresses',
+  id: 'listTillAddresses',
+  tag: 'Tills',
+  summary: 'List where the orders go that a store has accepted',
+  description: aboutAddresses,
+  params: z.strictObject({ id: field.storeId }),
+  replies: { 200: { description: 'All of them', schema: addresses } },
+  problems: ['UNAUTHENTICATED'],
+})

@@ -1,0 +1,97 @@
+/**
+ * What the type checker must refuse in declarations, handlers and clients. `npm run typecheck`
+ * fails if a line after `@ts-expect-error` has no error. Nothing here runs.
+ */
+import { expectTypeOf } from 'vitest'
+import { z } from 'zod'
+import * as cart from '../../buyer/api/operations/cart.ts'
+import { officeCalls } from '../../office/api/calls.ts'
+import * as items from '../../office/api/operations/items.ts'
+import type { Routes } from '../../office/server/routes.ts'
+import type { Api } from '../../platform/http/api.ts'
+import { type AnswerOf, defineOperation } from '../../platform/http/operation.ts'
+import type { ApiClient } from '../../roles/api/http-client.ts'
+import type * as shared from '../../roles/api/operations/orders.ts'
+import type { OrderBody } from '../../roles/api/orders.ts'
+import { typedCalls } from '../../roles/api/typed-calls.ts'
+import * as orders from '../../seller/api/operations/orders.ts'
+import { endOrder } from '../../seller/api/operations/stores.ts'
+
+export function declarations() {
+  const show = { method: 'get', id: 'show', tag: 'Tests', summary: 'Show', replies: {} } as const
+  const params = z.strictObject({ id: z.string() })
+  defineOperation({ ...show, path: '/v1/things/{id}', params })
+  // @ts-expect-error The path has another name.
+  defineOperation({ ...show, path: '/v1/things/{name}', params })
+  // @ts-expect-error No schema checks the id.
+  defineOperation({ ...show, path: '/v1/things/{id}' })
+}
+
+export function handlers(api: Api, order: OrderBody) {
+  api.operation(orders.shipOrder, async ({ params, body }) => {
+    expectTypeOf(params.id).toEqualTypeOf<number>()
+    expectTypeOf(body.carrier).toEqualTypeOf<string>()
+    // @ts-expect-error The request has no such field.
+    body.courier
+    return { status: 201, body: order }
+  })
+  // @ts-expect-error A wrong body.
+  api.operation(orders.shipOrder, async () => ({ status: 201, body: 'nonsense' }))
+  // @ts-expect-error A wrong field in the body.
+  api.operation(orders.shipOrder, async () => ({ status: 201, body: { ...order, state: 'lost' } }))
+  // @ts-expect-error No body.
+  api.operation(orders.shipOrder, async () => ({ status: 201 }))
+  // @ts-expect-error A wrong status.
+  api.operation(orders.shipOrder, async () => ({ status: 299, body: order }))
+  // @ts-expect-error Without a status it would be 200.
+  api.operation(orders.shipOrder, async () => ({ body: order }))
+
+  api.operation(endOrder, async () => ({ replayed: true }))
+  // @ts-expect-error 204 has no body.
+  api.operation(endOrder, async () => ({ body: order }))
+
+  const shown = {} as AnswerOf<typeof cart.showCart>
+  api.operation(cart.showCart, async () => ({ body: shown }))
+  // @ts-expect-error The body of another operation.
+  api.operation(cart.showCart, async () => ({ body: order }))
+}
+
+export function officeHandlers(route: Routes, changed: AnswerOf<typeof items.hideItem>) {
+  route(items.hideItem, async () => changed)
+  // @ts-expect-error A wrong body.
+  route(items.hideItem, async () => 'nonsense')
+  // @ts-expect-error No body.
+  route(items.hideItem, async () => undefined)
+}
+
+export async function clients(api: ApiClient) {
+  const { call } = typedCalls<typeof orders & typeof shared & typeof cart>(api)
+  const params = { id: 7 }
+  const shipped = await call('POST /v1/orders/{id}/shipments', { params, body: { carrier: 'UPS' } })
+  expectTypeOf(shipped).toEqualTypeOf<OrderBody>()
+  // @ts-expect-error A wrong path.
+  await call('POST /v1/orders/{id}/shipmentz', { params })
+  // @ts-expect-error A wrong method.
+  await call('PUT /v1/orders/{id}/shipments', { params })
+  // @ts-expect-error No id.
+  await call('POST /v1/orders/{id}/shipments')
+  // @ts-expect-error An unknown field.
+  await call('POST /v1/orders/{id}/shipments', { params, body: { carrier: 'UPS', tracking: '1' } })
+  // @ts-expect-error A field of a wrong type.
+  await call('POST /v1/orders/{id}/shipments', { params, body: { carrier: 7 } })
+
+  await call('POST /v1/cart/items', { body: { itemId: '3-1', quantity: 1 } })
+  // @ts-expect-error A field is missing.
+  await call('POST /v1/cart/items', { body: { itemId: '3-1' } })
+  // @ts-expect-error It takes no body.
+  await call('POST /v1/cart/save', { body: { itemId: '3-1' } })
+
+  await call('GET /v1/orders', { query: { limit: 5, state: 'open' } })
+  // @ts-expect-error An unknown filter.
+  await call('GET /v1/orders', { query: { limit: 5, status: 'open' } })
+
+  const { write } = officeCalls<typeof items>(api)
+  await write('POST /v1/items/{id}/hide', { params: { id: '3-1' }, body: { reason: 'Forged' } })
+  // @ts-expect-error The reason is missing.
+  await write('POST /v1/items/{id}/hide', { params: { id: '3-1' }, body: { note: 'Forged' } })
+}
