@@ -1,4 +1,7 @@
-/** Connects the sender of a buyer server to the groups and the mail server. */
+/**
+ * Connects the sender of a buyer server to the groups and the mail server. The server that has the
+ * claim reads the due mails of all groups, looks up their addresses, sends them and removes them.
+ */
 import { type Deadline, unlessTooOld } from '../common/deadline.ts'
 import { groupBy } from '../common/group-by.ts'
 import { productGroupName } from '../common/product-groups.ts'

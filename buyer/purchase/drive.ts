@@ -7,6 +7,9 @@
  *   the release after `releasing`. So a server that has lost its claim cannot undo what its
  *   successor completes.
  * - *Charge only after `reserved` is recorded.* Before that, a card is at most authorized.
+ *
+ * Before a purchase waits in the queue or for a review, its card is authorized and its server gives
+ * up the claim. So any server can go on with it, and capture the payment.
  */
 import { assert } from '../../common/assert.ts'
 import type { Deadline } from '../../common/deadline.ts'

@@ -1,6 +1,9 @@
 /**
  * Trades as other capabilities meet them, and what both sides have in common: how they are stored,
  * and what callers see.
+ *
+ * Reserving the copy of a partner's item moves no units, but opens a trade. The buyer server then
+ * asks the partner to hold them. Confirming or releasing ends the trade in the same command.
  */
 import { createHash } from 'node:crypto'
 import { assert } from '../../common/assert.ts'

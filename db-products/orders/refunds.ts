@@ -2,6 +2,9 @@
  * Orders and the refunds of the customers group. An order makes a refund due, a buyer server opens
  * it there, and it is counted here when the buyer has the money. A refund of a sale, or by the
  * operator, begins there. Its order follows when it is counted.
+ *
+ * An order lists a refund until it has ended. If the payment service declines it, the next refund
+ * of the same sales covers these units first.
  */
 import { z } from 'zod'
 import { succeed } from '../../common/errors.ts'

@@ -96,7 +96,9 @@ export const mayImport = {
   scripts: ['platform/testing'],
 }
 
-/** These count as top-level folders. The cluster starts an office, whose commands use the cluster. */
+/**
+ * These count as top-level folders. The cluster starts an office, whose commands use the cluster.
+ */
 export const ownLayers = ['office/cli']
 
 const ofRoles = (part) => ['buyer', 'seller', 'roles'].map((folder) => `${folder}/${part}`)

@@ -1,4 +1,8 @@
-/** What a server has for browsers: the shop or the seller's desk, pictures and the logo. */
+/**
+ * What a server has for browsers: the shop or the seller's desk, pictures and the logo. The HTML
+ * names the other servers. From then on a page is a client like the command line, with the same
+ * code.
+ */
 import type { Express, Request } from 'express'
 import { formatHostPort, type HostPort } from '../../../common/host-port.ts'
 import type { Head } from '../../../platform/http/pages/head.ts'
