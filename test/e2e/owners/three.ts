@@ -1,7 +1,7 @@
 /** Three small marketplaces, as `./agora up --consortium 3` starts them. */
 import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
@@ -124,6 +124,17 @@ export const totalOf = (
 
 export type Three = Awaited<ReturnType<typeof startThree>>
 
+/** In one line, since the summary of a run has no more. With the end of each log that is named. */
+function causesIn(said: string): string {
+  const lines = said.split('\n')
+  const stopped = lines.find((line) => line.includes('has stopped ('))
+  const unready = lines.flatMap((line) => {
+    const [, log] = /Its log: (.*)/.exec(line) ?? []
+    return log === undefined ? [] : `${line} ${readFileSync(log, 'utf8').slice(-300)}`
+  })
+  return [stopped ?? [], unready].flat().join(' ').replaceAll('\n', ' ')
+}
+
 export async function startThree() {
   const dataDir = mkdtempSync(join(tmpdir(), 'agora-e2e-'))
   const flags = ['--consortium', '3', '--no-seed', '--product-groups', '2', '--json']
@@ -137,7 +148,8 @@ export async function startThree() {
   })
   const closed = once(child, 'close')
   const [line] = await Promise.race([once(createInterface(child.stdout), 'line'), closed])
-  if (typeof line !== 'string') throw new Error(`The consortium did not start:\n${said}`)
+  if (typeof line !== 'string')
+    throw new Error(`The consortium did not start: ${causesIn(said)}\n${said}`)
   const reports: TrialReport = JSON.parse(line)
   const open = (name: string) => marketplaceOf(name, reports[name] as ReadyReport)
   const [sud, nord, est] = await Promise.all([open('sud'), open('nord'), open('est')])
