@@ -111,7 +111,7 @@ export function replicaGroups({ customerDbs, productGroups }: ClusterConfig): Re
 }
 
 /** The same for all processes that do the same work: `products2` for `products2-0`. */
-export function teamOf({ name, group }: Pick<PlannedProcess, 'name' | 'group'>): string {
+export function serviceOf({ name, group }: Pick<PlannedProcess, 'name' | 'group'>): string {
   return group === 'products' ? productGroupName(productGroupOf(name)) : group
 }
 

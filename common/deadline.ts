@@ -13,7 +13,7 @@ export type Deadline = {
   readonly requestId?: string
   /** The span to which the work belongs (platform/observability/traces.ts). Undefined: it is not recorded. */
   readonly traceparent?: string | undefined
-  /** See `unlessTooOld`. It stays in this process. */
+  /** See `unlessUpgrading`. It stays in this process. */
   readonly waitsForUpgrade?: false
   /** See `unlessOutage`. It stays in this process. */
   readonly waitsInOutage?: false
@@ -38,7 +38,7 @@ export type RequestDeadline = Deadline & { readonly requestId: string }
  * For a caller that can do without the call. If a group refuses it until its upgrade, it fails as
  * soon as each replica was asked, and leaves the rest of the time for the other way.
  */
-export function unlessTooOld<Given extends Deadline>(deadline: Given): Given {
+export function unlessUpgrading<Given extends Deadline>(deadline: Given): Given {
   return { ...deadline, waitsForUpgrade: false }
 }
 

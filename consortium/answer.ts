@@ -214,13 +214,13 @@ async function hold(call: PartnerCall): Promise<z.output<typeof messages.holdAns
 
 async function settle(call: PartnerCall): Promise<z.output<typeof messages.outcomeAnswer>> {
   const { outcome, itemIds, ...repaid } = parse(messages.outcomeRequest, call.body)
-  const told = { ...keyOf(call), outcome, ...repaid }
+  const fields = { ...keyOf(call), outcome, ...repaid }
   // Another of our servers may know that group. Then "we deliver nothing" would be wrong.
   if (outcome === 'sold' && itemIds.some((id) => groupOfItem(id) > call.home.books.length)) {
     throw new AppError('UNAVAILABLE')
   }
   const trades = await Promise.all(
-    allBooksOf(call.home, itemIds).map((books) => books.write('settleHold', told, call.deadline)),
+    allBooksOf(call.home, itemIds).map((books) => books.write('settleHold', fields, call.deadline)),
   )
   const sold = trades.flatMap((trade) => (trade?.state === 'sold' ? trade : []))
   return {

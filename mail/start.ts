@@ -2,7 +2,7 @@
  * Connects the sender of a buyer server to the groups and the mail server. The server that has the
  * claim reads the due mails of all groups, looks up their addresses, sends them and removes them.
  */
-import { type Deadline, unlessTooOld } from '../common/deadline.ts'
+import { type Deadline, unlessUpgrading } from '../common/deadline.ts'
 import { groupBy } from '../common/group-by.ts'
 import { productGroupName } from '../common/product-groups.ts'
 import { deriveKey, signText } from '../platform/secrets/cluster-key.ts'
@@ -90,7 +90,7 @@ async function loadSmtp(server: SmtpServer): Promise<Smtp> {
 }
 
 const withDeadline = (): { readonly deadline: Deadline } => ({
-  deadline: unlessTooOld({ atUnixMs: Date.now() + CALL_TIMEOUT_MS }),
+  deadline: unlessUpgrading({ atUnixMs: Date.now() + CALL_TIMEOUT_MS }),
 })
 
 function mailsOf(name: string, group: Pick<Customers, 'listMails' | 'settleMails'>): MailGroup {

@@ -207,8 +207,8 @@ export class PortalClient {
   }
 
   readonly #noteDecimals = ({ metadata }: StatusObject): void => {
-    const [told] = metadata.get(DECIMALS_METADATA)
-    if (/^\d$/.test(String(told))) this.currencyDecimals = Number(told)
+    const [reported] = metadata.get(DECIMALS_METADATA)
+    if (/^\d$/.test(String(reported))) this.currencyDecimals = Number(reported)
   }
 
   #metadata(): Metadata {

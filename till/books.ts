@@ -208,9 +208,12 @@ export class Books {
     if (epoch !== this.facts.epoch) this.#noteLost(update.shelves)
     this.#noteDoubts(answered, update)
     // During an upgrade, some replicas tell no codes. The known ones stay.
-    const told = update.shelves.map((shelf) => ({ ...this.#shelves.get(shelf.itemId), ...shelf }))
+    const reported = update.shelves.map((shelf) => ({
+      ...this.#shelves.get(shelf.itemId),
+      ...shelf,
+    }))
     if (isWhole) this.#shelves.clear()
-    for (const shelf of told) this.#shelves.set(shelf.itemId, shelf)
+    for (const shelf of reported) this.#shelves.set(shelf.itemId, shelf)
     this.#note({ name, epoch, position, lastReport, countRound, orders })
     this.#note({ lastNumber: Math.max(lastNumber, lastReport) })
   }

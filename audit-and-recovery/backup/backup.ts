@@ -7,7 +7,7 @@ import { progress } from '../../platform/terminal/progress.ts'
 import { isHalt } from '../../replication/halt/halt.ts'
 import { say } from '../../roles/cli/output.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
-import { toldSettings } from '../../cluster/start/currency.ts'
+import { reportedSettings } from '../../cluster/start/currency.ts'
 import { salvageAdvice } from '../../cluster/status/lost-majority.ts'
 import { allReady, GroupCopy, type GroupRows } from './copy-group.ts'
 import { BackupWriter, formatVersion, type Header, type Totals } from './file.ts'
@@ -59,8 +59,8 @@ async function copyAll(cluster: Cluster, writer: BackupWriter): Promise<number> 
   try {
     const { currency } = cluster.config
     // Those of the data: the settings here may be a mere default.
-    const told = await toldSettings(cluster.config)
-    const { currencyDecimals } = told.find((made) => made.currencyDecimals !== undefined) ?? {}
+    const reported = await reportedSettings(cluster.config)
+    const { currencyDecimals } = reported.find((made) => made.currencyDecimals !== undefined) ?? {}
     const snapshots = await takeSnapshots({ groups, ledger })
     const takenAt = new Date().toISOString()
     const copies = snapshots.groups.map((snapshot) => new GroupCopy(cluster, snapshot))

@@ -2,7 +2,7 @@
 import type { WriteOptions } from '../../roles/api/account-client.ts'
 import type { ApiClient } from '../../roles/api/http-client.ts'
 import { typedCalls } from '../../roles/api/typed-calls.ts'
-import type * as operations from './operations/feedback.ts'
+import type * as operations from './operations/reports.ts'
 
 export type ReportClient = {
   /**

@@ -74,7 +74,7 @@ async function pick<Value>(
 
 async function askForAddress(): Promise<DeliveryRequest> {
   const { input } = await import('@inquirer/prompts')
-  const { address: rules, typedIfAny } = await import('../../roles/api/order-fields.ts')
+  const { address: rules, optionalFormText } = await import('../../roles/api/order-fields.ts')
   const { name, line1, line2, city, region, postalCode } = rules.shape
   const ask = (message: string, rule: ZodType): Promise<string> =>
     input({ message, validate: validateWith(rule) }, onStderr)
@@ -89,6 +89,6 @@ async function askForAddress(): Promise<DeliveryRequest> {
     postalCode: await ask('Postal code (optional)', postalCode),
     country: countryIn(await input({ message: 'Country', validate }, onStderr)) ?? '',
   }
-  const contactRule = typedIfAny(recipientLimits.contact, '')
+  const contactRule = optionalFormText(recipientLimits.contact, '')
   return { address, contact: await ask('Phone or e-mail for the carrier (optional)', contactRule) }
 }

@@ -3,7 +3,7 @@
  * for each would take the time that the group needs for the purchases. So they share one call.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { unlessTooOld } from '../../common/deadline.ts'
+import { unlessUpgrading } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import type { Customers } from '../../roles/server/groups.ts'
 
@@ -26,7 +26,7 @@ export function createRepeatCheck(
   let isAsking = false
 
   async function openedAmong(ids: string[]): Promise<ReadonlySet<string>> {
-    const deadline = unlessTooOld({ atUnixMs: Date.now() + TIMEOUT_MS })
+    const deadline = unlessUpgrading({ atUnixMs: Date.now() + TIMEOUT_MS })
     try {
       return new Set((await customers.listOpenedPurchases({ context: {}, ids }, { deadline })).ids)
     } catch (error) {

@@ -37,14 +37,14 @@ type FactsAbout<Name extends Subject> = Readonly<Record<keyof (typeof factTypes)
 export type Facts = { readonly [Name in Subject]?: FactsAbout<Name> }
 
 export type Lookups = Pick<Products, 'getItems' | 'getSellerRating'>
-type Inquiry = {
+type FactRequest = {
   readonly purchase: Purchase
   readonly products: Lookups
   readonly deadline: Deadline
 }
 
 const sources: {
-  readonly [Name in Subject]: (inquiry: Inquiry) => Promise<FactsAbout<Name> | undefined>
+  readonly [Name in Subject]: (request: FactRequest) => Promise<FactsAbout<Name> | undefined>
 } = {
   purchase: async ({ purchase }) => ({
     total: purchase.total.amount,
@@ -59,25 +59,28 @@ const sources: {
   async address({ purchase: { facts } }) {
     return facts?.ofAddress ? { ip: facts.address, ...recent(facts.ofAddress) } : undefined
   },
-  async item(inquiry) {
-    const { category, createdAtMs } = await dearestItem(inquiry)
-    const ageMs = (inquiry.purchase.transitions[0]?.atMs ?? 0) - createdAtMs
+  async item(request) {
+    const { category, createdAtMs } = await dearestItem(request)
+    const ageMs = (request.purchase.transitions[0]?.atMs ?? 0) - createdAtMs
     // The two groups have a time of their own each.
     return { category, ageSeconds: Math.max(0, Math.floor(ageMs / 1_000)) }
   },
-  async seller(inquiry) {
-    const { purchase, products, deadline } = inquiry
-    const { sellerId: id } = dearestLine(purchase).reserved ?? (await dearestItem(inquiry))
+  async seller(request) {
+    const { purchase, products, deadline } = request
+    const { sellerId: id } = dearestLine(purchase).reserved ?? (await dearestItem(request))
     const rating = await products.getSellerRating({ context: {}, sellerId: id }, { deadline })
     return { id, unitsSold: rating.itemsSold, votesUp: rating.up, votesDown: rating.down }
   },
 }
 
 /** Asks all sources side by side. What has not answered by the deadline is left out. */
-export async function gatherFacts(subjects: readonly Subject[], inquiry: Inquiry): Promise<Facts> {
+export async function gatherFacts(
+  subjects: readonly Subject[],
+  request: FactRequest,
+): Promise<Facts> {
   const found = subjects.map(async (subject) => {
     try {
-      return [subject, await sources[subject](inquiry)] as const
+      return [subject, await sources[subject](request)] as const
     } catch (error) {
       if (!(error instanceof AppError)) throw error
       return [subject, undefined] as const
@@ -96,7 +99,7 @@ function dearestLine({ lines }: Purchase): PurchaseLine {
   return lines.reduce((dearest, line) => (priceOf(line) > priceOf(dearest) ? line : dearest))
 }
 
-async function dearestItem({ purchase, products, deadline }: Inquiry) {
+async function dearestItem({ purchase, products, deadline }: FactRequest) {
   const ids = [dearestLine(purchase).itemId]
   const [item] = (await products.getItems({ context: {}, ids }, { deadline })).items
   if (item === undefined) throw new AppError('ITEM_NOT_FOUND')

@@ -1,5 +1,5 @@
-/** The REST operations for the addresses that a buyer has used. */
-import { type Deadline, unlessTooOld } from '../../common/deadline.ts'
+/** Handles the operations for the addresses that a buyer has used. */
+import { type Deadline, unlessUpgrading } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import type { Api } from '../../platform/http/api.ts'
 import type { Groups } from '../../roles/server/groups.ts'
@@ -18,7 +18,7 @@ function addList(api: Api, { groups, sessions }: BuyerOptions): void {
     const { addresses } = await sessions.checkAndRead(request, deadline, (buyerId) =>
       groups.customers.listAddresses(
         { context: {}, buyerId },
-        { deadline: unlessTooOld(deadline) },
+        { deadline: unlessUpgrading(deadline) },
       ),
     )
     const items = addresses.flatMap(({ id, recipient }) =>

@@ -1,5 +1,8 @@
-/** REST operations for finding items, and looking at them and their sellers. They need no account. */
-import { type Deadline, unlessTooOld } from '../../common/deadline.ts'
+/**
+ * Handles the operations for finding items, and looking at them and their sellers. They need no
+ * account.
+ */
+import { type Deadline, unlessUpgrading } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { HOUSE_SELLER } from '../../common/ids.ts'
 import { groupOfItem } from '../../common/product-groups.ts'
@@ -96,7 +99,7 @@ function addSellerShipping(api: Api, { groups, sessions, config }: BuyerOptions)
           findSeller(groups.customers, sellerId, deadline),
           groups.products.getShipping(
             { context: {}, sellerId },
-            { deadline: unlessTooOld(deadline) },
+            { deadline: unlessUpgrading(deadline) },
           ),
         ]),
       )

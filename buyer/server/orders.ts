@@ -1,4 +1,4 @@
-/** The REST operations with which buyers follow, cancel and return their orders. */
+/** Handles the operations with which buyers follow, cancel and return their orders. */
 import type { Api } from '../../platform/http/api.ts'
 import { addOrders, type OrderOptions, replyWithOrder } from '../../roles/server/orders.ts'
 import { beginWrite } from '../../roles/server/writes.ts'

@@ -1,4 +1,4 @@
-/** REST operations for buying the cart and for looking at purchases. */
+/** Handles the operations for buying the cart and for looking at purchases. */
 import type { Request, Response } from 'express'
 import { assert } from '../../common/assert.ts'
 import { AppError } from '../../common/errors.ts'

@@ -1,7 +1,7 @@
-/** The REST operation with which a buyer reports an item to the operator. */
+/** Handles the operation with which a buyer reports an item to the operator. */
 import type { Api } from '../../platform/http/api.ts'
 import { writeInSession } from '../../roles/server/writes.ts'
-import * as operations from '../api/operations/feedback.ts'
+import * as operations from '../api/operations/reports.ts'
 import { itemNotFound } from './catalog.ts'
 import type { BuyerOptions } from './options.ts'
 

@@ -1,9 +1,9 @@
-/** REST operations for voting on items that one has bought. */
+/** Handles the operations for voting on items that one has bought. */
 import { assert } from '../../common/assert.ts'
 import type { Api } from '../../platform/http/api.ts'
 import { itemBody } from '../../roles/server/wire.ts'
 import { beginWrite } from '../../roles/server/writes.ts'
-import * as operations from '../api/operations/feedback.ts'
+import * as operations from '../api/operations/votes.ts'
 import type { BuyerOptions } from './options.ts'
 
 export function addVoteOperations(api: Api, options: BuyerOptions): void {

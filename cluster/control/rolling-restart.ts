@@ -7,7 +7,7 @@ import { rememberCurrency } from '../../platform/currency-config.ts'
 import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { say } from '../../roles/cli/output.ts'
 import { type Cluster, isOnOneMachine } from '../cluster.ts'
-import { groupCalled, groups, teamOf } from '../plan.ts'
+import { groupCalled, groups, serviceOf } from '../plan.ts'
 import { currencyProblem } from '../start/currency.ts'
 import { groupProblems, whatRemains } from '../status/problems.ts'
 import { type ProcessStatus, readStatus } from '../status/status.ts'
@@ -45,7 +45,7 @@ export async function restartRolling(
       state !== 'stopping' &&
       (only === undefined ||
         groupCalled(only) === group ||
-        [name, teamOf({ name, group })].includes(only)),
+        [name, serviceOf({ name, group })].includes(only)),
   )
   if (targets.length === 0) {
     const names = new Set(supervised.map(({ process }) => process.name))
@@ -110,7 +110,8 @@ async function restart(
   const { name, group } = process
   // Other members that have halted still order entries, and wait for this very restart.
   const counts = (one: ProcessStatus): boolean =>
-    teamOf(one) === teamOf(process) && (one.name === name || one.replication?.halt === undefined)
+    serviceOf(one) === serviceOf(process) &&
+    (one.name === name || one.replication?.halt === undefined)
   const problemsNow = async (): Promise<Map<string, string>> =>
     groupProblems((await readStatus(cluster, group)).filter(counts))
 

@@ -5,7 +5,7 @@ import { howToCheckRules, rulesProblems, withInvalidRules } from '../start/rules
 import { readOverview } from '../../consortium/operator.ts'
 import { withHome } from '../consortium/home.ts'
 import type { Cluster } from '../cluster.ts'
-import { isDatabaseGroup, teamOf, type PlannedProcess } from '../plan.ts'
+import { isDatabaseGroup, serviceOf, type PlannedProcess } from '../plan.ts'
 import { portProblems } from '../start/ports.ts'
 import { describeProcess } from '../status/format-status.ts'
 import { haltedGroups } from '../status/halts.ts'
@@ -77,7 +77,7 @@ export function checkProcesses(status: readonly ProcessStatus[]): Finding[] {
     const found = [state.toLowerCase(), ...details].join(', ')
     // A database group works without some of its members.
     const isWritable = status.some(
-      (one) => teamOf(one) === teamOf(process) && one.replication?.writable,
+      (one) => serviceOf(one) === serviceOf(process) && one.replication?.writable,
     )
     const level = isServing || (isDatabaseGroup(group) && isWritable) ? warning : error
     return level(name, found, `see its log: ./agora logs ${name}`)

@@ -4,7 +4,7 @@ import { connectionProblem } from '../../platform/connection.ts'
 import { RpcClient } from '../../platform/rpc/client.ts'
 import { groupDefinition } from '../../replication/operator/service.ts'
 import type { Cluster } from '../cluster.ts'
-import { type PlannedProcess, planCluster, replicaGroups, teamOf } from '../plan.ts'
+import { type PlannedProcess, planCluster, replicaGroups, serviceOf } from '../plan.ts'
 import type { ProcessStatus } from '../status/status.ts'
 import { error, type Finding, ok } from './finding.ts'
 
@@ -23,8 +23,8 @@ export async function checkConnections(
   status: readonly ProcessStatus[],
 ): Promise<Finding[]> {
   const findings = replicaGroups(config).map(async ({ name: group }) => {
-    const members = planCluster(config).filter((plan) => teamOf(plan) === group)
-    const seen = status.filter((process) => teamOf(process) === group)
+    const members = planCluster(config).filter((plan) => serviceOf(plan) === group)
+    const seen = status.filter((process) => serviceOf(process) === group)
     const answering = members.filter(({ name }) =>
       seen.some((one) => one.name === name && one.replication !== undefined),
     )

@@ -12,7 +12,7 @@ import { createMetrics } from '../../platform/observability/metrics.ts'
 import { createRequestLog } from '../../platform/observability/request-log.ts'
 import { say } from '../../roles/cli/output.ts'
 import { type Cluster, withMemberChanges } from '../cluster.ts'
-import { type PlannedProcess, planCluster, teamOf } from '../plan.ts'
+import { type PlannedProcess, planCluster, serviceOf } from '../plan.ts'
 import { trustedBy } from '../processes/readiness.ts'
 import { askReplica } from '../status/status.ts'
 
@@ -48,7 +48,7 @@ export async function serveMetrics(cluster: Cluster, address: HostPort): Promise
 /** For the service discovery of Prometheus (http_sd_configs). `host`: where it reaches this one. */
 function targetOf(plan: PlannedProcess, host: string) {
   const { name } = plan
-  const labels = { process: name, group: teamOf(plan), instance: formatHostPort(plan) }
+  const labels = { process: name, group: serviceOf(plan), instance: formatHostPort(plan) }
   return { targets: [host], labels: { ...labels, __metrics_path__: `/metrics/${name}` } }
 }
 

@@ -1,6 +1,6 @@
 /** Calls the office's views and actions as the command line does: without a server or a login. */
 import { randomUUID } from 'node:crypto'
-import { unlessTooOld } from '../../common/deadline.ts'
+import { unlessUpgrading } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { commandLineCall, type Office, openOffice } from '../../office/work/office.ts'
 import { listOperators } from '../../office/work/operators.ts'
@@ -25,7 +25,9 @@ export async function withOffice<T>(
 
 /** True also if the customers group does not say, because advice does no harm. */
 export async function mayLackOperators(cluster: Configured): Promise<boolean> {
-  const withDeadline = () => ({ deadline: unlessTooOld({ atUnixMs: Date.now() + ASK_TIMEOUT_MS }) })
+  const withDeadline = () => ({
+    deadline: unlessUpgrading({ atUnixMs: Date.now() + ASK_TIMEOUT_MS }),
+  })
   try {
     const ask = (office: Office) => listOperators({ ...commandLineCall(office), withDeadline })
     return (await withOffice(cluster, ask)).items.length === 0

@@ -45,15 +45,15 @@ export async function currencyProblem(
   const isOpen = codes.some((code) => impliedDecimals(code) === undefined)
   // Asking replicas that are down takes seconds.
   const mayRun = !isOnOneMachine(cluster) || runningParts(directory).length > 0
-  const told = isOpen && mayRun ? await toldSettings(config) : []
-  const stored = isOlder ? [...told, { currency }] : told
+  const reported = isOpen && mayRun ? await reportedSettings(config) : []
+  const stored = isOlder ? [...reported, { currency }] : reported
   const data = 'The data of this marketplace'
   const [contradiction] = stored.flatMap((made) =>
     contradictions(data, currencyIn(made), currencyIn(config)),
   )
   const doubtful = stored.find((made) => isInDoubt(made, config))
   if (contradiction !== undefined || doubtful === undefined) return contradiction
-  if (told.length > 0) return decimalsProblem(data, doubtful, config, await askForPrice(config))
+  if (reported.length > 0) return decimalsProblem(data, doubtful, config, await askForPrice(config))
   return decimalsProblem(data, doubtful, config, mayOpenData ? await readPrice(cluster) : undefined)
 }
 
@@ -70,7 +70,7 @@ function unknown({ currency, currencyDecimals }: ClusterConfig): string {
 }
 
 /** What the data of each products replica that answers was made with. */
-export async function toldSettings(config: ClusterConfig): Promise<DataSettings[]> {
+export async function reportedSettings(config: ClusterConfig): Promise<DataSettings[]> {
   const replicas = planCluster(config).filter(({ group }) => group === 'products')
   const answers = await Promise.all(replicas.map(readReplication))
   return answers.flatMap(({ replication }) => replication?.madeWith ?? [])

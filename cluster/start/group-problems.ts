@@ -8,7 +8,7 @@ import { groupNumbers, productGroupName } from '../../common/product-groups.ts'
 import { aboutProducts, type Cluster } from '../cluster.ts'
 import { connectToCustomers, connectToProducts, connectToSharing } from '../members/group.ts'
 import { formatList } from '../format.ts'
-import { teamOf } from '../plan.ts'
+import { serviceOf } from '../plan.ts'
 import { haltedGroups, haltNote } from '../status/halts.ts'
 import { groupsWithoutMajority, tooFewMembers } from '../status/lost-majority.ts'
 import { type ProcessStatus, readStatus } from '../status/status.ts'
@@ -102,7 +102,7 @@ export async function outwaitStuckGroups(
     await sleep(waitEveryMs, undefined, { ref: false })
     const status = await readStatus(cluster)
     const takesWrites = (group: string): boolean =>
-      status.some((one) => teamOf(one) === group && one.replication?.writable)
+      status.some((one) => serviceOf(one) === group && one.replication?.writable)
     if ([...stuck.keys()].every(takesWrites) && haltedGroups(status).length === 0) break
   }
   return true

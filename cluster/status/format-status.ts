@@ -6,7 +6,7 @@ import { styled } from '../../platform/terminal/style.ts'
 import { type Column, formatTable } from '../../platform/terminal/table.ts'
 import { nameOf } from '../../replication/halt/halt.ts'
 import { notMemberReason, type ReplicaStatus } from '../../replication/replica/status.ts'
-import { teamOf } from '../plan.ts'
+import { serviceOf } from '../plan.ts'
 import { haltedGroups, haltNote } from './halts.ts'
 import { groupsWithoutMajority, tooFewMembers } from './lost-majority.ts'
 import type { ProcessStatus } from './status.ts'
@@ -116,7 +116,7 @@ function describeView(details: ReplicaStatus['protocolDetails']): string {
 /** The latest comparison of the rows of all replicas, as one of them knows it. */
 export function describeComparison(process: ProcessStatus): string[] {
   const { replication } = process
-  const group = teamOf(process)
+  const group = serviceOf(process)
   const check = replication?.lastCheck
   if (check === undefined) return []
   const { outcome, position, equal, differing, missing, unlike, tables } = check

@@ -1,6 +1,6 @@
 /** Finds the groups with replicas that have halted, and says what to do about them. */
 import { adviceOn, describeHalt, runbook } from '../../replication/halt/halt.ts'
-import { teamOf } from '../plan.ts'
+import { serviceOf } from '../plan.ts'
 import type { ProcessStatus } from './status.ts'
 
 export type HaltedGroup = {
@@ -11,8 +11,8 @@ export type HaltedGroup = {
 
 /** One for each group, about its earliest halt. */
 export function haltedGroups(processes: readonly ProcessStatus[]): HaltedGroup[] {
-  return [...new Set(processes.map(teamOf))].flatMap((group) => {
-    const members = processes.filter((one) => teamOf(one) === group)
+  return [...new Set(processes.map(serviceOf))].flatMap((group) => {
+    const members = processes.filter((one) => serviceOf(one) === group)
     const [halt] = members
       .flatMap(({ replication }) => replication?.halt ?? [])
       .sort(

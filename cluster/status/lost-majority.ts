@@ -1,6 +1,6 @@
 /** Finds the groups that have too few members with data, and says how that data can be reached. */
 import { quorumOf } from '../../common/member.ts'
-import { isDatabaseGroup, teamOf } from '../plan.ts'
+import { isDatabaseGroup, serviceOf } from '../plan.ts'
 import type { ProcessStatus } from './status.ts'
 
 type MemberState = {
@@ -26,8 +26,8 @@ export function lacksMajority(group: {
 /** Their names. A group that keeps its data in a PostgreSQL of the operator's is never among them. */
 export function groupsWithoutMajority(processes: readonly ProcessStatus[]): string[] {
   const replicas = processes.filter(({ group }) => isDatabaseGroup(group))
-  return [...new Set(replicas.map(teamOf))].filter((name) => {
-    const reports = replicas.filter((one) => teamOf(one) === name).map((one) => one.replication)
+  return [...new Set(replicas.map(serviceOf))].filter((name) => {
+    const reports = replicas.filter((one) => serviceOf(one) === name).map((one) => one.replication)
     if (reports.some((report) => report?.protocol === 'postgres')) return false
     return lacksMajority({
       writable: reports.some((report) => report?.writable),

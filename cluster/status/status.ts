@@ -6,7 +6,13 @@ import { createProductsClient } from '../../db-products/api.ts'
 import { createLogger } from '../../platform/observability/log.ts'
 import type { ReplicaStatus, StatusReply } from '../../replication/replica/status.ts'
 import type { Cluster } from '../cluster.ts'
-import { type Group, isDatabaseGroup, type PlannedProcess, planCluster, teamOf } from '../plan.ts'
+import {
+  type Group,
+  isDatabaseGroup,
+  type PlannedProcess,
+  planCluster,
+  serviceOf,
+} from '../plan.ts'
 import { type Probe, probe } from '../processes/readiness.ts'
 import { isPaused, runningParts, runningProcesses } from '../processes/running.ts'
 import { lastFatalError } from './last-error.ts'
@@ -129,10 +135,12 @@ export const nothingWorks = 15
  * down.
  */
 export function statusExitCode(processes: readonly ProcessStatus[]): number {
-  const writable = new Set(processes.filter(({ replication }) => replication?.writable).map(teamOf))
+  const writable = new Set(
+    processes.filter(({ replication }) => replication?.writable).map(serviceOf),
+  )
   return processes.reduce((code, process) => {
     const { group, probe } = process
-    const isWorking = isDatabaseGroup(group) ? writable.has(teamOf(process)) : probe.ready
+    const isWorking = isDatabaseGroup(group) ? writable.has(serviceOf(process)) : probe.ready
     return isWorking ? code : code | exitBits[group]
   }, 0)
 }

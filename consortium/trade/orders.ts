@@ -4,7 +4,7 @@
  * way.
  */
 import type { z } from 'zod'
-import { type Deadline, unlessTooOld } from '../../common/deadline.ts'
+import { type Deadline, unlessUpgrading } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { groupOfItem } from '../../common/product-groups.ts'
 import { addressIdOf, reservationIdOf } from '../../common/trades.ts'
@@ -25,7 +25,7 @@ async function ordersOrNone<Order>(
   list: (options: { deadline: Deadline }) => Promise<{ orders: Order[] }>,
 ): Promise<Order[]> {
   try {
-    return (await list({ deadline: unlessTooOld(deadlineOf(home)) })).orders
+    return (await list({ deadline: unlessUpgrading(deadlineOf(home)) })).orders
   } catch (error) {
     if (error instanceof AppError && error.details.awaitsUpgrade === true) return []
     throw error
@@ -121,14 +121,14 @@ export async function answerUpdate(
   { shop, partner, purchaseId, deadline }: PartnerCall,
   update: z.output<typeof messages.orderUpdate>,
 ): Promise<object> {
-  const told = {
+  const fields = {
     context: unkeyedContext(),
     partner,
     purchaseId,
     sellerId: update.sellerId,
     news: update,
   }
-  return await (shop.groups[0] as ProductGroup).takeNews(told, { deadline })
+  return await (shop.groups[0] as ProductGroup).takeNews(fields, { deadline })
 }
 
 /** Erases the addresses of the orders that have ended. An order is listed until that is done. */

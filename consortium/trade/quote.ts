@@ -1,6 +1,6 @@
 /** The postage of a partner's sellers, for a cart. The hold checks it again, so it decides nothing. */
 import { z } from 'zod'
-import { type Deadline, unlessTooOld } from '../../common/deadline.ts'
+import { type Deadline, unlessUpgrading } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { groupOfItem } from '../../common/product-groups.ts'
 import type { Link, Shop } from '../link.ts'
@@ -50,7 +50,7 @@ export async function answerQuote(
   { country, lines }: QuoteRequest,
   deadline: Deadline,
 ): Promise<z.output<typeof quoteAnswer>> {
-  const hurried = { deadline: unlessTooOld(deadline) }
+  const hurried = { deadline: unlessUpgrading(deadline) }
   const replies = await Promise.all(
     groups.flatMap((group, place) => {
       const own = lines.filter(({ itemId }) => groupOfItem(itemId) === place + 1)

@@ -1,6 +1,6 @@
 /** The receipt of a partner's order. Only its owner has it, so it is fetched whenever it is shown. */
 import type { z } from 'zod'
-import { type Deadline, unlessTooOld } from '../../common/deadline.ts'
+import { type Deadline, unlessUpgrading } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { groupOfItem } from '../../common/product-groups.ts'
 import type { IssuedReceipt__Output } from '../../db-products/api.ts'
@@ -51,7 +51,9 @@ export async function answerReceipt(
   if (group === undefined) throw new AppError('UNAVAILABLE')
   const request = { context: {}, order: { partner, purchaseId, itemId }, skipNotes }
   try {
-    return { issued: await group.getTradedReceipt(request, { deadline: unlessTooOld(deadline) }) }
+    return {
+      issued: await group.getTradedReceipt(request, { deadline: unlessUpgrading(deadline) }),
+    }
   } catch (error) {
     if (!(error instanceof AppError)) throw error
     if (error.code === 'RECEIPT_NOT_FOUND' || error.details.awaitsUpgrade) return { issued: null }

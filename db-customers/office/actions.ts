@@ -30,16 +30,16 @@ export const actionCalls = {
     since: 13,
     callers: [],
     shape: z.object({ action: newAction }),
-    async apply({ action: { account, ...told } }, tables, groupTimeMs) {
+    async apply({ action: { account, ...fields } }, tables, groupTimeMs) {
       const serial = await nextNumber('action', tables)
       const concerns = { role: account?.role ?? null, account_id: account?.id ?? null }
       const holder = account && (await tables.get(accounts, account))
       // Nothing would erase it later.
-      const note = holder && isErased(holder) ? '' : told.note
+      const note = holder && isErased(holder) ? '' : fields.note
       tables.put(actions, {
         serial,
         at_ms: groupTimeMs,
-        ...told,
+        ...fields,
         note,
         ...concerns,
         is_done: false,

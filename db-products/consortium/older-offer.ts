@@ -30,16 +30,16 @@ export function nextOlderOffer(item: ItemRow, words: Words): OlderOffer {
  */
 export function olderOfferOf(
   now: Words & { readonly options?: readonly Option[] | undefined },
-  told: Words = fitted(now),
+  offered: Words = fitted(now),
 ): Words | undefined {
-  const [present, known] = [wordsIn(now.name), wordsIn(told.name)]
+  const [present, known] = [wordsIn(now.name), wordsIn(offered.name)]
   const kept = known.filter((word) => present.includes(word))
   const isSameThing =
-    now.condition === told.condition &&
-    (!now.options?.length || told.name.endsWith(`, ${optionsText(now.options)}`)) &&
+    now.condition === offered.condition &&
+    (!now.options?.length || offered.name.endsWith(`, ${optionsText(now.options)}`)) &&
     numbersAmong(present) === numbersAmong(known) &&
     2 * kept.length >= known.length
-  return isSameThing ? told : undefined
+  return isSameThing ? offered : undefined
 }
 
 const numbersAmong = (words: readonly string[]): string => words.filter(hasNumber).join()

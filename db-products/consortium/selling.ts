@@ -212,11 +212,11 @@ function isAsSeen(item: ItemRow, wordsHash: string | undefined): boolean {
 
 /** Null: this group has never heard of the purchase, so it sells nothing. */
 async function settleHold(
-  told: Settlement,
+  settlement: Settlement,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<Trade | null>> {
-  const { partner, purchaseId, outcome, toldUnits, evidence } = told
+  const { partner, purchaseId, outcome, toldUnits, evidence } = settlement
   const key = keyOf(partner, purchaseId)
   const trade = await tables.get(trades, key)
   if (trade === undefined) {
@@ -226,12 +226,12 @@ async function settleHold(
     return succeed(putTrade(newTrade(key, { month, state: outcome, lines: [] }), tables))
   }
   const cancelled = trade.lines.reduce((sum, line) => sum + line.cancelled, 0)
-  if (trade.state === 'held') await end(trade, told, tables, groupTimeMs)
+  if (trade.state === 'held') await end(trade, settlement, tables, groupTimeMs)
   else if (trade.is_untold && toldUnits === cancelled) {
     const lines = trade.lines.map(({ heard: _, ...line }) => line)
     putTrade({ ...trade, lines, is_untold: false }, tables, evidence)
   }
-  if (told.makesOrders) await takeRefunds(key, told, tables)
+  if (settlement.makesOrders) await takeRefunds(key, settlement, tables)
   return succeed(tradeView(await tradeAt(key, tables)))
 }
 

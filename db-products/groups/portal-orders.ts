@@ -140,9 +140,9 @@ export class PortalOrders {
 
   async #tell(revision: Revision, options: Options): Promise<void> {
     const { purchaseId, number, groups } = revision
-    const told = groups.map((group) => this.#holdPart(group, revision, [], options))
-    await Promise.allSettled(told)
-    await Promise.all(told)
+    const calls = groups.map((group) => this.#holdPart(group, revision, [], options))
+    await Promise.allSettled(calls)
+    await Promise.all(calls)
     const request = { context: newWrite(), purchaseId, revision: number, isHeard: true }
     await this.#first.endRevision(request, options)
   }

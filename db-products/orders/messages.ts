@@ -103,8 +103,13 @@ export function orderMessage(order: OrderView, currency: string): Order__Output 
     parts: partsOf(order).map(({ id, state, store_id, store_name, lines }) => {
       return { id, state, storeId: store_id ?? 0, storeName: store_name ?? '', lines: named(lines) }
     }),
-    shipments: order.shipments.map(({ lines, store, ...told }) => {
-      return { ...told, lines: named(lines), storeId: store?.id ?? 0, storeName: store?.name ?? '' }
+    shipments: order.shipments.map(({ lines, store, ...fields }) => {
+      return {
+        ...fields,
+        lines: named(lines),
+        storeId: store?.id ?? 0,
+        storeName: store?.name ?? '',
+      }
     }),
     cancellation: cancellationMessage(order),
     returns: order.returns.map((one) => ({ ...one, lines: named(one.lines) })),

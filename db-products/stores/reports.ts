@@ -83,15 +83,17 @@ export const reportCalls = {
     route: 'store',
     refusals: ['UNAUTHENTICATED'],
     shape: reportsOfTill,
-    costlyFor({ storeId, reports: told }) {
+    costlyFor({ storeId, reports: received }) {
       // An answer has no lines, but moves those of its order.
-      const hasAnswer = told.some(({ order }) => order !== null)
-      const isCostly = hasAnswer || field.areManyLines(told.flatMap(({ lines }) => lines))
+      const hasAnswer = received.some(({ order }) => order !== null)
+      const isCostly = hasAnswer || field.areManyLines(received.flatMap(({ lines }) => lines))
       return isCostly ? `store ${storeId}` : undefined
     },
-    prefetch({ storeId, reports: told }, keys) {
+    prefetch({ storeId, reports: received }, keys) {
       keys.add(stores, { id: storeId })
-      for (const { itemId } of told.flatMap(({ lines }) => lines).slice(0, storeLimits.linesEach)) {
+      for (const { itemId } of received
+        .flatMap(({ lines }) => lines)
+        .slice(0, storeLimits.linesEach)) {
         keys.add(items, { serial: itemId.serial })
         keys.add(shelves, { store_id: storeId, serial: itemId.serial })
       }
@@ -119,19 +121,19 @@ async function takeReports(
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<{ readonly left?: number }>> {
-  const { storeId: id, keyHash, reports: told, notesPlaces = false, inSteps } = command
+  const { storeId: id, keyHash, reports: received, notesPlaces = false, inSteps } = command
   const store = await tables.get(stores, { id })
   if (store?.key_hash !== keyHash) return refuse('UNAUTHENTICATED', wrongKey(id))
   tables.put(stores, { ...store, heard_at_ms: groupTimeMs })
   await tables.prefetch(
     reports,
-    told.map((one) => ({ store_id: id, number: one.number, id: one.id })),
+    received.map((one) => ({ store_id: id, number: one.number, id: one.id })),
   )
   const step = await Step.begin(tables)
   const withdrawn = new Set<number>()
   const context: Context = { store_id: id, tables: step, groupTimeMs, notesPlaces, withdrawn }
-  let left = told.length
-  for (const report of told) {
+  let left = received.length
+  for (const report of received) {
     if (inSteps && step.isFull) break
     await takeOnce(report, context)
     left -= 1

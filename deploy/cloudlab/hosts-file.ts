@@ -75,13 +75,13 @@ export function parseHosts(text: string, file = 'hosts'): HostsFile {
   }
   problems.push(...assignments.flatMap((one) => unusable(one, hosts)))
   const isError = (one: SettingsProblem): boolean => one.kind === 'syntax' || isPermanent(one)
-  const told = [...problems.filter(isError), ...problems.filter((one) => !isError(one))]
+  const sorted = [...problems.filter(isError), ...problems.filter((one) => !isError(one))]
     .slice(0, LINES_NAMED_MAX)
     .sort((a, b) => (a.line ?? Infinity) - (b.line ?? Infinity))
     .map(({ line, found, advice }) => `${placeOf(file, line)}: ${found}; ${advice}.`)
-  if (problems.some(isError)) throw new UsageError(told.join('\n'))
+  if (problems.some(isError)) throw new UsageError(sorted.join('\n'))
   const origins = new Map(assignments.map(({ name, line }) => [name, placeOf(file, line)]))
-  return { hosts, settings: valuesOf({ assignments, others }), origins, warnings: told }
+  return { hosts, settings: valuesOf({ assignments, others }), origins, warnings: sorted }
 }
 
 function wrong(line: number, found: string, advice: string): SettingsProblem {

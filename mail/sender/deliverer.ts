@@ -104,32 +104,32 @@ export class Deliverer {
     }
   }
 
-  async #doubt(addressed: Addressed, letter: Letter, told: string): Promise<Attempt> {
+  async #doubt(addressed: Addressed, letter: Letter, reason: string): Promise<Attempt> {
     const { size } = this.#doubts.add(addressed.to)
-    if (size < DOUBTS_REPORTED) return { disposition: await this.#defer(addressed, letter, told) }
+    if (size < DOUBTS_REPORTED) return { disposition: await this.#defer(addressed, letter, reason) }
     if (hasWaitedTooLong(addressed.mail)) {
-      return { disposition: await this.#giveUp(addressed, letter, told) }
+      return { disposition: await this.#giveUp(addressed, letter, reason) }
     }
     if (size >= DOUBTS_MAX) {
       this.#doubts = new Set([...this.#doubts].slice(-DOUBTS_REPORTED))
-      return { disposition: await this.#backOff(addressed, letter, told), isTrouble: true }
+      return { disposition: await this.#backOff(addressed, letter, reason), isTrouble: true }
     }
-    const problem = anonymous(told, addressed)
+    const problem = anonymous(reason, addressed)
     this.#ports.events.trouble(problem)
     return { disposition: deferred(problem, 2 * DEFERRAL_MS) }
   }
 
   /** The longer the trouble has lasted, the longer the mail server is left alone. */
-  async #backOff(addressed: Addressed, letter: Letter, told: string): Promise<Disposition> {
+  async #backOff(addressed: Addressed, letter: Letter, reason: string): Promise<Disposition> {
     const nowMs = performance.now()
     const earlier = this.#trouble
     const goesOn = earlier !== undefined && nowMs - earlier.untilMs < TROUBLE_FORGOTTEN_MS
     const sinceMs = goesOn ? earlier.sinceMs : nowMs
     const backoffMs = Math.min(BACKOFF_MAX_MS, nowMs - sinceMs)
-    const problem = anonymous(told, addressed)
+    const problem = anonymous(reason, addressed)
     this.#trouble = { problem, sinceMs, untilMs: nowMs + backoffMs }
     this.#ports.events.trouble(problem)
-    if (hasWaitedTooLong(addressed.mail)) return await this.#giveUp(addressed, letter, told)
+    if (hasWaitedTooLong(addressed.mail)) return await this.#giveUp(addressed, letter, reason)
     // It comes after the others next time, in case it is the cause.
     return deferred(problem, backoffMs + 2 * GROUP_TIME_STEP_MS)
   }
@@ -137,25 +137,25 @@ export class Deliverer {
   async #defer(
     addressed: Addressed,
     letter: Letter | undefined,
-    told: string,
+    reason: string,
   ): Promise<Disposition> {
     const delayMs = nextDelayMs(addressed.mail)
-    if (delayMs === undefined) return await this.#giveUp(addressed, letter, told)
-    return { kind: 'postponed', delayMs, problem: anonymous(told, addressed), isExcused: false }
+    if (delayMs === undefined) return await this.#giveUp(addressed, letter, reason)
+    return { kind: 'postponed', delayMs, problem: anonymous(reason, addressed), isExcused: false }
   }
 
   /** The row stays until the outbox has the mail. */
   async #giveUp(
     addressed: Addressed,
     letter: Letter | undefined,
-    told: string,
+    reason: string,
   ): Promise<Disposition> {
     const { keep, events } = this.#ports
     const { to, mail } = addressed
     const blank = { to, subject: `A mail of the kind "${mail.kind}"`, text: '', html: '' }
-    const problem = anonymous(told, addressed)
+    const problem = anonymous(reason, addressed)
     try {
-      await keep(addressed, { ...(letter ?? blank), problem: told })
+      await keep(addressed, { ...(letter ?? blank), problem: reason })
     } catch (error) {
       if (isOutage(error)) return deferred(problem)
       events.failed('the outbox does not take a mail', error)

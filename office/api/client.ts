@@ -61,194 +61,194 @@ export function createOfficeClient(options: ClientOptions) {
 }
 
 function operatorMethods(api: ApiClient) {
-  const { read, write } = officeCalls<typeof operators>(api)
+  const { call } = officeCalls<typeof operators>(api)
   type Operator = Promise<marketplace.OperatorBody>
   return {
     /** BAD_CREDENTIALS, RATE_LIMITED. */
     async login(body: requests.LoginRequest): Promise<marketplace.OperatorSessionBody> {
-      const session = await write('POST /v1/sessions', { ...slow, body })
+      const session = await call('POST /v1/sessions', { ...slow, body })
       api.token = session.token
       return session
     },
     /** Also succeeds when the session has ended already. */
     async logout(): Promise<void> {
       const { token } = api
-      await write('DELETE /v1/sessions/current').catch((error) => {
+      await call('DELETE /v1/sessions/current').catch((error) => {
         if (!(error instanceof ApiProblem && error.status === 401)) throw error
       })
       // A login may have overtaken the answer.
       if (api.token === token) api.token = undefined
     },
-    me: (): Operator => read('GET /v1/me'),
+    me: (): Operator => call('GET /v1/me'),
     /** Ends the operator's other sessions. WRONG_PASSWORD, RATE_LIMITED. */
     changePassword: (
       body: BodyOf<typeof operators.changePassword>,
       options?: WriteOptions,
-    ): Operator => write('POST /v1/me/password', { ...slow, body, ...options }),
-    listOperators: (): Promise<PageBody<marketplace.OperatorBody>> => read('GET /v1/operators'),
+    ): Operator => call('POST /v1/me/password', { ...slow, body, ...options }),
+    listOperators: (): Promise<PageBody<marketplace.OperatorBody>> => call('GET /v1/operators'),
     /** USERNAME_TAKEN */
     addOperator: (body: requests.LoginRequest, options?: WriteOptions): Operator =>
-      write('POST /v1/operators', { ...slow, body, ...options }),
+      call('POST /v1/operators', { ...slow, body, ...options }),
     /** FORBIDDEN for oneself. */
     removeOperator: (username: string, options?: WriteOptions): Operator =>
-      write('DELETE /v1/operators/{username}', { params: { username }, ...options }),
+      call('DELETE /v1/operators/{username}', { params: { username }, ...options }),
     /** The audit log, newest first. */
     listActions: (query?: requests.ActionsQuery): Promise<PageBody<bodies.ActionBody>> =>
-      read('GET /v1/actions', { query }),
+      call('GET /v1/actions', { query }),
   }
 }
 
 function accountMethods(api: ApiClient) {
-  const { read, write } = officeCalls<typeof accounts>(api)
+  const { call } = officeCalls<typeof accounts>(api)
   type Account = Promise<bodies.ManagedAccountBody>
   const decision =
     (verb: 'reinstate' | 'approve' | 'delete') =>
     (params: requests.AccountKey, body?: requests.NoteRequest, options?: WriteOptions): Account =>
-      write(`POST /v1/accounts/{role}/{id}/${verb}`, { params, body, ...options })
+      call(`POST /v1/accounts/{role}/{id}/${verb}`, { params, body, ...options })
   return {
     listAccounts: (query: requests.AccountsQuery): Promise<PageBody<bodies.ManagedAccountBody>> =>
-      read('GET /v1/accounts', { query }),
+      call('GET /v1/accounts', { query }),
     getAccount: (params: requests.AccountKey): Promise<bodies.AccountDetailBody> =>
-      read('GET /v1/accounts/{role}/{id}', { params }),
+      call('GET /v1/accounts/{role}/{id}', { params }),
     suspendAccount: (
       params: requests.AccountKey,
       body: requests.ReasonRequest,
       options?: WriteOptions,
-    ): Account => write('POST /v1/accounts/{role}/{id}/suspend', { params, body, ...options }),
+    ): Account => call('POST /v1/accounts/{role}/{id}/suspend', { params, body, ...options }),
     reinstateAccount: decision('reinstate'),
     approveAccount: decision('approve'),
     /** It is final. It is erased when its open orders have ended, and its balance is 0. */
     deleteAccount: decision('delete'),
     setTier: (buyerId: number, tier: Tier, options?: WriteOptions): Account =>
-      write('PUT /v1/buyers/{id}/tier', { params: { id: buyerId }, body: { tier }, ...options }),
+      call('PUT /v1/buyers/{id}/tier', { params: { id: buyerId }, body: { tier }, ...options }),
   }
 }
 
 function itemMethods(api: ApiClient) {
-  const { read, write } = officeCalls<typeof items>(api)
+  const { call } = officeCalls<typeof items>(api)
   type Changed = Promise<bodies.ItemsChangedBody>
   return {
     listItems: (query?: requests.ItemsQuery): Promise<PageBody<bodies.ManagedItemBody>> =>
-      read('GET /v1/items', { query }),
+      call('GET /v1/items', { query }),
     getItem: (id: string): Promise<bodies.ItemDetailBody> =>
-      read('GET /v1/items/{id}', { params: { id } }),
+      call('GET /v1/items/{id}', { params: { id } }),
     /** Also closes its reports. */
     hideItem: (id: string, body: requests.HidingRequest, options?: WriteOptions): Changed =>
-      write('POST /v1/items/{id}/hide', { ...slow, params: { id }, body, ...options }),
+      call('POST /v1/items/{id}/hide', { ...slow, params: { id }, body, ...options }),
     unhideItem: (id: string, body?: requests.UnhidingRequest, options?: WriteOptions): Changed =>
-      write('POST /v1/items/{id}/unhide', { ...slow, params: { id }, body, ...options }),
+      call('POST /v1/items/{id}/unhide', { ...slow, params: { id }, body, ...options }),
     /** Oldest first. */
     listReports: (query?: requests.ReportsQuery): Promise<PageBody<bodies.ReportBody>> =>
-      read('GET /v1/reports', { query }),
+      call('GET /v1/reports', { query }),
     /** All those of the item. */
     dismissReports: (
       id: string,
       body?: requests.NoteRequest,
       options?: WriteOptions,
     ): Promise<bodies.ReportsDismissedBody> =>
-      write('POST /v1/items/{id}/dismiss-reports', { ...slow, params: { id }, body, ...options }),
+      call('POST /v1/items/{id}/dismiss-reports', { ...slow, params: { id }, body, ...options }),
   }
 }
 
 function purchaseMethods(api: ApiClient) {
-  const { read, write } = officeCalls<typeof purchases>(api)
+  const { call } = officeCalls<typeof purchases>(api)
   return {
     listPurchases: (
       query?: requests.PurchasesQuery,
-    ): Promise<PageBody<bodies.ManagedPurchaseBody>> => read('GET /v1/purchases', { query }),
+    ): Promise<PageBody<bodies.ManagedPurchaseBody>> => call('GET /v1/purchases', { query }),
     getPurchase: (id: string): Promise<bodies.PurchaseDetailBody> =>
-      read('GET /v1/purchases/{id}', { params: { id } }),
+      call('GET /v1/purchases/{id}', { params: { id } }),
     /** A buyer server finishes it within seconds: see `followRefund`. NOT_REFUNDABLE. */
     refund: (
       id: string,
       body: requests.RefundRequest,
       options?: WriteOptions,
     ): Promise<RefundBody> =>
-      write('POST /v1/purchases/{id}/refunds', { params: { id }, body, ...options }),
+      call('POST /v1/purchases/{id}/refunds', { params: { id }, body, ...options }),
     getRefund: (id: string): Promise<RefundBody> =>
-      read('GET /v1/refunds/{id}', { params: { id } }),
+      call('GET /v1/refunds/{id}', { params: { id } }),
     /** A buyer server ends the purchase within seconds. */
     decideReview: (
       id: string,
       body: requests.ReviewRequest,
       options?: WriteOptions,
     ): Promise<bodies.ManagedPurchaseBody> =>
-      write('POST /v1/purchases/{id}/review', { params: { id }, body, ...options }),
+      call('POST /v1/purchases/{id}/review', { params: { id }, body, ...options }),
     listOrders: (query?: requests.OrdersQuery): Promise<PageBody<bodies.ManagedOrderBody>> =>
-      read('GET /v1/orders', { query }),
+      call('GET /v1/orders', { query }),
     getOrder: (id: number): Promise<bodies.ManagedOrderBody> =>
-      read('GET /v1/orders/{id}', { params: { id } }),
+      call('GET /v1/orders/{id}', { params: { id } }),
     /** With its credit notes. RECEIPT_NOT_FOUND for an order from before the ledger. */
     receipt: (id: number): Promise<OrderReceiptBody> =>
       wholeReceipt((query) =>
-        read('GET /v1/orders/{id}/receipt', { ...slow, params: { id }, query }),
+        call('GET /v1/orders/{id}/receipt', { ...slow, params: { id }, query }),
       ),
   }
 }
 
 function marketplaceMethods(api: ApiClient) {
-  const { read, write } = officeCalls<typeof overview & typeof settings>(api)
+  const { call } = officeCalls<typeof overview & typeof settings>(api)
   type Settings = Promise<marketplace.SettingsBody>
   return {
     overview: (query?: requests.OverviewQuery): Promise<marketplace.OverviewBody> =>
-      read('GET /v1/overview', { query }),
+      call('GET /v1/overview', { query }),
     /** By username, e-mail address, id, or the words of an item. */
-    find: (text: string): Promise<bodies.FoundBody> => read('GET /v1/search', { query: { text } }),
-    links: (): Promise<marketplace.LinksBody> => read('GET /v1/links'),
-    getSettings: (): Settings => read('GET /v1/settings'),
+    find: (text: string): Promise<bodies.FoundBody> => call('GET /v1/search', { query: { text } }),
+    links: (): Promise<marketplace.LinksBody> => call('GET /v1/links'),
+    getSettings: (): Settings => call('GET /v1/settings'),
     /** Changes only what is given. */
     changeSettings: (body: requests.SettingsRequest, options?: WriteOptions): Settings =>
-      write('PATCH /v1/settings', { body, ...options }),
+      call('PATCH /v1/settings', { body, ...options }),
     setLogo: (base64: string, options?: WriteOptions): Settings =>
-      write('PUT /v1/settings/logo', { body: { base64 }, ...options }),
-    removeLogo: (options?: WriteOptions): Settings => write('DELETE /v1/settings/logo', options),
+      call('PUT /v1/settings/logo', { body: { base64 }, ...options }),
+    removeLogo: (options?: WriteOptions): Settings => call('DELETE /v1/settings/logo', options),
     getLegalPage: (slug: string): Promise<marketplace.LegalPageBody> =>
-      read('GET /v1/settings/pages/{slug}', { params: { slug } }),
+      call('GET /v1/settings/pages/{slug}', { params: { slug } }),
     setLegalPage: (
       slug: string,
       body: requests.LegalPageRequest,
       options?: WriteOptions,
-    ): Settings => write('PUT /v1/settings/pages/{slug}', { params: { slug }, body, ...options }),
+    ): Settings => call('PUT /v1/settings/pages/{slug}', { params: { slug }, body, ...options }),
     removeLegalPage: (slug: string, options?: WriteOptions): Settings =>
-      write('DELETE /v1/settings/pages/{slug}', { params: { slug }, ...options }),
+      call('DELETE /v1/settings/pages/{slug}', { params: { slug }, ...options }),
     /** The mails that no mail server has taken, newest first. */
     listOutbox: (query?: requests.CursorQuery): Promise<PageBody<marketplace.KeptMailBody>> =>
-      read('GET /v1/outbox', { query }),
+      call('GET /v1/outbox', { query }),
     /** The mails that have yet to be sent. */
-    listDueMails: (): Promise<marketplace.DueMailsBody> => read('GET /v1/mails'),
+    listDueMails: (): Promise<marketplace.DueMailsBody> => call('GET /v1/mails'),
   }
 }
 
 function partnerMethods(api: ApiClient) {
-  const { read, write } = officeCalls<typeof partners>(api)
+  const { call } = officeCalls<typeof partners>(api)
   type Named = Promise<{ readonly name: string }>
   return {
-    listPartners: (): Promise<PartnersOverview> => read('GET /v1/partners', slow),
+    listPartners: (): Promise<PartnersOverview> => call('GET /v1/partners', slow),
     getStatement: (name: string, month: string): Promise<PaidStatement> =>
-      read('GET /v1/partners/{name}/statements/{month}', { ...slow, params: { name, month } }),
+      call('GET /v1/partners/{name}/statements/{month}', { ...slow, params: { name, month } }),
     /** Money that has moved for the statement of that month. ID_TAKEN if it is recorded already. */
     recordPartnerPayment: (
       params: { readonly name: string; readonly month: string },
       body: PartnerPaymentRequest,
       options?: WriteOptions,
     ): Promise<PartnerPayment> =>
-      write('POST /v1/partners/{name}/statements/{month}/payments', {
+      call('POST /v1/partners/{name}/statements/{month}/payments', {
         ...slow,
         params,
         body,
         ...options,
       }),
     /** What partners need to add this marketplace. Null until it has a name. */
-    getOwnLine: (): Promise<{ readonly line: string | null }> => read('GET /v1/line'),
-    nameMarketplace: (name: string): Named => write('POST /v1/name', { ...slow, body: { name } }),
-    addPartner: (line: string): Named => write('POST /v1/partners', { ...slow, body: { line } }),
+    getOwnLine: (): Promise<{ readonly line: string | null }> => call('GET /v1/line'),
+    nameMarketplace: (name: string): Named => call('POST /v1/name', { ...slow, body: { name } }),
+    addPartner: (line: string): Named => call('POST /v1/partners', { ...slow, body: { line } }),
     changePartner: (name: string, body: BodyOf<typeof partners.changePartner>): Named =>
-      write('POST /v1/partners/{name}/change', { ...slow, params: { name }, body }),
+      call('POST /v1/partners/{name}/change', { ...slow, params: { name }, body }),
     revokePartner: (name: string): Promise<Freed> =>
-      write('POST /v1/partners/{name}/revoke', { ...slow, params: { name } }),
+      call('POST /v1/partners/{name}/revoke', { ...slow, params: { name } }),
     removePartner: (name: string): Promise<Freed> =>
-      write('POST /v1/partners/{name}/remove', { ...slow, params: { name } }),
+      call('POST /v1/partners/{name}/remove', { ...slow, params: { name } }),
     resumePartners: (): Promise<{ readonly resumed: readonly string[] }> =>
-      write('POST /v1/resume', slow),
+      call('POST /v1/resume', slow),
   }
 }

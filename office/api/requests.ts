@@ -10,7 +10,7 @@ import { senderPattern } from '../../common/orders/shipping.ts'
 import { foldCase, isPlainText, nfc } from '../../common/unicode.ts'
 import type { QueryFields } from '../../platform/http/operation.ts'
 import * as field from '../../roles/api/fields.ts'
-import { orderUnits, typed } from '../../roles/api/order-fields.ts'
+import { orderUnits, formText } from '../../roles/api/order-fields.ts'
 
 /** Paths, queries and command lines have numbers as text. Only one spelling counts. */
 export const asNumber = (value: unknown): unknown =>
@@ -23,8 +23,8 @@ export const flag = z.boolean({ error: 'must be true or false' })
 const oneOf = <const Word extends string>(...words: [Word, ...Word[]]) =>
   z.enum(words, { error: `must be one of: ${words.join(', ')}` }).default(words[0] as never)
 
-const reason = typed([1, REASON_LENGTH_MAX], 'It is a counterfeit.')
-const note = typed([0, REASON_LENGTH_MAX], 'Asked for by phone.').default('')
+const reason = formText([1, REASON_LENGTH_MAX], 'It is a counterfeit.')
+const note = formText([0, REASON_LENGTH_MAX], 'Asked for by phone.').default('')
 
 export const page = z.strictObject({
   cursor: field.page.cursor,
@@ -64,7 +64,7 @@ export const overview = z.strictObject({
     .default('UTC'),
 })
 
-export const search = z.strictObject({ text: typed([1, 254], 'ada') })
+export const search = z.strictObject({ text: formText([1, 254], 'ada') })
 export const accounts = page.extend({ role, which: oneOf('all', 'unapproved', 'suspended') })
 export const items = page.extend({ which: oneOf('all', 'hidden'), sellerId: id.optional() })
 export const reports = page.extend({ itemId: field.itemId.optional() })
@@ -119,7 +119,7 @@ export const refund = z
   .meta({ description: 'Without `lines` and `postageOf`: all that is left.' })
 
 export const settings = z.strictObject({
-  name: typed([0, settingLimits.name], 'Riverside Market')
+  name: formText([0, settingLimits.name], 'Riverside Market')
     .optional()
     .meta({ description: 'Empty: the default.' }),
   colour: z
@@ -132,7 +132,10 @@ export const settings = z.strictObject({
     .meta({ description: 'Empty: the default.', examples: ['#0b6e4f'] }),
   categories: z
     .array(
-      z.strictObject({ id: field.category, name: typed([1, settingLimits.categoryName], 'Books') }),
+      z.strictObject({
+        id: field.category,
+        name: formText([1, settingLimits.categoryName], 'Books'),
+      }),
       { error: 'must be a list' },
     )
     .refine((all) => new Set(all.map(({ id }) => id)).size === all.length, {
@@ -167,7 +170,7 @@ const tidyPage = (text: string): string =>
     .trim()
 
 export const legalPage = z.strictObject({
-  title: typed([1, settingLimits.pageTitle], 'Terms of sale'),
+  title: formText([1, settingLimits.pageTitle], 'Terms of sale'),
   text: z
     .string(field.notText)
     .overwrite(tidyPage)

@@ -1,7 +1,7 @@
 /** The one place that checks an operator's session, for every path of the API but the login. */
 import type { Request, RequestHandler } from 'express'
 import { assert } from '../../common/assert.ts'
-import { unlessOutage, unlessTooOld } from '../../common/deadline.ts'
+import { unlessOutage, unlessUpgrading } from '../../common/deadline.ts'
 import { requestIdOf } from '../../platform/http/request-id.ts'
 import { bearerToken, tokenHash } from '../../roles/server/sessions.ts'
 import type { OperatorBody } from '../api/marketplace-bodies.ts'
@@ -24,7 +24,7 @@ export function gate(office: Office): RequestHandler {
     const deadline = { atUnixMs: Date.now() + TIMEOUT_MS, requestId: requestIdOf(request) }
     const reply = await office.customers.checkOperatorSession(
       { context: {}, tokenHash: hash },
-      { deadline: unlessOutage(unlessTooOld(deadline)) },
+      { deadline: unlessOutage(unlessUpgrading(deadline)) },
     )
     sessions.set(request, { operator: operatorIn(reply), tokenHash: hash })
     next()

@@ -1,6 +1,6 @@
 /** Checks an operator's password, for a login and for a change. Failures count by address. */
 import type { Request, Response } from 'express'
-import { type Deadline, unlessTooOld } from '../../common/deadline.ts'
+import { type Deadline, unlessUpgrading } from '../../common/deadline.ts'
 import { usernameKey } from '../../common/unicode.ts'
 import { clientAddressOf } from '../../platform/http/rate-limit.ts'
 import { KeyedQueues } from '../../roles/server/accounts/task-queue.ts'
@@ -37,7 +37,7 @@ async function checkPassword(
   const { customers, config } = office
   const { failedLoginsPerWindow: limit, windowSeconds } = config.rateLimits
   const address = clientAddressOf(request)
-  const options = { deadline: unlessTooOld(deadline) }
+  const options = { deadline: unlessUpgrading(deadline) }
   const fields = { context: {}, usernameKey: usernameKey(username), address, limit }
   const known = await customers.getOperatorCredentials(fields, options)
   const passwords = await office.passwords()

@@ -1,6 +1,6 @@
 /** Serves the office's operations. All but the login are added through `Routes`. */
 import type { Request } from 'express'
-import { type RequestDeadline, unlessTooOld } from '../../common/deadline.ts'
+import { type RequestDeadline, unlessUpgrading } from '../../common/deadline.ts'
 import { usernameKey } from '../../common/unicode.ts'
 import type { Api } from '../../platform/http/api.ts'
 import { idempotencyOf } from '../../platform/http/idempotency.ts'
@@ -30,7 +30,7 @@ function callOf(office: Office, request: Request, deadline: RequestDeadline): Of
   const { username } = operatorSessionOf(request).operator
   const secret = office.config.clusterSecret
   const scope = { role: 'OPERATOR', accountScope: usernameKey(username), secret }
-  const options = { deadline: unlessTooOld(deadline) }
+  const options = { deadline: unlessUpgrading(deadline) }
   return {
     office,
     operator: username,

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { AppError } from '../../common/errors.ts'
 import { silent } from '../../platform/testing/log.ts'
 import { commandLineCall, type Office } from './office.ts'
-import { finishing, audited } from './audit-log.ts'
+import { finishing, withAuditLog } from './audit-log.ts'
 
 const entry = { action: 'hide item', subject: 'item 3-1' }
 const refusal = new AppError('ITEM_NOT_FOUND')
@@ -39,7 +39,7 @@ function newRecord(failures: { readonly begin?: AppError; readonly end?: AppErro
 describe('an action', () => {
   it('is in the record before its work begins, and once however often it is repeated', async () => {
     const { call, entries } = newRecord()
-    const run = () => audited(call, entry, async ({ isDone }) => [entries(), isDone])
+    const run = () => withAuditLog(call, entry, async ({ isDone }) => [entries(), isDone])
     expect(await run()).toEqual([[false], false])
     expect(await run()).toEqual([[true], true])
   })
@@ -47,10 +47,10 @@ describe('an action', () => {
   it('that is refused leaves no entry, and gets a new one if a repeat succeeds', async () => {
     const { call, entries } = newRecord()
     for (let repeat = 0; repeat < 12; repeat += 1) {
-      await expect(audited(call, entry, () => Promise.reject(refusal))).rejects.toBe(refusal)
+      await expect(withAuditLog(call, entry, () => Promise.reject(refusal))).rejects.toBe(refusal)
       expect(entries()).toEqual([])
     }
-    expect(await audited(call, entry, async () => entries())).toEqual([false])
+    expect(await withAuditLog(call, entry, async () => entries())).toEqual([false])
     expect(entries()).toEqual([true])
   })
 
@@ -60,13 +60,13 @@ describe('an action', () => {
     ['a refusal of its second step', () => finishing('Half.', () => Promise.reject(refusal))],
   ])('stays open after %s', async (_, work) => {
     const { call, entries } = newRecord()
-    await expect(audited(call, entry, work)).rejects.toThrow()
+    await expect(withAuditLog(call, entry, work)).rejects.toThrow()
     expect(entries()).toEqual([false])
   })
 
   it('succeeds even if it cannot be marked as done', async () => {
     const { call, entries } = newRecord({ end: outage })
-    expect([await audited(call, entry, async () => 'hidden'), entries()]).toEqual([
+    expect([await withAuditLog(call, entry, async () => 'hidden'), entries()]).toEqual([
       'hidden',
       [false],
     ])
@@ -75,7 +75,7 @@ describe('an action', () => {
   it('is not done unrecorded, except for an old command at an old group', async () => {
     const tooOld = new AppError('UNAVAILABLE', { details: { awaitsUpgrade: true } })
     const run = (begin: AppError, worksBeforeUpgrade: boolean) =>
-      audited(newRecord({ begin }).call, { ...entry, worksBeforeUpgrade }, async () => 'done')
+      withAuditLog(newRecord({ begin }).call, { ...entry, worksBeforeUpgrade }, async () => 'done')
     await expect(run(outage, true)).rejects.toBe(outage)
     await expect(run(tooOld, false)).rejects.toBe(tooOld)
     expect(await run(tooOld, true)).toBe('done')

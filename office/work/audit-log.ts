@@ -1,5 +1,5 @@
 /** The audit log: who did what. Every action is in it before it begins (decision 0051). */
-import { unlessTooOld } from '../../common/deadline.ts'
+import { unlessUpgrading } from '../../common/deadline.ts'
 import { AppError, isRetryable, messageOf } from '../../common/errors.ts'
 import type { Action__Output } from '../../db-customers/api.ts'
 import type { PageBody } from '../../roles/api/bodies.ts'
@@ -40,7 +40,7 @@ const END_TIMEOUT_MS = 2_000
  * Records the entry, does the work, and marks the entry as done. If the work is refused, the entry
  * is removed. So once it has had any effect, it must fail only through `finishing`.
  */
-export async function audited<Result>(
+export async function withAuditLog<Result>(
   call: OfficeCall,
   entry: Entry,
   work: (begun: Begun) => Promise<Result>,
@@ -104,12 +104,12 @@ async function begin(call: OfficeCall, entry: Entry): Promise<Action__Output> {
   const { customers } = call.office
   const { action, subject, note = '', account } = entry
   const concerns = account ? keyMessage(account) : null
-  const told = { operator: call.operator, action, subject, note, account: concerns }
+  const fields = { operator: call.operator, action, subject, note, account: concerns }
   for (let round = 1; ; round += 1) {
     const context =
       round > ROUNDS_MAX ? unkeyedContext() : writeContext(call.idempotency, `record ${round}`)
-    const options = { deadline: unlessTooOld(call.withDeadline().deadline) }
-    const { serial } = await customers.beginAction({ context, action: told }, options)
+    const options = { deadline: unlessUpgrading(call.withDeadline().deadline) }
+    const { serial } = await customers.beginAction({ context, action: fields }, options)
     // A page begins below its cursor. So it has this entry, unless a refusal has removed it.
     const upToIt = { context: {}, cursor: String(serial + 1), limit: 1 }
     const [stored] = (await customers.listActions(upToIt, options)).actions

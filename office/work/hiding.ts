@@ -5,7 +5,7 @@ import * as requests from '../api/requests.ts'
 import { itemBodies, readItem } from './items.ts'
 import { sellerOf } from './names.ts'
 import { checked, type OfficeCall, unlessNotFound } from './office.ts'
-import { type Begun, finishing, audited } from './audit-log.ts'
+import { type Begun, finishing, withAuditLog } from './audit-log.ts'
 
 type Change = { readonly isHidden: boolean; readonly note: string; readonly wholeListing: boolean }
 
@@ -34,7 +34,7 @@ async function setHidden(call: OfficeCall, id: string, change: Change): Promise<
   const others = wholeListing ? item.variants.map((one) => one.id).filter((one) => one !== id) : []
   const action = `${isHidden ? 'hide' : 'unhide'} ${others.length > 0 ? 'listing' : 'item'}`
   const entry = { action, subject: `item ${id}`, note, account: sellerOf(item) }
-  return await audited(call, entry, async (begun) => {
+  return await withAuditLog(call, entry, async (begun) => {
     const set = (itemId: string): Promise<unknown> => {
       const request = { itemId, isHidden, reason: isHidden ? note : '' }
       const context = begun.context(`hide ${itemId}`)
@@ -86,7 +86,7 @@ export async function dismissReports(
   const item = await readItem(call, id).catch((error) => unlessReported(call, id, error))
   const account = item && sellerOf(item)
   const entry = { action: 'dismiss reports', subject: `item ${id}`, note, account }
-  const reportsClosed = await audited(call, entry, (begun) => closeReports(call, begun, [id]))
+  const reportsClosed = await withAuditLog(call, entry, (begun) => closeReports(call, begun, [id]))
   return { reportsClosed }
 }
 

@@ -1,7 +1,7 @@
 /** What the office's views and actions work with: the groups, and who is asking. */
 import { randomUUID } from 'node:crypto'
 import type { ZodType } from 'zod'
-import { type Deadline, remainingMs, unlessTooOld } from '../../common/deadline.ts'
+import { type Deadline, remainingMs, unlessUpgrading } from '../../common/deadline.ts'
 import { AppError, errorTable, type FieldProblem } from '../../common/errors.ts'
 import { openHome } from '../../consortium/http.ts'
 import type { Home } from '../../consortium/link.ts'
@@ -103,7 +103,9 @@ export function commandLineCall(office: Office, key: string = randomUUID()): Off
     office,
     operator: '',
     idempotency: { requestIdFor, fingerprint: '', keepForADay: false },
-    withDeadline: () => ({ deadline: unlessTooOld({ atUnixMs: Date.now() + COMMAND_TIMEOUT_MS }) }),
+    withDeadline: () => ({
+      deadline: unlessUpgrading({ atUnixMs: Date.now() + COMMAND_TIMEOUT_MS }),
+    }),
   }
 }
 

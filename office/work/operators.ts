@@ -8,7 +8,7 @@ import { given, timeOf } from '../../roles/server/wire.ts'
 import type { OperatorBody } from '../api/marketplace-bodies.ts'
 import * as requests from '../api/requests.ts'
 import { checked, type OfficeCall } from './office.ts'
-import { type Entry, audited, wasBegun } from './audit-log.ts'
+import { type Entry, withAuditLog, wasBegun } from './audit-log.ts'
 
 export function operatorIn(reply: { readonly operator: Operator__Output | null }): OperatorBody {
   assert(reply.operator !== null, 'a reply about an operator contains it')
@@ -37,7 +37,7 @@ export async function addOperator(
 ): Promise<OperatorBody> {
   const credentials = await credentialsOf(call, request)
   const entry = { action: 'add operator', subject: `operator ${credentials.username}` }
-  const added = await audited(call, entry, ({ context }) =>
+  const added = await withAuditLog(call, entry, ({ context }) =>
     call.office.customers.addOperator(
       { ...credentials, context: context('add') },
       call.withDeadline(),
@@ -65,7 +65,7 @@ export async function setOperatorPassword(
   tokenHash?: Buffer,
 ): Promise<OperatorBody> {
   const { username, ...credentials } = await credentialsOf(call, request)
-  const changed = await audited(call, passwordEntry(username), ({ context }) => {
+  const changed = await withAuditLog(call, passwordEntry(username), ({ context }) => {
     const change = { ...credentials, ...given({ tokenHash }), context: context('password') }
     return call.office.customers.setOperatorPassword(change, call.withDeadline())
   })
@@ -80,7 +80,7 @@ export async function removeOperator(call: OfficeCall, name: string): Promise<Op
     throw new AppError('FORBIDDEN', { message: 'You cannot remove yourself. Another operator can' })
   }
   const entry = { action: 'remove operator', subject: `operator ${username}` }
-  const removed = await audited(call, entry, ({ context }) => {
+  const removed = await withAuditLog(call, entry, ({ context }) => {
     const removal = { context: context('remove'), usernameKey: key }
     return call.office.customers.removeOperator(removal, call.withDeadline())
   })

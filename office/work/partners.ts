@@ -8,7 +8,7 @@ import { dueTrades } from '../../consortium/trade/settle.ts'
 import type { Freed } from '../../consortium/views.ts'
 import { oneLine } from '../../platform/terminal/style.ts'
 import type { OfficeCall } from './office.ts'
-import { audited } from './audit-log.ts'
+import { withAuditLog } from './audit-log.ts'
 
 type Action<Result> = {
   readonly action: string
@@ -30,7 +30,7 @@ async function once<Result>(
 ): Promise<Result> {
   const home = await call.office.home()
   const entry = { action, subject: oneLine(subject).slice(0, SUBJECT_LENGTH_MAX) }
-  return await audited(call, { ...entry, worksBeforeUpgrade: true }, async ({ isDone }) =>
+  return await withAuditLog(call, { ...entry, worksBeforeUpgrade: true }, async ({ isDone }) =>
     isDone ? whenDone(home) : work(home),
   )
 }

@@ -11,7 +11,7 @@ import * as requests from '../api/requests.ts'
 import { buyerOf, lookUpNames, type NameOf, sellerOf } from './names.ts'
 import { checked, type OfficeCall, Parts, pageOf } from './office.ts'
 import { orderBodies } from './orders.ts'
-import { finishing, audited } from './audit-log.ts'
+import { finishing, withAuditLog } from './audit-log.ts'
 
 function namesIn(call: OfficeCall, purchases: readonly Purchase[]): Promise<NameOf> {
   const lines = purchases.flatMap((purchase) => purchase.lines)
@@ -143,7 +143,7 @@ export async function decideReview(
     account: buyerOf(await readPurchase(call, purchaseId)),
     worksBeforeUpgrade: true,
   }
-  const decided = await audited(call, entry, ({ context }) => {
+  const decided = await withAuditLog(call, entry, ({ context }) => {
     const decision = { context: context('decide'), purchaseId, approve, note }
     return call.office.customers.decideReview(decision, call.withDeadline())
   })

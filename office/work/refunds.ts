@@ -10,7 +10,7 @@ import * as requests from '../api/requests.ts'
 import { buyerOf } from './names.ts'
 import { checked, type OfficeCall, unlessNotFound } from './office.ts'
 import { readPurchase } from './purchases.ts'
-import { audited } from './audit-log.ts'
+import { withAuditLog } from './audit-log.ts'
 
 type Wanted = z.output<typeof requests.refund>
 
@@ -45,7 +45,7 @@ export async function refund(
   }
   const reason = lines.length > 1 || postageOf ? REASON : ''
   const opening = { refundId, purchaseId, lines, restock, reason, ...given({ postageOf }) }
-  const opened = await audited(call, entry, ({ context }) => {
+  const opened = await withAuditLog(call, entry, ({ context }) => {
     // Somebody else may have refunded some of it since it was read.
     const exactly = { ...opening, isExact: true, context: context('refund') }
     return call.office.customers.openRefund(exactly, call.withDeadline())

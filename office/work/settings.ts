@@ -10,7 +10,7 @@ import { readPicture } from '../../seller/pictures/read.ts'
 import type { LegalPageBody, SettingsBody } from '../api/marketplace-bodies.ts'
 import * as requests from '../api/requests.ts'
 import { checked, type OfficeCall } from './office.ts'
-import { type Entry, audited } from './audit-log.ts'
+import { type Entry, withAuditLog } from './audit-log.ts'
 
 function settingsBody({ office }: OfficeCall, settings: Settings__Output): SettingsBody {
   const { name, colour, logoHash, categories, sellersNeedApproval, pages } = settings
@@ -39,7 +39,10 @@ async function change(
   entry: Entry,
   write: (context: WriteContext) => Promise<Settings__Output>,
 ): Promise<SettingsBody> {
-  return settingsBody(call, await audited(call, entry, ({ context }) => write(context('change'))))
+  return settingsBody(
+    call,
+    await withAuditLog(call, entry, ({ context }) => write(context('change'))),
+  )
 }
 
 /** The audit log takes a note of 1,000 characters. */

@@ -6,7 +6,7 @@ import * as requests from '../api/requests.ts'
 import { readAccount } from './accounts.ts'
 import { keyMessage, subjectOf } from './names.ts'
 import { checked, type OfficeCall } from './office.ts'
-import { finishing, audited } from './audit-log.ts'
+import { finishing, withAuditLog } from './audit-log.ts'
 
 type Decision = {
   readonly decision: 'suspend' | 'reinstate' | 'approve'
@@ -48,7 +48,7 @@ async function decide(
   const account = { role, id }
   const entry = { action: `${decision} account`, subject: subjectOf(account), note, account }
   const isSuspension = decision === 'suspend'
-  return await audited(call, entry, async ({ context }) => {
+  return await withAuditLog(call, entry, async ({ context }) => {
     const decided = { account: keyMessage(account), decision, reason: isSuspension ? note : '' }
     await call.office.customers.setStanding(
       { ...decided, context: context('decide') },
@@ -98,10 +98,10 @@ export async function syncStandings(call: OfficeCall): Promise<number> {
       call.withDeadline(),
     )
     // Side by side, so that a products group that is down does not hold up the others.
-    const told = await Promise.allSettled(
+    const results = await Promise.allSettled(
       page.accounts.map(({ account }) => tellStanding(call, account?.id ?? 0)),
     )
-    failed += told.filter(({ status }) => status === 'rejected').length
+    failed += results.filter(({ status }) => status === 'rejected').length
     cursor = page.nextCursor
   } while (cursor !== '')
   return failed
@@ -118,7 +118,7 @@ export async function deleteAccount(
   const account = { role, id }
   const entry = { subject: subjectOf(account), note, account }
   const { customers, products } = call.office
-  return await audited(call, { ...entry, action: 'delete account' }, async ({ context }) => {
+  return await withAuditLog(call, { ...entry, action: 'delete account' }, async ({ context }) => {
     const deleting = { context: context('delete'), account: keyMessage(account) }
     await customers.deleteAccount(deleting, call.withDeadline())
     const left =
@@ -140,7 +140,7 @@ export async function changeTier(
   const { tier } = checked(requests.tier, request)
   const account = checked(requests.accountKey, { role: 'buyer', id: buyerId })
   const entry = { action: 'set tier', subject: subjectOf(account), note: tier, account }
-  return await audited(call, { ...entry, worksBeforeUpgrade: true }, ({ context }) => {
+  return await withAuditLog(call, { ...entry, worksBeforeUpgrade: true }, ({ context }) => {
     const change = { context: context('tier'), accountId: account.id, tier }
     return call.office.customers.setTier(change, call.withDeadline())
   })

@@ -29,10 +29,11 @@ export type Operation = {
   readonly problems?: readonly ErrorCode[]
   /**
    * Whether it needs a session token. `alsoExpired`: even that of an expired session will do.
-   * `optional`: it needs none, but one that is sent must be valid.
+   * `optional`: it needs none, but one that is sent must be valid. This is only for the
+   * documentation. The handler checks the session, so that it can do so while it reads or writes.
    */
   readonly session?: SessionNeed
-  /** Accepts an Idempotency-Key. */
+  /** Documents that it accepts an Idempotency-Key. The handler must use the key. */
   readonly idempotent?: boolean
   /** The other request headers that it uses. */
   readonly headers?: ZodObject
@@ -56,7 +57,7 @@ type NamesIn<Path> = Path extends `${string}{${infer Name}}${infer Rest}`
   : never
 
 /** Fails unless `params` has exactly the names in `path`. */
-export type PathCheck<Op extends Pick<Operation, 'path'>> = Op extends {
+type PathCheck<Op extends Pick<Operation, 'path'>> = Op extends {
   readonly params: { readonly shape: infer Shape }
 }
   ? [keyof Shape, NamesIn<Op['path']>] extends [NamesIn<Op['path']>, keyof Shape]
@@ -66,7 +67,11 @@ export type PathCheck<Op extends Pick<Operation, 'path'>> = Op extends {
     ? { readonly params: ZodObject }
     : unknown
 
-export function defineOperation<const Op extends Operation>(operation: Op & PathCheck<Op>): Op {
+/** Also fails if `Op` has a property that `Known` lacks, such as a misspelt one. */
+export type Checked<Op extends Pick<Operation, 'path'>, Known> = Op &
+  PathCheck<Op> & { readonly [Name in Exclude<keyof Op, keyof Known>]: 'is not a known property' }
+
+export function defineOperation<const Op extends Operation>(operation: Checked<Op, Operation>): Op {
   return operation
 }
 
@@ -110,7 +115,7 @@ export type BodyOf<Op> = Declared<Op> extends { body: infer One } ? JsonFields<O
 
 type AsNumber<Key> = Key extends `${infer Status extends number}` ? Status : Key
 
-/** With those that are spread in for only one role: their keys are optional, and are texts. */
+/** A reply that is spread in under a condition has an optional key, such as `'202'`. It counts. */
 type RepliesOf<Op> =
   Declared<Op> extends { replies: infer Replies }
     ? { [Status in keyof Replies as AsNumber<Status>]-?: NonNullable<Replies[Status]> }

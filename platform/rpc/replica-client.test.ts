@@ -1,7 +1,7 @@
 import { createConnection, createServer, type Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, afterEach, describe, expect, it } from 'vitest'
-import { unlessTooOld } from '../../common/deadline.ts'
+import { unlessUpgrading } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import type { Random } from '../../common/random.ts'
 import { listenLocally } from '../testing/listen.ts'
@@ -319,7 +319,7 @@ describe('a call that fails at one replica', () => {
     })
     const client = connect([upgrading.port], { attemptTimeoutMs: 60_000 })
     const patient = within(60_000)
-    const hurried = { ...patient, deadline: unlessTooOld(patient.deadline) }
+    const hurried = { ...patient, deadline: unlessUpgrading(patient.deadline) }
     await expect(client.call('Say', {}, hurried)).rejects.toMatchObject({
       details: { awaitsUpgrade: true },
     })

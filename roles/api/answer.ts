@@ -40,6 +40,6 @@ export function problemOf(response: AxiosResponse): ApiProblem {
 }
 
 export function decimalsIn({ headers }: AxiosResponse): number | undefined {
-  const told = String(headers['currency-decimals'])
-  return /^\d$/.test(told) ? Number(told) : undefined
+  const reported = String(headers['currency-decimals'])
+  return /^\d$/.test(reported) ? Number(reported) : undefined
 }

@@ -18,7 +18,7 @@ const inOneLine = (value: string, separator: string): string =>
   )
 
 /** Words that people type into a form. */
-export function typed([min, max]: readonly [number, number], example: string, separator = ' ') {
+export function formText([min, max]: readonly [number, number], example: string, separator = ' ') {
   return z
     .string(field.notText)
     .overwrite((value) => inOneLine(value, separator))
@@ -27,8 +27,8 @@ export function typed([min, max]: readonly [number, number], example: string, se
 }
 
 /** Forms send an empty text or null for what is left out. It all becomes the empty text. */
-export function typedIfAny(max: number, example: string, separator?: string) {
-  return typed([0, max], example, separator)
+export function optionalFormText(max: number, example: string, separator?: string) {
+  return formText([0, max], example, separator)
     .nullish()
     .transform((value) => value ?? '')
 }
@@ -41,12 +41,12 @@ export const country = z
 
 export const address = z.strictObject(
   {
-    name: typed([1, recipientLimits.name], 'Ada Lovelace'),
-    line1: typed([1, recipientLimits.line1], '12 Main Street', ', '),
-    line2: typedIfAny(recipientLimits.line2, 'Flat 3', ', '),
-    city: typed([1, recipientLimits.city], 'Boulder'),
-    region: typedIfAny(recipientLimits.region, 'CO'),
-    postalCode: typedIfAny(recipientLimits.postalCode, '80302'),
+    name: formText([1, recipientLimits.name], 'Ada Lovelace'),
+    line1: formText([1, recipientLimits.line1], '12 Main Street', ', '),
+    line2: optionalFormText(recipientLimits.line2, 'Flat 3', ', '),
+    city: formText([1, recipientLimits.city], 'Boulder'),
+    region: optionalFormText(recipientLimits.region, 'CO'),
+    postalCode: optionalFormText(recipientLimits.postalCode, '80302'),
     country,
   },
   { error: 'must have a name, line1, a city and a country' },
@@ -77,7 +77,7 @@ export const orderUnits = z
 
 export const cancellation = z.strictObject({
   lines: orderUnits.meta({ description: 'Without it: all that has not left.' }),
-  reason: typedIfAny(orderLimits.reason, 'I have ordered the wrong size.'),
+  reason: optionalFormText(orderLimits.reason, 'I have ordered the wrong size.'),
 })
 
 export const orderFilters = z.strictObject({

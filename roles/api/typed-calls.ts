@@ -54,21 +54,21 @@ type AnyInput = CallOptions & {
   readonly body?: unknown
 }
 
-/** `Module`: the type of a module that exports operations. `defaults` apply to each call. */
-export function typedCalls<Module>(api: ApiClient, defaults: CallOptions = {}): TypedCalls<Module> {
-  const requestOf = (route: string, input: AnyInput = {}): ApiRequest => {
-    const { params = {}, query = {}, ...options } = input
-    const [method = '', pattern = ''] = route.split(' ')
-    const path = pattern.replace(/\{(\w+)\}/g, (_, name) => encodeURIComponent(`${params[name]}`))
-    return {
-      ...defaults,
-      ...options,
-      method: method.toLowerCase() as ApiRequest['method'],
-      path: pathWithQuery(path, query),
-    }
-  }
+function requestOf(route: string, { params = {}, query = {}, ...options }: AnyInput): ApiRequest {
+  const [method = '', pattern = ''] = route.split(' ')
+  const path = pattern.replace(/\{(\w+)\}/g, (_, name) => encodeURIComponent(`${params[name]}`))
   return {
-    call: async (route: string, input?: AnyInput) => api.call(requestOf(route, input)),
-    request: async (route: string, input?: AnyInput) => api.request(requestOf(route, input)),
-  } as TypedCalls<Module>
+    ...options,
+    method: method.toLowerCase() as ApiRequest['method'],
+    path: pathWithQuery(path, query),
+  }
+}
+
+/** `Module`: the type of a module that exports operations. */
+export function typedCalls<Module>(api: Pick<ApiClient, 'request'>): TypedCalls<Module> {
+  const request = async (route: string, input: AnyInput = {}): Promise<ApiAnswer<unknown>> =>
+    await api.request(requestOf(route, input))
+  const call = async (route: string, input?: AnyInput): Promise<unknown> =>
+    (await request(route, input)).body
+  return { call, request } as TypedCalls<Module>
 }

@@ -1,5 +1,8 @@
-/** The operations of both roles that show the marketplace's name, its looks and its legal pages. */
-import { unlessTooOld } from '../../common/deadline.ts'
+/**
+ * Handles the operations of both roles that show the marketplace's name, its looks and its legal
+ * pages.
+ */
+import { unlessUpgrading } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import type { Api } from '../../platform/http/api.ts'
 import * as operations from '../api/operations/marketplace.ts'
@@ -17,7 +20,7 @@ export function addMarketplace(
   })
   api.operation(operations.showLegalPage, async ({ params, deadline }) => {
     const { slug, title, text } = await groups.customers
-      .getLegalPage({ context: {}, ...params }, { deadline: unlessTooOld(deadline) })
+      .getLegalPage({ context: {}, ...params }, { deadline: unlessUpgrading(deadline) })
       .catch(notFoundIfTooOld)
     return { body: { slug, title, text } }
   })

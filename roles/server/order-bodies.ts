@@ -103,12 +103,12 @@ function storeOf({ storeId, storeName }: { readonly storeId: number; readonly st
 
 type Cancellation = NonNullable<OrderBody['cancellation']>
 
-function cancellationBody(told: NonNullable<Order__Output['cancellation']>): Cancellation {
+function cancellationBody(cancellation: NonNullable<Order__Output['cancellation']>): Cancellation {
   return {
-    state: told.state as Cancellation['state'],
-    by: told.by as Cancellation['by'],
-    reason: told.reason || null,
-    ...(told.lines.length > 0 && { lines: told.lines }),
+    state: cancellation.state as Cancellation['state'],
+    by: cancellation.by as Cancellation['by'],
+    reason: cancellation.reason || null,
+    ...(cancellation.lines.length > 0 && { lines: cancellation.lines }),
   }
 }
 

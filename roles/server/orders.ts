@@ -1,4 +1,4 @@
-/** The REST operations for orders that sellers and buyers have in common. */
+/** Handles the operations for orders that sellers and buyers have in common. */
 import { assert } from '../../common/assert.ts'
 import type { Deadline } from '../../common/deadline.ts'
 import type { Order__Output, OrderReply__Output } from '../../db-products/api.ts'

@@ -1,4 +1,6 @@
-/** The operation by which pages find out that something is paused, and when that is over. */
+/**
+ * Handles the operation by which pages find out that something is paused, and when that is over.
+ */
 import { isOutage } from '../../common/errors.ts'
 import type { Api } from '../../platform/http/api.ts'
 import { shared } from '../../platform/http/probes.ts'

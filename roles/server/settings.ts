@@ -3,7 +3,7 @@
  * asks, and kept for a moment. So a change needs no restart, and an idle server causes no traffic.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type Deadline, unlessOutage, unlessTooOld } from '../../common/deadline.ts'
+import { type Deadline, unlessOutage, unlessUpgrading } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { DEFAULT_CATEGORY } from '../../common/listings.ts'
 import { DEFAULT_SHOP_NAME } from '../../common/office/settings.ts'
@@ -60,7 +60,7 @@ export function createSettings(
   let reading: { readonly sinceMs: number; readonly ended: Promise<void> } | undefined
 
   async function read(given: Deadline): Promise<CurrentSettings> {
-    const deadline = unlessTooOld(given)
+    const deadline = unlessUpgrading(given)
     try {
       return withDefaults(await customers.getSettings({ context: {} }, { deadline }), config)
     } catch (error) {

@@ -8,7 +8,7 @@ import {
 } from '../../common/ledger/payouts.ts'
 import { isCountry } from '../../common/orders/countries.ts'
 import * as field from '../../roles/api/fields.ts'
-import { typed, typedIfAny } from '../../roles/api/order-fields.ts'
+import { formText, optionalFormText } from '../../roles/api/order-fields.ts'
 import { percent } from './money-fields.ts'
 
 /** Banks print numbers in groups, and text that is copied from them has invisible characters. */
@@ -35,7 +35,7 @@ function numberProblem(number: string): string | undefined {
 }
 
 export const newBankAccount = z.strictObject({
-  holder: typed([1, HOLDER_LENGTH_MAX], 'Ada Lovelace').refine(
+  holder: formText([1, HOLDER_LENGTH_MAX], 'Ada Lovelace').refine(
     // The operator opens it in a spreadsheet, which may begin a new cell there.
     (name) => !name.includes(';'),
     { error: 'must not have a semicolon' },
@@ -60,12 +60,14 @@ export const newBankAccount = z.strictObject({
 })
 
 export const newLegalDetails = z.strictObject({
-  name: typed([1, legalLimits.name], 'Lovelace Lamps Ltd'),
+  name: formText([1, legalLimits.name], 'Lovelace Lamps Ltd'),
   addressLines: z
-    .array(typed([1, legalLimits.lineLength], '12 Main Street', ', '), { error: 'must be a list' })
+    .array(formText([1, legalLimits.lineLength], '12 Main Street', ', '), {
+      error: 'must be a list',
+    })
     .min(1, { error: 'must not be empty' })
     .max(legalLimits.lines, { error: `must have at most ${legalLimits.lines} lines` }),
-  taxId: typedIfAny(legalLimits.taxId, 'GB123456789'),
+  taxId: optionalFormText(legalLimits.taxId, 'GB123456789'),
   taxPercent: percent.meta({
     description: 'The rate that your prices and postage include. At most four decimals.',
   }),

@@ -1,4 +1,4 @@
-/** The REST operations with which sellers ship orders, and answer their buyers' returns. */
+/** Handles the operations with which sellers ship orders, and answer their buyers' returns. */
 import type { Api } from '../../platform/http/api.ts'
 import { addOrders, replyWithOrder } from '../../roles/server/orders.ts'
 import { beginWrite } from '../../roles/server/writes.ts'
@@ -14,13 +14,13 @@ export function addSellerOrders(api: Api, options: SellerOptions): void {
 function addShipment(api: Api, options: SellerOptions): void {
   api.operation(
     operations.shipOrder,
-    async ({ request, params: { id: orderId }, body: { lines = [], ...told }, deadline }) => {
+    async ({ request, params: { id: orderId }, body: { lines = [], ...fields }, deadline }) => {
       const { accountId: sellerId, context } = await beginWrite(
         { request, deadline },
         options,
         'order',
       )
-      const shipment = { context, orderId, sellerId, lines, ...told }
+      const shipment = { context, orderId, sellerId, lines, ...fields }
       const reply = await options.groups.products.shipOrder(shipment, { deadline })
       return { ...(await replyWithOrder(reply, options, deadline)), status: 201 }
     },
@@ -30,13 +30,20 @@ function addShipment(api: Api, options: SellerOptions): void {
 function addReturnDecision(api: Api, options: SellerOptions): void {
   api.operation(
     operations.decideReturn,
-    async ({ request, params: { id: orderId, number }, body: { state, ...told }, deadline }) => {
+    async ({ request, params: { id: orderId, number }, body: { state, ...fields }, deadline }) => {
       const { accountId: sellerId, context } = await beginWrite(
         { request, deadline },
         options,
         'order',
       )
-      const decision = { context, orderId, sellerId, number, refund: state === 'refunded', ...told }
+      const decision = {
+        context,
+        orderId,
+        sellerId,
+        number,
+        refund: state === 'refunded',
+        ...fields,
+      }
       const reply = await options.groups.products.decideReturn(decision, { deadline })
       return await replyWithOrder(reply, options, deadline)
     },

@@ -1,6 +1,6 @@
 /**
- * The REST operations for sales, their refunds, and the seller's rating. A seller server only opens
- * a refund. The buyer servers drive it, because only they can call the payment service.
+ * Handles the operations for sales, their refunds, and the seller's rating. A seller server only
+ * opens a refund. The buyer servers drive it, because only they can call the payment service.
  */
 import { AppError } from '../../common/errors.ts'
 import { parsePurchaseId } from '../../common/ids.ts'

@@ -1,4 +1,4 @@
-/** The REST operations for a seller's shipping terms. */
+/** Handles the operations for a seller's shipping terms. */
 import type { Api } from '../../platform/http/api.ts'
 import { shippingBody } from '../../roles/server/order-bodies.ts'
 import { beginWrite } from '../../roles/server/writes.ts'

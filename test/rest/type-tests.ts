@@ -6,6 +6,7 @@ import { expectTypeOf } from 'vitest'
 import { z } from 'zod'
 import * as cart from '../../buyer/api/operations/cart.ts'
 import { officeCalls } from '../../office/api/calls.ts'
+import { operationsOf } from '../../office/api/operations/define.ts'
 import * as items from '../../office/api/operations/items.ts'
 import type { Routes } from '../../office/server/routes.ts'
 import type { Api } from '../../platform/http/api.ts'
@@ -25,6 +26,13 @@ export function declarations() {
   defineOperation({ ...show, path: '/v1/things/{name}', params })
   // @ts-expect-error No schema checks the id.
   defineOperation({ ...show, path: '/v1/things/{id}' })
+  // @ts-expect-error A misspelt property.
+  defineOperation({ ...show, path: '/v1/things', sesion: true })
+
+  const ofOffice = { method: 'get', path: '/v1/things', id: 'list', summary: 'List' } as const
+  operationsOf('Tests')({ ...ofOffice, answer: z.string() })
+  // @ts-expect-error The office has `answer` instead.
+  operationsOf('Tests')({ ...ofOffice, replies: {} })
 }
 
 export function handlers(api: Api, order: OrderBody) {
@@ -90,8 +98,8 @@ export async function clients(api: ApiClient) {
   // @ts-expect-error An unknown filter.
   await call('GET /v1/orders', { query: { limit: 5, status: 'open' } })
 
-  const { write } = officeCalls<typeof items>(api)
-  await write('POST /v1/items/{id}/hide', { params: { id: '3-1' }, body: { reason: 'Forged' } })
+  const { call: office } = officeCalls<typeof items>(api)
+  await office('POST /v1/items/{id}/hide', { params: { id: '3-1' }, body: { reason: 'Forged' } })
   // @ts-expect-error The reason is missing.
-  await write('POST /v1/items/{id}/hide', { params: { id: '3-1' }, body: { note: 'Forged' } })
+  await office('POST /v1/items/{id}/hide', { params: { id: '3-1' }, body: { note: 'Forged' } })
 }

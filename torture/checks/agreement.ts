@@ -49,9 +49,11 @@ export function answersAgree(
     expectEqual(wrong, `${recorded.id}: total`, recorded.total.amount, outcome.value.total.amount)
   }
   // P4. Buyers repeat each purchase until they know its outcome.
-  const told = new Set(attempts.map(({ called: { outcome } }) => outcome.ok && outcome.value.id))
+  const reported = new Set(
+    attempts.map(({ called: { outcome } }) => outcome.ok && outcome.value.id),
+  )
   for (const { id } of purchases.filter(isCompleted)) {
-    if (!told.has(id)) wrong.push(`purchase ${id} is completed, but no buyer was told so`)
+    if (!reported.has(id)) wrong.push(`purchase ${id} is completed, but no buyer was told so`)
   }
   return wrong
 }

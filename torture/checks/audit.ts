@@ -94,14 +94,14 @@ export async function audit(
     commission: books.money?.commission ?? 0,
     ...stores.figures,
   }
-  const told = (...names: string[]): string =>
+  const describe = (...names: string[]): string =>
     Object.entries(figures)
       .flatMap(([name, count]) => (names.includes(name) ? counted(count, name) : []))
       .join(', ')
   const rows: [claim: string, covered: string, wrong: readonly string[]][] = [
     [
       'Every acknowledged write is there',
-      `${told('purchases', 'refunds', 'orders of partners')}, prices, units and votes`,
+      `${describe('purchases', 'refunds', 'orders of partners')}, prices, units and votes`,
       [...answers, ...writes, ...putUp, ...orders.wrong],
     ],
     [
@@ -121,19 +121,19 @@ export async function audit(
     ],
     [
       'Nobody is paid twice',
-      `${told('payouts', 'bounced payouts')}, ${counted(keptOf(transfers), 'minor units paid')}`,
+      `${describe('payouts', 'bounced payouts')}, ${counted(keptOf(transfers), 'minor units paid')}`,
       nobodyIsPaidTwice(ledgers, payouts.transfers),
     ],
     [
       'Each unit is either shipped or cancelled, for good',
-      told('shipments', 'cancellations', 'returns', 'races'),
+      describe('shipments', 'cancellations', 'returns', 'races'),
       [
         ...answersStay(deliveries.answers, sellersOrders),
         ...oneWinsEachRace(deliveries.races, sellersOrders),
       ],
     ],
-    ['Stores agree with their tills', told('receipts', 'orders delivered'), stores.wrong],
-    ['Both marketplaces agree', told('purchases across marketplaces'), trades],
+    ['Stores agree with their tills', describe('receipts', 'orders delivered'), stores.wrong],
+    ['Both marketplaces agree', describe('purchases across marketplaces'), trades],
     [
       'No price is stale',
       `${counted(market.searches.length, 'searches')}, and each purchase`,
@@ -145,7 +145,7 @@ export async function audit(
     ],
     [
       `Purchases end within ${settleWithinMs / 1_000} s after the faults`,
-      told('purchases', 'failed purchases'),
+      describe('purchases', 'failed purchases'),
       [...late, ...settledInTime(all, calmSinceUnixMs, settleWithinMs)],
     ],
   ]

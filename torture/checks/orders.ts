@@ -61,9 +61,9 @@ export function answersStay(answers: readonly OrderBody[], orders: readonly Orde
   }
   for (const order of orders) {
     const numbers = order.shipments.flatMap(({ trackingNumber }) => trackingNumber ?? [])
-    const told = (answersOf.get(order.id) ?? []).flatMap(({ shipments }) => shipments)
+    const reported = (answersOf.get(order.id) ?? []).flatMap(({ shipments }) => shipments)
     for (const [place, number] of numbers.entries()) {
-      const isTold = told.some(({ trackingNumber }) => trackingNumber === number)
+      const isTold = reported.some(({ trackingNumber }) => trackingNumber === number)
       if (isTold && numbers.indexOf(number) === place) continue
       wrong.add(
         `${named(order)} has a shipment ${number} that was not acknowledged, or has it twice`,

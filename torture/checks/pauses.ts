@@ -3,7 +3,7 @@
  * more of a group than it can spare, clients wait until these processes are ready again. That time
  * is an outage, and does not count.
  */
-import { isDatabaseGroup, type PlannedProcess, teamOf } from '../../cluster/plan.ts'
+import { isDatabaseGroup, type PlannedProcess, serviceOf } from '../../cluster/plan.ts'
 import type { FaultRecord } from '../faults/schedule.ts'
 import type { RecordedCall, Span } from '../clients/history.ts'
 
@@ -29,7 +29,7 @@ export function outagesOf(
 /** A database group needs a majority. Of the others, one process is enough. */
 function canWork(processes: readonly Process[], disturbed: ReadonlySet<string>): boolean {
   return processes.every((one) => {
-    const all = processes.filter((other) => teamOf(other) === teamOf(one))
+    const all = processes.filter((other) => serviceOf(other) === serviceOf(one))
     const working = all.filter(({ name }) => !disturbed.has(name)).length
     return isDatabaseGroup(one.group) ? working > all.length / 2 : working > 0
   })

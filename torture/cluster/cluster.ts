@@ -1,7 +1,7 @@
 /** The cluster that a torture run disturbs, on one machine or on several. */
 import type { QueryResultRow } from 'pg'
 import type { Random } from '../../common/random.ts'
-import { type DatabaseGroup, type PlannedProcess, teamOf } from '../../cluster/plan.ts'
+import { type DatabaseGroup, type PlannedProcess, serviceOf } from '../../cluster/plan.ts'
 import { waitUntilReady } from '../../cluster/processes/readiness.ts'
 import type { ReadyReport } from '../../cluster/start/up.ts'
 import { sendSignal } from '../../platform/postgres/processes.ts'
@@ -105,7 +105,7 @@ export function signal(cluster: TortureCluster, name: string, what: NodeJS.Signa
 
 /** `customers`, `products`, `products2`, … */
 export function teamsOf({ processes }: TortureCluster, group: DatabaseGroup): string[] {
-  return [...new Set(processes().flatMap((one) => (one.group === group ? teamOf(one) : [])))]
+  return [...new Set(processes().flatMap((one) => (one.group === group ? serviceOf(one) : [])))]
 }
 
 /** Asks the database of each group of this kind, or of its first replica. */

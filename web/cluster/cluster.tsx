@@ -97,8 +97,8 @@ function Shoppers() {
 const linesShownMax = 60
 
 function Story() {
-  const told = story.value.filter(({ atMs }) => atMs <= liveMs.value).slice(-linesShownMax)
-  const failure = told.findLast(({ tone, atMs }) => tone === 'bad' && atMs >= firstMs.value)
+  const shown = story.value.filter(({ atMs }) => atMs <= liveMs.value).slice(-linesShownMax)
+  const failure = shown.findLast(({ tone, atMs }) => tone === 'bad' && atMs >= firstMs.value)
   return (
     <section class="card stack" aria-label="What happens">
       <div class="row spread replay">
@@ -112,13 +112,13 @@ function Story() {
         </Button>
       </div>
       <small class="muted">
-        {told.length === 0
+        {shown.length === 0
           ? 'Nothing has failed yet.'
           : 'The latest comes first. Click a time to go there.'}
       </small>
       <div class="story" role="log" aria-label="Events, the latest first">
         <ol class="steps">
-          {told.toReversed().map((step) => (
+          {shown.toReversed().map((step) => (
             <StepLine key={`${step.atMs} ${step.text}`} step={step} when={clockText(step.atMs)} />
           ))}
         </ol>

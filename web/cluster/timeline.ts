@@ -101,10 +101,10 @@ export function goLive(): void {
 /** Failures and writes are not mixed: among hundreds of writes, nobody would find an election. */
 export function neighbourStep(direction: 'before' | 'after'): Step | undefined {
   const canShow = ({ atMs }: Step): boolean => atMs >= firstMs.value && atMs <= liveMs.peek()
-  const told = writesOf === undefined ? story.value.filter(canShow) : []
+  const shown = writesOf === undefined ? story.value.filter(canShow) : []
   const isOfGroup = ({ process }: Step): boolean =>
     writesOf === undefined || groupOf(process) === writesOf
-  const within = told.length > 0 ? told : steps.value.filter(canShow).filter(isOfGroup)
+  const within = shown.length > 0 ? shown : steps.value.filter(canShow).filter(isOfGroup)
   return direction === 'before'
     ? within.findLast(({ atMs }) => atMs < momentMs.value)
     : within.find(({ atMs }) => atMs > momentMs.value)
@@ -124,10 +124,10 @@ function mergeUpdate(update: PageUpdate, isFirst: boolean): void {
     : firstMs.value
   firstMs.value = Math.max(sinceMs, watchedSinceMs)
   events.value = eventsSince(all, sinceMs)
-  const told = update.events.filter(isHistory)
-  if (isFirst || told.length > 0) {
+  const shown = update.events.filter(isHistory)
+  if (isFirst || shown.length > 0) {
     history.value = eventsSince(
-      [...(isFirst ? [] : history.value), ...told].sort(byTime),
+      [...(isFirst ? [] : history.value), ...shown].sort(byTime),
       update.nowMs - storyKeptMs,
     )
   }

@@ -86,8 +86,8 @@ async function askForOutages(): Promise<readonly string[] | undefined> {
   const inUse = serverInUse.peek()
   const own = await ask(inUse)
   const others = own?.length === 0 ? [] : servers.filter((server) => server !== inUse)
-  const told = [own, ...(await Promise.all(others.map(ask)))].filter((one) => one !== undefined)
-  const out = told[0]?.filter((group) => told.every((groups) => groups.includes(group)))
+  const answers = [own, ...(await Promise.all(others.map(ask)))].filter((one) => one !== undefined)
+  const out = answers[0]?.filter((group) => answers.every((groups) => groups.includes(group)))
   cutOffServer.value = own?.some((group) => !out?.includes(group)) ? inUse : undefined
   return out
 }

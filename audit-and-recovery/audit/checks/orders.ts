@@ -111,7 +111,7 @@ export function* tradesFitReservations(books: PurchaseBooks): Differences {
         const text = `is ${facts.state ?? 'missing'}, but its reservation is ${state ?? 'missing'}`
         yield found('state', facts, text)
       } else if (reservation !== null && state !== 'released') {
-        for (const told of tradeAddsUp(trade, reservation, books)) yield found(...told)
+        for (const difference of tradeAddsUp(trade, reservation, books)) yield found(...difference)
       }
     }
   }

@@ -105,8 +105,10 @@ function currencyOf(found: readonly Found[], earlier: Earlier | undefined): stri
 
 /** Undefined: neither has stored them. Throws UsageError. */
 function decimalsOf(found: readonly Found[], earlier: Earlier | undefined): number | undefined {
-  const told = found.flatMap(({ survey }) => survey.best?.status.madeWith?.currencyDecimals ?? [])
-  const [own] = told
+  const reported = found.flatMap(
+    ({ survey }) => survey.best?.status.madeWith?.currencyDecimals ?? [],
+  )
+  const [own] = reported
   const before = earlier?.header.currencyDecimals
   if (own === undefined || before === undefined || own === before) return own ?? before
   throw new UsageError(`${earlier?.path} has ${before} decimals, and this marketplace has ${own}.`)

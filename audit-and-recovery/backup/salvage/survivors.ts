@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { z } from 'zod'
 import type { Cluster } from '../../../cluster/cluster.ts'
 import { formatList } from '../../../cluster/format.ts'
-import { planCluster, type ReplicaGroup, teamOf } from '../../../cluster/plan.ts'
+import { planCluster, type ReplicaGroup, serviceOf } from '../../../cluster/plan.ts'
 import { askReplica } from '../../../cluster/status/status.ts'
 import { AppError } from '../../../common/errors.ts'
 import type { Member } from '../../../common/host-port.ts'
@@ -53,7 +53,7 @@ export async function surveyGroup(cluster: Cluster, group: ReplicaGroup): Promis
 }
 
 function askAll({ config }: Cluster, group: ReplicaGroup): Promise<Answer[]> {
-  const plans = planCluster(config).filter((plan) => teamOf(plan) === group.name)
+  const plans = planCluster(config).filter((plan) => serviceOf(plan) === group.name)
   return Promise.all(
     plans.map(async (plan, place) => {
       const about = { name: plan.name, member: group.members[place] as Member }

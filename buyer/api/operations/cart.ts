@@ -4,7 +4,7 @@ import { recipientLimits } from '../../../common/orders/address.ts'
 import { shippingLimits } from '../../../common/orders/shipping.ts'
 import { defineOperation } from '../../../platform/http/operation.ts'
 import * as field from '../../../roles/api/fields.ts'
-import { address, typedIfAny } from '../../../roles/api/order-fields.ts'
+import { address, optionalFormText } from '../../../roles/api/order-fields.ts'
 import { cart, cartVersion } from '../bodies.ts'
 
 const replies = { 200: { description: 'The cart as it is now', schema: cart } }
@@ -117,12 +117,17 @@ const anyDelivery = {
   replies,
 } as const
 
-const example = { name: 'Ada Lovelace', line1: '12 Main Street', city: 'Boulder', country: 'US' }
+const exampleAddress = {
+  name: 'Ada Lovelace',
+  line1: '12 Main Street',
+  city: 'Boulder',
+  country: 'US',
+}
 
-const chosen = z
+const delivery = z
   .strictObject({
     address: address.optional().meta({ description: 'It is remembered for later carts.' }),
-    contact: typedIfAny(recipientLimits.contact, '+1 303 555 0100').meta({
+    contact: optionalFormText(recipientLimits.contact, '+1 303 555 0100').meta({
       description: 'With `address`: a phone number or an e-mail address, for the carrier.',
     }),
     addressId: field.addressId.optional().meta({ description: 'Instead: a remembered address.' }),
@@ -144,7 +149,7 @@ const chosen = z
     if (!address && !addressId && pickup.length === 0)
       problem('address', 'is needed without pickup')
   })
-  .meta({ examples: [{ address: example, pickup: [3] }] })
+  .meta({ examples: [{ address: exampleAddress, pickup: [3] }] })
 
 export const setDelivery = defineOperation({
   ...anyDelivery,
@@ -155,7 +160,7 @@ export const setDelivery = defineOperation({
     'The cart keeps it until it is bought. A seller who does not deliver there is named in ' +
     '`problems`. A cart without a delivery is bought without postage, and its orders have no ' +
     'address.',
-  body: chosen,
+  body: delivery,
   problems: [...problems, 'ADDRESS_NOT_FOUND', 'STORE_NOT_FOUND'],
 })
 

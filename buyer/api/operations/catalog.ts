@@ -78,12 +78,12 @@ export const listBestsellers = defineOperation({
   replies: ranking,
 })
 
-const error = 'must be given 1 to 100 times'
+const wrongCount = { error: 'must be given 1 to 100 times' }
 
-const item = z
+const itemIds = z
   .preprocess(
     (value) => (typeof value === 'string' ? [value] : value),
-    z.array(field.itemId, { error }).min(1, { error }).max(100, { error }),
+    z.array(field.itemId, wrongCount).min(1, wrongCount).max(100, wrongCount),
   )
   .meta({ description: 'Repeat it for all items of a cart.', examples: [['3-1042']] })
 
@@ -94,7 +94,7 @@ export const listBoughtTogether = defineOperation({
   tag: 'Items',
   summary: 'List up to three other items for sale that most buyers have bought with these',
   session: 'optional',
-  query: z.strictObject({ item }),
+  query: z.strictObject({ item: itemIds }),
   replies: ranking,
 })
 

@@ -3,7 +3,7 @@ import { z } from 'zod'
 import { orderLimits } from '../../../common/orders/orders.ts'
 import { defineOperation } from '../../../platform/http/operation.ts'
 import * as field from '../../../roles/api/fields.ts'
-import { orderParams, orderUnits, typed } from '../../../roles/api/order-fields.ts'
+import { orderParams, orderUnits, formText } from '../../../roles/api/order-fields.ts'
 import { order } from '../../../roles/api/orders.ts'
 import { rememberedAddress } from '../delivery-bodies.ts'
 
@@ -18,7 +18,7 @@ export const requestReturn = defineOperation({
   params: orderParams,
   body: z.strictObject({
     lines: orderUnits.meta({ description: 'Without it: all that was shipped.' }),
-    reason: typed([1, orderLimits.reason], 'It is too small.'),
+    reason: formText([1, orderLimits.reason], 'It is too small.'),
   }),
   replies: { 201: { description: 'The order, with its new return last', schema: order } },
   problems: ['ORDER_NOT_FOUND', 'NOT_RETURNABLE', 'IDEMPOTENCY_MISMATCH'],

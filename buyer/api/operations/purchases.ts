@@ -32,7 +32,7 @@ const inAdditionTo = z
 
 const location = { Location: 'The path of the purchase' }
 
-const ofPage = ['QUANTITY_LIMIT', 'PURCHASE_CANCELLED', 'PURCHASE_EXPIRED'] as const
+const hostedProblems = ['QUANTITY_LIMIT', 'PURCHASE_CANCELLED', 'PURCHASE_EXPIRED'] as const
 
 /** `isHosted`: buyers pay on the provider's page. */
 export function buyCart({ isHosted }: { readonly isHosted: boolean }) {
@@ -75,7 +75,7 @@ export function buyCart({ isHosted }: { readonly isHosted: boolean }) {
       'PAYMENT_DECLINED',
       'PURCHASE_REFUSED',
       'PURCHASE_ABANDONED',
-      ...(isHosted ? ofPage : []),
+      ...(isHosted ? hostedProblems : []),
     ],
   })
 }

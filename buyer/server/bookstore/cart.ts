@@ -1,5 +1,5 @@
 /** Fills the cart of a guest of POST /checkout: the items of these names, and their delivery. */
-import { unlessTooOld } from '../../../common/deadline.ts'
+import { unlessUpgrading } from '../../../common/deadline.ts'
 import { AppError } from '../../../common/errors.ts'
 import { groupBy } from '../../../common/group-by.ts'
 import { UNKNOWN_COUNTRY } from '../../../common/orders/countries.ts'
@@ -72,7 +72,7 @@ function lineOf(item: Item__Output, quantity: number) {
 /** It also gives the cart its delivery, unless a group is too old for that. */
 async function chooseLines(wanted: readonly Wanted[], tokenHash: Buffer, call: Call) {
   const { groups, body, idempotency } = call
-  const deadline = unlessTooOld(call.deadline)
+  const deadline = unlessUpgrading(call.deadline)
   const setDelivery = (step: string, to: object) =>
     groups.customers.setDelivery(
       { ...to, context: writeContext(idempotency, step), tokenHash },

@@ -12,7 +12,7 @@ import { foldCase } from '../../../common/unicode.ts'
 import type { Idempotency } from '../../../platform/http/idempotency.ts'
 import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
 import { deriveKey, signText } from '../../../platform/secrets/cluster-key.ts'
-import { typedIfAny } from '../../../roles/api/order-fields.ts'
+import { optionalFormText } from '../../../roles/api/order-fields.ts'
 import { writeContext, writeOnce } from '../../../roles/server/groups.ts'
 import { tokenHash } from '../../../roles/server/sessions.ts'
 import type { BuyerOptions } from '../options.ts'
@@ -84,7 +84,7 @@ async function guestAccount(call: Call): Promise<number> {
   return account.id
 }
 
-const anyLine = typedIfAny(Number.MAX_SAFE_INTEGER, '')
+const anyLine = optionalFormText(Number.MAX_SAFE_INTEGER, '')
 
 /** What fits of a text or a number. Anything else counts as left out. */
 function fitted(value: unknown, field: keyof typeof recipientLimits): string {

@@ -1,6 +1,6 @@
-/** The REST operations with which buyers choose where a cart goes. */
+/** Handles the operations with which buyers choose where a cart goes. */
 import { randomBytes } from 'node:crypto'
-import { type Deadline, unlessTooOld } from '../../../common/deadline.ts'
+import { type Deadline, unlessUpgrading } from '../../../common/deadline.ts'
 import { AppError } from '../../../common/errors.ts'
 import type { CartReply__Output } from '../../../db-customers/api.ts'
 import type { Api } from '../../../platform/http/api.ts'
@@ -18,7 +18,7 @@ export function addDeliveryOperations(api: Api, options: BuyerOptions): void {
         const request = { context: {}, tokenHash: write.tokenHash }
         const { lines } = await customers.getCart(request, { deadline })
         // During an upgrade this fails, and the cart can still be bought without a delivery.
-        const hurried = { deadline: unlessTooOld(deadline) }
+        const hurried = { deadline: unlessUpgrading(deadline) }
         await products.quoteDelivery({ context: {}, lines }, hurried)
         await requireOffered(pickup, lines, options, deadline)
         const to = address

@@ -1,6 +1,6 @@
 /**
- * REST operations for the cart. The customers group keeps its lines, the products group the names
- * and current prices of the items. The answers combine both.
+ * Handles the operations for the cart. The customers group keeps its lines, the products group the
+ * names and current prices of the items. The answers combine both.
  */
 import { isDeepStrictEqual } from 'node:util'
 import { AppError } from '../../../common/errors.ts'

@@ -147,10 +147,10 @@ async function bySellersOfPartner(
     const itemId = idsAtPartner.get(line.itemId)
     return itemId ? { ...line, itemId } : []
   })
-  const told = lines.length > 0 ? await quoteAt?.(partner, { country, lines }) : undefined
-  if (told === 'untracked') return [{ ...whole, isUntracked: true, quote: { postage: 0 } }]
+  const quote = lines.length > 0 ? await quoteAt?.(partner, { country, lines }) : undefined
+  if (quote === 'untracked') return [{ ...whole, isUntracked: true, quote: { postage: 0 } }]
   const toldOf = (itemId: string) =>
-    told?.find(({ itemIds }) => itemIds.includes(idsAtPartner.get(itemId) ?? ''))
+    quote?.find(({ itemIds }) => itemIds.includes(idsAtPartner.get(itemId) ?? ''))
   const bySender = groupBy(whole.lines, ({ itemId }) => {
     const found = toldOf(itemId)
     if (found) return senderOf(found.sellerId, partner)

@@ -25,7 +25,7 @@ import {
   SHIPMENTS_MAX,
 } from './shapes.ts'
 
-const told = ofTrade.extend({
+const updateOfTrade = ofTrade.extend({
   sellerId: field.sellerId,
   news: shape.news.nullable(),
   isAnswer: z.boolean(),
@@ -37,7 +37,7 @@ export const copyCalls = {
     mustApply: true,
     callers: ['buyers'],
     route: 'chosen',
-    shape: told,
+    shape: updateOfTrade,
     apply: takeNews,
     reply: (receipt) => receipt,
   }),
@@ -48,7 +48,7 @@ type Copy = SellerOrderRow & { readonly sharing: ReplicaSync }
 const isCopy = (order: SellerOrderRow): order is Copy => order.sharing?.side === 'buying'
 
 async function takeNews(
-  { partner, purchaseId, sellerId, news: update, isAnswer }: z.output<typeof told>,
+  { partner, purchaseId, sellerId, news: update, isAnswer }: z.output<typeof updateOfTrade>,
   tables: TableSession,
 ): Promise<Outcome<Receipt>> {
   const found = (await ordersOfPurchase(purchaseId, tables))
@@ -84,8 +84,8 @@ function givenUp(copy: Copy): SellerOrderRow {
 function shipmentsWith(copy: Copy, update: OrderUpdate): readonly Shipment[] {
   const { shipments: had } = copy
   if (update.shipmentsBefore > had.length) return had
-  const added = update.shipments.map(({ lines, storeName: name, ...told }) => {
-    return { ...told, lines: unitsNamed(copy, lines), store: name ? { id: 0, name } : null }
+  const added = update.shipments.map(({ lines, storeName: name, ...fields }) => {
+    return { ...fields, lines: unitsNamed(copy, lines), store: name ? { id: 0, name } : null }
   })
   const all = [...had.slice(0, update.shipmentsBefore), ...added].slice(0, SHIPMENTS_MAX)
   // The same revision may come in several messages, and in any order.

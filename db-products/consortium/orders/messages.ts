@@ -55,8 +55,8 @@ export function updateOf(order: OrderView, owner: OwnerSync, had: number): Order
     }),
     shipmentsBefore,
     shipments: firstOf(order.shipments.slice(shipmentsBefore, SHIPMENTS_MAX)).map(
-      ({ lines, store, ...told }) => ({
-        ...told,
+      ({ lines, store, ...fields }) => ({
+        ...fields,
         lines: named(lines),
         storeName: store?.name ?? '',
       }),

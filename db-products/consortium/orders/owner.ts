@@ -145,7 +145,7 @@ async function noteReceipt(
   const isTold =
     sentRevision === revision &&
     receipt.shipments >= Math.min(order.shipments.length, SHIPMENTS_MAX)
-  const told = { ...sharing, revision, shipments: receipt.shipments }
-  tables.put(sellerOrders, { ...order, sharing: told, untold_to: isTold ? null : untold_to })
+  const fields = { ...sharing, revision, shipments: receipt.shipments }
+  tables.put(sellerOrders, { ...order, sharing: fields, untold_to: isTold ? null : untold_to })
   return succeed({})
 }

@@ -14,21 +14,21 @@ import type * as bodies from './bodies.ts'
 import type * as requests from './requests.ts'
 
 export function balanceMethods(api: ApiClient) {
-  const { read, write } = officeCalls<typeof balances>(api)
+  const { call } = officeCalls<typeof balances>(api)
   type Balance = Promise<bodies.ManagedBalanceBody>
   type Details = Promise<bodies.HouseDetailsBody>
   return {
-    getSums: (): Promise<bodies.SumsBody> => read('GET /v1/sums'),
+    getSums: (): Promise<bodies.SumsBody> => call('GET /v1/sums'),
     /** Those with an entry in their ledger, by the id of the seller. */
     listBalances: (query?: CursorQuery): Promise<PageBody<bodies.ManagedBalanceBody>> =>
-      read('GET /v1/balances', { query }),
-    getBalance: (id: number): Balance => read('GET /v1/balances/{id}', { params: { id } }),
+      call('GET /v1/balances', { query }),
+    getBalance: (id: number): Balance => call('GET /v1/balances/{id}', { params: { id } }),
     /** Newest first. */
     listEntries: (id: number, query?: CursorQuery): Promise<PageBody<LedgerEntryBody>> =>
-      read('GET /v1/balances/{id}/entries', { params: { id }, query }),
+      call('GET /v1/balances/{id}/entries', { params: { id }, query }),
     /** The whole CSV file for a month such as `2026-03`. */
     async getSellerStatement(id: number, month: string): Promise<string> {
-      const bytes = await read('GET /v1/balances/{id}/statements/{month}', {
+      const bytes = await call('GET /v1/balances/{id}/statements/{month}', {
         params: { id, month },
         file: { type: 'text/csv', as: 'arraybuffer' },
         lineMs: DOWNLOAD_MAX_MS,
@@ -37,99 +37,99 @@ export function balanceMethods(api: ApiClient) {
     },
     /** For later sales. */
     setCommission: (id: number, percent: number, options?: WriteOptions): Balance =>
-      write('PUT /v1/balances/{id}/commission', { params: { id }, body: { percent }, ...options }),
+      call('PUT /v1/balances/{id}/commission', { params: { id }, body: { percent }, ...options }),
     resetCommission: (id: number, options?: WriteOptions): Balance =>
-      write('DELETE /v1/balances/{id}/commission', { params: { id }, ...options }),
+      call('DELETE /v1/balances/{id}/commission', { params: { id }, ...options }),
     adjustBalance: (
       id: number,
       body: requests.AdjustmentRequest,
       options?: WriteOptions,
-    ): Balance => write('POST /v1/balances/{id}/adjustments', { params: { id }, body, ...options }),
+    ): Balance => call('POST /v1/balances/{id}/adjustments', { params: { id }, body, ...options }),
     /** On the receipts of the marketplace's own items. */
-    getLegalDetails: (): Details => read('GET /v1/legal-details'),
+    getLegalDetails: (): Details => call('GET /v1/legal-details'),
     setLegalDetails: (body: requests.LegalDetailsRequest, options?: WriteOptions): Details =>
-      write('PUT /v1/legal-details', { body, ...options }),
+      call('PUT /v1/legal-details', { body, ...options }),
   }
 }
 
 export function runMethods(api: ApiClient) {
-  const { read, write } = officeCalls<typeof payouts>(api)
+  const { call } = officeCalls<typeof payouts>(api)
   return {
     /** The idempotency key decides the id of the run. PAYOUTS_LOCKED. */
     makeRun: (body: requests.NewRunRequest, options?: WriteOptions): Promise<bodies.RunMadeBody> =>
-      write('POST /v1/payout-runs', { body, ...options }),
+      call('POST /v1/payout-runs', { body, ...options }),
     finishRun: (id: string, options?: WriteOptions): Promise<bodies.RunMadeBody> =>
-      write('POST /v1/payout-runs/{id}/finish', { params: { id }, ...options }),
+      call('POST /v1/payout-runs/{id}/finish', { params: { id }, ...options }),
     listRuns: (query?: requests.RunsQuery): Promise<{ readonly items: bodies.RunBody[] }> =>
-      read('GET /v1/payout-runs', { query }),
+      call('GET /v1/payout-runs', { query }),
     getRun: (id: string): Promise<bodies.RunDetailBody> =>
-      read('GET /v1/payout-runs/{id}', { params: { id } }),
+      call('GET /v1/payout-runs/{id}', { params: { id } }),
     /** PAYOUT_REFUSED if somebody has it, unless `lastFetch` names the newest fetch. */
     fetchBankFile: (
       id: string,
       body?: requests.FetchingRequest,
       options?: WriteOptions,
     ): Promise<bodies.BankFileBody> =>
-      write('POST /v1/payout-runs/{id}/file', { params: { id }, body, ...options }),
+      call('POST /v1/payout-runs/{id}/file', { params: { id }, body, ...options }),
     /** All its open payouts. */
     markRunPaid: (
       id: string,
       body: requests.PayingRequest,
       options?: WriteOptions,
     ): Promise<bodies.RunPaidBody> =>
-      write('POST /v1/payout-runs/{id}/paid', { params: { id }, body, ...options }),
+      call('POST /v1/payout-runs/{id}/paid', { params: { id }, body, ...options }),
   }
 }
 
 export function payoutMethods(api: ApiClient) {
-  const { read, write } = officeCalls<typeof payouts & typeof lock>(api)
+  const { call } = officeCalls<typeof payouts & typeof lock>(api)
   type Marked = Promise<bodies.PayoutMarkedBody>
   return {
     /** Newest first. */
     listPayouts: (query?: requests.PayoutsQuery): Promise<PageBody<bodies.ManagedPayoutBody>> =>
-      read('GET /v1/payouts', { query }),
+      call('GET /v1/payouts', { query }),
     markPayoutPaid: (id: string, body: requests.PayingRequest, options?: WriteOptions): Marked =>
-      write('POST /v1/payouts/{id}/paid', { params: { id }, body, ...options }),
+      call('POST /v1/payouts/{id}/paid', { params: { id }, body, ...options }),
     markPayoutBounced: (
       id: string,
       body: requests.BouncingRequest,
       options?: WriteOptions,
-    ): Marked => write('POST /v1/payouts/{id}/bounced', { params: { id }, body, ...options }),
+    ): Marked => call('POST /v1/payouts/{id}/bounced', { params: { id }, body, ...options }),
     /** PAYOUT_REFUSED without `isUnsent` if its run has fetches, or is from before a restore. */
     cancelPayout: (id: string, body: requests.CancellingRequest, options?: WriteOptions): Marked =>
-      write('POST /v1/payouts/{id}/cancelled', { params: { id }, body, ...options }),
-    getPayoutLock: (): Promise<bodies.LockBody> => read('GET /v1/payout-lock'),
+      call('POST /v1/payouts/{id}/cancelled', { params: { id }, body, ...options }),
+    getPayoutLock: (): Promise<bodies.LockBody> => call('GET /v1/payout-lock'),
     /** One that the bank has got in the time that a restore has lost. */
     enterPayout: (body: requests.LostPayoutRequest, options?: WriteOptions): Marked =>
-      write('POST /v1/payout-lock/payouts', { body, ...options }),
+      call('POST /v1/payout-lock/payouts', { body, ...options }),
     /** All of a file that went to the bank. INVALID_ARGUMENT if it cannot be read. */
     enterBankFile: (
       body: requests.LostFileRequest,
       options?: WriteOptions,
     ): Promise<bodies.PayoutsEnteredBody> =>
-      write('POST /v1/payout-lock/files', { body, ...options }),
+      call('POST /v1/payout-lock/files', { body, ...options }),
     /** Confirms that all lost payouts are entered. */
     unlockPayouts: (options?: WriteOptions): Promise<bodies.LockBody> =>
-      write('POST /v1/payout-lock/unlock', { body: { isConfirmed: true }, ...options }),
+      call('POST /v1/payout-lock/unlock', { body: { isConfirmed: true }, ...options }),
   }
 }
 
 export function providerMethods(api: ApiClient) {
-  const { read, write } = officeCalls<typeof problems>(api)
+  const { call } = officeCalls<typeof problems>(api)
   return {
     /** As Stripe tells them now. None with the mock provider. */
     listPaymentProblems: (): Promise<bodies.PaymentProblemsBody> =>
-      read('GET /v1/payment-problems', slow),
+      call('GET /v1/payment-problems', slow),
     /** `id`: that of a problem of the kind `refund_failed`. */
     payRefundAgain: (id: string, options?: WriteOptions): Promise<void> =>
-      write('POST /v1/payment-problems/{id}/pay-again', { ...slow, params: { id }, ...options }),
+      call('POST /v1/payment-problems/{id}/pay-again', { ...slow, params: { id }, ...options }),
     /** It is listed again only if its status changes. */
     dismissPaymentProblem: (
       id: string,
       body?: NoteRequest,
       options?: WriteOptions,
     ): Promise<void> =>
-      write('POST /v1/payment-problems/{id}/dismiss', {
+      call('POST /v1/payment-problems/{id}/dismiss', {
         ...slow,
         params: { id },
         body,

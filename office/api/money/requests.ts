@@ -5,13 +5,13 @@ import { parsePayoutId, payoutStates, runIdPattern } from '../../../common/ledge
 import { AMOUNT_MAX } from '../../../common/money.ts'
 import type { JsonFields, QueryFields } from '../../../platform/http/operation.ts'
 import * as field from '../../../roles/api/fields.ts'
-import { typed } from '../../../roles/api/order-fields.ts'
+import { formText } from '../../../roles/api/order-fields.ts'
 import { month, percent } from '../../../seller/api/money-fields.ts'
 import { asNumber, flag, id, page } from '../requests.ts'
 
 const amount = field.integer(1, AMOUNT_MAX).meta({ description: 'In minor units.' })
-const reference = typed([1, NOTE_LENGTH_MAX], 'Transfer 2026-0412')
-const reason = typed([1, NOTE_LENGTH_MAX], 'The account is closed.').meta({
+const reference = formText([1, NOTE_LENGTH_MAX], 'Transfer 2026-0412')
+const reason = formText([1, NOTE_LENGTH_MAX], 'The account is closed.').meta({
   description: 'The seller sees it.',
 })
 

@@ -1,12 +1,12 @@
 /** Declares the office's operations. All but the login need a session, and have one answer. */
 import type { ZodType } from 'zod'
-import type { Operation, PathCheck } from '../../../platform/http/operation.ts'
+import type { Checked, Operation } from '../../../platform/http/operation.ts'
 
 type Declaration = Pick<
   Operation,
   'method' | 'id' | 'summary' | 'description' | 'params' | 'query' | 'body' | 'problems'
 > & {
-  /** The gate guards these paths. */
+  /** office/server/gate.ts checks the session for all paths below /v1/. */
   readonly path: `/v1/${string}`
   /** The body of its answer. Without one, the status is 204. */
   readonly answer?: ZodType
@@ -30,7 +30,9 @@ export type OfficeOperation<One> = One & {
 
 /** Returns the `defineOperation` of a tag. Each of its writes takes an Idempotency-Key. */
 export function operationsOf(tag: string) {
-  return <const One extends Declaration>(declared: One & PathCheck<One>): OfficeOperation<One> => {
+  return <const One extends Declaration>(
+    declared: Checked<One, Declaration>,
+  ): OfficeOperation<One> => {
     const { method, problems = [] } = declared
     const idempotent = method !== 'get'
     return {

@@ -5,24 +5,24 @@ import { operationsOf } from './define.ts'
 
 const define = operationsOf('Settings')
 
-const all = { path: '/v1/settings', answer: body.settings } as const
+const ofSettings = { path: '/v1/settings', answer: body.settings } as const
 
 export const getSettings = define({
-  ...all,
+  ...ofSettings,
   method: 'get',
   id: 'getSettings',
   summary: 'Show them',
 })
 
 export const changeSettings = define({
-  ...all,
+  ...ofSettings,
   method: 'patch',
   id: 'changeSettings',
   summary: 'Change those that are given. All servers follow within seconds',
   body: requests.settings,
 })
 
-const logo = { ...all, path: '/v1/settings/logo' } as const
+const logo = { ...ofSettings, path: '/v1/settings/logo' } as const
 
 export const setLogo = define({
   ...logo,
@@ -41,7 +41,7 @@ export const removeLogo = define({
 })
 
 const page = {
-  ...all,
+  ...ofSettings,
   path: '/v1/settings/pages/{slug}',
   params: requests.legalPageKey,
   problems: ['PAGE_NOT_FOUND'],

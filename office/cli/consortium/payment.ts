@@ -23,9 +23,9 @@ export async function payment(
   if (typed === undefined) throw new UsageError('Give --paid or --received.')
   const amount = amountIn(typed, `--${direction}`, connection)
   const request = { direction, amount, reference } as const
-  const audited = await recordPartnerPayment(connection.call(), { name, month }, request)
+  const withAuditLog = await recordPartnerPayment(connection.call(), { name, month }, request)
   const sum = moneyText(connection, { amount, currency: connection.currency })
   const who = direction === 'paid' ? `We have paid ${name}` : `${name} has paid us`
-  printResult(connection, audited, `${who} ${sum} for ${month}.`)
+  printResult(connection, withAuditLog, `${who} ${sum} for ${month}.`)
   say(`To see what is left: ./agora consortium statement ${name} --month ${month}`)
 }

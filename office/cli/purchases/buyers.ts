@@ -4,7 +4,7 @@ import * as requests from '../../api/requests.ts'
 import { accountNamed } from '../../work/accounts.ts'
 import { checked } from '../../work/office.ts'
 import { readPurchase } from '../../work/purchases.ts'
-import { audited } from '../../work/audit-log.ts'
+import { withAuditLog } from '../../work/audit-log.ts'
 import * as refunds from '../../work/refunds.ts'
 import { changeTier } from '../../work/standing.ts'
 import { followRefund, refundText } from '../../../roles/api/refunds.ts'
@@ -59,7 +59,7 @@ async function refundIfLost(
   if (lines !== undefined || postageOf !== undefined) throw refusal
   const { refundLost } = await import('../../../audit-and-recovery/settle/settle.ts')
   const entry = { action: 'refund lost purchase', subject: `purchase ${purchaseId}`, note }
-  const steps = await audited(connection.call(), entry, async () => {
+  const steps = await withAuditLog(connection.call(), entry, async () => {
     const done = await refundLost(connection.cluster, { purchaseId, restock })
     if (done.length === 0) throw refusal
     return done

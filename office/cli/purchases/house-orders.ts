@@ -4,9 +4,9 @@ import { HOUSE_SELLER } from '../../../common/ids.ts'
 import { orderLimits } from '../../../common/orders/orders.ts'
 import type { Order__Output, OrderReply__Output } from '../../../db-products/api.ts'
 import { checked } from '../../work/office.ts'
-import { audited } from '../../work/audit-log.ts'
+import { withAuditLog } from '../../work/audit-log.ts'
 import { wholeReceipt } from '../../../roles/api/order-client.ts'
-import { cancellation, orderUnits, typedIfAny } from '../../../roles/api/order-fields.ts'
+import { cancellation, orderUnits, optionalFormText } from '../../../roles/api/order-fields.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import type { OrderContext } from '../../../roles/cli/orders/commands.ts'
 import type { WriteContext } from '../../../roles/server/groups.ts'
@@ -21,10 +21,10 @@ const sellerId = HOUSE_SELLER
 /** These are checked as at a seller server, because buyers see the texts. */
 const shipment = z.object({
   lines: orderUnits,
-  carrier: typedIfAny(orderLimits.carrier, ''),
-  trackingNumber: typedIfAny(orderLimits.trackingNumber, ''),
+  carrier: optionalFormText(orderLimits.carrier, ''),
+  trackingNumber: optionalFormText(orderLimits.trackingNumber, ''),
 })
-const decision = z.object({ answer: typedIfAny(orderLimits.reason, '') })
+const decision = z.object({ answer: optionalFormText(orderLimits.reason, '') })
 
 export function houseOrders(connection: Connection): OrderContext<Shipper> {
   const { json, currencyDecimals } = connection
@@ -54,7 +54,7 @@ function shipperAt({ customers, products, call }: Connection): Shipper {
   ): Promise<OrderBody> => {
     const entry = { action, subject: `order ${orderId}`, worksBeforeUpgrade: true }
     return bodyOf(
-      audited(call(), entry, ({ context }) =>
+      withAuditLog(call(), entry, ({ context }) =>
         send({ context: context('order'), sellerId, orderId }),
       ),
     )
@@ -80,9 +80,9 @@ function shipperAt({ customers, products, call }: Connection): Shipper {
       )
     },
     async shipOrder(id, body = {}) {
-      const { lines = [], ...told } = checked(shipment, body)
+      const { lines = [], ...fields } = checked(shipment, body)
       return await change('ship order', id, (write) =>
-        products.shipOrder({ ...write, lines, ...told }, withDeadline()),
+        products.shipOrder({ ...write, lines, ...fields }, withDeadline()),
       )
     },
     async cancelOrder(id, body = {}) {
@@ -92,15 +92,15 @@ function shipperAt({ customers, products, call }: Connection): Shipper {
       )
     },
     async decideReturn({ orderId, number }, { state, restock = false, answer }) {
-      const told = {
+      const fields = {
         number,
         refund: state === 'refunded',
         restock,
         ...checked(decision, { answer }),
       }
-      const action = told.refund ? 'accept return' : 'refuse return'
+      const action = fields.refund ? 'accept return' : 'refuse return'
       return await change(action, orderId, (write) =>
-        products.decideReturn({ ...write, ...told }, withDeadline()),
+        products.decideReturn({ ...write, ...fields }, withDeadline()),
       )
     },
   }

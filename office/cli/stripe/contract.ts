@@ -114,8 +114,8 @@ async function sale(trial: Trial): Promise<undefined> {
   expectThat('It, with another amount', await refund(trial, opened, 'a', 1 / 2), 'OTHER_AMOUNT')
   expectThat('More than is left', await refund(trial, opened, 'b', 1), 'DECLINED')
   const refunds = [{ reference: `${reference}-a`, amount: amount.amount / 4 }]
-  const audited = await trial.records.payment(opened)
-  expectThat('What the audit reads', audited, { status: 'APPROVED', ...amount, refunds })
+  const withAuditLog = await trial.records.payment(opened)
+  expectThat('What the audit reads', withAuditLog, { status: 'APPROVED', ...amount, refunds })
 
   const quarter = toStripe(trial.money(amount.amount / 4), trial.api.settings) ?? 0
   const foreign = await trial.api.call('refunds.create', (stripe, limits) =>

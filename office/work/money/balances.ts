@@ -23,7 +23,7 @@ import * as requests from '../../api/money/requests.ts'
 import { type CursorQuery, numbered, page } from '../../api/requests.ts'
 import { lookUpNames, type NameOf, sellerOf } from '../names.ts'
 import { checked, type OfficeCall, pageOf } from '../office.ts'
-import { finishing, audited } from '../audit-log.ts'
+import { finishing, withAuditLog } from '../audit-log.ts'
 import { moneyAt, readBalances, totalsBody } from './sums.ts'
 
 export function datedBankBody(bank: BankAccount__Output | null): ManagedBalanceBody['bank'] {
@@ -116,7 +116,7 @@ async function change(
 ): Promise<ManagedBalanceBody> {
   const { sellerId } = await getBalance(call, checked(numbered, { id }).id)
   const entry = { action, subject: `seller ${sellerId}`, note, account: sellerOf({ sellerId }) }
-  await audited(call, entry, ({ context }) => write({ context: context('change'), sellerId }))
+  await withAuditLog(call, entry, ({ context }) => write({ context: context('change'), sellerId }))
   return await finishing('It is done.', () => getBalance(call, sellerId))
 }
 
@@ -164,9 +164,13 @@ export async function setLegalDetails(
   const details = checked(newLegalDetails, request)
   const legal = legalMessage(details)
   const note = `${details.name}, ${details.taxPercent} % of tax`
-  await audited(call, { action: 'set legal details', subject: 'settings', note }, ({ context }) => {
-    const write = { context: context('legal'), sellerId: HOUSE_SELLER, legal }
-    return call.office.products.setLegalDetails(write, call.withDeadline())
-  })
+  await withAuditLog(
+    call,
+    { action: 'set legal details', subject: 'settings', note },
+    ({ context }) => {
+      const write = { context: context('legal'), sellerId: HOUSE_SELLER, legal }
+      return call.office.products.setLegalDetails(write, call.withDeadline())
+    },
+  )
   return { legal: legalBody(legal) }
 }

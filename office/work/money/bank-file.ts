@@ -9,7 +9,7 @@ import * as requests from '../../api/money/requests.ts'
 import { RECENT_CHANGE_DAYS } from '../../api/money/words.ts'
 import { lookUpNames, sellerOf } from '../names.ts'
 import { checked, type OfficeCall } from '../office.ts'
-import { audited } from '../audit-log.ts'
+import { withAuditLog } from '../audit-log.ts'
 import { fetchesText, fetching, noteOfFetch, readHistory } from './history.ts'
 import { openPayouts } from './payouts.ts'
 import { readRun, requireUnlocked, runBody } from './runs.ts'
@@ -51,7 +51,7 @@ export async function fetchBankFile(
   }
   if (!run.isComplete) throw refusal(`Run ${id} was interrupted. Finish it first.`)
   const entry = { action: fetching, subject: `run ${id}`, note: noteOfFetch(lastFetch) }
-  return await audited(call, entry, async ({ serial }) => {
+  return await withAuditLog(call, entry, async ({ serial }) => {
     const { confirmed, cancelled, ...history } = await readHistory(call, run)
     // A repeat keeps its old entry. A later fetch that has not confirmed it is being refused.
     const fetches = history.fetches.filter(

@@ -7,7 +7,7 @@ import type { LockBody, PayoutMarkedBody, PayoutsEnteredBody } from '../../api/m
 import * as requests from '../../api/money/requests.ts'
 import { sellerOf } from '../names.ts'
 import { checked, type OfficeCall } from '../office.ts'
-import { finishing, audited } from '../audit-log.ts'
+import { finishing, withAuditLog } from '../audit-log.ts'
 import { getBalance } from './balances.ts'
 import { keyOfPayout, markedBody, openPayouts } from './payouts.ts'
 import { readBankFile, type SentPayout } from './read-bank-file.ts'
@@ -34,7 +34,7 @@ export async function getLock(call: OfficeCall): Promise<LockBody> {
 /** The operator confirms that all lost payouts are entered. */
 export async function unlockPayouts(call: OfficeCall): Promise<LockBody> {
   if ((await readSums(call)).isLocked) {
-    await audited(call, { action: 'unlock payouts', subject: 'payouts' }, () =>
+    await withAuditLog(call, { action: 'unlock payouts', subject: 'payouts' }, () =>
       finishing('Payouts may still be locked. Unlock them again.', async () => {
         for (const group of call.office.productGroups) {
           await group.unlockPayouts({ context: unkeyedContext() }, call.withDeadline())
@@ -77,7 +77,7 @@ export async function enterPayout(
     note: `${sum}: ${reference}`,
     account: sellerOf(key),
   }
-  const reply = await audited(call, entry, () => enter(call, { ...key, amount }, reference))
+  const reply = await withAuditLog(call, entry, () => enter(call, { ...key, amount }, reference))
   return await markedBody(call, reply)
 }
 
@@ -99,7 +99,7 @@ export async function enterBankFile(
   }
   const subject = `run ${payouts[0]?.runId}`
   const note = `${payouts.length} in the file: ${reference}`
-  return await audited(call, { action: 'enter file of payouts', subject, note }, () =>
+  return await withAuditLog(call, { action: 'enter file of payouts', subject, note }, () =>
     finishing('Some payouts may be missing. Enter the file again.', () =>
       enterAll(call, payouts, reference),
     ),

@@ -15,7 +15,7 @@ import type { ManagedPayoutBody, PayoutMarkedBody, RunPaidBody } from '../../api
 import * as requests from '../../api/money/requests.ts'
 import { lookUpNames, sellerOf } from '../names.ts'
 import { checked, type OfficeCall, pageOf } from '../office.ts'
-import { finishing, audited } from '../audit-log.ts'
+import { finishing, withAuditLog } from '../audit-log.ts'
 import { datedBankBody } from './balances.ts'
 import { cancelling, fetchesText, readHistory } from './history.ts'
 import { readRun, runBody } from './runs.ts'
@@ -113,7 +113,7 @@ async function mark(
 ): Promise<PayoutMarkedBody> {
   const { id, ...key } = keyOfPayout(payoutId)
   const entry = { action, subject: `payout ${id}`, note, account: sellerOf(key) }
-  const reply = await audited(call, entry, async ({ context, serial }) => {
+  const reply = await withAuditLog(call, entry, async ({ context, serial }) => {
     await allow?.(serial)
     const marking = { context: context('mark'), ...key, state, note }
     return await call.office.products.markPayout(marking, call.withDeadline()).catch((error) => {
@@ -195,7 +195,7 @@ export async function markRunPaid(
       throw error
     }
   }
-  return await audited(call, { action: 'mark run as paid', subject: `run ${id}`, note }, () =>
+  return await withAuditLog(call, { action: 'mark run as paid', subject: `run ${id}`, note }, () =>
     finishing(`Some payouts of run ${id} may still be open. Mark it again.`, async () => {
       let marked = 0
       for await (const page of openPayouts(call, id)) {

@@ -11,7 +11,7 @@ import * as requests from '../../api/money/requests.ts'
 import { PROBLEM_DAYS } from '../../api/money/words.ts'
 import { type NoteRequest, withNote } from '../../api/requests.ts'
 import { checked, type Office, type OfficeCall } from '../office.ts'
-import { audited } from '../audit-log.ts'
+import { withAuditLog } from '../audit-log.ts'
 
 /** Below the time after which the office's client gives up an attempt. */
 const STRIPE_WITHIN_MS = 15_000
@@ -103,7 +103,7 @@ async function remedy<Result>(
     throw new AppError('REFUND_NOT_FOUND', { message: 'This marketplace does not use Stripe.' })
   }
   const entry = { action, subject: `Stripe ${id}`, note }
-  const result = await audited(call, entry, () => work(stripe, id))
+  const result = await withAuditLog(call, entry, () => work(stripe, id))
   counts.delete(office)
   return result
 }

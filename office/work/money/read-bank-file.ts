@@ -47,11 +47,11 @@ export async function readBankFile(bytes: Uint8Array, expected: Expected): Promi
   const payouts = await payoutsIn(bytes, { currency, currencyDecimals })
   const sum = payouts.reduce((before, { amount }) => before + amount, 0)
   if (sum === total) return payouts
-  const [found, told] = [sum, total].map((amount) =>
+  const [found, stated] = [sum, total].map((amount) =>
     formatMoney({ amount, currency }, currencyDecimals),
   )
   throw unreadable(
-    `The payouts of this file add up to ${found}, not to ${told}. Nothing was entered. ` +
+    `The payouts of this file add up to ${found}, not to ${stated}. Nothing was entered. ` +
       'A spreadsheet may have changed it, so use the file as you fetched it.',
   )
 }

@@ -10,7 +10,7 @@ import { timeOf } from '../../../roles/server/wire.ts'
 import type { LeftOutBody, RunBody, RunMadeBody } from '../../api/money/bodies.ts'
 import * as requests from '../../api/money/requests.ts'
 import { checked, type OfficeCall, Parts } from '../office.ts'
-import { finishing, audited } from '../audit-log.ts'
+import { finishing, withAuditLog } from '../audit-log.ts'
 import { findLeftOut, moneyAt, readSums } from './sums.ts'
 
 export const lockReason =
@@ -98,7 +98,7 @@ export async function makeRun(
     subject: `run ${id}`,
     note: minimum > 1 ? `from ${least}` : '',
   }
-  await audited(call, entry, async () => {
+  await withAuditLog(call, entry, async () => {
     const [begun] = await findRuns(call, [id])
     await advance(call, begun ?? { id, minimum, groups: productGroups.length })
   })
@@ -110,7 +110,7 @@ export async function finishRun(call: OfficeCall, id: string): Promise<RunMadeBo
   const run = await readRun(call, id)
   if (!run.isComplete) {
     const entry = { action: 'finish run', subject: `run ${run.id}` }
-    await audited(call, entry, () => advance(call, run))
+    await withAuditLog(call, entry, () => advance(call, run))
   }
   return await outcomeOf(call, run.id)
 }

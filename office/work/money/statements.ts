@@ -1,7 +1,7 @@
 /** The money that has moved for the statements of a consortium. The first products group has it. */
 import { createHash } from 'node:crypto'
 import { assert } from '../../../common/assert.ts'
-import { unlessTooOld } from '../../../common/deadline.ts'
+import { unlessUpgrading } from '../../../common/deadline.ts'
 import { AppError } from '../../../common/errors.ts'
 import { formatMoney } from '../../../common/money.ts'
 import { partnerCalled, readStatement } from '../../../consortium/operator.ts'
@@ -10,7 +10,7 @@ import type { ProductGroup } from '../../../roles/server/groups.ts'
 import { timeOf } from '../../../roles/server/wire.ts'
 import * as requests from '../../api/money/requests.ts'
 import { checked, type OfficeCall, unlessNotUpgraded } from '../office.ts'
-import { finishing, audited } from '../audit-log.ts'
+import { finishing, withAuditLog } from '../audit-log.ts'
 import { moneyAt } from './sums.ts'
 
 /** `month`: in UTC, as in 2026-03. */
@@ -27,7 +27,7 @@ async function readPayments(
   call: OfficeCall,
   { name: partner, month }: StatementKey,
 ): Promise<PartnerPayment[]> {
-  const options = { deadline: unlessTooOld(call.withDeadline().deadline) }
+  const options = { deadline: unlessUpgrading(call.withDeadline().deadline) }
   const list = await firstGroup(call)
     .listPartnerPayments({ context: {}, partner, month }, options)
     .catch(unlessNotUpgraded)
@@ -65,7 +65,7 @@ export async function recordPartnerPayment(
   const note = `${direction} ${sum} for ${month}: ${reference}`
   const entry = { action: 'record payment', subject: `partner ${partner}`, note }
   const isKnown = (await readPayments(call, key)).some((one) => one.id === id)
-  await audited(call, entry, async ({ context }) => {
+  await withAuditLog(call, entry, async ({ context }) => {
     const write = { context: context('pay'), payment: { id, partner, month, amount, reference } }
     const { replayed } = await firstGroup(call).recordPartnerPayment(write, call.withDeadline())
     if (!isKnown || replayed) return

@@ -14,17 +14,20 @@ type Column<Value> = ColumnType & { readonly [holds]: Value }
 /** What the other columns hold. Numbers are safe integers. */
 type Plain = { text: string; bigint: number; integer: number; boolean: boolean; bytea: Uint8Array }
 
-type Declared = keyof Plain | Column<unknown>
+type AnyColumn = keyof Plain | Column<unknown>
 
-type ValueOf<One> = One extends { readonly [holds]: infer Value } ? Value : Plain[One & keyof Plain]
+type ValueOf<Given> = Given extends { readonly [holds]: infer Value }
+  ? Value
+  : Plain[Given & keyof Plain]
 
 export const jsonb = <Value>(): Column<Value> => 'jsonb' as Column<Value>
 
 /** For a column with only certain texts. */
 export const text = <Value extends string>(): Column<Value> => 'text' as Column<Value>
 
-export const nullable = <const One extends Declared>(column: One): Column<ValueOf<One> | null> =>
-  column as Column<ValueOf<One> | null>
+export const nullable = <const Given extends AnyColumn>(
+  column: Given,
+): Column<ValueOf<Given> | null> => column as Column<ValueOf<Given> | null>
 
 export type Table<Row extends object, Key extends keyof Row & string = keyof Row & string> = {
   /** With its schema, such as `state.items`. */
@@ -40,7 +43,7 @@ type RowWith<Columns> = { -readonly [Name in keyof Columns]: ValueOf<Columns[Nam
 
 /** The type of its rows follows from `columns`: see RowOf. */
 export function defineTable<
-  const Columns extends Readonly<Record<string, Declared>>,
+  const Columns extends Readonly<Record<string, AnyColumn>>,
   const Key extends keyof Columns & string,
 >(table: {
   readonly name: string

@@ -1,7 +1,7 @@
 /** `GET /logos/{hash}`: the marketplace's logo. It needs no token, because an <img> sends none. */
 import type { Express } from 'express'
 import { z } from 'zod'
-import { unlessTooOld } from '../../../common/deadline.ts'
+import { unlessUpgrading } from '../../../common/deadline.ts'
 import { AppError } from '../../../common/errors.ts'
 import { isPictureHash } from '../../../common/pictures.ts'
 import { route } from '../../../platform/http/route.ts'
@@ -17,7 +17,7 @@ export function serveLogo(app: Express, customers: Pick<Customers, 'getLogo'>): 
     route({ params }, async ({ response, params: { hash }, deadline }) => {
       if (!isPictureHash(hash)) throw new AppError('PAGE_NOT_FOUND')
       const find = (local: boolean) =>
-        customers.getLogo({ context: { local }, hash }, { deadline: unlessTooOld(deadline) })
+        customers.getLogo({ context: { local }, hash }, { deadline: unlessUpgrading(deadline) })
       // A logo never changes. So a replica that has it need not ask its group.
       const logo = await find(true)
         .catch((error: unknown) => {

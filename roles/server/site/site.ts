@@ -44,7 +44,7 @@ export function createSite(
         : undefined,
     ])
     const otherServers = othersThan(request.get('Host') ?? '', addressLists)
-    const told: SiteSettings = {
+    const fields: SiteSettings = {
       otherServers,
       brand,
       currency,
@@ -56,7 +56,7 @@ export function createSite(
       deskUrl: config.siteUrls.seller[0],
     }
     const head = { ...(item?.head ?? usualHead(role, brand.name)), siteName: brand.name }
-    return { settings: told, otherOrigins: otherServers, head, status: item?.status ?? 200 }
+    return { settings: fields, otherOrigins: otherServers, head, status: item?.status ?? 200 }
   }
   return {
     origins,

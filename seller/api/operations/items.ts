@@ -85,11 +85,12 @@ a barcode, an SKU or a handle. The id stays, also in another category.
 For a variant, a new name, category, description, keywords or pictures are those of its whole listing. \
 Buyers who have the item in their cart must accept a new name or condition before they can buy it.`
 
-export function changePrice(rules: ItemRules) {
+export function editItem(rules: ItemRules) {
   return defineOperation({
     ...anyEdit,
     method: 'patch',
     path: '/v1/items/{id}',
+    // Its id is public, and stays although it edits any field.
     id: 'changePrice',
     summary: 'Edit an item: its price, or any other of its fields',
     description: aboutEdits,

@@ -9,7 +9,7 @@ import {
 } from '../../../common/orders/shipping.ts'
 import { defineOperation } from '../../../platform/http/operation.ts'
 import * as field from '../../../roles/api/fields.ts'
-import { orderParams, orderUnits, typedIfAny } from '../../../roles/api/order-fields.ts'
+import { orderParams, orderUnits, optionalFormText } from '../../../roles/api/order-fields.ts'
 import { order, shippingTerms } from '../../../roles/api/orders.ts'
 
 const write = { tag: 'Orders', session: true, idempotent: true } as const
@@ -26,8 +26,8 @@ export const shipOrder = defineOperation({
   params: orderParams,
   body: z.strictObject({
     lines: orderUnits.meta({ description: 'Without it: all that you can ship.' }),
-    carrier: typedIfAny(orderLimits.carrier, 'USPS'),
-    trackingNumber: typedIfAny(orderLimits.trackingNumber, '9400 1000 0000 0000 0000 00'),
+    carrier: optionalFormText(orderLimits.carrier, 'USPS'),
+    trackingNumber: optionalFormText(orderLimits.trackingNumber, '9400 1000 0000 0000 0000 00'),
   }),
   replies: { 201: { description: 'The order, with its new shipment last', schema: order } },
   problems: ['ORDER_NOT_FOUND', 'ORDER_NOT_OPEN', 'QUANTITY_LIMIT', 'IDEMPOTENCY_MISMATCH'],
@@ -47,7 +47,7 @@ export const decideReturn = defineOperation({
       .boolean({ error: 'must be true or false' })
       .default(false)
       .meta({ description: 'Put the refunded units back on sale.' }),
-    answer: typedIfAny(orderLimits.reason, 'Thank you, it has arrived.'),
+    answer: optionalFormText(orderLimits.reason, 'Thank you, it has arrived.'),
   }),
   replies: { 200: { description: 'The order', schema: order } },
   problems: ['ORDER_NOT_FOUND', 'NOT_RETURNABLE', 'IDEMPOTENCY_MISMATCH'],
@@ -88,7 +88,7 @@ const list = <Entry extends z.ZodType>(entry: Entry, max: number) =>
 
 const pickup = z.strictObject({
   storeId: field.integer(1, Number.MAX_SAFE_INTEGER).meta({ examples: [3] }),
-  where: typedIfAny(shippingLimits.whereLength, '12 Main Street, 9 to 5'),
+  where: optionalFormText(shippingLimits.whereLength, '12 Main Street, 9 to 5'),
   name: z
     .string()
     .optional()

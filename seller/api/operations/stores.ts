@@ -110,14 +110,15 @@ export const listStock = defineOperation({
   replies: pageOf(bodies.stock),
 })
 
-const show = z.enum(['all', 'open'], { error: 'must be all or open' }).default('all')
-
 export const listStoreOrders = defineOperation({
   ...read,
   path: '/v1/store-orders',
   id: 'listStoreOrders',
   summary: 'List the online orders for items that lie in stores, newest first',
-  query: z.strictObject({ ...field.page, show }),
+  query: z.strictObject({
+    ...field.page,
+    show: z.enum(['all', 'open'], { error: 'must be all or open' }).default('all'),
+  }),
   replies: pageOf(bodies.storeOrder),
 })
 

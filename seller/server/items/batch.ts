@@ -1,4 +1,4 @@
-/** The REST operations that put up, edit or remove many items with one command. */
+/** Handles the operations that put up, edit or remove many items with one command. */
 import type { z } from 'zod'
 import type { FieldProblem } from '../../../common/errors.ts'
 import { fitsVersion9, type Refused__Output } from '../../../db-products/api.ts'

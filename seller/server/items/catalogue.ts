@@ -1,4 +1,7 @@
-/** The REST operations that import and export need: all items in full, and the limits of new ones. */
+/**
+ * Handles the operations that import and export need: all items in full, and the limits of new
+ * ones.
+ */
 import type { Item__Output } from '../../../db-products/api.ts'
 import type { Api } from '../../../platform/http/api.ts'
 import { clientAddressOf } from '../../../platform/http/rate-limit.ts'

@@ -1,4 +1,4 @@
-/** The REST operations that change an item: its fields, its units and its pictures. */
+/** Handles the operations that change an item: its fields, its units and its pictures. */
 import type { Request } from 'express'
 import { AppError } from '../../../common/errors.ts'
 import type { ItemReply__Output } from '../../../db-products/api.ts'
@@ -25,7 +25,7 @@ function addFieldsAndUnits(api: Api, options: SellerOptions): void {
     groups: { products },
     config,
   } = options
-  api.operation(operations.changePrice(config), async ({ request, params, body, deadline }) => {
+  api.operation(operations.editItem(config), async ({ request, params, body, deadline }) => {
     const { itemId, ...editor } = await editOf({ request, params, deadline }, options)
     const { price, ...others } = body
     // This one also works while the group is of data version 9.

@@ -1,4 +1,4 @@
-/** The REST operations that put up one item, show one, and list them. */
+/** Handles the operations that put up one item, show one, and list them. */
 import { AppError } from '../../../common/errors.ts'
 import { fitsVersion9 } from '../../../db-products/api.ts'
 import type { Api } from '../../../platform/http/api.ts'

@@ -1,4 +1,6 @@
-/** The REST operations for a seller's bank account, and for the legal details on its receipts. */
+/**
+ * Handles the operations for a seller's bank account, and for the legal details on its receipts.
+ */
 import type { Balance__Output } from '../../../db-products/api.ts'
 import type { Api } from '../../../platform/http/api.ts'
 import {

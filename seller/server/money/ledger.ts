@@ -1,4 +1,4 @@
-/** The REST operations that read a seller's ledger: balance, entries, statements and payouts. */
+/** Handles the operations that read a seller's ledger: balance, entries, statements and payouts. */
 import { type Amounts, earnedIn } from '../../../common/ledger/entries.ts'
 import { DAY_MS } from '../../../common/time.ts'
 import type { Api } from '../../../platform/http/api.ts'

@@ -1,4 +1,4 @@
-/** The REST operations of sellers for their stores. Those of tills have their own files. */
+/** Handles the operations of sellers for their stores. Those of tills have their own files. */
 import { storeLimits } from '../../../common/stores.ts'
 import type { JsonList__Output } from '../../../db-products/api.ts'
 import type { Api } from '../../../platform/http/api.ts'

@@ -1,4 +1,7 @@
-/** The operation that tills call all the time. It needs no session, and so no customers group. */
+/**
+ * Handles the operation that tills call all the time. It needs no session, and so no customers
+ * group.
+ */
 import { randomUUID } from 'node:crypto'
 import type { Deadline } from '../../../common/deadline.ts'
 import type { TillAnswer, TillRequest, TillUpdate } from '../../../common/stores.ts'

@@ -127,19 +127,23 @@ export async function saveBankFile(
   if (file === '-' && connection.json)
     throw new UsageError('The file is CSV. With --json, name it.')
   if (file !== '-') requireRoomAt(file)
-  const { text, ...told } = await fetchBankFile(connection.call(), id, { lastFetch: again }).catch(
-    (error: unknown) => {
-      if (!(error instanceof AppError) || error.details.lastFetch === undefined) throw error
-      const flag = `--again ${error.details.lastFetch} (the number of the latest fetch in the record)`
-      const message = `${error.message}\nTo confirm, add: ${flag}`
-      throw new AppError(error.code, { message })
-    },
-  )
+  const { text, ...fields } = await fetchBankFile(connection.call(), id, {
+    lastFetch: again,
+  }).catch((error: unknown) => {
+    if (!(error instanceof AppError) || error.details.lastFetch === undefined) throw error
+    const flag = `--again ${error.details.lastFetch} (the number of the latest fetch in the record)`
+    const message = `${error.message}\nTo confirm, add: ${flag}`
+    throw new AppError(error.code, { message })
+  })
   if (file === '-') writeFileContent(text)
   else {
     saveFile(file, text)
-    printResult(connection, { ...told, file }, `Wrote ${countText(connection, told)} to ${file}.`)
+    printResult(
+      connection,
+      { ...fields, file },
+      `Wrote ${countText(connection, fields)} to ${file}.`,
+    )
   }
-  sayWarnings(told.warnings)
+  sayWarnings(fields.warnings)
   say(`Give it to the bank once, and keep it. Then: ./agora payouts paid ${id} --reference TEXT`)
 }

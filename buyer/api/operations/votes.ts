@@ -1,6 +1,5 @@
-/** The REST operations for voting on items and reporting them. */
+/** The REST operations for voting on items that one has bought. */
 import { z } from 'zod'
-import { REASON_LENGTH_MAX } from '../../../common/office/standing.ts'
 import { defineOperation } from '../../../platform/http/operation.ts'
 import * as bodies from '../../../roles/api/bodies.ts'
 import * as field from '../../../roles/api/fields.ts'
@@ -33,23 +32,4 @@ export const showFeedback = defineOperation({
   params: field.itemParams,
   replies: { 200: { description: 'Your vote. Null: you can still vote', schema: ownVote } },
   problems: ['NOT_PURCHASED'],
-})
-
-const reason = field
-  .text(1, REASON_LENGTH_MAX)
-  .meta({ description: 'One line.', examples: ['This is a forgery.'] })
-
-export const reportItem = defineOperation({
-  method: 'post',
-  path: '/v1/items/{id}/reports',
-  id: 'reportItem',
-  tag: 'Feedback',
-  summary: 'Report an item to the operator. Its seller is not told',
-  description: 'Until the operator has decided, a further report replaces your reason.',
-  session: true,
-  idempotent: true,
-  params: field.itemParams,
-  body: z.strictObject({ reason }),
-  replies: { 204: { description: 'The operator will see it' } },
-  problems: ['ITEM_NOT_FOUND', 'ACCOUNT_RESTRICTED', 'QUANTITY_LIMIT', 'IDEMPOTENCY_MISMATCH'],
 })
