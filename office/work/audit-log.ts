@@ -63,7 +63,7 @@ type OpenEntry = Pick<Begun, 'isDone' | 'serial'> & {
   end(hadEffect: boolean): Promise<void>
 }
 
-/** For work that `recorded` does not fit. An entry that is not ended is shown as unsure. */
+/** For work that `withAuditLog` does not fit. An entry that is not ended shows as unsure. */
 export async function beginEntry(call: OfficeCall, entry: Entry): Promise<OpenEntry> {
   try {
     const stored = await begin(call, entry)
