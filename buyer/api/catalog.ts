@@ -1,5 +1,5 @@
 /** The methods of a buyer's client that find and show items and sellers. They need no account. */
-import type { QueryOf } from '../../platform/http/operation.ts'
+import type { AnswerOf, QueryOf } from '../../platform/http/operation.ts'
 import type { ItemBody, PageBody, PageQuery } from '../../roles/api/bodies.ts'
 import type { ApiClient, ReadOptions } from '../../roles/api/http-client.ts'
 import type { ShippingTermsBody } from '../../roles/api/orders.ts'
@@ -7,7 +7,8 @@ import { typedCalls } from '../../roles/api/typed-calls.ts'
 import type { FoundItemBody, SellerRatingBody } from './bodies.ts'
 import type * as operations from './operations/catalog.ts'
 
-type Found = PageBody<FoundItemBody> & { readonly partial?: true; readonly incomplete?: true }
+type Found = PageBody<FoundItemBody> &
+  Omit<AnswerOf<typeof operations.searchItems>, 'items' | 'next'>
 
 type Search = QueryOf<typeof operations.searchItems>
 

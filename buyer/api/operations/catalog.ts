@@ -39,11 +39,11 @@ const searchQuery = z
     { path: ['maxPrice'], error: 'must not be below minPrice' },
   )
 
-const partial = z.literal(true).exactOptional().meta({
+const partial = z.literal(true).optional().meta({
   description: 'Too many items have these words to look at all of them. Better matches may exist.',
 })
 
-const incomplete = z.literal(true).exactOptional().meta({
+const incomplete = z.literal(true).optional().meta({
   description: 'A part of the marketplace cannot be reached at the moment. Its items are missing.',
 })
 
