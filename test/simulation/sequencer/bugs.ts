@@ -275,7 +275,7 @@ export const sequencerBugs = {
   skipFencing: [
     {
       file: 'membership/rebuild.ts',
-      find: 'if (knownIncarnation(node, from) <= asked)',
+      find: 'if (knownIncarnation(node, from) <= incarnation)',
       replace: 'if (false)',
     },
   ],
