@@ -14,6 +14,7 @@ import { createBoughtTogether } from './purchase/bought-together.ts'
 import { createBuy } from './purchase/buy.ts'
 import { createCheckout } from './purchase/checkout.ts'
 import { connectProviders } from './purchase/connect.ts'
+import { watchDisputes } from './purchase/disputes.ts'
 import { createCancel } from './purchase/hosted/cancel.ts'
 import { createPaymentWatch } from './purchase/hosted/watch.ts'
 import { createOutcomes } from './purchase/outcomes.ts'
@@ -97,6 +98,12 @@ const recovery = startRecovery({
   onError: (error) => logger.error({ err: error }, 'stalled purchases cannot be listed'),
 })
 void eraseDeletedAccounts(shop, turn, stopping.signal)
+if (providers.hosted) {
+  const { listDisputes } = providers.hosted
+  const onError = (error: unknown): void =>
+    logger.warn({ err: error }, 'the orders may not know of a dispute at Stripe')
+  void watchDisputes({ listDisputes, groups, turn, signal: stopping.signal, onError })
+}
 const mailer = await startMail(shop, {
   config,
   turn,

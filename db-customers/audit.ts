@@ -15,8 +15,8 @@ const purchaseColumns = [
 const refundColumns = ['id', 'state', 'lines', 'total', 'opened_at_ms'] as const
 
 /**
- * Versions before 12 lack `postage` and `delivery`, and those before 14 `checkout`. No part of an
- * address is read.
+ * Versions before 12 lack `postage` and `delivery`, those before 14 `checkout`, and those before 16
+ * `decision`. No part of an address is read.
  */
 export type AuditedPurchase = Pick<PurchaseRow, (typeof purchaseColumns)[number]> &
   Partial<Pick<PurchaseRow, 'postage'>> & {
@@ -24,7 +24,7 @@ export type AuditedPurchase = Pick<PurchaseRow, (typeof purchaseColumns)[number]
     readonly checkout?: Pick<Checkout, 'provider' | 'id'> | null
   }
 export type AuditedRefund = Pick<RefundRow, (typeof refundColumns)[number]> &
-  Partial<Pick<RefundRow, 'postage'>>
+  Partial<Pick<RefundRow, 'postage' | 'decision'>>
 
 /** The record of each view. */
 export type CustomersRecords = {
@@ -55,7 +55,7 @@ export const customersViews: Readonly<Record<keyof CustomersRecords, View>> = {
          FROM state.purchases WHERE id = asked.key`,
       ),
       refunds: allRows(
-        `SELECT ${refundColumns}, postage FROM state.refunds
+        `SELECT ${refundColumns}, postage, decision FROM state.refunds
          WHERE purchase_id = asked.key ORDER BY serial`,
       ),
     },

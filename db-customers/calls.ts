@@ -21,6 +21,7 @@ import { purchaseQueries } from './purchases/queries.ts'
 import { unpaidCalls } from './purchases/unpaid.ts'
 import { queueCalls } from './queue/calls.ts'
 import { refundCalls } from './refunds/calls.ts'
+import { refundQueries } from './refunds/queries.ts'
 import { reportCalls } from './reports/calls.ts'
 import { screeningCalls } from './screening/calls.ts'
 import { sessionCalls } from './sessions/calls.ts'
@@ -43,6 +44,7 @@ export const customersCalls = {
   ...screeningCalls,
   ...queueCalls,
   ...refundCalls,
+  ...refundQueries,
   ...workClaimCalls,
   ...deletionCalls,
   ...linkCalls,

@@ -59,6 +59,7 @@ function postageIn(postage: readonly Postage[] | null | undefined, { currency }:
 
 function showRefund(refund: RefundRow) {
   const { id, purchase_id: purchaseId, seller_id: sellerId, state, total, restock } = refund
+  const adjustment = refund.decision?.rebate?.adjustment
   return {
     id,
     purchaseId,
@@ -68,6 +69,9 @@ function showRefund(refund: RefundRow) {
     postage: postageIn(refund.postage, total),
     total: { amount: total.amount, currency: total.currency },
     restock,
+    kind: refund.decision?.kind,
+    adjustment: adjustment ? { amount: adjustment, currency: total.currency } : undefined,
+    isPaidElsewhere: refund.decision?.isPaidElsewhere,
     reason: refund.reason ?? undefined,
     failure: refund.failure ?? undefined,
     createdAt: new Date(refund.opened_at_ms).toISOString(),

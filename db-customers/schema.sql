@@ -93,6 +93,17 @@ CREATE TABLE IF NOT EXISTS state.addresses (
 );
 CREATE INDEX IF NOT EXISTS addresses_by_buyer ON state.addresses (buyer_id, place);
 
+CREATE TABLE IF NOT EXISTS state.notes (
+  kept_with   text    COLLATE "C" NOT NULL,
+  place       integer NOT NULL,
+  purchase_id text    COLLATE "C" NOT NULL,
+  buyer_id    bigint  NOT NULL,
+  text        text    COLLATE "C" NOT NULL,
+  PRIMARY KEY (kept_with, place)
+);
+CREATE INDEX IF NOT EXISTS notes_by_purchase ON state.notes (purchase_id);
+CREATE INDEX IF NOT EXISTS notes_by_buyer ON state.notes (buyer_id);
+
 CREATE TABLE IF NOT EXISTS state.dropped_addresses (
   id text COLLATE "C" PRIMARY KEY
 );
@@ -184,7 +195,8 @@ CREATE TABLE IF NOT EXISTS state.refunds (
   reason       text    COLLATE "C",
   failure      text    COLLATE "C",
   postage      jsonb,
-  checkout_id  text    COLLATE "C"
+  checkout_id  text    COLLATE "C",
+  decision     jsonb
 );
 CREATE INDEX IF NOT EXISTS refunds_by_purchase ON state.refunds (purchase_id, serial);
 CREATE INDEX IF NOT EXISTS refunds_open ON state.refunds (serial)

@@ -2,6 +2,7 @@
  * What each data version has changed in the customers group. How to add to it:
  * "Changing what is stored" in CONTRIBUTING.md.
  */
+import { isPlain } from '../common/orders/refunds.ts'
 import type { Migration, Translation } from '../replication/state-machine/application.ts'
 import type { CustomersCommand } from './calls.ts'
 
@@ -85,6 +86,11 @@ export const migrations: readonly Migration[] = [
       ALTER TABLE state.purchases ADD COLUMN checkout jsonb;
       ALTER TABLE IF EXISTS state.refunds ADD COLUMN checkout_id text COLLATE "C"`,
   },
+  {
+    to: 16,
+    // A refund keeps what its order has decided.
+    sql: 'ALTER TABLE IF EXISTS state.refunds ADD COLUMN decision jsonb',
+  },
 ]
 
 /** Only for new fields. A new command needs none: its `since` keeps it from older replicas. */
@@ -148,6 +154,21 @@ export const translations: readonly Translation<CustomersCommand>[] = [
       if (command.type !== 'advancePurchase') return command
       const { to, authorizationId } = command
       return to === 'unpaid' || (to === 'queued' && authorizationId === '') ? undefined : command
+    },
+  },
+  {
+    from: 16,
+    // Refunds have a decision, and purchases a note. A purchase cannot wait for that.
+    back(command) {
+      switch (command.type) {
+        case 'openRefund':
+          return isPlain(command.decision) ? { ...command, decision: undefined } : undefined
+        case 'openPurchase':
+        case 'openHostedPurchase':
+          return { ...command, note: undefined }
+        default:
+          return command
+      }
     },
   },
 ]

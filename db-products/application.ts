@@ -13,6 +13,7 @@ import { restoreLedger } from './ledger/restored.ts'
 import { enterSlot, skipNumbers } from './numbers.ts'
 import { markMoreItems } from './office/marking.ts'
 import { restoreOrders } from './orders/cancel.ts'
+import { remindAnew, remindSellers } from './orders/reminders.ts'
 import { keepCounterInMemory } from './search/follower.ts'
 import { postpone, routeDueOrders } from './stores/orders.ts'
 import { restoreStores } from './stores/restored.ts'
@@ -49,6 +50,7 @@ export function productsApplication(currency: string, group = 1): Application<Pr
       const left = [
         await routeDueOrders(tables, groupTimeMs),
         await markMoreItems(tables),
+        await remindSellers(tables, groupTimeMs),
         await releaseDue(tables, groupTimeMs),
       ]
       // One order can weigh as much as all other steps together.
@@ -57,6 +59,7 @@ export function productsApplication(currency: string, group = 1): Application<Pr
     async groupTimeCorrected(tables, byMs) {
       await postpone(tables, byMs)
       await postponeReleases(tables, byMs)
+      await remindAnew(tables)
     },
     audit: productsViews,
     async restored(tables, { gap, atMs }) {

@@ -29,7 +29,10 @@ import { hidingCalls } from './office/calls.ts'
 import { managedItemQueries } from './office/items.ts'
 import { managedOrderQueries } from './office/orders.ts'
 import { orderCalls } from './orders/calls.ts'
+import { correctionCalls } from './orders/corrections.ts'
+import { disputeCalls } from './orders/disputes.ts'
 import { orderQueries } from './orders/queries.ts'
+import { refundingCalls } from './orders/refund-calls.ts'
 import { orderRefundCalls } from './orders/refunds.ts'
 import { returnCalls } from './orders/returns.ts'
 import { pictureCalls } from './pictures/calls.ts'
@@ -68,6 +71,9 @@ export const productsCalls = {
   ...shippingCalls,
   ...orderCalls,
   ...returnCalls,
+  ...correctionCalls,
+  ...refundingCalls,
+  ...disputeCalls,
   ...orderRefundCalls,
   ...orderQueries,
   ...sharedOrderCalls,

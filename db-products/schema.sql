@@ -164,7 +164,13 @@ CREATE TABLE IF NOT EXISTS state.seller_orders (
   is_restored     boolean NOT NULL,
   sharing         jsonb,
   untold_to       text COLLATE "C",
-  placed_at_ms    bigint NOT NULL
+  placed_at_ms    bigint NOT NULL,
+  postage_rate    jsonb,
+  rebates         jsonb,
+  remarks         jsonb,
+  disputes        jsonb,
+  ready_at_ms     bigint,
+  reminded_at_ms  bigint
 );
 CREATE INDEX IF NOT EXISTS seller_orders_by_seller
   ON state.seller_orders (seller_id, placed_at_ms, id);
@@ -178,6 +184,13 @@ CREATE INDEX IF NOT EXISTS seller_orders_ended
   ON state.seller_orders (seller_id, state, placed_at_ms, id) WHERE state <> 'open';
 CREATE INDEX IF NOT EXISTS seller_orders_returning
   ON state.seller_orders (seller_id, placed_at_ms, id) WHERE has_open_return;
+CREATE INDEX IF NOT EXISTS seller_orders_waiting
+  ON state.seller_orders (placed_at_ms, id) WHERE state = 'open' OR has_open_return;
+CREATE INDEX IF NOT EXISTS seller_orders_owing ON state.seller_orders (placed_at_ms, id)
+  WHERE NOT is_due AND (postage_state = 'owed' OR rebates -> 'granted' <> rebates -> 'refunded'
+    OR lines @? '$[*] ? (@.cancelled + @.returned > @.refunded)');
+CREATE INDEX IF NOT EXISTS seller_orders_disputed ON state.seller_orders (placed_at_ms, id)
+  WHERE disputes @> '[{"state": "open"}]' OR disputes @> '[{"state": "lost"}]';
 CREATE INDEX IF NOT EXISTS seller_orders_due ON state.seller_orders (id) WHERE is_due;
 CREATE INDEX IF NOT EXISTS seller_orders_untold
   ON state.seller_orders (untold_to, id) WHERE untold_to IS NOT NULL;
@@ -433,7 +446,8 @@ CREATE TABLE IF NOT EXISTS state.order_books (
   shipments      integer NOT NULL,
   released       integer NOT NULL,
   credited       jsonb NOT NULL,
-  booked         jsonb NOT NULL
+  booked         jsonb NOT NULL,
+  held           jsonb
 ) WITH (fillfactor = 80);
 
 CREATE TABLE IF NOT EXISTS state.releases (
@@ -452,6 +466,7 @@ CREATE TABLE IF NOT EXISTS state.credit_notes (
   lines        jsonb NOT NULL,
   postage      bigint NOT NULL,
   tax          bigint NOT NULL,
+  adjustment   bigint,
   PRIMARY KEY (order_id, entry_id)
 );
 

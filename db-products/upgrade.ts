@@ -1,4 +1,5 @@
 import { type DetailName, detailNames, detailRules, type Details } from '../common/item-details.ts'
+import { isPlain } from '../common/orders/refunds.ts'
 import { takesBack } from '../common/stores.ts'
 import type { Migration, Translation } from '../replication/state-machine/application.ts'
 import type { ProductsCommand } from './calls.ts'
@@ -166,6 +167,20 @@ export const migrations: readonly Migration[] = [
     // Items can be hidden.
     sql: 'ALTER TABLE state.items ADD COLUMN hidden jsonb',
   },
+  {
+    to: 16,
+    // Orders can refund amounts, and hold their money for returns and disputes.
+    sql: `
+      ALTER TABLE IF EXISTS state.seller_orders
+        ADD COLUMN postage_rate jsonb,
+        ADD COLUMN rebates jsonb,
+        ADD COLUMN remarks jsonb,
+        ADD COLUMN disputes jsonb,
+        ADD COLUMN ready_at_ms bigint,
+        ADD COLUMN reminded_at_ms bigint;
+      ALTER TABLE IF EXISTS state.order_books ADD COLUMN held jsonb;
+      ALTER TABLE IF EXISTS state.credit_notes ADD COLUMN adjustment bigint`,
+  },
 ]
 
 export const translations: readonly Translation<ProductsCommand>[] = [
@@ -181,6 +196,7 @@ export const translations: readonly Translation<ProductsCommand>[] = [
   { from: 14, back: withoutLedger },
   // Version 14 takes all reports at once.
   { from: 15, back: (one) => (one.type === 'takeReports' ? { ...one, inSteps: undefined } : one) },
+  { from: 16, back: withoutDecisions },
   // A detail needs no entry of its own: its rule says since when it exists.
   ...detailNames.map((name) => ({
     from: detailRules[name].since,
@@ -244,6 +260,31 @@ function withoutLedger(command: ProductsCommand): ProductsCommand {
       return command
   }
 }
+
+/** A partner asks again for a hold that we have not taken. */
+function withoutDecisions(command: ProductsCommand): ProductsCommand | undefined {
+  switch (command.type) {
+    case 'cancelOrder':
+      return command.writesOff ? undefined : command
+    case 'refundTradedSale':
+      return command.from ? undefined : command
+    case 'countRefund':
+      return isPlain(command.decision) ? { ...command, decision: undefined } : undefined
+    case 'closeOrderRefund':
+      return { ...command, orderId: undefined }
+    case 'takeWishes':
+      return { ...command, wishes: withoutHolds(command.wishes) }
+    case 'takeNews':
+      return { ...command, news: command.news && withoutHolds(command.news) }
+    default:
+      return command
+  }
+}
+
+const withoutHolds = <Message extends { readonly holds?: number }>({
+  holds: _,
+  ...rest
+}: Message) => rest
 
 function inVersion9(command: ProductsCommand): ProductsCommand | undefined {
   switch (command.type) {

@@ -9,6 +9,7 @@ import { formatMoney, type Money } from '../common/money.ts'
 import type { RefundRequest, RefundResult } from '../payment-soap/client.ts'
 import { amountProblem, toStripe } from './amounts.ts'
 import { type Api, connect, isRefusal, type StripeOptions, unavailable } from './api.ts'
+import { listDisputes, type SeenDispute } from './disputes.ts'
 import { keys } from './metadata.ts'
 import { giveAllBack, refund } from './refunds.ts'
 import {
@@ -72,6 +73,8 @@ export type HostedPaymentClient = {
     request: RefundRequest & { readonly checkoutId: string },
     deadline?: Deadline,
   ): Promise<RefundResult>
+  /** Those of the last year. */
+  listDisputes(deadline?: Deadline): Promise<SeenDispute[]>
   close(): void
 }
 
@@ -91,6 +94,7 @@ export function createStripeClient(options: StripeOptions): HostedPaymentClient 
       if (intent?.status !== 'succeeded' || amount === undefined) return 'DECLINED'
       return await refund(api, intent, { reference, amount })
     },
+    listDisputes: (deadline) => listDisputes(until(deadline)),
     close,
   }
 }

@@ -7,6 +7,7 @@ import { AppError } from '../common/errors.ts'
 import { formatMoney, type Money } from '../common/money.ts'
 import { fromStripe } from './amounts.ts'
 import { type Api, everyOf, unlessMissing } from './api.ts'
+import { disputesSince, stateOfDispute } from './disputes.ts'
 import { keys, note, purchaseOf, referenceOf, VOID_REFERENCE } from './metadata.ts'
 import { createRefund, hasFailed, refundsOf } from './refunds.ts'
 import { expanded } from './sessions.ts'
@@ -60,11 +61,7 @@ export async function findProblems(api: Api, sinceUnixMs = 0): Promise<StripePro
       stripe.refunds.list({ ...wanted, ...paging }, limits),
     ),
   )
-  const disputes = everyOf((paging) =>
-    api.call('disputes.list', (stripe, limits) =>
-      stripe.disputes.list({ ...wanted, ...paging }, limits),
-    ),
-  )
+  const disputes = disputesSince(api, sinceUnixMs)
   const problems: StripeProblem[] = []
   const newer: Newer = { made: new Set(), replaced: new Set() }
   for (const subjects of [refunds, disputes]) {
@@ -99,11 +96,9 @@ function kindOfRefund(refund: Stripe.Refund, paid: Paid, newer: Newer): Kind | u
   return refund.status === 'succeeded' ? undefined : 'refund-pending'
 }
 
-const endedWell: readonly string[] = ['won', 'warning_closed', 'prevented']
-
-function kindOfDispute({ status }: Stripe.Dispute, { intent }: Paid): Kind | undefined {
+function kindOfDispute(dispute: Stripe.Dispute, { intent }: Paid): Kind | undefined {
   const isOwed = intent.metadata[keys.voided] === 'disputed'
-  return endedWell.includes(status) && !isOwed ? undefined : 'dispute'
+  return stateOfDispute(dispute) === 'won' && !isOwed ? undefined : 'dispute'
 }
 
 function described(api: Api, kind: Kind, subject: Subject, { purchaseId }: Paid): StripeProblem {
@@ -129,8 +124,13 @@ function described(api: Api, kind: Kind, subject: Subject, { purchaseId }: Paid)
   }
 }
 
+const disputeTexts = {
+  lost: 'is lost. Decide at its orders who bears it.',
+  open: "is open. Answer it in Stripe's Dashboard.",
+  won: "has ended, but the purchase was given up. Refund it in Stripe's Dashboard.",
+}
+
 function outcomeOf(kind: Kind, subject: Subject): string {
-  const status = String(subject.status)
   switch (kind) {
     case 'refund-pending':
       return 'is pending at Stripe. If it stays so, check the balance of the Stripe account.'
@@ -144,9 +144,7 @@ function outcomeOf(kind: Kind, subject: Subject): string {
     case 'refund-repeated':
       return 'was made twice by Stripe. The buyer has got too much.'
     case 'dispute':
-      if (status === 'lost') return 'is lost. The seller still has the money.'
-      if (!endedWell.includes(status)) return "is open. Answer it in Stripe's Dashboard."
-      return "has ended, but the purchase was given up. Refund it in Stripe's Dashboard."
+      return disputeTexts[stateOfDispute(subject as Stripe.Dispute)]
   }
 }
 

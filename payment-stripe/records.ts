@@ -3,6 +3,7 @@ import type { Deadline } from '../common/deadline.ts'
 import type { AuditedPayment } from '../payment-soap/ledger-pages.ts'
 import { fromStripe } from './amounts.ts'
 import { type Api, connect, pageAfter, type StripeOptions } from './api.ts'
+import { listDisputes, type SeenDispute } from './disputes.ts'
 import { purchaseOf, VOID_REFERENCE } from './metadata.ts'
 import { dismiss, findProblems, payAgain, type StripeProblem } from './problems.ts'
 import { ownAmounts, refundsOf } from './refunds.ts'
@@ -45,6 +46,8 @@ export type StripeRecords = {
   payAgain(id: string, deadline?: Deadline): Promise<boolean>
   /** The operator has dealt with this problem. It is listed again only if its status changes. */
   dismiss(id: string, deadline?: Deadline): Promise<void>
+  /** Those of the last year. */
+  listDisputes(deadline?: Deadline): Promise<SeenDispute[]>
   close(): void
 }
 
@@ -63,6 +66,7 @@ export function openStripeRecords(options: StripeOptions): StripeRecords {
     problems: (from, deadline) => findProblems(until(deadline), from?.sinceUnixMs),
     payAgain: (id, deadline) => payAgain(until(deadline), id),
     dismiss: (id, deadline) => dismiss(until(deadline), id),
+    listDisputes: (deadline) => listDisputes(until(deadline)),
     close,
   }
 }

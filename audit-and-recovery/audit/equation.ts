@@ -9,12 +9,13 @@
  */
 import { HOUSE_SELLER, parsePurchaseId } from '../../common/ids.ts'
 import { allOf, owedIn, type SomeAmounts } from '../../common/ledger/entries.ts'
-import { senderOf, sumOfPostage } from '../../common/orders/shipping.ts'
+import { postageLeftIn, senderOf, sumOfPostage } from '../../common/orders/shipping.ts'
 import { isOpen, isRefundOpen } from '../../common/purchase-states.ts'
 import {
   type GroupBooks,
   ordersIn,
   type Order,
+  postageRepaidIn,
   type PurchaseBooks,
   senderIn,
   unitsOf,
@@ -108,7 +109,7 @@ export function termsOfPurchase(books: PurchaseBooks): Terms {
   return addTerms([
     {
       charged: isCharged ? payment.amount : 0,
-      refunded: isCharged ? sum(payment.refunds, ({ amount }) => amount) : 0,
+      refunded: isCharged ? sum(payment.refunds, ({ amount }) => amount) + paidElsewhere(books) : 0,
       debtToPartners: sum(trades, ({ side, amount }) => (side === 'buying' ? amount : -amount)),
       earlierSales: sum(groups, earlierSalesIn),
       underWay: sum(booked, ({ goods, postage }) => goods + postage),
@@ -120,8 +121,18 @@ export function termsOfPurchase(books: PurchaseBooks): Terms {
   ])
 }
 
-const postageKeptIn = ({ origin, postage, postage_state }: Order): number =>
-  origin === null && postage_state !== 'refunded' ? postage : 0
+/** Such as by the buyer's bank, after a dispute. */
+function paidElsewhere({ refunds }: PurchaseBooks): number {
+  return sum(refunds, ({ state, decision, total }) =>
+    state === 'completed' && decision?.isPaidElsewhere ? total.amount : 0,
+  )
+}
+
+const adjustedIn = ({ rebates }: Order): number => rebates?.refunded.adjustment ?? 0
+
+/** What is left of an order apart from its units. */
+const postageKeptIn = (order: Order): number =>
+  order.origin === null ? order.postage - postageRepaidIn(order) - adjustedIn(order) : 0
 
 function earlierSalesIn({ sales, trades, sellerOrders = [], orderBooks = [] }: GroupBooks): number {
   const inLedger = sellerOrders.filter(({ id }) => orderBooks.some((one) => one.order_id === id))
@@ -143,7 +154,8 @@ function aheadOfBuyer({ groups, refunds }: PurchaseBooks): number[] {
   const bought = groups
     .flatMap(({ trades }) => trades)
     .filter(({ side, state }) => side === 'buying' && state === 'sold')
-  return bought.flatMap(({ partner, lines, parcels }) => [
+  const ofCopies = ordersIn({ groups }).flatMap((order) => (order.origin ? -adjustedIn(order) : []))
+  const ofTrades = bought.flatMap(({ partner, lines, parcels }) => [
     ...lines.map(
       ({ copyId = '', cancelled, price }) => (cancelled - unitsOf(copyId, units)) * price,
     ),
@@ -152,6 +164,7 @@ function aheadOfBuyer({ groups, refunds }: PurchaseBooks): number[] {
       return (parcel.isPostageRefunded ? parcel.postage : 0) - sumOfPostage(repaid)
     }),
   ])
+  return [...ofTrades, ...ofCopies]
 }
 
 /** Its buyer has all the money back, but a seller may have spent the postage. */
@@ -164,7 +177,7 @@ function stillOwedFor(books: PurchaseBooks): number {
 function postageWithoutSale(books: PurchaseBooks): number {
   if (!books.groups.some(({ reservation }) => reservation?.state === 'released')) return 0
   const senders = new Set(ordersIn(books).map(senderIn))
-  const kept = (books.purchase?.postage ?? []).filter(({ isRefunded }) => !isRefunded)
+  const kept = postageLeftIn(books.purchase ?? {})
   return sumOfPostage(kept.filter(({ sender }) => !senders.has(sender)))
 }
 

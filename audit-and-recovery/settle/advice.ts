@@ -1,5 +1,5 @@
 /** What the operator can do about the differences that are left after settling. */
-import { parseOrderRefundId } from '../../common/orders/orders.ts'
+import { parseOrderRefundId } from '../../common/orders/refunds.ts'
 import { leftOf, type PurchaseBooks } from '../audit/checks/books.ts'
 import type { Difference } from '../audit/difference.ts'
 import { goodsText, isAnywhere } from './steps.ts'

@@ -1,7 +1,15 @@
 /** Works out the refunds whose records are lost, from the payment service and from the orders. */
 import type { Purchase } from '../../buyer/purchase/ports.ts'
-import { openUnits, orderRefundId, parseOrderRefundId } from '../../common/orders/orders.ts'
-import { senderOf, sumOfPostage } from '../../common/orders/shipping.ts'
+import { openUnits } from '../../common/orders/orders.ts'
+import {
+  isNoRebate,
+  orderRefundId,
+  parseOrderRefundId,
+  type Rebate,
+  rebateInId,
+  type RefundDecision,
+} from '../../common/orders/refunds.ts'
+import { postageLeftIn, senderOf, sumOfPostage } from '../../common/orders/shipping.ts'
 import { groupOfItem, groupOfNumber } from '../../common/product-groups.ts'
 import { refundIdOf } from '../../common/stores.ts'
 import type { AuditedPayment } from '../../payment-soap/ledger-pages.ts'
@@ -28,6 +36,7 @@ export type LostRefund = {
   readonly restock: boolean
   readonly postageOf?: string[]
   readonly reason?: string
+  readonly decision?: RefundDecision
 }
 
 const reason = 'These units were cancelled or returned.'
@@ -44,8 +53,6 @@ function leftIn({ lines }: Purchase): Left[] {
   })
 }
 
-const postageLeft = ({ postage }: Purchase) => postage.filter(({ isRefunded }) => !isRefunded)
-
 /** Undefined unless the amount has exactly one explanation. */
 export function explainRepayment(
   repayment: Repayment,
@@ -53,15 +60,95 @@ export function explainRepayment(
   books: PurchaseBooks,
 ): LostRefund | undefined {
   const { reference: id, amount } = repayment
+  const due = explainByDue(id, books)
+  if (due !== undefined) return due
+  const rebate = rebateInId(id)
+  if (!isNoRebate(rebate)) return explainRebate({ ...repayment, rebate }, purchase, books)
   if (parseOrderRefundId(id)) return explainByOrder(repayment, purchase, books)
   const left = leftIn(purchase)
   // Nobody knows whether the units have come back, and none must be sold twice.
   const lost = { id, restock: false }
-  if (worthOf(left) + sumOfPostage(postageLeft(purchase)) === amount) return { ...lost, lines: [] }
+  if (worthOf(left) + sumOfPostage(postageLeftIn(purchase)) === amount)
+    return { ...lost, lines: [] }
+  // The operator's refund of a purchase has a part for each order.
+  const ofSenders = [...new Set(left.map(({ sender }) => sender))].flatMap((sender) => {
+    const lines = left.filter((line) => line.sender === sender)
+    const postage = postageLeftIn(purchase).filter((one) => one.sender === sender)
+    const isAll = /-\d+$/.test(id.slice(23)) && worthOf(lines) + sumOfPostage(postage) === amount
+    return isAll
+      ? { ...lost, lines: asUnits(lines), postageOf: postage.map(() => sender), reason }
+      : []
+  })
+  if (ofSenders.length > 0) return ofSenders.length === 1 ? ofSenders[0] : undefined
   // A seller refunds one line at a time. What a store or a partner cannot deliver may be several.
   const isUndelivered = [refundIdOf(0).slice(0, -1), 'trade-'].some((start) => id.startsWith(start))
   const lines = theOnly(isUndelivered ? [left] : left.map((line) => [line]), amount)
   return lines && { ...lost, lines, ...(isUndelivered && { reason }) }
+}
+
+/** The id of this refund says what it has besides units. So an amount is never taken for units. */
+function explainRebate(
+  { reference: id, amount, rebate }: Repayment & { readonly rebate: Rebate },
+  purchase: Purchase,
+  books: PurchaseBooks,
+): LostRefund | undefined {
+  const made = parseOrderRefundId(id)
+  const rest = amount - rebate.postage - rebate.adjustment
+  const orders = ordersIn(books).filter((order) => order.id === (made?.orderId ?? order.id))
+  const found = orders.flatMap((order) => {
+    const sender = senderIn(order)
+    const own = leftIn(purchase).filter((line) => line.sender === sender)
+    const possible = made ? possibleIn(order, made.number, own) : own
+    const hasPostage = postageLeftIn(purchase).some(
+      (one) => one.sender === sender && one.amount === order.postage,
+    )
+    const whole = hasPostage && rebate.postage === 0 && rest >= order.postage
+    return [
+      ...combinations(possible, rest).map((lines) => ({
+        order,
+        own,
+        lines,
+        withPostage: rebate.postage > 0,
+      })),
+      ...(whole ? combinations(possible, rest - order.postage) : []).map((lines) => ({
+        order,
+        own,
+        lines,
+        withPostage: true,
+      })),
+    ]
+  })
+  const [{ order, own = [], lines, withPostage } = {}, second] = found
+  if (!order || !lines || second !== undefined) return undefined
+  const isDecided = made !== undefined && made.number <= order.refund_count
+  if (!isDecided && mayBeEither(order, lines, own)) return undefined
+  const decision = {
+    orderId: order.id,
+    kind: lines.length > 0 ? 'units' : 'amount',
+    rebate,
+  } as const
+  return {
+    id,
+    lines,
+    postageOf: withPostage ? [senderIn(order)] : [],
+    restock: false,
+    reason: 'This was refunded.',
+    decision,
+  }
+}
+
+/** An order remembers a refund until it is counted. */
+function explainByDue(id: string, books: PurchaseBooks): LostRefund | undefined {
+  const order = ordersIn(books).find(({ refunds }) => refunds.some((one) => one.id === id))
+  const due = order?.refunds.find((one) => one.id === id)
+  if (!order || !due?.kind) return undefined
+  const { kind, rebate, withPostage, isRestocked: restock } = due
+  const lines = order.lines
+    .map(withItemId)
+    .map(({ itemId, serial }) => ({ itemId, quantity: unitsOfSerial(serial, [due]) }))
+  const postageOf = withPostage || rebate?.postage ? [senderIn(order)] : []
+  const decision = { orderId: order.id, kind, rebate }
+  return { id, lines: asUnits(lines), postageOf, restock, reason: due.reason || reason, decision }
 }
 
 function explainByOrder(
@@ -77,11 +164,11 @@ function explainByOrder(
   // The order may be lost, too. Then it is that of any sender.
   const senders = order
     ? [senderIn(order)]
-    : [...new Set([...left, ...postageLeft(purchase)].map(({ sender }) => sender))]
+    : [...new Set([...left, ...postageLeftIn(purchase)].map(({ sender }) => sender))]
   const choices = senders.map((sender) => ({
     sender,
     lines: order ? possibleIn(order, number, left) : left.filter((one) => one.sender === sender),
-    postage: sumOfPostage(postageLeft(purchase).filter((one) => one.sender === sender)),
+    postage: sumOfPostage(postageLeftIn(purchase).filter((one) => one.sender === sender)),
   }))
   // Postage goes back only with all that is left of an order. Nothing has left the seller then.
   const whole = choices.filter(
@@ -99,7 +186,7 @@ function explainByOrder(
 
 /** The units that the refund with this number can have had. The order may remember it. */
 function possibleIn(order: Order, number: number, left: readonly Left[]): Left[] {
-  const due = order.refunds.filter(({ id }) => id === orderRefundId(order.id, number))
+  const due = order.refunds.filter(({ id }) => parseOrderRefundId(id)?.number === number)
   return order.lines.map(withItemId).flatMap((line) => {
     const found = left.find(({ itemId }) => itemId === line.itemId)
     if (found === undefined) return []
@@ -169,10 +256,14 @@ export function unpaidRefundOf(
   if (hasCountedMore || books.refunds.some(({ state }) => state === 'failed')) return undefined
   const missing = Array.from({ length: order.refund_count }, (_, n) =>
     orderRefundId(order.id, n + 1),
-  ).filter((id) => ![...refunds, ...order.refunds].some((known) => known.id === id))
+  ).filter(
+    (id) => ![...refunds, ...order.refunds].some((known) => `${known.id}-`.startsWith(`${id}-`)),
+  )
   // None is missing if a restored order has given a refund the id of an earlier one.
   const [id = order.is_restored ? orderRefundId(order.id, 0) : undefined, second] = missing
   if (id === undefined || second !== undefined) return undefined
   const postageOf = postage > 0 ? [senderIn(order)] : []
+  // Its id and its total had a rebate, which nobody knows any more.
+  if (order.rebates) return undefined
   return { id, lines: asUnits(lines), postageOf, restock: false, reason }
 }

@@ -2,12 +2,19 @@
 import { createHash } from 'node:crypto'
 import { purchaseRecords } from '../../buyer/purchase/services.ts'
 import type { Refund } from '../../buyer/purchase/ports.ts'
-import { parseOrderRefundId, RETURN_REASON } from '../../common/orders/orders.ts'
+import { parseOrderRefundId } from '../../common/orders/refunds.ts'
 import { moneyOf } from '../../roles/server/wire.ts'
-import { ordersIn, type PurchaseBooks, withItemId } from '../audit/checks/books.ts'
+import {
+  movesMoney,
+  ordersIn,
+  postageRepaidIn,
+  type PurchaseBooks,
+  withItemId,
+} from '../audit/checks/books.ts'
 import { reservedPostage } from '../audit/checks/postage.ts'
 import { sum } from '../audit/difference.ts'
 import { newWrite, withDeadline } from '../../cluster/office/calls.ts'
+import { decisionMessage } from '../../common/orders/refund-decision.ts'
 import { explainRepayment, type LostRefund, unpaidRefundOf } from './lost-refunds.ts'
 import {
   goodsText,
@@ -37,7 +44,8 @@ export async function* settleRefunds(books: PurchaseBooks, steps: Steps): Settli
 }
 
 async function* record({ id, ...what }: LostRefund, books: PurchaseBooks, steps: Steps): Settling {
-  const request = { context: newWrite(), refundId: id, purchaseId: books.id, ...what }
+  const decision = what.decision ? decisionMessage(what.decision) : null
+  const request = { context: newWrite(), refundId: id, purchaseId: books.id, ...what, decision }
   if (
     await unlessRefused(steps.customers.openRefund({ ...request, isLost: true }, withDeadline()))
   ) {
@@ -52,7 +60,8 @@ async function* finish(refundId: string, books: PurchaseBooks, steps: Steps): Se
   // It may have failed since the books were read.
   if (refund === null || refund.state === 'failed') return
   const { purchaseId, lines, postage, restock, state } = refund
-  if (!books.payment?.refunds.some(({ reference }) => reference === refundId)) {
+  const isRepaid = books.payment?.refunds.some(({ reference }) => reference === refundId)
+  if (!isRepaid && movesMoney(refund)) {
     // Asking for a payment that is unknown would void it.
     const hasPayment =
       books.payment?.status === 'APPROVED' || books.payment?.status === 'AUTHORIZED'
@@ -73,7 +82,11 @@ async function* finish(refundId: string, books: PurchaseBooks, steps: Steps): Se
   const isCounted = await count(refund, books, steps)
   if (state !== 'completed') await advance('completed')
   if (state !== 'completed' || (isCounted && !wasCounted(books))) {
-    const what = [goodsText(lines), postage.length > 0 && 'the postage'].filter(Boolean)
+    const what = [
+      goodsText(lines),
+      postage.length > 0 && 'the postage',
+      (refund.decision?.rebate?.adjustment ?? 0) > 0 && 'an amount',
+    ].filter(Boolean)
     const isKept = !restock && lines.length > 0
     yield `booked refund ${refundId} of ${what.join(' and ')}${isKept ? ', without restocking' : ''}`
   }
@@ -84,18 +97,22 @@ function wasCounted({ refunds, groups }: PurchaseBooks): boolean {
   const completed = refunds.flatMap(({ state, lines }) => (state === 'completed' ? lines : []))
   const counted = groups.flatMap(({ sales }) => sales)
   const postage = refunds.flatMap((one) => (one.state === 'completed' ? (one.postage ?? []) : []))
-  const orders = ordersIn({ groups }).filter(({ postage_state }) => postage_state === 'refunded')
+  const orders = ordersIn({ groups })
+  const adjusted = sum(refunds, ({ state, decision }) =>
+    state === 'completed' ? (decision?.rebate?.adjustment ?? 0) : 0,
+  )
   return (
     sum(counted, ({ refunded }) => refunded) >= sum(completed, ({ quantity }) => quantity) &&
-    orders.length >= postage.length
+    sum(orders, postageRepaidIn) >= sum(postage, ({ amount }) => amount) &&
+    sum(orders, ({ rebates }) => rebates?.refunded.adjustment ?? 0) === adjusted
   )
 }
 
-type Counted = Pick<Refund, 'id' | 'lines' | 'postage' | 'restock' | 'reason'>
+type Counted = Pick<Refund, 'id' | 'lines' | 'postage' | 'restock' | 'kind' | 'decision'>
 
 /** False if a group lacks the sale. It then has nothing to count. */
 async function count(
-  { id: refundId, lines: all, postage, restock, reason }: Counted,
+  { id: refundId, lines: all, postage, restock, kind, decision }: Counted,
   books: PurchaseBooks,
   steps: Steps,
 ): Promise<boolean> {
@@ -108,10 +125,11 @@ async function count(
       lines: own(all),
       restock,
       postageOf: postage.map(({ sender }) => sender),
-      isReturn: reason === RETURN_REASON,
+      isReturn: kind === 'return',
+      decision,
     }
     // Postage does not say which group has its order.
-    if (request.lines.length + postage.length === 0) continue
+    if (request.lines.length + postage.length === 0 && !decision) continue
     if (!(await unlessRefused(group.countRefund(request, withDeadline())))) isCounted = false
   }
   return isCounted
@@ -137,6 +155,10 @@ export async function* countAllAsRefunded(
   })
   if (lines.length === 0) return
   const postage = books.groups.flatMap(reservedPostage).filter(({ amount }) => amount > 0)
-  await count({ id: lastRefundId(books.id), lines, postage, restock, reason: '' }, books, steps)
+  await count(
+    { id: lastRefundId(books.id), lines, postage, restock, kind: '', decision: null },
+    books,
+    steps,
+  )
   yield `counted ${goodsText(lines)} as refunded, ${restock ? 'to be sold again' : 'without restocking'}`
 }

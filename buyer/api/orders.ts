@@ -18,6 +18,15 @@ export function buyerOrderMethods(api: ApiClient) {
     /** ORDER_NOT_FOUND, NOT_RETURNABLE */
     requestReturn: (id: number, body: ReturnRequest, options?: WriteOptions): Promise<OrderBody> =>
       call('POST /v1/orders/{id}/returns', { params: { id }, body, ...options }),
+    /** ORDER_NOT_FOUND, NOT_RETURNABLE */
+    changeReturn(
+      { orderId, number }: { readonly orderId: number; readonly number: number },
+      body: BodyOf<typeof operations.changeReturn>,
+      options?: WriteOptions,
+    ): Promise<OrderBody> {
+      const params = { id: orderId, number }
+      return call('PATCH /v1/orders/{id}/returns/{number}', { params, body, ...options })
+    },
     /** The one that was chosen last comes first. Buying must not wait for it during an upgrade. */
     addresses: async (): Promise<readonly RememberedAddressBody[]> =>
       (await call('GET /v1/addresses', { waitsForUpgrade: false })).items,

@@ -22,7 +22,11 @@ const WAIT = { prefer: 'wait=10' }
 const POLL_MS = 300
 
 /** `inAdditionTo`: the ids of the cart's `otherPurchases`, if the buyer wants their items again. */
-type StartOptions = WriteOptions & { readonly inAdditionTo?: readonly string[] | undefined }
+type StartOptions = WriteOptions & {
+  readonly inAdditionTo?: readonly string[] | undefined
+  /** For the sellers. */
+  readonly note?: string | undefined
+}
 type BuyOptions = StartOptions & {
   /** Called if the purchase has to wait in the queue. */
   readonly onQueued?: (purchase: PurchaseBody) => void
@@ -75,10 +79,15 @@ async function startPurchase(
   card: GivenCard,
   options: StartOptions = {},
 ): Promise<PurchaseBody> {
-  const { inAdditionTo = [] } = options
+  const { inAdditionTo = [], note } = options
   return await typedCalls<typeof operations>(api).call('POST /v1/purchases', {
     // Older servers refuse the field.
-    body: { card, cartVersion, ...(inAdditionTo.length > 0 && { inAdditionTo }) },
+    body: {
+      card,
+      cartVersion,
+      ...(inAdditionTo.length > 0 && { inAdditionTo }),
+      ...(note && { note }),
+    },
     attemptTimeoutMs: PURCHASE_TIMEOUT_MS,
     lineMs: LINE_WAIT_MAX_MS,
     idempotencyKey: options.idempotencyKey,

@@ -1,8 +1,10 @@
 /** `./agora buyer orders`, and the commands below it. */
 import type { Command } from 'commander'
 import { wrap } from '../../platform/terminal/fit.ts'
+import { mayAppeal, waitingReturns } from '../../roles/api/order-progress.ts'
 import type { OrderBody, OrderUnits } from '../../roles/api/orders.ts'
 import type { CliContext } from '../../roles/cli/context.ts'
+import { UsageError } from '../../roles/cli/failures.ts'
 import {
   addCancel,
   addListAndShow,
@@ -11,11 +13,12 @@ import {
   orderColumn,
   type OrderList,
   orderOperand,
+  type WithOrders,
 } from '../../roles/cli/orders/commands.ts'
 import { parcelsOf, unitsText } from '../../roles/cli/orders/show.ts'
 import { namedUnits, unitsOperand } from '../../roles/cli/orders/units.ts'
 import { moneyColumn } from '../../roles/cli/output.ts'
-import { examples } from '../../roles/cli/program.ts'
+import { examples, wholeNumber } from '../../roles/cli/program.ts'
 import type { BuyerClient } from '../api.ts'
 
 function whereText(order: OrderBody): string {
@@ -71,4 +74,37 @@ export function addOrdersCommand(program: Command, context: () => CliContext<Buy
         })
       }),
     )
+  addReturnChanges(orders, run)
+}
+
+function addReturnChanges(orders: Command, run: WithOrders<BuyerClient>): void {
+  const add = (name: string, stage: 'withdrawn' | 'appealed', outcome: string): Command =>
+    orders
+      .command(name)
+      .argument(...orderOperand)
+      .argument('[return]', 'its number in the order, if there are several', wholeNumber(1))
+      .action((id: number, given: number | undefined, { reason: appeal }) =>
+        run(async (context) => {
+          const number = given ?? onlyReturnOf(await context.client.getOrder(id), stage)
+          const change = context.client.changeReturn({ orderId: id, number }, { stage, appeal })
+          await changeOrder(context, { id, change }, () => outcome)
+        }),
+      )
+  add('withdraw-return', 'withdrawn', 'The return is withdrawn.').description(
+    'withdraw a return that is open',
+  )
+  add('appeal', 'appealed', "The marketplace's operator will decide. The order will show how.")
+    .description("ask the marketplace's operator about a return that the seller has declined")
+    .requiredOption('--reason <text>', 'why you disagree; the seller sees it, too')
+}
+
+/** If none fits, the latest. The server then says why it does not. */
+function onlyReturnOf(order: OrderBody, to: 'withdrawn' | 'appealed'): number {
+  const fitting =
+    to === 'withdrawn'
+      ? waitingReturns(order)
+      : order.returns.filter((one) => mayAppeal(order, one))
+  const numbers = fitting.map(({ number }) => number)
+  if (numbers.length <= 1) return numbers[0] ?? Math.max(1, order.returns.length)
+  throw new UsageError(`Several returns fit: ${numbers.join(', ')}. Add the number of one.`)
 }

@@ -72,7 +72,7 @@ function refundedText(
   const goods = lines.reduce((sum, { price, refunded }) => sum + price.amount * refunded, 0)
   const amount = refunds
     .filter(({ state }) => state !== 'failed')
-    .reduce((sum, { postage }) => sum + (postage?.amount ?? 0), goods)
+    .reduce((sum, one) => sum + (one.postage?.amount ?? 0) + (one.adjustment?.amount ?? 0), goods)
   return amount > 0 ? formatMoney({ ...total, amount }, decimals) : ''
 }
 
@@ -84,8 +84,9 @@ export function addPurchaseCommands(program: Command, context: () => Context): v
     .description('buy everything in the cart; asks where it goes, and for a card or gives a link')
     .option('--card-file <file>', cardFileHelp)
     .option('--again', 'also buy what another session is buying, or has bought, of the saved cart')
+    .option('--note <text>', 'for the sellers, if the cart has a delivery')
     .addHelpText('after', examples('buy', 'buy --card-file card.json'))
-    .action(async ({ cardFile, again = false }) => {
+    .action(async ({ cardFile, again = false, note }) => {
       if (context().inPrompt && cardFile === '-') {
         throw new UsageError('The prompt reads standard input, so the card must be in a file.')
       }
@@ -103,7 +104,7 @@ export function addPurchaseCommands(program: Command, context: () => Context): v
         )
       }
       const card = seen.paymentProvider ? undefined : await readCard(cardFile)
-      const order = { seen: await atShownPrices(context(), seen), card, inAdditionTo }
+      const order = { seen: await atShownPrices(context(), seen), card, inAdditionTo, note }
       const purchase = await buyWithProgress(context(), order)
       context().seen.add('purchase', purchase.id)
       const text = `Bought for ${totalText(purchase, context())}; purchase ${purchase.id}.`

@@ -7,8 +7,7 @@ import type { Card } from '../../common/card.ts'
 import { MAY_TAKE_EFFECT, messageOf } from '../../common/errors.ts'
 import { isOpen } from '../../common/purchase-states.ts'
 import { isPaused } from '../../roles/api/api-problem.ts'
-import type { CliContext } from '../../roles/cli/context.ts'
-import { asTyped } from '../../roles/cli/context.ts'
+import { asTyped, type CliContext } from '../../roles/cli/context.ts'
 import { ifInDoubt } from '../../roles/cli/failures.ts'
 import { say, shownTime } from '../../roles/cli/output.ts'
 import type { BuyerClient, PurchaseBody, SeenCart } from '../api.ts'
@@ -21,12 +20,13 @@ type Order = {
   /** Undefined: the buyer gets a link, and pays there. */
   readonly card: Card | undefined
   readonly inAdditionTo: readonly string[] | undefined
+  readonly note?: string | undefined
 }
 
 /** Throws what `buy` throws. */
 export async function buyWithProgress(
   context: CliContext<BuyerClient>,
-  { seen, card, inAdditionTo }: Order,
+  { seen, card, inAdditionTo, note }: Order,
 ): Promise<PurchaseBody> {
   // The cart may change, so the prompt has to count its units again.
   context.unitsInCart = undefined
@@ -44,7 +44,12 @@ export async function buyWithProgress(
   }
   void watchPurchase(context.client, tell, settled.signal)
   try {
-    return await context.client.buy(seen, card, { onQueued: tell, onUnpaid: tell, inAdditionTo })
+    return await context.client.buy(seen, card, {
+      onQueued: tell,
+      onUnpaid: tell,
+      inAdditionTo,
+      note,
+    })
   } catch (error) {
     if (isPaused(error) && !messageOf(error).endsWith(MAY_TAKE_EFFECT)) throw error
     throw ifInDoubt(error, `It may have been bought. Check first: ${asTyped(context, 'purchases')}`)

@@ -47,6 +47,8 @@ export type Order = {
   readonly cartVersion: string | null
   /** Purchases of the same saved lines that the buyer knows of. */
   readonly inAdditionTo?: string[]
+  /** For the sellers. */
+  readonly note?: string
   /** Only asked if no turn is free. */
   readonly identify: () => Promise<{ readonly tier: Tier; readonly idempotency: Idempotency }>
   /** Finds the session, and calls `open` with it. After a wait, it has a later deadline. */
@@ -82,7 +84,7 @@ export function createBuy({ customers, checkout, config, serverName }: BuyOption
   const arrivals = new TaskQueue(ARRIVALS.atOnce, ARRIVALS.waiting)
 
   return async (order) => {
-    const { request, card, cartVersion, inAdditionTo = [] } = order
+    const { request, card, cartVersion, inAdditionTo = [], note = '' } = order
     const timeoutMs = order.deadline.atUnixMs - Date.now()
     const fromNow = () => ({ ...order.deadline, atUnixMs: Date.now() + timeoutMs })
     const address = clientAddressOf(request)
@@ -103,7 +105,7 @@ export function createBuy({ customers, checkout, config, serverName }: BuyOption
           // A repeat gets the first answer even now.
           if (!(await findOpened(customers, idempotency, deadline))) throw error
         }
-        const opening = { tokenHash, cartVersion, inAdditionTo, paidWith, address, claimedBy }
+        const opening = { tokenHash, cartVersion, inAdditionTo, note, paidWith, address, claimedBy }
         return await openOnce(customers, idempotency, opening, deadline)
       }, deadline)
     }
@@ -134,6 +136,7 @@ type Opening = {
   readonly tokenHash: Buffer
   readonly cartVersion: Order['cartVersion']
   readonly inAdditionTo: string[]
+  readonly note: string
   readonly paidWith:
     | { readonly cardLast4: string; readonly cardTag: string }
     | ({ readonly provider: string; readonly shop: string } & BuyerConfig['unpaid'])

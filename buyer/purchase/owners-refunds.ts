@@ -1,6 +1,6 @@
 /** The part of refunds that concerns our products groups: they make some due, and count them all. */
 import { AppError, isRetryable } from '../../common/errors.ts'
-import { parseOrderRefundId, RETURN_REASON } from '../../common/orders/orders.ts'
+import { parseOrderRefundId } from '../../common/orders/refunds.ts'
 import { groupNumbers, groupOfItem, groupOfNumber } from '../../common/product-groups.ts'
 import { refundIdOf, type StoreOrderBody } from '../../common/stores.ts'
 import type { ProductGroup } from '../../roles/server/groups.ts'
@@ -22,13 +22,22 @@ export function refundsAt({
 }: Owners): Pick<Reservations, 'countRefund' | 'listDueRefunds' | 'closeDueRefund'> {
   return {
     async countRefund(refund, deadline) {
-      const { id: refundId, purchaseId, restock } = refund
+      const { id: refundId, purchaseId, restock, decision } = refund
       const context = contextOf('count refund', refundId)
       const postageOf = refund.postage.map(({ sender }) => sender)
-      const isReturn = refund.reason === RETURN_REASON
+      const isReturn = refund.kind === 'return'
       const countAt = async (number: number): Promise<void> => {
         const lines = refund.lines.filter(({ itemId }) => groupOfItem(itemId) === number)
-        const request = { context, refundId, purchaseId, restock, lines, postageOf, isReturn }
+        const request = {
+          context,
+          refundId,
+          purchaseId,
+          restock,
+          lines,
+          postageOf,
+          isReturn,
+          decision,
+        }
         await at(number)
           .countRefund(request, { deadline })
           .catch((error: unknown) => {
@@ -41,7 +50,7 @@ export function refundsAt({
     async listDueRefunds(limit, deadline) {
       const listIn = async (group: ProductGroup): Promise<ListedRefund[]> => {
         // A local read does not wake an idle group, but cannot show that a silent one is back.
-        const request = { context: { local: !silence.has(group) }, limit }
+        const request = { context: { local: !silence.has(group) }, limit, takesDecisions: true }
         const list = group.listOrdersToRefund(request, { deadline })
         try {
           const { json, refunds } = await (silence.has(group) ? silence.watch(group, list) : list)
@@ -54,11 +63,14 @@ export function refundsAt({
       }
       return (await Promise.all(groups.map(listIn))).flat()
     },
-    async closeDueRefund({ id: refundId, storeOrder: id }, deadline) {
+    async closeDueRefund({ id: refundId, storeOrder: id, decision }, deadline) {
       if (id === undefined) {
         const context = contextOf('close refund', refundId)
-        const group = at(groupOfNumber(parseOrderRefundId(refundId)?.orderId ?? 0))
-        await group.closeOrderRefund({ context, refundId }, { deadline })
+        const { orderId = 0 } = decision ?? parseOrderRefundId(refundId) ?? {}
+        await at(groupOfNumber(orderId)).closeOrderRefund(
+          { context, refundId, orderId },
+          { deadline },
+        )
       } else {
         const context = contextOf('close order', String(id))
         await at(groupOfNumber(id)).closeStoreOrder({ context, id }, { deadline })
@@ -68,8 +80,8 @@ export function refundsAt({
 }
 
 /** Postage does not say which group has its order, unless that order has made the refund. */
-function groupsOf({ id, lines, postage }: Refund, count: number): number[] {
-  const { orderId } = parseOrderRefundId(id) ?? {}
+function groupsOf({ id, lines, postage, decision }: Refund, count: number): number[] {
+  const { orderId } = decision ?? parseOrderRefundId(id) ?? {}
   if (orderId !== undefined) return [groupOfNumber(orderId)]
   const all = postage.length > 0 ? groupNumbers(count) : []
   return [...new Set([...lines.map(({ itemId }) => groupOfItem(itemId)), ...all])]

@@ -66,6 +66,7 @@ export function watchHosted(
     trouble,
     payments: {
       amountProblem: hosted.amountProblem,
+      listDisputes: hosted.listDisputes,
       openCheckout: (...call) => watch(hosted.openCheckout(...call)),
       capturePayment: (...call) => watch(hosted.capturePayment(...call)),
       refundPayment: (...call) => watch(hosted.refundPayment(...call)),

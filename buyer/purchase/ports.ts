@@ -9,7 +9,8 @@ import type { Deadline } from '../../common/deadline.ts'
 import type { AppError, ErrorCode } from '../../common/errors.ts'
 import type { Lengths } from '../../common/fair-queue.ts'
 import type { Money } from '../../common/money.ts'
-import type { Delivery, Postage } from '../../common/orders/shipping.ts'
+import type { DecisionMessage } from '../../common/orders/refund-decision.ts'
+import type { Delivery, PaidPostage, Postage } from '../../common/orders/shipping.ts'
 import type { PurchaseState, RefundState } from '../../common/purchase-states.ts'
 import type { Random } from '../../common/random.ts'
 import type { BuyerFacts__Output, Checkout__Output } from '../../db-customers/api.ts'
@@ -75,6 +76,10 @@ export type Refund = {
   readonly failure: string
   /** Of its purchase. Empty unless that was paid on a provider's page. */
   readonly checkoutId: string
+  /** Empty: it is not known. */
+  readonly kind: string
+  /** Null unless an order has decided it. */
+  readonly decision: DecisionMessage | null
 }
 
 export type RefundStep = { readonly to: RefundState; readonly failure?: string }
@@ -85,6 +90,9 @@ export type DueRefund = Pick<Refund, 'id' | 'purchaseId' | 'lines' | 'reason'> &
   readonly postageOf?: readonly string[]
   /** Only for an order, which has put the units back on sale itself. */
   readonly restock?: boolean
+  readonly decision?: Refund['decision']
+  /** Only for the refund of a sale. */
+  readonly sellerId?: number
 }
 
 /** `storeOrder`: the id of a store's order that is part of no order. */
@@ -99,7 +107,7 @@ export type Purchase = {
   /** As in the cart, so its postage is a ceiling. */
   readonly delivery?: Delivery
   /** From `reserved` on: what is paid, to the senders that charge any. */
-  readonly postage: readonly (Postage & { readonly isRefunded: boolean })[]
+  readonly postage: readonly PaidPostage[]
   /** With postage. Of the ceilings until `reserved`, then of the prices. */
   readonly total: Money
   /** Only if it is paid on a provider's page. Then it has a card only once that is authorized. */
@@ -120,6 +128,8 @@ export type Purchase = {
   readonly boughtTogether: readonly Suggestion[]
   /** The latest ones. */
   readonly refunds: readonly Refund[]
+  /** What its refunds have besides units and postage. */
+  readonly adjusted?: number
 }
 
 /** A transition, and what is recorded with it. `forOperator` goes to the log instead. */

@@ -68,6 +68,10 @@ export async function refundOrder(
   const refund = await open(due, ports, deadline)
   if (refund === 'too early' || refund === 'at provider') return false
   if (refund) await driveRefund(refund, ports, deadline)
+  // A server of 0.3.0 completes an amount without telling its order.
+  if (refund?.state === 'completed' && refund.decision?.kind === 'amount') {
+    await withRetry((attempt) => count(refund, ports, attempt), ports, deadline)
+  }
   await withRetry((attempt) => ports.reservations.closeDueRefund(due, attempt), ports, deadline)
   return true
 }
@@ -77,6 +81,7 @@ const otherRefund =
 
 async function repay(refund: Refund, ports: Ports, attempt: Deadline): Promise<RefundStep> {
   const { id, purchaseId, total: amount, checkoutId } = refund
+  if (amount.amount === 0 || refund.decision?.isPaidElsewhere) return { to: 'repaid' }
   const payments = paymentsOf(ports, checkoutId ? { id: checkoutId } : undefined)
   const request = { reference: id, paymentReference: purchaseId, amount }
   const result = await payments.refundPayment(request, attempt)
@@ -90,6 +95,8 @@ async function repay(refund: Refund, ports: Ports, attempt: Deadline): Promise<R
     `Refund ${id} of ${describeMoney(amount)} has failed (${result}). The purchase was of ` +
       `${describeMoney(purchase.total)}, and the payment service has: ${describePayment(payment)}`,
   )
+  // First, so that whoever sees the failure and tries again finds these units owed.
+  if (refund.decision) await ports.reservations.closeDueRefund(refund, attempt)
   return { to: 'failed', failure }
 }
 

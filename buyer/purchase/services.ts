@@ -13,6 +13,7 @@ import type {
   Refund__Output,
 } from '../../db-customers/api.ts'
 import type { Customers } from '../../roles/server/groups.ts'
+import { openDueRefund } from '../../roles/server/refunds.ts'
 import { moneyOf } from '../../roles/server/wire.ts'
 import type { Purchase, PurchaseRecords, Refund, Screening, Step } from './ports.ts'
 import { CLAIM_SECONDS } from './timing.ts'
@@ -73,11 +74,8 @@ export function purchaseRecords(customers: Customers): PurchaseRecords {
       }
     },
     async openRefund(due, deadline) {
-      const { id: refundId, purchaseId, reason, restock = false } = due
-      const lists = { lines: [...due.lines], postageOf: [...(due.postageOf ?? [])] }
-      const what = { refundId, purchaseId, reason, restock, ...lists }
-      const request = { ...what, context: contextOf('open refund', refundId), sellerId: 0 }
-      return refundOf((await customers.openRefund(request, { deadline })).refund)
+      const context = contextOf('open refund', due.id)
+      return refundOf((await openDueRefund(customers, { ...due, context }, deadline)).refund)
     },
     async advanceRefund({ id: refundId }, step, deadline) {
       const request = { context: contextOf('advance refund', refundId, step.to), refundId, ...step }
@@ -162,6 +160,7 @@ export function purchaseOf(purchase: Purchase__Output): Purchase {
     ...(place > 0 && { place }),
     boughtTogether: purchase.boughtTogether,
     refunds: purchase.refunds.map(refundOf),
+    ...(purchase.adjusted !== 0 && { adjusted: purchase.adjusted }),
   }
 }
 

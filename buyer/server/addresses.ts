@@ -66,8 +66,16 @@ async function endedPurchases(
       message: `${what} still needs this address. Erase it afterwards.`,
     })
   if (use.openPurchaseId !== '') throw inUse(`Purchase ${use.openPurchaseId}`)
-  const open = { ...request, state: 'open', limit: 1 }
-  const [order] = (await products.listBuyerOrders(open, { deadline })).orders
+  const [order] = (
+    await products.listBuyerOrders({ ...request, state: 'open', limit: 1 }, { deadline })
+  ).orders
   if (order !== undefined) throw inUse(`Order ${order.id}`)
+  const claimed = { ...request, isUnsettled: true, limit: 1 }
+  // A replica of 0.3.0 ignores the filter.
+  const unsettled = (await products.listBuyerOrders(claimed, { deadline })).orders.find(
+    ({ returns, disputes }) =>
+      disputes.length > 0 || returns.some(({ state }) => state === 'requested'),
+  )
+  if (unsettled !== undefined) throw inUse(`A return or a dispute of order ${unsettled.id}`)
   return use.purchases
 }

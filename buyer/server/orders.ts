@@ -16,6 +16,7 @@ export function addBuyerOrders(api: Api, given: BuyerOptions): void {
   }
   addOrders(api, options)
   addReturn(api, options)
+  addReturnChange(api, options)
 }
 
 function addReturn(api: Api, options: OrderOptions): void {
@@ -30,6 +31,22 @@ function addReturn(api: Api, options: OrderOptions): void {
       const fields = { context, orderId, buyerId, lines, reason }
       const reply = await options.groups.products.requestReturn(fields, { deadline })
       return { ...(await replyWithOrder(reply, options, deadline)), status: 201 }
+    },
+  )
+}
+
+function addReturnChange(api: Api, options: OrderOptions): void {
+  api.operation(
+    operations.changeReturn,
+    async ({ request, params: { id: orderId, number }, body, deadline }) => {
+      const { accountId: buyerId, context } = await beginWrite(
+        { request, deadline },
+        options,
+        'order',
+      )
+      const fields = { context, orderId, buyerId, number, stage: body.stage, words: body.appeal }
+      const reply = await options.groups.products.changeReturn(fields, { deadline })
+      return await replyWithOrder(reply, options, deadline)
     },
   )
 }

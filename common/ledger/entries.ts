@@ -4,8 +4,8 @@
  * | kind           | when                                             | its reference          |
  * | -------------- | ------------------------------------------------ | ---------------------- |
  * | sale           | an order is placed                               | the receipt            |
- * | release        | the holding time of a shipment has passed        | the receipt            |
- * | hold           | a refund of released units has become due        | the receipt            |
+ * | release        | a holding time has passed, or a claim has ended  | the receipt            |
+ * | hold           | released money is claimed, or due for a refund   | the receipt            |
  * | refund         | the buyer has got money back                     | the credit note        |
  * | payout         | a run takes what is available                    | the payout             |
  * | paid           | the bank has paid it                             | the payout             |

@@ -32,6 +32,12 @@ export type LinkKind = 'confirm' | 'reset'
  * | cancellation | both   | the order   | lines, by, text: the reason           |
  * | order        | seller | the order   |                                       |
  * | return       | seller | the order   | number: of the return, from 1         |
+ * | claim        | both   | the order   | number, text: its stage, by           |
+ * | reminder     | seller | the order   | number: of the return, if it is one  |
+ * | repayment    | seller | the order   | text: what the operator has refunded  |
+ * | dispute      | seller | the order   | text: its state, by: who bears it     |
+ * | tracking     | buyer  | the order   | number: of the shipment               |
+ * | ready        | buyer  | the order   |                                       |
  * | hidden       | seller | the item    | text: the reason                      |
  * | bank         | seller | its ending  |                                       |
  * | payout       | seller | its id      |                                       |
@@ -46,6 +52,12 @@ export type MailKind =
   | 'cancellation'
   | 'order'
   | 'return'
+  | 'claim'
+  | 'reminder'
+  | 'repayment'
+  | 'dispute'
+  | 'tracking'
+  | 'ready'
   | 'hidden'
   | 'bank'
   | 'payout'

@@ -4,6 +4,8 @@
  *     open ─▶ shipped        nothing is left to send, and something has left
  *       └───▶ cancelled      nothing has left, and nothing will
  */
+import { DAY_MS } from '../time.ts'
+
 export const orderStates = ['open', 'shipped', 'cancelled'] as const
 export type OrderState = (typeof orderStates)[number]
 
@@ -17,19 +19,51 @@ export type Canceller = (typeof cancellers)[number]
 export const returnStates = ['requested', 'refunded', 'declined'] as const
 export type ReturnState = (typeof returnStates)[number]
 
-/** The reason of a return's refund. */
-export const RETURN_REASON = 'The seller has accepted a return.'
+/**
+ * A return in more detail. It is `requested` for programs and partners while it is open, and
+ * `declined` once it is withdrawn.
+ *
+ *     requested ─▶ accepted ─▶ refunded      accepted: the seller waits for the goods
+ *         └───────────┴──────▶ declined ─▶ appealed ─▶ refunded or declined, by the operator
+ *
+ * The buyer can withdraw it while it is open.
+ */
+export const returnStages = [...returnStates, 'accepted', 'appealed', 'withdrawn'] as const
+export type ReturnStage = (typeof returnStages)[number]
+
+/** `settled`: it is lost, and it is decided who bears that. */
+export const disputeStates = ['open', 'won', 'lost', 'settled'] as const
+export const disputeBearers = ['seller', 'marketplace'] as const
+
+/** Why an order waits for the operator: its shipment, a return, a failed refund, a lost dispute. */
+export const orderTroubles = ['late', 'claim', 'refund', 'dispute'] as const
+export type OrderTrouble = (typeof orderTroubles)[number]
+
+/** Replicas decide by the first, so changing it needs a new data version. */
+export const patienceMs = {
+  /** For a shipment or the answer to a return. Then the seller is reminded. */
+  reminder: 3 * DAY_MS,
+  /** Then the operator is asked. */
+  operator: 7 * DAY_MS,
+  /** The same for the goods of a return that is accepted. */
+  wayBack: 21 * DAY_MS,
+} as const
 
 export const orderLimits = {
   /** Of one order. After that, a shipment must take all that is left. */
   shipments: 100,
   returns: 20,
+  corrections: 20,
+  disputes: 10,
+  /** The latest ones are kept. */
+  remarks: 20,
   /** Refunds of one order that have not ended yet. */
   dueRefunds: 100,
   /** Lengths of texts. */
   carrier: 60,
   trackingNumber: 100,
   reason: 500,
+  note: 500,
 } as const
 
 /** Where the units of a line are. `returned` units stay among the `shipped` ones. */
@@ -46,18 +80,6 @@ export const openUnits = ({ quantity, shipped, cancelled }: LineUnits): number =
 export function stateOf(lines: readonly LineUnits[]): OrderState {
   if (lines.some((line) => openUnits(line) > 0)) return 'open'
   return lines.some(({ shipped }) => shipped > 0) ? 'shipped' : 'cancelled'
-}
-
-/** `number`: 1, 2, 3, … for each order. No other refund has such an id. */
-export const orderRefundId = (orderId: number, number: number): string =>
-  `order-${orderId}-${number}`
-
-/** Undefined: no order has made this refund. */
-export function parseOrderRefundId(
-  id: string,
-): { readonly orderId: number; readonly number: number } | undefined {
-  const [, orderId, number] = /^order-(\d+)-(\d+)$/.exec(id) ?? []
-  return orderId === undefined ? undefined : { orderId: Number(orderId), number: Number(number) }
 }
 
 /** None looks or sounds like another, and without vowels they spell no word. */

@@ -23,6 +23,9 @@ export type Zone = {
   readonly freeFrom?: number | undefined
 }
 
+/** What an order keeps of its zone. */
+export type PostageRate = Pick<Zone, 'first' | 'further'>
+
 /** Those of a seller without terms. */
 export const anywhereForFree: readonly Zone[] = [
   { countries: [OTHER_COUNTRIES], first: 0, further: 0 },
@@ -67,6 +70,20 @@ export type Postage = { readonly sender: string; readonly amount: number }
 
 export function sumOfPostage(postage: readonly Pick<Postage, 'amount'>[]): number {
   return postage.reduce((sum, { amount }) => sum + amount, 0)
+}
+
+/** `isRefunded`: all of it is in refunds that have not failed. `refunded`: only so much is. */
+export type PaidPostage = Postage & { readonly isRefunded: boolean; readonly refunded?: number }
+
+/** What no refund has of the postage of a purchase. */
+export function postageLeftIn({
+  postage,
+}: {
+  readonly postage?: readonly PaidPostage[] | null
+}): Postage[] {
+  return (postage ?? []).flatMap(({ sender, amount, isRefunded, refunded = 0 }) =>
+    isRefunded ? [] : { sender, amount: amount - refunded },
+  )
 }
 
 /** The most that the buyer pays. A sender that was never seen may charge nothing. */

@@ -6,8 +6,9 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer } from '../../replication/replica/requests.ts'
 import { command, query } from '../declare.ts'
 import * as field from '../fields.ts'
-import type { Address__Output } from '../gen/index.ts'
+import type { Address__Output, Note__Output } from '../gen/index.ts'
 import { addressId, recipient } from './fields.ts'
+import { eraseNotes, notesOfPurchasesSql } from './notes.ts'
 import { addressesOfBuyerSql, noAddress } from './rows.ts'
 import { type AddressRow, addresses, droppedAddresses } from './tables.ts'
 
@@ -35,18 +36,25 @@ export const addressCalls = {
     shape: z.object({ buyerId: field.accountId }),
     async answer({ buyerId }, { pool }) {
       const rows = await selectRows<AddressRow>(pool, 'addresses', addressesOfBuyerSql, [buyerId])
-      return { addresses: rows.map(addressMessage) }
+      return { addresses: rows.map(addressMessage), notes: [] }
     },
   }),
 
   /** The caller has the ids from a cart or from orders that it may show. Erased ones are left out. */
   getAddresses: query({
     callers: ['sellers', 'buyers'],
-    shape: z.object({ ids: z.array(addressId).max(IDS_MAX) }),
-    async answer({ ids }, source) {
+    shape: z.object({
+      ids: z.array(addressId).max(IDS_MAX),
+      notesOf: z.array(field.purchaseId).max(IDS_MAX).default([]),
+    }),
+    async answer({ ids, notesOf }, source) {
       const keys = ids.map((id) => ({ id }))
       const rows = await findRows(source, addresses, keys)
-      return { addresses: rows.flatMap((row) => (row ? addressMessage(row) : [])) }
+      const notes =
+        notesOf.length === 0
+          ? []
+          : await selectRows<Note__Output>(source.pool, 'notes', notesOfPurchasesSql, [notesOf])
+      return { addresses: rows.flatMap((row) => (row ? addressMessage(row) : [])), notes }
     },
   }),
 
@@ -110,6 +118,7 @@ async function eraseAddress(
     return refuse('ADDRESS_IN_USE', { message: 'A purchase has just been made for this address.' })
   }
   tables.remove(addresses, { id })
+  await eraseNotes(id, tables)
   return succeed({})
 }
 

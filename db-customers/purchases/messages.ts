@@ -19,7 +19,10 @@ import type { PurchaseView } from './outcomes.ts'
 import type { PurchaseLine, PurchaseRow } from './tables.ts'
 
 /** With its latest refunds, oldest first. */
-export type ShownPurchase = PurchaseView & { readonly refunds?: readonly RefundRow[] }
+export type ShownPurchase = PurchaseView & {
+  readonly refunds?: readonly RefundRow[]
+  readonly adjusted?: number
+}
 
 export function purchaseReply(purchase: ShownPurchase, replayed = false): PurchaseReply__Output {
   return { purchase: purchaseMessage(purchase), replayed }
@@ -63,6 +66,7 @@ export function purchaseMessage(purchase: ShownPurchase): Purchase__Output {
     postage: [...(purchase.postage ?? [])],
     checkout: purchase.checkout ?? null,
     refunds: (purchase.refunds ?? []).map(refundMessage),
+    adjusted: purchase.adjusted ?? 0,
   }
 }
 

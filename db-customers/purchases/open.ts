@@ -5,12 +5,14 @@
 import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import type { PurchaseId } from '../../common/ids.ts'
+import { orderLimits } from '../../common/orders/orders.ts'
 import { sumOfPostage } from '../../common/orders/shipping.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import { counters, nextNumber } from '../../replication/state-machine/counters.ts'
 import type { RowKeys } from '../../replication/state-machine/prefetch.ts'
 import { refuseRestricted } from '../accounts/restriction.ts'
+import { keepNote } from '../addresses/notes.ts'
 import { addresses } from '../addresses/tables.ts'
 import { MARKS_MAX, markCopies, otherPurchases, refuseAgain } from '../carts/copies.ts'
 import { totalOfLines } from '../carts/lines.ts'
@@ -39,6 +41,7 @@ const newPurchase = z.object({
   cartVersion: field.cartVersion,
   cardTag: unlessEmpty(field.cardTag),
   address: unlessEmpty(field.clientAddress),
+  note: unlessEmpty(field.text(1, orderLimits.note)),
   /** Other purchases of these lines that the buyer knows of. Missing before version 11. */
   inAdditionTo: z
     .array(field.purchaseId)
@@ -185,6 +188,7 @@ async function openPurchase(
   const purchase = { ...opened, facts: await countPurchase(opened, body, tables, groupTimeMs) }
   recordActivity(found.value, tables, groupTimeMs)
   tables.put(purchases, purchase)
+  if (body.note && delivery) keepNote(body.note, { purchase, address }, tables)
   if (address) tables.put(addresses, { ...address, purchases: address.purchases + 1 })
   putCart({ ...cart.value, locked_by: purchaseId }, tables)
   if (inAdditionTo) await markCopies(purchaseId, { session: found.value, cart: cart.value }, tables)

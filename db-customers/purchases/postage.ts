@@ -2,7 +2,12 @@
 import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import type { Money } from '../../common/money.ts'
-import { ceilingFor, type Postage, sumOfPostage } from '../../common/orders/shipping.ts'
+import {
+  ceilingFor,
+  type Postage,
+  postageLeftIn,
+  sumOfPostage,
+} from '../../common/orders/shipping.ts'
 import { forEachSender, postage } from '../addresses/fields.ts'
 import type { PurchaseRow } from './tables.ts'
 
@@ -30,22 +35,23 @@ export function withPostage(
 }
 
 /** What is not refunded yet, of these senders or of all. */
-export function postageLeft(
-  { postage }: PurchaseRow,
-  senders: readonly string[] | 'all',
-): Postage[] {
-  return (postage ?? [])
-    .filter(
-      ({ sender, isRefunded }) => !isRefunded && (senders === 'all' || senders.includes(sender)),
-    )
-    .map(({ sender, amount }) => ({ sender, amount }))
+export function postageLeft(purchase: PurchaseRow, senders: readonly string[] | 'all'): Postage[] {
+  return postageLeftIn(purchase).filter(
+    ({ sender }) => senders === 'all' || senders.includes(sender),
+  )
 }
 
+/** With `sign` −1, that refund has failed. */
 export function markingRefunded(
   { postage }: PurchaseRow,
   given: readonly Postage[],
-  isRefunded: boolean,
+  sign: 1 | -1,
 ): PurchaseRow['postage'] {
-  const isGiven = ({ sender }: Postage): boolean => given.some((one) => one.sender === sender)
-  return postage?.map((paid) => (isGiven(paid) ? { ...paid, isRefunded } : paid)) ?? null
+  const marked = postage?.map(({ sender, amount, isRefunded, refunded: part = 0 }) => {
+    const more = sumOfPostage(given.filter((one) => one.sender === sender))
+    const refunded = (isRefunded ? amount : part) + sign * more
+    const isPart = refunded > 0 && refunded < amount
+    return { sender, amount, isRefunded: refunded >= amount, ...(isPart && { refunded }) }
+  })
+  return marked ?? null
 }

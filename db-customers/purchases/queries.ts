@@ -101,14 +101,18 @@ async function shown(source: ReadSource, rows: readonly PurchaseRow[]): Promise<
   const ids = rows.filter(({ lines }) => lines[0]?.refunded !== undefined).map(({ id }) => id)
   const text = `
     SELECT latest.* FROM unnest($1::text[]) AS wanted (id) CROSS JOIN LATERAL (
-      SELECT * FROM state.refunds WHERE purchase_id = wanted.id
+      SELECT *, sum((decision #>> '{rebate,adjustment}')::bigint) FILTER (WHERE state <> 'failed')
+        OVER () ::float8 AS adjusted
+      FROM state.refunds WHERE purchase_id = wanted.id
       ORDER BY serial DESC LIMIT ${REFUNDS_SHOWN_MAX}
     ) AS latest ORDER BY serial`
-  const all = ids.length > 0 ? await selectRows<RefundRow>(source.pool, 'refunds', text, [ids]) : []
+  type Found = RefundRow & { readonly adjusted: number | null }
+  const all = ids.length > 0 ? await selectRows<Found>(source.pool, 'refunds', text, [ids]) : []
   return rows.map((row) => ({
     ...row,
     place: row.ticket ? placeOf(queue, row.ticket) : 0,
     refunds: all.filter(({ purchase_id }) => purchase_id === row.id),
+    adjusted: all.find(({ purchase_id }) => purchase_id === row.id)?.adjusted ?? 0,
   }))
 }
 

@@ -2,7 +2,7 @@
 import type { ErrorCode } from '../../common/errors.ts'
 import type { Ticket } from '../../common/fair-queue.ts'
 import type { Money } from '../../common/money.ts'
-import type { Delivery, Postage } from '../../common/orders/shipping.ts'
+import type { Delivery, PaidPostage } from '../../common/orders/shipping.ts'
 import type { PurchaseState } from '../../common/purchase-states.ts'
 import {
   defineTable,
@@ -32,9 +32,6 @@ export type PurchaseLine = {
 export type PurchaseTransition = { readonly state: PurchaseState; readonly atMs: number }
 
 export type Suggestion = { readonly itemId: string; readonly name: string }
-
-/** `isRefunded`: it is in a refund that has not failed. */
-export type PaidPostage = Postage & { readonly isRefunded: boolean }
 
 /** Of a purchase that is paid on a provider's page. */
 export type Checkout = {

@@ -1,21 +1,23 @@
 /**
- * The records of refunds. Opening one sets its units aside in the purchase, so no unit is refunded
- * twice. The buyer servers do the rest (buyer/purchase/refund.ts).
+ * The records of refunds. An order has decided each, unless its sale has none. Opening one sets its
+ * units aside in the purchase, so no unit is refunded twice. The buyer servers do the rest
+ * (buyer/purchase/refund.ts).
  */
 import { z } from 'zod'
 import { assert } from '../../common/assert.ts'
-import { AppError, type Outcome, refuse, succeed } from '../../common/errors.ts'
+import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { unitsIn } from '../../common/money.ts'
+import { refundDecision } from '../../common/orders/refund-decision.ts'
+import { isPlain, noRebate } from '../../common/orders/refunds.ts'
 import { sumOfPostage } from '../../common/orders/shipping.ts'
 import { refundTransitions } from '../../common/purchase-states.ts'
-import { findRows } from '../../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { onlyOperator } from '../../replication/replica/declarations.ts'
 import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
 import { accountAt, accounts } from '../accounts/tables.ts'
 import { sender } from '../addresses/fields.ts'
-import { command, query } from '../declare.ts'
+import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { mailAccount } from '../mail/rows.ts'
 import { mailedBefore } from '../mail/tables.ts'
@@ -45,6 +47,7 @@ const newRefund = z
     postageOf: unlessEmpty(z.array(sender).max(field.CART_LINES_MAX)),
     isExact: unlessEmpty(z.literal(true)),
     isLost: unlessEmpty(z.literal(true)),
+    decision: unlessEmpty(refundDecision),
   })
   .refine(({ postageOf, reason }) => postageOf === undefined || reason !== undefined, {
     path: ['postageOf'],
@@ -66,22 +69,25 @@ const refundStep = z.object({
   failure: unlessEmpty(field.message),
 })
 
+const opening = command('openRefund', {
+  since: 7,
+  mustApply: ({ sellerId }) => sellerId === 0,
+  callers: ['sellers', 'buyers'],
+  // A seller refunds its own sales, and a buyer server what an order owes.
+  callersWith({ sellerId, reason, ...what }) {
+    if (isForAll(what)) return onlyOperator
+    return sellerId === 0 || reason !== undefined ? ['buyers'] : ['sellers', 'buyers']
+  },
+  refusals: ['PURCHASE_NOT_FOUND', 'NOT_REFUNDABLE'],
+  shape: newRefund,
+  prefetch: prefetchPurchase,
+  apply: openRefund,
+  reply: refundReply,
+})
+
 export const refundCalls = {
-  openRefund: command('openRefund', {
-    since: 7,
-    mustApply: ({ sellerId }) => sellerId === 0,
-    callers: ['sellers', 'buyers'],
-    // A seller refunds its own sales, and a buyer server what an order owes.
-    callersWith({ sellerId, reason, lines, postageOf }) {
-      if (lines.length === 0 && postageOf === undefined) return onlyOperator
-      return sellerId === 0 || reason !== undefined ? ['buyers'] : ['sellers', 'buyers']
-    },
-    refusals: ['PURCHASE_NOT_FOUND', 'NOT_REFUNDABLE'],
-    shape: newRefund,
-    prefetch: prefetchPurchase,
-    apply: openRefund,
-    reply: refundReply,
-  }),
+  openRefund: opening,
+  openDecidedRefund: opening,
 
   advanceRefund: command('advanceRefund', {
     since: 7,
@@ -91,18 +97,6 @@ export const refundCalls = {
     shape: refundStep,
     apply: advanceRefund,
     reply: refundReply,
-  }),
-
-  /** sellerId 0 means that of anybody. */
-  getRefund: query({
-    callers: ['sellers', 'buyers'],
-    refusals: ['REFUND_NOT_FOUND'],
-    shape: z.object({ refundId: field.purchaseId, sellerId: integer(0, Number.MAX_SAFE_INTEGER) }),
-    async answer({ refundId, sellerId }, source) {
-      const [refund] = await findRows(source, refunds, [{ id: refundId }])
-      if (refund && (sellerId === 0 || refund.seller_id === sellerId)) return refundReply(refund)
-      throw new AppError('REFUND_NOT_FOUND')
-    },
   }),
 }
 
@@ -122,20 +116,24 @@ async function openRefund(
   const requested = linesToRefund(body, purchase)
   if (!requested.ok) return requested
   const lines = requested.value
-  const postage = postageLeft(purchase, isForAll(body) ? 'all' : (body.postageOf ?? []))
-  if (lines.length + postage.length === 0) {
+  const { postage: part, adjustment } = body.decision?.rebate ?? noRebate
+  const postage = postageLeft(purchase, isForAll(body) ? 'all' : (body.postageOf ?? [])).flatMap(
+    (left) => (part > left.amount ? [] : { ...left, amount: part || left.amount }),
+  )
+  if (lines.length + postage.length === 0 && adjustment <= 0) {
     const message = `All of purchase ${purchaseId} is refunded already`
     return refuse('NOT_REFUNDABLE', { message })
   }
   const isCut =
     unitsIn(lines) < unitsIn(body.lines) || postage.length < (body.postageOf?.length ?? 0)
-  if (body.isExact && isCut) {
+  if ((body.isExact || !isPlain(body.decision)) && isCut) {
     return refuse('NOT_REFUNDABLE', { message: 'Some of this has just been refunded. Look again' })
   }
   const amount = purchase.lines.reduce(
     (sum, { itemId, price }) => sum + (price?.amount ?? 0) * unitsOf(itemId, lines),
-    sumOfPostage(postage),
+    sumOfPostage(postage) + adjustment,
   )
+  if (amount < 0) return refuse('NOT_REFUNDABLE', { message: 'Its total would be negative' })
   const refund: RefundRow = {
     id,
     serial: await nextNumber('refund', tables),
@@ -150,6 +148,7 @@ async function openRefund(
     reason: body.reason ?? null,
     failure: null,
     checkout_id: purchase.checkout?.id ?? null,
+    decision: body.decision ?? null,
   }
   tables.put(refunds, refund)
   if (body.isLost) tables.put(mailedBefore, { id })
@@ -159,8 +158,13 @@ async function openRefund(
 
 const leftOf = ({ quantity, refunded = 0 }: PurchaseLine): number => quantity - refunded
 
-const isForAll = ({ lines, postageOf }: NewRefund): boolean =>
-  lines.length === 0 && postageOf === undefined
+function isForAll({
+  lines,
+  postageOf,
+  decision,
+}: Pick<NewRefund, 'lines' | 'postageOf' | 'decision'>): boolean {
+  return lines.length === 0 && postageOf === undefined && decision === undefined
+}
 
 function linesToRefund(
   body: NewRefund,
@@ -208,7 +212,8 @@ async function advanceRefund(
     const items_purchased = buyer.items_purchased - unitsIn(refund.lines)
     tables.put(accounts, { ...buyer, items_purchased })
     await addToSales(refund.opened_at_ms, { refunded: refund.total.amount }, tables)
-    await mailAccount(buyer, { kind: 'refund', about: id }, tables, groupTimeMs)
+    if (refund.total.amount > 0)
+      await mailAccount(buyer, { kind: 'refund', about: id }, tables, groupTimeMs)
   }
   const advanced = { ...refund, state: to, failure: failure ?? null }
   tables.put(refunds, advanced)
@@ -220,7 +225,7 @@ function withRefunded(purchase: PurchaseRow, given: RefundRow, sign: 1 | -1): Pu
     ...line,
     refunded: (line.refunded ?? 0) + sign * unitsOf(line.itemId, given.lines),
   }))
-  return { ...purchase, lines, postage: markingRefunded(purchase, given.postage ?? [], sign > 0) }
+  return { ...purchase, lines, postage: markingRefunded(purchase, given.postage ?? [], sign) }
 }
 
 function unitsOf(itemId: string, lines: RefundRow['lines']): number {

@@ -1,4 +1,6 @@
 /** Refunds as messages of customers.proto. */
+import { decisionMessage } from '../../common/orders/refund-decision.ts'
+import { RETURN_REASON } from '../../common/orders/refunds.ts'
 import type { Refund__Output, RefundReply__Output } from '../gen/index.ts'
 import type { RefundView } from './outcomes.ts'
 
@@ -11,5 +13,19 @@ export function refundMessage(refund: RefundView): Refund__Output {
   const texts = { reason: refund.reason ?? '', failure: refund.failure ?? '' }
   const lists = { lines: [...refund.lines], postage: [...(refund.postage ?? [])] }
   const checkoutId = refund.checkout_id ?? ''
-  return { id, purchaseId, checkoutId, state, ...lists, total, restock, openedAtMs, ...texts }
+  const decision = refund.decision ? decisionMessage(refund.decision) : null
+  const kind = decision?.kind ?? (refund.reason === RETURN_REASON ? 'return' : '')
+  return {
+    id,
+    purchaseId,
+    checkoutId,
+    state,
+    ...lists,
+    total,
+    restock,
+    openedAtMs,
+    ...texts,
+    kind,
+    decision,
+  }
 }

@@ -15,13 +15,14 @@ const refundColumns = [
 ] as const
 
 export type RefundView = Pick<RefundRow, (typeof refundColumns)[number]> &
-  Partial<Pick<RefundRow, 'reason' | 'failure' | 'postage' | 'checkout_id'>>
+  Partial<Pick<RefundRow, 'reason' | 'failure' | 'postage' | 'checkout_id' | 'decision'>>
 
-/** Replicas of a version without the last four must store the same result. */
+/** Replicas of a version without the last five must store the same result. */
 export const refundView = (refund: RefundRow): RefundView => ({
   ...columnsOf(refund, refundColumns),
   ...(refund.reason !== null && { reason: refund.reason }),
   ...(refund.failure !== null && { failure: refund.failure }),
   ...(refund.postage !== null && { postage: refund.postage }),
   ...(refund.checkout_id !== null && { checkout_id: refund.checkout_id }),
+  ...(refund.decision !== null && { decision: refund.decision }),
 })

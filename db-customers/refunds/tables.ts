@@ -1,5 +1,6 @@
 /** The table of refunds. */
 import type { Money } from '../../common/money.ts'
+import type { RefundDecision } from '../../common/orders/refunds.ts'
 import type { Postage } from '../../common/orders/shipping.ts'
 import type { RefundState } from '../../common/purchase-states.ts'
 import {
@@ -34,6 +35,8 @@ export const refunds = defineTable({
     failure: nullable('text'),
     /** Of its purchase. Null unless that was paid on a provider's page. */
     checkout_id: nullable('text'),
+    /** Null unless an order has decided it, from version 16 on. */
+    decision: nullable(jsonb<RefundDecision>()),
   },
 })
 

@@ -44,9 +44,10 @@ type Audited<Row, Table extends keyof typeof audited> = Pick<
 >
 
 /** Without the texts of buyers and sellers, which may name people and places. */
-export type AuditedOrder = Audited<SellerOrderRow, 'sellerOrders'> & {
-  readonly shipments: readonly Pick<Shipment, 'lines'>[]
-}
+export type AuditedOrder = Audited<SellerOrderRow, 'sellerOrders'> &
+  Partial<Pick<SellerOrderRow, 'rebates'>> & {
+    readonly shipments: readonly Pick<Shipment, 'lines'>[]
+  }
 
 type SellerCounts = { readonly items_sold: number; readonly items: number }
 
@@ -65,7 +66,8 @@ export type ProductsRecords = {
       Partial<Pick<StoreOrderRow, 'order_id'>>)[]
     readonly sellerOrders?: readonly AuditedOrder[]
     /** Of those orders that are in the ledger. Versions before 14 lack it. */
-    readonly orderBooks?: readonly Audited<OrderBooksRow, 'orderBooks'>[]
+    readonly orderBooks?: readonly (Audited<OrderBooksRow, 'orderBooks'> &
+      Partial<Pick<OrderBooksRow, 'held'>>)[]
     readonly order: Audited<OrderRow, 'orders'> | null
     /** While other groups have yet to hear of that order. */
     readonly revision?: Pick<RevisionRow, 'due_at_ms'> | null

@@ -37,14 +37,14 @@ const reservations: View = {
        WHERE purchase_id = asked.key ORDER BY id`,
     ),
     sellerOrders: allRows(
-      `SELECT ${audited.sellerOrders}, ARRAY(
+      `SELECT ${audited.sellerOrders}, rebates, ARRAY(
          SELECT jsonb_build_object('lines', shipment -> 'lines')
          FROM jsonb_array_elements(shipments) shipment
        ) AS shipments
        FROM state.seller_orders WHERE purchase_id = asked.key ORDER BY id`,
     ),
     orderBooks: allRows(
-      `SELECT ${audited.orderBooks} FROM state.order_books
+      `SELECT ${audited.orderBooks}, held FROM state.order_books
        WHERE order_id IN (SELECT id FROM state.seller_orders WHERE purchase_id = asked.key)
        ORDER BY order_id`,
     ),

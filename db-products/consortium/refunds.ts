@@ -7,15 +7,19 @@ import { assert } from '../../common/assert.ts'
 import { AppError, type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { itemId } from '../../common/ids.ts'
 import { unitsIn } from '../../common/money.ts'
+import { unitSources } from '../../common/orders/refunds.ts'
 import { senderOf } from '../../common/orders/shipping.ts'
 import { reservationIdOf } from '../../common/trades.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { unlessEmpty } from '../../replication/replica/requests.ts'
+import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { command, type Context, query } from '../declare.ts'
 import * as field from '../fields.ts'
 import type { TradedRefund__Output } from '../gen/index.ts'
+import { decideRefund, fateOf, placeUnits } from '../orders/decide-refund.ts'
 import { ordersOfPurchase } from '../orders/refunds.ts'
 import { keptOf } from '../orders/rows.ts'
-import type { Units } from '../orders/tables.ts'
+import { decisionsSinceVersion, type SellerOrderRow, type Units } from '../orders/tables.ts'
 import { atMost, minus } from '../orders/units.ts'
 import { countUnits, salesOfPurchase } from '../sales/refunds.ts'
 import { countInSale } from '../sales/restock.ts'
@@ -38,19 +42,23 @@ const newRefund = ownRefund.extend({
   saleId: serialNumber,
   quantity: field.lineQuantity,
   restock: z.boolean(),
+  from: unlessEmpty(z.enum(unitSources)),
+})
+
+const refunding = command('refundTradedSale', {
+  since: 12,
+  mustApply: true,
+  callers: ['sellers'],
+  route: 'seller',
+  refusals: ['SALE_NOT_FOUND', 'NOT_REFUNDABLE'],
+  shape: newRefund,
+  apply: refundTradedSale,
+  reply: refundMessage,
 })
 
 export const tradedRefundCalls = {
-  refundTradedSale: command('refundTradedSale', {
-    since: 12,
-    mustApply: true,
-    callers: ['sellers'],
-    route: 'seller',
-    refusals: ['SALE_NOT_FOUND', 'NOT_REFUNDABLE'],
-    shape: newRefund,
-    apply: refundTradedSale,
-    reply: refundMessage,
-  }),
+  refundTradedSale: refunding,
+  refundTradedUnits: refunding,
 
   getTradedRefund: query({
     callers: ['sellers'],
@@ -108,7 +116,7 @@ async function findRefund(
 }
 
 async function refundTradedSale(
-  { saleId, quantity, restock, ...named }: z.output<typeof newRefund>,
+  { saleId, quantity, restock, from, ...named }: z.output<typeof newRefund>,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<RefundView>> {
@@ -128,10 +136,24 @@ async function refundTradedSale(
         : `Only ${left} of the units of this sale can be refunded`
     return refuse('NOT_REFUNDABLE', { message })
   }
-  const unsynced = { ...line, heard: line.heard ?? line.cancelled }
-  putTrade({ ...trade, lines: trade.lines.with(trade.lines.indexOf(line), unsynced) }, tables)
-  const sold = await countCancelled(trade, tables)
-  await refundUnits(sold, { lines: [{ serial: sale.serial, quantity }], restock }, tables)
+  const lines = [{ serial: sale.serial, quantity }]
+  const order = await decidingOrderOf(sale, tables)
+  if (order === undefined) {
+    await refundUnits(await countCancelled(trade, tables), { lines, restock }, tables)
+  } else {
+    const units = placeUnits(order, lines, from)
+    if (typeof units === 'string') return refuse('NOT_REFUNDABLE', { message: units })
+    const plan = { ...units, id: named.refundId, fate: fateOf(restock, from), reason: '' }
+    const decided = await decideRefund(
+      order,
+      { ...plan, by: 'seller', postage: 0, amount: 0 },
+      tables,
+    )
+    if (!decided.ok) return decided
+  }
+  const now = await tradeAt(key, tables)
+  const unsynced = { ...lineOf(sale, now), heard: line.heard ?? line.cancelled }
+  putTrade({ ...now, lines: now.lines.with(trade.lines.indexOf(line), unsynced) }, tables)
   const refund = {
     id: named.refundId,
     sale_serial: saleId,
@@ -142,6 +164,16 @@ async function refundTradedSale(
   }
   tables.put(tradedRefunds, refund)
   return succeed(viewOf(refund, sale, unsynced))
+}
+
+/** Undefined: the sale has no order, or the group is not upgraded. */
+async function decidingOrderOf(
+  sale: SaleRow,
+  tables: TableSession,
+): Promise<SellerOrderRow | undefined> {
+  if (!(await isGroupAt(decisionsSinceVersion, tables))) return undefined
+  const orders = await ordersOfPurchase(sale.purchase_id, tables)
+  return orders.find(({ seller_id }) => seller_id === sale.seller_id)
 }
 
 /**

@@ -6,15 +6,18 @@
 import { createHash } from 'node:crypto'
 import { parseItemId } from '../../common/ids.ts'
 import { unitsIn } from '../../common/money.ts'
-import { parseOrderRefundId } from '../../common/orders/orders.ts'
+import { parseOrderRefundId } from '../../common/orders/refunds.ts'
 import { senderOf } from '../../common/orders/shipping.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { items } from '../items/tables.ts'
 import { ordersOfPurchase, type Repaid } from '../orders/refunds.ts'
-import { putOrder, withRefund } from '../orders/rows.ts'
+import { withRefund } from '../orders/due-refunds.ts'
+import { postageLeft } from '../orders/money.ts'
+import { knownKind, putOrder, senderOfOrder } from '../orders/rows.ts'
+import type { SellerOrderRow, Units } from '../orders/tables.ts'
 import { atMost, minus } from '../orders/units.ts'
 import { type TradeLine, type TradeParcel, type TradeRow, trades } from './tables.ts'
-import { buyingKey, deliveredOf, postageOwed, putTrade } from './trades.ts'
+import { buyingKey, deliveredOf, postageOwed, putTrade, tradeAt } from './trades.ts'
 
 const REFUND_PREFIX = 'trade-'
 
@@ -85,7 +88,16 @@ async function oweInCopies(
     const withPostage =
       copy.postage > 0 &&
       postage.some(({ sellerId }) => senderOf(sellerId, partner) === copy.origin?.sender)
-    const owing = withRefund(copy, { lines, isRestocked: false, reason }, withPostage)
+    const labels = {
+      isRestocked: false,
+      reason,
+      ...(await knownKind(lines.length > 0 ? 'units' : 'amount', tables)),
+    }
+    const owing = withRefund(copy, {
+      ...labels,
+      lines,
+      postage: withPostage ? postageLeft(copy) : 0,
+    })
     if (owing !== copy) await putOrder(owing, tables)
   }
   const inCopies = copies.flatMap((copy) => copy.lines)
@@ -105,7 +117,28 @@ function refundIdOf(what: unknown): string {
   return `${REFUND_PREFIX}${hash.slice(0, 22)}`
 }
 
-/** For a refund that is counted. Unless an owner has caused it, the owners must hear of it. */
+/**
+ * For the operator's refund of a copy. Its owner hears of it before money moves. Returns a sentence
+ * if the owner has refunded some of it, and the copy does not show that yet.
+ */
+export async function refundInTrade(
+  copy: SellerOrderRow,
+  { lines, postage }: { readonly lines: readonly Units[]; readonly postage: number },
+  tables: TableSession,
+): Promise<string | undefined> {
+  const { purchase_id: purchaseId, origin } = copy
+  const trade = await tradeAt(buyingKey(origin?.partner ?? '', purchaseId), tables)
+  const left = trade.lines.map((line) => ({
+    serial: serialOf(line),
+    quantity: line.quantity - repaidOf(line),
+  }))
+  if (minus(lines, left).length > 0) return 'Some of this has just been refunded. Look again'
+  const postageOf = postage > 0 ? [senderOfOrder(copy)] : []
+  await countInTrades({ refundId: '', purchaseId, lines, postageOf }, tables)
+  return undefined
+}
+
+/** Unless an owner has caused the refund, the owners must hear of it. */
 export async function countInTrades(
   { refundId, purchaseId, lines: units, postageOf }: Repaid,
   tables: TableSession,

@@ -8,6 +8,7 @@ import { command, query } from '../declare.ts'
 import * as field from '../fields.ts'
 import type { GetOpenBusinessRequest, OpenBusiness__Output } from '../gen/index.ts'
 import type { ProductGroup } from '../groups/route.ts'
+import { IS_DISPUTED } from '../orders/claims.ts'
 import { eraseWords, rowCursor } from './erase.ts'
 import { tracesOf } from './traces.ts'
 
@@ -21,7 +22,7 @@ const isOpenSql = "state = 'open' AND (origin IS NULL OR sharing IS NOT NULL)"
 const openOrdersSql = (owner: string): string => `
   SELECT coalesce(jsonb_agg(id ORDER BY id), '[]') AS "orderIds" FROM (
     SELECT id FROM state.seller_orders
-    WHERE ${owner} = $1 AND (${isOpenSql} OR has_open_return OR is_due)
+    WHERE ${owner} = $1 AND (${isOpenSql} OR has_open_return OR is_due OR ${IS_DISPUTED})
     LIMIT ${ORDERS_NAMED_MAX}
   ) AS open`
 

@@ -17,7 +17,8 @@ export const erasedPlace = ({ storeId }: PickupPlace): PickupPlace => ({
 type Worded = Pick<
   SellerOrderRow,
   'cancel_request' | 'cancellation' | 'returns' | 'sharing' | 'pickup' | 'shipments'
->
+> &
+  Partial<Pick<SellerOrderRow, 'remarks'>>
 
 /** The words of both sides go, because each may name the other. */
 export function withoutWords<Order extends Worded>(order: Order, deleted: AccountRole): Order {
@@ -34,7 +35,11 @@ export function withoutWords<Order extends Worded>(order: Order, deleted: Accoun
       ...one,
       reason: erased(one.reason),
       answer: erased(one.answer),
+      ...(one.instructions && { instructions: ERASED }),
+      ...(one.appeal && { appeal: ERASED }),
+      ...(one.verdict && { verdict: ERASED }),
     })),
+    ...(order.remarks && { remarks: order.remarks.map((one) => ({ ...one, text: ERASED })) }),
     sharing:
       sharing?.side === 'buying'
         ? {

@@ -2,11 +2,14 @@
  * Keeps the ledger in step with an order, in the command that changes the order. It also issues the
  * receipt and the credit notes.
  */
+import { isDeepStrictEqual } from 'node:util'
 import { addAmounts, allOf, type SomeAmounts } from '../../common/ledger/entries.ts'
 import { shareOf, taxIn, WHOLE_PPM } from '../../common/ledger/rates.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { counters, lastNumber } from '../../replication/state-machine/counters.ts'
-import type { SellerOrderRow } from '../orders/tables.ts'
+import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
+import { heldOf } from '../orders/claims.ts'
+import { decisionsSinceVersion, type SellerOrderRow } from '../orders/tables.ts'
 import type { SaleRow } from '../sales/tables.ts'
 import { book, findPayee, itemsNote, showInLedger } from './book.ts'
 import { drawDocumentNumber } from './restored.ts'
@@ -37,6 +40,7 @@ export async function openBooks(
     released: 0,
     credited: lines.map(() => 0),
     booked,
+    held: null,
   })
   const note = itemsNote(lines)
   await book({ seller_id, kind: 'sale', order_id, reference, note, change: booked }, tables)
@@ -56,11 +60,14 @@ export async function bookChanges(
   await beginHoldingTimes(order, before, tables)
   const released =
     before.hold_ms === 0 ? shipments : Math.max(before.released, ended?.shipment ?? 0)
-  const moved = { ...before, shipments, released }
+  const claimed = heldOf(order)
+  const held = claimed && (await isGroupAt(decisionsSinceVersion, tables)) ? claimed : null
+  const moved = { ...before, shipments, released, held }
   const booked = worthOf(order, moved)
   const change = addAmounts(booked, before.booked, -1)
   const isChanged = Object.keys(change).length > 0
-  if (!isChanged && shipments === before.shipments && released === before.released) return
+  const isMoved = shipments !== before.shipments || released !== before.released
+  if (!isChanged && !isMoved && isDeepStrictEqual(held, before.held)) return
   const credited = order.lines.map(({ refunded }) => refunded)
   tables.put(orderBooks, { ...moved, credited, booked })
   if (change.goods || change.postage) await bookRefund(order, { before, change }, tables)
@@ -104,6 +111,10 @@ async function bookRefund(
   const after = addAmounts(before.booked, change)
   const taxOf = ({ goods = 0, postage = 0 }: SomeAmounts): number =>
     taxIn(goods + postage, before.issuer?.taxPpm ?? 0)
+  const adjustment = lines.reduce(
+    (rest, one) => rest - one.price * one.quantity,
+    -(change.goods ?? 0),
+  )
   tables.put(creditNotes, {
     order_id,
     entry_id: entry.id,
@@ -113,6 +124,7 @@ async function bookRefund(
     postage: allOf(before.booked).postage - allOf(after).postage,
     // As a difference, so that all credit notes together have the tax of the receipt.
     tax: taxOf(before.booked) - taxOf(after),
+    adjustment: adjustment || null,
   })
 }
 

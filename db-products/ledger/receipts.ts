@@ -107,7 +107,7 @@ async function issuedFor(
   }
   return {
     issuer: legalMessage(issuer),
-    receipt: documentOf({ number, issued_at_ms, lines, postage, tax }, order),
+    receipt: documentOf({ number, issued_at_ms, lines, postage, tax, adjustment: null }, order),
     creditNotes,
     ...(creditNotes.length < notes.length && { hasMoreNotes: true }),
   }
@@ -120,13 +120,23 @@ function documentOf(
     lines: units,
     postage,
     tax,
+    adjustment,
   }: Omit<CreditNoteRow, 'order_id' | 'entry_id'>,
   order: SellerOrderRow,
 ): Document__Output {
   const lines = order.lines
     .map(({ serial, name, price }) => ({ name, price, quantity: countOf(serial, units) }))
     .filter(({ quantity }) => quantity > 0)
-  return { number, issuedAtMs: issued_at_ms, lines, postage, total: totalOf(lines, postage), tax }
+  const total = totalOf(lines, postage) + (adjustment ?? 0)
+  return {
+    number,
+    issuedAtMs: issued_at_ms,
+    lines,
+    postage,
+    total,
+    tax,
+    ...(adjustment && { adjustment }),
+  }
 }
 
 function totalOf(lines: readonly ReceiptLine__Output[], postage: number): number {

@@ -8,6 +8,7 @@ import {
   type RowOf,
   text,
 } from '../../platform/postgres/tables/tables.ts'
+import type { Held } from '../orders/claims.ts'
 import type { Units } from '../orders/tables.ts'
 
 /** Older replicas have none of these tables. */
@@ -84,6 +85,8 @@ export const orderBooks = defineTable({
     credited: jsonb<readonly number[]>(),
     /** The sum of the order's entries. */
     booked: jsonb<SomeAmounts>(),
+    /** What a return or a dispute keeps from being paid out. */
+    held: nullable(jsonb<Held>()),
   },
 })
 
@@ -111,6 +114,8 @@ export const creditNotes = defineTable({
     lines: jsonb<readonly Units[]>(),
     postage: 'bigint',
     tax: 'bigint',
+    /** As in a rebate. Null: none. */
+    adjustment: nullable('bigint'),
   },
   isReadOnce: true,
 })

@@ -4,10 +4,13 @@
  */
 import { HOUSE_SELLER, itemId } from '../../common/ids.ts'
 import type { MailCause } from '../../common/office/mail.ts'
+import type { AccountRole } from '../../common/office/standing.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { writeMail } from '../../replication/mail/rows.ts'
-import { groupTimeTable } from '../../replication/state-machine/state-tables.ts'
-import type { SellerOrderRow } from '../orders/tables.ts'
+import { groupTimeTable, isGroupAt } from '../../replication/state-machine/state-tables.ts'
+import { stageOf } from '../orders/claims.ts'
+import { leftOf } from '../orders/money.ts'
+import { decisionsSinceVersion, type Return, type SellerOrderRow } from '../orders/tables.ts'
 
 type Cause = Omit<MailCause, 'about'>
 
@@ -40,7 +43,53 @@ export async function mailChanges(
   if (after.returns[before.returns.length]?.state === 'requested') {
     causes.seller.push({ kind: 'return', number: before.returns.length + 1 })
   }
+  const changed = after.returns.flatMap((one, place) => {
+    const was = before.returns[place]
+    return was && stageOf(was) !== stageOf(one) ? { one, number: place + 1 } : []
+  })
+  if (changed.length > 0 && (await isGroupAt(decisionsSinceVersion, tables))) {
+    for (const { one, number } of changed) {
+      const cause = {
+        kind: 'claim',
+        number,
+        text: stageOf(one),
+        ...(one.byOperator && { by: 'operator' }),
+      } as const
+      for (const role of affectedBy(one)) causes[role].push(cause)
+    }
+  }
   await mail(after, causes, tables)
+}
+
+/** Who must hear that a return has reached its stage. */
+function affectedBy(one: Return): AccountRole[] {
+  if (one.stage === 'withdrawn' || one.stage === 'appealed') return ['seller']
+  if (one.byOperator) return ['seller', 'buyer']
+  // The refund has a mail of its own.
+  return one.state === 'refunded' && one.answer === '' ? [] : ['buyer']
+}
+
+/** Tells the seller, unless mailChanges() has said all. The buyer gets the mail of the refund. */
+export async function mailRefundByOperator(
+  before: SellerOrderRow,
+  after: SellerOrderRow,
+  tables: TableSession,
+): Promise<void> {
+  const isCancellation = after.refunds[before.refunds.length]?.kind === 'cancellation'
+  const hasAnswered = after.returns.some(
+    ({ state }, place) => state !== before.returns[place]?.state,
+  )
+  const total = leftOf(before) - leftOf(after)
+  if (isCancellation || hasAnswered || total <= 0) return
+  await mailAbout(after, { seller: { kind: 'repayment', text: String(total) } }, tables)
+}
+
+export function mailAbout(
+  order: SellerOrderRow,
+  { seller, buyer }: Partial<Record<AccountRole, Cause>>,
+  tables: TableSession,
+): Promise<void> {
+  return mail(order, { seller: seller ? [seller] : [], buyer: buyer ? [buyer] : [] }, tables)
 }
 
 async function mail(

@@ -2,14 +2,24 @@
 import { z } from 'zod'
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
+import { type OrderTrouble, orderTroubles } from '../../common/orders/orders.ts'
 import { selectRows } from '../../platform/postgres/tables/committed-rows.ts'
+import { onlyOperator } from '../../replication/replica/declarations.ts'
 import { query } from '../declare.ts'
 import * as field from '../fields.ts'
-import type { ListManagedOrdersRequest, Order__Output, OrderList__Output } from '../gen/index.ts'
+import type {
+  CountWaitingOrdersRequest,
+  ListWaitingOrdersRequest,
+  WaitingOrders__Output,
+  ListManagedOrdersRequest,
+  Order__Output,
+  OrderList__Output,
+} from '../gen/index.ts'
 import type { ProductGroup } from '../groups/route.ts'
-import { orderMessage } from '../orders/messages.ts'
+import { orderMessage, withOwed } from '../orders/messages.ts'
 import { listed, listOrders, mergePages, type Shown, shownSql } from '../orders/queries.ts'
 import { serialNumber } from '../stores/access.ts'
+import { COUNTED_MAX, countsSql, troubleSql } from './waiting-orders.ts'
 
 const pageOfOrders = listed
   .pick({ purchaseId: true, cursor: true, limit: true })
@@ -49,11 +59,65 @@ export const managedOrderQueries = {
       return listOrders(pool, { ...request, of: ['seller_id', sellerId] }, show)
     },
   }),
+
+  listWaitingOrders: query({
+    callers: onlyOperator,
+    route: listWaitingInAllGroups,
+    shape: listed.pick({ cursor: true, limit: true }).extend({ trouble: z.enum(orderTroubles) }),
+    answer({ trouble, ...page }, { pool }, { currency }) {
+      const all = { state: '', hasOpenReturn: false, purchaseId: '', addressId: '' } as const
+      const only = { name: trouble, sql: troubleSql[trouble] }
+      return listOrders(pool, { ...page, ...all, only }, (order) => managedOrder(order, currency))
+    },
+  }),
+
+  countWaitingOrders: query({
+    callers: onlyOperator,
+    route: countInAllGroups,
+    shape: z.object({}),
+    async answer(_, { pool }) {
+      const [counts] = await selectRows<WaitingOrders__Output>(
+        pool,
+        'waiting orders',
+        countsSql,
+        [],
+      )
+      return counts as WaitingOrders__Output
+    },
+  }),
 }
 
 function managedOrder(order: Shown, currency: string): Order__Output {
   const { buyer_id: buyerId } = order
-  return { ...orderMessage(order, currency), ...(buyerId !== null && { buyerId }) }
+  return { ...orderMessage(withOwed(order), currency), ...(buyerId !== null && { buyerId }) }
+}
+
+async function listWaitingInAllGroups(
+  groups: readonly ProductGroup[],
+  request: ListWaitingOrdersRequest,
+  deadline: Deadline,
+): Promise<OrderList__Output> {
+  const pages = await Promise.all(groups.map((one) => one.listWaitingOrders(request, { deadline })))
+  return mergePages(pages, request)
+}
+
+async function countInAllGroups(
+  groups: readonly ProductGroup[],
+  request: CountWaitingOrdersRequest,
+  deadline: Deadline,
+): Promise<WaitingOrders__Output> {
+  const all = await Promise.all(groups.map((one) => one.countWaitingOrders(request, { deadline })))
+  const sumOf = (trouble: OrderTrouble): number =>
+    Math.min(
+      COUNTED_MAX,
+      all.reduce((sum, counts) => sum + counts[trouble], 0),
+    )
+  return {
+    late: sumOf('late'),
+    claim: sumOf('claim'),
+    refund: sumOf('refund'),
+    dispute: sumOf('dispute'),
+  }
 }
 
 async function listInAllGroups(

@@ -5,6 +5,7 @@ import { HOUSE_SELLER, itemId } from '../../common/ids.ts'
 import { orderLimits } from '../../common/orders/orders.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { onlyOperator } from '../../replication/replica/declarations.ts'
+import { integer } from '../../replication/replica/requests.ts'
 import * as field from '../fields.ts'
 import { serialNumber } from '../stores/access.ts'
 import { type SellerOrderRow, sellerOrders, type Units } from './tables.ts'
@@ -28,6 +29,15 @@ export const ownOrder = z
 export const unlessOfHouse = ({ sellerId }: { readonly sellerId?: number | undefined }) =>
   sellerId === HOUSE_SELLER ? onlyOperator : undefined
 
+/** Without a seller, it is the operator's call. */
+export const decidersOrder = z.object({
+  orderId: serialNumber,
+  sellerId: field.sellerId.optional(),
+})
+
+export const unlessByOperator = ({ sellerId = HOUSE_SELLER }: z.output<typeof decidersOrder>) =>
+  unlessOfHouse({ sellerId })
+
 type OwnOrder = z.output<typeof ownOrder>
 
 export function isOwn(
@@ -50,6 +60,24 @@ export async function findOrder(
 ): Promise<Outcome<SellerOrderRow>> {
   const order = await tables.get(sellerOrders, { id: named.orderId })
   return isOwn(order, named) ? succeed(order) : refuse('ORDER_NOT_FOUND', noOrder(named.orderId))
+}
+
+/** The operator finds any. */
+export async function findDecidersOrder(
+  { orderId: id, sellerId }: z.output<typeof decidersOrder>,
+  tables: TableSession,
+): Promise<Outcome<SellerOrderRow>> {
+  if (sellerId !== undefined) return await findOrder({ orderId: id, sellerId }, tables)
+  const order = await tables.get(sellerOrders, { id })
+  return order ? succeed(order) : refuse('ORDER_NOT_FOUND', { message: `There is no order ${id}` })
+}
+
+/** Returns and shipments are numbered from 1 in each order. */
+export const numberInOrder = integer(1, Number.MAX_SAFE_INTEGER)
+
+export const tracking = {
+  carrier: field.textOrNone(orderLimits.carrier),
+  trackingNumber: field.textOrNone(orderLimits.trackingNumber),
 }
 
 export const reason = field.textOrNone(orderLimits.reason)

@@ -1,8 +1,9 @@
 /** The commands that ship and cancel the units of an order. */
-import type { z } from 'zod'
+import { z } from 'zod'
 import { type Outcome, refuse } from '../../common/errors.ts'
 import { orderLimits } from '../../common/orders/orders.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { unlessEmpty } from '../../replication/replica/requests.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { mailChanges } from '../mail/orders.ts'
@@ -12,29 +13,44 @@ import {
   ownOrder,
   reason,
   sellersOrder,
+  tracking,
   unlessOfHouse,
   untracked,
   wantedLines,
 } from './access.ts'
 import { askOwner, cancelForBuyer, cancelNow } from './cancel.ts'
+import { tooManyRefunds } from './due-refunds.ts'
 import { orderReply, type OrderView, viewOf } from './messages.ts'
-import { sendable, sendUnits, withParts } from './parts.ts'
+import { sendable, sendUnits, withParts, writeOffProblem } from './parts.ts'
 import { notePickupChanged, openOf, putOrder, withShipment } from './rows.ts'
 import type { SellerOrderRow } from './tables.ts'
 import { minus } from './units.ts'
 
-const shipment = sellersOrder.extend({
-  lines: wantedLines,
-  carrier: field.textOrNone(orderLimits.carrier),
-  trackingNumber: field.textOrNone(orderLimits.trackingNumber),
-})
+const shipment = sellersOrder.extend({ lines: wantedLines, ...tracking })
 
-const cancellation = ownOrder.safeExtend({ lines: wantedLines, reason })
+const cancellation = ownOrder
+  .safeExtend({ lines: wantedLines, reason, writesOff: unlessEmpty(z.literal(true)) })
+  .refine(({ writesOff, sellerId }) => !writesOff || sellerId !== undefined, {
+    path: ['writesOff'],
+    error: 'is only for the seller',
+  })
 
 /** Without lines, a command takes all that is open. So it cannot be repeated. */
 function costlyFor({ lines, sellerId, buyerId }: Omit<z.output<typeof cancellation>, 'reason'>) {
   return field.areManyLines(lines) ? (sellerId ?? `buyer ${buyerId}`) : undefined
 }
+
+const cancelling = command('cancelOrder', {
+  since: 12,
+  callers: ['sellers', 'buyers'],
+  callersWith: unlessOfHouse,
+  route: 'order',
+  refusals: ['ORDER_NOT_FOUND', 'ORDER_NOT_OPEN', 'QUANTITY_LIMIT'],
+  shape: cancellation,
+  costlyFor,
+  apply: cancelOrder,
+  reply: orderReply,
+})
 
 export const orderCalls = {
   shipOrder: command('shipOrder', {
@@ -49,17 +65,8 @@ export const orderCalls = {
     reply: orderReply,
   }),
 
-  cancelOrder: command('cancelOrder', {
-    since: 12,
-    callers: ['sellers', 'buyers'],
-    callersWith: unlessOfHouse,
-    route: 'order',
-    refusals: ['ORDER_NOT_FOUND', 'ORDER_NOT_OPEN', 'QUANTITY_LIMIT'],
-    shape: cancellation,
-    costlyFor,
-    apply: cancelOrder,
-    reply: orderReply,
-  }),
+  cancelOrder: cancelling,
+  writeOffOrder: cancelling,
 }
 
 const notOpen = ({ state }: SellerOrderRow, message: string): Outcome<never> =>
@@ -102,7 +109,7 @@ async function shipOrder(
 }
 
 async function cancelOrder(
-  { lines: wanted, reason, ...named }: z.output<typeof cancellation>,
+  { lines: wanted, reason, writesOff, ...named }: z.output<typeof cancellation>,
   tables: TableSession,
 ): Promise<Outcome<OrderView>> {
   const found = await openOrder(named, tables)
@@ -115,13 +122,13 @@ async function cancelOrder(
   if (sharing?.side === 'buying') {
     return await viewOf(await askOwner({ ...order, sharing }, { lines, reason }, tables), tables)
   }
-  if (order.refunds.length >= orderLimits.dueRefunds) {
-    const message = `Too many refunds of order ${order.id} are waiting. Try again in a minute.`
-    return refuse('QUANTITY_LIMIT', { message })
-  }
+  const tooMany = tooManyRefunds(order)
+  if (tooMany) return refuse('QUANTITY_LIMIT', tooMany)
   const placed = await withParts(order, tables)
+  const problem = writesOff && (await writeOffProblem(placed, lines, tables))
+  if (problem) return notOpen(order, problem)
   const cancelled = await (named.buyerId === undefined
-    ? cancelNow(placed, { lines, reason, by: 'seller' }, tables)
+    ? cancelNow(placed, { lines, reason, by: 'seller', isRestocked: !writesOff }, tables)
     : cancelForBuyer(placed, { lines, reason }, tables))
   return await viewOf(cancelled, tables)
 }

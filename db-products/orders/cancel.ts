@@ -1,6 +1,6 @@
 /**
  * Cancels open units of an order. This group decides it before any money moves, so a shipment and
- * a cancellation cannot both get the same unit. The refund follows (refunds.ts).
+ * a cancellation cannot both get the same unit. The refund follows (due-refunds.ts).
  */
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
@@ -16,15 +16,21 @@ import {
 } from './tables.ts'
 import { atMost, minus, plus, unitsBy } from './units.ts'
 
+type Cancelling = CancelRequest & {
+  readonly by: 'buyer' | 'seller'
+  readonly isRestocked?: boolean
+}
+
 /** The units must be open. Even a store that has accepted them loses them. */
 export async function cancelNow(
   placed: Placed,
-  { lines, reason, by }: CancelRequest & { readonly by: 'buyer' | 'seller' },
+  { lines, reason, by, isRestocked = true }: Cancelling,
   tables: TableSession,
 ): Promise<SellerOrderRow> {
   if (lines.length === 0) return placed.order
-  await freeUnits(placed, { units: lines, why: by }, tables)
-  return await noteCancellation(placed.order, { lines, reason, by }, tables)
+  const fate = isRestocked ? 'restock' : 'write off'
+  await freeUnits(placed, { units: lines, why: by, fate }, tables)
+  return await noteCancellation(placed.order, { lines, reason, by, isRestocked }, tables)
 }
 
 /** What has surely not left. A till may have handed over offline, and a backup is out of date. */

@@ -2,6 +2,7 @@
 import { assert } from '../../common/assert.ts'
 import { type Outcome, succeed } from '../../common/errors.ts'
 import { itemId } from '../../common/ids.ts'
+import { decisionMessage } from '../../common/orders/refund-decision.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { columnsOf } from '../../replication/state-machine/results.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
@@ -10,13 +11,16 @@ import type {
   DueRefund__Output,
   Order__Output,
   OrderReply__Output,
+  OrderReturn__Output,
   OrderUnits__Output,
 } from '../gen/index.ts'
 import type { StoreOrderRow } from '../stores/tables.ts'
 import { storeAt } from '../stores/units.ts'
+import { isOdd, stageOf } from './claims.ts'
+import { debtOf, totalOf } from './money.ts'
 import { withParts } from './parts.ts'
 import { senderOfOrder } from './rows.ts'
-import type { SellerOrderRow, Units } from './tables.ts'
+import { decisionsSinceVersion, type Return, type SellerOrderRow, type Units } from './tables.ts'
 import { plus } from './units.ts'
 
 const shownColumns = [
@@ -45,8 +49,18 @@ export type ShownPart = Pick<StoreOrderRow, 'id' | 'state' | 'store_id'> & {
   readonly store_name: string | null
 }
 
-export type OrderView = Pick<SellerOrderRow, (typeof shownColumns)[number]> & {
-  readonly parts: readonly ShownPart[]
+/** Older replicas store results without these. */
+const laterColumns = ['postage_rate', 'rebates', 'remarks', 'disputes', 'ready_at_ms'] as const
+
+export type OrderView = Pick<SellerOrderRow, (typeof shownColumns)[number]> &
+  Partial<Pick<SellerOrderRow, (typeof laterColumns)[number]>> & {
+    readonly parts: readonly ShownPart[]
+    /** The total of its refunds that have failed. */
+    readonly owed?: number
+  }
+
+export function withOwed<Order extends SellerOrderRow>(order: Order): Order & { owed: number } {
+  return { ...order, owed: Math.max(0, totalOf(order, debtOf(order))) }
 }
 
 export async function viewOf(
@@ -61,7 +75,9 @@ export async function viewOf(
     const store_name = store_id === null ? null : (await storeAt(store_id, tables)).name
     if (state !== 'warehouse') parts.push({ id, state, store_id, lines, store_name })
   }
-  return succeed({ ...columnsOf(order, shownColumns), parts })
+  const view = { ...columnsOf(order, shownColumns), parts }
+  if (!(await isGroupAt(decisionsSinceVersion, tables))) return succeed(view)
+  return succeed({ ...view, ...columnsOf(withOwed(order), [...laterColumns, 'owed']) })
 }
 
 export function orderReply(
@@ -103,19 +119,48 @@ export function orderMessage(order: OrderView, currency: string): Order__Output 
     parts: partsOf(order).map(({ id, state, store_id, store_name, lines }) => {
       return { id, state, storeId: store_id ?? 0, storeName: store_name ?? '', lines: named(lines) }
     }),
-    shipments: order.shipments.map(({ lines, store, ...fields }) => {
+    shipments: order.shipments.map(({ lines, store, former = [], ...fields }) => {
       return {
         ...fields,
+        former: [...former],
         lines: named(lines),
         storeId: store?.id ?? 0,
         storeName: store?.name ?? '',
       }
     }),
     cancellation: cancellationMessage(order),
-    returns: order.returns.map((one) => ({ ...one, lines: named(one.lines) })),
+    returns: order.returns.map((one) => returnMessage(one, order)),
     isRestored: order.is_restored && order.state === 'open',
     isUntracked: order.origin !== null && order.sharing === null,
     placedAtMs: order.placed_at_ms,
+    isPostageOwed: order.postage_state === 'owed',
+    postageRate: order.postage_rate ?? null,
+    granted: order.rebates?.granted ?? null,
+    refunded: order.rebates?.refunded ?? null,
+    owed: order.owed ?? 0,
+    remarks: [...(order.remarks ?? [])],
+    disputes: (order.disputes ?? []).map((one) => ({ ...one, borneBy: one.borneBy ?? '' })),
+    isHeldForPartner: order.sharing?.side === 'selling' && isOdd(order.sharing.holds),
+    readyAtMs: order.ready_at_ms ?? 0,
+    sender: senderOfOrder(order),
+  }
+}
+
+function returnMessage(one: Return, order: OrderView): OrderReturn__Output {
+  const { state, reason, answer, atMs, instructions = '', appeal = '', verdict = '' } = one
+  return {
+    state,
+    stage: stageOf(one),
+    lines: unitsMessage(order, one.lines),
+    answered: unitsMessage(order, one.answered ?? []),
+    reason,
+    answer,
+    instructions,
+    appeal,
+    verdict,
+    byOperator: one.byOperator ?? false,
+    amount: one.amount ?? 0,
+    atMs,
   }
 }
 
@@ -136,12 +181,17 @@ function partsOf({ id, parts, sharing }: OrderView) {
 }
 
 export function dueRefundsOf(order: SellerOrderRow): DueRefund__Output[] {
-  return order.refunds.map(({ id, lines, withPostage, isRestocked, reason }) => ({
-    id,
-    purchaseId: order.purchase_id,
-    lines: unitsMessage(order, lines),
-    postageOf: withPostage ? [senderOfOrder(order)] : [],
-    restock: isRestocked,
-    reason,
-  }))
+  return order.refunds.map(({ id, lines, withPostage, isRestocked, reason, ...more }) => {
+    const { kind, rebate, isPaidElsewhere, sellerId = 0 } = more
+    return {
+      id,
+      purchaseId: order.purchase_id,
+      lines: unitsMessage(order, lines),
+      postageOf: withPostage || rebate?.postage ? [senderOfOrder(order)] : [],
+      restock: isRestocked,
+      reason,
+      sellerId,
+      decision: kind ? decisionMessage({ orderId: order.id, kind, rebate, isPaidElsewhere }) : null,
+    }
+  })
 }

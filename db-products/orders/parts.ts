@@ -18,7 +18,7 @@ import {
 } from '../stores/orders.ts'
 import { split, unitsOf } from '../stores/routing.ts'
 import { type Setback, type StoreOrderRow, storeOrders } from '../stores/tables.ts'
-import { addToItem, warehouseOf } from '../stores/units.ts'
+import { addToItem, updateShelf, warehouseOf } from '../stores/units.ts'
 import { openOf } from './rows.ts'
 import type { SellerOrderRow, Units } from './tables.ts'
 import { atMost, countOf, minus, plus } from './units.ts'
@@ -63,16 +63,53 @@ export async function sendUnits(
   }
 }
 
-/** These open units are for sale again. */
+/**
+ * What becomes of cancelled units. `restock in stores`: only those are for sale again that the
+ * seller's warehouse did not have, and so cannot have sent.
+ */
+export type Fate = 'restock' | 'write off' | 'restock in stores'
+
+/** A sentence, if nobody knows where some of these open units lie. */
+export async function writeOffProblem(
+  placed: Placed,
+  units: readonly Units[],
+  tables: TableSession,
+): Promise<string | undefined> {
+  const elsewhere = minus(units, plus(looseOf(placed), unitsIn(placed, 'warehouse')))
+  for (const { serial, quantity } of atMost(elsewhere, unitsIn(placed, 'waiting'))) {
+    const item = await itemAt(serial, tables)
+    if (warehouseOf(item) >= quantity) continue
+    return `No store has taken ${item.name} yet. Restock it, and then correct the stock of the store that lacks it.`
+  }
+  return undefined
+}
+
+type Freed = { readonly units: readonly Units[]; readonly why: Setback; readonly fate: Fate }
+
+/** These open units are not delivered any more. Ask writeOffProblem() before you write them off. */
 export async function freeUnits(
   placed: Placed,
-  { units, why }: { readonly units: readonly Units[]; readonly why: Setback },
+  { units, why, fate }: Freed,
   tables: TableSession,
 ): Promise<void> {
   const ending = { state: 'cancelled', setback: why } as const
-  for (const { lines } of await endInParts(placed, units, ending, tables)) {
-    await putBackOnSale(lines, tables)
+  for (const { lines, state, store_id } of await endInParts(placed, units, ending, tables)) {
+    if (fate === 'restock' || (fate === 'restock in stores' && state !== 'warehouse')) {
+      await putBackOnSale(lines, tables)
+      continue
+    }
+    for (const { serial, quantity } of lines) {
+      if (store_id !== null) {
+        await updateShelf(
+          { store_id, serial },
+          ({ online }) => ({ online: online - quantity }),
+          tables,
+        )
+      }
+      await addToItem(serial, { waiting: -quantity }, tables)
+    }
   }
+  if (fate !== 'restock') return
   const stillOpen = minus(openOf(placed.order), units)
   const loose = atMost(units, looseOf(placed))
   for (const { serial, sale } of placed.order.lines) {
@@ -83,8 +120,8 @@ export async function freeUnits(
 }
 
 /**
- * Takes the units that are not loose out of their parts. Returns the parts that have ended with
- * them, whose lines count as waiting. If a part keeps some units, the others get a new id.
+ * Takes the units that are not loose out of their parts. Returns those parts as they were, with
+ * only these lines, which now count as waiting. If a part keeps some units, the others get a new id.
  */
 async function endInParts(
   placed: Placed,
@@ -107,9 +144,8 @@ async function endInParts(
     await listAtStore({ ...part, lines: kept }, tables)
     if (kept.length > 0) tables.put(storeOrders, { ...part, lines: kept })
     const id = kept.length > 0 ? await nextNumber('store_order', tables) : part.id
-    const row = { ...part, ...unassigned, ...ending, id, lines }
-    tables.put(storeOrders, row)
-    ended.push(row)
+    tables.put(storeOrders, { ...part, ...unassigned, ...ending, id, lines })
+    ended.push({ ...part, lines })
   }
   assert(left.length === 0, 'each open unit of an order is loose or in a part')
   return ended

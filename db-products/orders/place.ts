@@ -37,12 +37,18 @@ export async function placeOrders(
       const { sku } = await itemAt(sale.serial, tables)
       lines.push({ ...newLine(sale), sku: sku ?? '', sale: sale.sale_serial })
     }
-    const { postage = 0, pickup = null } =
-      delivery?.sellers.find(({ sellerId }) => sellerId === seller_id) ?? {}
+    const {
+      postage = 0,
+      pickup = null,
+      rate = null,
+    } = delivery?.sellers.find(({ sellerId }) => sellerId === seller_id) ?? {}
     const order = await newOrder(reservation, tables, groupTimeMs)
     const address_id = pickup === null ? order.address_id : null
     const shared = await forPartner(reservation, seller_id, tables)
-    const placed = { ...order, lines, postage, pickup, address_id, ...shared, seller_id }
+    // A partner can only be told that all of a postage goes back.
+    const postage_rate = sellingKeyOf(reservation.purchase_id) ? null : rate
+    const delivered = { postage, postage_rate, pickup, address_id }
+    const placed = { ...order, lines, ...delivered, ...shared, seller_id }
     if (terms) await openBooks(placed, terms, tables)
     await mailNewOrder(await putOrder(placed, tables), tables)
     await placeParts({ sold: sales, heldAtMs, orderId: order.id }, tables, groupTimeMs)
@@ -148,5 +154,11 @@ async function newOrder(
     sharing: null,
     untold_to: null,
     placed_at_ms: groupTimeMs,
+    postage_rate: null,
+    rebates: null,
+    remarks: null,
+    disputes: null,
+    ready_at_ms: null,
+    reminded_at_ms: null,
   }
 }

@@ -14,7 +14,7 @@ const filters = { buyerId: 1, state: '', hasOpenReturn: false, purchaseId: '', a
 
 /** A group with these orders, newest first, each as its time and its id. So many fit on a page. */
 function groupWith(orders: readonly (readonly [number, number])[], fitting = 100): ProductGroup {
-  const lists = { lines: [], parts: [], shipments: [], returns: [] }
+  const lists = { lines: [], parts: [], shipments: [], returns: [], refunds: [] }
   const rows = orders.map(([placed_at_ms, id]) => ({
     ...lists,
     id,

@@ -4,6 +4,7 @@ import { z } from 'zod'
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { orderStates } from '../../common/orders/orders.ts'
+import { isPlain, parseOrderRefundId } from '../../common/orders/refunds.ts'
 import { fittingSql, selectRows } from '../../platform/postgres/tables/committed-rows.ts'
 import { pageLimit } from '../../replication/replica/requests.ts'
 import { decodeCursor, encodeCursor } from '../cursor.ts'
@@ -15,7 +16,8 @@ import { addressId } from '../shipping/fields.ts'
 import { jsonList, showOrder } from '../stores/messages.ts'
 import { IS_OPEN, type StoreOrderRow } from '../stores/tables.ts'
 import { isOwn, noOrder, ownOrder } from './access.ts'
-import { dueRefundsOf, orderMessage, orderReply, type OrderView } from './messages.ts'
+import { IS_DISPUTED } from './claims.ts'
+import { dueRefundsOf, orderMessage, orderReply, type OrderView, withOwed } from './messages.ts'
 import type { SellerOrderRow } from './tables.ts'
 
 export const listed = z.object({
@@ -27,6 +29,9 @@ export const listed = z.object({
   limit: pageLimit,
 })
 
+/** Whoever settles a return or a dispute may need the address. */
+const IS_UNSETTLED = `has_open_return OR ${IS_DISPUTED}`
+
 export const orderQueries = {
   getOrder: query({
     callers: ['sellers', 'buyers'],
@@ -36,7 +41,7 @@ export const orderQueries = {
     async answer(named, { pool }, context) {
       const text = `${shownSql} WHERE id = $1`
       const [order] = await selectRows<Shown>(pool, 'seller order', text, [named.orderId])
-      if (isOwn(order, named)) return orderReply(order, false, context)
+      if (isOwn(order, named)) return orderReply(withOwed(order), false, context)
       throw new AppError('ORDER_NOT_FOUND', noOrder(named.orderId))
     },
   }),
@@ -52,19 +57,31 @@ export const orderQueries = {
   listBuyerOrders: query({
     callers: ['buyers'],
     route: listInAllGroups,
-    shape: listed.extend({ buyerId: field.accountId }),
-    answer: (request, { pool }, { currency }) =>
-      listOrders(pool, { ...request, of: ['buyer_id', request.buyerId] }, showIn(currency)),
+    shape: listed.extend({ buyerId: field.accountId, isUnsettled: z.boolean().optional() }),
+    answer({ isUnsettled, ...request }, { pool }, { currency }) {
+      const only = isUnsettled && { only: { name: 'unsettled', sql: IS_UNSETTLED } }
+      return listOrders(
+        pool,
+        { ...request, ...only, of: ['buyer_id', request.buyerId] },
+        showIn(currency),
+      )
+    },
   }),
 
   /** `json` has the stores' orders that are not part of an order. */
   listOrdersToRefund: query({
     callers: ['buyers'],
     route: 'chosen',
-    shape: z.object({ limit: pageLimit }),
-    async answer({ limit }, { pool }) {
+    shape: z.object({ limit: pageLimit, takesDecisions: z.boolean().optional() }),
+    async answer({ limit, takesDecisions }, { pool }) {
       const [found] = await selectRows<Due>(pool, 'orders to refund', dueSql, [limit])
-      const refunds = (found?.orders ?? []).flatMap(dueRefundsOf).slice(0, limit)
+      const refunds = (found?.orders ?? [])
+        .flatMap(dueRefundsOf)
+        // A server of 0.3.0 would pay another amount for the others, or could not close them.
+        .filter(
+          ({ id, decision }) => takesDecisions || (isPlain(decision) && parseOrderRefundId(id)),
+        )
+        .slice(0, limit)
       return { ...jsonList({ rows: found?.parts ?? [] }, showOrder), refunds }
     },
   }),
@@ -72,9 +89,10 @@ export const orderQueries = {
 
 type Due = { readonly parts: StoreOrderRow[] | null; readonly orders: SellerOrderRow[] | null }
 
-/** At most: each shipment, return and refund may name all lines, and the lines have names. */
+/** At most: each shipment, return and refund may name all lines, and there are names and words. */
 const orderBytes = `40 * jsonb_array_length(lines) * (25 + jsonb_array_length(shipments)
-  + jsonb_array_length(returns) + jsonb_array_length(refunds))`
+  + 2 * jsonb_array_length(returns) + jsonb_array_length(refunds))
+  + 10000 * jsonb_array_length(returns) + 2000 * coalesce(jsonb_array_length(remarks), 0)`
 
 /** Picked by chance, because the oldest may be those that Stripe cannot refund now. */
 function someOf(from: string, bytes: string): string {
@@ -105,9 +123,11 @@ export const shownSql = `
 type Listed = z.output<typeof listed> & {
   /** Undefined: those of everybody. */
   readonly of?: readonly ['seller_id' | 'buyer_id', number]
+  /** A further condition in SQL, and its name. */
+  readonly only?: { readonly name: string; readonly sql: string }
 }
 
-const showIn = (currency: string) => (order: Shown) => orderMessage(order, currency)
+const showIn = (currency: string) => (order: Shown) => orderMessage(withOwed(order), currency)
 
 /** Newest first. The place in this order is the same in all groups, and so is the cursor. */
 export async function listOrders(
@@ -115,7 +135,7 @@ export async function listOrders(
   request: Listed,
   show: (order: Shown) => Order__Output,
 ): Promise<OrderList__Output> {
-  const { of, state, hasOpenReturn, purchaseId, addressId, cursor, limit } = request
+  const { of, only, state, hasOpenReturn, purchaseId, addressId, cursor, limit } = request
   const last = Number.MAX_SAFE_INTEGER
   const before = decodeCursor(cursor, filtersOf(request), z.tuple([z.int(), z.int()])) ?? [
     last,
@@ -132,6 +152,7 @@ export async function listOrders(
     ...(of ? [`${of[0]}${noIndex} = $${4 + texts.length}`] : []),
     ...(state === '' ? [] : [`state = '${state}'`]),
     ...(hasOpenReturn ? ['has_open_return'] : []),
+    ...(only ? [`(${only.sql})`] : []),
     ...texts.map(([column], place) => `${column} = $${4 + place}`),
     `(placed_at_ms${noIndex}, id) < ($1, $2)`,
   ].join(' AND ')
@@ -139,7 +160,7 @@ export async function listOrders(
     `${shownSql} WHERE ${conditions} ORDER BY placed_at_ms${noIndex} DESC, id DESC LIMIT $3`,
     { bytes: orderBytes, order: 'placed_at_ms DESC, id DESC' },
   )
-  const name = `orders ${of?.[0]} ${state} ${hasOpenReturn} ${texts.map(([column]) => column)}`
+  const name = `orders ${of?.[0]} ${only?.name} ${state} ${hasOpenReturn} ${texts.map(([column]) => column)}`
   const values = [...before, limit + 1, ...texts.map(([, value]) => value), ...(of ? [of[1]] : [])]
   const rows = await selectRows<Shown & { found: number }>(pool, name, text, values)
   const orders = rows.slice(0, limit).map(show)

@@ -1,30 +1,28 @@
 /**
- * Orders and the refunds of the customers group. An order makes a refund due, a buyer server opens
- * it there, and it is counted here when the buyer has the money. A refund of a sale, or by the
- * operator, begins there. Its order follows when it is counted.
- *
- * An order lists a refund until it has ended. If the payment service declines it, the next refund
- * of the same sales covers these units first.
+ * Counts a refund in its order, once the buyer has the money. An order lists a refund until then. If
+ * the payment service declines it, the order goes on owing that money (money.ts).
  */
 import { z } from 'zod'
 import { succeed } from '../../common/errors.ts'
-import { orderRefundId, parseOrderRefundId } from '../../common/orders/orders.ts'
+import {
+  noRebate,
+  orderRefundId,
+  parseOrderRefundId,
+  type Rebate,
+  type RefundDecision,
+} from '../../common/orders/refunds.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { unlessEmpty } from '../../replication/replica/requests.ts'
+import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { mailChanges } from '../mail/orders.ts'
-import {
-  counting,
-  keptOf,
-  openOf,
-  putOrder,
-  putOwing,
-  senderOfOrder,
-  withCancellation,
-  withRefund,
-} from './rows.ts'
-import { type SellerOrderRow, sellerOrders, type Units } from './tables.ts'
-import { atMost, minus, unitsBy } from './units.ts'
+import { serialNumber } from '../stores/access.ts'
+import { debtOf, grantedOf, owedOf, withRebate } from './money.ts'
+import { counting, putOrder, putOwing, senderOfOrder } from './rows.ts'
+import { decisionsSinceVersion, type SellerOrderRow, sellerOrders, type Units } from './tables.ts'
+import { catchingUp, following, followingRefunds } from './undecided-refunds.ts'
+import { atMost, minus, plus } from './units.ts'
 
 export const orderRefundCalls = {
   /** This refund has ended. A repeat changes nothing. */
@@ -33,16 +31,19 @@ export const orderRefundCalls = {
     mustApply: true,
     callers: ['buyers'],
     route: 'chosen',
-    shape: z.object({ refundId: field.purchaseId }),
-    async apply({ refundId }, tables) {
-      const { orderId: id = 0 } = parseOrderRefundId(refundId) ?? {}
+    shape: z.object({ refundId: field.purchaseId, orderId: unlessEmpty(serialNumber) }),
+    async apply({ refundId, orderId }, tables) {
+      const id = orderId ?? parseOrderRefundId(refundId)?.orderId ?? 0
       const order = await tables.get(sellerOrders, { id })
-      const refunds = order?.refunds.filter((due) => due.id !== refundId) ?? []
-      if (order !== undefined) await putOrder({ ...order, refunds }, tables)
+      if (order !== undefined) await putOrder(without(refundId, order), tables)
       return succeed({})
     },
     reply: () => ({}),
   }),
+}
+
+function without(refundId: string, order: SellerOrderRow): SellerOrderRow {
+  return { ...order, refunds: order.refunds.filter(({ id }) => id !== refundId) }
 }
 
 export const ordersOfPurchaseSql =
@@ -61,8 +62,9 @@ export type Repaid = {
   readonly lines: readonly Units[]
   /** The senders whose postage it includes. */
   readonly postageOf: readonly string[]
-  /** Only for the refund of an order that a restore has lost: it was no cancellation. */
+  /** These two matter if a restore has lost the decision. Servers of 0.3.0 send only the first. */
   readonly isReturn?: boolean | undefined
+  readonly decision?: RefundDecision | undefined
 }
 
 /** `moved`: the units that the order had cancelled or taken back for this refund already. */
@@ -76,8 +78,9 @@ function owesPostageIn(order: SellerOrderRow, refundId: string): boolean {
 /** Counts a refund in the orders of its purchase. Returns them all, as they are then. */
 export async function countInOrders(repaid: Repaid, tables: TableSession): Promise<Counted[]> {
   const counted: Counted[] = []
+  const isUpgraded = await isGroupAt(decisionsSinceVersion, tables)
   for (const before of await ordersOfPurchase(repaid.purchaseId, tables)) {
-    const { order, moved } = countedIn(before, repaid)
+    const { order, moved } = countedIn(before, repaid, isUpgraded)
     // After a restore, this may only catch up with what everybody knows.
     if (!before.is_restored) await mailChanges(before, order, tables)
     counted.push({ order: order === before ? order : await putOwing(order, tables), moved })
@@ -85,78 +88,46 @@ export async function countInOrders(repaid: Repaid, tables: TableSession): Promi
   return counted
 }
 
-function countedIn(order: SellerOrderRow, repaid: Repaid): Counted {
-  const made = parseOrderRefundId(repaid.refundId)
+function countedIn(order: SellerOrderRow, repaid: Repaid, isUpgraded: boolean): Counted {
+  const { refundId, decision } = repaid
+  const due = isUpgraded ? order.refunds.find(({ id }) => id === refundId) : undefined
   const lines = atMost(repaid.lines, order.lines)
+  const rebate = (decision?.orderId === order.id ? decision.rebate : due?.rebate) ?? noRebate
   const hasPostage =
-    repaid.postageOf.includes(senderOfOrder(order)) || owesPostageIn(order, repaid.refundId)
-  if (lines.length === 0 && !hasPostage) return { order, moved: [] }
-  const postage_state = hasPostage ? 'refunded' : order.postage_state
-  const counted = counting({ ...order, postage_state }, 'refunded', lines)
-  const moved = atMost(lines, made ? owedOf(order) : unpaidOf(order))
+    repaid.postageOf.includes(senderOfOrder(order)) || owesPostageIn(order, refundId)
+  if (lines.length === 0 && !hasPostage && rebate.adjustment === 0) return { order, moved: [] }
+
+  const made = parseOrderRefundId(refundId)
+  const moved = atMost(lines, made ? owedOf(order) : plus(debtOf(order).lines, due?.lines ?? []))
   // After a restore, the order may not know its own refund. It must not use that id again.
   const refund_count = Math.max(order.refund_count, made?.orderId === order.id ? made.number : 0)
-  if (order.origin) return { order: followingRefunds({ ...counted, refund_count }), moved }
-  if (!made) return { order: following(counted, minus(lines, moved)), moved }
-  return { order: catchingUp({ ...counted, refund_count }, minus(lines, moved), repaid), moved }
+  const known = due ? without(refundId, order) : withLostRebate(order, rebate)
+  const paid = counting(withRebate(known, 'refunded', rebate), 'refunded', lines)
+  const postage_state = postageStateOf(paid, hasPostage && rebate.postage === 0)
+  const counted = { ...paid, postage_state, refund_count }
+
+  const rest = minus(lines, moved)
+  if (order.origin) return { order: followingRefunds(counted), moved }
+  if (!made && decision?.kind !== 'cancellation') {
+    return { order: following(counted, rest, isUpgraded), moved }
+  }
+  const isReturn = decision ? decision.kind === 'return' : repaid.isReturn === true
+  return { order: catchingUp(counted, rest, isReturn), moved }
 }
 
-/** A copy shows the refunds of which its owner has told nothing yet, or never will. */
-export function followingRefunds(copy: SellerOrderRow): SellerOrderRow {
-  const ahead = unitsBy(copy.lines, (line) => line.refunded - line.cancelled - line.returned)
-  return following(copy, ahead)
-}
-
-const owedOf = ({ lines }: SellerOrderRow): Units[] =>
-  unitsBy(lines, ({ cancelled, returned, refunded }) => cancelled + returned - refunded)
-
-/** Those whose refund has failed. Any other refund makes up for that first. */
-function unpaidOf(order: SellerOrderRow): Units[] {
-  const underWay = order.refunds.flatMap(({ lines }) => lines)
-  return minus(owedOf(order), underWay)
-}
-
-/** The refund of a sale is for shipped units first. Nobody needs to ship the others. */
-function following(order: SellerOrderRow, repaid: readonly Units[]): SellerOrderRow {
-  const back = atMost(repaid, keptOf(order))
-  const returned = withoutMootReturns(counting(order, 'returned', back))
-  const lines = atMost(minus(repaid, back), openOf(order))
-  if (lines.length === 0) return returned
-  const reason = 'It was refunded before it was delivered.'
-  const cancelled = withCancellation(returned, { lines, by: 'marketplace', reason })
-  // A restored order may have been shipped since, and then its postage is spent.
-  // Only its owner gives up the postage of a copy.
-  if (order.is_restored || order.origin) return cancelled
-  return withRefund(cancelled, { lines: [], isRestocked: false, reason })
-}
-
-/** A return needs no answer once all its units are refunded. A copy hears that from its owner. */
-function withoutMootReturns(order: SellerOrderRow): SellerOrderRow {
-  if (order.origin) return order
-  const returns = order.returns.map((one) => {
-    const isMoot = one.state === 'requested' && atMost(one.lines, keptOf(order)).length === 0
-    return isMoot ? { ...one, state: 'refunded' as const } : one
+/** Grants it again, as far as the order does not owe it anyway. */
+function withLostRebate(order: SellerOrderRow, { postage, adjustment }: Rebate): SellerOrderRow {
+  const owed = debtOf(order).rebate
+  const [least, most] = [Math.min(0, owed.adjustment), Math.max(0, owed.adjustment)]
+  return withRebate(order, 'granted', {
+    postage: Math.max(0, postage - owed.postage),
+    adjustment: adjustment - Math.min(Math.max(adjustment, least), most),
   })
-  return { ...order, returns }
 }
 
-/** Repeats the cancellation or the return that a restore has lost. That has settled the postage. */
-function catchingUp(
-  order: SellerOrderRow,
-  repaid: readonly Units[],
-  { isReturn }: Repaid,
-): SellerOrderRow {
-  if (repaid.length === 0) return order
-  const back = atMost(isReturn ? repaid : minus(repaid, openOf(order)), keptOf(order))
-  const granted = order.returns.findIndex(
-    ({ state, lines }) => state === 'requested' && minus(lines, back).length === 0,
-  )
-  const returns = order.returns.map((one, place) =>
-    place === granted ? { ...one, state: 'refunded' as const } : one,
-  )
-  const returned = counting({ ...order, returns }, 'returned', back)
-  const lines = atMost(minus(repaid, back), openOf(order))
-  if (lines.length === 0) return returned
-  const reason = 'It was refunded after the backup from which this order comes.'
-  return withCancellation(returned, { lines, by: 'marketplace', reason })
+function postageStateOf(order: SellerOrderRow, isWhole: boolean): SellerOrderRow['postage_state'] {
+  const isAll = (part = 0): boolean => part > 0 && part >= order.postage
+  if (isWhole || isAll(order.rebates?.refunded.postage)) return 'refunded'
+  const isOwed = order.postage_state === 'paid' && isAll(grantedOf(order).postage)
+  return isOwed ? 'owed' : order.postage_state
 }

@@ -1,58 +1,112 @@
-/** Returns: the buyer asks for one, and the seller refunds or declines it. */
+/**
+ * Returns: the buyer asks for one, and the seller or the operator ends it. common/orders/orders.ts
+ * has its stages.
+ */
 import { z } from 'zod'
-import { type Outcome, refuse } from '../../common/errors.ts'
-import { openUnits, orderLimits, RETURN_REASON } from '../../common/orders/orders.ts'
+import { type Outcome, refuse, succeed } from '../../common/errors.ts'
+import { AMOUNT_MAX } from '../../common/money.ts'
+import { orderLimits, returnStages } from '../../common/orders/orders.ts'
+import { RETURN_REASON } from '../../common/orders/refunds.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer } from '../../replication/replica/requests.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { mailChanges } from '../mail/orders.ts'
 import { stateOfSeller } from '../office/hidden.ts'
-import { restock } from '../sales/restock.ts'
 import {
   buyersOrder,
   choose,
+  decidersOrder,
+  findDecidersOrder,
   findOrder,
+  numberInOrder,
   reason,
   sellersOrder,
+  unlessByOperator,
   unlessOfHouse,
   untracked,
   wantedLines,
 } from './access.ts'
+import { claimedIn, claimedOf, stageOf } from './claims.ts'
+import { type Decider, moneyProblem, putBack } from './decide-refund.ts'
+import { withRefund } from './due-refunds.ts'
 import { orderReply, type OrderView, viewOf } from './messages.ts'
-import { counting, keptOf, putOrder, putOwing, withRefund } from './rows.ts'
-import type { SellerOrderRow, Units } from './tables.ts'
-import { atMost, countOf, minus } from './units.ts'
+import { postageLeft } from './money.ts'
+import { counting, keptOf, knownKind, putOrder, putOwing } from './rows.ts'
+import { decisionsSinceVersion, type Return, type SellerOrderRow, type Units } from './tables.ts'
+import { atMost, minus } from './units.ts'
 
 const request = buyersOrder.extend({ lines: wantedLines, reason: field.text(orderLimits.reason) })
 
 const decision = sellersOrder.extend({
-  /** Returns are numbered from 1 in each order. */
-  number: integer(1, Number.MAX_SAFE_INTEGER),
+  number: numberInOrder,
   refund: z.boolean(),
   restock: z.boolean(),
   answer: reason,
 })
 
+const stage = z.enum(returnStages)
+
+const answer = decidersOrder.extend({
+  number: numberInOrder,
+  stage: stage.extract(['accepted', 'refunded', 'declined']),
+  words: reason,
+  restock: z.boolean(),
+  withPostage: z.boolean(),
+  /** Instead of the price of its units, which the buyer keeps. */
+  amount: integer(0, AMOUNT_MAX),
+})
+
+const change = buyersOrder.extend({
+  number: numberInOrder,
+  stage: stage.extract(['withdrawn', 'appealed']),
+  words: reason,
+})
+
+const refusals = ['ORDER_NOT_FOUND', 'NOT_RETURNABLE'] as const
+const declared = { route: 'order', refusals } as const
+
 export const returnCalls = {
   requestReturn: command('requestReturn', {
+    ...declared,
     since: 12,
     callers: ['buyers'],
-    route: 'order',
-    refusals: ['ORDER_NOT_FOUND', 'NOT_RETURNABLE'],
     shape: request,
     apply: requestReturn,
     reply: orderReply,
   }),
 
+  /** What answerReturn can do before the upgrade. */
   decideReturn: command('decideReturn', {
+    ...declared,
     since: 12,
     callers: ['sellers'],
     callersWith: unlessOfHouse,
-    route: 'order',
-    refusals: ['ORDER_NOT_FOUND', 'NOT_RETURNABLE'],
     shape: decision,
-    apply: decideReturn,
+    apply({ refund, answer: words, ...fields }, tables, groupTimeMs) {
+      const stage = refund ? 'refunded' : 'declined'
+      const plain = { ...fields, stage, words, withPostage: false, amount: 0 } as const
+      return answerReturn(plain, tables, groupTimeMs)
+    },
+    reply: orderReply,
+  }),
+
+  answerReturn: command('answerReturn', {
+    ...declared,
+    since: decisionsSinceVersion,
+    callers: ['sellers'],
+    callersWith: unlessByOperator,
+    shape: answer,
+    apply: answerReturn,
+    reply: orderReply,
+  }),
+
+  changeReturn: command('changeReturn', {
+    ...declared,
+    since: decisionsSinceVersion,
+    callers: ['buyers'],
+    shape: change,
+    apply: changeReturn,
     reply: orderReply,
   }),
 }
@@ -60,12 +114,7 @@ export const returnCalls = {
 const no = (message: string): Outcome<never> => refuse('NOT_RETURNABLE', { message })
 
 /** What the buyer has, and has not asked to return yet. */
-export function returnable(order: SellerOrderRow): Units[] {
-  const requested = order.returns.flatMap(({ state, lines }) =>
-    state === 'requested' ? lines : [],
-  )
-  return minus(keptOf(order), requested)
-}
+export const returnable = (order: SellerOrderRow): Units[] => minus(keptOf(order), claimedOf(order))
 
 /** Nobody would answer a request. */
 export async function isSellerGone(order: SellerOrderRow, tables: TableSession): Promise<boolean> {
@@ -99,35 +148,117 @@ async function requestReturn(
   return await viewOf(updated, tables)
 }
 
-async function decideReturn(
-  { number, refund, restock: isRestocked, answer, ...named }: z.output<typeof decision>,
-  tables: TableSession,
-): Promise<Outcome<OrderView>> {
-  const found = await findOrder(named, tables)
+type Claim = { readonly order: SellerOrderRow; readonly claim: Return; readonly number: number }
+
+function claimIn(found: Outcome<SellerOrderRow>, number: number): Outcome<Claim> {
   if (!found.ok) return found
-  const order = found.value
-  const requested = order.returns[number - 1]
-  if (requested === undefined) {
+  const { value: order } = found
+  const claim = order.returns[number - 1]
+  if (claim === undefined) {
     return refuse('ORDER_NOT_FOUND', { message: `Order ${order.id} has no return ${number}.` })
   }
-  if (requested.state !== 'requested') return no(`This return is already ${requested.state}.`)
-  const state = refund ? 'refunded' : 'declined'
-  const returns = order.returns.with(number - 1, { ...requested, state, answer })
-  // A refund of the sale may have covered some of these units meanwhile.
-  const lines = refund ? atMost(requested.lines, keptOf(order)) : []
-  if (isRestocked) await putBack(order, lines, tables)
-  const decided = counting({ ...order, returns }, 'returned', lines)
-  const due = { lines, isRestocked, reason: RETURN_REASON }
-  return await viewOf(await putOwing(withRefund(decided, due), tables), tables)
+  if (order.origin === null) return succeed({ order, claim, number })
+  return no(
+    `Only ${order.origin.partner} can change this return. Our operator can refund its units.`,
+  )
 }
 
-async function putBack(
-  { lines }: SellerOrderRow,
-  units: readonly Units[],
-  tables: TableSession,
-): Promise<void> {
-  for (const line of lines) {
-    const counts = { units: countOf(line.serial, units), stillOpen: openUnits(line) }
-    if (line.sale !== null) await restock(line.sale, counts, tables)
+function withClaim({ order, number }: Claim, claim: Return): SellerOrderRow {
+  return { ...order, returns: order.returns.with(number - 1, claim) }
+}
+
+async function putChanged(before: SellerOrderRow, order: SellerOrderRow, tables: TableSession) {
+  await mailChanges(before, order, tables)
+  return await viewOf(await putOwing(order, tables), tables)
+}
+
+/** Why it cannot go on to this stage. Undefined: it can. */
+function answerProblem(claim: Return, to: Answer['stage'], by: Decider): string | undefined {
+  const from = stageOf(claim)
+  if (from === 'appealed' && by === 'seller' && to !== 'refunded') {
+    return "The buyer has asked the marketplace's operator. You can still refund it."
   }
+  const isOverruled = by === 'operator' && from === 'declined' && to === 'refunded'
+  const isOpen = claim.state === 'requested' && from !== to
+  return isOpen || isOverruled ? undefined : `This return is already ${from}.`
+}
+
+type Answer = z.output<typeof answer>
+
+async function answerReturn(
+  answer: Answer,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<Outcome<OrderView>> {
+  const { stage, words, sellerId } = answer
+  const found = claimIn(await findDecidersOrder(answer, tables), answer.number)
+  if (!found.ok) return found
+  const { order, claim } = found.value
+  const by = sellerId === undefined ? 'operator' : 'seller'
+  const problem = answerProblem(claim, stage, by)
+  if (problem !== undefined) return no(problem)
+  if (stage === 'accepted') {
+    if (by === 'operator') return no('Only the seller can say where the goods are to go.')
+    const accepted = { ...claim, stage, instructions: words, acceptedAtMs: groupTimeMs }
+    return await putChanged(order, withClaim(found.value, accepted), tables)
+  }
+  const { stage: _, ...open } = claim
+  const said =
+    by === 'operator'
+      ? { verdict: words, byOperator: true as const }
+      : { answer: words || claim.answer }
+  const ended: Return = { ...open, ...said, state: stage }
+  if (stage === 'declined') return await putChanged(order, withClaim(found.value, ended), tables)
+  return await refundReturn(found.value, { ...answer, ended, by }, tables)
+}
+
+async function refundReturn(
+  found: Claim,
+  { ended, by, restock, withPostage, amount }: Answer & { ended: Return; by: Decider },
+  tables: TableSession,
+): Promise<Outcome<OrderView>> {
+  const { order, claim } = found
+  // Other refunds or returns may have some of its units by now.
+  const free = claim.state === 'requested' ? keptOf(order) : returnable(order)
+  const lines = amount > 0 ? [] : atMost(claimedIn(claim), free)
+  const postage = withPostage ? postageLeft(order) : 0
+  if (claim.state === 'declined' && lines.length + postage + amount === 0) {
+    return no('Its units are refunded, or in another return.')
+  }
+  const problem = moneyProblem(order, { shipped: lines, open: [], postage, amount })
+  if (problem !== undefined) return no(problem)
+  if (restock) await putBack(order, lines, tables)
+  const decided = counting(
+    withClaim(found, { ...ended, ...(amount > 0 && { amount }) }),
+    'returned',
+    lines,
+  )
+  const labels = {
+    isRestocked: restock && amount === 0,
+    reason: by === 'seller' ? RETURN_REASON : 'The marketplace has accepted a return.',
+    ...(await knownKind(lines.length > 0 ? 'return' : 'amount', tables)),
+  }
+  return await putChanged(order, withRefund(decided, { ...labels, lines, postage, amount }), tables)
+}
+
+async function changeReturn(
+  { number, stage, words, ...named }: z.output<typeof change>,
+  tables: TableSession,
+): Promise<Outcome<OrderView>> {
+  const found = claimIn(await findOrder(named, tables), number)
+  if (!found.ok) return found
+  const { order, claim } = found.value
+  const from = stageOf(claim)
+  if (stage === 'withdrawn') {
+    if (claim.state !== 'requested') return no(`This return is already ${from}.`)
+    const withdrawn: Return = { ...claim, state: 'declined', stage }
+    return await putChanged(order, withClaim(found.value, withdrawn), tables)
+  }
+  if (claim.byOperator) return no("The marketplace's operator has decided this return.")
+  if (from !== 'declined') return no(`This return is ${from}, and not declined.`)
+  const lines = atMost(claimedIn(claim), returnable(order))
+  if (lines.length === 0) return no('Its units are refunded, or in another return.')
+  const answered = minus(claim.lines, lines)
+  const appealed: Return = { ...claim, state: 'requested', stage, appeal: words, answered }
+  return await putChanged(order, withClaim(found.value, appealed), tables)
 }

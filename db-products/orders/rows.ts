@@ -4,17 +4,21 @@
  */
 import { assert } from '../../common/assert.ts'
 import { itemId } from '../../common/ids.ts'
-import { type LineUnits, openUnits, orderRefundId, stateOf } from '../../common/orders/orders.ts'
+import { type LineUnits, openUnits, stateOf } from '../../common/orders/orders.ts'
+import type { RefundKind } from '../../common/orders/refunds.ts'
 import { senderOf } from '../../common/orders/shipping.ts'
 import { partnerOfReservation } from '../../common/trades.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { cancelUnits } from '../consortium/trades.ts'
 import { bookChanges, showIfEarlier } from '../ledger/orders.ts'
 import { mailChanges } from '../mail/orders.ts'
 import { countInSale } from '../sales/restock.ts'
 import { updateStore } from '../stores/units.ts'
+import { withRefund } from './due-refunds.ts'
 import {
   type Cancellation,
+  decisionsSinceVersion,
   type OrderRefund,
   type SellerOrderRow,
   sellerOrders,
@@ -63,7 +67,10 @@ function sharingOf({
     return { sharing: { ...sharing, revision }, untold_to: revision > 1 ? sharing.partner : null }
   }
   const hasRequests =
-    sharing.mustAsk || sharing.wish.number > sharing.heard || returns.length > sharing.returns
+    sharing.mustAsk ||
+    sharing.wish.number > sharing.heard ||
+    returns.length > sharing.returns ||
+    (sharing.holds ?? 0) > (sharing.holdsHeard ?? 0)
   return { sharing, untold_to: hasRequests ? sharing.partner : null }
 }
 
@@ -112,7 +119,10 @@ export async function putOwing(
   )
 }
 
-export const senderOfOrder = ({ origin, seller_id }: SellerOrderRow): string =>
+export const senderOfOrder = ({
+  origin,
+  seller_id,
+}: Pick<SellerOrderRow, 'origin' | 'seller_id'>): string =>
   origin?.sender ?? senderOf(seller_id ?? 0)
 
 export const openOf = ({ lines }: SellerOrderRow): Units[] => unitsBy(lines, openUnits)
@@ -167,33 +177,23 @@ export function withCancellation(
   return { ...withRequest(cancelled, stillWanted), cancellation: { state: 'done', by, reason } }
 }
 
-/** Makes a refund of these units due. It includes the postage once nothing will ever leave. */
-export function withRefund(
-  order: SellerOrderRow,
-  refund: Omit<OrderRefund, 'id' | 'withPostage'>,
-  isPostageDue = stateOf(order.lines) === 'cancelled',
-): SellerOrderRow {
-  const withPostage = isPostageDue && order.postage > 0 && order.postage_state === 'paid'
-  if (refund.lines.length === 0 && !withPostage) return order
-  const refund_count = order.refund_count + 1
-  const due = { ...refund, id: orderRefundId(order.id, refund_count), withPostage }
-  return {
-    ...order,
-    refund_count,
-    refunds: [...order.refunds, due],
-    postage_state: withPostage ? 'owed' : order.postage_state,
-  }
+/** Older replicas list a refund without its kind. */
+export async function knownKind(
+  kind: RefundKind,
+  tables: TableSession,
+): Promise<Pick<OrderRefund, 'kind'>> {
+  return (await isGroupAt(decisionsSinceVersion, tables)) ? { kind } : {}
 }
 
-/** For units that are for sale again. */
+/** For units that have left their parts. */
 export async function noteCancellation(
   order: SellerOrderRow,
-  cancelled: Cancelled,
+  { isRestocked = true, ...cancelled }: Cancelled & { readonly isRestocked?: boolean },
   tables: TableSession,
 ): Promise<SellerOrderRow> {
   const { lines, by } = cancelled
   const reason = by === 'marketplace' ? cancelled.reason : `The ${by} has cancelled this order.`
-  const refund = { lines, reason, isRestocked: true }
+  const refund = { lines, reason, isRestocked, ...(await knownKind('cancellation', tables)) }
   const changed = withCancellation(order, cancelled)
   await mailChanges(order, changed, tables)
   return await putOwing(withRefund(changed, refund), tables)

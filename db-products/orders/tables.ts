@@ -1,5 +1,15 @@
 /** The table of schema.sql for orders: what one seller owes the buyer of one purchase. */
-import type { Canceller, LineUnits, OrderState, ReturnState } from '../../common/orders/orders.ts'
+import type {
+  Canceller,
+  disputeBearers,
+  disputeStates,
+  LineUnits,
+  OrderState,
+  ReturnStage,
+  ReturnState,
+} from '../../common/orders/orders.ts'
+import type { Rebate, RefundKind } from '../../common/orders/refunds.ts'
+import type { PostageRate } from '../../common/orders/shipping.ts'
 import {
   defineTable,
   jsonb,
@@ -8,6 +18,9 @@ import {
   text,
 } from '../../platform/postgres/tables/tables.ts'
 import type { PickupPlace } from '../shipping/tables.ts'
+
+/** Older replicas neither decide the refunds of sales at their orders, nor hold money for claims. */
+export const decisionsSinceVersion = 16
 
 export type Units = { readonly serial: number; readonly quantity: number }
 
@@ -27,11 +40,13 @@ export type OrderLine = LineUnits & {
   readonly refunded: number
 }
 
-export type Shipment = {
+/** Empty: not told. */
+type Tracking = { readonly carrier: string; readonly trackingNumber: string }
+
+export type Shipment = Tracking & {
   readonly lines: readonly Units[]
-  /** Empty: not told. */
-  readonly carrier: string
-  readonly trackingNumber: string
+  /** What the seller has corrected, oldest first. A claim may rest on it. */
+  readonly former?: readonly Tracking[]
   /** The store that has handed it over. Null: the seller has sent it. */
   readonly store: { readonly id: number; readonly name: string } | null
   readonly atMs: number
@@ -53,16 +68,56 @@ export type Return = {
   readonly reason: string
   readonly answer: string
   readonly atMs: number
+  /** Only where it says more than `state`. */
+  readonly stage?: Exclude<ReturnStage, ReturnState>
+  /** Those of its units that another refund has. */
+  readonly answered?: readonly Units[]
+  /** Once the seller has accepted it. */
+  readonly instructions?: string
+  readonly acceptedAtMs?: number
+  /** The buyer's words to the operator, and the operator's. */
+  readonly appeal?: string
+  readonly verdict?: string
+  /** The operator has ended it. */
+  readonly byOperator?: true
+  /** It has ended with this refund, and the buyer has kept the units. */
+  readonly amount?: number
+  readonly isReminded?: true
+}
+
+/** What the seller or the operator has said with a refund. */
+export type Remark = {
+  readonly by: 'seller' | 'operator'
+  readonly text: string
+  readonly atMs: number
+}
+
+export type Dispute = {
+  /** At the payment provider. */
+  readonly id: string
+  readonly state: (typeof disputeStates)[number]
+  /** Of this order, what the bank has taken back. 0 unless it is lost. */
+  readonly amount: number
+  /** So much of that has paid for refunds. */
+  readonly setOff: number
+  readonly borneBy?: (typeof disputeBearers)[number] | undefined
 }
 
 /** The buyer must get this money back. A buyer server opens it in the customers group. */
 export type OrderRefund = {
   readonly id: string
   readonly lines: readonly Units[]
+  /** All of it. A part is a rebate. */
   readonly withPostage: boolean
   readonly isRestocked: boolean
   /** It is in the feed, so it has no words of a buyer or a seller. */
   readonly reason: string
+  /** Missing before version 16. common/orders/refunds.ts explains this and the next two. */
+  readonly kind?: RefundKind | undefined
+  readonly rebate?: Rebate
+  readonly isPaidElsewhere?: true
+  /** Only for the refund of a sale, which its seller follows by its id. */
+  readonly sellerId?: number | undefined
 }
 
 /** `sender`: as in common/orders/shipping.ts. */
@@ -80,10 +135,15 @@ export type OwnerSync = {
   readonly heard: number
   /** The customers group may have its address. */
   readonly keepsAddress: boolean
+  /**
+   * Counts when a dispute of the buyer's payment begins, and when it ends. While it is odd, the
+   * seller's money is held.
+   */
+  readonly holds?: number
 }
 
 /** Our copy of a partner's order. */
-export type ReplicaSync = Pick<OwnerSync, 'partner' | 'revision' | 'heard'> & {
+export type ReplicaSync = Pick<OwnerSync, 'partner' | 'revision' | 'heard' | 'holds'> & {
   readonly side: 'buying'
   readonly sellerId: number
   readonly parts: readonly {
@@ -95,6 +155,8 @@ export type ReplicaSync = Pick<OwnerSync, 'partner' | 'revision' | 'heard'> & {
   readonly wish: CancelRequest & { readonly number: number }
   /** How many of the returns the owner has. */
   readonly returns: number
+  /** The `holds` that the owner has. */
+  readonly holdsHeard?: number
   /** The owner lacks the address, or we have come from a backup. */
   readonly mustAsk: boolean
   /**
@@ -127,7 +189,7 @@ export const sellerOrders = defineTable({
     is_due: 'boolean',
     lines: jsonb<readonly OrderLine[]>(),
     postage: 'bigint',
-    /** `owed`: a refund of it is on its way. */
+    /** `owed`: refunds have all of it, but the buyer has yet to get some. */
     postage_state: text<'paid' | 'owed' | 'refunded'>(),
     /** In the customers group. Null: the buyer has given none, or collects the order. */
     address_id: nullable('text'),
@@ -148,6 +210,16 @@ export const sellerOrders = defineTable({
     /** That partner, while it has yet to hear something. */
     untold_to: nullable('text'),
     placed_at_ms: 'bigint',
+    /** Null if cancelling some units does not lower its postage. */
+    postage_rate: nullable(jsonb<PostageRate>()),
+    /** The sums of those that were decided, and of those that the buyer has got. Null: none. */
+    rebates: nullable(jsonb<Readonly<Record<'granted' | 'refunded', Rebate>>>()),
+    remarks: nullable(jsonb<readonly Remark[]>()),
+    disputes: nullable(jsonb<readonly Dispute[]>()),
+    /** When the seller has brought its units to the place of pickup. */
+    ready_at_ms: nullable('bigint'),
+    /** When the seller was reminded to ship it. */
+    reminded_at_ms: nullable('bigint'),
   },
 })
 

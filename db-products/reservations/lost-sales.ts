@@ -4,7 +4,7 @@ import { ceilingFor, senderOf } from '../../common/orders/shipping.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import type { ItemReference } from '../fields.ts'
 import { findItem, itemNotFound } from '../items/rows.ts'
-import { type Goods, quote, type WantedDelivery } from '../shipping/quote.ts'
+import { type Goods, quote, reservedTerms, type WantedDelivery } from '../shipping/quote.ts'
 import { HELD_AT_LOST_TIME } from '../stores/tables.ts'
 import { type Confirmation, confirm, hold, reservedLine } from './holds.ts'
 import {
@@ -56,10 +56,9 @@ async function asPaid(
   paid: WantedDelivery,
   tables: TableSession,
 ): Promise<ReservedDelivery> {
-  const sellers = (await quote(goods, paid, tables)).map(({ sellerId, pickup }) => ({
-    sellerId,
-    postage: ceilingFor(senderOf(sellerId), paid.postage),
-    ...(pickup && { pickup }),
-  }))
-  return { addressId: paid.addressId, sellers }
+  const quotes = (await quote(goods, paid, tables)).map(({ rate, ...one }) => {
+    const postage = ceilingFor(senderOf(one.sellerId), paid.postage)
+    return { ...one, postage, ...(rate && postage === one.postage && { rate }) }
+  })
+  return { addressId: paid.addressId, sellers: await reservedTerms(quotes, tables) }
 }

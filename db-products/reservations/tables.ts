@@ -1,4 +1,5 @@
 /** The table of schema.sql for reservations, and the stored result of their commands. */
+import type { PostageRate } from '../../common/orders/shipping.ts'
 import {
   defineTable,
   jsonb,
@@ -30,6 +31,8 @@ export type ReservedDelivery = {
   readonly sellers: readonly {
     readonly sellerId: number
     readonly postage: number
+    /** Only if fewer units would cost less. */
+    readonly rate?: PostageRate
     readonly pickup?: PickupPlace
   }[]
 }

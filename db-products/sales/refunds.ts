@@ -1,9 +1,10 @@
 /**
  * Counts a refund in the sales, their orders and their sellers, and puts its units back on sale if
- * it says so. The customers group has decided that there is such a refund, and the buyer has the money.
+ * it says so. The buyer has the money. An order that has decided the refund has moved its units then.
  */
 import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
+import { refundDecision } from '../../common/orders/refund-decision.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { unlessEmpty } from '../../replication/replica/requests.ts'
 import { countInTrades } from '../consortium/repaying.ts'
@@ -31,6 +32,7 @@ const refund = z.object({
   restock: z.boolean(),
   postageOf: unlessEmpty(z.array(sender).max(field.LINES_MAX)),
   isReturn: unlessEmpty(z.boolean()),
+  decision: unlessEmpty(refundDecision),
 })
 
 /** `tellsPartners`: not while a replica lacks that. */
@@ -66,6 +68,7 @@ async function countRefund(
     restock: isRestocked,
     postageOf = [],
     isReturn,
+    decision,
     tellsPartners,
   }: Refund,
   tables: TableSession,
@@ -81,7 +84,7 @@ async function countRefund(
       return refuse('NOT_REFUNDABLE', { message: `Purchase ${purchaseId} lacks these units` })
     }
   }
-  const repaid = { refundId, purchaseId, lines, postageOf, isReturn }
+  const repaid = { refundId, purchaseId, lines, postageOf, isReturn, decision }
   const orders = await countUnits(repaid, { sold, isRestocked }, tables)
   const moved = orders.flatMap((one) => one.moved)
   if (tellsPartners) await countInTrades({ ...repaid, lines: minus(lines, moved) }, tables)

@@ -10,12 +10,15 @@ import {
   ceilingFor,
   type Obstacle,
   type Postage,
+  type PostageRate,
   postageIn,
   senderOf,
   zoneOf,
 } from '../../common/orders/shipping.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import type { ItemRow } from '../items/tables.ts'
+import { decisionsSinceVersion } from '../orders/tables.ts'
 import type { ReservedDelivery } from '../reservations/tables.ts'
 import { shelves, type StoreRow, stores } from '../stores/tables.ts'
 import { warehouseOf } from '../stores/units.ts'
@@ -32,6 +35,7 @@ export type Destination = { readonly country: string; readonly pickup: readonly 
 type Terms = {
   readonly postage: number
   readonly freeFrom?: number | undefined
+  readonly rate?: PostageRate
   readonly pickup?: PickupPlace
   /** With one, the seller does not deliver, and the other fields mean nothing. */
   readonly obstacle?: Obstacle
@@ -66,7 +70,9 @@ function shipped(goods: readonly Goods[], country: string, terms: ShippingRow | 
   const zone = zoneOf(terms?.zones ?? anywhereForFree, country)
   const total = goods.reduce((sum, { item, quantity }) => sum + item.price * quantity, 0)
   const postage = zone && postageIn(zone, { units: unitsIn(goods), total })
-  return postage === undefined ? hinderedBy('country') : { postage, freeFrom: zone?.freeFrom }
+  if (zone === undefined || postage === undefined) return hinderedBy('country')
+  const { first, further, freeFrom } = zone
+  return { postage, freeFrom, ...(postage > first && { rate: { first, further } }) }
 }
 
 /** The seller brings what the store lacks from the warehouse, but not from other stores. */
@@ -115,10 +121,18 @@ export async function reserveDelivery(
       'Accept the new postage in the cart, and buy again.'
     return refuse('PRICE_CHANGED', { message })
   }
-  const sellers = quotes.map(({ sellerId, postage, pickup }) => ({
+  return succeed({ addressId: wanted.addressId, sellers: await reservedTerms(quotes, rows) })
+}
+
+export async function reservedTerms(
+  quotes: readonly Quote[],
+  rows: Rows,
+): Promise<ReservedDelivery['sellers']> {
+  const keepsRates = await isGroupAt(decisionsSinceVersion, rows)
+  return quotes.map(({ sellerId, postage, rate, pickup }) => ({
     sellerId,
     postage,
+    ...(keepsRates && rate && { rate }),
     ...(pickup && { pickup }),
   }))
-  return succeed({ addressId: wanted.addressId, sellers })
 }

@@ -2,7 +2,7 @@
  * The mails about an order. A seller's mail has neither the buyer's name, address nor words: these
  * stay at the desk, where deleting the account erases them.
  */
-import { shipmentText } from '../../roles/api/order-progress.ts'
+import { shipmentText, toPack } from '../../roles/api/order-progress.ts'
 import type { OrderBody } from '../../roles/api/orders.ts'
 import { orderBody, orderIn } from '../../roles/server/order-bodies.ts'
 import {
@@ -22,18 +22,18 @@ import {
 } from './content.ts'
 import { purchasePath } from './purchases.ts'
 
-async function orderOf({ mail, groups, deadline }: Occasion): Promise<OrderBody> {
+export async function orderOf({ mail, groups, deadline }: Occasion): Promise<OrderBody> {
   const owner = mail.role === 'seller' ? { sellerId: mail.accountId } : { buyerId: mail.accountId }
   const wanted = { context: {}, orderId: Number(mail.about), ...owner }
   return orderBody(orderIn(await groups.products.getOrder(wanted, { deadline })), undefined)
 }
 
-const runConnected = ({ id }: OrderBody): Content['link'] => ({
+export const atDesk = ({ id }: OrderBody): Content['link'] => ({
   label: 'Open the order',
   path: `/orders/${id}`,
 })
 
-const inShop = ({ purchaseId }: OrderBody): Content['link'] => ({
+export const inShop = ({ purchaseId }: OrderBody): Content['link'] => ({
   label: 'See your order',
   path: purchasePath(purchaseId),
 })
@@ -55,7 +55,7 @@ export async function orderMail(occasion: Occasion): Promise<Content> {
       { kind: 'rows', rows },
       says(deliveryText(order)),
     ],
-    link: runConnected(order),
+    link: atDesk(order),
   }
 }
 
@@ -71,15 +71,11 @@ export async function shipmentMail(occasion: Occasion): Promise<Content | undefi
   const shipment = order.shipments[occasion.mail.number - 1]
   // A partner's update can take a shipment back.
   if (shipment === undefined) return undefined
-  const { carrier, trackingNumber } = shipment
   const lines = linesFor(shipment.lines, order.lines)
   const seller = isolated(await occasion.sellerName(order, occasion.deadline))
   const how = shipmentText(order, shipment, isolated)
   const verb = /^(collected|handed over)/.exec(how)?.[0] ?? 'shipped'
-  const tracking: Row[] = [
-    ...(carrier ? [{ label: 'Carrier', value: isolated(carrier) }] : []),
-    ...(trackingNumber ? [{ label: 'Number', value: isolated(trackingNumber) }] : []),
-  ]
+  const tracking = trackingRows(shipment)
   const what = shareOf(order, lines, occasion.mail.number)
   const blocks: Block[] = [
     says(`${what} ${order.id} from ${seller} was ${how}.`),
@@ -90,6 +86,55 @@ export async function shipmentMail(occasion: Occasion): Promise<Content | undefi
     subject: `${what} was ${verb}: ${summaryOf(lines)}`,
     heading: `${what} ${verb === 'shipped' ? 'is on its way' : `was ${verb}`}`,
     blocks,
+    link: inShop(order),
+  }
+}
+
+function trackingRows({ carrier, trackingNumber }: OrderBody['shipments'][number]): Row[] {
+  return [
+    ...(carrier ? [{ label: 'Carrier', value: isolated(carrier) }] : []),
+    ...(trackingNumber ? [{ label: 'Number', value: isolated(trackingNumber) }] : []),
+  ]
+}
+
+export async function trackingMail(occasion: Occasion): Promise<Content | undefined> {
+  const order = await orderOf(occasion)
+  const shipment = order.shipments[occasion.mail.number - 1]
+  if (shipment === undefined) return undefined
+  const lines = linesFor(shipment.lines, order.lines)
+  const rows = trackingRows(shipment)
+  return {
+    subject: `Tracking corrected: ${summaryOf(lines)}`,
+    heading: 'The tracking of your parcel is corrected',
+    blocks: [
+      says(`The seller has corrected what it has told you about this parcel of order ${order.id}.`),
+      { kind: 'rows', rows: lines.map(unitsRow) },
+      rows.length > 0
+        ? { kind: 'rows', title: 'Tracking', rows }
+        : says('It has no tracking number.'),
+    ],
+    link: inShop(order),
+  }
+}
+
+export async function readyMail(occasion: Occasion): Promise<Content | undefined> {
+  const order = await orderOf(occasion)
+  const { pickup, pickupCode = '' } = order
+  const lines = linesFor(toPack(order), order.lines)
+  if (pickup === null || lines.length === 0) return undefined
+  const place = [pickup.name, pickup.where].filter(Boolean).map(isolated).join(', ')
+  return {
+    subject: `Ready for pickup: ${summaryOf(lines)}`,
+    heading: 'Your order is ready',
+    blocks: [
+      says(`You can collect these units of order ${order.id}.`),
+      { kind: 'rows', rows: lines.map(unitsRow) },
+      {
+        kind: 'rows',
+        title: 'Pickup',
+        rows: [{ label: place }, { label: 'Your pickup code', value: pickupCode }],
+      },
+    ],
     link: inShop(order),
   }
 }
@@ -137,7 +182,7 @@ export async function cancellationMail(occasion: Occasion): Promise<Content> {
           : 'You get your money back. The refund has a mail of its own.',
       ),
     ],
-    link: isSeller ? runConnected(order) : inShop(order),
+    link: isSeller ? atDesk(order) : inShop(order),
   }
 }
 
@@ -152,8 +197,10 @@ export async function returnMail(occasion: Occasion): Promise<Content | undefine
     blocks: [
       says(`The buyer wants to return these units of order ${order.id}.`),
       { kind: 'rows', rows: lines.map((line) => pricedRow(line, occasion)) },
-      says('At the desk you can read why, and refund them or decline.'),
+      says(
+        'At the desk you can read why, and accept, refund or decline it. Until then, its money is held.',
+      ),
     ],
-    link: runConnected(order),
+    link: atDesk(order),
   }
 }

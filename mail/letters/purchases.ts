@@ -4,6 +4,7 @@ import { groupBy } from '../../common/group-by.ts'
 import { pickupCode } from '../../common/orders/orders.ts'
 import { sumOfPostage } from '../../common/orders/shipping.ts'
 import type { Purchase__Output } from '../../db-customers/api.ts'
+import { adjustmentText } from '../../roles/api/order-money.ts'
 import { moneyOf } from '../../roles/server/wire.ts'
 import {
   amountText,
@@ -97,16 +98,29 @@ export async function refundMail(occasion: Occasion): Promise<Content> {
   const purchase = await purchaseOf(refund.purchaseId, occasion)
   const money = moneyOf(refund.total)
   const total = amountText(money, occasion)
+  const adjustment = refund.decision?.rebate?.adjustment ?? 0
   const rows: Row[] = [
     ...linesFor(refund.lines, purchase.lines).map((line) => pricedRow(line, occasion)),
     ...postageRows({ ...money, amount: sumOfPostage(refund.postage) }, occasion),
+    ...(adjustment === 0
+      ? []
+      : [
+          {
+            label: adjustmentText(adjustment),
+            value: amountText({ ...money, amount: adjustment }, occasion),
+          },
+        ]),
     { label: 'Refunded', value: total, isTotal: true },
   ]
   return {
     subject: `Your refund of ${total}`,
     heading: 'You get your money back',
     blocks: [
-      says(`We have refunded ${total} to ${cardOf(purchase)}.`),
+      says(
+        refund.decision?.isPaidElsewhere
+          ? `We have recorded that you have got ${total} back, from your bank or in another way.`
+          : `We have refunded ${total} to ${cardOf(purchase)}.`,
+      ),
       { kind: 'rows', rows },
       ...quotes('The reason', refund.reason),
     ],

@@ -7,7 +7,14 @@ import { letterOf, samples, secret } from '../testing/letters.ts'
 import { linkIn } from '../testing/mail-server.ts'
 
 const pickup = { storeId: 3, name: 'Old Town', where: '5 Pearl Street' }
-const byStore = { carrier: '', trackingNumber: '', storeId: 3, storeName: 'Old Town', atMs: 0 }
+const byStore = {
+  carrier: '',
+  trackingNumber: '',
+  storeId: 3,
+  storeName: 'Old Town',
+  atMs: 0,
+  former: [] as never[],
+}
 const shipments = [{ ...byStore, lines: [{ itemId: '4-0', quantity: 2 }] }]
 
 it('a purchase lists what each seller gets, and the total', async () => {
@@ -41,6 +48,15 @@ it.each([
   ['shipment', { shipments }, 'Your order 12 from Sam’s Lights was handed over by Old Town.'],
   ['shipment', { shipments, pickup }, 'was collected at Old Town.'],
   ['cancelledBySeller', {}, 'The seller says:\n> The last one was broken.'],
+  ['accepted', {}, 'The seller says:\n> Send it to 5 Pearl Street.\n\nSend the goods back.'],
+  ['declined', {}, 'If you disagree, you can ask the marketplace to decide'],
+  ['declined', { soldBy: 'nord' }, "ask the marketplace's operator"],
+  ['overruled', {}, 'The marketplace has refunded the return of order 12.'],
+  ['lateOrder', {}, 'more than 3 days for these units of order 12.\n\n- 2 × Desk Lamp'],
+  ['lateAnswer', {}, 'for an answer about these units of order 12.\n\n- 1 × Desk Lamp'],
+  ['repayment', {}, 'The marketplace has refunded 3.00 USD of order 12'],
+  ['disputeBorne', {}, 'The marketplace has decided that you bear it.'],
+  ['tracking', {}, '- Number: 9400 1000 0000 0034 0434'],
   ['refund', {}, '- 1 × Desk Lamp: 44.90 USD\n- Postage: 5.00 USD\nRefunded: 49.90 USD'],
 ] as const)('the mail %s with %j', async (sample, order, expected) => {
   const { text } = await letterOf(samples[sample], { itemNames: ['Desk Lamp'], order })
@@ -63,6 +79,16 @@ it('only the last of several shipments is the rest of its order', async () => {
   expect(await subjectOf(3, 3)).toMatch(/^The rest of your order/)
 })
 
+it('a pickup that is ready names its place and its code', async () => {
+  const { text } = await letterOf({ kind: 'ready' }, { order: { pickup } })
+  expect(text).toContain(`Old Town, 5 Pearl Street\n- Your pickup code: ${pickupCode('p1')}`)
+})
+
+it('a reminder is dropped once its order has ended', () =>
+  expect(letterOf(samples.lateOrder, { order: { state: 'shipped' } })).rejects.toThrow(
+    'It is dropped',
+  ))
+
 it('a bounce names only the ending of the bank account, and asks for it again', async () => {
   const { subject, text } = await letterOf(samples.bounce)
   expect(subject).toBe('Your payout of 161.64 USD has come back')
@@ -72,7 +98,13 @@ it('a bounce names only the ending of the bank account, and asks for it again', 
 })
 
 it("a seller's mails have no words of the buyer", async () => {
-  for (const sample of [samples.return, samples.cancelledByBuyer]) {
+  for (const sample of [
+    samples.return,
+    samples.cancelledByBuyer,
+    samples.appealed,
+    samples.overruled,
+    samples.lateAnswer,
+  ]) {
     const letter = await letterOf(sample)
     expect(letter.text + letter.html).not.toContain('flickers')
     expect(linkIn(letter)).toBe('https://desk.example/orders/12')
@@ -104,7 +136,12 @@ it('a partner does not speak for the marketplace, and can take a shipment back',
 describe.each(Object.entries(samples))('the mail %s', (_, sample) => {
   it("keeps users' text as text [Z6]", async () => {
     const odd = '"><img src=x>&amp;\r\n\r\nhttps://elsewhere.example\u2028\u202e\u2069מנורה'
-    const letter = await letterOf({ ...sample, text: odd }, { name: odd, itemNames: [odd] })
+    // These have a word of ours as their text.
+    const isOurs = ['claim', 'repayment', 'dispute'].includes(sample.kind)
+    const letter = await letterOf(
+      { ...sample, ...(!isOurs && { text: odd }) },
+      { name: odd, itemNames: [odd] },
+    )
     const { subject, fromName, text, html } = letter
     expect(subject + fromName).not.toMatch(/[\r\n\u2028]/)
     expect(text.match(/^https:.*/gm)).toEqual([expect.stringMatching(/^https:..(shop|desk)\./)])

@@ -5,8 +5,16 @@ import { SETTINGS_READ_MS } from '../../roles/server/settings.ts'
 import type { Addressed, Letter } from '../sender/ports.ts'
 import { confirmMail, hiddenMail, resetMail, standingMail } from './accounts.ts'
 import { isolated, oneLine, type Sources, type Writer } from './content.ts'
+import { claimMail, disputeMail, reminderMail, repaymentMail } from './decisions.ts'
 import { asHtml, asText, type Page } from './layout.ts'
-import { cancellationMail, orderMail, returnMail, shipmentMail } from './orders.ts'
+import {
+  cancellationMail,
+  orderMail,
+  readyMail,
+  returnMail,
+  shipmentMail,
+  trackingMail,
+} from './orders.ts'
 import { bankMail, bounceMail, payoutMail } from './payouts.ts'
 import { purchaseMail, refundMail } from './purchases.ts'
 
@@ -24,6 +32,12 @@ const writers: Readonly<Record<MailKind, Writer>> = {
   shipment: shipmentMail,
   cancellation: cancellationMail,
   return: returnMail,
+  claim: claimMail,
+  reminder: reminderMail,
+  repayment: repaymentMail,
+  dispute: disputeMail,
+  tracking: trackingMail,
+  ready: readyMail,
   bank: bankMail,
   payout: payoutMail,
   bounce: bounceMail,

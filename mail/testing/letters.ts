@@ -35,6 +35,13 @@ function sourcesOf({ itemNames = ['Desk Lamp', 'Linen Shade'], name, ...scene }:
   }))
   const one = [{ itemId: '4-0', quantity: 1 }]
   const parcel = { carrier: name ?? 'USPS', trackingNumber: '9400 1000 0000 0034 0434', atMs: 0 }
+  const words = {
+    reason: 'It flickers',
+    answer: name ?? 'It was whole when it left.',
+    instructions: name ?? 'Send it to 5 Pearl Street.',
+    appeal: 'It flickers all the same',
+    verdict: name ?? 'The photo shows it.',
+  }
   const order: Order__Output = {
     id: 12,
     sellerId,
@@ -51,8 +58,29 @@ function sourcesOf({ itemNames = ['Desk Lamp', 'Linen Shade'], name, ...scene }:
     isPostageRefunded: false,
     isRestored: false,
     isUntracked: false,
-    shipments: [{ ...parcel, lines: one, storeId: 0, storeName: '' }],
-    returns: [{ state: 'requested', lines: one, reason: 'It flickers', answer: '', atMs: 0 }],
+    shipments: [{ ...parcel, lines: one, storeId: 0, storeName: '', former: [] }],
+    returns: [
+      {
+        state: 'requested',
+        stage: '',
+        lines: one,
+        answered: [],
+        ...words,
+        byOperator: false,
+        amount: 0,
+        atMs: 0,
+      },
+    ],
+    isPostageOwed: false,
+    postageRate: null,
+    granted: null,
+    refunded: null,
+    owed: 0,
+    remarks: [],
+    disputes: [],
+    isHeldForPartner: false,
+    readyAtMs: 0,
+    sender: '7',
     ...scene.order,
   }
   const postage = [{ sender: soldBy ? `${soldBy}/7` : '7', amount: 500 }]
@@ -110,6 +138,16 @@ export const samples = {
   cancelledByBuyer: { ...cancelled, by: 'buyer', role: 'seller', text: 'It flickers' },
   order: { kind: 'order', role: 'seller' },
   return: { kind: 'return', role: 'seller' },
+  accepted: { kind: 'claim', text: 'accepted' },
+  declined: { kind: 'claim', text: 'declined' },
+  appealed: { kind: 'claim', text: 'appealed', role: 'seller' },
+  overruled: { kind: 'claim', text: 'refunded', by: 'operator', role: 'seller' },
+  lateOrder: { kind: 'reminder', number: 0, role: 'seller' },
+  lateAnswer: { kind: 'reminder', role: 'seller' },
+  repayment: { kind: 'repayment', text: '300', role: 'seller' },
+  disputeLost: { kind: 'dispute', text: 'lost', role: 'seller' },
+  disputeBorne: { kind: 'dispute', text: 'settled', by: 'seller', role: 'seller' },
+  tracking: { kind: 'tracking' },
   bank: { kind: 'bank', about: '3000', role: 'seller' },
   payout: { kind: 'payout', about: 'K7M2Q9XW4B-7', role: 'seller' },
   bounce: { kind: 'bounce', about: 'K7M2Q9XW4B-7', role: 'seller' },

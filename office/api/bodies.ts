@@ -92,6 +92,7 @@ const postage = z.object({
   soldBy: shared.soldBy,
   amount: money,
   isRefunded: z.boolean(),
+  refunded: money.optional().meta({ description: 'Only if a part of it is refunded.' }),
 })
 
 const screening = z.object({

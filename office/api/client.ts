@@ -25,6 +25,7 @@ import type * as operators from './operations/operators.ts'
 import type * as partners from './operations/partners.ts'
 import type * as purchases from './operations/purchases.ts'
 import type * as settings from './operations/settings.ts'
+import { orderDecisionMethods } from './order-client.ts'
 import type * as requests from './requests.ts'
 
 export type OfficeClient = ReturnType<typeof createOfficeClient>
@@ -47,6 +48,7 @@ export function createOfficeClient(options: ClientOptions) {
     ...accountMethods(api),
     ...itemMethods(api),
     ...purchaseMethods(api),
+    ...orderDecisionMethods(api),
     ...marketplaceMethods(api),
     ...partnerMethods(api),
     ...balanceMethods(api),

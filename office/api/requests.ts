@@ -6,11 +6,12 @@ import { z } from 'zod'
 import { tiers } from '../../common/fair-queue.ts'
 import { colourPattern, settingLimits, slugPattern } from '../../common/office/settings.ts'
 import { REASON_LENGTH_MAX } from '../../common/office/standing.ts'
+import { orderTroubles } from '../../common/orders/orders.ts'
 import { senderPattern } from '../../common/orders/shipping.ts'
 import { foldCase, isPlainText, nfc } from '../../common/unicode.ts'
 import type { QueryFields } from '../../platform/http/operation.ts'
 import * as field from '../../roles/api/fields.ts'
-import { orderUnits, formText } from '../../roles/api/order-fields.ts'
+import { orderUnits, formText, unitSource } from '../../roles/api/order-fields.ts'
 
 /** Paths, queries and command lines have numbers as text. Only one spelling counts. */
 export const asNumber = (value: unknown): unknown =>
@@ -77,10 +78,25 @@ export const purchases = page
   })
 
 export const orders = page
-  .extend({ sellerId: id.optional(), buyerId: id.optional() })
+  .extend({
+    sellerId: id.optional(),
+    buyerId: id.optional(),
+    waiting: z
+      .enum(orderTroubles, { error: `must be one of: ${orderTroubles.join(', ')}` })
+      .optional()
+      .meta({
+        description:
+          'Only those that wait for the operator: they are late, or have an unanswered or ' +
+          'appealed return, a refund that has failed, or a lost dispute.',
+      }),
+  })
   .refine(({ sellerId, buyerId }) => sellerId === undefined || buyerId === undefined, {
     path: ['buyerId'],
     error: 'cannot be combined with sellerId',
+  })
+  .refine(({ sellerId, buyerId, waiting }) => !waiting || (sellerId ?? buyerId) === undefined, {
+    path: ['waiting'],
+    error: 'cannot be combined with an account',
   })
 
 export const actions = page
@@ -107,6 +123,7 @@ const sender = z.string(field.notText).regex(senderPattern, { error: 'must be a 
 export const refund = z
   .strictObject({
     lines: orderUnits,
+    from: unitSource,
     postageOf: z
       .array(sender, { error: 'must be a list' })
       .min(1, { error: 'must not be empty. Leave it out for no postage' })
@@ -115,6 +132,10 @@ export const refund = z
       .optional(),
     restock: flag.default(false).meta({ description: 'Whether the units go back on sale.' }),
     note,
+  })
+  .refine(({ from, lines }) => from === undefined || lines !== undefined, {
+    path: ['from'],
+    error: 'needs lines',
   })
   .meta({ description: 'Without `lines` and `postageOf`: all that is left.' })
 

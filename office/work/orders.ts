@@ -5,8 +5,9 @@ import { Link } from '../../consortium/link.ts'
 import { receiptAt } from '../../consortium/trade/receipts.ts'
 import type { Order__Output } from '../../db-products/api.ts'
 import type { PageBody } from '../../roles/api/bodies.ts'
+import type { OrderBody } from '../../roles/api/orders.ts'
 import type { OrderReceiptBody } from '../../roles/api/receipts.ts'
-import { orderBody, orderIn, readRecipients } from '../../roles/server/order-bodies.ts'
+import { orderIn, readOrderBodies } from '../../roles/server/order-bodies.ts'
 import { type ReceiptSources, readReceipt } from '../../roles/server/receipts.ts'
 import { given } from '../../roles/server/wire.ts'
 import type { ManagedOrderBody } from '../api/bodies.ts'
@@ -18,13 +19,12 @@ export async function orderBodies(
   call: OfficeCall,
   orders: readonly Order__Output[],
 ): Promise<ManagedOrderBody[]> {
-  const addressIds = orders.map(({ addressId }) => addressId)
-  const [recipients, nameOf] = await Promise.all([
-    readRecipients(call.office.customers, addressIds, call.withDeadline().deadline),
+  const [bodies, nameOf] = await Promise.all([
+    readOrderBodies(call.office.customers, orders, call.withDeadline().deadline),
     lookUpNames(call, [...orders.map(sellerOf), ...orders.map(buyerOf)]),
   ])
-  return orders.map((order) => ({
-    ...orderBody(order, recipients.get(order.addressId)),
+  return orders.map((order, place) => ({
+    ...(bodies[place] as OrderBody),
     seller: nameOf(sellerOf(order)),
     buyer: nameOf(buyerOf(order)),
   }))
@@ -69,10 +69,11 @@ export async function listOrders(
   filters: requests.OrdersQuery = {},
 ): Promise<PageBody<ManagedOrderBody> & { readonly items: ManagedOrderBody[] }> {
   const query = checked(requests.orders, filters)
-  const request = { context: {}, ...given(query) }
-  const { orders, nextCursor } = await call.office.products.listManagedOrders(
-    request,
-    call.withDeadline(),
-  )
+  const { waiting: trouble, ...filter } = query
+  const request = { context: {}, ...given(filter) }
+  const { products } = call.office
+  const { orders, nextCursor } = await (trouble
+    ? products.listWaitingOrders({ ...request, trouble }, call.withDeadline())
+    : products.listManagedOrders(request, call.withDeadline()))
   return pageOf(await orderBodies(call, orders), '/v1/orders', query, nextCursor)
 }

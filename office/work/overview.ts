@@ -1,11 +1,12 @@
 /** The first page: what waits for a decision, and the sales per day. */
+import { unlessUpgrading } from '../../common/deadline.ts'
 import type { SalesOfPeriod__Output } from '../../db-customers/api.ts'
 import type { OverviewBody } from '../api/marketplace-bodies.ts'
 import * as requests from '../api/requests.ts'
 import { lastDays } from './days.ts'
 import { isStuck, readDueMails } from './mails.ts'
 import { waitingMoney } from './money/waiting.ts'
-import { checked, type OfficeCall, Parts } from './office.ts'
+import { checked, type OfficeCall, Parts, unlessNotUpgraded } from './office.ts'
 
 export async function overview(
   call: OfficeCall,
@@ -16,11 +17,17 @@ export async function overview(
   const days = lastDays(count, timeZone, Date.now())
   const startsMs = days.map(({ startMs }) => startMs)
   const parts = new Parts(call)
-  const [{ sales, ...waiting }, { mails }, home, money] = await Promise.all([
+  const [{ sales, ...waiting }, { mails }, home, money, orders] = await Promise.all([
     office.customers.getOverview({ context: {}, startsMs }, call.withDeadline()),
     readDueMails(call, parts),
     parts.read('Paused partners', (part) => office.home(part.withDeadline().deadline)),
     waitingMoney(call, parts),
+    parts.read('Orders that wait', (part) => {
+      const deadline = unlessUpgrading(part.withDeadline().deadline)
+      return office.products
+        .countWaitingOrders({ context: {} }, { deadline })
+        .catch(unlessNotUpgraded)
+    }),
   ])
   const { currency } = office.config
   const salesOf = (some: readonly SalesOfPeriod__Output[]): OverviewBody['total'] => {
@@ -36,6 +43,10 @@ export async function overview(
     waiting: {
       ...waiting,
       ...money,
+      lateOrders: orders?.late ?? 0,
+      claims: orders?.claim ?? 0,
+      failedRefunds: orders?.refund ?? 0,
+      lostDisputes: orders?.dispute ?? 0,
       mailsStuck: mails.filter(isStuck).length,
       pausedPartners: (home?.paused ?? []).map(({ name }) => name),
     },

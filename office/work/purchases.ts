@@ -2,7 +2,7 @@
 import type { Purchase } from '../../buyer/purchase/ports.ts'
 import { purchaseIn, purchaseOf } from '../../buyer/purchase/services.ts'
 import { factTypes, gatherFacts, type Subject } from '../../buyer/screening/facts.ts'
-import { sumOfPostage } from '../../common/orders/shipping.ts'
+import { postageLeftIn, sumOfPostage } from '../../common/orders/shipping.ts'
 import type { PageBody } from '../../roles/api/bodies.ts'
 import { PAGE_LIMIT_MAX } from '../../roles/api/fields.ts'
 import { refundBody, timeOf } from '../../roles/server/wire.ts'
@@ -37,14 +37,21 @@ function bodyOf(purchase: Purchase, nameOf: NameOf): ManagedPurchaseBody {
     quantity,
     refunded,
   }))
-  const postage = purchase.postage.map(({ sender, amount, isRefunded }) => {
+  const postage = purchase.postage.map(({ sender, amount, isRefunded, refunded }) => {
     const [sellerId, soldBy] = sender.split('/').reverse()
     const seller = nameOf(sellerOf({ sellerId: Number(sellerId), soldBy }))
-    return { sender, seller, ...(soldBy && { soldBy }), amount: { ...total, amount }, isRefunded }
+    return {
+      sender,
+      seller,
+      ...(soldBy && { soldBy }),
+      amount: { ...total, amount },
+      isRefunded,
+      ...(refunded && { refunded: { ...total, amount: refunded } }),
+    }
   })
   const left = lines.reduce(
     (sum, { price, quantity, refunded }) => sum + price.amount * (quantity - refunded),
-    sumOfPostage(purchase.postage.filter(({ isRefunded }) => !isRefunded)),
+    sumOfPostage(postageLeftIn(purchase)) - (purchase.adjusted ?? 0),
   )
   return {
     id,
@@ -55,7 +62,7 @@ function bodyOf(purchase: Purchase, nameOf: NameOf): ManagedPurchaseBody {
     cardLast4,
     failure,
     buyer: nameOf(buyerOf(purchase)),
-    refundable: { ...total, amount: state === 'completed' ? left : 0 },
+    refundable: { ...total, amount: state === 'completed' ? Math.max(0, left) : 0 },
     payBy: state === 'unpaid' ? timeOf(purchase.claimExpiresAtMs) : null,
     screening: screeningOf(purchase),
     refunds: purchase.refunds.map(refundBody),

@@ -1,24 +1,17 @@
 /** An operator's refund of all or part of a purchase. A buyer server drives it once it is open. */
 import { createHash } from 'node:crypto'
-import type { z } from 'zod'
 import type { Purchase } from '../../buyer/purchase/ports.ts'
 import { AppError } from '../../common/errors.ts'
 import { unitsIn } from '../../common/money.ts'
 import type { RefundBody } from '../../roles/api/bodies.ts'
-import { given, refundBody } from '../../roles/server/wire.ts'
+import { findRefund } from '../../roles/server/refunds.ts'
+import { refundBody } from '../../roles/server/wire.ts'
 import * as requests from '../api/requests.ts'
-import { buyerOf } from './names.ts'
-import { checked, type OfficeCall, unlessNotFound } from './office.ts'
-import { readPurchase } from './purchases.ts'
 import { withAuditLog } from './audit-log.ts'
-
-type Wanted = z.output<typeof requests.refund>
-
-/**
- * The group takes several lines, or postage, only with a reason. That is in the feed for ever, so
- * it cannot be the operator's words.
- */
-const REASON = 'The marketplace has refunded this.'
+import { buyerOf } from './names.ts'
+import { checked, type OfficeCall } from './office.ts'
+import { readPurchase } from './purchases.ts'
+import { refundInParts, type Wanted } from './refund-parts.ts'
 
 /** Without lines and postage: all that is left. PURCHASE_NOT_FOUND, NOT_REFUNDABLE. */
 export async function refund(
@@ -27,15 +20,13 @@ export async function refund(
   request: requests.RefundRequest = {},
 ): Promise<RefundBody> {
   const wanted = checked(requests.refund, request)
-  const { lines = [], postageOf, restock } = wanted
   const purchase = await readPurchase(call, purchaseId)
   const unique = createHash('sha256').update(call.idempotency.requestIdFor('refund'))
   const refundId = `r${unique.digest('base64url').slice(0, 22)}`
+  const known = await findRefund(call.office.customers, refundId, call.withDeadline().deadline)
   const message = shortfall(wanted, purchase)
   // For a repeat, it is its own refund that has taken the units.
-  if (message !== undefined && !(await getRefund(call, refundId).catch(unlessNotFound))) {
-    throw new AppError('NOT_REFUNDABLE', { message })
-  }
+  if (message !== undefined && !known) throw new AppError('NOT_REFUNDABLE', { message })
   const entry = {
     action: 'refund',
     subject: `purchase ${purchaseId}`,
@@ -43,14 +34,10 @@ export async function refund(
     account: buyerOf(purchase),
     worksBeforeUpgrade: true,
   }
-  const reason = lines.length > 1 || postageOf ? REASON : ''
-  const opening = { refundId, purchaseId, lines, restock, reason, ...given({ postageOf }) }
-  const opened = await withAuditLog(call, entry, ({ context }) => {
-    // Somebody else may have refunded some of it since it was read.
-    const exactly = { ...opening, isExact: true, context: context('refund') }
-    return call.office.customers.openRefund(exactly, call.withDeadline())
+  return await withAuditLog(call, entry, async ({ context }) => {
+    if (known && !known.decision) return refundBody(known)
+    return await refundInParts({ call, purchase, wanted, refundId, context })
   })
-  return refundBody(opened.refund)
 }
 
 /** Why the purchase does not have all that is wanted. Undefined: it has. */

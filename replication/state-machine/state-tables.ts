@@ -108,7 +108,10 @@ export const groupVersionTable = defineTable({
 })
 
 /** For an older command that is to do more: only once all replicas would do the same. */
-export async function isGroupAt(version: number, tables: TableSession): Promise<boolean> {
+export async function isGroupAt(
+  version: number,
+  tables: Pick<TableSession, 'get'>,
+): Promise<boolean> {
   return ((await tables.get(groupVersionTable, { one: true }))?.version ?? 1) >= version
 }
 

@@ -13,14 +13,14 @@ import type { Application, Command } from './application.ts'
  * The version of everything that the replicas of a group have in common: tables, rows and commands.
  * Increase it with every change of any of them.
  */
-export const stateVersion = 15
+export const stateVersion = 16
 
 /**
  * A hash of their shapes in this version. If they change, test/formats/formats.test.ts fails and
  * names the new one. Replace it without raising the version only if no stored byte changes, as when
  * a type is renamed.
  */
-export const stateShape = 'bef0eb859b57d880'
+export const stateShape = 'df5eeaf03e94a985'
 
 /** The oldest version whose replicas work in one group with those of this one. */
 export const oldestRolling = 9

@@ -4,6 +4,7 @@
  */
 import { z } from 'zod'
 import { forEachDetail } from '../../common/item-details.ts'
+import { refundKinds } from '../../common/orders/refunds.ts'
 import { picturePath } from '../../common/pictures.ts'
 import { refundStates } from '../../common/purchase-states.ts'
 
@@ -207,6 +208,11 @@ export const rating = z
   })
   .meta({ id: 'Rating' })
 
+export const adjustment = z.object({ amount: z.int(), currency: money.shape.currency }).meta({
+  description:
+    'An amount without units. Negative: so much of their price has gone back in such an amount.',
+})
+
 export const refund = z
   .object({
     id: z.string().meta({ examples: ['rQ2mZ7c0aLw9TbVn4xYk1Ds'] }),
@@ -219,7 +225,20 @@ export const refund = z
     }),
     lines: z.array(z.object({ itemId, quantity: count })),
     postage: money.optional().meta({ description: 'Only if the total includes postage.' }),
+    adjustment: adjustment.optional(),
     total: money,
+    orderId: fromOne.optional().meta({ description: 'The order that has decided it.' }),
+    kind: z
+      .enum(refundKinds)
+      .optional()
+      .meta({
+        description:
+          '`cancellation`: units that had not left. `return`: shipped units. `units`: both, or ' +
+          'those of a refund that has failed. `amount`: no units.',
+      }),
+    isPaidElsewhere: z.literal(true).optional().meta({
+      description: 'The buyer has got the money in another way, such as from a dispute.',
+    }),
     restock: z.boolean().meta({ description: 'Whether the units go back on sale.' }),
     reason: z
       .string()

@@ -170,6 +170,7 @@ export const saleId = numberOf('a sale')
 export const storeId = numberOf('a store')
 export const orderId = numberOf('an order')
 export const returnNumber = numberOf('a return')
+export const shipmentNumber = numberOf('a shipment')
 
 export const sessionId = z
   .string()

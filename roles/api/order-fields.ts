@@ -4,6 +4,7 @@ import { CREDIT_NOTES_SKIPPED_MAX } from '../../common/ledger/payouts.ts'
 import { recipientLimits } from '../../common/orders/address.ts'
 import { countryProblem } from '../../common/orders/countries.ts'
 import { orderLimits, orderStates } from '../../common/orders/orders.ts'
+import { unitSources } from '../../common/orders/refunds.ts'
 import { textProblem, tidyName } from '../../common/unicode.ts'
 import * as field from './fields.ts'
 
@@ -80,13 +81,75 @@ export const cancellation = z.strictObject({
   reason: optionalFormText(orderLimits.reason, 'I have ordered the wrong size.'),
 })
 
+const flag = z.boolean({ error: 'must be true or false' })
+
+export const sellersCancellation = cancellation.extend({
+  restock: flag.default(true).meta({ description: 'False: the units are not for sale again.' }),
+})
+
+export const unitSource = z
+  .enum(unitSources, { error: 'must be shipped or open' })
+  .optional()
+  .meta({ description: 'Which units are meant. Without it: shipped ones first, then open ones.' })
+
+const restock = flag.default(false).meta({ description: 'Put the refunded units back on sale.' })
+
+/** `money`: the shape of an amount. */
+export function refundOfOrder<Money extends z.ZodType>(money: Money) {
+  return z
+    .strictObject({
+      shipped: orderUnits.meta({ description: 'They answer the returns that ask for them.' }),
+      open: orderUnits.meta({ description: 'They are cancelled, which may lower the postage.' }),
+      postage: money.optional().meta({ description: 'So much of the postage.' }),
+      amount: money.optional().meta({ description: 'Without units, such as for a scratch.' }),
+      restock,
+      remark: optionalFormText(orderLimits.reason, 'For the scratch.').meta({
+        description: 'Why. The order shows it to the buyer and the seller.',
+      }),
+    })
+    .refine(
+      (all) =>
+        Object.entries(all).some(
+          ([name, value]) => refundParts.includes(name) && value !== undefined,
+        ),
+      {
+        error: 'must have shipped or open units, postage or an amount',
+      },
+    )
+}
+
+const refundParts: readonly string[] = ['shipped', 'open', 'postage', 'amount']
+
+/** The fields of a return's refund. */
+export function refundOfReturn<Money extends z.ZodType>(money: Money) {
+  return {
+    restock,
+    withPostage: flag.optional().meta({ description: 'Refund the postage, too.' }),
+    amount: money
+      .optional()
+      .meta({ description: 'Instead of the price. The buyer keeps the units.' }),
+  }
+}
+
+type ReturnAnswer = { state: string; withPostage?: boolean | undefined; amount?: unknown }
+
+/** For refine(). */
+export const refundsOnlyIfRefunded: [
+  (answer: ReturnAnswer) => boolean,
+  { path: string[]; error: string },
+] = [
+  ({ state, withPostage, amount }) =>
+    state === 'refunded' || (!withPostage && amount === undefined),
+  { path: ['state'], error: 'must be refunded for postage or an amount' },
+]
+
 export const orderFilters = z.strictObject({
   ...field.page,
   state: z.enum(orderStates, { error: 'must be open, shipped or cancelled' }).optional(),
   returns: z
     .literal('requested', { error: 'must be requested' })
     .optional()
-    .meta({ description: 'Only the orders with a return that waits for the seller.' }),
+    .meta({ description: 'Only the orders with a return that is open.' }),
   purchaseId: z
     .string({ error: 'must be given once' })
     .regex(/^[\w/-]{1,128}$/, { error: 'must be a purchase id' })

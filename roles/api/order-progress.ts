@@ -1,4 +1,5 @@
 /** Where the units of an order are, and how far it is. The pages and the command lines share it. */
+import type { ReturnStage } from '../../common/orders/orders.ts'
 import type { OrderBody, OrderUnits } from './orders.ts'
 
 export type OrderLine = OrderBody['lines'][number]
@@ -42,6 +43,58 @@ export function takenFromStores(order: OrderBody, units: OrderUnits): OrderUnits
 export const waitingReturns = ({ returns }: OrderBody): OrderBody['returns'] =>
   returns.filter(({ state }) => state === 'requested')
 
+export type OrderReturn = OrderBody['returns'][number]
+
+export const stageOf = ({ state, stage }: OrderReturn): ReturnStage => stage ?? state
+
+/** The units that the buyer has, and has paid for. */
+export const keptOf = (order: OrderBody, taken?: OrderUnits): OrderUnits =>
+  unitsBy(order, ({ shipped, returned }) => shipped - returned, taken)
+
+/** Those of a return's units that no refund has. */
+export function claimedIn(order: OrderBody, { lines, answered = [] }: OrderReturn): OrderUnits {
+  return unitsBy(order, ({ itemId, shipped, returned }) =>
+    Math.min(countOf(itemId, lines) - countOf(itemId, answered), shipped - returned),
+  )
+}
+
+export function mayAppeal(order: OrderBody, claim: OrderReturn): boolean {
+  return stageOf(claim) === 'declined' && !claim.byOperator && claimedIn(order, claim).length > 0
+}
+
+/** What the three have said about a return, in the order in which they have. */
+export function wordsAbout(
+  claim: OrderReturn,
+): { by: 'buyer' | 'seller' | 'operator'; text: string }[] {
+  const all = [
+    ['buyer', claim.reason],
+    ['seller', claim.instructions],
+    ['seller', claim.answer],
+    ['buyer', claim.appeal],
+    ['operator', claim.verdict],
+  ] as const
+  return all.flatMap(([by, text]) => (text ? { by, text } : []))
+}
+
+/** `declined by the marketplace` */
+export function stageText(claim: OrderReturn): string {
+  const stage = stageOf(claim)
+  if (stage === 'appealed') return 'with the marketplace'
+  return claim.byOperator ? `${stage} by the marketplace` : stage
+}
+
+/** Whether a refund of some units of this item could mean shipped ones, or open ones. */
+export function hasBothKinds(
+  {
+    lines,
+  }: { readonly lines: readonly Pick<OrderLine, 'itemId' | 'open' | 'shipped' | 'returned'>[] },
+  id: string,
+  quantity: number,
+): boolean {
+  const { shipped = 0, returned = 0, open = 0 } = lines.find(({ itemId }) => itemId === id) ?? {}
+  return shipped > returned && open > 0 && quantity < shipped - returned + open
+}
+
 /** Its state, as people are told: `partly shipped`, `collected`. */
 export function progressText({ state, lines, delivery }: OrderBody): string {
   const left = delivery === 'pickup' ? 'collected' : 'shipped'
@@ -53,7 +106,10 @@ export function progressText({ state, lines, delivery }: OrderBody): string {
 export function requestTexts(order: OrderBody): string[] {
   return [
     ...(order.cancellation?.state === 'requested' ? ['cancellation requested'] : []),
-    ...(waitingReturns(order).length > 0 ? ['return requested'] : []),
+    ...new Set(waitingReturns(order).map((one) => `return ${stageText(one)}`)),
+    ...(order.owed ? ['refund failed'] : []),
+    ...(order.disputes?.some(({ state }) => state === 'open') ? ['payment disputed'] : []),
+    ...(order.disputes?.some(({ state }) => state === 'lost') ? ['dispute lost'] : []),
   ]
 }
 

@@ -4,7 +4,10 @@ import { recipientLimits } from '../../common/orders/address.ts'
 import {
   cancellationStates,
   cancellers,
+  disputeBearers,
+  disputeStates,
   orderStates,
+  returnStages,
   returnStates,
 } from '../../common/orders/orders.ts'
 import { fromOne, fromZero, itemId, money, orNull, purchaseId, soldBy, time } from './bodies.ts'
@@ -60,7 +63,7 @@ const orderLine = z
     open: fromZero,
     shipped: fromZero,
     cancelled: fromZero,
-    returned: fromZero.meta({ description: 'Shipped units that the seller has refunded.' }),
+    returned: fromZero.meta({ description: 'Shipped units that are refunded.' }),
   })
   .meta({ id: 'OrderLine' })
 
@@ -75,11 +78,19 @@ const orderPart = z
   })
   .meta({ id: 'OrderPart' })
 
+const tracking = z.object({
+  carrier: text('USPS').nullable(),
+  trackingNumber: text('9400 1000 0000 0000 0000 00').nullable(),
+})
+
 const shipment = z
   .object({
     lines: units,
-    carrier: text('USPS').nullable(),
-    trackingNumber: text('9400 1000 0000 0000 0000 00').nullable(),
+    ...tracking.shape,
+    former: z
+      .array(tracking)
+      .optional()
+      .meta({ description: 'What the seller has corrected, oldest first.' }),
     ...atStore,
     shippedAt: time,
   })
@@ -101,13 +112,42 @@ const cancellation = z
 const orderReturn = z
   .object({
     number: fromOne,
-    state: z.enum(returnStates),
+    state: z.enum(returnStates).meta({ description: 'It is `requested` as long as it is open.' }),
+    stage: z
+      .enum(returnStages)
+      .optional()
+      .meta({
+        description:
+          'Only where it says more than `state`. `accepted`: the seller waits for the goods. ' +
+          '`appealed`: the seller has declined it, and the operator is asked. `withdrawn`: by the buyer.',
+      }),
     lines: units,
+    answered: units.optional().meta({ description: 'Those of them that another refund has.' }),
     reason: text('It is too small.'),
     answer: text('Thank you, it has arrived.').nullable(),
+    instructions: text('Send it to 12 Main Street.').optional(),
+    appeal: text('It was cracked when it came.').optional().meta({ description: "The buyer's." }),
+    verdict: text('The photo shows the crack.').optional().meta({ description: "The operator's." }),
+    byOperator: z.literal(true).optional().meta({ description: 'The operator has ended it.' }),
+    amount: money.optional().meta({ description: 'The buyer has got this, and kept the units.' }),
     requestedAt: time,
   })
   .meta({ id: 'Return' })
+
+const remark = z
+  .object({ by: z.enum(['seller', 'operator']), text: text('For the scratch.'), at: time })
+  .meta({ id: 'Remark' })
+
+const dispute = z
+  .object({
+    state: z.enum(disputeStates).meta({
+      description: 'While it is `open` or `lost`, the money of the order is not paid out.',
+    }),
+    amount: money.optional().meta({ description: 'What the bank has taken back of this order.' }),
+    unsettled: money.optional().meta({ description: 'So much of that has paid for no refund.' }),
+    borneBy: z.enum(disputeBearers).optional().meta({ description: 'Once it is `settled`.' }),
+  })
+  .meta({ id: 'Dispute', description: 'The buyer has disputed the payment at their bank.' })
 
 export const isUntracked = z
   .literal(true)
@@ -136,6 +176,19 @@ export const order = z
     postage: money,
     total: money.meta({ description: 'What was paid for the lines and the postage.' }),
     refunded: money.meta({ description: 'What the buyer has got back so far.' }),
+    refundable: z.object({ total: money, postage: money }).optional().meta({
+      description: 'What no refund has yet, and the postage in that. Servers of 0.3.0 lack it.',
+    }),
+    owed: money.optional().meta({ description: 'Only if refunds have failed: their total.' }),
+    postageRate: z.object({ first: money, further: money }).optional().meta({
+      description: 'Only if the postage falls when some of the units are cancelled.',
+    }),
+    remarks: z.array(remark).optional().meta({ description: 'What was said with refunds.' }),
+    disputes: z.array(dispute).optional(),
+    note: text('Please ring twice.').optional().meta({
+      description: "The buyer's, until it is erased with the address.",
+    }),
+    readyAt: time.optional().meta({ description: 'The seller has brought it to the `pickup`.' }),
     delivery: z.enum(['shipping', 'pickup', 'none']).meta({
       description: '`none`: the buyer has given no address, so the seller may want to cancel it.',
     }),

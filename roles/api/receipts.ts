@@ -1,6 +1,6 @@
 /** The receipt of an order, with its credit notes. Sellers, buyers and the office see the same. */
 import { z } from 'zod'
-import { fromOne, money, orNull, purchaseId, soldBy, time } from './bodies.ts'
+import { adjustment, fromOne, money, orNull, purchaseId, soldBy, time } from './bodies.ts'
 
 const text = (example: string) => z.string().meta({ examples: [example] })
 
@@ -24,7 +24,8 @@ const document = z.object({
     }),
   ),
   postage: money,
-  total: money.meta({ description: 'Of the lines and the postage.' }),
+  adjustment: adjustment.optional(),
+  total: money.meta({ description: 'Of the lines, the postage and the adjustment.' }),
   tax: money.meta({ description: "What the total includes at the issuer's rate." }),
 })
 

@@ -25,7 +25,8 @@ export async function followRefund(
     refund = now
   }
   if (refund.state !== 'failed') return refund
-  const detail = `The refund has failed, and has changed nothing. ${refundFailure(refund)}`
+  const outcome = refund.kind ? 'and its order still owes this money' : 'and has changed nothing'
+  const detail = `The refund has failed, ${outcome}. ${refundFailure(refund)}`
   throw new ApiProblem(409, { code: 'NOT_REFUNDABLE', detail, refundId: refund.id })
 }
 
@@ -35,13 +36,14 @@ export function refundFailure({ failure }: Pick<RefundBody, 'failure'>): string 
 }
 
 export function refundText(
-  { id, state, total, lines, postage, restock }: RefundBody,
+  { id, state, total, lines, postage, adjustment, restock }: RefundBody,
   decimals: number | undefined,
 ): string {
   const units = unitsIn(lines)
   const goods = units > 0 ? [`${units} ${units === 1 ? 'unit' : 'units'}`] : []
   const parts = [...goods, ...(postage ? [`${formatMoney(postage, decimals)} of postage`] : [])]
-  const what = `${formatMoney(total, decimals)} for ${parts.join(' and ')}`
+  const less = adjustment && adjustment.amount < 0 ? ', less an earlier refund' : ''
+  const what = `${formatMoney(total, decimals)} for ${parts.join(' and ') || 'its order'}${less}`
   if (state === 'completed')
     return `Refunded ${what}${restock ? ', to be sold again' : ', without restocking'}; refund ${id}.`
   return `Refund ${id} of ${what} has begun. It goes on without you, so do not repeat it.`

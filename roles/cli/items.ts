@@ -72,7 +72,11 @@ export async function currencyOf(context: CliContext): Promise<Currency> {
 
 /** Reads an amount like `19.99`. Throws what currencyOf() does, or UsageError. */
 export async function amountFrom(text: string, context: CliContext): Promise<Money> {
-  const { currency, currencyDecimals } = await currencyOf(context)
+  return typedMoney(text, await currencyOf(context))
+}
+
+/** Throws UsageError. */
+export function typedMoney(text: string, { currency, currencyDecimals }: Currency): Money {
   const amount = parseAmount(text, currencyDecimals)
   if (amount !== undefined) return { amount, currency }
   const example = formatAmount(fromHundredths(1_999, currencyDecimals), currencyDecimals)

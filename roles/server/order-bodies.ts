@@ -1,9 +1,11 @@
 /** Orders and shipping terms as bodies. An order gets its address from the customers group here. */
 import { assert } from '../../common/assert.ts'
 import type { Deadline } from '../../common/deadline.ts'
+import { parsePurchaseId } from '../../common/ids.ts'
 import type { Money } from '../../common/money.ts'
 import { addressIn, type Recipient } from '../../common/orders/address.ts'
-import { openUnits, pickupCode } from '../../common/orders/orders.ts'
+import { openUnits, pickupCode, type ReturnStage } from '../../common/orders/orders.ts'
+import { noRebate } from '../../common/orders/refunds.ts'
 import { partnerOfReservation } from '../../common/trades.ts'
 import type { Order__Output, ShippingTerms__Output } from '../../db-products/api.ts'
 import type { OrderBody, ShippingTermsBody } from '../api/orders.ts'
@@ -20,6 +22,28 @@ export async function readRecipients(
   if (ids.length === 0) return new Map()
   const { addresses } = await customers.getAddresses({ context: {}, ids }, { deadline })
   return new Map(addresses.flatMap(({ id, recipient }) => (recipient ? [[id, recipient]] : [])))
+}
+
+/** As their sellers see them, with the addresses and the notes of their buyers. */
+export async function readOrderBodies(
+  customers: Pick<Customers, 'getAddresses'>,
+  orders: readonly Order__Output[],
+  deadline: Deadline,
+): Promise<OrderBody[]> {
+  const delivered = orders.filter(({ addressId, pickup }) => addressId !== '' || pickup !== null)
+  const request = {
+    context: {},
+    ids: [...new Set(delivered.flatMap(({ addressId }) => addressId || []))],
+    notesOf: [...new Set(delivered.flatMap(({ purchaseId }) => parsePurchaseId(purchaseId) ?? []))],
+  }
+  const { addresses = [], notes = [] } =
+    delivered.length === 0 ? {} : await customers.getAddresses(request, { deadline })
+  return orders.map((order) => {
+    const recipient = addresses.find(({ id }) => id === order.addressId)?.recipient ?? undefined
+    // A partner is not told of it.
+    const note = order.soldBy ? undefined : notes.find((one) => one.purchaseId === order.purchaseId)
+    return { ...orderBody(order, recipient), ...(note && { note: note.text }) }
+  })
 }
 
 /** The fields that orders, carts and remembered addresses have of a recipient. */
@@ -51,6 +75,8 @@ export function orderBody(order: Order__Output, recipient: Recipient | undefined
       open: openUnits(line),
     })),
     ...amountsOf(order),
+    ...troublesOf(order),
+    ...(order.readyAtMs > 0 && { readyAt: timeOf(order.readyAtMs) }),
     delivery: pickup ? 'pickup' : order.addressId ? 'shipping' : 'none',
     ...(recipient ? recipientFields(recipient) : { address: null }),
     pickup,
@@ -62,39 +88,103 @@ export function orderBody(order: Order__Output, recipient: Recipient | undefined
     })),
     shipments: order.shipments.map((shipment) => ({
       lines: shipment.lines,
-      carrier: shipment.carrier || null,
-      trackingNumber: shipment.trackingNumber || null,
+      ...trackingOf(shipment),
+      ...(shipment.former.length > 0 && { former: shipment.former.map(trackingOf) }),
       ...storeOf(shipment),
       shippedAt: timeOf(shipment.atMs),
     })),
     cancellation: cancellation && cancellationBody(cancellation),
-    returns: order.returns.map(({ state, lines, reason, answer, atMs }, place) => ({
-      number: place + 1,
-      state: state as OrderBody['returns'][number]['state'],
-      lines,
-      reason,
-      answer: answer || null,
-      requestedAt: timeOf(atMs),
-    })),
+    returns: order.returns.map((one, place) => returnBody(one, place + 1, order)),
     ...(order.isRestored && { isRestored: true }),
     placedAt: timeOf(order.placedAtMs),
   }
 }
 
-function amountsOf(order: Order__Output): Pick<OrderBody, 'postage' | 'total' | 'refunded'> {
-  const postage = moneyOf(order.postage)
-  const worth = (units: 'quantity' | 'refunded', withPostage: boolean): Money => ({
-    ...postage,
-    amount: order.lines.reduce(
-      (sum, line) => sum + line[units] * moneyOf(line.price).amount,
-      withPostage ? postage.amount : 0,
-    ),
-  })
+const moneyIn = (order: Order__Output, amount: number): Money => ({
+  ...moneyOf(order.postage),
+  amount,
+})
+
+type Amounts = Pick<OrderBody, 'postage' | 'total' | 'refunded' | 'refundable' | 'postageRate'>
+
+export function amountsOf(order: Order__Output): Amounts {
+  const { isPostageRefunded, isPostageOwed, postageRate: rate } = order
+  const money = (amount: number): Money => moneyIn(order, amount)
+  const priceOf = (unitsOf: (line: Order__Output['lines'][number]) => number): number =>
+    order.lines.reduce((sum, line) => sum + unitsOf(line) * moneyOf(line.price).amount, 0)
+  const postage = moneyOf(order.postage).amount
+  const [granted, refunded] = [order.granted ?? noRebate, order.refunded ?? noRebate]
+  const postageBack = isPostageRefunded ? postage : refunded.postage
+  const postageLeft = isPostageRefunded || isPostageOwed ? 0 : postage - granted.postage
+  const goodsLeft = priceOf(({ quantity, cancelled, returned }) => quantity - cancelled - returned)
   return {
-    postage,
-    total: worth('quantity', true),
-    refunded: worth('refunded', order.isPostageRefunded),
+    postage: money(postage),
+    total: money(priceOf((line) => line.quantity) + postage),
+    refunded: money(priceOf((line) => line.refunded) + postageBack + refunded.adjustment),
+    refundable: {
+      total: money(Math.max(0, goodsLeft + postageLeft - granted.adjustment)),
+      postage: money(postageLeft),
+    },
+    ...(rate && { postageRate: { first: money(rate.first), further: money(rate.further) } }),
   }
+}
+
+type Dispute = NonNullable<OrderBody['disputes']>[number]
+type Remark = NonNullable<OrderBody['remarks']>[number]
+
+function troublesOf(order: Order__Output): Pick<OrderBody, 'owed' | 'remarks' | 'disputes'> {
+  const remarks = order.remarks.map(({ by, text, atMs }) => {
+    return { by: by as Remark['by'], text, at: timeOf(atMs) }
+  })
+  const disputes = order.disputes.map(({ state, amount, setOff, borneBy }) => ({
+    state: state as Dispute['state'],
+    ...(amount > 0 && {
+      amount: moneyIn(order, amount),
+      unsettled: moneyIn(order, amount - setOff),
+    }),
+    ...(borneBy && { borneBy: borneBy as NonNullable<Dispute['borneBy']> }),
+  }))
+  if (order.isHeldForPartner) disputes.push({ state: 'open' })
+  return {
+    ...(order.owed > 0 && { owed: moneyIn(order, order.owed) }),
+    ...(remarks.length > 0 && { remarks }),
+    ...(disputes.length > 0 && { disputes }),
+  }
+}
+
+type Return = OrderBody['returns'][number]
+
+function returnBody(
+  one: Order__Output['returns'][number],
+  number: number,
+  order: Order__Output,
+): Return {
+  const { state, stage, lines, answered, reason, instructions, appeal, verdict, byOperator } = one
+  return {
+    number,
+    state: state as Return['state'],
+    ...(stage && stage !== state && { stage: stage as ReturnStage }),
+    lines,
+    ...(answered.length > 0 && { answered }),
+    reason,
+    answer: one.answer || null,
+    ...(instructions && { instructions }),
+    ...(appeal && { appeal }),
+    ...(verdict && { verdict }),
+    ...(byOperator && { byOperator }),
+    ...(one.amount > 0 && { amount: moneyIn(order, one.amount) }),
+    requestedAt: timeOf(one.atMs),
+  }
+}
+
+function trackingOf({
+  carrier,
+  trackingNumber,
+}: {
+  readonly carrier: string
+  readonly trackingNumber: string
+}) {
+  return { carrier: carrier || null, trackingNumber: trackingNumber || null }
 }
 
 function storeOf({ storeId, storeName }: { readonly storeId: number; readonly storeName: string }) {

@@ -6,7 +6,7 @@ import type { Api } from '../../platform/http/api.ts'
 import type { Reply } from '../../platform/http/operation.ts'
 import * as operations from '../api/operations/orders.ts'
 import type { OrderBody } from '../api/orders.ts'
-import { orderBody, orderIn, readRecipients } from './order-bodies.ts'
+import { orderIn, readOrderBodies } from './order-bodies.ts'
 import type { RoleOptions } from './process.ts'
 import { readReceipt, type ReceiptAtPartner, type ReceiptSources } from './receipts.ts'
 import { pageBody } from './wire.ts'
@@ -28,9 +28,7 @@ async function bodiesOf(
   { groups, adapt }: OrderOptions,
   deadline: Deadline,
 ): Promise<OrderBody[]> {
-  const ids = orders.map(({ addressId }) => addressId)
-  const recipients = await readRecipients(groups.customers, ids, deadline)
-  const bodies = orders.map((one) => orderBody(one, recipients.get(one.addressId)))
+  const bodies = await readOrderBodies(groups.customers, orders, deadline)
   return adapt ? await Promise.all(bodies.map((body) => adapt(body, deadline))) : bodies
 }
 
@@ -110,10 +108,13 @@ function addCancellation(api: Api, options: OrderOptions): void {
   const isBuyer = options.sessions.role === 'BUYER'
   api.operation(
     operations.cancelOrder({ isBuyer }),
-    async ({ request, params: { id: orderId }, body: { lines = [], reason }, deadline }) => {
+    async ({ request, params: { id: orderId }, body, deadline }) => {
+      const { lines = [], reason } = body
+      const writesOff = 'restock' in body && body.restock === false
       const { accountId, context } = await beginWrite({ request, deadline }, options, 'order')
-      const wanted = { context, orderId, lines, reason, ...ownerOf(options, accountId) }
-      const reply = await options.groups.products.cancelOrder(wanted, { deadline })
+      const wanted = { context, orderId, lines, reason, writesOff, ...ownerOf(options, accountId) }
+      const call = writesOff ? 'writeOffOrder' : 'cancelOrder'
+      const reply = await options.groups.products[call](wanted, { deadline })
       const isRequest = isBuyer && orderIn(reply).cancellation?.state === 'requested'
       return { ...(await replyWithOrder(reply, options, deadline)), status: isRequest ? 202 : 200 }
     },

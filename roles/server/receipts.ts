@@ -62,6 +62,7 @@ function documentBody(document: Document__Output, currency: string): DocumentBod
     issuedAt: timeOf(document.issuedAtMs),
     lines: document.lines.map((line) => ({ ...line, price: money(line.price) })),
     postage: money(document.postage),
+    ...(document.adjustment && { adjustment: money(document.adjustment) }),
     total: money(document.total),
     tax: money(document.tax),
   }

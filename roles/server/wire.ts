@@ -4,6 +4,7 @@ import { assert } from '../../common/assert.ts'
 import { AppError } from '../../common/errors.ts'
 import { detailsIn } from '../../common/item-details.ts'
 import type { Money } from '../../common/money.ts'
+import type { RefundKind } from '../../common/orders/refunds.ts'
 import { sumOfPostage } from '../../common/orders/shipping.ts'
 import { picturePath } from '../../common/pictures.ts'
 import type { RefundState } from '../../common/purchase-states.ts'
@@ -129,13 +130,18 @@ export function refundBody(refund: Refund | null): RefundBody {
   assert(refund !== null, 'a reply about a refund contains it')
   const total = moneyOf(refund.total)
   const postage = sumOfPostage(refund.postage)
+  const { orderId, rebate, isPaidElsewhere } = refund.decision ?? {}
   return {
     id: refund.id,
     purchaseId: refund.purchaseId,
     state: refund.state as RefundState,
     lines: [...refund.lines],
     ...(postage > 0 && { postage: { ...total, amount: postage } }),
+    ...(rebate?.adjustment && { adjustment: { ...total, amount: rebate.adjustment } }),
     total,
+    ...(orderId && { orderId }),
+    ...(refund.kind && { kind: refund.kind as RefundKind }),
+    ...(isPaidElsewhere && { isPaidElsewhere }),
     restock: refund.restock,
     ...(refund.reason ? { reason: refund.reason } : {}),
     ...(refund.failure ? { failure: refund.failure } : {}),

@@ -17,6 +17,8 @@ export type ShipmentRequest = BodyOf<typeof operations.shipOrder>
 /** `restock`: the refunded units go back on sale. `answer` is for the buyer. */
 export type ReturnDecision = BodyOf<typeof operations.decideReturn>
 
+export type OrderRefundRequest = BodyOf<typeof operations.refundOrder>
+
 /** Whether these are the zones of a seller who has set none. */
 export function isAnywhereForFree(zones: ShippingRequest['zones']): boolean {
   const isFree = ({ countries, first, further }: ShippingRequest['zones'][number]): boolean =>
@@ -48,5 +50,27 @@ export function sellerOrderMethods(api: ApiClient) {
       const params = { id: orderId, number }
       return call('PATCH /v1/orders/{id}/returns/{number}', { params, body, ...options })
     },
+    /** ORDER_NOT_FOUND, ILLEGAL_TRANSITION */
+    correctShipment(
+      { orderId, number }: { readonly orderId: number; readonly number: number },
+      body: BodyOf<typeof operations.correctShipment>,
+      options?: WriteOptions,
+    ): Promise<OrderBody> {
+      const params = { id: orderId, number }
+      return call('PUT /v1/orders/{id}/shipments/{number}/tracking', { params, body, ...options })
+    },
+    /** For a pickup. ORDER_NOT_FOUND, ILLEGAL_TRANSITION */
+    markReady: (id: number, options?: WriteOptions): Promise<OrderBody> =>
+      call('POST /v1/orders/{id}/ready', { params: { id }, ...options }),
+    /** ORDER_NOT_FOUND, NOT_REFUNDABLE */
+    refundOrder: (
+      id: number,
+      body: OrderRefundRequest,
+      options?: WriteOptions,
+    ): Promise<OrderBody> =>
+      call('POST /v1/orders/{id}/refunds', { params: { id }, body, ...options }),
+    /** Those that have failed. ORDER_NOT_FOUND, NOT_REFUNDABLE */
+    repeatRefunds: (id: number, options?: WriteOptions): Promise<OrderBody> =>
+      call('POST /v1/orders/{id}/repayment', { params: { id }, ...options }),
   }
 }

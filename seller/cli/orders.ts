@@ -5,14 +5,13 @@ import { wrap } from '../../platform/terminal/fit.ts'
 import { oneLine } from '../../platform/terminal/style.ts'
 import { formatTable } from '../../platform/terminal/table.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
-import { shippable, toPack, waitingReturns } from '../../roles/api/order-progress.ts'
+import { claimedIn, shippable, toPack, waitingReturns } from '../../roles/api/order-progress.ts'
 import type { OrderBody, OrderUnits } from '../../roles/api/orders.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import {
   addCancel,
   addListAndShow,
   changeOrder,
-  type OrderClient,
   orderColumn,
   type OrderContext,
   type OrderList,
@@ -24,10 +23,11 @@ import { deliveryLines, unitsText } from '../../roles/cli/orders/show.ts'
 import { namedUnits, unitsOf, unitsOperand } from '../../roles/cli/orders/units.ts'
 import { figure, moneyColumn, printResult, say, shownTime } from '../../roles/cli/output.ts'
 import { examples, wholeNumber } from '../../roles/cli/program.ts'
-import type { ReturnDecision, SellerClient } from '../api.ts'
+import type { SellerClient } from '../api.ts'
+import { addOrderRefunds, addReturnAnswers, type Refunder } from './order-refunds.ts'
 
-export type Shipper = OrderClient &
-  Pick<SellerClient, 'shipOrder' | 'decideReturn'> & {
+export type Shipper = Refunder &
+  Pick<SellerClient, 'shipOrder' | 'correctShipment' | 'markReady'> & {
     /** The sender, for a packing slip. */
     me(): Promise<{ readonly name: string }>
   }
@@ -44,13 +44,16 @@ export function addOrdersCommand(program: Command, run: WithOrders<Shipper>): Co
         'orders ship 12 --carrier USPS --tracking 94001000',
         'orders ship 12 2-1=1',
         'orders refund-return 12 --restock',
+        "orders refund 12 --amount 3 --reason 'For the scratch.'",
       ),
     )
   addListAndShow(orders, run, list)
   addSlip(orders, run)
   addShip(orders, run)
   addCancel(orders, run, 'seller')
-  addDecisions(orders, run)
+  addCorrections(orders, run)
+  addReturnAnswers(orders, run)
+  addOrderRefunds(orders, run)
   return orders
 }
 
@@ -90,7 +93,9 @@ function notesAbout(order: OrderBody, { typed }: OrderContext): string[] {
   })
   const own = toPack(order)
   const toBring =
-    pickup && own.length > 0 ? [`Bring ${unitsText(order, own)} to ${pickup.name}.`] : []
+    pickup && own.length > 0 && !order.readyAt
+      ? [`Bring ${unitsText(order, own)} to ${pickup.name}.`]
+      : []
   // Without its units, the command would cancel all that is open.
   const operands = cancellation?.lines?.map(({ itemId, quantity }) => `${itemId}=${quantity}`) ?? []
   const answer = isRestored
@@ -100,9 +105,9 @@ function notesAbout(order: OrderBody, { typed }: OrderContext): string[] {
     ? [`The buyer asks to cancel ${unitsText(order, cancellation.lines)}. ${answer}`]
     : []
   const returns = waitingReturns(order).map(
-    ({ number, lines, reason }) =>
-      `The buyer wants to return ${unitsText(order, lines)} ("${reason}"). ` +
-      `To agree: ${typed(`orders refund-return ${id} ${number}`)}`,
+    (one) =>
+      `The buyer wants to return ${unitsText(order, claimedIn(order, one))} ("${one.reason}"). ` +
+      `${one.stage === 'accepted' ? 'When that is back' : 'To agree'}: ${typed(`orders refund-return ${id} ${one.number}`)}`,
   )
   return [...atStores, ...toBring, ...requested, ...returns].map((note) => `Order ${id}: ${note}`)
 }
@@ -144,40 +149,52 @@ function requireNewNumber(order: OrderBody, trackingNumber: string): void {
   )
 }
 
-function addDecisions(orders: Command, run: WithOrders<Shipper>): void {
-  const add = (name: string, state: ReturnDecision['state']): Command =>
-    orders
-      .command(name)
-      .argument(...orderOperand)
-      .argument('[return]', 'its number in the order, if several wait', wholeNumber(1))
-      .option('--answer <text>', 'for the buyer')
-      .action((id: number, given: number | undefined, { restock, answer }) =>
-        run(async (context) => {
-          const { client } = context
-          const number = given ?? onlyReturnOf(await client.getOrder(id))
-          const change = client.decideReturn({ orderId: id, number }, { state, restock, answer })
-          await changeOrder(context, { id, change }, (order) => {
-            const units = unitsText(order, order.returns[number - 1]?.lines ?? [])
-            if (state === 'declined') return `Declined the return of ${units}.`
-            return `Accepted the return of ${units}, ${restock ? 'to be sold again' : 'without restocking'}. The refund follows.`
-          })
-        }),
-      )
-  add('refund-return', 'refunded')
-    .description('accept a return, and refund its units without the postage')
-    .option('--restock', 'put the units back on sale')
-  add('decline-return', 'declined').description('decline a return')
-}
+function addCorrections(orders: Command, run: WithOrders<Shipper>): void {
+  orders
+    .command('track')
+    .argument(...orderOperand)
+    .argument('[parcel]', 'its number in the order, if there are several', wholeNumber(1))
+    .description("correct a parcel's carrier or tracking number; the buyer gets a mail")
+    .option('--carrier <name>', 'who carries the parcel')
+    .option('--tracking <number>', "the carrier's number for it")
+    .action((id: number, given: number | undefined, { carrier, tracking }) =>
+      run(async (context) => {
+        if ((carrier ?? tracking) === undefined)
+          throw new UsageError('Give --carrier or --tracking.')
+        const { shipments } = await context.client.getOrder(id)
+        if (given === undefined && shipments.length > 1) {
+          throw new UsageError(
+            `Order ${id} has ${shipments.length} parcels. Add the number of one.`,
+          )
+        }
+        const number = given ?? 1
+        const was = shipments[number - 1]
+        const corrected = {
+          carrier: carrier ?? was?.carrier,
+          trackingNumber: tracking ?? was?.trackingNumber,
+        }
+        const change = context.client.correctShipment({ orderId: id, number }, corrected)
+        await changeOrder(
+          context,
+          { id, change },
+          () => `Corrected parcel ${number} of order ${id}.`,
+        )
+      }),
+    )
 
-function onlyReturnOf(order: OrderBody): number {
-  const numbers = waitingReturns(order).map(({ number }) => number)
-  const [only, another] = numbers
-  if (only === undefined) {
-    const detail = `No return of order ${order.id} waits for an answer.`
-    throw new ApiProblem(409, { code: 'NOT_RETURNABLE', detail })
-  }
-  if (another === undefined) return only
-  throw new UsageError(`Several returns wait: ${numbers.join(', ')}. Add the number of one.`)
+  orders
+    .command('ready')
+    .argument(...orderOperand)
+    .description('tell the buyer that you have brought a pickup to its store')
+    .action((id: number) =>
+      run((context) =>
+        changeOrder(
+          context,
+          { id, change: context.client.markReady(id) },
+          ({ pickup }) => `Order ${id} is ready at ${pickup?.name}.`,
+        ),
+      ),
+    )
 }
 
 function addSlip(orders: Command, run: WithOrders<Shipper>): void {
@@ -213,12 +230,12 @@ function slipOf(order: OrderBody, from: string, units: OrderUnits) {
     if (line && quantity <= most) return { itemId, name: line.name, sku: line.sku, quantity }
     throw new UsageError(`Order ${order.id} has ${most || 'no'} units of ${itemId}.`)
   })
-  const { id: orderId, placedAt, contact, shippingMethod } = order
-  return { orderId, placedAt, from, to: deliveryLines(order), contact, shippingMethod, lines }
+  const { id: orderId, placedAt, contact, shippingMethod, note } = order
+  return { orderId, placedAt, from, to: deliveryLines(order), contact, shippingMethod, note, lines }
 }
 
 function slipText(slip: ReturnType<typeof slipOf>): string {
-  const { orderId, placedAt, from, to, contact, shippingMethod, lines } = slip
+  const { orderId, placedAt, from, to, contact, shippingMethod, note, lines } = slip
   const head = [
     `Packing slip for order ${orderId} of ${shownTime(placedAt).slice(0, 10)}`,
     `From ${from}`,
@@ -226,6 +243,7 @@ function slipText(slip: ReturnType<typeof slipOf>): string {
     ...to,
     ...(contact ? [contact] : []),
     ...(shippingMethod ? ['', `Wished method: ${shippingMethod}`] : []),
+    ...(note ? ['', `Note: ${note}`] : []),
   ]
   const table = formatTable(lines, [
     figure('units', ({ quantity }) => quantity),

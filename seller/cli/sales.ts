@@ -1,10 +1,12 @@
 /** The commands that show sales and the seller's rating, and refund units of a sale. */
 import type { Command } from 'commander'
+import { hasBothKinds } from '../../roles/api/order-progress.ts'
 import { followRefund, refundText } from '../../roles/api/refunds.ts'
 import { asTyped, type CliContext } from '../../roles/cli/context.ts'
 import { ifInDoubt } from '../../roles/cli/failures.ts'
 import { nameColumn, ratingText } from '../../roles/cli/items.ts'
 import { limitOption } from '../../roles/cli/lists.ts'
+import { askUnitSource, unitSourceOption } from '../../roles/cli/orders/unit-source.ts'
 import {
   moneyColumn,
   pagePrinter,
@@ -49,20 +51,38 @@ export function addSalesCommands(program: Command, context: () => Context): void
     })
 }
 
+async function isAmbiguous(
+  client: SellerClient,
+  { sale, quantity }: { readonly sale: number; readonly quantity: number },
+): Promise<boolean> {
+  let page = await client.listSales({ limit: 100 })
+  while (page.next !== null && Number(page.items.at(-1)?.id) > sale)
+    page = await client.nextPage<SaleBody>(page.next)
+  const found = page.items.find(({ id }) => id === String(sale))
+  if (found === undefined || !/^[\w/-]+$/.test(found.purchaseId)) return false
+  const { items } = await client.listOrders({ purchaseId: found.purchaseId })
+  return items.some((order) => hasBothKinds(order, found.itemId, quantity))
+}
+
 export function addRefundCommand(program: Command, context: () => Context): void {
   program
     .command('refund')
     .argument('<sale>', 'the number that "sales" shows', wholeNumber(1))
     .argument('<units>', 'how many of its units', wholeNumber(1))
     .description('give the buyer back what was paid for units of a sale')
+    .addOption(unitSourceOption())
     .option('--restock', 'put the units back on sale')
     .addHelpText('after', examples('refund 17 1', 'refund 17 2 --restock'))
-    .action(async (sale: number, quantity: number, { restock = false }) => {
-      const { client } = context()
-      const opened = await client.refund(String(sale), { quantity, restock }).catch((error) => {
-        const advice = `It may have been refunded. Check first: ${asTyped(context(), 'sales')}`
-        throw ifInDoubt(error, advice)
-      })
+    .action(async (sale: number, quantity: number, { restock = false, from: given }) => {
+      const { client, json } = context()
+      const from =
+        given ?? (await askUnitSource({ json }, () => isAmbiguous(client, { sale, quantity })))
+      const opened = await client
+        .refund(String(sale), { quantity, restock, from })
+        .catch((error) => {
+          const advice = `It may have been refunded. Check first: ${asTyped(context(), 'sales')}`
+          throw ifInDoubt(error, advice)
+        })
       const refund = await followRefund(opened, (id) => client.getRefund(id))
       printResult(context(), refund, refundText(refund, context().currencyDecimals))
     })

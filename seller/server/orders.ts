@@ -1,51 +1,72 @@
-/** Handles the operations with which sellers ship orders, and answer their buyers' returns. */
+/** Handles the operations with which sellers ship and refund orders, and answer returns. */
+import type { Request } from 'express'
+import type { RequestDeadline } from '../../common/deadline.ts'
+import type { OrderReply__Output } from '../../db-products/api.ts'
 import type { Api } from '../../platform/http/api.ts'
+import type { Reply } from '../../platform/http/operation.ts'
+import type { OrderBody } from '../../roles/api/orders.ts'
+import type { WriteContext } from '../../roles/server/groups.ts'
 import { addOrders, replyWithOrder } from '../../roles/server/orders.ts'
 import { beginWrite } from '../../roles/server/writes.ts'
 import * as operations from '../api/operations/orders.ts'
+import { answerReturn } from './returns.ts'
 import type { SellerOptions } from './options.ts'
 
+type Call = {
+  readonly request: Request
+  readonly deadline: RequestDeadline
+  readonly params: { readonly id: number }
+}
+type Write = { readonly context: WriteContext; readonly orderId: number; readonly sellerId: number }
+
 export function addSellerOrders(api: Api, options: SellerOptions): void {
+  const { products } = options.groups
+  const { currency } = options.config
+
+  async function change(
+    { request, deadline, params }: Call,
+    send: (write: Write, by: Pick<Call, 'deadline'>) => Promise<OrderReply__Output>,
+  ): Promise<Reply<OrderBody>> {
+    const { accountId: sellerId, context } = await beginWrite(
+      { request, deadline },
+      options,
+      'order',
+    )
+    const reply = await send({ context, orderId: params.id, sellerId }, { deadline })
+    return await replyWithOrder(reply, options, deadline)
+  }
+
   addOrders(api, options)
-  addShipment(api, options)
-  addReturnDecision(api, options)
-}
 
-function addShipment(api: Api, options: SellerOptions): void {
-  api.operation(
-    operations.shipOrder,
-    async ({ request, params: { id: orderId }, body: { lines = [], ...fields }, deadline }) => {
-      const { accountId: sellerId, context } = await beginWrite(
-        { request, deadline },
-        options,
-        'order',
-      )
-      const shipment = { context, orderId, sellerId, lines, ...fields }
-      const reply = await options.groups.products.shipOrder(shipment, { deadline })
-      return { ...(await replyWithOrder(reply, options, deadline)), status: 201 }
-    },
-  )
-}
+  api.operation(operations.shipOrder, async (call) => {
+    const { lines = [], ...fields } = call.body
+    const reply = await change(call, (write, by) =>
+      products.shipOrder({ ...write, lines, ...fields }, by),
+    )
+    return { ...reply, status: 201 }
+  })
 
-function addReturnDecision(api: Api, options: SellerOptions): void {
-  api.operation(
-    operations.decideReturn,
-    async ({ request, params: { id: orderId, number }, body: { state, ...fields }, deadline }) => {
-      const { accountId: sellerId, context } = await beginWrite(
-        { request, deadline },
-        options,
-        'order',
-      )
-      const decision = {
-        context,
-        orderId,
-        sellerId,
-        number,
-        refund: state === 'refunded',
-        ...fields,
-      }
-      const reply = await options.groups.products.decideReturn(decision, { deadline })
-      return await replyWithOrder(reply, options, deadline)
-    },
+  api.operation(operations.correctShipment, (call) =>
+    change(call, (write, by) =>
+      products.correctShipment({ ...write, number: call.params.number, ...call.body }, by),
+    ),
   )
+
+  api.operation(operations.markReady, (call) => change(call, products.markReady))
+
+  api.operation(operations.decideReturn(currency), (call) => {
+    const { amount, ...fields } = call.body
+    const decision = { ...fields, number: call.params.number, amount: amount?.amount ?? 0 }
+    return change(call, (write, by) => answerReturn(products, { ...write, ...decision }, by))
+  })
+
+  api.operation(operations.refundOrder(currency), (call) => {
+    const { shipped = [], open = [], postage, amount, ...fields } = call.body
+    const money = { postage: postage?.amount ?? 0, amount: amount?.amount ?? 0 }
+    return change(call, (write, by) =>
+      products.refundOrder({ ...write, shipped, open, ...money, ...fields }, by),
+    )
+  })
+
+  api.operation(operations.repeatRefunds, (call) => change(call, products.repeatRefunds))
 }

@@ -1,6 +1,6 @@
 /**
  * Handles the operations for sales, their refunds, and the seller's rating. A seller server only
- * opens a refund. The buyer servers drive it, because only they can call the payment service.
+ * has a refund decided and opened. The buyer servers drive it, because only they can call the payment service.
  */
 import { AppError } from '../../common/errors.ts'
 import { parsePurchaseId } from '../../common/ids.ts'
@@ -9,12 +9,13 @@ import type { Sale__Output, TradedRefund__Output } from '../../db-products/api.t
 import type { Api } from '../../platform/http/api.ts'
 import type { ReplyOf } from '../../platform/http/operation.ts'
 import type * as bodies from '../../roles/api/bodies.ts'
-import { writeContext } from '../../roles/server/groups.ts'
+import { type WriteContext, writeContext } from '../../roles/server/groups.ts'
 import { moneyOf, pageBody, ratingBody, refundBody, timeOf } from '../../roles/server/wire.ts'
 import { keyOf } from '../../roles/server/writes.ts'
 import type { SaleBody } from '../api/bodies.ts'
 import * as operations from '../api/operations/sales.ts'
 import type { SellerOptions } from './options.ts'
+import { refundSale } from './sale-refund.ts'
 
 export function addSales(api: Api, { groups: { products }, sessions }: SellerOptions): void {
   api.operation(operations.listSales, async ({ request, query, deadline }) => {
@@ -58,7 +59,7 @@ function addOpenRefund(api: Api, options: SellerOptions): void {
   const { groups, sessions } = options
   api.operation(
     operations.refundSale,
-    async ({ request, params: { id }, body: { quantity, restock }, deadline }) => {
+    async ({ request, params: { id }, body: { quantity, restock, from = '' }, deadline }) => {
       const sellerId = (await sessions.check(request, deadline)).account.id
       const sale = await groups.products.getSale({ context: {}, id, sellerId }, { deadline })
       const idempotency = keyOf(request, sellerId, options)
@@ -72,25 +73,27 @@ function addOpenRefund(api: Api, options: SellerOptions): void {
           saleId: id,
           quantity,
           restock,
+          from,
         }
-        const traded = await groups.products.refundTradedSale(request, { deadline })
+        const call = from ? 'refundTradedUnits' : 'refundTradedSale'
+        const traded = await groups.products[call](request, { deadline })
         return opened(tradedRefundBody(traded), traded.replayed)
       }
       if (parsePurchaseId(sale.purchaseId) === undefined) {
         const message = `Sale ${id} is from an order at a portal, which was not paid by card.`
         throw new AppError('NOT_REFUNDABLE', { message })
       }
-      const { refund, replayed } = await groups.customers.openRefund(
-        {
-          context: writeContext(idempotency, 'open'),
-          refundId: `r${unique}`,
-          purchaseId: sale.purchaseId,
-          lines: [{ itemId: sale.itemId, quantity }],
-          sellerId,
-          restock,
-        },
-        { deadline },
-      )
+      const lines = [{ itemId: sale.itemId, quantity }]
+      const wanted = {
+        refundId: `r${unique}`,
+        purchaseId: sale.purchaseId,
+        sellerId,
+        lines,
+        restock,
+        from,
+      }
+      const contextFor = (step: string): WriteContext => writeContext(idempotency, step)
+      const { refund, replayed } = await refundSale(groups, { ...wanted, contextFor }, deadline)
       return opened(refundBody(refund), replayed)
     },
   )

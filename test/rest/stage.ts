@@ -225,6 +225,8 @@ function replyTo(
       parts: [],
       shipments: [],
       returns: [],
+      remarks: [],
+      disputes: [],
       placedAtMs: 0,
     },
     purchase: {

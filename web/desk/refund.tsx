@@ -1,18 +1,23 @@
 /** The dialog in which a seller refunds units of a sale. */
 import { useRef, useState } from 'preact/hooks'
+import type { UnitSource } from '../../common/orders/refunds.ts'
+import { capped } from '../../roles/api/order-money.ts'
+import { hasBothKinds } from '../../roles/api/order-progress.ts'
 import type { SaleBody } from '../../seller/api.ts'
 import { followRefund } from '../../roles/api/refunds.ts'
 import { newKey } from '../kit/client-runtime.ts'
 import { Button, Choice, Dialog, Field, Form, Notice } from '../kit/components.tsx'
 import { toast, toastProblem } from '../kit/frame.tsx'
-import { useAction } from '../kit/loading.tsx'
+import { useAction, useLoad } from '../kit/loading.tsx'
 import { moneyText } from '../kit/market.ts'
+import { SourceChoice } from '../kit/refund-fields.tsx'
 import { isolated, isUndecided, problemText } from '../kit/words.ts'
+import { canHaveOrder } from './orders/order-page.tsx'
 import { updates, seller, session } from './seller.ts'
 
 type Props = { readonly sale: SaleBody; readonly onClose: () => void }
 
-export const fates = [
+const fates = [
   ['restock', 'Sell them again'],
   ['gone', 'Do not sell them again'],
 ] as const
@@ -23,6 +28,18 @@ export function RefundDialog({ sale, onClose }: Props) {
   const [fate, setFate] = useState('restock')
   const quantity = Number(units)
   const isValid = Number.isInteger(quantity) && quantity >= 1 && quantity <= left
+  const { purchaseId, itemId } = sale
+  const orders = useLoad(purchaseId, async () =>
+    canHaveOrder(purchaseId)
+      ? (await session.call(() => seller.listOrders({ purchaseId }))).items
+      : [],
+  )
+  const order = orders.value?.[0]
+  const [from, setFrom] = useState('')
+  const mustAsk = isValid && order !== undefined && hasBothKinds(order, itemId, quantity)
+  const isReady =
+    isValid && (orders.value ?? orders.error) !== undefined && (!mustAsk || from !== '')
+  const price = sale.price.amount * quantity
   // One for the whole dialog, so that trying again after no answer cannot refund twice.
   const idempotencyKey = useRef(newKey())
   const { isBusy, error, run } = useAction((error) => {
@@ -30,7 +47,11 @@ export function RefundDialog({ sale, onClose }: Props) {
   })
   const send = () =>
     run(async () => {
-      const request = { quantity, restock: fate === 'restock' }
+      const request = {
+        quantity,
+        restock: fate === 'restock',
+        ...(mustAsk && { from: from as UnitSource }),
+      }
       const write = { idempotencyKey: idempotencyKey.current }
       const opened = await session.call(() => seller.refund(sale.id, request, write))
       const ended = await followRefund(opened, seller.getRefund).catch(toastProblem)
@@ -42,7 +63,7 @@ export function RefundDialog({ sale, onClose }: Props) {
   const isFixed = isBusy || isUndecided(error)
   return (
     <Dialog title={`Refund ${isolated(sale.name)}`} onClose={onClose}>
-      <Form onSubmit={() => isValid && send()}>
+      <Form onSubmit={() => isReady && send()}>
         <Field
           label="Units"
           inputMode="numeric"
@@ -58,12 +79,12 @@ export function RefundDialog({ sale, onClose }: Props) {
           options={fates}
           onChange={(chosen) => isFixed || setFate(chosen)}
         />
-        <small class="muted">
-          Shipped units are refunded first. Any others are cancelled in their order.
-        </small>
+        {mustAsk && <SourceChoice from={from} onChange={(chosen) => isFixed || setFrom(chosen)} />}
+        <small class="muted">Units that have not left are cancelled in their order.</small>
         {error !== undefined && <Notice tone="bad">{problemText(error)}</Notice>}
-        <Button type="submit" look="primary" isBusy={isBusy} isOff={!isValid}>
-          Refund {isValid && moneyText({ amount: sale.price.amount * quantity })}
+        <Button type="submit" look="primary" isBusy={isBusy} isOff={!isReady}>
+          Refund{' '}
+          {isValid && moneyText({ amount: order && !order.owed ? capped(order, price) : price })}
         </Button>
       </Form>
     </Dialog>

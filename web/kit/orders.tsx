@@ -1,6 +1,7 @@
 /** The parts of an order that the shop and the desk show alike: its address, state and units. */
 import { addressLines } from '../../common/orders/address.ts'
 import { countryCodes, countryName } from '../../common/orders/countries.ts'
+import type { RefundBody } from '../../roles/api/bodies.ts'
 import { progressText, requestTexts } from '../../roles/api/order-progress.ts'
 import type { AddressBody, OrderBody, OrderUnits } from '../../roles/api/orders.ts'
 import { Badge } from './components.tsx'
@@ -48,6 +49,20 @@ export type NamedLines = readonly { readonly itemId: string; readonly name: stri
 export function unitsTexts(lines: NamedLines, units: OrderUnits): string[] {
   const nameOf = (id: string): string => lines.find(({ itemId }) => itemId === id)?.name ?? id
   return units.map(({ itemId, quantity }) => `${quantity} × ${isolated(nameOf(itemId))}`)
+}
+
+/** What a refund is for: `2 × Shirt and the postage`. */
+export function refundedText(
+  lines: NamedLines,
+  { postage, adjustment, ...refund }: RefundBody,
+): string {
+  const change = adjustment?.amount ?? 0
+  const parts = [
+    ...unitsTexts(lines, refund.lines),
+    ...(postage ? ['the postage'] : []),
+    ...(change > 0 ? ['a price reduction'] : []),
+  ]
+  return listed(parts) + (change < 0 ? ', less other refunds' : '')
 }
 
 /** `2 × Shirt and 1 × Cap`. */

@@ -38,7 +38,19 @@ const pages: readonly SitePage[] = [
   {
     path: '/sales',
     page: SalesPage,
-    link: { text: 'Sales', icon: ReceiptText, count: () => countOf('reviews', 'paymentProblems') },
+    link: {
+      text: 'Sales',
+      icon: ReceiptText,
+      count: () =>
+        countOf(
+          'reviews',
+          'paymentProblems',
+          'claims',
+          'lateOrders',
+          'failedRefunds',
+          'lostDisputes',
+        ),
+    },
   },
   { path: '/purchases/:id', page: PurchasePage },
   { path: '/orders/:id', page: OrderPage },

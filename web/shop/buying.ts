@@ -19,6 +19,7 @@ type Attempt = {
   /** Undefined: the buyer pays on the provider's page. */
   readonly card: Card | undefined
   readonly inAdditionTo: readonly string[]
+  readonly note: string
 }
 
 /** Outside of any page, because the buyer may look elsewhere and come back. */
@@ -46,10 +47,10 @@ const mayHaveBegun = (error: unknown): boolean =>
 export async function buy(
   shown: CartBody,
   card: Card | undefined,
-  inAdditionTo: readonly string[],
+  { inAdditionTo, note }: Pick<Attempt, 'inAdditionTo' | 'note'>,
 ): Promise<string> {
   const earlier = isUnanswered(shown) ? unanswered.value : undefined
-  const attempt = earlier ?? { ...(await prepare(shown)), card, inAdditionTo }
+  const attempt = earlier ?? { ...(await prepare(shown)), card, inAdditionTo, note }
   try {
     const { id } = await session.require(async () => {
       if (buyer.token !== attempt.token) await restoreDelivery(attempt.seen)
@@ -66,7 +67,7 @@ export async function buy(
   }
 }
 
-async function prepare(shown: CartBody): Promise<Omit<Attempt, 'card' | 'inAdditionTo'>> {
+async function prepare(shown: CartBody): Promise<Omit<Attempt, 'card' | 'inAdditionTo' | 'note'>> {
   const { token } = buyer
   // A lower price is accepted first, so that it cannot rise again before the purchase (P16).
   const seen = shown.problems.length > 0 ? await changeCart(() => buyer.acceptPrices(shown)) : shown

@@ -3,12 +3,14 @@ import { LockKeyhole } from 'lucide-preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { useLocation } from 'preact-iso/router'
 import type { CartBody } from '../../buyer/api.ts'
+import { orderLimits } from '../../common/orders/orders.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
 import { isRestricted, WhyNot } from '../kit/account/standing.tsx'
-import { Button, Form, Notice } from '../kit/components.tsx'
+import { Button, Field, Form, Notice } from '../kit/components.tsx'
 import { toast } from '../kit/frame.tsx'
 import { LegalNote } from '../kit/legal/pages.tsx'
 import { useAction } from '../kit/loading.tsx'
+import { fieldProblem } from '../kit/words.ts'
 import { isAllPaused, useLasting, WhilePaused } from './banner.tsx'
 import { cart, session } from './buyer.ts'
 import { buy, isUnanswered } from './buying.ts'
@@ -83,11 +85,14 @@ function Payment({ seen, delivering }: PaymentProps) {
   const notePress = (): void => {
     pressed.current = seen
   }
-  const pay = () =>
+  const pay = (text: (name: string) => string) =>
     run(async () => {
       const shown = pressed.current ?? seen
       pressed.current = undefined
-      const id = await buy(shown, isHosted ? undefined : card, wantedAgain.value)
+      const id = await buy(shown, isHosted ? undefined : card, {
+        inAdditionTo: wantedAgain.value,
+        note: text('note'),
+      })
       justBegun.value = id
       route(`/purchases/${id}`, true)
     })
@@ -123,6 +128,18 @@ function Payment({ seen, delivering }: PaymentProps) {
           </p>
         ) : (
           <CardFields card={card} error={error} onChange={setCard} />
+        )}
+        {seen.delivery && seen.sellers?.some(({ soldBy }) => !soldBy) && (
+          <Field
+            label="Note (optional)"
+            name="note"
+            dir="auto"
+            autocomplete="off"
+            maxLength={orderLimits.note}
+            readOnly={isBusy || isRepeat}
+            hint="The sellers of this marketplace see it. It is erased with your address."
+            problem={fieldProblem(error, 'note')}
+          />
         )}
         {problem && <Notice tone="bad">{problem}</Notice>}
         {isBlocked(seen) && !isBusy && !isRepeat && (

@@ -43,6 +43,18 @@ export function leftOf({ amount, refunds }: AuditedPayment): number {
   return amount - sum(refunds, (refund) => refund.amount)
 }
 
+/** Otherwise the payment service never hears of this refund. */
+export function movesMoney(refund: {
+  readonly total: { readonly amount: number } | null
+  readonly decision?: { readonly isPaidElsewhere?: boolean | undefined } | null
+}): boolean {
+  return refund.total?.amount !== 0 && !refund.decision?.isPaidElsewhere
+}
+
+/** What the buyer has got back of an order's postage. */
+export const postageRepaidIn = ({ postage, postage_state, rebates }: Order): number =>
+  postage_state === 'refunded' ? postage : (rebates?.refunded.postage ?? 0)
+
 export function ordersIn({ groups }: Pick<PurchaseBooks, 'groups'>): Order[] {
   return groups.flatMap(({ sellerOrders = [] }) => sellerOrders)
 }

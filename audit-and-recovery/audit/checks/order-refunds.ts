@@ -1,5 +1,5 @@
 /** What an order has cancelled or taken back is refunded, under way or due: J10, J12 and J13. */
-import type { Postage } from '../../../common/orders/shipping.ts'
+import { type PaidPostage, postageLeftIn, sumOfPostage } from '../../../common/orders/shipping.ts'
 import { type Differences, sum, units } from '../difference.ts'
 import {
   type Line,
@@ -17,7 +17,7 @@ import {
 /** What the customers group counts as refunded, and the refunds that it has. */
 export type Refunded = {
   readonly lines: readonly { readonly itemId: string; readonly refunded?: number }[]
-  readonly postage?: readonly (Postage & { readonly isRefunded: boolean })[] | null
+  readonly postage?: readonly PaidPostage[] | null
   readonly refunds: readonly { readonly id: string }[]
 }
 
@@ -39,10 +39,41 @@ export function unrefundedOf(
   // A restored order may have been shipped, and so may the original of a copy.
   const hasNotLeft = order.state === 'cancelled' && !order.is_restored && order.origin === null
   const isOwed = order.postage_state !== 'paid' || hasNotLeft
-  const isGiven =
-    due.some(({ withPostage }) => withPostage) ||
-    refunded.postage?.some(({ sender, isRefunded }) => isRefunded && sender === senderIn(order))
-  return { lines, postage: isOwed && !isGiven ? order.postage : 0 }
+  const granted = isOwed ? order.postage : (order.rebates?.granted.postage ?? 0)
+  const own = (refunded.postage ?? []).filter(({ sender }) => sender === senderIn(order))
+  const given = sumOfPostage(own) - sumOfPostage(postageLeftIn({ postage: own }))
+  const inDue = sum(due, (one) => (one.withPostage ? order.postage : (one.rebate?.postage ?? 0)))
+  return { lines, postage: Math.max(0, granted - given - inDue) }
+}
+
+/** The amounts that an order has granted are those of its refunds. */
+export function* amountsFitRefunds(books: PurchaseBooks): Differences {
+  const { id, purchase, refunds } = books
+  if (purchase?.state !== 'completed') return
+  for (const order of ordersIn(books)) {
+    const own = refunds.filter(({ decision }) => decision?.orderId === order.id)
+    const failed = own.find(({ state, decision }) => state === 'failed' && decision?.rebate)
+    const granted = order.rebates?.granted.adjustment ?? 0
+    const inRefunds = sum(
+      [
+        ...own.flatMap(({ state, decision }) => (state === 'failed' ? [] : (decision ?? []))),
+        ...dueOf(order, books),
+      ],
+      ({ rebate }) => rebate?.adjustment ?? 0,
+    )
+    // Units whose capped refund has failed are named as such.
+    if (granted === inRefunds || (failed && granted < inRefunds)) continue
+    const why = failed
+      ? `refund ${failed.id} has failed`
+      : `its refunds have ${shown(inRefunds, books)}`
+    yield {
+      kind: failed ? 'refund-failed' : 'order-unrefunded',
+      subject: id,
+      part: `${order.id} amount`,
+      facts: { granted, inRefunds, refund: failed?.id ?? null },
+      sentence: `Order ${order.id} of purchase ${id} has granted ${shown(granted, books)} without units, but ${why}.`,
+    }
+  }
 }
 
 export function* ordersAreRefunded(books: PurchaseBooks): Differences {
@@ -103,7 +134,8 @@ export function* noRefundStaysDue(books: PurchaseBooks): Differences {
   for (const order of ordersIn(books)) {
     for (const due of dueOf(order, books)) {
       const goods = sum(order.lines, ({ serial, price }) => price * unitsOfSerial(serial, [due]))
-      const total = goods + (due.withPostage ? order.postage : 0)
+      const { postage = 0, adjustment = 0 } = due.rebate ?? {}
+      const total = goods + (due.withPostage ? order.postage : postage) + adjustment
       yield {
         kind: 'refund-stuck',
         subject: id,

@@ -15,7 +15,7 @@ import {
 import type { AuditedPurchase, AuditedRefund } from '../../../db-customers/api.ts'
 import type { AuditedPayment } from '../../../payment-soap/ledger-pages.ts'
 import { type Differences, sum, units } from '../difference.ts'
-import { type PurchaseBooks, shown, stuckAfterMs, unitsOf } from './books.ts'
+import { movesMoney, type PurchaseBooks, shown, stuckAfterMs, unitsOf } from './books.ts'
 
 type Status = AuditedPayment['status'] | null
 
@@ -152,7 +152,7 @@ export function* refundsFitPurchase(books: PurchaseBooks): Differences {
       continue
     }
     const postage = sumOfPostage(refund.postage ?? [])
-    const amount = worthOf(refund, purchase) + postage
+    const amount = worthOf(refund, purchase) + postage + (refund.decision?.rebate?.adjustment ?? 0)
     if (amount === total.amount && total.currency === purchase.total.currency) continue
     const sentence = `${named}, but its units${andPostage(postage)} have cost ${shown({ ...purchase.total, amount }, books)}.`
     const facts = { total: total.amount, lines: amount }
@@ -169,10 +169,13 @@ export function* repaymentsFitRefunds(books: PurchaseBooks): Differences {
   const repayments = new Map(payment?.refunds.map(({ reference, amount }) => [reference, amount]))
   const service = (amount: number | null): string =>
     `${serviceOf(books)} has given ${amount === null ? 'nothing' : shown(amount, books)} back`
-  for (const { id: part, state, total } of refunds) {
+  for (const refund of refunds) {
+    const { id: part, state, total } = refund
     const amount = repayments.get(part) ?? null
     repayments.delete(part)
-    const fitsState = repaidWhen[state].includes(amount !== null)
+    const fitsState = movesMoney(refund)
+      ? repaidWhen[state].includes(amount !== null)
+      : amount === null
     if (fitsState && (amount ?? total.amount) === total.amount) continue
     yield {
       kind: fitsState ? 'refund-amount' : 'refund-state',

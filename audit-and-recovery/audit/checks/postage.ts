@@ -2,7 +2,14 @@
 import type { RefundState } from '../../../common/purchase-states.ts'
 import { type Postage, senderOf, sumOfPostage } from '../../../common/orders/shipping.ts'
 import type { Differences } from '../difference.ts'
-import { type GroupBooks, ordersIn, type PurchaseBooks, senderIn, shown } from './books.ts'
+import {
+  type GroupBooks,
+  ordersIn,
+  postageRepaidIn,
+  type PurchaseBooks,
+  senderIn,
+  shown,
+} from './books.ts'
 
 const amountOf = (sender: string, postage: readonly Postage[]): number =>
   sumOfPostage(postage.filter((one) => one.sender === sender))
@@ -65,7 +72,9 @@ export function* postageGoesBackOnce(books: PurchaseBooks): Differences {
   if (purchase === null) return
   const postageIn = (...states: RefundState[]): Postage[] =>
     refunds.flatMap(({ state, postage }) => (states.includes(state) ? (postage ?? []) : []))
-  const marked = (purchase.postage ?? []).filter(({ isRefunded }) => isRefunded)
+  const marked = (purchase.postage ?? []).map(({ sender, amount, isRefunded, refunded = 0 }) => {
+    return { sender, amount: isRefunded ? amount : refunded }
+  })
   const given = postageIn('pending', 'repaid', 'completed')
   for (const sender of sendersIn(marked, given)) {
     const [refunded, inRefunds] = [amountOf(sender, marked), amountOf(sender, given)]
@@ -80,16 +89,16 @@ export function* postageGoesBackOnce(books: PurchaseBooks): Differences {
   }
   for (const order of ordersIn(books).filter(({ origin }) => origin === null)) {
     // An order counts a refund just before the refund is completed.
-    const isCounted = order.postage_state === 'refunded'
-    const found = isCounted ? postageIn('repaid', 'completed') : postageIn('completed')
-    const inRefunds = amountOf(senderIn(order), found)
-    if (isCounted === inRefunds > 0) continue
+    const counted = postageRepaidIn(order)
+    const inRefunds = amountOf(senderIn(order), postageIn('completed'))
+    const most = amountOf(senderIn(order), postageIn('repaid', 'completed'))
+    if (inRefunds <= counted && counted <= most) continue
     yield {
       kind: 'refunded-postage',
       subject: id,
       part: `${senderIn(order)} order`,
       facts: { order: order.id, state: order.postage_state, inRefunds },
-      sentence: `Order ${order.id} of ${id} counts its postage as ${order.postage_state}, but the completed refunds have ${shown(inRefunds, books)} of it.`,
+      sentence: `Order ${order.id} of ${id} counts its postage as ${order.rebates ? `refunded by ${shown(counted, books)}` : order.postage_state}, but the completed refunds have ${shown(inRefunds, books)} of it.`,
     }
   }
 }

@@ -2,7 +2,12 @@
 import type { Difference, Differences } from '../difference.ts'
 import type { PurchaseBooks } from './books.ts'
 import { booksFitOrders, purchaseIsExplained } from './money.ts'
-import { noRefundStaysDue, ordersAreRefunded, refundedUnitsHaveEnded } from './order-refunds.ts'
+import {
+  amountsFitRefunds,
+  noRefundStaysDue,
+  ordersAreRefunded,
+  refundedUnitsHaveEnded,
+} from './order-refunds.ts'
 import {
   refundsFitStoreOrders,
   storeOrdersFitSales,
@@ -37,6 +42,7 @@ const checks: readonly ((books: PurchaseBooks) => Differences)[] = [
   booksFitOrders,
   openOrdersHaveAddresses,
   ordersAreRefunded,
+  amountsFitRefunds,
   refundedUnitsHaveEnded,
   noRefundStaysDue,
   postageFitsReservations,

@@ -3,7 +3,12 @@ import { z } from 'zod'
 import { orderLimits } from '../../../common/orders/orders.ts'
 import { defineOperation } from '../../../platform/http/operation.ts'
 import * as field from '../../../roles/api/fields.ts'
-import { orderParams, orderUnits, formText } from '../../../roles/api/order-fields.ts'
+import {
+  orderParams,
+  orderUnits,
+  formText,
+  optionalFormText,
+} from '../../../roles/api/order-fields.ts'
 import { order } from '../../../roles/api/orders.ts'
 import { rememberedAddress } from '../delivery-bodies.ts'
 
@@ -21,6 +26,25 @@ export const requestReturn = defineOperation({
     reason: formText([1, orderLimits.reason], 'It is too small.'),
   }),
   replies: { 201: { description: 'The order, with its new return last', schema: order } },
+  problems: ['ORDER_NOT_FOUND', 'NOT_RETURNABLE', 'IDEMPOTENCY_MISMATCH'],
+})
+
+export const changeReturn = defineOperation({
+  method: 'patch',
+  path: '/v1/orders/{id}/returns/{number}',
+  id: 'changeReturn',
+  tag: 'Orders',
+  summary: "Withdraw an open return, or ask the marketplace's operator about a declined one",
+  session: true,
+  idempotent: true,
+  params: orderParams.extend({ number: field.returnNumber }),
+  body: z.strictObject({
+    stage: z.enum(['withdrawn', 'appealed'], { error: 'must be withdrawn or appealed' }),
+    appeal: optionalFormText(orderLimits.reason, 'It was cracked when it came.').meta({
+      description: 'Only for `appealed`. The operator and the seller see it.',
+    }),
+  }),
+  replies: { 200: { description: 'The order', schema: order } },
   problems: ['ORDER_NOT_FOUND', 'NOT_RETURNABLE', 'IDEMPOTENCY_MISMATCH'],
 })
 

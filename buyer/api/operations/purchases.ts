@@ -1,8 +1,10 @@
 /** The REST operations for buying the cart, and for purchases. */
 import { z } from 'zod'
+import { orderLimits } from '../../../common/orders/orders.ts'
 import { defineOperation } from '../../../platform/http/operation.ts'
 import { page } from '../../../roles/api/bodies.ts'
 import * as field from '../../../roles/api/fields.ts'
+import { formText } from '../../../roles/api/order-fields.ts'
 import * as bodies from '../bodies.ts'
 import { paymentCard } from '../payment-card.ts'
 
@@ -30,6 +32,11 @@ const inAdditionTo = z
     examples: [[]],
   })
 
+const note = formText([0, orderLimits.note], 'Please ring twice.').optional().meta({
+  description:
+    "For this marketplace's sellers in the cart, if it has a delivery. It is erased with the address.",
+})
+
 const location = { Location: 'The path of the purchase' }
 
 const hostedProblems = ['QUANTITY_LIMIT', 'PURCHASE_CANCELLED', 'PURCHASE_EXPIRED'] as const
@@ -37,7 +44,7 @@ const hostedProblems = ['QUANTITY_LIMIT', 'PURCHASE_CANCELLED', 'PURCHASE_EXPIRE
 /** `isHosted`: buyers pay on the provider's page. */
 export function buyCart({ isHosted }: { readonly isHosted: boolean }) {
   const card = isHosted ? noCard : paymentCard
-  const purchaseRequest = z.strictObject({ card, cartVersion, inAdditionTo })
+  const purchaseRequest = z.strictObject({ card, cartVersion, inAdditionTo, note })
   return defineOperation({
     method: 'post',
     path: '/v1/purchases',

@@ -56,7 +56,7 @@ it('while Stripe is down, recovery releases units, and ends what does not need S
   await vi.advanceTimersByTimeAsync(3_000)
   expect(new Set(done)).toEqual(new Set(['released']))
   purchases.push({ id: 'card', state: 'paid' } as Purchase)
-  refunds.push({ id: 'refund', state: 'pending', checkoutId: '' } as Refund)
+  refunds.push({ id: 'refund', state: 'pending', checkoutId: '', total: { amount: 1 } } as Refund)
   await vi.advanceTimersByTimeAsync(3_000)
   expect(new Set(done)).toEqual(
     new Set(['released', 'card completed', 'refund repaid', 'refund completed']),
@@ -68,7 +68,7 @@ it('while Stripe is down, recovery releases units, and ends what does not need S
 it('a refund that must wait for a day costs few calls and log lines, and is then made', async () => {
   const [hourMs, dayMs] = [3_600_000, 24 * 3_600_000]
   const dueAtMs = Date.now() + dayMs
-  let refund = { id: 'r1', state: 'pending', checkoutId: 'cs' } as Refund
+  let refund = { id: 'r1', state: 'pending', checkoutId: 'cs', total: { amount: 1 } } as Refund
   const error = new AppError('PAYMENT_UNAVAILABLE', { details: { isPostponed: true } })
   const refundPayment = vi.fn(async () =>
     Date.now() < dueAtMs ? Promise.reject(error) : 'REFUNDED',

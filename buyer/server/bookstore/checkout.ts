@@ -17,7 +17,7 @@ import type { BuyerOptions } from '../options.ts'
 import { postageOf } from '../purchases.ts'
 import { answer, type BookAnswer, order } from './bodies.ts'
 import { fillCart, Rejection } from './cart.ts'
-import { type Call, tierOfGuest } from './guest.ts'
+import { type Call, noteOf, tierOfGuest } from './guest.ts'
 
 const refusalsOfCart: readonly ErrorCode[] = ['OUT_OF_STOCK', 'QUANTITY_LIMIT']
 const sessionEnded: readonly ErrorCode[] = ['UNAUTHENTICATED', 'SESSION_EXPIRED']
@@ -86,6 +86,7 @@ async function checkOut(call: Call): Promise<BookAnswer> {
       deadline,
       card,
       cartVersion: null,
+      note: noteOf(body),
       identify,
       inSession: (open, by) => openOrder(open, { ...call, deadline: by }),
     })

@@ -8,6 +8,7 @@ import type { Tier } from '../../../common/fair-queue.ts'
 import { type Recipient, recipientLimits } from '../../../common/orders/address.ts'
 import { UNKNOWN_COUNTRY } from '../../../common/orders/countries.ts'
 import { countryIn } from '../../../common/orders/country-names.ts'
+import { orderLimits } from '../../../common/orders/orders.ts'
 import { foldCase } from '../../../common/unicode.ts'
 import type { Idempotency } from '../../../platform/http/idempotency.ts'
 import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
@@ -87,9 +88,20 @@ async function guestAccount(call: Call): Promise<number> {
 const anyLine = optionalFormText(Number.MAX_SAFE_INTEGER, '')
 
 /** What fits of a text or a number. Anything else counts as left out. */
-function fitted(value: unknown, field: keyof typeof recipientLimits): string {
+function cut(value: unknown, lengthMax: number): string {
   const { data = '' } = anyLine.safeParse(typeof value === 'number' ? String(value) : value)
-  return [...data].slice(0, recipientLimits[field]).join('').trim()
+  return [...data].slice(0, lengthMax).join('').trim()
+}
+
+const fitted = (value: unknown, field: keyof typeof recipientLimits): string =>
+  cut(value, recipientLimits[field])
+
+/** A checkbox arrives as true, or as the text that a form sends. */
+export function noteOf({ userComment, giftWrapping }: BookOrder): string {
+  const wrapping = /^(true|on|yes|1)$/i.test(String(giftWrapping))
+    ? 'Please wrap it as a gift.'
+    : ''
+  return cut(`${wrapping} ${cut(userComment, orderLimits.note)}`, orderLimits.note)
 }
 
 export type Destination = {

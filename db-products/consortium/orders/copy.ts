@@ -10,9 +10,11 @@ import { command } from '../../declare.ts'
 import { withoutWords } from '../../deletion/words.ts'
 import * as field from '../../fields.ts'
 import { mailChanges } from '../../mail/orders.ts'
-import { followingRefunds, ordersOfPurchase } from '../../orders/refunds.ts'
+import { holdsFor } from '../../orders/claims.ts'
+import { ordersOfPurchase } from '../../orders/refunds.ts'
 import { orderAt, putOrder, withRequest } from '../../orders/rows.ts'
 import type { ReplicaSync, OrderLine, SellerOrderRow, Shipment } from '../../orders/tables.ts'
+import { followingRefunds } from '../../orders/undecided-refunds.ts'
 import { minus, unitsBy } from '../../orders/units.ts'
 import { ofTrade } from '../fields.ts'
 import { type OwnersWord, takeOwnersWord } from '../repaying.ts'
@@ -61,7 +63,7 @@ async function takeNews(
   }
   const known = found.sharing.revision
   const answered = { ...found.sharing, mustAsk: false, isBehind: undefined }
-  const updated = isAnswer ? { ...found, sharing: answered } : found
+  const updated = withHolds(isAnswer ? { ...found, sharing: answered } : found, update, isAnswer)
   const shipments = update.revision < known ? found.shipments : shipmentsWith(found, update)
   if (update.revision > known) {
     const changed = withUpdate({ ...updated, shipments }, update)
@@ -71,6 +73,16 @@ async function takeNews(
   } else await putOrder({ ...updated, shipments }, tables)
   if (!found.sharing.isBehind) await mailChanges(found, await orderAt(found.id, tables), tables)
   return succeed({ revision: Math.max(known, update.revision), shipments: shipments.length })
+}
+
+/** After a restore, the owner may have a later count than we. Ours must pass it. */
+function withHolds(copy: Copy, { holds: told }: OrderUpdate, isAnswer: boolean): Copy {
+  const { holds: own, holdsHeard = 0 } = copy.sharing
+  if (!own && !told) return copy
+  // An owner of 0.3.0 answers without a count. Asking it again would not help.
+  const heard = Math.max(holdsHeard, told ?? (isAnswer ? (own ?? 0) : 0))
+  const holds = holdsFor(copy, Math.max(own ?? 0, heard))
+  return { ...copy, sharing: { ...copy.sharing, holds, holdsHeard: heard } }
 }
 
 /** The owner has no such order, so nobody would ever answer its requests. */

@@ -55,7 +55,7 @@ export function updateOf(order: OrderView, owner: OwnerSync, had: number): Order
     }),
     shipmentsBefore,
     shipments: firstOf(order.shipments.slice(shipmentsBefore, SHIPMENTS_MAX)).map(
-      ({ lines, store, ...fields }) => ({
+      ({ lines, store, former: _, ...fields }) => ({
         ...fields,
         lines: named(lines),
         storeName: store?.name ?? '',
@@ -63,12 +63,15 @@ export function updateOf(order: OrderView, owner: OwnerSync, had: number): Order
     ),
     heard: owner.heard,
     cancellation: cancellationMessage(order),
-    returns: order.returns.map(({ state, answer }) => ({ state, answer })),
+    returns: order.returns.map(({ state, answer, instructions = '', verdict }) => {
+      return { state, answer: verdict || answer || (state === 'requested' ? instructions : '') }
+    }),
+    ...(owner.holds !== undefined && { holds: owner.holds }),
   }
 }
 
 export function requestsOf(copy: SellerOrderRow, replica: ReplicaSync): OrderWishes__Output {
-  const { sellerId, wish, heard, returns } = replica
+  const { sellerId, wish, heard, returns, holds } = replica
   const named = (units: readonly Units[]): OrderUnits__Output[] =>
     copy.lines
       .map((line) => ({ itemId: idAtOwner(line), quantity: countOf(line.serial, units) }))
@@ -80,5 +83,6 @@ export function requestsOf(copy: SellerOrderRow, replica: ReplicaSync): OrderWis
     shipments: copy.shipments.length,
     cancellation: wish.number > heard ? { ...wish, lines: named(wish.lines) } : null,
     return: next ? { number: returns + 1, lines: named(next.lines), reason: next.reason } : null,
+    ...(holds !== undefined && { holds }),
   }
 }

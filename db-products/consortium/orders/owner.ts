@@ -34,7 +34,8 @@ export const sharedOrderCalls = {
     refusals: ['ILLEGAL_TRANSITION'],
     shape: requestsOfTrade,
     apply: takeWishes,
-    reply: (taken) => taken,
+    // Without a count, the partner would take us for an owner that cannot hold money.
+    reply: ({ news }) => ({ news: news && { holds: 0, ...news } }),
   }),
 
   noteReceipt: command('noteReceipt', {
@@ -78,7 +79,12 @@ async function takeWishes(
   const orders = await ordersOfPurchase(reservationIdOf(partner, purchaseId), tables)
   const found = orders.find(({ seller_id }) => seller_id === requests.sellerId)
   if (!found?.sharing) return succeed({ news: null })
-  if (requests.cancellation) await takeCancellation(found, requests.cancellation, tables)
+  const { holds = 0 } = requests
+  const order =
+    holds > (found.sharing.holds ?? 0)
+      ? await putOrder({ ...found, sharing: { ...found.sharing, holds } }, tables)
+      : found
+  if (requests.cancellation) await takeCancellation(order, requests.cancellation, tables)
   if (requests.return) {
     await takeReturn(await orderAt(found.id, tables), requests.return, tables, groupTimeMs)
   }

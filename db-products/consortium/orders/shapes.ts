@@ -33,6 +33,8 @@ const requests = z.object({
   shipments: number,
   /** `lines`: all units that are to be cancelled, with those that are already. So it can be repeated. */
   cancellation: z.object({ number, lines, reason }).nullable(),
+  /** As in the order's `sharing`. Versions before 16 know none. */
+  holds: number.exactOptional(),
   /** The first one that the owner lacks. */
   return: z.object({ number: integer(1, orderLimits.returns), lines, reason }).nullable(),
 })
@@ -65,6 +67,8 @@ const update = z.object({
     .max(ENTRIES_MAX),
   /** The number of the latest cancellation among the requests that it has got. */
   heard: number,
+  /** The latest that it has got. Missing: it cannot hold money. */
+  holds: number.exactOptional(),
   cancellation: z
     .object({ state: z.enum(cancellationStates), by: z.enum(cancellers), reason, lines })
     .nullable(),

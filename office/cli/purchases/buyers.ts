@@ -3,21 +3,30 @@ import { AppError } from '../../../common/errors.ts'
 import * as requests from '../../api/requests.ts'
 import { accountNamed } from '../../work/accounts.ts'
 import { checked } from '../../work/office.ts'
-import { readPurchase } from '../../work/purchases.ts'
+import { getPurchase, readPurchase } from '../../work/purchases.ts'
 import { withAuditLog } from '../../work/audit-log.ts'
 import * as refunds from '../../work/refunds.ts'
 import { changeTier } from '../../work/standing.ts'
 import { followRefund, refundText } from '../../../roles/api/refunds.ts'
 import { printResult } from '../../../roles/cli/output.ts'
 import { withDeadline } from '../../../cluster/office/calls.ts'
+import { hasBothKinds } from '../../../roles/api/order-progress.ts'
+import { askUnitSource } from '../../../roles/cli/orders/unit-source.ts'
 import type { Connection } from '../connection.ts'
 
 /** Repeating a refund of all is harmless: then nothing is left. */
 export async function refund(
   connection: Connection,
   purchaseId: string,
-  wanted: requests.RefundRequest,
+  given: requests.RefundRequest,
 ): Promise<void> {
+  const isAmbiguous = async (): Promise<boolean> => {
+    const orders = given.lines ? (await getPurchase(connection.call(), purchaseId)).orders : []
+    return orders.some((order) =>
+      given.lines?.some((line) => hasBothKinds(order, line.itemId, line.quantity)),
+    )
+  }
+  const wanted = { ...given, from: given.from ?? (await askUnitSource(connection, isAmbiguous)) }
   const opened = await refunds
     .refund(connection.call(), purchaseId, wanted)
     .catch((refusal) => refundIfLost(connection, { purchaseId, wanted }, refusal))

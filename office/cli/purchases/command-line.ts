@@ -3,6 +3,7 @@ import { Argument, type Command, InvalidArgumentError } from 'commander'
 import { dataDirOption } from '../../../cluster/flags.ts'
 import { tiers } from '../../../common/fair-queue.ts'
 import { parseItemId } from '../../../common/ids.ts'
+import { unitSourceOption } from '../../../roles/cli/orders/unit-source.ts'
 import { wholeNumber } from '../../../roles/cli/program.ts'
 import { addOrdersCommand } from '../../../seller/cli/orders.ts'
 import { addOfficeCommand as add, runConnected, collect, type OfficeFlags } from '../flags.ts'
@@ -73,11 +74,12 @@ function addRefund(program: Command): void {
       'only the postage of this seller, as in 7 or nord/3; may be repeated',
       collect(String),
     )
+    .addOption(unitSourceOption())
     .option('--restock', 'put the units back on sale')
     .option('--note <text>', 'why; only for the record')
     .addHelpText('after', '\nTo see what is left: ./agora find PURCHASE')
-    .action((purchaseId: string, { line, postage, restock = false, note, ...flags }) => {
-      const wanted = { lines: line, postageOf: postage, restock, note }
+    .action((purchaseId: string, { line, from, postage, restock = false, note, ...flags }) => {
+      const wanted = { lines: line, from, postageOf: postage, restock, note }
       return runConnected(flags, async (connection) =>
         (await buyers()).refund(connection, purchaseId, wanted),
       )

@@ -6,14 +6,21 @@ import type { Order__Output, OrderReply__Output } from '../../../db-products/api
 import { checked } from '../../work/office.ts'
 import { withAuditLog } from '../../work/audit-log.ts'
 import { wholeReceipt } from '../../../roles/api/order-client.ts'
-import { cancellation, orderUnits, optionalFormText } from '../../../roles/api/order-fields.ts'
+import {
+  orderUnits,
+  optionalFormText,
+  refundOfOrder,
+  sellersCancellation,
+} from '../../../roles/api/order-fields.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import type { OrderContext } from '../../../roles/cli/orders/commands.ts'
 import type { WriteContext } from '../../../roles/server/groups.ts'
-import { orderBody, orderIn, readRecipients } from '../../../roles/server/order-bodies.ts'
+import { orderIn, readOrderBodies } from '../../../roles/server/order-bodies.ts'
 import { readReceipt } from '../../../roles/server/receipts.ts'
 import type { Shipper } from '../../../seller/cli/orders.ts'
 import { withDeadline } from '../../../cluster/office/calls.ts'
+import { price } from '../../../roles/api/fields.ts'
+import { answerReturn } from '../../../seller/server/returns.ts'
 import type { Connection } from '../connection.ts'
 
 const sellerId = HOUSE_SELLER
@@ -40,11 +47,8 @@ type Write = { readonly context: WriteContext; readonly sellerId: number; readon
 
 function shipperAt({ customers, products, call }: Connection): Shipper {
   const name = 'The marketplace'
-  const bodiesOf = async (orders: readonly Order__Output[]): Promise<OrderBody[]> => {
-    const ids = orders.map(({ addressId }) => addressId)
-    const recipients = await readRecipients(customers, ids, withDeadline().deadline)
-    return orders.map((order) => orderBody(order, recipients.get(order.addressId)))
-  }
+  const bodiesOf = (orders: readonly Order__Output[]): Promise<OrderBody[]> =>
+    readOrderBodies(customers, orders, withDeadline().deadline)
   const bodyOf = async (reply: Promise<OrderReply__Output>): Promise<OrderBody> =>
     (await bodiesOf([orderIn(await reply)]))[0] as OrderBody
   const change = (
@@ -86,22 +90,52 @@ function shipperAt({ customers, products, call }: Connection): Shipper {
       )
     },
     async cancelOrder(id, body = {}) {
-      const { lines = [], reason } = checked(cancellation, body)
+      const { lines = [], reason, restock } = checked(sellersCancellation, body)
+      const cancel = restock ? products.cancelOrder : products.writeOffOrder
       return await change('cancel order', id, (write) =>
-        products.cancelOrder({ ...write, lines, reason }, withDeadline()),
+        cancel({ ...write, lines, reason, writesOff: !restock }, withDeadline()),
       )
     },
-    async decideReturn({ orderId, number }, { state, restock = false, answer }) {
+    async correctShipment({ orderId, number }, body) {
+      const fields = checked(shipment.omit({ lines: true }), body)
+      return await change('correct shipment', orderId, (write) =>
+        products.correctShipment({ ...write, number, ...fields }, withDeadline()),
+      )
+    },
+    markReady: (id) =>
+      change('mark order as ready', id, (write) => products.markReady(write, withDeadline())),
+    async decideReturn(
+      { orderId, number },
+      { state, restock = false, answer, withPostage, amount },
+    ) {
       const fields = {
         number,
-        refund: state === 'refunded',
+        state,
         restock,
+        withPostage,
+        amount: amount?.amount ?? 0,
         ...checked(decision, { answer }),
       }
-      const action = fields.refund ? 'accept return' : 'refuse return'
-      return await change(action, orderId, (write) =>
-        products.decideReturn({ ...write, ...fields }, withDeadline()),
+      return await change(
+        state === 'declined' ? 'refuse return' : 'accept return',
+        orderId,
+        (write) => answerReturn(products, { ...write, ...fields }, withDeadline()),
       )
     },
+    async refundOrder(id, body) {
+      const {
+        shipped = [],
+        open = [],
+        postage,
+        amount,
+        ...fields
+      } = checked(refundOfOrder(price(call().office.config.currency)), body)
+      const money = { postage: postage?.amount ?? 0, amount: amount?.amount ?? 0 }
+      return await change('refund order', id, (write) =>
+        products.refundOrder({ ...write, shipped, open, ...money, ...fields }, withDeadline()),
+      )
+    },
+    repeatRefunds: (id) =>
+      change('try refund again', id, (write) => products.repeatRefunds(write, withDeadline())),
   }
 }

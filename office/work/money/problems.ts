@@ -1,5 +1,6 @@
 /** Refunds and disputes at Stripe that need the operator. Only Stripe has them, so it is asked. */
 import { setTimeout as sleep } from 'node:timers/promises'
+import { noteDispute } from '../../../buyer/purchase/disputes.ts'
 import { AppError, messageOf } from '../../../common/errors.ts'
 import { DAY_MS } from '../../../common/time.ts'
 import { isTestKey } from '../../../payment-stripe/config.ts'
@@ -10,7 +11,7 @@ import type { PaymentProblemBody, PaymentProblemsBody } from '../../api/money/bo
 import * as requests from '../../api/money/requests.ts'
 import { PROBLEM_DAYS } from '../../api/money/words.ts'
 import { type NoteRequest, withNote } from '../../api/requests.ts'
-import { checked, type Office, type OfficeCall } from '../office.ts'
+import { checked, type Office, type OfficeCall, unlessNotUpgraded } from '../office.ts'
 import { withAuditLog } from '../audit-log.ts'
 
 /** Below the time after which the office's client gives up an attempt. */
@@ -53,6 +54,13 @@ export async function countProblems(office: Office): Promise<number | null> {
   const count = counts.get(office)
   await count?.finished
   return count?.found ?? null
+}
+
+/** Before money is paid out: the buyer servers may be a minute behind. PAYMENT_UNAVAILABLE. */
+export async function noteDisputes(call: OfficeCall): Promise<void> {
+  for (const dispute of (await call.office.stripe?.listDisputes(inTime())) ?? []) {
+    await noteDispute(dispute, call.office, call.withDeadline().deadline).catch(unlessNotUpgraded)
+  }
 }
 
 const kinds = {

@@ -11,6 +11,7 @@ import type { LeftOutBody, RunBody, RunMadeBody } from '../../api/money/bodies.t
 import * as requests from '../../api/money/requests.ts'
 import { checked, type OfficeCall, Parts } from '../office.ts'
 import { finishing, withAuditLog } from '../audit-log.ts'
+import { noteDisputes } from './problems.ts'
 import { findLeftOut, moneyAt, readSums } from './sums.ts'
 
 export const lockReason =
@@ -100,6 +101,7 @@ export async function makeRun(
   }
   await withAuditLog(call, entry, async () => {
     const [begun] = await findRuns(call, [id])
+    if (!begun?.isComplete) await noteDisputes(call)
     await advance(call, begun ?? { id, minimum, groups: productGroups.length })
   })
   return await outcomeOf(call, id)
@@ -110,7 +112,10 @@ export async function finishRun(call: OfficeCall, id: string): Promise<RunMadeBo
   const run = await readRun(call, id)
   if (!run.isComplete) {
     const entry = { action: 'finish run', subject: `run ${run.id}` }
-    await withAuditLog(call, entry, () => advance(call, run))
+    await withAuditLog(call, entry, async () => {
+      await noteDisputes(call)
+      await advance(call, run)
+    })
   }
   return await outcomeOf(call, run.id)
 }

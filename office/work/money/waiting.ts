@@ -7,7 +7,7 @@ import { findRuns, runBody } from './runs.ts'
 import { readSums } from './sums.ts'
 
 type Waiting = OverviewBody['waiting']
-type OfPayouts = Pick<Waiting, 'openPayouts' | 'interruptedRuns' | 'payoutsLocked'>
+type OfPayouts = Pick<Waiting, 'openPayouts' | 'interruptedRuns' | 'payoutsLocked' | 'payable'>
 
 const NEWEST_RUNS = 10
 
@@ -19,12 +19,14 @@ export async function waitingMoney(
     parts.read('Payouts', (part) => waitingPayouts(part).catch(unlessNotUpgraded)),
     countProblems(call.office),
   ])
-  return { openPayouts: 0, interruptedRuns: 0, payoutsLocked: false, ...payouts, paymentProblems }
+  const payable = { amount: 0, currency: call.office.config.currency }
+  const none = { openPayouts: 0, interruptedRuns: 0, payoutsLocked: false, payable }
+  return { ...none, ...payouts, paymentProblems }
 }
 
 async function waitingPayouts(call: OfficeCall): Promise<OfPayouts> {
   const { products } = call.office
-  const [{ isLocked }, newest, { payouts }] = await Promise.all([
+  const [{ isLocked, payable }, newest, { payouts }] = await Promise.all([
     readSums(call),
     products.listRuns({ context: {}, limit: NEWEST_RUNS }, call.withDeadline()),
     products.listPayouts(
@@ -39,5 +41,6 @@ async function waitingPayouts(call: OfficeCall): Promise<OfPayouts> {
     openPayouts: runs.reduce((sum, run) => sum + runBody(call, run).counts.open.payouts, 0),
     interruptedRuns: runs.filter((run) => !run.isComplete && !run.isBeforeRestore).length,
     payoutsLocked: isLocked,
+    payable: { amount: payable, currency: call.office.config.currency },
   }
 }

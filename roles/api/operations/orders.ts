@@ -1,7 +1,13 @@
 /** The REST operations for orders that sellers and buyers have in common. */
 import { defineOperation } from '../../../platform/http/operation.ts'
 import { page } from '../bodies.ts'
-import { cancellation, orderFilters, orderParams, receiptPage } from '../order-fields.ts'
+import {
+  cancellation,
+  orderFilters,
+  orderParams,
+  receiptPage,
+  sellersCancellation,
+} from '../order-fields.ts'
 import { order } from '../orders.ts'
 import { receipt } from '../receipts.ts'
 
@@ -62,11 +68,11 @@ export function cancelOrder({ isBuyer }: Role) {
     summary: 'Cancel units that have not left',
     description:
       'They are for sale again at once, and their refund follows within seconds. It includes ' +
-      'the postage if nothing was shipped and nothing is left.',
+      'what the postage falls without them.',
     session: true,
     idempotent: true,
     params: orderParams,
-    body: cancellation,
+    body: isBuyer ? cancellation : sellersCancellation,
     replies: {
       200: { description: 'The units are cancelled', schema: order },
       ...(isBuyer && { 202: cancellationRequested }),

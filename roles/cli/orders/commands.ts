@@ -101,7 +101,7 @@ export function addListAndShow(orders: Command, run: WithOrders, list: OrderList
     open: 'only those with units that have not left',
     shipped: 'only those that have left',
     cancelled: 'only those of which nothing has left',
-    returns: 'only those with a return that waits for the seller',
+    returns: 'only those with a return that is open',
     all: 'all of them',
   }
   const command = orders.command('list', { isDefault: true }).description(list.description)
@@ -189,19 +189,24 @@ export function addCancel(orders: Command, run: WithOrders, role: 'seller' | 'bu
     const what = state === 'cancelled' ? `Order ${id} is` : `These units of order ${id} are`
     return `${what} cancelled, and the refund follows.${stillOpenText(order)}`
   }
-  orders
+  const command = orders
     .command('cancel')
     .argument(...orderOperand)
     .addArgument(unitsOperand(role, 'all that has not left'))
     .description('cancel units that have not left; they are refunded, and for sale again')
     .option('--reason <text>', `why; the ${role === 'buyer' ? 'seller' : 'buyer'} sees it`)
-    .action((id: number, units: OrderUnits, { reason }) =>
-      run(async (context) => {
-        const lines = role === 'seller' ? await meantUnits(context, id, units) : namedUnits(units)
-        const change = context.client.cancelOrder(id, { lines, reason })
-        await changeOrder(context, { id, change }, summary)
-      }),
-    )
+  if (role === 'seller') command.option('--no-restock', 'do not put the units back on sale')
+  command.action((id: number, units: OrderUnits, { reason, restock }) =>
+    run(async (context) => {
+      const lines = role === 'seller' ? await meantUnits(context, id, units) : namedUnits(units)
+      const change = context.client.cancelOrder(id, {
+        lines,
+        reason,
+        ...(restock === false && { restock }),
+      })
+      await changeOrder(context, { id, change }, summary)
+    }),
+  )
 }
 
 /** A seller's cancellation does not wait for a till. So it warns, and in a terminal it asks. */

@@ -2,6 +2,7 @@
 import { formatMoney, type Money } from '../../../common/money.ts'
 import { oneLine, styled } from '../../../platform/terminal/style.ts'
 import { formatTable } from '../../../platform/terminal/table.ts'
+import { adjustmentText } from '../../api/order-money.ts'
 import type { DocumentBody, OrderReceiptBody } from '../../api/receipts.ts'
 import { figure, moneyColumn, type ShownColumn, withDecimals } from '../output.ts'
 
@@ -41,10 +42,11 @@ export function describeReceipt(receipt: OrderReceiptBody, decimals: number | un
   ].join('\n\n\n')
 }
 
-function rowsOf({ lines, postage, total }: DocumentBody): Row[] {
+function rowsOf({ lines, postage, adjustment, total }: DocumentBody): Row[] {
   const goods = lines.map(({ name, quantity, price }) => {
     return { what: name, quantity, price, amount: { ...price, amount: quantity * price.amount } }
   })
   const shipping = postage.amount > 0 ? [{ what: 'Postage', amount: postage }] : []
-  return [...goods, ...shipping, { what: 'Total', amount: total }]
+  const others = adjustment ? [{ what: adjustmentText(adjustment.amount), amount: adjustment }] : []
+  return [...goods, ...shipping, ...others, { what: 'Total', amount: total }]
 }

@@ -3,7 +3,14 @@ import { formatMoney } from '../../../common/money.ts'
 import { addressLines } from '../../../common/orders/address.ts'
 import { OTHER_COUNTRIES } from '../../../common/orders/shipping.ts'
 import { wrap } from '../../../platform/terminal/fit.ts'
-import { progressText, requestTexts, shipmentText, toPack } from '../../api/order-progress.ts'
+import {
+  type OrderReturn,
+  progressText,
+  requestTexts,
+  shipmentText,
+  stageText,
+  toPack,
+} from '../../api/order-progress.ts'
 import type { OrderBody, OrderUnits, PickupPlaceBody, ShippingTermsBody } from '../../api/orders.ts'
 import { describeFields, moneyColumn, type ShownColumn, shownTime } from '../output.ts'
 
@@ -41,7 +48,9 @@ export function parcelsOf(order: OrderBody): Parcel[] {
   const left = toPack(order)
   if (order.isUntracked)
     return left.length > 0 ? [{ lines: left, where: `ask ${order.soldBy}` }] : []
-  const notYet = order.pickup ? `the seller brings it to ${order.pickup.name}` : 'not shipped yet'
+  const notYet = order.pickup
+    ? `${order.readyAt ? 'ready at' : 'the seller brings it to'} ${order.pickup.name}`
+    : 'not shipped yet'
   return [
     ...order.shipments.map((one) => ({
       lines: one.lines,
@@ -68,11 +77,8 @@ export function describeOrder(order: OrderBody, decimals: number | undefined): s
   const parcels = parcelsOf(order).map(
     ({ lines, where, note }) => `${unitsText(order, lines)}: ${where}${note ? ` (${note})` : ''}`,
   )
-  const returns = order.returns.flatMap(({ number, lines, state, reason, answer }) => [
-    `${number}. ${unitsText(order, lines)}: ${state}`,
-    `reason: ${reason}`,
-    ...(answer === null ? [] : [`answer: ${answer}`]),
-  ])
+  const returns = order.returns.flatMap((one) => returnLines(order, one))
+  const remarks = (order.remarks ?? []).map(({ by, text }) => `the ${by}: ${text}`)
   return describeFields({
     order: String(order.id),
     state: stateText(order),
@@ -82,16 +88,28 @@ export function describeOrder(order: OrderBody, decimals: number | undefined): s
     to: deliveryLines(order),
     ...(contact && { contact }),
     ...(shippingMethod && { 'wished method': shippingMethod }),
+    ...(order.note && { note: order.note }),
     lines: order.lines.map((line) => lineText(line, decimals)),
     postage: formatMoney(order.postage, decimals),
     total: formatMoney(order.total, decimals),
     ...(refunded.amount > 0 && { refunded: formatMoney(refunded, decimals) }),
+    ...(order.owed && { 'still owed': formatMoney(order.owed, decimals) }),
+    ...(remarks.length > 0 && { remarks }),
     ...(parcels.length > 0 && { parcels }),
     ...(cancellation && { cancellation: cancellationLines(order, cancellation) }),
     ...(returns.length > 0 && { returns }),
     ...(order.isRestored && { restored: 'from a backup, so it may have been shipped since' }),
     purchase: order.purchaseId,
   })
+}
+
+function returnLines(order: OrderBody, claim: OrderReturn): string[] {
+  const { reason, instructions, answer, appeal, verdict } = claim
+  const words = Object.entries({ reason, instructions, answer, appeal, verdict })
+  return [
+    `${claim.number}. ${unitsText(order, claim.lines)}: ${stageText(claim)}`,
+    ...words.flatMap(([name, text]) => (text ? `${name}: ${text}` : [])),
+  ]
 }
 
 function lineText(line: OrderBody['lines'][number], decimals: number | undefined): string {

@@ -7,17 +7,23 @@ import { UsageError } from '../failures.ts'
 import { wholeNumber } from '../program.ts'
 
 /** A seller's units must go through unitsOf(), because an `itemId` may still be a SKU. */
-export function unitsOperand(role: Role, otherwise: string): Argument {
+export function addUnits(role: Role): (text: string, before?: OrderUnits) => OrderUnits {
   const takesSku = role === 'seller'
-  const add = (text: string, before: OrderUnits = []): OrderUnits => {
+  return (text, before = []) => {
     const [, itemId = '', units = ''] = /^(.*)=(.*)$/.exec(text) ?? []
     if (takesSku ? !skuPattern.test(itemId) : parseItemId(itemId) === undefined) {
       throw new InvalidArgumentError('Expected an item and its units, as in 2-1=3.')
     }
     return [...before, { itemId, quantity: wholeNumber(1)(units) }]
   }
+}
+
+export function unitsOperand(role: Role, otherwise: string): Argument {
+  const takesSku = role === 'seller'
   const forms = takesSku ? 'ITEM=UNITS or SKU=UNITS' : 'ITEM=UNITS'
-  return new Argument('[units...]', `${forms}, as in 2-1=3 (default: ${otherwise})`).argParser(add)
+  return new Argument('[units...]', `${forms}, as in 2-1=3 (default: ${otherwise})`).argParser(
+    addUnits(role),
+  )
 }
 
 export const namedUnits = (units: OrderUnits | undefined): OrderUnits | undefined =>

@@ -1,4 +1,4 @@
-/** The REST operations for a seller's shipping terms, shipments and returns. */
+/** The REST operations for a seller's shipping terms, shipments, returns and refunds. */
 import { z } from 'zod'
 import { countryProblem } from '../../../common/orders/countries.ts'
 import { orderLimits } from '../../../common/orders/orders.ts'
@@ -9,10 +9,22 @@ import {
 } from '../../../common/orders/shipping.ts'
 import { defineOperation } from '../../../platform/http/operation.ts'
 import * as field from '../../../roles/api/fields.ts'
-import { orderParams, orderUnits, optionalFormText } from '../../../roles/api/order-fields.ts'
+import {
+  orderParams,
+  orderUnits,
+  optionalFormText,
+  refundOfOrder,
+  refundOfReturn,
+  refundsOnlyIfRefunded,
+} from '../../../roles/api/order-fields.ts'
 import { order, shippingTerms } from '../../../roles/api/orders.ts'
 
 const write = { tag: 'Orders', session: true, idempotent: true } as const
+
+const tracking = {
+  carrier: optionalFormText(orderLimits.carrier, 'USPS'),
+  trackingNumber: optionalFormText(orderLimits.trackingNumber, '9400 1000 0000 0000 0000 00'),
+}
 
 export const shipOrder = defineOperation({
   ...write,
@@ -26,31 +38,88 @@ export const shipOrder = defineOperation({
   params: orderParams,
   body: z.strictObject({
     lines: orderUnits.meta({ description: 'Without it: all that you can ship.' }),
-    carrier: optionalFormText(orderLimits.carrier, 'USPS'),
-    trackingNumber: optionalFormText(orderLimits.trackingNumber, '9400 1000 0000 0000 0000 00'),
+    ...tracking,
   }),
   replies: { 201: { description: 'The order, with its new shipment last', schema: order } },
   problems: ['ORDER_NOT_FOUND', 'ORDER_NOT_OPEN', 'QUANTITY_LIMIT', 'IDEMPOTENCY_MISMATCH'],
 })
 
-export const decideReturn = defineOperation({
+const changed = { 200: { description: 'The order', schema: order } } as const
+
+export const correctShipment = defineOperation({
   ...write,
-  method: 'patch',
-  path: '/v1/orders/{id}/returns/{number}',
-  id: 'decideReturn',
-  summary: 'Refund or decline a return',
-  description: 'The refund follows within seconds. It does not include the postage.',
-  params: orderParams.extend({ number: field.returnNumber }),
-  body: z.strictObject({
-    state: z.enum(['refunded', 'declined'], { error: 'must be refunded or declined' }),
-    restock: z
-      .boolean({ error: 'must be true or false' })
-      .default(false)
-      .meta({ description: 'Put the refunded units back on sale.' }),
-    answer: optionalFormText(orderLimits.reason, 'Thank you, it has arrived.'),
-  }),
-  replies: { 200: { description: 'The order', schema: order } },
-  problems: ['ORDER_NOT_FOUND', 'NOT_RETURNABLE', 'IDEMPOTENCY_MISMATCH'],
+  method: 'put',
+  path: '/v1/orders/{id}/shipments/{number}/tracking',
+  id: 'correctShipment',
+  summary: "Correct a shipment's carrier and tracking number",
+  description: 'Shipments are numbered from 1. The buyer gets a mail.',
+  params: orderParams.extend({ number: field.shipmentNumber }),
+  body: z.strictObject(tracking),
+  replies: changed,
+  problems: ['ORDER_NOT_FOUND', 'ILLEGAL_TRANSITION', 'IDEMPOTENCY_MISMATCH'],
+})
+
+export const markReady = defineOperation({
+  ...write,
+  method: 'post',
+  path: '/v1/orders/{id}/ready',
+  id: 'markReady',
+  summary: 'Say that you have brought the units of a pickup to its store',
+  description: 'The buyer gets a mail.',
+  params: orderParams,
+  replies: changed,
+  problems: ['ORDER_NOT_FOUND', 'ILLEGAL_TRANSITION', 'IDEMPOTENCY_MISMATCH'],
+})
+
+export function decideReturn(currency: string) {
+  return defineOperation({
+    ...write,
+    method: 'patch',
+    path: '/v1/orders/{id}/returns/{number}',
+    id: 'decideReturn',
+    summary: 'Accept, refund or decline a return',
+    description:
+      'With `accepted`, the answer tells the buyer how to send the goods, and you refund when ' +
+      'they are back. A refund follows within seconds.',
+    params: orderParams.extend({ number: field.returnNumber }),
+    body: z
+      .strictObject({
+        state: z.enum(['refunded', 'declined', 'accepted'], {
+          error: 'must be refunded, declined or accepted',
+        }),
+        ...refundOfReturn(field.price(currency)),
+        answer: optionalFormText(orderLimits.reason, 'Thank you, it has arrived.'),
+      })
+      .refine(...refundsOnlyIfRefunded),
+    replies: changed,
+    problems: ['ORDER_NOT_FOUND', 'NOT_RETURNABLE', 'IDEMPOTENCY_MISMATCH'],
+  })
+}
+
+export function refundOrder(currency: string) {
+  return defineOperation({
+    ...write,
+    method: 'post',
+    path: '/v1/orders/{id}/refunds',
+    id: 'refundOrder',
+    summary: 'Refund units of an order, postage, or an amount',
+    description: "The money follows within seconds. It is at most the order's `refundable`.",
+    params: orderParams,
+    body: refundOfOrder(field.price(currency)),
+    replies: changed,
+    problems: ['ORDER_NOT_FOUND', 'NOT_REFUNDABLE', 'IDEMPOTENCY_MISMATCH'],
+  })
+}
+
+export const repeatRefunds = defineOperation({
+  ...write,
+  method: 'post',
+  path: '/v1/orders/{id}/repayment',
+  id: 'repeatRefunds',
+  summary: 'Try again to pay what an order has `owed`, because a refund has failed',
+  params: orderParams,
+  replies: changed,
+  problems: ['ORDER_NOT_FOUND', 'NOT_REFUNDABLE', 'IDEMPOTENCY_MISMATCH'],
 })
 
 const ofShipping = {

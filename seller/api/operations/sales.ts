@@ -3,6 +3,7 @@ import { z } from 'zod'
 import { defineOperation } from '../../../platform/http/operation.ts'
 import * as bodies from '../../../roles/api/bodies.ts'
 import * as field from '../../../roles/api/fields.ts'
+import { unitSource } from '../../../roles/api/order-fields.ts'
 import { sale } from '../bodies.ts'
 
 export const listSales = defineOperation({
@@ -37,6 +38,7 @@ export const refundSale = defineOperation({
   params: z.strictObject({ id: field.saleId }),
   body: z.strictObject({
     quantity: field.units,
+    from: unitSource,
     restock: z
       .boolean({ error: 'must be true or false' })
       .default(false)

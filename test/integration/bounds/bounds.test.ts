@@ -17,7 +17,7 @@ import { Group, type Story } from './group.ts'
 import { buyingStory, rosterStory, sellingStory } from './products/consortium.ts'
 import { batchStory, listingStory } from './products/items.ts'
 import { ledgerStory } from './products/ledger.ts'
-import { historyStory, orderStory, saleStory } from './products/orders.ts'
+import { historyStory, orderStory, saleStory, troubleStory } from './products/orders.ts'
 import { portalStory } from './products/portals.ts'
 import {
   repricingStory,
@@ -30,7 +30,7 @@ import {
 const postgres = scratchPostgres()
 
 const ofProducts = [
-  ...[listingStory, batchStory, saleStory, orderStory, historyStory, ledgerStory],
+  ...[listingStory, batchStory, saleStory, orderStory, troubleStory, historyStory, ledgerStory],
   ...[spreadStory, splitStory, scatterStory, repricingStory, tillStory],
   ...[portalStory, sellingStory, buyingStory, rosterStory],
 ]

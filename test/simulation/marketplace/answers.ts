@@ -1,6 +1,7 @@
 /** What the SQL of the groups finds, for tables that are in memory. */
 import { isOpen, isRefundOpen } from '../../../common/purchase-states.ts'
 import { openOrderStates } from '../../../common/stores.ts'
+import { eraseNotesSql, notes } from '../../../db-customers/addresses/notes.ts'
 import { addressesOfBuyerSql } from '../../../db-customers/addresses/rows.ts'
 import { addresses } from '../../../db-customers/addresses/tables.ts'
 import { openPurchasesSql } from '../../../db-customers/carts/copies.ts'
@@ -19,6 +20,7 @@ import { versionsSql } from '../../../db-products/numbers.ts'
 import { itemsToMarkSql, MARKED_AT_ONCE } from '../../../db-products/office/marking.ts'
 import { restoredOrdersSql } from '../../../db-products/orders/cancel.ts'
 import { ordersOfPurchaseSql } from '../../../db-products/orders/refunds.ts'
+import { REMINDED_AT_ONCE, waitingOrdersSql } from '../../../db-products/orders/reminders.ts'
 import { type SellerOrderRow, sellerOrders } from '../../../db-products/orders/tables.ts'
 import { reservations } from '../../../db-products/reservations/tables.ts'
 import { salesOfPurchaseSql } from '../../../db-products/sales/refunds.ts'
@@ -61,6 +63,12 @@ export const customersAnswers: Answers = {
       .all(addresses)
       .filter(({ buyer_id }) => buyer_id === id)
       .sort((a, b) => b.place - a.place),
+  [eraseNotesSql](tables, [id]) {
+    for (const note of tables.all(notes)) if (note.kept_with === id) tables.remove(notes, note)
+    return []
+  },
+  'parts of a refund': (tables, [id]) =>
+    tables.all(refunds).filter((one) => one.id.startsWith(`${id}-`)),
   'open refunds': (tables) => tables.all(refunds).filter(({ state }) => isRefundOpen(state)),
   refunds: (tables, [ids]) =>
     tables.all(refunds).filter(({ purchase_id }) => (ids as string[]).includes(purchase_id)),
@@ -120,6 +128,15 @@ export const productsAnswers: Answers = {
     ).reverse(),
   [ordersOfPurchaseSql]: (tables, [id]) => wholeOrders(tables, (one) => one.purchase_id === id),
   [restoredOrdersSql]: (tables) => wholeOrders(tables, ({ state }) => state === 'open'),
+  [waitingOrdersSql]: (tables, [atMs, id, beforeMs]) =>
+    wholeOrders(
+      tables,
+      (one) =>
+        one.has_open_return || (one.state === 'open' && one.placed_at_ms <= Number(beforeMs)),
+    )
+      .filter((one) => (one.placed_at_ms - Number(atMs) || one.id - Number(id)) > 0)
+      .slice(0, REMINDED_AT_ONCE)
+      .map((one) => ({ ...one, may_remind: one.origin === null })),
   [earliestReleasesSql]: (tables) =>
     tables
       .all(releases)

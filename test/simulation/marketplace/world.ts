@@ -138,7 +138,12 @@ export function createWorld(scenario: Scenario, { bug, onSold }: WorldOptions): 
   const mock = createPaymentsModel({
     isCardGood: (id) => cartOf(scenario, id).isCardGood,
     isRefundGood(id) {
-      const number = Number(id.split('-').at(-1))
+      const number = Number(
+        id
+          .replace(/-p\d+$/, '')
+          .split('-')
+          .at(-1),
+      )
       if (!id.startsWith('r-')) return number !== scenario.orders?.declined
       return cartOf(scenario, id).refunds[number]?.isGood === true
     },

@@ -80,7 +80,10 @@ function build(name: string, folder: string): void {
   const bundler = join(folder, 'scripts/bundle.mjs')
   if (existsSync(bundler)) {
     const smaller = readFileSync(bundler, 'utf8')
-      .replace("import { build as buildPages } from 'vite'", 'const buildPages = () => undefined')
+      .replace(
+        "import { build as buildPages } from 'vite'",
+        'const buildPages = () => ({ output: [] })',
+      )
       // No test runs these programs of a release.
       .replace(/^ +'(deploy|bench)\/.*\.ts',$/gm, '')
     writeFileSync(bundler, smaller)

@@ -1,13 +1,15 @@
 /** The dialog in which a seller cancels open units. It says what the buyer gets back. */
+import { useState } from 'preact/hooks'
 import { orderLimits } from '../../../common/orders/orders.ts'
+import { capped, postageFreedBy, postageLeftOf, worthOf } from '../../../roles/api/order-money.ts'
 import { openOf, takenFromStores } from '../../../roles/api/order-progress.ts'
 import { Button, Field, Form, Notice } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { unitsText } from '../../kit/orders.tsx'
 import { seller } from '../seller.ts'
-import { UnitFields, useChosenUnits } from './chosen-units.tsx'
+import { UnitFields, useChosenUnits } from '../../kit/chosen-units.tsx'
+import { Check } from '../../kit/refund-fields.tsx'
 import { DecisionDialog, DecisionProblem, type DecisionProps, useDecision } from './decision.tsx'
-import { refundOf } from './units.ts'
 
 export function CancelDialog(props: DecisionProps) {
   const decision = useDecision(props)
@@ -15,12 +17,14 @@ export function CancelDialog(props: DecisionProps) {
   const most = openOf(order)
   const chosen = useChosenUnits(order, { usual: order.cancellation?.lines ?? most, most })
   const lines = chosen.units
-  const { goods, postage } = refundOf(order, lines)
-  const total = moneyText({ amount: goods + postage })
+  const [restock, setRestock] = useState(true)
+  const postage = postageFreedBy(order, lines)
+  const total = moneyText({ amount: capped(order, worthOf(order, lines) + postage) })
   const accepted = takenFromStores(order, lines)
   const cancel = (reason: string) =>
     decision.send(
-      (options) => seller.cancelOrder(order.id, { lines, reason }, options),
+      (options) =>
+        seller.cancelOrder(order.id, { lines, reason, ...(!restock && { restock }) }, options),
       `${total} for order ${order.id} is on its way back to the buyer.`,
     )
   const title = `Cancel order ${order.id}?`
@@ -37,6 +41,11 @@ export function CancelDialog(props: DecisionProps) {
           readOnly={isFixed}
           hint="Optional. The buyer sees it."
         />
+        <Check
+          label="Put the units back on sale"
+          isOn={restock}
+          onChange={(isOn) => isFixed || setRestock(isOn)}
+        />
         {accepted.length > 0 && (
           <Notice tone="warning">
             A store has accepted {unitsText(order, accepted)}, and may have handed that over while
@@ -52,8 +61,8 @@ export function CancelDialog(props: DecisionProps) {
           <p>
             The buyer gets <strong>{total}</strong> back
             {postage > 0 && `, including ${moneyText({ amount: postage })} of postage`}.{' '}
-            {postage < order.postage.amount && 'You keep the postage. '}
-            The units are for sale again.
+            {postage === 0 && postageLeftOf(order) > 0 && 'You keep the postage. '}
+            The units are {restock ? '' : 'not '}for sale again.
           </p>
         )}
         <DecisionProblem decision={decision} />

@@ -1,26 +1,47 @@
 /** An order with all that a seller needs to pack it, and the buttons that decide about it. */
 import { Check, Printer, Truck } from 'lucide-preact'
 import type { ComponentChildren } from 'preact'
-import { shippable, toPack, waitingReturns } from '../../../roles/api/order-progress.ts'
+import { claimedIn, shippable, toPack, waitingReturns } from '../../../roles/api/order-progress.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import { Badge, Button, Notice } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { OrderBadges, unitsText } from '../../kit/orders.tsx'
 import { timeText } from '../../kit/words.ts'
 import { CancelDialog } from './cancel.tsx'
+import { ReadyDialog, TrackingDialog } from './corrections.tsx'
 import { Destination, Lines, CarrierNotes, Words } from './facts.tsx'
+import { OrderRefundDialog, RepeatDialog } from './refund.tsx'
 import { type ReturnAnswer, ReturnDialog } from './return.tsx'
 import { ShipDialog } from './ship.tsx'
 import { ageText } from './words.ts'
 
 /** A pressed button. The page holds it, because its dialog must outlast the order's card. */
-export type Task = { readonly seen: OrderBody; readonly to: 'ship' | 'cancel' | ReturnAnswer }
+export type Task = {
+  readonly seen: OrderBody
+  readonly to: keyof typeof dialogs | ReturnAnswer | { readonly parcel: number }
+}
 
-export function TaskDialog(props: { readonly task: Task; readonly onClose: () => void }) {
-  const { to, seen } = props.task
-  if (to === 'ship') return <ShipDialog seen={seen} onClose={props.onClose} />
-  if (to === 'cancel') return <CancelDialog seen={seen} onClose={props.onClose} />
-  return <ReturnDialog seen={seen} onClose={props.onClose} {...to} />
+const dialogs = {
+  ship: ShipDialog,
+  cancel: CancelDialog,
+  ready: ReadyDialog,
+  refund: OrderRefundDialog,
+  repeat: RepeatDialog,
+}
+
+export function TaskDialog({
+  task: { to, seen },
+  onClose,
+}: {
+  readonly task: Task
+  readonly onClose: () => void
+}) {
+  if (typeof to === 'string') {
+    const Dialog = dialogs[to]
+    return <Dialog seen={seen} onClose={onClose} />
+  }
+  if ('parcel' in to) return <TrackingDialog seen={seen} onClose={onClose} number={to.parcel} />
+  return <ReturnDialog seen={seen} onClose={onClose} {...to} />
 }
 
 type Props = { readonly order: OrderBody; readonly onTask: (task: Task) => void }
@@ -74,6 +95,9 @@ function Actions({ order, onTask }: Props) {
           {isOwn ? verb : `${verb} yourself`}
         </Button>
       )}
+      {isOwn && isPickup && !order.readyAt && !order.boughtAt && (
+        <Button onClick={() => onTask({ seen: order, to: 'ready' })}>Ready</Button>
+      )}
       {isOwn && (
         <a class="button" href={`/orders/${order.id}/slip`}>
           <Printer size={18} /> Slip
@@ -110,9 +134,20 @@ function Requests({ order, onTask }: Props) {
       )}
       {pickup && toPack(order).length > 0 && (
         <p class="muted">
-          Bring {unitsText(order, toPack(order))} to <bdi>{pickup.name}</bdi>. Press “Hand over”
-          when the buyer collects it.
+          {order.readyAt ? 'The buyer is told to collect' : 'Bring'}{' '}
+          {unitsText(order, toPack(order))} {order.readyAt ? 'at' : 'to'} <bdi>{pickup.name}</bdi>.
+          Press “Hand over” when the buyer collects it.
         </p>
+      )}
+      {order.owed && (
+        <Notice tone="bad" action={button('Try again', 'repeat')}>
+          A refund has failed. The buyer is owed {moneyText(order.owed)}.
+        </Notice>
+      )}
+      {order.disputes?.some(({ state }) => state === 'open' || state === 'lost') && (
+        <Notice tone="warning">
+          The buyer has disputed the payment at their bank. Its money is held until that is decided.
+        </Notice>
       )}
       {waitingReturns(order).map((request) => (
         <Notice
@@ -120,13 +155,21 @@ function Requests({ order, onTask }: Props) {
           tone="warning"
           action={
             <span class="row">
+              {!request.stage && button('Accept', { request, state: 'accepted' })}
               {button('Refund', { request, state: 'refunded' })}
-              {button('Decline', { request, state: 'declined' })}
+              {request.stage !== 'appealed' && button('Decline', { request, state: 'declined' })}
             </span>
           }
         >
-          The buyer wants to return {unitsText(order, request.lines)}.{' '}
+          The buyer wants to return {unitsText(order, claimedIn(order, request))}.{' '}
           <Words text={request.reason} />
+          {request.stage === 'accepted' && <p>Refund it when the goods are back.</p>}
+          {request.stage === 'appealed' && (
+            <p>
+              You have declined it, and the marketplace will decide.{' '}
+              <Words text={request.appeal ?? null} />
+            </p>
+          )}
         </Notice>
       ))}
     </>

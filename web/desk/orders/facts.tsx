@@ -1,7 +1,14 @@
 /** What an order says: where it goes, what is in it, and what has happened to it. */
-import { countOf, type OrderLine, shipmentText, toPack } from '../../../roles/api/order-progress.ts'
+import {
+  countOf,
+  type OrderLine,
+  shipmentText,
+  stageText,
+  toPack,
+  wordsAbout,
+} from '../../../roles/api/order-progress.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
-import { Badge } from '../../kit/components.tsx'
+import { Badge, Button } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { Address, unitsText } from '../../kit/orders.tsx'
 import { capitalized, isolated, timeText } from '../../kit/words.ts'
@@ -34,8 +41,8 @@ export function Destination({ order }: Props) {
   )
 }
 
-/** What the buyer has said for the carrier. */
-export function CarrierNotes({ order: { contact, shippingMethod } }: Props) {
+/** What the buyer has said for the carrier, and for the seller. */
+export function CarrierNotes({ order: { contact, shippingMethod, note } }: Props) {
   return (
     <>
       {contact && (
@@ -46,6 +53,11 @@ export function CarrierNotes({ order: { contact, shippingMethod } }: Props) {
       {shippingMethod && (
         <small class="muted">
           Asks for: <bdi>{shippingMethod}</bdi>
+        </small>
+      )}
+      {note && (
+        <small>
+          Note: <Words text={note} />
         </small>
       )}
     </>
@@ -115,7 +127,13 @@ export function parcelText(order: OrderBody, shipment: OrderBody['shipments'][nu
   return shipment.trackingNumber ? `${how}, ${isolated(shipment.trackingNumber)}` : how
 }
 
-export function History({ order }: Props) {
+const speakers = { buyer: 'The buyer', seller: 'You', operator: 'The marketplace' }
+
+/** `onCorrect` gets the number of a parcel. */
+export function History({
+  order,
+  onCorrect,
+}: Props & { readonly onCorrect: (parcel: number) => void }) {
   const { id, placedAt, purchaseId, shipments, cancellation, returns } = order
   return (
     <ul class="lines">
@@ -133,6 +151,16 @@ export function History({ order }: Props) {
             {timeText(shipment.shippedAt)} ·{' '}
             <a href={`/orders/${id}/slip?shipment=${place + 1}`}>Slip of parcel {place + 1}</a>
           </small>
+          {!shipment.storeName && !order.pickup && !order.boughtAt && (
+            <span>
+              <Button
+                aria-label={`Correct the tracking of parcel ${place + 1}`}
+                onClick={() => onCorrect(place + 1)}
+              >
+                Correct the tracking
+              </Button>
+            </span>
+          )}
         </li>
       ))}
       {cancellation !== null && cancellation.state !== 'requested' && (
@@ -145,18 +173,26 @@ export function History({ order }: Props) {
           <Words text={cancellation.reason} />
         </li>
       )}
-      {returns.map(({ number, state, lines, reason, answer, requestedAt }) => (
-        <li key={`return ${number}`} class="stack tight">
-          <strong>Return {state}</strong>
+      {returns.map((claim) => (
+        <li key={`return ${claim.number}`} class="stack tight">
+          <strong>Return {stageText(claim)}</strong>
           <span>
-            {unitsText(order, lines)}: <Words text={reason} />
+            {unitsText(order, claim.lines)}
+            {claim.amount && `. The buyer has kept that, and got ${moneyText(claim.amount)}.`}
           </span>
-          {answer && (
-            <span>
-              Your answer: <Words text={answer} />
+          {wordsAbout(claim).map(({ by, text }, place) => (
+            <span key={place}>
+              {speakers[by]}: <Words text={text} />
             </span>
-          )}
-          <small class="muted">Requested {timeText(requestedAt)}</small>
+          ))}
+          <small class="muted">Requested {timeText(claim.requestedAt)}</small>
+        </li>
+      ))}
+      {order.remarks?.map(({ by, text, at }, place) => (
+        <li key={`remark ${place}`} class="stack tight">
+          <strong>{speakers[by]} refunded a part</strong>
+          <Words text={text} />
+          <small class="muted">{timeText(at)}</small>
         </li>
       ))}
     </ul>

@@ -1,10 +1,11 @@
 /** The page of one order, and the way to it from a sale. */
-import { ReceiptText } from 'lucide-preact'
+import { ReceiptText, Undo2 } from 'lucide-preact'
 import type { ComponentChildren } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { useLocation } from 'preact-iso/router'
+import { leftOf } from '../../../roles/api/order-money.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
-import { Empty } from '../../kit/components.tsx'
+import { Button, Empty } from '../../kit/components.tsx'
 import { Heading, NotFound } from '../../kit/frame.tsx'
 import { Loaded, useLoad } from '../../kit/loading.tsx'
 import { moneyText } from '../../kit/market.ts'
@@ -40,9 +41,12 @@ export function OrderPage({ id }: IdProps) {
             <div class="with-side">
               <section class="card stack" aria-label="History">
                 <h2>History</h2>
-                <History order={order} />
+                <History
+                  order={order}
+                  onCorrect={(parcel) => setTask({ seen: order, to: { parcel } })}
+                />
               </section>
-              <Amounts order={order} />
+              <Amounts order={order} onRefund={() => setTask({ seen: order, to: 'refund' })} />
             </div>
           </>
         )}
@@ -51,7 +55,14 @@ export function OrderPage({ id }: IdProps) {
   )
 }
 
-function Amounts({ order: { id, total, postage, refunded } }: { readonly order: OrderBody }) {
+function Amounts({
+  order,
+  onRefund,
+}: {
+  readonly order: OrderBody
+  readonly onRefund: () => void
+}) {
+  const { id, total, postage, refunded } = order
   const amounts = [
     ['Goods', total.amount - postage.amount],
     ['Postage', postage.amount],
@@ -72,6 +83,11 @@ function Amounts({ order: { id, total, postage, refunded } }: { readonly order: 
       <a class="button" href={`/orders/${id}/receipt`}>
         <ReceiptText size={18} /> Receipt
       </a>
+      {leftOf(order) > 0 && (
+        <Button icon={Undo2} onClick={onRefund}>
+          Refund a part
+        </Button>
+      )}
     </section>
   )
 }

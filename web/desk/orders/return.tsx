@@ -1,68 +1,79 @@
-/** The dialog in which a seller refunds or declines a return. */
-import { useState } from 'preact/hooks'
+/** The dialog in which a seller accepts, refunds or declines a return. */
 import { orderLimits } from '../../../common/orders/orders.ts'
-import { countOf, unitsBy } from '../../../roles/api/order-progress.ts'
-import type { OrderBody } from '../../../roles/api/orders.ts'
-import { Button, Choice, Field, Form } from '../../kit/components.tsx'
-import { moneyText } from '../../kit/market.ts'
+import { claimedIn, type OrderReturn } from '../../../roles/api/order-progress.ts'
+import { Button, Field, Form } from '../../kit/components.tsx'
+import { moneyText, settings } from '../../kit/market.ts'
 import { unitsText } from '../../kit/orders.tsx'
-import { fates } from '../refund.tsx'
+import { useReturnRefund } from '../../kit/refund-fields.tsx'
 import { seller } from '../seller.ts'
 import { DecisionDialog, DecisionProblem, type DecisionProps, useDecision } from './decision.tsx'
 import { Words } from './facts.tsx'
-import { worthOf } from './units.ts'
 
 export type ReturnAnswer = {
-  readonly request: OrderBody['returns'][number]
-  readonly state: 'refunded' | 'declined'
+  readonly request: OrderReturn
+  readonly state: 'accepted' | 'refunded' | 'declined'
+}
+
+const verbs = { accepted: 'Accept', refunded: 'Refund', declined: 'Decline' }
+
+const hints = {
+  accepted: 'Where and how to send the goods. You refund when they are back.',
+  refunded: 'Optional. The buyer sees it.',
+  declined: 'Optional. The buyer sees it, and can ask the marketplace to decide.',
 }
 
 export function ReturnDialog({ request, state, ...props }: DecisionProps & ReturnAnswer) {
   const decision = useDecision(props)
   const { order, isBusy, isFixed } = decision
-  const [fate, setFate] = useState('restock')
   const isRefund = state === 'refunded'
-  // A refund of the sale may have covered some of the units already.
-  const owed = unitsBy(order, ({ itemId, shipped, returned }) =>
-    Math.min(countOf(itemId, request.lines), shipped - returned),
-  )
-  const total = moneyText({ amount: worthOf(order, owed) })
+  const { chosen, fields } = useReturnRefund(order, request, isFixed)
+  const { total: amountInAll = 0, amount, ...refund } = chosen ?? {}
+  const total = moneyText({ amount: amountInAll })
+  const money = amount && { amount: { amount, currency: settings.currency } }
   const named = { orderId: order.id, number: request.number }
-  const restock = isRefund && fate === 'restock'
+
   const decide = (answer: string) =>
     decision.send(
-      (options) => seller.decideReturn(named, { state, restock, answer }, options),
+      (options) =>
+        seller.decideReturn(
+          named,
+          { state, answer, ...(isRefund && { ...refund, ...money }) },
+          options,
+        ),
       isRefund
         ? `${total} for order ${order.id} is on its way back to the buyer.`
-        : `The return of order ${order.id} is declined.`,
+        : `The return of order ${order.id} is ${state}.`,
     )
-  const title = `${isRefund ? 'Refund' : 'Decline'} the return of order ${order.id}?`
+
+  const isOff = isRefund && chosen === undefined
   return (
-    <DecisionDialog title={title} decision={decision} isPossible>
-      <Form onSubmit={(text) => decide(text('answer'))}>
+    <DecisionDialog
+      title={`${verbs[state]} the return of order ${order.id}?`}
+      decision={decision}
+      isPossible
+    >
+      <Form onSubmit={(text) => isOff || decide(text('answer'))}>
         <p>
-          {unitsText(order, request.lines)}: <Words text={request.reason} />
+          {unitsText(order, claimedIn(order, request))}: <Words text={request.reason} />
         </p>
-        {isRefund && (
-          <Choice
-            label="The units"
-            value={fate}
-            options={fates}
-            onChange={(chosen) => isFixed || setFate(chosen)}
-          />
-        )}
+        {isRefund && fields}
         <Field
-          label="Answer"
+          label={state === 'accepted' ? 'Instructions' : 'Answer'}
           name="answer"
           dir="auto"
+          required={state === 'accepted'}
           maxLength={orderLimits.reason}
           readOnly={isFixed}
-          hint="Optional. The buyer sees it."
+          hint={hints[state]}
         />
-        {isRefund && order.postage.amount > 0 && <p>You keep the postage.</p>}
         <DecisionProblem decision={decision} />
-        <Button type="submit" look={isRefund ? 'primary' : 'danger'} isBusy={isBusy}>
-          {isRefund ? `Refund ${total}` : 'Decline the return'}
+        <Button
+          type="submit"
+          look={state === 'declined' ? 'danger' : 'primary'}
+          isBusy={isBusy}
+          isOff={isOff}
+        >
+          {isRefund ? `Refund ${chosen ? total : ''}` : `${verbs[state]} the return`}
         </Button>
       </Form>
     </DecisionDialog>

@@ -1,11 +1,12 @@
 /** The dialog in which a seller says that a parcel has left, or that the buyer has collected it. */
 import { orderLimits } from '../../../common/orders/orders.ts'
 import { countOf, openOf, shippable, toPack } from '../../../roles/api/order-progress.ts'
+import type { OrderBody } from '../../../roles/api/orders.ts'
 import { Button, Field, Form, Notice } from '../../kit/components.tsx'
 import { unitsText } from '../../kit/orders.tsx'
 import { stored } from '../../kit/settings.ts'
 import { seller } from '../seller.ts'
-import { UnitFields, useChosenUnits } from './chosen-units.tsx'
+import { UnitFields, useChosenUnits } from '../../kit/chosen-units.tsx'
 import { DecisionDialog, DecisionProblem, type DecisionProps, useDecision } from './decision.tsx'
 import { Destination } from './facts.tsx'
 
@@ -62,14 +63,20 @@ export function ShipDialog(props: DecisionProps) {
 }
 
 /** The tracking number has the focus, so one scan of the label ships the parcel. */
-function CarrierFields({ isFixed }: { readonly isFixed: boolean }) {
+export function CarrierFields({
+  isFixed,
+  first,
+}: {
+  readonly isFixed: boolean
+  readonly first?: OrderBody['shipments'][number] | undefined
+}) {
   return (
     <div class="carrier">
       <Field
         label="Carrier"
         name="carrier"
         dir="auto"
-        defaultValue={lastCarrier.read() ?? ''}
+        defaultValue={(first ? first.carrier : lastCarrier.read()) ?? ''}
         maxLength={orderLimits.carrier}
         readOnly={isFixed}
         hint="Optional."
@@ -79,6 +86,7 @@ function CarrierFields({ isFixed }: { readonly isFixed: boolean }) {
         name="trackingNumber"
         autocomplete="off"
         autofocus
+        defaultValue={first?.trackingNumber ?? ''}
         maxLength={orderLimits.trackingNumber}
         readOnly={isFixed}
         hint="Optional. Type or scan it."

@@ -21,7 +21,7 @@ type Props = {
 const date = new Intl.DateTimeFormat(undefined, { dateStyle: 'long' })
 
 export function Slip({ order, sender, units, after }: Props) {
-  const { id, placedAt, contact, shippingMethod } = order
+  const { id, placedAt, contact, shippingMethod, note } = order
   const total = units.reduce((sum, { quantity }) => sum + quantity, 0)
   return (
     <article class="paper slip" aria-label={`Packing slip of order ${id}`}>
@@ -43,6 +43,7 @@ export function Slip({ order, sender, units, after }: Props) {
         <Fact name="Bought at" text={order.boughtAt ?? brand.value.name} />
         <Fact name="Contact" text={contact} />
         <Fact name="Shipping" text={shippingMethod} />
+        <Fact name="Note" text={note} />
       </dl>
       <table>
         <caption>In this parcel: {counted(total, 'unit')}</caption>

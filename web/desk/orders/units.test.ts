@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest'
+import { postageFreedBy } from '../../../roles/api/order-money.ts'
 import { shippable, takenFromStores, toPack } from '../../../roles/api/order-progress.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
-import { changesOf, needsSeller, refundOf } from './units.ts'
+import { changesOf, needsSeller } from './units.ts'
 
 const units = (quantity: number) => [{ itemId: '1-1', quantity }]
 const part = (state: string, quantity: number) => ({ state, lines: units(quantity) })
@@ -31,10 +32,17 @@ it('an order that stores deliver waits for its seller only after a restore', () 
   expect(needsSeller(orderWith({ parts, isRestored: true }))).toBe(true)
 })
 
-it('the postage goes back only if nothing was shipped and nothing is left', () => {
-  expect(refundOf(orderWith({ cancelled: 1 }), units(5))).toEqual({ goods: 5_000, postage: 500 })
-  expect(refundOf(orderWith({ cancelled: 1 }), units(4)).postage).toBe(0)
-  expect(refundOf(orderWith({ shipped: 1 }), units(5)).postage).toBe(0)
+it('without a rate, the postage goes back only if nothing was shipped and nothing is left', () => {
+  expect(postageFreedBy(orderWith({ cancelled: 1 }), units(5))).toBe(500)
+  expect(postageFreedBy(orderWith({ cancelled: 1 }), units(4))).toBe(0)
+  expect(postageFreedBy(orderWith({ shipped: 1 }), units(5))).toBe(0)
+})
+
+it('with a rate, the postage falls to that of the units that are left', () => {
+  const postageRate = { first: { amount: 250 }, further: { amount: 50 } }
+  expect(postageFreedBy(orderWith({ shipped: 1, postageRate }), units(5))).toBe(250)
+  const refundable = { postage: { amount: 300 } }
+  expect(postageFreedBy(orderWith({ postageRate, refundable }), units(1))).toBe(0)
 })
 
 it('tells what has happened between two looks', () => {

@@ -1,4 +1,4 @@
-/** Which orders wait for their seller, what cancelling refunds, and what has changed. */
+/** Which orders wait for their seller, and what has changed. */
 import {
   acceptedOf,
   countOf,
@@ -11,18 +11,6 @@ import type { OrderBody, OrderUnits } from '../../../roles/api/orders.ts'
 /** A restored order counts even if stores have it: only its seller can say how it goes on. */
 export const needsSeller = (order: OrderBody): boolean =>
   toPack(order).length > 0 || order.isRestored === true || waitingReturns(order).length > 0
-
-/** In minor units. */
-export const worthOf = ({ lines }: OrderBody, units: OrderUnits): number =>
-  lines.reduce((sum, { itemId, price }) => sum + price.amount * countOf(itemId, units), 0)
-
-/** In minor units. The postage goes back only if nothing was shipped and nothing is left. */
-export function refundOf(order: OrderBody, units: OrderUnits): { goods: number; postage: number } {
-  const isAll = order.lines.every(
-    ({ itemId, open, shipped }) => shipped === 0 && open === countOf(itemId, units),
-  )
-  return { goods: worthOf(order, units), postage: isAll ? order.postage.amount : 0 }
-}
 
 const requestedOf = ({ cancellation }: OrderBody): OrderUnits => cancellation?.lines ?? []
 

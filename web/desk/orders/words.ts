@@ -1,5 +1,7 @@
 /** What the desk says about an order. */
+import { leftOf } from '../../../roles/api/order-money.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
+import { moneyText } from '../../kit/market.ts'
 import { unitsText } from '../../kit/orders.tsx'
 import { isolated } from '../../kit/words.ts'
 import { changesOf } from './units.ts'
@@ -43,8 +45,10 @@ export function cancelledText(before: OrderBody, now: OrderBody): string | undef
 /** What a seller who has seen `before` must know before deciding. Empty: nothing. */
 export function changeText(before: OrderBody, now: OrderBody): string {
   const { shipped, accepted, requested } = changesOf(before, now)
+  const less = leftOf(before) - leftOf(now)
   return [
-    cancelledText(before, now),
+    cancelledText(before, now) ||
+      (less > 0 && `${moneyText({ amount: less })} of it has been refunded.`),
     shipped.length > 0 && `Already shipped: ${unitsText(now, shipped)}.`,
     accepted.length > 0 && `A store has accepted ${unitsText(now, accepted)}.`,
     requested.length > 0 && `The buyer asks to cancel ${unitsText(now, requested)}.`,

@@ -1,4 +1,5 @@
 /** A receipt and its credit notes as they are printed, each on a sheet of its own. */
+import { adjustmentText } from '../../../roles/api/order-money.ts'
 import type { DocumentBody, OrderReceiptBody } from '../../../roles/api/receipts.ts'
 import { brand } from '../brand/brand.tsx'
 import { moneyText } from '../market.ts'
@@ -119,7 +120,12 @@ function Lines({ of, document: { lines } }: DocumentProps & { readonly of: strin
 
 type SumsProps = DocumentProps & { readonly totalName: string; readonly taxPercent: number }
 
-function Sums({ document: { postage, total, tax }, totalName, taxPercent }: SumsProps) {
+function Sums({
+  document: { lines, postage, adjustment, total, tax },
+  totalName,
+  taxPercent,
+}: SumsProps) {
+  const goods = total.amount - postage.amount - (adjustment?.amount ?? 0)
   const sum = (name: string, amount: number) => (
     <div class={name === totalName ? 'grand' : undefined}>
       <dt>{name}</dt>
@@ -128,8 +134,9 @@ function Sums({ document: { postage, total, tax }, totalName, taxPercent }: Sums
   )
   return (
     <dl class="receipt-sums">
-      {postage.amount > 0 && sum('Goods', total.amount - postage.amount)}
+      {lines.length > 0 && goods !== total.amount && sum('Goods', goods)}
       {postage.amount > 0 && sum('Postage', postage.amount)}
+      {adjustment && sum(adjustmentText(adjustment.amount), adjustment.amount)}
       {sum(totalName, total.amount)}
       {taxPercent > 0 && sum(`Includes tax at ${percentText(taxPercent)}`, tax.amount)}
       {taxPercent > 0 && sum('Without tax', total.amount - tax.amount)}

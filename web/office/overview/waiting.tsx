@@ -4,6 +4,7 @@ import {
   Banknote,
   CircleCheck,
   CirclePause,
+  Clock,
   CreditCard,
   Flag,
   Handshake,
@@ -11,11 +12,14 @@ import {
   type LucideIcon,
   MailWarning,
   MailX,
+  Scale,
   ShieldQuestionMark,
+  Undo2,
   UserRoundCheck,
 } from 'lucide-preact'
 import { useEffect } from 'preact/hooks'
 import type { OverviewBody } from '../../../office/api/marketplace-bodies.ts'
+import { moneyText } from '../../kit/market.ts'
 import { counted, listed } from '../../kit/words.ts'
 import { office } from '../office.ts'
 import { Card } from '../parts/layout.tsx'
@@ -30,7 +34,7 @@ const COUNT_MAX = 1_000
 
 const latest = signal<Waiting | undefined>(undefined)
 
-export const countOf = (...kinds: Exclude<keyof Waiting, 'pausedPartners'>[]): number =>
+export const countOf = (...kinds: Exclude<keyof Waiting, 'pausedPartners' | 'payable'>[]): number =>
   kinds.reduce((sum, kind) => sum + Number(latest.value?.[kind] ?? 0), 0)
 
 /** Keeps the counts up to date for as long as it is rendered. */
@@ -77,6 +81,38 @@ const tasksOf = (waiting: Waiting): Task[] => [
     href: '/sales?show=problems',
   },
   {
+    count: waiting.lostDisputes,
+    thing: 'lost dispute',
+    rest: 'to decide',
+    hint: 'Its money is held until you say who bears it.',
+    icon: CreditCard,
+    href: '/sales?show=waiting',
+  },
+  {
+    count: waiting.failedRefunds,
+    thing: 'failed refund',
+    rest: 'to pay',
+    hint: 'The buyer is owed money.',
+    icon: Undo2,
+    href: '/sales?show=waiting',
+  },
+  {
+    count: waiting.claims,
+    thing: 'return',
+    rest: 'to decide',
+    hint: 'The buyer has asked you, or has waited too long.',
+    icon: Scale,
+    href: '/sales?show=waiting',
+  },
+  {
+    count: waiting.lateOrders,
+    thing: 'order',
+    rest: 'late',
+    hint: 'Ask the seller, or refund what has not left.',
+    icon: Clock,
+    href: '/sales?show=waiting',
+  },
+  {
     count: waiting.reviews,
     thing: 'purchase',
     rest: 'to review',
@@ -97,6 +133,13 @@ const tasksOf = (waiting: Waiting): Task[] => [
     thing: 'payout',
     rest: 'open',
     hint: 'Send the file, or mark what the bank has done.',
+    icon: Banknote,
+    href: '/payouts',
+  },
+  {
+    count: Number(waiting.payable.amount > 0 && !waiting.payoutsLocked),
+    rest: `${moneyText(waiting.payable)} can be paid out`,
+    hint: 'Make a run of payouts.',
     icon: Banknote,
     href: '/payouts',
   },
@@ -148,8 +191,8 @@ export function WaitingCard({ waiting }: { readonly waiting: Waiting }) {
     <Card title="Waiting for you">
       {tasks.length === 0 ? (
         <p class="all-done muted">
-          <CircleCheck size={22} /> Nothing. Purchases to review, open payouts, reported items, new
-          sellers and stuck mail would show up here.
+          <CircleCheck size={22} /> Nothing. Late orders, returns, failed refunds, purchases to
+          review, payouts, reported items, new sellers and stuck mail would show up here.
         </p>
       ) : (
         <ul class="tasks">

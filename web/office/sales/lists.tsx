@@ -1,5 +1,7 @@
 /** The lists of purchases and orders. */
 import { Hourglass, ReceiptText, ShieldCheck, Truck } from 'lucide-preact'
+import { patienceMs } from '../../../common/orders/orders.ts'
+import { DAY_MS } from '../../../common/time.ts'
 import type { ManagedOrderBody, ManagedPurchaseBody } from '../../../office/api/bodies.ts'
 import { Badge, Empty } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
@@ -81,10 +83,67 @@ export function SalesPage() {
     count: countOf('paymentProblems'),
     content: <Problems />,
   }
-  const tabs = [{ name: 'orders', text: 'Orders', content: orders }, ...purchases, problems]
+  const waiting = {
+    name: 'waiting',
+    text: 'To decide',
+    count: countOf(...waitingOrders.map(({ counted }) => counted)),
+    content: <WaitingOrders />,
+  }
+  const tabs = [
+    { name: 'orders', text: 'Orders', content: orders },
+    waiting,
+    ...purchases,
+    problems,
+  ]
   const isShown = ({ name }: Tab): boolean =>
     site.paymentProvider === 'stripe' || !['unpaid', 'problems'].includes(name)
   return <Tabbed title="Sales" tabs={tabs.filter(isShown)} />
+}
+
+const days = (ms: number): string => `${ms / DAY_MS} days`
+
+const waitingOrders = [
+  {
+    waiting: 'claim',
+    counted: 'claims',
+    title: 'Returns',
+    none: `No return is appealed, unanswered for ${days(patienceMs.operator)}, or accepted ${days(patienceMs.wayBack)} ago.`,
+  },
+  {
+    waiting: 'late',
+    counted: 'lateOrders',
+    title: 'Late orders',
+    none: `No order has been open for ${days(patienceMs.operator)}.`,
+  },
+  {
+    waiting: 'refund',
+    counted: 'failedRefunds',
+    title: 'Failed refunds',
+    none: 'No order owes its buyer a refund that has failed.',
+  },
+  {
+    waiting: 'dispute',
+    counted: 'lostDisputes',
+    title: 'Lost disputes',
+    none: 'No lost dispute waits for a decision.',
+  },
+] as const
+
+function WaitingOrders() {
+  return (
+    <div class="stack wide">
+      {waitingOrders.map(({ waiting, title, none }) => (
+        <section key={waiting} class="stack" aria-label={title}>
+          <h2>{title}</h2>
+          <List
+            load={() => office.listOrders({ waiting })}
+            row={orderRow}
+            empty={<p class="muted">{none}</p>}
+          />
+        </section>
+      ))}
+    </div>
+  )
 }
 
 /** `2 × Shirt and 3 more`. */

@@ -1,24 +1,33 @@
 /** The page of an order: its goods, where they go, and what has happened to them. */
 import { ReceiptText } from 'lucide-preact'
 import type { ManagedOrderBody } from '../../../office/api/bodies.ts'
-import { shipmentText } from '../../../roles/api/order-progress.ts'
+import { leftOf } from '../../../roles/api/order-money.ts'
+import { shipmentText, stageText, wordsAbout } from '../../../roles/api/order-progress.ts'
 import { Badge } from '../../kit/components.tsx'
 import { Heading } from '../../kit/frame.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { Address, OrderBadges, unitsText } from '../../kit/orders.tsx'
 import { ReceiptPage } from '../../kit/receipt/page.tsx'
-import { capitalized, isolated, timeText } from '../../kit/words.ts'
+import { capitalized, isolated, listed, timeText } from '../../kit/words.ts'
 import { office } from '../office.ts'
-import { Card, Detail, Entry, Facts, Words } from '../parts/layout.tsx'
+import { Card, Detail, Entry, Facts, TallEntry, Words } from '../parts/layout.tsx'
 import { ItemLink, Party, PurchaseLink, Seller } from '../parts/links.tsx'
 import { asOperator } from '../session.ts'
-import { useView } from '../views.ts'
+import { useRefresh, useView } from '../views.ts'
+import { DecideReturn, Disputes, FailedRefund, RefundOrder } from './order-decisions.tsx'
 
 type Props = { readonly order: ManagedOrderBody }
 
+function isRefunding(order: ManagedOrderBody): boolean {
+  const { total, refunded, owed } = order
+  return refunded.amount + (owed?.amount ?? 0) + leftOf(order) < total.amount
+}
+
 export function OrderPage({ id }: { readonly id: string }) {
+  const view = useView(id, () => office.getOrder(Number(id)))
+  useRefresh(view, view.value && isRefunding(view.value) ? 1_000 : undefined)
   return (
-    <Detail title="Order" from={useView(id, () => office.getOrder(Number(id)))}>
+    <Detail title="Order" from={view}>
       {(order) => <Order order={order} />}
     </Detail>
   )
@@ -44,8 +53,11 @@ function Order({ order }: Props) {
           <a class="button" href={`/orders/${id}/receipt`}>
             <ReceiptText size={18} /> Receipt
           </a>
+          <RefundOrder order={order} />
         </div>
       </Heading>
+      <FailedRefund order={order} />
+      <Disputes order={order} />
       <div class="with-side">
         <div class="stack wide">
           <Lines order={order} />
@@ -72,6 +84,7 @@ function Order({ order }: Props) {
           </Card>
           <Card title="Delivery">
             <Destination order={order} />
+            {order.note && <Facts of={{ Note: <Words text={order.note} /> }} />}
           </Card>
         </div>
       </div>
@@ -128,6 +141,8 @@ function Destination({ order: { address, contact, pickup, delivery } }: Props) {
   )
 }
 
+const speakers = { buyer: 'The buyer', seller: 'The seller', operator: 'The marketplace' }
+
 function History({ order }: Props) {
   const { placedAt, parts, shipments, cancellation, returns } = order
   return (
@@ -156,6 +171,19 @@ function History({ order }: Props) {
             }
           >
             {unitsText(order, shipment.lines)}
+            {shipment.former && (
+              <small class="muted">
+                Corrected from{' '}
+                {listed(
+                  shipment.former.map((one) =>
+                    isolated(
+                      [one.carrier, one.trackingNumber].filter(Boolean).join(' ') || 'no tracking',
+                    ),
+                  ),
+                )}
+                .
+              </small>
+            )}
           </Entry>
         ))}
         {cancellation && (
@@ -163,16 +191,23 @@ function History({ order }: Props) {
             <Words text={cancellation.reason} />
           </Entry>
         )}
-        {returns.map(({ number, state, lines, reason, answer, requestedAt }) => (
-          <Entry key={`return ${number}`} title={`Return ${state}`} about={timeText(requestedAt)}>
-            <span>
-              {unitsText(order, lines)}: <Words text={reason} />
-            </span>
-            {answer && (
-              <span>
-                The seller’s answer: <Words text={answer} />
+        {returns.map((claim) => (
+          <TallEntry key={`return ${claim.number}`} title={`Return ${stageText(claim)}`}>
+            <small class="muted">
+              {timeText(claim.requestedAt)} · {unitsText(order, claim.lines)}
+              {claim.amount && ` · kept, for ${moneyText(claim.amount)}`}
+            </small>
+            {wordsAbout(claim).map(({ by, text }, place) => (
+              <span key={place}>
+                {speakers[by]}: <Words text={text} />
               </span>
-            )}
+            ))}
+            <DecideReturn order={order} claim={claim} />
+          </TallEntry>
+        ))}
+        {order.remarks?.map(({ by, text, at }, place) => (
+          <Entry key={`remark ${place}`} title={`Refund by the ${by}`} about={timeText(at)}>
+            <Words text={text} />
           </Entry>
         ))}
       </ul>

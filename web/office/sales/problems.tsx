@@ -47,7 +47,7 @@ const remedies: Readonly<Record<PaymentProblemBody['kind'], string>> = {
     'Do not refund it here, too. If the seller is to bear it, adjust the seller’s balance. Then dismiss it.',
   refund_repeated: 'Ask the buyer to pay the second refund back. Then dismiss it.',
   dispute:
-    'Deal with it at Stripe. If it is lost, the marketplace bears that, unless you adjust the seller’s balance.',
+    'Deal with it at Stripe. Its money is held. If it is lost, decide at its orders who bears that.',
 }
 
 function problemRow(problem: PaymentProblemBody, linksPurchase: boolean) {

@@ -6,8 +6,8 @@ import { refundFailure } from '../../../roles/api/refunds.ts'
 import { Badge, Notice } from '../../kit/components.tsx'
 import { Heading } from '../../kit/frame.tsx'
 import { moneyText } from '../../kit/market.ts'
-import { unitsTexts } from '../../kit/orders.tsx'
-import { capitalized, listed, sentence, timeText } from '../../kit/words.ts'
+import { refundedText } from '../../kit/orders.tsx'
+import { capitalized, sentence, timeText } from '../../kit/words.ts'
 import { office, site } from '../office.ts'
 import { Card, Detail, Entry, Facts, ListCard, Missing, Words, whole } from '../parts/layout.tsx'
 import { ItemLink, Party, Seller } from '../parts/links.tsx'
@@ -168,12 +168,11 @@ const refundBadges = {
 }
 
 function refundRow({ lines }: ManagedPurchaseBody, refund: RefundBody) {
-  const { id, state, total, postage, restock, reason, createdAt } = refund
-  const what = [...unitsTexts(lines, refund.lines), ...(postage ? ['postage'] : [])]
+  const { id, state, total, restock, reason, createdAt } = refund
   return (
     <Entry
       key={id}
-      title={capitalized(listed(what))}
+      title={capitalized(refundedText(lines, refund))}
       about={`${timeText(createdAt)}${restock && state === 'completed' && refund.lines.length > 0 ? ' · back on sale' : ''}`}
       end={
         <>

@@ -35,7 +35,9 @@ it.each([
   { what: 'some units', units: '1', shipped: 0, amount: 1_000 },
   { what: 'all units after one has left', units: '2', shipped: 1, amount: 2_000 },
 ])('counts the postage only if nothing will leave: $what', ({ units, shipped, amount }) => {
-  const orders = [{ sellerId: 7, lines: [{ itemId: '1-1', open: 2 - shipped, shipped }] }]
+  const orders = [
+    { sellerId: 7, lines: [{ itemId: '1-1', open: 2 - shipped, shipped, returned: 0 }] },
+  ]
   const chosen = { units: { '1-1': units }, postageOf: [] }
   expect(planOf({ ...paid, orders }, chosen)?.amount).toBe(amount)
 })

@@ -4,16 +4,24 @@ import type { ManagedOrderBody, ManagedPurchaseBody } from '../../../office/api/
 import type { RefundRequest } from '../../../office/api/requests.ts'
 
 type Line = Pick<ManagedPurchaseBody['lines'][number], 'itemId' | 'price' | 'quantity' | 'refunded'>
-type Postage = Pick<ManagedPurchaseBody['postage'][number], 'sender' | 'amount' | 'isRefunded'>
+type Postage = Pick<
+  ManagedPurchaseBody['postage'][number],
+  'sender' | 'amount' | 'isRefunded' | 'refunded'
+>
 
 type Order = Pick<ManagedOrderBody, 'sellerId' | 'soldBy' | 'isRestored'> & {
-  readonly lines: readonly Pick<ManagedOrderBody['lines'][number], 'itemId' | 'open' | 'shipped'>[]
+  readonly lines: readonly Pick<
+    ManagedOrderBody['lines'][number],
+    'itemId' | 'open' | 'shipped' | 'returned'
+  >[]
 }
 
 export type Paid = {
   readonly lines: readonly Line[]
   readonly postage: readonly Postage[]
   readonly orders: readonly Order[]
+  /** Amounts that have gone back may leave less than the units have cost. */
+  readonly refundable?: { readonly amount: number }
 }
 
 export type Chosen = {
@@ -32,6 +40,9 @@ export const unitsLeft = ({ quantity, refunded }: Line): number => quantity - re
 export const isPostageLeft = ({ amount, isRefunded }: Postage): boolean =>
   !isRefunded && amount.amount > 0
 
+export const postageLeft = ({ amount, refunded }: Postage): number =>
+  amount.amount - (refunded?.amount ?? 0)
+
 export function allOf({ lines, postage }: Paid): Chosen {
   return {
     units: Object.fromEntries(lines.map((line) => [line.itemId, String(unitsLeft(line))])),
@@ -47,7 +58,7 @@ export function unitsOf(line: Line, { units }: Chosen): number | undefined {
 
 /**
  * The senders whose orders this cancels before anything has left. Their postage goes back whether
- * or not it is asked for (`following` in db-products/orders/refunds.ts).
+ * or not it is asked for (db-products/orders/decide-refund.ts).
  */
 export function postageDue({ orders }: Paid, { units }: Chosen): string[] {
   const isCancelled = ({ lines }: Order): boolean =>
@@ -60,7 +71,7 @@ export function postageDue({ orders }: Paid, { units }: Chosen): string[] {
 
 /**
  * Undefined while a field is wrong, or nothing is chosen: an empty request would refund everything.
- * The request names all its parts, so it refunds `amount` or is refused.
+ * The request names all its parts, so it refunds at most `amount`.
  */
 export function planOf(paid: Paid, chosen: Chosen): Plan | undefined {
   const lines: { itemId: string; quantity: number }[] = []
@@ -75,7 +86,10 @@ export function planOf(paid: Paid, chosen: Chosen): Plan | undefined {
   const postage = paid.postage.filter((one) => isPostageLeft(one) && senders.includes(one.sender))
   if (lines.length + postage.length === 0) return undefined
   return {
-    amount: postage.reduce((sum, one) => sum + one.amount.amount, amount),
+    amount: Math.min(
+      postage.reduce((sum, one) => sum + postageLeft(one), amount),
+      paid.refundable?.amount ?? Infinity,
+    ),
     request: {
       ...(lines.length > 0 && { lines }),
       ...(postage.length > 0 && { postageOf: postage.map(({ sender }) => sender) }),

@@ -1,11 +1,14 @@
 /** The dialog in which an operator refunds all or part of a purchase. */
 import { Undo2 } from 'lucide-preact'
 import { useState } from 'preact/hooks'
+import type { UnitSource } from '../../../common/orders/refunds.ts'
 import type { ManagedPurchaseBody } from '../../../office/api/bodies.ts'
 import type { RefundRequest } from '../../../office/api/requests.ts'
+import { hasBothKinds } from '../../../roles/api/order-progress.ts'
 import { followRefund } from '../../../roles/api/refunds.ts'
 import { Choice } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
+import { SourceChoice } from '../../kit/refund-fields.tsx'
 import { isolated } from '../../kit/words.ts'
 import { office } from '../office.ts'
 import { ActionDialog, type Closing, Opener } from '../parts/action.tsx'
@@ -16,6 +19,7 @@ import {
   allOf,
   type Paid,
   postageDue,
+  postageLeft,
   type Chosen,
   isPostageLeft,
   planOf,
@@ -51,13 +55,23 @@ function RefundDialog({ purchase, onClose }: Props & Closing) {
   const [restock, setRestock] = useState(false)
   const chosen = extent === 'all' ? allOf(purchase) : part
   const plan = planOf(purchase, chosen)
+  const [from, setFrom] = useState('')
+  const mustAsk =
+    plan?.request.lines?.some(({ itemId, quantity }) =>
+      purchase.orders.some((order) => hasBothKinds(order, itemId, quantity)),
+    ) ?? false
   const choose = (changed: Chosen): void => {
     setPart(changed)
     setExtent('part')
   }
   const work = async (text: (name: string) => string): Promise<string> => {
     const planned = {
-      request: { ...plan?.request, restock, note: text('note') },
+      request: {
+        ...plan?.request,
+        ...(mustAsk && { from: from as UnitSource }),
+        restock,
+        note: text('note'),
+      },
       amount: plan?.amount ?? 0,
     }
     const { state, total } = await send(planned, async ({ request }, options) =>
@@ -69,7 +83,7 @@ function RefundDialog({ purchase, onClose }: Props & Closing) {
     <ActionDialog
       title="Refund this purchase"
       verb={earlier ? 'Ask again' : `Refund ${plan ? moneyText(plan) : ''}`}
-      isOff={(earlier ?? plan) === undefined}
+      isOff={earlier === undefined && (plan === undefined || (mustAsk && from === ''))}
       takesNote={earlier === undefined}
       {...{ work, onClose }}
     >
@@ -80,6 +94,7 @@ function RefundDialog({ purchase, onClose }: Props & Closing) {
           <fieldset class="stack bare" aria-label="What to refund" disabled={isBusy}>
             <Choice label="How much" value={extent} options={extents} onChange={setExtent} />
             <Units {...{ purchase, chosen, choose }} />
+            {mustAsk && <SourceChoice from={from} onChange={setFrom} />}
             <Postage {...{ purchase, chosen, choose }} />
             <label class="tick">
               <input
@@ -92,7 +107,7 @@ function RefundDialog({ purchase, onClose }: Props & Closing) {
             <small class="muted">
               The money goes back to the buyer’s card
               {purchase.cardLast4 && ` ending in ${purchase.cardLast4}`}, and nobody can undo that.
-              Shipped units are refunded first. Any others are cancelled in their order.
+              Units that have not left are cancelled in their order.
             </small>
           </fieldset>
         )
@@ -144,7 +159,8 @@ function Units({ purchase, chosen, choose }: PartProps) {
 }
 
 function Postage({ purchase, chosen, choose }: PartProps) {
-  return purchase.postage.filter(isPostageLeft).map(({ sender, seller, soldBy, amount }) => {
+  return purchase.postage.filter(isPostageLeft).map((paid) => {
+    const { sender, seller, soldBy } = paid
     const isDue = postageDue(purchase, chosen).includes(sender)
     const others = chosen.postageOf.filter((one) => one !== sender)
     return (
@@ -157,7 +173,7 @@ function Postage({ purchase, chosen, choose }: PartProps) {
             choose({ ...chosen, postageOf: checked ? [...others, sender] : others })
           }
         />
-        {moneyText(amount)} of postage from{' '}
+        {moneyText({ amount: postageLeft(paid) })} of postage from{' '}
         {isolated(seller ? nameOf(seller) : (soldBy ?? 'the marketplace'))}
         {isDue && ', as nothing will be shipped'}
       </label>

@@ -17,11 +17,12 @@ import { Button } from '../../kit/components.tsx'
 import { toast } from '../../kit/frame.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { OrderBadges, unitsText } from '../../kit/orders.tsx'
-import { timeText } from '../../kit/words.ts'
+import { isolated, timeText } from '../../kit/words.ts'
 import { inOneLine } from '../delivery/addresses.tsx'
 import { Line } from '../items.tsx'
 import { isAbout, type Refund, Refunds } from './refunds.tsx'
 import { RequestDialog, type RequestKind } from './request.tsx'
+import { ReturnActions } from './return-actions.tsx'
 import { Vote } from './vote.tsx'
 import { cancellable, returnable, type Whereabouts, whereaboutsOf } from './whereabouts.ts'
 
@@ -52,7 +53,7 @@ export function Order({
       </div>
       <ul class="whereabouts">
         {whereaboutsOf(order, ownRefunds).map((entry, place) => (
-          <Entry key={place} entry={entry} order={order} />
+          <Entry key={place} entry={entry} order={order} onChange={onChange} />
         ))}
         {order.state !== 'cancelled' && !order.isUntracked && <Destination order={order} />}
         {order.state === 'open' && order.pickupCode && <PickupCode code={order.pickupCode} />}
@@ -94,8 +95,13 @@ export function Order({
 
 const icons = { waiting: Clock, store: Store, shipped: Truck, cancelled: CircleX, return: Undo2 }
 
-function Entry({ entry, order: { lines } }: Props & { readonly entry: Whereabouts }) {
-  const { kind, title, units, notes = [], trackingNumber, at } = entry
+function Entry({
+  entry,
+  order,
+  onChange,
+}: Props & { readonly entry: Whereabouts; readonly onChange: () => void }) {
+  const { kind, title, units, notes = [], trackingNumber, at, claim } = entry
+  const { lines } = order
   const Icon = icons[kind]
   const isWhole = lines.every((line) =>
     units.some(({ itemId, quantity }) => itemId === line.itemId && quantity === line.quantity),
@@ -112,6 +118,7 @@ function Entry({ entry, order: { lines } }: Props & { readonly entry: Whereabout
           </small>
         ))}
         {trackingNumber && <TrackingNumber text={trackingNumber} />}
+        {claim && <ReturnActions order={order} claim={claim} onChange={onChange} />}
       </div>
     </li>
   )
@@ -155,7 +162,10 @@ function Destination({ order }: Props) {
   return (
     <li class="with-icon muted">
       <MapPin size={20} />
-      <small>{destinationText(order)}</small>
+      <small>
+        {destinationText(order)}
+        {order.note && <div>Your note: “{isolated(order.note)}”</div>}
+      </small>
     </li>
   )
 }

@@ -4,14 +4,16 @@ import type { OrderBody } from '../../../roles/api/orders.ts'
 import { refundFailure } from '../../../roles/api/refunds.ts'
 import { Notice } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
-import { type NamedLines, unitsTexts } from '../../kit/orders.tsx'
-import { listed, timeText } from '../../kit/words.ts'
+import { type NamedLines, refundedText } from '../../kit/orders.tsx'
+import { timeText } from '../../kit/words.ts'
 
 export type Refund = PurchaseBody['refunds'][number]
 
-/** The operator can refund the lines of several orders at once. That is about none of them. */
-export const isAbout = ({ lines }: Refund, order: OrderBody): boolean =>
-  lines.length > 0 && lines.every(({ itemId }) => order.lines.some((own) => own.itemId === itemId))
+/** A refund of 0.3.0 may have the lines of several orders. That is about none of them. */
+export const isAbout = ({ orderId, lines }: Refund, order: OrderBody): boolean =>
+  orderId === order.id ||
+  (lines.length > 0 &&
+    lines.every(({ itemId }) => order.lines.some((own) => own.itemId === itemId)))
 
 const refundWords = {
   pending: { tone: 'plain', verb: 'is on its way back' },
@@ -29,12 +31,12 @@ type Props = {
 
 export function Refunds({ refunds, lines, withReasons }: Props) {
   return refunds.map((refund) => {
-    const { id, state, total, createdAt, postage, reason } = refund
+    const { id, state, total, createdAt, reason } = refund
     const { tone, verb } = refundWords[state]
-    const what = [...unitsTexts(lines, refund.lines), ...(postage ? ['the postage'] : [])]
     return (
       <Notice key={id} tone={tone}>
-        {moneyText(total)} {verb} to your card, for {listed(what)}. {withReasons && reason}{' '}
+        {moneyText(total)} {verb} to {refund.isPaidElsewhere ? 'you' : 'your card'}, for{' '}
+        {refundedText(lines, refund)}. {withReasons && reason}{' '}
         {state === 'failed' && refundFailure(refund)}{' '}
         <small class="figure">{timeText(createdAt)}</small>
       </Notice>

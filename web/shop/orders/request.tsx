@@ -23,7 +23,7 @@ const kinds = {
     offer: cancellable,
     send: buyer.cancelOrder,
     label: 'Reason (optional)',
-    terms: 'You get their price back, and the postage too if nothing at all is shipped.',
+    terms: 'You get their price back, and what the postage falls without them.',
     verb: 'Cancel',
     outcome: ({ cancellation }: OrderBody) =>
       cancellation?.state === 'requested'
@@ -35,7 +35,7 @@ const kinds = {
     offer: returnable,
     send: buyer.requestReturn,
     label: 'Reason',
-    terms: 'The seller decides, and answers here. A return does not refund the postage.',
+    terms: 'The seller answers here. If it declines, you can ask the marketplace to decide.',
     verb: 'Ask to return',
     outcome: () => 'The seller has your request.',
   },

@@ -1,8 +1,12 @@
 /** Says where the units of an order are, and what the buyer has asked for. */
 import { unitsIn } from '../../../common/money.ts'
-import { RETURN_REASON } from '../../../common/orders/orders.ts'
 import {
+  claimedIn,
+  keptOf,
+  type OrderReturn,
   openOf,
+  stageOf,
+  wordsAbout,
   shipmentText,
   toPack,
   unitsBy,
@@ -19,17 +23,20 @@ export type Whereabouts = {
   readonly notes?: readonly string[]
   readonly trackingNumber?: string | null
   readonly at?: string
+  readonly claim?: OrderReturn
 }
 
 export const cancellable = (order: OrderBody): OrderUnits =>
   openOf(order, order.cancellation?.lines)
 
 export function returnable(order: OrderBody): OrderUnits {
-  const requested = waitingReturns(order).flatMap(({ lines }) => lines)
-  return unitsBy(order, ({ shipped, returned }) => shipped - returned, requested)
+  return keptOf(
+    order,
+    waitingReturns(order).flatMap((one) => claimedIn(order, one)),
+  )
 }
 
-type Refund = { readonly lines: OrderUnits; readonly reason?: string | null | undefined }
+type Refund = { readonly lines: OrderUnits; readonly kind?: string | undefined }
 
 /** `refunds`: those of this order. */
 export function whereaboutsOf(order: OrderBody, refunds: readonly Refund[] = []): Whereabouts[] {
@@ -42,13 +49,19 @@ export function whereaboutsOf(order: OrderBody, refunds: readonly Refund[] = [])
   }
   const withSeller = toPack(order)
   const title = pickup ? `The seller brings it to ${isolated(pickup.name)}` : 'Not shipped yet'
-  const waiting: Whereabouts = { kind: 'waiting', title, units: withSeller }
+  const waiting: Whereabouts =
+    pickup && order.readyAt
+      ? { kind: 'store', title: `Ready for you at ${isolated(pickup.name)}`, units: withSeller }
+      : { kind: 'waiting', title, units: withSeller }
   return [
     ...shipments.map((shipment) => ofShipment(shipment, order)),
     ...parts.map((part) => ofPart(part, order)),
     ...(withSeller.length > 0 ? [waiting] : []),
     ...ofCancellations(order, refunds),
     ...returns.map(ofReturn),
+    ...(order.remarks ?? []).map(({ by, text, at }): Whereabouts => {
+      return { kind: 'return', title: 'Refund', units: [], notes: quoted(speakers[by], text), at }
+    }),
   ]
 }
 
@@ -92,19 +105,27 @@ function ofCancellations(order: OrderBody, refunds: readonly Refund[]): Whereabo
   const notes = quoted(says, reason)
   // An order knows only its latest cancellation. A refund of fewer units shows that it had others.
   const hadOthers = refunds.some(
-    (refund) => refund.reason !== RETURN_REASON && unitsIn(refund.lines) < unitsIn(units),
+    (refund) =>
+      refund.kind !== 'return' && refund.lines.length > 0 && unitsIn(refund.lines) < unitsIn(units),
   )
   if (hadOthers) return [{ ...done, notes: [`The latest cancellation was by ${who}.`, ...notes] }]
   return [{ ...done, title: `Cancelled by ${who}`, notes }]
 }
 
+const speakers = { buyer: 'You', seller: 'The seller', operator: 'The marketplace' }
+
 const returnTitles = {
   requested: 'Return requested. The seller has yet to answer',
-  refunded: 'Return accepted',
+  accepted: 'Return accepted. You get your money when the goods are back',
+  appealed: 'The marketplace will decide about your return',
+  refunded: 'Return refunded',
   declined: 'Return declined',
+  withdrawn: 'Return withdrawn',
 }
 
-function ofReturn({ state, lines, reason, answer }: OrderBody['returns'][number]): Whereabouts {
-  const notes = [...quoted('You', reason), ...quoted('The seller', answer)]
-  return { kind: 'return', title: returnTitles[state], units: lines, notes }
+function ofReturn(claim: OrderReturn): Whereabouts {
+  const title = returnTitles[stageOf(claim)] + (claim.byOperator ? ' by the marketplace' : '')
+  const notes = wordsAbout(claim).flatMap(({ by, text }) => quoted(speakers[by], text))
+  if (claim.amount) notes.push('You keep the goods.')
+  return { kind: 'return', title, units: claim.lines, notes, claim }
 }

@@ -1,6 +1,7 @@
 /** Orders: lines × description, lines × sellers, lines × shipments, and long histories. */
 import { expect } from 'vitest'
-import { orderRefundId, orderLimits } from '../../../../common/orders/orders.ts'
+import { orderLimits, patienceMs } from '../../../../common/orders/orders.ts'
+import { orderRefundId } from '../../../../common/orders/refunds.ts'
 import { ERASED_AT_ONCE } from '../../../../db-products/consortium/orders/owner.ts'
 import { items } from '../../../../db-products/items/tables.ts'
 import { orderBooks, releases } from '../../../../db-products/ledger/tables.ts'
@@ -91,6 +92,34 @@ export const orderStory = story({
   },
 })
 
+export const troubleStory = story({
+  name: 'the longest order, when all goes wrong',
+  commands: [
+    ...['markReady', 'correctShipment', 'answerReturn', 'changeReturn', 'refundOrder'],
+    ...['refundSales', 'repeatRefunds', 'noteDispute', 'decideDispute'],
+  ] as const,
+  async run(group) {
+    await longestOrder(group)
+    const [lines, ofSeller, words] = [linesOf(LINES), { orderId, sellerId }, reason()]
+    await group.alter("UPDATE state.seller_orders SET refunds = refunds #- '{0}' #- '{0}' #- '{0}'")
+    await group.check('medium', 'markReady', ofSeller)
+    await group.check('medium', 'correctShipment', { ...ofSeller, number: 1, ...parcel() })
+    await group.prepare('requestReturn', { orderId, buyerId, lines, reason: words })
+    const claim = { orderId, number: orderLimits.returns, words }
+    await group.prepare('answerReturn', { ...claim, sellerId, stage: 'declined' })
+    await group.check('medium', 'changeReturn', { ...claim, buyerId, stage: 'appealed' })
+    await group.check('large', 'answerReturn', { ...claim, stage: 'refunded', restock: true })
+    await group.alter("UPDATE state.seller_orders SET refunds = refunds #- '{0}' #- '{0}' #- '{0}'")
+    const all = { shipped: lines, open: lines, amount: 1, restock: true, remark: words }
+    await group.check('large', 'refundOrder', { ...ofSeller, ...all })
+    await group.check('large', 'refundSales', { orderId, refundId: newId(), lines, restock: true })
+    await group.check('medium', 'repeatRefunds', ofSeller)
+    const lost = { orderId, disputeId: 'd'.repeat(255), state: 'lost', amount: price }
+    await group.check('large', 'noteDispute', lost)
+    await group.check('medium', 'decideDispute', { orderId, borneBy: 'seller' })
+  },
+})
+
 export const historyStory = story({
   name: 'a seller with a long history, which is suspended and deleted',
   commands: [
@@ -117,6 +146,9 @@ export const historyStory = story({
     await group.alter('DELETE FROM state.releases WHERE shipment > 1')
     await group.copyRow(releases, 5, { order_id: 'order_id + n' })
     await group.checkTime('large', HOLD_MS, 'SELECT FROM state.releases')
+    const late = 'SELECT FROM state.seller_orders WHERE reminded_at_ms IS NULL'
+    await group.alter("UPDATE state.seller_orders SET state = 'open', ready_at_ms = NULL")
+    await group.checkTime('large', patienceMs.reminder, late)
     await group.alter('DELETE FROM state.seller_orders WHERE id > $1', [orders])
 
     await group.check('medium', 'setSellerStanding', { sellerId, isSuspended: true, revision: 1 })

@@ -95,6 +95,7 @@ export class ModelStripe implements Takings {
     const ahead = (by?: Deadline) => by && { ...by, atUnixMs: by.atUnixMs + this.#aheadMs }
     return {
       amountProblem: client.amountProblem,
+      listDisputes: (by) => client.listDisputes(ahead(by)),
       openCheckout: (request, by) => client.openCheckout(request, ahead(by)),
       getPayment: (request, by) => client.getPayment(request, ahead(by)),
       capturePayment: (request, by) => client.capturePayment(request, ahead(by)),

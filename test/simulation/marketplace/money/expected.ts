@@ -25,20 +25,27 @@ export type Worth = Record<'goods' | 'postage' | 'commission' | 'released', numb
 export function expectedWorth(order: SellerOrderRow, facts: Facts, nowMs: number): Worth {
   const over = order.shipments.filter((_, n) => (facts.heldUntilMs[n] ?? Infinity) <= nowMs)
   const units = over.flatMap(({ lines }) => lines)
+  const open = order.returns.filter(({ state }) => state === 'requested')
+  const { granted, refunded } = order.rebates ?? {}
   const commissionOn = ({ price, quantity }: OrderLine, kept: number): number => {
     const whole = portion(price * quantity, facts.commissionPpm, 1_000_000)
     return whole - portion(whole, quantity - kept, quantity)
   }
   const releasedOf = (line: OrderLine): number => {
     // Nobody knows from which shipment a returned unit is, so it counts as a released one.
-    const kept = Math.max(0, countIn(units, line.serial) - line.returned)
+    const claimed = open.flatMap(({ lines }) => lines)
+    const answered = open.flatMap(({ answered = [] }) => answered)
+    const held = countIn(claimed, line.serial) - countIn(answered, line.serial)
+    const kept = Math.max(0, countIn(units, line.serial) - line.returned - held)
     return kept * line.price - commissionOn(line, kept)
   }
-  const isPostageEarned = order.postage_state === 'paid' && over.length > 0
+  const isPostageEarned = order.postage_state === 'paid' && over.length > 0 && open.length === 0
   return {
     goods: sumOf(order.lines, ({ price, quantity, refunded }) => price * (quantity - refunded)),
-    postage: order.postage_state === 'refunded' ? 0 : order.postage,
+    postage: order.postage_state === 'refunded' ? 0 : order.postage - (refunded?.postage ?? 0),
     commission: sumOf(order.lines, (line) => commissionOn(line, line.quantity - line.refunded)),
-    released: sumOf(order.lines, releasedOf) + (isPostageEarned ? order.postage : 0),
+    released:
+      sumOf(order.lines, releasedOf) +
+      (isPostageEarned ? order.postage - (granted?.postage ?? 0) : 0),
   }
 }

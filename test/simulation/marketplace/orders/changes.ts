@@ -96,7 +96,8 @@ function growthOf(line: OrderLine, { body, outcome, was, order, parts }: Change)
       }
     }
     case 'decideReturn': {
-      const asked = countIn(was.returns[body.number - 1]?.lines ?? [], line.serial)
+      const { lines = [], answered = [] } = was.returns[body.number - 1] ?? {}
+      const asked = countIn(lines, line.serial) - countIn(answered, line.serial)
       return { returned: exactly(body.refund ? Math.min(asked, kept) : 0) }
     }
     case 'countRefund': {

@@ -54,6 +54,10 @@ export class Ledger {
   readonly #zones = new Map<number, readonly Zone[]>()
   /** By purchase, and then by seller. */
   readonly #postage = new Map<string, Map<number, number>>()
+  /** By purchase and seller: what a further unit has cost. */
+  readonly #further = new Map<string, number>()
+  /** By order: how far its postage has fallen with cancelled units. */
+  readonly #fallen = new Map<number, number>()
   readonly #tallies = new Map<string, Tally>()
   readonly #complain: (problem: string) => void
 
@@ -69,6 +73,11 @@ export class Ledger {
   postageOf(purchaseId: string, sellerId?: number | null): number {
     const all = [...(this.#postage.get(purchaseId) ?? [])]
     return all.reduce((sum, [id, amount]) => sum + (id === (sellerId ?? id) ? amount : 0), 0)
+  }
+
+  /** J10: what is left of it, unless all of the order is cancelled. */
+  postageAfter(orderId: number, paid: number): number {
+    return paid - (this.#fallen.get(orderId) ?? 0)
   }
 
   tallyOf(orderId: number, serial: number): Tally {
@@ -147,6 +156,10 @@ export class Ledger {
         `J3, J4: ${purchaseId} has seen ${most}, the postage is ${postage}`,
       )
       bySeller.set(sellerId, postage)
+      const less =
+        postageFor(prices.map(() => 0).slice(0, 2), seen.country, this.#zones.get(sellerId)) -
+        postageFor([0], seen.country, this.#zones.get(sellerId))
+      this.#further.set(`${purchaseId} ${sellerId}`, postage > 0 ? less : 0)
     }
   }
 
@@ -159,6 +172,13 @@ export class Ledger {
     if ((isRefund || isSellers) && hadAccepted && order !== was) this.overruled.add(order.id)
     const hasEnded = was.state === 'open' && order.state !== 'open'
     if (isRefund && hasEnded && order.is_restored) this.mayHaveLeft.add(order.id)
+    const cancelledIn = ({ lines }: SellerOrderRow): number =>
+      unitsOf(lines.map((line) => ({ quantity: line.cancelled })))
+    if (cancelledIn(order) > cancelledIn(was) && !(isRefund && order.is_restored)) {
+      const further = this.#further.get(`${order.purchase_id} ${order.seller_id}`) ?? 0
+      const left = unitsOf(order.lines) - cancelledIn(order)
+      if (left > 0) this.#fallen.set(order.id, further * cancelledIn(order))
+    }
     for (const [place, line] of order.lines.entries()) {
       const more = (what: 'shipped' | 'cancelled' | 'returned' | 'refunded'): number =>
         line[what] - (was.lines[place]?.[what] ?? 0)

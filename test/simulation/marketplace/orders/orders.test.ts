@@ -62,7 +62,7 @@ describe('one seller ships in parts and takes a unit back, the other cancels', (
     ],
     [action(0, 'seller cancels')],
   ]
-  const settled = '1349 100 100 1040'
+  const settled = '1349 100 102 1040'
 
   it('at whatever point the server of the purchase dies [J9, J10, J12]', async () => {
     const seen = new Set<string>()

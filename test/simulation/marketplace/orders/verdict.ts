@@ -107,7 +107,7 @@ function checkMoney(
     const goesBack = isByOperator || (isCancelled && !ledger.mayHaveLeft.has(orderId))
     const isShown = (postage_state === 'refunded') === (goesBack && postage > 0)
     expect(isShown || hasFailed, `J10: the postage of order ${orderId} is ${postage_state}`)
-    if (!goesBack) postageKept += wanted
+    if (!goesBack) postageKept += ledger.postageAfter(orderId, wanted)
     for (const line of lines) owed += line.price * (line.quantity - line.cancelled - line.returned)
   }
   const paid = payments.ledger.get(id)?.amount ?? 0

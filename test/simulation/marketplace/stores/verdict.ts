@@ -1,5 +1,5 @@
 /** Checks the rules about stores at the end of a run. */
-import { parseOrderRefundId } from '../../../../common/orders/orders.ts'
+import { parseOrderRefundId } from '../../../../common/orders/refunds.ts'
 import { type Report, refundIdOf, takesBack, type Units } from '../../../../common/stores.ts'
 import { refunds } from '../../../../db-customers/refunds/tables.ts'
 import { items } from '../../../../db-products/items/tables.ts'

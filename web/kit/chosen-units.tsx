@@ -1,8 +1,8 @@
-/** The fields in which a seller chooses some of the units of an order. */
+/** The fields in which a seller or the operator chooses some of the units of an order. */
 import { useState } from 'preact/hooks'
-import { countOf, type OrderLine, unitsBy } from '../../../roles/api/order-progress.ts'
-import type { OrderBody, OrderUnits } from '../../../roles/api/orders.ts'
-import { isolated } from '../../kit/words.ts'
+import { countOf, type OrderLine, unitsBy } from '../../roles/api/order-progress.ts'
+import type { OrderBody, OrderUnits } from '../../roles/api/orders.ts'
+import { isolated } from './words.ts'
 
 type Row = { readonly line: OrderLine; readonly text: string; readonly most: number }
 
@@ -10,6 +10,7 @@ export type ChosenUnits = {
   readonly rows: readonly Row[]
   /** Empty while a field is wrong. */
   readonly units: OrderUnits
+  readonly isRight: boolean
   type(itemId: string, text: string): void
 }
 
@@ -32,13 +33,19 @@ export function useChosenUnits(
   return {
     rows,
     units: rows.every(isRight) ? unitsBy(order, quantityOf) : [],
+    isRight: rows.every(isRight),
     type: (itemId, text) => setTyped((before) => ({ ...before, [itemId]: text })),
   }
 }
 
-type Props = { readonly legend: string; readonly chosen: ChosenUnits; readonly isFixed?: boolean }
+type Props = {
+  readonly legend: string
+  readonly chosen: ChosenUnits
+  readonly isFixed?: boolean
+  readonly mayBeNone?: boolean
+}
 
-export function UnitFields({ legend, chosen, isFixed = false }: Props) {
+export function UnitFields({ legend, chosen, isFixed = false, mayBeNone }: Props) {
   const { rows, units } = chosen
   return (
     <fieldset class="chosen-units">
@@ -66,7 +73,7 @@ export function UnitFields({ legend, chosen, isFixed = false }: Props) {
           <span class="muted figure">of {row.most}</span>
         </div>
       ))}
-      {units.length === 0 && rows.every(isRight) && (
+      {units.length === 0 && chosen.isRight && !mayBeNone && (
         <small class="muted">Choose at least one unit.</small>
       )}
     </fieldset>

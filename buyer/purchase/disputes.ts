@@ -1,0 +1,107 @@
+/**
+ * Tells the orders of the disputes at Stripe (db-products/orders/disputes.ts). The buyer servers
+ * do that in turns, and the office does it before each run of payouts.
+ */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { type Deadline, unlessUpgrading } from '../../common/deadline.ts'
+import { AppError } from '../../common/errors.ts'
+import { shareOf } from '../../common/ledger/rates.ts'
+import type { Order__Output } from '../../db-products/api.ts'
+import type { SeenDispute } from '../../payment-stripe/disputes.ts'
+import { type Groups, unkeyedContext } from '../../roles/server/groups.ts'
+import { amountsOf } from '../../roles/server/order-bodies.ts'
+
+/** A purchase has at most as many lines, and so as many orders. */
+const ORDERS_MAX = 100
+
+export async function noteDispute(
+  { id: disputeId, purchaseId, state, amount }: SeenDispute,
+  { customers, products }: Pick<Groups, 'customers' | 'products'>,
+  deadline: Deadline,
+): Promise<void> {
+  const { purchase } = await customers
+    .getPurchase({ context: {}, purchaseId }, { deadline })
+    .catch((error: unknown) => {
+      if (error instanceof AppError && error.code === 'PURCHASE_NOT_FOUND')
+        return { purchase: null }
+      throw error
+    })
+  if (purchase === null || purchase.state === 'FAILED') return
+  if (purchase.state !== 'COMPLETED') {
+    throw new AppError('UNAVAILABLE', {
+      message: `The disputed purchase ${purchaseId} is under way`,
+    })
+  }
+  const wanted = { context: {}, buyerId: purchase.buyerId, purchaseId, limit: ORDERS_MAX }
+  const { orders } = await products.listBuyerOrders(wanted, { deadline })
+  const known = (order: Order__Output) => order.disputes.find(({ id }) => id === disputeId)
+  const behind = orders.filter((order) =>
+    state === 'open'
+      ? !known(order)
+      : (known(order)?.state ?? (state === 'lost' && 'open')) === 'open',
+  )
+  const shared = orders.reduce((sum, order) => sum + (known(order)?.amount ?? 0), 0)
+  for (const [{ id: orderId }, share] of sharesOf(amount.amount - shared, behind)) {
+    const noted = { context: unkeyedContext(), orderId, disputeId, state, amount: share }
+    await products.noteDispute(noted, { deadline: unlessUpgrading(deadline) })
+  }
+}
+
+/** In proportion to what the buyer has not got back of each order, and no more than that. */
+function sharesOf(amount: number, orders: readonly Order__Output[]): [Order__Output, number][] {
+  const keptOf = (order: Order__Output): number => {
+    const { total, refunded } = amountsOf(order)
+    return total.amount - refunded.amount
+  }
+  let whole = orders.reduce((sum, order) => sum + keptOf(order), 0)
+  let left = Math.max(0, Math.min(amount, whole))
+  return orders.map((order) => {
+    const share = whole === 0 ? 0 : shareOf(left, keptOf(order), whole)
+    left -= share
+    whole -= keptOf(order)
+    return [order, share]
+  })
+}
+
+type Watching = {
+  readonly listDisputes: (deadline: Deadline) => Promise<SeenDispute[]>
+  readonly groups: Pick<Groups, 'customers' | 'products'>
+  readonly turn: { readonly index: number; readonly count: number }
+  readonly signal: AbortSignal
+  readonly onError: (error: unknown) => void
+}
+
+/** Between the looks of two servers. */
+const LOOK_EVERY_MS = 60_000
+const STEP_WITHIN_MS = 15_000
+/** Then the orders are asked again: a restore may have lost what they were told. */
+const REMEMBERED_MS = 3_600_000
+
+/** Runs until `signal` is aborted. Never rejects. */
+export async function watchDisputes({
+  listDisputes,
+  groups,
+  turn,
+  signal,
+  onError,
+}: Watching): Promise<void> {
+  const inTime = (): Deadline => ({ atUnixMs: Date.now() + STEP_WITHIN_MS })
+  const report = (error: unknown): void => void (signal.aborted || onError(error))
+  const roundMs = turn.count * LOOK_EVERY_MS
+  const noted = new Set<string>()
+  for (let sinceMs = Date.now(); !signal.aborted; ) {
+    const pauseMs = roundMs - ((Date.now() - turn.index * LOOK_EVERY_MS) % roundMs)
+    const disputes = await sleep(pauseMs, undefined, { signal })
+      .then(() => listDisputes(inTime()))
+      .catch(report)
+    if (Date.now() - sinceMs > REMEMBERED_MS) {
+      noted.clear()
+      sinceMs = Date.now()
+    }
+    for (const dispute of disputes ?? []) {
+      const name = `${dispute.id} ${dispute.state}`
+      if (noted.has(name) || signal.aborted) continue
+      await noteDispute(dispute, groups, inTime()).then(() => noted.add(name), report)
+    }
+  }
+}

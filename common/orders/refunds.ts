@@ -1,0 +1,86 @@
+/** What a refund of an order is for, and how its id tells the part that is not for units. */
+
+/**
+ * `cancellation`: units that have not left. `return`: units that the buyer has. `units`: some of
+ * each, or those of a refund that has failed. `amount`: no units.
+ */
+export const refundKinds = ['cancellation', 'return', 'units', 'amount'] as const
+export type RefundKind = (typeof refundKinds)[number]
+
+/** Which units of an order a refund means. */
+export const unitSources = ['shipped', 'open'] as const
+export type UnitSource = (typeof unitSources)[number]
+
+/** What a refund has besides the price of its units and a whole postage, in minor units. */
+export type Rebate = {
+  /** A part of the postage. */
+  readonly postage: number
+  /** An amount without units. Negative: so much of the price has gone back in such an amount. */
+  readonly adjustment: number
+}
+
+export const noRebate: Rebate = { postage: 0, adjustment: 0 }
+
+export const isNoRebate = ({ postage, adjustment }: Rebate): boolean =>
+  postage === 0 && adjustment === 0
+
+/** With `sign` −1, it subtracts. */
+export function addRebates(to: Rebate, added: Rebate | undefined, sign: 1 | -1 = 1): Rebate {
+  const { postage, adjustment } = added ?? noRebate
+  return { postage: to.postage + sign * postage, adjustment: to.adjustment + sign * adjustment }
+}
+
+/** What an order has decided about a refund. The customers group keeps it with the refund. */
+export type RefundDecision = {
+  readonly orderId: number
+  readonly kind: RefundKind
+  readonly rebate?: Rebate | undefined
+  /** The buyer has this money already, such as from a dispute. So it is only recorded. */
+  readonly isPaidElsewhere?: true | undefined
+}
+
+/** Whether servers and replicas of 0.3.0 would refund the same without the decision. */
+export function isPlain(
+  refund?: {
+    readonly rebate?: Rebate | null | undefined
+    readonly isPaidElsewhere?: boolean | undefined
+  } | null,
+): boolean {
+  return !refund?.rebate && !refund?.isPaidElsewhere
+}
+
+/** The reason of a return's refund. Refunds of 0.3.0 have no kind, and are known by it. */
+export const RETURN_REASON = 'The seller has accepted a return.'
+
+/** `number`: 1, 2, 3, … for each order. No other refund has such an id. */
+export const orderRefundId = (orderId: number, number: number): string =>
+  `order-${orderId}-${number}`
+
+/** Undefined: no order has numbered this refund. */
+export function parseOrderRefundId(
+  id: string,
+): { readonly orderId: number; readonly number: number } | undefined {
+  const [, orderId, number] = /^order-(\d+)-(\d+)(?:-[pam]\d+)*$/.exec(id) ?? []
+  return orderId === undefined ? undefined : { orderId: Number(orderId), number: Number(number) }
+}
+
+/**
+ * An id that a seller's or an operator's request has made up, or that of one of its parts. Longer
+ * ids that go on with a `-` belong to it.
+ */
+export const isRequestedRefundId = (id: string): boolean => /^r[\w-]{22}(-\d+)?$/.test(id)
+
+/**
+ * `order-12-3-p400-a300`. After a loss of data, the payment service may know only the id and the
+ * total of a refund. With this, a salvage can still tell an amount from the price of a unit.
+ */
+export function withRebateInId(id: string, { postage, adjustment }: Rebate = noRebate): string {
+  const amount = adjustment === 0 ? '' : `-${adjustment > 0 ? 'a' : 'm'}${Math.abs(adjustment)}`
+  return `${id}${postage > 0 ? `-p${postage}` : ''}${amount}`
+}
+
+export function rebateInId(id: string): Rebate {
+  const pattern = /^(?:r[\w-]{22}(?:-\d+)?|order-\d+-\d+)(?:-p(\d+))?(?:-a(\d+)|-m(\d+))?$/
+  const [, postage = 0, more = 0, less = 0] = pattern.exec(id) ?? []
+  return { postage: Number(postage), adjustment: Number(more) - Number(less) }
+}

@@ -1,0 +1,31 @@
+/** The orders that wait for the operator, as conditions in SQL. schema.sql has their indexes. */
+import { type OrderTrouble, patienceMs } from '../../common/orders/orders.ts'
+import { IS_DISPUTED } from '../orders/claims.ts'
+
+const ago = (ms: number): string => `(SELECT unix_ms - ${ms} FROM state.group_time)`
+
+export const troubleSql: Readonly<Record<OrderTrouble, string>> = {
+  // No shipment ever reaches the copy of an order that its partner does not share.
+  late: `state = 'open' AND placed_at_ms <= ${ago(patienceMs.operator)}
+    AND (origin IS NULL OR sharing IS NOT NULL)`,
+  claim: `has_open_return AND EXISTS (
+    SELECT FROM jsonb_array_elements(returns) AS claim
+    WHERE claim ->> 'state' = 'requested' AND CASE claim ->> 'stage'
+      WHEN 'appealed' THEN true
+      WHEN 'accepted' THEN (claim ->> 'acceptedAtMs')::bigint <= ${ago(patienceMs.wayBack)}
+      ELSE (claim ->> 'atMs')::bigint <= ${ago(patienceMs.operator)}
+    END)`,
+  // This repeats debtOf(), for an order without a refund under way.
+  refund: `NOT is_due AND (postage_state = 'owed' OR rebates -> 'granted' <> rebates -> 'refunded'
+    OR lines @? '$[*] ? (@.cancelled + @.returned > @.refunded)')`,
+  dispute: `${IS_DISPUTED} AND disputes @> '[{"state": "lost"}]'`,
+}
+
+export const COUNTED_MAX = 1_000
+
+const counts = Object.entries(troubleSql).map(
+  ([name, sql]) => `(SELECT count(*) FROM (
+    SELECT FROM state.seller_orders WHERE ${sql} LIMIT ${COUNTED_MAX}) AS found) AS ${name}`,
+)
+
+export const countsSql = `SELECT ${counts.join(', ')}`

@@ -1,0 +1,208 @@
+/** The commands with which a seller or the operator refunds an order. */
+import { z } from 'zod'
+import { type Outcome, refuse, succeed } from '../../common/errors.ts'
+import { AMOUNT_MAX } from '../../common/money.ts'
+import { unitSources } from '../../common/orders/refunds.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { onlyOperator } from '../../replication/replica/declarations.ts'
+import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
+import { command } from '../declare.ts'
+import * as field from '../fields.ts'
+import type { DueRefund__Output } from '../gen/index.ts'
+import {
+  choose,
+  decidersOrder,
+  findDecidersOrder,
+  reason,
+  unlessByOperator,
+  wantedLines,
+} from './access.ts'
+import { askOwner } from './cancel.ts'
+import { decideRefund, fateOf, placeUnits, type RefundPlan, withRemark } from './decide-refund.ts'
+import { tooManyRefunds, withDebtDue } from './due-refunds.ts'
+import { dueRefundsOf, orderReply, type OrderView, viewOf } from './messages.ts'
+import { debtOf, isNoDebt, noDebt, postageLeft } from './money.ts'
+import { keptOf, openOf, putOwing } from './rows.ts'
+import { decisionsSinceVersion, type SellerOrderRow, type Units } from './tables.ts'
+import { atMost } from './units.ts'
+
+const money = integer(0, AMOUNT_MAX)
+
+const ofOrder = decidersOrder
+  .extend({
+    shipped: wantedLines,
+    open: wantedLines,
+    postage: money,
+    amount: money,
+    restock: z.boolean(),
+    remark: reason,
+  })
+  .refine((all) => all.shipped.length + all.open.length + all.postage + all.amount > 0, {
+    error: 'must name units, postage or an amount',
+  })
+
+/** Without lines and postage: all that is left. */
+const ofSales = decidersOrder.extend({
+  refundId: field.purchaseId,
+  lines: wantedLines,
+  from: unlessEmpty(z.enum(unitSources)),
+  withPostage: z.boolean(),
+  restock: z.boolean(),
+})
+
+const ofDebt = decidersOrder.extend({ isPaidElsewhere: z.boolean() })
+
+const declared = {
+  since: decisionsSinceVersion,
+  callers: ['sellers'],
+  callersWith: unlessByOperator,
+  route: 'order',
+  refusals: ['ORDER_NOT_FOUND', 'NOT_REFUNDABLE'],
+} as const
+
+/** The whole order is stored, however little is refunded. */
+const costlyFor = ({ sellerId }: z.output<typeof decidersOrder>): number => sellerId ?? 0
+
+export const refundingCalls = {
+  refundOrder: command('refundOrder', {
+    ...declared,
+    shape: ofOrder,
+    costlyFor,
+    apply: refundOrder,
+    reply: orderReply,
+  }),
+
+  /** For the refund of a sale or a purchase, whose caller names it, and answers with it. */
+  refundSales: command('refundSales', {
+    ...declared,
+    shape: ofSales,
+    costlyFor,
+    apply: refundSales,
+    reply: ({ refund }, replayed) => ({ refund, replayed }),
+  }),
+
+  repeatRefunds: command('repeatRefunds', {
+    ...declared,
+    callersWith: (named) => (named.isPaidElsewhere ? onlyOperator : unlessByOperator(named)),
+    shape: ofDebt,
+    costlyFor,
+    apply: repeatRefunds,
+    reply: orderReply,
+  }),
+}
+
+const no = (message: string): Outcome<never> => refuse('NOT_REFUNDABLE', { message })
+
+/** The feed shows a reason for ever, so it has nobody's own words. */
+const reasonOf = {
+  seller: 'The seller has refunded this.',
+  operator: 'The marketplace has refunded this.',
+}
+
+async function refundable(
+  named: z.output<typeof decidersOrder>,
+  tables: TableSession,
+): Promise<Outcome<SellerOrderRow>> {
+  const found = await findDecidersOrder(named, tables)
+  const { origin, sharing } = found.ok ? found.value : {}
+  if (!origin || sharing) return found
+  return no(`${origin.partner} tells nothing about this order. Refund its purchase instead.`)
+}
+
+async function refundOrder(
+  { restock, remark: text, postage, amount, ...named }: z.output<typeof ofOrder>,
+  tables: TableSession,
+  atMs: number,
+): Promise<Outcome<OrderView>> {
+  const found = await refundable(named, tables)
+  if (!found.ok) return found
+  const order = found.value
+  const among = (wanted: typeof named.open, units: readonly Units[], verb: string) =>
+    wanted.length === 0 ? [] : choose(order, wanted, { units, verb })
+  const shipped = among(named.shipped, keptOf(order), 'refunded as shipped')
+  const open = among(named.open, openOf(order), 'cancelled')
+  if (typeof shipped === 'string') return no(shipped)
+  if (typeof open === 'string') return no(open)
+  const by = named.sellerId === undefined ? 'operator' : 'seller'
+  const remarked = withRemark(order, { by, text, atMs })
+  const { sharing } = order
+  if (sharing?.side === 'buying' && open.length > 0) {
+    if (shipped.length + postage + amount > 0) {
+      return no(`${sharing.partner} must agree about open units. Refund the rest separately.`)
+    }
+    const asked = await askOwner({ ...remarked, sharing }, { lines: open, reason: '' }, tables)
+    return await viewOf(asked, tables)
+  }
+  const fate = restock ? 'restock' : 'write off'
+  const plan = { by, shipped, open, fate, postage, amount, debt: noDebt } as const
+  const decided = await decideRefund(remarked, { ...plan, reason: reasonOf[by] }, tables)
+  return decided.ok ? await viewOf(decided.value, tables) : decided
+}
+
+async function refundSales(
+  { refundId: id, restock, sellerId, ...wanted }: z.output<typeof ofSales>,
+  tables: TableSession,
+): Promise<Outcome<{ readonly refund: DueRefund__Output | null }>> {
+  const found = await refundable({ orderId: wanted.orderId, sellerId }, tables)
+  if (!found.ok) return found
+  const order = found.value
+  const isItsOwn = (due: { readonly id: string }): boolean => `${due.id}-`.startsWith(`${id}-`)
+  const answer = (now: SellerOrderRow) =>
+    succeed({ refund: dueRefundsOf(now).find(isItsOwn) ?? null })
+  // The stored result of the first request is kept for a day only.
+  if (order.refunds.some(isItsOwn)) return answer(order)
+  const parts = partsOf(order, wanted)
+  if (typeof parts === 'string') return no(parts)
+  const { shipped, open, postage, debt } = parts
+  if (shipped.length + open.length + postage === 0 && isNoDebt(debt)) return answer(order)
+  // The customers group takes several lines, or postage, only with a reason.
+  const isSimple = wanted.lines.length === 1 && !wanted.withPostage
+  const by = sellerId === undefined ? 'operator' : 'seller'
+  const labels = { id, by, sellerId, reason: isSimple ? '' : reasonOf[by] } as const
+  const fate = fateOf(restock, wanted.from)
+  const decided = await decideRefund(order, { ...labels, ...parts, fate, amount: 0 }, tables)
+  return decided.ok ? answer(decided.value) : decided
+}
+
+function partsOf(
+  order: SellerOrderRow,
+  { lines, from, withPostage }: Pick<z.output<typeof ofSales>, 'lines' | 'from' | 'withPostage'>,
+): Pick<RefundPlan, 'shipped' | 'open' | 'postage' | 'debt'> | string {
+  const failed = debtOf(order)
+  if (lines.length === 0 && !withPostage) {
+    return {
+      shipped: keptOf(order),
+      open: openOf(order),
+      postage: postageLeft(order),
+      debt: failed,
+    }
+  }
+  const named = lines.map(({ itemId: { serial }, quantity }) => ({ serial, quantity }))
+  const units = placeUnits(order, named, from)
+  if (typeof units === 'string') return units
+  // The owner hears only how many units are refunded, and takes the shipped ones first.
+  if (order.origin && from === 'open' && atMost(units.open, keptOf(order)).length > 0) {
+    return `${order.origin.partner} must agree about open units. Cancel them at order ${order.id}.`
+  }
+  if (!withPostage) return { ...units, postage: 0 }
+  const rebate = { ...units.debt.rebate, postage: failed.rebate.postage }
+  const debt = { ...units.debt, withPostage: failed.withPostage, rebate }
+  const postage = postageLeft(order)
+  const isLeft = postage > 0 || debt.withPostage || rebate.postage > 0
+  return isLeft
+    ? { ...units, postage, debt }
+    : `The postage of order ${order.id} is refunded already`
+}
+
+async function repeatRefunds(
+  { isPaidElsewhere, ...named }: z.output<typeof ofDebt>,
+  tables: TableSession,
+): Promise<Outcome<OrderView>> {
+  const found = await findDecidersOrder(named, tables)
+  if (!found.ok) return found
+  const order = found.value
+  if (isNoDebt(debtOf(order))) return no(`No refund of order ${order.id} has failed.`)
+  const tooMany = tooManyRefunds(order)
+  if (tooMany) return refuse('NOT_REFUNDABLE', tooMany)
+  return await viewOf(await putOwing(withDebtDue(order, isPaidElsewhere), tables), tables)
+}

@@ -1,0 +1,154 @@
+/** The mails about what has gone wrong with an order, and how that ends. As in orders.ts, a seller's has no words of the buyer. */
+import { patienceMs, type ReturnStage } from '../../common/orders/orders.ts'
+import { DAY_MS } from '../../common/time.ts'
+import type { OrderBody } from '../../roles/api/orders.ts'
+import {
+  amountText,
+  type Content,
+  linesFor,
+  type Occasion,
+  quotes,
+  says,
+  summaryOf,
+  unitsRow,
+} from './content.ts'
+import { atDesk, inShop, orderOf } from './orders.ts'
+
+type Return = OrderBody['returns'][number]
+
+const headings: Readonly<Record<Exclude<ReturnStage, 'requested'>, string>> = {
+  accepted: 'Return accepted',
+  refunded: 'Return refunded',
+  declined: 'Return declined',
+  appealed: 'Return sent to the marketplace',
+  withdrawn: 'Return withdrawn',
+}
+
+/** `stage`: as it was when the mail was caused. The return may have gone on since. */
+export async function claimMail(occasion: Occasion): Promise<Content | undefined> {
+  const { role, number, text, by } = occasion.mail
+  const stage = text as keyof typeof headings
+  const order = await orderOf(occasion)
+  const claim = order.returns[number - 1]
+  if (claim === undefined) return undefined
+  const lines = linesFor(claim.lines, order.lines)
+  const decider = by === 'operator' ? 'The marketplace' : 'The seller'
+  const words =
+    by === 'operator' ? claim.verdict : stage === 'accepted' ? claim.instructions : claim.answer
+  const what = `${role === 'buyer' ? 'your' : 'the'} return of order ${order.id}`
+  const actor = stage === 'withdrawn' || stage === 'appealed' ? 'The buyer' : decider
+  const verb = stage === 'appealed' ? 'asked the marketplace to decide' : stage
+  return {
+    subject: `${headings[stage]}: ${summaryOf(lines)} (order ${order.id})`,
+    heading: headings[stage],
+    blocks: [
+      says(`${actor} has ${verb} ${what}.`),
+      { kind: 'rows', rows: lines.map(unitsRow) },
+      ...(actor === decider ? quotes(`${decider} says`, words ?? '') : []),
+      says(
+        role === 'buyer' ? nextForBuyer(stage, by, order) : nextForSeller(stage, claim, occasion),
+      ),
+    ],
+    link: role === 'buyer' ? inShop(order) : atDesk(order),
+  }
+}
+
+function nextForBuyer(stage: ReturnStage, by: string, { soldBy }: OrderBody): string {
+  if (stage === 'accepted') return 'Send the goods back. You get your money when they have arrived.'
+  if (stage === 'refunded') return 'The refund has a mail of its own.'
+  if (by === 'operator') return 'This decision is final.'
+  return soldBy
+    ? "If you disagree, ask the marketplace's operator."
+    : 'If you disagree, you can ask the marketplace to decide, on the page of your order.'
+}
+
+function nextForSeller(stage: ReturnStage, { amount }: Return, occasion: Occasion): string {
+  if (stage === 'appealed') return 'Its money is held until then. You can still refund it yourself.'
+  if (stage !== 'refunded') return 'Its money is no longer held.'
+  const what = amount
+    ? `The buyer gets ${amountText(amount, occasion)}, and keeps the goods. That`
+    : 'The refund'
+  return `${what} comes out of your balance, and has a credit note.`
+}
+
+const days = (ms: number): string => `${ms / DAY_MS} days`
+
+export async function reminderMail(occasion: Occasion): Promise<Content | undefined> {
+  const order = await orderOf(occasion)
+  const claim = order.returns[occasion.mail.number - 1]
+  if (claim ? claim.state !== 'requested' : order.state !== 'open') return undefined
+  const lines = claim
+    ? linesFor(claim.lines, order.lines)
+    : order.lines.flatMap((line) => (line.open > 0 ? { ...line, quantity: line.open } : []))
+  const waited = `for more than ${days(patienceMs.reminder)}`
+  return {
+    subject: `Reminder: ${claim ? 'a return waits' : 'an order waits'} (order ${order.id})`,
+    heading: claim ? 'A return waits for your answer' : 'An order waits for you',
+    blocks: [
+      says(
+        `The buyer has waited ${waited} for ${claim ? 'an answer about ' : ''}these units of order ${order.id}.`,
+      ),
+      { kind: 'rows', rows: lines.map(unitsRow) },
+      says(
+        `${claim ? 'Please accept, refund or decline the return.' : 'Please deliver or cancel them.'} ` +
+          `After ${days(patienceMs.operator)}, the marketplace may decide for you.`,
+      ),
+    ],
+    link: atDesk(order),
+  }
+}
+
+export async function repaymentMail(occasion: Occasion): Promise<Content> {
+  const order = await orderOf(occasion)
+  const total = amountText({ ...order.total, amount: Number(occasion.mail.text) }, occasion)
+  return {
+    subject: `Refunded: ${total} of order ${order.id}`,
+    heading: 'The marketplace has refunded a buyer',
+    blocks: [
+      says(
+        `The marketplace has refunded ${total} of order ${order.id}: ${summaryOf(order.lines)}.`,
+      ),
+      says('That comes out of your balance, and has a credit note.'),
+    ],
+    link: atDesk(order),
+  }
+}
+
+const disputeWords = {
+  open: [
+    'A payment is disputed',
+    'Its money is held until the bank has decided. Think twice before you ship more of it.',
+  ],
+  won: [
+    'A dispute has ended well',
+    'The bank has decided for the marketplace. The money is no longer held.',
+  ],
+  lost: [
+    'A dispute is lost',
+    'The bank has given the money back. Do not send anything more: open units are cancelled. The marketplace decides who bears the rest.',
+  ],
+  seller: [
+    'You bear a lost dispute',
+    'The marketplace has decided that you bear it. It comes out of your balance, and has a credit note.',
+  ],
+  marketplace: [
+    'The marketplace bears a lost dispute',
+    'The marketplace has decided to bear it. Your money is no longer held.',
+  ],
+} as const
+
+export async function disputeMail(occasion: Occasion): Promise<Content> {
+  const order = await orderOf(occasion)
+  const [heading, next] =
+    disputeWords[(occasion.mail.by || occasion.mail.text) as keyof typeof disputeWords]
+  return {
+    subject: `${heading} (order ${order.id})`,
+    heading,
+    blocks: [
+      says(`The buyer of order ${order.id} has disputed its payment at their bank.`),
+      { kind: 'rows', rows: order.lines.map(unitsRow) },
+      says(next),
+    ],
+    link: atDesk(order),
+  }
+}

@@ -1,0 +1,101 @@
+/** What the operator decides about an order: a refund, a return, a failed refund, a lost dispute. */
+import { formatMoney } from '../../common/money.ts'
+import type { OrderReply__Output } from '../../db-products/api.ts'
+import type { WriteContext } from '../../roles/server/groups.ts'
+import { orderIn } from '../../roles/server/order-bodies.ts'
+import type { ManagedOrderBody } from '../api/bodies.ts'
+import * as requests from '../api/order-requests.ts'
+import { type Entry, finishing, withAuditLog } from './audit-log.ts'
+import { checked, type OfficeCall } from './office.ts'
+import { orderBodies } from './orders.ts'
+
+type Write = { readonly context: WriteContext; readonly orderId: number }
+
+/** Words for the buyer and the seller stay at the order, where deleting an account erases them. */
+async function decide(
+  call: OfficeCall,
+  { orderId, ...entry }: Pick<Entry, 'action' | 'note'> & { readonly orderId: number },
+  send: (write: Write) => Promise<OrderReply__Output>,
+): Promise<ManagedOrderBody> {
+  const reply = await withAuditLog(call, { ...entry, subject: `order ${orderId}` }, ({ context }) =>
+    send({ context: context('order'), orderId }),
+  )
+  const [body] = await finishing('It is decided.', () => orderBodies(call, [orderIn(reply)]))
+  return body as ManagedOrderBody
+}
+
+function amountText({ office: { config } }: OfficeCall, amount: number): string {
+  return formatMoney({ amount, currency: config.currency }, config.currencyDecimals)
+}
+
+/** ORDER_NOT_FOUND, NOT_REFUNDABLE */
+export function refundOrder(
+  call: OfficeCall,
+  orderId: number,
+  request: requests.OrderRefundRequest,
+): Promise<ManagedOrderBody> {
+  const {
+    shipped = [],
+    open = [],
+    postage = 0,
+    amount = 0,
+    ...fields
+  } = checked(requests.orderRefund, request)
+  const units = [...shipped, ...open].map(({ itemId, quantity }) => `${itemId}=${quantity}`)
+  const note = [
+    ...(units.length > 5 ? [`${units.length} lines`] : units),
+    ...(postage > 0 ? [`${amountText(call, postage)} of postage`] : []),
+    ...(amount > 0 ? [amountText(call, amount)] : []),
+  ].join(', ')
+  return decide(call, { orderId, action: 'refund order', note }, (write) => {
+    const refund = { ...write, shipped, open, postage, amount, ...fields }
+    return call.office.products.refundOrder(refund, call.withDeadline())
+  })
+}
+
+/** ORDER_NOT_FOUND, NOT_RETURNABLE */
+export function decideReturn(
+  call: OfficeCall,
+  { id: orderId, number }: { readonly id: number; readonly number: number },
+  request: requests.VerdictRequest,
+): Promise<ManagedOrderBody> {
+  const {
+    state: stage,
+    verdict: words,
+    amount = 0,
+    withPostage = false,
+    restock,
+  } = checked(requests.verdict, request)
+  const action = stage === 'refunded' ? 'accept return' : 'refuse return'
+  return decide(call, { orderId, action, note: `return ${number}` }, (write) => {
+    const answer = { ...write, number, stage, words, amount, withPostage, restock }
+    return call.office.products.answerReturn(answer, call.withDeadline())
+  })
+}
+
+/** ORDER_NOT_FOUND, NOT_REFUNDABLE */
+export function repeatRefunds(
+  call: OfficeCall,
+  orderId: number,
+  request: requests.RepaymentRequest = {},
+): Promise<ManagedOrderBody> {
+  const { isPaidElsewhere } = checked(requests.repayment, request)
+  const action = isPaidElsewhere ? 'record refund as paid' : 'try refund again'
+  return decide(call, { orderId, action }, (write) =>
+    call.office.products.repeatRefunds({ ...write, isPaidElsewhere }, call.withDeadline()),
+  )
+}
+
+/** ORDER_NOT_FOUND, NOT_REFUNDABLE */
+export function decideDispute(
+  call: OfficeCall,
+  orderId: number,
+  request: requests.DisputeRequest,
+): Promise<ManagedOrderBody> {
+  const { borneBy } = checked(requests.dispute, request)
+  return decide(
+    call,
+    { orderId, action: 'decide dispute', note: `the ${borneBy} bears it` },
+    (write) => call.office.products.decideDispute({ ...write, borneBy }, call.withDeadline()),
+  )
+}

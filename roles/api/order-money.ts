@@ -1,0 +1,31 @@
+/** What a refund of an order would come to, in minor units. It follows db-products/orders/money.ts. */
+import { countOf } from './order-progress.ts'
+import type { OrderBody, OrderUnits } from './orders.ts'
+
+export const worthOf = ({ lines }: OrderBody, units: OrderUnits): number =>
+  lines.reduce((sum, { itemId, price }) => sum + price.amount * countOf(itemId, units), 0)
+
+export const postageLeftOf = ({ refundable, postage }: OrderBody): number =>
+  (refundable?.postage ?? postage).amount
+
+export const leftOf = ({ refundable, total, refunded }: OrderBody): number =>
+  refundable?.total.amount ?? total.amount - refunded.amount
+
+/** How much the postage falls if these open units are cancelled. */
+export function postageFreedBy(order: OrderBody, cancelled: OrderUnits): number {
+  const { lines, postageRate: rate } = order
+  const units = lines.reduce(
+    (sum, line) => sum + line.quantity - line.cancelled - countOf(line.itemId, cancelled),
+    0,
+  )
+  if (cancelled.length === 0 || (units > 0 && rate === undefined)) return 0
+  const needed = rate && units > 0 ? rate.first.amount + rate.further.amount * (units - 1) : 0
+  return Math.max(0, postageLeftOf(order) - needed)
+}
+
+/** What a credit note or a mail calls an adjustment. */
+export const adjustmentText = (amount: number): string =>
+  amount > 0 ? 'Price reduction' : 'Less other refunds'
+
+/** Amounts that have gone back may leave less than this. */
+export const capped = (order: OrderBody, amount: number): number => Math.min(amount, leftOf(order))

@@ -1,0 +1,84 @@
+/**
+ * The refund of a sale or a purchase is decided at its order, and then opened in the customers
+ * group. If its server dies in between, a buyer server finds it at the order and opens it.
+ */
+import { type Deadline, unlessUpgrading } from '../../common/deadline.ts'
+import { AppError } from '../../common/errors.ts'
+import { isPlain } from '../../common/orders/refunds.ts'
+import type {
+  OpenRefundRequest,
+  Refund__Output,
+  RefundReply__Output,
+} from '../../db-customers/api.ts'
+import type { DueRefund__Output, RefundSalesRequest } from '../../db-products/api.ts'
+import type { Customers, Groups, WriteContext } from './groups.ts'
+
+export async function findRefund(
+  customers: Pick<Customers, 'getRefund'>,
+  refundId: string,
+  deadline: Deadline,
+): Promise<Refund__Output | undefined> {
+  try {
+    return (await customers.getRefund({ context: {}, refundId }, { deadline })).refund ?? undefined
+  } catch (error) {
+    if (error instanceof AppError && error.code === 'REFUND_NOT_FOUND') return undefined
+    throw error
+  }
+}
+
+type Due = Pick<DueRefund__Output, 'id' | 'purchaseId' | 'reason'> &
+  Partial<Pick<DueRefund__Output, 'restock' | 'sellerId' | 'decision'>> & {
+    readonly lines: Readonly<DueRefund__Output['lines']>
+    readonly postageOf?: readonly string[]
+  }
+
+/** Once for each id. NOT_REFUNDABLE if somebody has refunded its units already. */
+export function openDueRefund(
+  customers: Pick<Customers, 'openRefund' | 'openDecidedRefund'>,
+  {
+    id: refundId,
+    lines,
+    postageOf = [],
+    ...due
+  }: Due & Required<Pick<OpenRefundRequest, 'context'>>,
+  deadline: Deadline,
+): Promise<RefundReply__Output> {
+  const { context, purchaseId, reason, restock = false, sellerId = 0, decision = null } = due
+  const lists = { lines: [...lines], postageOf: [...postageOf] }
+  const request = { context, refundId, purchaseId, reason, restock, sellerId, decision, ...lists }
+  return customers[isPlain(decision) ? 'openRefund' : 'openDecidedRefund'](request, { deadline })
+}
+
+/** `contextFor` gives each repeat of the request the same context for a step. */
+export type OrderRefund = Omit<RefundSalesRequest, 'context'> & {
+  readonly contextFor: (step: 'decide' | 'open') => WriteContext
+}
+
+/** `not upgraded`: only the customers group can decide it yet. */
+export async function refundAtOrder(
+  { customers, products }: Pick<Groups, 'customers' | 'products'>,
+  { contextFor, ...wanted }: OrderRefund,
+  deadline: Deadline,
+): Promise<RefundReply__Output | 'nothing left' | 'not upgraded'> {
+  const decided = await products
+    .refundSales(
+      { ...wanted, context: contextFor('decide') },
+      { deadline: unlessUpgrading(deadline) },
+    )
+    .catch((error: unknown) => {
+      if (!(error instanceof AppError && error.details.awaitsUpgrade === true)) throw error
+      if (wanted.from) throw error
+    })
+  if (decided === undefined) return 'not upgraded'
+  if (decided.refund === null) return 'nothing left'
+  try {
+    const due = { ...decided.refund, context: contextFor('open') }
+    const { refund, replayed } = await openDueRefund(customers, due, deadline)
+    return { refund, replayed: replayed || decided.replayed }
+  } catch (cause) {
+    if (!(cause instanceof AppError)) throw cause
+    // To a definite error, a client would answer with another refund.
+    const message = `Order ${wanted.orderId} has the refund, and shows how it goes on. (${cause.message})`
+    throw new AppError('UNAVAILABLE', { message, definite: false, cause })
+  }
+}

@@ -1,0 +1,42 @@
+/** The refund of a sale to one of our buyers. Its order decides it, if it has one. */
+import { type Deadline, unlessUpgrading } from '../../common/deadline.ts'
+import { AppError } from '../../common/errors.ts'
+import type { RefundReply__Output } from '../../db-customers/api.ts'
+import type { Groups, WriteContext } from '../../roles/server/groups.ts'
+import { findRefund, refundAtOrder } from '../../roles/server/refunds.ts'
+
+type SaleRefund = {
+  readonly refundId: string
+  readonly purchaseId: string
+  readonly sellerId: number
+  readonly lines: { itemId: string; quantity: number }[]
+  readonly restock: boolean
+  readonly from: string
+  readonly contextFor: (step: string) => WriteContext
+}
+
+export async function refundSale(
+  groups: Pick<Groups, 'customers' | 'products'>,
+  { purchaseId, contextFor, from, ...wanted }: SaleRefund,
+  deadline: Deadline,
+): Promise<RefundReply__Output> {
+  const known = await findRefund(groups.customers, wanted.refundId, deadline)
+  const request = { context: {}, sellerId: wanted.sellerId, purchaseId, limit: 1 }
+  const [order] = known
+    ? []
+    : await groups.products.listSellerOrders(request, { deadline: unlessUpgrading(deadline) }).then(
+        ({ orders }) => orders,
+        (error) =>
+          error instanceof AppError && error.details.awaitsUpgrade ? [] : Promise.reject(error),
+      )
+  const decided =
+    order &&
+    (await refundAtOrder(groups, { ...wanted, orderId: order.id, from, contextFor }, deadline))
+  if (typeof decided === 'object') return decided
+  // A repeat gets its first answer from this, too.
+  const opening = { ...wanted, refundId: known?.id ?? wanted.refundId, purchaseId }
+  return await groups.customers.openRefund(
+    { ...opening, context: contextFor('open') },
+    { deadline },
+  )
+}
