@@ -187,7 +187,10 @@ CREATE INDEX IF NOT EXISTS seller_orders_returning
 CREATE INDEX IF NOT EXISTS seller_orders_waiting
   ON state.seller_orders (placed_at_ms, id) WHERE state = 'open' OR has_open_return;
 CREATE INDEX IF NOT EXISTS seller_orders_owing ON state.seller_orders (placed_at_ms, id)
-  WHERE NOT is_due AND (postage_state = 'owed' OR rebates -> 'granted' <> rebates -> 'refunded'
+  WHERE NOT is_due AND (postage_state = 'owed'
+    OR rebates -> 'granted' -> 'adjustment' <> rebates -> 'refunded' -> 'adjustment'
+    OR (postage_state = 'paid'
+      AND rebates -> 'granted' -> 'postage' <> rebates -> 'refunded' -> 'postage')
     OR lines @? '$[*] ? (@.cancelled + @.returned > @.refunded)');
 CREATE INDEX IF NOT EXISTS seller_orders_disputed ON state.seller_orders (placed_at_ms, id)
   WHERE disputes @> '[{"state": "open"}]' OR disputes @> '[{"state": "lost"}]';

@@ -8,7 +8,7 @@ import { assert } from '../../common/assert.ts'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { unitsIn } from '../../common/money.ts'
 import { refundDecision } from '../../common/orders/refund-decision.ts'
-import { isPlain, noRebate } from '../../common/orders/refunds.ts'
+import { noRebate } from '../../common/orders/refunds.ts'
 import { sumOfPostage } from '../../common/orders/shipping.ts'
 import { refundTransitions } from '../../common/purchase-states.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
@@ -124,9 +124,11 @@ async function openRefund(
     const message = `All of purchase ${purchaseId} is refunded already`
     return refuse('NOT_REFUNDABLE', { message })
   }
-  const isCut =
-    unitsIn(lines) < unitsIn(body.lines) || postage.length < (body.postageOf?.length ?? 0)
-  if ((body.isExact || !isPlain(body.decision)) && isCut) {
+  const lacksUnits = unitsIn(lines) < unitsIn(body.lines)
+  const lacksPostage = postage.length < (body.postageOf?.length ?? 0)
+  // An order counts a rebate in full, and an adjustment was worked out for all of the refund.
+  const isExact = body.isExact || adjustment !== 0
+  if ((isExact && lacksUnits) || ((isExact || part > 0) && lacksPostage)) {
     return refuse('NOT_REFUNDABLE', { message: 'Some of this has just been refunded. Look again' })
   }
   const amount = purchase.lines.reduce(

@@ -1,8 +1,12 @@
 /** The orders that wait for the operator, as conditions in SQL. schema.sql has their indexes. */
 import { type OrderTrouble, patienceMs } from '../../common/orders/orders.ts'
+import type { Rebate } from '../../common/orders/refunds.ts'
 import { IS_DISPUTED } from '../orders/claims.ts'
 
 const ago = (ms: number): string => `(SELECT unix_ms - ${ms} FROM state.group_time)`
+
+const isUnpaid = (part: keyof Rebate): string =>
+  `rebates -> 'granted' -> '${part}' <> rebates -> 'refunded' -> '${part}'`
 
 export const troubleSql: Readonly<Record<OrderTrouble, string>> = {
   // No shipment ever reaches the copy of an order that its partner does not share.
@@ -16,7 +20,8 @@ export const troubleSql: Readonly<Record<OrderTrouble, string>> = {
       ELSE (claim ->> 'atMs')::bigint <= ${ago(patienceMs.operator)}
     END)`,
   // This repeats debtOf(), for an order without a refund under way.
-  refund: `NOT is_due AND (postage_state = 'owed' OR rebates -> 'granted' <> rebates -> 'refunded'
+  refund: `NOT is_due AND (postage_state = 'owed' OR ${isUnpaid('adjustment')}
+    OR (postage_state = 'paid' AND ${isUnpaid('postage')})
     OR lines @? '$[*] ? (@.cancelled + @.returned > @.refunded)')`,
   dispute: `${IS_DISPUTED} AND disputes @> '[{"state": "lost"}]'`,
 }

@@ -20,6 +20,7 @@ const declared = {
   callersWith: unlessOfHouse,
   route: 'order',
   refusals: ['ORDER_NOT_FOUND', 'ILLEGAL_TRANSITION'],
+  costlyFor: ({ sellerId }: z.output<typeof sellersOrder>): number => sellerId,
 } as const
 
 export const correctionCalls = {

@@ -65,9 +65,11 @@ export function debtOf(order: SellerOrderRow): Debt {
   const underWay = refunds.flatMap(({ lines }) => lines)
   const isWholeOwed = postage_state === 'owed' && grantedOf(order).postage === 0
   const unpaid = addRebates(grantedOf(order), rebates?.refunded, -1)
+  const rebate = refunds.reduce((left, due) => addRebates(left, due.rebate, -1), unpaid)
   return {
     lines: minus(owedOf(order), underWay),
     withPostage: isWholeOwed && !refunds.some(({ withPostage }) => withPostage),
-    rebate: refunds.reduce((left, { rebate }) => addRebates(left, rebate, -1), unpaid),
+    // A server of 0.3.0 may have refunded all of the postage, with the part that was granted.
+    rebate: postage_state === 'refunded' ? { ...rebate, postage: 0 } : rebate,
   }
 }

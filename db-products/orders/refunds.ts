@@ -94,7 +94,8 @@ function countedIn(order: SellerOrderRow, repaid: Repaid, isUpgraded: boolean): 
   const lines = atMost(repaid.lines, order.lines)
   const rebate = (decision?.orderId === order.id ? decision.rebate : due?.rebate) ?? noRebate
   const hasPostage =
-    repaid.postageOf.includes(senderOfOrder(order)) || owesPostageIn(order, refundId)
+    repaid.postageOf.includes(senderOfOrder(order)) ||
+    (due ? due.withPostage : !decision && owesPostageIn(order, refundId))
   if (lines.length === 0 && !hasPostage && rebate.adjustment === 0) return { order, moved: [] }
 
   const made = parseOrderRefundId(refundId)

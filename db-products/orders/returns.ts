@@ -249,12 +249,12 @@ async function changeReturn(
   if (!found.ok) return found
   const { order, claim } = found.value
   const from = stageOf(claim)
+  if (claim.byOperator) return no("The marketplace's operator has decided this return.")
   if (stage === 'withdrawn') {
     if (claim.state !== 'requested') return no(`This return is already ${from}.`)
     const withdrawn: Return = { ...claim, state: 'declined', stage }
     return await putChanged(order, withClaim(found.value, withdrawn), tables)
   }
-  if (claim.byOperator) return no("The marketplace's operator has decided this return.")
   if (from !== 'declined') return no(`This return is ${from}, and not declined.`)
   const lines = atMost(claimedIn(claim), returnable(order))
   if (lines.length === 0) return no('Its units are refunded, or in another return.')
