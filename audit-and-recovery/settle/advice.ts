@@ -59,7 +59,7 @@ function adviceFor({ kind, part = '' }: Difference, books: PurchaseBooks): strin
         `to add the units. If nobody can deliver them: ${refund}. Either way, then run ./agora settle`
       )
     case 'refund-failed':
-      return 'Compare what the buyer has got back with what the order owes, and settle the rest.'
+      return 'Try it again, or pay the buyer in another way and record that: ./agora decide retry-refund'
     case 'payment-state':
     case 'refund-state':
     case 'order-unrefunded':

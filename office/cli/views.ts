@@ -1,4 +1,5 @@
 /** `./agora overview`, `find`, `unpaid` and `record`. */
+import { formatMoney } from '../../common/money.ts'
 import type { OverviewBody } from '../api/marketplace-bodies.ts'
 import * as requests from '../api/requests.ts'
 import { accountNamed } from '../work/accounts.ts'
@@ -31,7 +32,14 @@ export async function overview(
   const query = checked(requests.overview, { days, timeZone })
   const found = await readOverview(connection.call(), query)
   const sales = tableOf(connection, [...found.days, { date: 'total', ...found.total }], dayColumns)
-  printResult(connection, found, `${waitingText(found)}\n\nSales (${found.timeZone}):\n${sales}`)
+  const { payable } = found.waiting
+  const shown = formatMoney(payable, connection.currencyDecimals)
+  const toPay = payable.amount > 0 ? `\n${shown} can be paid out: ./agora payouts run` : ''
+  printResult(
+    connection,
+    found,
+    `${waitingText(found)}${toPay}\n\nSales (${found.timeZone}):\n${sales}`,
+  )
   if (found.waiting.paymentProblems === null) {
     say('Stripe has not answered in time. To wait for it: ./agora payment-problems')
   }
@@ -41,6 +49,10 @@ export async function overview(
 function waitingText({ waiting }: OverviewBody): string {
   const all: readonly (readonly [what: string, count: number, command: string])[] = [
     ['purchases under review', waiting.reviews, 'screening list'],
+    ['late orders', waiting.lateOrders, 'decide list'],
+    ['returns', waiting.claims, 'decide list'],
+    ['failed refunds', waiting.failedRefunds, 'decide list'],
+    ['lost disputes', waiting.lostDisputes, 'decide list'],
     ['reports about items', waiting.reports, 'items reports'],
     ['new sellers', waiting.unapprovedSellers, 'accounts waiting'],
     ['mails that are stuck', waiting.mailsStuck, 'mail due'],

@@ -35,7 +35,17 @@ const prompts = {
 }
 
 const officeCommands = [
-  ...['screening', 'orders', 'refund', 'tier', 'consortium', 'partners', 'audit', 'settle'],
+  ...[
+    'screening',
+    'orders',
+    'decide',
+    'refund',
+    'tier',
+    'consortium',
+    'partners',
+    'audit',
+    'settle',
+  ],
   ...['items', 'accounts', 'operators', 'settings', 'overview', 'find', 'record', 'mail'],
   ...[
     'balances',

@@ -1,8 +1,9 @@
-/** The operator's commands about purchases: `./agora screening`, `orders`, `refund` and `tier`. */
+/** The operator's commands about purchases: `screening`, `orders`, `decide`, `refund` and `tier`. */
 import { Argument, type Command, InvalidArgumentError } from 'commander'
 import { dataDirOption } from '../../../cluster/flags.ts'
 import { tiers } from '../../../common/fair-queue.ts'
 import { parseItemId } from '../../../common/ids.ts'
+import { disputeBearers } from '../../../common/orders/orders.ts'
 import { unitSourceOption } from '../../../roles/cli/orders/unit-source.ts'
 import { wholeNumber } from '../../../roles/cli/program.ts'
 import { addOrdersCommand } from '../../../seller/cli/orders.ts'
@@ -22,11 +23,11 @@ export function addPurchaseCommands(program: Command): void {
     (id: string, flags) =>
       runConnected(flags, async (connection) => (await reviews()).show(connection, id)),
   )
-  const decisions = {
+  const verdicts = {
     approve: 'let a purchase under review go through',
     refuse: 'refuse a purchase under review; its buyer is not charged',
   }
-  for (const [name, description] of Object.entries(decisions)) {
+  for (const [name, description] of Object.entries(verdicts)) {
     add(screening, `${name} <purchase>`, description)
       .option('--note <text>', 'why; the buyer does not see it', '')
       .action((purchaseId: string, { note, ...flags }) => {
@@ -50,6 +51,7 @@ export function addPurchaseCommands(program: Command): void {
     )
 
   addHouseOrders(program)
+  addDecisions(program)
   addRefund(program)
   add(program, 'tier <username>', "show or set a buyer's tier in the queue of purchases")
     .addArgument(new Argument('[tier]').choices(tiers))
@@ -86,6 +88,54 @@ function addRefund(program: Command): void {
     })
 }
 
+function addDecisions(program: Command): void {
+  const decide = program
+    .command('decide')
+    .description('decide about any order: returns, amounts, failed refunds and lost disputes')
+  const about = (name: string, description: string): Command =>
+    add(decide, name, description).argument('<order>', 'its number', wholeNumber(1))
+  add(decide, 'list', 'list the orders that wait for you')
+    .option('--limit <n>', 'how many of each kind to show at most', wholeNumber(1), 20)
+    .action((flags) => runConnected(flags, async (to) => (await decisions()).list(to, flags.limit)))
+  about('show', 'show an order, with its returns and refunds').action((id: number, flags) =>
+    runConnected(flags, async (to) => (await decisions()).show(to, id)),
+  )
+  const verdictOn = (name: string, state: 'refunded' | 'declined', description: string): Command =>
+    about(name, description)
+      .argument('<return>', 'its number in the order', wholeNumber(1))
+      .option('--verdict <text>', 'why; the buyer and the seller see it')
+      .action((id: number, number: number, { verdict, restock, postage, amount, ...flags }) => {
+        const typed = { state, verdict, restock, withPostage: postage, amount }
+        return runConnected(flags, async (to) =>
+          (await decisions()).decideReturn(to, { id, number }, typed),
+        )
+      })
+  verdictOn('refund-return', 'refunded', 'refund a return, even one that is declined')
+    .option('--restock', 'put the units back on sale')
+    .option('--postage', 'refund the postage, too')
+    .option('--amount <amount>', 'refund this instead of the price; the buyer keeps the units')
+  verdictOn('decline-return', 'declined', 'decline a return for good')
+  about('refund', 'refund an amount, or a part of the postage; for units: ./agora refund')
+    .option('--amount <amount>', 'without units, such as for a scratch')
+    .option('--postage <amount>', 'so much of the postage')
+    .option('--reason <text>', 'why; the buyer and the seller see it')
+    .action((id: number, { amount, postage, reason: remark, ...flags }) =>
+      runConnected(flags, async (to) =>
+        (await decisions()).refund(to, id, { amount, postage, remark }),
+      ),
+    )
+  about('retry-refund', 'try again to pay a refund that has failed')
+    .option('--paid-elsewhere', 'only record it: the buyer has got the money in another way')
+    .action((id: number, { paidElsewhere = false, ...flags }) =>
+      runConnected(flags, async (to) => (await decisions()).retry(to, id, paidElsewhere)),
+    )
+  about('dispute', 'say who bears a lost dispute')
+    .addArgument(new Argument('<bearer>').choices(disputeBearers))
+    .action((id: number, bearer: (typeof disputeBearers)[number], flags) =>
+      runConnected(flags, async (to) => (await decisions()).dispute(to, id, bearer)),
+    )
+}
+
 function addHouseOrders(program: Command): void {
   let flags: OfficeFlags = {}
   const orders = addOrdersCommand(program, (work) =>
@@ -103,4 +153,5 @@ function addHouseOrders(program: Command): void {
 }
 
 const reviews = () => import('./reviews.ts')
+const decisions = () => import('./decisions.ts')
 const buyers = () => import('./buyers.ts')
