@@ -12,6 +12,7 @@ import {
   shapeOf,
 } from '../../../replication/replica/declarations.ts'
 import { parseRequest } from '../../../replication/replica/requests.ts'
+import { upgradeCommand } from '../../../replication/state-machine/group-commands.ts'
 import { SqlStateMachine } from '../../../replication/state-machine/sql-state-machine.ts'
 import { stateVersion } from '../../../replication/state-machine/versions.ts'
 import { emptiedDatabase } from '../postgres/postgres-fixture.ts'
@@ -59,9 +60,9 @@ export async function openGroup(postgres: Postgres, { number = 1, version = stat
   const calls = Object.fromEntries(
     Object.entries(productsCalls).map(([name, call]) => [name, calling(call as never)]),
   ) as Calls
-  async function pass(durationMs: number): Promise<void> {
+  async function pass(durationMs: number, stepMs = 5_000): Promise<void> {
     for (const untilMs = nowMs + durationMs; nowMs < untilMs; ) {
-      nowMs = Math.min(nowMs + 5_000, untilMs)
+      nowMs = Math.min(nowMs + stepMs, untilMs)
       await applyAll([{ ...clock(0, nowMs), body: { ...clock(0, nowMs).body, version } }])
     }
   }
@@ -114,6 +115,11 @@ export async function openGroup(postgres: Postgres, { number = 1, version = stat
     calls,
     apply,
     pass,
+    jump: (durationMs: number) => pass(durationMs, durationMs / 8),
+    async upgrade(): Promise<void> {
+      await applyAll([upgradeCommand(stateVersion)])
+      await pass(10_000)
+    },
     sell,
     nowMs: () => nowMs,
     totals: async (sellerId = 7) => (await calls.getBalance({ sellerId })).totals,

@@ -4,6 +4,7 @@ import { allOf } from '../../../common/ledger/entries.ts'
 import { wholeReceipt } from '../../../roles/api/order-client.ts'
 import { readReceipt } from '../../../roles/server/receipts.ts'
 import { scratchPostgres } from '../postgres/postgres-fixture.ts'
+import { claimTests } from './claims.ts'
 import { HOLD_MS, openGroup } from './group.ts'
 import { payoutTests } from './payouts.ts'
 
@@ -11,6 +12,7 @@ const postgres = scratchPostgres()
 const legal = { name: 'Mugs Ltd', addressLines: ['1 Kiln Lane'], taxId: '', taxPpm: 190_000 }
 
 describe('payouts', () => payoutTests((options) => openGroup(postgres(), options)))
+describe('claims', () => claimTests((options) => openGroup(postgres(), options)))
 
 it('each shipment is pending for the holding time, and the first brings the postage [M5, M7]', async () => {
   const { sell, pass, totals, entries, nowMs } = await openGroup(postgres())

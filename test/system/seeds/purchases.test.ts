@@ -2,6 +2,9 @@
 import { expect, it } from 'vitest'
 import { purchaseStates } from '../../../common/purchase-states.ts'
 import { storeOrderStates } from '../../../common/stores.ts'
+import { verbs } from '../../simulation/marketplace/claims/model.ts'
+import { run as runStory } from '../../simulation/marketplace/claims/run.ts'
+import { stories } from '../../simulation/marketplace/claims/story.ts'
 import { moneyScenarios } from '../../simulation/marketplace/money/scenario.ts'
 import { orderScenarios } from '../../simulation/marketplace/orders/scenario.ts'
 import { expectRulesKept } from '../../simulation/marketplace/property.ts'
@@ -57,4 +60,9 @@ it('the books keep the rules in 60 runs, in which payouts end in every way', asy
       ...ends.map((end) => `payout ${end}`),
     ]),
   )
+})
+
+it('the buyer of one order pays what the model says in 150 runs, which have every deed', async () => {
+  const reached = await expectRulesKept(stories, runStory, { seed: 2, numRuns: 150 })
+  expect(reached).toEqual(expect.arrayContaining([...verbs]))
 })

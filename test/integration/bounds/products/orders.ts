@@ -102,21 +102,31 @@ export const troubleStory = story({
     await longestOrder(group)
     const [lines, ofSeller, words] = [linesOf(LINES), { orderId, sellerId }, reason()]
     await group.alter("UPDATE state.seller_orders SET refunds = refunds #- '{0}' #- '{0}' #- '{0}'")
-    await group.check('medium', 'markReady', ofSeller)
-    await group.check('medium', 'correctShipment', { ...ofSeller, number: 1, ...parcel() })
+    await group.check('large', 'markReady', ofSeller)
+    await group.check('large', 'correctShipment', { ...ofSeller, number: 1, ...parcel() })
+    await group.alter(`UPDATE state.seller_orders SET lines =
+      (SELECT jsonb_agg(line || '{"shipped": 500}') FROM jsonb_array_elements(lines) AS line)`)
     await group.prepare('requestReturn', { orderId, buyerId, lines, reason: words })
-    const claim = { orderId, number: orderLimits.returns, words }
+    const plain = { restock: false, withPostage: false, amount: 0 }
+    const claim = { orderId, number: orderLimits.returns, words, ...plain }
     await group.prepare('answerReturn', { ...claim, sellerId, stage: 'declined' })
-    await group.check('medium', 'changeReturn', { ...claim, buyerId, stage: 'appealed' })
+    await group.check('large', 'changeReturn', { ...claim, buyerId, stage: 'appealed' })
     await group.check('large', 'answerReturn', { ...claim, stage: 'refunded', restock: true })
     await group.alter("UPDATE state.seller_orders SET refunds = refunds #- '{0}' #- '{0}' #- '{0}'")
-    const all = { shipped: lines, open: lines, amount: 1, restock: true, remark: words }
+    const all = { shipped: lines, open: lines, postage: 0, amount: 1, restock: true, remark: words }
     await group.check('large', 'refundOrder', { ...ofSeller, ...all })
-    await group.check('large', 'refundSales', { orderId, refundId: newId(), lines, restock: true })
-    await group.check('medium', 'repeatRefunds', ofSeller)
+    await group.check('large', 'refundSales', {
+      ...plain,
+      orderId,
+      refundId: newId(),
+      lines,
+      from: '',
+      restock: true,
+    })
+    await group.check('large', 'repeatRefunds', { ...ofSeller, isPaidElsewhere: false })
     const lost = { orderId, disputeId: 'd'.repeat(255), state: 'lost', amount: price }
     await group.check('large', 'noteDispute', lost)
-    await group.check('medium', 'decideDispute', { orderId, borneBy: 'seller' })
+    await group.check('large', 'decideDispute', { orderId, borneBy: 'seller' })
   },
 })
 

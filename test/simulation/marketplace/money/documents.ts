@@ -49,17 +49,19 @@ export function creditedFor({ id, lines }: SellerOrderRow, tables: Owners): numb
   const notes = tables.all(creditNotes).filter(({ order_id }) => order_id === id)
   const units = notes.flatMap((note) => note.lines)
   const goods = sumOf(lines, ({ serial, price }) => price * countIn(units, serial))
-  return goods + sumOf(notes, ({ postage }) => postage)
+  return goods + sumOf(notes, ({ postage, adjustment }) => postage + (adjustment ?? 0))
 }
 
 /** M17: a receipt less its credit notes is what the buyer still pays, with the tax in that. */
 function* checkCreditNotes(tables: Owners): Generator<string> {
   for (const { order_id: id, issuer } of tables.all(orderBooks)) {
     const order = tables.all(sellerOrders).find((one) => one.id === id) as SellerOrderRow
-    const { lines, postage, postage_state } = order
+    const { lines, postage, postage_state, rebates } = order
     const total = postage + sumOf(lines, ({ price, quantity }) => price * quantity)
     const refunded =
-      (postage_state === 'refunded' ? postage : 0) + sumOf(lines, (one) => one.price * one.refunded)
+      (postage_state === 'refunded' ? postage : (rebates?.refunded.postage ?? 0)) +
+      (rebates?.refunded.adjustment ?? 0) +
+      sumOf(lines, (one) => one.price * one.refunded)
     const credited = creditedFor(order, tables)
     if (credited !== refunded)
       yield `M17: order ${id} has credit notes for ${credited} of ${refunded}`

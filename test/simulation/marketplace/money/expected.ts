@@ -23,7 +23,10 @@ export type Facts = {
 export type Worth = Record<'goods' | 'postage' | 'commission' | 'released', number>
 
 export function expectedWorth(order: SellerOrderRow, facts: Facts, nowMs: number): Worth {
-  const over = order.shipments.filter((_, n) => (facts.heldUntilMs[n] ?? Infinity) <= nowMs)
+  const isDisputed = (order.sharing?.holds ?? 0) % 2 === 1
+  const over = order.shipments.filter(
+    (_, n) => !isDisputed && (facts.heldUntilMs[n] ?? Infinity) <= nowMs,
+  )
   const units = over.flatMap(({ lines }) => lines)
   const open = order.returns.filter(({ state }) => state === 'requested')
   const { granted, refunded } = order.rebates ?? {}

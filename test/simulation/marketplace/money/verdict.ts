@@ -87,7 +87,9 @@ function expectedTerms(business: Business, tables: Owners, closing: Closing): Te
     !inLedger.some((one) => one.purchase_id === purchase_id && one.seller_id === seller_id)
   const paidFor = (isMeant: (row: SaleRow | SellerOrderRow) => boolean): number =>
     sumOf(tables.all(sales).filter(isMeant), keptIn) +
-    sumOf(orders.filter(isMeant), (one) => (one.postage_state === 'refunded' ? 0 : one.postage))
+    sumOf(orders.filter(isMeant), (one) =>
+      one.postage_state === 'refunded' ? 0 : one.postage - (one.rebates?.refunded.postage ?? 0),
+    )
   const soldToPartners = paidFor((row) => partnerOfReservation(row.purchase_id) !== undefined)
   const ownItems = grossOf(orders.filter(({ seller_id }) => seller_id === HOUSE_SELLER))
   const { commission } = accountant.worthOf(orders)

@@ -41,6 +41,9 @@ export type Tally = {
 
 type Rows = { readonly orders: readonly SellerOrderRow[]; readonly parts: readonly StoreOrderRow[] }
 
+const cancelledIn = ({ lines }: SellerOrderRow): number =>
+  unitsOf(lines.map((line) => ({ quantity: line.cancelled })))
+
 export class Ledger {
   /** The states that orders, cancellations and returns have been in. */
   readonly reached = new Set<string>()
@@ -56,8 +59,8 @@ export class Ledger {
   readonly #postage = new Map<string, Map<number, number>>()
   /** By purchase and seller: what a further unit has cost. */
   readonly #further = new Map<string, number>()
-  /** By order: how far its postage has fallen with cancelled units. */
-  readonly #fallen = new Map<number, number>()
+  /** By order: its cancelled units that may have been shipped, and so do not lower the postage. */
+  readonly #unsure = new Map<number, number>()
   readonly #tallies = new Map<string, Tally>()
   readonly #complain: (problem: string) => void
 
@@ -76,8 +79,9 @@ export class Ledger {
   }
 
   /** J10: what is left of it, unless all of the order is cancelled. */
-  postageAfter(orderId: number, paid: number): number {
-    return paid - (this.#fallen.get(orderId) ?? 0)
+  postageAfter(order: SellerOrderRow, paid: number): number {
+    const further = this.#further.get(`${order.purchase_id} ${order.seller_id}`) ?? 0
+    return paid - further * (cancelledIn(order) - (this.#unsure.get(order.id) ?? 0))
   }
 
   tallyOf(orderId: number, serial: number): Tally {
@@ -172,13 +176,9 @@ export class Ledger {
     if ((isRefund || isSellers) && hadAccepted && order !== was) this.overruled.add(order.id)
     const hasEnded = was.state === 'open' && order.state !== 'open'
     if (isRefund && hasEnded && order.is_restored) this.mayHaveLeft.add(order.id)
-    const cancelledIn = ({ lines }: SellerOrderRow): number =>
-      unitsOf(lines.map((line) => ({ quantity: line.cancelled })))
-    if (cancelledIn(order) > cancelledIn(was) && !(isRefund && order.is_restored)) {
-      const further = this.#further.get(`${order.purchase_id} ${order.seller_id}`) ?? 0
-      const left = unitsOf(order.lines) - cancelledIn(order)
-      if (left > 0) this.#fallen.set(order.id, further * cancelledIn(order))
-    }
+    const ended = cancelledIn(order) - cancelledIn(was)
+    const unsure = isRefund && order.is_restored ? (this.#unsure.get(order.id) ?? 0) + ended : 0
+    if (ended > 0) this.#unsure.set(order.id, unsure)
     for (const [place, line] of order.lines.entries()) {
       const more = (what: 'shipped' | 'cancelled' | 'returned' | 'refunded'): number =>
         line[what] - (was.lines[place]?.[what] ?? 0)

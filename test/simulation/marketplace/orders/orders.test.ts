@@ -128,7 +128,7 @@ it('the refund of a sale spares the units that a till has accepted, if others ar
   ]
   const actions = [[action(12_000, 'refund a sale', 1)]]
   // The first store never answers, so its other unit is refunded, too.
-  expect((await play({ actions }, { ...firstOnly, stores })).money).toBe('309 100 100')
+  expect((await play({ actions }, { ...firstOnly, stores })).money).toBe('309 2 100 102')
 })
 
 it('a buyer who collects from one seller pays only the postage of the other [J2]', async () => {

@@ -100,14 +100,15 @@ function checkMoney(
   )
   const hasFailed = own.some(({ state }) => state === 'failed')
   let [owed, postageKept] = [0, 0]
-  for (const { id: orderId, lines, seller_id, postage, postage_state } of orders) {
+  for (const order of orders) {
+    const { id: orderId, lines, seller_id, postage, postage_state } = order
     const wanted = ledger.postageOf(id, seller_id)
     expect(postage === wanted, `J2: order ${orderId} has a postage of ${postage}, not ${wanted}`)
     const isCancelled = lines.every((line) => line.cancelled === line.quantity)
     const goesBack = isByOperator || (isCancelled && !ledger.mayHaveLeft.has(orderId))
     const isShown = (postage_state === 'refunded') === (goesBack && postage > 0)
     expect(isShown || hasFailed, `J10: the postage of order ${orderId} is ${postage_state}`)
-    if (!goesBack) postageKept += ledger.postageAfter(orderId, wanted)
+    if (!goesBack) postageKept += ledger.postageAfter(order, wanted)
     for (const line of lines) owed += line.price * (line.quantity - line.cancelled - line.returned)
   }
   const paid = payments.ledger.get(id)?.amount ?? 0

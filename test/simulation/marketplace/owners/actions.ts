@@ -138,6 +138,18 @@ async function perform(world: World, purchase: Purchase, item: number, action: A
       return await group.cancelOrder({ ...about, buyerId: 1 }, anyTime)
     case 'buyer returns':
       return await group.requestReturn({ ...about, buyerId: 1, reason: 'Too small.' }, anyTime)
+    case 'operator decides':
+      return await group.refundSales({ ...about, ...refund }, anyTime)
+    case 'dispute is open':
+    case 'dispute is won':
+    case 'dispute is lost': {
+      const dispute = {
+        disputeId: 'dp_1',
+        state: kind.slice('dispute is '.length),
+        amount: 100_000,
+      }
+      return await group.noteDispute({ context, orderId: order.id, ...dispute }, anyTime)
+    }
     case 'operator refunds': {
       const request = { ...refund, purchaseId: purchase.id, lines: about.lines }
       return await customersAt(world, purchase.market).openRefund(request, anyTime)

@@ -26,7 +26,7 @@ describe('orders of a partner', () => {
       expect.arrayContaining([
         ...wholeLife.map(({ kind }) => kind),
         ...['settleHold', 'keepAddress', 'takeWishes', 'takeNews', 'noteReceipt', 'noteDelivery'],
-        ...['openRefund', 'countRefund', 'closeOrderRefund', 'dropAddresses', 'noteErasure'],
+        ...['openRefund', 'countRefund', 'dropAddresses', 'noteErasure'],
       ]),
     )
     expect(orders).toMatchObject([
@@ -94,6 +94,26 @@ describe('orders of a partner', () => {
     const { orders, reached } = await played(story([2], { actions }))
     expect(reached).toEqual(['seller cancels', 'operator refunds'])
     expect(orders).toMatchObject([{ postage_state: 'refunded', lines: [{ refunded: 3 }] }])
+  })
+
+  it.each(['seller refunds', 'operator decides'] as const)(
+    'are refunded once if the %s a unit whose return the seller then accepts [J13, J14]',
+    async (kind) => {
+      const claimed = [action('seller ships', 0), action('buyer returns', 0, 1, 3_000)]
+      const answered = [action(kind, 0, 1, 3_000), action('seller accepts', 0, 0, 3_000)]
+      const { orders } = await played(story([2], { actions: [[...claimed, ...answered]] }))
+      expect(orders).toMatchObject([{ lines: [{ refunded: 1 }], returns: [{ state: 'refunded' }] }])
+    },
+  )
+
+  it.each([
+    [['buyer returns'], true],
+    [['dispute is open'], true],
+    [['dispute is open', 'dispute is won'], false],
+  ] as const)("hold their seller's money after %j: %s [J16]", async (kinds, isHeld) => {
+    const later = kinds.map((kind) => action(kind, 0, 1, 3_000))
+    const { held } = await played(story([2], { actions: [[action('seller ships', 0), ...later]] }))
+    expect(held > 0).toBe(isHeld)
   })
 
   it('have no postage and no address while that partner is being upgraded [U17]', async () => {

@@ -7,6 +7,9 @@ import { purchaseIn } from '../../../../buyer/purchase/services.ts'
 import { settle } from '../../../../buyer/purchase/settle.ts'
 import { CLAIM_SECONDS, DRIVE_WITHIN_MS } from '../../../../buyer/purchase/timing.ts'
 import type { ItemId } from '../../../../common/ids.ts'
+import { allOf } from '../../../../common/ledger/entries.ts'
+import { balances } from '../../../../db-products/ledger/tables.ts'
+import { sumOf } from '../money/expected.ts'
 import { groupOfItem } from '../../../../common/product-groups.ts'
 import { isOpen } from '../../../../common/purchase-states.ts'
 import { readStatement } from '../../../../consortium/operator.ts'
@@ -48,6 +51,8 @@ export type Run = {
   readonly reached: readonly string[]
   /** Those at the buyers' marketplaces. */
   readonly orders: readonly SellerOrderRow[]
+  /** What the sellers of nord cannot be paid, although all holding times are over. */
+  readonly held: number
 }
 
 export async function run(scenario: Scenario, bug?: PlantedBug): Promise<Run> {
@@ -100,7 +105,8 @@ export async function run(scenario: Scenario, bug?: PlantedBug): Promise<Run> {
   const reached = [...done.flat(), ...world.killer.steps]
   const orders = names.flatMap((name) => rowsOf(world.markets[name], sellerOrders))
   const bought = orders.filter(({ buyer_id }) => buyer_id !== null)
-  return { problems: [...world.problems], endings, tookMs, reached, orders: bought }
+  const held = sumOf(rowsOf(world.markets.nord, balances), ({ totals }) => allOf(totals).pending)
+  return { problems: [...world.problems], endings, tookMs, reached, orders: bought, held }
 }
 
 async function putUpItems({ markets, scenario }: World): Promise<void> {

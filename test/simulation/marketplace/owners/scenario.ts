@@ -63,9 +63,12 @@ export const tillActions = {
   'till hands over': 'hand-over',
 } as const
 
+/** Only in stories. The first goes through the copy of the order. */
+type Decision = 'operator decides' | `dispute is ${'open' | 'won' | 'lost'}`
+
 /** It waits until its order is there, and for a while until it is possible. */
 export type Action = {
-  readonly kind: (typeof actionKinds)[number] | keyof typeof tillActions
+  readonly kind: (typeof actionKinds)[number] | keyof typeof tillActions | Decision
   /** A place in the lines of its cart. */
   readonly line: number
   /** 0: all that are possible. */

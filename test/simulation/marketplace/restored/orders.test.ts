@@ -74,6 +74,19 @@ it('the next cancellation of a settled order has a new id, and is paid', async (
   expect([repaid(parts), differencesIn(parts)]).toEqual([['order-1-1 100', 'order-1-2 130'], []])
 })
 
+it.each([false, true])(
+  'a lost amount is not taken for the unit that costs as much; its record is lost: %s [J14]',
+  async (isRecordLost) => {
+    const parts = await restored(['ship', 'ship', 'an amount'], { isRecordLost })
+    await settle(parts)
+    await parts.recover()
+    expect([repaid(parts), differencesIn(parts)]).toEqual([['order-1-1-a100 100'], []])
+    expect(ordersIn(parts.books())).toMatchObject([
+      { lines: [{ returned: 0, refunded: 0 }], rebates: { refunded: { adjustment: 100 } } },
+    ])
+  },
+)
+
 it('a cancellation that is repeated before settling is not paid again', async () => {
   const parts = await restored(['cancel'], { isRecordLost: true })
   await act(parts, 'cancel')
@@ -95,7 +108,7 @@ it('a larger one under an id that only the payment service has is named', async 
   await act(parts, 'cancel the rest')
   expect([await settle(parts), repaid(parts)]).toEqual([[], ['order-1-1 100']])
   expect(differencesIn(parts)).toContain(`refund-failed ${id} 1 3-1`)
-  expect(adviceOn(parts.books(), checkPurchase(parts.books())).join()).toContain('settle the rest')
+  expect(adviceOn(parts.books(), checkPurchase(parts.books())).join()).toContain('retry-refund')
 })
 
 it('an amount tells several units, but not which of two items with one price', async () => {

@@ -25,8 +25,8 @@ export type Story = {
   readonly acts?: readonly Act[]
 }
 
-/** Each is for one unit, but `cancel the rest` and `refund the sale`. */
-export type Act = 'ship' | 'cancel' | 'cancel the rest' | 'return' | 'refund the sale'
+/** Each is for one unit, but `cancel the rest` and `refund the sale`. An amount is a unit's price. */
+export type Act = 'ship' | 'cancel' | 'cancel the rest' | 'return' | 'refund the sale' | 'an amount'
 
 /** The first group has the units from this moment on. Before, it lacks them or the item. */
 export const stocked = 2
@@ -81,6 +81,8 @@ export async function act(parts: Parts, what: Act): Promise<void> {
     )
     const number = asked.order?.returns.length ?? 0
     await group.decideReturn({ ...about(), sellerId: 1, number, refund: true }, withDeadline())
+  } else if (what === 'an amount') {
+    await group.refundOrder({ ...about(), sellerId: 1, amount: 100 }, withDeadline())
   } else if (what === 'refund the sale') {
     const all = { refundId: 'r', sellerId: 1, lines: [{ itemId: idOf(1), quantity: 2 }] }
     await customers.openRefund({ context: newWrite(), purchaseId: id, ...all }, withDeadline())

@@ -5,6 +5,7 @@ import type { ReadyReport } from '../../../../cluster/start/up.ts'
 import { goodCard, lamp, usd } from '../../../../demo/people.ts'
 import { eventually } from '../../../../platform/until.ts'
 import type { TestCluster } from '../../../../torture/cluster/temporary-cluster.ts'
+import { offer, paymentOf } from '../../../e2e/checkout/market.ts'
 import { inUs as address, placed, termsOf } from '../../../e2e/checkout/shopping.ts'
 import { newBuyer, newSeller } from '../../../e2e/people.ts'
 
@@ -29,6 +30,43 @@ export async function placeOrder(cluster: TestCluster) {
       await expectRepaid(2_000)
       expect(await shop.client.balance()).toMatchObject({ pending: usd(1_700) })
     },
+  }
+}
+
+/**
+ * Call it under a release that has orders. From then on a refund is always under way: in turn that of
+ * a sale and that of a cancellation.
+ */
+export async function keepRefunding(cluster: TestCluster) {
+  const [seller, buyer] = [await newSeller(cluster.report), await newBuyer(cluster.report)]
+  const { id: itemId } = await offer(seller, { price: usd(100), quantity: 99 })
+  const { id: purchaseId } = await buyer.buy(await buyer.addToCart(itemId, 99), goodCard)
+  const orderId = (await seller.listOrders()).items[0]?.id ?? 0
+  const saleId = (await seller.listSales()).items[0]?.id ?? ''
+  const lines = [{ itemId, quantity: 1 }]
+  await seller.shipOrder(orderId, { lines: [{ itemId, quantity: 60 }] })
+  const ofSale = () => seller.refund(saleId, { quantity: 1 })
+  const ways = [ofSale, () => buyer.cancelOrder(orderId, { lines })]
+  let [made, goesOn] = [0, true]
+  const expectEachOnce = () =>
+    eventually(async () => {
+      const { refunded, lines } = await buyer.getOrder(orderId)
+      const repaid = (await paymentOf(cluster, purchaseId))?.refunded
+      const ended = (lines[0]?.cancelled ?? 0) + (lines[0]?.returned ?? 0)
+      expect([refunded.amount, repaid, 100 * ended]).toEqual(Array(3).fill(100 * made))
+    })
+  const refunding = (async () => {
+    while (goesOn && made < 78) {
+      await ways[made % 2]?.()
+      made += 1
+      await expectEachOnce()
+    }
+  })()
+  refunding.catch(() => undefined)
+  return async function expectRefundsEndedOnce(): Promise<void> {
+    goesOn = false
+    await refunding
+    expect(made).toBeGreaterThan(2)
   }
 }
 
