@@ -60,7 +60,9 @@ export async function refundInParts(refunding: Refunding): Promise<RefundBody> {
       .listManagedOrders(request, call.withDeadline())
       .catch(unlessNotUpgraded)) ?? {}
   const named = namedIn(refunding)
-  const orders = all.filter((order) => !order.isUntracked && !isEmpty(partOf(named, [order])))
+  const orders = all
+    .toReversed()
+    .filter((order) => !order.isUntracked && !isEmpty(partOf(named, [order])))
   const isOnePart = orders.length === 1 && isEmpty(partOf(named, orders, false))
   const decided: Order__Output[] = []
   let hasBegun = false

@@ -2,12 +2,13 @@
 import type { Request } from 'express'
 import { assert } from '../../common/assert.ts'
 import { AppError } from '../../common/errors.ts'
+import { groupBy } from '../../common/group-by.ts'
 import { detailsIn } from '../../common/item-details.ts'
 import type { Money } from '../../common/money.ts'
 import type { RefundKind } from '../../common/orders/refunds.ts'
 import { sumOfPostage } from '../../common/orders/shipping.ts'
 import { picturePath } from '../../common/pictures.ts'
-import type { RefundState } from '../../common/purchase-states.ts'
+import { type RefundState, refundStates } from '../../common/purchase-states.ts'
 import type {
   Account__Output,
   ListedSession__Output,
@@ -125,6 +126,41 @@ export function ratingBody({ sellerId, up, down, itemsSold }: SellerRating__Outp
 }
 
 type Refund = { readonly [Field in keyof Refund__Output]: Readonly<Refund__Output[Field]> }
+
+/**
+ * The operator's refund of a purchase has a part for each order. It is listed as one, with the id
+ * that its request has answered. If only some parts have failed, each is listed.
+ */
+export function refundBodies(refunds: readonly Refund[]): RefundBody[] {
+  const requestOf = ({ id }: RefundBody): string =>
+    /^(r[\w-]{22})-\d+(?:-[pam]\d+)*$/.exec(id)?.[1] ?? id
+  return [...groupBy(refunds.map(refundBody), requestOf)].flatMap(([id, parts]) => {
+    const hasOneOutcome = new Set(parts.map(({ state }) => state === 'failed')).size === 1
+    return parts.length > 1 && hasOneOutcome ? together(id, parts) : parts
+  })
+}
+
+function together(id: string, parts: readonly RefundBody[]): RefundBody {
+  const [least] = refundStates.flatMap((wanted) => parts.filter(({ state }) => state === wanted))
+  assert(least !== undefined, 'a refund has a state')
+  const { postage: _, adjustment: __, orderId: ___, isPaidElsewhere, ...common } = least
+  const sumOf = (name: 'postage' | 'adjustment' | 'total'): Money => ({
+    ...least.total,
+    amount: parts.reduce((sum, part) => sum + (part[name]?.amount ?? 0), 0),
+  })
+  const [postage, adjustment] = [sumOf('postage'), sumOf('adjustment')]
+  return {
+    ...common,
+    id,
+    lines: parts.flatMap(({ lines }) => lines),
+    ...(postage.amount > 0 && { postage }),
+    ...(adjustment.amount !== 0 && { adjustment }),
+    total: sumOf('total'),
+    kind: 'units',
+    ...(isPaidElsewhere && parts.every((part) => part.isPaidElsewhere) && { isPaidElsewhere }),
+    createdAt: parts[0]?.createdAt ?? least.createdAt,
+  }
+}
 
 export function refundBody(refund: Refund | null): RefundBody {
   assert(refund !== null, 'a reply about a refund contains it')
