@@ -98,9 +98,8 @@ const fitted = (value: unknown, field: keyof typeof recipientLimits): string =>
 
 /** A checkbox arrives as true, or as the text that a form sends. */
 export function noteOf({ userComment, giftWrapping }: BookOrder): string {
-  const wrapping = /^(true|on|yes|1)$/i.test(String(giftWrapping))
-    ? 'Please wrap it as a gift.'
-    : ''
+  const isGift = giftWrapping === true || /^(true|on|yes|1)$/i.test(cut(giftWrapping, 5))
+  const wrapping = isGift ? 'Please wrap it as a gift.' : ''
   return cut(`${wrapping} ${cut(userComment, orderLimits.note)}`, orderLimits.note)
 }
 
