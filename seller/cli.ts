@@ -21,7 +21,7 @@ import { addStockCommands } from './cli/items/stock.ts'
 import { addBalanceCommand } from './cli/money/balance.ts'
 import { addBankCommand, addLegalCommand } from './cli/money/details.ts'
 import { addLedgerCommands, printEntries, printPayouts } from './cli/money/lists.ts'
-import { addOrdersCommand } from './cli/orders.ts'
+import { addOrdersCommand, addReady } from './cli/orders.ts'
 import { addRefundCommand, addSalesCommands, printSales } from './cli/sales.ts'
 import { addShippingCommand } from './cli/shipping.ts'
 import { addStoresCommand } from './cli/stores.ts'
@@ -60,7 +60,7 @@ function addCommands(program: Command, context: () => Context): void {
   program.commandsGroup('Pictures:')
   addPictureCommands(program, context)
   program.commandsGroup('Orders:')
-  addOrdersCommand(program, inSession(context))
+  addReady(addOrdersCommand(program, inSession(context)), inSession(context))
   addShippingCommand(program, context)
   program.commandsGroup('Money:')
   addBalanceCommand(program, context)

@@ -27,7 +27,7 @@ import type { SellerClient } from '../api.ts'
 import { addOrderRefunds, addReturnAnswers, type Refunder } from './order-refunds.ts'
 
 export type Shipper = Refunder &
-  Pick<SellerClient, 'shipOrder' | 'correctShipment' | 'markReady'> & {
+  Pick<SellerClient, 'shipOrder' | 'correctShipment'> & {
     /** The sender, for a packing slip. */
     me(): Promise<{ readonly name: string }>
   }
@@ -51,7 +51,7 @@ export function addOrdersCommand(program: Command, run: WithOrders<Shipper>): Co
   addSlip(orders, run)
   addShip(orders, run)
   addCancel(orders, run, 'seller')
-  addCorrections(orders, run)
+  addTrack(orders, run)
   addReturnAnswers(orders, run)
   addOrderRefunds(orders, run)
   return orders
@@ -149,7 +149,7 @@ function requireNewNumber(order: OrderBody, trackingNumber: string): void {
   )
 }
 
-function addCorrections(orders: Command, run: WithOrders<Shipper>): void {
+function addTrack(orders: Command, run: WithOrders<Shipper>): void {
   orders
     .command('track')
     .argument(...orderOperand)
@@ -181,7 +181,10 @@ function addCorrections(orders: Command, run: WithOrders<Shipper>): void {
         )
       }),
     )
+}
 
+/** Only for sellers: the marketplace has no stores. */
+export function addReady(orders: Command, run: WithOrders<SellerClient>): void {
   orders
     .command('ready')
     .argument(...orderOperand)

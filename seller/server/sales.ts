@@ -1,6 +1,7 @@
 /**
  * Handles the operations for sales, their refunds, and the seller's rating. A seller server only
- * has a refund decided and opened. The buyer servers drive it, because only they can call the payment service.
+ * has a refund decided and opened. The buyer servers drive it, because only they can call the
+ * payment service.
  */
 import { AppError } from '../../common/errors.ts'
 import { parsePurchaseId } from '../../common/ids.ts'

@@ -102,8 +102,6 @@ function shipperAt({ customers, products, call }: Connection): Shipper {
         products.correctShipment({ ...write, number, ...fields }, withDeadline()),
       )
     },
-    markReady: (id) =>
-      change('mark order as ready', id, (write) => products.markReady(write, withDeadline())),
     async decideReturn(
       { orderId, number },
       { state, restock = false, answer, withPostage, amount },
