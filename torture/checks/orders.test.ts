@@ -84,4 +84,6 @@ it('finds a cent that is not goods plus postage less refunds', () => {
   expect([check(330, 200), check(330, 330, cancelled)]).toEqual([[], []])
   const found = [check(330, 199), check(330, 230), check(331, 201), check(330, 300, cancelled)]
   expect(found.map(({ length }) => length)).toEqual([1, 1, 1, 1])
+  const rated = changed({ postageRate: { first: usd(20), further: usd(5) } })
+  expect([205, 200, 210].map((repaid) => check(330, repaid, rated).length)).toEqual([0, 1, 1])
 })

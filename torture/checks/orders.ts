@@ -89,7 +89,7 @@ function* lossesSince(answer: OrderBody, now: OrderBody): Generator<string> {
 
 /**
  * In the end, a buyer has paid for the units that are not cancelled or returned, and the postage of
- * the orders that are not cancelled. `./agora audit` ties these amounts to the payment service.
+ * those that are not cancelled. `./agora audit` ties these amounts to the payment service.
  */
 export function moneyAddsUp(
   purchases: readonly PurchaseBody[],
@@ -99,12 +99,13 @@ export function moneyAddsUp(
   const ordersOf = groupBy(orders, ({ purchaseId }) => purchaseId)
   for (const { id, total, refunds } of purchases.filter(isCompleted)) {
     let [bought, owed] = [0, 0]
-    for (const { state, lines, postage } of ordersOf.get(id) ?? []) {
+    for (const order of ordersOf.get(id) ?? []) {
+      const { lines, postage } = order
       const kept = lines.map(({ price, open, shipped, returned }) => {
         return { price, quantity: open + shipped - returned }
       })
       bought += amountOf(lines) + postage.amount
-      owed += amountOf(kept) + (state === 'cancelled' ? 0 : postage.amount)
+      owed += amountOf(kept) + postageKept(order)
     }
     const repaid = refunds.flatMap((one) => (one.state === 'completed' ? one.total.amount : []))
     const paid = repaid.reduce((rest, amount) => rest - amount, total.amount)
@@ -112,4 +113,12 @@ export function moneyAddsUp(
     expectEqual(wrong, `the total of ${id}, less its refunds`, paid, owed)
   }
   return wrong
+}
+
+/** J10 */
+function postageKept({ state, lines, postage, postageRate: rate }: OrderBody): number {
+  if (state === 'cancelled') return 0
+  if (rate === undefined) return postage.amount
+  const units = lines.reduce((sum, { open, shipped }) => sum + open + shipped, 0)
+  return Math.min(postage.amount, rate.first.amount + rate.further.amount * (units - 1))
 }
