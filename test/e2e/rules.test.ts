@@ -3,8 +3,10 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { differences } from '../../torture/cluster/databases.ts'
 import { emailRules } from './account/email.ts'
 import { browsingRules } from './browsing.ts'
+import { claimRules } from './checkout/claims.ts'
 import { addressRules, deliveryRules } from './checkout/deliveries.ts'
 import { type Market, openMarket } from './checkout/market.ts'
+import { orderRefundRules } from './checkout/order-refunds.ts'
 import { orderRules } from './checkout/orders.ts'
 import { refundRules } from './checkout/refunds.ts'
 import { terms } from './money/books.ts'
@@ -62,6 +64,8 @@ describe.concurrent('after a purchase', () => {
   describe('deliveries', () => deliveryRules(here))
   describe('addresses', () => addressRules(here))
   describe('orders', () => orderRules(here))
+  describe('the refunds of an order', () => orderRefundRules(here))
+  describe('claims', () => claimRules(here))
   describe('a balance', () => ledgerTests(() => town))
 })
 describe('a payout', () => payoutTests(() => town))

@@ -66,6 +66,21 @@ function deliveryRules(market: () => Market): void {
     })
   })
 
+  it("passes the comment and the wish for gift wrapping as the order's note [J18]", async () => {
+    const { checkOut, seller, name } = await scene(market())
+    await offer(seller, { name })
+    const noteFor = async (more: object) => {
+      const { body } = await checkOut(orderOf({ [name]: 1 }, more), { from: '127.4.0.9' })
+      expect(body.status).toBe('Order Approved')
+      return (await seller.listOrders({ purchaseId: body.orderId })).items[0]?.note
+    }
+    expect([
+      await noteFor({ userComment: 'Ring twice.', giftWrapping: true }),
+      await noteFor({ userComment: 'Ring twice.', giftWrapping: false }),
+      await noteFor({ userComment: { text: 'odd' }, giftWrapping: { toString: null } }),
+    ]).toEqual(['Please wrap it as a gift. Ring twice.', 'Ring twice.', undefined])
+  })
+
   it('ships to a country that it does not know only if there is no postage [D5]', async () => {
     const { checkOut, seller, name } = await scene(market())
     await offer(seller, { name })

@@ -7,7 +7,7 @@ import { eventually } from '../../../platform/until.ts'
 import { dumpThroughSql } from '../dump.ts'
 import { uniqueName } from '../people.ts'
 import { type Market, paymentOf } from './market.ts'
-import { inUs, newShop, newShopper, placed, termsOf } from './shopping.ts'
+import { inUs, newShop, newShopper, ordered, placed, termsOf } from './shopping.ts'
 
 export function deliveryRules(market: () => Market): void {
   it('a purchase pays the postage of each seller, and each gets an order [J1, J2, J3]', async () => {
@@ -147,24 +147,27 @@ export function addressRules(market: () => Market): void {
     }
   })
 
-  it('an address is in one row, and in none after it is erased [J7, J8]', async () => {
+  it('an address and a note are in one row each, and in none once erased [J7, J8, J18]', async () => {
     const mark = uniqueName('private')
     const address = { name: mark, line1: mark, line2: mark, city: mark, country: 'US' }
-    const { shop, shopper, path, repaid } = await placed(market(), address)
+    const note = `Ring at ${mark}.`
+    const wanted = { units: 3, price: 1_000, terms: termsOf(500, 100), address, note }
+    const { shop, shopper, path, repaid } = await ordered(market(), wanted)
+    expect(await shop.orders()).toMatchObject([{ note }])
     const [{ id } = { id: '' }] = await shopper.client.addresses()
     const erase = () => shopper.send(`DELETE /v1/addresses/${id}`)
     await shop.send(`POST ${path}/shipments`, shop.units(2))
     expect(await erase()).toMatchObject({ status: 409, code: 'ADDRESS_IN_USE' })
     expect((await shopper.send(`POST ${path}/cancellation`)).body.address).toEqual(address)
-    await eventually(async () => expect(await repaid()).toEqual([1_000, 1_000]))
-    await eventually(async () => expect(await placesOf(mark)).toEqual(['state.addresses']))
+    await eventually(async () => expect(await repaid()).toEqual([1_100, 1_100]))
+    await eventually(async () => {
+      expect((await placesOf(mark)).sort()).toEqual(['state.addresses', 'state.notes'])
+    })
 
     expect((await erase()).status).toBe(204)
     for (const { send } of [shop, shopper]) {
-      expect((await send(`GET ${path}`)).body).toMatchObject({
-        delivery: 'shipping',
-        address: null,
-      })
+      const { body } = await send(`GET ${path}`)
+      expect([body.delivery, body.address, body.note]).toEqual(['shipping', null, undefined])
     }
     await eventually(async () => expect(await placesOf(mark)).toEqual([]))
   })

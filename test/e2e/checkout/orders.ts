@@ -4,10 +4,7 @@ import { usd } from '../../../demo/people.ts'
 import { eventually } from '../../../platform/until.ts'
 import { command } from '../commands.ts'
 import { type Market, paymentOf } from './market.ts'
-import { inUs, placed } from './shopping.ts'
-
-const untilRepaid = (repaid: () => Promise<number[]>, amount: number): Promise<void> =>
-  eventually(async () => expect(await repaid()).toEqual([amount, amount]))
+import { inUs, placed, untilRepaid } from './shopping.ts'
 
 export function orderRules(market: () => Market): void {
   it('a seller ships in two parcels, for one postage, and a repeat ships nothing [J9, K1]', async () => {
@@ -34,13 +31,13 @@ export function orderRules(market: () => Market): void {
     }
   })
 
-  it('the postage goes back with the last unit that is cancelled, once [J10, R3, K1]', async () => {
+  it('the postage falls with each unit that is cancelled, once [J10, R3, K1]', async () => {
     const { shop, shopper, path, repaid } = await placed(market())
     const one = () => shop.send(`POST ${path}/cancellation`, shop.units(1), 'one')
     const [first, repeat] = await Promise.all([one(), one()])
     expect(first.body).toMatchObject({ state: 'open', lines: [{ open: 2, cancelled: 1 }] })
     expect([repeat.body, await shop.forSale()]).toEqual([first.body, 8])
-    await untilRepaid(repaid, 1_000)
+    await untilRepaid(repaid, 1_100)
 
     const { status, body } = await shopper.send(`POST ${path}/cancellation`)
     expect([status, body.state, await shop.forSale()]).toEqual([200, 'cancelled', 10])
@@ -90,7 +87,7 @@ export function orderRules(market: () => Market): void {
     expect((await decide(1, { state: 'refunded' })).code).toBe('NOT_RETURNABLE')
     await ask({ reason })
     await decide(2, { state: 'refunded', restock: true })
-    await untilRepaid(repaid, 3_000)
+    await untilRepaid(repaid, 3_100)
     expect((await shopper.send(`GET ${path}`)).body.returns).toMatchObject([
       { state: 'declined', answer: 'It has been worn.' },
       { state: 'refunded', ...shop.units(2) },
@@ -104,7 +101,7 @@ export function orderRules(market: () => Market): void {
     await shop.send(`POST ${path}/shipments`, shop.units(1))
     const [sale] = (await shop.client.listSales()).items
     await shop.client.refund(sale?.id ?? '', { quantity: 2 })
-    await untilRepaid(repaid, 2_000)
+    await untilRepaid(repaid, 2_100)
     expect(await shop.orders('?state=open')).toMatchObject([
       { lines: [{ shipped: 1, returned: 1, cancelled: 1, open: 1 }] },
     ])

@@ -7,6 +7,7 @@ import { kill, startAgain } from '../outages.ts'
 import { password, usd } from '../../../demo/people.ts'
 import { buyCart, newBuyer, newSeller, uniqueName } from '../people.ts'
 import { type Market, offer, paymentOf, voidByHand } from './market.ts'
+import { ordered, untilRepaid } from './shopping.ts'
 
 /** A purchase of three lamps of one seller, at 10.00, and two of another one, at 3.00. */
 async function sold(market: Market) {
@@ -46,8 +47,9 @@ export function refundRules(market: () => Market): void {
     await untilLeftWith(3)
     expect(await counts()).toEqual({ left: 4, sold: 1, purchased: 3, repaid: 2_000 })
     expect((await seller.listChanges({ cursor })).items).toMatchObject([
-      { op: 'UPDATE', key: saleId },
+      { op: 'UPDATE', key: saleId, data: { returned: 2, refunded: 0 } },
       { op: 'UPDATE', key: lamp.id },
+      { op: 'UPDATE', key: saleId, data: { returned: 2, refunded: 2 } },
     ])
 
     await seller.refund(saleId, { quantity: 1 })
@@ -105,6 +107,12 @@ export function refundRules(market: () => Market): void {
     expect([status, stdout]).toEqual([0, expect.stringContaining('26.00 USD for 4 units')])
     await untilLeftWith(0)
     expect(await counts()).toEqual({ left: 4, sold: 0, purchased: 0, repaid: 3_600 })
+    const [, ofOperator] = (await buyer.getPurchase(id)).refunds
+    expect(ofOperator).toMatchObject({
+      total: usd(2_600),
+      lines: [{ quantity: 2 }, { quantity: 2 }],
+    })
+    expect(stdout).toContain(`refund ${ofOperator?.id}.`)
     expect((await other.listSales()).items).toMatchObject([{ refunded: 2, returned: 2 }])
     expect((await buyer.getItem(bulb.id)).quantity).toBe(5)
     expect(await command(market(), 'refund', id)).toMatchObject({
@@ -115,6 +123,21 @@ export function refundRules(market: () => Market): void {
 }
 
 export function interruptedRefundRules(market: () => Market): void {
+  it('an order cannot be shipped while its refund waits for the payment service [J13]', async () => {
+    const { shop, shopper, purchaseId, path, repaid } = await ordered(market(), { units: 1 })
+    const hasBegun = async () => (await shopper.client.getPurchase(purchaseId)).refunds.length > 0
+    market().signal('payment', 'SIGSTOP')
+    const refunding = command(market(), 'refund', purchaseId, '--restock')
+    const shipment = await until(hasBegun, 'the refund has begun')
+      .then(() => shop.send(`POST ${path}/shipments`))
+      .finally(() => market().signal('payment', 'SIGCONT'))
+    expect((await refunding).status).toBe(0)
+    expect([shipment.status, shipment.code]).toEqual([409, 'ORDER_NOT_OPEN'])
+    await untilRepaid(repaid, 2_000)
+    expect(await shop.orders()).toMatchObject([{ state: 'cancelled', shipments: [] }])
+    expect(await shop.forSale()).toBe(10)
+  })
+
   it('a refund is finished although the payment service and all buyer servers die [R3]', async () => {
     const { seller, saleId, counts } = await sold(market())
     const { agora } = market()

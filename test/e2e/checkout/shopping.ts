@@ -1,6 +1,8 @@
 /** What the tests of orders share. They send plain REST requests, as another program would. */
+import { expect } from 'vitest'
 import type { CartBody, PurchaseBody } from '../../../buyer/api.ts'
 import { goodCard, usd } from '../../../demo/people.ts'
+import { eventually } from '../../../platform/until.ts'
 import type { PageBody } from '../../../roles/api/bodies.ts'
 import type { ApiRequest } from '../../../roles/api/http-client.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
@@ -44,11 +46,11 @@ async function ordersOf(send: Send, query = ''): Promise<readonly OrderBody[]> {
 export type Shop = Awaited<ReturnType<typeof newShop>>
 
 /** A seller with ten units of one item, at 10.00. */
-export async function newShop({ report }: TestCluster, terms?: object) {
+export async function newShop({ report }: TestCluster, terms?: object, price = 1_000) {
   const name = uniqueName('s')
   const client = await newSeller(report, name)
   const send = sendTo(report.sellers, client.token)
-  const { id: itemId } = await offer(client, { price: usd(1_000), quantity: 10 })
+  const { id: itemId } = await offer(client, { price: usd(price), quantity: 10 })
   if (terms !== undefined) await send('PUT /v1/shipping', terms)
   return {
     name,
@@ -77,19 +79,37 @@ export async function newShopper(market: TestCluster) {
 }
 
 /** An order of three units at 10.00, with 7.00 of postage. */
-export async function placed(market: TestCluster, address: object = inUs) {
-  const [shop, shopper] = await Promise.all([
-    newShop(market, termsOf(500, 100)),
-    newShopper(market),
-  ])
-  await shopper.add(shop, 3)
+export function placed(market: TestCluster, address: object = inUs) {
+  return ordered(market, { units: 3, price: 1_000, terms: termsOf(500, 100), address })
+}
+
+type Wanted = {
+  readonly units: number
+  readonly price?: number
+  readonly terms?: object
+  readonly address?: object
+  readonly note?: string
+}
+
+/** By default, a unit costs 20.00, and the postage nothing. */
+export async function ordered(
+  market: TestCluster,
+  { units, price = 2_000, terms, address = inUs, note }: Wanted,
+) {
+  const [shop, shopper] = await Promise.all([newShop(market, terms, price), newShopper(market)])
+  await shopper.add(shop, units)
   await shopper.deliverTo(address)
-  const { id: purchaseId } = await shopper.client.buy(await shopper.client.cart(), goodCard)
-  const path = `/v1/orders/${(await shop.orders())[0]?.id}`
+  const cart = await shopper.client.cart()
+  const { id: purchaseId } = await shopper.client.buy(cart, goodCard, { note })
+  const id = (await shop.orders())[0]?.id ?? 0
+  const path = `/v1/orders/${id}`
   /** What the payment service has given back, and what the order says about that. */
   const repaid = async (): Promise<number[]> => [
     (await paymentOf(market, purchaseId))?.refunded ?? 0,
     (await shopper.send(`GET ${path}`)).body.refunded.amount,
   ]
-  return { shop, shopper, purchaseId, path, repaid }
+  return { shop, shopper, purchaseId, id, path, repaid }
 }
+
+export const untilRepaid = (repaid: () => Promise<number[]>, amount: number): Promise<void> =>
+  eventually(async () => expect(await repaid()).toEqual([amount, amount]))

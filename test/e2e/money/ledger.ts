@@ -73,6 +73,33 @@ export function ledgerTests(town: () => Town): void {
     expect(days[2]).toMatchObject({ pending: usd(900), available: usd(1_400) })
   })
 
+  it('holds the money of a unit while a return asks for it [J16]', async () => {
+    const { seller, buyer, order, itemId } = await tradeAt(2_000)
+    const { id } = await order(2, toAda)
+    await seller.shipOrder(id)
+    const earned = { goods: 4_000, commission: 400 }
+    await expectFigures(seller, { ...earned, available: 3_600 })
+    await buyer.requestReturn(id, { lines: [{ itemId, quantity: 1 }], reason: 'It never came.' })
+    const held = { ...earned, pending: 1_800, available: 1_800 }
+    expect(await figuresOf(seller)).toEqual(held)
+    const claim = { orderId: id, number: 1 }
+    await seller.decideReturn(claim, { state: 'declined' })
+    await expectFigures(seller, { ...earned, available: 3_600 })
+    await buyer.changeReturn(claim, { stage: 'appealed' })
+    expect(await figuresOf(seller)).toEqual(held)
+  })
+
+  it('loses an amount with its commission, and gets a credit note with its tax [J14]', async () => {
+    const { seller, buyer, order } = await tradeAt(2_400)
+    await seller.setLegalDetails({ name: 'Lamps Ltd', addressLines: ['Leeds'], taxPercent: 20 })
+    const { id } = await order(1, toAda)
+    await seller.refundOrder(id, { amount: usd(300) })
+    await expectFigures(seller, { goods: 2_100, commission: 210, pending: 1_890 })
+    expect((await buyer.receipt(id)).creditNotes).toMatchObject([
+      { lines: [], adjustment: usd(300), total: usd(300), tax: usd(50) },
+    ])
+  })
+
   it('can be negative, and shows the reason of an adjustment [M8, M19]', async () => {
     const { seller, order } = await tradeAt(1_000)
     await seller.shipOrder((await order(1, toAda)).id)

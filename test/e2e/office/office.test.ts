@@ -7,6 +7,7 @@ import { commandRules } from './commands.ts'
 import { type OfficeMarket, openOfficeMarket } from './fixture.ts'
 import { lapseRules } from './lapses.ts'
 import { moderationRules, outageRules } from './moderation.ts'
+import { orderCommandRules, orderDecisionRules } from './orders.ts'
 import { payoutRules } from './payouts.ts'
 import { problemRules } from './problems.ts'
 import { purchaseRules, reviewRules } from './purchases.ts'
@@ -28,9 +29,11 @@ describe('getting in', () => accessRules(here))
 // These mostly wait for a buyer server, so they run at the same time.
 describe.concurrent('purchases', () => purchaseRules(here))
 describe.concurrent('items and accounts', () => moderationRules(here))
+describe.concurrent('orders', () => orderDecisionRules(here))
 describe('reviews', () => reviewRules(here))
 describe('settings', () => settingsRules(here))
 describe('commands', () => commandRules(here))
+describe('the commands for orders', () => orderCommandRules(here))
 describe('balances', () => balanceRules(here))
 describe('payouts', () => payoutRules(here))
 describe('problems at Stripe', () => problemRules(here))

@@ -61,7 +61,7 @@ export function purchaseRules(market: () => OfficeMarket): void {
     const request = { ...shop.units(2), restock: true, note: 'Asked by phone.' }
     const key = { idempotencyKey: 'two' }
     const made = await Promise.all([first, second].map((one) => one.refund(id, request, key)))
-    await untilRefunded(id, 2_000)
+    await untilRefunded(id, 2_200)
     const late = await second.refund(id, request, key)
     expect(made.map((one) => one.id)).toEqual([late.id, late.id])
     expect(await codeOf(second.refund(id, shop.units(1), key))).toBe('IDEMPOTENCY_MISMATCH')
@@ -69,7 +69,7 @@ export function purchaseRules(market: () => OfficeMarket): void {
     expect(await shop.forSale()).toBe(9)
     expect((await shop.orders())[0]?.lines).toMatchObject([{ open: 1, cancelled: 2 }])
 
-    expect(await second.refund(id, {})).toMatchObject({ total: usd(1_700), postage: usd(700) })
+    expect(await second.refund(id, {})).toMatchObject({ total: usd(1_500), postage: usd(500) })
     expect(await codeOf(first.refund(id, {}))).toBe('NOT_REFUNDABLE')
     await untilRefunded(id, 3_700)
     expect(await shop.forSale()).toBe(9)

@@ -1,5 +1,7 @@
 /** All that needs a cluster which pays at Stripe. */
 import { afterAll, beforeAll, describe } from 'vitest'
+import { terms } from '../money/books.ts'
+import { disputeRules } from './disputes.ts'
 import { hintRules } from './hints.ts'
 import { openStripeMarket, type StripeMarket } from './market.ts'
 import { otherSettingsRules, purchaseRules, screenedRules } from './purchases.ts'
@@ -7,7 +9,7 @@ import { otherSettingsRules, purchaseRules, screenedRules } from './purchases.ts
 let market: StripeMarket
 
 beforeAll(async () => {
-  market = await openStripeMarket({ UNPAID_UNITS_MAX: '6', BOOKSTORE_CHECKOUT: 'yes' })
+  market = await openStripeMarket({ ...terms, UNPAID_UNITS_MAX: '6', BOOKSTORE_CHECKOUT: 'yes' })
 })
 afterAll(async () => {
   await market?.remove()
@@ -16,6 +18,7 @@ afterAll(async () => {
 const here = (): StripeMarket => market
 
 describe.concurrent('a purchase', () => purchaseRules(here))
+describe('a dispute', () => disputeRules(here))
 describe('webhooks and polling', () => hintRules(here))
 describe('screening', () => screenedRules(here))
 describe('a server with other settings', () => otherSettingsRules(here))

@@ -1,0 +1,110 @@
+/** Disputes at Stripe: what they hold, what a lost one stops, and who bears it. */
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { password, usd } from '../../../demo/people.ts'
+import { createOfficeClient, type OfficeClient } from '../../../office/api/client.ts'
+import { eventually } from '../../../platform/until.ts'
+import { inUs, newShop, newShopper } from '../checkout/shopping.ts'
+import { command } from '../commands.ts'
+import { figuresOf, iban } from '../money/books.ts'
+import { codeOf } from '../rules/asking.ts'
+import { bookedAt, buyAndPay, type StripeMarket } from './market.ts'
+
+/** A run asks Stripe for the disputes, and takes the money of all sellers. So none is concurrent. */
+export function disputeRules(market: () => StripeMarket): void {
+  let office: OfficeClient
+
+  beforeAll(async () => {
+    office = createOfficeClient({ servers: [market().report.office], giveUpAfterMs: 60_000 })
+    const file = join(market().report.dataDir, 'password.txt')
+    writeFileSync(file, password)
+    await command(market(), 'operators', 'add', 'olga', '--password-file', file)
+    await office.login({ username: 'olga', password })
+  })
+  afterAll(() => office?.close())
+
+  const run = () => office.makeRun({})
+
+  /** Two units at 20.00, whose payment is disputed when the shipped ones could be paid out. */
+  async function disputed(shipped: number) {
+    const [shop, shopper] = await Promise.all([
+      newShop(market(), undefined, 2_000),
+      newShopper(market()),
+    ])
+    await shop.client.setBankAccount({ holder: 'Ann', number: iban, password })
+    await shopper.add(shop, 2)
+    await shopper.deliverTo(inUs)
+    const purchase = await buyAndPay(market(), shopper.client)
+    const id = (await shop.orders())[0]?.id ?? 0
+    if (shipped > 0) {
+      await shop.client.shipOrder(id, shop.units(shipped))
+      await eventually(async () => {
+        expect((await figuresOf(shop.client)).available).toBe(shipped * 1_800)
+      })
+    }
+    const { account } = market().stripe
+    const disputeId = account.dispute(purchase.checkoutId)
+    return {
+      shop,
+      shopper,
+      id,
+      close: (outcome: 'won' | 'lost') => account.closeDispute(disputeId, outcome),
+      paidOut: async () => (await shop.client.balance()).inTransit.amount,
+      refundedAtStripe: () => bookedAt(market(), purchase).refunded,
+    }
+  }
+
+  it('holds the money and the address until it is won [J16]', async () => {
+    const { shop, shopper, close, paidOut } = await disputed(2)
+    await run()
+    expect(await paidOut()).toBe(0)
+    expect(await shop.orders()).toMatchObject([{ disputes: [{ state: 'open' }] }])
+    const [address] = await shopper.client.addresses()
+    const erase = () => shopper.send(`DELETE /v1/addresses/${address?.id}`)
+    expect((await erase()).code).toBe('ADDRESS_IN_USE')
+    close('won')
+    await run()
+    expect([await paidOut(), (await erase()).status]).toEqual([3_600, 204])
+  })
+
+  it('stops an unshipped order if it is lost, and the buyer is not paid again [J16]', async () => {
+    const { shop, id, close, refundedAtStripe } = await disputed(0)
+    close('lost')
+    await run()
+    expect(await codeOf(shop.client.shipOrder(id))).toBe('ORDER_NOT_OPEN')
+    await eventually(async () => expect(await figuresOf(shop.client)).toEqual({}))
+    expect([await shop.forSale(), refundedAtStripe()]).toEqual([10, 0])
+    expect((await office.listOrders({ waiting: 'dispute' })).items).toEqual([])
+  })
+
+  it.each([
+    ['seller', 0],
+    ['marketplace', 1_800],
+  ] as const)(
+    'waits for the operator if it is lost: the %s bears it [J16, J17]',
+    async (borneBy, paid) => {
+      const { shop, id, close, paidOut, refundedAtStripe } = await disputed(1)
+      close('lost')
+      await run()
+      expect(await paidOut()).toBe(0)
+      expect((await office.overview()).waiting.lostDisputes).toBe(1)
+      expect((await office.listOrders({ waiting: 'dispute' })).items).toMatchObject([
+        { id, lines: [{ shipped: 1, cancelled: 1 }], disputes: [{ unsettled: usd(2_000) }] },
+      ])
+      await office.decideDispute(id, { borneBy })
+      expect(await codeOf(office.decideDispute(id, { borneBy }))).toBe('NOT_REFUNDABLE')
+      await eventually(async () => expect((await shop.client.balance()).pending).toEqual(usd(0)))
+      await run()
+      expect([await paidOut(), refundedAtStripe()]).toEqual([paid, 0])
+    },
+  )
+
+  it('leaves nothing for the audit to find, once the lost ones are dismissed [E7]', async () => {
+    const { items } = await office.listPaymentProblems()
+    expect(items.map(({ kind }) => kind)).toEqual(['dispute', 'dispute', 'dispute'])
+    for (const { id } of items) await office.dismissPaymentProblem(id, {})
+    const { status, stdout } = await market().agoraMeanwhile(['audit'])
+    expect(status, stdout).toBe(0)
+  })
+}
