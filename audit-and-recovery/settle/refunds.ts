@@ -14,7 +14,7 @@ import {
 import { reservedPostage } from '../audit/checks/postage.ts'
 import { sum } from '../audit/difference.ts'
 import { newWrite, withDeadline } from '../../cluster/office/calls.ts'
-import { decisionMessage } from '../../common/orders/refund-decision.ts'
+import { decisionMessage } from '../../platform/rpc/refund-decision.ts'
 import { explainRepayment, type LostRefund, unpaidRefundOf } from './lost-refunds.ts'
 import {
   goodsText,

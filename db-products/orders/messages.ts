@@ -2,7 +2,7 @@
 import { assert } from '../../common/assert.ts'
 import { type Outcome, succeed } from '../../common/errors.ts'
 import { itemId } from '../../common/ids.ts'
-import { decisionMessage } from '../../common/orders/refund-decision.ts'
+import { decisionMessage } from '../../platform/rpc/refund-decision.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { columnsOf } from '../../replication/state-machine/results.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'

@@ -4,7 +4,7 @@
  */
 import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
-import { refundDecision } from '../../common/orders/refund-decision.ts'
+import { refundDecision } from '../../platform/rpc/refund-decision.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { unlessEmpty } from '../../replication/replica/requests.ts'
 import { countInTrades } from '../consortium/repaying.ts'

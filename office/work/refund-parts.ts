@@ -7,7 +7,7 @@ import type { RefundBody } from '../../roles/api/bodies.ts'
 import { PAGE_LIMIT_MAX } from '../../roles/api/fields.ts'
 import { findRefund, refundAtOrder } from '../../roles/server/refunds.ts'
 import { given, refundBody } from '../../roles/server/wire.ts'
-import * as requests from '../api/requests.ts'
+import type * as requests from '../api/requests.ts'
 import { type Begun, finishing } from './audit-log.ts'
 import { type OfficeCall, unlessNotUpgraded } from './office.ts'
 

@@ -123,6 +123,7 @@ export const troubleStory = story({
       from: '',
       restock: true,
     })
+    await group.alter("UPDATE state.seller_orders SET refunds = '[]'")
     await group.check('large', 'repeatRefunds', { ...ofSeller, isPaidElsewhere: false })
     const lost = { orderId, disputeId: 'd'.repeat(255), state: 'lost', amount: price }
     await group.check('large', 'noteDispute', lost)

@@ -1,7 +1,12 @@
-/** `RefundDecision` of platform/rpc/shared.proto, which both groups take and give. */
+/** `RefundDecision` of shared.proto, which both groups take and give. */
 import { z } from 'zod'
-import { AMOUNT_MAX } from '../money.ts'
-import { isNoRebate, type Rebate, type RefundDecision, refundKinds } from './refunds.ts'
+import { AMOUNT_MAX } from '../../common/money.ts'
+import {
+  isNoRebate,
+  type Rebate,
+  type RefundDecision,
+  refundKinds,
+} from '../../common/orders/refunds.ts'
 
 const rebate = z.object({
   postage: z.int().min(0).max(AMOUNT_MAX),
