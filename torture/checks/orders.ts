@@ -115,8 +115,8 @@ export function moneyAddsUp(
   return wrong
 }
 
-/** J10 */
-function postageKept({ state, lines, postage, postageRate: rate }: OrderBody): number {
+/** J10: what is left of the postage, once cancelled units have taken theirs. */
+export function postageKept({ state, lines, postage, postageRate: rate }: OrderBody): number {
   if (state === 'cancelled') return 0
   if (rate === undefined) return postage.amount
   const units = lines.reduce((sum, { open, shipped }) => sum + open + shipped, 0)

@@ -8,6 +8,7 @@ import type { OrderBody } from '../../roles/api/orders.ts'
 import type { Payouts, Transfer } from '../clients/payouts.ts'
 import { commissionPercent } from '../cluster/settings.ts'
 import { expectEqual } from './agreement.ts'
+import { postageKept } from './orders.ts'
 
 export type SellersLedger = {
   readonly sellerId: number
@@ -81,8 +82,8 @@ export function sellersHaveEarned(
   return wrong
 }
 
-function earnedWith({ state, lines, postage }: OrderBody): number {
-  const goods = sum(lines, ({ price, quantity, cancelled, returned }) => {
+function earnedWith(order: OrderBody): number {
+  const goods = sum(order.lines, ({ price, quantity, cancelled, returned }) => {
     const commission = shareOf(
       price.amount * quantity,
       parsePercent(commissionPercent) ?? 0,
@@ -93,5 +94,5 @@ function earnedWith({ state, lines, postage }: OrderBody): number {
       (quantity - refunded) * price.amount - commission + shareOf(commission, refunded, quantity)
     )
   })
-  return goods + (state === 'cancelled' ? 0 : postage.amount)
+  return goods + postageKept(order)
 }
