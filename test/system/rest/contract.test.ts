@@ -105,7 +105,9 @@ describe('the documents', () => {
 describe('the log', () => {
   it('has a line for each failure of a server, with the id of the request', () => {
     const logs = readLogs(cluster)
-    expect(linesAboutCalls(logs).withoutId).toEqual([])
+    // No request is under way when a buyer server takes up the refund of an order.
+    const inBackground = /^Refund order-\d+-\d+ .* has failed/
+    expect(linesAboutCalls(logs).withoutId.filter(({ msg }) => !inBackground.test(msg))).toEqual([])
     const logged = new Set(
       logs.flatMap(({ group, lines }) =>
         group === 'sellers' || group === 'buyers'

@@ -151,6 +151,11 @@ export async function openMarket(cluster: TestCluster) {
     cancelOrder: () => ({ params: noOrder }),
     requestReturn: () => ({ params: noOrder, body: { reason: 'It is too small.' } }),
     decideReturn: () => ({ params: { ...noOrder, number: '1' }, body: { state: 'declined' } }),
+    changeReturn: () => ({ params: { ...noOrder, number: '1' }, body: { stage: 'withdrawn' } }),
+    correctShipment: () => ({ params: { ...noOrder, number: '1' }, body: { carrier: 'UPS' } }),
+    markReady: () => ({ params: noOrder }),
+    refundOrder: () => ({ params: noOrder, body: { amount: usd(300) } }),
+    repeatRefunds: () => ({ params: noOrder }),
     cancelPurchase: () => ({ params: { id: 'pAAAAAAAAAAAAAAAAAAAAAA' } }),
     showPurchase: () => ({ params: { id: 'pAAAAAAAAAAAAAAAAAAAAAA' } }),
   }

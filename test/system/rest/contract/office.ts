@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { REPORTS_MAX } from '../../../../db-customers/reports/calls.ts'
-import { lamp } from '../../../../demo/people.ts'
+import { goodCard, lamp } from '../../../../demo/people.ts'
 import { command } from '../../../e2e/commands.ts'
 import { type CallOptions, createCaller, newSession, password } from '../../../rest/caller.ts'
 import { readContract } from '../../../rest/contract.ts'
@@ -69,6 +69,21 @@ export function officeContract(market: () => Market): void {
   })
 }
 
+/** Resolves with its id. */
+async function appealedOrder({ sell, buyer }: Market): Promise<number> {
+  const itemId = (await sell('createItem', { body: lamp })).body.id
+  const { token } = await newSession(buyer)
+  await buyer('addToCart', { token, body: { itemId, quantity: 1 } })
+  await buyer('buyCart', { token, body: { card: goodCard } })
+  const { id } = (await buyer('listOrders', { token })).body.items[0]
+  const params = { id: String(id), number: '1' }
+  await sell('shipOrder', { params })
+  await buyer('requestReturn', { token, params, body: { reason: 'It is cracked.' } })
+  await sell('decideReturn', { params, body: { state: 'declined' } })
+  await buyer('changeReturn', { token, params, body: { stage: 'appealed' } })
+  return id
+}
+
 /** The caller throws unless an answer is as the office's own document says. */
 function moneyContract(market: () => Market): void {
   it("has the office's operations about money", async () => {
@@ -81,7 +96,7 @@ function moneyContract(market: () => Market): void {
     const login = anybody.contract.operations.find(({ path }) => path === '/v1/sessions')?.id ?? ''
     const { token } = (await anybody(login, { body: { username: 'olga', password } })).body
     const call = (operation: string, id?: unknown, body?: object) =>
-      anybody(operation, { token, params: { id: String(id), month: '2025-03' }, body })
+      anybody(operation, { token, params: { id: String(id), number: '1', month: '2025-03' }, body })
     const expectAll = async (outcome: string, calls: readonly Parameters<typeof call>[]) => {
       for (const one of calls)
         expect([one[0], outcomeOf(await call(...one))]).toEqual([one[0], outcome])
@@ -140,6 +155,29 @@ function moneyContract(market: () => Market): void {
     ])
     const [order] = (await call('listOrders')).body.items
     await expectAll('200', [['getReceipt', order.id]])
-    await expectAll('404 ORDER_NOT_FOUND', [['getReceipt', 999_999]])
+    await expectAll('404 ORDER_NOT_FOUND', [
+      ['getReceipt', 999_999],
+      ['refundOrder', 999_999, { amount: 1 }],
+      ['decideReturn', 999_999, { state: 'declined' }],
+      ['repeatRefunds', 999_999, {}],
+      ['decideDispute', 999_999, { borneBy: 'seller' }],
+    ])
+
+    const waiting = async (trouble: string) =>
+      (await anybody('listOrders', { token, query: `waiting=${trouble}` })).body.items
+    const [claimed, owing] = [await appealedOrder(market()), (await waiting('refund'))[0]?.id]
+    expect(await waiting('claim')).toMatchObject([{ id: claimed }])
+    expect([await waiting('late'), await waiting('dispute')]).toEqual([[], []])
+    await expectAll('200', [
+      ['refundOrder', claimed, { amount: 300, remark: 'For the wait.' }],
+      ['decideReturn', claimed, { state: 'refunded', verdict: 'The photo shows it.' }],
+      ['repeatRefunds', owing, { isPaidElsewhere: true }],
+    ])
+    await expectAll('409 NOT_RETURNABLE', [['decideReturn', claimed, { state: 'declined' }]])
+    await expectAll('409 NOT_REFUNDABLE', [
+      ['refundOrder', claimed, { amount: 1 }],
+      ['repeatRefunds', claimed, {}],
+      ['decideDispute', claimed, { borneBy: 'marketplace' }],
+    ])
   })
 }

@@ -1,10 +1,20 @@
 /** Shipping terms, deliveries and orders, as the OpenAPI documents describe them. */
 import { expect, it } from 'vitest'
 import { orderLimits } from '../../../../common/orders/orders.ts'
-import { goodCard, lamp } from '../../../../demo/people.ts'
+import { goodCard, lamp, usd } from '../../../../demo/people.ts'
+import { eventually } from '../../../../platform/until.ts'
+import { voidByHand } from '../../../e2e/checkout/market.ts'
 import { inUs as address, termsOf } from '../../../e2e/checkout/shopping.ts'
-import { newSession } from '../../../rest/caller.ts'
+import { type CallOptions, newSession } from '../../../rest/caller.ts'
 import { type Call, type Market, newKey, outcomeOf } from './market.ts'
+
+type Step = readonly [call: Call, id: string, options: CallOptions, outcome: string]
+
+async function expectOutcomes(steps: readonly Step[]): Promise<void> {
+  for (const [call, id, options, outcome] of steps) {
+    expect([id, outcomeOf(await call(id, options))]).toEqual([id, outcome])
+  }
+}
 
 export function orderContract(market: () => Market): void {
   /** A new seller with an item, and a new buyer who has it in the cart. */
@@ -15,7 +25,8 @@ export function orderContract(market: () => Market): void {
     const buy: Call = (id, options) => buyer(id, { token: ofBuyer.token, ...options })
     const itemId: string = (await sell('createItem', { body: { ...lamp, quantity } })).body.id
     await buy('addToCart', { body: { itemId, quantity } })
-    const pay = async () => outcomeOf(await buy('buyCart', { body: { card: goodCard } }))
+    const pay = async (more: object = {}) =>
+      outcomeOf(await buy('buyCart', { body: { card: goodCard, ...more } }))
     const newest = async () => ({ id: String((await sell('listOrders')).body.items[0].id) })
     const one = { lines: [{ itemId, quantity: 1 }] }
     return { sell, buy, itemId, sellerId: String(ofSeller.accountId), pay, newest, one }
@@ -54,9 +65,74 @@ export function orderContract(market: () => Market): void {
       [buy, 'showOrder', { params }, '200'],
       [sell, 'showOrder', { params }, '200'],
     ] as const
-    for (const [call, id, options, outcome] of steps) {
-      expect([id, outcomeOf(await call(id, options))]).toEqual([id, outcome])
-    }
+    await expectOutcomes(steps)
+  })
+
+  it('are refunded in parts, corrected, and claimed up to an appeal', async () => {
+    const { sell, buy, pay, newest, one } = await meet(6)
+    await sell('setShipping', { body: termsOf(500, 100) })
+    await buy('setDelivery', { body: { address } })
+    expect(await pay({ note: 'Please ring twice.' })).toBe('201')
+    const params = await newest()
+    const saleId = (await sell('listSales')).body.items[0].id
+    const erasure = { params: { id: (await buy('listAddresses')).body.items[0].id } }
+    const of = (body: object, number = 1) => ({ params: { ...params, number: `${number}` }, body })
+    const ofSale = (from: string) => ({ params: { id: saleId }, body: { quantity: 1, from } })
+    const claim = { params, body: { ...one, reason: 'It is cracked.' } }
+    await expectOutcomes([
+      [sell, 'markReady', { params }, '409 ILLEGAL_TRANSITION'],
+      [sell, 'repeatRefunds', { params }, '409 NOT_REFUNDABLE'],
+      [sell, 'refundSale', ofSale('shipped'), '409 NOT_REFUNDABLE'],
+      [sell, 'refundSale', ofSale('open'), '202'],
+      [sell, 'cancelOrder', { params, body: { ...one, restock: false } }, '200'],
+      [sell, 'refundOrder', { params, body: { open: one.lines, postage: usd(50) } }, '200'],
+      [sell, 'shipOrder', { params }, '201'],
+      [sell, 'correctShipment', of({ carrier: 'UPS', trackingNumber: '1Z' }), '200'],
+      [sell, 'refundOrder', { params, body: { amount: usd(300), remark: 'A scratch.' } }, '200'],
+      [sell, 'refundOrder', { params, body: { amount: usd(999_999) } }, '409 NOT_REFUNDABLE'],
+      [buy, 'requestReturn', claim, '201'],
+      [sell, 'decideReturn', of({ state: 'accepted', answer: 'To 1 Quay.' }), '200'],
+      [buy, 'eraseAddress', erasure, '409 ADDRESS_IN_USE'],
+      [buy, 'changeReturn', of({ stage: 'appealed' }), '409 NOT_RETURNABLE'],
+      [buy, 'changeReturn', of({ stage: 'withdrawn' }), '200'],
+      [buy, 'requestReturn', claim, '201'],
+      [sell, 'decideReturn', of({ state: 'declined' }, 2), '200'],
+      [buy, 'changeReturn', of({ stage: 'appealed', appeal: 'It came so.' }, 2), '200'],
+      [
+        sell,
+        'decideReturn',
+        of({ state: 'refunded', withPostage: true, amount: usd(1) }, 2),
+        '200',
+      ],
+      [
+        sell,
+        'refundOrder',
+        { params, body: { shipped: [{ ...one.lines[0], quantity: 3 }] } },
+        '200',
+      ],
+    ])
+    await eventually(async () => {
+      const { total, refunded } = (await buy('showOrder', { params })).body
+      expect(refunded).toEqual(total)
+    })
+    await expectOutcomes([
+      [buy, 'listPurchases', {}, '200'],
+      [buy, 'showReceipt', { params }, '200'],
+      [buy, 'downloadData', {}, '200'],
+      [sell, 'downloadData', {}, '200'],
+      [sell, 'listLedger', {}, '200'],
+    ])
+  })
+
+  it('owe a refund that has failed, and it can be tried again', async () => {
+    const { sell, pay, newest } = await meet(1)
+    await pay()
+    const params = await newest()
+    const shown = async () => (await sell('showOrder', { params })).body
+    await voidByHand(market().cluster, (await shown()).purchaseId)
+    await sell('cancelOrder', { params })
+    await eventually(async () => expect((await shown()).owed).toEqual(lamp.price))
+    await expectOutcomes([[sell, 'repeatRefunds', { params }, '200']])
   })
 
   it('are collected at a store, and their cancellation is a request once it has accepted', async () => {
@@ -83,6 +159,16 @@ export function orderContract(market: () => Market): void {
     })
   })
 
+  it('are ready when the seller has brought them to the store', async () => {
+    const { sell, buy, pay, newest } = await meet(1)
+    const { id: storeId } = (await sell('openStore', { body: { name: 'Pier' } })).body
+    await sell('setShipping', { body: { zones: [], pickup: [{ storeId }] } })
+    await buy('setDelivery', { body: { pickup: [storeId] } })
+    expect(await pay()).toBe('201')
+    const { status, body } = await sell('markReady', { params: await newest() })
+    expect([status, body.readyAt]).toEqual([200, expect.any(String)])
+  })
+
   it('have at most 100 shipments of a part of their units', async () => {
     const { sell, pay, newest, one } = await meet(orderLimits.shipments + 2)
     await pay()
@@ -92,6 +178,17 @@ export function orderContract(market: () => Market): void {
     expect([await ship(one), await ship({})]).toEqual(['409 QUANTITY_LIMIT', '201'])
   })
 
+  it('have only so many corrections of their shipments', async () => {
+    const { sell, pay, newest } = await meet(1)
+    await pay()
+    const params = { ...(await newest()), number: '1' }
+    await sell('shipOrder', { params })
+    const correct = async (n: number) =>
+      outcomeOf(await sell('correctShipment', { params, body: { trackingNumber: `T${n}` } }))
+    for (let n = 0; n < orderLimits.corrections; n += 1) expect(await correct(n)).toBe('200')
+    expect(await correct(orderLimits.corrections)).toBe('409 ILLEGAL_TRANSITION')
+  })
+
   it('refuse what is not there', async () => {
     const { sell, buy, goodOptions } = market()
     const elsewhere = { zones: [], pickup: [{ storeId: 999_999 }] }
@@ -99,7 +196,10 @@ export function orderContract(market: () => Market): void {
       ...['showOrder', 'showReceipt', 'cancelOrder', 'shipOrder', 'decideReturn'].map(
         (id) => [sell, id, goodOptions(id), 'ORDER'] as const,
       ),
-      ...['showOrder', 'showReceipt', 'cancelOrder', 'requestReturn'].map(
+      ...['correctShipment', 'markReady', 'refundOrder', 'repeatRefunds'].map(
+        (id) => [sell, id, goodOptions(id), 'ORDER'] as const,
+      ),
+      ...['showOrder', 'showReceipt', 'cancelOrder', 'requestReturn', 'changeReturn'].map(
         (id) => [buy, id, goodOptions(id), 'ORDER'] as const,
       ),
       [sell, 'setShipping', { body: elsewhere }, 'STORE'],
@@ -122,6 +222,11 @@ export function orderContract(market: () => Market): void {
       [sell, 'shipOrder', { body: { carrier: 'DHL' } }],
       [sell, 'cancelOrder', other],
       [sell, 'decideReturn', { body: { state: 'refunded' } }],
+      [sell, 'correctShipment', { body: { carrier: 'DHL' } }],
+      [sell, 'markReady', tagged],
+      [sell, 'refundOrder', { body: { amount: usd(301) } }],
+      [sell, 'repeatRefunds', tagged],
+      [buy, 'changeReturn', { body: { stage: 'appealed' } }],
       [buy, 'cancelOrder', other],
       [buy, 'requestReturn', other],
       [buy, 'setDelivery', { body: { address: { ...address, city: 'Salem' } } }],
