@@ -130,7 +130,7 @@ export function outageRules(market: () => OfficeMarket): void {
     await dying.close(0)
     expect(problem).toMatchObject({ status: 503, text: expect.stringMatching(/still be on sale/) })
     expect(found).toMatchObject({ accounts: [account], missing: [expect.stringMatching(/^Items/)] })
-    expect([overview.missing.length, detail.missing.length, due.missing.length]).toEqual([3, 2, 1])
+    expect([overview.missing.length, detail.missing.length, due.missing.length]).toEqual([4, 2, 1])
     const confirmation = { kind: 'confirm', account: { username: shop.name }, isStuck: false }
     expect(due.items.find(({ kind }) => kind === 'confirm')).toMatchObject(confirmation)
     const { items } = await first.listActions({ role: 'seller', accountId: account.id })
