@@ -15,6 +15,7 @@ import { startStandIn } from '../../stripe/stand-in.ts'
 import { readMetrics } from './metrics.ts'
 import { type Output, Shell } from './shell.ts'
 import { backUp, restore, stripe } from './tour/money.ts'
+import { failedRefunds } from './tour/orders.ts'
 import { sceneAt } from './tour/scene.ts'
 import { tour } from './tour/tour.ts'
 import { screeningRules } from './tour/trade.ts'
@@ -79,6 +80,7 @@ export async function readRunning(root: string) {
 
     shell.note('up', cluster.report)
     await tour(sud, nord)
+    await failedRefunds(sud, cluster)
     await stripe(nord, standIn)
     await neighbour.stop()
     const metrics = await readMetrics(root, settings)

@@ -71,9 +71,10 @@ export async function restore({ agora, seller, password, file }: Scene): Promise
 
 /** `scene` pays at the stand-in, and sells a sledge. */
 export async function stripe(scene: Scene, { account }: StandIn): Promise<void> {
-  const { shell, dataDir, agora, buyer, password } = scene
+  const { shell, dataDir, agora, seller, buyer, password } = scene
   await buyer('create-account', 'eve', ...password)
-  await buyer('add', firstOf(await buyer('search', 'sledge')).id)
+  const sledge = firstOf(await buyer('search', 'sledge')).id
+  await buyer('add', sledge)
   const begin = async (): Promise<Output> => {
     await shell.interrupt(['buyer', '--data-dir', dataDir, 'buy'], /\/pay\//)
     return await buyer('purchase', firstOf(await buyer('purchases')).id)
@@ -101,4 +102,16 @@ export async function stripe(scene: Scene, { account }: StandIn): Promise<void> 
   account.endRefund(await problemId(), 'failed')
   await agora('payment-problems pay-again', await problemId())
   await agora('payment-problems dismiss', await problemId(), '--note', 'It is under way.')
+
+  await buyer('add', sledge)
+  const disputed = await begin()
+  account.pay(checkoutIdOf(disputed.payment?.url))
+  await untilEnded(disputed.id)
+  const orderId = firstOf(await buyer('orders list', '--purchase', disputed.id)).id
+  await seller('orders ship', orderId)
+  account.closeDispute(account.dispute(checkoutIdOf(disputed.payment?.url)), 'lost')
+  // A run asks Stripe for disputes.
+  await agora('payouts run')
+  await agora('decide list')
+  await agora('decide dispute', orderId, 'marketplace')
 }

@@ -1,4 +1,6 @@
 /** Shipping terms, addresses and orders. */
+import type { TestCluster } from '../../../../torture/cluster/temporary-cluster.ts'
+import { voidByHand } from '../../../e2e/checkout/market.ts'
 import type { Output, Run } from '../shell.ts'
 import { firstOf, reason, type Scene } from './scene.ts'
 
@@ -19,6 +21,7 @@ export async function orders(scene: Scene, lamp: string): Promise<void> {
   await seller('shipping remove', 'CA')
   await seller('shipping')
   await lifeOfOrder(scene, seller, lamp)
+  await claims(scene, seller, lamp)
   await buyer('addresses')
   await buyer('addresses list')
   await buyer('add', lamp)
@@ -34,6 +37,7 @@ export async function ownOrders(scene: Scene, partner: Run): Promise<void> {
   await partner('create-product', 'ink', 'Ink', '--price', '3', '--quantity', 9)
   const { items } = await scene.buyer('search', 'ink')
   await lifeOfOrder(scene, scene.agora, items?.[0].id)
+  await claims(scene, scene.agora, items?.[0].id)
 }
 
 /** Of four units, two are shipped, each side cancels one, and one return of two is refunded. */
@@ -65,4 +69,61 @@ async function lifeOfOrder(scene: Scene, sender: Run, itemId: string): Promise<v
   }
   await agora('receipt', id)
   for (const text of [id, purchase.id, itemId, 'ada']) await agora('find', text)
+}
+
+/** A parcel is corrected. One return is withdrawn, one is appealed, and amounts go back. */
+async function claims(scene: Scene, sender: Run, itemId: string): Promise<void> {
+  const { shell, agora, buyer, buy } = scene
+  await buyer('add', itemId)
+  await buyer('deliver', ...address)
+  const purchase = await buy(itemId, 1, '--note', 'Please ring twice.')
+  const id = firstOf(await buyer('orders list', '--purchase', purchase.id)).id
+  await sender('orders ship', id, '--carrier', 'USPS', '--tracking', '9401')
+  await sender('orders track', id, '--tracking', '9410')
+  await buyer('orders return', id, ...reason)
+  await sender('orders accept-return', id, '--instructions', 'Send it to 1 Quay.')
+  await buyer('orders withdraw-return', id)
+  await buyer('orders return', id, ...reason)
+  await sender('orders decline-return', id)
+  await buyer('orders appeal', id, ...reason)
+  await sender('orders refund', id, '--shipped', `${itemId}=1`, '--amount', 1, ...reason)
+  await agora('decide list')
+  await agora('decide show', id)
+  await agora('decide decline-return', id, 2, '--verdict', 'It is used.')
+  await agora('decide refund-return', id, 2, '--amount', '0.50', '--postage')
+  await agora('decide refund', id, '--amount', '0.10', ...reason)
+  await shell.until(
+    () => buyer('orders show', id),
+    ({ total, refunded, refundable }) => refunded.amount + refundable.total.amount === total.amount,
+  )
+  await buyer('purchase', purchase.id)
+  for (const role of [sender, buyer]) await role('orders receipt', id)
+}
+
+/** It comes after the audit, which would find the payments that are voided by hand. */
+export async function failedRefunds(scene: Scene, cluster: TestCluster): Promise<void> {
+  const { shell, agora, seller, buyer, buy } = scene
+  const offer = ['--category', 1, '--condition', 'new', '--price', 5, '--quantity', 1]
+  await buyer('clear')
+  const items = [
+    [seller, await seller('put', 'Mug', ...offer)],
+    [agora, firstOf(await buyer('search', 'ink'))],
+  ] as const
+  for (const [sender, item] of items) {
+    const purchase = await buy(item.id)
+    if (purchase.id === undefined) continue
+    const id = firstOf(await buyer('orders list', '--purchase', purchase.id)).id
+    const untilOwed = () =>
+      shell.until(
+        () => sender('orders show', id),
+        ({ owed }) => owed,
+      )
+    await voidByHand(cluster, purchase.id)
+    await sender('orders cancel', id)
+    await untilOwed()
+    await sender('orders retry-refund', id)
+    await untilOwed()
+    await agora('decide list')
+    await agora('decide retry-refund', id, '--paid-elsewhere')
+  }
 }

@@ -2,7 +2,7 @@
 import { identityOf } from '../../../../consortium/signatures.ts'
 import { firstPort } from '../../../../platform/testing/ports.ts'
 import type { Output, Run } from '../shell.ts'
-import { reference, type Scene } from './scene.ts'
+import { firstOf, reference, type Scene } from './scene.ts'
 
 export async function stores(
   { shell, seller, buyer, file, buy }: Scene,
@@ -53,6 +53,13 @@ export async function stores(
   // It stays open, so that a restore holds it up.
   await buy(id)
   for (const role of [seller, buyer]) await role('orders list', '--all')
+  const offer = ['--category', 1, '--condition', 'new', '--price', 5, '--quantity', 2]
+  const inWarehouse = (await seller('put', 'Bulb', ...offer)).id
+  await buyer('add', inWarehouse)
+  await buyer('deliver', '--pickup', store)
+  const brought = firstOf(await buyer('orders list', '--purchase', (await buy(inWarehouse)).id)).id
+  await seller('orders ready', brought)
+  await seller('orders ship', brought)
   await seller('shipping reset')
 }
 

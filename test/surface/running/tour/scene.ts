@@ -26,7 +26,7 @@ export type Scene = {
   readonly password: readonly string[]
   /** Returns its path. With `content`, it also writes it. */
   file(name: string, content?: string | Buffer): string
-  buy(itemId: string, units?: number): Promise<Output>
+  buy(itemId: string, units?: number, ...flags: readonly string[]): Promise<Output>
 }
 
 export function sceneAt(
@@ -41,10 +41,10 @@ export function sceneAt(
   }
   const seller = shell.prompt('seller', '--data-dir', dataDir)
   const buyer = shell.prompt('buyer', '--data-dir', dataDir)
-  const buy: Scene['buy'] = async (itemId, units = 1) => {
+  const buy: Scene['buy'] = async (itemId, units = 1, ...flags) => {
     await buyer('add', itemId, units)
     await buyer('cart')
-    return await buyer('buy', '--card-file', file('card.json', JSON.stringify(goodCard)))
+    return await buyer('buy', '--card-file', file('card.json', JSON.stringify(goodCard)), ...flags)
   }
   const password = ['--password-file', file('password', 'a long password')]
   return {
