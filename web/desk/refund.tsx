@@ -7,10 +7,11 @@ import type { SaleBody } from '../../seller/api.ts'
 import { followRefund } from '../../roles/api/refunds.ts'
 import { newKey } from '../kit/client-runtime.ts'
 import { Button, Choice, Dialog, Field, Form, Notice } from '../kit/components.tsx'
+import { postageFollowing } from '../kit/following-postage.ts'
 import { toast, toastProblem } from '../kit/frame.tsx'
 import { useAction, useLoad } from '../kit/loading.tsx'
 import { moneyText } from '../kit/market.ts'
-import { SourceChoice } from '../kit/refund-fields.tsx'
+import { FollowingPostage, SourceChoice } from '../kit/refund-fields.tsx'
 import { isolated, isUndecided, problemText } from '../kit/words.ts'
 import { canHaveOrder } from './orders/order-page.tsx'
 import { updates, seller, session } from './seller.ts'
@@ -39,7 +40,9 @@ export function RefundDialog({ sale, onClose }: Props) {
   const mustAsk = isValid && order !== undefined && hasBothKinds(order, itemId, quantity)
   const isReady =
     isValid && (orders.value ?? orders.error) !== undefined && (!mustAsk || from !== '')
-  const price = sale.price.amount * quantity
+  const postage =
+    order && isReady ? postageFollowing(order, [{ itemId, quantity }], mustAsk ? from : '') : 0
+  const price = sale.price.amount * quantity + postage
   // One for the whole dialog, so that trying again after no answer cannot refund twice.
   const idempotencyKey = useRef(newKey())
   const { isBusy, error, run } = useAction((error) => {
@@ -56,7 +59,8 @@ export function RefundDialog({ sale, onClose }: Props) {
       const opened = await session.call(() => seller.refund(sale.id, request, write))
       const ended = await followRefund(opened, seller.getRefund).catch(toastProblem)
       const how = ended?.state === 'completed' ? 'went' : 'is on its way'
-      if (ended) toast(`${moneyText(ended.total)} ${how} back to the buyer.`)
+      const rest = postage > 0 ? ' The postage follows.' : ''
+      if (ended) toast(`${moneyText(ended.total)} ${how} back to the buyer.${rest}`)
       updates.sales.value += 1
       onClose()
     })
@@ -73,14 +77,15 @@ export function RefundDialog({ sale, onClose }: Props) {
           problem={isValid || isFixed ? undefined : `Write a number from 1 to ${left}.`}
           onInput={(event) => setUnits(event.currentTarget.value)}
         />
+        {mustAsk && <SourceChoice from={from} onChange={(chosen) => isFixed || setFrom(chosen)} />}
         <Choice
           label="The units"
           value={fate}
           options={fates}
           onChange={(chosen) => isFixed || setFate(chosen)}
         />
-        {mustAsk && <SourceChoice from={from} onChange={(chosen) => isFixed || setFrom(chosen)} />}
         <small class="muted">Units that have not left are cancelled in their order.</small>
+        <FollowingPostage amount={postage} />
         {error !== undefined && <Notice tone="bad">{problemText(error)}</Notice>}
         <Button type="submit" look="primary" isBusy={isBusy} isOff={!isReady}>
           Refund{' '}

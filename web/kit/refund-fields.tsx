@@ -181,8 +181,8 @@ export function useReturnRefund(
 }
 
 const sources = [
-  ['shipped', 'Shipped ones'],
-  ['open', 'Ones that have not left'],
+  ['shipped', 'Shipped'],
+  ['open', 'Not shipped'],
 ] as const
 
 /** For the refund of a sale whose order has both. Nothing is chosen at first. */
@@ -192,8 +192,14 @@ export function SourceChoice(props: {
 }) {
   return (
     <>
-      <p>Some units are shipped, and some have not left. Which do you mean?</p>
+      <p>Some units are shipped, and some are not. Which do you mean?</p>
       <Choice label="Which units" value={props.from} options={sources} onChange={props.onChange} />
     </>
   )
+}
+
+/** `amount`: see postageFollowing(). */
+export function FollowingPostage({ amount }: { readonly amount: number }) {
+  if (amount === 0) return null
+  return <p>Fewer units are shipped, so {moneyText({ amount })} of postage goes back, too.</p>
 }

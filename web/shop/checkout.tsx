@@ -137,7 +137,7 @@ function Payment({ seen, delivering }: PaymentProps) {
             autocomplete="off"
             maxLength={orderLimits.note}
             readOnly={isBusy || isRepeat}
-            hint="The sellers of this marketplace see it. It is erased with your address."
+            hint={noteHint(seen)}
             problem={fieldProblem(error, 'note')}
           />
         )}
@@ -161,4 +161,9 @@ function Payment({ seen, delivering }: PaymentProps) {
 const noAnswer = {
   card: 'The marketplace has not answered, so we do not know yet whether you have bought this. It is safe to try again: you cannot be charged twice.',
   hosted: 'The marketplace has not answered. You have paid nothing, and can try again.',
+}
+
+function noteHint({ sellers = [] }: CartBody): string {
+  const but = sellers.some(({ soldBy }) => soldBy) ? ', except at other marketplaces' : ''
+  return `For whoever packs your order${but}. It is erased with your address.`
 }

@@ -166,7 +166,7 @@ function Requests({ order, onTask }: Props) {
           {request.stage === 'accepted' && <p>Refund it when the goods are back.</p>}
           {request.stage === 'appealed' && (
             <p>
-              You have declined it, and the marketplace will decide.{' '}
+              You have declined it. The buyer disagrees, and the marketplace will decide.{' '}
               <Words text={request.appeal ?? null} />
             </p>
           )}

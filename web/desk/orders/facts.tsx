@@ -152,7 +152,7 @@ export function History({
             <a href={`/orders/${id}/slip?shipment=${place + 1}`}>Slip of parcel {place + 1}</a>
           </small>
           {!shipment.storeName && !order.pickup && !order.boughtAt && (
-            <span>
+            <span class="below">
               <Button
                 aria-label={`Correct the tracking of parcel ${place + 1}`}
                 onClick={() => onCorrect(place + 1)}

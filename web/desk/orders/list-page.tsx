@@ -19,7 +19,6 @@ import { OrderCard, type Task, TaskDialog } from './card.tsx'
 import { parcelText } from './facts.tsx'
 import { NothingToShip } from './first-steps.tsx'
 import { type Inbox, inbox, loadOlder, warnings } from './inbox.ts'
-import { needsSeller } from './units.ts'
 
 const tabs = [
   ['open', 'To ship'],
@@ -105,12 +104,18 @@ function ToShip() {
   )
 }
 
-const sections = ['Waiting for your answer', 'To pack', 'With your stores'] as const
+const sections = [
+  'Waiting for your answer',
+  'To pack',
+  'With your stores',
+  'Returns under way',
+] as const
 
 function sectionOf(order: OrderBody): (typeof sections)[number] {
-  if (!needsSeller(order)) return 'With your stores'
-  const isAsked = order.isRestored || waitingReturns(order).length > 0
-  return isAsked ? 'Waiting for your answer' : 'To pack'
+  const returns = waitingReturns(order)
+  if (order.isRestored || returns.some(({ stage }) => !stage)) return 'Waiting for your answer'
+  if (toPack(order).length > 0) return 'To pack'
+  return returns.length > 0 ? 'Returns under way' : 'With your stores'
 }
 
 function Sections({ orders, hasOlder, onTask }: Inbox & { readonly onTask: (task: Task) => void }) {

@@ -123,7 +123,8 @@ function VerdictDialog({
     >
       <p>
         {unitsText(order, claimedIn(order, claim))}.{' '}
-        {isRefund ? 'The seller bears the refund.' : 'The seller keeps the money.'} Both get a mail.
+        {isRefund ? 'The seller bears the refund.' : 'The seller keeps the money.'} The buyer and
+        the seller are told by mail.
       </p>
       {isRefund && fields}
       <ReasonField name="verdict" />

@@ -71,7 +71,7 @@ export function postageDue({ orders }: Paid, { units }: Chosen): string[] {
 
 /**
  * Undefined while a field is wrong, or nothing is chosen: an empty request would refund everything.
- * The request names all its parts, so it refunds at most `amount`.
+ * The request names all its parts, so it refunds at most `amount`. Postage may follow it.
  */
 export function planOf(paid: Paid, chosen: Chosen): Plan | undefined {
   const lines: { itemId: string; quantity: number }[] = []

@@ -2,13 +2,15 @@
 import { Undo2 } from 'lucide-preact'
 import { useState } from 'preact/hooks'
 import type { UnitSource } from '../../../common/orders/refunds.ts'
+import { senderOf } from '../../../common/orders/shipping.ts'
 import type { ManagedPurchaseBody } from '../../../office/api/bodies.ts'
 import type { RefundRequest } from '../../../office/api/requests.ts'
 import { hasBothKinds } from '../../../roles/api/order-progress.ts'
 import { followRefund } from '../../../roles/api/refunds.ts'
 import { Choice } from '../../kit/components.tsx'
+import { postageFollowing } from '../../kit/following-postage.ts'
 import { moneyText } from '../../kit/market.ts'
-import { SourceChoice } from '../../kit/refund-fields.tsx'
+import { FollowingPostage, SourceChoice } from '../../kit/refund-fields.tsx'
 import { isolated } from '../../kit/words.ts'
 import { office } from '../office.ts'
 import { ActionDialog, type Closing, Opener } from '../parts/action.tsx'
@@ -60,6 +62,12 @@ function RefundDialog({ purchase, onClose }: Props & Closing) {
     plan?.request.lines?.some(({ itemId, quantity }) =>
       purchase.orders.some((order) => hasBothKinds(order, itemId, quantity)),
     ) ?? false
+  const { lines = [], postageOf = [] } = plan?.request ?? {}
+  const { orders }: ManagedPurchaseBody = purchase
+  const following = orders
+    .filter(({ sellerId }) => !postageOf.includes(senderOf(sellerId)))
+    .reduce((sum, order) => sum + postageFollowing(order, lines, mustAsk ? from : ''), 0)
+  const amount = Math.min((plan?.amount ?? 0) + following, purchase.refundable.amount)
   const choose = (changed: Chosen): void => {
     setPart(changed)
     setExtent('part')
@@ -72,17 +80,19 @@ function RefundDialog({ purchase, onClose }: Props & Closing) {
         restock,
         note: text('note'),
       },
-      amount: plan?.amount ?? 0,
+      amount,
     }
     const { state, total } = await send(planned, async ({ request }, options) =>
       followRefund(await office.refund(purchase.id, request, options), office.getRefund),
     )
-    return `${moneyText(total)} ${state === 'pending' ? 'is on its way' : 'went'} back to the buyer.`
+    const how = state === 'pending' ? 'is on its way' : 'went'
+    const rest = !earlier && following > 0 ? ' The postage follows.' : ''
+    return `${moneyText(total)} ${how} back to the buyer.${rest}`
   }
   return (
     <ActionDialog
       title="Refund this purchase"
-      verb={earlier ? 'Ask again' : `Refund ${plan ? moneyText(plan) : ''}`}
+      verb={earlier ? 'Ask again' : `Refund ${plan ? moneyText({ amount }) : ''}`}
       isOff={earlier === undefined && (plan === undefined || (mustAsk && from === ''))}
       takesNote={earlier === undefined}
       {...{ work, onClose }}
@@ -96,6 +106,7 @@ function RefundDialog({ purchase, onClose }: Props & Closing) {
             <Units {...{ purchase, chosen, choose }} />
             {mustAsk && <SourceChoice from={from} onChange={setFrom} />}
             <Postage {...{ purchase, chosen, choose }} />
+            <FollowingPostage amount={following} />
             <label class="tick">
               <input
                 type="checkbox"

@@ -23,7 +23,7 @@ const kinds = {
     offer: cancellable,
     send: buyer.cancelOrder,
     label: 'Reason (optional)',
-    terms: 'You get their price back, and what the postage falls without them.',
+    terms: 'You get their price back, and any postage that this saves.',
     verb: 'Cancel',
     outcome: ({ cancellation }: OrderBody) =>
       cancellation?.state === 'requested'

@@ -18,7 +18,7 @@ const stages = {
   },
   appealed: {
     verb: 'Ask the marketplace',
-    about: 'The marketplace reads what you and the seller have said, and decides for good.',
+    about: 'The marketplace reads what you and the seller have said. Its decision is final.',
     outcome: 'The marketplace has your request.',
   },
 }
@@ -37,7 +37,7 @@ export function ReturnActions(props: Props) {
   return (
     <>
       {offered && !order.soldBy && (
-        <div class="row">
+        <div class="row below">
           <Button onClick={() => setStage(offered)}>{stages[offered].verb}</Button>
         </div>
       )}
