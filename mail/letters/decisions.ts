@@ -1,4 +1,7 @@
-/** The mails about what has gone wrong with an order, and how that ends. As in orders.ts, a seller's has no words of the buyer. */
+/**
+ * The mails about what has gone wrong with an order, and how that ends. As in orders.ts, a seller's
+ * has no words of the buyer.
+ */
 import { patienceMs, type ReturnStage } from '../../common/orders/orders.ts'
 import { DAY_MS } from '../../common/time.ts'
 import type { OrderBody } from '../../roles/api/orders.ts'
@@ -46,17 +49,29 @@ export async function claimMail(occasion: Occasion): Promise<Content | undefined
       { kind: 'rows', rows: lines.map(unitsRow) },
       ...(actor === decider ? quotes(`${decider} says`, words ?? '') : []),
       says(
-        role === 'buyer' ? nextForBuyer(stage, by, order) : nextForSeller(stage, claim, occasion),
+        role === 'buyer'
+          ? nextForBuyer(stage, claim, order, occasion)
+          : nextForSeller(stage, claim, occasion),
       ),
     ],
     link: role === 'buyer' ? inShop(order) : atDesk(order),
   }
 }
 
-function nextForBuyer(stage: ReturnStage, by: string, { soldBy }: OrderBody): string {
+function nextForBuyer(
+  stage: ReturnStage,
+  { amount }: Return,
+  { soldBy }: OrderBody,
+  occasion: Occasion,
+): string {
   if (stage === 'accepted') return 'Send the goods back. You get your money when they have arrived.'
-  if (stage === 'refunded') return 'The refund has a mail of its own.'
-  if (by === 'operator') return 'This decision is final.'
+  if (stage === 'refunded') {
+    const what = amount
+      ? `${amountText(amount, occasion)} back, and keep the goods`
+      : 'your money back'
+    return `You get ${what}. The refund has a mail of its own.`
+  }
+  if (occasion.mail.by === 'operator') return 'This decision is final.'
   return soldBy
     ? "If you disagree, ask the marketplace's operator."
     : 'If you disagree, you can ask the marketplace to decide, on the page of your order.'

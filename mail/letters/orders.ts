@@ -198,7 +198,7 @@ export async function returnMail(occasion: Occasion): Promise<Content | undefine
       says(`The buyer wants to return these units of order ${order.id}.`),
       { kind: 'rows', rows: lines.map((line) => pricedRow(line, occasion)) },
       says(
-        'At the desk you can read why, and accept, refund or decline it. Until then, its money is held.',
+        'At the desk you can read why, and accept, refund or decline it. Its money is held while the return is open.',
       ),
     ],
     link: atDesk(order),
