@@ -115,7 +115,7 @@ export function deskOrderTests(visit: () => Visit): void {
 
     await pressIn(cardOf(page, unwanted), 'Cancel')
     await page.getByLabel(/Units of .Smock/).fill('0')
-    await see(page, 'The buyer gets $8.00 back. You keep the postage.')
+    await see(page, 'The buyer gets $9.00 back, including $1.00 of postage.')
     await page.getByLabel(/Units of .Smock/).fill('2')
     await see(page, 'The buyer gets $55.00 back, including $7.00 of postage.')
     await page.getByLabel('Reason').fill('Moths.')
@@ -138,7 +138,7 @@ export function deskOrderTests(visit: () => Visit): void {
     await buyer.requestReturn(sent, { reason: 'It itches.' })
     await seeLater(page, 'It itches.')
     await press(page, 'Refund')
-    await press(page, 'Do not sell them again')
+    expect(await page.getByLabel('Put the units back on sale').isChecked()).toBe(false)
     await press(page, 'Refund $48.00')
     await see(page, 'Nothing to ship')
     expect((await buyer.getItem(smock)).quantity).toBe(18)
@@ -154,8 +154,8 @@ export function deskOrderTests(visit: () => Visit): void {
     await look(page, 'desk-order')
   })
 
-  it('a seller chooses countries by name, and offers pickup [J2]', async () => {
-    const { page, seller } = await openDesk()
+  it('a seller chooses countries by name, offers pickup, and says when one is ready [J2]', async () => {
+    const { page, seller, buyer, smock } = await openDesk()
     const { id: storeId } = await seller.openStore({ name: 'Harbour' })
     await follow(page, 'Shipping')
     await press(page, 'Add a zone')
@@ -182,5 +182,15 @@ export function deskOrderTests(visit: () => Visit): void {
     ])
     expect(zones[1]?.countries).toHaveLength(28)
     expect(pickup).toMatchObject([{ storeId, where: 'Pier 3' }])
+
+    await buyer.addToCart(smock, 1)
+    await buyer.setDelivery({ pickup: [storeId] })
+    await buyCart(buyer)
+    await follow(page, 'Orders')
+    await seeLater(page, /^Ready$/)
+    await press(page, 'Ready')
+    await press(page, 'Mark as ready')
+    await see(page, /The buyer is told to collect 1 × .Smock. at .?Harbour.?\. Press/)
+    expect((await buyer.listOrders()).items).toMatchObject([{ readyAt: expect.any(String) }])
   })
 }

@@ -101,6 +101,32 @@ export function salesTests(visit: () => Visit): void {
     await expect.poll(() => page.getByText('Paid back').count()).toBe(2)
   })
 
+  it('declines a return for good, and refunds an amount and an open unit at the order [J14, J15]', async () => {
+    const { report } = visit().cluster
+    const [seller, buyer] = [await newSeller(report), await newBuyer(report)]
+    await seller.setShipping({ zones: [{ countries: ['*'], first: usd(500), further: usd(100) }] })
+    const { id: itemId } = await offer(seller, { price: usd(1_000) })
+    await buyer.addToCart(itemId, 2)
+    await buyer.setDelivery({ address })
+    await buyCart(buyer)
+    const id = (await seller.listOrders()).items[0]?.id ?? 0
+    await seller.shipOrder(id, { lines: [{ itemId, quantity: 1 }] })
+    await buyer.requestReturn(id, { reason: 'It has a scratch.' })
+    const page = await openOffice(visit(), `/orders/${id}`)
+    await press(page, 'Decline the return')
+    await confirm(page, 'Decline it for good')
+    await see(page, 'Return declined by the marketplace')
+
+    await press(page, 'Refund')
+    await page.getByRole('group', { name: 'Open units' }).getByRole('textbox').fill('1')
+    await page.getByLabel('An amount').fill('3')
+    await page.getByLabel('Reason').fill('For the scratch.')
+    await look(page, 'office-order-refund')
+    await confirm(page, 'Refund $14.00')
+    await see(page, 'For the scratch.')
+    await expect.poll(() => buyer.getOrder(id)).toMatchObject({ refunded: usd(1_400) })
+  })
+
   it('decides reviews, with the facts that the rules have seen [G4, G5]', async () => {
     const { report } = visit().cluster
     const item = await offer(await newSeller(report), { name: 'Brass Sextant', quantity: 20 })

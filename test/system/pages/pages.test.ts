@@ -7,6 +7,7 @@ import { accountTests } from './account.ts'
 import { useWindows } from './browser.ts'
 import { browsingTests } from './browsing.ts'
 import { browser } from './chromium.ts'
+import { claimTests } from './claims.ts'
 import { deskTests } from './desk.ts'
 import { deskMoneyTests } from './desk-money.ts'
 import { deskOrderTests } from './desk-orders.ts'
@@ -45,6 +46,7 @@ describe('in a browser', needs(browser), () => {
   describe('the office', () => officeTests(visit, () => mailbox))
   describe("the operator's decisions", () => operatedTests(visit))
   describe('money at the desk', () => deskMoneyTests(visit))
+  describe('claims', () => claimTests(visit, () => mailbox))
   describe('a first load', () => loadingTests(visit))
   describe('when servers fail', () => failoverTests(visit))
 })

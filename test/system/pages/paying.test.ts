@@ -201,8 +201,9 @@ describe('in a browser, with Stripe', needs(browser), () => {
     ])
   })
 
-  it('the office shows a dispute and troubled refunds, and what to do about them [Y18]', async () => {
-    const item = await offer(await newSeller(cluster.report), { price: usd(4_200) })
+  it('the office shows a dispute and troubled refunds, and what to do about them [J16, Y18]', async () => {
+    const seller = await newSeller(cluster.report)
+    const item = await offer(seller, { price: usd(4_200) })
     const [buyer, client] = [await newBuyer(cluster.report), await officeClient(visit())]
     async function buy() {
       await buyer.addToCart(item.id, 1)
@@ -212,7 +213,9 @@ describe('in a browser, with Stripe', needs(browser), () => {
       return purchase
     }
     const [disputed, refunded] = [await buy(), await buy()]
-    stripe.account.dispute(disputed.checkoutId)
+    const orderId = (await seller.listOrders({ purchaseId: disputed.id })).items[0]?.id ?? 0
+    await seller.shipOrder(orderId)
+    const dispute = stripe.account.dispute(disputed.checkoutId)
     stripe.account.holdRefunds(refunded.checkoutId)
     await client.refund(refunded.id, {})
     await expect.poll(() => booksOf(refunded.id)[0]?.refunds).toHaveLength(1)
@@ -241,6 +244,16 @@ describe('in a browser, with Stripe', needs(browser), () => {
     await page.getByRole('region', { name: 'At Stripe' }).getByText('Answer by').waitFor()
     expect(page.url()).toContain(disputed.id)
     await look(page, 'office-purchase-disputed')
+
+    stripe.account.closeDispute(dispute, 'lost')
+    await follow(page, 'Overview')
+    await follow(page, '1 lost dispute to decide')
+    await follow(page, `Order ${orderId}:`)
+    await press(page, 'The seller bears it')
+    await look(page, 'office-dispute-lost')
+    await confirm(page, 'The seller bears it')
+    await page.getByText('A dispute is lost').waitFor({ state: 'detached' })
+    await expect.poll(() => seller.getOrder(orderId)).toMatchObject({ refunded: usd(4_200) })
   })
 
   // It replaces the cluster, so it must be the last.

@@ -4,6 +4,7 @@ import { usd } from '../../../demo/people.ts'
 import { offer } from '../../e2e/checkout/market.ts'
 import { newSeller } from '../../e2e/people.ts'
 import { follow, logIn, look, phone, press, see, seeLater, type Visit } from './browser.ts'
+import { confirm } from './office-steps.ts'
 import { checkOut, newUsername, withCart } from './shopping.ts'
 
 const terms = { zones: [{ countries: ['US'], first: usd(500), further: usd(100) }] }
@@ -56,10 +57,10 @@ export function orderTests(visit: () => Visit): void {
     expect(await page.evaluate('navigator.clipboard.readText()')).toBe(trackingNumber)
   })
 
-  it('a buyer cancels some units, asks to return another, and reads the answer', async () => {
+  it('a buyer cancels some units, asks to return another, reads the answer, and withdraws', async () => {
     const seller = await newSeller(visit().cluster.report)
     const [cup, jug] = [await offer(seller, { name: 'Cup' }), await offer(seller, { name: 'Jug' })]
-    const { page } = await withCart(visit(), [cup, cup, cup, jug])
+    const { page, buyer } = await withCart(visit(), [cup, cup, cup, jug])
     await page.clock.install()
     await checkOut(page)
     await press(page, /^Pay/)
@@ -88,5 +89,14 @@ export function orderTests(visit: () => Visit): void {
     expect(returns).toMatchObject([{ reason: 'It leaks.', lines: [{ itemId: jug.id }] }])
     await seeLater(page, answer)
     await see(page, 'Return declined')
+
+    await buyer.requestReturn(orderId, { reason: 'It is too small.' })
+    await seller.decideReturn({ orderId, number: 2 }, { state: 'accepted', answer: 'To Pier 3.' })
+    await seeLater(page, 'To Pier 3.')
+    await look(page, 'shop-return-accepted')
+    await press(page, 'Withdraw the return')
+    await confirm(page, 'Withdraw the return')
+    await see(page, 'Return withdrawn')
+    expect((await seller.getOrder(orderId)).returns[1]).toMatchObject({ stage: 'withdrawn' })
   })
 }

@@ -1,0 +1,160 @@
+/** When something goes wrong with an order: what buyer, seller and operator do, and are told. */
+import type { Page } from 'playwright-core'
+import { expect, it } from 'vitest'
+import { usd } from '../../../demo/people.ts'
+import { offer } from '../../e2e/checkout/market.ts'
+import type { Mailbox } from '../../e2e/mail/mailbox.ts'
+import { confirm as giveEmail } from '../../e2e/mail/people.ts'
+import { buyCart, newBuyer, newSeller } from '../../e2e/people.ts'
+import { follow, logIn, look, press, see, seeLater, type Visit } from './browser.ts'
+import { confirm, openOffice } from './office-steps.ts'
+import { checkOut, newUsername, withCart } from './shopping.ts'
+
+const address = { name: 'Ada Lovelace', line1: '12 Main Street', city: 'Boulder', country: 'US' }
+
+export function claimTests(visit: () => Visit, mailbox: () => Mailbox): void {
+  /** A mug costs $20. The postage is $5, and $4 for each further unit. */
+  async function openDesk() {
+    const { cluster, windows } = visit()
+    const username = newUsername()
+    const seller = await newSeller(cluster.report, username)
+    await seller.setShipping({ zones: [{ countries: ['*'], first: usd(500), further: usd(400) }] })
+    const mug = await offer(seller, { name: 'Stoneware Mug', price: usd(2_000), quantity: 10 })
+    const desk = await windows.open(cluster.report.sellers[0] ?? '')
+    await desk.clock.install()
+    await desk.reload()
+    await logIn(desk, username)
+    return { desk, seller, mug }
+  }
+
+  it('a cracked mug is claimed, declined, and decided by the operator [J15, J18]', async () => {
+    const { desk, seller, mug } = await openDesk()
+    const { page: shop, buyer } = await withCart(visit(), [mug])
+    const [toBuyer, toSeller] = [`${newUsername()}@example.com`, `${newUsername()}@example.com`]
+    const { waitFor } = mailbox()
+    await Promise.all([giveEmail(buyer, toBuyer, waitFor), giveEmail(seller, toSeller, waitFor)])
+    const mailed = async (to: string, subject: string) => (await waitFor(to, subject)).text
+
+    await shop.clock.install()
+    await checkOut(shop)
+    await shop.getByLabel('Note (optional)').fill('It is a gift.')
+    await press(shop, 'Pay $25.00')
+    await see(shop, /Your note: .*It is a gift/)
+    await seeLater(desk, 'It is a gift.')
+    const orderId = (await seller.listOrders()).items[0]?.id ?? 0
+    await seller.shipOrder(orderId, { carrier: 'USPS', trackingNumber: '9400 1000' })
+
+    await seeLater(shop, 'Return items')
+    await press(shop, 'Return items')
+    await shop.getByLabel('Reason').fill('It came with a crack.')
+    await confirm(shop, 'Ask to return 1 unit')
+    await see(shop, 'The seller has yet to answer')
+
+    await seeLater(desk, 'It came with a crack.')
+    await look(desk, 'mug-desk-claim')
+    await press(desk, 'Decline')
+    await desk.getByLabel('Answer', { exact: true }).fill('It was whole when it left.')
+    await confirm(desk, 'Decline the return')
+    expect(await mailed(toBuyer, 'Return declined')).toContain('> It was whole when it left.')
+
+    await seeLater(shop, 'It was whole when it left.')
+    await look(shop, 'mug-shop-declined')
+    await press(shop, 'Ask the marketplace')
+    await shop.getByLabel('Why you disagree').fill('The box had no padding.')
+    await confirm(shop, 'Ask the marketplace')
+    await see(shop, 'The marketplace will decide')
+    await seeLater(desk, 'The box had no padding.')
+    await see(desk, 'Returns under way')
+    expect(await mailed(toSeller, 'Return sent to the marketplace')).not.toContain('padding')
+
+    const office = await openOffice(visit())
+    await follow(office, '1 return to decide')
+    await see(office, `Order ${orderId}:`)
+    await look(office, 'mug-office-list')
+    await follow(office, `Order ${orderId}:`)
+    for (const words of ['a crack', 'whole when it left', 'no padding']) await see(office, words)
+    await press(office, 'Refund the return')
+    expect(await office.getByLabel('Put the units back on sale').isChecked()).toBe(false)
+    await office.getByLabel('$5.00 of postage').check()
+    await office.getByLabel('Reason').fill('A mug needs padding.')
+    await look(office, 'mug-office-verdict')
+    await confirm(office, 'Refund $25.00')
+    await see(office, 'Return refunded by the marketplace')
+
+    await seeLater(shop, /\$25.00 went back to your card/)
+    await seeLater(shop, 'Return refunded by the marketplace')
+    await see(shop, 'A mug needs padding.')
+    await look(shop, 'mug-shop-refunded')
+    for (const to of [toBuyer, toSeller]) {
+      expect(await mailed(to, 'Return refunded')).toContain('> A mug needs padding.')
+    }
+    expect(await mailed(toBuyer, 'Your refund')).toContain('Refunded: 25.00 USD')
+    expect(await seller.getOrder(orderId)).toMatchObject({ refunded: usd(2_500) })
+    expect((await seller.listItems()).items).toMatchObject([{ quantity: 9 }])
+  })
+
+  it('a seller corrects a parcel, and refunds amounts, units and a return [J14, J15, J18]', async () => {
+    const { desk, seller, mug } = await openDesk()
+    const buyer = await newBuyer(visit().cluster.report)
+    await buyer.addToCart(mug.id, 4)
+    await buyer.setDelivery({ address })
+    await buyCart(buyer)
+    const id = (await seller.listOrders()).items[0]?.id ?? 0
+    const mugs = (quantity: number) => [{ itemId: mug.id, quantity }]
+    const hasRefunded = (cents: number) =>
+      expect.poll(() => seller.getOrder(id)).toMatchObject({ refunded: usd(cents) })
+    await seller.shipOrder(id, { lines: mugs(2), carrier: 'USPS', trackingNumber: '9400 1000' })
+
+    await follow(desk, 'Sales')
+    await press(desk, /^Refund .Stoneware Mug/)
+    await desk.getByLabel('Units', { exact: true }).fill('1')
+    await see(desk, 'Which do you mean?')
+    expect(await isOff(desk, /^Refund \$/)).toBe(true)
+    await press(desk, 'Not shipped')
+    await see(desk, '$4.00 of postage goes back, too.')
+    await look(desk, 'desk-refund-which')
+    await confirm(desk, 'Refund $24.00')
+    await hasRefunded(2_400)
+    expect((await seller.getOrder(id)).lines).toMatchObject([{ cancelled: 1, returned: 0 }])
+
+    await follow(desk, 'Its order')
+    await press(desk, 'Correct the tracking of parcel 1')
+    await desk.getByLabel('Tracking number').fill('9400 2000')
+    await confirm(desk, 'Correct it, and tell the buyer')
+    await see(desk, /USPS.*9400 2000/)
+
+    await press(desk, 'Cancel')
+    await desk.getByLabel('Put the units back on sale').uncheck()
+    await look(desk, 'desk-cancel')
+    await confirm(desk, 'Cancel and refund $24.00')
+    await hasRefunded(4_800)
+
+    await press(desk, 'Refund a part')
+    await desk.getByLabel('An amount').fill('50')
+    await see(desk, 'Write an amount up to $49.00.')
+    await desk.getByLabel('An amount').fill('3')
+    await desk.getByLabel('Reason').fill('For the scratch.')
+    await look(desk, 'desk-refund-part')
+    await confirm(desk, 'Refund $3.00')
+    await hasRefunded(5_100)
+
+    await buyer.requestReturn(id, { reason: 'It is too small.', lines: mugs(1) })
+    await seeLater(desk, 'It is too small.')
+    await press(desk, 'Accept')
+    await desk.getByLabel('Instructions').fill('Send it to 5 Pearl Street.')
+    await confirm(desk, 'Accept the return')
+    await see(desk, 'Refund it when the goods are back.')
+    expect((await buyer.getOrder(id)).returns).toMatchObject([
+      { stage: 'accepted', instructions: 'Send it to 5 Pearl Street.' },
+    ])
+    await press(desk, 'Refund')
+    await look(desk, 'desk-refund-return')
+    await confirm(desk, 'Refund $20.00')
+    await hasRefunded(7_100)
+    // Only the mug that was refunded as a sale is back.
+    expect((await seller.listItems()).items).toMatchObject([{ quantity: 7 }])
+  })
+}
+
+const isOff = (page: Page, name: RegExp): Promise<boolean> =>
+  page.getByRole('dialog').getByRole('button', { name }).isDisabled()
