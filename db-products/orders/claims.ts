@@ -13,6 +13,40 @@ export function claimedOf({ returns }: SellerOrderRow): Units[] {
   return plus(...returns.filter(({ state }) => state === 'requested').map(claimedIn))
 }
 
+const isRefused = (one: Return): boolean => stageOf(one) === 'declined'
+
+/** What the operator has declined. The buyer cannot ask for it again. */
+export function refusedForGood({ returns }: SellerOrderRow): Units[] {
+  return plus(...returns.filter((one) => isRefused(one) && one.byOperator).map(claimedIn))
+}
+
+/**
+ * A later refund or return is taken to mean the units of declined ones. Otherwise an appeal would
+ * get the same unit refunded again.
+ */
+function replacingRefused(
+  returns: readonly Return[],
+  units: readonly Units[],
+  isMeant: (refused: Return) => boolean,
+): Return[] {
+  let left = units
+  return returns.map((one) => {
+    const taken = isRefused(one) && isMeant(one) ? atMost(claimedIn(one), left) : []
+    left = minus(left, taken)
+    return taken.length === 0 ? one : { ...one, answered: plus(one.answered ?? [], taken) }
+  })
+}
+
+export function withNewReturn(
+  order: SellerOrderRow,
+  added: Return,
+  isUpgraded: boolean,
+): SellerOrderRow {
+  const units = isUpgraded && added.state === 'requested' ? added.lines : []
+  const earlier = replacingRefused(order.returns, units, (one) => !one.byOperator)
+  return { ...order, returns: [...earlier, added] }
+}
+
 /** A refund of shipped units answers the returns that ask for them, the oldest first. */
 export function answeringReturns(
   order: SellerOrderRow,
@@ -29,7 +63,7 @@ export function answeringReturns(
     const { stage: _, answered: __, ...rest } = one
     return { ...rest, state: 'refunded', ...(by === 'operator' && { byOperator: true }) }
   })
-  return { ...order, returns }
+  return { ...order, returns: replacingRefused(returns, left, () => true) }
 }
 
 export const isOdd = (holds = 0): boolean => holds % 2 === 1

@@ -121,7 +121,7 @@ function withUnitsMoved(order: SellerOrderRow, plan: RefundPlan): SellerOrderRow
   const returned = counting(answered, 'returned', shipped)
   if (lines.length === 0) return returned
   const said =
-    by === 'seller' && plan.id === undefined
+    by === 'seller'
       ? { by, reason: '' }
       : ({ by: 'marketplace', reason: reasons.refunded } as const)
   return withCancellation(returned, { ...said, lines })

@@ -21,7 +21,7 @@ import { askOwner } from './cancel.ts'
 import { decideRefund, fateOf, placeUnits, type RefundPlan, withRemark } from './decide-refund.ts'
 import { tooManyRefunds, withDebtDue } from './due-refunds.ts'
 import { dueRefundsOf, orderReply, type OrderView, viewOf } from './messages.ts'
-import { debtOf, isNoDebt, noDebt, postageLeft } from './money.ts'
+import { debtOf, isNoDebt, noDebt, postageLeft, totalOf } from './money.ts'
 import { keptOf, openOf, putOwing } from './rows.ts'
 import { decisionsSinceVersion, type SellerOrderRow, type Units } from './tables.ts'
 import { atMost } from './units.ts'
@@ -185,8 +185,14 @@ function partsOf(
     return `${order.origin.partner} must agree about open units. Cancel them at order ${order.id}.`
   }
   if (!withPostage) return { ...units, postage: 0 }
-  const rebate = { ...units.debt.rebate, postage: failed.rebate.postage }
-  const debt = { ...units.debt, withPostage: failed.withPostage, rebate }
+  const uncapped = {
+    ...failed,
+    lines: units.debt.lines,
+    rebate: { ...failed.rebate, adjustment: 0 },
+  }
+  const cut = Math.min(Math.max(0, -failed.rebate.adjustment), totalOf(order, uncapped))
+  const rebate = { ...failed.rebate, adjustment: 0 - cut }
+  const debt = { ...uncapped, rebate }
   const postage = postageLeft(order)
   const isLeft = postage > 0 || debt.withPostage || rebate.postage > 0
   return isLeft

@@ -9,6 +9,7 @@ import { orderLimits, returnStages } from '../../common/orders/orders.ts'
 import { RETURN_REASON } from '../../common/orders/refunds.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer } from '../../replication/replica/requests.ts'
+import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { mailChanges } from '../mail/orders.ts'
@@ -27,7 +28,7 @@ import {
   untracked,
   wantedLines,
 } from './access.ts'
-import { claimedIn, claimedOf, stageOf } from './claims.ts'
+import { claimedIn, claimedOf, refusedForGood, stageOf, withNewReturn } from './claims.ts'
 import { type Decider, moneyProblem, putBack } from './decide-refund.ts'
 import { withRefund } from './due-refunds.ts'
 import { orderReply, type OrderView, viewOf } from './messages.ts'
@@ -114,7 +115,10 @@ export const returnCalls = {
 const no = (message: string): Outcome<never> => refuse('NOT_RETURNABLE', { message })
 
 /** What the buyer has, and has not asked to return yet. */
-export const returnable = (order: SellerOrderRow): Units[] => minus(keptOf(order), claimedOf(order))
+const unclaimed = (order: SellerOrderRow): Units[] => minus(keptOf(order), claimedOf(order))
+
+export const returnable = (order: SellerOrderRow): Units[] =>
+  minus(unclaimed(order), refusedForGood(order))
 
 /** Nobody would answer a request. */
 export async function isSellerGone(order: SellerOrderRow, tables: TableSession): Promise<boolean> {
@@ -135,6 +139,9 @@ async function requestReturn(
   if (await isSellerGone(order, tables)) return no(sellerIsGone)
   const units = returnable(order)
   if (order.shipments.length === 0) return no(`Nothing of order ${order.id} has been shipped.`)
+  if (units.length === 0 && unclaimed(order).length > 0) {
+    return no("The marketplace's operator has declined the return of these units.")
+  }
   if (units.length === 0)
     return no(`All of order ${order.id} is refunded, or waits for the seller.`)
   if (order.returns.length >= orderLimits.returns) {
@@ -143,9 +150,19 @@ async function requestReturn(
   const lines = choose(order, wanted, { units, verb: 'returned' })
   if (typeof lines === 'string') return no(lines)
   const added = { state: 'requested', lines, reason, answer: '', atMs: groupTimeMs } as const
-  const updated = await putOrder({ ...order, returns: [...order.returns, added] }, tables)
-  await mailChanges(order, updated, tables)
+  const updated = await addReturn(order, added, tables)
   return await viewOf(updated, tables)
+}
+
+export async function addReturn(
+  order: SellerOrderRow,
+  added: Return,
+  tables: TableSession,
+): Promise<SellerOrderRow> {
+  const isUpgraded = await isGroupAt(decisionsSinceVersion, tables)
+  const updated = await putOrder(withNewReturn(order, added, isUpgraded), tables)
+  await mailChanges(order, updated, tables)
+  return updated
 }
 
 type Claim = { readonly order: SellerOrderRow; readonly claim: Return; readonly number: number }
@@ -219,7 +236,7 @@ async function refundReturn(
 ): Promise<Outcome<OrderView>> {
   const { order, claim } = found
   // Other refunds or returns may have some of its units by now.
-  const free = claim.state === 'requested' ? keptOf(order) : returnable(order)
+  const free = claim.state === 'requested' ? keptOf(order) : unclaimed(order)
   const lines = amount > 0 ? [] : atMost(claimedIn(claim), free)
   const postage = withPostage ? postageLeft(order) : 0
   if (claim.state === 'declined' && lines.length + postage + amount === 0) {

@@ -70,7 +70,7 @@ export type Return = {
   readonly atMs: number
   /** Only where it says more than `state`. */
   readonly stage?: Exclude<ReturnStage, ReturnState>
-  /** Those of its units that another refund has. */
+  /** Those of its units that another refund or a later return has. */
   readonly answered?: readonly Units[]
   /** Once the seller has accepted it. */
   readonly instructions?: string

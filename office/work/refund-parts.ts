@@ -64,6 +64,7 @@ export async function refundInParts(refunding: Refunding): Promise<RefundBody> {
     .toReversed()
     .filter((order) => !order.isUntracked && !isEmpty(partOf(named, [order])))
   const isOnePart = orders.length === 1 && isEmpty(partOf(named, orders, false))
+  if (orders.length > 1) await refuseIfLacking(refunding, orders.slice(1))
   const decided: Order__Output[] = []
   let hasBegun = false
   const afterwards = <Result>(step: () => Promise<Result>): Promise<Result> =>
@@ -85,6 +86,27 @@ export async function refundInParts(refunding: Refunding): Promise<RefundBody> {
   }
   const read = () => call.office.customers.getRefund({ context: {}, refundId }, call.withDeadline())
   return refundBody((await finishing('The refund has begun.', read)).refund)
+}
+
+/** A later order would refuse only after the first has refunded its part. */
+async function refuseIfLacking(
+  { call, wanted, refundId }: Refunding,
+  later: readonly Order__Output[],
+): Promise<void> {
+  const { from, lines = [] } = wanted
+  if (from === undefined) return
+  const lacking = later
+    .flatMap((order) => order.lines)
+    .find(({ itemId, quantity, shipped, cancelled, returned, refunded }) => {
+      const owed = cancelled + returned - refunded
+      const most = owed + (from === 'open' ? quantity - shipped - cancelled : shipped - returned)
+      return lines.some((line) => line.itemId === itemId && line.quantity > most)
+    })
+  if (lacking === undefined) return
+  // For a repeat, it is its own refund that has taken the units.
+  if (await findRefund(call.office.customers, refundId, call.withDeadline().deadline)) return
+  const message = `Item ${lacking.itemId} has fewer ${from} units than that. Nothing is refunded`
+  throw new AppError('NOT_REFUNDABLE', { message })
 }
 
 function unrefundedIn({ lines, postageOf }: Named, { postage }: Purchase): Named {

@@ -122,7 +122,9 @@ const orderReturn = z
           '`appealed`: the seller has declined it, and the operator is asked. `withdrawn`: by the buyer.',
       }),
     lines: units,
-    answered: units.optional().meta({ description: 'Those of them that another refund has.' }),
+    answered: units
+      .optional()
+      .meta({ description: 'Those of them that another refund or return has.' }),
     reason: text('It is too small.'),
     answer: text('Thank you, it has arrived.').nullable(),
     instructions: text('Send it to 12 Main Street.').optional(),

@@ -58,8 +58,10 @@ export function addReturnAnswers(orders: Command, run: WithOrders<Refunder>): vo
             if (state === 'accepted') {
               return `The buyer may send ${units} back. Then: ${context.typed(`orders refund-return ${id} ${number}`)}`
             }
-            if (amount)
-              return `The buyer keeps ${units}. The refund of ${formatMoney(amount, context.currencyDecimals)} follows.`
+            if (before && amount) {
+              const total = { ...amount, amount: leftOf(before) - leftOf(order) }
+              return `The buyer keeps ${units}. The refund of ${formatMoney(total, context.currencyDecimals)} follows.`
+            }
             return `Accepted the return of ${units}, ${restock ? 'to be sold again' : 'without restocking'}. The refund follows.`
           })
         }),
@@ -124,7 +126,9 @@ export function addOrderRefunds(orders: Command, run: WithOrders<Refunder>): voi
         await changeOrder(context, { id, change }, (order) => {
           const shown = (amount: number): string =>
             formatMoney({ ...order.total, amount }, context.currencyDecimals)
-          return `The refund of ${shown(leftOf(before) - leftOf(order))} follows. ${shown(leftOf(order))} is left of order ${id}.`
+          const open =
+            waitingReturns(order).length > 0 ? ' Its return still waits for your answer.' : ''
+          return `The refund of ${shown(leftOf(before) - leftOf(order))} follows. ${shown(leftOf(order))} is left of order ${id}.${open}`
         })
       }),
     )

@@ -5,12 +5,11 @@ import { reservationIdOf } from '../../../common/trades.ts'
 import type { TableSession } from '../../../platform/postgres/tables/tables.ts'
 import { command } from '../../declare.ts'
 import type { TakenWishes__Output } from '../../gen/index.ts'
-import { mailChanges } from '../../mail/orders.ts'
 import { cancelForBuyer } from '../../orders/cancel.ts'
 import { viewOf } from '../../orders/messages.ts'
 import { withParts } from '../../orders/parts.ts'
 import { ordersOfPurchase } from '../../orders/refunds.ts'
-import { isSellerGone, returnable, sellerIsGone } from '../../orders/returns.ts'
+import { addReturn, isSellerGone, returnable, sellerIsGone } from '../../orders/returns.ts'
 import { openOf, orderAt, putOrder } from '../../orders/rows.ts'
 import { type Return, type SellerOrderRow, sellerOrders } from '../../orders/tables.ts'
 import { atMost, minus, plus, unitsBy } from '../../orders/units.ts'
@@ -134,9 +133,7 @@ async function takeReturn(
           lines: wanted,
           answer: isGone ? sellerIsGone : 'These units are refunded, or were not shipped.',
         }
-  const added = { ...decision, reason, atMs: groupTimeMs }
-  const updated = await putOrder({ ...order, returns: [...order.returns, added] }, tables)
-  await mailChanges(order, updated, tables)
+  await addReturn(order, { ...decision, reason, atMs: groupTimeMs }, tables)
 }
 
 async function noteReceipt(

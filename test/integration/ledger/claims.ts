@@ -17,6 +17,8 @@ async function withOrder(group: Group) {
     ...order,
     orderId,
     due,
+    named: (quantity: number) =>
+      order.units(quantity).map(({ itemId }) => ({ itemId: `3-${itemId.serial}`, quantity })),
     claim: (units: number) =>
       apply({
         type: 'requestReturn',
@@ -89,11 +91,7 @@ export function claimTests(open: (options?: object) => Promise<Group>): void {
     const listed = await group.calls.listWaitingOrders({ trouble: 'claim', cursor: '', limit: 9 })
     expect(listed.orders).toMatchObject([{ id: order.orderId }])
     await order.answer('refunded', {})
-    await order.decide({
-      open: order
-        .units(1)
-        .map(({ itemId, quantity }) => ({ itemId: `3-${itemId.serial}`, quantity })),
-    })
+    await order.decide({ open: order.named(1) })
     await order.payDue()
     expect(await order.waiting()).toEqual(nothing)
     expect(await group.totals()).toMatchObject({ goods: 0, postage: 500 })
@@ -117,8 +115,38 @@ export function claimTests(open: (options?: object) => Promise<Group>): void {
     await expect(order.answer('declined', { sellerId: 7 })).rejects.toMatchObject(refused)
     await order.answer('declined', {})
     await expect(order.change('appealed')).rejects.toMatchObject(refused)
+    await expect(order.claim(1)).rejects.toMatchObject(refused)
     expect(await group.totals()).toMatchObject({ available: 4_100 })
     expect(await order.mails('claim')).toEqual(['buyer', 'buyer', 'seller', 'seller', 'buyer'])
+  })
+
+  it('a unit whose return was declined is refunded once, however it is asked for again [J15]', async () => {
+    const group = await open()
+    const refused = { code: 'NOT_RETURNABLE' }
+    for (const way of ['the seller relents', 'the buyer asks again']) {
+      const order = await withOrder(group)
+      await order.ship()
+      await order.claim(1)
+      await order.answer('declined', { sellerId: 7 })
+      if (way === 'the buyer asks again') await order.claim(1)
+      await order.decide({ sellerId: 7, shipped: order.named(1) })
+      await expect(order.change('appealed'), way).rejects.toMatchObject(refused)
+      await expect(order.answer('refunded', {}), way).rejects.toMatchObject(refused)
+    }
+  })
+
+  it('a capped refund that has failed stays capped when its parts are refunded [J14]', async () => {
+    const group = await open()
+    const order = await withOrder(group)
+    const { orderId } = order
+    await order.decide({ amount: 4_200 })
+    await order.payDue()
+    await order.decide({ open: order.named(2), postage: 500 })
+    const [{ id: refundId = '' } = {}] = await order.due()
+    await group.calls.closeOrderRefund({ refundId, orderId })
+    const parts = { lines: order.named(2), from: '', withPostage: true, restock: false }
+    const { refund } = await group.calls.refundSales({ orderId, refundId: 'r1', ...parts })
+    expect(refund).toMatchObject({ decision: { rebate: { adjustment: -4_200 } } })
   })
 
   it('commission, tax and the credit note follow an amount, which caps later refunds [J14, M17]', async () => {

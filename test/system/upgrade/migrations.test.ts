@@ -135,7 +135,8 @@ describe.each(backups)('a backup of version $version of the $group group', (one)
     }
     const [before, after] = [await counted(undefined), await counted(1_000)]
     // Receipts and credit notes get a new series instead.
-    const others = /^(client|stores of|held by|latest run|receipts of|credit notes of)/
+    const others =
+      /^(client|stores of|held by|latest run|receipts of|credit notes of|next reminders|reminded)/
     const ids = Object.keys(before).filter((name) => !others.test(name))
     expect(ids.length).toBeGreaterThan(2)
     for (const name of ids)

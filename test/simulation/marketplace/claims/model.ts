@@ -51,6 +51,23 @@ export class Model {
     return this.claims.filter(isOpen).reduce((sum, { units }) => sum + units, 0)
   }
 
+  get #returnable(): number {
+    const final = this.claims.filter(({ stage, isFinal }) => isFinal && stage === 'declined')
+    return final.reduce((left, { units }) => left - units, this.kept - this.#claimed)
+  }
+
+  /** From the oldest of these claims. Returns the units that none of them has. */
+  #take(units: number, isMeant: (claim: Claim) => boolean): number {
+    let left = units
+    for (const claim of this.claims.filter(isMeant)) {
+      const taken = Math.min(left, claim.units)
+      left -= taken
+      claim.units -= taken
+      if (claim.units === 0 && isOpen(claim)) claim.stage = 'closed'
+    }
+    return left
+  }
+
   get openClaims(): number[] {
     return this.claims.flatMap((claim, place) => (isOpen(claim) ? place + 1 : []))
   }
@@ -85,7 +102,8 @@ export class Model {
       case 'operator refunds postage':
         return this.#refundPostage(money)
       case 'buyer claims':
-        if (units > this.kept - this.#claimed) return false
+        if (units > this.#returnable) return false
+        this.#take(units, (claim) => claim.stage === 'declined' && !claim.isFinal)
         this.claims.push({ units, stage: 'requested' })
         return true
       default: {
@@ -109,7 +127,8 @@ export class Model {
     if (verb === 'seller declines')
       return to('declined', isOpen(claim) && claim.stage !== 'appealed')
     if (verb === 'buyer appeals') {
-      return to('appealed', isDeclined && !claim.isFinal && units > 0, { units })
+      const left = Math.min(units, this.#returnable)
+      return to('appealed', isDeclined && !claim.isFinal && left > 0, { units: left })
     }
     const postage = withPostage ? this.#postage : 0
     const isOverruled = isDeclined && verb === 'operator grants' && units + postage > 0
@@ -126,13 +145,7 @@ export class Model {
     this.open -= open
     this.#cancelled += open
     if (restock) this.stock += shipped + open
-    let left = shipped
-    for (const claim of this.claims.filter(isOpen)) {
-      const answered = Math.min(left, claim.units)
-      left -= answered
-      claim.units -= answered
-      if (claim.units === 0) claim.stage = 'closed'
-    }
+    this.#take(this.#take(shipped, isOpen), ({ stage }) => stage === 'declined')
     const due = this.#postageFor(this.#sale.quantity - this.#cancelled)
     this.#refundPostage(Math.max(0, this.#postage - due))
     return this.#repay((shipped + open) * this.#sale.price)
