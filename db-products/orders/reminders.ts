@@ -33,6 +33,8 @@ export async function remindSellers(
   groupTimeMs: number,
 ): Promise<'more' | 'heavy' | 'done'> {
   if (!(await isGroupAt(decisionsSinceVersion, tables))) return 'done'
+  // A group takes a restore only while it has no counters.
+  if ((await lastNumber('store_order', tables)) === 0) return 'done'
   if ((await lastNumber(names.next, tables)) > groupTimeMs) return 'done'
   const after = [await lastNumber(names.atMs, tables), await lastNumber(names.id, tables)]
   const beforeMs = groupTimeMs - patienceMs.reminder
