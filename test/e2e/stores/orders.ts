@@ -62,7 +62,7 @@ export function orderTests(town: () => Town): void {
     expect((await refundOf(purchase))?.reason).toBeUndefined()
     expect(await stock()).toMatchObject({ forSale: 2, shelves: [{ online: 2, promised: 1 }] })
     await answer(store, 'hand-over')
-    expect(await placesOf(purchase)).toEqual([`delivered ${store.id}`])
+    expect(await placesOf(purchase)).toEqual([`delivered ${store.id}`, 'cancelled'])
     expect(await stock()).toMatchObject({ shelves: [{ online: 2, promised: 0, corrected: 0 }] })
   })
 
