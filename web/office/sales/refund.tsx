@@ -3,7 +3,7 @@ import { Undo2 } from 'lucide-preact'
 import { useState } from 'preact/hooks'
 import type { UnitSource } from '../../../common/orders/refunds.ts'
 import { senderOf } from '../../../common/orders/shipping.ts'
-import type { ManagedPurchaseBody } from '../../../office/api/bodies.ts'
+import type { ManagedOrderBody, ManagedPurchaseBody } from '../../../office/api/bodies.ts'
 import type { RefundRequest } from '../../../office/api/requests.ts'
 import { hasBothKinds } from '../../../roles/api/order-progress.ts'
 import { followRefund } from '../../../roles/api/refunds.ts'
@@ -19,7 +19,6 @@ import { nameOf } from '../parts/links.tsx'
 import { isUnanswered, useOnce } from '../parts/once.ts'
 import {
   allOf,
-  type Paid,
   postageDue,
   postageLeft,
   type Chosen,
@@ -29,7 +28,9 @@ import {
   unitsOf,
 } from './refund-plan.ts'
 
-type Props = { readonly purchase: ManagedPurchaseBody & Paid }
+type Props = {
+  readonly purchase: ManagedPurchaseBody & { readonly orders: readonly ManagedOrderBody[] }
+}
 
 export function Refund({ purchase }: Props) {
   return (
@@ -63,8 +64,7 @@ function RefundDialog({ purchase, onClose }: Props & Closing) {
       purchase.orders.some((order) => hasBothKinds(order, itemId, quantity)),
     ) ?? false
   const { lines = [], postageOf = [] } = plan?.request ?? {}
-  const { orders }: ManagedPurchaseBody = purchase
-  const following = orders
+  const following = purchase.orders
     .filter(({ sellerId }) => !postageOf.includes(senderOf(sellerId)))
     .reduce((sum, order) => sum + postageFollowing(order, lines, mustAsk ? from : ''), 0)
   const amount = Math.min((plan?.amount ?? 0) + following, purchase.refundable.amount)
