@@ -75,5 +75,7 @@ export async function reviews(
     )
     if (decision === 'refuse') await agora('screening show', id)
   }
+  // It has only the latest purchases.
+  await agora('accounts show', 'buyer', 'ada')
   await agora('screening test', file('rules.yaml', screeningRules.replace('50000', '1')))
 }
