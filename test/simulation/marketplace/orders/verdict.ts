@@ -106,9 +106,10 @@ function checkMoney(
     expect(postage === wanted, `J2: order ${orderId} has a postage of ${postage}, not ${wanted}`)
     const isCancelled = lines.every((line) => line.cancelled === line.quantity)
     const goesBack = isByOperator || (isCancelled && !ledger.mayHaveLeft.has(orderId))
-    const isShown = (postage_state === 'refunded') === (goesBack && postage > 0)
+    const left = ledger.postageAfter(order, wanted)
+    const isShown = (postage_state === 'refunded') === ((goesBack || left === 0) && postage > 0)
     expect(isShown || hasFailed, `J10: the postage of order ${orderId} is ${postage_state}`)
-    if (!goesBack) postageKept += ledger.postageAfter(order, wanted)
+    if (!goesBack) postageKept += left
     for (const line of lines) owed += line.price * (line.quantity - line.cancelled - line.returned)
   }
   const paid = payments.ledger.get(id)?.amount ?? 0
