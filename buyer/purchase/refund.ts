@@ -47,6 +47,7 @@ async function open(units: DueRefund, ports: Ports, deadline: Deadline) {
     if (!(error instanceof AppError)) throw error
     if (error.code === 'NOT_REFUNDABLE') return undefined
     if (error.code !== 'PURCHASE_NOT_FOUND') throw error
+    if (error.details.awaitsRestore) return 'too early'
     const advice = `./agora refund ${units.purchaseId}`
     ports.tellOperator(
       units.purchaseId,

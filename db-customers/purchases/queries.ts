@@ -9,6 +9,7 @@ import {
   selectRows,
 } from '../../platform/postgres/tables/committed-rows.ts'
 import { integer, pageLimit } from '../../replication/replica/requests.ts'
+import { counters } from '../../replication/state-machine/counters.ts'
 import { query } from '../declare.ts'
 import * as field from '../fields.ts'
 import type { OpenPurchases__Output, PurchaseList__Output } from '../gen/index.ts'
@@ -46,8 +47,9 @@ export const purchaseQueries = {
       const [row] = await findRows(source, purchases, [{ id: purchaseId }])
       const isVisible = row !== undefined && (buyerId === 0 || row.buyer_id === buyerId)
       const [purchase] = isVisible ? await shown(source, [row]) : []
-      if (purchase === undefined) throw new AppError('PURCHASE_NOT_FOUND')
-      return purchaseReply(purchase)
+      if (purchase !== undefined) return purchaseReply(purchase)
+      const isEarly = buyerId === 0 && (await mayBeRestored(purchaseId, source))
+      throw new AppError('PURCHASE_NOT_FOUND', isEarly ? { details: { awaitsRestore: true } } : {})
     },
   }),
 
@@ -191,4 +193,10 @@ async function countOpenPurchases(source: ReadSource): Promise<OpenPurchases__Ou
     unpaid: counted.reduce((sum, { unpaid }) => sum + unpaid, 0),
     refunds: open?.count ?? 0,
   }
+}
+
+/** A restore fills this group last. It has never had a buyer, or the purchase has just arrived. */
+async function mayBeRestored(id: string, source: ReadSource): Promise<boolean> {
+  const [buyers] = await findRows(source, counters, [{ name: 'buyer' }])
+  return buyers === undefined || (await findRows(source, purchases, [{ id }]))[0] !== undefined
 }

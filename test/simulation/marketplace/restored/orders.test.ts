@@ -7,6 +7,7 @@ import { adviceOn } from '../../../../audit-and-recovery/settle/advice.ts'
 import { explainRepayment } from '../../../../audit-and-recovery/settle/lost-refunds.ts'
 import { settlePurchase } from '../../../../audit-and-recovery/settle/purchase.ts'
 import { termsOf } from '../../../../audit-and-recovery/settle/terms.ts'
+import { MemoryTables } from '../../../../replication/state-machine/memory-tables.fixture.ts'
 import { addressId, deadline, id, type Parts } from './parts.ts'
 import { type Act, act, tell } from './stories.ts'
 
@@ -86,6 +87,17 @@ it.each([false, true])(
     ])
   },
 )
+
+it('a refund that is due waits for a customers group that is not filled yet [R3]', async () => {
+  const parts = await tell({ groups: [1], postage, acts: ['cancel'] })
+  parts.goBack(3, ({ payment }) => payment?.status === 'APPROVED')
+  parts.goBack(1, (books) => ordersIn(books)[0]?.refunds.length === 1)
+  parts.customers.restore(new MemoryTables())
+  await parts.recover()
+  parts.goBack(0, ({ purchase }) => purchase?.state === 'completed')
+  await parts.recover()
+  expect([repaid(parts), differencesIn(parts)]).toEqual([['order-1-1 100'], []])
+})
 
 it('a cancellation that is repeated before settling is not paid again', async () => {
   const parts = await restored(['cancel'], { isRecordLost: true })
