@@ -3,7 +3,7 @@ import { expect } from 'vitest'
 import { createBuyerClient } from '../../../../buyer/api.ts'
 import type { ReadyReport } from '../../../../cluster/start/up.ts'
 import { goodCard, lamp, usd } from '../../../../demo/people.ts'
-import { eventually } from '../../../../platform/until.ts'
+import { eventually, seldom, until } from '../../../../platform/until.ts'
 import type { TestCluster } from '../../../../torture/cluster/temporary-cluster.ts'
 import { offer, paymentOf } from '../../../e2e/checkout/market.ts'
 import { inUs as address, placed, termsOf } from '../../../e2e/checkout/shopping.ts'
@@ -48,6 +48,7 @@ export async function keepRefunding(cluster: TestCluster) {
   const ofSale = () => seller.refund(saleId, { quantity: 1 })
   const ways = [ofSale, () => buyer.cancelOrder(orderId, { lines })]
   let [made, goesOn] = [0, true]
+  const isPaid = async () => (await buyer.getOrder(orderId)).refunded.amount >= 100 * made
   const expectEachOnce = () =>
     eventually(async () => {
       const { refunded, lines } = await buyer.getOrder(orderId)
@@ -59,6 +60,7 @@ export async function keepRefunding(cluster: TestCluster) {
     while (goesOn && made < 78) {
       await ways[made % 2]?.()
       made += 1
+      await until(isPaid, 'the refund is paid', seldom)
       await expectEachOnce()
     }
   })()
