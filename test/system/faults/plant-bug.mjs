@@ -5,7 +5,7 @@ const fs = process.getBuiltinModule('fs')
 
 const group = /db-(customers|products)\/main\.js$/.exec(process.argv[1] ?? '')?.[1]
 const name = `${group}-${process.argv[process.argv.indexOf('--id') + 1]}`
-const dispatch = /declared\((\w+)\)\.apply\(\1, \w+, \w+\)/g
+const dispatch = /declared\d*\((\w+)\)\.apply\(\1, \w+, \w+\)/g
 
 function planted(code) {
   if (code.match(dispatch)?.length !== 1) throw new Error(`${dispatch} must occur once`)
