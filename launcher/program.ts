@@ -12,6 +12,7 @@ import {
 } from '../cluster/control/command-line.ts'
 import { addDoctorCommand } from '../cluster/doctor/command-line.ts'
 import { addMembersCommands } from '../cluster/members/command-line.ts'
+import { addCompareCommand } from '../cluster/compare/command-line.ts'
 import { addRefuseCommand } from '../cluster/refuse/command-line.ts'
 import { addMonitoringCommands } from '../cluster/monitoring/command-line.ts'
 import { addSecretCommands } from '../cluster/secrets/command-line.ts'
@@ -64,6 +65,7 @@ const commands: Readonly<Record<string, readonly ((program: Command) => void)[]>
     addRestartCommand,
     addMembersCommands,
     addRefuseCommand,
+    addCompareCommand,
     addStartServerGroupCommand,
     addSecretCommands,
   ],

@@ -2,6 +2,7 @@ import { stripVTControlCharacters } from 'node:util'
 import { describe, expect, it } from 'vitest'
 import { memberId } from '../../common/member.ts'
 import type { CheckStatus } from '../../replication/consistency-check/comparison.ts'
+import type { PassStatus } from '../../replication/consistency-check/passes.ts'
 import { formatStatus } from './format-status.ts'
 import type { ProcessStatus } from './status.ts'
 
@@ -82,5 +83,21 @@ describe('the status of a cluster', () => {
       'products: ROWS DIFFER at 9, without a majority: items',
     ])
     expect(notes({ ...equal, outcome: 'unlike' })[0]).toContain('different tables')
+  })
+
+  it('says when a pass over all rows last ended, and that one is under way', () => {
+    const hourMs = 3_600_000
+    const at = (appliedIndex: number, checkPass: PassStatus) => ({
+      ...replica,
+      replication: { ...replication, appliedIndex, groupTimeMs: 10 * hourMs, checkPass },
+    })
+    const current = { beganAtMs: 9.5 * hourMs, steps: 7, table: 'items' }
+    expect(lines([at(1, {}), at(1, {})])).toHaveLength(3)
+    expect(lines([at(1, { current }), at(2, { lastEndedAtMs: 7 * hourMs })]).slice(4)).toEqual([
+      'products: the last pass over all rows ended 3 h ago',
+    ])
+    expect(lines([at(2, { current }), at(1, {})]).slice(4)).toEqual([
+      'products: no pass over all rows has ended yet; one has been under way for 30 min, now in items',
+    ])
   })
 })

@@ -9,6 +9,7 @@ import { notMemberReason, type ReplicaStatus } from '../../replication/replica/s
 import { serviceOf } from '../plan.ts'
 import { haltedGroups, haltNote } from './halts.ts'
 import { groupsWithoutMajority, tooFewMembers } from './lost-majority.ts'
+import { describePasses } from './passes.ts'
 import type { ProcessStatus } from './status.ts'
 
 type Row = ProcessStatus & { readonly state: string; readonly details: string }
@@ -42,7 +43,9 @@ export function formatStatus(processes: readonly ProcessStatus[], width = Infini
   const withoutPid = columns.filter(({ title }) => title !== 'pid')
   const table = isTooWide ? formatTable(rows, withoutPid) : full
   const notes = [
-    ...new Set([...processes.flatMap(describeComparison), ...processes.flatMap(describeWaiting)]),
+    ...new Set(processes.flatMap(describeComparison)),
+    ...describePasses(processes),
+    ...new Set(processes.flatMap(describeWaiting)),
     ...groupsWithoutMajority(processes).map(tooFewMembers),
     ...haltedGroups(processes).map(haltNote),
   ]

@@ -45,12 +45,15 @@ function replica(own: string) {
     onHashed: () => undefined,
   })
   const report = (member: number, hash: string, shape: string) =>
-    check.hashesReported({
-      type: 'hashed',
-      member: memberId(member),
-      position,
-      report: { shape, hashes: { items: hash } },
-    })
+    check.hashesReported(
+      {
+        type: 'hashed',
+        member: memberId(member),
+        position,
+        report: { shape, hashes: { items: hash } },
+      },
+      at,
+    )
   const hash = async (noneSinceMs = 0) => {
     const before = reported.length
     await check.hashOrdered({ type: 'hash', noneSinceMs }, at)
@@ -69,11 +72,11 @@ describe('the consistency check', () => {
       const own = await hash()
       if (own === undefined) throw new Error('nothing was reported')
       const { shape } = own.report
-      if (order === 'own first') check.hashesReported(own)
+      if (order === 'own first') check.hashesReported(own, at)
       report(0, '1:f', shape)
       expect(divergences).toEqual([])
       report(1, '1:f', shape)
-      if (order === 'own last') check.hashesReported(own)
+      if (order === 'own last') check.hashesReported(own, at)
       expect(divergences).toEqual([{ position, tables: ['items'], majority: [0, 1] }])
     }
   })
@@ -121,7 +124,7 @@ describe('the consistency check', () => {
   it('skips a hash if another was applied after the last one that its submitter knew', async () => {
     const { hash, reported, check } = replica('1:1')
     await hash()
-    expect(check.lastHashMs()).toBe(1_000)
+    expect(check.passes.progress.lastHashMs).toBe(1_000)
     await hash(500)
     expect(reported).toHaveLength(1)
     await hash(1_000)

@@ -1,7 +1,7 @@
 /**
  * The replicas of a group compare their rows. When a `hash` command is applied, each replica hashes
  * its rows as of exactly that position and submits the result as another command. Each then
- * compares what all have reported.
+ * compares what all have reported. A check covers all rows, or one step of a pass (passes.ts).
  *
  * Checks are kept in memory only. After a restart, the check in progress may stay incomplete. Then
  * it decides nothing, and the next one does.
@@ -22,6 +22,7 @@ import {
 } from '../state-machine/group-commands.ts'
 import type { StateReport } from '../state-machine/state-hash.ts'
 import { type CheckStatus, type Comparison, RecentChecks, recentChecksMax } from './comparison.ts'
+import { Passes, type PassStatus } from './passes.ts'
 import { type OpenedState, StateHasher } from './state-hasher.ts'
 
 export type CheckLog = ReplicatedLog<Command<HashBody | HashedBody>, AppliedResult>
@@ -59,11 +60,18 @@ export class ConsistencyCheck implements CheckObserver {
   readonly #ownReports = new Map<LogIndex, StateReport>()
   /** Such a member stops, so later checks only miss it. */
   readonly #diverged = new Set<MemberId>()
-  #lastHashMs: number | undefined
+  #passes = new Passes({}, () => undefined)
+  /** Group time of the check of all rows that this replica is hashing for. */
+  #wholeSinceMs: number | undefined
   #hasDiverged = false
 
   constructor(options: CheckOptions) {
     this.#options = options
+  }
+
+  /** Call this before any command is applied. */
+  resume(passes: Passes): void {
+    this.#passes = passes
   }
 
   start(parts: RunningParts): { stop(): void } {
@@ -77,9 +85,23 @@ export class ConsistencyCheck implements CheckObserver {
     }
   }
 
-  /** Group time at the latest `hash`. Undefined: none since this process started. */
-  lastHashMs(): number | undefined {
-    return this.#lastHashMs
+  get passes(): Passes {
+    return this.#passes
+  }
+
+  isHashing(): boolean {
+    return this.#running?.hasher.isBusy ?? false
+  }
+
+  passStatus(): PassStatus {
+    const { lastEndedAtMs, current } = this.#passes.progress
+    const ended = lastEndedAtMs === undefined ? {} : { lastEndedAtMs }
+    if (this.#wholeSinceMs !== undefined) {
+      return { ...ended, current: { beganAtMs: this.#wholeSinceMs, steps: 0 } }
+    }
+    if (current === undefined) return ended
+    const { beganAtMs, steps, from } = current
+    return { ...ended, current: { beganAtMs, steps, table: from.table } }
   }
 
   /** Says nothing against a member that has since been removed or replaced. */
@@ -97,36 +119,44 @@ export class ConsistencyCheck implements CheckObserver {
     }
   }
 
-  async hashOrdered({ noneSinceMs }: HashBody, at: AppliedAt): Promise<void> {
-    if (this.#lastHashMs !== undefined && this.#lastHashMs > noneSinceMs) return
-    this.#lastHashMs = at.groupTimeMs
+  async hashOrdered(body: HashBody, at: AppliedAt): Promise<void> {
+    if (!this.#passes.ordered(body, at)) return
+    const { step } = body
     this.#checks.begin(at)
     if (this.#running === undefined) return
     try {
-      const state = await this.#running.hasher.open()
-      if (state !== undefined) void this.#hashAndReport(state, at.position)
+      const startedAtMs = this.#options.clock.nowMs()
+      const state = await this.#running.hasher.open(step?.ranges)
+      if (state === undefined) return
+      if (step === undefined) this.#wholeSinceMs = at.groupTimeMs
+      void this.#hashAndReport(state, at.position, startedAtMs).finally(() => {
+        if (this.#wholeSinceMs === at.groupTimeMs) this.#wholeSinceMs = undefined
+      })
     } catch (error) {
       this.#options.logger.warn({ err: error, ...at }, 'could not hash the rows')
     }
   }
 
-  hashesReported({ member, position, report: ordered }: HashedBody): void {
+  hashesReported(body: HashedBody, at: AppliedAt): void {
     if (this.#running === undefined) return
+    const { member, position, report: ordered } = body
     const report = member === this.#options.self ? this.#ownReports.get(position) : ordered
     if (report === undefined) return
     const members = caughtUpIn(this.#running.log.status())
     const comparison = this.#checks.addReport(member, { position, report }, members)
-    if (comparison !== undefined) this.#act(position, comparison)
+    if (comparison === undefined) return
+    this.#passes.reported(body, comparison, at.groupTimeMs)
+    this.#act(position, comparison)
   }
 
-  async #hashAndReport(state: OpenedState, position: LogIndex): Promise<void> {
+  async #hashAndReport(state: OpenedState, position: LogIndex, startedAtMs: number): Promise<void> {
     const { self, clock, logger } = this.#options
     try {
-      const startedAtMs = clock.nowMs()
       const report = await state.hash()
-      this.#running?.onHashed(clock.nowMs() - startedAtMs)
+      const costMs = Math.ceil(clock.nowMs() - startedAtMs)
+      this.#running?.onHashed(costMs)
       this.#remember(position, report)
-      await this.#submit(hashedCommand({ member: self, position, report }))
+      await this.#submit(hashedCommand({ member: self, position, report, costMs }))
     } catch (error) {
       if (this.#running === undefined) return // stop() has interrupted it.
       logger.warn({ err: error, position }, 'could not report the hashes of the rows')
@@ -177,7 +207,7 @@ export class ConsistencyCheck implements CheckObserver {
     for (const { member } of differing) this.#diverged.add(member)
     if (differing.length > 0) {
       logger.error({ position, equal, differing }, 'rows differ from those of the majority')
-    } else if (missing.length === 0) {
+    } else if (missing.length === 0 && this.#passes.progress.current === undefined) {
       logger.info({ position, equal, unlike }, 'the replicas have the same rows')
     }
     const own = differing.find(({ member }) => member === self)

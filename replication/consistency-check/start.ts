@@ -8,7 +8,8 @@ import type { Clock } from '../ports.ts'
 import type { CheckStatus } from './comparison.ts'
 import type { CheckLog, ConsistencyCheck, Divergence } from './consistency-check.ts'
 import { markDiverged } from './diverged.ts'
-import { startCheckSchedule } from './schedule.ts'
+import { chooseRanges } from './ranges.ts'
+import { CheckSchedule, type CompareRows } from './schedule.ts'
 
 export type CheckedReplica = {
   readonly check: ConsistencyCheck
@@ -19,9 +20,10 @@ export type CheckedReplica = {
     readonly postgres: Pick<Postgres, 'connect'>
     readonly checks: Parameters<ConsistencyCheck['start']>[0]['pool']
   }
-  /** How often a replica orders a check. 0: never. */
-  readonly intervalMs: number
+  /** How often all rows are compared at once. 0: never. Undefined: in steps, within a budget. */
+  readonly intervalMs: number | undefined
   readonly groupTimeMs: () => number
+  readonly groupVersion: () => number
   readonly metrics: Metrics
   readonly clock: Clock
   readonly logger: Logger
@@ -30,25 +32,26 @@ export type CheckedReplica = {
   readonly onFatal: (error: unknown) => void
 }
 
-export function startConsistencyCheck(replica: CheckedReplica): { stop(): void } {
-  const { check, log, database, intervalMs, groupTimeMs, clock, logger } = replica
+export type RunningCheck = { readonly compareRows: CompareRows; stop(): void }
+
+export function startConsistencyCheck(replica: CheckedReplica): RunningCheck {
+  const { check, log, database, logger } = replica
   const running = check.start({
     log,
     pool: database.checks,
     onDiverged: (divergence) => void endDiverged(replica, divergence),
     onHashed: measureChecks(replica.metrics, () => check.status()),
   })
-  if (intervalMs === 0) return running
-  const schedule = startCheckSchedule({
-    log,
-    clock,
-    random: { next: Math.random },
-    intervalMs,
-    groupTimeMs,
-    lastHashMs: () => check.lastHashMs(),
+  measurePasses(replica.metrics, check)
+  const schedule = new CheckSchedule({
+    ...replica,
+    passes: check.passes,
+    isHashing: () => check.isHashing(),
+    chooseRanges: (from) => chooseRanges(database.checks, from),
     onFailure: (error) => logger.debug({ err: error }, 'could not order a consistency check'),
   })
   return {
+    compareRows: schedule.compareRows,
     stop: () => {
       schedule.stop()
       running.stop()
@@ -95,9 +98,22 @@ function measureChecks(
   gauge('differing_members', 'Members that have diverged', ({ differing }) => differing.length)
   const hashing = new Histogram({
     name: 'agora_replica_state_hash_seconds',
-    help: 'Time to hash all rows',
+    help: 'Time to hash the rows of one check',
     buckets: secondsBuckets,
     registers: [registry],
   })
   return (durationMs) => hashing.observe(durationMs / 1000)
+}
+
+function measurePasses(registry: Metrics, check: ConsistencyCheck): void {
+  const name = 'agora_replica_check_pass'
+  addGauge(registry, `${name}_running`, '1 while a pass over all rows is under way', () =>
+    Number(check.passStatus().current !== undefined),
+  )
+  addGauge(
+    registry,
+    `${name}_ended_timestamp_seconds`,
+    'When a pass over all rows last ended, or 0',
+    () => (check.passStatus().lastEndedAtMs ?? 0) / 1000,
+  )
 }

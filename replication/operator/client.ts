@@ -8,6 +8,7 @@ import { RpcClient } from '../../platform/rpc/client.ts'
 import type { Promised } from '../halt/halt.ts'
 import { refusalsDefinition } from '../halt/service.ts'
 import type { GroupAction } from '../replicated-log.ts'
+import { awaitsUpgrade } from '../state-machine/versions.ts'
 import { configurationNumber } from './present-members.ts'
 import { leaderAmong, type MemberAnswer, parseReport } from './report.ts'
 import { encodeAction, groupDefinition } from './service.ts'
@@ -76,6 +77,18 @@ export class GroupAdmin {
       await sleep(Math.min(retryMs, remainingMs(deadline, Date.now())))
     }
     throw last
+  }
+
+  /** Returns when the comparison is ordered. Throws AppError. */
+  async compareRows(wanted: { readonly inBackground: boolean }, deadline: Deadline): Promise<void> {
+    const able = (await this.askAll()).filter(({ report }) => report?.writable)
+    const [asked] = able
+    if (asked === undefined) {
+      throw new AppError('UNAVAILABLE', { message: nobodyInCharge(this.#options.group) })
+    }
+    // Before data version 18, a replica does not know the call.
+    if (able.some(({ report }) => (report?.groupVersion ?? 0) < 18)) throw awaitsUpgrade()
+    await this.#clientOf(asked).call(this.#definition.CompareRows, wanted, deadline)
   }
 
   /** The first phase of a refusal (halt/halt.proto). */

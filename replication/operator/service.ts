@@ -8,6 +8,7 @@ import type { RequestLog } from '../../platform/observability/request-log.ts'
 import { loadService } from '../../platform/rpc/proto.ts'
 import type { RpcService } from '../../platform/rpc/authorization.ts'
 import { unary } from '../../platform/rpc/unary.ts'
+import type { CompareRows } from '../consistency-check/schedule.ts'
 import { integer, parseRequest } from '../replica/requests.ts'
 import type { GroupAction, ReplicatedLog } from '../replicated-log.ts'
 import type { GroupAction as ActionMessage, GroupDefinition, GroupHandlers } from './gen/index.ts'
@@ -21,10 +22,12 @@ export function groupDefinition(): GroupDefinition {
 export function groupService({
   log,
   groupVersion,
+  compareRows,
   requestLog,
 }: {
   readonly log: Pick<ReplicatedLog<never, never>, 'administer' | 'status'>
   readonly groupVersion: () => number
+  readonly compareRows: CompareRows
   readonly requestLog: RequestLog
 }): RpcService {
   const report = (): string => JSON.stringify({ ...log.status(), groupVersion: groupVersion() })
@@ -48,13 +51,20 @@ export function groupService({
       },
       { requestLog },
     ),
+    CompareRows: unary(
+      async (message, { deadline }) => {
+        await compareRows(parseRequest(comparisonSchema, message), deadline)
+        return {}
+      },
+      { requestLog },
+    ),
   }
   return {
     definition: groupDefinition(),
     implementation,
     // A replica that starts for the first time compares its settings with those of the others.
     callers: ['customers', 'products'],
-    callersOf: { Administer: [], CheckConnections: [] },
+    callersOf: { Administer: [], CheckConnections: [], CompareRows: [] },
   }
 }
 
@@ -68,6 +78,7 @@ const address = z
     error: 'must be a host and a port from 1 to 65535',
   })
 const addressesSchema = z.object({ addresses: z.array(address).max(membersMax) })
+const comparisonSchema = z.object({ inBackground: z.boolean() })
 const actionSchema = z.discriminatedUnion(
   'action',
   [

@@ -42,8 +42,11 @@ export function replicaConfig(read: ConfigReader) {
      * for one replica to use, instead of one that it starts.
      */
     databaseUrl,
-    /** How often the replicas of a group compare their rows; 0: never. */
-    groupCheckIntervalMs: read.integer('GROUP_CHECK_INTERVAL_MS', 600_000, [0, 2_592_000_000]),
+    /** How often replicas compare all their rows at once; 0: never. Undefined: within a budget. */
+    groupCheckIntervalMs:
+      read.optional('GROUP_CHECK_INTERVAL_MS') === undefined
+        ? undefined
+        : read.integer('GROUP_CHECK_INTERVAL_MS', 0, [0, 2_592_000_000]),
     /** For sending the whole state to another replica, and for receiving it. */
     stateTransfer: {
       bytesPerSecond: read.integer(

@@ -19,7 +19,7 @@ export type ReplicaDatabase<Body extends { readonly type: string }> = {
   readonly storage: LogStorage
   readonly stateMachine: ReplicaStateMachine<Body>
   readonly reads: ReadSource
-  /** One connection for hashing all rows, which may take minutes. */
+  /** One connection for hashing rows, which may take minutes, and one for the rest of a check. */
   readonly checks: Pool
   /** One connection for asking whether the database still answers. */
   readonly probes: Pool
@@ -48,8 +48,13 @@ export function readPool(settings: ReplicaPlan<never, never>['readSettings']) {
   return { size: 8, settings: { ...common, ...settings } }
 }
 
-/** While rows are hashed, PostgreSQL cannot remove dead ones. */
-const checkTimeout = '10min'
+const checkSettings = {
+  // While rows are hashed, PostgreSQL cannot remove dead ones.
+  statement_timeout: '10min',
+  // A step reads only its range, whatever the statistics say.
+  enable_seqscan: 'off',
+  enable_sort: 'off',
+}
 
 /**
  * Starts PostgreSQL, or connects to the one that runs already, and creates missing tables. Rejects
@@ -85,7 +90,7 @@ export async function openDatabase<Body extends { readonly type: string }>(
       storage,
       stateMachine,
       reads: { pool, rows: stateMachine.committedRows ?? noCommittedRows },
-      checks: postgres.pool('checks', 1, { settings: { statement_timeout: checkTimeout } }),
+      checks: postgres.pool('checks', 2, { synchronousCommit: 'off', settings: checkSettings }),
       probes: postgres.pool('probes', 1),
       applyingSilentMs: () => performance.now() - answeredAtMs,
     }

@@ -11,6 +11,8 @@ import type { Metrics } from '../../platform/observability/metrics.ts'
 import type { ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import type { RpcService } from '../../platform/rpc/authorization.ts'
 import type { CheckStatus } from '../consistency-check/comparison.ts'
+import type { PassStatus } from '../consistency-check/passes.ts'
+import type { CompareRows } from '../consistency-check/schedule.ts'
 import type { GroupStatus, ReplicatedLog } from '../replicated-log.ts'
 import type { AppliedResult, Command } from '../state-machine/application.ts'
 import type { GroupBody } from '../state-machine/group-commands.ts'
@@ -25,10 +27,11 @@ export type Engine<Body extends { readonly type: string }> = {
   readonly databaseWatch: Pick<DatabaseWatch, 'problem' | 'answer'>
   readonly metrics: Metrics
   /** What the status shows besides that of the log. */
-  status(): Partial<GroupStatus>
+  status(): Partial<GroupStatus> & { readonly checkPass?: PassStatus }
   /** Undefined also if the protocol has no leaders. */
   leader(): MemberId | undefined
   lastCheck(): CheckStatus | undefined
+  readonly compareRows: CompareRows
   /** For the other replicas of the group. */
   readonly peerServices: readonly RpcService[]
   /** Called when others can ask this replica. Rejects if it must not serve its data. */

@@ -4,6 +4,7 @@
  */
 import { join } from 'node:path'
 import type { Client } from 'pg'
+import { AppError } from '../../common/errors.ts'
 import type { Member } from '../../common/host-port.ts'
 import type { MemberId } from '../../common/member.ts'
 import type { Logger } from '../../platform/observability/log.ts'
@@ -12,7 +13,8 @@ import { createRequestLog } from '../../platform/observability/request-log.ts'
 import { Pause, withPauses } from '../backup/pause.ts'
 import { backupService } from '../backup/service.ts'
 import { ConsistencyCheck } from '../consistency-check/consistency-check.ts'
-import { startConsistencyCheck } from '../consistency-check/start.ts'
+import { type RunningCheck, startConsistencyCheck } from '../consistency-check/start.ts'
+import { openPasses } from '../consistency-check/stored-progress.ts'
 import { markDiverged } from '../consistency-check/diverged.ts'
 import { openDriver } from '../driver/open.ts'
 import type { DriverHooks } from '../driver/options.ts'
@@ -88,6 +90,8 @@ async function open<Body extends { readonly type: string }, M>(start: Start<Body
   })
   stops.add(() => database.postgres.stop())
   void database.postgres.lost.then(onFailed)
+  const isInSteps = plan.config.groupCheckIntervalMs === undefined
+  check.resume(await openPasses(database.checks, { isInSteps, logger }))
   return { ...start, dataDir, protocol, identity, traces, database, pause }
 }
 
@@ -167,6 +171,7 @@ async function drive<Body extends { readonly type: string }, M>(
   })
   stops.add(() => databaseWatch.stop())
 
+  let checking: RunningCheck | undefined
   const startWatches = (): void => {
     const shared = {
       ...opened,
@@ -180,8 +185,9 @@ async function drive<Body extends { readonly type: string }, M>(
     // result.
     const intervalMs = plan.openStateMachine === undefined ? config.groupCheckIntervalMs : 0
     const advice = howToReplace({ ...plan, self: self.id })
+    checking = startConsistencyCheck({ ...shared, groupTimeMs, groupVersion, intervalMs, advice })
     const watches = [
-      startConsistencyCheck({ ...shared, groupTimeMs, intervalMs, advice }),
+      checking,
       watchDiskSpace({ ...shared, directory: database.postgres.clusterDir }),
     ]
     for (const one of watches) stops.add(() => one.stop())
@@ -207,9 +213,18 @@ async function drive<Body extends { readonly type: string }, M>(
     reads: database.reads,
     databaseWatch,
     metrics,
-    status: () => ({ ...transfer.progress(), ...databaseWatch.status(), ...gate.status() }),
+    status: () => ({
+      ...transfer.progress(),
+      ...databaseWatch.status(),
+      ...gate.status(),
+      checkPass: check.passStatus(),
+    }),
     leader: () => driver.leader(),
     lastCheck: () => check.status(),
+    compareRows: async (wanted, deadline) => {
+      if (checking === undefined) throw new AppError('UNAVAILABLE', { message: 'It is starting.' })
+      await checking.compareRows(wanted, deadline)
+    },
     peerServices: [transfer.service, backup, recordings, refusals, ...protocol.peerServices],
     listening: async () => {
       await identity.checkAgain(() => database.postgres.connect('identity'))

@@ -130,7 +130,12 @@ async function serve<Body extends { readonly type: string }, M>(
   const server = await startGrpcServer({
     host: self.host,
     port: self.port,
-    services: [service, ...others, groupService(context), ...engine.peerServices],
+    services: [
+      service,
+      ...others,
+      groupService({ ...context, compareRows: engine.compareRows }),
+      ...engine.peerServices,
+    ],
     secret: config.clusterSecret,
     logger,
     leader: engine.leader,

@@ -1,6 +1,7 @@
 /** What a replica reports about itself and its group, for people and dashboards. */
 import type { MemberId } from '../../common/member.ts'
 import type { CheckStatus } from '../consistency-check/comparison.ts'
+import type { PassStatus } from '../consistency-check/passes.ts'
 import type { DataSettings, GroupStatus } from '../replicated-log.ts'
 import { stateVersion } from '../state-machine/versions.ts'
 import type { ServiceContext } from './plan.ts'
@@ -19,6 +20,8 @@ export type ReplicaStatus = GroupStatus & {
   readonly groupVersion?: number
   /** The latest comparison of the replicas' rows. */
   readonly lastCheck?: CheckStatus
+  /** Versions up to 17 do not tell, nor does a shared database. */
+  readonly checkPass?: PassStatus
 }
 
 /** A ReplicaStatus as JSON, and the metrics if the request asks for them. */

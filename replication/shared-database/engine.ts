@@ -7,6 +7,7 @@ import type { Primary } from '../../platform/postgres/primary.ts'
 import { noCommittedRows } from '../../platform/postgres/tables/committed-rows.ts'
 import { openSharedPostgres, type SharedPostgres } from '../../platform/postgres/shared-postgres.ts'
 import { hasTraces } from '../../platform/observability/traces.ts'
+import { notCompared } from '../consistency-check/schedule.ts'
 import { systemClock } from '../driver/timers.ts'
 import { CommandTraces } from '../replica/watch/command-traces.ts'
 import { DatabaseWatch } from '../replica/watch/database-watch.ts'
@@ -106,6 +107,7 @@ export async function openSharedDatabase<Body extends { readonly type: string },
     status: () => ({}),
     leader: () => undefined,
     lastCheck: () => undefined,
+    compareRows: () => Promise.reject(notCompared('the group has one database')),
     peerServices: [],
     listening: async () => {},
     prepareToStop: async () => 'not needed',

@@ -4,7 +4,7 @@
  *
  *   clock    one replica's reading of group time, which is computed from these
  *   upgrade  all replicas run a new version, and from now on commands may be written in it
- *   hash     each replica hashes its rows as of exactly this position
+ *   hash     each replica hashes its rows, or some of them, as of exactly this position
  *   hashed   the hashes of one replica. Like `hash`, this changes no row.
  *   verdict  whether the operator's attempt to refuse an earlier entry has succeeded (halt/gate.ts)
  */
@@ -13,7 +13,7 @@ import type { MemberId } from '../../common/member.ts'
 import type { EntryId, LogIndex } from '../replicated-log.ts'
 import type { Command } from './application.ts'
 import type { Readings } from './group-time.ts'
-import type { StateReport } from './state-hash.ts'
+import type { KeyRange, StateReport } from './state-hash.ts'
 import { stateVersion } from './versions.ts'
 
 export type ClockBody = {
@@ -44,6 +44,24 @@ export type HashBody = {
    * not know this skip the command.
    */
   readonly pause?: PauseOrder
+  /** Since version 18. Undefined: all rows are hashed. */
+  readonly step?: PassStep
+}
+
+/** A pass goes through the tables by name, and through each table by its primary key. */
+export type PassCursor = Omit<KeyRange, 'upTo'>
+
+/** One step of a pass over all rows. A replica that has missed the earlier ones can go on from it. */
+export type PassStep = {
+  readonly ranges: readonly KeyRange[]
+  /** Undefined: this step is the last. */
+  readonly next?: PassCursor | undefined
+  /** How long it took the submitter to choose the ranges. */
+  readonly costMs: number
+  readonly stepsBefore: number
+  /** Group time, Unix ms, at which this pass began, and at which the one before it ended. */
+  readonly beganAtMs: number
+  readonly lastEndedAtMs?: number | undefined
 }
 
 /** Whoever has ordered the pause can end it earlier, by its id. */
@@ -55,6 +73,8 @@ export type HashedBody = {
   /** Of the `hash` that asked for it. */
   readonly position: LogIndex
   readonly report: StateReport
+  /** How long the hashing took. Versions up to 17 do not tell. */
+  readonly costMs?: number
 }
 
 /** Only the first verdict on an attempt counts. */
@@ -84,9 +104,9 @@ export function upgradeCommand(version: number): Command<UpgradeBody> {
   return { request: noRequest, body: { type: 'upgrade', version } }
 }
 
-export function hashCommand(noneSinceMs: number): Command<HashBody> {
+export function hashCommand(noneSinceMs: number, step?: PassStep): Command<HashBody> {
   assert(Number.isSafeInteger(noneSinceMs) && noneSinceMs >= 0, 'group time is in Unix ms')
-  return { request: noRequest, body: { type: 'hash', noneSinceMs } }
+  return { request: noRequest, body: { type: 'hash', noneSinceMs, ...(step && { step }) } }
 }
 
 export function pauseCommand(pause: PauseOrder): Command<HashBody> {

@@ -30,7 +30,12 @@ class FakeGroup {
         administer: (action: GroupAction) => this.instead(self, action),
       }
       const services = [
-        groupService({ log, groupVersion: () => 1, requestLog: createRequestLog(logger) }),
+        groupService({
+          log,
+          groupVersion: () => 1,
+          compareRows: async () => undefined,
+          requestLog: createRequestLog(logger),
+        }),
       ]
       const server = await startGrpcServer({ host: '127.0.0.1', port: 0, services, secret, logger })
       onTestFinished(() => server.close(0))
