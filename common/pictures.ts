@@ -13,3 +13,14 @@ export const picturePath = (hash: string): string => `/pictures/${hash}`
 export const pictureHashIn = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
 
 export const isPictureHash = (text: string): boolean => /^[0-9a-f]{64}$/.test(text)
+
+/** A thumbnail fits into a square with one of these sides, in pixels. */
+export const thumbnailSides = [200, 400, 800] as const
+export type ThumbnailSide = (typeof thumbnailSides)[number]
+
+/**
+ * The parameter has no value on purpose. A server without thumbnails ignores such a parameter and
+ * sends the picture itself, but refuses an unknown one with a value.
+ */
+export const thumbnailUrl = (pictureUrl: string, side: ThumbnailSide): string =>
+  `${pictureUrl}?w${side}`

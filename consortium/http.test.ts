@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto'
+import sharp from 'sharp'
 import { expect, it, onTestFinished } from 'vitest'
 import { serveApp } from '../platform/http/testing.ts'
 import { routesForPartners } from './http.ts'
@@ -24,8 +25,12 @@ it('the paths for partners list their methods, without a signature', async () =>
   expect(await ask('OPTIONS', '/nothing')).toEqual([404, null])
 })
 
-it('a picture that its partner has deleted is served for at most ten minutes more', async () => {
-  const bytes = Buffer.from('a picture')
+it('a partner’s picture has thumbnails, and is gone ten minutes after its deletion', async () => {
+  const bytes = await sharp({
+    create: { width: 600, height: 600, channels: 3, background: 'teal' },
+  })
+    .png()
+    .toBuffer()
   const hash = createHash('sha256').update(bytes).digest('hex')
   let isDeleted = false
   const partner = await serveApp((app) => {
@@ -45,6 +50,9 @@ it('a picture that its partner has deleted is served for at most ten minutes mor
   onTestFinished(() => server.close(0))
   const status = async () => (await fetch(`${server.url}/pictures/nord/${hash}`)).status
   expect(await status()).toBe(200)
+  const thumbnailType = async () =>
+    (await fetch(`${server.url}/pictures/nord/${hash}?w200`)).headers.get('content-type')
+  await expect.poll(thumbnailType).toBe('image/webp')
   isDeleted = true
   expect(await status()).toBe(200)
   nowMs += 10 * 60_000

@@ -15,7 +15,7 @@ import { declareMethods } from '../platform/http/methods.ts'
 import { requestIdOf } from '../platform/http/request-id.ts'
 import type { Logger } from '../platform/observability/log.ts'
 import { createRequestLog } from '../platform/observability/request-log.ts'
-import { pictureHeaders } from '../roles/server/site/pictures.ts'
+import { sendPicture } from '../roles/server/site/pictures.ts'
 import { answerPartner, methodsAt } from './answer.ts'
 import type { ConsortiumConfig } from './config.ts'
 import type { Home, Send, Shop } from './link.ts'
@@ -163,8 +163,7 @@ function servePicturesOfPartners(app: Express, watch: Watch, config: HomeConfig)
     const isRight = found && createHash('sha256').update(found.data).digest('hex') === hash
     return isRight && type ? { type, bytes: found.data } : undefined
   }
-  app.get(picturePath(':partner/:hash'), async (request, response) => {
-    const { partner, hash } = request.params as { partner: string; hash: string }
+  const find = async (partner: string, hash: string) => {
     const { partners, clock } = await watch.known()
     const urls = isPictureHash(hash) ? partners.find(({ name }) => name === partner)?.urls : []
     const key = `${partner}/${hash}/${Math.floor(clock.steadyMs() / PICTURE_KEPT_MS)}`
@@ -174,6 +173,10 @@ function servePicturesOfPartners(app: Express, watch: Watch, config: HomeConfig)
       throw new AppError('ROUTE_NOT_FOUND', { message: 'No partner has sent this picture' })
     }
     kept.set(key, picture)
-    response.set(pictureHeaders).type(picture.type).send(picture.bytes)
+    return picture
+  }
+  app.get(picturePath(':partner/:hash'), (request, response) => {
+    const { partner, hash } = request.params as { partner: string; hash: string }
+    return sendPicture(request, response, () => find(partner, hash))
   })
 }

@@ -5,7 +5,7 @@
 import { z } from 'zod'
 import { forEachDetail } from '../../common/item-details.ts'
 import { refundKinds } from '../../common/orders/refunds.ts'
-import { picturePath } from '../../common/pictures.ts'
+import { picturePath, thumbnailSides } from '../../common/pictures.ts'
 import { refundStates } from '../../common/purchase-states.ts'
 
 export const time = z.iso.datetime().meta({ examples: ['2026-03-01T12:00:00.000Z'] })
@@ -117,6 +117,7 @@ export const soldBy = z
   })
 
 const picture = z.string().meta({ examples: [picturePath('5f2b9c0de1a47386'.repeat(4))] })
+const thumbnailQueries = thumbnailSides.map((side) => `\`?w${side}\``).join(', ')
 const options = z
   .array(z.object({ name: z.string(), value: z.string() }))
   .meta({ examples: [[{ name: 'Size', value: 'M' }]] })
@@ -163,7 +164,8 @@ export const item = z
     createdAt: time,
     picture: picture.optional().meta({
       description:
-        'The first picture: a path at any server. It needs no session, and never changes.',
+        'The first picture: a path at any server. It needs no session, and never changes. For a ' +
+        `thumbnail that fits a square of so many pixels, add one of ${thumbnailQueries}.`,
     }),
     pictures: z.array(picture).optional().meta({ description: 'All of them, if it has any.' }),
     ...details,

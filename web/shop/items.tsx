@@ -28,7 +28,7 @@ function Tile({ item }: { readonly item: FoundItemBody }) {
   return (
     <li>
       <a href={listing ? listingPath(id) : `/items/${id}`} onClick={() => rememberItem(item)}>
-        <Picture item={item} />
+        <Picture item={item} look="tile" />
         <bdi class="name" title={name}>
           {name}
         </bdi>

@@ -1,12 +1,23 @@
-/** `GET /pictures/{hash}`: an item's picture. It needs no token, because an <img> sends none. */
-import type { Express } from 'express'
+/**
+ * `GET /pictures/{hash}`: an item's picture, or with `?w400` a thumbnail of it. It needs no token,
+ * because an <img> sends none.
+ */
+import type { Express, Request, Response } from 'express'
 import { z } from 'zod'
 import { AppError } from '../../../common/errors.ts'
-import { isPictureHash, picturePath } from '../../../common/pictures.ts'
+import {
+  isPictureHash,
+  picturePath,
+  type ThumbnailSide,
+  thumbnailSides,
+} from '../../../common/pictures.ts'
+import { beginWaiting } from '../../../platform/http/limits.ts'
 import { cachedForEver } from '../../../platform/http/pages/pages.ts'
 import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
-import { route } from '../../../platform/http/route.ts'
+import { invalid, route } from '../../../platform/http/route.ts'
 import type { Products } from '../groups.ts'
+import type { Picture } from './make-thumbnail.ts'
+import { Thumbnails } from './thumbnails.ts'
 
 export const pictureHeaders = {
   'Cache-Control': cachedForEver,
@@ -24,13 +35,51 @@ export function servePictures(app: Express, products: Pick<Products, 'getPicture
       const address = clientAddressOf(request)
       const find = async (local: boolean) =>
         (await products.getPicture({ context: { local, address }, hash }, { deadline })).picture
-      // A picture never changes. So a replica that has it need not ask its group.
-      const picture = isPictureHash(hash) ? ((await find(true)) ?? (await find(false))) : null
-      if (picture === null) {
+      await sendPicture(request, response, async () => {
+        // A picture never changes. So a replica that has it need not ask its group.
+        const picture = isPictureHash(hash) ? ((await find(true)) ?? (await find(false))) : null
+        if (picture !== null) return picture
         throw new AppError('ROUTE_NOT_FOUND', { message: 'No item has this picture' })
-      }
-      response.set(pictureHeaders).type(picture.type).send(picture.bytes)
+      })
       return {}
     }),
   )
+}
+
+/** One for each server, so that its own pictures and those of partners share the bounds. */
+const thumbnailsOfApps = new WeakMap<object, Thumbnails>()
+
+/** Sends the picture, or the thumbnail that the request names. Throws INVALID_ARGUMENT. */
+export async function sendPicture(
+  request: Request,
+  response: Response,
+  findOriginal: () => Promise<Picture>,
+): Promise<void> {
+  const side = sideAskedFor(request)
+  const thumbnails = thumbnailsOfApps.get(request.app) ?? new Thumbnails()
+  thumbnailsOfApps.set(request.app, thumbnails)
+  const { picture, isSubstitute } =
+    side === undefined
+      ? { picture: await findOriginal(), isSubstitute: false }
+      : await thumbnails.get({
+          // Not the path itself, which has many spellings.
+          name: JSON.stringify(request.params),
+          side,
+          address: clientAddressOf(request),
+          findOriginal,
+          onWait: () => beginWaiting(response),
+        })
+  response.set(pictureHeaders)
+  if (isSubstitute) response.set('Cache-Control', 'no-store')
+  response.type(picture.type).send(picture.bytes)
+}
+
+/** Reads what thumbnailUrl() writes. */
+function sideAskedFor({ query }: Request): ThumbnailSide | undefined {
+  const names = Object.keys(query).filter((name) => /^w\d*$/.test(name))
+  if (names.length === 0) return undefined
+  const side = thumbnailSides.find((one) => `w${one}` === names.join())
+  if (side !== undefined) return side
+  const known = thumbnailSides.map((one) => `?w${one}`).join(', ')
+  throw invalid([{ path: names.join(), message: `is no size of thumbnails. Use one of ${known}` }])
 }

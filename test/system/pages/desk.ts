@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { PICTURE_MAX_BYTES } from '../../../common/pictures.ts'
 import { createSellerClient } from '../../../seller/api.ts'
 import { createAccount, follow, look, password, press, see, type Visit } from './browser.ts'
-import { checkOut, newUsername, showsPicture } from './shopping.ts'
+import { checkOut, newUsername, thumbnailShown } from './shopping.ts'
 
 /** As large as the photo of a phone. Its noise makes it hard to compress. */
 const photo = `(() => {
@@ -54,9 +54,10 @@ export function deskTests(visit: () => Visit): void {
     const shop = await windows.open(cluster.report.buyers[1] ?? '')
     await shop.getByRole('searchbox').pressSequentially('woven')
     await see(shop, /Results for/)
+    await expect.poll(() => thumbnailShown(shop, 'Woven Rug')).toBe('?w200')
     await follow(shop, 'Woven Rug')
     await see(shop, 'Weaver & Daughter')
-    await expect.poll(() => showsPicture(shop)).toBe(true)
+    await expect.poll(() => thumbnailShown(shop)).toBe('?w800')
     await press(shop, 'Add to cart')
     await createAccount(shop, newUsername())
     await follow(shop, 'Go to cart')

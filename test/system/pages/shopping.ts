@@ -82,3 +82,14 @@ export async function reloadUntil(page: Page, isWanted: () => Promise<boolean>):
 export function showsPicture(page: Page): Promise<boolean> {
   return page.evaluate("document.querySelector('main img')?.naturalWidth > 0")
 }
+
+/** The query of the thumbnail that has arrived: for the link with this name, or the page's first. */
+export async function thumbnailShown(page: Page, link?: string): Promise<string | undefined> {
+  const around = link ? page.getByRole('link', { name: link }) : page.getByRole('main')
+  type Image = { readonly naturalWidth: number; readonly currentSrc: string }
+  const queryOf = (image: unknown): string | undefined => {
+    const { naturalWidth, currentSrc } = image as Image
+    return naturalWidth > 0 ? new URL(currentSrc).search : undefined
+  }
+  return around.locator('img').first().evaluate(queryOf)
+}

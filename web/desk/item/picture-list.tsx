@@ -98,7 +98,7 @@ function Entry({ picture, place, pictures, onChange }: EntryProps) {
   return (
     <li>
       {typeof picture === 'string' ? (
-        <Picture item={{ name, category: 0, keywords: [], picture }} alt={name} />
+        <Picture item={{ name, category: 0, keywords: [], picture }} look="tile" alt={name} />
       ) : (
         <img class="picture" src={picture.url} alt={name} />
       )}

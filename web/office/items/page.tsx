@@ -90,7 +90,7 @@ function Offer({ item }: Props) {
         <div class="pictures">
           {pictures.map((picture, place) => (
             <a key={picture} href={picture} target="_blank" rel="noreferrer">
-              <Picture item={{ ...item, picture }} alt={`${name} (${place + 1})`} />
+              <Picture item={{ ...item, picture }} look="tile" alt={`${name} (${place + 1})`} />
             </a>
           ))}
         </div>

@@ -10,7 +10,7 @@ export function Gallery({ item, name }: { readonly item: ItemBody; readonly name
   if (pictures.length < 2) {
     return (
       <div class="gallery">
-        <Picture item={item} alt={name} isEager />
+        <Picture item={item} look="large" alt={name} isEager />
       </div>
     )
   }
@@ -31,6 +31,7 @@ export function Gallery({ item, name }: { readonly item: ItemBody; readonly name
           <Picture
             key={picture}
             item={{ ...item, picture }}
+            look="large"
             alt={`${name} (${place + 1})`}
             isEager
           />

@@ -1,0 +1,57 @@
+import sharp from 'sharp'
+import { expect, it, onTestFinished } from 'vitest'
+import { AppError } from '../../../common/errors.ts'
+import { picturePath, thumbnailUrl } from '../../../common/pictures.ts'
+import { route } from '../../../platform/http/route.ts'
+import { serveApp } from '../../../platform/http/testing.ts'
+import { servePictures } from './pictures.ts'
+
+const path = picturePath('a'.repeat(64))
+const create = { width: 900, height: 600, channels: 3, background: 'teal' } as const
+const bytes = await sharp({ create }).jpeg().toBuffer()
+
+async function serve() {
+  const store = { isDown: false }
+  const getPicture = async () => {
+    if (store.isDown) throw new AppError('UNAVAILABLE')
+    return { picture: { type: 'image/jpeg', bytes } }
+  }
+  const server = await serveApp((app) => servePictures(app, { getPicture } as never))
+  onTestFinished(() => server.close(0))
+  const get = async (query: string) => {
+    const answer = await fetch(server.url + path + query)
+    const body = Buffer.from(await answer.arrayBuffer())
+    const { status, headers } = answer
+    return { status, body, type: headers.get('content-type'), cache: headers.get('cache-control') }
+  }
+  return { store, get }
+}
+
+it('serves thumbnails for ever, the picture as it is, and a failure for nobody to keep', async () => {
+  const { store, get } = await serve()
+  store.isDown = true
+  expect(await get('?w400')).toMatchObject({ status: 503, cache: 'no-store' })
+  store.isDown = false
+  const cache = 'public, max-age=31536000, immutable'
+  await expect.poll(() => get('?w400')).toMatchObject({ status: 200, type: 'image/webp', cache })
+  expect(await sharp((await get('?w400')).body).metadata()).toMatchObject({ width: 400 })
+  expect(await get('')).toEqual({ status: 200, type: 'image/jpeg', cache, body: bytes })
+})
+
+it.each(['?w300', '?w0400', '?w', '?w200&w400'])('names the sizes for %s', async (query) => {
+  const { status, body } = await (await serve()).get(query)
+  expect(status).toBe(400)
+  expect(body.toString()).toContain('Use one of ?w200, ?w400, ?w800')
+})
+
+it('a route that knows no thumbnails, as on an older server, accepts their URLs', async () => {
+  const server = await serveApp(
+    (app) =>
+      void app.get(
+        path,
+        route({}, async () => ({})),
+      ),
+  )
+  onTestFinished(() => server.close(0))
+  expect((await fetch(thumbnailUrl(server.url + path, 400))).status).toBe(204)
+})

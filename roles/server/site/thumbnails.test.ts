@@ -1,0 +1,91 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { AppError } from '../../../common/errors.ts'
+import type { Picture } from './make-thumbnail.ts'
+import { type ThumbnailRequest, Thumbnails } from './thumbnails.ts'
+
+const original: Picture = { type: 'image/jpeg', bytes: Buffer.alloc(100_000) }
+const small: Picture = { type: 'image/webp', bytes: Buffer.alloc(10_000) }
+const MAKING_MS = 50
+
+beforeEach(() => void vi.useFakeTimers())
+afterEach(() => void vi.useRealTimers())
+
+function open({ maxBytes = 10_000_000, makingMs = MAKING_MS } = {}) {
+  const counts = { found: 0, made: 0, running: 0, runningMax: 0 }
+  const thumbnails = new Thumbnails(async () => {
+    counts.running += 1
+    counts.runningMax = Math.max(counts.runningMax, counts.running)
+    await new Promise((resolve) => setTimeout(resolve, makingMs))
+    counts.running -= 1
+    counts.made += 1
+    return small
+  }, maxBytes)
+  const findOriginal = async (): Promise<Picture> => {
+    counts.found += 1
+    return original
+  }
+  const ask = async (name: string, others: Partial<ThumbnailRequest> = {}): Promise<string> => {
+    const request = { name, side: 200, address: 'a', findOriginal, onWait() {}, ...others } as const
+    const answer = await thumbnails.get(request).catch((error: AppError) => error.code)
+    if (typeof answer === 'string') return answer
+    expect(answer.picture.type).toBe((answer.isSubstitute ? original : small).type)
+    return answer.isSubstitute ? 'substitute' : 'thumbnail'
+  }
+  const get = async (...request: Parameters<typeof ask>): Promise<string> =>
+    (await Promise.all([ask(...request), vi.runAllTimersAsync()]))[0]
+  return { counts, ask, get }
+}
+
+const failing = (code: 'ROUTE_NOT_FOUND' | 'UNAVAILABLE') => ({
+  findOriginal: () => Promise.reject(new AppError(code)),
+})
+
+it('makes each thumbnail once, and one at a time', async () => {
+  const { counts, ask, get } = open()
+  const answers = Promise.all([ask('x'), ask('x'), ask('x', { side: 400 }), ask('y'), ask('x')])
+  await vi.runAllTimersAsync()
+  expect(new Set(await answers)).toEqual(new Set(['thumbnail']))
+  await get('x')
+  expect(counts).toMatchObject({ found: 5, made: 3, runningMax: 1 })
+})
+
+it('drops the least recently used when its bytes are used up', async () => {
+  const { counts, get } = open({ maxBytes: 25_000 })
+  for (const name of ['x', 'y', 'x', 'z', 'x']) await get(name)
+  expect(counts.made).toBe(3)
+  await get('y')
+  expect(counts.made).toBe(4)
+})
+
+it('looks for the picture again after a minute, and keeps no failure', async () => {
+  const { counts, get } = open()
+  expect(await get('x', failing('UNAVAILABLE'))).toBe('UNAVAILABLE')
+  expect(await get('x')).toBe('thumbnail')
+  expect(await get('x', failing('ROUTE_NOT_FOUND'))).toBe('thumbnail')
+  vi.advanceTimersByTime(60_000)
+  expect(await get('x', failing('ROUTE_NOT_FOUND'))).toBe('ROUTE_NOT_FOUND')
+  expect(await get('x')).toBe('thumbnail')
+  expect(counts).toMatchObject({ found: 2, made: 1 })
+})
+
+it('a crawler that fills the queue gets whole pictures, and others still get their turn', async () => {
+  const { ask } = open()
+  const crawled = Promise.all(Array.from({ length: 100 }, (_, at) => ask(`x${at}`)))
+  const other = ask('y', { address: 'b' })
+  await vi.advanceTimersByTimeAsync(3 * MAKING_MS)
+  expect(await other).toBe('thumbnail')
+  await vi.runAllTimersAsync()
+  expect((await crawled).filter((answer) => answer === 'thumbnail')).toHaveLength(64)
+})
+
+it('a crawler that asks for one after another has five made in a second', async () => {
+  const { counts, get } = open({ makingMs: 10 })
+  for (let at = 0; at < 400; at += 1) await get(`x${at}`)
+  expect(counts.made).toBeLessThanOrEqual(200 + 5 * 4)
+  expect(await get('y', { address: 'b' })).toBe('thumbnail')
+})
+
+it('a slow one is replaced by the picture, and is there for the next request', async () => {
+  const { counts, get } = open({ makingMs: 5_000 })
+  expect([await get('x'), await get('x'), counts.made]).toEqual(['substitute', 'thumbnail', 1])
+})
