@@ -5,6 +5,7 @@
 import { Command } from 'commander'
 import { broadcastBench } from './broadcast.ts'
 import { browsingBench } from './browsing/command.ts'
+import { frontPageBench } from './browsing/front-page.ts'
 import { basePortOption, benchmark } from './benchmark.ts'
 import { positive, positives, someOf } from './command-line.ts'
 import { datagramsBench } from './datagrams/command.ts'
@@ -67,6 +68,7 @@ export async function runBench(words: readonly string[]): Promise<number> {
     .addCommand(failuresBench())
     .addCommand(idleBench())
     .addCommand(browsingBench())
+    .addCommand(frontPageBench())
     .addCommand(feedBench())
     .addCommand(spikeBench())
     .addCommand(overloadBench())
