@@ -21,3 +21,9 @@ export function numberColumn<Row>(
 ): Column<Row> {
   return { title, value: (row) => String(value(row) ?? '-'), align: 'right' }
 }
+
+/** `4 kB`, `270 MB`, `14.2 GB` */
+export function formatSize(sizeBytes: number): string {
+  if (sizeBytes >= 1e9) return `${(sizeBytes / 1e9).toFixed(1)} GB`
+  return sizeBytes >= 1e6 ? `${Math.round(sizeBytes / 1e6)} MB` : `${Math.ceil(sizeBytes / 1e3)} kB`
+}

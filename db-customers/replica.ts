@@ -9,6 +9,7 @@ import { customersProto } from './api.ts'
 import { customersApplication } from './application.ts'
 import type { CustomersCommand } from './calls.ts'
 import type { CustomersReplicaConfig } from './config.ts'
+import { readBackupStatus } from './office/backups.ts'
 import { customersService } from './service.ts'
 
 export function customersReplica(
@@ -28,6 +29,8 @@ export function customersReplica(
     application: customersApplication(),
     openProtocol: (seat) => openSequencer(group, seat, config),
     service: customersService,
+    // Otherwise the backups are those of PostgreSQL, of which Agora does not hear.
+    ...(Object.values(config.engines).every((one) => one === 'replicas') && { readBackupStatus }),
     protoFiles: [customersProto],
   }
 }

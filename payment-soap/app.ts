@@ -5,6 +5,7 @@
 import { readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { ErrorRequestHandler, Express, RequestHandler, Response } from 'express'
+import type { ProbeOptions } from '../platform/http/probes.ts'
 import type { Logger } from 'pino'
 import { AppError } from '../common/errors.ts'
 import { assetPath } from '../platform/assets.ts'
@@ -29,7 +30,7 @@ export type PaymentAppOptions = {
   readonly apiKey: string
   readonly logger: Logger
   readonly metrics: Metrics
-}
+} & Pick<ProbeOptions, 'certificates'>
 
 /** Shorter than `./agora status` waits. */
 const diskTimeoutMs = 1_000
@@ -38,7 +39,7 @@ const ledgerBodyMaxBytes = 4 * 2 ** 20
 const hangs = { ready: false, detail: 'its disk has not answered for 1 s' }
 
 export function createPaymentApp(options: PaymentAppOptions): Express {
-  const { payments, url, apiKey, logger, metrics } = options
+  const { payments, url, apiKey, logger, ...probes } = options
   const requestLog = createRequestLog(logger)
   // The service has read its ledger before it listens. Later, the disk may hang.
   const readiness = async () => {
@@ -48,7 +49,7 @@ export function createPaymentApp(options: PaymentAppOptions): Express {
   }
   const bodiesAt = (path: string) => (`${path}/`.startsWith(`${ledgerPath}/`) ? 'json' : 'xml')
   const bodyLimitBytesAt = (path: string) => (path === ledgerPath ? ledgerBodyMaxBytes : undefined)
-  const http = { requestLog, metrics, bodiesAt, bodyLimitBytesAt, readiness, beginsAtOnce: true }
+  const http = { ...probes, requestLog, bodiesAt, bodyLimitBytesAt, readiness, beginsAtOnce: true }
   return createHttpApp(http, (app) => {
     const { pathname } = new URL(url)
     const needsKey = requireKey(apiKey)

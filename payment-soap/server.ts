@@ -4,6 +4,7 @@ import process from 'node:process'
 import { NewerData } from '../common/newer-data.ts'
 import { loadConfigOrExit } from '../platform/config.ts'
 import { type HttpServer, listenHttp } from '../platform/http/listen.ts'
+import { watchCertificates } from '../platform/observability/certificates.ts'
 import { createLogger } from '../platform/observability/log.ts'
 import { createMetrics } from '../platform/observability/metrics.ts'
 import { withoutCredentials } from '../platform/secrets/hide.ts'
@@ -44,16 +45,21 @@ payments = await Payments.open({
 })
 // Everybody can read it in the WSDL.
 const url = withoutCredentials(config.paymentUrl)
+const metrics = createMetrics({ process: 'payment' })
+const { clusterSecret } = config.payment
+const credentials = paymentTls(config.paymentUrl, config.tls, clusterSecret)?.credentials
+const ownFiles = credentials && clusterSecret === '' ? config.tls : undefined
 const app = createPaymentApp({
   payments,
   url,
   apiKey: config.payment.apiKey,
   logger,
-  metrics: createMetrics({ process: 'payment' }),
+  metrics,
+  certificates: watchCertificates(metrics, { tls: ownFiles }),
 })
 server = await listenHttp(app, {
   ...paymentAddress(config.paymentUrl),
-  tls: paymentTls(config.paymentUrl, config.tls, config.payment.clusterSecret)?.credentials,
+  tls: credentials,
   // Buyer servers may share their address with somebody who floods the service.
   connections: { perAddressMax: 0 },
   logger,

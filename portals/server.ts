@@ -19,6 +19,7 @@ import { loadConfigOrExit, readCredentials } from '../platform/config.ts'
 import { createHttpApp } from '../platform/http/app.ts'
 import { listenHttp } from '../platform/http/listen.ts'
 import { failedCheck } from '../platform/http/probes.ts'
+import { watchCertificates } from '../platform/observability/certificates.ts'
 import { createLogger } from '../platform/observability/log.ts'
 import { createMetrics } from '../platform/observability/metrics.ts'
 import { createRequestLog } from '../platform/observability/request-log.ts'
@@ -49,6 +50,7 @@ const logger = createLogger({ name, level: config.logLevel })
 for (const warning of config.warnings) logger.warn(warning)
 const requestLog = createRequestLog(logger)
 const metrics = createMetrics({ process: name })
+const certificates = watchCertificates(metrics, { tls: config.tls })
 const stopping = new AbortController()
 setMaxListeners(0, stopping.signal)
 
@@ -79,7 +81,7 @@ try {
     stops.push(outlets.stop)
   }
   const reasonsKey = (): string => reasonsKeyOf(config.clusterSecret)
-  const app = createHttpApp({ requestLog, metrics, readiness, reasonsKey }, () => {})
+  const app = createHttpApp({ requestLog, metrics, readiness, reasonsKey, certificates }, () => {})
   const http = await listenHttp(app, { host, port: ports.http, tls, logger })
   logger.info({ address: formatHostPort(address) }, 'serving')
   onShutdown(async () => {

@@ -9,6 +9,7 @@ import { say } from '../../roles/cli/output.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
 import { reportedSettings } from '../../cluster/start/currency.ts'
 import { salvageAdvice } from '../../cluster/status/lost-majority.ts'
+import { checkRoomForNext, recordBackup } from './completed.ts'
 import { allReady, GroupCopy, type GroupRows } from './copy-group.ts'
 import { BackupWriter, formatVersion, type Header, type Totals } from './file.ts'
 import { callAllGroups } from './group-calls.ts'
@@ -22,7 +23,9 @@ const haltedAdvice = 'To copy the data as it is before that entry: ./agora backu
 export async function backup(cluster: Cluster, path: string): Promise<void> {
   const startedAtMs = performance.now()
   const written = await intoFile(path, (writer) => copyAll(cluster, writer))
-  // Whoever started it from cron wants to hear of failures only.
+  for (const problem of await recordBackup(cluster, written)) say(problem)
+  for (const problem of await checkRoomForNext(path, written.sizeBytes)) say(problem)
+  // Whoever started it from cron wants to hear of problems only.
   if (!process.stderr.isTTY) return
   const { totals, sizeBytes, result: pausedMs } = written
   const seconds = ((performance.now() - startedAtMs) / 1_000).toFixed(1)

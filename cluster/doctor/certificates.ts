@@ -2,11 +2,12 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto'
 import { messageOf } from '../../common/errors.ts'
 import type { TlsFiles } from '../../platform/config.ts'
+import { firstToExpire } from '../../platform/observability/certificates.ts'
 import { readText } from '../../platform/text-file.ts'
+import { renewalDays } from '../status/warnings.ts'
 import { error, type Finding, ok, warning } from './finding.ts'
 
 const dayMs = 86_400_000
-const renewalDays = 30
 
 /** `isNeeded`: some addresses can be reached from other machines. */
 export async function checkCertificates(
@@ -44,7 +45,7 @@ export function checkPems({ ca, cert, key }: Pems, nowMs: number): Finding {
   if (Date.parse(certificate.validFrom) > nowMs) {
     return error('TLS', `not valid before ${certificate.validFrom}`, 'check the clock')
   }
-  const ends = [certificate, authority].map(({ validTo }) => Date.parse(validTo))
+  const ends = [cert, ca].map((pem) => firstToExpire(String(pem))?.expiresAtMs ?? Infinity)
   const daysLeft = Math.floor((Math.min(...ends) - nowMs) / dayMs)
   const advice = 'renew TLS_CERT or TLS_CA, then restart all processes'
   if (daysLeft < 0) return error('TLS', `${names}; expired ${-daysLeft} days ago`, advice)

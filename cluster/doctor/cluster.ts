@@ -12,6 +12,7 @@ import { describeProcess } from '../status/format-status.ts'
 import { haltedGroups } from '../status/halts.ts'
 import { groupsWithoutMajority, salvageAdvice } from '../status/lost-majority.ts'
 import { type ProcessStatus, readStatus, statusExitCode } from '../status/status.ts'
+import { situationOf, warningsIn, withWarnings } from '../status/warnings.ts'
 import { checkConnections } from './connections.ts'
 import { error, type Finding, ok, warning } from './finding.ts'
 
@@ -41,6 +42,9 @@ export async function checkCluster(
     ),
     ...haltedGroups(status).map(({ group, found, advice }) => error(group, found, advice)),
     ...withInvalidRules(status).map((name) => warning(name, invalidRulesNote, howToCheckRules)),
+    ...warningsIn(withWarnings(status, situationOf(cluster))).map(({ kind, found, advice }) =>
+      warning(kind, found, advice),
+    ),
     ...(await checkConnections(await withPresentMembers(cluster), status)),
     ...checkClocks(status),
     ...(await checkPartners(cluster)),

@@ -8,6 +8,7 @@ import type { HostPort } from '../../common/host-port.ts'
 import { paymentTls, type Trusted } from '../../payment-soap/config.ts'
 import { createHttpClient } from '../../platform/http/client.ts'
 import type { ReadinessReport } from '../../platform/http/probes.ts'
+import type { CertificateExpiry } from '../../platform/observability/certificates.ts'
 import { createClient } from '../../platform/rpc/channel.ts'
 import { isServing } from '../../platform/rpc/client.ts'
 import { reasonsKeyOf } from '../../platform/secrets/cluster-secret.ts'
@@ -22,9 +23,11 @@ export type Probe = {
   readonly reason: string
   /** What a server that is ready says besides. */
   readonly notes?: readonly string[]
+  /** Those that a server has loaded, if any. */
+  readonly certificates?: readonly CertificateExpiry[]
   readonly tookMs: number
 }
-type Answer = Pick<Probe, 'answered' | 'reason' | 'notes'>
+type Answer = Pick<Probe, 'answered' | 'reason' | 'notes' | 'certificates'>
 
 const probeTimeoutMs = 2_000
 const silence = `no answer within ${probeTimeoutMs / 1_000} s`
@@ -63,9 +66,12 @@ async function probeServer(url: string, plan: PlannedProcess): Promise<Answer> {
     const notes = Object.entries(checks).flatMap(([name, { ready, detail }]) =>
       ready ? detail || [] : `${name} does not answer`,
     )
-    if (status === 200) return { answered: true, reason: '', notes }
-    const details = data === undefined ? '' : `: ${JSON.stringify(data)}`
-    return { answered: true, reason: `answers ${status}${details}` }
+    const certificates = data?.certificates
+    const heard = { answered: true, ...(Array.isArray(certificates) && { certificates }) }
+    if (status === 200) return { ...heard, reason: '', notes }
+    const said = certificates === undefined ? data : { ...data, certificates: undefined }
+    const details = data === undefined ? '' : `: ${JSON.stringify(said)}`
+    return { ...heard, reason: `answers ${status}${details}` }
   } catch (error) {
     const isSilent = isAxiosError(error) && error.code === 'ECONNABORTED'
     return { answered: false, reason: isSilent ? silence : messageOf(error) }

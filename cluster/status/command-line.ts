@@ -24,6 +24,7 @@ export function addStatusCommand(program: Command): void {
       const { printResult } = await import('./print.ts')
       const { untilWhole } = await import('./problems.ts')
       const { withPurchases } = await import('./purchases.ts')
+      const { situationOf, withWarnings } = await import('./warnings.ts')
       // Also if there is no cluster.
       process.exitCode = nothingWorks
       const cluster = existingCluster(dataDir)
@@ -32,7 +33,8 @@ export function addStatusCommand(program: Command): void {
       const incomplete = waited?.isWhole === false ? 16 : 0
       const seen = watch ? undefined : waited?.status
       const look = async (width: number | undefined) => {
-        const status = await withPurchases(seen ?? (await read()), cluster)
+        const processes = await withPurchases(seen ?? (await read()), cluster)
+        const status = withWarnings(processes, situationOf(cluster))
         const text = output === 'json' ? JSON.stringify(status) : formatStatus(status, width)
         return { text, exitCode: statusExitCode(status) | incomplete }
       }

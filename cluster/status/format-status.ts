@@ -11,6 +11,7 @@ import { haltedGroups, haltNote } from './halts.ts'
 import { groupsWithoutMajority, tooFewMembers } from './lost-majority.ts'
 import { describePasses } from './passes.ts'
 import type { ProcessStatus } from './status.ts'
+import { warningsIn } from './warnings.ts'
 
 type Row = ProcessStatus & { readonly state: string; readonly details: string }
 
@@ -48,6 +49,9 @@ export function formatStatus(processes: readonly ProcessStatus[], width = Infini
     ...new Set(processes.flatMap(describeWaiting)),
     ...groupsWithoutMajority(processes).map(tooFewMembers),
     ...haltedGroups(processes).map(haltNote),
+    ...warningsIn(processes).map(
+      ({ found, advice }) => `${styled('stdout', 'yellow', 'warning')}: ${found}\n  → ${advice}`,
+    ),
   ]
   return notes.length === 0 ? table : `${table}\n\n${notes.join('\n')}`
 }

@@ -22,6 +22,12 @@ import { isPaused, runningParts, runningProcesses } from '../processes/running.t
 import { readGroup, type ReplicaRole } from './group-status.ts'
 import { lastFatalError } from './last-error.ts'
 
+export type Warning = {
+  readonly kind: 'backup' | 'certificate' | 'disk'
+  readonly found: string
+  readonly advice: string
+}
+
 export type ProcessStatus = {
   readonly name: string
   readonly group: Group
@@ -47,6 +53,8 @@ export type ProcessStatus = {
     readonly drives: number
     readonly waiting: Readonly<Record<Tier | 'reviews' | 'refunds' | 'unpaid', number>>
   }
+  /** Those that concern it. withWarnings() adds them. */
+  readonly warnings?: readonly Warning[]
 }
 
 const statusTimeoutMs = 2_000
@@ -132,7 +140,7 @@ export async function askReplica(
   })
   try {
     const deadline = { atUnixMs: Date.now() + timeoutMs }
-    return await client.getStatus({ metrics }, { deadline })
+    return await client.getStatus({ metrics, details: true }, { deadline })
   } finally {
     client.close()
   }

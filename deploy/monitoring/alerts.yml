@@ -121,6 +121,56 @@ groups:
           summary: "The disk of {{ $labels.process }} has only {{ $value | humanize1024 }}B left."
           help: docs/operating/troubleshooting.md#a-full-or-failing-disk
 
+      # These four have the same limits as ./agora status. The disks wait for an hour, because a
+      # backup or a transfer that is under way takes space for a while.
+      - alert: AgoraNoRoomForTransfer
+        expr: >-
+          agora_replica_disk_free_bytes
+          < on (group) group_left () 1.25 * max by (group) (agora_replica_transfer_bytes)
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: >-
+            {{ $labels.process }} has {{ $value | humanize }}B free, which will soon be too little to
+            catch up by a state transfer. Free or add space; ./agora status says how much.
+          help: docs/operating/monitoring.md#disk-space
+
+      # A backup exports all groups at once, and leaves 256 MiB free.
+      - alert: AgoraNoRoomForBackup
+        expr: >-
+          min by (machine) (
+            label_replace(agora_replica_disk_free_bytes, "machine", "$1", "instance", "(.+):[0-9]+")
+          ) < 1.25 * (2 ^ 28 + sum by (machine) (
+            max by (machine, group) (
+              label_replace(agora_replica_export_bytes, "machine", "$1", "instance", "(.+):[0-9]+")
+            )
+          ))
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: >-
+            {{ $labels.machine }} has {{ $value | humanize }}B free, which will soon be too little
+            for a backup. Free or add space; ./agora status says how much.
+          help: docs/operating/monitoring.md#disk-space
+
+      # A replica that is catching up may not know of the last backup.
+      - alert: AgoraBackupOld
+        expr: min(agora_replica_backup_age_seconds and agora_replica_writable == 1) > 26 * 3600
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: There has been no backup for {{ $value | humanizeDuration }}. Run ./agora backup.
+          help: docs/operating/backup.md#making-backups
+
+      - alert: AgoraCertificateExpires
+        expr: agora_certificate_expiry_timestamp_seconds - time() < 30 * 86400
+        labels: { severity: warning }
+        annotations:
+          summary: >-
+            A certificate in {{ $labels.setting }} of {{ $labels.process }} has
+            {{ $value | humanizeDuration }} left. Renew it, and restart Agora on that machine.
+          help: docs/operating/monitoring.md#warnings
+
       - alert: AgoraRowsDiffer
         expr: max by (group) (agora_replica_check_differing_members) > 0
         labels: { severity: critical }

@@ -4,6 +4,7 @@
  */
 import type { Express, Request, RequestHandler } from 'express'
 import { AppError, errorTable, messageOf } from '../../common/errors.ts'
+import type { CertificateExpiry } from '../observability/certificates.ts'
 import type { Metrics } from '../observability/metrics.ts'
 import type { RequestLog } from '../observability/request-log.ts'
 import { equalSecrets } from '../secrets/cluster-key.ts'
@@ -43,12 +44,14 @@ export type ProbeOptions = {
   readonly canBrowse?: () => Promise<boolean>
   /** Who sends this as a bearer token gets the reasons of the checks. Default: nobody. */
   readonly reasonsKey?: () => string
+  /** For those with the key, or for everybody if there is none. */
+  readonly certificates?: () => readonly CertificateExpiry[]
 }
 
 /** `limit` applies to /metrics, whose answers are large. */
 export function serveProbes(
   app: Express,
-  { requestLog, metrics, readiness, canBrowse, reasonsKey }: ProbeOptions,
+  { requestLog, metrics, readiness, canBrowse, reasonsKey, certificates }: ProbeOptions,
   limit: RequestHandler,
 ): void {
   app.get('/livez', (_request, response) => {
@@ -81,8 +84,13 @@ export function serveProbes(
       // No warning, because it is usual during a start.
       requestLog.of(requestIdOf(request)).info({ checks }, 'not ready')
     }
-    const shown = shownChecks(checks, hasKey(request, reasonsKey))
-    response.status(ready ? 200 : 503).json({ ready, checks: shown })
+    const isOperator = hasKey(request, reasonsKey)
+    const loaded = isOperator || reasonsKey === undefined ? (certificates?.() ?? []) : []
+    response.status(ready ? 200 : 503).json({
+      ready,
+      checks: shownChecks(checks, isOperator),
+      ...(loaded.length > 0 && { certificates: loaded }),
+    })
   })
   const allMetrics = shared(
     () => metrics.metrics(),

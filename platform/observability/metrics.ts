@@ -38,7 +38,7 @@ export function addGauge(
   registry: Metrics,
   name: string,
   help: string,
-  read: () => number | undefined | Promise<number>,
+  read: () => number | undefined | Promise<number | undefined>,
 ): void {
   new Gauge({
     name,

@@ -26,6 +26,8 @@ export type Engine<Body extends { readonly type: string }> = {
   readonly reads: ReadSource
   readonly databaseWatch: Pick<DatabaseWatch, 'problem' | 'answer'>
   readonly metrics: Metrics
+  /** Of the database, if it is on this machine. */
+  readonly directory?: string | undefined
   /** What the status shows besides that of the log. */
   status(): Partial<GroupStatus> & { readonly checkPass?: PassStatus }
   /** Undefined also if the protocol has no leaders. */

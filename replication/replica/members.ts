@@ -101,7 +101,7 @@ export function tellMembers(options: TellerOptions): MemberTeller {
 }
 
 /** Empty while an empty disk knows of no group. Undefined: the engine has no configuration. */
-function seatsIn({ protocolDetails }: GroupStatus): Seat[] | undefined {
+export function seatsIn({ protocolDetails }: GroupStatus): Seat[] | undefined {
   const seats = protocolDetails.configuration as (Member & { role: string })[] | null | undefined
   if (seats === null) return []
   return seats?.map(({ id, host, port, role }) => ({

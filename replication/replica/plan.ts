@@ -25,6 +25,7 @@ import type { GroupTime, Readings } from '../state-machine/group-time.ts'
 import type { GroupVersions } from '../state-machine/versions.ts'
 import type { ReplicaConfig } from './config.ts'
 import type { DatabaseWatch } from './watch/database-watch.ts'
+import type { ReadBackupStatus, StatusDetails } from './watch/details.ts'
 import type { MemberId } from '../../common/member.ts'
 
 export type ReplicaPlan<Body extends { readonly type: string }, M> = {
@@ -52,6 +53,8 @@ export type ReplicaPlan<Body extends { readonly type: string }, M> = {
   service(context: ServiceContext<Body>): ReplicaService
   /** PostgreSQL settings of the connections for reads, such as `statement_timeout`. */
   readonly readSettings?: Readonly<Record<string, string>>
+  /** Only of the group that knows about backups. */
+  readonly readBackupStatus?: ReadBackupStatus
   /** For server reflection. Paths in the package, such as `db-customers/customers.proto`. */
   readonly protoFiles: readonly string[]
 }
@@ -125,6 +128,7 @@ export type ServiceContext<Body extends { readonly type: string }> = Omit<
   /** The data version in which the group writes commands. It is lower during an upgrade. */
   groupVersion(): number
   readonly metrics: Metrics
+  details(): Promise<StatusDetails>
   /** The latest comparison of the replicas' rows. Undefined: none since this process started. */
   lastCheck(): CheckStatus | undefined
 }

@@ -213,6 +213,7 @@ async function drive<Body extends { readonly type: string }, M>(
     reads: database.reads,
     databaseWatch,
     metrics,
+    directory: database.postgres.clusterDir,
     status: () => ({
       ...transfer.progress(),
       ...databaseWatch.status(),

@@ -17,8 +17,9 @@ import { availabilityService, watchAvailability } from './availability.ts'
 import { Batching } from './batching.ts'
 import { type Engine, type EngineOptions, StopList } from './engine.ts'
 import { LastBarrier } from './last-barrier.ts'
-import { tellMembers, withAdviceToForget } from './members.ts'
+import { seatsIn, tellMembers, withAdviceToForget } from './members.ts'
 import { groupNameOf, type ReplicaPlan, type ServiceContext } from './plan.ts'
+import { watchDetails } from './watch/details.ts'
 import { serveWhenReady, watchWritable } from './watch/readiness.ts'
 import { openReplicated } from './replicated.ts'
 import { TransitionLog } from './watch/transition-log.ts'
@@ -111,6 +112,16 @@ async function serve<Body extends { readonly type: string }, M>(
     groupTimeMs: () => stateMachine.groupTime().unixMs,
     groupVersion: () => stateMachine.versions().group,
     metrics: engine.metrics,
+    details: watchDetails({
+      reads: engine.reads,
+      metrics: engine.metrics,
+      self,
+      members: () => seatsIn(ordered.status()) ?? members,
+      directory: engine.directory,
+      databaseUrl: engine.directory === undefined ? config.databaseUrl : undefined,
+      readBackupStatus: plan.readBackupStatus,
+      groupTimeMs: () => stateMachine.groupTime().unixMs,
+    }),
     lastCheck: () => engine.lastCheck(),
   }
   const service = plan.service(context)

@@ -4,13 +4,17 @@ import type { CheckStatus } from '../consistency-check/comparison.ts'
 import type { PassStatus } from '../consistency-check/passes.ts'
 import type { DataSettings, GroupStatus } from '../replicated-log.ts'
 import { stateVersion } from '../state-machine/versions.ts'
+import type { TransferProgress } from '../transfer/state-transfer.ts'
 import type { ServiceContext } from './plan.ts'
+import type { StatusDetails } from './watch/details.ts'
 
 /** `StatusRequest` and `StatusReply` of platform/rpc/shared.proto. */
-export type StatusRequest = { readonly metrics: boolean }
+export type StatusRequest = { readonly metrics: boolean; readonly details?: boolean }
 export type StatusReply = { readonly json: string; readonly metrics: string }
 
-export type ReplicaStatus = GroupStatus & {
+type Reported = GroupStatus & TransferProgress & StatusDetails
+
+export type ReplicaStatus = Reported & {
   readonly groupTimeMs: number
   /** The clock of this machine. Older versions do not tell. */
   readonly clockUnixMs?: number
@@ -28,13 +32,15 @@ export type ReplicaStatus = GroupStatus & {
 export async function statusReply(
   context: Pick<
     ServiceContext<never>,
-    'log' | 'groupTimeMs' | 'groupVersion' | 'metrics' | 'lastCheck'
+    'log' | 'groupTimeMs' | 'groupVersion' | 'metrics' | 'lastCheck' | 'details'
   >,
   request: StatusRequest,
 ): Promise<StatusReply> {
+  const details = request.details ? await context.details() : {}
   const lastCheck = context.lastCheck()
   const status: ReplicaStatus = {
     ...context.log.status(),
+    ...details,
     groupTimeMs: context.groupTimeMs(),
     clockUnixMs: Date.now(),
     stateVersion,

@@ -164,7 +164,7 @@ export async function readFileIfPresent(path: string): Promise<Buffer | undefine
 }
 
 /** Space that stays free for PostgreSQL and everything else on the same disk. */
-const reserveBytes = 256 * 1024 * 1024
+export const reserveBytes = 256 * 1024 * 1024
 
 /** Throws AppError UNAVAILABLE when the disk has no room for `sizeBytes` and the reserve. */
 export async function requireDiskSpace(directory: string, sizeBytes: number): Promise<void> {

@@ -31,7 +31,7 @@ type SpooledExport = {
 }
 
 /** The chunks need disk space, and their rows need about as much again in the database. */
-const diskSpaceFactor = 2
+export const diskSpaceFactor = 2
 
 export class Spool {
   readonly #directory: string

@@ -14,6 +14,7 @@ import { listenHttp } from '../../platform/http/listen.ts'
 import type { ReadinessReport } from '../../platform/http/probes.ts'
 import { isTrustedProxy } from '../../platform/http/rate-limit.ts'
 import { nextProcess, reportLoaded } from '../../platform/next-process.ts'
+import { watchCertificates } from '../../platform/observability/certificates.ts'
 import { createLogger, type Logger } from '../../platform/observability/log.ts'
 import { createMetrics, type Metrics } from '../../platform/observability/metrics.ts'
 import { createRequestLog } from '../../platform/observability/request-log.ts'
@@ -93,6 +94,7 @@ type ShopAppOptions = {
   readonly canBrowse?: () => Promise<boolean>
   readonly groupReads?: GroupReads
   readonly reasonsKey?: () => string
+  readonly certificates?: HttpAppOptions['certificates']
   readonly config: ShopAppConfig
   readonly site?: Site
   /** For routes that are not part of the API. */
@@ -118,13 +120,15 @@ export async function openShopProcess(
   const connected = connectToProductGroups({ groups: config.productGroups, ...shared })
   const { all: products, each: productGroups, feed } = connected
   const settings = createSettings(customers, config)
+  const metrics = createMetrics({ process: name })
   return {
     role,
     name,
     address: servers[index] as HostPort,
     config,
     logger,
-    metrics: createMetrics({ process: name }),
+    metrics,
+    certificates: watchCertificates(metrics, { tls: config.tls }),
     groups: { customers, products },
     sessions: createSessions(customers, role === 'seller' ? 'SELLER' : 'BUYER'),
     passwords: await createPasswords(config.argon2),
@@ -176,6 +180,7 @@ export function createShopApp(options: ShopAppOptions, addOperations: (api: Api)
     readiness,
     ...(canBrowse && { canBrowse }),
     ...(reasonsKey && { reasonsKey }),
+    ...(options.certificates && { certificates: options.certificates }),
     rateLimitPerAddress: config.rateLimits.perAddressPerSecond,
     trustedProxies: config.trustedProxies,
     inFlightMax: config.requestsMax,

@@ -12,6 +12,7 @@ import {
   hashSnapshot,
   openSnapshot,
 } from '../../../replication/state-machine/state-hash.ts'
+import { estimateStateSize } from '../../../replication/transfer/state-size.ts'
 import { connectTo, Places } from '../postgres/postgres-fixture.ts'
 import { TransferReplica, index, wanted } from './transfer-fixture.ts'
 import { fillState, productsState, smallState, type State } from './transfer-states.ts'
@@ -140,6 +141,27 @@ describe('the state of a replica', () => {
     expect((await fetched).index).toBe(41)
     await receiver.transfer.install(meta)
     expect(await receiver.hash()).toEqual(before)
+  })
+
+  it('has a size that can be estimated from a sample, also after rows were deleted', async () => {
+    const { admin } = source
+    // Each picture is stored apart from its row.
+    await admin.query(`
+      CREATE TABLE state.pictures AS SELECT n, decode(string_agg(md5(n || ' ' || part), ''), 'hex')
+        FROM generate_series(1, 300) n, generate_series(1, 200) part GROUP BY n;
+      INSERT INTO state.items SELECT -n, repeat('x', n % 200), n FROM generate_series(1, 20000) n`)
+    const expectEstimate = async (): Promise<void> => {
+      const { exportBytes } = await estimateStateSize(admin as never)
+      const { exportId } = await source.transfer.beginExport()
+      const newest = () => source.transfer.progress().stateExports?.at(-1)
+      await until(() => newest()?.kind === 'ready', `${exportId} is exported`)
+      expect(exportBytes / (newest()?.sizeBytes ?? 0)).toSatisfy(
+        (ratio) => ratio > 0.9 && ratio < 1.3,
+      )
+    }
+    await expectEstimate()
+    await admin.query('DELETE FROM state.pictures WHERE n > 30')
+    await expectEstimate()
   })
 
   it('is refused by a source that has applied too little, with the reason', async () => {

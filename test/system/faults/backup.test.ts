@@ -5,6 +5,7 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { createBuyerClient } from '../../../buyer/api.ts'
 import { existingCluster } from '../../../cluster/cluster.ts'
 import { whoNeedsSecret } from '../../../cluster/secrets/keep.ts'
+import { readStatus } from '../../../cluster/status/status.ts'
 import { PICTURE_MAX_BYTES } from '../../../common/pictures.ts'
 import { restore } from '../../../audit-and-recovery/backup/restore.ts'
 import { settle } from '../../../audit-and-recovery/settle/settle.ts'
@@ -29,6 +30,7 @@ afterAll(async () => {
   for (const cluster of clusters) await cluster.remove()
 })
 
+const patience = { timeout: 30_000, interval: 200 }
 const terms = { COMMISSION_PERCENT: '10', PAYOUT_HOLD_DAYS: '0' }
 
 async function start(replicas: string): Promise<TestCluster> {
@@ -55,6 +57,12 @@ async function backUp(cluster: TestCluster): Promise<{ path: string; contents: B
   // It is quiet, because this is not a terminal.
   expect(run).toEqual({ status: 0, stdout: '', stderr: '' })
   return { path, contents: await contentsOf(path) }
+}
+
+/** When each customers replica says that the last backup was made. */
+async function lastBackups({ directory }: TestCluster): Promise<unknown[]> {
+  const replicas = await readStatus(existingCluster(directory.path), 'customers')
+  return replicas.map(({ replication }) => replication?.backup?.lastAtMs)
 }
 
 /** Without what a restore adds, drops or advances, and what soon expires. */
@@ -152,8 +160,11 @@ describe('a backup of a busy marketplace', () => {
     const workload = await startWorkload(cluster.report, { sellers: 1, buyers: 4, restMs: 100 })
     await until(() => workload.acknowledged >= 100, 'people trade')
     await addLargestPicture(cluster)
+    await expect.poll(() => lastBackups(cluster), patience).toEqual([null])
     const busy = await backUp(cluster)
     await workload.stop()
+    await expect.poll(() => lastBackups(cluster), patience).toEqual([expect.any(Number)])
+    const recorded = await lastBackups(cluster)
     expect(workload.failures).toEqual([])
     expect(halfPurchases(busy.contents)).toEqual([])
 
@@ -162,6 +173,8 @@ describe('a backup of a busy marketplace', () => {
     paid = await payOut(cluster)
     store = await openStore(cluster, folder)
     await interruptPurchase(cluster, username)
+    // The one that has failed does not count.
+    await expect.poll(() => lastBackups(cluster), patience).toEqual(recorded)
     const latest = await backUp(cluster)
     await store.goOn()
     expect(openPurchases(latest.contents)).toBe(1)
@@ -189,6 +202,8 @@ describe('a backup of a busy marketplace', () => {
     const cluster = await start('3')
     const empty = existingCluster(cluster.directory.path)
     await expect(settle(empty, { json: false })).rejects.toThrow('customers group has no data')
+    // This must leave it empty.
+    await backUp(cluster)
     const early = (): Promise<void> => restore(empty, path, { keepPayments: true, json: false })
     await expect(early()).rejects.toThrow('./agora kill buyer-0')
     cluster.signal('buyer-0', 'SIGSTOP')

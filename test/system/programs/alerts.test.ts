@@ -45,8 +45,24 @@ const [down, spare] = ['warning AgoraProcessDown', 'critical AgoraNoMemberToSpar
 const [noWrites, noServer] = ['critical AgoraGroupTakesNoWrites', 'critical AgoraNoServer']
 const undelivered = 'warning AgoraFeedNotDelivered'
 
-/** What differs from a healthy cluster, and all alerts that fire after nine minutes of it. */
-const situations: [name: string, metrics: Metrics, firing: string[]][] = [
+/** Of a replica on this machine, in GB. */
+function disk(process: string, machine: string, ...[free, exported, transfer]: number[]): Metrics {
+  const labels = `{${of(process, process.replace(/-\d+$/, ''))},instance="${machine}:1"}`
+  const figures = Object.entries({ disk_free: free, export: exported, transfer })
+  return Object.fromEntries(
+    figures.map(([name, gb = 0]) => [`agora_replica_${name}_bytes${labels}`, constant(gb * 1e9)]),
+  )
+}
+const backupAge = (process: string, hours: number): Metrics => ({
+  [`agora_replica_backup_age_seconds{${of(process, 'customers')}}`]: constant(hours * 3_600),
+})
+const expiry = 'agora_certificate_expiry_timestamp_seconds{setting="TLS_CA"}'
+
+/**
+ * What differs from a healthy cluster, and all alerts that fire after nine minutes of it. With
+ * `isSlow`, after 90.
+ */
+const situations: [name: string, metrics: Metrics, firing: string[], isSlow?: true][] = [
   ['all is well', {}, []],
   ['one buyer server is left', processes('buyer', 'uddd'), [down]],
   ['no buyer server', processes('buyer', 'dddd'), [noServer, down]],
@@ -109,6 +125,47 @@ const situations: [name: string, metrics: Metrics, firing: string[]][] = [
     { [`agora_replica_disk_free_bytes${replica}`]: constant(9e8) },
     ['critical AgoraDiskAlmostFull'],
   ],
+  ['a transfer fits', disk('products-0', 'a', 26, 10, 20), [], true],
+  [
+    'a new member has no room for the state of the others',
+    { ...disk('products-0', 'a', 99, 10, 20), ...disk('products-1', 'b', 24, 0, 0.3) },
+    ['warning AgoraNoRoomForTransfer'],
+    true,
+  ],
+  ['a backup has only just taken space', disk('products-0', 'a', 16, 10, 20), []],
+  [
+    'a backup fits two machines',
+    { ...disk('products-0', 'a', 9, 4, 0), ...disk('products2-0', 'b', 9, 4, 0) },
+    [],
+    true,
+  ],
+  [
+    'a backup does not fit one machine',
+    { ...disk('products-0', 'a', 9, 4, 0), ...disk('products2-0', 'a', 9, 4, 0) },
+    ['warning AgoraNoRoomForBackup'],
+    true,
+  ],
+  ['the backup is old', backupAge('customers-0', 27), ['warning AgoraBackupOld']],
+  [
+    'one replica has missed the last backup',
+    { ...backupAge('customers-0', 27), ...backupAge('customers-1', 3) },
+    [],
+  ],
+  [
+    'the backup is old, and a new member has no data',
+    {
+      ...processes('customers', 'uuuur', 3),
+      ...backupAge('customers-0', 27),
+      ...backupAge('customers-4', 0),
+    },
+    ['warning AgoraBackupOld'],
+  ],
+  ['a certificate has 31 days left', { [expiry]: constant(31 * 86_400) }, []],
+  [
+    'a certificate has 29 days left',
+    { [expiry]: constant(29 * 86_400) },
+    ['warning AgoraCertificateExpires'],
+  ],
   [
     'a replica has diverged',
     { [`agora_replica_check_differing_members${replica}`]: constant(1) },
@@ -133,7 +190,7 @@ const situations: [name: string, metrics: Metrics, firing: string[]][] = [
   ['a receiver is gone', { 'agora_outlets_paused{receiver="r"}': constant(1) }, [undelivered]],
 ]
 
-function unitTest([name, metrics, firing]: (typeof situations)[number]): object {
+function unitTest([name, metrics, firing, isSlow]: (typeof situations)[number]): object {
   const input = Object.entries({ ...healthy, ...metrics })
   const expected = firing.map((one) => {
     const [severity, alert] = one.split(' ')
@@ -142,9 +199,9 @@ function unitTest([name, metrics, firing]: (typeof situations)[number]): object 
   const expr = 'max by (alertname, severity) (ALERTS{alertstate="firing"})'
   return {
     name,
-    interval: '15s',
+    interval: isSlow ? '150s' : '15s',
     input_series: input.map(([series, values]) => ({ series, values })),
-    promql_expr_test: [{ expr, eval_time: '9m', exp_samples: expected }],
+    promql_expr_test: [{ expr, eval_time: isSlow ? '90m' : '9m', exp_samples: expected }],
   }
 }
 

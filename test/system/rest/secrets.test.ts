@@ -269,6 +269,19 @@ describe('metrics', withOpenssl, () => {
   })
 })
 
+describe('certificates that expire in two days', withOpenssl, () => {
+  it('are in the status, but strangers do not hear of them', async () => {
+    await eventually(async () => {
+      const { stdout } = await cluster.agoraMeanwhile(['status'])
+      expect(stdout).toMatch(/CN=agora in TLS_CERT expires in 4\d hours.*\n.*renew.*buyer-0/)
+      expect(stdout).toMatch(/CN=Agora test authority in TLS_CA expires/)
+    })
+    const options = { httpsAgent: new Agent({ ca }), validateStatus: () => true }
+    const { data } = await axios.get(`${cluster.report.buyers[0]}/readyz`, options)
+    expect(Object.keys(data)).toEqual(['ready', 'checks'])
+  })
+})
+
 describe('secrets', withOpenssl, () => {
   it('in refused requests do not appear in the answers', async () => {
     const { badCard, badPassword, securityCode, expiration } = secrets
