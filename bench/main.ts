@@ -16,6 +16,8 @@ import { type MixName, mixes } from './marketplace/mixes.ts'
 import { besideHelp, besideOption } from './marketplace/setups.ts'
 import { measureInTurns } from './marketplace/turns.ts'
 import { consortiumBench } from './consortium/command.ts'
+import { historyBench } from './history/command.ts'
+import { spaceBench } from './history/space.ts'
 import { ledgerBench } from './ledger/command.ts'
 import { officeBench } from './office/command.ts'
 import { ordersBench } from './orders/command.ts'
@@ -72,6 +74,8 @@ export async function runBench(words: readonly string[]): Promise<number> {
     .addCommand(feedBench())
     .addCommand(spikeBench())
     .addCommand(overloadBench())
+    .addCommand(historyBench())
+    .addCommand(spaceBench())
     .addCommand(ordersBench())
     .addCommand(ledgerBench())
     .addCommand(officeBench())

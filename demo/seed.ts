@@ -18,7 +18,7 @@ import { setLegalDetails } from './legal-details.ts'
 import { setTerms } from './shipping.ts'
 import { stock } from './stock.ts'
 
-const itemsPerWarehouse = 10_000
+export const itemsPerWarehouse = 10_000
 
 /** Adds the demo items, or else `count` generated ones. Resolves with the exit code. */
 export async function runSeed(sellers: ServerAddresses, count?: number): Promise<number> {

@@ -99,6 +99,7 @@ export class NewCluster {
       SMTP_URL: '',
       PAYMENT_PROVIDER: 'mock',
       STRIPE_SECRET_KEY: '',
+      PICTURES_S3_URL: '',
     }
     const given = { ...inherited, PATH, ...generousLimits, ...unused, ...unset, ...setup.settings }
     this.#setup = setup
@@ -108,8 +109,8 @@ export class NewCluster {
     stops.add(() => this.#remove())
   }
 
-  /** As people do it: with `npm start`. */
-  async start(basePort: number): Promise<Target> {
+  /** As people do it: with `npm start`. `settings` are for this start only. */
+  async start(basePort: number, settings: Environment = {}): Promise<Target> {
     this.#signal.throwIfAborted()
     const { path } = this.#directory
     const readyFile = join(path, 'ready.json')
@@ -120,7 +121,7 @@ export class NewCluster {
       ['start', '--', ...flags, ...timeout, ...(this.#setup.flags ?? [])],
       {
         cwd: this.#setup.folder,
-        env: this.#settings,
+        env: { ...this.#settings, ...settings },
         stdio: ['ignore', 'ignore', 'pipe'],
         // Ctrl-C must end the bench, which then stops the cluster.
         detached: true,

@@ -2,6 +2,7 @@
  * Measures marketplaces in turns, because the speed of a machine changes by the minute. All of them
  * are started first. While one is measured, the others are paused.
  */
+import { setTimeout as sleep } from 'node:timers/promises'
 import { seed, seedGenerated } from '../../demo/seed.ts'
 import type { Report, Scope } from '../benchmark.ts'
 import { say } from '../command-line.ts'
@@ -24,7 +25,13 @@ export type MarketplaceFlags = {
 }
 
 /** `cluster`: only if it has to make way for others. */
-export type Side = { readonly name: string; readonly target: Target; readonly cluster?: NewCluster }
+export type Side = {
+  readonly name: string
+  readonly target: Target
+  readonly cluster?: NewCluster
+  /** Called when the measured time of a run begins. `run` resolves when it is over. */
+  readonly watch?: (run: Promise<unknown>) => Promise<void>
+}
 
 /** A cluster uses ports up to 90 above its first, and from 1,080 to 1,200 above. Five fit in between. */
 export const portsApart = 200
@@ -91,9 +98,11 @@ export async function measureLoad(
     await cluster?.pause()
   }
   for (let round = 1; round <= repeat; round += 1) {
-    for (const { name, cluster, crowd } of turns) {
+    for (const { name, cluster, crowd, watch } of turns) {
       cluster?.resume()
-      const measured = await crowd.run({ warmUpMs: settleMs, measuredMs: seconds * 1_000, signal })
+      const wait = () => sleep(seconds * 1_000, undefined, { signal }).catch(() => undefined)
+      const measuredMs = watch === undefined ? wait : () => watch(wait())
+      const measured = await crowd.run({ warmUpMs: settleMs, measuredMs, signal })
       await cluster?.pause()
       say(`${load}, ${name}, run ${round}: ${measured.summary.callsPerSecond.toFixed(0)} calls/s`)
       runs.push({ load, side: name, ...measured })
