@@ -10,6 +10,8 @@ type Given = {
   readonly isPaying?: boolean
   /** The open orders at each look. */
   readonly open?: number[][]
+  /** How long each call takes. */
+  readonly callMs?: number
   readonly fails?: Readonly<Record<string, AppError>>
 }
 
@@ -44,7 +46,11 @@ async function callsOf(given: Given): Promise<string[]> {
   })) as unknown as ProductGroup[]
   const onError = (error: unknown): void => void calls.push((error as AppError).code)
   const { signal } = new AbortController()
-  await new Eraser({ groups, productGroups, signal, onError }).round().catch(onError)
+  const clock = {
+    nowMs: () => calls.length * (given.callMs ?? 0),
+    sleep: async (durationMs: number) => void (durationMs > 0 && calls.push(`${durationMs} ms`)),
+  }
+  await new Eraser({ groups, productGroups, signal, clock, onError }).round().catch(onError)
   return calls
 }
 
@@ -74,4 +80,10 @@ it('does not end a deletion while a group is down', async () => {
 it('leaves the search for traces to the server that has begun it', async () => {
   const fails = { claim: new AppError('STALE_CLAIM') }
   expect(await callsOf({ deletion: 'erasing', fails })).toEqual(['look', 'claim', 'STALE_CLAIM'])
+})
+
+it('pauses between the steps through a table for nine times as long as they take', async () => {
+  const lastCalls = async (callMs: number) => (await callsOf({ callMs })).slice(-4)
+  expect(await lastCalls(20)).toEqual(['traces', '180 ms', 'traces', 'claim'])
+  expect(await lastCalls(5_000)).toEqual(['traces', '1000 ms', 'traces', 'claim'])
 })

@@ -10,6 +10,7 @@ export type Erasing = {
   /** Each of the groups that `groups.products` stands for. */
   readonly productGroups: readonly ProductGroup[]
   readonly signal: AbortSignal
+  readonly clock: { nowMs(): number; sleep(durationMs: number): Promise<void> }
   /** For an account that cannot go on now. The others do. */
   readonly onError: (error: unknown) => void
 }
@@ -20,6 +21,10 @@ const CALL_TIMEOUT_MS = 10_000
 const PAGE_LENGTH = 100
 const WAITING_MAX = 10_000
 const PAUSE_MAX_MS = 300_000
+/** Some steps go through whole tables. With this pause after each, they take a tenth of the time. */
+const PAUSE_PER_STEP_TIME = 9
+/** A step is bounded. One that seems long has waited for others. */
+const STEP_PAUSE_MAX_MS = 1_000
 
 const withDeadline = (): { deadline: Deadline } => ({
   deadline: { atUnixMs: Date.now() + CALL_TIMEOUT_MS },
@@ -64,7 +69,7 @@ export class Eraser {
     const { customers, products } = this.#options.groups
     this.#options.signal.throwIfAborted()
     const name = `${account.role} ${account.id}`
-    const nowMs = performance.now()
+    const nowMs = this.#options.clock.nowMs()
     const known = this.#waiting.get(name)
     if (isPaying || (known && nowMs < known.nextMs)) return false
     // First of all, so that no order can come after the answer below.
@@ -121,10 +126,14 @@ export class Eraser {
   }
 
   async #toTheEnd(take: (step: Step) => Promise<{ readonly nextCursor: string }>): Promise<void> {
-    let cursor = ''
-    do {
-      this.#options.signal.throwIfAborted()
+    const { clock, signal } = this.#options
+    for (let cursor = ''; ; ) {
+      signal.throwIfAborted()
+      const startedAtMs = clock.nowMs()
       cursor = (await take({ context: unkeyedContext(), cursor })).nextCursor
-    } while (cursor !== '')
+      if (cursor === '') return
+      const stepMs = clock.nowMs() - startedAtMs
+      await clock.sleep(Math.min(PAUSE_PER_STEP_TIME * stepMs, STEP_PAUSE_MAX_MS))
+    }
   }
 }

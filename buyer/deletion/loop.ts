@@ -25,7 +25,11 @@ export async function eraseDeletedAccounts(
     if (!signal.aborted && !willPass(error))
       logger.error({ err: error }, 'a deleted account cannot be erased')
   }
-  const eraser = new Eraser({ groups, productGroups, signal, onError })
+  const clock = {
+    nowMs: () => performance.now(),
+    sleep: (durationMs: number) => sleep(durationMs, undefined, { signal }),
+  }
+  const eraser = new Eraser({ groups, productGroups, signal, clock, onError })
   // At a moment when the recovery asks, too, so that an idle group wakes only once.
   const roundMs = count * RECOVERY_INTERVAL_MS
   while (!signal.aborted) {

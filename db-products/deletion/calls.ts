@@ -19,28 +19,49 @@ const ORDERS_NAMED_MAX = 20
 /** No shipment ever reaches the copy of an order that its partner does not share. */
 const isOpenSql = "state = 'open' AND (origin IS NULL OR sharing IS NOT NULL)"
 
-const openOrdersSql = (owner: string): string => `
-  SELECT coalesce(jsonb_agg(id ORDER BY id), '[]') AS "orderIds" FROM (
+/**
+ * A seller may have very many orders, so each condition uses a partial index. `+ 0` keeps the
+ * planner from the index of all the seller's orders.
+ */
+const openOrdersSql = {
+  buyer: `
     SELECT id FROM state.seller_orders
-    WHERE ${owner} = $1 AND (${isOpenSql} OR has_open_return OR is_due OR ${IS_DISPUTED})
-    LIMIT ${ORDERS_NAMED_MAX}
-  ) AS open`
+    WHERE buyer_id = $1 AND (${isOpenSql} OR has_open_return OR is_due OR ${IS_DISPUTED})`,
+  seller: [
+    `seller_id = $1 AND ${isOpenSql}`,
+    'seller_id = $1 AND has_open_return',
+    'seller_id + 0 = $1 AND is_due',
+    `seller_id + 0 = $1 AND ${IS_DISPUTED}`,
+  ]
+    .map((one) => `(SELECT id FROM state.seller_orders WHERE ${one} LIMIT ${ORDERS_NAMED_MAX})`)
+    .join(' UNION '),
+} as const
+
+const orderIdsSql = (role: keyof typeof openOrdersSql): string => `
+  SELECT coalesce(jsonb_agg(id ORDER BY id), '[]') AS "orderIds"
+  FROM (SELECT id FROM (${openOrdersSql[role]}) AS found LIMIT ${ORDERS_NAMED_MAX}) AS open`
 
 const amountSql = (name: string): string => `coalesce((totals ->> '${name}')::numeric, 0)`
 
-/** One statement each, so that units cannot slip through while a hold becomes an order. */
+const hasBalanceSql = `
+  SELECT EXISTS (
+    SELECT FROM state.balances
+    WHERE seller_id = $1 AND (totals ? 'inTransit' OR ${amountSql('pending')} + ${amountSql('available')} <> 0)
+  ) AS "hasBalance"`
+
+/**
+ * One statement each, so that units cannot slip through while a hold becomes an order. It is asked
+ * again and again while orders or a balance are open, so a seller's items are read only after that.
+ */
 const openBusinessSql = {
-  buyer: `SELECT *, false AS "holdsUnits", false AS "hasBalance" FROM (${openOrdersSql('buyer_id')}) AS orders`,
+  buyer: `SELECT *, false AS "holdsUnits", false AS "hasBalance" FROM (${orderIdsSql('buyer')}) AS orders`,
   seller: `
-    SELECT *, "orderIds" = '[]' AND (
+    SELECT *, "orderIds" = '[]' AND NOT "hasBalance" AND (
       EXISTS (SELECT FROM state.items WHERE seller_id = $1 AND held > 0) OR EXISTS (
         SELECT FROM state.store_orders
         WHERE seller_id = $1 AND state IN ('waiting', 'offered', 'accepted', 'warehouse')
-      )) AS "holdsUnits", EXISTS (
-        SELECT FROM state.balances
-        WHERE seller_id = $1 AND (totals ? 'inTransit' OR ${amountSql('pending')} + ${amountSql('available')} <> 0)
-      ) AS "hasBalance"
-    FROM (${openOrdersSql('seller_id')}) AS orders`,
+      )) AS "holdsUnits"
+    FROM (${orderIdsSql('seller')}) AS orders, (${hasBalanceSql}) AS balance`,
 } as const
 
 export const deletionCalls = {

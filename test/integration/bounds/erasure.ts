@@ -142,13 +142,20 @@ export function erasureTests(postgres: () => Postgres): void {
     }
 
     await must(reserve('last', 4), { type: 'confirm', purchaseId: 'last', makesOrders: true })
-    const openOrders = async () => {
+    const openOrders = async (role: 'buyer' | 'seller' = 'buyer', id = 4) => {
       const source = { pool: client as never, rows: noCommittedRows }
-      const request = { account: { role: 'buyer', id: 4 } } as const
+      const request = { account: { role, id } }
       return (await deletionCalls.getOpenBusiness.answer(request, source, {} as never)).orderIds
     }
-    await client.query('UPDATE state.seller_orders SET is_due = false')
+    await client.query(`
+      UPDATE state.seller_orders SET is_due = id = 1, has_open_return = id IN (2, 204),
+        disputes = CASE id WHEN 3 THEN '[{"state": "open"}]'::jsonb END`)
+    expect(await openOrders('seller', 7)).toEqual([1, 2, 3, 204])
+    await client.query(
+      'UPDATE state.seller_orders SET is_due = false, has_open_return = false, disputes = NULL',
+    )
     expect(await openOrders()).toEqual([204])
+    expect(await openOrders('seller', 7)).toEqual([204])
     // As the copy of an order at a partner of 0.2.0, which stays open for ever.
     await client.query(`UPDATE state.seller_orders SET origin = '{}' WHERE id = 204`)
     expect(await openOrders()).toEqual([])
