@@ -24,7 +24,7 @@ const secret = 'the secret of both marketplaces'
 const ports = { sud: firstPort, nord: firstPort + 250, bench: firstPort + 1_500 }
 
 /** Keys that appear only if the machine is slow at the wrong moment. */
-const byChance = /\.summary\.errors\.|\.replication\.reason$|\.damped$/
+const byChance = /\.summary\.errors\.|\.replication\.reason$|\.damped$|\.checkPass\.current/
 
 type Name = 'sud' | 'nord'
 
