@@ -75,10 +75,12 @@ const withoutStripe = {
   STRIPE_SECRET_KEY: '',
   STRIPE_WEBHOOK_SECRET: '',
 }
+const withoutBucketKeys = { PICTURES_S3_ACCESS_KEY: '', PICTURES_S3_SECRET_KEY: '' }
 
 /**
  * The environment for the processes of a group, with their part of the secret. Only buyer servers
- * send mail and call Stripe, so only they get the secrets for that.
+ * send mail and call Stripe, so only they get the secrets for that. Likewise, only products replicas
+ * call the object store.
  */
 export function environmentOf(
   { environment, config }: Cluster,
@@ -89,6 +91,7 @@ export function environmentOf(
     ...environment,
     CLUSTER_SECRET,
     ...(group !== 'buyers' && { ...withoutMail, ...withoutStripe }),
+    ...(group !== 'products' && withoutBucketKeys),
   }
 }
 

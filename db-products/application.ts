@@ -15,6 +15,7 @@ import { enterSlot, skipNumbers } from './numbers.ts'
 import { markMoreItems } from './office/marking.ts'
 import { restoreOrders } from './orders/cancel.ts'
 import { remindAnew, remindSellers } from './orders/reminders.ts'
+import { postponePruning, restoreGeneration } from './pictures/generations.ts'
 import { keepCounterInMemory } from './search/follower.ts'
 import { postpone, routeDueOrders } from './stores/orders.ts'
 import { restoreStores } from './stores/restored.ts'
@@ -61,6 +62,7 @@ export function productsApplication(currency: string, group = 1): Application<Pr
       await postpone(tables, byMs)
       await postponeReleases(tables, byMs)
       await postponeWaits(tables, byMs)
+      await postponePruning(tables, byMs)
       await remindAnew(tables)
     },
     audit: productsViews,
@@ -70,6 +72,7 @@ export function productsApplication(currency: string, group = 1): Application<Pr
       await restoreStores(gap, tables)
       await pausePartners(tables)
       await restoreOrders(tables)
+      await restoreGeneration(tables)
       await restoreMails(gap, tables)
       await restoreLedger({ gap, atMs }, tables)
     },

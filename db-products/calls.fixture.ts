@@ -74,7 +74,7 @@ export async function run<Command extends ProductsCommand>(
   clockMs += 1
   const before = structuredClone(tables.contents())
   const outcome = await apply(command, tables, clockMs)
-  if (!outcome.ok) expect(tables.contents()).toEqual(before)
+  if (!outcome.ok) expect(structuredClone(tables.contents())).toEqual(before)
   return outcome as Outcome<ValueOf<DeclarationOf<Command>>>
 }
 

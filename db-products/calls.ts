@@ -35,6 +35,7 @@ import { orderQueries } from './orders/queries.ts'
 import { refundingCalls } from './orders/refund-calls.ts'
 import { orderRefundCalls } from './orders/refunds.ts'
 import { returnCalls } from './orders/returns.ts'
+import { bucketCalls } from './pictures/bucket-calls.ts'
 import { pictureCalls } from './pictures/calls.ts'
 import { bookmarkCalls } from './portals/bookmarks.ts'
 import { clientCalls } from './portals/clients.ts'
@@ -63,6 +64,7 @@ export const productsCalls = {
   ...itemQueries,
   ...renewalQueries,
   ...pictureCalls,
+  ...bucketCalls,
   ...searchCalls,
   ...reservationCalls,
   ...saleQueries,

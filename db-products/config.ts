@@ -9,6 +9,7 @@ import {
 import type { ProcessConfig } from '../platform/config.ts'
 import { currencyConfig } from '../platform/currency-config.ts'
 import type { ConfigReader } from '../platform/config-reader.ts'
+import type { BucketConfig } from '../platform/object-store/s3-client.ts'
 import {
   localMembers,
   raftConfig,
@@ -40,6 +41,35 @@ export function productsReplicaConfig(read: ConfigReader) {
     ...raftConfig(read),
     ...currencyConfig(read),
     saleTerms: saleTermsConfig(read),
+    pictureBucket: bucketConfig(read),
+  }
+}
+
+export function bucketUrl(read: ConfigReader): string | undefined {
+  const url = read.url('PICTURES_S3_URL', ['https', 'http'])
+  if (url === undefined || /^https?:\/\/[^/@?#]+(\/[\w.-]+)?\/?$/.test(url)) return url
+  read.refuse('PICTURES_S3_URL', 'the URL of a bucket, without a login, a folder or a query')
+  return undefined
+}
+
+/** Machines without a products replica have no keys, so only `requireBucketKeys` insists on them. */
+function bucketConfig(read: ConfigReader): BucketConfig | undefined {
+  const url = bucketUrl(read)
+  const [accessKey = '', secretKey = ''] = bucketKeys.map((name) => read.optional(name))
+  if (accessKey !== '' || secretKey !== '') requireBucketKeys(read)
+  const region = read.optional('PICTURES_S3_REGION') ?? 'us-east-1'
+  if (!/^[\w-]+$/.test(region)) read.refuse('PICTURES_S3_REGION', 'a name such as eu-central-1')
+  return url === undefined ? undefined : { url, region, accessKey, secretKey }
+}
+
+const bucketKeys = ['PICTURES_S3_ACCESS_KEY', 'PICTURES_S3_SECRET_KEY']
+
+export function requireBucketKeys(read: ConfigReader): void {
+  if (bucketUrl(read) === undefined) return
+  for (const name of bucketKeys) {
+    if (!/^[!-~]+$/.test(read.optional(name) ?? '')) {
+      read.refuse(name, 'a key of the object store, because PICTURES_S3_URL is set')
+    }
   }
 }
 

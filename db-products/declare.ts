@@ -5,6 +5,7 @@
 import { declarersFor } from '../replication/replica/declarations.ts'
 import type { Route } from './groups/route.ts'
 import type { SaleTerms } from './ledger/worth.ts'
+import type { PictureStore } from './pictures/store.ts'
 import type { IndexFollower } from './search/follower.ts'
 
 /** What shapes, replies and answers know besides the rows. Effects must do without it. */
@@ -17,6 +18,7 @@ export type Context = {
   /** The data version in which the group writes commands. */
   groupVersion(): number
   readonly follower: IndexFollower
+  readonly pictures: PictureStore
 }
 
 export const { command, query } = declarersFor<Context, Route>()

@@ -7,10 +7,13 @@ import { productGroupName } from '../common/product-groups.ts'
 import { loadConfigOrExit } from '../platform/config.ts'
 import { membersAtStart } from '../replication/replica/members.ts'
 import { memberFromArguments, orExit, runReplica } from '../replication/replica/run.ts'
-import { productsReplicaConfig } from './config.ts'
+import { productsReplicaConfig, requireBucketKeys } from './config.ts'
 import { productsReplica } from './replica.ts'
 
-const config = loadConfigOrExit(productsReplicaConfig)
+const config = loadConfigOrExit((read) => {
+  requireBucketKeys(read)
+  return productsReplicaConfig(read)
+})
 const argv = process.argv.slice(2)
 const number = argv[0] === '--group' ? Number(argv.splice(0, 2)[1]) : 1
 const configured = config.productGroups[number - 1]

@@ -1,6 +1,7 @@
 /** A replica of the products group: its state machine, its protocol (Raft), and its service. */
 import type { Member } from '../common/host-port.ts'
 import { productGroupName } from '../common/product-groups.ts'
+import { openBucket } from '../platform/object-store/bucket.ts'
 import type { RaftMessage } from '../replication/raft/types.ts'
 import type { ReplicaPlan } from '../replication/replica/plan.ts'
 import { openRaft } from '../replication/transport/grpc-raft.ts'
@@ -28,6 +29,7 @@ export function productsReplica(
 ): ReplicaPlan<ProductsCommand, RaftMessage> {
   const group = 'products'
   const { currency, currencyDecimals } = config
+  const bucket = config.pictureBucket && openBucket(config.pictureBucket)
   return {
     group,
     groupName: productGroupName(number),
@@ -39,7 +41,8 @@ export function productsReplica(
     prices: { config, exampleSql: examplePriceSql },
     application: productsApplication(currency, number),
     openProtocol: (seat) => openRaft(group, seat, config),
-    service: (parts) => productsService(parts, { currency, terms: config.saleTerms }, number),
+    service: (parts) =>
+      productsService(parts, { currency, terms: config.saleTerms, bucket }, number),
     readSettings,
     protoFiles: [productsProto, portalsGroupProto, consortiumProto],
   }

@@ -78,6 +78,29 @@ CREATE TABLE IF NOT EXISTS state.pictures (
   bytes bytea NOT NULL
 );
 
+-- The pictures that are in a bucket instead. pictures/tables.ts explains this table and the next two.
+CREATE TABLE IF NOT EXISTS state.picture_objects (
+  hash       text COLLATE "C" PRIMARY KEY,
+  type       text COLLATE "C" NOT NULL,
+  generation text COLLATE "C" NOT NULL
+);
+
+CREATE TABLE IF NOT EXISTS state.released_objects (
+  hash           text COLLATE "C",
+  generation     text COLLATE "C",
+  released_at_ms bigint NOT NULL,
+  PRIMARY KEY (hash, generation)
+);
+CREATE INDEX IF NOT EXISTS released_objects_by_time ON state.released_objects (released_at_ms);
+
+CREATE TABLE IF NOT EXISTS state.picture_generation (
+  one        boolean PRIMARY KEY CHECK (one),
+  owner      text COLLATE "C",
+  number     bigint NOT NULL,
+  inherited  jsonb NOT NULL,
+  taken_over jsonb NOT NULL
+);
+
 -- How many items have a picture; a listing counts as one. Apart from its bytes, so that counting
 -- does not write them again.
 CREATE TABLE IF NOT EXISTS state.picture_uses (

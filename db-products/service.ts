@@ -1,5 +1,6 @@
 /** The three gRPC services of a replica, made of the declared calls. */
-import { slotStart } from '../common/product-groups.ts'
+import { productGroupName, slotStart } from '../common/product-groups.ts'
+import type { Bucket } from '../platform/object-store/bucket.ts'
 import { CostlyCalls } from '../replication/replica/costly-calls.ts'
 import { serviceOf } from '../replication/replica/handlers.ts'
 import type { ReplicaService, ServiceContext } from '../replication/replica/plan.ts'
@@ -7,22 +8,30 @@ import { portalsGroupDefinition, productsDefinition } from './api.ts'
 import { consortiumCalls, portalCalls, productsCalls, type ProductsCommand } from './calls.ts'
 import { consortiumDefinition } from './consortium/books.ts'
 import type { Context } from './declare.ts'
+import { PictureStore } from './pictures/store.ts'
 import { IndexFollower } from './search/follower.ts'
 
 export function productsService(
   replica: ServiceContext<ProductsCommand>,
-  { currency, terms }: Pick<Context, 'currency' | 'terms'>,
+  {
+    currency,
+    terms,
+    bucket,
+  }: Pick<Context, 'currency' | 'terms'> & { readonly bucket?: Bucket | undefined },
   group = 1,
 ): ReplicaService {
   const follower = new IndexFollower(replica.reads, slotStart(group))
+  const costlyReads = new CostlyCalls()
+  const groupName = productGroupName(group)
   const context: Context = {
     currency,
     terms,
     follower,
+    pictures: new PictureStore(replica, { bucket, groupName, costlyReads }),
     groupTimeMs: () => replica.groupTimeMs(),
     groupVersion: () => replica.groupVersion(),
   }
-  const serving = { replica, context, costlyReads: new CostlyCalls() }
+  const serving = { replica, context, costlyReads }
   return {
     ...serviceOf(productsDefinition(), productsCalls, serving),
     others: [

@@ -1,5 +1,6 @@
 import type { ConfigReader } from '../platform/config-reader.ts'
 import { itemLimits } from '../common/listings.ts'
+import { bucketUrl } from '../db-products/config.ts'
 import { shopConfig } from '../roles/config.ts'
 
 export type SellerConfig = ReturnType<typeof sellerConfig>
@@ -7,6 +8,8 @@ export type SellerConfig = ReturnType<typeof sellerConfig>
 export function sellerConfig(read: ConfigReader) {
   const fallback = '127.0.0.1:5000,127.0.0.1:5005,127.0.0.1:5010,127.0.0.1:5015'
   const { itemNameMax, keywordsMax, keywordLengthMax } = itemLimits
+  // In a bucket, 2,000 items with four of the largest pictures fit.
+  const picturesMiB = bucketUrl(read) === undefined ? 200 : 2_048
   return {
     sellerServers: read.servers('SELLER_SERVERS', fallback),
     ...shopConfig(read),
@@ -19,6 +22,6 @@ export function sellerConfig(read: ConfigReader) {
     /** Items of a seller. 0: any number. */
     itemsMax: read.integer('ITEMS_MAX', 100_000, [0, 1_000_000_000]),
     /** For all pictures of a seller. 0: no limit. */
-    picturesMaxBytes: read.integer('PICTURES_MAX_MIB', 200, [0, 1_000_000]) * 2 ** 20,
+    picturesMaxBytes: read.integer('PICTURES_MAX_MIB', picturesMiB, [0, 1_000_000]) * 2 ** 20,
   }
 }

@@ -73,6 +73,8 @@ export function addAfterRestoreCommand(program: Command): void {
         say(`You can start Agora. New ids leave a gap of ${gap}, and open orders wait.`)
         say(aboutPayouts)
         say(aboutVariables)
+        if (config.pictureBucket)
+          say('Once it runs, check the bucket: ./agora items check-pictures')
       })
     })
 }

@@ -33,6 +33,7 @@ import {
   refuseBuyerServers,
 } from './lost-time.ts'
 import { inBatches, PaymentLedger } from './payments.ts'
+import { nameMissingPictures } from './pictures.ts'
 import { readBackup } from './read.ts'
 
 export type Contents = {
@@ -73,6 +74,7 @@ export async function restore(
   if (wasRestored) say('This backup was restored here already. Only the purchases are settled.')
   if (mustSettle) await settle(cluster, options)
   else if (options.json) printResult(options, nothingSettled, '')
+  await nameMissingPictures(cluster, contents.totals)
 }
 
 /** Stripe is never restored, so it is like a ledger that is kept. */

@@ -65,7 +65,7 @@ const bare = [
 const secretVariables = [
   ...['CLUSTER_SECRET', 'CLUSTER_SECRET_CHANGED', 'PAYMENT_API_KEY', 'PAYMENT_URL', 'TLS_KEY'],
   ...['DATABASE_URL', 'MQTT_URL', 'SMTP_URL', 'WEBHOOK_URLS', 'WEBHOOK_SECRET'],
-  ...['PORTAL_KEYS', 'PARTNER_KEYS', 'FEED_KEYS'],
+  ...['PORTAL_KEYS', 'PARTNER_KEYS', 'FEED_KEYS', 'PICTURES_S3_URL'],
   ...['ENDPOINT', 'HEADERS', 'CLIENT_KEY'].flatMap((option) => [
     `OTEL_EXPORTER_OTLP_${option}`,
     `OTEL_EXPORTER_OTLP_TRACES_${option}`,
@@ -133,6 +133,18 @@ it('only buyer servers get the mail server', () => {
   const given = { SMTP_URL: 'smtps://me:Ab3xY9@mail.example', MAIL_FROM: 'shop@shop.example' }
   const knowsIt = (group: Group) => load({ ...given, ...environmentOf(cluster, group) }).mail.smtp
   expect(groups.filter(knowsIt)).toEqual(['buyers'])
+})
+
+it('only products replicas get the keys of the bucket', () => {
+  const cluster = { config: load({}), directory: new ClusterDirectory('data'), environment: {} }
+  const given = {
+    PICTURES_S3_URL: 'http://127.0.0.1:1/pictures',
+    PICTURES_S3_ACCESS_KEY: 'me',
+    PICTURES_S3_SECRET_KEY: 'Ab3xY9',
+  }
+  const keyOf = (group: Group) =>
+    load({ ...given, ...environmentOf(cluster, group) }).pictureBucket?.secretKey
+  expect(groups.filter(keyOf)).toEqual(['products'])
 })
 
 it("only buyer servers get Stripe's secrets", () => {

@@ -1,11 +1,9 @@
 /** The calls that change the pictures of an item, and with which servers fetch one. */
-import { createHash } from 'node:crypto'
 import { z } from 'zod'
 import type { Deadline } from '../../common/deadline.ts'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { PICTURES_MAX } from '../../common/listings.ts'
 import { PICTURE_MAX_BYTES, pictureTypes } from '../../common/pictures.ts'
-import { findRows } from '../../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { command, query } from '../declare.ts'
 import * as field from '../fields.ts'
@@ -16,8 +14,8 @@ import { itemsOfListing } from '../items/listings.ts'
 import { itemReply } from '../items/messages.ts'
 import { edited, findItem, prefetchItem } from '../items/rows.ts'
 import { type ItemRow, items } from '../items/tables.ts'
-import { pictures } from './tables.ts'
-import { exchangePictures, storePicture, type Uploader } from './uses.ts'
+import { sha256 } from './store.ts'
+import { exchangePictures, type NewPicture, storePicture, type Uploader } from './uses.ts'
 
 /** The seller servers have checked that the bytes are of this type. */
 const picture = z
@@ -27,11 +25,13 @@ const picture = z
       error: `must be 1 to ${PICTURE_MAX_BYTES} bytes`,
     }),
   })
-  .transform(({ type, bytes }) => ({
-    hash: createHash('sha256').update(bytes).digest('hex'),
-    type,
-    base64: bytes.toString('base64'),
-  }))
+  .transform(
+    ({ type, bytes }): NewPicture => ({
+      hash: sha256(bytes),
+      type,
+      base64: bytes.toString('base64'),
+    }),
+  )
 
 const upload = z
   .object({ ...field.ownItem, picture, picturesMaxBytes: field.picturesMaxBytes })
@@ -40,6 +40,8 @@ const upload = z
 const replacement = z
   .object({ itemId: field.itemReference, hash: field.pictureHash, picture })
   .transform(field.withItem)
+
+const client = z.object({ address: z.string(), accountId: z.number() }).nullish()
 
 /** Each variant of the listing is written again. */
 const costlyFor = ({ sellerId }: { readonly sellerId: number }): number => sellerId
@@ -52,11 +54,13 @@ export const pictureCalls = {
     route: 'item',
     refusals: ['ITEM_NOT_FOUND', 'VERSION_MISMATCH', 'QUANTITY_LIMIT'],
     shape: upload,
+    submitWith: (submission, { pictures }) => pictures.upload(submission),
     costlyFor,
     prefetch: prefetchItem,
     apply: (command, tables) =>
       edited(command, tables, async (item) => {
-        await storePicture(command.picture, tables)
+        const refusal = await storePicture(command.picture, tables)
+        if (refusal !== undefined) return refusal
         const hashes = [command.picture.hash, ...item.pictures.slice(1)]
         return withPictures(item, hashes, command, tables)
       }),
@@ -70,6 +74,7 @@ export const pictureCalls = {
     route: 'item',
     refusals: ['ITEM_NOT_FOUND', 'VERSION_MISMATCH', 'QUANTITY_LIMIT'],
     shape: upload,
+    submitWith: (submission, { pictures }) => pictures.upload(submission),
     costlyFor,
     prefetch: prefetchItem,
     apply: (command, tables) =>
@@ -79,7 +84,8 @@ export const pictureCalls = {
           const message = `An item can have at most ${PICTURES_MAX} pictures`
           return refuse('QUANTITY_LIMIT', { message })
         }
-        await storePicture(command.picture, tables)
+        const refusal = await storePicture(command.picture, tables)
+        if (refusal !== undefined) return refusal
         // Results show the fields of data version 10 only for an item that has details.
         const detailed = { ...item, details: item.details ?? {} }
         return withPictures(detailed, [...item.pictures, hash], command, tables)
@@ -110,6 +116,7 @@ export const pictureCalls = {
     callers: [],
     route: 'item',
     shape: replacement,
+    submitWith: (submission, { pictures }) => pictures.upload(submission),
     prefetch: prefetchItem,
     apply: replacePicture,
     reply: (replaced) => replaced,
@@ -118,11 +125,11 @@ export const pictureCalls = {
   getPicture: query({
     callers: ['sellers', 'buyers'],
     route: getFromAnyGroup,
-    shape: z.object({ hash: field.pictureHash }),
-    isCostly: true,
-    async answer(key, source) {
-      const [found = null] = await findRows(source, pictures, [key])
-      return { picture: found }
+    shape: z.object({ hash: field.pictureHash, context: client }),
+    async answer({ hash, context }, source, { pictures }) {
+      return {
+        picture: await pictures.find(hash, context ?? { address: '', accountId: 0 }, source),
+      }
     },
   }),
 }
@@ -138,7 +145,8 @@ async function replacePicture(
   const item = await findItem(reference, tables)
   // A copy only names the pictures that its partner stores.
   if (item?.origin !== null || !item.pictures.includes(hash)) return succeed({ isReplaced: false })
-  await storePicture(picture, tables)
+  const refusal = await storePicture(picture, tables)
+  if (refusal !== undefined) return refusal
   const hashes = item.pictures.map((one) => (one === hash ? picture.hash : one))
   const seller = { sellerId: item.seller_id, picturesMaxBytes: 0 }
   const changed = await withPictures(item, hashes, seller, tables)

@@ -8,27 +8,40 @@ import type { PictureType } from '../../common/pictures.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { refuseField } from '../items/outcomes.ts'
 import { countForSeller, findSeller } from '../sellers/counts.ts'
-import { pictures, pictureUses } from './tables.ts'
+import { refuseIfEnded, releaseObject, useObject } from './generations.ts'
+import { pictureObjects, pictures, pictureUses } from './tables.ts'
 
-/** A picture as a command has it. */
-export type NewPicture = {
-  readonly hash: string
-  readonly type: PictureType
-  readonly base64: string
-}
+/** A picture as a command has it: with its bytes, or as an object in the bucket. */
+export type NewPicture = { readonly hash: string; readonly type: PictureType } & (
+  | { readonly base64: string }
+  | { readonly sizeBytes: number; readonly generation: string }
+)
 
 /** `picturesMaxBytes`: for all pictures of the seller. 0: no limit. */
 export type Uploader = { readonly sellerId: number; readonly picturesMaxBytes: number }
 
 /** Without a user yet. The same command must give it one, or be refused. */
 export async function storePicture(
-  { hash, type, base64 }: NewPicture,
+  picture: NewPicture,
   tables: TableSession,
-): Promise<void> {
-  if ((await tables.get(pictureUses, { hash })) !== undefined) return
-  const bytes = Buffer.from(base64, 'base64')
-  tables.put(pictures, { hash, type, bytes })
-  tables.put(pictureUses, { hash, size_bytes: bytes.length, items: 0 })
+): Promise<Outcome<never> | undefined> {
+  const { hash, type } = picture
+  const isNew = (await tables.get(pictureUses, { hash })) === undefined
+  if ('base64' in picture) {
+    if (!isNew) return undefined
+    const bytes = Buffer.from(picture.base64, 'base64')
+    tables.put(pictures, { hash, type, bytes })
+    tables.put(pictureUses, { hash, size_bytes: bytes.length, items: 0 })
+    return undefined
+  }
+  const refusal = await refuseIfEnded(picture.generation, tables)
+  if (refusal !== undefined) return refusal
+  if (isNew) tables.put(pictureUses, { hash, size_bytes: picture.sizeBytes, items: 0 })
+  // The newer object wins, so uploading a lost picture repairs it. A row keeps its bytes, because
+  // nobody has read this object back.
+  const former = await tables.get(pictureObjects, { hash })
+  if (isNew || former) await useObject({ ...picture, type: former?.type ?? type }, tables)
+  return undefined
 }
 
 type Exchange = { readonly released: readonly string[]; readonly taken: readonly string[] }
@@ -98,6 +111,7 @@ async function countUse(
   else {
     tables.remove(pictureUses, { hash })
     tables.remove(pictures, { hash })
+    await releaseObject(hash, tables)
   }
   await countForSeller(sellerId, { picture_bytes: more * uses.size_bytes }, tables)
 }

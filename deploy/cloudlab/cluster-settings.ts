@@ -55,6 +55,8 @@ const addressVariable =
   /^((CUSTOMER|PRODUCT)_DBS(_\d)?|(SELLER|BUYER)_SERVERS|PAYMENT_URL|\w+_PORTALS)$/
 /** A machine has these only while it has buyer servers. See hosts_for in deploy.sh. */
 const buyersVariable = /^(SMTP_URL|MAIL_FROM|PAYMENT_PROVIDER|STRIPE_\w+)$/
+/** And these only while it has products replicas. */
+const productsVariable = /^PICTURES_S3_\w+_KEY$/
 
 /**
  * The lists of addresses that the processes of a group must be restarted for. They learn the members
@@ -83,7 +85,9 @@ export function settingsReadBy(
   settings: Readonly<Record<string, string>>,
 ): [string, string][] {
   const read = addressesReadBy(group, settings)
-  const isForOthers = (name: string): boolean => group !== 'buyers' && buyersVariable.test(name)
+  const isForOthers = (name: string): boolean =>
+    (group !== 'buyers' && buyersVariable.test(name)) ||
+    (group !== 'products' && productsVariable.test(name))
   return Object.entries(settings).filter(([name]) =>
     addressVariable.test(name) ? read.includes(name) : !isForOthers(name),
   )

@@ -45,13 +45,17 @@ restart() { on "$1" "$bootstrap services"; }
 start() { on "$1" "$bootstrap services ready"; }
 
 # The hosts file for a machine with these processes. Only buyer servers need the secrets of the mail
-# server and of Stripe. Their lines stay as empty ones, because messages name lines by their numbers.
+# server and of Stripe, and only products replicas the keys of the bucket. The lines stay as empty
+# ones, because messages name lines by their numbers.
 hosts_for() {
   local start=$'^(\357\273\277)?[ \t]*(export[ \t]+)?' value=$'[ \t]*=[^\r]*'
-  if [[ " $1" = *" buyer-"* ]]; then
+  local unneeded=
+  [[ " $1" = *" buyer-"* ]] || unneeded='|SMTP_URL|MAIL_FROM|PAYMENT_PROVIDER|STRIPE_[A-Z_]+'
+  [[ " $1" = *" products"* ]] || unneeded+='|PICTURES_S3_[A-Z]+_KEY'
+  if [ -z "$unneeded" ]; then
     cat "$hosts"
   else
-    LC_ALL=C sed -E "s/$start(SMTP_URL|MAIL_FROM|PAYMENT_PROVIDER|STRIPE_[A-Z_]+)$value//" "$hosts"
+    LC_ALL=C sed -E "s/$start(${unneeded#|})$value//" "$hosts"
   fi
 }
 

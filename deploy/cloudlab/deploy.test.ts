@@ -153,15 +153,17 @@ describe('deploy.sh, on a marketplace that it has set up', needs(linux, program(
     }
   })
 
-  it("gives the mail server and Stripe's key only to the machines of buyer servers", () => {
+  it('gives the mail server and the keys of Stripe and the bucket only to those who use them', () => {
     const mail = "SMTP_URL='smtps://me:made-up@mail.example'\r\nexport MAIL_FROM=a@shop.example\n"
     const stripe =
       'PAYMENT_PROVIDER=stripe\nSTRIPE_SECRET_KEY=sk_test_madeUp123\nSTRIPE_MARKETPLACE=shop\n' +
       'STRIPE_API_URL=http://127.0.0.1:1\n'
-    write('hosts', `${mail}${stripe}${hosts}`)
+    const bucket = 'PICTURES_S3_ACCESS_KEY=me\nPICTURES_S3_SECRET_KEY=made-up\n'
+    write('hosts', `${mail}${stripe}${bucket}${hosts}`)
     expect(deploy().status).toBe(0)
-    expect(read('a/hosts')).toBe(`${mail}${stripe}${hosts}`)
-    expect(read('b/hosts')).toBe(`\r\n\n\n\n\n\n${hosts}`)
+    expect(read('a/hosts')).toBe(`${mail}${stripe}\n\n${hosts}`)
+    expect(read('b/hosts')).toBe(`\r\n\n\n\n\n\n\n\n${hosts}`)
+    expect(read('c/hosts')).toBe(`\r\n\n\n\n\n\n${bucket}${hosts}`)
   })
 
   it('upgrades all products groups before the servers, in turn even while one is down', () => {

@@ -34,6 +34,7 @@ it.each([
   { from: '10.10.1.3 ', to: '10.10.1.4 ', restarted: [] },
   { from: '10.10.1.41', to: '10.10.1.42', restarted: ['buyers'] },
   { from: '#SMTP_URL', to: 'SMTP_URL', restarted: ['buyers'] },
+  { from: '#PICTURES_S3_SECRET_KEY=', to: 'PICTURES_S3_SECRET_KEY=x', restarted: ['products'] },
   { from: '#LOG_LEVEL', to: 'LOG_LEVEL', restarted: groups },
   {
     from: '10.10.1.3 ',

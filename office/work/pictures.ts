@@ -75,7 +75,7 @@ async function findUses(call: OfficeCall, verdicts: Verdicts): Promise<Use[]> {
 }
 
 /** Of all groups, also the hidden ones. The pictures of a partner's items are the partner's. */
-async function* ownItems(call: OfficeCall): AsyncGenerator<Item__Output> {
+export async function* ownItems(call: OfficeCall): AsyncGenerator<Item__Output> {
   let cursor = ''
   do {
     const request = { context: {}, cursor, limit: 100 }

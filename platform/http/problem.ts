@@ -33,7 +33,8 @@ export type Problem = {
 export function problemFromError(error: AppError, detail: string, requestId: string): Problem {
   const { http: status, title } = errorTable[error.code]
   // A header says whether this is a repeat; the body is the same.
-  const { replayed: _, awaitsUpgrade: _inDetail, waitsForTurn: _own, ...details } = error.details
+  const { replayed: _, awaitsUpgrade: _inDetail, waitsForTurn: _own, ...rest } = error.details
+  const { pictureStore: _alsoInDetail, ...details } = rest
   return {
     ...details,
     type: `urn:agora:problem:${error.code.toLowerCase().replaceAll('_', '-')}`,
@@ -47,6 +48,8 @@ export function problemFromError(error: AppError, detail: string, requestId: str
   }
 }
 
+const NO_PICTURES = 'The storage for pictures is not available at the moment. Try again later.'
+
 /**
  * For strangers. The message of a 5xx error is for operators: it may name members, addresses,
  * commands, and the errors of other programs. So none is passed on.
@@ -58,6 +61,8 @@ export function publicMessage({ code, message, definite, details }: AppError): s
     return `${title}. The server logs have the details under this request id.`
   }
   if (details.awaitsUpgrade === true) return AWAITS_UPGRADE
+  if (details.pictureStore === true)
+    return definite ? NO_PICTURES : `${NO_PICTURES} ${MAY_TAKE_EFFECT}`
   if (details.outage === true) return definite ? PAUSED : `${PAUSED} ${MAY_TAKE_EFFECT}`
   return definite ? title : `${title}. ${MAY_TAKE_EFFECT}`
 }

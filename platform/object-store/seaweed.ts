@@ -81,10 +81,9 @@ async function stores(client: S3mini, { exitCode }: ChildProcess): Promise<boole
   try {
     await client.createBucket()
     // After the first write, it adds volumes. Further writes wait for that, for about 12 s.
-    for (const key of ['first/ready', 'second/ready', 'third/ready']) {
-      await client.putObject(key, 'yes')
-      await client.deleteObject(key)
-    }
+    const keys = ['first/ready', 'second/ready', 'third/ready']
+    for (const key of keys) await client.putObject(key, 'yes')
+    for (const key of keys) await client.deleteObject(key)
     return true
   } catch {
     return false

@@ -247,6 +247,18 @@ describe('a call that fails at one replica', () => {
     expect(reply).toMatchObject({ heardBy: 'the first' })
   })
 
+  it('asks each replica once for a picture, and does not wait for the object store', async () => {
+    let asked = 0
+    const lacksStore = async () => {
+      asked += 1
+      throw new AppError('OVERLOADED', { details: { pictureStore: true } })
+    }
+    const client = connect([(await serve(lacksStore)).port, (await serve(lacksStore)).port])
+    const call = client.call('Say', {}, within(60_000))
+    await expect(call).rejects.toMatchObject({ definite: true, details: { pictureStore: true } })
+    expect(asked).toBe(2)
+  })
+
   it('sends the next such calls there, too, although it would prefer another', async () => {
     const refusing = (details: object, name: string) => {
       let asked = 0

@@ -223,6 +223,8 @@ export function createReplicaClient<Definition extends ServiceDefinition>(
         if (replica === undefined) {
           if (hopeless !== undefined) throw outageError(hopeless, allDefinite)
           if (deadline.waitsForUpgrade === false && reason?.error.details.awaitsUpgrade) break
+          // Waiting for the object store would tie up what purchases need.
+          if (reason?.error.details.pictureStore === true) break
           // All have failed: wait a little and start again.
           tried.clear()
           await pause(random.integer(backoffMs / 2, backoffMs), deadline)
@@ -241,7 +243,8 @@ export function createReplicaClient<Definition extends ServiceDefinition>(
         waitsAt = error.details.waitsForTurn === true ? replica : undefined
         if (waitsAt) turns.set(name, { replica, untilMs: performance.now() + TURNS_STAY_MS })
         if (!idempotent && !error.definite) break
-        if (error.code === 'OVERLOADED') await pause(random.integer(5, 2 * backoffMs), deadline)
+        const isBusy = error.code === 'OVERLOADED' && error.details.pictureStore !== true
+        if (isBusy) await pause(random.integer(5, 2 * backoffMs), deadline)
       }
       throw finalError(reason?.error, allDefinite)
     },

@@ -5,11 +5,12 @@
  */
 import type { z } from 'zod'
 import { assert } from '../../common/assert.ts'
+import type { Deadline } from '../../common/deadline.ts'
 import type { ErrorCode, Outcome } from '../../common/errors.ts'
 import type { Role } from '../../platform/secrets/cluster-secret.ts'
 import type { ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import type { Translation } from '../state-machine/application.ts'
+import type { AppliedResult, RequestContext, Translation } from '../state-machine/application.ts'
 import { RowKeys } from '../state-machine/prefetch.ts'
 import { oldestRolling, stateVersion } from '../state-machine/versions.ts'
 
@@ -34,6 +35,14 @@ type Common<Fields, Context> = {
   readonly shape: Shape<Fields, Context>
 }
 
+/** A command on its way to the log. `submit` takes a body of the same type. */
+export type Submission<Fields> = {
+  readonly request: RequestContext
+  readonly body: Fields
+  readonly deadline: Deadline
+  readonly submit: (request: RequestContext, body: object) => Promise<AppliedResult>
+}
+
 /** A write. Its type and fields are ordered, stored as JSON, and applied by every replica. */
 export type CommandDeclaration<Fields, Value, Reply, Context> = Common<Fields, Context> & {
   /** The first data version that has it. A group refuses it until all replicas run that version. */
@@ -53,6 +62,11 @@ export type CommandDeclaration<Fields, Value, Reply, Context> = Common<Fields, C
    * So the operator cannot refuse it if `apply` has a bug (docs/operating/halts.md).
    */
   readonly mustApply?: true | ((command: NoInfer<Fields>) => boolean)
+  /** For a command that needs work outside the group before it is ordered. Default: submit it. */
+  readonly submitWith?: (
+    submission: Submission<NoInfer<Fields>>,
+    context: Context,
+  ) => Promise<AppliedResult>
   /** If it succeeds, the reply waits this long: until leases on the old rows have run out. */
   readonly answersAfterMs?: number
   /** Names rows that `apply` will read, so that a batch loads them together. Only for speed. */

@@ -60,6 +60,7 @@ export function serviceOf<
         return made.safeParse(request)
       },
     }
+    const { submitWith } = call as AnyCommand<Context>
     const handler =
       'type' in call
         ? writeCall(
@@ -68,6 +69,7 @@ export function serviceOf<
             (value: never, replayed) => call.reply(value, replayed, context),
             call,
             costlyWrites,
+            submitWith && ((submission) => submitWith(submission as never, context)),
           )
         : readCall(
             replica,

@@ -12,8 +12,9 @@ import { isPassing } from '../../platform/postgres/errors.ts'
 import { traceQueries } from '../../platform/postgres/trace-queries.ts'
 import { type UnaryCall, type UnaryMethod, unary } from '../../platform/rpc/unary.ts'
 import { inSpan } from '../../platform/observability/traces.ts'
+import type { AppliedResult } from '../state-machine/application.ts'
 import { type Client, type CostlyCalls, writerOf } from './costly-calls.ts'
-import type { AnyCommand } from './declarations.ts'
+import type { AnyCommand, Submission } from './declarations.ts'
 import type { ServiceContext } from './plan.ts'
 import {
   contextOfCommand,
@@ -38,6 +39,8 @@ export function writeCall<Body extends { readonly type: string }, Value, Reply>(
   reply: (value: Value, replayed: boolean) => Reply,
   { callersWith, costlyFor, answersAfterMs }: Partial<AnyCommand> = {},
   costlyWrites?: CostlyCalls,
+  submitWith = ({ request, body, submit }: Submission<Body>): Promise<AppliedResult> =>
+    submit(request, body),
 ): UnaryMethod<WriteRequest, Reply> {
   return unary(
     async (message, { deadline, caller }) => {
@@ -47,13 +50,16 @@ export function writeCall<Body extends { readonly type: string }, Value, Reply>(
         throw new AppError('FORBIDDEN', { message: `Only the operator may give this ${body.type}` })
       }
       const request = contextOfCommand(message.context, groupTimeMs())
-      const submit = () => log.submit({ request, body }, deadline)
       const account = costlyFor?.(body as never)
-      const result = await databaseWatch.answer(() =>
-        account === undefined || costlyWrites === undefined
-          ? submit()
-          : costlyWrites.run(writerOf(account), deadline, submit),
-      )
+      const submit: Submission<Body>['submit'] = (request, body) => {
+        const order = () => log.submit({ request, body: body as Body }, deadline)
+        return databaseWatch.answer(() =>
+          account === undefined || costlyWrites === undefined
+            ? order()
+            : costlyWrites.run(writerOf(account), deadline, order),
+        )
+      }
+      const result = await submitWith({ request, body, deadline, submit })
       const { value, replayed } = resultOf<Value>(result)
       if (answersAfterMs !== undefined) await new Promise((end) => setTimeout(end, answersAfterMs))
       return reply(value, replayed)

@@ -30,8 +30,8 @@ export type TestCluster = {
   agora(args: readonly string[], options?: { input?: string }): AgoraRun
   /** The same without blocking this process. */
   agoraMeanwhile(args: readonly string[]): Promise<AgoraRun>
-  /** Starts the stopped cluster again, with the same data. */
-  start(): Promise<void>
+  /** Starts the stopped cluster again, with the same data. `more`: variables for this start. */
+  start(more?: Readonly<Record<string, string>>): Promise<void>
   stop(): Promise<void>
   /** Stops it and deletes all data. */
   remove(): Promise<void>
@@ -67,6 +67,7 @@ export async function startCluster(options: ClusterOptions = {}): Promise<TestCl
     // A key in .env may be that of a real account.
     PAYMENT_PROVIDER: 'mock',
     STRIPE_SECRET_KEY: '',
+    PICTURES_S3_URL: '',
     ...options.environment,
     ...options.addresses,
   }
@@ -74,7 +75,7 @@ export async function startCluster(options: ClusterOptions = {}): Promise<TestCl
   let report: ReadyReport | undefined
   let said = ''
 
-  const start = async (): Promise<void> => {
+  const start: TestCluster['start'] = async (more): Promise<void> => {
     rmSync(readyFile, { force: true })
     const basePort = ['--base-port', String(options.basePort ?? firstPort)]
     const flags = [...(options.flags ?? []), ...(options.addresses === undefined ? basePort : [])]
@@ -82,7 +83,7 @@ export async function startCluster(options: ClusterOptions = {}): Promise<TestCl
     const argv = [started, 'up', '--data-dir', dataDir, ...ready, ...flags]
     said = ''
     const child = spawn(process.execPath, argv, {
-      env: environment,
+      env: { ...environment, ...more },
       stdio: ['ignore', 'ignore', 'pipe'],
     })
     child.stderr?.setEncoding('utf8').on('data', (text: string) => {

@@ -1,9 +1,18 @@
 /** The commands and flags of `./agora items` and `./agora accounts`. */
 import { type Command, Option } from 'commander'
+import { exitCodes } from '../../../platform/terminal/exit-codes.ts'
 import { wholeNumber } from '../../../roles/cli/program.ts'
-import { addOfficeCommand, addListCommand, runConnected, roleArgument } from '../flags.ts'
+import type { Connection } from '../connection.ts'
+import {
+  addOfficeCommand,
+  addListCommand,
+  type OfficeFlags,
+  runConnected,
+  roleArgument,
+} from '../flags.ts'
 
 const items = () => import('./items.ts')
+const bucket = () => import('./bucket.ts')
 const accounts = () => import('./accounts.ts')
 
 const forAuditLog = ['--reason <text>', 'why; only for the record'] as const
@@ -13,7 +22,7 @@ export function addModerationCommands(program: Command): void {
   addItemCommands(
     program
       .command('items')
-      .description('see what buyers have reported, hide items, and clean pictures'),
+      .description('see what buyers have reported, hide items, and look after pictures'),
   )
   addAccountCommands(
     program.command('accounts').description('find, approve, suspend and delete accounts'),
@@ -60,6 +69,37 @@ function addItemCommands(parent: Command): void {
     .option('--dry-run', 'list the pictures that have any, and change nothing')
     .action((flags) =>
       runConnected(flags, async (connection) => (await items()).clean(connection, flags)),
+    )
+  addBucketCommands(parent)
+}
+
+/** The command fails if `work` resolves with false. */
+async function runChecking(
+  flags: OfficeFlags,
+  work: (connection: Connection) => Promise<boolean>,
+): Promise<void> {
+  let isFine = true
+  await runConnected(flags, async (connection) => {
+    isFine = await work(connection)
+  })
+  if (!isFine) process.exitCode = exitCodes.error
+}
+
+function addBucketCommands(parent: Command): void {
+  addOfficeCommand(parent, 'move-pictures', 'move pictures from the rows into the bucket').action(
+    (flags) => runChecking(flags, async (connection) => (await bucket()).move(connection)),
+  )
+  addOfficeCommand(parent, 'check-pictures', 'name the pictures that the bucket has lost')
+    .option('--quick', 'only look for missing ones, without reading them')
+    .action((flags) =>
+      runChecking(flags, async (connection) => (await bucket()).check(connection, flags)),
+    )
+  addOfficeCommand(parent, 'prune-pictures', 'delete long unused pictures from the bucket')
+    .option('--days <n>', 'how long they must have been unused', wholeNumber(0), 30)
+    .option('--dry-run', 'count them, and change nothing')
+    .option('--take-over', 'after a restore: the marketplace that made the backup is gone for good')
+    .action((flags) =>
+      runConnected(flags, async (connection) => (await bucket()).prune(connection, flags)),
     )
 }
 

@@ -21,7 +21,8 @@ const ofOperator = {
   products: `setItemHidden setSellerStanding getManagedItem listManagedItems getManagedOrder
     listManagedOrders bookSale listBalances getLedgerSums setCommission adjustBalance advanceRun
     listRuns listPayouts markPayout enterPayout unlockPayouts recordPartnerPayment
-    listPartnerPayments releaseBankAccount noteFetch replacePicture`.split(/\s+/),
+    listPartnerPayments releaseBankAccount noteFetch replacePicture openPictureGeneration
+    copyPictures movePictures checkPictures prunePictures forgetPictures`.split(/\s+/),
 }
 
 type Client = Record<string, (request: object, options: object) => Promise<unknown>>

@@ -1,7 +1,7 @@
 /** A backup of a busy marketplace fills a larger one. salvage.test.ts backs up five replicas. */
 import { statSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { createBuyerClient } from '../../../buyer/api.ts'
 import { existingCluster } from '../../../cluster/cluster.ts'
 import { whoNeedsSecret } from '../../../cluster/secrets/keep.ts'
@@ -13,6 +13,7 @@ import { until } from '../../../platform/until.ts'
 import { createSellerClient } from '../../../seller/api.ts'
 import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
 import { type BackupContents, contentsOf, halfPurchases, openPurchases } from './backups.ts'
+import { type Bucket, bucketTests, restoredBucketTests } from './bucket.ts'
 import { begin, cardNumber, offer } from '../../e2e/checkout/market.ts'
 import { expectLockedPayouts, type PaidSeller, payOut } from './restored-payouts.ts'
 import { type OpenStore, openStore } from './restored-store.ts'
@@ -33,11 +34,16 @@ afterAll(async () => {
 const patience = { timeout: 30_000, interval: 200 }
 const terms = { COMMISSION_PERCENT: '10', PAYOUT_HOLD_DAYS: '0' }
 
-async function start(replicas: string): Promise<TestCluster> {
+async function start(replicas: string, settings: object = {}): Promise<TestCluster> {
   const cluster = await startCluster({
     flags: ['--customers', replicas, '--products', replicas, '--sellers', '1', '--buyers', '1'],
     // Otherwise, sessions may end between the backup and the comparison.
-    environment: { SESSION_IDLE_SECONDS: '86400', ARGON2_MEMORY_KIB: '1024', ...terms },
+    environment: {
+      SESSION_IDLE_SECONDS: '86400',
+      ARGON2_MEMORY_KIB: '1024',
+      ...terms,
+      ...settings,
+    },
   })
   clusters.push(cluster)
   return cluster
@@ -67,7 +73,7 @@ async function lastBackups({ directory }: TestCluster): Promise<unknown[]> {
 
 /** Without what a restore adds, drops or advances, and what soon expires. */
 const lasting = ({ rows, payments }: BackupContents) => {
-  const passing = /\.(results|attempts|counters|mails|mailed_before)$/
+  const passing = /\.(results|attempts|counters|mails|mailed_before|picture_generation)$/
   const advanced = {
     version: null,
     position: null,
@@ -154,9 +160,17 @@ describe('a backup of a busy marketplace', () => {
   let store: OpenStore
   let paid: PaidSeller
   let sellersToken: string | undefined
+  let cluster: TestCluster
+  const bucket: Bucket = {}
+
+  beforeAll(async () => {
+    cluster = await start('1')
+  })
+  afterAll(() => bucket.weed?.stop())
+
+  bucketTests(() => cluster, bucket, folder)
 
   it('has no purchase that is half there', async () => {
-    const cluster = await start('1')
     const workload = await startWorkload(cluster.report, { sellers: 1, buyers: 4, restMs: 100 })
     await until(() => workload.acknowledged >= 100, 'people trade')
     await addLargestPicture(cluster)
@@ -199,7 +213,7 @@ describe('a backup of a busy marketplace', () => {
   })
 
   it('fills a marketplace with another secret [M13, M18]', async () => {
-    const cluster = await start('3')
+    cluster = await start('3', bucket.weed?.settings)
     const empty = existingCluster(cluster.directory.path)
     await expect(settle(empty, { json: false })).rejects.toThrow('customers group has no data')
     // This must leave it empty.
@@ -213,7 +227,9 @@ describe('a backup of a busy marketplace', () => {
     const kept = cluster.agora(['restore', '--keep-payments', path])
     expect([kept.status, kept.stderr]).toEqual([2, expect.stringContaining('lacks payments')])
     const stderr = expect.stringContaining('Partners refuse it')
-    expect(cluster.agora(['restore', path])).toEqual({ status: 0, stdout: '', stderr })
+    const run = cluster.agora(['restore', path])
+    expect(run).toEqual({ status: 0, stdout: '', stderr })
+    bucket.restoreSaid = run.stderr
     const restored = await backUp(cluster)
     expect(lasting(restored.contents)).toEqual(lasting(contents))
     // No mail is due, and the purchase that was under way will get none.
@@ -244,6 +260,7 @@ describe('a backup of a busy marketplace', () => {
     expect((await buyer.search({ keywords: ['laptop'] })).items).toHaveLength(1)
     await expectLockedPayouts(cluster, paid)
     expect((await command(cluster, 'audit')).status).toBe(0)
-    await end(cluster)
   })
+
+  restoredBucketTests(() => cluster, bucket)
 })

@@ -13,6 +13,8 @@ import { PICTURE_MAX_BYTES } from '../../../../common/pictures.ts'
 import { storeLimits } from '../../../../common/stores.ts'
 import { LINES_MAX } from '../../../../db-products/fields.ts'
 import { LISTED_MAX } from '../../../../db-products/items/listings.ts'
+import { OBJECTS_AT_ONCE } from '../../../../db-products/pictures/bucket-calls.ts'
+import { releasedObjects } from '../../../../db-products/pictures/tables.ts'
 import { bytes, letters, text, times, usd } from '../values.ts'
 import {
   addDetails,
@@ -80,6 +82,34 @@ export const listingStory = story({
     const hiding = { itemId: idOf(1), isHidden: true, reason: text(REASON_LENGTH_MAX) }
     await group.check('small', 'setItemHidden', hiding)
     await group.check('large', 'removePicture', own)
+  },
+})
+
+export const bucketStory = story({
+  name: 'pictures that move into a bucket',
+  commands: ['openPictureGeneration', 'movePictures', 'forgetPictures'],
+  async run(group) {
+    const type = 'image/png'
+    const own = (serial: number) => ({ ...seller, itemId: idOf(serial), ifVersion: 0 })
+    const files = times(OBJECTS_AT_ONCE, () => bytes(PICTURE_MAX_BYTES))
+    await group.prepare('createItems', { sellerId, items: files.map(() => newItem()) })
+    const uploads = files.map((bytes, place) => ({ ...own(place + 1), picture: { type, bytes } }))
+    await group.prepare('addPicture', ...uploads)
+    const opening = { raises: true, takesOver: true }
+    const opened = await group.check<object>('small', 'openPictureGeneration', opening)
+    const hashes = files.map((file) => createHash('sha256').update(file).digest('hex'))
+    const pictures = hashes.map((hash) => ({ hash, type }))
+    await group.check('medium', 'movePictures', { ...opened, pictures })
+
+    await group.prepare('removePicture', own(1))
+    await group.copyRow(releasedObjects, 250, { hash: "lpad(n::text, 64, '0')" })
+    const request = { unusedSinceMs: group.nowMs }
+    await group.checkSteps<{ isDone: boolean }>(
+      'medium',
+      'forgetPictures',
+      request,
+      ({ isDone }) => (isDone ? undefined : request),
+    )
   },
 })
 

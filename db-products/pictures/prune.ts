@@ -1,0 +1,54 @@
+/** One step of deleting the objects that have long been unused. generations.ts says why it is safe. */
+import { findRows, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
+import type { Context } from '../declare.ts'
+import { opened, standingOf, theOne } from './generations.ts'
+import { pictureGeneration, pictureObjects, releasedObjects } from './tables.ts'
+
+type Pruning = {
+  /** The last key of the previous step. */
+  readonly cursor: string
+  /** How many to delete at most. */
+  readonly limit: number
+  readonly unusedDays: number
+  readonly isDryRun: boolean
+  readonly takesOver: boolean
+}
+
+const LISTED_AT_ONCE = 200
+const DAY_MS = 86_400_000
+
+export async function pruneSome(
+  { cursor, limit, unusedDays, isDryRun, takesOver }: Pruning,
+  source: ReadSource,
+  { pictures: store, groupTimeMs }: Pick<Context, 'pictures' | 'groupTimeMs'>,
+) {
+  const unusedSinceMs = Math.max(0, groupTimeMs() - unusedDays * DAY_MS)
+  // The order of these reads matters: once its generation has ended, an object only goes from the
+  // first table to the second.
+  const [stored] = await findRows(source, pictureGeneration, [theOne])
+  const row = isDryRun ? opened(stored, { owner: '', raises: true, takesOver }) : stored
+  const listed = await store.bucket.list(store.prefix, cursor, LISTED_AT_ONCE)
+  const names = listed.flatMap(({ key }) => store.nameIn(key) ?? [])
+  const used = await findRows(source, pictureObjects, names)
+  const released = await findRows(source, releasedObjects, names)
+  const recent = released.filter((one) => one && one.released_at_ms > unusedSinceMs)
+  const needed = new Set([...used, ...recent].map((one) => one && store.keyOf(one)))
+
+  const counts = { deletedBytes: 0, inherited: 0, foreign: 0 }
+  const doomed: string[] = []
+  let nextCursor = listed[LISTED_AT_ONCE - 1]?.key ?? ''
+  for (const { key, sizeBytes, writtenAtMs } of listed) {
+    const name = store.nameIn(key)
+    const standing = name ? standingOf(name.generation, row) : 'foreign'
+    const isLongUnused = !needed.has(key) && writtenAtMs <= unusedSinceMs
+    if (standing === 'foreign') counts.foreign += 1
+    if (standing === 'inherited' && isLongUnused) counts.inherited += 1
+    if (standing !== 'ended' || !isLongUnused) continue
+    counts.deletedBytes += sizeBytes
+    if (doomed.push(key) < limit) continue
+    nextCursor = key
+    break
+  }
+  if (!isDryRun) await Promise.all(doomed.map((key) => store.bucket.remove(key)))
+  return { ...counts, deleted: doomed.length, unusedSinceMs, nextCursor }
+}

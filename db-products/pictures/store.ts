@@ -1,0 +1,169 @@
+/**
+ * A replica's way to the pictures: in the rows, or in the bucket. It works before a command is
+ * ordered and in queries. Applying a command never touches the bucket.
+ */
+import { createHash, randomBytes, randomUUID } from 'node:crypto'
+import type { Deadline } from '../../common/deadline.ts'
+import { AppError } from '../../common/errors.ts'
+import { isPictureHash, PICTURE_MAX_BYTES, type PictureType } from '../../common/pictures.ts'
+import { type Bucket, storeError } from '../../platform/object-store/bucket.ts'
+import { findRows, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
+import { type Client, CostlyCalls } from '../../replication/replica/costly-calls.ts'
+import type { Submission } from '../../replication/replica/declarations.ts'
+import type { ServiceContext } from '../../replication/replica/plan.ts'
+import { contextOfCommand, resultOf } from '../../replication/replica/requests.ts'
+import type { AppliedResult, RequestContext } from '../../replication/state-machine/application.ts'
+import {
+  bucketSinceVersion,
+  generationPattern,
+  type ObjectName,
+  type Opening,
+} from './generations.ts'
+import { pictureObjects, pictures } from './tables.ts'
+import type { NewPicture } from './uses.ts'
+
+export const sha256 = (data: Uint8Array | string): string =>
+  createHash('sha256').update(data).digest('hex')
+
+export const newOwner = (): string => randomBytes(8).toString('hex')
+
+type Picture = { readonly type: PictureType; readonly bytes: Uint8Array }
+
+type Service = ServiceContext<{ readonly type: 'openPictureGeneration' } & Opening>
+
+type Replica = Pick<Service, 'groupTimeMs' | 'groupVersion' | 'requestLog'> & {
+  readonly log: Pick<Service['log'], 'submit'>
+}
+
+type Options = {
+  readonly bucket: Bucket | undefined
+  /** Such as `products2`. */
+  readonly groupName: string
+  readonly costlyReads: CostlyCalls
+}
+
+export class PictureStore {
+  /** Of the keys of this group. */
+  readonly prefix: string
+  readonly #replica: Replica
+  readonly #options: Options
+  /** Apart from `costlyReads`, so that a slow store holds up no search. */
+  readonly #bucketReads = new CostlyCalls({ runningMax: 32, waitMaxMs: 500 })
+  /** It may have ended. The next upload finds that out. */
+  #generation: string | undefined
+
+  constructor(replica: Replica, options: Options) {
+    this.#replica = replica
+    this.#options = options
+    this.prefix = `${options.groupName}/`
+  }
+
+  /** Throws if this replica has none. */
+  get bucket(): Bucket {
+    if (this.#options.bucket !== undefined) return this.#options.bucket
+    throw storeError(
+      'This needs the bucket of the pictures, but a products replica has no PICTURES_S3_URL. ' +
+        'Set it and its keys for all of them, and restart them',
+    )
+  }
+
+  keyOf({ hash, generation }: ObjectName): string {
+    return `${this.prefix}${hash}.${generation}`
+  }
+
+  /** Undefined for a key that Agora has not made. */
+  nameIn(key: string): ObjectName | undefined {
+    const [hash = '', generation = ''] = key.slice(this.prefix.length).split('.')
+    const isValid = isPictureHash(hash) && generationPattern.test(generation)
+    return isValid && this.keyOf({ hash, generation }) === key ? { hash, generation } : undefined
+  }
+
+  /**
+   * Puts the command's picture into the bucket, and submits the command without its bytes. If the
+   * generation ends in between, that refusal is stored for the request id. So each further try has
+   * an id that follows from the last. A repeated request walks the same ids, and ends at the same
+   * result.
+   */
+  async upload({
+    request,
+    body,
+    deadline,
+    submit,
+  }: Submission<{ readonly picture: NewPicture }>): Promise<AppliedResult> {
+    for (let next = request; ; next = following(next)) {
+      const picture = await this.#warning(deadline, () => this.#placed(body.picture, deadline))
+      const result = await submit(next, { ...body, picture })
+      if (result.outcome.ok || result.outcome.details?.generationEnded !== true) return result
+      this.#generation = undefined
+    }
+  }
+
+  async #placed(picture: NewPicture, deadline: Deadline): Promise<NewPicture> {
+    const { bucket } = this.#options
+    const isUpgraded = this.#replica.groupVersion() >= bucketSinceVersion
+    if (bucket === undefined || !isUpgraded || !('base64' in picture)) return picture
+    const { hash, type, base64 } = picture
+    const bytes = Buffer.from(base64, 'base64')
+    const generation = this.#generation ?? (await this.#askGeneration(deadline))
+    await bucket.put(this.keyOf({ hash, generation }), bytes, type)
+    return { hash, type, sizeBytes: bytes.length, generation }
+  }
+
+  async #askGeneration(deadline: Deadline): Promise<string> {
+    const once = { requestId: randomUUID(), fingerprint: '', keepForADay: false }
+    const request = contextOfCommand(once, this.#replica.groupTimeMs())
+    const opening = { owner: newOwner(), raises: false, takesOver: false }
+    const body = { type: 'openPictureGeneration', ...opening } as const
+    const result = await this.#replica.log.submit({ request, body }, deadline)
+    this.#generation = resultOf<{ generation: string }>(result).value.generation
+    return this.#generation
+  }
+
+  /** Null if no item has it, or if the bucket has lost it. */
+  async find(hash: string, client: Client, source: ReadSource): Promise<Picture | null> {
+    // The queues have their own limits.
+    const deadline = { atUnixMs: Number.POSITIVE_INFINITY }
+    const row = await this.#options.costlyReads.run(client, deadline, async () => {
+      // A picture that is being moved leaves the first table for the second.
+      const [inRows] = await findRows(source, pictures, [{ hash }])
+      return inRows ?? (await findRows(source, pictureObjects, [{ hash }]))[0]
+    })
+    if (row === undefined || 'bytes' in row) return row ?? null
+    const bytes = await this.#warning(deadline, () =>
+      this.#bucketReads.run(client, deadline, () => this.read(row)).catch(asStoreError),
+    )
+    if (typeof bytes !== 'string') return { type: row.type, bytes }
+    const text = `a picture is ${bytes} in the bucket: run ./agora items check-pictures`
+    this.#replica.requestLog.warnings.warn(`picture ${bytes}`, { key: this.keyOf(row) }, text)
+    return null
+  }
+
+  async read(name: ObjectName): Promise<Buffer | 'missing' | 'damaged'> {
+    const bytes = await this.bucket.read(this.keyOf(name), PICTURE_MAX_BYTES)
+    if (bytes === undefined) return 'missing'
+    return sha256(bytes) === name.hash ? bytes : 'damaged'
+  }
+
+  /** Strangers are not told the reason, so the log has it. */
+  async #warning<Result>({ requestId }: Deadline, work: () => Promise<Result>): Promise<Result> {
+    try {
+      return await work()
+    } catch (error) {
+      if (error instanceof AppError && error.details.pictureStore === true) {
+        const details = { requestId, reason: error.message }
+        this.#replica.requestLog.warnings.warn('bucket', details, 'pictures are not available')
+      }
+      throw error
+    }
+  }
+}
+
+function following(request: RequestContext): RequestContext {
+  return { ...request, requestId: `again/${sha256(request.requestId)}`, formerRequestId: undefined }
+}
+
+/** For a read that got no turn. */
+function asStoreError(error: unknown): never {
+  if (!(error instanceof AppError) || error.details.pictureStore === true) throw error
+  throw storeError('The object store is too slow for all the pictures that are asked for', error)
+}

@@ -1,0 +1,158 @@
+/** Moves pictures into the bucket, checks it and prunes it: step by step, in each products group. */
+import { randomUUID } from 'node:crypto'
+import { AppError } from '../../common/errors.ts'
+import { picturePath } from '../../common/pictures.ts'
+import { type LostPicture__Output, OBJECTS_AT_ONCE } from '../../db-products/api.ts'
+import type { ProductGroup } from '../../roles/server/groups.ts'
+import { withAuditLog } from './audit-log.ts'
+import type { OfficeCall } from './office.ts'
+import { ownItems } from './pictures.ts'
+
+type Step = { readonly context: object; readonly cursor: string; readonly limit: number }
+
+/** All of these commands can be repeated. */
+const newWrite = () => ({ requestId: randomUUID(), fingerprint: '', keepForADay: false })
+
+/** Over a slow line, a step does not end in time. Then the steps get smaller. */
+async function inSteps(take: (step: Step) => Promise<string>): Promise<void> {
+  for (let cursor = '', limit = OBJECTS_AT_ONCE; ; ) {
+    try {
+      cursor = await take({ context: {}, cursor, limit })
+      if (cursor === '') return
+    } catch (error) {
+      if (!(error instanceof AppError && error.details.pictureStore) || limit === 1) throw error
+      limit = Math.ceil(limit / 4)
+    }
+  }
+}
+
+/** `damaged`: the paths of pictures that stay in the rows, because they have wrong bytes there. */
+export type Moved = { pictures: number; sizeBytes: number; readonly damaged: string[] }
+
+/** If it is interrupted, the next run goes on with what is left. */
+export async function movePictures(
+  call: OfficeCall,
+  onProgress: (moved: Moved) => void = () => undefined,
+): Promise<Moved> {
+  const moved: Moved = { pictures: 0, sizeBytes: 0, damaged: [] }
+  await withAuditLog(call, { action: 'move pictures', subject: 'items' }, async () => {
+    for (const group of call.office.productGroups) {
+      await inSteps(async (step) => {
+        const { damaged, nextCursor, pictures, sizeBytes } = await moveSome(call, group, step)
+        moved.pictures += pictures
+        moved.sizeBytes += sizeBytes
+        moved.damaged.push(...damaged.map(picturePath))
+        onProgress(moved)
+        return nextCursor
+      })
+    }
+  })
+  return moved
+}
+
+/** If a prune ends the generation meanwhile, it copies them again. */
+async function moveSome(call: OfficeCall, group: ProductGroup, step: Step) {
+  for (;;) {
+    const opening = { context: newWrite() }
+    const { generation } = await group.openPictureGeneration(opening, call.withDeadline())
+    const copied = await group.copyPictures({ ...step, generation }, call.withDeadline())
+    const request = { context: newWrite(), generation, pictures: copied.pictures }
+    try {
+      return { ...copied, ...(await group.movePictures(request, call.withDeadline())) }
+    } catch (error) {
+      if (!(error instanceof AppError && error.details.generationEnded)) throw error
+    }
+  }
+}
+
+type Lost = Omit<LostPicture__Output, 'hash'> & {
+  readonly path: string
+  readonly itemIds: string[]
+}
+
+export type Checked = { readonly pictures: number; readonly lost: readonly Lost[] }
+
+/** Finds the pictures that the bucket has lost. `isQuick`: only the missing ones. */
+export async function checkPictures(
+  call: OfficeCall,
+  { isQuick }: { readonly isQuick: boolean },
+): Promise<Checked> {
+  let pictures = 0
+  const lost: Lost[] = []
+  for (const group of call.office.productGroups) {
+    await inSteps(async (step) => {
+      const found = await group.checkPictures({ ...step, isQuick }, call.withDeadline())
+      pictures += found.pictures
+      for (const { hash, key, problem } of found.lost) {
+        lost.push({ path: picturePath(hash), key, problem, itemIds: [] })
+      }
+      return found.nextCursor
+    })
+  }
+  if (lost.length > 0) await addItems(call, lost)
+  return { pictures, lost }
+}
+
+async function addItems(call: OfficeCall, lost: readonly Lost[]): Promise<void> {
+  const byPath = new Map(lost.map(({ path }) => [path, [] as string[]]))
+  for await (const { id, pictures } of ownItems(call)) {
+    for (const hash of pictures) byPath.get(picturePath(hash))?.push(id)
+  }
+  for (const { path, itemIds } of lost) itemIds.push(...(byPath.get(path) ?? []))
+}
+
+type Pruning = {
+  readonly unusedDays: number
+  readonly isDryRun: boolean
+  /** Also the objects from before a restore. */
+  readonly takesOver: boolean
+}
+
+const counts = ['deleted', 'deletedBytes', 'inherited', 'foreign'] as const
+
+/** Numbers of objects: see PicturesPruned in bucket.proto. */
+export type Pruned = Record<(typeof counts)[number], number>
+
+export async function prunePictures(call: OfficeCall, pruning: Pruning): Promise<Pruned> {
+  const pruned: Pruned = { deleted: 0, deletedBytes: 0, inherited: 0, foreign: 0 }
+  const pruneAll = async (): Promise<void> => {
+    for (const group of call.office.productGroups) await pruneGroup(call, group, pruning, pruned)
+  }
+  const note = `unused for ${pruning.unusedDays} days${pruning.takesOver ? ', taking over' : ''}`
+  if (pruning.isDryRun) await pruneAll()
+  else await withAuditLog(call, { action: 'prune pictures', subject: 'items', note }, pruneAll)
+  return pruned
+}
+
+async function pruneGroup(
+  call: OfficeCall,
+  group: ProductGroup,
+  pruning: Pruning,
+  pruned: Pruned,
+): Promise<void> {
+  const { isDryRun, takesOver } = pruning
+  if (!isDryRun) {
+    const raising = { context: newWrite(), raises: true, takesOver }
+    await group.openPictureGeneration(raising, call.withDeadline())
+  }
+  let unusedSinceMs = Number.POSITIVE_INFINITY
+  await inSteps(async (step) => {
+    const found = await group.prunePictures({ ...step, ...pruning }, call.withDeadline())
+    for (const name of counts) pruned[name] += found[name]
+    unusedSinceMs = Math.min(unusedSinceMs, found.unusedSinceMs)
+    return found.nextCursor
+  })
+  for (let isDone = isDryRun; !isDone; ) {
+    const request = { context: newWrite(), unusedSinceMs }
+    isDone = (await group.forgetPictures(request, call.withDeadline())).isDone
+  }
+}
+
+/** A line for each lost picture, and what to do. */
+export function describeLost({ pictures, lost }: Checked): string {
+  const lines = lost.map(({ key, problem, itemIds }) => `${problem}  ${key}  ${itemIds.join(', ')}`)
+  const advice =
+    `The bucket has lost ${lost.length} of ${pictures} pictures. Copy these keys from its ` +
+    'backup, or let the sellers of these items upload them again.'
+  return [...lines, advice].join('\n')
+}

@@ -1,0 +1,67 @@
+/** Stores that misbehave. test/system/faults/bucket.ts uses a real one. */
+import { createServer, type RequestListener } from 'node:http'
+import { expect, it, onTestFinished } from 'vitest'
+import { errorOf } from '../testing/errors.ts'
+import { listenLocally } from '../testing/listen.ts'
+import { openBucket } from './bucket.ts'
+
+async function bucketAt(listener: RequestListener, timeoutMs = 60_000) {
+  const server = createServer(listener)
+  const url = `http://127.0.0.1:${await listenLocally(server)}/pictures`
+  onTestFinished(() => void server.close().closeAllConnections())
+  return openBucket({ url, region: 'here', accessKey: 'me', secretKey: 'made-up' }, timeoutMs)
+}
+
+const refusing =
+  (status: number, code: string): RequestListener =>
+  (_request, response) =>
+    response
+      .writeHead(status, { 'content-type': 'text/xml; charset=utf-8' })
+      .end(`<Error><Code>${code}</Code></Error>`)
+
+it('tells a missing object from a missing bucket and from wrong keys', async () => {
+  expect(await (await bucketAt(refusing(404, 'NoSuchKey'))).read('a', 10)).toBeUndefined()
+  for (const [status, code] of [
+    [404, 'NoSuchBucket'],
+    [403, 'SignatureDoesNotMatch'],
+  ] as const) {
+    const bucket = await bucketAt(refusing(status, code))
+    const message = expect.stringContaining(code)
+    const failure = { code: 'OVERLOADED', message, details: { pictureStore: true } }
+    expect(await errorOf(bucket.read('a', 10))).toMatchObject(failure)
+    await expect(bucket.list('', '', 10)).rejects.toMatchObject({ code: 'OVERLOADED' })
+  }
+})
+
+it('signs with the given keys, and follows no redirect', async () => {
+  const asked: string[] = []
+  const bucket = await bucketAt(({ url, headers }, response) => {
+    asked.push(`${url} ${headers.authorization}`)
+    response.writeHead(307, { location: '/elsewhere' }).end()
+  })
+  await expect(bucket.put('a', Buffer.from('a'), 'image/png')).rejects.toThrow('307')
+  expect(asked).toEqual([expect.stringMatching(/^\/pictures\/a \S+ Credential=me\/\d+\/here\/s3/)])
+})
+
+it('stops reading an answer that does not end', async () => {
+  const bucket = await bucketAt((_request, response) => {
+    const more = (): void => void response.write(Buffer.alloc(2 ** 16), (error) => error || more())
+    more()
+  })
+  await expect(bucket.read('a', 10)).rejects.toThrow('exceeded')
+})
+
+it('lets one call at a time wait for a store that hangs, until it answers', async () => {
+  let hangs = true
+  const bucket = await bucketAt((_request, response) => {
+    response.write('a')
+    if (!hangs) response.end()
+  }, 300)
+  const readThree = () => Promise.allSettled([1, 2, 3].map(() => bucket.read('a', 10)))
+  const waited = async () =>
+    (await readThree()).filter((one) => one.status === 'rejected' && one.reason.cause).length
+  expect([await waited(), await waited()]).toEqual([3, 1])
+  hangs = false
+  const allRead = async () => (await readThree()).every(({ status }) => status === 'fulfilled')
+  await expect.poll(allRead).toBe(true)
+})

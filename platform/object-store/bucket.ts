@@ -1,0 +1,91 @@
+/**
+ * A bucket of an S3-compatible store. It calls only the given URL, with the given keys, and follows
+ * no redirect. Each call has a bound on its time and on the bytes of its answer.
+ */
+import type { S3mini } from 's3mini'
+import { AppError, messageOf } from '../../common/errors.ts'
+import type { BucketConfig } from './s3-client.ts'
+
+export type ListedObject = {
+  readonly key: string
+  readonly sizeBytes: number
+  /** By the clock of the store. */
+  readonly writtenAtMs: number
+}
+
+/** All methods reject with a `storeError`. */
+export type Bucket = {
+  put(key: string, bytes: Buffer, type: string): Promise<void>
+  /** Its first `bytesMax` bytes. Undefined: the bucket has no such object. */
+  read(key: string, bytesMax: number): Promise<Buffer | undefined>
+  /** The next keys after `after`, in their order. Fewer than `limit` are the last. */
+  list(prefix: string, after: string, limit: number): Promise<ListedObject[]>
+  remove(key: string): Promise<void>
+}
+
+/** Not UNAVAILABLE, because callers would then take the replica for dead, also for purchases. */
+export function storeError(message: string, cause?: unknown): AppError {
+  return new AppError('OVERLOADED', { message, cause, details: { pictureStore: true } })
+}
+
+/** After so many timeouts in a row, one call at a time finds out whether the store is back. */
+const TIMEOUTS_MAX = 3
+
+/** The default of `timeoutMs` is less than callers wait for a replica. */
+export function openBucket(config: BucketConfig, timeoutMs = 2_000): Bucket {
+  const loading = import('./s3-client.ts').then(({ s3Clients }) => s3Clients(config))
+  const store = `The object store at ${new URL(config.url).host}`
+  const silence = `${store} has not answered within ${timeoutMs} ms`
+  let running = 0
+  let timeouts = 0
+
+  async function call<Result>(work: (client: S3mini) => Promise<Result>): Promise<Result> {
+    const clientFor = await loading
+    if (timeouts >= TIMEOUTS_MAX && running > 0) throw storeError(silence)
+    const signal = AbortSignal.timeout(timeoutMs)
+    running += 1
+    try {
+      return await work(clientFor(signal))
+    } catch (error) {
+      const failure = `${store} has failed: ${messageOf(error).slice(0, 200)}`
+      throw storeError(signal.aborted ? silence : failure, error)
+    } finally {
+      running -= 1
+      timeouts = signal.aborted ? timeouts + 1 : 0
+    }
+  }
+
+  return {
+    put: (key, bytes, type) => call(async (s3) => void (await s3.putObject(key, bytes, type))),
+    read: (key, bytesMax) => call((s3) => readStart(s3, key, bytesMax)),
+    list: (prefix, after, limit) =>
+      call(async (s3) => {
+        const found = await s3.listObjects(
+          '/',
+          prefix,
+          limit,
+          after ? { 'start-after': after } : {},
+        )
+        if (found === null) throw new Error('there is no such bucket')
+        return found.map(({ Key: key, Size: sizeBytes, LastModified: at }) => ({
+          key,
+          sizeBytes,
+          writtenAtMs: at.getTime(),
+        }))
+      }),
+    remove: (key) => call(async (s3) => void (await s3.deleteObject(key))),
+  }
+}
+
+async function readStart(s3: S3mini, key: string, bytesMax: number): Promise<Buffer | undefined> {
+  try {
+    const response = await s3.getObjectRaw(key, false, 0, bytesMax)
+    return Buffer.from(await response.arrayBuffer()).subarray(0, bytesMax)
+  } catch (error) {
+    // The status would not do: a missing bucket is 404, too.
+    const { serviceCode } = Object(error)
+    if (serviceCode === 'NoSuchKey') return undefined
+    if (serviceCode === 'InvalidRange') return Buffer.alloc(0)
+    throw error
+  }
+}
