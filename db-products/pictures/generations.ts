@@ -85,6 +85,8 @@ export async function useObject(
 
 /** Does nothing if the picture has no object. */
 export async function releaseObject(hash: string, tables: TableSession): Promise<void> {
+  // That row is cached, so a group without a bucket needs no statement for each picture.
+  if ((await tables.get(pictureGeneration, theOne)) === undefined) return
   const object = await tables.get(pictureObjects, { hash })
   if (object === undefined) return
   const released_at_ms = (await tables.get(groupTimeTable, theOne))?.unix_ms ?? 0
