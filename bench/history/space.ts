@@ -69,7 +69,7 @@ async function measureEach(
   const cluster = new NewCluster(scope, { flags, settings })
   const target = await cluster.start(basePort)
   const items = 10 * sample
-  const serials = serialsWithPhoto(items, sample + Math.ceil(sample / 5))
+  const serials = serialsWithPhoto(items, sample + Math.ceil(sample / 10))
   const [inBucket, inRows] = [serials.slice(0, sample), serials.slice(sample)]
   const read = async (): Promise<number[]> => {
     await untilAtRest(target)
