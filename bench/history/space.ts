@@ -54,6 +54,7 @@ async function measure(given: Flags, { signal, stops }: Scope): Promise<Report> 
   stops.add(() => weed.stop())
   const surroundings = { folder, store: weed.settings }
   const each = await inScope(signal, (scope) => measureEach(given, surroundings, scope))
+  say(each)
   const whole = await inScope(signal, (scope) => measureWhole(given, surroundings, scope))
   return { paragraphs: [machineLine(), each, whole] }
 }
