@@ -3,9 +3,8 @@
  * cluster's own authority never do.
  */
 import { X509Certificate } from 'node:crypto'
-import process from 'node:process'
 import { Gauge } from 'prom-client'
-import type { TlsFiles } from '../config.ts'
+import { processEnvironment, type TlsFiles } from '../config.ts'
 import type { Environment } from '../config-reader.ts'
 import { readText } from '../text-file.ts'
 import type { Metrics } from './metrics.ts'
@@ -37,7 +36,7 @@ export type CertificateSources = {
  */
 export function watchCertificates(
   metrics: Metrics,
-  { tls, reloaded = {}, environment = process.env }: CertificateSources,
+  { tls, reloaded = {}, environment = processEnvironment() }: CertificateSources,
 ): () => CertificateExpiry[] {
   const loaded = expiriesIn({
     TLS_CERT: tls?.certPath,
