@@ -5,7 +5,7 @@
 import { z } from 'zod'
 import { type Outcome, succeed } from '../../common/errors.ts'
 import { pictureTypes } from '../../common/pictures.ts'
-import { storeError } from '../../platform/object-store/bucket.ts'
+import { storeError, storeTimeout } from '../../platform/object-store/bucket.ts'
 import { type ReadSource, selectRows } from '../../platform/postgres/tables/committed-rows.ts'
 import type { RowOf, TableSession } from '../../platform/postgres/tables/tables.ts'
 import { onlyOperator } from '../../replication/replica/declarations.ts'
@@ -106,7 +106,7 @@ const STEP_MAX_MS = 2_500
 async function inTime<Result>(work: Promise<Result>): Promise<Result> {
   let timer: NodeJS.Timeout | undefined
   const late = new Promise<never>((_resolve, reject) => {
-    timer = setTimeout(() => reject(storeError('The object store is too slow')), STEP_MAX_MS)
+    timer = setTimeout(() => reject(storeTimeout('The object store is too slow')), STEP_MAX_MS)
   })
   return await Promise.race([work, late]).finally(() => clearTimeout(timer))
 }

@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { AppError } from '../../common/errors.ts'
 import { picturePath } from '../../common/pictures.ts'
 import { type LostPicture__Output, OBJECTS_AT_ONCE } from '../../db-products/api.ts'
+import { STORE_TIMEOUT_MS } from '../../platform/object-store/bucket.ts'
 import type { ProductGroup } from '../../roles/server/groups.ts'
 import { withAuditLog } from './audit-log.ts'
 import type { OfficeCall } from './office.ts'
@@ -13,15 +14,22 @@ type Step = { readonly context: object; readonly cursor: string; readonly limit:
 /** All of these commands can be repeated. */
 const newWrite = () => ({ requestId: randomUUID(), fingerprint: '', keepForADay: false })
 
-/** Over a slow line, a step does not end in time. Then the steps get smaller. */
+/**
+ * Over a slow line, a step does not end in time, and the replica then allows one call at a time. So
+ * this lets the step's calls end, goes on with one object, and doubles up to half of what has failed.
+ */
 async function inSteps(take: (step: Step) => Promise<string>): Promise<void> {
-  for (let cursor = '', limit = OBJECTS_AT_ONCE; ; ) {
+  let limitMax = OBJECTS_AT_ONCE
+  for (let cursor = '', limit = limitMax; ; ) {
     try {
       cursor = await take({ context: {}, cursor, limit })
       if (cursor === '') return
+      limit = Math.min(2 * limit, limitMax)
     } catch (error) {
       if (!(error instanceof AppError && error.details.pictureStore) || limit === 1) throw error
-      limit = Math.ceil(limit / 4)
+      limitMax = Math.ceil(limit / 2)
+      limit = 1
+      await new Promise((end) => setTimeout(end, STORE_TIMEOUT_MS))
     }
   }
 }

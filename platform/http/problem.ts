@@ -34,7 +34,7 @@ export function problemFromError(error: AppError, detail: string, requestId: str
   const { http: status, title } = errorTable[error.code]
   // A header says whether this is a repeat; the body is the same.
   const { replayed: _, awaitsUpgrade: _inDetail, waitsForTurn: _own, ...rest } = error.details
-  const { pictureStore: _alsoInDetail, ...details } = rest
+  const { pictureStore: _alsoInDetail, storeTimedOut: _forRetries, ...details } = rest
   return {
     ...details,
     type: `urn:agora:problem:${error.code.toLowerCase().replaceAll('_', '-')}`,

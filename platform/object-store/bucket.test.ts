@@ -65,3 +65,17 @@ it('lets one call at a time wait for a store that hangs, until it answers', asyn
   const allRead = async () => (await readThree()).every(({ status }) => status === 'fulfilled')
   await expect.poll(allRead).toBe(true)
 })
+
+it('lets no urgent read wait for a store that hangs, and still finds it when it is back', async () => {
+  let hangs = true
+  const bucket = await bucketAt((_request, response) => {
+    if (!hangs) response.end('a')
+  }, 300)
+  const read = () =>
+    bucket.read('a', 10, { isUrgent: true }).then(String, ({ details }) => details as object)
+  const waited = { pictureStore: true, storeTimedOut: true }
+  expect(await Promise.all([read(), read(), read()])).toEqual([waited, waited, waited])
+  expect(await read()).toEqual({ pictureStore: true })
+  hangs = false
+  await expect.poll(read, { timeout: 10_000 }).toBe('a')
+})

@@ -13,11 +13,14 @@ export type ListedObject = {
   readonly writtenAtMs: number
 }
 
+/** `isUrgent`: fail at once while the store seems to hang. */
+export type Urgency = { readonly isUrgent?: boolean }
+
 /** All methods reject with a `storeError`. */
 export type Bucket = {
   put(key: string, bytes: Buffer, type: string): Promise<void>
   /** Its first `bytesMax` bytes. Undefined: the bucket has no such object. */
-  read(key: string, bytesMax: number): Promise<Buffer | undefined>
+  read(key: string, bytesMax: number, options?: Urgency): Promise<Buffer | undefined>
   /** The next keys after `after`, in their order. Fewer than `limit` are the last. */
   list(prefix: string, after: string, limit: number): Promise<ListedObject[]>
   remove(key: string): Promise<void>
@@ -28,36 +31,62 @@ export function storeError(message: string, cause?: unknown): AppError {
   return new AppError('OVERLOADED', { message, cause, details: { pictureStore: true } })
 }
 
+/** For a call that has waited in vain. Its caller does not wait again at another replica. */
+export function storeTimeout(message: string, cause?: unknown): AppError {
+  const details = { pictureStore: true, storeTimedOut: true }
+  return new AppError('OVERLOADED', { message, cause, details })
+}
+
+/** Less than callers wait for a replica. */
+export const STORE_TIMEOUT_MS = 2_000
+
 /** After so many timeouts in a row, one call at a time finds out whether the store is back. */
 const TIMEOUTS_MAX = 3
+/** An older timeout says little about the store. */
+const TIMEOUT_COUNTS_MS = 30_000
 
-/** The default of `timeoutMs` is less than callers wait for a replica. */
-export function openBucket(config: BucketConfig, timeoutMs = 2_000): Bucket {
+type Work<Result> = (client: S3mini) => Promise<Result>
+
+export function openBucket(config: BucketConfig, timeoutMs = STORE_TIMEOUT_MS): Bucket {
   const loading = import('./s3-client.ts').then(({ s3Clients }) => s3Clients(config))
   const store = `The object store at ${new URL(config.url).host}`
   const silence = `${store} has not answered within ${timeoutMs} ms`
   let running = 0
   let timeouts = 0
+  let timedOutAtMs = 0
 
-  async function call<Result>(work: (client: S3mini) => Promise<Result>): Promise<Result> {
+  async function call<Result>(work: Work<Result>, { isUrgent }: Urgency = {}): Promise<Result> {
     const clientFor = await loading
-    if (timeouts >= TIMEOUTS_MAX && running > 0) throw storeError(silence)
+    if (timeouts < TIMEOUTS_MAX) return await attempt(clientFor, work)
+    if (running > 0) throw storeError(silence)
+    const probe = attempt(clientFor, work)
+    if (!isUrgent || performance.now() > timedOutAtMs + TIMEOUT_COUNTS_MS) return await probe
+    // It goes on, and only its effect on `timeouts` matters.
+    probe.catch(() => undefined)
+    throw storeError(silence)
+  }
+
+  async function attempt<Result>(
+    clientFor: Awaited<typeof loading>,
+    work: Work<Result>,
+  ): Promise<Result> {
     const signal = AbortSignal.timeout(timeoutMs)
     running += 1
     try {
       return await work(clientFor(signal))
     } catch (error) {
-      const failure = `${store} has failed: ${messageOf(error).slice(0, 200)}`
-      throw storeError(signal.aborted ? silence : failure, error)
+      if (signal.aborted) throw storeTimeout(silence, error)
+      throw storeError(`${store} has failed: ${messageOf(error).slice(0, 200)}`, error)
     } finally {
       running -= 1
       timeouts = signal.aborted ? timeouts + 1 : 0
+      if (signal.aborted) timedOutAtMs = performance.now()
     }
   }
 
   return {
     put: (key, bytes, type) => call(async (s3) => void (await s3.putObject(key, bytes, type))),
-    read: (key, bytesMax) => call((s3) => readStart(s3, key, bytesMax)),
+    read: (key, bytesMax, options) => call((s3) => readStart(s3, key, bytesMax), options),
     list: (prefix, after, limit) =>
       call(async (s3) => {
         const found = await s3.listObjects(

@@ -247,16 +247,19 @@ describe('a call that fails at one replica', () => {
     expect(reply).toMatchObject({ heardBy: 'the first' })
   })
 
-  it('asks each replica once for a picture, and does not wait for the object store', async () => {
+  it.each([
+    ['each replica once if the object store fails', {}, 2],
+    ['no other replica after a timeout of the object store', { storeTimedOut: true }, 1],
+  ])('asks %s', async (_, more, expected) => {
     let asked = 0
     const lacksStore = async () => {
       asked += 1
-      throw new AppError('OVERLOADED', { details: { pictureStore: true } })
+      throw new AppError('OVERLOADED', { details: { pictureStore: true, ...more } })
     }
     const client = connect([(await serve(lacksStore)).port, (await serve(lacksStore)).port])
     const call = client.call('Say', {}, within(60_000))
     await expect(call).rejects.toMatchObject({ definite: true, details: { pictureStore: true } })
-    expect(asked).toBe(2)
+    expect(asked).toBe(expected)
   })
 
   it('sends the next such calls there, too, although it would prefer another', async () => {

@@ -243,6 +243,8 @@ export function createReplicaClient<Definition extends ServiceDefinition>(
         waitsAt = error.details.waitsForTurn === true ? replica : undefined
         if (waitsAt) turns.set(name, { replica, untilMs: performance.now() + TURNS_STAY_MS })
         if (!idempotent && !error.definite) break
+        // All replicas have the same object store.
+        if (error.details.storeTimedOut === true) break
         const isBusy = error.code === 'OVERLOADED' && error.details.pictureStore !== true
         if (isBusy) await pause(random.integer(5, 2 * backoffMs), deadline)
       }
