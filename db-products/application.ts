@@ -16,6 +16,7 @@ import { markMoreItems } from './office/marking.ts'
 import { restoreOrders } from './orders/cancel.ts'
 import { remindAnew, remindSellers } from './orders/reminders.ts'
 import { postponePruning, restoreGeneration } from './pictures/generations.ts'
+import { deleteLeftovers } from './pictures/leftovers.ts'
 import { keepCounterInMemory } from './search/follower.ts'
 import { postpone, routeDueOrders } from './stores/orders.ts'
 import { restoreStores } from './stores/restored.ts'
@@ -54,6 +55,7 @@ export function productsApplication(currency: string, group = 1): Application<Pr
         await markMoreItems(tables),
         await remindSellers(tables, groupTimeMs),
         await releaseDue(tables, groupTimeMs),
+        await deleteLeftovers(tables),
       ]
       // One order can weigh as much as all other steps together.
       return left.includes('more') && !left.includes('heavy') ? 'more' : 'done'

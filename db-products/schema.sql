@@ -109,6 +109,12 @@ CREATE TABLE IF NOT EXISTS state.picture_uses (
   items      bigint NOT NULL
 );
 
+-- Pictures that a large command has given up. Each is counted once more until group time ends that.
+CREATE TABLE IF NOT EXISTS state.leftover_pictures (
+  place  bigint PRIMARY KEY,
+  hashes jsonb NOT NULL
+);
+
 -- Votes, units sold, items and their pictures. A seller has a row from the first item on.
 CREATE TABLE IF NOT EXISTS state.sellers (
   seller_id     bigint PRIMARY KEY,

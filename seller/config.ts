@@ -5,11 +5,15 @@ import { shopConfig } from '../roles/config.ts'
 
 export type SellerConfig = ReturnType<typeof sellerConfig>
 
+const IN_ROWS_MIB = 200
+
 export function sellerConfig(read: ConfigReader) {
   const fallback = '127.0.0.1:5000,127.0.0.1:5005,127.0.0.1:5010,127.0.0.1:5015'
   const { itemNameMax, keywordsMax, keywordLengthMax } = itemLimits
   // In a bucket, 2,000 items with four of the largest pictures fit.
-  const picturesMiB = bucketUrl(read) === undefined ? 200 : 2_048
+  const picturesMiB = bucketUrl(read) === undefined ? IN_ROWS_MIB : 2_048
+  const picturesMaxBytes = read.integer('PICTURES_MAX_MIB', picturesMiB, [0, 1_000_000]) * 2 ** 20
+  const isChosen = read.optional('PICTURES_MAX_MIB') !== undefined
   return {
     sellerServers: read.servers('SELLER_SERVERS', fallback),
     ...shopConfig(read),
@@ -22,6 +26,8 @@ export function sellerConfig(read: ConfigReader) {
     /** Items of a seller. 0: any number. */
     itemsMax: read.integer('ITEMS_MAX', 100_000, [0, 1_000_000_000]),
     /** For all pictures of a seller. 0: no limit. */
-    picturesMaxBytes: read.integer('PICTURES_MAX_MIB', picturesMiB, [0, 1_000_000]) * 2 ** 20,
+    picturesMaxBytes,
+    /** The same for an upload that goes into the rows, as all do until the group is upgraded. */
+    picturesInRowsMaxBytes: isChosen ? picturesMaxBytes : IN_ROWS_MIB * 2 ** 20,
   }
 }

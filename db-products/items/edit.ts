@@ -9,6 +9,7 @@ import { integer } from '../../replication/replica/requests.ts'
 import type { RowKeys } from '../../replication/state-machine/prefetch.ts'
 import { command, type Context } from '../declare.ts'
 import * as field from '../fields.ts'
+import { collectLastUses, endLastUses } from '../pictures/leftovers.ts'
 import { clearShelves, shelvesOf, notifyTills, withUnits } from '../stores/units.ts'
 import { LISTED_MAX, serialsOfListings } from './listings.ts'
 import { itemReply } from './messages.ts'
@@ -116,13 +117,14 @@ async function editItems(
   const listed = await serialsOfListings(command.sellerId, await handlesIn(command, tables), tables)
   if (!listed.ok) return listed
   const refused: Refused[] = []
+  const editor = { ...command, lastUses: await collectLastUses(tables) }
   let rewritten = 0
   for (const [place, edit] of command.edits.entries()) {
     const result = await edited(
       { ...command, item: edit.item, ifVersion: 0 },
       tables,
       async (item) => {
-        const revised = await revise(item, edit, command, tables)
+        const revised = await revise(item, edit, editor, tables)
         if (revised.ok) rewritten += 1 + revised.value.othersChanged
         return revised.ok ? succeed(revised.value.item) : revised
       },
@@ -132,6 +134,7 @@ async function editItems(
     const message = `These edits change more than ${LISTED_MAX} items. Send fewer at once`
     return refuse('QUANTITY_LIMIT', { message })
   }
+  await endLastUses(editor.lastUses, tables)
   return succeed({ refused })
 }
 
@@ -163,6 +166,7 @@ async function removeItems(
   command: z.output<typeof removal>,
   tables: TableSession,
 ): Promise<Outcome<{ removed: number }>> {
+  const lastUses = await collectLastUses(tables)
   let removed = 0
   for (const reference of command.items) {
     const item = await findItem(reference, tables)
@@ -173,8 +177,9 @@ async function removeItems(
       return refuse('STILL_IN_STORES', { message })
     }
     await clearShelves(item, tables)
-    await removeItem(item, tables)
+    await removeItem(item, tables, lastUses)
     removed += 1
   }
+  await endLastUses(lastUses, tables)
   return succeed({ removed })
 }

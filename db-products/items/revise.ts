@@ -11,7 +11,7 @@ import { QUANTITY_MAX } from '../../common/money.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import * as field from '../fields.ts'
-import { exchangePictures } from '../pictures/uses.ts'
+import { exchangePictures, type User } from '../pictures/uses.ts'
 import { notifyTills, warehouseOf, withUnits } from '../stores/units.ts'
 import {
   itemsOfListing,
@@ -78,7 +78,7 @@ type Destination = {
 export async function revise(
   item: ItemRow,
   edit: Edit,
-  editor: z.output<typeof editingSeller>,
+  editor: z.output<typeof editingSeller> & User,
   tables: TableSession,
 ): Promise<Outcome<{ item: ItemRow; othersChanged: number }>> {
   const counted = afterCount(item, edit.count)

@@ -6,7 +6,7 @@ import type { RowKeys } from '../../replication/state-machine/prefetch.ts'
 import type { ItemReference } from '../fields.ts'
 import { asMarked, markingsIn } from '../office/hidden.ts'
 import { markings } from '../office/tables.ts'
-import { releasePictures } from '../pictures/uses.ts'
+import { type LastUses, releasePictures } from '../pictures/uses.ts'
 import { leaveListing } from './listings.ts'
 import { type ItemView, itemView } from './outcomes.ts'
 import { type ItemRow, items, skus } from './tables.ts'
@@ -46,7 +46,7 @@ export function prefetchItem({ item }: { readonly item: ItemReference }, keys: R
 }
 
 /** `ifVersion`: the version that the seller has seen; 0: any. */
-type OwnItem = {
+export type OwnItem = {
   readonly item: ItemReference
   readonly sellerId: number
   readonly ifVersion: number
@@ -74,9 +74,14 @@ export async function edited(
 }
 
 /** Units that are held stay so: an open purchase or order can still get them. */
-export async function removeItem(item: ItemRow, tables: TableSession): Promise<void> {
+export async function removeItem(
+  item: ItemRow,
+  tables: TableSession,
+  lastUses?: LastUses,
+): Promise<void> {
   const othersLeft = await leaveListing(item, tables)
-  if (othersLeft === 0) await releasePictures(item.seller_id, item.pictures, tables)
+  if (othersLeft === 0)
+    await releasePictures({ sellerId: item.seller_id, lastUses }, item.pictures, tables)
   const bare = {
     ...item,
     pictures: [],

@@ -5,6 +5,7 @@ import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { PICTURES_MAX } from '../../common/listings.ts'
 import { PICTURE_MAX_BYTES, pictureTypes } from '../../common/pictures.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { unlessEmpty } from '../../replication/replica/requests.ts'
 import { command, query } from '../declare.ts'
 import * as field from '../fields.ts'
 import type { GetPictureRequest, PictureReply__Output } from '../gen/index.ts'
@@ -15,7 +16,13 @@ import { itemReply } from '../items/messages.ts'
 import { edited, findItem, prefetchItem } from '../items/rows.ts'
 import { type ItemRow, items } from '../items/tables.ts'
 import { sha256 } from './store.ts'
-import { exchangePictures, type NewPicture, storePicture, type Uploader } from './uses.ts'
+import {
+  exchangePictures,
+  type NewPicture,
+  refuseExchange,
+  storePicture,
+  type Uploader,
+} from './uses.ts'
 
 /** The seller servers have checked that the bytes are of this type. */
 const picture = z
@@ -34,7 +41,12 @@ const picture = z
   )
 
 const upload = z
-  .object({ ...field.ownItem, picture, picturesMaxBytes: field.picturesMaxBytes })
+  .object({
+    ...field.ownItem,
+    picture,
+    picturesMaxBytes: field.picturesMaxBytes,
+    bucketMaxBytes: unlessEmpty(field.picturesMaxBytes),
+  })
   .transform(field.withItem)
 
 const replacement = z
@@ -59,10 +71,8 @@ export const pictureCalls = {
     prefetch: prefetchItem,
     apply: (command, tables) =>
       edited(command, tables, async (item) => {
-        const refusal = await storePicture(command.picture, tables)
-        if (refusal !== undefined) return refusal
         const hashes = [command.picture.hash, ...item.pictures.slice(1)]
-        return withPictures(item, hashes, command, tables)
+        return await withUpload(item, hashes, command, tables)
       }),
     reply: itemReply,
   }),
@@ -84,11 +94,9 @@ export const pictureCalls = {
           const message = `An item can have at most ${PICTURES_MAX} pictures`
           return refuse('QUANTITY_LIMIT', { message })
         }
-        const refusal = await storePicture(command.picture, tables)
-        if (refusal !== undefined) return refusal
         // Results show the fields of data version 10 only for an item that has details.
         const detailed = { ...item, details: item.details ?? {} }
-        return withPictures(detailed, [...item.pictures, hash], command, tables)
+        return await withUpload(detailed, [...item.pictures, hash], command, tables)
       }),
     reply: itemReply,
   }),
@@ -145,14 +153,26 @@ async function replacePicture(
   const item = await findItem(reference, tables)
   // A copy only names the pictures that its partner stores.
   if (item?.origin !== null || !item.pictures.includes(hash)) return succeed({ isReplaced: false })
-  const refusal = await storePicture(picture, tables)
-  if (refusal !== undefined) return refusal
   const hashes = item.pictures.map((one) => (one === hash ? picture.hash : one))
   const seller = { sellerId: item.seller_id, picturesMaxBytes: 0 }
-  const changed = await withPictures(item, hashes, seller, tables)
+  const changed = await withUpload(item, hashes, { ...seller, picture }, tables)
   if (!changed.ok) return changed
   tables.put(items, { ...changed.value, version: item.version + 1 })
   return succeed({ isReplaced: true })
+}
+
+/** It checks the object last, so that an upload without one gets any other refusal (store.ts). */
+async function withUpload(
+  item: ItemRow,
+  hashes: readonly string[],
+  uploader: Uploader & { readonly picture: NewPicture },
+  tables: TableSession,
+): Promise<Outcome<ItemRow>> {
+  const { picture } = uploader
+  const exchange = { released: item.pictures, taken: [...new Set(hashes)], picture }
+  const refusal =
+    (await refuseExchange(exchange, uploader, tables)) ?? (await storePicture(picture, tables))
+  return refusal ?? (await withPictures(item, hashes, uploader, tables))
 }
 
 /** The other items of its listing get them, too. */

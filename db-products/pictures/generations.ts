@@ -17,6 +17,9 @@ export type ObjectName = { readonly hash: string; readonly generation: string }
 
 export const generationPattern = /^[0-9a-f]{16}-[1-9]\d{0,14}$/
 
+/** In place of a generation: no object was written. `refuseIfEnded` always refuses it. */
+export const NO_OBJECT = ''
+
 export const theOne = { one: true }
 
 const currentOf = (row: GenerationRow | undefined): string | undefined =>

@@ -1,6 +1,6 @@
 /** Uploads, moving and pruning, over a bucket in memory. */
+import { randomUUID } from 'node:crypto'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
-import type { Outcome } from '../../common/errors.ts'
 import { itemId } from '../../common/ids.ts'
 import { type Bucket, storeError } from '../../platform/object-store/bucket.ts'
 import { createRequestLog } from '../../platform/observability/request-log.ts'
@@ -9,7 +9,7 @@ import { silent } from '../../platform/testing/log.ts'
 import { CostlyCalls } from '../../replication/replica/costly-calls.ts'
 import type { RequestContext } from '../../replication/state-machine/application.ts'
 import { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
-import { groupTimeTable } from '../../replication/state-machine/state-tables.ts'
+import { groupTimeTable, resultsTable } from '../../replication/state-machine/state-tables.ts'
 import { noon, parse, putUp, reset, rowOf, run, seller, tables } from '../calls.fixture.ts'
 import type { ProductsCommand } from '../calls.ts'
 import type { Context } from '../declare.ts'
@@ -25,7 +25,6 @@ import { pictures } from './tables.ts'
 const DAY_MS = 86_400_000
 const deadline = { atUnixMs: Number.POSITIVE_INFINITY }
 const objects = new Map<string, { bytes: Buffer; writtenAtMs: number }>()
-const results = new Map<string, Outcome<unknown>>()
 let nowMs: number
 let version: number
 let bucket: Bucket
@@ -38,14 +37,20 @@ const source = {
   pool: { query: async () => ({ rows: tables.all(pictures) }) },
 } as unknown as ReadSource
 
-async function submit({ requestId }: RequestContext, body: object) {
-  const replayed = results.has(requestId)
-  const outcome = results.get(requestId) ?? (await run(body as ProductsCommand))
-  results.set(requestId, outcome)
-  return { outcome, replayed }
+async function submit({ requestId: request_id }: RequestContext, body: object) {
+  const stored = tables.find(resultsTable, { request_id })
+  if (stored !== undefined) return { outcome: stored.outcome, replayed: true }
+  const outcome = await run(body as ProductsCommand)
+  const times = { applied_at_ms: nowMs, kept_until_ms: nowMs }
+  tables.put(resultsTable, { request_id, fingerprint: '', outcome, ...times })
+  return { outcome, replayed: false }
 }
 
-function storeOver(given: Bucket | undefined, groupName = 'products'): PictureStore {
+function storeOver(
+  given: Bucket | undefined,
+  groupName = 'products',
+  reads = source,
+): PictureStore {
   const replica = {
     log: {
       submit: (one: { request: RequestContext; body: object }) => submit(one.request, one.body),
@@ -53,6 +58,8 @@ function storeOver(given: Bucket | undefined, groupName = 'products'): PictureSt
     groupTimeMs: () => nowMs,
     groupVersion: () => version,
     requestLog: createRequestLog(silent),
+    reads,
+    databaseWatch: { answer: <Value>(work: () => Promise<Value>) => work() },
   }
   return new PictureStore(replica, { bucket: given, groupName, costlyReads: new CostlyCalls() })
 }
@@ -66,7 +73,6 @@ function pass(days: number): void {
 beforeEach(() => {
   reset()
   objects.clear()
-  results.clear()
   nowMs = noon
   version = 18
   pass(0)
@@ -84,12 +90,17 @@ beforeEach(() => {
   store = storeOver(bucket)
 })
 
-function upload({ category, serial }: ItemReference, text: string, requestId = `${results.size}`) {
+function upload(
+  { category, serial }: ItemReference,
+  text: string,
+  requestId: string = randomUUID(),
+  change: object = {},
+) {
   const own = { sellerId: seller, itemId: itemId(category, serial), ifVersion: 0 }
   const picture = { type: 'image/png', bytes: Buffer.from(text) }
   return store.upload({
     request: { requestId, fingerprint: '', retention: 'day', submittedAtMs: nowMs },
-    body: parse(pictureCalls.addPicture, { ...own, picture, picturesMaxBytes: 0 }),
+    body: parse(pictureCalls.addPicture, { ...own, picture, picturesMaxBytes: 0, ...change }),
     deadline,
     async submit(request, body) {
       const first = meanwhile
@@ -107,6 +118,13 @@ async function offer(text: string): Promise<ItemReference> {
 }
 
 const remove = async (item: ItemReference) => removeItem(await rowOf(item), tables)
+
+async function uploadInVain(text: string): Promise<void> {
+  const item = await putUp()
+  meanwhile = () => remove(item)
+  await upload(item, text)
+}
+
 const context = () => ({ pictures: store, groupTimeMs: () => nowMs }) as Context
 const stored = (): string[] => [...objects.values()].map(({ bytes }) => `${bytes}`).sort()
 const inRows = (): string[] => tables.all(pictures).map(({ bytes }) => `${bytes}`)
@@ -145,6 +163,54 @@ describe('an upload', () => {
     version = 18
     await offer('lamp')
     expect(inRows()).toEqual(['lamp'])
+  })
+
+  it.each([
+    ['of another seller', { sellerId: seller + 1 }, 'ITEM_NOT_FOUND'],
+    ['for no item', { itemId: '3-99' }, 'ITEM_NOT_FOUND'],
+    ['under another category', { itemId: '4-1' }, 'ITEM_NOT_FOUND'],
+    ['for another version', { ifVersion: 99 }, 'VERSION_MISMATCH'],
+    ['beyond the allowance', { picturesMaxBytes: 7 }, 'QUANTITY_LIMIT'],
+  ])('%s writes no object, nor does another one with its key', async (_, change, code) => {
+    const item = await offer('lamp')
+    const first = await upload(item, 'shoe', 'key', change)
+    expect(first).toMatchObject({ outcome: { code }, replayed: false })
+    expect(await upload(item, 'sock', 'key')).toEqual({ ...first, replayed: true })
+    expect(stored()).toEqual(['lamp'])
+  })
+
+  it('of a ninth picture writes no object, but one of the eight is repaired', async () => {
+    const item = await putUp()
+    for (const text of 'abcdefgh') await upload(item, text)
+    objects.clear()
+    expect((await upload(item, 'i')).outcome).toMatchObject({ code: 'QUANTITY_LIMIT' })
+    expect((await upload(item, 'a')).outcome.ok).toBe(true)
+    expect([stored(), await shown('a')]).toEqual([['a'], 'a'])
+  })
+
+  it('is accepted by a replica that lags, and only with its object', async () => {
+    const item = await putUp()
+    const empty = { rows: { find: () => ({ row: undefined }) } } as unknown as ReadSource
+    store = storeOver(bucket, 'products', empty)
+    vi.spyOn(bucket, 'put').mockRejectedValueOnce(storeError('It is down'))
+    await expect(upload(item, 'lamp', 'key')).rejects.toThrow('It is down')
+    expect((await rowOf(item)).pictures).toEqual([])
+    const first = await upload(item, 'lamp', 'key')
+    expect([first.outcome.ok, first.replayed, await shown('lamp')]).toEqual([true, false, 'lamp'])
+    expect(await upload(item, 'lamp', 'key')).toEqual({ ...first, replayed: true })
+  })
+
+  it('has the allowance of a bucket only if it goes there', async () => {
+    const item = await putUp()
+    const fits = async () =>
+      (await upload(item, 'lamp', undefined, { picturesMaxBytes: 3, bucketMaxBytes: 4 })).outcome.ok
+    version = 17
+    expect(await fits()).toBe(false)
+    version = 18
+    store = storeOver(undefined)
+    expect(await fits()).toBe(false)
+    store = storeOver(bucket)
+    expect(await fits()).toBe(true)
   })
 
   it('orders nothing while the store is down, so its key can be used again', async () => {
@@ -208,6 +274,7 @@ describe('a read', () => {
     const read = vi.spyOn(bucket, 'read').mockReturnValue(answered)
     const waiting = Array.from({ length: 20 }, () => shown('slow'))
     await expect.poll(() => read.mock.calls.length).toBe(20)
+    expect(read).toHaveBeenCalledWith(expect.anything(), expect.anything(), { isUrgent: true })
     expect(await shown('lamp')).toBe('lamp')
     answer()
     await Promise.all(waiting)
@@ -257,13 +324,13 @@ describe('pruning', () => {
   it('goes by the end of the last use, or by the age of what was never used', async () => {
     const [early, late] = [await offer('early'), await offer('late')]
     await offer('used')
-    await upload({ category: 3, serial: 99 }, 'refused')
+    await uploadInVain('refused')
     await remove(early)
     pass(29)
     await remove(late)
     expect(await prune()).toMatchObject({ deleted: 0 })
     pass(2)
-    await upload({ category: 3, serial: 99 }, 'young')
+    await uploadInVain('young')
     const dry = await pruneStep({ isDryRun: true })
     expect([dry.deleted, dry.deletedBytes, objects.size]).toEqual([2, 12, 5])
     expect(await prune()).toEqual(dry)

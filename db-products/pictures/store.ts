@@ -6,21 +6,24 @@ import { createHash, randomBytes, randomUUID } from 'node:crypto'
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { isPictureHash, PICTURE_MAX_BYTES, type PictureType } from '../../common/pictures.ts'
-import { type Bucket, storeError } from '../../platform/object-store/bucket.ts'
+import { type Bucket, storeError, type Urgency } from '../../platform/object-store/bucket.ts'
 import { findRows, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import { type Client, CostlyCalls } from '../../replication/replica/costly-calls.ts'
 import type { Submission } from '../../replication/replica/declarations.ts'
 import type { ServiceContext } from '../../replication/replica/plan.ts'
 import { contextOfCommand, resultOf } from '../../replication/replica/requests.ts'
 import type { AppliedResult, RequestContext } from '../../replication/state-machine/application.ts'
+import type { OwnItem } from '../items/rows.ts'
+import { seemsAcceptable } from './forecast.ts'
 import {
   bucketSinceVersion,
   generationPattern,
+  NO_OBJECT,
   type ObjectName,
   type Opening,
 } from './generations.ts'
 import { pictureObjects, pictures } from './tables.ts'
-import type { NewPicture } from './uses.ts'
+import { type NewPicture, sizeOfUpload, type Uploader } from './uses.ts'
 
 export const sha256 = (data: Uint8Array | string): string =>
   createHash('sha256').update(data).digest('hex')
@@ -29,9 +32,18 @@ export const newOwner = (): string => randomBytes(8).toString('hex')
 
 type Picture = { readonly type: PictureType; readonly bytes: Uint8Array }
 
+/** The operator's has no seller. `bucketMaxBytes` replaces the seller's limit, and is not ordered. */
+type Upload = { readonly picture: NewPicture; readonly bucketMaxBytes?: number | undefined } & (
+  | (OwnItem & Uploader)
+  | { readonly hash: string }
+)
+
 type Service = ServiceContext<{ readonly type: 'openPictureGeneration' } & Opening>
 
-type Replica = Pick<Service, 'groupTimeMs' | 'groupVersion' | 'requestLog'> & {
+type Replica = Pick<
+  Service,
+  'groupTimeMs' | 'groupVersion' | 'requestLog' | 'reads' | 'databaseWatch'
+> & {
   readonly log: Pick<Service['log'], 'submit'>
 }
 
@@ -83,29 +95,44 @@ export class PictureStore {
    * generation ends in between, that refusal is stored for the request id. So each further try has
    * an id that follows from the last. A repeated request walks the same ids, and ends at the same
    * result.
+   *
+   * An upload that may be refused is first submitted without an object. It gets its stored result,
+   * or its refusal, or else the same refusal as for an ended generation.
    */
-  async upload({
-    request,
-    body,
-    deadline,
-    submit,
-  }: Submission<{ readonly picture: NewPicture }>): Promise<AppliedResult> {
+  async upload({ request, body, deadline, submit }: Submission<Upload>): Promise<AppliedResult> {
+    const { bucketMaxBytes, ...given } = body
+    const hasBucket = this.#options.bucket !== undefined
+    const isForBucket = hasBucket && this.#replica.groupVersion() >= bucketSinceVersion
+    const command =
+      isForBucket && bucketMaxBytes ? { ...given, picturesMaxBytes: bucketMaxBytes } : given
+    let writes = isForBucket && (await this.#seemsAcceptable(request, command))
     for (let next = request; ; next = following(next)) {
-      const picture = await this.#warning(deadline, () => this.#placed(body.picture, deadline))
-      const result = await submit(next, { ...body, picture })
+      const picture = isForBucket
+        ? await this.#warning(deadline, () => this.#placed(body.picture, writes, deadline))
+        : body.picture
+      const result = await submit(next, { ...command, picture })
       if (result.outcome.ok || result.outcome.details?.generationEnded !== true) return result
-      this.#generation = undefined
+      if (writes) this.#generation = undefined
+      writes = true
     }
   }
 
-  async #placed(picture: NewPicture, deadline: Deadline): Promise<NewPicture> {
-    const { bucket } = this.#options
-    const isUpgraded = this.#replica.groupVersion() >= bucketSinceVersion
-    if (bucket === undefined || !isUpgraded || !('base64' in picture)) return picture
+  async #seemsAcceptable({ requestId }: RequestContext, upload: Upload): Promise<boolean> {
+    if (!('sellerId' in upload)) return true
+    const { databaseWatch, reads } = this.#replica
+    const sizeBytes = sizeOfUpload(upload.picture)
+    const guess = () => seemsAcceptable({ ...upload, requestId, sizeBytes }, reads)
+    // If the rows cannot be read, the log still has the answer.
+    return await databaseWatch.answer(guess).catch(() => false)
+  }
+
+  async #placed(picture: NewPicture, writes: boolean, deadline: Deadline): Promise<NewPicture> {
+    if (!('base64' in picture)) return picture
     const { hash, type, base64 } = picture
     const bytes = Buffer.from(base64, 'base64')
+    if (!writes) return { hash, type, sizeBytes: bytes.length, generation: NO_OBJECT }
     const generation = this.#generation ?? (await this.#askGeneration(deadline))
-    await bucket.put(this.keyOf({ hash, generation }), bytes, type)
+    await this.bucket.put(this.keyOf({ hash, generation }), bytes, type)
     return { hash, type, sizeBytes: bytes.length, generation }
   }
 
@@ -130,7 +157,9 @@ export class PictureStore {
     })
     if (row === undefined || 'bytes' in row) return row ?? null
     const bytes = await this.#warning(deadline, () =>
-      this.#bucketReads.run(client, deadline, () => this.read(row)).catch(asStoreError),
+      this.#bucketReads
+        .run(client, deadline, () => this.read(row, { isUrgent: true }))
+        .catch(asStoreError),
     )
     if (typeof bytes !== 'string') return { type: row.type, bytes }
     const text = `a picture is ${bytes} in the bucket: run ./agora items check-pictures`
@@ -138,8 +167,8 @@ export class PictureStore {
     return null
   }
 
-  async read(name: ObjectName): Promise<Buffer | 'missing' | 'damaged'> {
-    const bytes = await this.bucket.read(this.keyOf(name), PICTURE_MAX_BYTES)
+  async read(name: ObjectName, urgency?: Urgency): Promise<Buffer | 'missing' | 'damaged'> {
+    const bytes = await this.bucket.read(this.keyOf(name), PICTURE_MAX_BYTES, urgency)
     if (bytes === undefined) return 'missing'
     return sha256(bytes) === name.hash ? bytes : 'damaged'
   }

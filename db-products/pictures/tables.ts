@@ -56,3 +56,11 @@ export const pictureGeneration = defineTable({
 })
 
 export type GenerationRow = RowOf<typeof pictureGeneration>
+
+/** See leftovers.ts. The places go from 1 to the counter `leftover_pictures`. */
+export const leftoverPictures = defineTable({
+  name: 'state.leftover_pictures',
+  key: ['place'],
+  columns: { place: 'bigint', hashes: jsonb<readonly string[]>() },
+  isReadOnce: true,
+})

@@ -5,7 +5,7 @@
 import { assert } from '../../common/assert.ts'
 import { type Outcome, refuse } from '../../common/errors.ts'
 import type { PictureType } from '../../common/pictures.ts'
-import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import type { RowOf, TableSession } from '../../platform/postgres/tables/tables.ts'
 import { refuseField } from '../items/outcomes.ts'
 import { countForSeller, findSeller } from '../sellers/counts.ts'
 import { refuseIfEnded, releaseObject, useObject } from './generations.ts'
@@ -44,74 +44,108 @@ export async function storePicture(
   return undefined
 }
 
-type Exchange = { readonly released: readonly string[]; readonly taken: readonly string[] }
+/** `picture`: one of those taken, which may not be stored yet. */
+type Exchange = {
+  readonly released: readonly string[]
+  readonly taken: readonly string[]
+  readonly picture?: NewPicture
+}
 
-/**
- * Counts that a seller gives up some pictures and takes others. A refusal has changed nothing:
- * QUANTITY_LIMIT when the seller has no room for them, INVALID_ARGUMENT for an unknown one.
- */
-export async function exchangePictures(
-  { released, taken }: Exchange,
-  { sellerId, picturesMaxBytes }: Uploader,
-  tables: TableSession,
-): Promise<Outcome<never> | undefined> {
+function differenceOf({ released, taken }: Exchange): Record<'added' | 'dropped', string[]> {
   const added = taken.filter((hash) => !released.includes(hash))
   // Two listings that become one may have the same picture. One use of it remains.
   const dropped = released.filter(
     (hash, at) => !taken.includes(hash) || released.indexOf(hash) < at,
   )
-  if (added.length > 0) {
-    const addedBytes = await sizeOf(added, tables)
-    if (addedBytes === undefined)
-      return refuseField('pictures', 'must be pictures that an item has')
-    const { picture_bytes } = await findSeller(sellerId, tables)
-    const bytes = picture_bytes + addedBytes - ((await sizeOf(dropped, tables)) ?? 0)
-    if (picturesMaxBytes > 0 && bytes > picturesMaxBytes) {
-      const message = `The pictures of a seller can have at most ${picturesMaxBytes / 2 ** 20} MiB`
-      return refuse('QUANTITY_LIMIT', { message })
-    }
+  return { added, dropped }
+}
+
+/** QUANTITY_LIMIT when the seller has no room for the pictures, INVALID_ARGUMENT for an unknown one. */
+export async function refuseExchange(
+  exchange: Exchange,
+  { sellerId, picturesMaxBytes }: Uploader,
+  tables: TableSession,
+): Promise<Outcome<never> | undefined> {
+  const { added, dropped } = differenceOf(exchange)
+  if (added.length === 0) return undefined
+  const addedBytes = await sizeOf(added, tables, exchange.picture)
+  if (addedBytes === undefined) return refuseField('pictures', 'must be pictures that an item has')
+  const { picture_bytes } = await findSeller(sellerId, tables)
+  const bytes = picture_bytes + addedBytes - ((await sizeOf(dropped, tables)) ?? 0)
+  if (picturesMaxBytes === 0 || bytes <= picturesMaxBytes) return undefined
+  const message = `The pictures of a seller can have at most ${picturesMaxBytes / 2 ** 20} MiB`
+  return refuse('QUANTITY_LIMIT', { message })
+}
+
+/** Counts that a seller gives up some pictures and takes others. A refusal has changed nothing. */
+export async function exchangePictures(
+  exchange: Exchange,
+  uploader: Uploader & User,
+  tables: TableSession,
+): Promise<Outcome<never> | undefined> {
+  const refusal = await refuseExchange(exchange, uploader, tables)
+  if (refusal !== undefined) return refusal
+  const { added, dropped } = differenceOf(exchange)
+  for (const hash of added) {
+    const uses = await usesOf(hash, tables)
+    tables.put(pictureUses, { ...uses, items: uses.items + 1 })
+    await countForSeller(uploader.sellerId, { picture_bytes: uses.size_bytes }, tables)
   }
-  for (const hash of added) await countUse(sellerId, hash, 1, tables)
-  await releasePictures(sellerId, dropped, tables)
+  await releasePictures(uploader, dropped, tables)
   return undefined
 }
 
+/** The hashes of pictures that are still counted once, although no item has them. */
+export type LastUses = string[]
+
+/** With `lastUses`, the command deletes no picture, and leaves that to leftovers.ts. */
+export type User = { readonly sellerId: number; readonly lastUses?: LastUses | undefined }
+
 /** Deletes those that nobody else has. */
 export async function releasePictures(
-  sellerId: number,
+  { sellerId, lastUses }: User,
   hashes: readonly string[],
   tables: TableSession,
 ): Promise<void> {
-  for (const hash of hashes) await countUse(sellerId, hash, -1, tables)
+  for (const hash of hashes) {
+    const uses = await usesOf(hash, tables)
+    if (lastUses !== undefined && uses.items === 1) lastUses.push(hash)
+    else await endUse(hash, tables)
+    await countForSeller(sellerId, { picture_bytes: -uses.size_bytes }, tables)
+  }
 }
 
-/** Undefined if one of them is not stored. */
+/** Deletes the picture if this was its last use. */
+export async function endUse(hash: string, tables: TableSession): Promise<void> {
+  const uses = await usesOf(hash, tables)
+  if (uses.items > 1) return tables.put(pictureUses, { ...uses, items: uses.items - 1 })
+  tables.remove(pictureUses, { hash })
+  tables.remove(pictures, { hash })
+  await releaseObject(hash, tables)
+}
+
+async function usesOf(hash: string, tables: TableSession): Promise<RowOf<typeof pictureUses>> {
+  const uses = await tables.get(pictureUses, { hash })
+  assert(uses !== undefined, 'the picture of an item is counted')
+  return uses
+}
+
+/** Undefined if one of them is neither stored nor the `upload`. */
 async function sizeOf(
   hashes: readonly string[],
   tables: TableSession,
+  upload?: NewPicture,
 ): Promise<number | undefined> {
   let sizeBytes = 0
   for (const hash of hashes) {
     const uses = await tables.get(pictureUses, { hash })
-    if (uses === undefined) return undefined
-    sizeBytes += uses.size_bytes
+    if (uses !== undefined) sizeBytes += uses.size_bytes
+    else if (hash === upload?.hash) sizeBytes += sizeOfUpload(upload)
+    else return undefined
   }
   return sizeBytes
 }
 
-async function countUse(
-  sellerId: number,
-  hash: string,
-  more: 1 | -1,
-  tables: TableSession,
-): Promise<void> {
-  const uses = await tables.get(pictureUses, { hash })
-  assert(uses !== undefined, 'the picture of an item is counted')
-  if (uses.items + more > 0) tables.put(pictureUses, { ...uses, items: uses.items + more })
-  else {
-    tables.remove(pictureUses, { hash })
-    tables.remove(pictures, { hash })
-    await releaseObject(hash, tables)
-  }
-  await countForSeller(sellerId, { picture_bytes: more * uses.size_bytes }, tables)
+export function sizeOfUpload(picture: NewPicture): number {
+  return 'base64' in picture ? Buffer.byteLength(picture.base64, 'base64') : picture.sizeBytes
 }

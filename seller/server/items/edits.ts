@@ -73,7 +73,8 @@ async function alsoAfterUpgrade(
 
 function addPictures(api: Api, options: SellerOptions): void {
   const { products } = options.groups
-  const { picturesMaxBytes } = options.config
+  const { picturesMaxBytes, picturesInRowsMaxBytes } = options.config
+  const limits = { picturesMaxBytes: picturesInRowsMaxBytes, bucketMaxBytes: picturesMaxBytes }
   const upload = async (
     command: 'setPicture' | 'addPicture',
     input: RouteInput<Pick<typeof operations.setPicture, 'params' | 'body'>>,
@@ -81,7 +82,7 @@ function addPictures(api: Api, options: SellerOptions): void {
     const { body, deadline } = input
     const edit = await editOf(input, options)
     const picture = readPicture(body.base64)
-    return itemReply(await products[command]({ ...edit, picture, picturesMaxBytes }, { deadline }))
+    return itemReply(await products[command]({ ...edit, picture, ...limits }, { deadline }))
   }
   api.operation(operations.setPicture, (input) => upload('setPicture', input))
   api.operation(operations.addPicture, (input) => upload('addPicture', input))

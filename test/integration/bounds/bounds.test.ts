@@ -15,7 +15,7 @@ import { cartStory, purchaseStory } from './customers/purchases.ts'
 import { erasureTests } from './erasure.ts'
 import { Group, type Story } from './group.ts'
 import { buyingStory, rosterStory, sellingStory } from './products/consortium.ts'
-import { batchStory, bucketStory, listingStory } from './products/items.ts'
+import { batchStory, bucketStory, galleryStory, listingStory } from './products/items.ts'
 import { ledgerStory } from './products/ledger.ts'
 import { historyStory, orderStory, saleStory, troubleStory } from './products/orders.ts'
 import { portalStory } from './products/portals.ts'
@@ -32,7 +32,7 @@ const postgres = scratchPostgres()
 const ofProducts = [
   ...[listingStory, batchStory, saleStory, orderStory, troubleStory, historyStory, ledgerStory],
   ...[spreadStory, splitStory, scatterStory, repricingStory, tillStory],
-  ...[portalStory, sellingStory, buyingStory, rosterStory, bucketStory],
+  ...[portalStory, sellingStory, buyingStory, rosterStory, bucketStory, galleryStory],
 ]
 const ofCustomers = [accountStory, erasureStory, cartStory, purchaseStory, officeStory]
 

@@ -24,6 +24,7 @@ import {
   keywords,
   newItem,
   purchaseOf,
+  putUp,
   sellerId,
   story,
 } from './goods.ts'
@@ -110,6 +111,30 @@ export const bucketStory = story({
       request,
       ({ isDone }) => (isDone ? undefined : request),
     )
+  },
+})
+
+export const galleryStory = story({
+  name: 'a thousand items that give up the most pictures',
+  commands: ['editItems', 'removeItems'],
+  async run(group) {
+    await putUp(group, 2 * LISTED_MAX)
+    await group.prepare('openPictureGeneration', { raises: false, takesOver: false })
+    await group.alter(`
+      UPDATE state.items SET pictures = (
+        SELECT jsonb_agg(lpad((serial * ${PICTURES_MAX} + n)::text, 64, '0'))
+        FROM generate_series(1, ${PICTURES_MAX}) AS n);
+      INSERT INTO state.picture_uses SELECT jsonb_array_elements_text(pictures), 1, 1 FROM state.items;
+      INSERT INTO state.picture_objects SELECT hash, 'image/png', 'old' FROM state.picture_uses;
+      UPDATE state.sellers SET picture_bytes = (SELECT count(*) FROM state.picture_uses)`)
+    const edits = times(LISTED_MAX, (serial) => ({
+      itemId: idOf(serial),
+      pictures: { values: [] },
+    }))
+    await group.check('large', 'editItems', { ...seller, edits })
+    const itemIds = times(LISTED_MAX, (serial) => idOf(LISTED_MAX + serial))
+    await group.check('large', 'removeItems', { sellerId, itemIds })
+    await group.checkTime('medium', 1_000, 'SELECT FROM state.picture_uses LIMIT 1')
   },
 })
 
