@@ -31,7 +31,9 @@ describe('the states of a purchase', () => {
     expect(reachableFrom('releasing').has('completed')).toBe(false)
   })
 
-  test('a state does not follow itself: a repeat is no transition', () => {
-    for (const state of purchaseStates) expect(isLegalTransition(state, state)).toBe(false)
+  test('no state is reached twice, so a late copy of a step is no transition', () => {
+    for (const state of purchaseStates) {
+      for (const since of reachableFrom(state)) expect(isLegalTransition(since, state)).toBe(false)
+    }
   })
 })

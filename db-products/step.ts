@@ -70,7 +70,7 @@ export class Step implements TableSession {
   }
 
   readonly remove: TableSession['remove'] = (table, key) => this.#tables.remove(table, key)
-  readonly prefetch: TableSession['prefetch'] = (table, keys) => this.#tables.prefetch(table, keys)
+  readonly prefetch: TableSession['prefetch'] = (...given) => this.#tables.prefetch(...given)
   readonly select: TableSession['select'] = (...given) => this.#tables.select(...given)
   readonly execute: TableSession['execute'] = (...given) => this.#tables.execute(...given)
 

@@ -17,7 +17,7 @@ import type { ProductGroup } from '../../roles/server/groups.ts'
 import { moneyOf } from '../../roles/server/wire.ts'
 import { refundsAt } from './owners-refunds.ts'
 import type { Reservations, Reserved, ReserveRequest } from './ports.ts'
-import { contextOf } from './services.ts'
+import { idempotentStep } from './services.ts'
 import { Silence } from './silence.ts'
 
 const HINT_WITHIN_MS = 1_000
@@ -55,7 +55,7 @@ export function reservations(
   const settle =
     (step: 'confirm' | 'release'): Reservations['confirm'] =>
     async ({ id: purchaseId, lines }, deadline) => {
-      const request = { context: contextOf(step, purchaseId), purchaseId }
+      const request = { context: idempotentStep(step, purchaseId), purchaseId }
       await atEach(lines, async (group) => {
         const settled = await silence.watch(group, group[step](request, { deadline }))
         const outcome = step === 'confirm' ? 'sold' : 'released'
@@ -89,7 +89,7 @@ export function reservations(
       const { purchaseId, buyerId, lines, delivery } = query
       const call = delivery ? 'reserveForDelivery' : 'reserve'
       const request = {
-        context: contextOf(call, purchaseId),
+        context: idempotentStep(call, purchaseId),
         purchaseId,
         buyerId,
         delivery: delivery ? wantedDelivery(delivery) : null,

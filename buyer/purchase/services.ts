@@ -25,7 +25,7 @@ export function purchaseRecords(customers: Customers): PurchaseRecords {
   return {
     async advance({ id, claim, facts }, step, deadline) {
       const request = {
-        context: contextOf('advance', id, String(claim), step.to),
+        context: idempotentStep('advance', id, String(claim), step.to),
         purchaseId: id,
         claim,
         to: step.to.toUpperCase() as Uppercase<Step['to']>,
@@ -120,6 +120,13 @@ function recordedWith(step: Step) {
 export function contextOf(...step: string[]) {
   const requestId = createHash('sha256').update(JSON.stringify(step)).digest('base64url')
   return { requestId, fingerprint: '', keepForADay: false }
+}
+
+/** For a step that finds in the rows that it is done (docs/internals/decisions/0067). */
+export function idempotentStep(
+  ...step: string[]
+): ReturnType<typeof contextOf> & { readonly isIdempotent: true } {
+  return { ...contextOf(...step), isIdempotent: true }
 }
 
 export function purchaseIn({ purchase }: PurchaseReply__Output): Purchase {

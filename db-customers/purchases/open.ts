@@ -28,7 +28,6 @@ import { liveSession, prefetchAccount, prefetchSession } from '../sessions/rows.
 import { sessions } from '../sessions/tables.ts'
 import { purchaseReply } from './messages.ts'
 import { type PurchaseView, purchaseView } from './outcomes.ts'
-import { prefetchPurchase } from './rows.ts'
 import { type PurchaseRow, purchases } from './tables.ts'
 import { countAsUnpaid } from './unpaid-limit.ts'
 
@@ -93,7 +92,7 @@ export const openCalls = {
 
 function prefetch(body: Opening, keys: RowKeys): void {
   prefetchSession(body, keys)
-  prefetchPurchase(body, keys)
+  keys.addNew(purchases, { id: body.purchaseId })
   keys.add(counters, { name: 'purchase' })
   if (body.address) keys.add(activity, addressKey(body.address))
 }

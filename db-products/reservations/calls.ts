@@ -85,7 +85,7 @@ const reserving = command('reserve', {
   shape: purchase,
   costlyFor: ({ lines, buyerId }) => (field.areManyLines(lines) ? `buyer ${buyerId}` : undefined),
   prefetch({ purchaseId, buyerId, lines }, keys) {
-    keys.add(reservations, { purchase_id: purchaseId })
+    keys.addNew(reservations, { purchase_id: purchaseId })
     for (const one of lines) prefetchItem(one, keys)
     // For confirm. If that is in the same batch, it finds no reservation when it looks ahead.
     for (const { item } of lines) keys.add(bought, { buyer_id: buyerId, serial: item.serial })

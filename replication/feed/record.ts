@@ -70,7 +70,7 @@ export class Recorder implements TableSession {
     used.after = undefined
   }
 
-  readonly prefetch: TableSession['prefetch'] = (table, keys) => this.#tables.prefetch(table, keys)
+  readonly prefetch: TableSession['prefetch'] = (...given) => this.#tables.prefetch(...given)
   readonly select: TableSession['select'] = (...given) => this.#tables.select(...given)
   readonly execute: TableSession['execute'] = (...given) => this.#tables.execute(...given)
 

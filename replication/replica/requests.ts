@@ -63,6 +63,7 @@ export type WriteContext = {
   readonly keepForADay: boolean
   /** Empty or missing: none. */
   readonly formerRequestId?: string
+  readonly isIdempotent?: boolean
 }
 
 const fingerprintLengthMax = 128
@@ -89,6 +90,7 @@ export function contextOfCommand(
     retention: context.keepForADay ? 'day' : 'brief',
     submittedAtMs: groupTimeMs,
     formerRequestId: context.formerRequestId || undefined,
+    isIdempotent: context.isIdempotent || undefined,
   }
 }
 

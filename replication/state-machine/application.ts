@@ -29,6 +29,11 @@ export type RequestContext = {
    * request that reached such a server and is repeated at a new one would have two effects.
    */
   readonly formerRequestId?: string | undefined
+  /**
+   * Once the command has succeeded, the rows alone keep a copy from having another effect. So only a
+   * refusal is stored: without it, a late copy could succeed after its caller has been told "no".
+   */
+  readonly isIdempotent?: true | undefined
 }
 
 /** `body` is the application's, told apart by its `type`. */

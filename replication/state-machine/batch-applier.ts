@@ -64,6 +64,7 @@ const forgottenMax = 20_000
 const expiryRunsMax = 5
 /** Replicas of older versions write no feed, so it begins when the group has left them behind. */
 const feedSinceVersion = 5
+const idempotentSinceVersion = 18
 
 export class BatchApplier<Body extends { readonly type: string }> {
   /** As of the command under way. */
@@ -136,7 +137,7 @@ export class BatchApplier<Body extends { readonly type: string }> {
     const keys = commands.flatMap(({ request }) => idsOf(request).map((id) => ({ request_id: id })))
     const bodies = commands.map(({ body }) => body).filter((body) => !isRestoreBody(body))
     await Promise.all([
-      this.#session.prefetch(resultsTable, keys),
+      this.#session.prefetch(resultsTable, keys, 'new'),
       this.#session.prefetch(extent, this.#application.feed ? [theOne] : []),
       this.#application.prefetch(bodies, this.#session),
     ])
@@ -163,7 +164,7 @@ export class BatchApplier<Body extends { readonly type: string }> {
   }
 
   async #apply(request: Command<Body>['request'], body: Body): Promise<AppliedResult> {
-    const { time } = this.applied
+    const { time, versions } = this.applied
     const session = this.#session
     const tables = new Recorder(session, this.#application.feed)
     session.beginCommand()
@@ -174,6 +175,8 @@ export class BatchApplier<Body extends { readonly type: string }> {
     if (outcome.ok) session.keepCommand()
     else await session.undoCommand()
     if (outcome.ok) await tables.record(time.unixMs)
+    const needsNoResult = request.isIdempotent && versions.group >= idempotentSinceVersion
+    if (outcome.ok && needsNoResult) return { outcome, replayed: false }
     return await this.#store(request, outcome)
   }
 

@@ -1,9 +1,10 @@
 /**
- * Applies a batch in one transaction. If a bug makes that fail, it rolls back and tries the commands
- * one by one, to find out which of them is at fault.
+ * Applies a batch in one transaction. It first guesses that no request is a repeat, and begins again
+ * if one is. If a bug makes it fail, it rolls back and tries the commands one by one, to find out
+ * which of them is at fault.
  */
 import { isBug } from '../../platform/postgres/errors.ts'
-import type { SqlTableSession } from '../../platform/postgres/tables/table-session.ts'
+import { type SqlTableSession, WrongGuess } from '../../platform/postgres/tables/table-session.ts'
 import { ApplyFailure, type LogIndex, type Ordered, type Position } from '../replicated-log.ts'
 import type { Application, AppliedResult, Command } from './application.ts'
 import { type Applied, BatchApplier } from './batch-applier.ts'
@@ -30,8 +31,10 @@ export async function commitBatch<Body extends { readonly type: string }>(
   application: Application<Body>,
   begin: () => Promise<BegunBatch<Body>>,
 ): Promise<Committed> {
-  for (let isSingly = false; ; isSingly = true) {
+  for (let way: 'guessing' | 'asking' | 'singly' = 'guessing'; ; ) {
     const { session, applied, batch, upTo, positionAt } = await begin()
+    const isSingly = way === 'singly'
+    if (way === 'guessing') session.allowGuesses()
     const applier = new BatchApplier(session, application, applied)
     const { results } = applier
     let isCommitting = false
@@ -46,8 +49,8 @@ export async function commitBatch<Body extends { readonly type: string }>(
     } catch (error) {
       if (error instanceof AppliedRefusedEntry || !isBug(error)) throw error
       if (!(await session.abandon())) throw error
-      if (!isSingly) continue
-      throw isCommitting ? error : new ApplyFailure(results.length, error)
+      if (isSingly) throw isCommitting ? error : new ApplyFailure(results.length, error)
+      way = error instanceof WrongGuess ? 'asking' : 'singly'
     }
   }
 }

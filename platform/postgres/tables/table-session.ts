@@ -6,16 +6,21 @@
  * ensures, or begin(). So a batch needs no transaction if it only gets and puts rows: its one
  * statement is atomic, and nobody changes what it has read. A transaction starts when a batch runs
  * SQL of its own, or needs several statements.
+ *
+ * It may guess that new keys have no rows, instead of asking. PostgreSQL then checks the guesses in
+ * the one statement, or before the transaction starts. After a WrongGuess nothing is written.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import type { Client } from 'pg'
+import type { Client, QueryResult } from 'pg'
 import { assert } from '../../../common/assert.ts'
 import type { RowCache } from './committed-rows.ts'
 import { changedBytes, rowBytes } from './row-bytes.ts'
 import {
   type AnyRow,
   type AnyTable,
+  checkStatement,
   frozenRow,
+  type Guess,
   keyText,
   selectByKeys,
   type Statement,
@@ -31,7 +36,12 @@ import { type ChangedRow, type ChangedTable, statementBytesMax, writeParts } fro
  * database yet.
  */
 type Known = ChangedRow & { readonly isChanged: boolean }
-type TableRows = { readonly table: AnyTable; readonly known: Map<string, Known> }
+/** `guessed`: keys in `known` of which nobody has checked yet that they had no row. */
+type TableRows = {
+  readonly table: AnyTable
+  readonly known: Map<string, Known>
+  readonly guessed: AnyRow[]
+}
 /** Undoes one change. `before`: what was known of the row. */
 type Undo = { readonly rows: TableRows; readonly key: string; readonly before: Known | undefined }
 
@@ -43,6 +53,9 @@ const heldBytesMax = 48 * 2 ** 20
 const loadedRows = { first: 128, growthMax: 8 }
 /** Rows in memory never wait for anything. After so many, heartbeats and callers get their turn. */
 const putsPerTurnMax = 200
+
+/** Abandon the session, and do its work again in one that does not guess. */
+export class WrongGuess extends Error {}
 
 export class SqlTableSession implements TableSession {
   readonly #client: Client
@@ -59,6 +72,8 @@ export class SqlTableSession implements TableSession {
   /** Of the rows in `#tables`, and of some that have left it. */
   #heldBytes = 0
   #putsThisTurn = 0
+  #mayGuess = false
+  #isGuessWrong = false
 
   /** `committed` must contain no row that has changed since. */
   constructor(client: Client, committed: RowCache) {
@@ -72,6 +87,11 @@ export class SqlTableSession implements TableSession {
    */
   get workBytes(): number {
     return this.#workBytes
+  }
+
+  /** The statement given to commit() must then fit writeStatement() with guesses. */
+  allowGuesses(): void {
+    this.#mayGuess = true
   }
 
   async get<Row extends object, Key extends keyof Row & string>(
@@ -93,12 +113,17 @@ export class SqlTableSession implements TableSession {
   async prefetch<Row extends object, Key extends keyof Row & string>(
     table: Table<Row, Key>,
     keys: readonly Pick<Row, Key>[],
+    expected?: 'new',
   ): Promise<void> {
     const rows = this.#rowsOf(table)
     const missing = new Map<string, AnyRow>()
     for (const key of keys) {
       const text = keyText(rows.table, key)
       if (this.#knownOf(rows, text, key as AnyRow) === undefined) missing.set(text, key as AnyRow)
+    }
+    if (expected === 'new' && this.#mayGuess && !this.#inTransaction) {
+      for (const [text, key] of missing) this.#guess(rows, text, key)
+      return
     }
     const wanted = [...missing.values()]
     let count = loadedRows.first
@@ -195,13 +220,17 @@ export class SqlTableSession implements TableSession {
   /** Writes all changes and `last` atomically. Do not use the session afterwards. */
   async commit(last: Statement): Promise<void> {
     assert(!this.#inCommand, 'the last command has ended')
+    // A command may have caught the first one.
+    if (this.#isGuessWrong) throw new WrongGuess()
     const parts = this.#takeChanges()
     const final = parts.pop() ?? []
     if (parts.length > 0) await this.#write(parts)
-    const written = this.#run(writeStatement(final, last))
+    const guesses = this.#takeGuesses()
+    const written = this.#run(writeStatement(final, last, guesses))
     // A pipelined connection sends both at once. If the first fails, COMMIT rolls back.
     const committed = this.#inTransaction ? this.#open.query('COMMIT') : undefined
-    await Promise.all([written, committed])
+    const [{ rowCount }] = await Promise.all([written, committed])
+    if (guesses.length > 0 && rowCount === 0) throw new WrongGuess()
     this.#hasEnded = true
     for (const { table, known } of this.#tables.values()) {
       for (const [key, { row, bytes }] of known) this.#committed.set(table, key, row, bytes)
@@ -238,7 +267,24 @@ export class SqlTableSession implements TableSession {
   async #beginTransaction(): Promise<void> {
     if (this.#inTransaction) return
     this.#inTransaction = true
-    await this.#open.query('BEGIN')
+    const guesses = this.#takeGuesses()
+    const checked = guesses.length > 0 ? this.#run(checkStatement(guesses)) : undefined
+    const [found] = await Promise.all([checked, this.#open.query('BEGIN')])
+    this.#isGuessWrong = found?.rowCount === 0
+    if (this.#isGuessWrong) throw new WrongGuess()
+  }
+
+  #guess(rows: TableRows, text: string, key: AnyRow): void {
+    this.#hold(rows, text, { row: undefined, key, bytes: rowBytes(key) })
+    rows.guessed.push(key)
+  }
+
+  /** Sorted, so that the same tables always give the same statement. */
+  #takeGuesses(): Guess[] {
+    return [...this.#tables.values()]
+      .filter(({ guessed }) => guessed.length > 0)
+      .map(({ table, guessed }) => ({ table, keys: guessed.splice(0) }))
+      .sort((a, b) => (a.table.name < b.table.name ? -1 : 1))
   }
 
   /** One statement after the other, so that only one is in memory, and other work gets in between. */
@@ -365,14 +411,14 @@ export class SqlTableSession implements TableSession {
     return { rows }
   }
 
-  async #run({ text, values }: Statement): Promise<{ rows: Record<string, unknown>[] }> {
+  async #run({ text, values }: Statement): Promise<QueryResult<Record<string, unknown>>> {
     return this.#open.query({ ...preparedName(this.#client, text), text, values: [...values] })
   }
 
   #rowsOf(table: AnyTable): TableRows {
     const present = this.#tables.get(table.name)
     if (present !== undefined) return present
-    const made: TableRows = { table, known: new Map() }
+    const made: TableRows = { table, known: new Map(), guessed: [] }
     this.#tables.set(table.name, made)
     return made
   }

@@ -26,6 +26,9 @@ export type TableChanges = {
   readonly kept: readonly string[]
 }
 
+/** Keys of which it is only guessed that they have no rows. */
+export type Guess = { readonly table: AnyTable; readonly keys: readonly AnyRow[] }
+
 /** Identifies a row. Keys contain no NUL. */
 export function keyText(table: AnyTable, row: object): string {
   const parts = table.key.map((column) => String((row as AnyRow)[column]))
@@ -41,15 +44,31 @@ export function selectByKeys(table: AnyTable, keys: readonly AnyRow[]): Statemen
 /**
  * Writes all changes in one statement, which is atomic: each change is a common table expression,
  * and the statement ends with `last`, an INSERT, UPDATE, DELETE or SELECT without WITH.
+ *
+ * With `guesses`, `last` must be an UPDATE of a row that ends with its WHERE. If a guess is wrong,
+ * the statement changes nothing, and so counts no row. All its parts see the rows as they were
+ * before it.
  */
-export function writeStatement(changes: readonly TableChanges[], last: Statement): Statement {
-  const values: unknown[] = [...last.values]
+export function writeStatement(
+  changes: readonly TableChanges[],
+  last: Statement,
+  guesses: readonly Guess[] = [],
+): Statement {
+  const values: unknown[] = [...last.values, ...keysOf(guesses)]
   for (const { table, put, removed } of changes) {
     if (put.length > 0) values.push(asJson(table, put))
     if (removed.length > 0) values.push(...keyArrays(table, removed))
   }
-  return { text: writeTextOf(changes, last), values }
+  return { text: writeTextOf(changes, last, guesses), values }
 }
+
+/** Selects one row if all guesses are right, and otherwise none. */
+export function checkStatement(guesses: readonly Guess[]): Statement {
+  return { text: checkText(guesses, parametersAfter(0)), values: keysOf(guesses) }
+}
+
+const keysOf = (guesses: readonly Guess[]): unknown[][] =>
+  guesses.flatMap(({ table, keys }) => keyArrays(table, keys))
 
 // The same few statements are used again and again, and creating one takes longer than sending it.
 
@@ -67,15 +86,20 @@ function numberOf(table: AnyTable): number {
   return number
 }
 
-function writeTextOf(changes: readonly TableChanges[], last: Statement): string {
+function writeTextOf(
+  changes: readonly TableChanges[],
+  last: Statement,
+  guesses: readonly Guess[],
+): string {
   let shape = `${last.values.length}`
+  for (const { table } of guesses) shape += ` ${numberOf(table)}?`
   for (const { table, put, removed, kept } of changes) {
     shape += ` ${numberOf(table)}${put.length > 0 ? '+' : ''}${removed.length > 0 ? '-' : ''}`
     for (const column of kept) shape += `=${column}`
   }
   const known = writeTexts.get(last.text) ?? new Map<string, string>()
   writeTexts.set(last.text, known)
-  const text = known.get(shape) ?? writeText(changes, last)
+  const text = known.get(shape) ?? writeText(changes, last, guesses)
   if (known.size < writeTextsMax) known.set(shape, text)
   return text
 }
@@ -95,8 +119,11 @@ function selectText(table: AnyTable): string {
   const columns = Object.keys(table.columns)
     .map((column) => `t.${quote(column)}`)
     .join(', ')
-  const parameter = parametersAfter(0)
-  const from = `SELECT ${columns} FROM ${table.name} t`
+  return `SELECT ${columns} ${fromKeys(table, parametersAfter(0))}`
+}
+
+function fromKeys(table: AnyTable, parameter: Parameter): string {
+  const from = `FROM ${table.name} t`
   const [single, ...others] = table.key
   if (single !== undefined && others.length === 0) {
     return `${from} WHERE t.${quote(single)} = ANY(${parameter(`${table.columns[single]}[]`)})`
@@ -104,23 +131,35 @@ function selectText(table: AnyTable): string {
   return `${from} ${joinOf(table, 'JOIN', 'ON', parameter)}`
 }
 
-function writeText(changes: readonly TableChanges[], last: Statement): string {
-  const parameter = parametersAfter(last.values.length)
-  const parts: string[] = []
-  for (const { table, put, removed, kept } of changes) {
-    if (put.length > 0)
-      parts.push(kept.length > 0 ? update(table, kept, parameter) : upsert(table, parameter))
-    if (removed.length > 0) {
-      const using = joinOf(table, 'USING', 'WHERE', parameter)
-      parts.push(`DELETE FROM ${table.name} t ${using}`)
-    }
-  }
-  if (parts.length === 0) return last.text
-  const expressions = parts.map((part, place) => `w${place} AS (${part})`)
-  return `WITH ${expressions.join(', ')} ${last.text}`
+function checkText(guesses: readonly Guess[], parameter: Parameter): string {
+  const absent = guesses.map(({ table }) => `NOT EXISTS (SELECT ${fromKeys(table, parameter)})`)
+  return `SELECT WHERE ${absent.join(' AND ')}`
 }
 
-function upsert(table: AnyTable, parameter: Parameter): string {
+function writeText(
+  changes: readonly TableChanges[],
+  last: Statement,
+  guesses: readonly Guess[],
+): string {
+  const parameter = parametersAfter(last.values.length)
+  const check = guesses.length === 0 ? [] : [`checked AS (${checkText(guesses, parameter)})`]
+  const only = (word: 'WHERE' | 'AND'): string =>
+    guesses.length === 0 ? '' : ` ${word} EXISTS (TABLE checked)`
+  const parts: string[] = []
+  for (const { table, put, removed, kept } of changes) {
+    if (put.length > 0 && kept.length > 0) parts.push(update(table, kept, parameter) + only('AND'))
+    else if (put.length > 0) parts.push(upsert(table, parameter, only('WHERE')))
+    if (removed.length > 0) {
+      const using = joinOf(table, 'USING', 'WHERE', parameter)
+      parts.push(`DELETE FROM ${table.name} t ${using}${only('AND')}`)
+    }
+  }
+  const expressions = [...check, ...parts.map((part, place) => `w${place} AS (${part})`)]
+  if (expressions.length === 0) return last.text
+  return `WITH ${expressions.join(', ')} ${last.text}${only('AND')}`
+}
+
+function upsert(table: AnyTable, parameter: Parameter, condition: string): string {
   const columns = Object.keys(table.columns)
   const names = columns.map(quote).join(', ')
   const changed = columns.filter((column) => !table.key.includes(column))
@@ -128,7 +167,7 @@ function upsert(table: AnyTable, parameter: Parameter): string {
   const resolution = changed.length === 0 ? 'NOTHING' : `UPDATE SET ${assignments.join(', ')}`
   return (
     `INSERT INTO ${table.name} (${names}) ` +
-    `SELECT * FROM ${givenRows(table, columns, parameter)} ` +
+    `SELECT * FROM ${givenRows(table, columns, parameter)}${condition} ` +
     `ON CONFLICT (${table.key.map(quote).join(', ')}) DO ${resolution}`
   )
 }

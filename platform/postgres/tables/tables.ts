@@ -65,10 +65,14 @@ export interface TableSession {
     table: Table<Row, Key>,
     key: Pick<Row, Key>,
   ): Promise<Row | undefined>
-  /** Loads many rows together, so that get() finds them. Only for speed: it may leave some out. */
+  /**
+   * Loads many rows together, so that get() finds them. Only for speed: it may leave some out, and
+   * for keys that are almost always `new`, it may guess that there are no rows (SqlTableSession).
+   */
   prefetch<Row extends object, Key extends keyof Row & string>(
     table: Table<Row, Key>,
     keys: readonly Pick<Row, Key>[],
+    expected?: 'new',
   ): Promise<void>
   /** Inserts or replaces the row. */
   put<Row extends object, Key extends keyof Row & string>(table: Table<Row, Key>, row: Row): void

@@ -127,6 +127,30 @@ describe('apply', () => {
     await one.end()
   })
 
+  it.each([
+    [17, ['done', 'refused']],
+    [18, ['refused']],
+  ])('a group of version %i stores %j of idempotent requests', async (version, stored) => {
+    const one = await Machine.create()
+    const { request, body } = clock(0, start)
+    await one.apply({ request, body: { ...body, version } })
+    const context = { isIdempotent: true, submittedAtMs: start } as const
+    const commands = [
+      command({ type: 'remove', owner: 'a' }, { ...context, requestId: 'done' }),
+      command(
+        { type: 'addAndRefuse', owner: 'a', amount: 1 },
+        { ...context, requestId: 'refused' },
+      ),
+    ]
+    const first = await one.apply(...commands)
+    const ids = await one.rows('SELECT request_id FROM state.results ORDER BY 1')
+    expect(ids).toEqual(stored.map((request_id) => ({ request_id })))
+    const later = await one.apply(...commands)
+    expect(later.map(({ outcome }) => outcome)).toEqual(first.map(({ outcome }) => outcome))
+    expect(later.map(({ replayed }) => replayed)).toEqual([version < 18, true])
+    await one.end()
+  })
+
   it('refuses a request id with another fingerprint, unless one of the two has none', async () => {
     const one = await Machine.create()
     const body = { type: 'add', owner: 'a', amount: 5 } as const

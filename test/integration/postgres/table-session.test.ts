@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import type { Client } from 'pg'
 import { RowCache } from '../../../platform/postgres/tables/committed-rows.ts'
-import { SqlTableSession } from '../../../platform/postgres/tables/table-session.ts'
+import { SqlTableSession, WrongGuess } from '../../../platform/postgres/tables/table-session.ts'
 import type { Statement } from '../../../platform/postgres/tables/table-sql.ts'
 import {
   defineTable,
@@ -42,7 +42,8 @@ beforeAll(async () => {
   await client.query(`
     CREATE TABLE things (id text COLLATE "C", place integer, n bigint, "on" boolean NOT NULL,
                          doc jsonb, raw bytea, PRIMARY KEY (id, place));
-    CREATE TABLE tags (tag text COLLATE "C" PRIMARY KEY)`)
+    CREATE TABLE tags (tag text COLLATE "C" PRIMARY KEY);
+    CREATE TABLE position AS SELECT true AS one, 0 AS at`)
   const query = client.query.bind(client) as (...parts: unknown[]) => Promise<unknown>
   client.query = ((...parts: unknown[]) => {
     const [first] = parts as [string | { text: string }]
@@ -55,7 +56,7 @@ afterAll(async () => {
   await places.clean()
 })
 beforeEach(async () => {
-  await client.query('TRUNCATE things, tags')
+  await client.query('TRUNCATE things, tags; UPDATE position SET at = 0')
   statements = []
 })
 
@@ -237,5 +238,89 @@ describe('a table session', () => {
       await expect(one.commit({ text: 'SELECT 1 / $1::int', values: [0] })).rejects.toThrow('zero')
       expect((await client.query('SELECT * FROM tags')).rows).toEqual([])
     }
+  })
+})
+
+describe('a session that guesses', () => {
+  const move = { text: 'UPDATE position SET at = $1::integer WHERE one', values: [1] }
+  const long = 'x'.repeat(3_000)
+  const all = async () =>
+    (
+      await client.query(`SELECT (SELECT at FROM position), (SELECT array_agg(tag) FROM tags) AS tags,
+        (SELECT json_object_agg(id, n) FROM things) AS things`)
+    ).rows[0]
+
+  /** It inserts, updates and deletes, and takes a tag and a thing for new. */
+  async function guessing(tag: string, id: string, committed = new RowCache()) {
+    const before = new SqlTableSession(client, committed)
+    before.put(things, thing('changed', 0, long))
+    before.put(things, thing('removed', 0))
+    await before.commit(nothing)
+    await client.query(`INSERT INTO tags VALUES ('old');
+      INSERT INTO things (id, place, n, "on") VALUES ('old', 0, 7, true)`)
+    statements = []
+    const one = new SqlTableSession(client, committed)
+    one.allowGuesses()
+    await one.prefetch(tags, [{ tag }], 'new')
+    await one.prefetch(things, [{ id, place: 0 }], 'new')
+    expect(await one.get(tags, { tag })).toBeUndefined()
+    const changed = await one.get(things, { id: 'changed', place: 0 })
+    one.put(things, { ...(changed as ThingRow), n: 8 })
+    one.remove(things, { id: 'removed', place: 0 })
+    one.put(things, { ...thing(id, 0), n: 9 })
+    return one
+  }
+
+  const ways: Record<string, (one: SqlTableSession) => Promise<unknown>> = {
+    'one statement': (one) => one.commit(move),
+    'several statements': (one) => {
+      for (const id of ['a', 'b']) one.put(things, thing(id, 0, long.repeat(500)))
+      return one.commit(move)
+    },
+    'SQL that deletes the rows': async (one) => {
+      await one.execute('DELETE FROM tags')
+      await one.commit(move)
+    },
+    'SQL whose error is ignored': async (one) => {
+      await one.select('SELECT').catch(() => undefined)
+      await one.commit(move)
+    },
+  }
+
+  it('needs a single statement if it is right', async () => {
+    await (await guessing('new', 'new')).commit(move)
+    expect(statements).toHaveLength(1)
+    expect(await all()).toEqual({ at: 1, tags: ['old'], things: { old: 7, changed: 8, new: 9 } })
+  })
+
+  describe.each(Object.entries(ways))('with %s', (_name, end) => {
+    it('commits if it is right', async () => {
+      await end(await guessing('new', 'new'))
+      expect(await all()).toMatchObject({ at: 1, things: { old: 7, changed: 8, new: 9 } })
+    })
+
+    it.each([
+      ['old', 'new'],
+      ['new', 'old'],
+    ])('writes and caches nothing if it takes %s and %s for new', async (tag, id) => {
+      const committed = new RowCache()
+      const one = await guessing(tag, id, committed)
+      await expect(end(one)).rejects.toThrow(WrongGuess)
+      expect(await one.abandon()).toBe(true)
+      const rows = { old: 7, changed: 7, removed: 7 }
+      expect(await all()).toEqual({ at: 0, tags: ['old'], things: rows })
+      expect(committed.find(tags, { tag })).toBeUndefined()
+      expect(committed.find(things, { id, place: 0 })).toBeUndefined()
+    })
+  })
+
+  it('asks once it is in a transaction, which could not check a guess', async () => {
+    await client.query(`INSERT INTO tags VALUES ('old')`)
+    const one = session()
+    one.allowGuesses()
+    await one.execute('SELECT')
+    await one.prefetch(tags, [{ tag: 'old' }], 'new')
+    expect(await one.get(tags, { tag: 'old' })).toEqual({ tag: 'old' })
+    await one.commit(move)
   })
 })

@@ -172,8 +172,9 @@ export class Group<Body extends { readonly type: string }> {
     const stored = this.#outcomes.get(request.requestId)
     if (stored !== undefined) return { outcome: stored, replayed: true }
     const outcome = await this.apply(body)
-    const isForgotten = this.#options.forgets && request.retention === 'brief' && outcome.ok
-    if (!isForgotten) this.#outcomes.set(request.requestId, outcome)
+    const isForgotten = this.#options.forgets && request.retention === 'brief'
+    if (!outcome.ok || !(isForgotten || request.isIdempotent))
+      this.#outcomes.set(request.requestId, outcome)
     return { outcome, replayed: false }
   }
 }
