@@ -5,6 +5,7 @@ import { tracesConfig } from '../../platform/observability/traces-config.ts'
 import { originOf, settingsProblems } from '../../platform/settings/env-file.ts'
 import { isPermanent } from '../../platform/settings/problems.ts'
 import { say } from '../../roles/cli/output.ts'
+import type { Cluster } from '../cluster.ts'
 import type { ClusterDirectory } from '../directory.ts'
 import { error, type Finding, ok, warning } from '../doctor/finding.ts'
 import { madeWith } from '../made-with.ts'
@@ -55,4 +56,13 @@ export function settingsAllowStart(directory: ClusterDirectory, makesData: boole
   if (findings.every(({ level }) => level !== 'error')) return true
   say('Nothing was started.')
   return false
+}
+
+/** For a machine with products replicas. The configuration allows others to have no keys. */
+export function bucketProblems({ config }: Cluster): string[] {
+  if (config.pictureBucket?.accessKey !== '') return []
+  return [
+    'PICTURES_S3_URL is set, so products replicas need PICTURES_S3_ACCESS_KEY and ' +
+      'PICTURES_S3_SECRET_KEY, too. See docs/operating/pictures.md.',
+  ]
 }

@@ -25,6 +25,8 @@ afterEach(() => {
 it('starts the servers whose names are those of this machine', async () => {
   const name = `${hostname()}:${firstPort}`.toLowerCase()
   vi.stubEnv('SELLER_SERVERS', `elsewhere.invalid:8300,${name}`)
+  // They need none of its keys.
+  vi.stubEnv('PICTURES_S3_URL', 'http://127.0.0.1:1/pictures')
   expect(await startServerGroup(joinedCluster(folder), 'sellers')).toBe(0)
   expect(said).toContain(`Starting seller-1 at ${name}.`)
   expect(said).not.toContain('seller-0')
@@ -36,6 +38,14 @@ it('says so if none belongs to this machine', async () => {
   expect(said).toContain(
     'No sellers address belongs to this machine:\n  seller-0 elsewhere.invalid',
   )
+})
+
+it('starts no products replica with a bucket that has no keys', async () => {
+  vi.stubEnv('PICTURES_S3_URL', 'http://127.0.0.1:1/pictures')
+  vi.stubEnv('PRODUCT_DBS', `0-127.0.0.1:${firstPort}`)
+  expect(await startServerGroup(joinedCluster(folder), 'products')).toBe(1)
+  expect(said).toContain('need PICTURES_S3_ACCESS_KEY')
+  expect(said).not.toContain('Starting')
 })
 
 it('needs a secret that the other machines know, too', () => {

@@ -7,7 +7,7 @@ import { rememberCurrency } from '../../platform/currency-config.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { ownDatabaseUrl } from '../../replication/replica/config.ts'
 import { say } from '../../roles/cli/output.ts'
-import { settingsAllowStart } from './settings-check.ts'
+import { bucketProblems, settingsAllowStart } from './settings-check.ts'
 import { rulesProblems } from './rules-file.ts'
 import { type Cluster, environmentOf, refuseSharedDatabase } from '../cluster.ts'
 import type { ClusterDirectory } from '../directory.ts'
@@ -68,6 +68,7 @@ export async function startServerGroup(cluster: Cluster, group: Group): Promise<
     ...engineProblems(cluster),
     ...(ofCurrency === undefined ? [] : [ofCurrency]),
     ...(group === 'buyers' ? rulesProblems(cluster) : []),
+    ...(group === 'products' ? bucketProblems(cluster) : []),
     ...(usesDatabaseUrl(cluster, group) ? await databaseProblems(cluster.config) : []),
     ...(await startProblems(own, group, plans)),
   ]

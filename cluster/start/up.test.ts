@@ -32,6 +32,15 @@ describe('up', () => {
     expect(cluster.directory.readRecord()).toBeUndefined()
   })
 
+  it('starts nothing with a bucket that has no keys', async () => {
+    const printed = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
+    vi.stubEnv('PICTURES_S3_URL', 'http://127.0.0.1:1/pictures')
+    const cluster = newCluster(folder, { basePort: 24_000 })
+    expect(await up(cluster, { json: false, readyFile: undefined, readyTimeoutMs: 1 })).toBe(1)
+    expect(printed.mock.calls.join('')).toMatch(/PICTURES_S3_ACCESS_KEY.*\nNothing was started/)
+    expect(cluster.directory.readRecord()).toBeUndefined()
+  })
+
   // Only root can create the files of another user.
   it('starts nothing if the ready file is of somebody else', needs(root), async () => {
     const printed = vi.spyOn(process.stderr, 'write').mockReturnValue(true)

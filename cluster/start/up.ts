@@ -12,7 +12,7 @@ import { withoutCredentials } from '../../platform/secrets/hide.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { canRedraw } from '../../platform/terminal/style.ts'
 import { say } from '../../roles/cli/output.ts'
-import { settingsAllowStart } from './settings-check.ts'
+import { bucketProblems, settingsAllowStart } from './settings-check.ts'
 import { rulesProblems } from './rules-file.ts'
 import { type Cluster, environmentOf } from '../cluster.ts'
 import type { ProcessRecord } from '../directory.ts'
@@ -135,7 +135,7 @@ async function startProblems(
   }
   const unwritable = readyFile === undefined ? undefined : whyUnwritable(readyFile)
   if (unwritable !== undefined) return [`The ready file cannot be written: ${unwritable}`]
-  const unfit = [...dataProblems(cluster), ...rulesProblems(cluster)]
+  const unfit = [...dataProblems(cluster), ...rulesProblems(cluster), ...bucketProblems(cluster)]
   if (unfit.length === 0) unfit.push(...(await databaseProblems(cluster.config)))
   if (unfit.length > 0) return unfit
   const ofCurrency = await currencyProblem(cluster, { mayOpenData: true })
