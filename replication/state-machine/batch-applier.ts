@@ -148,7 +148,8 @@ export class BatchApplier<Body extends { readonly type: string }> {
   async #once(index: LogIndex, { request, body }: Command<Body>): Promise<AppliedResult> {
     const stored = await this.#storedResult(request)
     if (stored !== undefined) return replayOf(stored, request)
-    // This refusal is not stored: nothing has happened, and a new copy may succeed.
+    // This refusal is not stored, because a new copy may succeed. Nothing has happened, unless the
+    // request is idempotent: its success leaves no result.
     if (index <= this.#appliedIndex || isTooOld(this.applied.time, request.submittedAtMs)) {
       return { outcome: refuse('REQUEST_TOO_OLD'), replayed: false }
     }
