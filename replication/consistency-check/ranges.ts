@@ -1,8 +1,10 @@
 /**
  * Chooses the rows of a pass's next step: several small tables, or a range of a large one. Only the
- * replica that orders the step does this. The ranges of a pass leave no gap between keys, so they
- * also cover rows that this replica lacks.
+ * replica that orders the step does this. The ranges of a pass also cover rows that this replica
+ * lacks. They leave out only keys that a table has grown by since the pass reached it, or the pass
+ * would never get past a table that grows faster than it is read.
  */
+import { isDeepStrictEqual } from 'node:util'
 import pg, { type Pool } from 'pg'
 import type { PassCursor, PassStep } from '../state-machine/group-commands.ts'
 import {
@@ -37,28 +39,38 @@ export async function chooseRanges(
   for (const { name: table, bytes } of tables) {
     leftBytes -= bytes
     if (leftBytes < 0 && ranges.length > 0) return { ranges, next: { table } }
-    const range = leftBytes < 0 ? await rangeOf(pool, table, from) : { table }
+    const { last, ...range }: Part = leftBytes < 0 ? await partOf(pool, table, from) : { table }
     ranges.push(range)
-    if (range.upTo !== undefined) return { ranges, next: { table, after: range.upTo } }
+    if (range.upTo !== undefined) return { ranges, next: { table, after: range.upTo, last } }
   }
   return { ranges }
 }
 
+type Part = KeyRange & Pick<PassCursor, 'last'>
+
 /** Reads the sizes of a step's rows, but not the values that are stored out of line. */
-async function rangeOf(
+async function partOf(
   pool: Pick<Pool, 'query'>,
   name: string,
   from: PassCursor | undefined,
-): Promise<KeyRange> {
+): Promise<Part> {
   const [table] = await tablesOfState(pool, [name])
   if (table === undefined || table.key.length === 0) return { table: name }
   // An upgrade may have changed the key since the last step.
   const isResumed = from?.table === name && from.after?.length === table.key.length
   const after = isResumed ? from.after : undefined
-  const within = withinRange(table, { after })
   const key = table.key.map((column) => `r.${column}`)
+  const selectKey = `SELECT ARRAY[${key.map((column) => `${column}::text`).join(', ')}] AS key`
+  const top = await pool.query<{ key: string[] }>(
+    `${selectKey} FROM state.${pg.escapeIdentifier(name)} r
+     ORDER BY ${key.map((column) => `${column} DESC`).join(', ')} LIMIT 1`,
+  )
+  const highest = top.rows[0]?.key
+  const last = (isResumed ? from.last : undefined) ?? highest
+  if (isResumed && isDeepStrictEqual(after, last)) return { table: name, after: highest }
+  const within = withinRange(table, { after, upTo: last })
   const { rows } = await pool.query<{ key: string[] }>(
-    `SELECT ARRAY[${key.map((column) => `${column}::text`).join(', ')}] AS key
+    `${selectKey}
      FROM (SELECT ${key.join(', ')},
                   sum(${sizeOfRow(table)}) OVER (ORDER BY ${key.join(', ')} ROWS UNBOUNDED PRECEDING)
                     AS bytes_so_far
@@ -66,7 +78,8 @@ async function rangeOf(
      WHERE bytes_so_far >= ${stepBytes} ORDER BY ${key.join(', ')} LIMIT 1`,
     within.values,
   )
-  return { table: name, after, upTo: rows[0]?.key }
+  const upTo = rows[0]?.key ?? (isDeepStrictEqual(last, highest) ? undefined : last)
+  return { table: name, after, upTo, last }
 }
 
 function sizeOfRow({ columns, binary }: StateTable): string {

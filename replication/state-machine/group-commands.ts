@@ -49,7 +49,10 @@ export type HashBody = {
 }
 
 /** A pass goes through the tables by name, and through each table by its primary key. */
-export type PassCursor = Omit<KeyRange, 'upTo'>
+export type PassCursor = Omit<KeyRange, 'upTo'> & {
+  /** The table's highest key when the pass reached it. Later rows wait for the next pass. */
+  readonly last?: KeyRange['upTo']
+}
 
 /** One step of a pass over all rows. A replica that has missed the earlier ones can go on from it. */
 export type PassStep = {

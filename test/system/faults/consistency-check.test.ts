@@ -245,6 +245,30 @@ describe('the hash of a position', () => {
     await client.end()
   })
 
+  it('gets past a table that grows faster than a pass reads it', async () => {
+    const client = await emptiedDatabase(postgres(), 'one')
+    await client.query(`CREATE SCHEMA state;
+      CREATE TABLE state.changes (number serial PRIMARY KEY, data text);
+      CREATE TABLE state.orders (id integer PRIMARY KEY)`)
+    const steps: (readonly KeyRange[])[] = []
+    let from: PassCursor | undefined
+    do {
+      await client.query(
+        `INSERT INTO state.changes (data) SELECT repeat('x', 1000) FROM generate_series(1, 3000)`,
+      )
+      const { ranges, next } = await chooseRanges(client, from)
+      steps.push(ranges)
+      from = next
+    } while (from !== undefined && steps.length < 5)
+    expect(steps).toEqual([
+      [{ table: 'changes', upTo: ['1893'] }],
+      [{ table: 'changes', after: ['1893'], upTo: ['3000'] }],
+      [{ table: 'changes', after: ['9000'] }],
+      [{ table: 'orders' }],
+    ])
+    await client.end()
+  })
+
   async function twoConnections(): Promise<[Client, Client]> {
     return [await emptiedDatabase(postgres(), 'one'), await connectTo(postgres(), 'one')]
   }
