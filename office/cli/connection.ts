@@ -59,7 +59,8 @@ function reportFailure(error: unknown): number {
   say(error.message)
   if (error instanceof ApiProblem) return exitCodeOfStatus(error.status)
   if (!error.definite) say('It may still take effect, so look before you repeat it.')
-  if (isRetryable(error)) say('Check the cluster: ./agora status')
+  if (error.details.pictureStore === true) say('Check the store, and PICTURES_S3_URL and its keys.')
+  else if (isRetryable(error)) say('Check the cluster: ./agora status')
   return exitCodeOfStatus(errorTable[error.code].http)
 }
 
