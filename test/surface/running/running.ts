@@ -14,6 +14,7 @@ import { folderOnDisk } from '../../runner/scratch.ts'
 import { startStandIn } from '../../stripe/stand-in.ts'
 import { readMetrics } from './metrics.ts'
 import { type Output, Shell } from './shell.ts'
+import { bucket, startEmptyBucket } from './tour/bucket.ts'
 import { backUp, restore, stripe } from './tour/money.ts'
 import { failedRefunds } from './tour/orders.ts'
 import { sceneAt } from './tour/scene.ts'
@@ -67,8 +68,12 @@ export async function readRunning(root: string) {
   try {
     const standIn = await startStandIn()
     cleanUps.unshift(standIn.close)
+    const store = await startEmptyBucket()
+    cleanUps.unshift(store.close)
     const cluster = await start('sud', '3', { flags: ['--partners', '1'] })
-    const neighbour = await start('nord', '1', { environment: standIn.variables })
+    const neighbour = await start('nord', '1', {
+      environment: { ...standIn.variables, ...store.variables },
+    })
     const settings = { ...settingsOf('sud', folder), DATA_DIR: cluster.report.dataDir }
     const shell = new Shell(root, { ...process.env, ...settings })
     cleanUps.unshift(() => shell.close())
@@ -82,6 +87,7 @@ export async function readRunning(root: string) {
     await tour(sud, nord)
     await failedRefunds(sud, cluster)
     await stripe(nord, standIn)
+    await bucket(nord)
     await neighbour.stop()
     const metrics = await readMetrics(root, settings)
     await watchFailure(shell, cluster)
