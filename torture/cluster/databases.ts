@@ -49,13 +49,23 @@ export async function stateHashes(
 }
 
 /**
- * Waits until all members of the group hold the same rows. This can take a moment, because they do
- * not apply a command at the same time. Resolves with the differences that remain after a minute.
+ * Waits until all members of the group have shown the same rows. They need not do so at the same
+ * moment: with a command every second, those that linger are always one behind. Resolves with the
+ * differences that remain after a minute.
  */
 export async function differences(cluster: Databases, group: string): Promise<string[]> {
   const giveUpAtMs = performance.now() + 60_000
+  /** The members that have shown each state. */
+  const shown = new Map<string, Set<string>>()
   for (;;) {
-    const [first, ...others] = Object.entries(await stateHashes(cluster, group))
+    const all = Object.entries(await stateHashes(cluster, group))
+    for (const [name, hashes] of all) {
+      const state = JSON.stringify(hashes)
+      const members = (shown.get(state) ?? new Set<string>()).add(name)
+      shown.set(state, members)
+      if (members.size === all.length) return []
+    }
+    const [first, ...others] = all
     if (first === undefined) throw new Error(`${group} has no members`)
     const [firstName, expected] = first
     const found = others.flatMap(([name, hashes]) =>
