@@ -118,7 +118,7 @@ type Pruning = {
 
 const counts = ['deleted', 'deletedBytes', 'inherited', 'foreign'] as const
 
-/** Numbers of objects: see PicturesPruned in bucket.proto. */
+/** Numbers of objects: see PicturesPruned in products.proto. */
 export type Pruned = Record<(typeof counts)[number], number>
 
 export async function prunePictures(call: OfficeCall, pruning: Pruning): Promise<Pruned> {
