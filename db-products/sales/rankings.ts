@@ -81,8 +81,10 @@ async function listBoughtTogether(
       SELECT other.serial, count(DISTINCT other.buyer_id) AS buyers, max(other.sale_serial) AS latest
       FROM unnest($1::bigint[]) AS asked (serial)
       CROSS JOIN LATERAL (
-        SELECT purchase_id FROM state.sales WHERE serial = asked.serial
-        ORDER BY sale_serial DESC LIMIT $2
+        -- Only sales_by_item has this order. With "=", PostgreSQL may walk through all sales
+        -- by their key if most are of one item.
+        SELECT purchase_id FROM state.sales WHERE serial BETWEEN asked.serial AND asked.serial
+        ORDER BY serial DESC, sale_serial DESC LIMIT $2
       ) AS own
       CROSS JOIN LATERAL (
         SELECT * FROM state.sales WHERE purchase_id = own.purchase_id OFFSET 0
