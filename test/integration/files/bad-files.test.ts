@@ -160,7 +160,7 @@ function read(files: readonly (readonly [Reader, string])[], input: number | 'ig
   const script = assetPath('dist/test/integration/files/readers.js')
   const { stdout, stderr } = spawnSync(
     process.execPath,
-    [`--max-old-space-size=${HEAP_MIB}`, script, JSON.stringify(files)],
+    ['--expose-gc', `--max-old-space-size=${HEAP_MIB}`, script, JSON.stringify(files)],
     { encoding: 'utf8', stdio: [input, 'pipe', 'pipe'], timeout: 240_000 },
   )
   const lines = stdout.split('\n').filter(Boolean)

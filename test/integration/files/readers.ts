@@ -68,6 +68,8 @@ const peakMiB = (): number =>
   readResidentMiB(process.pid).peak || process.resourceUsage().maxRSS / 1_024
 
 for (const [reader, path] of JSON.parse(process.argv[2] ?? '') as [Reader, string][]) {
+  // When the buffers of the readers before it are freed would otherwise be chance.
+  globalThis.gc?.()
   let said: string
   try {
     said = (await readers[reader](path)) === undefined ? 'nothing' : 'something'
