@@ -186,6 +186,7 @@ describe('the cluster page', needs(browser), () => {
     }
     await expect.poll(tookMs, seldom).toBeGreaterThan(200)
     await click(customers, 'Bring back')
+    await told(page, 'customers-0 is back')
   })
 
   it('has no buttons without its key, and none for a real cluster', async () => {
