@@ -14,13 +14,11 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Client, QueryResult } from 'pg'
 import { assert } from '../../../common/assert.ts'
 import type { RowCache } from './committed-rows.ts'
+import { HeldRows, type TableRows } from './held-rows.ts'
 import { changedBytes, rowBytes } from './row-bytes.ts'
 import {
   type AnyRow,
-  type AnyTable,
   checkStatement,
-  frozenRow,
-  type Guess,
   keyText,
   selectByKeys,
   type Statement,
@@ -29,21 +27,7 @@ import {
   writeStatement,
 } from './table-sql.ts'
 import type { Table, TableSession } from './tables.ts'
-import { type ChangedRow, type ChangedTable, statementBytesMax, writeParts } from './write-parts.ts'
-
-/**
- * `row` is undefined when the row does not exist. `isChanged`: the change has not been sent to the
- * database yet.
- */
-type Known = ChangedRow & { readonly isChanged: boolean }
-/** `guessed`: keys in `known` of which nobody has checked yet that they had no row. */
-type TableRows = {
-  readonly table: AnyTable
-  readonly known: Map<string, Known>
-  readonly guessed: AnyRow[]
-}
-/** Undoes one change. `before`: what was known of the row. */
-type Undo = { readonly rows: TableRows; readonly key: string; readonly before: Known | undefined }
+import { statementBytesMax } from './write-parts.ts'
 
 const nothing: Statement = { text: 'SELECT', values: [] }
 
@@ -59,18 +43,12 @@ export class WrongGuess extends Error {}
 
 export class SqlTableSession implements TableSession {
   readonly #client: Client
-  readonly #committed: RowCache
-  readonly #tables = new Map<string, TableRows>()
-  /** Changes of the current command, oldest first. */
-  #undo: Undo[] = []
-  #inCommand = false
+  readonly #held: HeldRows
   /** The current command has run SQL after a savepoint. */
   #savepoint = false
   #inTransaction = false
   #hasEnded = false
   #workBytes = 0
-  /** Of the rows in `#tables`, and of some that have left it. */
-  #heldBytes = 0
   #putsThisTurn = 0
   #mayGuess = false
   #isGuessWrong = false
@@ -78,7 +56,7 @@ export class SqlTableSession implements TableSession {
   /** `committed` must contain no row that has changed since. */
   constructor(client: Client, committed: RowCache) {
     this.#client = client
-    this.#committed = committed
+    this.#held = new HeldRows(committed)
   }
 
   /**
@@ -102,9 +80,9 @@ export class SqlTableSession implements TableSession {
       this.#putsThisTurn = 0
       await nextTurn()
     }
-    const rows = this.#rowsOf(table)
+    const rows = this.#held.of(table)
     const text = keyText(rows.table, key)
-    const known = this.#knownOf(rows, text, key as AnyRow)
+    const known = this.#held.find(rows, text, key as AnyRow)
     if (known !== undefined) return known.row as Row | undefined
     await this.#load(rows, [key as AnyRow])
     return rows.known.get(text)?.row as Row | undefined
@@ -115,19 +93,19 @@ export class SqlTableSession implements TableSession {
     keys: readonly Pick<Row, Key>[],
     expected?: 'new',
   ): Promise<void> {
-    const rows = this.#rowsOf(table)
+    const rows = this.#held.of(table)
     const missing = new Map<string, AnyRow>()
     for (const key of keys) {
       const text = keyText(rows.table, key)
-      if (this.#knownOf(rows, text, key as AnyRow) === undefined) missing.set(text, key as AnyRow)
+      if (this.#held.find(rows, text, key as AnyRow) === undefined) missing.set(text, key as AnyRow)
     }
     if (expected === 'new' && this.#mayGuess && !this.#inTransaction) {
-      for (const [text, key] of missing) this.#guess(rows, text, key)
+      for (const [text, key] of missing) this.#held.guessAbsent(rows, text, key)
       return
     }
     const wanted = [...missing.values()]
     let count = loadedRows.first
-    for (let from = 0; from < wanted.length && this.#heldBytes <= 2 * heldBytesMax; ) {
+    for (let from = 0; from < wanted.length && this.#held.bytes <= 2 * heldBytesMax; ) {
       const bytes = await this.#load(rows, wanted.slice(from, from + count))
       from += count
       count = Math.ceil(count * Math.min(loadedRows.growthMax, statementBytesMax / bytes))
@@ -135,28 +113,32 @@ export class SqlTableSession implements TableSession {
   }
 
   put<Row extends object, Key extends keyof Row & string>(table: Table<Row, Key>, row: Row): void {
-    const rows = this.#rowsOf(table)
+    const rows = this.#held.of(table)
     const before = rows.known.get(keyText(rows.table, row))
     const stored = storedRow(rows.table, row, before?.row)
     const { added, dropped } = changedBytes(stored, before?.row)
     const bytes = before?.row === undefined ? added : before.bytes + added - dropped
     this.#workBytes += added
     this.#putsThisTurn += 1
-    this.#change(rows, { row: stored, key: stored, bytes })
+    this.#held.change(rows, { row: stored, key: stored, bytes })
   }
 
   remove<Row extends object, Key extends keyof Row & string>(
     table: Table<Row, Key>,
     key: Pick<Row, Key>,
   ): void {
-    this.#change(this.#rowsOf(table), { row: undefined, key: key as AnyRow, bytes: rowBytes(key) })
+    this.#held.change(this.#held.of(table), {
+      row: undefined,
+      key: key as AnyRow,
+      bytes: rowBytes(key),
+    })
   }
 
   async select(
     sql: string,
     parameters: readonly unknown[] = [],
   ): Promise<{ rows: Record<string, unknown>[] }> {
-    if (this.#hasChanges()) await this.#writeOut()
+    if (this.#held.hasChanges()) await this.#writeOut()
     return await this.#counted({ text: sql, values: parameters })
   }
 
@@ -166,8 +148,8 @@ export class SqlTableSession implements TableSession {
     changes?: readonly { readonly name: string }[],
   ): Promise<{ rows: Record<string, unknown>[] }> {
     await this.#writeOut()
-    if (changes === undefined) this.#forgetAll()
-    else for (const table of changes) this.#forget(table)
+    if (changes === undefined) this.#held.forgetAll()
+    else for (const table of changes) this.#held.forget(table)
     return await this.#counted({ text: sql, values: parameters })
   }
 
@@ -187,54 +169,51 @@ export class SqlTableSession implements TableSession {
    * commands, while nothing is being loaded.
    */
   async makeRoom(): Promise<void> {
-    assert(!this.#inCommand, 'the last command has ended')
-    if (this.#heldBytes <= heldBytesMax) return
+    assert(!this.#held.isInCommand, 'the last command has ended')
+    if (this.#held.bytes <= heldBytesMax) return
     await this.#writeOut()
-    this.#forgetAll()
+    this.#held.forgetAll()
   }
 
   /** From now on, undoCommand() can undo changes. */
   beginCommand(): void {
-    assert(!this.#inCommand, 'one command at a time')
-    this.#inCommand = true
+    assert(!this.#held.isInCommand, 'one command at a time')
+    this.#held.beginCommand()
   }
 
   keepCommand(): void {
-    assert(this.#inCommand, 'beginCommand() was called')
-    this.#inCommand = false
+    assert(this.#held.isInCommand, 'beginCommand() was called')
+    this.#held.endCommand()
     this.#savepoint = false
-    this.#undo = []
   }
 
   /** Undoes all changes of the command, also those of its SQL. */
   async undoCommand(): Promise<void> {
     if (this.#savepoint) {
       await this.#open.query('ROLLBACK TO SAVEPOINT command')
-      this.#forgetAll()
+      this.#held.forgetAll()
     } else {
-      this.#undoChanges()
+      this.#held.undoChanges()
     }
     this.keepCommand()
   }
 
   /** Writes all changes and `last` atomically. Do not use the session afterwards. */
   async commit(last: Statement): Promise<void> {
-    assert(!this.#inCommand, 'the last command has ended')
+    assert(!this.#held.isInCommand, 'the last command has ended')
     // A command may have caught the first one.
     if (this.#isGuessWrong) throw new WrongGuess()
-    const parts = this.#takeChanges()
+    const parts = this.#held.changes()
     const final = parts.pop() ?? []
     if (parts.length > 0) await this.#write(parts)
-    const guesses = this.#takeGuesses()
+    const guesses = this.#held.takeGuesses()
     const written = this.#run(writeStatement(final, last, guesses))
     // A pipelined connection sends both at once. If the first fails, COMMIT rolls back.
     const committed = this.#inTransaction ? this.#open.query('COMMIT') : undefined
     const [{ rowCount }] = await Promise.all([written, committed])
     if (guesses.length > 0 && rowCount === 0) throw new WrongGuess()
     this.#hasEnded = true
-    for (const { table, known } of this.#tables.values()) {
-      for (const [key, { row, bytes }] of known) this.#committed.set(table, key, row, bytes)
-    }
+    this.#held.passToCache()
   }
 
   /**
@@ -260,31 +239,18 @@ export class SqlTableSession implements TableSession {
   /** Sends all changes to the database, in a transaction that can undo those of the command. */
   async #writeOut(): Promise<void> {
     await this.#beginTransaction()
-    if (this.#inCommand && !this.#savepoint) await this.#setSavepoint()
+    if (this.#held.isInCommand && !this.#savepoint) await this.#setSavepoint()
     await this.#flush()
   }
 
   async #beginTransaction(): Promise<void> {
     if (this.#inTransaction) return
     this.#inTransaction = true
-    const guesses = this.#takeGuesses()
+    const guesses = this.#held.takeGuesses()
     const checked = guesses.length > 0 ? this.#run(checkStatement(guesses)) : undefined
     const [found] = await Promise.all([checked, this.#open.query('BEGIN')])
     this.#isGuessWrong = found?.rowCount === 0
     if (this.#isGuessWrong) throw new WrongGuess()
-  }
-
-  #guess(rows: TableRows, text: string, key: AnyRow): void {
-    this.#hold(rows, text, { row: undefined, key, bytes: rowBytes(key) })
-    rows.guessed.push(key)
-  }
-
-  /** Sorted, so that the same tables always give the same statement. */
-  #takeGuesses(): Guess[] {
-    return [...this.#tables.values()]
-      .filter(({ guessed }) => guessed.length > 0)
-      .map(({ table, guessed }) => ({ table, keys: guessed.splice(0) }))
-      .sort((a, b) => (a.table.name < b.table.name ? -1 : 1))
   }
 
   /** One statement after the other, so that only one is in memory, and other work gets in between. */
@@ -295,112 +261,23 @@ export class SqlTableSession implements TableSession {
 
   /** Sets a savepoint after the changes of earlier commands and before those of this one. */
   async #setSavepoint(): Promise<void> {
-    const mine = this.#undoChanges()
+    const mine = this.#held.undoChanges()
     await this.#flush()
     await this.#open.query('SAVEPOINT command')
     this.#savepoint = true
-    for (const { rows, known } of mine) this.#change(rows, known)
-  }
-
-  /** Undoes the changes of the command, and returns them. */
-  #undoChanges(): { rows: TableRows; known: Known }[] {
-    const made = new Map<Known, { rows: TableRows; known: Known }>()
-    for (const { rows, key } of this.#undo) {
-      const known = rows.known.get(key)
-      if (known !== undefined) made.set(known, { rows, known })
-    }
-    for (const { rows, key, before } of this.#undo.reverse()) {
-      if (before === undefined) rows.known.delete(key)
-      else rows.known.set(key, before)
-    }
-    this.#undo = []
-    return [...made.values()]
+    for (const { rows, known } of mine) this.#held.change(rows, known)
   }
 
   async #flush(): Promise<void> {
-    const parts = this.#takeChanges()
-    this.#undo = []
-    if (parts[0]?.length === 0) return
-    for (const { known } of this.#tables.values()) {
-      for (const [key, one] of known) {
-        if (one.isChanged) known.set(key, { ...one, stored: undefined, isChanged: false })
-      }
-    }
-    await this.#write(parts)
-  }
-
-  /** For SQL that may change any row of the table. */
-  #forget(table: { readonly name: string }): void {
-    this.#tables.get(table.name)?.known.clear()
-    this.#committed.clearTable(table)
-  }
-
-  #forgetAll(): void {
-    for (const { known } of this.#tables.values()) known.clear()
-    this.#committed.clear()
-    this.#heldBytes = 0
-  }
-
-  #hasChanges(): boolean {
-    for (const { known } of this.#tables.values()) {
-      for (const { isChanged } of known.values()) if (isChanged) return true
-    }
-    return false
-  }
-
-  /** The changes of each statement. */
-  #takeChanges(): TableChanges[][] {
-    const changed: ChangedTable[] = []
-    for (const { table, known } of this.#tables.values()) {
-      const rows: Known[] = []
-      for (const one of known.values()) if (one.isChanged) rows.push(one)
-      if (rows.length > 0) changed.push({ table, rows })
-    }
-    // Sorted, so that the same tables always give the same statement.
-    return writeParts(changed.sort((a, b) => (a.table.name < b.table.name ? -1 : 1)))
-  }
-
-  #change(rows: TableRows, { row, key, bytes }: ChangedRow): void {
-    const text = keyText(rows.table, key)
-    const before = rows.known.get(text)
-    if (this.#inCommand) this.#undo.push({ rows, key: text, before })
-    const stored = before?.isChanged ? before.stored : before?.row
-    rows.known.set(text, { row, key, bytes, stored, isChanged: true })
-    this.#heldBytes += bytes - (before?.bytes ?? 0)
-  }
-
-  /** From this session, or from the cache. */
-  #knownOf(rows: TableRows, text: string, key: AnyRow): Known | undefined {
-    const present = rows.known.get(text)
-    if (present !== undefined) return present
-    const committed = this.#committed.get(rows.table, text)
-    return committed && this.#hold(rows, text, { row: committed.row, key, bytes: committed.bytes })
-  }
-
-  /** For a row as the database has it. */
-  #hold({ known }: TableRows, text: string, { row, key, bytes }: ChangedRow): Known {
-    const held = { row, key, bytes, stored: undefined, isChanged: false }
-    known.set(text, held)
-    this.#heldBytes += bytes
-    return held
+    const parts = this.#held.changes()
+    this.#held.markAsSent()
+    if (parts[0]?.length !== 0) await this.#write(parts)
   }
 
   /** Resolves with the bytes of the rows. */
   async #load(rows: TableRows, keys: readonly AnyRow[]): Promise<number> {
     const loaded = await this.#run(selectByKeys(rows.table, keys))
-    const { known, table } = rows
-    let loadedBytes = 0
-    for (const row of loaded.rows) {
-      const text = keyText(table, row)
-      const bytes = rowBytes(row)
-      loadedBytes += bytes
-      // Keeps a change that was made while the query ran.
-      if (!known.has(text)) this.#hold(rows, text, { row: frozenRow(row), key: row, bytes })
-    }
-    for (const key of keys) {
-      const text = keyText(table, key)
-      if (!known.has(text)) this.#hold(rows, text, { row: undefined, key, bytes: rowBytes(key) })
-    }
+    const loadedBytes = this.#held.addLoaded(rows, keys, loaded.rows)
     this.#workBytes += loadedBytes
     return loadedBytes
   }
@@ -413,14 +290,6 @@ export class SqlTableSession implements TableSession {
 
   async #run({ text, values }: Statement): Promise<QueryResult<Record<string, unknown>>> {
     return this.#open.query({ ...preparedName(this.#client, text), text, values: [...values] })
-  }
-
-  #rowsOf(table: AnyTable): TableRows {
-    const present = this.#tables.get(table.name)
-    if (present !== undefined) return present
-    const made: TableRows = { table, known: new Map(), guessed: [] }
-    this.#tables.set(table.name, made)
-    return made
   }
 }
 
