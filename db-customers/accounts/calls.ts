@@ -3,11 +3,8 @@ import { z } from 'zod'
 import { AppError, type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { tiers } from '../../common/fair-queue.ts'
 import { REQUEST_ID_LENGTH_MAX } from '../../common/ids.ts'
-import {
-  findRows,
-  type ReadSource,
-  selectRows,
-} from '../../platform/postgres/tables/committed-rows.ts'
+import { type ReadSource, selectRows } from '../../platform/postgres/tables/committed-rows.ts'
+import { findPopularRow } from '../../platform/postgres/tables/selected-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { unlessEmpty } from '../../replication/replica/requests.ts'
 import { counters, nextNumber } from '../../replication/state-machine/counters.ts'
@@ -84,7 +81,7 @@ export const accountCalls = {
     refusals: ['ACCOUNT_NOT_FOUND'],
     shape: z.object({ role: field.role, id: field.accountId }),
     async answer(key, source) {
-      const [account] = await findRows(source, accounts, [key])
+      const account = await findPopularRow(source, accounts, key)
       if (account === undefined) throw new AppError('ACCOUNT_NOT_FOUND')
       return accountReply(account)
     },

@@ -4,6 +4,7 @@
  */
 import { detailNames, detailRules } from '../../common/item-details.ts'
 import { type ReadSource, selectRows } from '../../platform/postgres/tables/committed-rows.ts'
+import { findInMemory, selectAndKeep } from '../../platform/postgres/tables/selected-rows.ts'
 import { type ItemRow, items } from './tables.ts'
 
 const longNames = detailNames.filter((name) => detailRules[name].isLong).join(',')
@@ -19,10 +20,12 @@ const bySerialsSql = `SELECT ${briefColumns} FROM state.items WHERE serial = ANY
 
 /** All in one statement, so they are of one moment. */
 export function selectBriefItems(
-  { pool }: ReadSource,
+  source: ReadSource,
   serials: readonly number[],
 ): Promise<ItemRow[]> {
-  return selectRows<ItemRow>(pool, 'brief items', bySerialsSql, [serials])
+  return selectAndKeep(source, items, 'brief', () =>
+    selectRows<ItemRow>(source.pool, 'brief items', bySerialsSql, [serials]),
+  )
 }
 
 /** Like findRows(). Those that are in memory have their long details nonetheless. */
@@ -30,7 +33,7 @@ export async function findBriefItems(
   source: ReadSource,
   serials: readonly number[],
 ): Promise<(ItemRow | undefined)[]> {
-  const known = serials.map((serial) => source.rows.find(items, { serial }))
+  const known = serials.map((serial) => findInMemory(source, items, { serial }, 'brief'))
   const missing = serials.filter((_serial, place) => known[place] === undefined)
   const selected = missing.length > 0 ? await selectBriefItems(source, missing) : []
   const bySerial = new Map(selected.map((item) => [item.serial, item]))

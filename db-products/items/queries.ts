@@ -11,6 +11,11 @@ import {
   type ReadSource,
   selectRows,
 } from '../../platform/postgres/tables/committed-rows.ts'
+import {
+  findInMemory,
+  type Form,
+  selectAndKeep,
+} from '../../platform/postgres/tables/selected-rows.ts'
 import { integer, pageLimit } from '../../replication/replica/requests.ts'
 import { findUnreachable } from '../consortium/catalogue.ts'
 import { decodeCursor, encodeCursor, serialBefore, serialPosition } from '../cursor.ts'
@@ -147,7 +152,9 @@ async function findItems(source: ReadSource, request: z.output<typeof byIds>): P
   if (wanted.size === 0) return []
   const serials = [...wanted.values()].map(({ serial }) => serial)
   const select = request.inFull ? selectItems : selectBriefItems
-  const found = knownItems(source, serials) ?? (await select(source, serials))
+  const found =
+    knownItems(source, serials, request.inFull ? 'whole' : 'brief') ??
+    (await select(source, serials))
   const { sellerId } = request
   const own = found.filter((item) => sellerId === 0 || belongsTo(item, sellerId))
   const bySerial = new Map(own.map((item) => [item.serial, item]))
@@ -157,19 +164,25 @@ async function findItems(source: ReadSource, request: z.output<typeof byIds>): P
 }
 
 /** Undefined unless all of them are known from memory. */
-function knownItems({ rows }: ReadSource, serials: readonly number[]): ItemRow[] | undefined {
+function knownItems(
+  source: ReadSource,
+  serials: readonly number[],
+  form: Form,
+): ItemRow[] | undefined {
   const found: ItemRow[] = []
   for (const serial of serials) {
-    const known = rows.find(items, { serial })
+    const known = findInMemory(source, items, { serial }, form)
     if (known === undefined) return undefined
     if (known.row !== undefined) found.push(known.row)
   }
   return found
 }
 
-function selectItems({ pool }: ReadSource, serials: readonly number[]): Promise<ItemRow[]> {
+function selectItems(source: ReadSource, serials: readonly number[]): Promise<ItemRow[]> {
   const text = 'SELECT * FROM state.items WHERE serial = ANY($1::bigint[])'
-  return selectRows<ItemRow>(pool, 'items', text, [serials])
+  return selectAndKeep(source, items, 'whole', () =>
+    selectRows<ItemRow>(source.pool, 'items', text, [serials]),
+  )
 }
 
 /** The items of its listing, with itself, perhaps without long details. None if it is no variant. */

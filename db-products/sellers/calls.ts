@@ -1,6 +1,7 @@
 /** The queries about a seller as a whole. */
 import { z } from 'zod'
 import { findRows, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
+import { findPopularRow } from '../../platform/postgres/tables/selected-rows.ts'
 import { counters } from '../../replication/state-machine/counters.ts'
 import { query } from '../declare.ts'
 import * as field from '../fields.ts'
@@ -42,6 +43,6 @@ export const sellerCalls = {
 }
 
 async function readSeller(source: ReadSource, sellerId: number): Promise<SellerRow> {
-  const [seller] = await findRows(source, sellers, [{ seller_id: sellerId }])
+  const seller = await findPopularRow(source, sellers, { seller_id: sellerId })
   return seller ?? newSeller(sellerId)
 }

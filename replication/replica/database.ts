@@ -89,7 +89,11 @@ export async function openDatabase<Body extends { readonly type: string }>(
       postgres,
       storage,
       stateMachine,
-      reads: { pool, rows: stateMachine.committedRows ?? noCommittedRows },
+      reads: {
+        pool,
+        rows: stateMachine.committedRows ?? noCommittedRows,
+        selected: stateMachine.selectedRows,
+      },
       checks: postgres.pool('checks', 2, { synchronousCommit: 'off', settings: checkSettings }),
       probes: postgres.pool('probes', 1),
       applyingSilentMs: () => performance.now() - answeredAtMs,

@@ -5,6 +5,7 @@ import type { CurrencyConfig } from '../../platform/currency-config.ts'
 import type { Logger } from '../../platform/observability/log.ts'
 import type { Metrics } from '../../platform/observability/metrics.ts'
 import type { CommittedRows, ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
+import type { SelectedRows } from '../../platform/postgres/tables/selected-rows.ts'
 import type { RequestLog } from '../../platform/observability/request-log.ts'
 import type { RpcService } from '../../platform/rpc/authorization.ts'
 import type { CheckStatus } from '../consistency-check/comparison.ts'
@@ -142,4 +143,5 @@ export type ReplicaStateMachine<Body extends { readonly type: string }> = StateM
   versions(): GroupVersions
   /** The part of the applied state that is in memory. Default: none. */
   readonly committedRows?: CommittedRows
+  readonly selectedRows?: SelectedRows
 }

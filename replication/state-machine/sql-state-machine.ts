@@ -9,6 +9,7 @@ import type { Client } from 'pg'
 import { assert } from '../../common/assert.ts'
 import { memberId } from '../../common/member.ts'
 import { type CommittedRows, RowCache } from '../../platform/postgres/tables/committed-rows.ts'
+import { SelectedRows } from '../../platform/postgres/tables/selected-rows.ts'
 import { SqlTableSession } from '../../platform/postgres/tables/table-session.ts'
 import {
   ApplyFailure,
@@ -36,6 +37,8 @@ export const planningSql = `
 export class SqlStateMachine<Body extends { readonly type: string }>
   implements StateMachine<Command<Body | GroupBody>, AppliedResult>
 {
+  /** For queries. */
+  readonly selectedRows = new SelectedRows()
   readonly #client: Client
   readonly #application: Application<Body>
   readonly #observer: CheckObserver | undefined
@@ -81,6 +84,7 @@ export class SqlStateMachine<Body extends { readonly type: string }>
     if (this.#failure !== undefined) throw this.#failure
     this.#applying = true
     this.#committed.clear()
+    this.selectedRows.willChangeAll()
     try {
       this.#applied = await readApplied(this.#client)
       return this.#applied.position
@@ -126,7 +130,7 @@ export class SqlStateMachine<Body extends { readonly type: string }>
     this.#applying = true
     try {
       const { results, applied } = await commitBatch(this.#application, async () => ({
-        session: new SqlTableSession(this.#client, this.#committed),
+        session: new SqlTableSession(this.#client, this.#committed, this.selectedRows),
         applied: this.#applied,
         batch,
         upTo,

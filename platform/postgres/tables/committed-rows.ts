@@ -2,6 +2,7 @@
 import type { Pool } from 'pg'
 import { assert } from '../../../common/assert.ts'
 import { rowBytes } from './row-bytes.ts'
+import type { SelectedRows } from './selected-rows.ts'
 import { type AnyRow, type AnyTable, keyText, selectByKeys } from './table-sql.ts'
 import type { Table } from './tables.ts'
 
@@ -85,6 +86,11 @@ export class RowCache implements CommittedRows {
     this.#bytes -= bytes
   }
 
+  delete({ name }: Pick<AnyTable, 'name'>, key: string): void {
+    const cached = this.#tables.get(name)
+    if (cached !== undefined) this.#drop(cached, key)
+  }
+
   /** For SQL that may have changed any row of the table. */
   clearTable({ name }: Pick<AnyTable, 'name'>): void {
     this.#bytes -= this.#tables.get(name)?.bytes ?? 0
@@ -97,7 +103,12 @@ export class RowCache implements CommittedRows {
   }
 }
 
-export type ReadSource = { readonly pool: Pool; readonly rows: CommittedRows }
+export type ReadSource = {
+  readonly pool: Pool
+  readonly rows: CommittedRows
+  /** Only where one connection writes the tables. */
+  readonly selected?: SelectedRows | undefined
+}
 
 /** Runs a named statement, which each connection plans only once. */
 export async function selectRows<Row extends object>(

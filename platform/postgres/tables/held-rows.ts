@@ -1,6 +1,7 @@
 /** The rows that a session holds in memory: what it has loaded, guessed or changed. It runs no SQL. */
 import type { RowCache } from './committed-rows.ts'
 import { rowBytes } from './row-bytes.ts'
+import type { SelectedRows } from './selected-rows.ts'
 import {
   type AnyRow,
   type AnyTable,
@@ -32,12 +33,14 @@ const byName = (a: { table: AnyTable }, b: { table: AnyTable }): number =>
 
 export class HeldRows {
   readonly #committed: RowCache
+  readonly #selected: SelectedRows | undefined
   readonly #tables = new Map<string, TableRows>()
   /** Changes of the current command, oldest first. Undefined between commands. */
   #undo: Undo[] | undefined
   #bytes = 0
 
-  constructor(committed: RowCache) {
+  constructor(committed: RowCache, selected: SelectedRows | undefined) {
+    this.#selected = selected
     this.#committed = committed
   }
 
@@ -100,6 +103,7 @@ export class HeldRows {
   change(rows: TableRows, { row, key, bytes }: ChangedRow): void {
     const text = keyText(rows.table, key)
     const before = rows.known.get(text)
+    this.#selected?.willChange(rows.table, text)
     this.#undo?.push({ rows, key: text, before })
     const stored = before?.isChanged ? before.stored : before?.row
     rows.known.set(text, { row, key, bytes, stored, isChanged: true })
@@ -162,17 +166,20 @@ export class HeldRows {
     for (const { table, known } of this.#tables.values()) {
       for (const [key, { row, bytes }] of known) this.#committed.set(table, key, row, bytes)
     }
+    this.#selected?.committed()
   }
 
   /** For SQL that may change any row of the table. */
   forget(table: { readonly name: string }): void {
     this.#tables.get(table.name)?.known.clear()
     this.#committed.clearTable(table)
+    this.#selected?.willChange(table)
   }
 
   forgetAll(): void {
     for (const { known } of this.#tables.values()) known.clear()
     this.#committed.clear()
+    this.#selected?.willChangeAll()
     this.#bytes = 0
   }
 

@@ -16,6 +16,7 @@ import { assert } from '../../../common/assert.ts'
 import type { RowCache } from './committed-rows.ts'
 import { HeldRows, type TableRows } from './held-rows.ts'
 import { changedBytes, rowBytes } from './row-bytes.ts'
+import type { SelectedRows } from './selected-rows.ts'
 import {
   type AnyRow,
   checkStatement,
@@ -54,9 +55,9 @@ export class SqlTableSession implements TableSession {
   #isGuessWrong = false
 
   /** `committed` must contain no row that has changed since. */
-  constructor(client: Client, committed: RowCache) {
+  constructor(client: Client, committed: RowCache, selected?: SelectedRows) {
     this.#client = client
-    this.#held = new HeldRows(committed)
+    this.#held = new HeldRows(committed, selected)
   }
 
   /**

@@ -3,6 +3,7 @@ import fc from 'fast-check'
 import type { Client } from 'pg'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import { fittingSql, RowCache } from '../../../platform/postgres/tables/committed-rows.ts'
+import { SelectedRows } from '../../../platform/postgres/tables/selected-rows.ts'
 import { SqlTableSession } from '../../../platform/postgres/tables/table-session.ts'
 import { defineTable } from '../../../platform/postgres/tables/tables.ts'
 import { freshDatabase, Places } from './postgres-fixture.ts'
@@ -128,6 +129,55 @@ test('every batch sees what the database holds', async () => {
     },
   )
   await fc.assert(property, { numRuns: 100 })
+})
+
+test('rows that queries have selected are those of the last commit, whenever they arrive', async () => {
+  let found = 0
+  const arriving = fc.infiniteStream(fc.constantFrom(0, 0, 0, 4))
+  const property = fc.asyncProperty(
+    fc.scheduler(),
+    arriving,
+    batches,
+    async (scheduler, some, all) => {
+      await client.query('TRUNCATE counts, others, once')
+      const [committed, selected] = [new RowCache(), new SelectedRows()]
+      let model: Model = new Map()
+      let visible = copyOf(model)
+      const isSelected = scheduler.scheduleFunction(async () => {})
+      const queriesGoOn = async () => {
+        for (const each of [counts, others]) {
+          const rows = [...(visible.get(each.name) ?? [])].map(([id, n]) => ({ id, n }))
+          void selected.keep(each, 'brief', () => isSelected().then(() => rows))
+          await scheduler.waitNext(Math.min(scheduler.count(), some.next().value))
+          for (let id = 0; id < 5; id += 1) {
+            const kept = selected.find(each, { id }, 'brief')
+            if (kept === undefined) continue
+            found += 1
+            expect(kept.row?.n).toBe(visible.get(each.name)?.get(id))
+            expect(selected.find(each, { id }, 'whole')).toBeUndefined()
+          }
+        }
+      }
+      for (const batch of all) {
+        const session = new SqlTableSession(client, committed, selected)
+        for (const { steps, isKept } of batch) {
+          session.beginCommand()
+          const before = copyOf(model)
+          for (const one of steps) await take(session, model, one).then(queriesGoOn)
+          if (isKept) session.keepCommand()
+          else {
+            await session.undoCommand()
+            model = before
+          }
+        }
+        await session.commit(nothing)
+        visible = copyOf(model)
+        await queriesGoOn()
+      }
+    },
+  )
+  await fc.assert(property, { numRuns: 100 })
+  expect(found).toBeGreaterThan(100)
 })
 
 test('a batch does not read again what an earlier batch has read or written', async () => {

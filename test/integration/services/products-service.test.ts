@@ -10,8 +10,10 @@ import {
   type ProductsClient,
   type SearchRequest,
 } from '../../../db-products/api.ts'
+import { rankingQueries } from '../../../db-products/sales/rankings.ts'
 import { usd } from '../../../demo/people.ts'
 import { createLogger } from '../../../platform/observability/log.ts'
+import { noCommittedRows } from '../../../platform/postgres/tables/committed-rows.ts'
 import { listServices } from '../../../platform/rpc/testing/reflect.ts'
 import { errorOf } from '../../../platform/testing/errors.ts'
 import { until } from '../../../platform/until.ts'
@@ -227,6 +229,44 @@ describe('costly reads', () => {
         client.listSellerItems({ ...request(n), sellerId: seller }, withDeadline()),
       ),
     )
+
+  test('what buyers have looked at since a restart needs no SQL, and still changes', async () => {
+    const { id } = await putUp({ sellerId: 160, category: 79 })
+    await stop()
+    await start()
+    const look = async () => [
+      (await client.search({ category: 79, keywords: [] }, withDeadline())).items[0]?.quantity,
+      (await itemNow(id)).quantity,
+      (await client.getSellerRating({ sellerId: 160 }, withDeadline())).itemsSold,
+    ]
+    expect(await look()).toEqual([5, 5, 0])
+    await whileLocked('state.items', () =>
+      whileLocked('state.sellers', async () => expect(await look()).toEqual([5, 5, 0])),
+    )
+    await reserve('looked-at', id, 2)
+    await confirm('looked-at')
+    expect(await look()).toEqual([3, 3, 2])
+  })
+
+  test('"bought together" reads none of the sales of a bestseller for another item', async () => {
+    await withDatabase(dataDir, 'products-0', async (connection) => {
+      await connection.query(`BEGIN;
+        INSERT INTO state.sales
+          SELECT 1000 + n, 'p' || n, 1, 3, 7, 4, '', 1, 1, 0, 0, 0 FROM generate_series(1, 5000) AS n;
+        DELETE FROM state.sales WHERE serial <> 1;
+        ANALYZE state.sales`)
+      const fetched = async () => {
+        const { rows } = await connection.query(`SELECT seq_tup_read + idx_tup_fetch AS n
+          FROM pg_stat_xact_user_tables WHERE relname = 'sales'`)
+        return rows[0].n
+      }
+      const before = await fetched()
+      const source = { pool: connection as never, rows: noCommittedRows }
+      const ids = [{ category: 3, serial: 2 }]
+      await rankingQueries.listBoughtTogether.answer({ ids } as never, source, {} as never)
+      expect((await fetched()) - before).toBeLessThan(10)
+    })
+  })
 
   test('a list that takes too long is answered, and not repeated', async () => {
     await whileLocked('state.items', async () => {
