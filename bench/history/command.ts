@@ -35,6 +35,8 @@ type Watched = {
   readonly replica: PlannedProcess
   /** Of each run. Undefined: no pass was under way at its start or end. */
   readonly steps: (number | undefined)[]
+  /** The steps of the pass at the end of the last run. */
+  last?: number | undefined
 }
 
 async function compare(flags: Flags, scope: Scope): Promise<Report> {
@@ -54,7 +56,8 @@ async function compare(flags: Flags, scope: Scope): Promise<Report> {
     { name: 'this', target: filled, cluster: old, watch: (run) => countSteps(watched, run) },
     { name: 'new', target, cluster: fresh },
   ]
-  const runs = await measureLoad(sides, { ...flags, mix: 'shop' }, signal)
+  // A step that falls due while its marketplace is paused would be over before the run begins.
+  const runs = await measureLoad(sides, { ...flags, mix: 'shop', settleMs: 0 }, signal)
   old.resume()
   const passes = await describePasses(watched, flags.seconds * flags.repeat)
   const isCompared = watched.every(({ steps }) => !steps.includes(undefined))
@@ -90,9 +93,10 @@ async function countSteps(watched: readonly Watched[], run: Promise<unknown>): P
   const before = await read()
   await run
   const after = await read()
-  for (const [place, { steps }] of watched.entries()) {
-    const [from, to] = [before[place], after[place]]
-    steps.push(from === undefined || to === undefined ? undefined : to - from)
+  for (const [place, one] of watched.entries()) {
+    const [from, to] = [one.last ?? before[place], after[place]]
+    one.steps.push(from === undefined || to === undefined ? undefined : to - from)
+    one.last = to
   }
 }
 

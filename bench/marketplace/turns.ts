@@ -36,8 +36,6 @@ export type Side = {
 /** A cluster uses ports up to 90 above its first, and from 1,080 to 1,200 above. Five fit in between. */
 export const portsApart = 200
 const sidesMax = 5
-/** Before each run. */
-const settleMs = 1_000
 
 export async function measureInTurns(flags: MarketplaceFlags, scope: Scope): Promise<Report> {
   const sides = await openSides(flags, scope)
@@ -79,6 +77,8 @@ async function openSides(flags: MarketplaceFlags, scope: Scope): Promise<Side[]>
 type Load = Omit<MarketplaceFlags, 'mix' | 'clients'> & {
   readonly mix: MixName
   readonly clients: number
+  /** Before each run. Default: a second. */
+  readonly settleMs?: number
 }
 
 export async function measureLoad(
@@ -87,6 +87,7 @@ export async function measureLoad(
   signal: AbortSignal,
 ): Promise<Run[]> {
   const { mix, clients, warmUp, seconds, repeat = sides.length > 1 ? 5 : 1 } = options
+  const { settleMs = 1_000 } = options
   const load = `${mix}, ${'seller' in mixes[mix] ? clients : 0}+${clients}`
   const turns = sides.map((side) => ({ ...side, crowd: new Crowd(side.target) }))
   const runs: Run[] = []
