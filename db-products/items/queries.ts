@@ -7,15 +7,12 @@ import { parseItemId } from '../../common/ids.ts'
 import {
   cutPage,
   findRows,
+  type Form,
   isTimeout,
   type ReadSource,
   selectRows,
 } from '../../platform/postgres/tables/committed-rows.ts'
-import {
-  findInMemory,
-  type Form,
-  selectAndKeep,
-} from '../../platform/postgres/tables/selected-rows.ts'
+import { findInMemory, selectAndKeep } from '../../platform/postgres/tables/selected-rows.ts'
 import { integer, pageLimit } from '../../replication/replica/requests.ts'
 import { findUnreachable } from '../consortium/catalogue.ts'
 import { decodeCursor, encodeCursor, serialBefore, serialPosition } from '../cursor.ts'

@@ -120,6 +120,7 @@ async function drive<Body extends { readonly type: string }, M>(
     dataDir,
     connect: database.postgres.connect,
     position: () => stateMachine.position(),
+    willInstall: () => stateMachine.selectedRows?.willChangeAll(),
     addressesOf,
     secret: config.clusterSecret,
     logger,

@@ -41,6 +41,8 @@ export type StateTransferOptions = RpcClientOptions & {
   readonly connect: (purpose: 'export' | 'install') => Promise<Client>
   /** What the database has applied. */
   readonly position: () => Promise<Position>
+  /** Called before the tables are replaced. */
+  readonly willInstall?: () => void
   /** Where this member may be reached, the most likely address first. */
   readonly addressesOf: (id: MemberId) => readonly HostPort[]
   readonly logger: Logger
@@ -131,6 +133,7 @@ export class PostgresStateTransfer implements StateTransfer {
   async install(meta: Uint8Array): Promise<void> {
     const { manifest } = this.#spool
     assert(manifest !== undefined && this.#spool.isComplete(), 'the state was fetched')
+    this.#options.willInstall?.()
     await this.#runAlone(() => this.#install(manifest, meta))
   }
 

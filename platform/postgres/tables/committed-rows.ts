@@ -2,7 +2,6 @@
 import type { Pool } from 'pg'
 import { assert } from '../../../common/assert.ts'
 import { rowBytes } from './row-bytes.ts'
-import type { SelectedRows } from './selected-rows.ts'
 import { type AnyRow, type AnyTable, keyText, selectByKeys } from './table-sql.ts'
 import type { Table } from './tables.ts'
 
@@ -103,11 +102,25 @@ export class RowCache implements CommittedRows {
   }
 }
 
+/** `brief`: without some long values. */
+export type Form = 'whole' | 'brief'
+
+/** What queries see of SelectedRows. */
+export interface KeptRows {
+  find(table: AnyTable, key: AnyRow, form: Form): CommittedRow<AnyRow> | undefined
+  /** Runs `select`, and keeps its rows if that is safe. */
+  keep<Row extends object>(
+    table: AnyTable,
+    form: Form,
+    select: () => Promise<Row[]>,
+  ): Promise<Row[]>
+}
+
 export type ReadSource = {
   readonly pool: Pool
   readonly rows: CommittedRows
   /** Only where one connection writes the tables. */
-  readonly selected?: SelectedRows | undefined
+  readonly selected?: KeptRows | undefined
 }
 
 /** Runs a named statement, which each connection plans only once. */

@@ -6,20 +6,25 @@
  * before a batch changes it. So it is always that of the last applied batch. Commands never read these
  * rows, so a fault here cannot make replicas differ.
  */
-import { type CommittedRow, findRows, type ReadSource, RowCache } from './committed-rows.ts'
+import {
+  type CommittedRow,
+  findRows,
+  type Form,
+  type KeptRows,
+  type ReadSource,
+  RowCache,
+} from './committed-rows.ts'
 import { type AnyRow, type AnyTable, frozenRow, keyText } from './table-sql.ts'
 import type { Table } from './tables.ts'
 
 const rowsPerTableMax = 8_192
 const bytesMax = 16 * 2 ** 20
 
-/** `brief`: without some long values. */
-const forms = ['whole', 'brief'] as const
-export type Form = (typeof forms)[number]
+const forms: readonly Form[] = ['whole', 'brief']
 
-export class SelectedRows {
+export class SelectedRows implements KeptRows {
   readonly #rows = new RowCache(rowsPerTableMax, bytesMax)
-  /** By table, the SELECTs under way whose rows may be kept. */
+  /** By table, the SELECTs under way whose rows may be kept. A table never leaves this map. */
   readonly #undisturbed = new Map<string, Set<object>>()
   /** The tables that the current batch changes. */
   #changing: Set<string> | 'all' = new Set()
@@ -52,6 +57,7 @@ export class SelectedRows {
   willChange(table: { readonly name: string }, key?: string): void {
     if (this.#changing !== 'all') this.#changing.add(table.name)
     const selects = this.#undisturbed.get(table.name)
+    // No row of this table was ever kept.
     if (selects === undefined) return
     selects.clear()
     if (key === undefined) this.#rows.clearTable(table)

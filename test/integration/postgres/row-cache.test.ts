@@ -170,7 +170,10 @@ test('rows that queries have selected are those of the last commit, whenever the
             model = before
           }
         }
-        await session.commit(nothing)
+        if (batch.length === 3) {
+          await session.abandon()
+          model = copyOf(visible)
+        } else await session.commit(nothing)
         visible = copyOf(model)
         await queriesGoOn()
       }
