@@ -27,6 +27,7 @@ export function recognised({ layout, listings, items }: Outcome): string {
 }
 
 const titles: Record<Remark['kind'], string> = {
+  decide: 'To decide',
   file: 'How the file is read',
   'ignored column': 'Ignored columns',
   default: 'Defaults',

@@ -73,6 +73,15 @@ export type Column = {
   readonly sample: string
 }
 
+/**
+ * A value that the file leaves unclear. Nothing may be sold on it. The message says what is unclear
+ * and what to do, and is the same for the same cause. It has no full stop at its end.
+ */
+export type Doubt = { readonly field: 'price' | 'quantity'; readonly message: string }
+
+/** A `map` from one of `columns` to `field` answers it. Its doubts have the same message. */
+export type Question = Doubt & { readonly columns: readonly string[] }
+
 /** A field that the file does not give is undefined. In Agora's own layout, '' and [] mean none. */
 export type CatalogueItem = {
   readonly line: number
@@ -97,6 +106,14 @@ export type CatalogueItem = {
   readonly details: Details
   /** Paths or addresses. */
   readonly pictures?: readonly string[] | undefined
+  /** Never empty. A field in doubt holds the best reading. */
+  readonly doubts?: readonly Doubt[] | undefined
+}
+
+/** A row of a list without names. It has an SKU, a barcode or an id, and a price or a quantity. */
+export type Update = Pick<CatalogueItem, 'line' | 'sku' | 'id' | 'quantity' | 'doubts'> & {
+  readonly barcode?: string | undefined
+  readonly price?: number | undefined
 }
 
 /** A row that is refused. The message follows `line 3: `. */
@@ -105,13 +122,14 @@ export type Problem = { readonly line: number; readonly message: string }
 /** Notes with the same cause have the same `message`, so a summary can group by it. */
 export type Note = {
   /**
+   * - `decide`: no value is in doubt, but the seller must look at it, such as a hidden row
    * - `file`: how the file was read, such as its encoding or sheet
    * - `ignored column`: it has values, but no field
    * - `default`: the file gives no usable value for `field`, so a new item gets the default
    * - `changed`: a value was shortened, dropped, rounded or chosen among several
    * - `left out`: the row is no item for sale, such as a draft or a total
    */
-  readonly kind: 'file' | 'ignored column' | 'default' | 'changed' | 'left out'
+  readonly kind: 'decide' | 'file' | 'ignored column' | 'default' | 'changed' | 'left out'
   /** Such as `no quantity`. It has no line, no value of a row, and no full stop. */
   readonly message: string
   readonly field?: Field | undefined
@@ -132,6 +150,9 @@ export type Catalogue = {
   readonly sheets: readonly string[]
   /** The variants of a listing follow each other. */
   readonly items: readonly CatalogueItem[]
+  /** Only of a list without names. Then there are no `items`. */
+  readonly updates: readonly Update[]
+  readonly questions: readonly Question[]
   readonly problems: readonly Problem[]
   readonly notes: readonly Note[]
 }

@@ -34,6 +34,8 @@ export async function readCatalogue(file: CatalogueFile, options: ReadOptions): 
     columns,
     sheets,
     items,
+    updates: [],
+    questions: [],
     problems: report.problems.sort((a, b) => a.line - b.line),
     notes: report.notes.sort((a, b) => (a.line ?? 0) - (b.line ?? 0)),
   }
