@@ -1,0 +1,80 @@
+/** The rows that the seller has ticked, and the bar with what can be done to them. */
+import { X } from 'lucide-preact'
+import type { ComponentChildren } from 'preact'
+import { useState } from 'preact/hooks'
+import { Button } from '../../kit/components.tsx'
+import { counted } from '../../kit/words.ts'
+
+export type Identified = { readonly id: string }
+
+export type Selection<Row extends Identified> = {
+  /** Also those on other pages, as they were when they were ticked. */
+  readonly rows: readonly Row[]
+  /** All that match are meant. Whoever acts on them has to load them. */
+  readonly isAll: boolean
+  has(row: Row): boolean
+  /** `page`: the rows that are shown. They are what remains of "all that match". */
+  set(rows: readonly Row[], isTicked: boolean, page: readonly Row[]): void
+  selectAll(): void
+  clear(): void
+}
+
+type Ticked<Row> = {
+  readonly key: string
+  readonly rows: ReadonlyMap<string, Row>
+  readonly isAll: boolean
+}
+
+/** Empty again whenever `key` changes, so that no action reaches a row of another list. */
+export function useSelection<Row extends Identified>(key: string): Selection<Row> {
+  const none: Ticked<Row> = { key, rows: new Map(), isAll: false }
+  const [kept, keep] = useState(none)
+  if (kept.key !== key) keep(none)
+  const ticked = kept.key === key ? kept : none
+  return {
+    rows: [...ticked.rows.values()],
+    isAll: ticked.isAll,
+    has: ({ id }) => ticked.isAll || ticked.rows.has(id),
+    set(changed, isTicked, page) {
+      const rows = new Map(ticked.isAll ? page.map((row) => [row.id, row]) : ticked.rows)
+      for (const row of changed) {
+        if (isTicked) rows.set(row.id, row)
+        else rows.delete(row.id)
+      }
+      keep({ key, rows, isAll: false })
+    },
+    selectAll: () => keep({ ...ticked, isAll: true }),
+    clear: () => keep(none),
+  }
+}
+
+type BarProps<Row extends Identified> = {
+  readonly selection: Selection<Row>
+  /** What a row is: `item`. */
+  readonly thing: string
+  /** The list has other pages. */
+  readonly hasMore: boolean
+  /** The buttons. */
+  readonly children: ComponentChildren
+}
+
+/** Stands below the table and stays in view, so that ticking a row moves no other one. */
+export function SelectionBar<Row extends Identified>(props: BarProps<Row>) {
+  const { selection, thing, hasMore, children } = props
+  const { rows, isAll } = selection
+  if (rows.length === 0 && !isAll) return null
+  return (
+    <section class="selection-bar row" aria-label={`Selected ${thing}s`}>
+      <Button look="quiet" icon={X} label="Clear the selection" onClick={selection.clear} />
+      <strong role="status">
+        {isAll ? `All ${thing}s that match` : `${counted(rows.length, thing)} selected`}
+      </strong>
+      {hasMore && !isAll && (
+        <Button look="link" onClick={selection.selectAll}>
+          Select all that match
+        </Button>
+      )}
+      <div class="row">{children}</div>
+    </section>
+  )
+}
