@@ -10,7 +10,8 @@ import { isRestricted, WhyNot } from '../kit/account/standing.tsx'
 import { Badge, Button, Choice, Dialog, Empty } from '../kit/components.tsx'
 import { Heading, toast, toastProblem } from '../kit/frame.tsx'
 import { Paged, useAction, useLoad } from '../kit/loading.tsx'
-import { amountText, categoryName, moneyFrom, priceHint, settings } from '../kit/market.ts'
+import { amountText, categoryName, priceHint, settings } from '../kit/market.ts'
+import { moneyFrom } from '../kit/money-field.tsx'
 import { Picture, Votes } from '../kit/picture.tsx'
 import { abridged, isolated } from '../kit/words.ts'
 import { InPlace } from './in-place.tsx'
@@ -210,6 +211,7 @@ function Edits({ item }: Props) {
           of={name}
           value={amountText(item.price.amount)}
           isOff={isOff}
+          isMoney
           save={savePrice}
         />
         <InPlace label="Units" of={name} value={String(quantity)} isOff={isOff} save={saveUnits} />

@@ -1,7 +1,7 @@
 /** The marketplace as the shop and the desk know it: its servers, and how to write its values. */
 import { signal } from '@preact/signals'
 import { DEFAULT_CATEGORY } from '../../common/listings.ts'
-import { formatAmount, fromHundredths, type Money, parseAmount } from '../../common/money.ts'
+import { formatAmount, fromHundredths, type Money } from '../../common/money.ts'
 import type { ClientOptions } from '../../roles/api/http-client.ts'
 import type { SiteSettings } from '../../roles/api/site-settings.ts'
 import { readSettings } from './settings.ts'
@@ -30,12 +30,6 @@ export function amountText(amount: number): string {
 
 export function moneyText({ amount }: Pick<Money, 'amount'>): string {
   return priceText({ amount, currency: settings.currency }, settings.currencyDecimals)
-}
-
-/** Undefined unless it is a price. */
-export function moneyFrom(text: string): Money | undefined {
-  const amount = parseAmount(text.trim(), settings.currencyDecimals)
-  return amount ? { amount, currency: settings.currency } : undefined
 }
 
 /** A price for an example, which reads like `hundredths` in any currency. */

@@ -11,8 +11,9 @@ import {
 import { claimedIn, keptOf, type OrderReturn, openOf } from '../../roles/api/order-progress.ts'
 import type { OrderBody, OrderUnits } from '../../roles/api/orders.ts'
 import { UnitFields, useChosenUnits } from './chosen-units.tsx'
-import { Choice, Field } from './components.tsx'
-import { moneyFrom, moneyText, settings } from './market.ts'
+import { Choice } from './components.tsx'
+import { moneyText, settings } from './market.ts'
+import { amountFrom, MoneyField } from './money-field.tsx'
 
 type Typed = {
   readonly text: string
@@ -24,7 +25,7 @@ type Typed = {
 
 function useTyped(most: number): Typed {
   const [text, setText] = useState('')
-  const amount = /^\s*0*([.,]0*)?\s*$/.test(text) ? 0 : moneyFrom(text)?.amount
+  const amount = /^\s*0*([.,]0*)?\s*$/.test(text) ? 0 : amountFrom(text)
   return {
     text,
     setText,
@@ -38,14 +39,12 @@ type TypedProps = { readonly label: string; readonly hint: string; readonly type
 function TypedField({ label, hint, typed }: TypedProps) {
   const most = moneyText({ amount: typed.most })
   return (
-    <Field
+    <MoneyField
       label={`${label} in ${settings.currency}`}
-      inputMode="decimal"
-      autocomplete="off"
       value={typed.text}
       hint={`${hint} At most ${most}.`}
       problem={typed.amount === undefined ? `Write an amount up to ${most}.` : undefined}
-      onInput={(event) => typed.setText(event.currentTarget.value)}
+      onText={typed.setText}
     />
   )
 }

@@ -3,12 +3,12 @@ import { Search, SearchX, X } from 'lucide-preact'
 import { useEffect, useState } from 'preact/hooks'
 import { useLocation } from 'preact-iso/router'
 import type { SearchQuery } from '../../buyer/api.ts'
-import { parseAmount } from '../../common/money.ts'
 import type { ItemBody, PageBody } from '../../roles/api/bodies.ts'
-import { Button, Empty, Field, Notice, Select } from '../kit/components.tsx'
+import { Button, Empty, Notice, Select } from '../kit/components.tsx'
 import { Heading } from '../kit/frame.tsx'
 import { Paged } from '../kit/loading.tsx'
 import { categoryName, categoryOptions, priceHint, settings } from '../kit/market.ts'
+import { amountFrom, MoneyField } from '../kit/money-field.tsx'
 import { counted, isolated } from '../kit/words.ts'
 import { buyer, session } from './buyer.ts'
 import { browse, useCatalog } from './catalog.ts'
@@ -73,9 +73,6 @@ function useSettled(value: string): string {
   return settled
 }
 
-const amountIn = (text = ''): number | undefined =>
-  parseAmount(text.trim(), settings.currencyDecimals)
-
 /** Leaves out what cannot be meant. The fields say why. */
 function queryOf({
   q,
@@ -86,7 +83,7 @@ function queryOf({
   seller = '',
   sort,
 }: SearchParams): SearchQuery {
-  const [minPrice, maxPrice] = [amountIn(min), amountIn(max)]
+  const [minPrice, maxPrice] = [amountFrom(min ?? ''), amountFrom(max ?? '')]
   return {
     keywords: q ? [q] : undefined,
     category: /^\d\d?$/.test(category) ? Number(category) : undefined,
@@ -182,15 +179,13 @@ function Filters({ params, query, change }: FiltersProps) {
   const price = (name: 'min' | 'max', used: number | undefined) => {
     const text = params[name] ?? ''
     // `19.` is on its way to `19.99`.
-    const isWrong = text !== '' && !/^\d+[.,]\d?$/.test(text) && amountIn(text) === undefined
-    const isTooLow = amountIn(text) !== undefined && used === undefined
+    const isWrong = text !== '' && !/^\d+[.,]\d?$/.test(text) && amountFrom(text) === undefined
+    const isTooLow = amountFrom(text) !== undefined && used === undefined
     return {
       value: text,
-      inputMode: 'decimal',
       problem: isWrong ? priceHint : isTooLow ? 'This is below the lowest price.' : undefined,
-      onInput: (event: { currentTarget: HTMLInputElement }) =>
-        change({ [name]: event.currentTarget.value }),
-    } as const
+      onText: (typed: string) => change({ [name]: typed }),
+    }
   }
   return (
     <fieldset class="filters" aria-label="Filters">
@@ -206,8 +201,8 @@ function Filters({ params, query, change }: FiltersProps) {
         options={conditions}
         onChange={(condition) => change({ condition })}
       />
-      <Field label={`Price from (${settings.currency})`} {...price('min', query.minPrice)} />
-      <Field label={`Price up to (${settings.currency})`} {...price('max', query.maxPrice)} />
+      <MoneyField label={`Price from (${settings.currency})`} {...price('min', query.minPrice)} />
+      <MoneyField label={`Price up to (${settings.currency})`} {...price('max', query.maxPrice)} />
       <Select
         label="Sort by"
         value={query.sort ?? sortsFor(params.q)[0]?.[0] ?? ''}

@@ -168,7 +168,7 @@ export function deskOrderTests(visit: () => Visit): void {
     await page.getByLabel('Harbour').check()
     await page.getByLabel(/Address and hours/).fill('Pier 3')
     await press(page, 'Save the terms')
-    await see(page, 'Write it like 4.90, or 0.')
+    await see(page, 'What does 4.905 mean?')
     await see(page, 'European Union and Åland Islands')
     await look(page, 'desk-shipping')
     await zone.getByLabel('First unit').fill('4,90')

@@ -1,8 +1,9 @@
 /** An item as a seller types it into a form, and the requests that this text means. */
 import { type DetailName, detailNames, forEachDetail } from '../../../common/item-details.ts'
 import type { Option } from '../../../common/listings.ts'
-import { type Currency, formatAmount, parseAmount } from '../../../common/money.ts'
+import { type Currency, formatAmount } from '../../../common/money.ts'
 import type { ItemEdit, ItemRequest } from '../../../seller/api.ts'
+import { readTypedAmount } from '../../../seller/import/read/values/numbers.ts'
 import type { ItemBody } from '../../../roles/api/bodies.ts'
 
 /** The path of a stored picture, or one that is not sent yet. */
@@ -62,12 +63,13 @@ export function phrasesIn(text: string): string[] {
 /** With -1 for a number that cannot be read. The rules refuse that, and say what is allowed. */
 export function requestOf(draft: Draft, { currency, currencyDecimals }: Currency): ItemRequest {
   const whole = (text: string): number => (/^\d+$/.test(text.trim()) ? Number(text) : -1)
+  const price = readTypedAmount(draft.price, { currency, currencyDecimals })
   return {
     name: draft.name,
     category: whole(draft.category),
     keywords: phrasesIn(draft.keywords),
     condition: draft.condition === 'used' ? 'used' : 'new',
-    price: { amount: parseAmount(draft.price.trim(), currencyDecimals) ?? -1, currency },
+    price: { amount: price.kind === 'amount' ? price.amount : -1, currency },
     quantity: whole(draft.quantity),
     sku: draft.sku.trim(),
     ...forEachDetail((name) => draft[name]),

@@ -11,6 +11,7 @@ import {
 import { ApiProblem } from '../../../roles/api/api-problem.ts'
 import { Field, Notice, Select, TextArea } from '../../kit/components.tsx'
 import { categoryOptions, settings } from '../../kit/market.ts'
+import { MoneyField } from '../../kit/money-field.tsx'
 import { fieldProblem, labelOf, problemText, sentence } from '../../kit/words.ts'
 import { limits } from './check.ts'
 import type { Draft, TextField } from './draft.ts'
@@ -97,7 +98,13 @@ const conditions = [
 export function OwnFields({ isPattern, ...form }: FormProps & { readonly isPattern?: boolean }) {
   return (
     <div class="own-fields">
-      <Field {...bound(form, 'price')} inputMode="decimal" required={!isPattern} />
+      <MoneyField
+        label={fieldLabel('price')}
+        value={form.draft.price}
+        problem={fieldProblem(form.error, 'price')}
+        required={!isPattern}
+        onText={(price) => form.change({ price })}
+      />
       <Field {...bound(form, 'quantity')} inputMode="numeric" required={!isPattern} />
       <Select
         label="Condition"

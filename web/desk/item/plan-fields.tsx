@@ -3,6 +3,7 @@ import { Plus, X } from 'lucide-preact'
 import { codeDetails, inheritedDetails } from '../../../common/item-details.ts'
 import { OPTIONS_MAX, type Option, optionsText } from '../../../common/listings.ts'
 import { Button, Field } from '../../kit/components.tsx'
+import { MoneyField } from '../../kit/money-field.tsx'
 import { fieldProblem, isolated } from '../../kit/words.ts'
 import type { Draft } from './draft.ts'
 import { fieldLabel } from './fields.tsx'
@@ -115,6 +116,16 @@ function VariantRow(props: Props & { readonly options: readonly Option[] }) {
   const name = optionsText(options)
   const change = (changed: Row): void =>
     onChange({ ...plan, rows: { ...plan.rows, [key]: { ...row, ...changed } } })
+  const bound = (field: RowField) => ({
+    label: fieldLabel(field),
+    'aria-label': `${fieldLabel(field)} of ${isolated(name)}`,
+    value: row[field] ?? '',
+    problem: fieldProblem(error, rowPath(options, field)),
+    ...(!codeFields.includes(field) && {
+      placeholder: pattern[field],
+      inputMode: 'decimal' as const,
+    }),
+  })
   return (
     <li class="variant-row">
       <label class="tick">
@@ -129,20 +140,16 @@ function VariantRow(props: Props & { readonly options: readonly Option[] }) {
         <small class="muted">Not offered</small>
       ) : (
         <div class="variant-fields">
-          {rowFields.map((field) => (
-            <Field
-              key={field}
-              label={fieldLabel(field)}
-              aria-label={`${fieldLabel(field)} of ${isolated(name)}`}
-              value={row[field] ?? ''}
-              {...(!codeFields.includes(field) && {
-                placeholder: pattern[field],
-                inputMode: 'decimal',
-              })}
-              problem={fieldProblem(error, rowPath(options, field))}
-              onInput={(event) => change({ [field]: event.currentTarget.value })}
-            />
-          ))}
+          <MoneyField {...bound('price')} onText={(price) => change({ price })} />
+          {rowFields
+            .filter((field) => field !== 'price')
+            .map((field) => (
+              <Field
+                key={field}
+                {...bound(field)}
+                onInput={(event) => change({ [field]: event.currentTarget.value })}
+              />
+            ))}
         </div>
       )}
     </li>

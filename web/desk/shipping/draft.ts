@@ -1,8 +1,9 @@
 /** Shipping terms as the form holds them, and as the server takes them. */
-import { type Money, parseAmount } from '../../../common/money.ts'
+import type { Money } from '../../../common/money.ts'
 import type { ShippingTermsBody } from '../../../roles/api/orders.ts'
 import type { ShippingRequest } from '../../../seller/api/orders.ts'
 import { amountText, exampleAmount, settings } from '../../kit/market.ts'
+import { amountFrom } from '../../kit/money-field.tsx'
 
 export type AmountName = 'first' | 'further' | 'freeFrom'
 
@@ -32,7 +33,7 @@ export function draftOf({ zones, pickup }: ShippingTermsBody): Draft {
 
 /** Unlike a price, it may be 0. */
 function postageFrom(text: string): Money | undefined {
-  const amount = parseAmount(text.trim(), settings.currencyDecimals)
+  const amount = amountFrom(text)
   return amount === undefined ? undefined : { amount, currency: settings.currency }
 }
 

@@ -1,8 +1,9 @@
 /** One zone of the shipping terms: its countries and its postage. */
 import { Trash2 } from 'lucide-preact'
 import { postageIn } from '../../../common/orders/shipping.ts'
-import { Button, Field } from '../../kit/components.tsx'
+import { Button } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
+import { MoneyField } from '../../kit/money-field.tsx'
 import { countriesText } from './countries.tsx'
 import { type AmountName, amountProblem, type ZoneDraft, zoneFrom } from './draft.ts'
 
@@ -43,17 +44,15 @@ export function Zone(props: Props) {
       </div>
       <div class="zone-amounts">
         {labels.map(([name, label]) => (
-          <Field
+          <MoneyField
             key={name}
             label={label}
-            inputMode="decimal"
-            autocomplete="off"
             placeholder={name === 'freeFrom' ? 'never' : undefined}
             value={zone[name]}
             problem={
               showsProblems ? (amountProblem(zone, name) ?? props.refusalOf(name)) : undefined
             }
-            onInput={(event) => onChange({ ...zone, [name]: event.currentTarget.value })}
+            onText={(text) => onChange({ ...zone, [name]: text })}
           />
         ))}
       </div>

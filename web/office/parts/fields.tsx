@@ -2,7 +2,8 @@
 import { useState } from 'preact/hooks'
 import { NOTE_LENGTH_MAX } from '../../../common/ledger/entries.ts'
 import { Field } from '../../kit/components.tsx'
-import { exampleAmount, moneyFrom, settings } from '../../kit/market.ts'
+import { exampleAmount, settings } from '../../kit/market.ts'
+import { MoneyField, moneyFrom } from '../../kit/money-field.tsx'
 import { fieldProblem } from '../../kit/words.ts'
 
 type TypedAmount = {
@@ -37,14 +38,12 @@ export function AmountField({
   const isWrong = typed.amount === undefined && !/^\s*(0*|\d+[.,]0*)$/.test(typed.text)
   const advice = `Write an amount above 0, like ${exampleAmount(1999)}.`
   return (
-    <Field
+    <MoneyField
       label={`${label} in ${settings.currency}`}
-      inputMode="decimal"
-      autocomplete="off"
       value={typed.text}
       hint={hint}
       problem={isWrong ? advice : fieldProblem(error, name)}
-      onInput={(event) => typed.setText(event.currentTarget.value)}
+      onText={typed.setText}
     />
   )
 }

@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest'
+import { AMOUNT_MAX, formatAmount } from '../../../../common/money.ts'
 import { lines, notes, problems, read } from '../testing.ts'
+import { readTypedAmount } from './numbers.ts'
 
 const table = (column: string, cells: readonly string[]): string =>
   lines(`name;${column}`, ...cells.map((cell, at) => `Item ${at};${cell}`))
@@ -8,8 +10,12 @@ async function prices(cells: readonly string[], options: Parameters<typeof read>
   return (await read(table('price', cells), options)).items.map(({ price }) => price)
 }
 
+const typed = (text: string, currency = 'USD', currencyDecimals = 2) =>
+  readTypedAmount(text, { currency, currencyDecimals })
+
 it.each([
   ['$12.00', 1200],
+  ['12,5', 1250],
   ['30.00 USD', 3000],
   ['US$ 5', 500],
   ['1,299.50', 129950],
@@ -25,12 +31,46 @@ it.each([
   ['1.2E+03', 120000],
 ])('the price %s', async (cell, amount) => {
   expect(await prices([cell])).toEqual([amount])
+  expect(typed(cell)).toEqual({ kind: 'amount', amount })
 })
 
 it.each(['12.5.0', '1,2,3', '10-12', 'about 12', '12%', '(5.00)', '#DIV/0!', '1 2', '1e99'])(
   '%s is no price',
-  async (cell) => expect(await prices([cell])).toEqual([]),
+  async (cell) => {
+    expect(await prices([cell])).toEqual([])
+    expect(typed(cell).kind).toBe('unreadable')
+  },
 )
+
+it.each([
+  ['1,299', 'USD', 2, 129_900, { amount: 130, isRounded: true }],
+  ['$1.299', 'USD', 2, 129_900, { amount: 130, isRounded: true }],
+  ['1.250', 'EUR', 2, 125_000, { amount: 125, isRounded: false }],
+  ['1,250', 'KWD', 3, 1_250_000, { amount: 1_250, isRounded: false }],
+  ['2.000', 'JPY', 0, 2_000, { amount: 2, isRounded: false }],
+])('a typed %s in %s has two readings', (text, currency, decimals, amount, smaller) => {
+  expect(typed(text, currency, decimals)).toMatchObject({
+    kind: 'ambiguous',
+    readings: [{ amount, isRounded: false }, smaller],
+  })
+})
+
+it.each([
+  ['€12', 'USD', 2, 'This is in EUR. Write the amount in USD.'],
+  ['$12', 'EUR', 2, 'This is in $. Write the amount in EUR.'],
+  ['16.6583', 'USD', 2, 'Amounts in USD have 2 decimals.'],
+  ['0,125', 'USD', 2, 'Amounts in USD have 2 decimals.'],
+  ['9.5', 'JPY', 0, 'Amounts in JPY have no decimals.'],
+  ['99999999999', 'USD', 2, 'The most is 10000000000.00 USD.'],
+])('a typed %s in %s is refused', (text, currency, decimals, message) => {
+  expect(typed(text, currency, decimals)).toEqual({ kind: 'refused', message })
+})
+
+it.each([0, 2, 3, 4])('what a field shows with %i decimals reads as the same amount', (places) => {
+  for (const amount of [0, 5, 1_000, 1_299, 12_990, 129_900, 1_299_000, AMOUNT_MAX]) {
+    expect(typed(formatAmount(amount, places), 'XXX', places)).toEqual({ kind: 'amount', amount })
+  }
+})
 
 it('the rest of the column decides 1.299, or the seller does', async () => {
   expect(await prices(['1.299', '12,50'])).toEqual([129900, 1250])

@@ -1,4 +1,4 @@
-/** Reads prices and quantities as people and programs write them. */
+/** Reads prices and quantities as people and programs write them, in a file or in a field. */
 import {
   AMOUNT_MAX,
   type Currency,
@@ -13,6 +13,7 @@ import { currencyName, isCurrencyMark, isOurs } from './currency.ts'
 
 type Written = { readonly isNegative: boolean; readonly digits: string; readonly marks: string[] }
 type Decimal = { readonly whole: string; readonly fraction: string }
+type Reading = { readonly amount: number; readonly isRounded: boolean }
 
 export type PriceRules = Currency & {
   readonly mark: DecimalMark | undefined
@@ -99,11 +100,8 @@ export function amountOf(cell: string, rules: PriceRules, tell: Tell): number {
   const { digits } = written
   const decimal = decimalOf('price', digits, mark ?? markByCurrency(digits, places))
   if (decimal === undefined) throw notANumber()
-  const fraction = decimal.fraction.padEnd(places, '0')
-  const excess = fraction.slice(places)
-  const roundsUp = excess >= '5'
-  const amount = Number(decimal.whole + fraction.slice(0, places)) + Number(roundsUp)
-  if (/[1-9]/.test(excess)) {
+  const { amount, isRounded } = inMinorUnits(decimal, places)
+  if (isRounded) {
     // To round a thousand down to one would cost the seller dearly.
     if (hasTwoReadings(digits) || places === 0) {
       throw new RefusedRow(
@@ -117,6 +115,53 @@ export function amountOf(cell: string, rules: PriceRules, tell: Tell): number {
     throw new RefusedRow(`price must be at most ${most}`)
   }
   return written.isNegative ? -amount : amount
+}
+
+function inMinorUnits({ whole, fraction }: Decimal, places: number): Reading {
+  const kept = fraction.padEnd(places, '0').slice(0, places)
+  const excess = fraction.slice(places)
+  return { amount: Number(whole + kept) + Number(excess >= '5'), isRounded: /[1-9]/.test(excess) }
+}
+
+export type TypedAmount =
+  /** In minor units, from 0 to AMOUNT_MAX. */
+  | { readonly kind: 'amount'; readonly amount: number }
+  /** The larger reading comes first. */
+  | { readonly kind: 'ambiguous'; readonly message: string; readonly readings: readonly Reading[] }
+  | { readonly kind: 'refused'; readonly message: string }
+  /** Empty, negative or no number. Only the form knows what it wants instead. */
+  | { readonly kind: 'unreadable' }
+
+/**
+ * Reads a field as `amountOf` reads a cell. But no column tells the decimal mark, and somebody is
+ * there to ask, so it neither guesses nor rounds.
+ */
+export function readTypedAmount(text: string, rules: Currency): TypedAmount {
+  const { currency, currencyDecimals: places } = rules
+  const refused = (message: string): TypedAmount => ({ kind: 'refused', message })
+  const written = split(text.trim())
+  if (written === undefined || written.isNegative || !written.marks.every(isCurrencyMark)) {
+    return { kind: 'unreadable' }
+  }
+  const theirs = written.marks.find((one) => !isOurs(one, currency))
+  if (theirs !== undefined) {
+    return refused(`This is in ${currencyName(theirs)}. Write the amount in ${currency}.`)
+  }
+  const { digits } = written
+  const mark = markByCurrency(digits, places)
+  if (hasTwoReadings(digits) && mark === undefined) {
+    const readings = (['.', ','] as const)
+      .flatMap((one) => readWith(one, digits) ?? [])
+      .map((decimal) => inMinorUnits(decimal, places))
+      .sort((a, b) => b.amount - a.amount)
+    return { kind: 'ambiguous', message: `What does ${digits} mean?`, readings }
+  }
+  const decimal = decimalOf('price', digits, mark)
+  if (decimal === undefined) return { kind: 'unreadable' }
+  const { amount, isRounded } = inMinorUnits(decimal, places)
+  if (isRounded) return refused(`Amounts in ${currency} have ${places || 'no'} decimals.`)
+  if (amount <= AMOUNT_MAX) return { kind: 'amount', amount }
+  return refused(`The most is ${formatMoney({ amount: AMOUNT_MAX, currency }, places)}.`)
 }
 
 /** Yen have no decimals, so `1,800` has one reading. Dinars have three, so `1.250` is usual. */
