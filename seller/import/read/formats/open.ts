@@ -5,7 +5,7 @@ import type { Report } from '../report.ts'
 import { type CountKnownColumns, delimitedSheet } from './delimited.ts'
 import { decode, utf16Of } from './encoding.ts'
 import type { Sheet } from './sheet.ts'
-import { WORKBOOK_BYTES_MAX, workbookSheets } from './workbook.ts'
+import { WORKBOOK_BYTES_MAX, type WorkbookLimits, workbookSheets } from './workbook.ts'
 
 /** Pieces are this small, so that a wrong header is found before much is parsed. */
 const PIECE_BYTES_MAX = 2 ** 16
@@ -21,10 +21,16 @@ const otherFormats: readonly (readonly [RegExp, string])[] = [
   [/^(\xef\xbb\xbf)?\s*(\[\s*)?\{\s*"/, 'JSON'],
 ]
 
+type OpenOptions = {
+  readonly countKnown: CountKnownColumns
+  readonly report: Report
+  readonly workbookLimits?: WorkbookLimits
+}
+
 /** Hands the sheets to `read`, and closes the file afterwards. Text is read only as far as needed. */
 export async function withSheets<Result>(
   file: CatalogueFile,
-  { countKnown, report }: { readonly countKnown: CountKnownColumns; readonly report: Report },
+  { countKnown, report, workbookLimits }: OpenOptions,
   read: (sheets: readonly Sheet[]) => Promise<Result>,
 ): Promise<Result> {
   requireSize(file.size ?? 0, FILE_BYTES_MAX)
@@ -39,7 +45,7 @@ export async function withSheets<Result>(
       requireSize(file.size ?? 0, WORKBOOK_BYTES_MAX)
       const bytes = await take(following(start, rest), WORKBOOK_BYTES_MAX + 1)
       requireSize(bytes.length, WORKBOOK_BYTES_MAX)
-      return await read(await workbookSheets(bytes))
+      return await read(await workbookSheets(bytes, workbookLimits))
     }
     if (utf16 === undefined && isBinary(signature)) throw notATable('binary, not text')
     const text = decode(following(start, rest), utf16, report)

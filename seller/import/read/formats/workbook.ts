@@ -8,23 +8,29 @@ import type { Sheet, SheetRow } from './sheet.ts'
 import { advice } from './xml-parts.ts'
 
 export const WORKBOOK_BYTES_MAX = 20 * 2 ** 20
-const UNPACKED_BYTES_MAX = 100 * 2 ** 20
-/** Of the rectangles that the sheets fill. The library gives each empty cell in them a place. */
-const CELLS_MAX = 20_000_000
+/** `cells`: of the rectangles that the sheets fill. The library gives each empty cell a place. */
+export type WorkbookLimits = Readonly<Record<'unpackedBytes' | 'textBytes' | 'cells', number>>
+const ofCatalogues = { unpackedBytes: 100 * 2 ** 20, textBytes: FILE_BYTES_MAX, cells: 20_000_000 }
 const PARTS_MAX = 65_535
 
-export async function workbookSheets(bytes: Uint8Array): Promise<Sheet[]> {
+export async function workbookSheets(
+  bytes: Uint8Array,
+  limits: WorkbookLimits = ofCatalogues,
+): Promise<Sheet[]> {
   try {
-    const parts = unpack(bytes)
+    const parts = unpack(bytes, limits)
     const partAt = (path: string): string => strFromU8(parts[path] ?? new Uint8Array())
     const survey = surveySheets(Object.keys(parts), partAt)
-    if (survey.cells > CELLS_MAX) {
-      throw new UnreadableFile(`This workbook spans more than ${CELLS_MAX} cells. ${advice}`)
+    if (survey.cells > limits.cells) {
+      throw new UnreadableFile(`This workbook spans more than ${limits.cells} cells. ${advice}`)
     }
     // The library would unpack without a bound, and in workers, which the desk's CSP forbids.
     const stored = new Blob([zipSync(parts, { level: 0 })])
     const sheets = await readXlsxFile(stored, { trim: false })
-    requireLittleText(sheets.map(({ data }) => data))
+    requireLittleText(
+      sheets.map(({ data }) => data),
+      limits,
+    )
     return sheets.map(({ sheet: name, data }) => {
       const formats = survey.formats.get(name)
       return { name, rows: [data.flatMap((cells, at) => rowOf(cells, at + 1, formats))] }
@@ -36,7 +42,7 @@ export async function workbookSheets(bytes: Uint8Array): Promise<Sheet[]> {
 }
 
 /** fflate gives a part no more memory than the archive declares for it. */
-function unpack(bytes: Uint8Array): Record<string, Uint8Array> {
+function unpack(bytes: Uint8Array, limits: WorkbookLimits): Record<string, Uint8Array> {
   let [listed, unpackedBytes] = [0, 0]
   const parts = unzipSync(bytes, {
     filter: ({ name, size, originalSize }) => {
@@ -44,8 +50,8 @@ function unpack(bytes: Uint8Array): Record<string, Uint8Array> {
       if (listed > PARTS_MAX) throw new Error('the list of parts has no end')
       if (!/^xl\/.*\.(xml|rels)$/.test(name)) return false
       unpackedBytes += Math.max(size, originalSize)
-      if (unpackedBytes <= UNPACKED_BYTES_MAX) return true
-      const limit = `${UNPACKED_BYTES_MAX / 2 ** 20} MiB`
+      if (unpackedBytes <= limits.unpackedBytes) return true
+      const limit = `${limits.unpackedBytes / 2 ** 20} MiB`
       throw new UnreadableFile(`This workbook unpacks to more than ${limit}. ${advice}`)
     },
   })
@@ -56,14 +62,17 @@ function unpack(bytes: Uint8Array): Record<string, Uint8Array> {
 }
 
 /** A workbook stores a text once, however many cells show it. */
-function requireLittleText(sheets: readonly (readonly (readonly unknown[])[])[]): void {
+function requireLittleText(
+  sheets: readonly (readonly (readonly unknown[])[])[],
+  limits: WorkbookLimits,
+): void {
   let length = 0
   for (const rows of sheets) {
     for (const cells of rows)
       for (const one of cells) if (typeof one === 'string') length += one.length
   }
-  if (length <= FILE_BYTES_MAX) return
-  const limit = `${FILE_BYTES_MAX / 2 ** 20} MiB`
+  if (length <= limits.textBytes) return
+  const limit = `${limits.textBytes / 2 ** 20} MiB`
   throw new UnreadableFile(`The cells of this workbook have more than ${limit} of text. Split it.`)
 }
 
