@@ -49,6 +49,7 @@ import { rankingQueries } from './sales/rankings.ts'
 import { refundCalls } from './sales/refunds.ts'
 import { searchCalls } from './search/calls.ts'
 import { sellerCalls } from './sellers/calls.ts'
+import { setupCalls } from './setup/calls.ts'
 import { shippingCalls } from './shipping/calls.ts'
 import { endingCalls } from './stores/endings.ts'
 import { storeQueries } from './stores/queries.ts'
@@ -71,6 +72,7 @@ export const productsCalls = {
   ...rankingQueries,
   ...refundCalls,
   ...shippingCalls,
+  ...setupCalls,
   ...orderCalls,
   ...returnCalls,
   ...correctionCalls,

@@ -137,6 +137,13 @@ CREATE TABLE IF NOT EXISTS state.markings (
   sellers jsonb NOT NULL
 );
 
+-- Whether sellers need shipping terms and legal details: see setup/rule.ts.
+CREATE TABLE IF NOT EXISTS state.setup_rule (
+  one            boolean PRIMARY KEY CHECK (one),
+  is_required    boolean NOT NULL,
+  reviewed_up_to bigint
+);
+
 -- Never deleted, so that a request that arrives late finds out how its purchase ended. A release
 -- that finds no reservation adds a row without buyer and lines, which refuses a later reserve.
 -- lines: [{serial, category, sellerId, name, quantity, price}].

@@ -16,3 +16,13 @@ export const colourPattern = /^#[0-9a-f]{6}$/
 
 /** The last part of a legal page's address, such as `terms`. */
 export const slugPattern = /^[a-z0-9](?:[a-z0-9-]{0,30}[a-z0-9])?$/
+
+/** A seller's *setup*, which the operator can require before a seller sells. */
+export const setupSteps = ['shipping', 'legalDetails'] as const
+export type SetupStep = (typeof setupSteps)[number]
+
+const stepWords = { shipping: 'shipping terms', legalDetails: 'legal details' }
+
+/** `shipping terms and legal details` */
+export const setupWords = (steps: readonly SetupStep[]): string =>
+  steps.map((step) => stepWords[step]).join(' and ')

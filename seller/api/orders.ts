@@ -8,6 +8,7 @@ import type { OrderBody, ShippingTermsBody } from '../../roles/api/orders.ts'
 import { typedCalls } from '../../roles/api/typed-calls.ts'
 import type * as operations from './operations/orders.ts'
 
+export type SetupBody = operations.SetupBody
 /** `countries`: two-letter codes, or `*` for all that no other zone names. */
 export type ShippingRequest = BodyOf<typeof operations.setShipping>
 
@@ -31,6 +32,7 @@ export function sellerOrderMethods(api: ApiClient) {
   return {
     ...orderMethods(api),
     shipping: (): Promise<ShippingTermsBody> => call('GET /v1/shipping'),
+    setup: (): Promise<SetupBody> => call('GET /v1/setup'),
     /** Replaces all terms. STORE_NOT_FOUND */
     setShipping: (body: ShippingRequest, options?: WriteOptions): Promise<ShippingTermsBody> =>
       call('PUT /v1/shipping', { body, ...options }),

@@ -1,4 +1,5 @@
-/** Handles the operations for a seller's shipping terms. */
+/** Handles the operations for a seller's shipping terms, and says whether they are missing. */
+import { setupSteps } from '../../common/office/settings.ts'
 import type { Api } from '../../platform/http/api.ts'
 import { shippingBody } from '../../roles/server/order-bodies.ts'
 import { beginWrite } from '../../roles/server/writes.ts'
@@ -12,6 +13,12 @@ export function addShipping(api: Api, options: SellerOptions): void {
       groups.products.getShipping({ context: {}, sellerId }, { deadline }),
     )
     return { body: shippingBody(terms, config.currency) }
+  })
+  api.operation(operations.showSetup, async ({ request, deadline }) => {
+    const { missing, isRequired } = await sessions.checkAndRead(request, deadline, (sellerId) =>
+      groups.products.getSetup({ context: {}, sellerId }, { deadline }),
+    )
+    return { body: { missing: setupSteps.filter((step) => missing.includes(step)), isRequired } }
   })
   api.operation(operations.setShipping(config.currency), async ({ request, body, deadline }) => {
     const { accountId: sellerId, context } = await beginWrite(

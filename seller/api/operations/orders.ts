@@ -1,5 +1,6 @@
 /** The REST operations for a seller's shipping terms, shipments, returns and refunds. */
 import { z } from 'zod'
+import { setupSteps } from '../../../common/office/settings.ts'
 import { countryProblem } from '../../../common/orders/countries.ts'
 import { orderLimits } from '../../../common/orders/orders.ts'
 import {
@@ -134,6 +135,29 @@ export const showShipping = defineOperation({
   method: 'get',
   id: 'showShipping',
   summary: 'Show your shipping terms. Until you set any, you ship anywhere for free',
+})
+
+const setup = z
+  .object({
+    missing: z.array(z.enum(setupSteps)).meta({
+      description: 'Any terms that you have saved count, also "anywhere for free".',
+    }),
+    isRequired: z.boolean().meta({
+      description: 'The operator keeps your items off sale while anything is missing.',
+    }),
+  })
+  .meta({ id: 'Setup' })
+
+export type SetupBody = z.infer<typeof setup>
+
+export const showSetup = defineOperation({
+  method: 'get',
+  path: '/v1/setup',
+  id: 'showSetup',
+  tag: 'Orders',
+  summary: 'Show whether you still lack shipping terms or legal details',
+  session: true,
+  replies: { 200: { description: 'What is missing', schema: setup } },
 })
 
 const countries = z

@@ -11,6 +11,7 @@ import { useAction } from '../../kit/loading.tsx'
 import { settings } from '../../kit/market.ts'
 import { abridged, counted, isolated, isUndecided, problemText } from '../../kit/words.ts'
 import { seller, session } from '../seller.ts'
+import { SetupNotice } from '../setup.tsx'
 import { refuse, requestProblems } from './check.ts'
 import { changedFields, type Draft, emptyDraft, newHandle, newItemOf } from './draft.ts'
 import { FormProblem, OwnFields, Section, SharedFields } from './fields.tsx'
@@ -50,6 +51,7 @@ export function NewItemPage() {
   return (
     <div class="stack wide item-form">
       <Heading title="Put up an item" />
+      <SetupNotice />
       <Form onSubmit={submit}>
         <fieldset class="stack" disabled={isInDoubt}>
           <Section title="What it is">

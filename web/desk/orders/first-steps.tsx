@@ -1,38 +1,46 @@
-/** Stands in place of the open orders when there are none. A new seller learns what to do first. */
+/**
+ * The checklist of a new seller. It stands in place of the open orders until the first one comes,
+ * and then in one line above them until it is done.
+ */
 import { Circle, CircleCheck, PackageCheck } from 'lucide-preact'
 import type { ComponentChildren } from 'preact'
-import { isAnywhereForFree } from '../../../seller/api/orders.ts'
 import { EmailHint } from '../../kit/account/email.tsx'
 import { isRestricted, WhyNot } from '../../kit/account/standing.tsx'
-import { Empty } from '../../kit/components.tsx'
+import { Empty, Notice } from '../../kit/components.tsx'
 import { Loaded, useLoad } from '../../kit/loading.tsx'
 import { updates, seller, session } from '../seller.ts'
+import { isHeldBack, SetupLine, setupText } from '../setup.tsx'
 
 async function progress() {
-  const [items, orders, terms, bank, legal] = await Promise.all([
+  const [items, orders, setup, bank] = await Promise.all([
     seller.listItems({ availability: 'all', limit: 1 }),
     seller.listOrders({ limit: 1 }),
-    seller.shipping(),
+    seller.setup(),
     seller.bankAccount(),
-    seller.legalDetails(),
   ])
   return {
     hasItems: items.items.length > 0,
     hasOrders: orders.items.length > 0,
-    hasTerms: !isAnywhereForFree(terms.zones) || terms.pickup.length > 0,
+    hasTerms: !setup.missing.includes('shipping'),
     hasBank: bank !== null,
-    hasLegal: legal !== null,
+    hasLegal: !setup.missing.includes('legalDetails'),
+    setup,
   }
 }
 
-const whoFindsThem = (): string =>
-  isRestricted(session) ? 'Buyers cannot find them at present.' : 'Buyers can find them.'
+const useProgress = () => useLoad(String(updates.items.value), () => session.call(progress))
+
+/** For the top of the first page. Before the first order, `NothingToShip` has the whole list. */
+export function RemainingSteps() {
+  const { value } = useProgress()
+  return value?.hasOrders ? <SetupLine setup={value.setup} lacksBank={!value.hasBank} /> : null
+}
 
 export function NothingToShip() {
-  const steps = useLoad(String(updates.items.value), () => session.call(progress))
+  const steps = useProgress()
   return (
     <Loaded from={steps}>
-      {({ hasItems, hasOrders, hasTerms, hasBank, hasLegal }) =>
+      {({ hasItems, hasOrders, hasTerms, hasBank, hasLegal, setup }) =>
         hasOrders || (hasItems && hasTerms && hasBank && hasLegal) ? (
           <Empty icon={PackageCheck} title="Nothing to ship">
             <p>A new order shows up here the moment it is paid.</p>
@@ -40,9 +48,10 @@ export function NothingToShip() {
         ) : (
           <section class="card stack" aria-label="First steps">
             <h2>No orders yet</h2>
+            {isHeldBack(setup) && <Notice tone="warning">{setupText(setup)}</Notice>}
             <ol class="lines">
               <Step isDone={hasItems} title="Add your items">
-                <p class="muted">{hasItems ? whoFindsThem() : 'You have no items yet.'}</p>
+                {!hasItems && <p class="muted">You have no items yet.</p>}
                 {isRestricted(session) ? (
                   <WhyNot session={session} action="add any" />
                 ) : (
@@ -57,7 +66,9 @@ export function NothingToShip() {
                 )}
               </Step>
               <Step isDone={hasTerms} title="Say where you ship, and for how much">
-                {!hasTerms && <p class="muted">Until then, you ship anywhere for free.</p>}
+                {!hasTerms && !setup.isRequired && (
+                  <p class="muted">Until then, you ship anywhere for free.</p>
+                )}
                 <div class="row">
                   <a class={`button ${hasItems && !hasTerms ? 'primary' : ''}`} href="/shipping">
                     Set shipping terms

@@ -17,7 +17,7 @@ import { updates, seller } from '../seller.ts'
 import { LiveList } from '../stores/live-list.tsx'
 import { OrderCard, type Task, TaskDialog } from './card.tsx'
 import { parcelText } from './facts.tsx'
-import { NothingToShip } from './first-steps.tsx'
+import { NothingToShip, RemainingSteps } from './first-steps.tsx'
 import { type Inbox, inbox, loadOlder, warnings } from './inbox.ts'
 
 const tabs = [
@@ -36,6 +36,7 @@ export function OrdersPage() {
       <Heading title="Your orders">
         <LiveBadge />
       </Heading>
+      <RemainingSteps />
       <div class="row spread">
         <Choice
           label="Which orders"

@@ -36,6 +36,7 @@ export function orderContract(market: () => Market): void {
     const { sell, buy, sellerId, pay, newest, one } = await meet(4)
     const terms = (await sell('setShipping', { body: termsOf(500, 100) })).body
     expect((await sell('showShipping')).body).toEqual(terms)
+    expect((await sell('showSetup')).body).toEqual({ missing: ['legalDetails'], isRequired: false })
     expect((await buy('showSellerShipping', { params: { id: sellerId } })).body).toEqual(terms)
     await buy('setDelivery', { body: { address: { ...address, country: 'FR' } } })
     expect(await pay()).toBe('409 UNDELIVERABLE')

@@ -1,0 +1,37 @@
+/**
+ * A seller's *setup* is its shipping terms and its legal details. The operator can require it. A
+ * seller who lacks any of it is then *held back*: its items are hidden like a suspended seller's.
+ */
+import { HOUSE_SELLER } from '../../common/ids.ts'
+import { type SetupStep, setupSteps } from '../../common/office/settings.ts'
+import { defineTable, nullable, type TableSession } from '../../platform/postgres/tables/tables.ts'
+import { payees } from '../ledger/tables.ts'
+import { shipping } from '../shipping/tables.ts'
+
+type Rows = Pick<TableSession, 'get'>
+
+/** The office copies the setting from the customers group. No row: it was never required. */
+const setupRule = defineTable({
+  name: 'state.setup_rule',
+  key: ['one'],
+  columns: {
+    one: 'boolean',
+    is_required: 'boolean',
+    /** The marks of sellers with higher ids may still follow the former rule. Null: of none. */
+    reviewed_up_to: nullable('bigint'),
+  },
+})
+
+/** Any terms count, also "anywhere for free". The house seller also has partners' copies. */
+export async function missingSetup(seller_id: number, rows: Rows): Promise<SetupStep[]> {
+  if (seller_id === HOUSE_SELLER) return []
+  const has = {
+    shipping: await rows.get(shipping, { seller_id }),
+    legalDetails: (await rows.get(payees, { seller_id }))?.legal,
+  }
+  return setupSteps.filter((step) => !has[step])
+}
+
+export async function isSetupRequired(rows: Rows): Promise<boolean> {
+  return (await rows.get(setupRule, { one: true }))?.is_required ?? false
+}
