@@ -24,7 +24,7 @@ function useSetup(): SetupBody | undefined {
 
 /** Whether the marketplace keeps this seller's items off sale. */
 export const isHeldBack = (setup: SetupBody | undefined): boolean =>
-  setup !== undefined && setup.isRequired && setup.missing.length > 0
+  setup?.isRequired === true && setup.missing.length > 0
 
 /** Nothing once both are there. */
 export function SetupNotice() {
