@@ -15,6 +15,7 @@ const plain: ExportedItem = {
   quantity: 0,
   details: forEachDetail(() => ''),
   pictures: [],
+  isDraft: false,
   exported: '=a,b "c"',
 }
 const variant = {
@@ -46,7 +47,7 @@ const items: readonly ExportedItem[] = [
     keywords: [text],
     details: forEachDetail((_, { form }) => (form ? '' : text)),
   })),
-  { keywords: ['gift for her'], sku: '007', category: 42 },
+  { keywords: ['gift for her'], sku: '007', category: 42, isDraft: true },
   {
     keywords: ['red, or blue', 'a\\', '\\,', 'x;y|z', 'Red', 'red'],
     sku: ' 1.5E+10 ',
@@ -79,8 +80,10 @@ const items: readonly ExportedItem[] = [
 const fileOf = (options = usualOptions): string =>
   exportHeader() + exportRows(items.slice(0, 5), options) + exportRows(items.slice(5), options)
 
-it('the tax rate follows the columns of 0.3.0, which keep their places', () => {
-  expect(exportHeader()).toMatch(/,keywords,description,barcode,pictures,exported,taxRate\r\n$/)
+it('the tax rate and the status follow the columns of 0.3.0, which keep their places', () => {
+  expect(exportHeader()).toMatch(
+    /,keywords,description,barcode,pictures,exported,taxRate,status\r\n$/,
+  )
 })
 
 it.each([

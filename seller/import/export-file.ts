@@ -37,6 +37,7 @@ const columns: readonly (readonly [string, Cell])[] = [
   ['pictures', ({ pictures }) => asList(pictures)],
   ['exported', ({ exported }) => asText(exported)],
   ...detailNames.filter((name) => !firstDetails.includes(name)).map(detailColumn),
+  ['status', ({ isDraft }) => (isDraft ? 'draft' : 'active')],
 ]
 
 /** The start of the file. */

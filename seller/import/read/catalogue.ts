@@ -97,6 +97,8 @@ export type CatalogueItem = {
   readonly id?: string | undefined
   /** Opaque text that an export has written. */
   readonly exported?: string | undefined
+  /** Only in Agora's own layout. The drafts of other platforms are left out. */
+  readonly isDraft?: boolean | undefined
   readonly category?: number | undefined
   readonly keywords?: readonly string[] | undefined
   readonly condition?: 'new' | 'used' | undefined

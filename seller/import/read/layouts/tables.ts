@@ -23,6 +23,7 @@ export const ownLayout: Layout = {
     condition: ['condition'],
     keywords: ['keywords'],
     pictures: ['pictures'],
+    status: ['status'],
   },
   variants: 'same handle or name',
 }

@@ -93,6 +93,7 @@ function itemsOfProduct(product: Product, context: Context): CatalogueItem[] {
       handle,
       id: table.cell(row, 'id') || undefined,
       exported: table.cell(row, 'exported') || undefined,
+      ...ownStatus(row, table),
       ...shared,
       ...offer,
       details: { ...shared.details, ...offer.details },
@@ -141,7 +142,14 @@ function noName(handle: string): RefusedRow {
   return new RefusedRow(`has no name${hint}`)
 }
 
+/** In an export, a word that does not clearly mean "for sale" makes a draft. */
+function ownStatus(row: Row, table: Table): Pick<CatalogueItem, 'isDraft'> {
+  const cell = table.isOwn ? table.cell(row, 'status') : ''
+  return cell === '' ? {} : { isDraft: statusOf(cell) !== 'for sale' }
+}
+
 function whyLeftOut(row: Row, head: Row, table: Table, report: Report): string | undefined {
+  if (table.isOwn) return undefined
   for (const slot of table.slots('status')) {
     const cell = cellAt(row, slot) || cellAt(head, slot)
     if (cell === '') continue
