@@ -55,3 +55,6 @@ export function allCombinations(choices: readonly Choice[]): Option[][] {
     [[]],
   )
 }
+
+/** Of what a seller who is on holiday tells buyers. */
+export const HOLIDAY_NOTE_LENGTH_MAX = 300

@@ -67,6 +67,7 @@ export function showItem(item: ItemRow, currency: string) {
     ...(item.details && showSinceVersion10(item)),
     // The reason is for the seller alone.
     ...(item.hidden && { hidden: { by: item.hidden.by } }),
+    ...(item.hidden?.isDraft && { isDraft: true }),
   }
 }
 

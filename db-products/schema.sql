@@ -122,7 +122,8 @@ CREATE TABLE IF NOT EXISTS state.sellers (
   down          bigint NOT NULL,
   items_sold    bigint NOT NULL,
   items         bigint NOT NULL,
-  picture_bytes bigint NOT NULL
+  picture_bytes bigint NOT NULL,
+  holiday       jsonb
 );
 
 -- Sellers that are or were suspended or closed. office/tables.ts explains this table and the next.

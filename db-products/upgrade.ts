@@ -197,6 +197,11 @@ export const migrations: readonly Migration[] = [
       ALTER TABLE IF EXISTS state.payees ADD COLUMN waits_until_ms bigint;
       ALTER TABLE IF EXISTS state.payout_runs ADD COLUMN fetches jsonb`,
   },
+  {
+    to: 19,
+    // Sellers can go on holiday.
+    sql: 'ALTER TABLE state.sellers ADD COLUMN holiday jsonb',
+  },
 ]
 
 export const translations: readonly Translation<ProductsCommand>[] = [
@@ -215,6 +220,7 @@ export const translations: readonly Translation<ProductsCommand>[] = [
   { from: 16, back: withoutDecisions },
   // Runs have no fetches yet.
   { from: 17, back: (one) => (one.type === 'markPayout' ? { ...one, lastFetch: undefined } : one) },
+  { from: 19, back: withoutDrafts },
   // A detail needs no entry of its own: its rule says since when it exists.
   ...detailNames.map((name) => ({
     from: detailRules[name].since,
@@ -303,6 +309,24 @@ const withoutHolds = <Message extends { readonly holds?: number }>({
   holds: _,
   ...rest
 }: Message) => rest
+
+/** Older versions would put a draft on sale. */
+function withoutDrafts(command: ProductsCommand): ProductsCommand | undefined {
+  const unless = (given: readonly { readonly isDraft?: boolean | undefined }[]) =>
+    given.some(({ isDraft }) => isDraft !== undefined) ? undefined : command
+  switch (command.type) {
+    case 'createItem':
+      return unless([command])
+    case 'createItems':
+      return unless(command.items)
+    case 'editItem':
+      return unless([command.edit])
+    case 'editItems':
+      return unless(command.edits)
+    default:
+      return command
+  }
+}
 
 function inVersion9(command: ProductsCommand): ProductsCommand | undefined {
   switch (command.type) {

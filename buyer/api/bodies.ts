@@ -9,6 +9,7 @@ import {
   accountFields,
   fromOne,
   fromZero,
+  holiday,
   item,
   itemId,
   money,
@@ -39,6 +40,10 @@ export const sellerRating = z
   .object({
     ...rating.shape,
     name: accountFields.name.optional().meta({ description: 'The marketplace itself has none.' }),
+    holiday: holiday.optional().meta({
+      description:
+        'Only while the seller is away. Meanwhile, none of the items has units for sale.',
+    }),
   })
   .meta({ id: 'SellerRating' })
 

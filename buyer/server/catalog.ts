@@ -86,7 +86,10 @@ function addSellerRating(api: Api, { groups, sessions }: BuyerOptions): void {
         groups.products.getSellerRating({ context: {}, sellerId: params.id }, { deadline }),
       ]),
     )
-    return { body: { ...ratingBody(rating), name: holder?.account?.name } }
+    const { name, standing } = holder?.account ?? {}
+    // The operator can stop a seller's words, too.
+    const holiday = standing === 'suspended' ? undefined : (rating.holiday ?? undefined)
+    return { body: { ...ratingBody(rating), name, holiday } }
   })
 }
 

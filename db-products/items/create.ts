@@ -62,6 +62,9 @@ export const creationCalls = {
   // The same commands, under rpcs that replicas of data version 9 refuse: see products.proto.
   createDetailedItem: createItem,
   createDetailedItems: createItems,
+  // Those before version 19 refuse these.
+  createDraft: createItem,
+  createDrafts: createItems,
 }
 
 async function createOne(

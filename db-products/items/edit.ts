@@ -27,7 +27,7 @@ const removal = z
 
 type Edits = z.output<ReturnType<typeof edits>>
 
-export const editCalls = {
+const calls = {
   changePrice: command('changePrice', {
     since: 1,
     callers: ['sellers', 'buyers'],
@@ -107,6 +107,13 @@ export const editCalls = {
     apply: removeItems,
     reply: ({ removed }, replayed) => ({ removed, replayed }),
   }),
+}
+
+export const editCalls = {
+  ...calls,
+  // The same commands, under rpcs that replicas before data version 19 refuse: see products.proto.
+  editDraft: calls.editItem,
+  editDrafts: calls.editItems,
 }
 
 /** An edit that is refused is left out. QUANTITY_LIMIT when they change too many items together. */

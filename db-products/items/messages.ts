@@ -66,8 +66,10 @@ export function itemMessage(
   }
 }
 
-function hiddenMessage({ by, reason = '' }: { by: string; reason?: string }): Hidden__Output {
-  return { by, reason }
+type Mark = { readonly by: string; readonly reason?: string; readonly isDraft?: boolean }
+
+function hiddenMessage({ by, reason = '', isDraft }: Mark): Hidden__Output {
+  return { by, reason, ...(isDraft && { isDraft }) }
 }
 
 /** The reply of a command that returns an item. */

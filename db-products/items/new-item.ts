@@ -9,7 +9,7 @@ import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
 import { olderKeywords } from '../consortium/older-offer.ts'
 import * as field from '../fields.ts'
-import { markFor, stateOfSeller } from '../office/hidden.ts'
+import { markAfter } from '../office/hidden.ts'
 import { countForSeller, findSeller } from '../sellers/counts.ts'
 import {
   itemsOfListing,
@@ -35,6 +35,8 @@ export const newItem = (currency: string) =>
     options: unlessEmpty(field.options),
     countId: unlessEmpty(field.countId),
     sku: unlessEmpty(field.sku),
+    /** Since version 19. */
+    isDraft: z.boolean().optional(),
   })
 
 export type NewItem = z.output<ReturnType<typeof newItem>>
@@ -85,8 +87,11 @@ export async function addItem(
   await countForSeller(sellerId, { items: 1 }, tables)
   const serial = await nextNumber('item_serial', tables)
   const category = shared?.category ?? given.category
-  const hidden = markFor(await stateOfSeller(sellerId, tables), null)
-  const alone = { ...newRow({ ...given, category }, { serial, sellerId, groupTimeMs }), hidden }
+  const row = newRow({ ...given, category }, { serial, sellerId, groupTimeMs })
+  const alone = {
+    ...row,
+    hidden: await markAfter({ isDraft: given.isDraft === true }, row, tables),
+  }
   const joined = await joinListing(alone, { handle, options: options.value }, tables)
   const item = handle ? { ...withShared(joined, shared ?? sharedBy(alone)), ...neverEdited } : alone
   tables.put(items, item)

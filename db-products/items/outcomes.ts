@@ -37,7 +37,7 @@ export function itemView(item: ItemRow) {
     ...(origin !== null && { origin }),
     ...(details !== null && columnsOf(item, sinceVersion10)),
     // Without the reason, which would have to be erased here, too.
-    ...(hidden !== null && { hidden: { by: hidden.by } }),
+    ...(hidden !== null && { hidden: { by: hidden.by, ...(hidden.isDraft && { isDraft: true }) } }),
   }
 }
 

@@ -21,7 +21,7 @@ import * as field from '../fields.ts'
 import type { GetItemsRequest, ItemList__Output } from '../gen/index.ts'
 import { orNothing, splitByGroup } from '../groups/ask.ts'
 import type { ProductGroup } from '../groups/route.ts'
-import { asBuyersSee, asMarked, readMarkings } from '../office/hidden.ts'
+import { asBuyersSee, asMarked, hasPage, readMarkings } from '../office/hidden.ts'
 import { briefColumns, findBriefItems, selectBriefItems } from './brief.ts'
 import { catalogueList, itemList, type ItemPage, variantMessage } from './messages.ts'
 import { basisOf, readFeedFirst } from './renewal.ts'
@@ -79,14 +79,15 @@ export const itemQueries = {
       const due = await readMarkings(source)
       const isForSeller = request.sellerId !== 0
       const marked = (rows: readonly ItemRow[]): ItemRow[] => rows.map((row) => asMarked(row, due))
-      const isShown = ({ hidden }: ItemRow): boolean => isForSeller || !request.inFull || !hidden
-      const rows = marked(await findItems(source, request)).filter(isShown)
-      const found = isForSeller ? rows : rows.map(asBuyersSee)
+      const isShown = (row: ItemRow): boolean => !request.inFull || hasPage(row)
+      const seen = (rows: readonly ItemRow[]): ItemRow[] =>
+        isForSeller ? marked(rows) : marked(rows).filter(isShown).map(asBuyersSee)
+      const found = seen(await findItems(source, request))
       const unreachable = await findUnreachable(source, found, groupTimeMs())
       const shown = { isWhole: request.inFull, unreachable }
       const list = itemList({ items: found, nextCursor: '' }, currency, shown)
       if (!request.inFull || found[0] === undefined) return list
-      const listed = marked(await findVariants(source, found[0])).filter(isShown)
+      const listed = seen(await findVariants(source, found[0]))
       const variants = listed.map((row) => variantMessage(row, currency))
       const basis = basisOf(found[0], listed, { feed: first?.feed, due })
       const whole = list.items.map((item) => ({ ...item, variants }))

@@ -11,6 +11,7 @@ import { QUANTITY_MAX } from '../../common/money.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import * as field from '../fields.ts'
+import { markAfter } from '../office/hidden.ts'
 import { exchangePictures, type User } from '../pictures/uses.ts'
 import { notifyTills, warehouseOf, withUnits } from '../stores/units.ts'
 import {
@@ -45,6 +46,8 @@ export const itemEdit = (currency: string) =>
       handle: field.handle.optional(),
       options: listOf(field.options),
       pictures: listOf(field.pictureHashes),
+      /** Since version 19. */
+      isDraft: z.boolean().optional(),
       /** Of the warehouse. Without units, the item only remembers the id. */
       count: unlessEmpty(
         z.object({ id: field.countId, units: integer(0, QUANTITY_MAX).optional() }),
@@ -98,12 +101,14 @@ export async function revise(
     ))
   if (refusal !== undefined) return refusal
 
+  const { isDraft } = edit
   if (destination.isMoving) await leaveListing(item, tables)
   const own = {
     ...(await joinListing(counted.value, destination, tables)),
     price: edit.price ?? item.price,
     sku: moveSku(item, edit.sku, tables),
     details: withDetails(item.details, edit.details),
+    hidden: isDraft === undefined ? item.hidden : await markAfter({ isDraft }, item, tables),
   }
   const revised = withShared(own, shared, edit.condition)
   const hasNewCode = revised.sku !== item.sku || revised.details?.barcode !== item.details?.barcode

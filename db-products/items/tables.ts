@@ -13,8 +13,15 @@ import {
 
 export type ItemCondition = 'new' | 'used'
 
-/** By the operator's decision about the item, or with all items of its seller. */
-export type Hidden = { readonly by: 'item'; readonly reason: string } | { readonly by: 'seller' }
+/**
+ * Why an item is off sale. `by` is the first of these that applies: the operator's decision about
+ * the item or about its seller, and the seller's about the item or about the whole shop. A draft
+ * always has `isDraft`, so it is still one when the operator's decision ends.
+ */
+export type Hidden = { readonly isDraft?: true } & (
+  | { readonly by: 'item'; readonly reason: string }
+  | { readonly by: 'seller' | 'draft' | 'holiday' }
+)
 
 export type InListing = {
   readonly id: number

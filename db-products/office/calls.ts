@@ -16,8 +16,8 @@ import { findItem, itemNotFound, prefetchItem } from '../items/rows.ts'
 import { type Hidden, items } from '../items/tables.ts'
 import { updatePayee } from '../ledger/book.ts'
 import { ledgerSinceVersion } from '../ledger/tables.ts'
-import { markFor, stateOfSeller } from './hidden.ts'
-import { putStanding } from './marking.ts'
+import { markAfter } from './hidden.ts'
+import { putHoliday, putStanding } from './marking.ts'
 import { type StandingRow, standings } from './tables.ts'
 
 const hiding = z
@@ -67,7 +67,7 @@ export const hidingCalls = {
     reply: () => ({}),
   }),
 
-  /** Its marking also drops the reasons for which the seller's items were hidden. */
+  /** It also drops the note of a holiday, and the reasons for which items were hidden. */
   closeSeller: command('closeSeller', {
     since: 13,
     callers: ['sellers', 'buyers'],
@@ -77,6 +77,7 @@ export const hidingCalls = {
       const { state, revision = 0 } = (await tables.get(standings, { seller_id })) ?? {}
       const closed = { seller_id, state: 'closed', revision } as const
       await putStanding(closed, tables)
+      await putHoliday(seller_id, null, tables)
       if (state === 'suspended') await withhold(closed, true, tables)
       return succeed({})
     },
@@ -103,8 +104,8 @@ async function setItemHidden(
 ): Promise<Outcome<ItemView>> {
   const before = await findItem(reference, tables)
   if (before === undefined) return itemNotFound(reference)
-  const state = await stateOfSeller(before.seller_id, tables)
-  const item = { ...before, hidden: markFor(state, isHidden ? { by: 'item', reason } : null) }
+  const hidden = await markAfter({ reason: isHidden ? reason : null }, before, tables)
+  const item = { ...before, hidden }
   tables.put(items, item)
   await copyChanged(item, tables)
   const hasChanged = reasonOf(item.hidden) !== '' && reason !== reasonOf(before.hidden)

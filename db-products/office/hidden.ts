@@ -8,7 +8,8 @@
 import { findRows, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import type { Hidden, ItemRow } from '../items/tables.ts'
-import { type Marking, markings, type StandingRow, standings } from './tables.ts'
+import { sellers } from '../sellers/tables.ts'
+import { type Marking, markings, type ShopState, type StandingRow, standings } from './tables.ts'
 
 type Rows = Pick<TableSession, 'get'>
 
@@ -22,16 +23,35 @@ export async function readMarkings(source: ReadSource): Promise<readonly Marking
   return row?.sellers ?? []
 }
 
-/** The mark of an item that has had `before`. A closed seller keeps no reason. */
-export function markFor(state: StandingRow['state'], before: Hidden | null): Hidden | null {
-  if (before?.by === 'item' && state !== 'closed') return before
-  return state === 'active' ? null : { by: 'seller' }
+/** What is decided about one item. `reason`: the operator's, or null if it does not hide the item. */
+type Decisions = { readonly reason: string | null; readonly isDraft: boolean }
+
+export function decisionsIn(mark: Hidden | null): Decisions {
+  return { reason: mark?.by === 'item' ? mark.reason : null, isDraft: mark?.isDraft === true }
+}
+
+/** A closed seller keeps no reason. */
+export function markFor(state: ShopState, { reason, isDraft }: Decisions): Hidden | null {
+  const draft = isDraft && { isDraft }
+  if (reason !== null && state !== 'closed') return { by: 'item', reason, ...draft }
+  if (state === 'suspended' || state === 'closed') return { by: 'seller', ...draft }
+  if (draft) return { by: 'draft', ...draft }
+  return state === 'holiday' ? { by: 'holiday' } : null
+}
+
+/** The item's mark after one of the decisions about it has changed. */
+export async function markAfter(
+  change: Partial<Decisions>,
+  { seller_id, hidden }: Pick<ItemRow, 'seller_id' | 'hidden'>,
+  tables: Rows,
+): Promise<Hidden | null> {
+  return markFor(await stateOfShop(seller_id, tables), { ...decisionsIn(hidden), ...change })
 }
 
 /** The item with the mark that it has, or is about to get. */
 export function asMarked<Item extends ItemRow>(item: Item, due: readonly Marking[]): Item {
   const marking = due.find(({ sellerId }) => sellerId === item.seller_id)
-  return marking ? { ...item, hidden: markFor(marking.state, item.hidden) } : item
+  return marking ? { ...item, hidden: markFor(marking.state, decisionsIn(item.hidden)) } : item
 }
 
 /** The sellers whose items are hidden, although some of them have no mark yet. */
@@ -50,14 +70,27 @@ export async function asOffered(item: ItemRow, tables: Rows): Promise<ItemRow> {
 
 /**
  * What buyers see of an item. A hidden one looks like a removed one. It keeps the name and the
- * price that their carts and orders have anyway. Never store the result.
+ * price that their carts and orders have anyway. During a holiday it only has no units, so links to
+ * it keep working. Never store the result.
  */
 export function asBuyersSee(item: ItemRow): ItemRow {
   if (item.hidden === null) return item
+  if (hasPage(item)) return { ...item, quantity: 0, hidden: null }
   const bare = { keywords: [], details: item.details && {}, pictures: [], sku: null, listing: null }
   return { ...item, ...bare, quantity: 0, is_removed: true, hidden: null }
 }
 
+/** Whether buyers can open the item. */
+export function hasPage({ hidden }: ItemRow): boolean {
+  return hidden === null || hidden.by === 'holiday'
+}
+
 export async function stateOfSeller(sellerId: number, tables: Rows): Promise<StandingRow['state']> {
   return (await tables.get(standings, { seller_id: sellerId }))?.state ?? 'active'
+}
+
+export async function stateOfShop(sellerId: number, tables: Rows): Promise<ShopState> {
+  const state = await stateOfSeller(sellerId, tables)
+  if (state !== 'active') return state
+  return (await tables.get(sellers, { seller_id: sellerId }))?.holiday ? 'holiday' : 'active'
 }

@@ -1,12 +1,14 @@
 /**
- * Marks the items of a seller whose standing has changed, in steps of bounded size. The command
+ * Marks the items of a seller whose standing or holiday has changed, in steps of bounded size. The command
  * takes the first step, and the others follow when group time moves. An item that is added meanwhile
  * gets its mark at once (items/new-item.ts).
  */
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { itemAt, items } from '../items/tables.ts'
+import { findSeller } from '../sellers/counts.ts'
+import { type SellerRow, sellers } from '../sellers/tables.ts'
 import { Step } from '../step.ts'
-import { markFor, markingsIn } from './hidden.ts'
+import { decisionsIn, markFor, markingsIn, stateOfShop } from './hidden.ts'
 import { type Marking, markings, type StandingRow, standings } from './tables.ts'
 
 /** Group time moves every few seconds, and then allows five steps. Other writes wait for them. */
@@ -18,11 +20,26 @@ export const itemsToMarkSql = `
   ORDER BY seller_id, serial LIMIT ${MARKED_AT_ONCE}`
 
 /** From this command on, the standing holds for all items of the seller. */
-export async function putStanding(standing: StandingRow, tables: TableSession): Promise<void> {
-  const { seller_id: sellerId, state } = standing
-  const before = await tables.get(standings, { seller_id: sellerId })
-  tables.put(standings, standing)
-  if (state === (before?.state ?? 'active')) return
+export function putStanding(standing: StandingRow, tables: TableSession): Promise<void> {
+  return changeShop(standing.seller_id, tables, () => tables.put(standings, standing))
+}
+
+/** From this command on, the holiday or its end holds for all items of the seller. */
+export async function putHoliday(
+  sellerId: number,
+  holiday: SellerRow['holiday'],
+  tables: TableSession,
+): Promise<void> {
+  const seller = await findSeller(sellerId, tables)
+  if (holiday === null && seller.holiday === null) return
+  await changeShop(sellerId, tables, () => tables.put(sellers, { ...seller, holiday }))
+}
+
+async function changeShop(sellerId: number, tables: TableSession, put: () => void): Promise<void> {
+  const before = await stateOfShop(sellerId, tables)
+  put()
+  const state = await stateOfShop(sellerId, tables)
+  if (state === before) return
   const others = (await markingsIn(tables)).filter((one) => one.sellerId !== sellerId)
   await takeStep({ sellerId, state, after: 0 }, others, tables)
 }
@@ -44,13 +61,13 @@ async function takeStep(
   let after = marking.after
   for await (const { serial } of step.through(items, keys)) {
     const item = await itemAt(serial, step)
-    const hidden = markFor(marking.state, item.hidden)
+    const hidden = markFor(marking.state, decisionsIn(item.hidden))
     if (hidden?.by !== item.hidden?.by) tables.put(items, { ...item, hidden })
     after = serial
   }
   const hasMore = step.isFull || keys.length === MARKED_AT_ONCE
-  const sellers = hasMore ? [...others, { ...marking, after }] : others
-  if (sellers.length > 0) tables.put(markings, { one: true, sellers })
+  const due = hasMore ? [...others, { ...marking, after }] : others
+  if (due.length > 0) tables.put(markings, { one: true, sellers: due })
   else tables.remove(markings, { one: true })
-  return sellers.length > 0 ? 'more' : 'done'
+  return due.length > 0 ? 'more' : 'done'
 }

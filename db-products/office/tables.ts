@@ -16,10 +16,13 @@ export const standings = defineTable({
 
 export type StandingRow = RowOf<typeof standings>
 
+/** A seller's standing, or `holiday` for an active one who is away. */
+export type ShopState = StandingRow['state'] | 'holiday'
+
 /** A seller whose items show the new state only up to the serial `after`. */
 export type Marking = {
   readonly sellerId: number
-  readonly state: StandingRow['state']
+  readonly state: ShopState
   readonly after: number
 }
 

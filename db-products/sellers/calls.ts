@@ -1,11 +1,16 @@
-/** The queries about a seller as a whole. */
+/** The calls about a seller as a whole. */
 import { z } from 'zod'
+import { succeed } from '../../common/errors.ts'
+import { HOLIDAY_NOTE_LENGTH_MAX } from '../../common/listings.ts'
 import { findRows, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import { findPopularRow } from '../../platform/postgres/tables/selected-rows.ts'
+import { unlessEmpty } from '../../replication/replica/requests.ts'
 import { counters } from '../../replication/state-machine/counters.ts'
-import { query } from '../declare.ts'
+import { command, query } from '../declare.ts'
 import * as field from '../fields.ts'
 import { balances, payees } from '../ledger/tables.ts'
+import { stateOfSeller } from '../office/hidden.ts'
+import { putHoliday } from '../office/marking.ts'
 import { standings } from '../office/tables.ts'
 import { shipping } from '../shipping/tables.ts'
 import { newSeller } from './counts.ts'
@@ -20,9 +25,27 @@ export const sellerCalls = {
     route: 'seller',
     shape: bySellerId,
     async answer({ sellerId }, source) {
-      const { up, down, items_sold: itemsSold } = await readSeller(source, sellerId)
-      return { sellerId, up, down, itemsSold }
+      const { up, down, items_sold: itemsSold, holiday } = await readSeller(source, sellerId)
+      return { sellerId, up, down, itemsSold, ...(holiday && { holiday }) }
     },
+  }),
+
+  /** Its result is stored, so it has no copy of the note. */
+  setHoliday: command('setHoliday', {
+    since: 19,
+    callers: ['sellers'],
+    route: 'seller',
+    shape: z.object({
+      sellerId: field.accountId,
+      holiday: unlessEmpty(z.object({ note: field.textOrNone(HOLIDAY_NOTE_LENGTH_MAX) })),
+    }),
+    costlyFor: ({ sellerId }) => sellerId,
+    async apply({ sellerId, holiday = null }, tables) {
+      const isErased = (await stateOfSeller(sellerId, tables)) === 'closed'
+      if (!isErased) await putHoliday(sellerId, holiday, tables)
+      return succeed({})
+    },
+    reply: (_, replayed) => ({ replayed }),
   }),
 
   /** Whether this group is the seller's home (groups/homes.ts). */
@@ -31,7 +54,8 @@ export const sellerCalls = {
     route: 'chosen',
     shape: bySellerId,
     async answer({ sellerId }, source) {
-      if ((await readSeller(source, sellerId)).items > 0) return { isKnown: true }
+      const { items, holiday } = await readSeller(source, sellerId)
+      if (items > 0 || holiday !== null) return { isKnown: true }
       const [opened] = await findRows(source, counters, [{ name: `stores of ${sellerId}` }])
       const [terms] = await findRows(source, shipping, [{ seller_id: sellerId }])
       const [standing] = await findRows(source, standings, [{ seller_id: sellerId }])

@@ -4,7 +4,8 @@ import { type SellerRow, sellers } from './tables.ts'
 
 /** A seller has a row from the first item on. Until then, this stands for it. */
 export function newSeller(sellerId: number): SellerRow {
-  return { seller_id: sellerId, up: 0, down: 0, items_sold: 0, items: 0, picture_bytes: 0 }
+  const counts = { up: 0, down: 0, items_sold: 0, items: 0, picture_bytes: 0 }
+  return { seller_id: sellerId, ...counts, holiday: null }
 }
 
 export async function findSeller(sellerId: number, tables: TableSession): Promise<SellerRow> {
@@ -13,7 +14,7 @@ export async function findSeller(sellerId: number, tables: TableSession): Promis
 
 export async function countForSeller(
   sellerId: number,
-  added: Partial<Omit<SellerRow, 'seller_id'>>,
+  added: Partial<Omit<SellerRow, 'seller_id' | 'holiday'>>,
   tables: TableSession,
 ): Promise<void> {
   const seller = await findSeller(sellerId, tables)
@@ -24,5 +25,6 @@ export async function countForSeller(
     items_sold: seller.items_sold + (added.items_sold ?? 0),
     items: seller.items + (added.items ?? 0),
     picture_bytes: seller.picture_bytes + (added.picture_bytes ?? 0),
+    holiday: seller.holiday,
   })
 }

@@ -1,5 +1,5 @@
 /** The table of schema.sql with the counts of each seller. Accounts are in the customers group. */
-import { defineTable, type RowOf } from '../../platform/postgres/tables/tables.ts'
+import { defineTable, jsonb, nullable, type RowOf } from '../../platform/postgres/tables/tables.ts'
 
 export const sellers = defineTable({
   name: 'state.sellers',
@@ -14,6 +14,8 @@ export const sellers = defineTable({
     items: 'bigint',
     /** The sum over its items, even if they share a picture. A listing counts as one item. */
     picture_bytes: 'bigint',
+    /** Null unless the seller has taken the whole shop off sale. `note` is for buyers. */
+    holiday: nullable(jsonb<{ readonly note: string }>()),
   },
 })
 

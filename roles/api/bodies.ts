@@ -142,7 +142,12 @@ const hidden = z
     }),
   })
   .optional()
-  .meta({ description: `Only if buyers can neither find nor buy it. ${forSeller}` })
+  .meta({ description: `Only if the operator keeps it from buyers. ${forSeller}` })
+
+const isDraft = z
+  .literal(true)
+  .optional()
+  .meta({ description: `Only if its seller keeps it from buyers. ${forSeller}` })
 
 export const item = z
   .object({
@@ -178,6 +183,7 @@ export const item = z
       .optional()
       .meta({ description: forSeller, examples: ['red-shoe'] }),
     hidden,
+    isDraft,
     listing: z
       .object({
         id: z.string().meta({ examples: ['17'] }),
@@ -187,7 +193,7 @@ export const item = z
       .meta({ description: 'Only for a variant, and so are `options` and `variants`.' }),
     options: options.optional(),
     variants: z
-      .array(z.object({ id: itemId, options, price: money, quantity: count, hidden }))
+      .array(z.object({ id: itemId, options, price: money, quantity: count, hidden, isDraft }))
       .optional()
       .meta({ description: 'All items of its listing. Only from GET /v1/items/{id}.' }),
   })
@@ -200,6 +206,15 @@ export const etagHeader = {
 export const category = z
   .object({ id: item.shape.category, name: z.string().meta({ examples: ['Kitchen'] }) })
   .meta({ id: 'Category' })
+
+export const holiday = z
+  .object({
+    note: z.string().meta({
+      description: "The seller's words for buyers. It may be empty.",
+      examples: ['We are back on 14 August.'],
+    }),
+  })
+  .meta({ id: 'Holiday' })
 
 export const rating = z
   .object({
@@ -281,6 +296,7 @@ export type ListedSessionBody = z.infer<typeof listedSession>
 export type SessionsEndedBody = z.infer<typeof sessionsEnded>
 export type ItemBody = z.infer<typeof item>
 export type CategoryBody = z.infer<typeof category>
+export type HolidayBody = z.infer<typeof holiday>
 export type RatingBody = z.infer<typeof rating>
 export type RefundBody = z.infer<typeof refund>
 export type PageBody<Entry> = { readonly items: readonly Entry[]; readonly next: string | null }

@@ -103,10 +103,16 @@ function variantBody(variant: Variant__Output): NonNullable<ItemBody['variants']
   return { id, options, price: moneyOf(price), quantity, ...hiddenIn(variant) }
 }
 
-/** The products group tells it only to the seller and the office. */
-function hiddenIn({ hidden }: Pick<Item__Output, 'hidden'>): Pick<ItemBody, 'hidden'> {
+/** The products group tells it only to the seller and the office. A holiday is not per item. */
+export function hiddenIn({
+  hidden,
+}: Pick<Item__Output, 'hidden'>): Pick<ItemBody, 'hidden' | 'isDraft'> {
   if (!hidden) return {}
-  return { hidden: { by: hidden.by === 'item' ? 'item' : 'seller', reason: hidden.reason } }
+  const { by, reason, isDraft } = hidden
+  return {
+    ...((by === 'item' || by === 'seller') && { hidden: { by, reason } }),
+    ...(isDraft && { isDraft }),
+  }
 }
 
 /** As its seller sees it. */

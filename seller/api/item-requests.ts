@@ -83,6 +83,13 @@ const picture = z
     },
   )
 
+const isDraft = z.boolean({ error: 'must be true or false' }).meta({
+  description:
+    'Buyers can neither see nor buy a draft, but tills sell it. `false` publishes it, unless the ' +
+    'operator has hidden it. Each variant has its own.',
+  examples: [false],
+})
+
 function itemFields({ currency, itemLimits }: ItemRules) {
   const { itemNameMax, keywordsMax, keywordLengthMax } = itemLimits
   return {
@@ -100,6 +107,7 @@ function itemFields({ currency, itemLimits }: ItemRules) {
     sku: sku.optional(),
     handle: handle.optional(),
     options: options.optional(),
+    isDraft: isDraft.optional(),
   }
 }
 

@@ -4,12 +4,13 @@ import { stripBase64 } from '../../common/metadata/strip.ts'
 import type { Money } from '../../common/money.ts'
 import type { QueryOf } from '../../platform/http/operation.ts'
 import type { WriteOptions } from '../../roles/api/account-client.ts'
-import type { ItemBody, PageBody } from '../../roles/api/bodies.ts'
+import type { HolidayBody, ItemBody, PageBody } from '../../roles/api/bodies.ts'
 import type { ApiAnswer, ApiClient } from '../../roles/api/http-client.ts'
 import { typedCalls } from '../../roles/api/typed-calls.ts'
 import type { BatchResult, CatalogueItem, EditResult } from './bodies.ts'
 import type { BatchEdit, ItemEdit, ItemRequest } from './item-requests.ts'
 import type * as batches from './operations/batches.ts'
+import type * as holidays from './operations/holiday.ts'
 import type * as operations from './operations/items.ts'
 
 /**
@@ -36,7 +37,7 @@ function editOf(id: string, { idempotencyKey, ifMatch }: EditOptions = {}) {
 const uploadOf = (base64: string) => ({ body: { base64: stripBase64(base64) } })
 
 export function itemMethods(api: ApiClient) {
-  const { call, request } = typedCalls<typeof operations & typeof batches>(api)
+  const { call, request } = typedCalls<typeof operations & typeof batches & typeof holidays>(api)
   const editItem = (itemId: string, edit: ItemEdit, options?: EditOptions): Promise<ItemVersion> =>
     versioned(request('PATCH /v1/items/{id}', { ...editOf(itemId, options), body: edit }))
   return {
@@ -93,5 +94,13 @@ export function itemMethods(api: ApiClient) {
     /** Resolves with how many of them the seller had. See batchLimits for how many. */
     removeItems: async (itemIds: readonly string[], options?: WriteOptions): Promise<number> =>
       (await call('POST /v1/items/removals', { body: { ids: itemIds }, ...options })).removed,
+    /** Null: your shop is open. */
+    holiday: async (): Promise<HolidayBody | null> => (await call('GET /v1/holiday')).holiday,
+    /** Takes all your items off sale, or changes the note to buyers. */
+    startHoliday: async (note: string, options?: WriteOptions): Promise<HolidayBody | null> =>
+      (await call('PUT /v1/holiday', { body: { note }, ...options })).holiday,
+    async endHoliday(options?: WriteOptions): Promise<void> {
+      await call('DELETE /v1/holiday', { ...options })
+    },
   }
 }

@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import type { JsonList__Output } from '../../db-products/api.ts'
 import type { Api } from '../../platform/http/api.ts'
-import { account, fromOne, orNull, rating } from '../../roles/api/bodies.ts'
+import { account, fromOne, holiday, orNull, rating } from '../../roles/api/bodies.ts'
 import { order, shippingTerms } from '../../roles/api/orders.ts'
 import {
   addDownload,
@@ -33,6 +33,10 @@ function onlineParts({ groups: { products }, config }: SellerOptions): Record<st
     rating: valuePart(rating, async ({ account, withDeadline }) =>
       ratingBody(await products.getSellerRating({ sellerId: account.id }, withDeadline())),
     ),
+    holiday: valuePart(orNull(holiday), async ({ account, withDeadline }) => {
+      const seller = await products.getSellerRating({ sellerId: account.id }, withDeadline())
+      return seller.holiday ?? null
+    }),
     shipping: valuePart(shippingTerms, async ({ account, withDeadline }) =>
       shippingBody(
         await products.getShipping({ sellerId: account.id }, withDeadline()),

@@ -66,7 +66,7 @@ it('the restriction costs no second check of the session', async () => {
   expect(groups.calls.map(({ method }) => method)).toEqual(['checkSession', 'createItem'])
 })
 
-it('each write about items but their removal is restricted, and says so', async () => {
+it('each write about items but their removal and a holiday’s end is restricted, and says so', async () => {
   const { http } = await sellerServer(fakeGroups())
   type Described = { readonly operationId: string; readonly tags: readonly string[] }
   const { data } = await http.get<{ paths: Record<string, Record<string, Described>> }>(
@@ -76,6 +76,6 @@ it('each write about items but their removal is restricted, and says so', async 
   const saysSo = (one: Described): boolean => JSON.stringify(one).includes('ACCOUNT_RESTRICTED')
   const idsOf = (some: readonly Described[]) => some.map(({ operationId }) => operationId)
   const free = writes.filter((one) => one.tags.includes('Items') && !saysSo(one))
-  expect(idsOf(free)).toEqual(['removeItems'])
+  expect(idsOf(free)).toEqual(['removeItems', 'endHoliday'])
   expect(idsOf(writes.filter(saysSo))).toEqual(expect.arrayContaining(Object.keys(offering)))
 })

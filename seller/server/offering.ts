@@ -13,6 +13,8 @@ export const offering: Restrictions = {
   setPicture: {},
   addPicture: {},
   removePicture: {},
+  // Buyers read its note.
+  startHoliday: {},
   // An item can only be removed once its stores have none of it.
   setStock: { unless: (_, body) => !(body as { readonly online?: number }).online },
   // New sellers can get ready while they wait.

@@ -10,6 +10,7 @@ import { addMarketplace } from '../../roles/server/marketplace.ts'
 import { withRestrictions } from '../../roles/server/restriction.ts'
 import { accountBody } from '../../roles/server/wire.ts'
 import { addChanges } from './changes/operations.ts'
+import { addHoliday } from './holiday.ts'
 import { addBatches } from './items/batch.ts'
 import { addCatalogue } from './items/catalogue.ts'
 import { addEdits } from './items/edits.ts'
@@ -34,6 +35,7 @@ export function addSellerOperations(bare: Api, options: SellerOptions): void {
   addItems(api, options)
   addBatches(api, options)
   addEdits(api, options)
+  addHoliday(api, options)
   addSales(api, options)
   addCatalogue(api, options)
   addCategories(api, options.settings)

@@ -103,7 +103,7 @@ describe('a line means', () => {
     const text = 'name,category,price,keywords,condition\nA,3,1,,\nA,5,1,,\nA,3,1,x,\nA,3,1,,used'
     const { added } = await plan(text)
     expect(new Set(added.map(({ handle }) => handle)).size).toBe(4)
-    const items = added.map(({ options: _, keywords, ...item }, at) =>
+    const items = added.map(({ options: _, isDraft: __, keywords, ...item }, at) =>
       own(at + 1, 'A', { ...item, keywords: [...keywords] }),
     )
     expect(await plan(text, items.toReversed())).toMatchObject({ added: [], edits: [] })

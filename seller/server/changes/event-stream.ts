@@ -4,6 +4,7 @@ import type { Response } from 'express'
 import { AppError } from '../../../common/errors.ts'
 import { type Change, type FeedClient, follow, type Page } from '../../../db-products/api.ts'
 import { detailFor } from '../../../platform/http/problem.ts'
+import { hiddenIn } from '../../../roles/server/wire.ts'
 import { type ChangeBody, eventStreamType } from '../../api/change-bodies.ts'
 
 /** Proxies close connections that are silent for long. It also renews the client's cursor. */
@@ -66,10 +67,10 @@ function eventsOf({ changes, cursor }: Page): string {
 
 export function changeBody({ kind, op, key, data }: Omit<Change, 'position'>): ChangeBody {
   // The products group writes `data` in this form (db-products/feed.ts), but leaves these out.
-  const { olderOffer: _, ...shown } = JSON.parse(data)
+  const { olderOffer: _, hidden: mark, ...shown } = JSON.parse(data)
   const pictures = shown.picture ? { pictures: [shown.picture] } : {}
   const known = kind === 'sale' ? { id: key, refunded: 0, returned: 0 } : pictures
-  const hidden = shown.hidden && { hidden: { reason: '', ...shown.hidden } }
+  const hidden = mark && hiddenIn({ hidden: { reason: '', ...mark } })
   return { kind, op, key, data: { ...known, ...shown, ...hidden } } as ChangeBody
 }
 

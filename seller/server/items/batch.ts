@@ -10,7 +10,7 @@ import type { BatchResult, EditResult } from '../../api/bodies.ts'
 import { itemEdit, itemRequest } from '../../api/item-requests.ts'
 import * as operations from '../../api/operations/batches.ts'
 import type { SellerOptions } from '../options.ts'
-import { editMessage, newItemMessage } from './messages.ts'
+import { concernsDrafts, editMessage, newItemMessage } from './messages.ts'
 
 /** How many problems of one entry the answer names. */
 const PROBLEMS_MAX = 10
@@ -52,7 +52,8 @@ function addCreation(api: Api, options: SellerOptions): void {
     const { valid, resultsOf } = checkEach(rules, body.items)
     const limits = { itemsMax: config.itemsMax, nameMax: config.itemLimits.itemNameMax }
     const items = valid.map(newItemMessage)
-    const create = items.every(fitsVersion9) ? 'createItems' : 'createDetailedItems'
+    const onSale = items.every(fitsVersion9) ? 'createItems' : 'createDetailedItems'
+    const create = concernsDrafts(items) ? 'createDrafts' : onSale
     const request = { context, sellerId, ...limits, items }
     const reply =
       items.length > 0 ? await groups.products[create](request, { deadline }) : undefined
@@ -79,8 +80,8 @@ function addEditing(api: Api, options: SellerOptions): void {
       picturesMaxBytes: config.picturesMaxBytes,
       edits: valid.map(({ id, ...edit }) => editMessage(id, edit)),
     }
-    const reply =
-      valid.length > 0 ? await groups.products.editItems(request, { deadline }) : undefined
+    const edit = concernsDrafts(request.edits) ? 'editDrafts' : 'editItems'
+    const reply = valid.length > 0 ? await groups.products[edit](request, { deadline }) : undefined
     const results: EditResult[] = resultsOf(reply?.refused ?? [], () => ({ status: 'edited' }))
     return { body: { results }, replayed: reply?.replayed ?? false }
   })

@@ -24,6 +24,7 @@ export function newItemMessage(item: ItemRequest) {
     condition: conditions[item.condition],
     details: detailsIn(item),
     options: [...(item.options ?? [])],
+    ...(item.isDraft && { isDraft: true }),
   }
 }
 
@@ -36,6 +37,7 @@ export function editMessage(itemId: string, edit: ItemEdit): Edit {
     price,
     sku,
     handle,
+    isDraft: edit.isDraft,
     count: count && given(count),
     condition: edit.condition && conditions[edit.condition],
     details: detailsIn(edit),
@@ -43,6 +45,11 @@ export function editMessage(itemId: string, edit: ItemEdit): Edit {
     options: options && { values: [...options] },
     pictures: pictures && { values: pictures.map(pictureHashIn) },
   })
+}
+
+/** Whether a request needs an rpc that older replicas refuse, because they would drop `isDraft`. */
+export function concernsDrafts(messages: readonly Pick<Edit, 'isDraft'>[]): boolean {
+  return messages.some(({ isDraft }) => isDraft !== undefined)
 }
 
 export function itemReply({ item, replayed }: ItemReply__Output): Reply<ItemBody> {

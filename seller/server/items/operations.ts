@@ -22,7 +22,8 @@ function addCreateItem(api: Api, options: SellerOptions): void {
     const { accountId: sellerId, context } = await beginWrite(call, options, 'create')
     const item = newItemMessage(body)
     const limits = { itemsMax: config.itemsMax, nameMax: config.itemLimits.itemNameMax }
-    const create = fitsVersion9(item) && item.sku === '' ? 'createItem' : 'createDetailedItem'
+    const onSale = fitsVersion9(item) && item.sku === '' ? 'createItem' : 'createDetailedItem'
+    const create = item.isDraft ? 'createDraft' : onSale
     const request = { ...item, ...limits, context, sellerId }
     const reply = itemReply(await groups.products[create](request, { deadline }).catch(refuseField))
     const headers = { ...reply.headers, Location: `/v1/items/${reply.body.id}` }

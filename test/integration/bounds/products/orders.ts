@@ -11,7 +11,7 @@ import { mails } from '../../../../replication/mail/rows.ts'
 import { resultsTable } from '../../../../replication/state-machine/state-tables.ts'
 import { HOLD_MS } from '../group.ts'
 import { checkSettleMails, checkToTheEnd } from '../shared.ts'
-import { newId, times } from '../values.ts'
+import { newId, text, times } from '../values.ts'
 import {
   addDetails,
   buyerId,
@@ -32,6 +32,7 @@ import {
   story,
 } from './goods.ts'
 import { legal } from './ledger.ts'
+import { HOLIDAY_NOTE_LENGTH_MAX } from '../../../../common/listings.ts'
 
 export const saleStory = story({
   name: 'a full cart, with each line from another seller',
@@ -134,7 +135,7 @@ export const troubleStory = story({
 export const historyStory = story({
   name: 'a seller with a long history, which is suspended and deleted',
   commands: [
-    ...['setSellerStanding', 'closeSeller', 'noteErasure'],
+    ...['setHoliday', 'setSellerStanding', 'closeSeller', 'noteErasure'],
     ...['eraseAccount', 'eraseTraces', 'settleMails'],
   ] as const,
   async run(group) {
@@ -162,6 +163,8 @@ export const historyStory = story({
     await group.checkTime('large', patienceMs.reminder, late)
     await group.alter('DELETE FROM state.seller_orders WHERE id > $1', [orders])
 
+    const holiday = { note: text(HOLIDAY_NOTE_LENGTH_MAX) }
+    await group.check('medium', 'setHoliday', { sellerId, holiday })
     await group.check('medium', 'setSellerStanding', { sellerId, isSuspended: true, revision: 1 })
     expect(await group.rows('SELECT FROM state.items WHERE hidden IS NULL')).not.toEqual([])
     await group.alter('UPDATE state.items SET hidden = NULL')
