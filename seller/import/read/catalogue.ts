@@ -50,6 +50,13 @@ export type Field =
   | 'parent'
   | 'variants'
   | 'store view'
+  | 'row type'
+  | 'variant name'
+  | 'surcharge'
+  | 'unit'
+  | 'counted'
+  | 'oversold'
+  | 'sold out'
 
 export type DecimalMark = '.' | ','
 
@@ -60,7 +67,7 @@ export type ReadOptions = Currency & {
   readonly map?: Readonly<Record<string, MappableField | null>> | undefined
   /** Decides `1.299` and `1,299` where the rest of the column does not. */
   readonly decimalMark?: DecimalMark | undefined
-  /** The name of a workbook's sheet. By default the first one that names the needed columns. */
+  /** The name of a workbook's sheet. By default the first visible one that names the needed columns. */
   readonly sheet?: string | undefined
 }
 

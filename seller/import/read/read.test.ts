@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { type Catalogue, MissingColumns } from './catalogue.ts'
-import { lines, notes, offers, problems, read, workbook } from './testing.ts'
+import { doubted, lines, notes, offers, problems, read, workbook } from './testing.ts'
 
 describe('a tax rate', () => {
   const ratesIn = ({ items }: Catalogue) => items.map(({ details }) => details.taxRate)
@@ -57,30 +57,29 @@ describe('columns', () => {
   )
 
   it('that are missing are reported with what the file has', async () => {
-    const error = await read(lines('Liste;;', 'Artikel;Preis;Qty', 'Schale;7,50;4')).catch(
+    const error = await read(lines('Liste;;', 'Tuote;Hinta;Qty', 'Schale;7,50;4')).catch(
       (thrown) => thrown,
     )
     expect(error).toBeInstanceOf(MissingColumns)
-    expect(error.message).toContain('"name" or "price". Line 2 has "Artikel", "Preis"')
+    expect(error.message).toContain('"name" or "price". Line 2 has "Tuote", "Hinta"')
     expect(error.missing).toEqual(['name', 'price'])
     expect(error.columns).toEqual([
-      { name: 'Artikel', field: undefined, sample: 'Schale' },
-      { name: 'Preis', field: undefined, sample: '7,50' },
+      { name: 'Tuote', field: undefined, sample: 'Schale' },
+      { name: 'Hinta', field: undefined, sample: '7,50' },
       { name: 'Qty', field: 'quantity', sample: '4' },
     ])
   })
 
   it('can be mapped, also to nothing and to an option', async () => {
     const map = {
-      artikel: 'name',
-      Preis: 'price',
+      tuote: 'name',
+      Hinta: 'price',
       Qty: null,
       Größe: 'option',
     } as const
-    const file = await read(
-      lines('Artikel;Preis;Qty;Größe;Title', 'Hut;7,50;4;S;x', 'Hut;8;4;L;y'),
-      { map },
-    )
+    const file = await read(lines('Tuote;Hinta;Qty;Größe;Title', 'Hut;7,50;4;S;x', 'Hut;8;4;L;y'), {
+      map,
+    })
     expect(offers(file)).toEqual([
       ['Hut, S', 750, undefined],
       ['Hut, L', 800, undefined],
@@ -88,6 +87,34 @@ describe('columns', () => {
     expect(notes(file, 'ignored column')).toEqual(['Qty', 'Title'])
     const mistyped = read('name,price,Bestand\nHut,8,4', { map: { Bestnd: 'quantity' } })
     await expect(mistyped).rejects.toThrow('no column "Bestnd"')
+  })
+
+  it('are offered from the first line, although a row below has a word of a header', async () => {
+    const file = read(lines('Nr,Tuote,Näkyvyys,Hinta', '10,Kulho,visible,7.50'))
+    await expect(file).rejects.toThrow('Line 1 has "Nr", "Tuote"')
+  })
+
+  it.each([
+    'Art.-Nr.;Bezeichnung;Größe;Verkaufspreis (€);Lagerbestand;Aktiv',
+    'Référence;Désignation;Taille;Prix TTC;Quantité;Actif',
+    'Codigo;Producto;Talla;Precio de venta;Existencias;Estado',
+    'Codice;Nome;Taglia;Prezzo;Giacenza;Attivo',
+    'Artikelnummer;Naam;Maat;Prijs;Voorraad;Actief',
+    'Código;Produto;Tamanho;Preço;Estoque;Ativo',
+  ])('are found in other languages: %s', async (header) => {
+    const rows = ['H1;Hat;S;7,50;4;ja', 'H2;Hat;L;8,50;0;sim', 'C1;Cap;S;3,00;9;non']
+    const file = await read(lines(header, ...rows), { currency: 'EUR' })
+    expect(offers(file)).toEqual([
+      ['Hat, S', 750, 4],
+      ['Hat, L', 850, 0],
+    ])
+    expect([file.items[0]?.sku, doubted(file)]).toEqual(['H1', ['', '']])
+  })
+
+  it('in another language give a table that is mapped by hand no SKUs, but its stock', async () => {
+    const map = { Artikel: 'name', Preis: 'price' } as const
+    const { items } = await read('Artikelnummer;Artikel;Preis;Bestand\nH1;Hut;8;0', { map })
+    expect(items).toMatchObject([{ sku: undefined, quantity: 0 }])
   })
 
   it('must not be there twice', async () => {
@@ -238,14 +265,6 @@ it('an SKU stays with its first item', async () => {
     '4: SKU dropped: it must be 1 to 64 ASCII characters',
     '5: SKU looks like a number that a spreadsheet has rounded',
   ])
-})
-
-it('takes no cost for the price, and does not choose between two prices that fit alike', async () => {
-  const { items } = await read(lines('Name,Price (cost),Price (retail)', 'Cup,2,5'))
-  expect(items).toMatchObject([{ price: 500 }])
-  for (const header of ['Name,Price (net),Price (gross)', 'Name,Price (cost),Notes']) {
-    await expect(read(lines(header, 'Cup,2,5'))).rejects.toMatchObject({ missing: ['price'] })
-  }
 })
 
 it('takes what was never worn for new, and names each condition that it has translated', async () => {

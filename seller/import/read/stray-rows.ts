@@ -1,7 +1,8 @@
 /** Recognises rows that are no items, and rows whose values are not in their columns. */
 import type { SheetRow } from './formats/sheet.ts'
 import type { Header } from './layouts/header.ts'
-import type { Table } from './table.ts'
+import type { Report } from './report.ts'
+import type { Row, Table } from './table.ts'
 import { isNumber } from './values/numbers.ts'
 import { isPlaceholder, isTotalLabel } from './values/words.ts'
 
@@ -14,6 +15,17 @@ export function whyNoItem(cells: readonly string[], table: Table): string | unde
   // An item of Agora's own export may well be called Total, and has nothing but numbers beside it.
   const isExported = table.slots('condition').some(({ place }) => table.isOwn && cells[place])
   return !isExported && isTotal(cells, table) ? 'a total' : undefined
+}
+
+/** Notes it, too. The seller may have hidden the row to retire the item, or only to see less. */
+export function isHiddenRow(
+  { line, isHidden = false }: Row,
+  value: string,
+  report: Report,
+): boolean {
+  const message = 'hidden or filtered in the workbook, so left out. To import it, show the row'
+  if (isHidden) report.note({ kind: 'decide', line, message, value })
+  return isHidden
 }
 
 /** A word such as Total with nothing but numbers. A product of that name has an SKU, or more text. */

@@ -1,14 +1,17 @@
 /** The rows of a file below its header, and their cells by field. */
-import type { Field } from './catalogue.ts'
+import type { Doubt, Field } from './catalogue.ts'
+import type { SheetRow } from './formats/sheet.ts'
 import { type Header, listFields, type Source } from './layouts/header.ts'
 import type { Layout } from './layouts/layout.ts'
 import { ownLayout, tableLayout } from './layouts/tables.ts'
 import { withoutEntities } from './values/html.ts'
 
 /** It has one cell for each source of the header, so ignored columns take no memory. */
-export type Row = { readonly line: number; readonly cells: readonly string[] }
+export type Row = Pick<SheetRow, 'line' | 'cells' | 'isHidden'>
 
 export type Slot = Source & { readonly at: number }
+
+const flagFields: readonly Field[] = ['status', 'availability', 'counted', 'oversold', 'sold out']
 
 export class Table {
   readonly layout: Layout
@@ -18,6 +21,7 @@ export class Table {
   readonly currency: string | undefined
   readonly rows: Row[] = []
   readonly #slots = new Map<Field, Slot[]>()
+  readonly #doubts = new Map<Row, Doubt[]>()
 
   constructor(header: Header, currency: string | undefined) {
     this.currency = currency
@@ -31,6 +35,32 @@ export class Table {
 
   slots(field: Field): readonly Slot[] {
     return this.#slots.get(field) ?? []
+  }
+
+  /** Ignores the field's other columns from now on. */
+  choose(field: Field, ...slots: (Slot | undefined)[]): void {
+    const chosen = slots.filter((slot) => slot !== undefined)
+    if (chosen.length === 0) this.#slots.delete(field)
+    else this.#slots.set(field, chosen)
+  }
+
+  /** The first field that a column is read as. */
+  slotAt(place: number): Slot | undefined {
+    const slots = [...this.#slots.values()].flat().filter((slot) => slot.place === place)
+    return slots.sort((a, b) => a.at - b.at)[0]
+  }
+
+  /** A row keeps its first doubt about each field. */
+  doubt(row: Row, doubt: Doubt): void {
+    const earlier = this.#doubts.get(row) ?? []
+    if (!earlier.some(({ field }) => field === doubt.field))
+      this.#doubts.set(row, [...earlier, doubt])
+  }
+
+  /** Undefined if the rows have none. */
+  doubtsOf(...rows: Row[]): Doubt[] | undefined {
+    const doubts = new Set(rows.flatMap((row) => this.#doubts.get(row) ?? []))
+    return doubts.size === 0 ? undefined : [...doubts]
   }
 
   has(field: Field): boolean {
@@ -72,6 +102,7 @@ export class Table {
   unescaped(cell: string, field: Field): string {
     const text = cell.trim()
     if (text === '') return text
+    if (flagFields.includes(field) && /\d/.test(text)) return plainFlag(text)
     if (this.isOwn) return text.startsWith("'") ? cell.trimStart().slice(1) : text
     // Items are known again by these, so they must not change between two imports of a table.
     if (this.layout === tableLayout && (field === 'sku' || field === 'name')) return text
@@ -82,6 +113,8 @@ export class Table {
     const bare = isGuarded || isFormula ? text.slice(1) : text.replace(/^="([^"]*)"$/, '$1')
     if (field === 'option value' && escapes.includes('backslash'))
       return withoutEntities(bare.replaceAll('\\,', ','))
+    if (field === 'option value' && escapes.includes('swatches'))
+      return bare.replace(/(?<=^|;)(#\w+|rgba?\([^()]*\)):/gi, '')
     if (field !== 'description') return escapes.includes('entities') ? withoutEntities(bare) : bare
     return escapes.includes('backslash') ? withLineBreaks(bare) : bare
   }
@@ -89,6 +122,13 @@ export class Table {
 
 export function cellAt(row: Row, slot: Slot | undefined): string {
   return slot === undefined ? '' : (row.cells[slot.at] ?? '')
+}
+
+/** Spreadsheets write a -1 also as `'-1`, `-1.0`, `−1` or `(1)`. */
+function plainFlag(text: string): string {
+  const digit = /^'?[-−(]?(\d)([.,]0+)?(e[+-]?0+)?[-)]?$/i.exec(text)?.[1]
+  if (digit === undefined) return text
+  return /^'?[-−(]|-$/.test(text) ? `-${digit}` : digit
 }
 
 /** `\n` is a line break, and `\\n` is a backslash and an n. */

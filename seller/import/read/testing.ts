@@ -78,6 +78,11 @@ export function notes(catalogue: Catalogue, kind: Note['kind']): string[] {
   )
 }
 
+/** For each item or update, the fields that are in doubt. */
+export function doubted({ items, updates }: Catalogue): string[] {
+  return [...items, ...updates].map(({ doubts = [] }) => doubts.map(({ field }) => field).join())
+}
+
 export function problems(catalogue: Catalogue): string[] {
   return catalogue.problems.map(({ line, message }) => `${line}: ${message}`)
 }
@@ -87,9 +92,11 @@ const styles = ['plain', 'euros', 'zeros', 'percent'] as const
 /** A number may name its format. */
 type Cell = string | number | readonly [number, (typeof styles)[number]] | undefined
 
+/** `edit` may change the XML of each part. */
 export function workbook(
   sheets: Readonly<Record<string, readonly (readonly Cell[])[]>>,
   otherParts: Readonly<Record<string, string>> = {},
+  edit: (xml: string) => string = (xml) => xml,
 ): Uint8Array {
   const entries = Object.entries(sheets)
   const each = (make: (name: string, id: number) => string) =>
@@ -105,7 +112,7 @@ export function workbook(
     ...otherParts,
   }
   return zipSync(
-    Object.fromEntries(Object.entries(parts).map(([path, xml]) => [path, strToU8(xml)])),
+    Object.fromEntries(Object.entries(parts).map(([path, xml]) => [path, strToU8(edit(xml))])),
   )
 }
 

@@ -1,6 +1,6 @@
 /**
- * Finds what read-excel-file does not tell about a workbook: how far its sheets reach, and which
- * numbers are shown with a currency, with leading zeros or as percentages.
+ * Finds what read-excel-file does not tell about a workbook: how far its sheets reach, what is
+ * hidden, and which numbers are shown with a currency, with leading zeros or as percentages.
  */
 import { type Element, forEachElement } from './xml-parts.ts'
 
@@ -10,13 +10,21 @@ export type NumberFormat = {
   readonly isPercent?: true
 }
 /** By `row:place`. Rows begin at 1, and places at 0. */
-export type CellFormats = ReadonlyMap<string, NumberFormat>
+type CellFormats = ReadonlyMap<string, NumberFormat>
+
+export type SheetLook = {
+  readonly formats: CellFormats
+  readonly isHidden: boolean
+  readonly hiddenRows: ReadonlySet<number>
+  /** Ranges of columns, which begin at 1. */
+  readonly hiddenColumns: readonly (readonly [first: number, last: number])[]
+}
 
 type Survey = {
   /** Of the rectangles that the sheets fill. */
   readonly cells: number
   /** By the name of the sheet. */
-  readonly formats: ReadonlyMap<string, CellFormats>
+  readonly looks: ReadonlyMap<string, SheetLook>
 }
 
 type Walk = (path: string, visit: (element: Element) => void) => void
@@ -24,8 +32,9 @@ type Styles = readonly (NumberFormat | undefined)[]
 
 /** A row needs as much memory as this many cells, also if it is empty. */
 const WIDTH_MIN = 5
-/** Excel's limit. */
+/** Excel's limits. */
 const CODE_LENGTH_MAX = 255
+const COLUMNS_MAX = 2 ** 14
 const fixedParts = ['xl/styles.xml', 'xl/_rels/workbook.xml.rels', 'xl/workbook.xml'] as const
 const isFixed = (path: string): boolean => fixedParts.some((fixed) => fixed === path)
 
@@ -34,42 +43,52 @@ export function surveySheets(paths: readonly string[], partAt: (path: string) =>
   const counts = new Map<string, number>()
   const walk: Walk = (path, visit) => forEachElement(partAt(path), counts, visit)
   const styles = stylesOf(walk)
-  const names = sheetNamesOf(walk)
-  const formats = new Map<string, CellFormats>()
+  const sheets = sheetsOf(walk)
+  const looks = new Map<string, SheetLook>()
   let cells = 0
   for (const path of paths.filter((one) => !isFixed(one))) {
     const found = surveyCells(path, walk, styles)
-    const name = names.get(path)
-    if (name !== undefined) formats.set(name, found.formats)
+    const sheet = sheets.get(path)
+    if (sheet !== undefined) looks.set(sheet.name, { ...found, isHidden: sheet.isHidden })
     cells += found.cells
   }
-  return { cells, formats }
+  return { cells, looks }
 }
 
 /** By the path of the sheet's part. */
-function sheetNamesOf(walk: Walk): Map<string, string> {
+function sheetsOf(walk: Walk): Map<string, { name: string; isHidden: boolean }> {
   const [, relations, workbook] = fixedParts
   const targets = new Map<string | undefined, string>()
   walk(relations, ({ name, attributes }) => {
     const target = attributes.get('Target')?.replace(/^\/?(xl\/)?/, 'xl/')
     if (name === 'Relationship' && target !== undefined) targets.set(attributes.get('Id'), target)
   })
-  const names = new Map<string, string>()
+  const sheets = new Map<string, { name: string; isHidden: boolean }>()
   walk(workbook, ({ name, attributes }) => {
     const path = targets.get(attributes.get('id'))
     if (name !== 'sheet' || path === undefined) return
-    if (isFixed(path) || names.has(path)) throw new Error('a sheet has no part of its own')
-    names.set(path, attributes.get('name') ?? '')
+    if (isFixed(path) || sheets.has(path)) throw new Error('a sheet has no part of its own')
+    const isHidden = /hidden/i.test(attributes.get('state') ?? '')
+    sheets.set(path, { name: attributes.get('name') ?? '', isHidden })
   })
-  return names
+  return sheets
 }
 
 function surveyCells(path: string, walk: Walk, styles: Styles) {
   const formats = new Map<string, NumberFormat>()
-  let [height, width] = [0, WIDTH_MIN]
+  const hiddenRows = new Set<number>()
+  const hiddenColumns: [number, number][] = []
+  let [height, width, line] = [0, WIDTH_MIN, 0]
   walk(path, ({ name, attributes, isEmpty }) => {
     const address = attributes.get('r')
-    if (name === 'row') height = Math.max(height + 1, Number(address) || 0)
+    if (name === 'row') {
+      height = Math.max(height + 1, Number(address) || 0)
+      line = Number(address) || line + 1
+      if (isHidden(attributes, 'ht')) hiddenRows.add(line)
+    }
+    if (name === 'col' && isHidden(attributes, 'width') && hiddenColumns.length < COLUMNS_MAX) {
+      hiddenColumns.push([Number(attributes.get('min')), Number(attributes.get('max'))])
+    }
     if (name !== 'c' || address === undefined) return
     const [, letters, row] = /^([A-Z]{1,3})(\d+)$/.exec(address) ?? []
     if (letters === undefined) throw new Error('a cell has no valid address')
@@ -80,7 +99,11 @@ function surveyCells(path: string, walk: Walk, styles: Styles) {
     const format = styles[Number(attributes.get('s') ?? 0)]
     if (format !== undefined) formats.set(`${row}:${column - 1}`, format)
   })
-  return { cells: height * width, formats }
+  return { cells: height * width, formats, hiddenRows, hiddenColumns }
+}
+
+function isHidden(attributes: Element['attributes'], size: 'ht' | 'width'): boolean {
+  return /^(1|true)$/.test(attributes.get('hidden') ?? '') || Number(attributes.get(size)) === 0
 }
 
 function stylesOf(walk: Walk): Styles {

@@ -3,7 +3,7 @@ import { strFromU8, unzipSync, zipSync } from 'fflate'
 import readXlsxFile from 'read-excel-file/universal'
 import { FILE_BYTES_MAX, UnreadableFile } from '../catalogue.ts'
 import { hasTwoReadings } from '../values/numbers.ts'
-import { type CellFormats, type NumberFormat, surveySheets } from './cell-formats.ts'
+import { type NumberFormat, type SheetLook, surveySheets } from './cell-formats.ts'
 import type { Sheet, SheetRow } from './sheet.ts'
 import { advice } from './xml-parts.ts'
 
@@ -32,8 +32,14 @@ export async function workbookSheets(
       limits,
     )
     return sheets.map(({ sheet: name, data }) => {
-      const formats = survey.formats.get(name)
-      return { name, rows: [data.flatMap((cells, at) => rowOf(cells, at + 1, formats))] }
+      const look = survey.looks.get(name)
+      return {
+        name,
+        isHidden: look?.isHidden,
+        isColumnHidden: (place) =>
+          look?.hiddenColumns.some(([first, last]) => first <= place + 1 && place < last) ?? false,
+        rows: [data.flatMap((cells, at) => rowOf(cells, at + 1, look))],
+      }
     })
   } catch (error) {
     if (error instanceof UnreadableFile) throw error
@@ -76,13 +82,13 @@ function requireLittleText(
   throw new UnreadableFile(`The cells of this workbook have more than ${limit} of text. Split it.`)
 }
 
-function rowOf(values: readonly unknown[], line: number, formats?: CellFormats): SheetRow[] {
+function rowOf(values: readonly unknown[], line: number, look?: SheetLook): SheetRow[] {
   if (values.every((value) => value === null)) return []
   const numbers = new Map<number, string>()
   const cells = values.map((value, place) => {
     if (value instanceof Date) return value.toISOString().slice(0, 10)
     if (typeof value !== 'number') return String(value ?? '').replace(/\r\n?/g, '\n')
-    const format: NumberFormat = formats?.get(`${line}:${place}`) ?? {}
+    const format: NumberFormat = look?.formats.get(`${line}:${place}`) ?? {}
     // As Excel shows it: 0.1 + 0.2 is 0.3.
     const text = String(Number(value.toPrecision(15)))
     const digits = hasTwoReadings(text) ? `${text}0` : text
@@ -90,5 +96,6 @@ function rowOf(values: readonly unknown[], line: number, formats?: CellFormats):
     else numbers.set(place, format.currency ? `${digits} ${format.currency}` : digits)
     return text.padStart(format.digitsMin ?? 0, '0')
   })
-  return cells.some((cell) => cell.trim() !== '') ? [{ line, cells, numbers }] : []
+  const isHidden = look?.hiddenRows.has(line)
+  return cells.some((cell) => cell.trim() !== '') ? [{ line, cells, numbers, isHidden }] : []
 }

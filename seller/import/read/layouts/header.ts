@@ -1,24 +1,35 @@
 /** Recognises the layout of a header, and gives each of its columns a field. */
 import { detailNames, detailRules } from '../../../../common/item-details.ts'
 import type { Field, MappableField, ReadOptions } from '../catalogue.ts'
-import { currencyInHeader, isOurs } from '../values/currency.ts'
-import type { Layout } from './layout.ts'
+import { isOurs } from '../values/currency.ts'
+import {
+  finderOf,
+  type Heading,
+  headingOf,
+  isSameName,
+  type Key,
+  keysOf,
+  labelOf,
+} from './headings.ts'
+import { hostedShops } from './hosted-shops.ts'
+import type { ColumnName, Layout } from './layout.ts'
+import { looksLikePrice, priceKindOf } from './lookalikes.ts'
 import { platforms } from './platforms.ts'
 import { ownLayout, tableLayout } from './tables.ts'
+import { tills } from './tills.ts'
 
 /** A column that is read. */
-export type Source = {
+export type Source = Heading & {
   readonly field: Field
-  readonly place: number
-  readonly name: string
-  /** The 2 of `Option2 Name`. */
-  readonly number: string
-  /** The `EUR` of `Price (EUR)`. */
-  readonly currency: string | undefined
   /** For a `status`: the values of rows that are not for sale, if not the usual words. */
   readonly leftOutIf?: RegExp | undefined
   /** For a `price`: it is in minor units. */
   readonly isInCents?: boolean
+  /**
+   * How it got its field: from a `map`, from a platform's layout, by a usual name, or only because it
+   * looks like it. Among the last two, doubts/columns.ts chooses the price and the quantity.
+   */
+  readonly origin: 'map' | 'platform' | 'usual' | 'guess'
 }
 
 export type Header = {
@@ -26,14 +37,16 @@ export type Header = {
   readonly names: readonly string[]
   /** For each field, the best first. */
   readonly sources: readonly Source[]
+  /** Columns without a field that no `map` ignores. */
+  readonly unread: readonly Heading[]
+  readonly isEnglish: boolean
   readonly missing: readonly MappableField[]
   /** Columns that are there twice, where only one can count. */
   readonly repeated: readonly string[]
 }
 
 type HeaderOptions = Pick<ReadOptions, 'map' | 'currency'>
-type Heading = Omit<Source, 'field'> & { readonly exact: string; readonly loose: string }
-type Wanted = { readonly field: Field; readonly key: string; readonly leftOutIf?: RegExp }
+type Wanted = { readonly field: Field; readonly key: Key; readonly leftOutIf?: RegExp | undefined }
 
 const neededFields = ['name', 'price'] as const
 /** They must not be there twice. A column that a seller has added to an export may give them. */
@@ -55,84 +68,64 @@ export const listFields: readonly Field[] = [
   'option value',
   'status',
 ]
-/** No name of a column is longer, so a cell of data needs no closer look. */
-const HEADING_LENGTH_MAX = 120
+/** A foreign name counts for these even in an English header: without them, too much is sold. */
+const safetyFields: readonly Field[] = ['name', 'quantity', 'availability', 'sold out', 'status']
 
 export function headerOf(cells: readonly string[], options: HeaderOptions): Header {
   const names = cells.map((cell) => cell.trim())
   const headings = names.map(headingOf)
   const layout = layoutOf(headings)
+  const isEnglish = headings.some(({ loose }) => /price|retail/.test(loose))
   const { mapped, free } = applyMap(headings, options.map)
   const isMapped = (field: Field) =>
     mapped.some((one) => withoutUnit(one.field) === withoutUnit(field))
   // Who maps the price of a table has chosen among its prices.
   const overriddenBy = (field: Field) =>
     field === 'regular price' && layout === tableLayout ? 'price' : field
-  const found = withUsualColumns(findSources(free, layout), free, layout).filter(
+  const prefersEnglish = isEnglish || (layout === tableLayout && isMappedByHand(mapped, free))
+  const found = withUsualColumns(free, layout, prefersEnglish).filter(
     ({ field }) => listFields.includes(field) || !isMapped(overriddenBy(field)),
   )
   const inCurrency = withPricesIn(options.currency, found)
-  const chosen =
-    layout === tableLayout ? bestOfEach(withoutTiedPrices(inCurrency, headings)) : inCurrency
+  const chosen = layout === tableLayout ? bestOfEach(inCurrency) : inCurrency
   const sources = [...mapped, ...chosen].map(
     (source): Source =>
       source.field === 'price in cents' ? { ...source, field: 'price', isInCents: true } : source,
   )
   const missing = neededFields.filter((field) => !sources.some((one) => one.field === field))
   const repeated = repeatedIn(inCurrency.filter(({ field }) => mainFields.includes(field)))
-  return { layout, names, sources, missing, repeated }
+  return { layout, names, sources, unread: without(sources, free), isEnglish, missing, repeated }
+}
+
+/**
+ * Whether the map alone makes the table readable, rather than answering a question. Scripts repeat
+ * such imports, and would not find their items again if those got SKUs or options by translation.
+ */
+function isMappedByHand(mapped: readonly Source[], free: readonly Heading[]): boolean {
+  const maps = (wanted: Field) => mapped.some(({ field }) => withoutUnit(field) === wanted)
+  const hasRival = free.some(({ name }) => looksLikePrice(name) && priceKindOf(name) !== 'cost')
+  return (
+    maps('price') && (maps('name') || (free.some(({ loose }) => loose === 'name') && !hasRival))
+  )
 }
 
 const withoutUnit = (field: Field): Field => (field === 'price in cents' ? 'price' : field)
 
-/** What counts of a name. `eBay category 1 name` has the key `ebaycategory#name`. */
-function keyOf(name: string): string {
-  const plain = name.normalize('NFKC').toLowerCase().replace('%', 'percent')
-  return plain.replace(/[^\p{L}\p{N}]/gu, '').replace(/\d+/g, '#')
-}
-
-/** `#` is any number here. In a file, `Item #` means `Item number`. */
-const wantedKey = (name: string): string =>
-  keyOf(name.replaceAll('#', '0')) + (name.endsWith('*') ? '*' : '')
-
-function headingOf(name: string, place: number): Heading {
-  const text = name.length > HEADING_LENGTH_MAX ? '' : name
-  const { currency, rest } = currencyInHeader(text)
-  // `Price (cents)` and `Price (cost)` are not prices as we read them, whereas `Price (each)` is.
-  const isTelling = /\b(cents?|pence|minor|costs?|wholesale|purchase|supplier)\b/i.test(rest)
-  const bare = isTelling ? rest : rest.replace(/[([].*[)\]]/s, '')
-  const number = /\d+/.exec(text)?.[0] ?? ''
-  return {
-    name,
-    place,
-    number,
-    currency,
-    exact: keyOf(text.replace(/#$/, 'number')),
-    loose: keyOf(bare),
-  }
+function without(sources: readonly Source[], headings: readonly Heading[]): Heading[] {
+  const taken = new Set(sources.map(({ place }) => place))
+  return headings.filter(({ place }) => !taken.has(place))
 }
 
 function layoutOf(headings: readonly Heading[]): Layout {
-  const keys = new Set(headings.flatMap(({ exact, loose }) => [exact, loose]))
-  const match = signKeys.find(({ signs }) => signs.some((all) => all.every((key) => keys.has(key))))
-  return match?.layout ?? tableLayout
+  const finders = [finderOf(headings, 'exact'), finderOf(headings, 'loose')]
+  const has = (keys: readonly Key[]) => keys.some((key) => finders.some((find) => find(key)[0]))
+  return signKeys.find(({ signs }) => signs.some((all) => all.every(has)))?.layout ?? tableLayout
 }
 
-const signKeys = [ownLayout, ...platforms].map((layout) => ({
+const signKeys = [ownLayout, ...platforms, ...hostedShops, ...tills].map((layout) => ({
   layout,
-  signs: layout.signs.map((all) => all.map(wantedKey)),
+  signs: layout.signs.map((all) => all.map(keysOf)),
 }))
-
-/** Whether an entry of a `map` means this column. */
-export function isSameName(one: string, other: string): boolean {
-  const tidy = (name: string) => name.normalize('NFKC').trim().replace(/\s+/g, ' ').toLowerCase()
-  return tidy(one) === tidy(other)
-}
-
-/** What a column is called in messages, and in a `map`. */
-export function labelOf(name: string | undefined, place: number): string {
-  return name || `column ${place + 1}`
-}
 
 function applyMap(headings: readonly Heading[], map: ReadOptions['map'] = {}) {
   const mapped: Source[] = []
@@ -143,60 +136,62 @@ function applyMap(headings: readonly Heading[], map: ReadOptions['map'] = {}) {
       isSameName(name, labelOf(heading.name, heading.place)),
     )?.[1]
     if (field === undefined) free.push(heading)
-    else if (field !== null) mapped.push({ ...heading, field })
+    else if (field !== null) mapped.push({ ...heading, field, origin: 'map' })
   }
   return { mapped, free }
 }
 
-const wantedByLayout = new Map<Layout, readonly Wanted[]>()
+const wantedByLayout = new Map<Layout, Record<'english' | 'foreign', readonly Wanted[]>>()
 
-function wantedBy(layout: Layout): readonly Wanted[] {
+function wantedBy(layout: Layout): Record<'english' | 'foreign', readonly Wanted[]> {
   const known = wantedByLayout.get(layout)
   if (known !== undefined) return known
   const ofDetails = detailNames.map((name) => [name, [name, ...detailRules[name].columns]] as const)
-  const ofLayout = Object.entries(layout.columns) as [Field, readonly string[]][]
+  const ofLayout = Object.entries(layout.columns) as [Field, readonly ColumnName[]][]
   // A platform knows its columns best. In a table, `long description` beats `short description`.
   const lists = layout === tableLayout ? [...ofDetails, ...ofLayout] : [...ofLayout, ...ofDetails]
-  const wanted: Wanted[] = [
-    ...lists.flatMap(([field, names]) => names.map((name) => ({ field, key: wantedKey(name) }))),
-    ...Object.entries(layout.leftOutIf ?? {}).map(
-      ([name, leftOutIf]) => ({ field: 'status', key: wantedKey(name), leftOutIf }) as const,
-    ),
+  const spellings = (field: Field, name: ColumnName, leftOutIf?: RegExp): Wanted[] =>
+    keysOf(name).map((key) => ({ field, key, leftOutIf }))
+  const all = [
+    ...lists.flatMap(([field, names]) => names.map((name) => spellings(field, name))),
+    ...Object.entries(layout.leftOutIf ?? {}).map(([name, is]) => spellings('status', name, is)),
   ]
+  const forSafety = all
+    .flatMap((one) => one.slice(1))
+    .filter((one) => safetyFields.includes(one.field))
+  const english = [...all.flatMap((one) => one.slice(0, 1)), ...forSafety]
+  const wanted = { english, foreign: all.flat() }
   wantedByLayout.set(layout, wanted)
   return wanted
 }
 
 /** `Price` comes before `Price (old)`, which is taken only where nothing fits better. */
-function findSources(headings: readonly Heading[], layout: Layout): Source[] {
-  const sources: Source[] = []
-  const wanted = wantedBy(layout)
-  const add = (heading: Heading, { field, leftOutIf }: Wanted) => {
-    const isKnown = sources.some((one) => one.place === heading.place && one.field === field)
-    if (!isKnown) sources.push({ ...heading, field, leftOutIf })
+function findSources(headings: readonly Heading[], layout: Layout, isEnglish: boolean): Source[] {
+  const sources = new Map<string, Source>()
+  const origin = layout === tableLayout || layout.hasLocations ? 'usual' : 'platform'
+  for (const how of ['exact', 'loose'] as const) {
+    const find = finderOf(without([...sources.values()], headings), how)
+    for (const { field, key, leftOutIf } of wantedBy(layout)[isEnglish ? 'english' : 'foreign']) {
+      for (const heading of find(key)) {
+        const id = `${heading.place} ${field}`
+        if (!sources.has(id)) sources.set(id, { ...heading, field, leftOutIf, origin })
+      }
+    }
   }
-  for (const one of wanted) {
-    for (const heading of headings) if (heading.exact === one.key) add(heading, one)
-  }
-  const others = headings.filter(({ place }) => !sources.some((one) => one.place === place))
-  for (const one of wanted) {
-    for (const heading of others) if (fitsLoosely(heading, one.key)) add(heading, one)
-  }
-  return sources
+  return [...sources.values()]
 }
 
 /** Where a platform's own columns give no value, the usual names count. */
-function withUsualColumns(found: Source[], headings: readonly Heading[], layout: Layout): Source[] {
+function withUsualColumns(headings: readonly Heading[], layout: Layout, isEnglish: boolean) {
+  const found = findSources(headings, layout, isEnglish)
   if (layout === tableLayout) return found
-  const unused = headings.filter(({ place }) => !found.some((one) => one.place === place))
   const isLacking = ({ field }: Source) =>
     mainFields.includes(field) && !found.some((one) => one.field === field)
-  return [...found, ...bestOfEach(findSources(unused, tableLayout).filter(isLacking))]
-}
-
-function fitsLoosely({ loose, currency }: Heading, key: string): boolean {
-  if (!key.endsWith('*')) return loose === key
-  return currency !== undefined && loose.startsWith(key.slice(0, -1))
+  // A platform's `Unit price` is that of a kilo, and its `Sale price` does not last.
+  const isMisleading = ({ field, name }: Source) =>
+    field === 'price' && ['unit', 'offer'].includes(priceKindOf(name))
+  const usual = findSources(without(found, headings), tableLayout, isEnglish)
+  return [...found, ...bestOfEach(usual.filter((one) => isLacking(one) && !isMisleading(one)))]
 }
 
 /** Of prices in several currencies, only those in ours count. */
@@ -207,27 +202,12 @@ function withPricesIn(currency: string, sources: readonly Source[]): readonly So
   return hasOurs ? sources.filter((one) => !(isPrice(one) && isForeign(one))) : sources
 }
 
-/** Only the seller can choose between `Price (net)` and `Price (gross)`. */
-function withoutTiedPrices(
-  sources: readonly Source[],
-  headings: readonly Heading[],
-): readonly Source[] {
-  const [best, next] = sources.flatMap(
-    ({ field, place }) => (field === 'price' && headings[place]) || [],
-  )
-  const isTied =
-    best !== undefined &&
-    best.exact !== best.loose &&
-    best.loose === next?.loose &&
-    best.currency === next.currency
-  return isTied ? sources.filter(({ field }) => field !== 'price') : sources
-}
-
+/** All prices and quantities stay, because their values decide among them. */
 function bestOfEach(sources: readonly Source[]): Source[] {
+  const staying: readonly Field[] = [...listFields, 'price', 'price in cents', 'quantity']
   return sources.filter(
     ({ field }, at) =>
-      listFields.includes(field) ||
-      sources.findIndex((one) => withoutUnit(one.field) === withoutUnit(field)) === at,
+      staying.includes(field) || sources.findIndex((one) => one.field === field) === at,
   )
 }
 

@@ -266,11 +266,11 @@ it('Medusa 1', async () => {
     ['Smock, S', 120000, 10],
     ['Smock, L', 130000, 20],
   ])
-  expect(notes(file, 'file')).toEqual([
-    expect.stringContaining('map the column to "price in cents"'),
+  expect(notes(file, 'decide')).toEqual([
+    expect.stringContaining('choose the column as "price in cents"'),
   ])
   const mapped = await read(text, { map: { 'Price North America [USD]': 'price in cents' } })
-  expect([mapped.items[0]?.price, notes(mapped, 'file')]).toEqual([1200, []])
+  expect([mapped.items[0]?.price, notes(mapped, 'decide')]).toEqual([1200, []])
   expect(problems(await read(text, { currency: 'GBP' }))).toHaveLength(2)
 })
 

@@ -1,6 +1,12 @@
 /** The product exports of other platforms. Details are also found by the names in `detailRules`. */
 import { type Layout, no, yes } from './layout.ts'
 
+/** A numbered column with both words, in any order and language: `Valeur(s) de l'attribut 1`. */
+const numbered = (thing: string, part: string): RegExp =>
+  new RegExp(`^(?=.*#)(?=.*(${thing}))(?=.*(${part}))(?!.*meta)`)
+const [nameWords, valueWords] = ['name|nom|naam', 'wert|val[eou]|waarde']
+const attribute = 'at+ribut|eigenschap'
+
 const shopify: Layout = {
   name: 'Shopify',
   signs: [
@@ -22,12 +28,15 @@ const shopify: Layout = {
     price: ['Variant Price', 'Price'],
     'regular price': ['Variant Compare At Price', 'Compare-at price'],
     quantity: ['Variant Inventory Qty', 'Inventory quantity'],
+    counted: ['Variant Inventory Tracker', 'Inventory tracker'],
+    oversold: ['Variant Inventory Policy', 'Continue selling when out of stock'],
     condition: ['Google Shopping / Condition'],
     pictures: ['Image Src', 'Product image URL'],
     'variant pictures': ['Variant Image', 'Variant image URL'],
   },
   leftOutIf: { 'Gift Card': yes },
   variants: 'same handle',
+  namesItsTracker: true,
   noOption: /^Title=Default( Title)?$|=Default Title$/i,
   hasOwnCategoryIds: true,
   escapes: ['apostrophe'],
@@ -40,6 +49,7 @@ const wooCommerce: Layout = {
     ['Type', 'Name', 'Regular price', 'Published'],
     ['Name', 'Regular price', 'Visibility in catalog'],
     ['Name', 'Regular price', 'Attribute # value(s)'],
+    ['Name', 'Published', 'Visibility in catalog'],
   ],
   columns: {
     'row id': ['ID'],
@@ -48,16 +58,20 @@ const wooCommerce: Layout = {
     description: ['Description', 'Short description'],
     category: ['Categories'],
     keywords: ['Tags'],
-    'option name': ['Attribute # name'],
-    'option value': ['Attribute # value(s)'],
+    'option name': ['Attribute # name', numbered(attribute, nameWords)],
+    'option value': ['Attribute # value(s)', numbered(attribute, valueWords)],
     sku: ['SKU'],
-    barcode: ['GTIN, UPC, EAN, or ISBN'],
-    price: ['Regular price'],
+    barcode: [/^gtinupcean/],
+    price: ['Regular price', 'Prezzo di listino', 'Prix de base', 'Preço'],
     quantity: ['Stock'],
     availability: ['In stock?'],
+    oversold: ['Backorders allowed?'],
     pictures: ['Images'],
   },
-  leftOutIf: { Type: /grouped|external|gift/i, Published: /^(0|-1|2|false|draft|private)$/i },
+  leftOutIf: {
+    Type: /grouped|external|gift/i,
+    Published: new RegExp(`${no.source}|^(-1|2|draft|private)$`, 'i'),
+  },
   variants: 'name their parent',
   hasOwnCategoryIds: true,
   escapes: ['entities', 'apostrophe', 'backslash'],
@@ -68,12 +82,13 @@ const etsy: Layout = {
   signs: [
     ['TITLE', 'CURRENCY_CODE', 'MATERIALS'],
     ['TITLE', 'VARIATION # VALUES'],
+    ['TITLE', numbered('varia', 'typ|tipo'), numbered('varia', valueWords)],
   ],
   columns: {
     name: ['TITLE'],
     keywords: ['TAGS'],
-    'option name': ['VARIATION # NAME', 'VARIATION # TYPE'],
-    'option value': ['VARIATION # VALUES'],
+    'option name': [numbered('varia', nameWords), numbered('varia', 'typ|tipo')],
+    'option value': [numbered('varia', valueWords)],
     sku: ['SKU'],
     price: ['PRICE'],
     currency: ['CURRENCY_CODE'],
@@ -163,6 +178,7 @@ const magento: Layout = {
     price: ['price'],
     quantity: ['qty'],
     availability: ['is_in_stock'],
+    oversold: ['allow_backorders'],
     pictures: ['base_image', 'image', 'additional_images'],
   },
   leftOutIf: { product_type: /grouped|bundle|gift/i, product_online: /^(0|2|no|disabled)$/i },
@@ -191,6 +207,7 @@ const prestaShop: Layout = {
     sku: ['Reference'],
     price: [
       'Price tax included',
+      'Price tax excluded or Price tax included',
       'Price (tax incl.)',
       'Price tax excluded',
       'Price (tax excl.)',
@@ -198,6 +215,7 @@ const prestaShop: Layout = {
       'Price',
     ],
     quantity: ['Quantity'],
+    oversold: ['Out of stock action', 'Action when out of stock'],
     condition: ['Condition'],
     pictures: ['Image URLs (x,y,z...)', 'Image'],
   },
@@ -224,6 +242,7 @@ const vendure: Layout = {
     sku: ['sku'],
     price: ['price'],
     quantity: ['stockOnHand'],
+    counted: ['trackInventory'],
     pictures: ['assets'],
     'variant pictures': ['variantAssets'],
   },
@@ -256,6 +275,8 @@ const medusa: Layout = {
     barcode: ['Variant Barcode', 'Variant EAN', 'Variant UPC'],
     price: ['Price', 'Variant Price', 'Price *', 'Variant Price *'],
     quantity: ['Variant Inventory Quantity'],
+    counted: ['Variant Manage Inventory'],
+    oversold: ['Variant Allow Backorder'],
     pictures: ['Product Thumbnail', 'Image # Url', 'Product Image # Url', 'Product Image #'],
   },
   leftOutIf: { 'Product Is Giftcard': yes },
@@ -269,7 +290,40 @@ const medusa1: Layout = {
   ...medusa,
   signs: [['Product Handle', 'Product Title', 'Variant Inventory Quantity', 'Option # Name']],
   ifPricesAreWhole:
-    'prices are taken as they stand. Early versions of Medusa wrote cents: if 1200 means 12.00, map the column to "price in cents"',
+    'prices are taken as they stand. Early versions of Medusa wrote cents: if 1200 means 12.00, choose the column as "price in cents"',
+}
+
+const shopware: Layout = {
+  name: 'Shopware',
+  signs: [['product_number', 'parent_id', 'price_gross']],
+  columns: {
+    'row id': ['id'],
+    parent: ['parent_id'],
+    name: ['name'],
+    status: ['active'],
+    sku: ['product_number'],
+    price: ['price_gross'],
+    quantity: ['stock'],
+    pictures: ['cover_media_url'],
+  },
+  variants: 'name their parent',
+  hasOwnCategoryIds: true,
+}
+
+const amazon: Layout = {
+  name: 'Amazon',
+  signs: [['item-name', 'seller-sku', 'listing-id']],
+  columns: {
+    name: ['item-name'],
+    status: ['status'],
+    sku: ['seller-sku'],
+    price: ['price'],
+    quantity: ['quantity'],
+    condition: ['item-condition'],
+    pictures: ['image-url'],
+  },
+  variants: 'same handle',
+  conditionCodes: { new: /^11$/, used: /^([1-8]|10)$/ },
 }
 
 export const platforms: readonly Layout[] = [
@@ -283,4 +337,6 @@ export const platforms: readonly Layout[] = [
   vendure,
   medusa1,
   medusa,
+  shopware,
+  amazon,
 ]

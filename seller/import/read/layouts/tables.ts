@@ -1,4 +1,5 @@
 /** The layouts that belong to no other platform: Agora's export, and tables that people make. */
+import { listOf as names } from '../values/words.ts'
 import { type Layout, yes } from './layout.ts'
 
 /** What export-file.ts writes. Its text is taken as it is, and an empty cell means "none". */
@@ -28,8 +29,6 @@ export const ownLayout: Layout = {
   variants: 'same handle or name',
 }
 
-const names = (list: string): string[] => list.trim().split(/,\s+/)
-
 /** Any other table. Only the best column for a value is taken, and the others are ignored. */
 export const tableLayout: Layout = {
   name: 'table',
@@ -39,14 +38,23 @@ export const tableLayout: Layout = {
       product, item, article`),
     price: names(`price, regular price, unit price, retail price, selling price, list price,
       item price, product price, price each, price per unit, sales price, gross price, retail,
-      sale price`),
+      sale price, price gross, price incl tax, price incl vat, price inc vat, default price,
+      variant price, new price`),
     'price in cents': names('price in cents, price cents'),
     'regular price': names('regular price, compare at price'),
     quantity: names(`quantity, qty, stock, stock quantity, stock qty, stock level, stock on hand,
       quantity in stock, units in stock, quantity available, available quantity, qty available,
       quantity on hand, qty on hand, on hand, inventory, inventory quantity, inventory qty,
-      inventory count, stock count, units, pieces, pcs, count, in stock, available`),
+      inventory count, stock count, units, pieces, pcs, count, in stock, available,
+      current stock, current quantity, current qty, available stock, stock available, qty in stock,
+      current inventory, product quantity, variant inventory qty, new stock, new quantity`),
     availability: names('in stock, available, availability, stock status'),
+    'sold out': names('sold out, is sold out, out of stock'),
+    counted: names(`track stock, track inventory, track quantity, manage stock, inventory tracking,
+      subtract`),
+    oversold: names(`backorders allowed, backorders, allow backorders, allow backorder,
+      continue selling when out of stock`),
+    unit: names('sold by weight, unit, unity, unit of measure, uom, per'),
     category: names(`category, categories, category name, product category, item category,
       product type, department, collection, type`),
     keywords: names('keywords, keyword, tags, tag, product tags, search terms, labels'),
@@ -59,12 +67,13 @@ export const tableLayout: Layout = {
       image urls, image url #, image # url, image link, image src, main image, photos, photo,
       photo #, photo url`),
     handle: names('handle, slug, item group id, parent sku'),
-    'option name': ['option # name'],
-    'option value': ['option # value'],
+    'option name': names('option # name, option name #'),
+    'option value': names('option # value, option value #'),
     option: names('size, color, colour, material, style, variant, variation'),
     currency: names('currency, currency code, price currency, curr, ccy'),
     status: names(`status, state, product status, item status, listing status, published, active,
-      is active, is published, enabled, visible, visibility, live, online, for sale`),
+      is active, is published, enabled, visible, visibility, live, online, for sale, is visible,
+      is enabled, product visible, available for sale, can be sold, sale ok`),
   },
   leftOutIf: Object.fromEntries(
     names(`draft, is draft, archived, is archived, disabled, inactive, hidden, discontinued,

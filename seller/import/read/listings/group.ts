@@ -9,7 +9,7 @@ import type { Row, Table } from '../table.ts'
 import { splitAtCommas } from '../values/lists.ts'
 import { belowTheirParent, namedByTheirParent, nameTheirParent } from './parents.ts'
 import { type Group, type Product, runs, single } from './product.ts'
-import { namedOptions, varyingColumns } from './raw-options.ts'
+import { listedOptions, namedOptions, varyingColumns } from './raw-options.ts'
 
 type Grouping = (table: Table, report: Report) => Iterable<Product>
 
@@ -19,11 +19,13 @@ const COMBINATIONS_MAX = 4_900
 const groupings: Record<VariantRows, Grouping> = {
   'same handle': (table) => byKey(table, (row) => table.cell(row, 'handle')),
   'same handle or name': byHandleOrName,
+  'same name': (table) => byKey(table, (row) => table.cell(row, 'name')),
   'rows below': (table) =>
     runs(table.rows, (row) => table.cell(row, 'name') === '' && hasOptions(table, row)).map(
       (rows) => ofEquals(table, rows),
     ),
   'below their parent': belowTheirParent,
+  'after their product': afterTheirProduct,
   'name their parent': nameTheirParent,
   'named by their parent': namedByTheirParent,
   'in one row': inOneRow,
@@ -34,7 +36,8 @@ export function productsOf(table: Table, report: Report): Iterable<Product> {
 }
 
 function hasOptions(table: Table, row: Row): boolean {
-  return table.cell(row, 'option value') !== '' || table.cell(row, 'option') !== ''
+  const fields = ['option value', 'option', 'variant name'] as const
+  return fields.some((field) => table.cell(row, field) !== '')
 }
 
 /** The first row is a variant, too, unless it has neither a price nor options. */
@@ -81,15 +84,52 @@ function* byHandleOrName(table: Table): Iterable<Product> {
 }
 
 function* inOneRow(table: Table, report: Report): Iterable<Product> {
-  for (const row of table.rows) {
-    const choices = namedOptions(table, row, row)
-      .map(({ name, value }) => ({ name, values: [...new Set(splitAtCommas(value))] }))
-      .filter(({ values }) => values.length > 0)
-    if (countCombinations(choices) > COMBINATIONS_MAX) {
-      report.refuse(row.line, `has more than ${COMBINATIONS_MAX} combinations of options`)
+  for (const row of table.rows) yield* withCombinations(table, [row], splitAtCommas, report)
+}
+
+/** The product whose first row lists the values of each option. Nothing if it is refused. */
+function withCombinations(
+  table: Table,
+  rows: Group,
+  split: (cell: string) => string[],
+  report: Report,
+): Product[] {
+  const [row] = rows
+  const choices = namedOptions(table, row, row)
+    .map(({ name, value }) => ({ name, values: [...new Set(split(value))] }))
+    .filter(({ values }) => values.length > 0)
+  if (countCombinations(choices) > COMBINATIONS_MAX) {
+    report.refuse(row.line, `has more than ${COMBINATIONS_MAX} combinations of options`)
+    return []
+  }
+  const variants = allCombinations(choices).map((options) => ({ row, options }))
+  return [{ head: row, variants, rows }]
+}
+
+/** Rows of other types add pictures, or rules for the price. */
+function* afterTheirProduct(table: Table, report: Report): Iterable<Product> {
+  const isOfType = (pattern: RegExp) => (row: Row) => pattern.test(table.cell(row, 'row type'))
+  const isProduct = isOfType(/^product$/i)
+  const keyOf = (row: Row) => table.cell(row, 'parent') || table.cell(row, 'handle') || row
+  const groups =
+    table.has('parent') || table.has('handle')
+      ? groupBy(table.rows, keyOf).values()
+      : runs(table.rows, (row) => !isProduct(row))
+  for (const group of groups) {
+    const [head, ...repeats] = group.filter(isProduct)
+    for (const { line } of repeats) report.refuse(line, `is the same product as line ${head?.line}`)
+    if (head === undefined) {
+      yield* group.map(single)
       continue
     }
-    const variants = allCombinations(choices).map((options) => ({ row, options }))
-    yield { head: row, variants, rows: [row] }
+    const rows: Group = [head, ...group.filter((row) => !isProduct(row))]
+    const variantRows = rows.filter(isOfType(/varia|sku/i))
+    const ofColumns = varyingColumns(table, variantRows)
+    const variants = variantRows.map((row) => ({
+      row,
+      options: [...namedOptions(table, row, head), ...listedOptions(table, row), ...ofColumns(row)],
+    }))
+    if (variants.length > 0) yield { head, variants, rows }
+    else yield* withCombinations(table, rows, (cell) => cell.split(';').filter(Boolean), report)
   }
 }

@@ -13,12 +13,14 @@ import {
   UnreadableFile,
 } from '../catalogue.ts'
 import { excerpt, RefusedRow, type Report, type Tell } from '../report.ts'
+import { isHiddenRow } from '../stray-rows.ts'
 import { cellAt, type Row, type Table } from '../table.ts'
 import { cleanLine, fitLine, lengthOf } from '../values/text.ts'
 import { statusOf } from '../values/words.ts'
 import { fitOptions } from './fit-options.ts'
 import { productsOf } from './group.ts'
-import type { Product, Variant } from './product.ts'
+import { doubtPrices } from './prices.ts'
+import { type Product, parentOf, type Variant } from './product.ts'
 import { Identities } from './identities.ts'
 import { type Offer, Offers } from './offer.ts'
 import { labelOf, listingName, wantedHandle } from './naming.ts'
@@ -61,6 +63,7 @@ function itemsOfProduct(product: Product, context: Context): CatalogueItem[] {
   const forSale = variantsForSale(product, context)
   if (forSale.length === 0) return []
   const tell = report.tellAbout(product.head.line)
+  doubtPrices(table, product, tell)
   const fullName = cleanLine(listingName(product, table, tell), 'name', tell)
   const raw = forSale.map(({ row, options }) => ({
     options,
@@ -97,6 +100,7 @@ function itemsOfProduct(product: Product, context: Context): CatalogueItem[] {
       ...shared,
       ...offer,
       details: { ...shared.details, ...offer.details },
+      doubts: table.doubtsOf(row, parentOf(product) ?? row),
     })
     return item ?? []
   })
@@ -115,13 +119,19 @@ function variantsForSale(product: Product, { table, report, offers }: Context): 
     const { row, options } = variant
     // Variants that come of one row have one fault.
     if (row === failed) continue
+    if (isHiddenRow(row, table.cell(row, 'name') || name, report)) {
+      failed = row
+      continue
+    }
     const reason = ofParent ?? whyLeftOut(row, head, table, report)
     if (reason !== undefined) report.leaveOut(row.line, reason, table.cell(row, 'name') || name)
     const read = (tell: Tell): Offer => {
       if (cleanLine(name, 'name', () => undefined) === '') throw noName(table.cell(head, 'handle'))
       const offer = offers.read(variant, product, tell)
       if (variants.length === 1) return offer
-      const labels = table.isOwn ? [] : [offer.sku, table.cell(row, 'name') || name]
+      const labels = table.isOwn
+        ? []
+        : [offer.sku, table.cell(row, 'name') || name, table.cell(row, 'variant name')]
       const key = JSON.stringify([options, ...labels])
       const earlier = lines.get(key)
       const advice = table.isOwn ? '. To put up another item, empty its handle' : ''
@@ -158,7 +168,7 @@ function whyLeftOut(row: Row, head: Row, table: Table, report: Report): string |
       return `${excerpt(slot.name.replace(/^\*|\s*\(.*/gs, ''))} is "${excerpt(cell)}"`
     }
     if (status === undefined) {
-      report.tellAbout(row.line)('changed', 'status', 'unknown status, taken as for sale', cell)
+      report.tellAbout(row.line)('decide', 'status', 'unknown status, taken as for sale', cell)
     }
   }
   return undefined

@@ -28,7 +28,8 @@ export function listingName({ head, variants }: Product, table: Table, tell: Tel
 export function labelOf(row: Row, listing: string, table: Table): string {
   const name = table.cell(row, 'name')
   const rest = name.startsWith(listing) ? name.slice(listing.length) : name
-  const label = rest.replace(/^[\s,/|:–-]+/, '') || table.cell(row, 'sku')
+  const label =
+    table.cell(row, 'variant name') || rest.replace(/^[\s,/|:–-]+/, '') || table.cell(row, 'sku')
   return cleanLine(label, 'option', () => undefined)
 }
 

@@ -8,41 +8,38 @@ import {
   detailRules,
   tidyDetail,
 } from '../../../../common/item-details.ts'
-import type { Currency } from '../../../../common/money.ts'
-import type { CatalogueItem, DecimalMark, Field, ReadOptions } from '../catalogue.ts'
+import type { CatalogueItem, DecimalMark, ReadOptions } from '../catalogue.ts'
 import { excerpt, RefusedRow, type Tell } from '../report.ts'
-import { cellAt, type Row, type Table } from '../table.ts'
+import type { Row, Table } from '../table.ts'
 import { plainTextOf } from '../values/html.ts'
-import { amountOf, decimalMarkOf, isNumber, requireCurrency, unitsOf } from '../values/numbers.ts'
+import type { PriceRules } from '../values/numbers.ts'
 import { cleanLine, fitDetail } from '../values/text.ts'
-import { conditionOf, isInStock, isPlaceholder, statusOf } from '../values/words.ts'
-import type { Product, Variant } from './product.ts'
+import { conditionOf, isPlaceholder } from '../values/words.ts'
+import { markOf, priceOf, priceRulesOf } from './prices.ts'
+import { isOneRow, type Product, type Variant } from './product.ts'
+import { quantityOf } from './stock.ts'
 
 export type Offer = Pick<CatalogueItem, 'price' | 'quantity' | 'condition' | 'sku' | 'details'>
 
 /** Reads the offers of one table. Its methods throw RefusedRow. */
 export class Offers {
   readonly #table: Table
-  readonly #currency: Currency
-  readonly #priceMark: DecimalMark | undefined
+  readonly #priceRules: PriceRules
   readonly #quantityMark: DecimalMark | undefined
   readonly #hasConditions: boolean
 
-  constructor(table: Table, { currency, currencyDecimals, decimalMark }: ReadOptions) {
-    const markOf = (...fields: Field[]) =>
-      decimalMarkOf(table.rows.flatMap((row) => fields.map((field) => table.cell(row, field))))
+  constructor(table: Table, options: ReadOptions) {
     this.#table = table
-    this.#currency = { currency, currencyDecimals }
-    this.#priceMark = decimalMark ?? markOf('price', 'regular price')
-    this.#quantityMark = decimalMark ?? markOf('quantity') ?? this.#priceMark
+    this.#priceRules = priceRulesOf(table, options)
+    this.#quantityMark = options.decimalMark ?? markOf(table, 'quantity') ?? this.#priceRules.mark
     this.#hasConditions = table.isGiven('condition')
   }
 
   read(variant: Variant, product: Product, tell: Tell): Offer {
     const { row } = variant
     return {
-      price: this.#price(row, product, tell),
-      quantity: this.#quantity(variant, product, tell),
+      price: this.price(row, product, tell),
+      quantity: this.quantity(variant, product, tell),
       condition: this.#condition(row, product.head, tell),
       sku: this.#sku(variant, product, tell),
       details: {
@@ -68,61 +65,12 @@ export class Offers {
     return {}
   }
 
-  #price(row: Row, { head, variants }: Product, tell: Tell): number {
-    const table = this.#table
-    const hasParent = variants[0]?.row !== head
-    const priced = hasParent && table.cell(row, 'price') === '' ? head : row
-    const slot = table.filled(priced, 'price')
-    if (slot === undefined) throw new RefusedRow('has no price')
-    if (priced !== row) tell('changed', 'price', 'no price, so that of its product is taken')
-    const stated = table.cell(row, 'currency') || table.cell(head, 'currency') || table.currency
-    const rules = { ...this.#currency, mark: this.#priceMark }
-    for (const mark of [stated, slot.currency]) if (mark) requireCurrency(mark, rules.currency)
-    const cell = cellAt(priced, slot)
-    const price = amountOf(cell, { ...rules, isInCents: slot.isInCents }, tell)
-    if (price <= 0) throw new RefusedRow(`price must be above 0, not ${excerpt(cell)}`)
-    const regularCell = table.cell(priced, 'regular price')
-    const regular = isNumber(regularCell) ? amountOf(regularCell, rules, tell) : 0
-    if (regular <= price) return price
-    const column = excerpt(table.filled(priced, 'regular price')?.name ?? '')
-    tell('changed', 'price', `on sale, so the regular price in "${column}" is taken`, regularCell)
-    return regular
+  price(row: Row, product: Product, tell: Tell): number {
+    return priceOf(this.#table, { row, product }, this.#priceRules, tell)
   }
 
-  #quantity(variant: Variant, product: Product, tell: Tell): number | undefined {
-    const table = this.#table
-    const { row } = variant
-    const availability = table.cell(row, 'availability')
-    const units = this.#units(variant, product, tell)
-    const isSoldOut =
-      isInStock(availability) === false ||
-      table.cells(row, 'status').some((cell) => statusOf(cell) === 'sold out')
-    if (isSoldOut && units) tell('changed', 'quantity', 'marked as out of stock, so it has 0 units')
-    if (isSoldOut) return 0
-    if (units === undefined && table.has('quantity')) tell('default', 'quantity', 'no quantity')
-    return units
-  }
-
-  /** Where variants have one stock together, each gets its share, so that none is sold twice. */
-  #units(variant: Variant, { head, variants }: Product, tell: Tell): number | undefined {
-    const table = this.#table
-    const cellOf = ({ row }: Variant) => table.cell(row, 'quantity')
-    const isOfParent = /^parent$/i.test(cellOf(variant))
-    const cell = isOfParent ? table.cell(head, 'quantity') : cellOf(variant)
-    if (cell === '' || isPlaceholder(cell)) return undefined
-    const word = isNumber(cell) ? undefined : isInStock(cell)
-    if (word !== undefined) return word ? undefined : 0
-    const units = unitsOf(cell, this.#quantityMark, tell)
-    if (!isOfParent && !isOneRow(variants)) return units
-    const sharers = isOfParent
-      ? variants.filter((one) => cellOf(one) === cellOf(variant))
-      : variants
-    const place = sharers.indexOf(variant)
-    if (place === 0) {
-      const what = isOfParent ? 'quantity' : 'price and quantity'
-      tell('changed', 'quantity', `one ${what} for all variants, so the units are divided`, cell)
-    }
-    return Math.floor(units / sharers.length) + Number(place < units % sharers.length)
+  quantity(variant: Variant, product: Product, tell: Tell): number | undefined {
+    return quantityOf(this.#table, { variant, product }, this.#quantityMark, tell)
   }
 
   #condition(row: Row, head: Row, tell: Tell): Offer['condition'] {
@@ -161,9 +109,6 @@ export class Offers {
     return undefined
   }
 }
-
-const isOneRow = (variants: readonly Variant[]): boolean =>
-  variants.length > 1 && variants[0]?.row === variants[1]?.row
 
 /** `4.00638E+12` is what Excel leaves of a long number. */
 const isRounded = (code: string): boolean => /^\d[.,]\d+E\+\d\d$/.test(code)

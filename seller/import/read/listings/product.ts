@@ -26,6 +26,14 @@ export function withParent(head: Row, variants: readonly Variant[]): Product {
   return { head, variants, rows: [head, ...variants.map(({ row }) => row)] }
 }
 
+/** The row that describes a listing, if it is none of its variants. */
+export const parentOf = ({ head, variants }: Product): Row | undefined =>
+  variants[0]?.row === head ? undefined : head
+
+/** Whether one row lists all the variants. */
+export const isOneRow = (variants: readonly Variant[]): boolean =>
+  variants.length > 1 && variants[0]?.row === variants[1]?.row
+
 /** Splits rows into groups of neighbours. */
 export function runs(rows: readonly Row[], continues: (row: Row, first: Row) => boolean): Group[] {
   const groups: Group[] = []

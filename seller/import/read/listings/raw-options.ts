@@ -31,6 +31,15 @@ export function varyingColumns(table: Table, rows: readonly Row[]): (row: Row) =
   return (row) => slots.map((slot) => ({ name: titleOf(slot.name), value: cellAt(row, slot) }))
 }
 
+/** From one cell, by the layout's `optionPattern`. */
+export function listedOptions(table: Table, row: Row): Option[] {
+  const { optionPattern } = table.layout
+  const found = optionPattern
+    ? table.cell(row, 'options').slice(0, 2_000).matchAll(optionPattern)
+    : []
+  return [...found].map(([, name = '', value = '']) => ({ name: name.trim(), value: value.trim() }))
+}
+
 /** From `Color=Red|Size=S`. */
 export function pairs(text: string, separator: string | RegExp): Option[] {
   return text.split(separator).flatMap((pair) => {
@@ -39,7 +48,8 @@ export function pairs(text: string, separator: string | RegExp): Option[] {
   })
 }
 
-/** `age_group` becomes `Age group`. */
-export function titleOf(code: string): string {
+/** `age_group` becomes `Age group`, and Ecwid's `product_variation_option_{Size}` becomes `Size`. */
+export function titleOf(column: string): string {
+  const code = column.replace(/^product_variation_option_\{?(.*?)\}?$/, '$1')
   return code.charAt(0).toUpperCase() + code.slice(1).replaceAll('_', ' ')
 }

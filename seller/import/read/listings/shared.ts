@@ -89,9 +89,11 @@ export class SharedFields {
 
   #pictures(rows: readonly Row[], tell: Tell): string[] | undefined {
     const table = this.#table
+    const { pictureBase } = table.layout
     const all = (['pictures', 'variant pictures'] as const)
       .flatMap((field) => rows.flatMap((row) => table.cells(row, field)))
       .flatMap(table.isOwn ? splitAtCommas : splitPictures)
+      .map((one) => (pictureBase && !one.includes('/') ? pictureBase + one : one))
     const isGiven = all.length > 0 || (table.isOwn && table.has('pictures'))
     return isGiven ? fitPictures(all, tell) : undefined
   }

@@ -1,20 +1,49 @@
 /** The words that files use for a status, for stock, for a condition and for a total. */
 import { type Layout, no, yes } from '../layouts/layout.ts'
 
+export const listOf = (words: string): string[] => words.trim().split(/,\s+/)
+
+/** In small letters, and without accents. */
+export function folded(text: string): string {
+  return text.normalize('NFKD').toLowerCase().replace(/\p{M}/gu, '').replaceAll('ß', 'ss')
+}
+
+/** Folded, with one blank between words: `unitPrice_€/kg` becomes `unit price kg`. */
+export function wordsOf(text: string): string {
+  const spaced = text.slice(0, 200).replace(/(?<=\p{Ll})(?=\p{Lu})|(?<=\d)(?=\p{L})/gu, ' ')
+  return folded(spaced.replace('%', ' percent').replace('#', ' number'))
+    .replace(/[^\p{L}\p{N}]+/gu, ' ')
+    .trim()
+}
+
+/** Finds one of these words in what `wordsOf` gives. `*` stands for any letters. */
+export function wordPattern(words: string): RegExp {
+  return new RegExp(`\\b(${listOf(words).join('|').replaceAll('*', '[a-z]*')})\\d*\\b`)
+}
+
 const anyOf = (words: string): RegExp =>
-  new RegExp(`^(${words.trim().split(/,\s+/).join('|').replaceAll(' ', '[ _-]?')})$`, 'i')
+  new RegExp(`^(${listOf(words).join('|').replaceAll(' ', '[ _-]?')})$`, 'i')
 
 const notForSale = anyOf(`drafts?, archived?, inactive, disabled, deactivated, hidden, private,
   unpublished, not published, not active, not visible, invisible, not for sale, unlisted, delisted,
   offline, pending, pending review, in review, proposed, rejected, scheduled, staging, paused,
   on hold, suspended, discontinued, retired, obsolete, deleted, removed, trash, trashed, ended,
-  expired, closed, -1, entwurf, archiviert, inaktiv, brouillon, archivé, borrador, archivado`)
+  expired, closed, -1, entwurf, archiviert, inaktiv, brouillon, archivé, borrador, archivado,
+  incomplete, deaktiviert, versteckt, inactif, désactivé, masqué, inactivo, oculto, descatalogado,
+  bozza, archiviato, inattivo, nascosto, concept, gearchiveerd, inactief, verborgen, rascunho,
+  arquivado, inativo`)
 const forSale = anyOf(`active, published, publish, enabled, visible, public, live, online, listed,
-  for sale, on sale, new, ok, aktiv, actif, activo`)
+  for sale, on sale, new, ok, aktiv, actif, activo, attivo, actief, ativo, veröffentlicht, publié,
+  publicado, pubblicato, gepubliceerd`)
 const soldOut = anyOf(`out of stock, sold out, sold, no stock, not in stock, oos, unavailable,
-  not available, none, pre order, back order, on back order, back ordered, ausverkauft`)
+  not available, none, pre order, back order, on back order, back ordered, ausverkauft,
+  nicht vorrätig, nicht auf lager, nicht verfügbar, épuisé, rupture, rupture de stock, indisponible,
+  agotado, sin stock, no disponible, esaurito, non disponibile, uitverkocht, niet op voorraad,
+  esgotado, sem estoque, indisponível`)
 const inStock = anyOf(`in stock, available, low stock, limited availability, available for order,
-  unlimited`)
+  unlimited, infinite, vorrätig, auf lager, verfügbar, en stock, disponible, disponibile,
+  op voorraad, em estoque, disponível`)
+const soldAhead = anyOf('continue, notify, allow pre order, pre order, back order, on back order')
 
 export type Status = 'for sale' | 'not for sale' | 'sold out'
 
@@ -30,13 +59,22 @@ export function isInStock(cell: string): boolean | undefined {
   return inStock.test(cell) || yes.test(cell) ? true : undefined
 }
 
+/** Whether the cell says that buyers may order what is not in stock. */
+export const isSoldAhead = (cell: string): boolean => soldAhead.test(cell)
+
+const measure = wordPattern('kg, kilo*, g, gram*, lbs?, pound, oz, l, lit*, ml, m, met*, ft, yard')
+
+/** `kg`, `per 100 g`. */
+export const isMeasure = (cell: string): boolean => measure.test(wordsOf(cell))
+
 const used =
-  /used|pre.?(owned|loved)|second.?hand|refurb|renewed|remanufactured|like.new|as new|vintage|for parts|good|acceptable|fair|excellent|graded|worn|gebraucht|occasion|usado/i
+  /used|pre.?(owned|loved)|second.?hand|refurb|renewed|remanufactured|like.new|as new|vintage|for parts|good|acceptable|fair|excellent|graded|worn|gebraucht|occasion|usado|usato|gebruikt/i
 
 export function conditionOf(cell: string, layout: Layout): 'new' | 'used' | undefined {
   if (layout.conditionCodes?.new.test(cell)) return 'new'
   if (layout.conditionCodes?.used.test(cell)) return 'used'
-  if (/^((brand.?)?new|unused|nwo?t|neu|neuf|nuevo|open box)(\b|_)/i.test(cell)) return 'new'
+  if (/^((brand.?)?new|unused|nwo?t|neu|neuf|nuevo|nuovo|nieuw|novo|open box)(\b|_)/i.test(cell))
+    return 'new'
   if (/^((never|not) |un)(worn|used|opened)\b/i.test(cell)) return 'new'
   return used.test(cell) ? 'used' : undefined
 }

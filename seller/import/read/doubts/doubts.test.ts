@@ -1,0 +1,203 @@
+import { describe, expect, it } from 'vitest'
+import { doubted, lines, notes, offers, problems, read, workbook } from '../testing.ts'
+
+describe('the price', () => {
+  const priced = (columns: string, cells: string, options = {}) =>
+    read(lines(`Name,${columns}`, `Bowl,${cells}`), options)
+
+  it.each([
+    ['Price,Cost,Wholesale price,Purchase price,Shipping price', '9,2,3,4,5'],
+    ['Price (cost),Price (retail)', '2,9'],
+    ['Price,Sale price,MSRP,List price,Old price', '9,7,12,12,11'],
+    ['Price (net),Price (gross)', '7,9'],
+    ['Price,Net price', '9,7'],
+    ['Price (per kg),Price (each)', '90,9'],
+    ['Price,Unit price,Price per kg', '9,90,90'],
+    ['Regular price,Selling price', '9,7'],
+    ['Price,Selling price', '9,$9.00'],
+    ['Price,Price (EUR)', '9,8'],
+    ['Price,Selling price', ',9'],
+    ['Unit price,Retail price', '0.00,9'],
+    ['Preis netto,Preis brutto,Einkaufspreis,Grundpreis', '7,9,2,90'],
+  ])('is sure among %s', async (columns, cells) => {
+    const file = await priced(columns, cells)
+    expect([file.items[0]?.price, doubted(file), file.questions]).toEqual([900, [''], []])
+  })
+
+  it.each([
+    ['Unit price,Retail price', '4,9', ['Retail price', 'Unit price']],
+    ['Unit price,RRP', '9,20', ['Unit price', 'RRP']],
+    ['Price,Web price', '9,8', ['Price', 'Web price']],
+    ['Price,Sale price', '9,20', ['Price', 'Sale price']],
+    ['Price,Price incl. VAT', '9,11', ['Price', 'Price incl. VAT']],
+    ['Price [Quay],Price [Hill]', '9,8', ['Price [Quay]', 'Price [Hill]']],
+    ['Price,Unit price,Qty', '9,3,3', ['Price', 'Unit price']],
+    ['Prix,Prix de vente', '9,20', ['Prix', 'Prix de vente']],
+    ['Price,Our price', ',9', ['Our price']],
+    ['Price,Unit price', ',9', ['Unit price']],
+    ['Price (per kg)', '9', ['Price (per kg)']],
+    ['Price (old)', '9', ['Price (old)']],
+  ])('is asked for among %s, until a column is chosen', async (columns, cells, offered) => {
+    const file = await priced(columns, cells)
+    expect([file.items[0]?.price, doubted(file)]).toEqual([900, ['price']])
+    expect(file.questions).toMatchObject([{ field: 'price', columns: offered }])
+    for (const column of offered) {
+      const answered = await priced(columns, cells, { map: { [column]: 'price' } })
+      expect([doubted(answered), answered.questions]).toEqual([[''], []])
+    }
+  })
+
+  it('is in doubt only in rows that are for sale and have two prices', async () => {
+    const head = 'name,price,shop price,status'
+    expect(doubted(await read(lines(head, 'A,5,5,', 'B,5,6,', 'C,5,,')))).toEqual(['', 'price', ''])
+    expect((await read(lines(head, 'A,5,5,', 'B,5,6,draft'))).questions).toEqual([])
+  })
+
+  it('is never a cost', async () => {
+    await expect(priced('Price (cost),Notes', '2,5')).rejects.toMatchObject({ missing: ['price'] })
+    expect(problems(await priced('Price,Cost price', ',2'))).toEqual(['2: has no price'])
+  })
+
+  it('is named if it is without tax', async () => {
+    expect(notes(await priced('Price (net)', '9'), 'decide')).toEqual([
+      expect.stringContaining('without tax'),
+    ])
+  })
+
+  it('of a weight is in doubt', async () => {
+    expect(doubted(await read('name,unit price,unit\nTea,65,kg\nTin,4,each'))).toEqual([
+      'price',
+      '',
+    ])
+    expect(doubted(await read('name,price,sold by weight\nTea,65,Y\nTin,4,N'))).toEqual([
+      'price',
+      '',
+    ])
+  })
+
+  it.each([
+    ['Soap', 'Choice', '1 bar,3 bars', 'price'],
+    ['Soap', 'Choice', 'Single,Set of three', 'price'],
+    ['Tea', 'Size', '100g,1 kg', 'price'],
+    ['Print', 'Size', '8x10,16x20', 'price'],
+    ['Candle', 'Size', 'Small,Large', 'price'],
+    ['Card', 'Quantity', '10,20', 'price'],
+    ['Kerze', 'Auswahl', '1,4,8', 'price'],
+    ['Linen Shirt', 'Size', 'Small,Large', ''],
+    ['Romper', 'Size', '3 months,12 months', ''],
+    ['Mug', 'Colour', 'Red,Blue', ''],
+  ])('is one for %s in %s %s: doubt "%s"', async (title, option, values, doubt) => {
+    const head = 'TITLE,PRICE,VARIATION 1 NAME,VARIATION 1 VALUES'
+    const file = await read(lines(head, `${title},8,${option},"${values}"`))
+    expect(new Set(doubted(file))).toEqual(new Set([doubt]))
+  })
+})
+
+describe('the stock', () => {
+  const stocked = (columns: string, ...rows: string[]) =>
+    lines(`Name,Price,${columns}`, ...rows.map((cells, at) => `Bowl ${at},7,${cells}`))
+
+  it.each([
+    ['Current Stock', '4', '0'],
+    ['Lagerbestand', '4', '0'],
+    ['Quantity,On hand', ',4', ',0'],
+    ['Stock,Min stock,Reorder qty,Qty sold,Pieces', '4,1,2,3,500', '0,1,2,3,1000'],
+    ['Qty,In stock', '4,1', '0,0'],
+    ['Qty,Sold out', '4,no', '2,yes'],
+  ])('is sure among %s', async (columns, ...rows) => {
+    const file = await read(stocked(columns, ...rows))
+    expect(file.items.map(({ quantity }) => quantity)).toEqual([4, 0])
+    expect(doubted(file)).toEqual(['', ''])
+  })
+
+  it.each([
+    ['Shelf stock', ['4', '0'], ['Shelf stock']],
+    ['Units left', ['4', '0'], ['Units left']],
+    ['Availability', ['4', '0'], ['Availability']],
+    ['Quantity,Closing balance', [',4', ',0'], ['Closing balance']],
+    ['Quantity,Stock', ['4,9', '0,9'], ['Quantity', 'Stock']],
+    ['Stock [Quay],Stock [Hill]', ['4,1', '0,2'], ['Stock [Quay]', 'Stock [Hill]']],
+  ])('is asked for among %s, until a column is chosen', async (columns, rows, offered) => {
+    const file = await read(stocked(columns, ...rows))
+    expect(file.items.map(({ quantity }) => quantity)).toEqual([4, 0])
+    expect(doubted(file)).toEqual(['quantity', 'quantity'])
+    expect(file.questions).toMatchObject([{ field: 'quantity', columns: offered }])
+    for (const answer of ['quantity', null] as const) {
+      const map = { [offered[0] ?? '']: answer }
+      expect(doubted(await read(stocked(columns, ...rows), { map }))).toEqual(['', ''])
+    }
+  })
+
+  it('is not looked for in other numbers of an English table', async () => {
+    const file = await read(stocked('Pages,Stock #,Low stock,Discount', '80,17,2,0', '20,31,2,5'))
+    expect(doubted(file)).toEqual(['', ''])
+  })
+
+  it('may be any count in an unknown language, and any yes or no may be the status', async () => {
+    const text = lines('Nro,Tuote,Hinta,Varasto,Julkaistu', '1,Kulho,7,4,1', '2,Muki,3,0,-1')
+    const map = { Tuote: 'name', Hinta: 'price' } as const
+    expect((await read(text, { map })).questions).toMatchObject([{ columns: ['Varasto'] }])
+    const counted = await read(text, { map: { ...map, Varasto: 'quantity' } })
+    expect(doubted(counted)).toEqual(['', 'quantity'])
+    expect(counted.items[1]?.doubts?.[0]?.message).toContain('"Julkaistu"')
+  })
+
+  it('that is not counted, or may be oversold, is named where nobody can buy the item', async () => {
+    const file = await read(
+      lines(
+        'Handle,Title,Variant Price,Variant Inventory Qty,Variant Inventory Tracker,Variant Inventory Policy',
+        'map,Map,5,0,,deny',
+        'jam,Jam,5,-2,shopify,continue',
+        'cup,Cup,5,0,shopify,deny',
+        'peg,Peg,5,3,,continue',
+      ),
+    )
+    expect(notes(file, 'decide')).toEqual([
+      expect.stringMatching(/^2: the file does not count its stock.*nobody can buy it/),
+      expect.stringMatching(/^3: the file lets it sell beyond its stock.*nobody can buy it/),
+    ])
+    expect(notes(await read(stocked('Qty', '0', '0')), 'decide')).toEqual([
+      expect.stringContaining('all items have 0 units'),
+    ])
+  })
+})
+
+describe('a workbook', () => {
+  const list = (price: number) => [
+    ['name', 'price'],
+    ['Bowl', price],
+    ['Jar', 3],
+  ]
+  const hiding = (tag: string, how: string) => (xml: string) => xml.replace(tag, `${tag} ${how}`)
+
+  it.each(['hidden', 'veryHidden'])('has its %s sheet read only on request', async (state) => {
+    const hide = hiding('name="Old"', `state="${state}"`)
+    const bytes = workbook({ Old: list(5), New: list(7) }, {}, hide)
+    const file = await read(bytes)
+    expect([file.items[0]?.price, doubted(file)]).toEqual([700, ['', '']])
+    expect((await read(bytes, { sheet: 'Old' })).items[0]?.price).toBe(500)
+    const alone = workbook({ Old: list(5), Notes: [['Call', 'Ann']] }, {}, hide)
+    await expect(read(alone)).rejects.toThrow('Hidden sheets are not read: "Old"')
+  })
+
+  it('with two prices in two sheets is in doubt, until a sheet is chosen', async () => {
+    const bytes = workbook({ Spring: list(5), Autumn: list(7) })
+    expect(doubted(await read(bytes))).toEqual(['price', ''])
+    expect(doubted(await read(bytes, { sheet: 'Spring' }))).toEqual(['', ''])
+  })
+
+  it.each(['hidden="1"', 'hidden="true"', 'ht="0"'])('names a row with %s', async (how) => {
+    const file = await read(workbook({ A: list(5) }, {}, hiding('<row r="2"', how)))
+    expect(offers(file)).toEqual([['Jar', 300, undefined]])
+    expect(file.notes).toContainEqual(
+      expect.objectContaining({ kind: 'decide', line: 2, value: 'Bowl' }),
+    )
+  })
+
+  it('asks about a hidden column of prices', async () => {
+    const columns = '<cols><col min="2" max="2" hidden="1"/></cols><sheetData>'
+    const bytes = workbook({ A: list(5) }, {}, (xml) => xml.replace('<sheetData>', columns))
+    expect((await read(bytes)).questions).toMatchObject([{ field: 'price', columns: ['price'] }])
+    expect(doubted(await read(bytes, { map: { price: 'price' } }))).toEqual(['', ''])
+  })
+})

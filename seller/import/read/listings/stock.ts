@@ -1,0 +1,87 @@
+/** Reads how many units a variant has. */
+import type { DecimalMark, Field } from '../catalogue.ts'
+import { no, yes } from '../layouts/layout.ts'
+import type { Tell } from '../report.ts'
+import type { Table } from '../table.ts'
+import { isNumber, unitsOf } from '../values/numbers.ts'
+import { isInStock, isPlaceholder, isSoldAhead, statusOf } from '../values/words.ts'
+import { isOneRow, type Product, parentOf, type Variant } from './product.ts'
+
+type Place = { readonly variant: Variant; readonly product: Product }
+
+/** Throws RefusedRow. */
+export function quantityOf(
+  table: Table,
+  place: Place,
+  mark: DecimalMark | undefined,
+  tell: Tell,
+): number | undefined {
+  const { row } = place.variant
+  const units = unitsIn(table, place, mark, tell)
+  const availability = table.cell(row, 'availability')
+  const isSoldOut =
+    isInStock(availability) === false ||
+    yes.test(table.cell(row, 'sold out')) ||
+    table.cells(row, 'status').some((cell) => statusOf(cell) === 'sold out')
+  if (isSoldOut && units) tell('changed', 'quantity', 'marked as out of stock, so it has 0 units')
+  const quantity = isSoldOut ? 0 : units
+  const cause = quantity ? undefined : whySoldWithoutUnits(table, place, isSoldOut)
+  if (cause !== undefined) {
+    const effect = quantity === 0 ? 'it has 0 units, so nobody can buy it' : 'it has no quantity'
+    const name = table.cell(row, 'name') || table.cell(place.product.head, 'name')
+    tell('decide', 'quantity', `${cause}, but here ${effect}. Enter a quantity`, name)
+  }
+  if (quantity === undefined && availability !== '' && isInStock(availability) === undefined) {
+    tell('decide', 'quantity', 'unknown availability, taken as in stock', availability)
+  }
+  if (quantity === undefined && table.has('quantity')) tell('default', 'quantity', 'no quantity')
+  return quantity
+}
+
+/** Other shops can sell without units. Agora cannot. */
+function whySoldWithoutUnits(table: Table, { variant, product }: Place, isSoldOut: boolean) {
+  const cell = (field: Field) =>
+    table.cell(variant.row, field) || table.cell(parentOf(product) ?? variant.row, field)
+  const isUncounted =
+    no.test(cell('counted')) ||
+    /^(none|unlimited|infinite|∞)$/i.test(cell('counted') || cell('quantity')) ||
+    (table.layout.namesItsTracker && table.has('counted') && cell('counted') === '')
+  if (isUncounted && !isSoldOut) return 'the file does not count its stock'
+  const isOversold =
+    yes.test(cell('oversold')) ||
+    [cell('oversold'), cell('availability'), cell('quantity')].some(isSoldAhead)
+  return isOversold ? 'the file lets it sell beyond its stock' : undefined
+}
+
+/** Where variants have one stock together, each gets its share, so that none is sold twice. */
+function unitsIn(
+  table: Table,
+  { variant, product }: Place,
+  mark: DecimalMark | undefined,
+  tell: Tell,
+): number | undefined {
+  const { head, variants } = product
+  const hasProductRow = table.layout.variants === 'after their product' && parentOf(product)
+  const sharesStock = ({ row }: Variant) => {
+    const own = table.cell(row, 'quantity')
+    if (!hasProductRow) return /^parent$/i.test(own)
+    return own === '' || /product$/i.test(table.cell(head, 'counted'))
+  }
+  const isOfParent = sharesStock(variant)
+  const cell = table.cell(isOfParent ? head : variant.row, 'quantity')
+  if (cell === '' || cell === '∞' || isPlaceholder(cell)) return undefined
+  const word = isNumber(cell) ? undefined : isInStock(cell)
+  if (word !== undefined) return word ? undefined : 0
+  // The row is in doubt already, and the column may well be no stock.
+  if (table.slots('quantity')[0]?.origin === 'guess' && !/^-?\d+([.,]0+)?$/.test(cell))
+    return undefined
+  const units = unitsOf(cell, mark, tell)
+  if (!isOfParent && !isOneRow(variants)) return units
+  const sharers = isOfParent ? variants.filter(sharesStock) : variants
+  const place = sharers.indexOf(variant)
+  if (place === 0) {
+    const what = isOfParent ? 'quantity' : 'price and quantity'
+    tell('changed', 'quantity', `one ${what} for all variants, so the units are divided`, cell)
+  }
+  return Math.floor(units / sharers.length) + Number(place < units % sharers.length)
+}

@@ -1,0 +1,87 @@
+/** Reads a list that only gives new prices or stock counts for items that the seller has. */
+import { groupBy } from '../../../../common/group-by.ts'
+import type { Field, ReadOptions, Update } from '../catalogue.ts'
+import type { SheetRow } from '../formats/sheet.ts'
+import type { Header } from '../layouts/header.ts'
+import { looksLikePrice } from '../layouts/lookalikes.ts'
+import { tableLayout } from '../layouts/tables.ts'
+import { RefusedRow, type Report, type Tell } from '../report.ts'
+import type { Row, Table } from '../table.ts'
+import { isHiddenRow } from '../stray-rows.ts'
+import { isPlaceholder } from '../values/words.ts'
+import { Offers } from './offer.ts'
+import { single } from './product.ts'
+
+/**
+ * The header of such a list, or undefined. A catalogue whose column of names or of prices is not
+ * recognised must not pass for one. `below`: the first rows under the header.
+ */
+export function asUpdateHeader(given: Header, below: readonly SheetRow[]): Header | undefined {
+  const header = withItemIds(given)
+  const has = (...fields: Field[]) => header.sources.some(({ field }) => fields.includes(field))
+  if (!has('sku', 'barcode', 'id') || !has('price', 'quantity')) return undefined
+  const cellsAt = (place: number) => below.map(({ cells }) => cells[place] ?? '')
+  const mayHaveNames = header.unread.some(({ place }) =>
+    cellsAt(place).every((cell) => /\p{L}{3}/u.test(cell)),
+  )
+  const mayHavePrices = header.unread.some(
+    ({ name, place }) =>
+      looksLikePrice(name) || cellsAt(place).some((cell) => /\d[.,]\d\d?$|\p{Sc}/u.test(cell)),
+  )
+  const isCatalogue = has('name')
+    ? mayHavePrices || header.layout !== tableLayout || has('description', 'pictures')
+    : has('price') && (mayHaveNames || has('description', 'pictures'))
+  return isCatalogue ? undefined : header
+}
+
+/** Other systems have ids, too, so they count only where nothing else names the items. */
+function withItemIds(header: Header): Header {
+  const id = header.unread.find(({ exact }) => exact === 'id' || exact === 'itemid')
+  const hasCodes = header.sources.some(({ field }) => ['sku', 'barcode', 'name'].includes(field))
+  if (id === undefined || hasCodes) return header
+  return {
+    ...header,
+    sources: [...header.sources, { ...id, field: 'id', origin: 'usual' }],
+    unread: header.unread.filter((one) => one !== id),
+  }
+}
+
+export function updatesOf(table: Table, options: ReadOptions, report: Report): Update[] {
+  const offers = new Offers(table, options)
+  const valueIn = (row: Row, field: Field) => {
+    const cell = table.cell(row, field)
+    return cell === '' || isPlaceholder(cell) ? undefined : cell
+  }
+  const read = (row: Row, tell: Tell): Update | undefined => {
+    const [sku, barcode, id] = (['sku', 'barcode', 'id'] as const).map((one) => valueIn(row, one))
+    if (!sku && !barcode && !id) throw new RefusedRow('has no SKU, barcode or id')
+    const product = single(row)
+    // Nothing is new here, so no default applies.
+    const withoutDefaults: Tell = (kind, ...rest) => kind !== 'default' && tell(kind, ...rest)
+    const price = valueIn(row, 'price') ? offers.price(row, product, tell) : undefined
+    const quantity = offers.quantity({ row, options: [] }, product, withoutDefaults)
+    if (price !== undefined || quantity !== undefined) {
+      return { line: row.line, sku, barcode, id, price, quantity, doubts: table.doubtsOf(row) }
+    }
+    tell('left out', 'quantity', 'no price and no quantity', sku ?? barcode ?? id)
+    return undefined
+  }
+  const rows = table.rows.filter((row) => !isHiddenRow(row, table.cell(row, 'sku'), report))
+  doubtRepeats(table, rows)
+  return rows.flatMap((row) => report.attempt(row.line, (tell) => read(row, tell)) ?? [])
+}
+
+/** Two rows for one item may be two warehouses, or an old count and a new one. */
+function doubtRepeats(table: Table, rows: readonly Row[]): void {
+  const keyOf = (row: Row) =>
+    table.cell(row, 'sku') || table.cell(row, 'barcode') || table.cell(row, 'id')
+  for (const alike of groupBy(rows, keyOf).values()) {
+    for (const field of ['price', 'quantity'] as const) {
+      const filled = alike.filter((row) => table.cell(row, field) !== '')
+      const cells = filled.map((row) => table.cell(row, field))
+      if ((field === 'price' ? new Set(cells).size : cells.length) < 2) continue
+      const message = `several rows give a ${field} for this item. Keep one of them`
+      for (const row of filled) table.doubt(row, { field, message })
+    }
+  }
+}
