@@ -84,3 +84,18 @@ it.each([9, 11])(
     expect(() => reserving(delivery)).toThrow('as soon as all replicas run the new version')
   },
 )
+
+it('a draft waits for version 19, which would otherwise put it on sale', () => {
+  const draft = { ...message, isDraft: true }
+  const edit = { itemId: '4-1', details: {}, isDraft: true }
+  const commands = [
+    parse(createItem, { ...seller, ...draft }),
+    parse(createItems, { ...seller, items: [message, draft] }),
+    parse(editItem, { ...seller, picturesMaxBytes: 0, ifVersion: 0, edit }),
+    parse(productsCalls.editItems, { ...seller, picturesMaxBytes: 0, edits: [edit] }),
+  ]
+  for (const command of commands) {
+    expect(() => inVersion(18, command)).toThrow('as soon as all replicas run the new version')
+    expect(JSON.stringify(inVersion(19, command))).toContain('"isDraft":true')
+  }
+})

@@ -10,6 +10,7 @@ import { commandsOf } from '../roles/cli/program.ts'
 import { type CliDefinition, type CliEnvironment, runCommandLine } from '../roles/cli/run.ts'
 import { createSellerClient, type SellerClient } from './api.ts'
 import { addWatchCommand } from './cli/changes.ts'
+import { addDraftCommands, addHolidayCommand } from './cli/items/drafts.ts'
 import { addEditCommand } from './cli/items/edit.ts'
 import { addExportCommand } from './cli/items/export.ts'
 import type { Context } from './cli/items/flags.ts'
@@ -55,6 +56,8 @@ function addCommands(program: Command, context: () => Context): void {
   addVariantCommand(program, context)
   addEditCommand(program, context)
   addStockCommands(program, context)
+  addDraftCommands(program, context)
+  addHolidayCommand(program, context)
   addImportCommand(program, context)
   addExportCommand(program, context)
   program.commandsGroup('Pictures:')

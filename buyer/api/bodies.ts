@@ -95,6 +95,9 @@ const cartProblem = z
     withdrawn: z.literal(true).optional().meta({
       description: 'With SOLD_OUT: the item was taken off sale. Remove its line to buy the rest.',
     }),
+    onHoliday: z.literal(true).optional().meta({
+      description: 'With SOLD_OUT: its seller is on holiday. Remove its line to buy the rest.',
+    }),
     renamed: z
       .literal(true)
       .optional()

@@ -172,7 +172,7 @@ export function printCart(context: Context, cart: CartBody): void {
     say(`To see the postage, say where it goes: ${asTyped(context, 'deliver')}`)
   }
   sayProblems(cart)
-  for (const { itemId } of cart.problems.filter(({ withdrawn }) => withdrawn)) {
+  for (const { itemId } of cart.problems.filter((one) => one.withdrawn || one.onHoliday)) {
     say(`To take it out: ${asTyped(context, `remove ${itemId}`)}`)
   }
   if (needsAccepting(cart)) {

@@ -8,6 +8,7 @@ import { examples, wholeNumber } from '../../roles/cli/program.ts'
 import type { BuyerClient } from '../api.ts'
 import { lookUpBoughtTogether } from './cart.ts'
 import { type MaxStaleFlag, maxStaleOption, readCatalogue } from './max-stale.ts'
+import { oneLine } from '../../platform/terminal/style.ts'
 
 type Context = CliContext<BuyerClient>
 
@@ -36,6 +37,7 @@ export function addCatalogCommands(program: Command, context: () => Context): vo
       const rating = await readCatalogue(flags, (options) =>
         context().client.sellerRating(seller, options),
       )
-      printResult(context(), rating, ratingText(rating))
+      const away = rating.holiday ? `\nOn holiday. ${oneLine(rating.holiday.note)}`.trimEnd() : ''
+      printResult(context(), rating, ratingText(rating) + away)
     })
 }

@@ -202,6 +202,9 @@ function requireBuyable(cart: CartBody, asks: boolean): void {
   if (asks && cart.problems.some(({ withdrawn }) => withdrawn)) {
     refuse('OUT_OF_STOCK', 'An item of the cart is no longer for sale.')
   }
+  if (asks && cart.problems.some(({ onHoliday }) => onHoliday)) {
+    refuse('OUT_OF_STOCK', 'A seller of the cart is on holiday.')
+  }
   if (cart.problems.some(({ renamed }) => renamed)) {
     refuse('PRICE_CHANGED', 'An item has changed since it went into the cart.')
   }

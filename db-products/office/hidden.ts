@@ -75,7 +75,7 @@ export async function asOffered(item: ItemRow, tables: Rows): Promise<ItemRow> {
  */
 export function asBuyersSee(item: ItemRow): ItemRow {
   if (item.hidden === null) return item
-  if (hasPage(item)) return { ...item, quantity: 0, hidden: null }
+  if (hasPage(item)) return { ...item, quantity: 0 }
   const bare = { keywords: [], details: item.details && {}, pictures: [], sku: null, listing: null }
   return { ...item, ...bare, quantity: 0, is_removed: true, hidden: null }
 }

@@ -4,6 +4,7 @@ import { expect, it } from 'vitest'
 import { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
 import { apply } from '../calls.fixture.ts'
 import { items } from '../items/tables.ts'
+import { sellers } from '../sellers/tables.ts'
 import { asMarked, markingsIn } from './hidden.ts'
 import { MARKED_AT_ONCE, markMoreItems } from './marking.ts'
 import { markings } from './tables.ts'
@@ -50,6 +51,17 @@ it('the last item cannot be reserved at once, although each step marks only some
   expect(tables.all(markings)).toEqual([])
 })
 
+it('the note of a holiday goes with its seller, and no later one is stored', async () => {
+  const tables = market()
+  const leave = () =>
+    apply({ type: 'setHoliday', sellerId: 2, holiday: { note: 'Ann' } }, tables, 1)
+  const notes = () => tables.all(sellers).flatMap(({ holiday }) => holiday ?? [])
+  expect([await leave(), notes()]).toEqual([{ ok: true, value: {} }, [{ note: 'Ann' }]])
+  await apply({ type: 'closeSeller', sellerId: 2 }, tables, 1)
+  await leave()
+  expect(notes()).toEqual([])
+})
+
 it('needs no SQL while there is nothing to mark', async () => {
   expect(await markMoreItems(new MemoryTables())).toBe('done')
 })
@@ -59,22 +71,34 @@ const serial = fc.constantFrom(1, 2, ITEMS / 2, ITEMS - 1, ITEMS)
 const action = fc.oneof(
   fc.record({ is: fc.constant('standing' as const), sellerId, isSuspended: fc.boolean() }),
   fc.record({ is: fc.constant('hiding' as const), serial, isHidden: fc.boolean() }),
+  fc.record({ is: fc.constant('holiday' as const), sellerId, isAway: fc.boolean() }),
+  fc.record({ is: fc.constant('draft' as const), serial, isDraft: fc.boolean() }),
   fc.record({ is: fc.constant('adding' as const), sellerId }),
   fc.record({ is: fc.constant('step' as const) }),
 )
 
 it('whatever happens between the steps, exactly the right items are hidden, and then marked', async () => {
   const property = fc.asyncProperty(
-    fc.array(action, { minLength: 8, maxLength: 12 }),
+    fc.array(action, { minLength: 12, maxLength: 16 }),
     async (actions) => {
       const tables = market()
       const suspended = new Map<number, boolean>()
       const hidden = new Map<number, boolean>()
+      const away = new Map<number, boolean>()
+      const drafts = new Map<number, boolean>()
       const wrong = async () => {
         const due = await markingsIn(tables)
         return tables.all(items).filter((item) => {
-          const bySeller = suspended.get(item.seller_id) ? 'seller' : undefined
-          return asMarked(item, due).hidden?.by !== (hidden.get(item.serial) ? 'item' : bySeller)
+          const { seller_id, serial } = item
+          const causes = {
+            item: hidden.get(serial),
+            seller: suspended.get(seller_id),
+            draft: drafts.get(serial),
+            holiday: away.get(seller_id),
+          }
+          const [first] = Object.entries(causes).find(([, applies]) => applies) ?? []
+          const mark = asMarked(item, due).hidden
+          return mark?.by !== first || Boolean(mark?.isDraft) !== Boolean(causes.draft)
         })
       }
       for (const [n, one] of actions.entries()) {
@@ -85,6 +109,15 @@ it('whatever happens between the steps, exactly the right items are hidden, and 
           hidden.set(one.serial, one.isHidden)
           const item = { category: 0, serial: one.serial }
           await apply({ type: 'setItemHidden', ...one, item, reason: 'A fake' }, tables, 1)
+        } else if (one.is === 'holiday') {
+          away.set(one.sellerId, one.isAway)
+          const holiday = one.isAway ? { note: '' } : undefined
+          await apply({ type: 'setHoliday', sellerId: one.sellerId, holiday }, tables, 1)
+        } else if (one.is === 'draft') {
+          drafts.set(one.serial, one.isDraft)
+          const edits = [{ item: { category: 0, serial: one.serial }, isDraft: one.isDraft }]
+          const editor = { sellerId: 2 - (one.serial % 2), picturesMaxBytes: 0 }
+          await apply({ type: 'editItems', ...editor, edits }, tables, 1)
         } else if (one.is === 'adding') await putUp(one.sellerId, tables)
         else await markMoreItems(tables)
         expect(await wrong()).toEqual([])

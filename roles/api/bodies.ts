@@ -157,6 +157,9 @@ export const item = z
     unreachable: z.literal(true).optional().meta({
       description: 'The partner cannot be reached. Until it is back, nobody can buy the item here.',
     }),
+    onHoliday: z.literal(true).optional().meta({
+      description: 'Its seller is on holiday. Buyers see it without units, and cannot buy it.',
+    }),
     name: z
       .string()
       .meta({ description: 'That of a variant ends with its options.', examples: ['Red shoe'] }),

@@ -26,6 +26,11 @@ const variantColumns: readonly ShownColumn<Variant>[] = [
   { title: 'units', value: ({ quantity }) => String(quantity), align: 'right' },
 ]
 
+const statusColumn: ShownColumn<Variant> = {
+  title: 'status',
+  value: ({ isDraft }) => (isDraft ? 'draft' : ''),
+}
+
 export async function printItem(context: CliContext, item: ItemBody): Promise<void> {
   const { variants = [] } = item
   for (const { id } of [...variants.toReversed(), item]) context.seen.add('item', id)
@@ -39,7 +44,9 @@ export async function printItem(context: CliContext, item: ItemBody): Promise<vo
 }
 
 export function variantsTable(variants: readonly Variant[], context: CliContext): string {
-  const columns = withDecimals(variantColumns, context.currencyDecimals)
+  const hasDrafts = variants.some(({ isDraft }) => isDraft)
+  const shown = hasDrafts ? [...variantColumns, statusColumn] : variantColumns
+  const columns = withDecimals(shown, context.currencyDecimals)
   return formatTable(variants, columns, { width: terminalWidth() })
 }
 
@@ -49,6 +56,8 @@ function fieldsOf(item: ItemBody, category: string, { role, currencyDecimals }: 
     item: item.id,
     name: item.name,
     ...(hidden && { hidden: hiddenText(hidden) }),
+    ...(item.isDraft && { status: 'draft' }),
+    ...(item.onHoliday && { status: 'the seller is on holiday' }),
     ...(options.length > 0 && { options: options.map(optionText) }),
     ...(role === 'buyer' && { seller: sellerText(item) }),
     category,

@@ -88,6 +88,7 @@ export function itemBody(item: Item__Output): ItemBody {
     // V8 sets the properties that follow a spread slowly, and a search makes many of these.
     ...(soldBy && { soldBy }),
     ...(item.isUnreachable && { unreachable: true }),
+    ...(item.hidden?.by === 'holiday' && { onHoliday: true }),
     ...(pictures.length > 0 && { picture: pictures[0], pictures }),
     ...detailsIn(item.details, ({ isPrivate }) => !isPrivate),
     ...(isVariant && {
@@ -103,7 +104,7 @@ function variantBody(variant: Variant__Output): NonNullable<ItemBody['variants']
   return { id, options, price: moneyOf(price), quantity, ...hiddenIn(variant) }
 }
 
-/** The products group tells it only to the seller and the office. A holiday is not per item. */
+/** The products group tells these only to the seller and the office. */
 export function hiddenIn({
   hidden,
 }: Pick<Item__Output, 'hidden'>): Pick<ItemBody, 'hidden' | 'isDraft'> {

@@ -15,6 +15,7 @@ import { payoutTests } from './money/payouts.ts'
 import { patientWith } from './patience.ts'
 import { accountRules } from './rules/accounts.ts'
 import { cartRules } from './rules/carts.ts'
+import { draftRules } from './rules/drafts.ts'
 import { findingRules } from './rules/finding.ts'
 import { itemRules, searchRules } from './rules/items.ts'
 import { keyRules } from './rules/keys.ts'
@@ -50,6 +51,7 @@ describe('the holder of an account', () => sessionRules(here))
 describe('items', () => itemRules(here))
 describe('an edit', () => editRules(here))
 describe('a listing', () => listingRules(here))
+describe('drafts and holidays', () => draftRules(here))
 describe('pictures', () => pictureRules(here))
 describe('metadata in pictures', () => metadataRules(here))
 describe('what is on the shelves', () => shelfRules(here))

@@ -21,6 +21,7 @@ import { shrink } from '../kit/shrink.ts'
 import { PictureInput } from './pictures.tsx'
 import { LatestSales } from './sales.tsx'
 import { changedItems, updates, noteItems, seller, session } from './seller.ts'
+import { HolidayButton } from './holiday.tsx'
 
 const availabilities = [
   ['all', 'All'],
@@ -37,6 +38,7 @@ export function ItemsPage() {
   return (
     <>
       <Heading title="Your items">
+        <HolidayButton />
         {isRestricted(session) ? (
           <WhyNot session={session} action="put up or change items" />
         ) : (

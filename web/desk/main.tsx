@@ -5,6 +5,7 @@ import { accountPages } from '../kit/account/pages.tsx'
 import { StandingBanner } from '../kit/account/standing.tsx'
 import { type SitePage, startSite } from '../kit/frame.tsx'
 import { LegalFooter, legalPage } from '../kit/legal/pages.tsx'
+import { HolidayBanner } from './holiday.tsx'
 import { ImportPage, useDroppedFiles } from './import/page.tsx'
 import { ItemsPage } from './items.tsx'
 import { laterPage } from './later.tsx'
@@ -69,6 +70,11 @@ startSite({
   name: 'Seller’s desk',
   pages,
   end: <HeaderEnd />,
-  banner: <StandingBanner session={session} />,
+  banner: (
+    <>
+      <StandingBanner session={session} />
+      <HolidayBanner />
+    </>
+  ),
   footer: <LegalFooter />,
 })

@@ -42,6 +42,8 @@ export function explain(error: unknown, now: Cart): string | undefined {
   if (error instanceof ApiProblem && isAboutCart(error)) {
     if (now.problems.some(({ withdrawn }) => withdrawn))
       return 'An item of your cart is no longer for sale. You were not charged.'
+    if (now.problems.some(({ onHoliday }) => onHoliday))
+      return 'A seller of your cart has just gone on holiday. You were not charged.'
     const changes = error.code === 'PRICE_CHANGED' ? changesIn(now) : undefined
     return `${changes ?? ofCart[error.code]} You were not charged.`
   }

@@ -13,7 +13,7 @@ import { counted, isolated } from '../kit/words.ts'
 import { buyer, session } from './buyer.ts'
 import { browse, useCatalog } from './catalog.ts'
 import { Tiles } from './items.tsx'
-import { Seller, sellerName, useSeller } from './seller.tsx'
+import { Holiday, Seller, sellerName, useSeller } from './seller.tsx'
 
 type SearchParams = Partial<
   Record<'q' | 'category' | 'condition' | 'min' | 'max' | 'seller' | 'sort', string>
@@ -124,6 +124,7 @@ export function SearchPage() {
           </Button>
         </Seller>
       )}
+      {seller.value?.holiday && <Holiday note={seller.value.holiday.note} />}
       <Filters params={params} query={query} change={change} />
       <Paged from={found} nextPage={nextPage}>
         {(items) => (

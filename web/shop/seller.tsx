@@ -2,6 +2,7 @@
 import { Handshake, Store } from 'lucide-preact'
 import type { ComponentChildren } from 'preact'
 import type { SellerRatingBody } from '../../buyer/api/bodies.ts'
+import { Notice } from '../kit/components.tsx'
 import { Loaded, type Loading } from '../kit/loading.tsx'
 import { shareUp } from '../kit/picture.tsx'
 import { counted } from '../kit/words.ts'
@@ -47,6 +48,17 @@ function Rating({ rating }: { readonly rating: SellerRatingBody }) {
         · {counted(itemsSold, 'unit')} sold
       </small>
     </div>
+  )
+}
+
+export function Holiday({ note }: { readonly note: string | undefined }) {
+  return (
+    <Notice tone="warning">
+      <p>
+        <strong>This shop is on holiday.</strong> You can buy from it when it is back.
+      </p>
+      {note && <p dir="auto">{note}</p>}
+    </Notice>
   )
 }
 

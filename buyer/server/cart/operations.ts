@@ -12,7 +12,7 @@ import type { BuyerOptions } from '../options.ts'
 import { changeCart } from './change.ts'
 import { addDeliveryOperations } from './delivery.ts'
 import { postageToRecord, readFacts } from './parcels.ts'
-import { cartBody, termsOf, unreachableMessage } from './view.ts'
+import { cartBody, holidayMessage, termsOf, unreachableMessage } from './view.ts'
 
 export function addCartOperations(api: Api, options: BuyerOptions): void {
   addShowCart(api, options)
@@ -46,6 +46,12 @@ function addAddToCart(api: Api, options: BuyerOptions): void {
       const added = { ...write, ...termsOf(item), quantity, available }
       const cart = await customers.addToCart(added, { deadline }).catch((error: unknown) => {
         const isShort = error instanceof AppError && error.code === 'OUT_OF_STOCK'
+        if (isShort && item.hidden?.by === 'holiday') {
+          throw new AppError('OUT_OF_STOCK', {
+            message: holidayMessage(item),
+            details: error.details,
+          })
+        }
         if (!isShort || !item.isUnreachable) throw error
         throw new AppError('PARTNER_UNAVAILABLE', { message: unreachableMessage(item) })
       })

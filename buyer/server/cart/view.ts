@@ -41,6 +41,10 @@ export function cartBody(
       const message = `${item.name} is no longer for sale.`
       return [{ itemId: line.itemId, code: 'SOLD_OUT', withdrawn: true, message }]
     }
+    if (item?.hidden?.by === 'holiday') {
+      const message = holidayMessage(item)
+      return [{ itemId: line.itemId, code: 'SOLD_OUT', onHoliday: true, message }]
+    }
     const isUnreachable = item?.isUnreachable ?? true
     return [
       ...problemsOf(lineBody(line, items), isUnreachable, currencyDecimals),
@@ -137,4 +141,8 @@ export function unreachableMessage({
 function priceMessage(line: CartLineBody, change: 'more' | 'less', decimals: number): string {
   const text = (money: Money): string => formatMoney(money, decimals)
   return `${line.name} now costs ${change}: ${text(line.currentPrice)} instead of ${text(line.price)}.`
+}
+
+export function holidayMessage({ name }: { readonly name: string }): string {
+  return `${name} cannot be bought while its seller is on holiday.`
 }

@@ -16,6 +16,7 @@ import { printResult, say } from '../../../roles/cli/output.ts'
 import { examples, wholeNumber } from '../../../roles/cli/program.ts'
 import type { BatchResult } from '../../api/bodies.ts'
 import type { ItemRequest } from '../../api.ts'
+import { awayText } from './drafts.ts'
 import { hasNoOptions } from './edit.ts'
 import {
   addDetailFlags,
@@ -37,6 +38,7 @@ type VariantFlags = DetailFlags & {
   readonly condition?: ItemBody['condition']
   readonly sku?: string
   readonly option?: readonly Choice[]
+  readonly draft?: boolean
 }
 
 type PutFlags = VariantFlags &
@@ -49,6 +51,10 @@ type PutFlags = VariantFlags &
 const aboutVariants = `
 With --option, each combination of values becomes an item of one listing. Each
 has the price, the tax rate and the quantity, and an SKU such as SHIRT-M-BLUE.`
+
+const draftHelp = 'keep it as a draft, which buyers cannot see'
+
+const stateOf = ({ isDraft }: ItemBody): string => (isDraft ? 'a draft' : 'for sale')
 
 const inheritedFrom = (item: Details): Details =>
   detailsIn(item, ({ isInherited }) => isInherited === true)
@@ -63,6 +69,7 @@ export function addPutCommand(program: Command, context: () => Context): void {
     .addOption(conditionFlag().default('new'))
     .option('--keyword <word...>', keywordsHelp, [])
     .option('--sku <sku>', skuHelp)
+    .option('--draft', draftHelp)
   addDetailFlags(command)
     .option('--picture <file...>', 'its pictures; large ones are made smaller')
     .addOption(optionFlag('as in Size=S,M,L; may be repeated'))
@@ -87,6 +94,7 @@ export function addVariantCommand(program: Command, context: () => Context): voi
     .option('--quantity <units>', 'number of units for sale', wholeNumber(0), 1)
     .addOption(conditionFlag())
     .option('--sku <sku>', skuHelp)
+    .option('--draft', `${draftHelp} (default: if the item is one)`)
   addDetailFlags(command, ownDetails)
     .addHelpText(
       'after',
@@ -108,13 +116,14 @@ async function put(name: string, flags: PutFlags, context: Context): Promise<voi
     condition: flags.condition,
     quantity: flags.quantity,
     ...(await detailsFrom(flags, context)),
+    ...(flags.draft && { isDraft: true }),
     ...(flags.option && { handle: newHandle(name) }),
   }
   const pictures = await readPictures(flags.picture ?? [])
   const { first, ids } = await putAll(requestsFor(variants, common, flags.sku), context)
   const item = await addPictures(first, pictures, context).catch((error: unknown) => {
     const next = asTyped(context, `add-picture ${first.id} FILE`)
-    say(`Item ${first.id} is for sale, but not with all pictures. To add one: ${next}`)
+    say(`Item ${first.id} is ${stateOf(first)}, but not with all pictures. To add one: ${next}`)
     throw error
   })
   await printNew(item, ids, context)
@@ -133,6 +142,7 @@ async function addVariants(itemId: string, flags: VariantFlags, context: Context
     quantity: flags.quantity,
     ...inheritedFrom(model),
     ...(await detailsFrom(flags, context)),
+    ...((flags.draft || model.isDraft) && { isDraft: true }),
     handle,
   }
   const variants = combinations(choicesOver(options, flags.option ?? []))
@@ -147,8 +157,8 @@ function requestsFor(
   sku: string | undefined,
 ): ItemRequest[] {
   if (variants.length > 1) refuseOwnDetails(common)
-  const { name, category, condition, price, quantity, handle } = common
-  const joining = { name, category, keywords: [], condition, price, quantity, handle }
+  const { name, category, condition, price, quantity, handle, isDraft } = common
+  const joining = { name, category, keywords: [], condition, price, quantity, handle, isDraft }
   const skus = sku ? skusOf(sku, variants) : []
   return variants.map((options, at) => ({
     ...(at === 0 ? common : { ...joining, ...inheritedFrom(common) }),
@@ -173,7 +183,9 @@ async function putAll([request, ...others]: readonly ItemRequest[], context: Con
   if (others.length === 0) return { first, ids: [first.id] }
   const results = await client.createItems(others).catch((error: unknown) => {
     const look = asTyped(context, `item ${first.id}`)
-    say(`Item ${first.id} is for sale, but its other variants may be missing. See: ${look}`)
+    say(
+      `Item ${first.id} is ${stateOf(first)}, but its other variants may be missing. See: ${look}`,
+    )
     throw error
   })
   const ids = [first.id, ...results.flatMap((one) => (one.status === 'created' ? one.id : []))]
@@ -198,13 +210,20 @@ function refusalOf(result: BatchResult, options: readonly Option[]): ApiProblem 
 
 /** As JSON, several variants are the first of them, with all of its listing in `variants`. */
 async function printNew(first: ItemBody, ids: readonly string[], context: Context): Promise<void> {
+  const remark = remarkOn(first, ids, context)
   if (ids.length === 1) {
-    const units = `${first.quantity} for sale at ${formatMoney(first.price, context.currencyDecimals)}`
-    return printResult(context, first, `Item ${first.id} (${first.name}): ${units}.`)
+    const price = formatMoney(first.price, context.currencyDecimals)
+    const units = `${first.quantity} ${first.isDraft ? 'in a draft' : 'for sale'} at ${price}`
+    return printResult(context, first, `Item ${first.id} (${first.name}): ${units}.${remark}`)
   }
   const { item } = await context.client.getItem(first.id)
   for (const id of ids.toReversed()) context.seen.add('item', id)
   const added = item.variants?.filter(({ id }) => ids.includes(id)) ?? []
   const title = `Put up ${ids.length} variants of ${item.listing?.name}.`
-  printResult(context, item, `${title}\n${variantsTable(added, context)}`)
+  printResult(context, item, `${title}\n${variantsTable(added, context)}${remark}`)
+}
+
+function remarkOn(first: ItemBody, ids: readonly string[], context: Context): string {
+  if (first.isDraft) return `\nTo put it on sale: ${asTyped(context, `publish ${ids.join(' ')}`)}`
+  return first.onHoliday ? `\n! ${awayText(context)}` : ''
 }

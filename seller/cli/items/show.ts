@@ -8,6 +8,7 @@ import { hiddenText, itemColumns } from '../../../roles/cli/items.ts'
 import { limitOption } from '../../../roles/cli/lists.ts'
 import { type PrintPage, pagePrinter, say, type ShownColumn } from '../../../roles/cli/output.ts'
 import { examples } from '../../../roles/cli/program.ts'
+import { awayText } from './drafts.ts'
 import type { Context } from './flags.ts'
 
 const skuColumn: ShownColumn<ItemBody> = {
@@ -48,7 +49,13 @@ export function addShowCommands(program: Command, context: () => Context): void 
 export const printItems: PrintPage<ItemBody> = (context, page, whenEmpty) => {
   const hasSkus = page.items.some(({ sku }) => sku !== undefined)
   pagePrinter(hasSkus ? [...itemColumns, skuColumn] : itemColumns)(context, page, whenEmpty)
-  if (!context.json) sayHidden(page.items)
+  if (context.json) return
+  sayHidden(page.items)
+  const drafts = page.items.flatMap(({ id, isDraft }) => (isDraft ? id : []))
+  if (drafts.length > 0) {
+    say(`! ${drafts.join(', ')} ${drafts.length === 1 ? 'is a draft' : 'are drafts'}`)
+  }
+  if (page.items.some(({ onHoliday }) => onHoliday)) say(`! ${awayText(context)}`)
 }
 
 /** Below the table, whose columns scripts rely on. Items with the same reason share a line. */

@@ -71,7 +71,8 @@ export function changeBody({ kind, op, key, data }: Omit<Change, 'position'>): C
   const pictures = shown.picture ? { pictures: [shown.picture] } : {}
   const known = kind === 'sale' ? { id: key, refunded: 0, returned: 0 } : pictures
   const hidden = mark && hiddenIn({ hidden: { reason: '', ...mark } })
-  return { kind, op, key, data: { ...known, ...shown, ...hidden } } as ChangeBody
+  const away = mark?.by === 'holiday' && { onHoliday: true }
+  return { kind, op, key, data: { ...known, ...shown, ...hidden, ...away } } as ChangeBody
 }
 
 async function write(response: Response, text: string): Promise<void> {

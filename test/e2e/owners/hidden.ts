@@ -40,6 +40,33 @@ export function hidingTests(three: () => Three): void {
     expect(await buyCart(buyer)).toMatchObject({ state: 'completed' })
   })
 
+  it("a partner's buyers buy no draft, and nothing during a holiday [I26, I27]", async () => {
+    const { sud, nord } = three()
+    const seller = nord.sellers[1]
+    const draft = await nord.offer({ isDraft: true }, 1)
+    const item = await nord.offer({}, 1)
+    const copy = await sud.find(item)
+    expect(await isFound(sud, draft)).toBe(false)
+    const buyer = await newBuyer(sud.report)
+    await buyer.addToCart(copy.id, 1)
+    const ways = [
+      [
+        () => seller.editItem(item.id, { isDraft: true }),
+        () => seller.editItem(item.id, { isDraft: false }),
+      ],
+      [() => seller.startHoliday(''), () => seller.endHoliday()],
+    ] as const
+    for (const [stop, resume] of ways) {
+      await stop()
+      // Whether or not the copy has followed by now.
+      await expect(buyCart(buyer)).rejects.toMatchObject({ code: 'OUT_OF_STOCK' })
+      await until(async () => !(await isFound(sud, item)), 'the copy is withdrawn')
+      await resume()
+      await sud.find(item)
+    }
+    expect(await buyCart(buyer)).toMatchObject({ state: 'completed' })
+  })
+
   it('the office finds the items and the orders of all groups, page by page [X3]', async () => {
     const { est } = three()
     const { products, withDeadline, hide } = operatorOf(est)

@@ -56,6 +56,25 @@ export function hidingRules(cluster: () => TestCluster): void {
     expect(heard.filter((op) => op === 'DELETE')).toHaveLength(1)
   })
 
+  it('a business finds and orders no draft, and nothing during a holiday [I26, I27]', async () => {
+    const partner = partnerAt(cluster())
+    const seller = await newSeller(cluster().report)
+    const { id } = (await seller.createItem({ ...lamp, isDraft: true })).item
+    const [productId, client] = [`item:${id}`, await partner.newClient()]
+    const tryIt = async () => [
+      (await partner.retrieve('Product', productId)) !== null,
+      await partner.create('Order', uniqueName('o'), lines({ [productId]: 1 }), client),
+    ]
+    expect(await tryIt()).toEqual([false, 404])
+
+    await seller.editItem(id, { isDraft: false })
+    const heard = await listenTo(cluster().report.brokers[0], productId)
+    expect(await tryIt()).toEqual([true, 0])
+    await seller.startHoliday('')
+    expect(await tryIt()).toEqual([false, 404])
+    await until(() => heard.includes('DELETE'), 'subscribers drop it')
+  })
+
   it('all items of a suspended seller are gone at once, however many they are [X4]', async () => {
     const { products, withDeadline, write, setStanding } = operatorOf(cluster())
     const { report } = cluster()

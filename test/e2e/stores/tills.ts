@@ -75,10 +75,11 @@ export function tillTests(town: () => Town): void {
     expect((await asSeller(`stores receipts ${id}`)).stdout).toMatch(/4 × Lamp +48.00 USD/)
   })
 
-  it('sells by an edited barcode, and takes units back offline [T16, T17]', async () => {
+  it('sells a draft by its new barcode on holiday, and takes units back [T16, T17, I27]', async () => {
     const { till, seller, id, itemId, books, stockShows } = await stockedTill()
     await stockShows(itemId)
-    await seller.editItem(itemId, { barcode: '036000291452' })
+    await seller.editItem(itemId, { barcode: '036000291452', isDraft: true })
+    await seller.startHoliday('')
     await stockShows('"barcode":"036000291452"')
     await till('offline')
     const sell = async (words: string) => JSON.parse((await till(`sell ${words} --json`)).stdout)

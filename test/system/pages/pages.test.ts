@@ -12,6 +12,7 @@ import { deskTests } from './desk.ts'
 import { deskMoneyTests } from './desk-money.ts'
 import { deskOrderTests } from './desk-orders.ts'
 import { failoverTests } from './failover.ts'
+import { holidayTests } from './holiday.ts'
 import { importTests } from './import.ts'
 import { listingTests } from './listings.ts'
 import { loadingTests } from './loading.ts'
@@ -41,6 +42,7 @@ describe('in a browser', needs(browser), () => {
   describe('the desk', () => deskTests(visit))
   describe('orders at the desk', () => deskOrderTests(visit))
   describe('listings', () => listingTests(visit))
+  describe('a holiday', () => holidayTests(visit))
   describe('the import', () => importTests(visit))
   describe('the account', () => accountTests(visit, () => mailbox))
   describe('the office', () => officeTests(visit, () => mailbox))

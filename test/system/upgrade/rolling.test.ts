@@ -20,6 +20,7 @@ import { patientWith } from '../../e2e/patience.ts'
 import { latestRelease, releases } from '../../releases.ts'
 import { type Installation, install } from './installation.ts'
 import { commandLineTests } from './older/command-lines.ts'
+import { expectDraftsToWait } from './older/drafts.ts'
 import { addOperator } from './older/office.ts'
 import { beginOrderTrial, keepRefunding, placeOrder } from './older/orders.ts'
 import { copiesMax, partnerTests } from './older/partner.ts'
@@ -60,9 +61,10 @@ async function upgradeWithOpenOrder({ cluster, restart, expectUpgrade }: Install
   const expectRefundsEndedOnce = await keepRefunding(cluster)
   await expectUpgrade(async () => {
     // Out of turn, as after a crash: a process returns with the new version.
-    for (const only of ['buyer-0', 'customers-0', 'products-0']) await restart(only)
+    for (const only of ['buyer-0', 'seller-0', 'customers-0', 'products-0']) await restart(only)
     await order.expectShipmentAndCancellation()
     await operator.expectLoginWithoutCodes()
+    await expectDraftsToWait(cluster)
     await expectChangeToBeRefused(cluster)
     await restart('customers-1')
     await expectChangeToBeRefused(cluster)

@@ -73,7 +73,9 @@ export function Unhide({ item, variants }: Props) {
             const request = { note: text('note'), wholeListing: text('wholeListing') !== '' }
             const { items } = await office.unhideItem(item.id, request)
             const isStillHidden = items.some(({ hidden }) => hidden !== undefined)
-            return `${subjectOf(item, items)} ${isStillHidden ? 'now hidden only with the seller' : 'back in the shop'}.`
+            const isKeptBack = items.some(({ isDraft, onHoliday }) => isDraft || onHoliday)
+            const free = isKeptBack ? 'no longer hidden' : 'back in the shop'
+            return `${subjectOf(item, items)} ${isStillHidden ? 'now hidden only with the seller' : free}.`
           }}
         >
           <p>It comes back as it was.</p>

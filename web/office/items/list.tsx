@@ -70,6 +70,7 @@ export function itemRow(item: ManagedItemBody) {
       end={
         <>
           {item.isRemoved && <Badge>Removed</Badge>}
+          {item.isDraft && <Badge>Draft</Badge>}
           {hidden && (
             <Badge tone="bad">{hidden.by === 'item' ? 'Hidden' : 'Hidden with its seller'}</Badge>
           )}

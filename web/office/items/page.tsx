@@ -30,7 +30,7 @@ function Item({ item, variants, reports }: ItemDetailBody) {
     <>
       <Heading title={isolated(name)}>
         <div class="row">
-          {site.shopUrl && !hidden && !isRemoved && (
+          {site.shopUrl && !hidden && !isRemoved && !item.isDraft && (
             <Outside href={`${site.shopUrl}/items/${id}`}>In the shop</Outside>
           )}
           <Unhide {...{ item, variants }} />
@@ -38,6 +38,8 @@ function Item({ item, variants, reports }: ItemDetailBody) {
         </div>
       </Heading>
       {isRemoved && <Notice tone="plain">Its seller has removed this item.</Notice>}
+      {item.isDraft && <Notice tone="plain">This is a draft. Buyers cannot see it.</Notice>}
+      {item.onHoliday && <Notice tone="plain">Its seller is on holiday.</Notice>}
       {hidden && (
         <Notice tone="warning">
           {hidden.by === 'item'

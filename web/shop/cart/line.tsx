@@ -29,6 +29,14 @@ export function acceptText({ problems }: CartBody): string {
   return changes.length > 1 ? `Accept all ${counted(changes.length, what)}` : `Accept the ${what}`
 }
 
+function soldOutText({ problems }: CartBody, itemId: string): string {
+  const problem = problems.find((one) => one.itemId === itemId && one.code === 'SOLD_OUT')
+  if (problem?.onHoliday) return 'Its seller is on holiday. You can buy this when they are back.'
+  return problem?.withdrawn
+    ? 'This is no longer for sale.'
+    : 'This has sold out since you added it.'
+}
+
 export function CartLine({
   seen,
   line,
@@ -44,10 +52,7 @@ export function CartLine({
   const takeOut = { way: 'Take it out', solve: remove }
   const isWithdrawn = seen.problems.some((one) => one.itemId === itemId && one.withdrawn)
   const explanations: Partial<Record<CartProblemCode, typeof takeOut & { text: string }>> = {
-    SOLD_OUT: {
-      text: isWithdrawn ? 'This is no longer for sale.' : 'This has sold out since you added it.',
-      ...takeOut,
-    },
+    SOLD_OUT: { text: soldOutText(seen, itemId), ...takeOut },
     UNREACHABLE: {
       text: line.soldBy
         ? `${line.soldBy} sells this, and cannot be reached right now.`

@@ -12,7 +12,7 @@ import { browse, findItem, rememberItem, useCatalog } from '../catalog.ts'
 import { PublicShippingLine } from '../delivery/shipping.tsx'
 import { BoughtTogether, fewUnits, Price, Shelf, Tiles } from '../items.tsx'
 import { listingKey, offeredAmong } from '../listings.ts'
-import { Partner, Seller, useSeller } from '../seller.tsx'
+import { Holiday, Partner, Seller, useSeller } from '../seller.tsx'
 import { AddToCart, ChooseFirst } from './add-to-cart.tsx'
 import { chosenVariant, variantsWith } from './choice.ts'
 import { Gallery } from './gallery.tsx'
@@ -68,11 +68,15 @@ function Offer({ id, item, reload }: Props & { readonly id: string; reload(): vo
         <div class="row" aria-live="polite">
           <Price price={item.price} offered={offered} />
           {isLoaded && <Badge>{item.condition === 'new' ? 'New' : 'Used'}</Badge>}
-          {chosen && (chosen.quantity === 0 || !item.unreachable) && <Stock {...chosen} />}
+          {chosen && !item.onHoliday && (chosen.quantity === 0 || !item.unreachable) && (
+            <Stock {...chosen} />
+          )}
           {isLoaded && <Votes {...item.feedback} />}
         </div>
-        {picking && <Picker picking={picking} />}
-        {item.unreachable ? (
+        {picking && !item.onHoliday && <Picker picking={picking} />}
+        {item.onHoliday ? (
+          <AwaySeller id={item.sellerId} />
+        ) : item.unreachable ? (
           <Notice tone="warning">
             {item.soldBy} cannot be reached right now. You can buy this when it is back.
           </Notice>
@@ -101,6 +105,10 @@ function Offer({ id, item, reload }: Props & { readonly id: string; reload(): vo
       </div>
     </article>
   )
+}
+
+function AwaySeller({ id }: { readonly id: number }) {
+  return <Holiday note={useSeller(id).value?.holiday?.note} />
 }
 
 function Stock({ quantity }: Pick<ItemBody, 'quantity'>) {
