@@ -27,6 +27,7 @@ describe('the price', () => {
   it.each([
     ['Unit price,Retail price', '4,9', ['Retail price', 'Unit price']],
     ['Unit price,RRP', '9,20', ['Unit price', 'RRP']],
+    ['Unit price,Sells for', '4,9', ['Sells for', 'Unit price']],
     ['Price,Web price', '9,8', ['Price', 'Web price']],
     ['Price,Sale price', '9,20', ['Price', 'Sale price']],
     ['Price,Price incl. VAT', '9,11', ['Price', 'Price incl. VAT']],
@@ -112,6 +113,7 @@ describe('the stock', () => {
 
   it.each([
     ['Shelf stock', ['4', '0'], ['Shelf stock']],
+    ['No. in stock', ['4', '0'], ['No. in stock']],
     ['Units left', ['4', '0'], ['Units left']],
     ['Availability', ['4', '0'], ['Availability']],
     ['Quantity,Closing balance', [',4', ',0'], ['Closing balance']],

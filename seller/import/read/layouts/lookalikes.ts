@@ -1,8 +1,8 @@
-/** The words by which a column looks like a price, stock or a status, whether or not its name is known. */
+/** The words by which a column of any name looks like a price, stock or a status. */
 import { wordPattern, wordsOf } from '../values/words.ts'
 
 const price = wordPattern(`*price*, *preis*, prix, precio*, prezz*, *prijs, preco*, tarif*, pvp, vk,
-  retail, ttc, msrp, rrp, srp, mrp, uvp`)
+  retail, sell$, selling$, sells? (for|at), ttc, msrp, rrp, srp, mrp, uvp`)
 
 /** The first that fits counts. */
 const priceKinds = [
@@ -54,18 +54,20 @@ const status =
 
 export const looksLikeStatus = (name: string): boolean => status.test(wordsOf(name))
 
-const stock = wordPattern(`*stock, stocks, qty*, quant*, invent*, on hand, onhand, avail*, soh, qoh,
-  *bestand*, lager*, *menge, anzahl, stuckzahl, vorrat*, verfugbar*, qte, cant, cantidad*,
-  existencia*, disponi*, qta, giacenz*, magazzino, scort*, *voorraad, aantal, estoque, qtd*`)
+const stock = wordPattern(`*stock*, inv, on shelf, how many, qty*, quant*, invent*, on hand,
+  onhand, avail*, soh, qoh, *bestand*, lager*, *menge, anzahl, stuckzahl, vorrat*, verfugbar*,
+  qte, cant, cantidad*, existencia*, disponi*, qta, giacenz*, magazzino, scort*, *voorraad,
+  aantal, estoque, qtd*`)
 /** Beside a column of stock, these mean something else. */
 const perhapsStock = wordPattern(`units, pieces, pcs, counted, physical count, balance, remaining,
   left, copies, amount, warehouse, store, shop, stuck, stk, nombre, unidades, pezzi, stuks`)
-const noStock = wordPattern(`min*, max*, low, reorder*, restock, safety, alert*, alerte, threshold,
-  target, optim*, ideal, par, per, pack*, case, box, carton, sold, order*, incoming, reserved,
-  committed, equivalent, net, photo, image, forecast*, virtual, initial, opening, included, composite, value, cost*, *price*, tax*,
-  vat, discount*, id, code, no, number, date, days, from, track*, manage*, policy, location, bin,
-  melde*, gering*, verkauft*, bestell*, progn*, *wert, faible, seuil, prevu*, baj*, bassa, baix*,
-  lage, previst*, vend*, componente, valor*, valeur`)
+const noStock = wordPattern(`min*, max*, low, reorder*, restock, safety, alert*, alerte,
+  threshold, target, optim*, ideal, par, per, pack*, case, box, carton, sold, order*, incoming,
+  reserved, committed, equivalent, net, photo, image, forecast*, virtual, initial, opening,
+  included, composite, value, cost*, *price*, tax*, vat, discount*, stockable, stockist*, id$,
+  code$, no$, number$, date, days, from, track*, manage*, policy, location, bin, melde*, gering*,
+  verkauft*, bestell*, progn*, *wert, faible, seuil, prevu*, baj*, bassa, baix*, lage, previst*,
+  vend*, componente, valor*, valeur`)
 /** What else has small whole numbers. */
 const otherNumber = wordPattern(`nr, n, num*, *nummer, pos*, ref*, cod*, *jahr, annee, ano, anno,
   jaar, *gewicht, poids, peso, mwst, steuer*, tva, iva, btw, rabatt, remise, descuento, sconto,

@@ -39,7 +39,7 @@ export const tableLayout: Layout = {
     price: names(`price, regular price, unit price, retail price, selling price, list price,
       item price, product price, price each, price per unit, sales price, gross price, retail,
       sale price, price gross, price incl tax, price incl vat, price inc vat, default price,
-      variant price, new price`),
+      variant price, sell price, new price`),
     'price in cents': names('price in cents, price cents'),
     'regular price': names('regular price, compare at price'),
     quantity: names(`quantity, qty, stock, stock quantity, stock qty, stock level, stock on hand,

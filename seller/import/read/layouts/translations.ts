@@ -82,6 +82,7 @@ export const translations: Readonly<Record<string, string>> = {
   published: 'veröffentlicht, publié, publicado, pubblicato, gepubliceerd',
   visible: 'sichtbar, visibile, zichtbaar, visível',
   archived: 'archiviert, archivé, archivado, archiviato, gearchiveerd, arquivado',
+  discontinued: 'auslaufartikel, descatalogado, descontinuado',
   draft: 'entwurf, brouillon, borrador, bozza, concept, rascunho',
   'available for sale': 'disponibles para la venta, kann verkauft werden, peut être vendu',
   'visibility in catalog': `sichtbarkeit im katalog, katalogsichtbarkeit,

@@ -16,7 +16,7 @@ export function wordsOf(text: string): string {
     .trim()
 }
 
-/** Finds one of these words in what `wordsOf` gives. `*` stands for any letters. */
+/** Finds one of these words in what `wordsOf` gives. `*` stands for any letters, and `$` for the end. */
 export function wordPattern(words: string): RegExp {
   return new RegExp(`\\b(${listOf(words).join('|').replaceAll('*', '[a-z]*')})\\d*\\b`)
 }
