@@ -1,4 +1,4 @@
-/** Recognises variants that are different amounts of a thing. One price cannot be right for them. */
+/** Judges whether one price can be right for all variants. For different amounts, it cannot. */
 import { groupBy } from '../../../../common/group-by.ts'
 import type { Variant } from '../listings/product.ts'
 import { wordPattern, wordsOf } from '../values/words.ts'
@@ -21,21 +21,46 @@ const worn = wordPattern(`*shirt*, tee*, top, hoodie*, sweat*, jumper*, dress*, 
   trousers, shorts, leggings, jacket*, coat*, apron*, sock*, hat, cap, glove*, shoe*, slipper*,
   ring, rings, unisex, cloth*, pullover, kleid, robe, camis*, vestido`)
 
-export function differInAmount(variants: readonly Variant[], listing: string): boolean {
+const looks =
+  wordPattern(`colo*, *farbe, couleur, kleur, cor, shade, pattern, design, motif, muster,
+  scent, fragrance, duft, flavo*`)
+const sizeNames = wordPattern('size*, *grosse, taille, pointure, tall*, taglia, maat, tamanho')
+/** Candles come in S, M and L, too. */
+const isSizeOfClothes = (value: string): boolean =>
+  /^\d?x+[sl]$/i.test(value) || ages.test(wordsOf(value))
+
+/** The options that tell the variants apart, each with its values. */
+function choicesOf(variants: readonly Variant[]): [name: string, values: string[]][] {
   const options = groupBy(
     variants.flatMap((variant) => variant.options),
     ({ name }) => name,
   )
-  return [...options].some(([name, all]) => {
+  return [...options].flatMap(([name, all]) => {
     const values = [...new Set(all.map(({ value }) => value))]
-    if (values.length < 2) return false
-    if (amountNames.test(wordsOf(name))) return true
+    return values.length < 2 ? [] : [[name, values]]
+  })
+}
+
+/** Colours and the sizes of clothes usually cost the same. Brass and gold do not. */
+export function differOnlyInLook(variants: readonly Variant[], listing: string): boolean {
+  return choicesOf(variants).every(([name, values]) => {
+    if (looks.test(wordsOf(name))) return true
+    const isWorn = worn.test(wordsOf(`${listing} ${name}`))
+    return sizeNames.test(wordsOf(name)) && (isWorn || values.some(isSizeOfClothes))
+  })
+}
+
+export function differInAmount(variants: readonly Variant[], listing: string): boolean {
+  return choicesOf(variants).some(([name, values]) => {
+    if (isAmountName(name)) return true
     if (worn.test(wordsOf(`${listing} ${name}`))) return values.some(namesAmount)
     const numbers = values.map(Number)
     const areCounts = Math.max(...numbers) >= 3 * Math.min(...numbers)
     return areCounts || values.some((one) => isAmount(one) || sizes.test(wordsOf(one)))
   })
 }
+
+export const isAmountName = (name: string): boolean => amountNames.test(wordsOf(name))
 
 const namesAmount = (value: string): boolean => amountValues.test(wordsOf(value))
 

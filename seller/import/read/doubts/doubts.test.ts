@@ -84,6 +84,9 @@ describe('the price', () => {
     ['Candle', 'Size', 'Small,Large', 'price'],
     ['Card', 'Quantity', '10,20', 'price'],
     ['Kerze', 'Auswahl', '1,4,8', 'price'],
+    ['Ring', 'Material', 'Brass,Gold', 'price'],
+    ['Vase', 'Size', 'S,M,L', 'price'],
+    ['Kimono', 'Size', 'S,M,XL', ''],
     ['Linen Shirt', 'Size', 'Small,Large', ''],
     ['Romper', 'Size', '3 months,12 months', ''],
     ['Mug', 'Colour', 'Red,Blue', ''],
@@ -92,6 +95,17 @@ describe('the price', () => {
     const file = await read(lines(head, `${title},8,${option},"${values}"`))
     expect(new Set(doubted(file))).toEqual(new Set([doubt]))
   })
+})
+
+it.each([
+  ['Name,Price,Unit', 'Cheese,24,kg', 'price'],
+  ['Name,Price,Unit,Weight', 'Rice,3,per kg,5', 'price'],
+  ['Name,Price,Unit,Weight', 'Rice,15,kg,5', ''],
+  ['Name,Price,Unit', 'Tea,6,100 g', ''],
+  ['Name,Price,Stock,Status', 'Jug,19,2,Coming soon', 'quantity'],
+  ['Name,Price,Availability', 'Jug,19,Ask us', 'quantity'],
+])('under %s, the row %s has the doubts "%s"', async (head, row, doubts) => {
+  expect(doubted(await read(lines(head, row)))).toEqual([doubts])
 })
 
 describe('the stock', () => {

@@ -54,7 +54,7 @@ export const tableLayout: Layout = {
       subtract`),
     oversold: names(`backorders allowed, backorders, allow backorders, allow backorder,
       continue selling when out of stock`),
-    unit: names('sold by weight, unit, unity, unit of measure, uom, per'),
+    unit: names('sold by weight, unit, custom unit, unity, unit of measure, uom, per'),
     category: names(`category, categories, category name, product category, item category,
       product type, department, collection, type`),
     keywords: names('keywords, keyword, tags, tag, product tags, search terms, labels'),

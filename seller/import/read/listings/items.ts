@@ -110,7 +110,7 @@ function itemsOfProduct(product: Product, context: Context): CatalogueItem[] {
 function variantsForSale(product: Product, { table, report, offers }: Context): ForSale[] {
   const { head, variants } = product
   const name = table.cell(head, 'name')
-  const ofParent = variants[0]?.row === head ? undefined : whyLeftOut(head, head, table, report)
+  const ofParent = variants[0]?.row === head ? undefined : whyLeftOut(head, head, table)
   if (ofParent !== undefined) report.leaveOut(head.line, ofParent, name)
   const forSale: ForSale[] = []
   const lines = new Map<string, number>()
@@ -123,7 +123,7 @@ function variantsForSale(product: Product, { table, report, offers }: Context): 
       failed = row
       continue
     }
-    const reason = ofParent ?? whyLeftOut(row, head, table, report)
+    const reason = ofParent ?? whyLeftOut(row, head, table)
     if (reason !== undefined) report.leaveOut(row.line, reason, table.cell(row, 'name') || name)
     const read = (tell: Tell): Offer => {
       if (cleanLine(name, 'name', () => undefined) === '') throw noName(table.cell(head, 'handle'))
@@ -158,7 +158,7 @@ function ownStatus(row: Row, table: Table): Pick<CatalogueItem, 'isDraft'> {
   return cell === '' ? {} : { isDraft: statusOf(cell) !== 'for sale' }
 }
 
-function whyLeftOut(row: Row, head: Row, table: Table, report: Report): string | undefined {
+function whyLeftOut(row: Row, head: Row, table: Table): string | undefined {
   if (table.isOwn) return undefined
   for (const slot of table.slots('status')) {
     const cell = cellAt(row, slot) || cellAt(head, slot)
@@ -168,7 +168,8 @@ function whyLeftOut(row: Row, head: Row, table: Table, report: Report): string |
       return `${excerpt(slot.name.replace(/^\*|\s*\(.*/gs, ''))} is "${excerpt(cell)}"`
     }
     if (status === undefined) {
-      report.tellAbout(row.line)('decide', 'status', 'unknown status, taken as for sale', cell)
+      const message = `its status in "${excerpt(slot.name)}" may mean that it is not for sale. Publish it, or ignore the column`
+      table.doubt(row, { field: 'quantity', message })
     }
   }
   return undefined

@@ -1,6 +1,6 @@
 /** Reads the price of a variant, and says when the file leaves it unclear. */
 import type { DecimalMark, Field, ReadOptions } from '../catalogue.ts'
-import { differInAmount } from '../doubts/amounts.ts'
+import { differInAmount, differOnlyInLook, isAmountName } from '../doubts/amounts.ts'
 import { yes } from '../layouts/layout.ts'
 import { priceKindOf } from '../layouts/lookalikes.ts'
 import { excerpt, RefusedRow, type Tell } from '../report.ts'
@@ -96,16 +96,25 @@ export function doubtPrices(table: Table, product: Product, tell: Tell): void {
     doubt(
       'the file has one price for variants of different amounts or sizes. Set the price of each',
     )
+  } else if (isOneRow(variants) && !differOnlyInLook(variants, table.cell(head, 'name'))) {
+    doubt('the file has one price for all variants, but some may cost more. Set the price of each')
   } else if (isOneRow(variants)) {
     const message = 'the file has one price for all variants. Check whether some cost more'
     tell('decide', 'price', message, table.cell(head, 'name'))
   }
   if (!table.has('unit')) return
   for (const { row } of variants) {
-    const unit = table.cell(row, 'unit')
-    const isPerUnit = priceKindOf(table.filled(row, 'price')?.name ?? '') === 'unit'
-    if (!yes.test(unit) && !(isPerUnit && isMeasure(unit))) continue
+    if (!isPricedByMeasure(table, row)) continue
     const message = 'the price is for a weight or measure. Set the price of one item'
     table.doubt(row, { field: 'price', message })
   }
+}
+
+function isPricedByMeasure(table: Table, row: Row): boolean {
+  const unit = table.cell(row, 'unit')
+  if (!isMeasure(unit)) return yes.test(unit)
+  const isUnitPrice = priceKindOf(table.filled(row, 'price')?.name ?? '') === 'unit'
+  if (isUnitPrice || /^(\/|(per|pro|je|par|por|al) )/i.test(unit)) return true
+  // `500 g` is the size of a pack, and `g` beside a column of weights is their unit.
+  return !/\d/.test(unit) && !table.header.unread.some(({ name }) => isAmountName(name))
 }

@@ -32,7 +32,8 @@ export function quantityOf(
     tell('decide', 'quantity', `${cause}, but here ${effect}. Enter a quantity`, name)
   }
   if (quantity === undefined && availability !== '' && isInStock(availability) === undefined) {
-    tell('decide', 'quantity', 'unknown availability, taken as in stock', availability)
+    const message = 'it has no quantity, and its availability is unclear. Enter a quantity'
+    table.doubt(row, { field: 'quantity', message })
   }
   if (quantity === undefined && table.has('quantity')) tell('default', 'quantity', 'no quantity')
   return quantity
