@@ -18,7 +18,7 @@ const risks: Readonly<Record<SetupStep, string>> = {
 }
 
 /** Undefined until it is loaded. */
-function useSetup(): SetupBody | undefined {
+export function useSetup(): SetupBody | undefined {
   return useLoad('', () => session.call(seller.setup)).value
 }
 
@@ -55,4 +55,10 @@ export function setupText({ missing, isRequired }: SetupBody): string {
   if (missing.length === 0) return 'The marketplace keeps your money until you say where it goes.'
   if (isRequired) return `Your items are not on sale until you have ${setupWords(missing)}.`
   return `So far, ${listed(missing.map((step) => risks[step]))}.`
+}
+
+/** Stands beside a "Publish" that is off. The notice may be a screen away. */
+export function WhyHeldBack({ setup }: { readonly setup: SetupBody | undefined }) {
+  if (!setup || !isHeldBack(setup)) return null
+  return <small class="muted">You can publish once you have {setupWords(setup.missing)}.</small>
 }

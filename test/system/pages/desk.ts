@@ -44,11 +44,11 @@ export function deskTests(visit: () => Visit): void {
     await desk
       .getByLabel('Add pictures')
       .setInputFiles({ name: 'rug.jpg', mimeType: 'image/jpeg', buffer })
-    await press(desk, 'Put it up')
+    await press(desk, 'Publish')
     await see(desk, 'Each one must be 1 to 40 characters')
     await look(desk, 'desk-new-item')
     await desk.getByLabel('Keywords').fill('rug, pure wool')
-    await press(desk, 'Put it up')
+    await press(desk, 'Publish')
     await see(desk, 'is put up')
 
     const shop = await windows.open(cluster.report.buyers[1] ?? '')

@@ -121,7 +121,7 @@ export function failoverTests(visit: () => Visit): void {
       await page.getByLabel('Name').fill('Zither')
       await page.getByLabel('Price').fill('77')
       await page.getByLabel('Category').selectOption('Vintage')
-      await press(page, 'Put it up')
+      await press(page, 'Publish')
       await see(page, 'is put up')
       const buyer = await newBuyer(cluster.report)
       const [item] = (await buyer.search({ keywords: ['zither'] })).items

@@ -6,6 +6,7 @@ import { lamp, usd } from '../../../demo/people.ts'
 import { newSeller } from '../../e2e/people.ts'
 import { putUp } from '../../e2e/rules/asking.ts'
 import { createAccount, follow, logIn, look, password, press, see, type Visit } from './browser.ts'
+import { officeClient } from './office-steps.ts'
 import { checkOut, newUsername } from './shopping.ts'
 
 /** Of one colour, so that the order of several can be told. */
@@ -74,12 +75,14 @@ export function listingTests(visit: () => Visit): void {
       await fill(page, `Values of option ${place + 1}`, values)
     }
     await page.getByRole('checkbox', { name: 'S / Sand' }).uncheck()
-    await fill(page, /^Price .* of .M \/ Navy/, '64.50')
+    await fill(page, /^Price .* of .M \/ Navy/, '€64,5')
+    await see(page, 'This is in EUR. Write the amount in USD.')
+    await fill(page, /^Price .* of .M \/ Navy/, '$64,5')
     await fill(page, /^Units of .M \/ Navy/, '7')
     await fill(page, /^Tax rate of .S \/ Navy/, '0')
     await fill(page, /^Barcode of .M \/ Navy/, '4006381333931')
     await fill(page, /^SKU of .M \/ Sand/, 'TAKEN')
-    await press(page, 'Put it up')
+    await press(page, 'Publish')
     await see(page, `Item ${other.id} has this SKU.`)
     await look(page, 'desk-new-listing')
     expect((await client.listItems()).items).toHaveLength(1)
@@ -88,7 +91,7 @@ export function listingTests(visit: () => Visit): void {
     const loseAnswer = async (route: Route) =>
       route.fulfill({ response: await route.fetch(), status: 500, json: { code: 'INTERNAL' } })
     await page.route('**/v1/items/*/pictures', loseAnswer)
-    await press(page, 'Put it up')
+    await press(page, 'Publish')
     await see(page, 'It is safe to try again')
     await page.unrouteAll()
     await press(page, 'Try again')
@@ -151,13 +154,59 @@ export function listingTests(visit: () => Visit): void {
     await fill(page, 'The new one is', 'Long')
     await fill(page, 'Price (USD)', '30')
     await look(page, 'desk-new-variant')
-    await press(page, 'Add it')
+    await press(page, 'Publish')
     await see(page, 'Shared by all 2 variants')
     await look(page, 'desk-edit')
     expect(await stored()).toMatchObject({
       name: 'Wool Scarf, Short',
       variants: [{ id }, { options: [{ name: 'Length', value: 'Long' }], price: usd(3_000) }],
     })
+  })
+
+  it('a draft asks about its price, is published, and is taken off sale again', async () => {
+    const { page, client } = await openDesk('/items/new')
+    await see(page, 'you ship anywhere for free and your receipts have no legal details')
+    await fill(page, 'Name', 'Walnut Desk')
+    await page.getByLabel('Category').selectOption('Other')
+    await fill(page, 'Price (USD)', '1,299')
+    await press(page, 'Save as draft')
+    await see(page, 'Please correct the marked fields.')
+    await see(page, '$1.30 (rounded)')
+    await look(page, 'desk-new-ambiguous')
+    await press(page, '$1,299.00')
+    await press(page, 'Save as draft')
+    await see(page, 'is saved as a draft')
+    const [first] = (await client.listCatalogue()).items
+    expect(first).toMatchObject({ isDraft: true, price: usd(129_900) })
+
+    const id = first?.id ?? ''
+    const stored = async () => (await client.getItem(id)).item
+    const status = () => page.locator('.item-status').allTextContents()
+    await page.goto(new URL(`/items/${id}`, page.url()).href)
+    await fill(page, 'Price (USD)', '1.199,50')
+    await page.getByLabel('Price (USD)').press('Enter')
+    await see(page, 'Your changes are saved.')
+    expect(await stored()).toMatchObject({ isDraft: true, price: usd(119_950) })
+    await fill(page, 'Units', '2')
+    await press(page, 'Publish')
+    await expect.poll(status).toEqual(['On sale'])
+    expect(await stored()).toMatchObject({ quantity: 2 })
+
+    await press(page, 'Add a variant')
+    await fill(page, 'They differ in', 'Width')
+    await fill(page, 'This item is', 'Narrow')
+    await fill(page, 'The new one is', 'Wide')
+    await press(page, 'Save as draft')
+    await expect.poll(status).toEqual(['On sale', 'On sale', 'Draft'])
+    await look(page, 'desk-edit-drafts')
+    await press(page, 'Take off sale')
+    await expect.poll(status).toEqual(['Draft', 'Draft', 'Draft'])
+
+    await (await officeClient(visit())).hideItem(id, { reason: 'It is veneer.' })
+    await page.reload()
+    await page.getByRole('button', { name: 'Publish', exact: true, disabled: true }).waitFor()
+    await press(page, 'Publish all')
+    await expect.poll(status).toEqual(['HiddenDraft', 'HiddenDraft', 'On sale'])
   })
 
   it('a buyer picks a variant, accepts its new name and price, and buys it', async () => {

@@ -18,6 +18,7 @@ import {
   listed,
 } from '../../kit/words.ts'
 import { seller, session } from '../seller.ts'
+import { isHeldBack, SetupNotice, useSetup, WhyHeldBack } from '../setup.tsx'
 import { editProblems, refuse } from './check.ts'
 import { changedFields, type Draft, draftOf, editBetween, rebased, requestOf } from './draft.ts'
 import {
@@ -31,6 +32,7 @@ import {
 import { HiddenNotice } from './hidden.tsx'
 import { PictureList, usePictureFiles } from './picture-list.tsx'
 import { save } from './save.ts'
+import { Status, usePublishing } from './status.tsx'
 import { Variants } from './variants.tsx'
 
 const load = (id: string): Promise<ItemVersion> => session.call(() => seller.getItem(id))
@@ -60,11 +62,15 @@ function useEditing(first: ItemVersion) {
     setState((state) => ({ seen: now, draft: rebased(state.draft, saved ?? before, stored) }))
     return stored
   }
-  async function submit(): Promise<void> {
+  async function submit({ publishes }: { readonly publishes: boolean }): Promise<void> {
     const { quantity } = requestOf(draft, settings)
     refuse(editProblems({ ...editBetween(before, draft, settings), quantity }))
     try {
-      await session.require(() => save(seller, seen, draft, settings))
+      await session.require(async () => {
+        const { item, etag } = await save(seller, seen, draft, settings)
+        // Last, so that buyers never see the former price, or half of the changes.
+        if (publishes) await seller.editItem(item.id, { isDraft: false }, { ifMatch: etag })
+      })
     } catch (error) {
       if (isUndecided(error)) throw error
       // A part may be saved. The next attempt begins with what the item is now.
@@ -72,12 +78,18 @@ function useEditing(first: ItemVersion) {
       throw hasCode(error, 'VERSION_MISMATCH') ? new Error(conflictText(before, now)) : error
     }
     await refresh(draft)
-    toast('Your changes are saved.')
+    toast(publishes ? 'It is published.' : 'Your changes are saved.')
+  }
+  /** It cannot wait for a form that is right. What is typed stays, and is not saved. */
+  async function takeOffSale(): Promise<void> {
+    await session.require(() => seller.editItem(seen.item.id, { isDraft: true }))
+    await refresh()
+    toast('It is off sale, and kept as a draft.')
   }
   const change = (changed: Partial<Draft>): void =>
     setState((state) => ({ ...state, draft: { ...state.draft, ...changed } }))
   const hasChanges = changedFields(before, draft).length > 0
-  return { item: seen.item, draft, hasChanges, change, refresh, submit }
+  return { item: seen.item, draft, hasChanges, change, refresh, submit, takeOffSale }
 }
 
 function conflictText(before: Draft, now: Draft): string {
@@ -87,8 +99,10 @@ function conflictText(before: Draft, now: Draft): string {
 }
 
 function Editor({ first }: { readonly first: ItemVersion }) {
-  const { item, draft, hasChanges, change, refresh, submit } = useEditing(first)
+  const { item, draft, hasChanges, change, refresh, submit, takeOffSale } = useEditing(first)
   const { isBusy, error, run } = useAction()
+  const setup = useSetup()
+  const { buttons, wantsDraft } = usePublishing()
   const files = usePictureFiles(draft.pictures, (pictures) => change({ pictures }))
   useLeaveWarning(hasChanges)
   const form = { draft, error, change }
@@ -97,13 +111,21 @@ function Editor({ first }: { readonly first: ItemVersion }) {
     variants > 1
       ? [`Shared by all ${counted(variants, 'variant')}`, 'Only this variant']
       : ['What it is', 'What you sell']
+  const isOpen = !files.isBusy && !isRestricted(session)
+  const canSave = isOpen && hasChanges
+  const canPublish = isOpen && !item.hidden && !isHeldBack(setup)
+  const publishes = (): boolean => item.isDraft === true && !wantsDraft()
   return (
     <div class="stack wide item-form">
       <Heading title={`Edit ${isolated(abridged(item.name))}`}>
-        <small class="muted">Item {item.id}</small>
+        <div class="row">
+          <Status item={item} />
+          <small class="muted">Item {item.id}</small>
+        </div>
       </Heading>
       <HiddenNotice hidden={item.hidden} />
-      <Form onSubmit={() => run(submit)}>
+      <SetupNotice />
+      <Form onSubmit={() => run(() => submit({ publishes: publishes() }))}>
         <Section
           title={shared}
           note="Buyers who have it in their cart must accept a new name or condition."
@@ -117,19 +139,29 @@ function Editor({ first }: { readonly first: ItemVersion }) {
         </Section>
         <FormProblem error={error} />
         <WhyNot session={session} action="change items" />
+        {item.isDraft && <WhyHeldBack setup={setup} />}
+        {variants > 1 && (
+          <small class="muted">
+            “{item.isDraft ? 'Publish' : 'Take off sale'}” is only for this variant.
+          </small>
+        )}
         <div class="row">
-          <Button
-            type="submit"
-            look="primary"
-            isBusy={isBusy}
-            isOff={!hasChanges || files.isBusy || isRestricted(session)}
-          >
-            Save
-          </Button>
+          {item.isDraft ? (
+            buttons({ isDraftFirst: true, isBusy, canSave, canPublish })
+          ) : (
+            <>
+              <Button type="submit" look="primary" isBusy={isBusy} isOff={!canSave}>
+                Save
+              </Button>
+              <Button isOff={isBusy || isRestricted(session)} onClick={() => run(takeOffSale)}>
+                Take off sale
+              </Button>
+            </>
+          )}
           <a href="/items">Back to your items</a>
         </div>
       </Form>
-      <Variants item={item} onAdded={refresh} />
+      <Variants {...{ item, hasChanges }} isHeldBack={isHeldBack(setup)} onChanged={refresh} />
     </div>
   )
 }

@@ -11,7 +11,7 @@ import { useAction } from '../../kit/loading.tsx'
 import { settings } from '../../kit/market.ts'
 import { abridged, counted, isolated, isUndecided, problemText } from '../../kit/words.ts'
 import { seller, session } from '../seller.ts'
-import { SetupNotice } from '../setup.tsx'
+import { isHeldBack, SetupLine, useSetup, WhyHeldBack } from '../setup.tsx'
 import { refuse, requestProblems } from './check.ts'
 import { changedFields, type Draft, emptyDraft, newHandle, newItemOf } from './draft.ts'
 import { FormProblem, OwnFields, Section, SharedFields } from './fields.tsx'
@@ -19,6 +19,7 @@ import { PictureList, usePictureFiles } from './picture-list.tsx'
 import { type Plan, planProblem, repeatedSkus, rowPath, variantDrafts } from './plan.ts'
 import { codeFields, PlanFields, rowFields } from './plan-fields.tsx'
 import { type Attempt, putUp } from './put-up.ts'
+import { usePublishing } from './status.tsx'
 
 export function NewItemPage() {
   const [draft, setDraft] = useState(emptyDraft)
@@ -26,13 +27,20 @@ export function NewItemPage() {
   /** It may have arrived. The form cannot change until a server has said so. */
   const [unanswered, setUnanswered] = useState<Attempt>()
   const { isBusy, error, run } = useAction()
+  const setup = useSetup()
+  const { buttons, wantsDraft } = usePublishing()
   const { route } = useLocation()
   const change = (changed: Partial<Draft>) => setDraft((before) => ({ ...before, ...changed }))
   const files = usePictureFiles(draft.pictures, (pictures) => change({ pictures }))
   useLeaveWarning(changedFields(emptyDraft, draft).length > 0)
   const submit = () =>
     run(async () => {
-      const attempt = unanswered ?? { idempotencyKey: newKey(), items: checkedItems(draft, plan) }
+      const attempt = unanswered ?? {
+        idempotencyKey: newKey(),
+        items: checkedItems(draft, plan).map((item) =>
+          wantsDraft() ? { ...item, isDraft: true } : item,
+        ),
+      }
       setUnanswered(attempt)
       await session
         .require(async () => addPictures(await putUp(seller, attempt), draft))
@@ -42,16 +50,19 @@ export function NewItemPage() {
         })
       const { length } = attempt.items
       const variants = length > 1 ? `, in ${counted(length, 'variant')}` : ''
-      toast(`${isolated(abridged(draft.name))} is put up${variants}.`)
+      const how = attempt.items[0]?.isDraft ? 'saved as a draft' : 'put up'
+      toast(`${isolated(abridged(draft.name))} is ${how}${variants}.`)
       route('/items')
     })
   const form = { draft, error, change }
   const hasOptions = plan.options.length > 0
   const isInDoubt = unanswered !== undefined && !isBusy
+  const canSave = !files.isBusy && !isRestricted(session)
+  const canPublish = canSave && !isHeldBack(setup)
   return (
     <div class="stack wide item-form">
       <Heading title="Put up an item" />
-      <SetupNotice />
+      {setup && <SetupLine setup={setup} />}
       <Form onSubmit={submit}>
         <fieldset class="stack" disabled={isInDoubt}>
           <Section title="What it is">
@@ -79,15 +90,15 @@ export function NewItemPage() {
           <FormProblem error={error} />
         )}
         <WhyNot session={session} action="put items up" />
+        <WhyHeldBack setup={setup} />
         <div class="row">
-          <Button
-            type="submit"
-            look="primary"
-            isBusy={isBusy}
-            isOff={files.isBusy || isRestricted(session)}
-          >
-            {isInDoubt ? 'Try again' : 'Put it up'}
-          </Button>
+          {isInDoubt ? (
+            <Button type="submit" look="primary">
+              Try again
+            </Button>
+          ) : (
+            buttons({ isDraftFirst: isHeldBack(setup), isBusy, canSave, canPublish })
+          )}
           <a href="/items">Back to your items</a>
         </div>
       </Form>

@@ -6,13 +6,16 @@ import { atSku } from './put-up.ts'
 
 type Client = Pick<SellerClient, 'editItem' | 'addPicture' | 'changeUnits'>
 
-/** VERSION_MISMATCH if the item is no longer `seen`. After a failure, a part may be saved. */
+/**
+ * Resolves with the version that it has left. VERSION_MISMATCH if the item is no longer `seen`.
+ * After a failure, a part may be saved.
+ */
 export async function save(
   seller: Client,
   seen: ItemVersion,
   draft: Draft,
   currency: Currency,
-): Promise<void> {
+): Promise<ItemVersion> {
   const { id, quantity } = seen.item
   const before = draftOf(seen.item, currency)
   const kept = draft.pictures.filter((picture) => typeof picture === 'string')
@@ -25,10 +28,10 @@ export async function save(
     Object.keys(edit).length === 0
       ? seen
       : await seller.editItem(id, edit, { ifMatch: seen.etag }).catch(atSku)
-  const { etag } = await withNewPictures(seller, edited, draft.pictures)
+  const pictured = await withNewPictures(seller, edited, draft.pictures)
   // As a difference, so that units which are sold while the seller types are not sold twice.
   const change = Number(draft.quantity) - quantity
-  if (change !== 0) await seller.changeUnits(id, change, { ifMatch: etag })
+  return change === 0 ? pictured : await seller.changeUnits(id, change, { ifMatch: pictured.etag })
 }
 
 async function withNewPictures(

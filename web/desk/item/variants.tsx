@@ -6,7 +6,7 @@ import type { ItemBody } from '../../../roles/api/bodies.ts'
 import { isRestricted, WhyNot } from '../../kit/account/standing.tsx'
 import { newKey } from '../../kit/client-runtime.ts'
 import { Button, Dialog, Field, Form } from '../../kit/components.tsx'
-import { toast } from '../../kit/frame.tsx'
+import { toast, toastProblem } from '../../kit/frame.tsx'
 import { useAction } from '../../kit/loading.tsx'
 import { moneyText, settings } from '../../kit/market.ts'
 import { counted, fieldProblem, hasCode, isolated, isUndecided } from '../../kit/words.ts'
@@ -15,10 +15,18 @@ import { refuse, requestProblems } from './check.ts'
 import { type Draft, draftOf, emptyDraft, newHandle, newItemOf } from './draft.ts'
 import { FormProblem, OwnFields, Section } from './fields.tsx'
 import { atSku } from './put-up.ts'
+import { Status, usePublishing } from './status.tsx'
 
-type Props = { readonly item: ItemBody; onAdded(): Promise<unknown> }
+type Props = {
+  readonly item: ItemBody
+  /** The form above has some that are not saved. */
+  readonly hasChanges: boolean
+  readonly isHeldBack: boolean
+  onChanged(): Promise<unknown>
+}
 
-export function Variants({ item, onAdded }: Props) {
+export function Variants(props: Props) {
+  const { item } = props
   const [isAdding, setAdding] = useState(false)
   const { variants = [] } = item
   const note = item.listing ? undefined : 'With a second size or colour, the shop shows a picker.'
@@ -26,13 +34,14 @@ export function Variants({ item, onAdded }: Props) {
     <Section title="Variants" note={note}>
       {variants.length > 0 && (
         <ul class="variants">
-          {variants.map(({ id, options, price, quantity }) => (
+          {variants.map(({ id, options, price, ...offer }) => (
             <li key={id}>
               <a href={`/items/${id}`} aria-current={id === item.id && 'page'}>
                 <bdi>{optionsText(options) || 'Standard'}</bdi>
                 <small class="muted">
-                  {moneyText(price)} · {counted(quantity, 'unit')}
+                  {moneyText(price)} · {counted(offer.quantity, 'unit')}
                 </small>
+                <Status item={offer} />
               </a>
             </li>
           ))}
@@ -42,10 +51,42 @@ export function Variants({ item, onAdded }: Props) {
         <Button icon={Plus} isOff={isRestricted(session)} onClick={() => setAdding(true)}>
           Add a variant
         </Button>
+        {variants.length > 1 && !isRestricted(session) && <ForAll {...props} />}
         <WhyNot session={session} action="add variants" />
       </div>
-      {isAdding && <NewVariant item={item} onAdded={onAdded} onClose={() => setAdding(false)} />}
+      {isAdding && <NewVariant {...props} onClose={() => setAdding(false)} />}
     </Section>
+  )
+}
+
+/** Publishes all variants, or takes them off sale. */
+function ForAll({ item: { variants = [] }, hasChanges, isHeldBack, onChanged }: Props) {
+  const { isBusy, run } = useAction(toastProblem)
+  const drafts = variants.filter(({ isDraft, hidden }) => isDraft && !hidden)
+  const published = variants.filter(({ isDraft }) => !isDraft)
+  const set = (which: typeof variants, isDraft: boolean) =>
+    run(async () => {
+      if (hasChanges && !isDraft) throw new Error('Save your changes first.')
+      const edits = which.map(({ id }) => ({ id, isDraft }))
+      const results = await session.require(() => seller.editItems(edits))
+      await onChanged()
+      const [problem] = results.flatMap((result) => ('errors' in result ? result.errors : []))
+      if (problem) throw new Error(problem.message)
+      toast(`${counted(which.length, 'variant')} ${isDraft ? 'taken off sale' : 'published'}.`)
+    })
+  return (
+    <>
+      {drafts.length > 0 && (
+        <Button isOff={isBusy || isHeldBack} onClick={() => set(drafts, false)}>
+          Publish all
+        </Button>
+      )}
+      {published.length > 0 && (
+        <Button isOff={isBusy} onClick={() => set(published, true)}>
+          Take all off sale
+        </Button>
+      )}
+    </>
   )
 }
 
@@ -57,7 +98,7 @@ function firstDraft(item: ItemBody): Draft {
   return { ...emptyDraft, name, category, condition, price, taxRate, options }
 }
 
-function NewVariant({ item, onAdded, onClose }: Props & { onClose(): void }) {
+function NewVariant({ item, isHeldBack, onChanged, onClose }: Props & { onClose(): void }) {
   const [draft, setDraft] = useState(() => firstDraft(item))
   /** Only if the item has no option yet: its own value. */
   const [own, setOwn] = useState(draft.options[0]?.name === '' ? '' : undefined)
@@ -67,11 +108,13 @@ function NewVariant({ item, onAdded, onClose }: Props & { onClose(): void }) {
   const { isBusy, error, run } = useAction((error) => {
     if (!isUndecided(error) && !hasCode(error, 'IDEMPOTENCY_MISMATCH')) key.current = newKey()
   })
+  const { buttons, wantsDraft } = usePublishing()
   const submit = () =>
     run(async () => {
-      await add({ item, handle, draft, own, idempotencyKey: key.current })
-      await onAdded()
-      toast(`${isolated(optionsText(draft.options))} is added.`)
+      const isDraft = wantsDraft()
+      await add({ item, handle, draft, own, isDraft, idempotencyKey: key.current })
+      await onChanged()
+      toast(`${isolated(optionsText(draft.options))} is added${isDraft ? ' as a draft' : ''}.`)
       onClose()
     })
   const change = (changed: Partial<Draft>): void => setDraft({ ...draft, ...changed })
@@ -107,9 +150,14 @@ function NewVariant({ item, onAdded, onClose }: Props & { onClose(): void }) {
         )}
         <OwnFields draft={draft} error={error} change={change} />
         <FormProblem error={error} />
-        <Button type="submit" look="primary" isBusy={isBusy}>
-          Add it
-        </Button>
+        <div class="row">
+          {buttons({
+            isDraftFirst: item.isDraft ?? isHeldBack,
+            isBusy,
+            canSave: true,
+            canPublish: !isHeldBack,
+          })}
+        </div>
       </Form>
     </Dialog>
   )
@@ -120,12 +168,14 @@ type Addition = {
   readonly handle: string
   readonly draft: Draft
   readonly own: string | undefined
+  readonly isDraft: boolean
   readonly idempotencyKey: string
 }
 
 /** An item without options first gets its own, and so becomes a listing. */
-async function add({ item, handle, draft, own, idempotencyKey }: Addition): Promise<void> {
-  const request = { ...newItemOf(draft, settings), handle }
+async function add(addition: Addition): Promise<void> {
+  const { item, handle, draft, own, isDraft, idempotencyKey } = addition
+  const request = { ...newItemOf(draft, settings), handle, ...(isDraft && { isDraft }) }
   const wanted = draft.options.map(({ name, value }) => ({ name, value: value.trim() }))
   const options = own === undefined ? [] : wanted.map(({ name }) => ({ name, value: own.trim() }))
   const taken = [options, ...(item.variants ?? []).map((variant) => variant.options)]
