@@ -276,7 +276,8 @@ CREATE TABLE IF NOT EXISTS state.settings (
   categories            jsonb   NOT NULL,
   sellers_need_approval boolean NOT NULL,
   logo_hash             text    COLLATE "C" NOT NULL,
-  pages                 jsonb   NOT NULL
+  pages                 jsonb   NOT NULL,
+  sellers_need_setup    boolean
 );
 
 CREATE TABLE IF NOT EXISTS state.logos (

@@ -91,6 +91,11 @@ export const migrations: readonly Migration[] = [
     // A refund keeps what its order has decided.
     sql: 'ALTER TABLE IF EXISTS state.refunds ADD COLUMN decision jsonb',
   },
+  {
+    to: 19,
+    // The operator can require shipping terms and legal details.
+    sql: 'ALTER TABLE IF EXISTS state.settings ADD COLUMN sellers_need_setup boolean',
+  },
 ]
 
 /** Only for new fields. A new command needs none: its `since` keeps it from older replicas. */

@@ -18,6 +18,7 @@ import { remindAnew, remindSellers } from './orders/reminders.ts'
 import { postponePruning, restoreGeneration } from './pictures/generations.ts'
 import { deleteLeftovers } from './pictures/leftovers.ts'
 import { keepCounterInMemory } from './search/follower.ts'
+import { reviewMoreSellers } from './setup/review.ts'
 import { postpone, routeDueOrders } from './stores/orders.ts'
 import { restoreStores } from './stores/restored.ts'
 import { notifyMoreTills } from './stores/unsynced.ts'
@@ -52,6 +53,7 @@ export function productsApplication(currency: string, group = 1): Application<Pr
       await notifyMoreTills(tables)
       const left = [
         await routeDueOrders(tables, groupTimeMs),
+        await reviewMoreSellers(tables),
         await markMoreItems(tables),
         await remindSellers(tables, groupTimeMs),
         await releaseDue(tables, groupTimeMs),

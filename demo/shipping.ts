@@ -1,4 +1,4 @@
-/** The shipping terms of the demo sellers. `attic` has none, so it ships anywhere for free. */
+/** The shipping terms of the demo sellers. */
 import { type Currency, fromHundredths, type Money } from '../common/money.ts'
 import { ApiProblem } from '../roles/api/api-problem.ts'
 import { isAnywhereForFree } from '../seller/api/orders.ts'
@@ -20,6 +20,8 @@ const zonesOf: Readonly<Record<string, readonly Zone[]>> = {
   ],
   sparkbay: [['*', 790, 0]],
   greenfoot: [['US', 900, 250]],
+  // As without terms, but an operator can require that a seller has saved some.
+  attic: [['*', 0, 0]],
 }
 
 /** Terms that somebody has set stay. */

@@ -22,6 +22,7 @@ const defaults: SettingsRow = {
   sellers_need_approval: false,
   logo_hash: '',
   pages: [],
+  sellers_need_setup: null,
 }
 
 const categories = z
@@ -90,6 +91,16 @@ export const settingsCalls = {
       }
       return stored(row, tables)
     },
+    reply: (message) => message,
+  }),
+
+  /** Not a field of `changeSettings`, which older replicas would ignore. */
+  requireSetup: command('requireSetup', {
+    since: 19,
+    callers: [],
+    shape: z.object({ isRequired: z.boolean() }),
+    apply: async ({ isRequired }, tables) =>
+      stored({ ...(await settingsIn(tables)), sellers_need_setup: isRequired }, tables),
     reply: (message) => message,
   }),
 
@@ -184,5 +195,6 @@ function settingsMessage(row: SettingsRow): Settings__Output {
     sellersNeedApproval: row.sellers_need_approval,
     logoHash: row.logo_hash,
     pages: row.pages.map((one) => ({ ...one, text: '' })),
+    ...(row.sellers_need_setup !== null && { sellersNeedSetup: row.sellers_need_setup }),
   }
 }

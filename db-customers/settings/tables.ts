@@ -1,5 +1,5 @@
 /** The tables of what the operator has set. The large values stand apart from those that are polled. */
-import { defineTable, jsonb, type RowOf } from '../../platform/postgres/tables/tables.ts'
+import { defineTable, jsonb, nullable, type RowOf } from '../../platform/postgres/tables/tables.ts'
 
 export const theOne = { one: true } as const
 
@@ -16,6 +16,8 @@ export const settings = defineTable({
     logo_hash: 'text',
     /** In the order in which they were added. */
     pages: jsonb<readonly { readonly slug: string; readonly title: string }[]>(),
+    /** Null until it is set, so that stored results stay as in older versions. */
+    sellers_need_setup: nullable('boolean'),
   },
 })
 

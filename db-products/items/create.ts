@@ -10,6 +10,7 @@ import { command, type Context } from '../declare.ts'
 import * as field from '../fields.ts'
 import { standings } from '../office/tables.ts'
 import { sellers } from '../sellers/tables.ts'
+import { setupRefusal, setupRule } from '../setup/rule.ts'
 import { itemsOfListing, serialsOfListings } from './listings.ts'
 import { itemReply } from './messages.ts'
 import { addItem, creator, type NewItem, newItem } from './new-item.ts'
@@ -29,7 +30,7 @@ const createItem = command('createItem', {
   since: 1,
   callers: ['sellers', 'buyers'],
   route: 'seller',
-  refusals: ['ID_TAKEN', 'QUANTITY_LIMIT'],
+  refusals: ['ID_TAKEN', 'QUANTITY_LIMIT', 'ACCOUNT_RESTRICTED'],
   shape: single,
   prefetch: prefetchCounts,
   apply: createOne,
@@ -78,6 +79,8 @@ async function createOne(
     const message = `Item ${itemId(known.category, known.serial)} has ${what} already`
     return refuse('ID_TAKEN', { message })
   }
+  const refusal = command.isDraft ? undefined : await setupRefusal(command.sellerId, tables)
+  if (refusal !== undefined) return refusal
   const added = await addItem(command, command, tables, groupTimeMs)
   return added.ok ? succeed(itemView(added.value)) : added
 }
@@ -124,6 +127,7 @@ function prefetchCounts({ sellerId }: Single | Batch, keys: RowKeys): void {
   keys.add(counters, { name: 'item_serial' })
   keys.add(sellers, { seller_id: sellerId })
   keys.add(standings, { seller_id: sellerId })
+  keys.add(setupRule, { one: true })
 }
 
 /** The items that have these SKUs already, and those of these listings. */

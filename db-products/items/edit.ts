@@ -68,7 +68,14 @@ const calls = {
     since: 10,
     callers: ['sellers'],
     route: 'seller',
-    refusals: ['ITEM_NOT_FOUND', 'VERSION_MISMATCH', 'ID_TAKEN', 'TOO_FEW_UNITS', 'QUANTITY_LIMIT'],
+    refusals: [
+      'ITEM_NOT_FOUND',
+      'VERSION_MISMATCH',
+      'ID_TAKEN',
+      'TOO_FEW_UNITS',
+      'QUANTITY_LIMIT',
+      'ACCOUNT_RESTRICTED',
+    ],
     shape: ({ currency }) =>
       editingSeller.extend({ edit: itemEdit(currency), ifVersion: field.ifVersion }),
     costlyFor: ({ edit, sellerId }) => (concernsListing(edit) ? sellerId : undefined),

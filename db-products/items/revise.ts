@@ -13,6 +13,7 @@ import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import * as field from '../fields.ts'
 import { markAfter } from '../office/hidden.ts'
 import { exchangePictures, type User } from '../pictures/uses.ts'
+import { setupRefusal } from '../setup/rule.ts'
 import { notifyTills, warehouseOf, withUnits } from '../stores/units.ts'
 import {
   itemsOfListing,
@@ -76,7 +77,7 @@ type Destination = {
 
 /**
  * Returns the new row, which the caller stores. ID_TAKEN, INVALID_ARGUMENT, QUANTITY_LIMIT,
- * TOO_FEW_UNITS.
+ * TOO_FEW_UNITS, ACCOUNT_RESTRICTED.
  */
 export async function revise(
   item: ItemRow,
@@ -90,7 +91,9 @@ export async function revise(
   if (!found.ok) return found
   const destination = found.value
   const shared = sharedAfter(item, edit, destination)
+  const isPublished = edit.isDraft === false && item.hidden?.isDraft
   const refusal =
+    (isPublished ? await setupRefusal(item.seller_id, tables) : undefined) ??
     (await skuProblem(item, edit.sku, tables)) ??
     namesProblem(item, shared.name, destination, editor.nameMax) ??
     // The last check, because it is the first to write.

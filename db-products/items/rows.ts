@@ -7,6 +7,7 @@ import type { ItemReference } from '../fields.ts'
 import { asMarked, markingsIn } from '../office/hidden.ts'
 import { markings } from '../office/tables.ts'
 import { type LastUses, releasePictures } from '../pictures/uses.ts'
+import { setupRule } from '../setup/rule.ts'
 import { leaveListing } from './listings.ts'
 import { type ItemView, itemView } from './outcomes.ts'
 import { type ItemRow, items, skus } from './tables.ts'
@@ -43,6 +44,7 @@ export function belongsTo(item: ItemRow | undefined, sellerId: number): item is 
 export function prefetchItem({ item }: { readonly item: ItemReference }, keys: RowKeys): void {
   keys.add(items, { serial: item.serial })
   keys.add(markings, { one: true })
+  keys.add(setupRule, { one: true })
 }
 
 /** `ifVersion`: the version that the seller has seen; 0: any. */

@@ -16,7 +16,8 @@ export type ItemCondition = 'new' | 'used'
 /**
  * Why an item is off sale. `by` is the first of these that applies: the operator's decision about
  * the item or about its seller, and the seller's about the item or about the whole shop. A draft
- * always has `isDraft`, so it is still one when the operator's decision ends.
+ * always has `isDraft`, so it is still one when the operator's decision ends. A seller who is held
+ * back (setup/rule.ts) has `seller` on all items but its drafts.
  */
 export type Hidden = { readonly isDraft?: true } & (
   | { readonly by: 'item'; readonly reason: string }

@@ -22,6 +22,7 @@ import { changeSome } from '../../replication/state-machine/steps.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { unlessOfHouse } from '../orders/access.ts'
+import { addToSetup } from '../setup/review.ts'
 import { book, findPayee, updatePayee } from './book.ts'
 import { type PayeeRow, payees, payouts } from './tables.ts'
 
@@ -86,7 +87,10 @@ export const payeeCalls = {
     callersWith: unlessOfHouse,
     route: 'seller',
     shape: z.object({ sellerId: field.sellerId, legal: legalDetails }),
-    apply: ({ sellerId, legal }, tables) => set(sellerId, { legal }, tables),
+    async apply({ sellerId, legal }, tables) {
+      await addToSetup(sellerId, tables, () => updatePayee(sellerId, { legal }, tables))
+      return succeed({})
+    },
     reply: changedReply,
   }),
 

@@ -3,12 +3,14 @@
  * partners need no join. A seller may have too many items to mark in one command (marking.ts).
  * Until the last one is marked, the seller is among the *markings*, and these overrule the marks.
  *
- * So one row, which is in memory, is all that a purchase or a search reads besides its items.
+ * So one row, which is in memory, is all that a search reads besides its items. A purchase also
+ * reads the rule about the setup of sellers (setup/review.ts).
  */
 import { findRows, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import type { Hidden, ItemRow } from '../items/tables.ts'
 import { sellers } from '../sellers/tables.ts'
+import { isHeldBack, isReviewUnderWay } from '../setup/rule.ts'
 import { type Marking, markings, type ShopState, type StandingRow, standings } from './tables.ts'
 
 type Rows = Pick<TableSession, 'get'>
@@ -36,6 +38,7 @@ export function markFor(state: ShopState, { reason, isDraft }: Decisions): Hidde
   if (reason !== null && state !== 'closed') return { by: 'item', reason, ...draft }
   if (state === 'suspended' || state === 'closed') return { by: 'seller', ...draft }
   if (draft) return { by: 'draft', ...draft }
+  if (state === 'heldBack') return { by: 'seller' }
   return state === 'holiday' ? { by: 'holiday' } : null
 }
 
@@ -60,7 +63,8 @@ export function unmarkedSellers(due: readonly Marking[]): number[] {
 }
 
 export async function isHidden(item: ItemRow, tables: Rows): Promise<boolean> {
-  return asMarked(item, await markingsIn(tables)).hidden !== null
+  if (asMarked(item, await markingsIn(tables)).hidden !== null) return true
+  return (await isReviewUnderWay(tables)) && (await isHeldBack(item.seller_id, tables))
 }
 
 /** For whoever wants to hold units: a hidden item has none for sale. Never store the result. */
@@ -92,5 +96,6 @@ export async function stateOfSeller(sellerId: number, tables: Rows): Promise<Sta
 export async function stateOfShop(sellerId: number, tables: Rows): Promise<ShopState> {
   const state = await stateOfSeller(sellerId, tables)
   if (state !== 'active') return state
+  if (await isHeldBack(sellerId, tables)) return 'heldBack'
   return (await tables.get(sellers, { seller_id: sellerId }))?.holiday ? 'holiday' : 'active'
 }

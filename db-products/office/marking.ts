@@ -38,8 +38,11 @@ export async function putHoliday(
 async function changeShop(sellerId: number, tables: TableSession, put: () => void): Promise<void> {
   const before = await stateOfShop(sellerId, tables)
   put()
+  if ((await stateOfShop(sellerId, tables)) !== before) await startMarking(sellerId, tables)
+}
+
+export async function startMarking(sellerId: number, tables: TableSession): Promise<void> {
   const state = await stateOfShop(sellerId, tables)
-  if (state === before) return
   const others = (await markingsIn(tables)).filter((one) => one.sellerId !== sellerId)
   await takeStep({ sellerId, state, after: 0 }, others, tables)
 }

@@ -16,8 +16,8 @@ export const standings = defineTable({
 
 export type StandingRow = RowOf<typeof standings>
 
-/** A seller's standing, or `holiday` for an active one who is away. */
-export type ShopState = StandingRow['state'] | 'holiday'
+/** A seller's standing. An active one may be held back (setup/rule.ts), or else away. */
+export type ShopState = StandingRow['state'] | 'heldBack' | 'holiday'
 
 /** A seller whose items show the new state only up to the serial `after`. */
 export type Marking = {

@@ -1,11 +1,26 @@
 /** The calls about the setup of sellers (rule.ts). */
 import { z } from 'zod'
-import { query } from '../declare.ts'
+import { succeed } from '../../common/errors.ts'
+import { onlyOperator } from '../../replication/replica/declarations.ts'
+import { command, query } from '../declare.ts'
 import * as field from '../fields.ts'
 import { rowsIn } from '../shipping/calls.ts'
+import { putSetupRule } from './review.ts'
 import { isSetupRequired, missingSetup } from './rule.ts'
 
 export const setupCalls = {
+  setSetupRule: command('setSetupRule', {
+    since: 19,
+    callers: onlyOperator,
+    route: 'chosen',
+    shape: z.object({ isRequired: z.boolean() }),
+    async apply({ isRequired }, tables) {
+      await putSetupRule(isRequired, tables)
+      return succeed({})
+    },
+    reply: () => ({}),
+  }),
+
   getSetup: query({
     callers: ['sellers'],
     route: 'seller',

@@ -26,6 +26,7 @@ import { splitByGroup, thoseThatAnswer } from '../groups/ask.ts'
 import type { ProductGroup } from '../groups/route.ts'
 import { items } from '../items/tables.ts'
 import { asMarked, readMarkings } from '../office/hidden.ts'
+import { addToSetup } from '../setup/review.ts'
 import { noStore, serialNumber } from '../stores/access.ts'
 import { stores } from '../stores/tables.ts'
 import { destination, postageAmount } from './fields.ts'
@@ -134,7 +135,9 @@ async function setShipping(
   const places = await placesOf(pickup, sellerId, tables)
   const unknown = pickup.find(({ storeId }) => !places.some((place) => place.storeId === storeId))
   if (unknown) return refuse('STORE_NOT_FOUND', noStore(unknown.storeId))
-  tables.put(shipping, { seller_id: sellerId, zones, pickup })
+  await addToSetup(sellerId, tables, () =>
+    tables.put(shipping, { seller_id: sellerId, zones, pickup }),
+  )
   return succeed({ zones, pickup: places })
 }
 

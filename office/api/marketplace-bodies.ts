@@ -72,6 +72,7 @@ export const settings = z
     logo: z.string().nullable().meta({ description: 'A path at any office. It never changes.' }),
     categories: z.array(category).meta({ description: 'Until they are set: CATEGORY_NAMES.' }),
     sellersNeedApproval: z.boolean(),
+    sellersNeedSetup: z.boolean(),
     pages: z.array(z.object({ slug: z.string(), title: z.string() })),
   })
   .meta({ id: 'Settings' })

@@ -169,6 +169,10 @@ export const settings = z.strictObject({
     .optional()
     .meta({ description: 'All of them. Empty: those of CATEGORY_NAMES.' }),
   sellersNeedApproval: flag.optional(),
+  sellersNeedSetup: flag.optional().meta({
+    description:
+      'Keeps the items of all sellers off sale who lack shipping terms or legal details.',
+  }),
 })
 
 export const logo = z.strictObject({

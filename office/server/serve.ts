@@ -19,7 +19,8 @@ import { BANK_FILE_MAX_BYTES } from '../api/money/words.ts'
 import { enterBankFile } from '../api/operations/lock.ts'
 import { setLegalPage, setLogo } from '../api/operations/settings.ts'
 import type { OfficeConfig } from '../config.ts'
-import { commandLineCall, type Office, openOffice } from '../work/office.ts'
+import { commandLineCall, type Office, type OfficeCall, openOffice } from '../work/office.ts'
+import { syncSetupRule } from '../work/setup-rule.ts'
 import { syncStandings } from '../work/standing.ts'
 import { addAccountRoutes } from './accounts.ts'
 import { gate } from './gate.ts'
@@ -74,7 +75,7 @@ export async function serveOffice(options: OfficeOptions): Promise<ServedOffice>
   // From now on its clients follow the changes of the groups, even if nobody uses the office.
   void [office.customers, office.productGroups]
   const stopping = new AbortController()
-  void finishStandings(office, stopping.signal)
+  for (const sync of [syncStandings, syncSetupRule]) void keepSyncing(sync, office, stopping.signal)
   const isExposed = tls === undefined && !isLoopback(address.host)
   const warning =
     `Connections to the office at ${formatHostPort(address)} are not encrypted: others on the ` +
@@ -149,19 +150,23 @@ function createOfficeApp(office: Office, options: OfficeOptions): Express {
   })
 }
 
-/** After the start, and while a standing is known to be unsynced. */
+/** After the start, and while a sync fails for some. */
 const SOON_MS = 5_000
 const RARELY_MS = 30_000
 
 /** Tells the products groups what an office has left unsynced. It never rejects. */
-async function finishStandings(office: Office, signal: AbortSignal): Promise<void> {
+async function keepSyncing(
+  sync: (call: OfficeCall) => Promise<number>,
+  office: Office,
+  signal: AbortSignal,
+): Promise<void> {
   for (let pauseMs = SOON_MS; !signal.aborted; ) {
     try {
       await sleep(pauseMs, undefined, { signal, ref: false })
-      pauseMs = (await syncStandings(commandLineCall(office))) > 0 ? SOON_MS : RARELY_MS
+      pauseMs = (await sync(commandLineCall(office))) > 0 ? SOON_MS : RARELY_MS
     } catch (error) {
       // The customers group is down or too old, which others report.
-      office.logger.debug({ reason: messageOf(error) }, 'cannot look for untold standings')
+      office.logger.debug({ reason: messageOf(error) }, 'cannot look for what is unsynced')
       pauseMs = RARELY_MS
     }
   }

@@ -10,7 +10,8 @@ import { readPicture } from '../../seller/pictures/read.ts'
 import type { LegalPageBody, SettingsBody } from '../api/marketplace-bodies.ts'
 import * as requests from '../api/requests.ts'
 import { checked, type OfficeCall } from './office.ts'
-import { type Entry, withAuditLog } from './audit-log.ts'
+import { type Entry, finishing, withAuditLog } from './audit-log.ts'
+import { tellSetupRule } from './setup-rule.ts'
 
 function settingsBody({ office }: OfficeCall, settings: Settings__Output): SettingsBody {
   const { name, colour, logoHash, categories, sellersNeedApproval, pages } = settings
@@ -23,6 +24,7 @@ function settingsBody({ office }: OfficeCall, settings: Settings__Output): Setti
     logo: logoHash ? logoPath(logoHash) : null,
     categories: categories.length > 0 ? categories : configured,
     sellersNeedApproval,
+    sellersNeedSetup: settings.sellersNeedSetup ?? false,
     pages: pages.map(({ slug, title }) => ({ slug, title })),
   }
 }
@@ -58,13 +60,15 @@ export async function changeSettings(
   call: OfficeCall,
   request: requests.SettingsRequest,
 ): Promise<SettingsBody> {
-  const { name, colour, categories, sellersNeedApproval } = checked(requests.settings, request)
+  const wanted = checked(requests.settings, request)
+  const { name, colour, categories, sellersNeedApproval, sellersNeedSetup } = wanted
   const changes = [
     name !== undefined && `name: ${name || 'the default'}`,
     colour !== undefined && `colour: ${colour || 'the default'}`,
     categories !== undefined && `categories: ${listed(categories) || 'the default'}`,
     sellersNeedApproval !== undefined &&
       `sellers need approval: ${sellersNeedApproval ? 'yes' : 'no'}`,
+    sellersNeedSetup !== undefined && `sellers need setup: ${sellersNeedSetup ? 'yes' : 'no'}`,
   ].filter(Boolean)
   if (changes.length === 0) {
     throw new AppError('INVALID_ARGUMENT', { message: 'Name at least one setting to change' })
@@ -72,10 +76,24 @@ export async function changeSettings(
   const names = categories && { names: categories }
   const fields = given({ name, colour, sellersNeedApproval, categories: names })
   const entry = { action: 'change settings', subject: 'settings', note: changes.join('; ') }
-  return await change(call, entry, (context) =>
-    call.office.customers.changeSettings({ ...fields, context }, call.withDeadline()),
-  )
+  const { customers } = call.office
+  const changed = await withAuditLog(call, entry, async ({ context }) => {
+    const changeOthers = () =>
+      customers.changeSettings({ ...fields, context: context('change') }, call.withDeadline())
+    if (sellersNeedSetup === undefined) return await changeOthers()
+    // First, because a group that is not upgraded yet refuses it, and then nothing has changed.
+    const requiring = { context: context('setup'), isRequired: sellersNeedSetup }
+    await customers.requireSetup(requiring, call.withDeadline())
+    const settings = await finishing('Only the setting about setup is saved.', changeOthers)
+    await finishing(setupLeft, () => tellSetupRule(call))
+    return settings
+  })
+  return settingsBody(call, changed)
 }
+
+const setupLeft =
+  'The settings are saved, but the one about setup may not hold for all sellers yet. ' +
+  'An office finishes this as soon as it can, and so does a repeat.'
 
 const logoRule =
   `must be JPEG, PNG or WebP, of at most ${settingLimits.logoBytes / 1024} KiB ` +

@@ -35,6 +35,12 @@ export function addSettingsCommands(program: Command): void {
         'no',
       ]),
     )
+    .addOption(
+      new Option(
+        '--require-setup <answer>',
+        'whether sellers need shipping terms and legal details to sell',
+      ).choices(['yes', 'no']),
+    )
     .action((flags) =>
       runConnected(flags, async (connection) => (await settings()).set(connection, flags)),
     )

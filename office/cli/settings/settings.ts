@@ -19,16 +19,18 @@ type SetFlags = {
   readonly category?: readonly CategoryChange[]
   readonly usualCategories?: boolean
   readonly approveSellers?: 'yes' | 'no'
+  readonly requireSetup?: 'yes' | 'no'
 }
 
 function printSettings(connection: Connection, body: SettingsBody): void {
-  const { name, colour, logo, categories, sellersNeedApproval, pages } = body
+  const { name, colour, logo, categories, sellersNeedApproval, sellersNeedSetup, pages } = body
   const text = describeFields({
     name,
     colour: colour ?? 'the default',
     logo: logo ?? 'none',
     categories: categories.map(({ id, name }) => `${id}=${name}`).join(', '),
     'approve sellers': sellersNeedApproval ? 'yes' : 'no',
+    'require setup': sellersNeedSetup ? 'yes' : 'no',
     pages: pages.length === 0 ? 'none' : pages.map(({ slug, title }) => `${slug}: ${title}`),
   })
   printResult(connection, body, text)
@@ -39,16 +41,19 @@ export async function show(connection: Connection): Promise<void> {
 }
 
 export async function set(connection: Connection, flags: SetFlags): Promise<void> {
-  const { name, colour, category, usualCategories, approveSellers } = flags
+  const { name, colour, category, usualCategories, approveSellers, requireSetup } = flags
   const changed = category && (await withChanges(connection, category))
   const request = {
     name,
     colour,
     categories: usualCategories ? [] : changed,
     sellersNeedApproval: approveSellers && approveSellers === 'yes',
+    sellersNeedSetup: requireSetup && requireSetup === 'yes',
   }
   if (Object.values(request).every((value) => value === undefined)) {
-    throw new UsageError('Say what to change: --name, --colour, --category or --approve-sellers.')
+    throw new UsageError(
+      'Say what to change: --name, --colour, --category, --approve-sellers or --require-setup.',
+    )
   }
   printSettings(connection, await settings.changeSettings(connection.call(), request))
 }

@@ -1,10 +1,13 @@
 /** The marketplace's settings and its partners, through the office. */
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished } from 'vitest'
 import { settingLimits } from '../../../common/office/settings.ts'
 import { formatPartner } from '../../../consortium/config.ts'
 import { identityOf } from '../../../consortium/signatures.ts'
-import { lamp } from '../../../demo/people.ts'
+import { goodCard, lamp, usd } from '../../../demo/people.ts'
+import { commandLineCall } from '../../../office/work/office.ts'
+import { syncSetupRule } from '../../../office/work/setup-rule.ts'
 import { eventually } from '../../../platform/until.ts'
+import { unkeyedContext } from '../../../roles/server/groups.ts'
 import { send } from '../../rest/http.ts'
 import { newBuyer, newSeller, png } from '../people.ts'
 import { ask, codeOf } from '../rules/asking.ts'
@@ -28,7 +31,12 @@ export function settingsRules(market: () => OfficeMarket): void {
 
     const pages = [{ slug: 'terms', title: 'Terms' }]
     const brand = { name: 'Riverside', colour: '#0b6e4f', logo, pages }
-    expect(await second.getSettings()).toEqual({ ...brand, categories, sellersNeedApproval: false })
+    expect(await second.getSettings()).toEqual({
+      ...brand,
+      categories,
+      sellersNeedApproval: false,
+      sellersNeedSetup: false,
+    })
     for (const client of [await newBuyer(report), await newSeller(report)]) {
       await eventually(async () => expect(await client.marketplace()).toEqual(brand))
       expect(await client.categories()).toContainEqual(categories[0])
@@ -76,6 +84,35 @@ export function settingsRules(market: () => OfficeMarket): void {
     await first.approveAccount(account)
     expect(await waiting()).toEqual([0, []])
     expect((await seller.createItem(lamp)).item.hidden).toBeUndefined()
+  })
+
+  it('a seller sells nothing while required terms or legal details are missing [X6]', async () => {
+    const { first, report, office } = market()
+    const { json } = commandsOf(market)
+    onTestFinished(async () => void (await first.changeSettings({ sellersNeedSetup: false })))
+    const [seller, buyer] = await Promise.all([newSeller(report), newBuyer(report)])
+    const { id } = (await seller.createItem(lamp)).item
+    const cart = await buyer.addToCart(id, 1)
+    expect(await seller.setup()).toEqual({
+      missing: ['shipping', 'legalDetails'],
+      isRequired: false,
+    })
+
+    expect((await json('settings', 'set', '--require-setup', 'yes')).sellersNeedSetup).toBe(true)
+    expect(await codeOf(buyer.buy(cart, goodCard))).toBe('OUT_OF_STOCK')
+    await expect(seller.createItem(lamp)).rejects.toThrow('shipping terms and legal details')
+    await seller.setShipping({ zones: [{ countries: ['*'], first: usd(0), further: usd(0) }] })
+    expect(await seller.setup()).toEqual({ missing: ['legalDetails'], isRequired: true })
+    await eventually(async () => expect(await codeOf(buyer.getItem(id))).toBe('ITEM_NOT_FOUND'))
+
+    // As a group that is new, or was down.
+    const lapse = { context: unkeyedContext(), isRequired: false }
+    await office.productGroups[0]?.setSetupRule(lapse, commandLineCall(office).withDeadline())
+    expect(await syncSetupRule(commandLineCall(office))).toBe(0)
+    expect((await seller.setup()).isRequired).toBe(true)
+
+    await seller.setLegalDetails({ name: 'Ada', addressLines: ['1 Main Street'], taxPercent: 0 })
+    expect((await buyer.getItem(id)).quantity).toBe(lamp.quantity)
   })
 }
 

@@ -15,14 +15,13 @@ const ofOperator = {
     setOperatorPassword removeOperator listOperators getOperatorCredentials
     recordFailedOperatorLogin createOperatorSession checkOperatorSession endOperatorSession
     getOverview findAccounts getManagedAccount setStanding noteStandingTold beginAction endAction
-    listActions resendMail recoverAccount addOperatorTotp useOperatorCode removeOperatorTotp`.split(
-    /\s+/,
-  ),
+    listActions resendMail recoverAccount addOperatorTotp useOperatorCode removeOperatorTotp
+    requireSetup`.split(/\s+/),
   products: `setItemHidden setSellerStanding getManagedItem listManagedItems getManagedOrder
     listManagedOrders bookSale listBalances getLedgerSums setCommission adjustBalance advanceRun
     listRuns listPayouts markPayout enterPayout unlockPayouts recordPartnerPayment
     listPartnerPayments releaseBankAccount noteFetch replacePicture openPictureGeneration
-    copyPictures movePictures checkPictures prunePictures forgetPictures`.split(/\s+/),
+    copyPictures movePictures checkPictures prunePictures forgetPictures setSetupRule`.split(/\s+/),
 }
 
 type Client = Record<string, (request: object, options: object) => Promise<unknown>>

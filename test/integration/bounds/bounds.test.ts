@@ -19,6 +19,7 @@ import { batchStory, bucketStory, galleryStory, listingStory } from './products/
 import { ledgerStory } from './products/ledger.ts'
 import { historyStory, orderStory, saleStory, troubleStory } from './products/orders.ts'
 import { portalStory } from './products/portals.ts'
+import { setupStory } from './products/setup.ts'
 import {
   repricingStory,
   scatterStory,
@@ -31,7 +32,7 @@ const postgres = scratchPostgres()
 
 const ofProducts = [
   ...[listingStory, batchStory, saleStory, orderStory, troubleStory, historyStory, ledgerStory],
-  ...[spreadStory, splitStory, scatterStory, repricingStory, tillStory],
+  ...[spreadStory, splitStory, scatterStory, repricingStory, tillStory, setupStory],
   ...[portalStory, sellingStory, buyingStory, rosterStory, bucketStory, galleryStory],
 ]
 const ofCustomers = [accountStory, erasureStory, cartStory, purchaseStory, officeStory]

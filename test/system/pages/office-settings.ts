@@ -1,10 +1,12 @@
 /** The settings and the mail in the office. */
 import { expect, it, onTestFinished } from 'vitest'
 import { settingLimits } from '../../../common/office/settings.ts'
+import { goodCard, lamp, signUp } from '../../../demo/people.ts'
 import { unknownUser } from '../../../mail/testing/mail-server.ts'
+import { createSellerClient } from '../../../seller/api.ts'
 import type { Mailbox } from '../../e2e/mail/mailbox.ts'
 import { newBuyer } from '../../e2e/people.ts'
-import { follow, look, password, press, see, type Visit } from './browser.ts'
+import { follow, logIn, look, password, press, see, type Visit } from './browser.ts'
 import { confirm, officeClient, openOffice } from './office-steps.ts'
 import { newUsername } from './shopping.ts'
 
@@ -71,6 +73,38 @@ export function settingsTests(visit: () => Visit, mailbox: () => Mailbox): void 
     expect(categories).toContainEqual({ id: 1, name: 'Jams' })
     expect(categories.map(({ id }) => id)).not.toContain(2)
     expect(categories.at(-1)?.name).toBe('Saplings')
+  })
+
+  it('requires shipping terms and legal details, and the desk says what is missing [X6]', async () => {
+    const { cluster, windows } = visit()
+    const username = newUsername()
+    const seller = createSellerClient({ servers: cluster.report.sellers })
+    await signUp(seller, username)
+    const { item } = await seller.createItem(lamp)
+    const buyer = await newBuyer(cluster.report)
+    await buyer.buy(await buyer.addToCart(item.id, 1), goodCard)
+    const desk = await windows.open(`${cluster.report.sellers[0]}/`)
+    await logIn(desk, username)
+    const steps = () =>
+      desk.getByRole('region', { name: 'Finish your setup' }).getByRole('link').allTextContents()
+    await expect
+      .poll(steps)
+      .toEqual(['Set shipping terms', 'Enter legal details', 'Enter a bank account'])
+    await look(desk, 'desk-remaining-steps')
+
+    const office = await officeClient(visit())
+    onTestFinished(async () => void (await office.changeSettings({ sellersNeedSetup: false })))
+    const page = await openOffice(visit(), '/settings')
+    await press(page, 'Require them')
+    await see(page, 'Sellers now need shipping terms and legal details.')
+    await look(page, 'office-setup')
+    await follow(desk, 'Set shipping terms')
+    await press(desk, 'Save the terms')
+    await see(desk, 'Your shipping terms are saved.')
+    await desk.goto(new URL('/items/new', desk.url()).href)
+    await see(desk, 'Your items are not on sale until you have legal details.')
+    await desk.getByRole('button', { name: 'Publish', disabled: true }).waitFor()
+    await look(desk, 'desk-new-held-back')
   })
 
   it('writes a legal page with a preview, changes it and removes it [X8]', async () => {

@@ -1,4 +1,4 @@
-/** The marketplace's name, colour and logo, and whether new sellers need approval. */
+/** The marketplace's name, colour and logo, and what sellers need before they sell. */
 import { ImageUp, Landmark, Trash2 } from 'lucide-preact'
 import { useRef, useState } from 'preact/hooks'
 import { colourPattern, DEFAULT_SHOP_NAME, settingLimits } from '../../../common/office/settings.ts'
@@ -30,9 +30,10 @@ export function General({ settings }: Props) {
   return (
     <>
       <Looks settings={settings} />
+      <Logo settings={settings} />
       <div class="halves">
-        <Logo settings={settings} />
         <Approval settings={settings} />
+        <Setup settings={settings} />
       </div>
     </>
   )
@@ -185,6 +186,31 @@ function Approval({ settings: { sellersNeedApproval: isOn } }: Props) {
       <div class="row">
         <Button isBusy={isBusy} onClick={() => submit()}>
           {isOn ? 'Turn approval off' : 'Turn approval on'}
+        </Button>
+      </div>
+    </Card>
+  )
+}
+
+function Setup({ settings: { sellersNeedSetup: isOn } }: Props) {
+  const { isBusy, error, submit } = useWork(async () => {
+    await office.changeSettings({ sellersNeedSetup: !isOn })
+    return `Sellers ${isOn ? 'no longer' : 'now'} need shipping terms and legal details.`
+  })
+  return (
+    <Card
+      title="Shipping terms and legal details"
+      action={<Badge tone={isOn ? 'good' : 'plain'}>{isOn ? 'Required' : 'Optional'}</Badge>}
+    >
+      <p class="muted">
+        {isOn
+          ? 'A seller who lacks either can prepare drafts, but has nothing on sale. Open orders and tills go on.'
+          : 'A seller without them ships anywhere for free, and its receipts lack its details. If you require them, the items of such sellers go off sale until they have both.'}
+      </p>
+      <Problem error={error} />
+      <div class="row">
+        <Button isBusy={isBusy} onClick={() => submit()}>
+          {isOn ? 'Make them optional' : 'Require them'}
         </Button>
       </div>
     </Card>

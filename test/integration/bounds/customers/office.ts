@@ -36,7 +36,7 @@ export const officeStory = story({
     ...['addOperator', 'setOperatorPassword', 'removeOperator', 'recordFailedOperatorLogin'],
     ...['createOperatorSession', 'endOperatorSession', 'setStanding', 'noteStandingTold'],
     ...['addOperatorTotp', 'useOperatorCode', 'removeOperatorTotp'],
-    ...['reportItem', 'closeItemReports'],
+    ...['reportItem', 'closeItemReports', 'requireSetup'],
   ] as const,
   async run(group) {
     const names = times(CATEGORY_MAX + 1, (n) => ({
@@ -48,6 +48,7 @@ export const officeStory = story({
       name: text(settingLimits.name),
       categories: { names },
     })
+    await group.check('small', 'requireSetup', { isRequired: true })
     const logo = { type: 'image/png', bytes: bytes(settingLimits.logoBytes) }
     await group.check('small', 'setLogo', { logo })
     const { page } = newPage(settingLimits.pageBytes)

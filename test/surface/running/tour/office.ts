@@ -32,7 +32,7 @@ export async function moderation(scene: Scene, lamp: string): Promise<void> {
 
   await agora('settings set', '--approve-sellers', 'yes')
   await seller('create-account', 'di', ...password)
-  await agora('settings set', '--approve-sellers', 'no')
+  await agora('settings set', '--approve-sellers', 'no', '--require-setup', 'no')
   await agora('accounts waiting')
   await agora('accounts approve', 'seller', 'di')
   await agora('accounts suspend', 'seller', 'di', ...reason)
