@@ -1,6 +1,8 @@
 /** What the picture of an item may be, and where it is found. */
 
 export const PICTURE_MAX_BYTES = 256 * 1024
+/** Of the file that a picture is made from. */
+export const PICTURE_SOURCE_MAX_BYTES = 30 * 2 ** 20
 /** A small file can describe a picture that fills the memory of every buyer's phone. */
 export const PICTURE_SIDE_MAX_PIXELS = 4_096
 

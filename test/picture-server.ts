@@ -1,6 +1,6 @@
 /** Pictures, and a server on loopback that has them, as the old shop of a seller would. */
 import { createHash } from 'node:crypto'
-import { createServer } from 'node:http'
+import { createServer, type IncomingMessage } from 'node:http'
 import sharp from 'sharp'
 import { stripMetadata } from '../common/metadata/strip.ts'
 import { picturePath } from '../common/pictures.ts'
@@ -31,16 +31,23 @@ export async function sendAsItIs(
   return JSON.parse(text).pictures.at(-1)
 }
 
-/** A text redirects to that path, and null never answers. `files` may change later. */
+/**
+ * A text redirects to that path, and null never answers. `files` may change later. Pages may read all
+ * but those under `/closed/`.
+ */
 export async function servePictures(files: Record<string, Buffer | string | null>) {
-  const server = createServer(({ url = '' }, response) => {
+  const requests: Pick<IncomingMessage, 'url' | 'headers'>[] = []
+  const server = createServer(({ url = '', headers }, response) => {
+    requests.push({ url, headers })
     const file = files[url]
+    if (!url.startsWith('/closed/')) response.setHeader('Access-Control-Allow-Origin', '*')
     if (typeof file === 'string') response.writeHead(302, { location: file }).end()
     else if (file !== null) response.writeHead(file ? 200 : 404).end(file)
   })
   const port = await listenLocally(server)
   return {
     origin: `http://127.0.0.1:${port}`,
+    requests,
     close: () => server.close().closeAllConnections(),
   }
 }

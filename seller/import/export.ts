@@ -41,5 +41,6 @@ function exported(item: OwnItem, server: string): ExportedItem {
     details: detailsIn(item),
     pictures: pictures.map((path) => server + path),
     exported: markOf(item),
+    isDraft: item.isDraft,
   }
 }

@@ -2,25 +2,31 @@
 import type { FieldProblem } from '../../common/errors.ts'
 import { withNextPages } from '../../roles/api/account-client.ts'
 import type { CatalogueItem as OwnItem, SellerClient } from '../api.ts'
-import type { Difference, NewItem, Plan, Remark } from './plan/types.ts'
-import type { Catalogue, Column, Problem } from './read/catalogue.ts'
+import type { Difference, LineDoubt, NewItem, Plan, Remark } from './plan/types.ts'
+import type { Catalogue, Column, Problem, Question } from './read/catalogue.ts'
 import { sendEdits, sendItems } from './send.ts'
 
 /** What an import has done, or would do. `seller import --json` prints it. */
 export type Outcome = {
   readonly layout: string
   readonly columns: readonly Column[]
-  /** Of the file. A single item counts as a listing, too. */
+  /** Of the file. A single item counts as a listing, too. A list without names has none. */
   readonly listings: number
   readonly items: number
   created: number
+  /** Those of the `created` that are not on sale. */
+  drafts: number
   /** Items that the seller had before. */
   existing: number
   /** Items for which a difference was taken over. */
   updated: number
+  /** Drafts of an earlier import that stay drafts, although their doubts are gone. */
+  readonly cleared: number
   /** Lines with a problem. */
   invalid: number
   readonly problems: Problem[]
+  doubts: LineDoubt[]
+  readonly questions: readonly Question[]
   differences: Difference[]
   readonly notes: Remark[]
   /** Only if they were asked for. */
@@ -42,18 +48,22 @@ export class ImportRun {
   sent = 0
   readonly #plan: Plan
 
-  constructor({ layout, columns, items }: Catalogue, plan: Plan) {
+  constructor({ layout, columns, items, updates, questions }: Catalogue, plan: Plan) {
     this.#plan = plan
     this.outcome = {
       created: 0,
+      drafts: 0,
       existing: plan.knownIds.length,
       invalid: plan.problems.length,
       updated: 0,
+      cleared: plan.clearedIds.length,
       problems: [...plan.problems],
       layout,
       listings: new Set(items.map((item) => item.handle ?? item)).size,
-      items: items.length,
+      items: items.length + updates.length,
       columns,
+      doubts: [...plan.doubts],
+      questions,
       differences: [...plan.differences],
       notes: [...plan.notes],
     }
@@ -67,6 +77,7 @@ export class ImportRun {
   pretend(): Outcome {
     const { newItems, edits, differences } = this.#plan
     this.outcome.created = newItems.length
+    this.outcome.drafts = newItems.filter(({ item }) => item.isDraft).length
     this.outcome.updated = edits.length > 0 ? new Set(differences.map(({ id }) => id)).size : 0
     return this.outcome
   }
@@ -74,12 +85,22 @@ export class ImportRun {
   /** Edits go first: they may free an SKU, or prepare a listing for its new variants. */
   async send(client: Pick<SellerClient, 'createItems' | 'editItems'>): Promise<void> {
     await this.#sendEdits(client)
+    const refusedLines = new Set<number>()
     await sendItems(client, this.#plan.newItems, (result, entry) => {
       this.sent += 1
-      if (result.status === 'invalid') return this.#refuse(entry.line, result.errors)
+      if (result.status === 'invalid') {
+        refusedLines.add(entry.line)
+        return this.#refuse(entry.line, result.errors)
+      }
       this.outcome[result.status] += 1
+      if (result.status === 'created' && entry.item.isDraft) this.outcome.drafts += 1
       this.ids.set(entry, result.id)
     })
+    this.outcome.doubts = this.outcome.doubts.map((doubt) =>
+      doubt.effect === 'draft' && refusedLines.has(doubt.line)
+        ? { ...doubt, effect: 'left out' }
+        : doubt,
+    )
   }
 
   async #sendEdits(client: Pick<SellerClient, 'editItems'>): Promise<void> {

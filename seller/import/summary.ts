@@ -1,7 +1,7 @@
 /** Words the outcome of an import for a shopkeeper. What is alike is grouped and cut short. */
 import { groupBy } from '../../common/group-by.ts'
-import type { Difference, Remark } from './plan/types.ts'
-import type { Problem } from './read/catalogue.ts'
+import type { Difference, LineDoubt, Remark } from './plan/types.ts'
+import type { Problem, Question } from './read/catalogue.ts'
 import { excerpt } from './read/report.ts'
 import type { Outcome } from './run.ts'
 
@@ -11,6 +11,8 @@ export type Finding = {
   readonly entries: readonly string[]
   readonly more: number
 }
+/** With a `question`, the seller can settle it by choosing a column. */
+export type Decision = Finding & { readonly question?: Question | undefined }
 export type Section = { readonly title: string; readonly findings: readonly Finding[] }
 
 const ENTRIES_MAX = 10
@@ -21,13 +23,55 @@ export const counted = (count: number, thing: string): string =>
 
 /** `Shopify export with 20 listings and 22 items` */
 export function recognised({ layout, listings, items }: Outcome): string {
+  if (listings === 0 && items > 0) return `List of prices or stock for ${counted(items, 'item')}`
   const kind = layout === 'table' ? 'Table' : `${layout} export`
   const ofListings = listings === items ? '' : `${counted(listings, 'listing')} and `
   return `${kind} with ${ofListings}${counted(items, 'item')}`
 }
 
-const titles: Record<Remark['kind'], string> = {
-  decide: 'To decide',
+/** What the seller must look at: the doubts first, each with what it does to the items. */
+export function decisionsOf({ doubts, questions, notes }: Outcome): Decision[] {
+  const ofDoubts = [...groupBy(doubts, ({ field, message }) => `${field} ${message}`).values()].map(
+    (alike): Decision => {
+      const [{ field, message }] = alike
+      const effects = [...groupBy(alike, ({ effect }) => effect)].map(([effect, { length }]) =>
+        effectText(effect, field, length),
+      )
+      const text = `${effects.join(', and ')}: ${message}`
+      const question = questions.find((one) => one.field === field && one.message === message)
+      return {
+        ...cut(text, alike, ({ name, line }) => `${excerpt(name)} (line ${line})`),
+        question,
+      }
+    },
+  )
+  return [...ofDoubts, ...causesOf(notes.filter(({ kind }) => kind === 'decide'))]
+}
+
+function effectText(effect: LineDoubt['effect'], field: LineDoubt['field'], count: number): string {
+  const [ofOne, ofMany] = {
+    draft: ['is a draft that nobody can buy yet', 'are drafts that nobody can buy yet'],
+    kept: [`keeps its ${field}`, `keep their ${field}`],
+    'left out': ['is not put up', 'are not put up'],
+  }[effect]
+  return `${counted(count, 'item')} ${count === 1 ? ofOne : ofMany}`
+}
+
+/** `Selling Price (25.00)` */
+export function withSample(column: string, { columns }: Outcome): string {
+  const sample = columns.find(({ name }) => name === column)?.sample
+  return sample ? `${excerpt(column)} (${sample})` : excerpt(column)
+}
+
+/** How many items differ from the file. */
+export const countDiffering = ({ differences }: Outcome): number =>
+  new Set(differences.map(({ id }) => id)).size
+
+/** One finding for each field. */
+export const differencesOf = ({ differences }: Outcome): Finding[] =>
+  [...groupBy(differences, ({ field }) => field).values()].map(ofField)
+
+const titles: Record<Exclude<Remark['kind'], 'decide'>, string> = {
   file: 'How the file is read',
   'ignored column': 'Ignored columns',
   default: 'Defaults',
@@ -36,23 +80,21 @@ const titles: Record<Remark['kind'], string> = {
   kept: 'Kept as it is',
 }
 
-/** Everything but the problems. `update`: whether the differences are taken over. */
-export function sectionsOf(outcome: Outcome, update: boolean): Section[] {
+/** What needs no decision. */
+export function detailsOf(outcome: Outcome): Section[] {
   const byKind = groupBy(outcome.notes, ({ kind }) => kind)
   const ofNotes = Object.entries(titles).map(([kind, title]) => {
     const notes = byKind.get(kind as Remark['kind']) ?? []
     if (kind === 'ignored column') return { title, findings: allValues(notes) }
-    return { title, findings: [...groupBy(notes, ({ message }) => message).values()].map(ofCause) }
+    return { title, findings: causesOf(notes) }
   })
   const taken = outcome.columns.flatMap(({ name, field, sample }) => {
     if (field === undefined || sample === '') return []
     return name.toLowerCase() === field ? name : `${name} as ${field}`
   })
-  const differences = [...groupBy(outcome.differences, ({ field }) => field).values()].map(ofField)
   return [
     { title: 'Columns', findings: allValues(taken.map((value) => ({ value }))) },
     ...ofNotes,
-    { title: update ? 'Updates' : 'Differences, not taken over', findings: differences },
   ].filter(({ findings }) => findings.length > 0)
 }
 
@@ -60,6 +102,9 @@ function allValues(notes: readonly Pick<Remark, 'value'>[]): Finding[] {
   const text = notes.map(({ value }) => value).join(', ')
   return notes.length === 0 ? [] : [{ text, entries: [], more: 0 }]
 }
+
+const causesOf = (notes: readonly Remark[]): Finding[] =>
+  [...groupBy(notes, ({ message }) => message).values()].map(ofCause)
 
 function ofCause(notes: readonly [Remark, ...Remark[]]): Finding {
   const byValue = groupBy(notes, ({ value = '' }) => value)

@@ -7,8 +7,6 @@ import { NoPicture } from '../import/pictures/send.ts'
 
 export { NoPicture }
 
-/** Of the file that a picture is made from. */
-export const SOURCE_MAX_BYTES = 30 * 2 ** 20
 /** Twice as wide as the page of an item shows it. */
 const SIDE_MAX_PIXELS = 1_200
 /** More than cameras take. A small file can describe a picture that fills the memory. */

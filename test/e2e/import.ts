@@ -118,6 +118,33 @@ export function importTests(cluster: () => TestCluster): void {
     ])
   })
 
+  it('sells nothing on a guess, and publishes only its own drafts when told to [I22]', async () => {
+    const seller = await logIn()
+    await run('name,price,quantity,sku\nTin Jug,11,4,J')
+    const [jug] = await listOwnItems(seller)
+    await seller.editItem(jug?.id ?? '', { isDraft: true })
+    const text = 'name,Unit Price,Selling Price,quantity,sku\nTin Jug,5,14,4,J\nElm Bowl,9,28,10,B'
+    const offers = async () =>
+      (await listOwnItems(seller)).map((item) => [item.price.amount, item.quantity, item.isDraft])
+    const { status, stderr } = await run(text, '--update')
+    expect(status).toBe(2)
+    expect(stderr).toMatch(/^.*\n\nTo decide\n {2}1 item keeps its price, and 1 item is a draft/)
+    expect(stderr).toContain("--map 'Selling Price=price' --update --publish")
+    expect(await offers()).toEqual([
+      [1_100, 4, true],
+      [expect.any(Number), 10, true],
+    ])
+    expect((await run(text, '--map', 'Selling Price=price', '--update', '--publish')).status).toBe(
+      0,
+    )
+    const list = await run('sku,quantity\nB,6\nX,1', '--update')
+    expect(list.stderr).toContain(':3: you have no item with the SKU "X"')
+    expect(await offers()).toEqual([
+      [1_400, 4, true],
+      [2_800, 6, undefined],
+    ])
+  })
+
   it('an export imports again without a change, also for another seller [I24]', async () => {
     const seller = await logIn()
     await run(shopifyExport())

@@ -6,7 +6,7 @@ import { useAction } from '../kit/loading.tsx'
 import { serverInUse, settings } from '../kit/market.ts'
 import { saveFile } from '../kit/save-file.ts'
 import { counted } from '../kit/words.ts'
-import { loadOwnItems } from './import/run.ts'
+import { loadOwnItems } from './import/this-seller.ts'
 import { loadFormats } from './later.tsx'
 
 async function download(): Promise<void> {

@@ -6,7 +6,7 @@ import type { SitePage } from '../kit/frame.tsx'
 import { Loaded, useLoad } from '../kit/loading.tsx'
 import { session } from './seller.ts'
 
-function fetchedEarly<Part>(fetchPart: () => Promise<Part>): () => Promise<Part> {
+export function fetchedEarly<Part>(fetchPart: () => Promise<Part>): () => Promise<Part> {
   const load = (): Promise<Part> =>
     fetchPart().catch((cause) => {
       throw new Error('A part of this page has not arrived. Reload it.', { cause })

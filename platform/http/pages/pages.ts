@@ -60,6 +60,9 @@ export function servePages(
     response.set('Cache-Control', cachedForEver).vary('Accept-Encoding').type(extname(request.path))
     // The shop has a service worker for pages outside this folder.
     response.set('Service-Worker-Allowed', '/')
+    if (site === 'desk' && request.params.name.startsWith('download-worker-')) {
+      response.set('Content-Security-Policy', downloadPolicy)
+    }
     if (!request.acceptsEncodings('gzip')) return void response.send(asset.bytes)
     asset.gzipped ??= gzipSync(asset.bytes)
     response.set('Content-Encoding', 'gzip').send(asset.gzipped)
@@ -118,6 +121,12 @@ function isPage(request: Request, sharedPaths: RegExp | undefined): boolean {
   if (sharedPaths?.test(path) && request.accepts('html', 'json') === 'html') return true
   return path === '/' || request.get('Accept')?.startsWith('text/html') === true
 }
+
+/**
+ * A worker follows the policy of its own script. So the desk's import can download the pictures that
+ * a file names, while no page can reach a stranger.
+ */
+const downloadPolicy = "default-src 'none'; connect-src http: https:; frame-ancestors 'none'"
 
 /** Nothing inline, and nothing from strangers. */
 function policy(otherOrigins: readonly string[]): string {

@@ -1,8 +1,19 @@
 /** Prints the outcome of an import: one line of counts as the result, and the rest as messages. */
 import { oneLine, styled } from '../../../platform/terminal/style.ts'
 import { printResult, say } from '../../../roles/cli/output.ts'
+import type { Question } from '../../import/read/catalogue.ts'
 import type { Outcome } from '../../import/run.ts'
-import { counted, problemsToShow, recognised, sectionsOf } from '../../import/summary.ts'
+import {
+  countDiffering,
+  counted,
+  decisionsOf,
+  detailsOf,
+  differencesOf,
+  type Finding,
+  problemsToShow,
+  recognised,
+  withSample,
+} from '../../import/summary.ts'
 
 type Circumstances = {
   readonly path: string
@@ -17,8 +28,8 @@ export function printOutcome(
   outcome: Outcome,
   circumstances: Circumstances,
 ): void {
-  const { path, dryRun, update, picturesLeft } = circumstances
-  if (!context.json) saySections(path, outcome, update)
+  const { path, dryRun, picturesLeft } = circumstances
+  if (!context.json) saySummary(outcome, circumstances)
   sayProblems(path, outcome)
   const problems = outcome.problems.toSorted((a, b) => a.line - b.line)
   const result = { ...outcome, problems, dryRun, picturesLeft }
@@ -26,17 +37,51 @@ export function printOutcome(
   for (const line of advice(outcome, circumstances)) say(line)
 }
 
-function saySections(path: string, outcome: Outcome, update: boolean): void {
+function saySummary(outcome: Outcome, circumstances: Circumstances): void {
+  const { path, update } = circumstances
   say(oneLine(`${path}: ${recognised(outcome)}.`))
-  for (const { title, findings } of sectionsOf(outcome, update)) {
-    say(`\n${styled('stderr', 'bold', title)}`)
-    for (const { text, entries, more } of findings) {
-      say(`  ${oneLine(text)}`)
-      for (const entry of entries) say(`    ${oneLine(entry)}`)
-      if (more > 0) say(`    and ${more.toLocaleString('en')} more, which --json lists`)
-    }
+  const decisions = decisionsOf(outcome)
+  if (decisions.length > 0) sayHeading('To decide')
+  for (const { question, ...finding } of decisions) {
+    sayFinding(finding, '  ')
+    if (question !== undefined) sayAnswers(question, outcome, circumstances)
+  }
+  if (outcome.drafts > 0 && outcome.doubts.length > 0) {
+    say('  To sell a draft, check its price and quantity, and then: ./agora seller publish ID')
+  }
+  const differences = differencesOf(outcome)
+  if (differences.length > 0) sayHeading(update ? 'Updates' : 'Differences, not taken over')
+  for (const finding of differences) sayFinding(finding, '  ')
+  sayHeading('Details')
+  for (const { title, findings } of detailsOf(outcome)) {
+    say(`  ${title}`)
+    for (const finding of findings) sayFinding(finding, '    ')
   }
   say('')
+}
+
+const sayHeading = (title: string): void => say(`\n${styled('stderr', 'bold', title)}`)
+
+function sayFinding({ text, entries, more }: Finding, indent: string): void {
+  say(indent + oneLine(text))
+  for (const entry of entries) say(`${indent}  ${oneLine(entry)}`)
+  if (more > 0) say(`${indent}  and ${more.toLocaleString('en')} more, which --json lists`)
+}
+
+/** The flags for each column, ready to be pasted into a shell. */
+function sayAnswers(
+  { field, columns }: Question,
+  outcome: Outcome,
+  { dryRun }: Circumstances,
+): void {
+  const hasDrafts = !dryRun && outcome.doubts.some(({ effect }) => effect === 'draft')
+  say('  To answer, repeat the command and add:')
+  const mapping = (column: string, to: string) => `--map '${column.replaceAll("'", "'\\''")}=${to}'`
+  for (const column of columns) {
+    const flags = mapping(column, field) + (hasDrafts ? ' --update --publish' : '')
+    say(`    ${oneLine(`for ${withSample(column, outcome)}: ${flags}`)}`)
+    if (columns.length === 1) say(`    ${oneLine(`to ignore it: ${mapping(column, 'ignore')}`)}`)
+  }
 }
 
 /** As compilers write them, so that editors can jump to the line. */
@@ -47,19 +92,27 @@ export function sayProblems(path: string, { problems, pictures }: Outcome): void
 }
 
 function countsText(outcome: Outcome, { dryRun, update }: Circumstances): string {
-  const { created, existing, updated, invalid, pictures } = outcome
+  const { created, drafts, existing, updated, invalid, pictures } = outcome
   const before = `${existing} imported before${update ? `, ${updated} updated` : ''}`
   const failed = pictures?.problems.length ? `, ${pictures.problems.length} failed` : ''
   const sentences = [
     `${created} put up, ${before}, ${invalid} with problems.`,
+    drafts > 0 ? `Not on sale: ${counted(drafts, 'new draft')}.` : [],
     pictures ? `${counted(pictures.added, 'picture')} added${failed}.` : [],
     dryRun ? 'This was a dry run: nothing has changed.' : [],
   ]
   return sentences.flat().join(' ')
 }
 
-function* advice(outcome: Outcome, { update, picturesLeft }: Circumstances): Generator<string> {
-  if (!update && outcome.differences.length > 0) yield 'To take the differences over, add --update.'
+function* advice(outcome: Outcome, circumstances: Circumstances): Generator<string> {
+  const { update, picturesLeft } = circumstances
+  if (outcome.doubts.length > 0) yield 'Some values are in doubt. See "To decide" above.'
+  if (!update && outcome.differences.length > 0) {
+    yield `The file differs for ${counted(countDiffering(outcome), 'item')}. To take that over, add --update.`
+  }
+  if (outcome.cleared > 0) {
+    yield `The file leaves no doubt about ${counted(outcome.cleared, 'draft')} of an earlier import. To start selling, add --update --publish.`
+  }
   if (picturesLeft > 0) {
     yield `The file names ${counted(picturesLeft, 'picture')}. To load those that are missing, add --pictures.`
   }

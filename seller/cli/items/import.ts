@@ -35,6 +35,7 @@ import { printOutcome, sayProblems } from './import-outcome.ts'
 type Flags = Pick<ReadOptions, 'map' | 'decimalMark' | 'sheet'> & {
   readonly dryRun?: boolean
   readonly update?: boolean
+  readonly publish?: boolean
   readonly pictures?: true
   readonly pictureFolder?: string
   readonly category?: string
@@ -47,7 +48,11 @@ or a table in CSV, TSV or xlsx that has at least a name and a price:
   name,category,price,quantity,condition,keywords,sku
   Trail Shoe,Clothing,90,5,new,shoe trail,TS-42
 
-It may have ${FILE_BYTES_MAX / 2 ** 20} MiB and ${ROWS_MAX.toLocaleString('en')} rows. - is standard input.
+A list with only SKUs and prices or quantities changes just those, with --update.
+Where a price or a quantity is in doubt, a new item becomes a draft, and one
+that you have keeps its value.
+
+A file may have ${FILE_BYTES_MAX / 2 ** 20} MiB and ${ROWS_MAX.toLocaleString('en')} rows. - is standard input.
 
 Lines with a problem are named and left out. Fix them and import the file
 again, or do so after an interruption. Nothing is put up twice, and a repeat
@@ -55,12 +60,14 @@ brings no sold unit back. More is in docs/using/import.md.`
 
 export function addImportCommand(program: Command, context: () => Context): void {
   const folder = 'look for pictures in this folder, not in that of the file'
+  const publish = 'update, and publish the drafts of an import whose doubts are gone'
   const mark = 'what separates the cents, where 1.299 could mean both'
   program
     .command('import <file>')
     .description('put up all items of a catalogue file')
     .option('--dry-run', 'show what would happen, and change nothing')
     .option('--update', 'also change items that you have already')
+    .addOption(new Option('--publish', publish).implies({ update: true }))
     .option('--pictures', 'load the pictures from their paths or addresses')
     .addOption(new Option('--picture-folder <folder>', folder).implies({ pictures: true }))
     .option('--category <name>', 'for new items whose category is missing or unknown')
@@ -93,7 +100,7 @@ function addMapping(text: string, earlier: Flags['map']): Flags['map'] {
 async function importFile(path: string, flags: Flags, context: Context): Promise<void> {
   if (path === '-' && context.inPrompt) throw new UsageError('Give the name of a file.')
   const { client } = context
-  const { dryRun = false, update = false, pictureFolder } = flags
+  const { dryRun = false, update = false, publish, pictureFolder } = flags
   const file = fileAt(path)
   if (pictureFolder !== undefined && !statSync(pictureFolder).isDirectory()) {
     throw new UsageError(`${pictureFolder} is not a folder.`)
@@ -108,7 +115,7 @@ async function importFile(path: string, flags: Flags, context: Context): Promise
     () => 'Reading your items',
     () => listOwnItems(client),
   )
-  const plan = planImport(catalogue, own, { ...market, update, defaultCategory })
+  const plan = planImport(catalogue, own, { ...market, update, publish, defaultCategory })
   const run = new ImportRun(catalogue, plan)
   const done = () => `${run.sent} of ${run.total} items`
   try {
@@ -126,9 +133,11 @@ async function importFile(path: string, flags: Flags, context: Context): Promise
   }
   const picturesLeft = flags.pictures ? 0 : countToLoad(plan.galleries)
   printOutcome(context, run.outcome, { path, dryRun, update, picturesLeft })
-  const { invalid, pictures } = run.outcome
+  const { invalid, doubts, pictures } = run.outcome
   // Sets the exit code, and prints nothing more.
-  if (invalid > 0 || pictures?.problems.length) throw new CommanderError(1, 'import.problems', '')
+  if (invalid > 0 || doubts.length > 0 || pictures?.problems.length) {
+    throw new CommanderError(1, 'import.problems', '')
+  }
 }
 
 export function fileAt(path: string): CatalogueFile {
@@ -168,10 +177,10 @@ async function loadPictures(
   const base = dirname(path)
   const { load, close } = createPictureLoader({ base, folder: pictureFolder ?? base })
   let done = 0
-  const onProgress = (now: number): void => {
-    done = now
+  const onDone = (): void => {
+    done += 1
   }
-  const options = { client: dryRun ? undefined : client, load, own, update, onProgress }
+  const options = { client: dryRun ? undefined : client, load, own, update, onDone }
   await during(
     () => `Loading pictures: ${done} of ${plan.galleries.length} listings`,
     () => sendPictures(plan.galleries, run, options),

@@ -1,6 +1,7 @@
 /** The commands that set, add, remove and reorder the pictures of an item. */
 import type { Command } from 'commander'
 import { PICTURES_MAX } from '../../../common/listings.ts'
+import { PICTURE_SOURCE_MAX_BYTES } from '../../../common/pictures.ts'
 import { readBytes } from '../../../platform/text-file.ts'
 import { ApiProblem } from '../../../roles/api/api-problem.ts'
 import type { ItemBody } from '../../../roles/api/bodies.ts'
@@ -95,10 +96,12 @@ export async function readPictures(files: readonly string[], present = 0): Promi
 
 async function readPicture(file: string): Promise<Picture> {
   // It brings code of the servers, which would slow down the start of every other command.
-  const { NoPicture, SOURCE_MAX_BYTES, shrinkPicture } = await import('../../pictures/shrink.ts')
-  const bytes = await shrinkPicture(readBytes(file, SOURCE_MAX_BYTES)).catch((error: unknown) => {
-    throw error instanceof NoPicture ? new UsageError(`${file} ${error.message}.`) : error
-  })
+  const { NoPicture, shrinkPicture } = await import('../../pictures/shrink.ts')
+  const bytes = await shrinkPicture(readBytes(file, PICTURE_SOURCE_MAX_BYTES)).catch(
+    (error: unknown) => {
+      throw error instanceof NoPicture ? new UsageError(`${file} ${error.message}.`) : error
+    },
+  )
   return { file, base64: bytes.toString('base64') }
 }
 

@@ -3,12 +3,13 @@ import { readFile, realpath, stat } from 'node:fs/promises'
 import { join, resolve, sep } from 'node:path'
 import { type AxiosInstance, isAxiosError } from 'axios'
 import { LruMap } from '../../../common/lru-map.ts'
+import { PICTURE_SOURCE_MAX_BYTES } from '../../../common/pictures.ts'
 import { createHttpClient } from '../../../platform/http/client.ts'
-import { SOURCE_MAX_BYTES, shrinkPicture } from '../../pictures/shrink.ts'
+import { shrinkPicture } from '../../pictures/shrink.ts'
 import { type LoadPicture, NoPicture } from './send.ts'
 
 const REDIRECTS_MAX = 5
-const tooLarge = `has more than ${SOURCE_MAX_BYTES / 2 ** 20} MiB`
+const tooLarge = `has more than ${PICTURE_SOURCE_MAX_BYTES / 2 ** 20} MiB`
 
 type Places = {
   /** The folder of the catalogue file. */
@@ -47,7 +48,7 @@ async function download(http: AxiosInstance, address: string, timeoutMs: number)
     const { data } = await http.get<Buffer>(address, {
       responseType: 'arraybuffer',
       headers: { accept: 'image/jpeg, image/png, image/webp, image/*;q=0.8' },
-      maxContentLength: SOURCE_MAX_BYTES,
+      maxContentLength: PICTURE_SOURCE_MAX_BYTES,
       maxRedirects: REDIRECTS_MAX,
       signal,
     })
@@ -81,6 +82,6 @@ async function readInside(source: string, { base, folder }: Places): Promise<Buf
   }
   const about = await stat(path).catch(refuse)
   if (!about.isFile()) throw new NoPicture('is not a file')
-  if (about.size > SOURCE_MAX_BYTES) throw new NoPicture(tooLarge)
+  if (about.size > PICTURE_SOURCE_MAX_BYTES) throw new NoPicture(tooLarge)
   return readFile(path).catch(refuse)
 }

@@ -7,7 +7,7 @@ import { picturePath } from '../../../common/pictures.ts'
 import { ApiProblem } from '../../../roles/api/api-problem.ts'
 import type { CatalogueItem as OwnItem, SellerClient } from '../../api.ts'
 import type { Gallery } from '../plan/types.ts'
-import type { ImportRun } from '../run.ts'
+import type { ImportRun, Outcome } from '../run.ts'
 import { counted } from '../summary.ts'
 
 /** A picture cannot be had. The message follows its name. */
@@ -25,8 +25,15 @@ export type PictureOptions = {
   /** The seller's items before the import. */
   readonly own: readonly OwnItem[]
   readonly update: boolean
-  /** Gets the number of listings that are done. */
-  readonly onProgress: (done: number) => void
+  /** The paths that sources have had. It is added to, and spares a later attempt their loading. */
+  readonly paths?: Map<string, string>
+  /** After each listing. `problems` is empty if it has got all that it should. */
+  readonly onDone: (gallery: Gallery, problems: readonly string[]) => void
+}
+
+/** The part of an import's run that the pictures read and add to. */
+export type PictureRun = Pick<ImportRun, 'ids'> & {
+  readonly outcome: Pick<Outcome, 'differences' | 'updated' | 'pictures'>
 }
 
 /** Without `base64`, the seller has it already. */
@@ -38,7 +45,7 @@ const PARALLEL = 4
 /** The path in an address that an export has written. It names the bytes, so the host is no matter. */
 const pathIn = (source: string): string => /\/pictures\/[0-9a-f]{64}$/.exec(source)?.[0] ?? ''
 
-const picturesOf = ({ owner }: Gallery): readonly string[] =>
+export const picturesOf = ({ owner }: Gallery): readonly string[] =>
   ('id' in owner && owner.pictures) || []
 
 /** How many pictures the file names, without those that an export has written for the same item. */
@@ -51,19 +58,15 @@ export function countToLoad(galleries: readonly Gallery[]): number {
 /** Adds to the outcome of `run`. A picture that fails is named there, and stops nothing. */
 export async function sendPictures(
   galleries: readonly Gallery[],
-  run: ImportRun,
+  run: PictureRun,
   options: PictureOptions,
 ): Promise<void> {
   const sender = new PictureSender(run, options)
   const waiting = galleries.toReversed()
-  let done = 0
-  options.onProgress(done)
   const work = async (): Promise<void> => {
     try {
       for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
-        await sender.send(next)
-        done += 1
-        options.onProgress(done)
+        options.onDone(next, await sender.send(next))
       }
     } finally {
       // After a failure of the marketplace, the other workers stop, too.
@@ -75,34 +78,43 @@ export async function sendPictures(
 }
 
 class PictureSender {
-  readonly #run: ImportRun
+  readonly #run: PictureRun
   readonly #options: PictureOptions
-  readonly #tally: NonNullable<ImportRun['outcome']['pictures']> = { added: 0, problems: [] }
+  readonly #tally: NonNullable<Outcome['pictures']>
   readonly #ownPaths: ReadonlySet<string>
   readonly #updatedIds: ReadonlySet<string>
 
-  constructor(run: ImportRun, options: PictureOptions) {
+  constructor(run: PictureRun, options: PictureOptions) {
     this.#run = run
     this.#options = options
     this.#ownPaths = new Set(options.own.flatMap(({ pictures = [] }) => pictures))
     this.#updatedIds = new Set(run.outcome.differences.map(({ id }) => id))
-    run.outcome.pictures = this.#tally
+    run.outcome.pictures ??= { added: 0, problems: [] }
+    this.#tally = run.outcome.pictures
   }
 
-  async send(gallery: Gallery): Promise<void> {
+  /** Resolves with the problems of this listing. */
+  async send(gallery: Gallery): Promise<string[]> {
+    const problems: string[] = []
+    await this.#send(gallery, problems)
+    for (const message of problems) this.#tally.problems.push({ line: gallery.line, message })
+    return problems
+  }
+
+  async #send(gallery: Gallery, problems: string[]): Promise<void> {
     const { line, name, owner, sources } = gallery
     const { client, update } = this.#options
     const { outcome, ids } = this.#run
     const id = 'id' in owner ? owner.id : (owner.map((one) => ids.get(one)).find(Boolean) ?? '')
     if (client !== undefined && id === '') return
     const present = picturesOf(gallery)
-    const { wanted, isWhole } = await this.#loadAll(gallery)
+    const wanted = await this.#loadAll(gallery, problems)
     const paths = wanted.map(({ path }) => path)
     if (paths.join() === present.join()) return
     const onlyLacks = present.length < paths.length && present.every((one) => paths.includes(one))
     if (!onlyLacks) {
       // An address that no longer works must not cost the item a picture.
-      if (!isWhole) return
+      if (problems.length > 0) return
       const inShop = counted(present.length, 'picture')
       const inFile = `${counted(sources.length, 'picture')} of the file`
       outcome.differences.push({ line, id, name, field: 'pictures', inShop, inFile })
@@ -113,28 +125,25 @@ class PictureSender {
       await this.#replace(id, present, wanted)
     } catch (error) {
       if (!(error instanceof ApiProblem && ownFaults.has(error.code))) throw error
-      this.#tally.problems.push({ line, message: `pictures were refused: ${error.detail}` })
+      problems.push(`pictures were refused: ${error.detail}`)
     }
   }
 
-  async #loadAll({ line, sources }: Gallery): Promise<{ wanted: Picture[]; isWhole: boolean }> {
+  async #loadAll({ sources }: Gallery, problems: string[]): Promise<Picture[]> {
+    const { load, paths } = this.#options
     const found = new Map<string, Picture>()
-    let isWhole = true
     for (const source of sources) {
       try {
-        const path = pathIn(source)
-        const picture = this.#ownPaths.has(path)
-          ? { path }
-          : named(await this.#options.load(source))
+        const path = paths?.get(source) ?? pathIn(source)
+        const picture = this.#ownPaths.has(path) ? { path } : named(await load(source))
+        paths?.set(source, picture.path)
         found.set(picture.path, picture)
       } catch (error) {
         if (!(error instanceof NoPicture)) throw error
-        isWhole = false
-        const message = `picture ${JSON.stringify(source.slice(0, 300))} ${error.message}`
-        this.#tally.problems.push({ line, message })
+        problems.push(`picture ${JSON.stringify(source.slice(0, 300))} ${error.message}`)
       }
     }
-    return { wanted: [...found.values()], isWhole }
+    return [...found.values()]
   }
 
   /** Old pictures go last, or when there is no room. So an interruption leaves the item some. */

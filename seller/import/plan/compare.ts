@@ -35,19 +35,17 @@ export function sharedChanges(line: Line, item: OwnItem, market: Market): Change
   ]
 }
 
-/** Of what each variant has for itself, except for its stock. */
-export function ownChanges(
-  line: Line,
-  item: OwnItem,
-  { currency, currencyDecimals }: Market,
-): Change[] {
+export function priceChanges(amount: number | undefined, item: OwnItem, market: Market): Change[] {
+  const price = amount === undefined ? undefined : { amount, currency: market.currency }
+  return differing('price', item.price, price, (one) => formatMoney(one, market.currencyDecimals))
+}
+
+/** Of what each variant has for itself, except for what offer.ts plans. */
+export function ownChanges(line: Line, item: OwnItem): Change[] {
   const { handle, options } = line
   const hasOtherOptions =
     !ignoresListing(line, item) && !haveSameValues(options, item.options ?? [])
   return [
-    ...differing('price', item.price, { amount: line.price, currency }, (price) =>
-      formatMoney(price, currencyDecimals),
-    ),
     ...differing('condition', item.condition, line.condition),
     ...differing('sku', item.sku ?? '', line.sku),
     ...differing('handle', item.handle ?? '', handle),

@@ -1,12 +1,13 @@
 /** Plans the import of one listing, or of one single item. */
 import { withDetails } from '../../../common/item-details.ts'
-import { VARIANTS_MAX } from '../../../common/listings.ts'
+import { VARIANTS_MAX, variantName } from '../../../common/listings.ts'
 import type { ItemEdit, ItemRequest, CatalogueItem as OwnItem } from '../../api.ts'
 import type { CatalogueItem as Line } from '../read/catalogue.ts'
 import { excerpt } from '../read/report.ts'
 import { type Change, ignoresListing, listingNameOf, ownChanges, sharedChanges } from './compare.ts'
 import { derivedHandle, folded, lacksIdentity, type Matches } from './match.ts'
-import { recountOf } from './stock.ts'
+import { isInDoubt, planOffer } from './offer.ts'
+import { countIdOfDraft } from './stock.ts'
 import type { NewItem, Plan, PlannedEdit, PlanOptions } from './types.ts'
 
 type Context = Matches & {
@@ -73,27 +74,19 @@ function planChanges(lines: Lines, anchor: OwnItem, size: number, context: Conte
     const item = itemOf.get(line)
     if (item === undefined) continue
     plan.knownIds.push(item.id)
-    const own = ownChanges(line, item, options)
+    const offer = planOffer(line, item, options, plan)
+    if (Object.keys(offer).length > 0) addEdit(line, item, offer, 1)
+    const own = ownChanges(line, item)
     const isPlacedAnew = own.some(({ edit }) => edit.handle !== undefined || edit.options)
     const leaving = context.listings.get(item.handle ?? '')?.length ?? 0
     add(line, item, item.name, own, isPlacedAnew ? size + leaving : 1)
-    const keep = (message: string, value: string) =>
-      plan.notes.push({ kind: 'kept', line: line.line, message, value: excerpt(value) })
     if (ignoresListing(line, item) && ![item.name, listingNameOf(item)].includes(line.name)) {
-      keep('a variant keeps its name, because the line has no options', item.name)
+      const message = 'a variant keeps its name, because the line has no options'
+      plan.notes.push({ kind: 'kept', line: line.line, message, value: excerpt(item.name) })
     }
-    const { count, isDoubtful } = recountOf(line, item) ?? {}
-    if (isDoubtful) keep(doubtfulCount, item.name)
-    if (count === undefined) continue
-    const [inShop, inFile] = [String(item.warehouse), String(count.units)]
-    if (count.units === undefined) addEdit(line, item, { count }, 1)
-    else add(line, item, item.name, [{ field: 'quantity', inShop, inFile, edit: { count } }])
   }
   if (options.update) plan.edits.push(...edits.values())
 }
-
-const doubtfulCount =
-  'the stock stays, because the higher quantity may include sold units. Add new units by hand'
 
 /** `present`: the items that the listing has when the new ones arrive. */
 function planNewItems(lines: Lines, present: readonly OwnItem[], context: Context, plan: Plan) {
@@ -109,9 +102,15 @@ function planNewItems(lines: Lines, present: readonly OwnItem[], context: Contex
       whyAmbiguous(ambiguous.get(line)) ??
       whyNoVariant(line, optionNames, present.length + added.length)
     const reach = added.length === 0 ? 1 + present.length : 1
-    if (message === undefined)
-      added.push({ line: line.line, item: requestOf(line, context), reach })
-    else plan.problems.push({ line: line.line, message })
+    if (message !== undefined) {
+      plan.problems.push({ line: line.line, message })
+      continue
+    }
+    added.push({ line: line.line, item: requestOf(line, context), reach })
+    for (const doubt of line.doubts ?? []) {
+      const name = variantName(line.name, line.options)
+      plan.doubts.push({ line: line.line, name, ...doubt, effect: 'draft' })
+    }
   }
   plan.newItems.push(...added)
   return added
@@ -136,7 +135,8 @@ function whyNoVariant({ options }: Line, taken: readonly string[][], size: numbe
 }
 
 function requestOf(line: Line, { options: market, handles }: Context): ItemRequest {
-  const { name, sku, options, keywords = [], condition = 'new', quantity = 1 } = line
+  const { name, sku, options, keywords = [], condition = 'new', doubts } = line
+  const quantity = line.quantity ?? (isInDoubt(line, 'quantity') ? 0 : 1)
   const handle = lacksIdentity(line) ? takeHandle(derivedHandle(line), handles) : line.handle
   return {
     name,
@@ -149,6 +149,9 @@ function requestOf(line: Line, { options: market, handles }: Context): ItemReque
     ...(sku && { sku }),
     ...(handle && { handle }),
     ...(options.length > 0 && { options }),
+    ...(line.isDraft
+      ? { isDraft: true }
+      : doubts && { isDraft: true, countId: countIdOfDraft(quantity, doubts) }),
   }
 }
 

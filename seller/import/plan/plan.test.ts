@@ -1,61 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { itemLimits } from '../../../common/listings.ts'
 import type { CatalogueItem as OwnItem } from '../../api.ts'
-import { exportParts } from '../export.ts'
-import { readCatalogue } from '../read/read.ts'
-import { ImportRun } from '../run.ts'
-import { problemsToShow, sectionsOf } from '../summary.ts'
-import { planImport } from './plan.ts'
-import type { PlanOptions } from './types.ts'
-
-const market = {
-  currency: 'USD',
-  currencyDecimals: 2,
-  categoryNames: { 0: 'Other', 3: 'Kitchen', 5: 'Garden' },
-}
-const usd = (amount: number) => ({ amount, currency: 'USD' })
-
-function own(serial: number, name: string, fields: Partial<OwnItem> = {}): OwnItem {
-  return {
-    id: `3-${serial}`,
-    sellerId: 1,
-    name,
-    category: 3,
-    keywords: [],
-    condition: 'new',
-    price: usd(1_200),
-    quantity: 10,
-    warehouse: 10,
-    countId: '10',
-    version: 1,
-    feedback: { up: 0, down: 0 },
-    createdAt: '2026-03-01T12:00:00.000Z',
-    ...fields,
-  }
-}
-
-const apron = (serial: number, size: string, fields: Partial<OwnItem> = {}): OwnItem =>
-  own(serial, `Apron, ${size}`, {
-    handle: 'apron',
-    listing: { id: '1', name: 'Apron' },
-    description: 'Linen.',
-    options: [{ name: 'Size', value: size }],
-    ...fields,
-  })
-
-async function plan(text: string, items: OwnItem[] = [], options: Partial<PlanOptions> = {}) {
-  const file = await readCatalogue(new File([text], 'a.csv'), { ...market, limits: itemLimits })
-  const planned = planImport(file, items, { ...market, update: true, ...options })
-  return {
-    ...planned,
-    changes: planned.edits.map(({ edit }) => edit),
-    added: planned.newItems.map(({ item }) => item),
-    outcome: new ImportRun(file, planned).pretend(),
-  }
-}
-
-const exported = (items: OwnItem[]): string =>
-  [...exportParts(items, { ...market, server: 'http://127.0.0.1' })].join('')
+import { detailsOf, problemsToShow } from '../summary.ts'
+import { apron, exported, own, plan, usd } from './testing.ts'
 
 describe('a line means', () => {
   it('the item with its SKU before that with its handle and options', async () => {
@@ -228,7 +174,7 @@ describe('a quantity', () => {
     const twice = await counted(file(12), once)
     for (const again of [edited, file(12)]) expect(await countOf(again, twice)).toBeUndefined()
     const thrice = await counted(exported([twice]).replace('USD,3,', 'USD,4,'), twice)
-    expect(await plan(edited, [thrice])).toMatchObject({ edits: [], notes: [{ kind: 'kept' }] })
+    expect(await plan(edited, [thrice])).toMatchObject({ edits: [], notes: [{ kind: 'decide' }] })
   })
 
   it('does not raise the stock of an item that was never counted, and says so', async () => {
@@ -236,7 +182,7 @@ describe('a quantity', () => {
     expect(await countOf(file(4), old)).toEqual({ id: '4', units: 4 })
     const { changes, notes } = await plan(file(10), [old])
     expect(changes).toEqual([{ id: '3-1', count: { id: '10' } }])
-    expect(notes).toMatchObject([{ kind: 'kept', line: 2 }])
+    expect(notes).toMatchObject([{ kind: 'decide', line: 2 }])
   })
 })
 
@@ -245,7 +191,7 @@ it('an export differs from its items in nothing', async () => {
     apron(1, 'S', { sku: '007', barcode: '4006381333931' }),
     own(2, '=1+1', { keywords: ['a, b', 'c d'], description: '<b>One</b>\n\n"Two"', category: 77 }),
     apron(3, 'M', { condition: 'used', warehouse: 0 }),
-    own(4, 'Twin'),
+    own(4, 'Twin', { isDraft: true }),
     own(5, 'Twin'),
     own(6, 'Cap', { handle: 'cap' }),
     apron(7, 'Slim', { options: [{ name: 'Fit', value: 'Slim' }] }),
@@ -260,9 +206,7 @@ it('the summary names each default, and cuts short what is alike', async () => {
   const text = ['name,price,quantity,category', ...rows].join('\n')
   const { outcome, added } = await plan(text, [], { defaultCategory: 5 })
   expect(added[0]).toMatchObject({ category: 5, quantity: 1, condition: 'new' })
-  expect(
-    sectionsOf(outcome, true).find(({ title }) => title === 'Defaults')?.findings,
-  ).toMatchObject([
+  expect(detailsOf(outcome).find(({ title }) => title === 'Defaults')?.findings).toMatchObject([
     { text: 'no condition in the file: new items have the condition "new"' },
     { text: expect.stringMatching(/^no quantity: new items get 1 unit \(lines 2, 4, .* 92 more/) },
     { text: 'unknown category: new items go to Garden', more: 90 },

@@ -13,6 +13,7 @@ import { withKnownOptions } from './known-options.ts'
 import { planListing } from './listing.ts'
 import { folded, matchLines } from './match.ts'
 import type { Plan, PlanOptions } from './types.ts'
+import { planUpdates } from './updates.ts'
 
 export function planImport(read: Catalogue, own: readonly OwnItem[], options: PlanOptions): Plan {
   const file = completed(read, own)
@@ -21,6 +22,8 @@ export function planImport(read: Catalogue, own: readonly OwnItem[], options: Pl
     newItems: [],
     edits: [],
     knownIds: [],
+    clearedIds: [],
+    doubts: [],
     galleries: [],
     differences: [],
     notes: [],
@@ -40,7 +43,9 @@ export function planImport(read: Catalogue, own: readonly OwnItem[], options: Pl
   for (const [key, lines] of groupBy(file.items, (line) => handleOf(line) ?? line)) {
     planListing(lines, typeof key === 'string' ? key : undefined, context, plan)
   }
-  const notes = [...notesOfFile(file, plan, context.options), ...plan.notes]
+  planUpdates(file.updates, own, options, plan)
+  const ofFile = withoutSettled(notesOfFile(file, plan, context.options), lineOf, plan)
+  const notes = [...ofFile, ...plan.notes]
   return { ...plan, notes }
 }
 
@@ -52,10 +57,21 @@ function completed(file: Catalogue, own: readonly OwnItem[]): Catalogue {
   return { ...file, items, notes: file.notes.filter((note) => !isOutdated(note)) }
 }
 
+/** A seller need not decide about uncounted stock again after giving the item some. */
+function withoutSettled(notes: Note[], lineOf: ReadonlyMap<OwnItem, Line>, plan: Plan): Note[] {
+  const stocked = new Set(
+    [...lineOf].flatMap(([item, { line }]) => (item.warehouse > 0 ? line : [])),
+  )
+  for (const { field, line } of plan.differences) if (field === 'quantity') stocked.delete(line)
+  return notes.filter(
+    ({ kind, field, line = 0 }) => kind !== 'decide' || field !== 'quantity' || !stocked.has(line),
+  )
+}
+
 /** Defaults are only for new items. The notes about them say so, and name the value. */
 function notesOfFile(
   { notes, items }: Catalogue,
-  { newItems }: Plan,
+  { newItems, doubts }: Plan,
   options: Market & { readonly defaultCategory: number },
 ): Note[] {
   const effects: Partial<Record<string, string>> = {
@@ -65,12 +81,18 @@ function notesOfFile(
   }
   const newLines = new Set(newItems.map(({ line }) => line))
   const itemLines = new Set(items.map(({ line }) => line))
-  // The row of a parent, or the whole file, may concern any new item.
-  const concernsNew = (line = 0) => (itemLines.has(line) ? newLines.has(line) : newLines.size > 0)
+  // A quantity in doubt gets no default.
+  const countedLines = new Set(newLines)
+  for (const { line, field } of doubts) if (field === 'quantity') countedLines.delete(line)
+  const concernsNew = ({ line = 0, field }: Note): boolean => {
+    const lines = field === 'quantity' ? countedLines : newLines
+    // The row of a parent, or the whole file, may concern any new item.
+    return itemLines.has(line) ? lines.has(line) : lines.size > 0
+  }
   return notes.flatMap((note) => {
     const effect = note.kind === 'default' ? effects[note.field ?? ''] : undefined
     if (effect === undefined) return [note]
-    if (note.value === undefined && !concernsNew(note.line)) return []
+    if (note.value === undefined && !concernsNew(note)) return []
     return [{ ...note, message: `${note.message}: new items ${effect}` }]
   })
 }

@@ -1,11 +1,13 @@
 /** The plan of an import: what it puts up and edits, and what it has to say about the file. */
 import type { BatchEdit, ItemRequest, CatalogueItem as OwnItem } from '../../api.ts'
-import type { Note, Problem } from '../read/catalogue.ts'
+import type { Doubt, Note, Problem } from '../read/catalogue.ts'
 import type { Market } from './compare.ts'
 
 export type PlanOptions = Market & {
   /** Whether items that the seller has take what the file says. */
   readonly update: boolean
+  /** With `update`: whether drafts that an import has made go on sale once their doubts are gone. */
+  readonly publish?: boolean | undefined
   /** For new items whose line names none. */
   readonly defaultCategory?: number | undefined
 }
@@ -22,6 +24,17 @@ export type Difference = {
 
 /** `kept`: something of the seller's stays, although the file suggests otherwise. */
 export type Remark = Omit<Note, 'kind'> & { readonly kind: Note['kind'] | 'kept' }
+
+export type LineDoubt = Doubt & {
+  readonly line: number
+  readonly name: string
+  /**
+   * - `draft`: the item is new, or is the draft of an earlier import
+   * - `kept`: it keeps its own value
+   * - `left out`: the servers have refused the draft
+   */
+  readonly effect: 'draft' | 'kept' | 'left out'
+}
 
 export type NewItem = {
   readonly line: number
@@ -52,6 +65,9 @@ export type Plan = {
   readonly edits: PlannedEdit[]
   /** Of the items that lines of the file mean. */
   readonly knownIds: string[]
+  /** Of the drafts that `publish` would put on sale. Empty with `publish`. */
+  readonly clearedIds: string[]
+  readonly doubts: LineDoubt[]
   readonly galleries: Gallery[]
   readonly differences: Difference[]
   readonly problems: Problem[]

@@ -1,11 +1,15 @@
 /** Import and export at the seller's desk. */
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
 import { text as textOf } from 'node:stream/consumers'
 import type { Page } from 'playwright-core'
 import { expect, it } from 'vitest'
 import { createSellerClient } from '../../../seller/api.ts'
 import { listOwnItems } from '../../../seller/import/run.ts'
 import { photo } from '../../../common/metadata/photo.fixture.ts'
-import { cleanPathOf, plainPicture } from '../../picture-server.ts'
+import { PICTURE_SOURCE_MAX_BYTES } from '../../../common/pictures.ts'
+import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
+import { cleanPathOf, plainPicture, servePictures } from '../../picture-server.ts'
 import { shopifyExport } from '../../e2e/shopify-export.ts'
 import { createAccount, follow, look, password, press, see, type Visit } from './browser.ts'
 import { checkOut, newUsername, showsPicture } from './shopping.ts'
@@ -28,6 +32,8 @@ async function openDesk({ cluster, windows }: Visit) {
 }
 
 export function importTests(visit: () => Visit): void {
+  const folder = folderForAll()
+
   it('maps columns, previews, updates, and exports a file that changes nothing [I22, I24]', async () => {
     const { desk, items } = await openDesk(visit())
     await see(desk, 'Drop your catalogue here')
@@ -38,6 +44,7 @@ export function importTests(visit: () => Visit): void {
     await desk.getByLabel('Kosten').selectOption('price')
     await see(desk, /Line 3: price/)
     await desk.getByLabel('Category for new items').selectOption('Garden')
+    await desk.getByText('Details').click()
     await see(desk, 'new items go to Garden')
     expect(await items()).toEqual([])
     await press(desk, 'Put up 1 item')
@@ -51,24 +58,91 @@ export function importTests(visit: () => Visit): void {
     ])
     const exported = await textOf(await download.createReadStream())
     await drop(desk, exported)
-    await desk.getByLabel('Update the items').check()
     await see(desk, 'Nothing to do')
     await drop(desk, exported.replace('12.50', '14.00'))
     await see(desk, '12.50 USD → 14.00 USD')
-    await desk.getByLabel('Update the items').check()
     await look(desk, 'desk-import-update')
     await press(desk, 'Update 1 item')
     await see(desk, '1 item updated.')
     expect(await items()).toMatchObject([{ price: { amount: 1_400 }, version: 2 }])
+
+    await see(desk, 'Undo takes back its changes to 1 item.')
+    await press(desk, 'Undo')
+    await press(desk, 'Undo the import')
+    await see(desk, 'The import is undone: 1 item changed back.')
+    expect(await items()).toMatchObject([{ name: 'Rechen', price: { amount: 1_250 } }])
   })
 
-  it('gives no item a picture whose file name another one has, too', async () => {
-    const { desk } = await openDesk(visit())
-    await drop(desk, 'name,price,image\nMug,5,mug/1.png\nTray,9,tray/1.png\nJug,7,jug.png')
-    const buffer = await plainPicture('teal')
-    const files = ['1.png', 'jug.png'].map((name) => ({ name, mimeType: 'image/png', buffer }))
-    await desk.getByLabel('Picture files').setInputFiles(files)
-    await see(desk, /you have chosen 1 of them.*cannot tell apart.*1\.png/)
+  it('asks which column is the price, and sells nothing before the answer [I22]', async () => {
+    const { desk, items } = await openDesk(visit())
+    const text = 'Name,Unit Price,Selling Price,Qty\nRake,11.00,25.00,3'
+    await drop(desk, text)
+    await see(desk, /1 item is a draft/)
+    await look(desk, 'desk-import-question')
+    await press(desk, 'Save 1 draft')
+    await see(desk, 'Not on sale: 1 new draft.')
+    expect(await items()).toMatchObject([{ isDraft: true }])
+    await drop(desk, text)
+    await press(desk, 'Use Unit Price (11.00)')
+    await desk.getByLabel('Publish the drafts').check()
+    await see(desk, 'draft → active')
+    await press(desk, 'Update 1 item')
+    await see(desk, '1 item updated.')
+    const [rake] = await items()
+    expect([rake?.isDraft, rake?.price.amount, rake?.quantity]).toEqual([undefined, 1_100, 3])
+  })
+
+  it('loads pictures, goes on after a reload, and takes the missing ones from a folder [I25]', async ({
+    onTestFinished,
+  }) => {
+    const red = await plainPicture('red')
+    const teal = await plainPicture('teal')
+    const navy = await plainPicture('navy')
+    const files: Record<string, Buffer | null> = {
+      '/mug/1.png': red,
+      '/slow.png': null,
+      '/closed/tray/1.png': navy,
+      '/huge.png': Buffer.alloc(PICTURE_SOURCE_MAX_BYTES + 1),
+    }
+    const host = await servePictures(files)
+    onTestFinished(host.close)
+    const { desk, items } = await openDesk(visit())
+    const pictures = async () => (await items()).map((item) => item.pictures ?? [])
+    await desk.context().addCookies([{ name: 'login', value: 'secret', url: host.origin }])
+    const rows = Object.keys(files).map((path, at) => `Ware ${at},5,${host.origin}${path}`)
+    await drop(desk, ['name,price,image', ...rows].join('\n'))
+    await see(desk, `Load 4 pictures from ${new URL(host.origin).host}`)
+    expect(host.requests).toEqual([])
+    await press(desk, 'Put up 4 items and load the pictures')
+    await see(desk, '3 of 4 listings done.')
+    files['/slow.png'] = teal
+    const policy = (await desk.reload())?.headers()['content-security-policy']
+    expect(policy).toMatch(/connect-src 'self'( http:\/\/127\.0\.0\.1:\d+)*;/)
+
+    await press(desk, 'Go on loading')
+    await see(desk, /tray\/1.png" is on a host that does not let this page load it/)
+    await see(desk, /huge.png" has more than 30 MiB/)
+    await look(desk, 'desk-import-missing')
+    expect(await pictures()).toEqual([[cleanPathOf(red)], [cleanPathOf(teal)], [], []])
+    const told = host.requests.flatMap(({ headers }) => Object.keys(headers))
+    expect(told.filter((name) => /cookie|referer|authorization/.test(name))).toEqual([])
+    expect(host.requests.filter(({ url }) => url === '/mug/1.png')).toHaveLength(1)
+
+    for (const [path, bytes] of Object.entries({
+      'mug/1.png': red,
+      'tray/1.png': navy,
+      'huge.png': red,
+    })) {
+      mkdirSync(dirname(join(folder, path)), { recursive: true })
+      writeFileSync(join(folder, path), bytes)
+    }
+    const [chooser] = await Promise.all([
+      desk.waitForEvent('filechooser'),
+      press(desk, 'Choose a folder'),
+    ])
+    await chooser.setFiles(folder)
+    await see(desk, '2 pictures added.')
+    expect(await pictures()).toEqual([red, teal, navy, red].map((one) => [cleanPathOf(one)]))
   })
 
   it('undoes a whole import that was interrupted, but no earlier one [I13]', async () => {
@@ -86,35 +160,40 @@ export function importTests(visit: () => Visit): void {
     await press(desk, 'Put up 600 items')
     await hasArrived
     await desk.reload()
-    await see(desk, 'Drop your catalogue here')
+    await see(desk, 'An import has not come to its end.')
     await drop(desk, text)
     await press(desk, 'Put up 100 items')
     await see(desk, '100 items put up.')
     await desk.reload()
     await press(desk, 'Undo')
-    await press(desk, 'Remove them')
+    await press(desk, 'Undo the import')
     await see(desk, 'The import is undone: 600 items removed.')
     expect(await items()).toMatchObject([{ name: 'Rake' }])
   })
 
-  it('a Shopify export is imported and edited; a buyer picks a size and buys [I22]', async () => {
+  it('a Shopify export is imported and edited; a buyer picks a size and buys [I22]', async ({
+    onTestFinished,
+  }) => {
+    const host = await servePictures({
+      '/front.png?v=1': await photo({ format: 'png' }),
+      '/back.png': await plainPicture('navy'),
+    })
+    onTestFinished(host.close)
     const { cluster, windows } = visit()
     const { desk, items } = await openDesk(visit())
     const file = {
       name: 'products.csv',
       mimeType: 'text/csv',
-      buffer: Buffer.from(shopifyExport()),
+      buffer: Buffer.from(shopifyExport(host.origin)),
     }
     await desk.getByLabel('Choose a catalogue file').setInputFiles(file)
     await see(desk, 'Shopify export with 2 listings and 4 items.')
-    await see(desk, 'Winter Cap')
-    await desk.getByLabel('Picture files').setInputFiles([
-      { name: 'front.png', mimeType: 'image/png', buffer: await photo({ format: 'png' }) },
-      { name: 'back.png', mimeType: 'image/png', buffer: await plainPicture('navy') },
-    ])
     await look(desk, 'desk-import')
-    await press(desk, 'Put up 4 items and add the pictures')
-    await see(desk, '4 items put up. 2 pictures added.')
+    await desk.getByText('Details').click()
+    await see(desk, 'Winter Cap')
+    await press(desk, 'Put up 4 items and load the pictures')
+    await see(desk, '4 items put up.')
+    await see(desk, '2 pictures added.')
 
     const [small] = await items()
     expect(small?.picture).toBe(cleanPathOf(await photo({ format: 'png' })))

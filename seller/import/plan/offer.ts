@@ -1,0 +1,75 @@
+/** Plans the price, the stock and the status of an item that the seller has. A doubt changes nothing. */
+import type { ItemEdit, CatalogueItem as OwnItem } from '../../api.ts'
+import type { Doubt, CatalogueItem as Line, Update } from '../read/catalogue.ts'
+import { excerpt } from '../read/report.ts'
+import { type Change, priceChanges } from './compare.ts'
+import { awaitedBy, readMark, recountOf, withoutAwaited } from './stock.ts'
+import type { Plan, PlanOptions, Remark } from './types.ts'
+
+/** A line of a catalogue, or of a list without names. */
+type Offer = Update & Pick<Line, 'exported' | 'isDraft'>
+
+export const isInDoubt = ({ doubts = [] }: Offer, field: Doubt['field']): boolean =>
+  doubts.some((doubt) => doubt.field === field)
+
+/** Adds the differences and remarks to `plan`. Returns what an update sends, which may be nothing. */
+export function planOffer(offer: Offer, item: OwnItem, options: PlanOptions, plan: Plan): ItemEdit {
+  const { line, doubts = [] } = offer
+  const { id, name } = item
+  const remark = (kind: Remark['kind'], message: string): void => {
+    plan.notes.push({ kind, line, message, value: excerpt(name) })
+  }
+  const effect = awaitedBy(item).length > 0 ? 'draft' : 'kept'
+  for (const doubt of doubts) plan.doubts.push({ line, name, ...doubt, effect })
+
+  const changes = isInDoubt(offer, 'price') ? [] : priceChanges(offer.price, item, options)
+  const recount = isInDoubt(offer, 'quantity') ? undefined : recountOf(offer, item)
+  if (recount?.isDoubtful) remark('decide', doubtfulCount)
+  if (recount?.isRepeated) remark('kept', repeatedCount)
+  let count = recount?.count
+  if (count?.units !== undefined) {
+    const [inShop, inFile] = [String(item.warehouse), String(count.units)]
+    changes.push({ field: 'quantity', inShop, inFile, edit: {} })
+  }
+
+  const status = statusOf(offer, item, options)
+  if (status === 'publish' && effect === 'draft') {
+    count = { ...count, id: withoutAwaited(count?.id ?? item.countId ?? '') }
+  }
+  if (status === 'publish' || status === 'take off sale') changes.push(statusChanges[status])
+  if (status === 'cleared') plan.clearedIds.push(id)
+  if (status === 'outdated') remark('decide', outdatedStatus)
+  if (status === 'own draft') remark('kept', 'you have taken it off sale, so it stays a draft')
+
+  for (const { edit: _, ...one } of changes) plan.differences.push({ line, id, name, ...one })
+  return Object.assign({}, ...changes.map(({ edit }) => edit), count && { count })
+}
+
+const doubtfulCount =
+  'the stock stays, because the higher quantity may include sold units. Add new units by hand'
+const repeatedCount =
+  'the stock stays, because this quantity was imported before, and units have gone or come since'
+const outdatedStatus =
+  'a draft stays one, because it has changed since this export. To sell it, publish it'
+
+const statusChanges = {
+  publish: { field: 'status', inShop: 'draft', inFile: 'active', edit: { isDraft: false } },
+  'take off sale': { field: 'status', inShop: 'active', inFile: 'draft', edit: { isDraft: true } },
+} satisfies Record<string, Change>
+
+type Status = keyof typeof statusChanges | 'cleared' | 'outdated' | 'own draft' | 'stays'
+
+/** A draft goes on sale only on the seller's word: with `publish`, or by editing an export. */
+function statusOf(offer: Offer, item: OwnItem, { publish }: PlanOptions): Status {
+  if (!item.isDraft) return offer.isDraft ? 'take off sale' : 'stays'
+  if (offer.isDraft || offer.doubts) return 'stays'
+  if (offer.isDraft === false) {
+    // Only if the item is as it was exported, we know that the seller has edited the cell.
+    const mark = readMark(offer.exported, item)
+    return typeof mark === 'object' && mark.version === item.version ? 'publish' : 'outdated'
+  }
+  const awaited = awaitedBy(item)
+  if (awaited.length === 0) return 'own draft'
+  if (awaited.some((field) => offer[field] === undefined)) return 'stays'
+  return publish ? 'publish' : 'cleared'
+}

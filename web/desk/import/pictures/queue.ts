@@ -1,0 +1,162 @@
+/**
+ * The listings that still wait for the pictures of an import. A listing leaves the queue once it has
+ * them all. The queue outlasts a reload, and is worked off while the seller is on other pages, too.
+ */
+import { signal } from '@preact/signals'
+import type { CatalogueItem as OwnItem } from '../../../../seller/api.ts'
+import { type PictureRun, sendPictures } from '../../../../seller/import/pictures/send.ts'
+import { fileFinder } from '../../../../seller/import/pictures/sources.ts'
+import type { Gallery } from '../../../../seller/import/plan/types.ts'
+import { seller, session, updates } from '../../seller.ts'
+import { forThisSeller, keptForSeller, loadOwnItems } from '../this-seller.ts'
+import { createLoader } from './loader.ts'
+
+export type Waiting = Pick<Gallery, 'name' | 'sources'> & {
+  /** Of one of the listing's items. */
+  readonly id: string
+  /** Whether the pictures that it has give way. */
+  readonly replaces: boolean
+  /** For each source, as `depthsOf` gives it. */
+  readonly depths: readonly number[]
+  /** For each source, the path that it has got, or ''. */
+  readonly paths?: readonly string[]
+  /** Of the last attempt. Undefined: there was none. */
+  readonly problems?: readonly string[]
+}
+
+type Progress = {
+  readonly isRunning: boolean
+  /** Listings, like `total`. */
+  readonly done: number
+  readonly total: number
+  /** Pictures. */
+  readonly added: number
+  readonly error?: unknown
+}
+
+const SAVE_EVERY_MS = 1_000
+
+export const queue = keptForSeller<readonly Waiting[]>('pictures')
+
+/** Of this window's last attempt. */
+export const progress = signal<Progress | undefined>(undefined)
+
+let running: { readonly stop: AbortController; readonly ended: Promise<void> } | undefined
+
+session.holder.subscribe(() => void forgetProgress())
+
+/** Resolves when the uploads under way have ended. */
+export async function stopLoading(): Promise<void> {
+  running?.stop.abort()
+  await running?.ended
+}
+
+export async function forgetProgress(): Promise<void> {
+  await stopLoading()
+  progress.value = undefined
+}
+
+/** Takes these listings out of the queue, or else all. */
+export async function giveUp(ids?: readonly string[]): Promise<void> {
+  const store = queue.ofThisSeller()
+  await forgetProgress()
+  const gone = new Set(ids)
+  store.write(ids && store.read()?.filter(({ id }) => !gone.has(id)))
+}
+
+/** Adds to the queue, and begins to work it off. */
+export async function enqueue(listings: readonly Waiting[]): Promise<void> {
+  const store = queue.ofThisSeller()
+  await giveUp(listings.map(({ id }) => id))
+  store.write([...listings, ...(store.read() ?? [])])
+  startLoading()
+}
+
+/** A picture that is among `files` is taken from there. A failure ends up in `progress`. */
+export function startLoading(files: readonly File[] = []): void {
+  if (running !== undefined) return
+  const stop = new AbortController()
+  const ended = workOff(files, stop.signal)
+    .catch((error: unknown) => report({ error: stop.signal.aborted ? undefined : error }))
+    .finally(() => {
+      stop.abort()
+      running = undefined
+      report({ isRunning: false })
+      updates.items.value += 1
+    })
+  running = { stop, ended }
+}
+
+function report(news: Partial<Progress>): void {
+  progress.value = progress.value && { ...progress.value, ...news }
+}
+
+async function workOff(files: readonly File[], signal: AbortSignal): Promise<void> {
+  const { call } = forThisSeller()
+  const store = queue.ofThisSeller()
+  const all = store.read() ?? []
+  progress.value = { isRunning: true, done: 0, total: all.length, added: 0 }
+  const own = await loadOwnItems()
+  const left = galleriesOf(all, own)
+  const depths = bySource(all, 'depths')
+  const paths = bySource(all, 'paths')
+  const find = fileFinder(files, (file) => file.webkitRelativePath || file.name)
+  const run: PictureRun = { ids: new Map(), outcome: { differences: [], updated: 0 } }
+  let done = all.length - left.size
+  let savedAtMs = 0
+  const save = (): void => {
+    savedAtMs = Date.now()
+    const pathsOf = ({ sources }: Waiting) => sources.map((source) => paths.get(source) ?? '')
+    store.write([...left.values()].map((waiting) => ({ ...waiting, paths: pathsOf(waiting) })))
+  }
+  const options = {
+    own,
+    paths,
+    load: createLoader((source) => find(source, depths.get(source)), signal),
+    client: {
+      addPicture: (...given) => call(() => seller.addPicture(...given)),
+      editItem: (...given) => call(() => seller.editItem(...given)),
+    } satisfies Pick<typeof seller, 'addPicture' | 'editItem'>,
+    onDone(gallery: Gallery, problems: readonly string[]): void {
+      const waiting = left.get(gallery)
+      if (waiting !== undefined && problems.length > 0) left.set(gallery, { ...waiting, problems })
+      else left.delete(gallery)
+      done += 1
+      report({ done, added: run.outcome.pictures?.added ?? 0 })
+      if (Date.now() - savedAtMs > SAVE_EVERY_MS) save()
+    },
+  }
+  try {
+    for (const update of [false, true]) {
+      const galleries = [...left].flatMap(([one, { replaces }]) => (replaces === update ? one : []))
+      await sendPictures(galleries, run, { ...options, update })
+    }
+  } finally {
+    save()
+  }
+}
+
+/** Without the listings that are gone, or have got enough pictures in another way. */
+function galleriesOf(all: readonly Waiting[], own: readonly OwnItem[]): Map<Gallery, Waiting> {
+  const byId = new Map(own.map((item) => [item.id, item]))
+  const galleries = new Map<Gallery, Waiting>()
+  for (const { problems: _, ...waiting } of all) {
+    const { id, name, sources, replaces } = waiting
+    const owner = byId.get(id)
+    if (owner === undefined || (!replaces && (owner.pictures?.length ?? 0) >= sources.length))
+      continue
+    galleries.set({ line: 0, name, sources, owner }, waiting)
+  }
+  return galleries
+}
+
+function bySource<Name extends 'depths' | 'paths'>(all: readonly Waiting[], name: Name) {
+  const values = new Map<string, NonNullable<Waiting[Name]>[number]>()
+  for (const waiting of all) {
+    for (const [at, source] of waiting.sources.entries()) {
+      const value = waiting[name]?.[at]
+      if (value) values.set(source, value)
+    }
+  }
+  return values
+}
