@@ -14,6 +14,8 @@ export const OPTION_LENGTH_MAX = 40
 /** Items of one listing. An edit of the description rewrites all of them in one command. */
 export const VARIANTS_MAX = 100
 export const HANDLE_LENGTH_MAX = 255
+/** Of what sellers search for among their items. A whole name fits. */
+export const SEARCH_LENGTH_MAX = 400
 
 /** Where an imported item goes if its file names no category that the marketplace has. */
 export const DEFAULT_CATEGORY = 0

@@ -16,6 +16,7 @@ import { deletionCalls } from './deletion/calls.ts'
 import type { Routes, Unrouted } from './groups/route.ts'
 import { creationCalls } from './items/create.ts'
 import { editCalls } from './items/edit.ts'
+import { findingQueries } from './items/finding/calls.ts'
 import { itemQueries } from './items/queries.ts'
 import { renewalQueries } from './items/renewal.ts'
 import { balanceQueries } from './ledger/balances.ts'
@@ -63,6 +64,7 @@ export const productsCalls = {
   ...creationCalls,
   ...editCalls,
   ...itemQueries,
+  ...findingQueries,
   ...renewalQueries,
   ...pictureCalls,
   ...bucketCalls,

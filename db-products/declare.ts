@@ -4,6 +4,7 @@
  */
 import { declarersFor } from '../replication/replica/declarations.ts'
 import type { Route } from './groups/route.ts'
+import type { SellerIndexes } from './items/finding/seller-indexes.ts'
 import type { SaleTerms } from './ledger/worth.ts'
 import type { PictureStore } from './pictures/store.ts'
 import type { IndexFollower } from './search/follower.ts'
@@ -18,6 +19,7 @@ export type Context = {
   /** The data version in which the group writes commands. */
   groupVersion(): number
   readonly follower: IndexFollower
+  readonly sellerIndexes: SellerIndexes
   readonly pictures: PictureStore
 }
 

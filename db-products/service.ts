@@ -8,6 +8,7 @@ import { portalsGroupDefinition, productsDefinition } from './api.ts'
 import { consortiumCalls, portalCalls, productsCalls, type ProductsCommand } from './calls.ts'
 import { consortiumDefinition } from './consortium/books.ts'
 import type { Context } from './declare.ts'
+import { SellerIndexes } from './items/finding/seller-indexes.ts'
 import { PictureStore } from './pictures/store.ts'
 import { IndexFollower } from './search/follower.ts'
 
@@ -27,6 +28,7 @@ export function productsService(
     currency,
     terms,
     follower,
+    sellerIndexes: new SellerIndexes(),
     pictures: new PictureStore(replica, { bucket, groupName, costlyReads }),
     groupTimeMs: () => replica.groupTimeMs(),
     groupVersion: () => replica.groupVersion(),

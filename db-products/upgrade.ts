@@ -221,6 +221,7 @@ export const translations: readonly Translation<ProductsCommand>[] = [
   // Runs have no fetches yet.
   { from: 17, back: (one) => (one.type === 'markPayout' ? { ...one, lastFetch: undefined } : one) },
   { from: 19, back: withoutDrafts },
+  { from: 19, back: withoutPriceConditions },
   // A detail needs no entry of its own: its rule says since when it exists.
   ...detailNames.map((name) => ({
     from: detailRules[name].since,
@@ -326,6 +327,13 @@ function withoutDrafts(command: ProductsCommand): ProductsCommand | undefined {
     default:
       return command
   }
+}
+
+/** Older versions would overwrite a price that has changed meanwhile. */
+function withoutPriceConditions(command: ProductsCommand): ProductsCommand | undefined {
+  const { type } = command
+  const edits = type === 'editItems' ? command.edits : type === 'editItem' ? [command.edit] : []
+  return edits.some(({ ifPrice }) => ifPrice !== undefined) ? undefined : command
 }
 
 function inVersion9(command: ProductsCommand): ProductsCommand | undefined {

@@ -121,6 +121,7 @@ export const editCalls = {
   // The same commands, under rpcs that replicas before data version 19 refuse: see products.proto.
   editDraft: calls.editItem,
   editDrafts: calls.editItems,
+  editItemsIf: calls.editItems,
 }
 
 /** An edit that is refused is left out. QUANTITY_LIMIT when they change too many items together. */

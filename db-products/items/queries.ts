@@ -13,6 +13,7 @@ import {
   selectRows,
 } from '../../platform/postgres/tables/committed-rows.ts'
 import { findInMemory, selectAndKeep } from '../../platform/postgres/tables/selected-rows.ts'
+import { readFeedFirst } from '../../replication/feed/read.ts'
 import { integer, pageLimit } from '../../replication/replica/requests.ts'
 import { findUnreachable } from '../consortium/catalogue.ts'
 import { decodeCursor, encodeCursor, serialBefore, serialPosition } from '../cursor.ts'
@@ -24,7 +25,7 @@ import type { ProductGroup } from '../groups/route.ts'
 import { asBuyersSee, asMarked, hasPage, readMarkings } from '../office/hidden.ts'
 import { briefColumns, findBriefItems, selectBriefItems } from './brief.ts'
 import { catalogueList, itemList, type ItemPage, variantMessage } from './messages.ts'
-import { basisOf, readFeedFirst } from './renewal.ts'
+import { basisOf } from './renewal.ts'
 import { belongsTo } from './rows.ts'
 import { type ItemRow, items, listings } from './tables.ts'
 
@@ -200,7 +201,7 @@ async function listSellerItems(
 ): Promise<ItemPage> {
   const available = {
     ALL: 'true',
-    ON_SALE: 'quantity > 0',
+    ON_SALE: `quantity > 0 AND hidden @> '{"isDraft": true}' IS NOT TRUE`,
     SOLD_OUT: 'quantity = 0',
   }[filters.availability]
   const text = `

@@ -7,10 +7,10 @@ import { z } from 'zod'
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { itemId } from '../../common/ids.ts'
-import { noCommittedRows, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
-import { type ChangeRow, type Extent, extent, theOne } from '../../replication/feed/feed.ts'
+import type { ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
+import type { ChangeRow, Extent } from '../../replication/feed/feed.ts'
 import { fieldsOf } from '../../replication/feed/long-texts.ts'
-import { goesOnFrom, readChanges, readExtent } from '../../replication/feed/read.ts'
+import { goesOnFrom, readChanges, readExtent, withoutMemory } from '../../replication/feed/read.ts'
 import { integer } from '../../replication/replica/requests.ts'
 import { query } from '../declare.ts'
 import type { ShownItem } from '../feed.ts'
@@ -63,11 +63,6 @@ function askNamedGroup(
   return groupAt(groups, request.group ?? 1).listChangedSubjects(request, { deadline })
 }
 
-/** A commit reaches the rows in memory a moment after it reaches the database. */
-function withoutMemory({ pool }: ReadSource): ReadSource {
-  return { pool, rows: noCommittedRows }
-}
-
 /** Undefined if the feed has dropped some of the changes meanwhile. */
 async function changedSubjects(
   source: ReadSource,
@@ -94,14 +89,6 @@ function subjectsOf(change: ChangeRow): string[] {
   const { key } = change
   const { sellerId, handle } = fieldsOf<ShownItem>(change)
   return handle === undefined ? [key] : [key, listingSubject(sellerId, handle)]
-}
-
-/** How far the feed is, and a source whose rows are at least that new. */
-export async function readFeedFirst(
-  given: ReadSource,
-): Promise<{ readonly feed: Extent | undefined; readonly source: ReadSource }> {
-  const source = given.rows.find(extent, theOne) ? given : withoutMemory(given)
-  return { feed: await readExtent(source), source }
 }
 
 /** Undefined if the feed would not tell of every change to what buyers see of the item. */

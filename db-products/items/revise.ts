@@ -25,6 +25,7 @@ import {
   sharedBy,
   withShared,
 } from './listings.ts'
+import { refuseField } from './outcomes.ts'
 import { findBySku } from './rows.ts'
 import { type ItemRow, items, skus } from './tables.ts'
 
@@ -49,6 +50,8 @@ export const itemEdit = (currency: string) =>
       pictures: listOf(field.pictureHashes),
       /** Since version 19. */
       isDraft: z.boolean().optional(),
+      /** Since version 19. The price that the seller has seen. */
+      ifPrice: unlessEmpty(field.price(currency)),
       /** Of the warehouse. Without units, the item only remembers the id. */
       count: unlessEmpty(
         z.object({ id: field.countId, units: integer(0, QUANTITY_MAX).optional() }),
@@ -85,6 +88,10 @@ export async function revise(
   editor: z.output<typeof editingSeller> & User,
   tables: TableSession,
 ): Promise<Outcome<{ item: ItemRow; othersChanged: number }>> {
+  // An item that has the new price already passes, so a repeat under another key succeeds.
+  if (edit.ifPrice !== undefined && item.price !== edit.ifPrice && item.price !== edit.price) {
+    return refuseField('ifPrice', 'is no longer the price of the item')
+  }
   const counted = afterCount(item, edit.count)
   if (!counted.ok) return counted
   const found = await destinationOf(item, edit, tables)

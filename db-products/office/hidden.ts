@@ -52,7 +52,10 @@ export async function markAfter(
 }
 
 /** The item with the mark that it has, or is about to get. */
-export function asMarked<Item extends ItemRow>(item: Item, due: readonly Marking[]): Item {
+export function asMarked<Item extends Pick<ItemRow, 'seller_id' | 'hidden'>>(
+  item: Item,
+  due: readonly Marking[],
+): Item {
   const marking = due.find(({ sellerId }) => sellerId === item.seller_id)
   return marking ? { ...item, hidden: markFor(marking.state, decisionsIn(item.hidden)) } : item
 }

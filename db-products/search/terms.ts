@@ -72,7 +72,7 @@ const plainLetters: Readonly<Record<string, string>> = {
 const plain = /^[A-Za-z0-9 ,]{0,64}$/
 const ascii = /^[ -~]*$/
 
-function fold(text: string): string {
+export function fold(text: string): string {
   if (ascii.test(text)) return text.toLowerCase()
   return (
     foldCase(foldCase(text.replace(marks, ' ')))

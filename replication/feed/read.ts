@@ -26,6 +26,19 @@ export async function readExtent(source: ReadSource): Promise<Extent | undefined
   return (await findRows(source, extent, [theOne]))[0]
 }
 
+/** A commit reaches the rows in memory a moment after it reaches the database. */
+export function withoutMemory({ pool }: ReadSource): ReadSource {
+  return { pool, rows: noCommittedRows }
+}
+
+/** How far the feed is, and a source whose rows are at least that new. */
+export async function readFeedFirst(
+  given: ReadSource,
+): Promise<{ readonly feed: Extent | undefined; readonly source: ReadSource }> {
+  const source = given.rows.find(extent, theOne) ? given : withoutMemory(given)
+  return { feed: await readExtent(source), source }
+}
+
 /** Whether the feed has everything that follows `position`. */
 export function goesOnFrom({ epoch, number }: Position, kept: Extent | undefined): boolean {
   return kept?.epoch === epoch && number >= kept.first - 1 && number <= kept.last

@@ -13,7 +13,9 @@ import {
   PICTURES_MAX,
   variantName,
 } from '../../common/listings.ts'
+import { AMOUNT_MAX, type Money } from '../../common/money.ts'
 import { isPictureHash, pictureHashIn, picturePath } from '../../common/pictures.ts'
+import { changedBy, isPercent, percentRule } from '../../common/price-change.ts'
 import { codePointLength } from '../../common/unicode.ts'
 import * as field from '../../roles/api/fields.ts'
 
@@ -144,6 +146,33 @@ export function itemEdit(rules: ItemRules) {
   return z.strictObject({ ...itemFields(rules), pictures, count }).partial()
 }
 
+const pricePercent = z
+  .number({ error: 'must be a number' })
+  .refine(isPercent, { error: percentRule })
+
+/** In its output, `price` is what `pricePercent` makes of `ifPrice`. */
+export function batchEdit(rules: ItemRules) {
+  return itemEdit(rules)
+    .extend({
+      id: field.itemId,
+      ifPrice: field.price(rules.currency).optional(),
+      pricePercent: pricePercent.optional(),
+    })
+    .transform(({ pricePercent, ...edit }, context) => {
+      const refuse = (path: string, message: string) => {
+        context.addIssue({ code: 'custom', path: [path], message })
+        return z.NEVER
+      }
+      if (pricePercent === undefined) return edit
+      // Of the item's present price, a repeat would take the percentage a second time.
+      if (edit.ifPrice === undefined) return refuse('ifPrice', 'must be given with pricePercent')
+      if (edit.price !== undefined) return refuse('pricePercent', 'must not be given with price')
+      const amount = changedBy(edit.ifPrice.amount, pricePercent)
+      if (amount > AMOUNT_MAX) return refuse('pricePercent', 'makes the price too high')
+      return { ...edit, price: { ...edit.ifPrice, amount } }
+    })
+}
+
 type Given<Fields> = {
   readonly [Name in keyof Fields]: Fields[Name] extends (infer Entry)[] | undefined
     ? readonly Entry[] | Extract<Fields[Name], undefined>
@@ -153,4 +182,10 @@ type Given<Fields> = {
 export type ItemRequest = Given<z.output<ReturnType<typeof itemRequest>>>
 export type ItemEdit = Given<z.output<ReturnType<typeof itemEdit>>>
 /** An edit in a batch. */
-export type BatchEdit = ItemEdit & { readonly id: string }
+export type BatchEdit = ItemEdit & {
+  readonly id: string
+  /** The edit is refused if the item has another price. */
+  readonly ifPrice?: Money | undefined
+  /** Instead of `price`: changes `ifPrice` by so many percent. */
+  readonly pricePercent?: number | undefined
+}

@@ -21,7 +21,7 @@ export type EditOptions = WriteOptions & { readonly ifMatch?: string | undefined
 /** An item and the ETag of its version. */
 export type ItemVersion = { readonly item: ItemBody; readonly etag: string }
 
-type ItemsQuery = QueryOf<typeof operations.listItems>
+export type ItemsQuery = QueryOf<typeof operations.listItems>
 
 async function versioned(asking: Promise<ApiAnswer<ItemBody>>): Promise<ItemVersion> {
   const { body, headers } = await asking
@@ -52,7 +52,7 @@ export function itemMethods(api: ApiClient) {
     /** ITEM_NOT_FOUND also for an item of another seller. */
     getItem: (itemId: string): Promise<ItemVersion> =>
       versioned(request('GET /v1/items/{id}', { params: { id: itemId } })),
-    /** Newest first. */
+    /** Newest first, unless `sort` says otherwise. */
     listItems: (query?: ItemsQuery): Promise<PageBody<ItemBody>> =>
       call('GET /v1/items', { query }),
     /** The first page of all items in full, oldest first. */

@@ -17,6 +17,7 @@ import { accountRules } from './rules/accounts.ts'
 import { cartRules } from './rules/carts.ts'
 import { draftRules } from './rules/drafts.ts'
 import { findingRules } from './rules/finding.ts'
+import { itemListRules } from './rules/item-lists.ts'
 import { itemRules, searchRules } from './rules/items.ts'
 import { keyRules } from './rules/keys.ts'
 import { editRules, listingRules } from './rules/listings.ts'
@@ -49,6 +50,7 @@ const here = (): Market => cluster
 describe('accounts and sessions', () => accountRules(here))
 describe('the holder of an account', () => sessionRules(here))
 describe('items', () => itemRules(here))
+describe('lists of items', () => itemListRules(here))
 describe('an edit', () => editRules(here))
 describe('a listing', () => listingRules(here))
 describe('drafts and holidays', () => draftRules(here))

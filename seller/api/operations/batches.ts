@@ -1,5 +1,6 @@
 /** The REST operations for many items at once. */
 import { z } from 'zod'
+import { percentRule } from '../../../common/price-change.ts'
 import { defineOperation } from '../../../platform/http/operation.ts'
 import { batchLimits } from '../../../roles/api/batch-limits.ts'
 import { fromZero } from '../../../roles/api/bodies.ts'
@@ -54,10 +55,15 @@ export function createItems(currency: string) {
 
 const aboutEdits = `Edits up to ${sizeLimit}. Invalid edits are left out, and the others take effect \
 together. With the other variants of their listings, they may concern 1,000 items. An edit of \
-nothing but price, count, condition, SKU or barcode concerns no other variant.`
+nothing but price, count, condition, SKU or barcode concerns no other variant.
+
+An edit with \`ifPrice\` is invalid unless the item has that price, or the new one already. Then \
+\`pricePercent\` can stand for \`price\`: 5 makes it 5 % more than \`ifPrice\`, rounded to the nearest \
+minor unit, and at least 1. It ${percentRule}. So a repeat changes no price twice.`
 
 const edits = unchecked<BatchEdit>('edit').meta({
-  description: 'Each is like the body of PATCH /v1/items/{id}, with the `id` of the item.',
+  description:
+    'Each is like the body of PATCH /v1/items/{id}, with the `id` of the item. It may also have `ifPrice` and `pricePercent`.',
   examples: [[{ id: '3-1042', name: 'Red running shoe' }]],
 })
 

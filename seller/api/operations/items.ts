@@ -1,6 +1,6 @@
 /** The REST operations for a seller's items, one at a time. */
 import { z } from 'zod'
-import { PICTURES_MAX } from '../../../common/listings.ts'
+import { PICTURES_MAX, SEARCH_LENGTH_MAX } from '../../../common/listings.ts'
 import { PICTURE_MAX_BYTES } from '../../../common/pictures.ts'
 import { defineOperation } from '../../../platform/http/operation.ts'
 import * as bodies from '../../../roles/api/bodies.ts'
@@ -43,18 +43,48 @@ export const showItem = defineOperation({
   problems: ['ITEM_NOT_FOUND'],
 })
 
+const oneOf = <const Values extends readonly [string, ...string[]]>(...values: Values) =>
+  z.enum(values, { error: `must be ${values.slice(0, -1).join(', ')} or ${values.at(-1)}` })
+
+const search = z
+  .string({ error: 'must be given once' })
+  .max(SEARCH_LENGTH_MAX, { error: `must be at most ${SEARCH_LENGTH_MAX} characters` })
+  .meta({
+    description:
+      'Each of its words must begin a word of the name, the SKU or the barcode. Case and accents ' +
+      'do not count. An item with exactly this SKU comes first.',
+    examples: ['red sho'],
+  })
+
+const availability = oneOf('all', 'onSale', 'soldOut', 'draft', 'hidden').meta({
+  description:
+    '`onSale`: it has units, and is no draft. `soldOut`: it has none. `hidden`: by the operator.',
+})
+
+const sort = oneOf(
+  'newest',
+  'oldest',
+  'nameAsc',
+  'nameDesc',
+  'priceAsc',
+  'priceDesc',
+  'stockAsc',
+  'stockDesc',
+)
+
 export const listItems = defineOperation({
   method: 'get',
   path: '/v1/items',
   id: 'listItems',
   tag: 'Items',
-  summary: 'List your items, newest first',
+  summary: 'List or search your items',
   session: true,
   query: z.strictObject({
     ...field.page,
-    availability: z
-      .enum(['all', 'onSale', 'soldOut'], { error: 'must be all, onSale or soldOut' })
-      .default('all'),
+    search: search.optional(),
+    availability: availability.default('all'),
+    category: field.categoryText.optional(),
+    sort: sort.default('newest'),
   }),
   replies: { 200: { description: 'A page of items', schema: bodies.page(bodies.item) } },
   problems: ['TOO_BROAD'],

@@ -4,10 +4,9 @@ import type { FieldProblem } from '../../../common/errors.ts'
 import { fitsVersion9, type Refused__Output } from '../../../db-products/api.ts'
 import type { Api } from '../../../platform/http/api.ts'
 import { givenFields, parse } from '../../../platform/http/route.ts'
-import * as field from '../../../roles/api/fields.ts'
 import { beginWrite } from '../../../roles/server/writes.ts'
 import type { BatchResult, EditResult } from '../../api/bodies.ts'
-import { itemEdit, itemRequest } from '../../api/item-requests.ts'
+import { batchEdit, itemRequest } from '../../api/item-requests.ts'
 import * as operations from '../../api/operations/batches.ts'
 import type { SellerOptions } from '../options.ts'
 import { concernsDrafts, editMessage, newItemMessage } from './messages.ts'
@@ -68,7 +67,7 @@ function addCreation(api: Api, options: SellerOptions): void {
 
 function addEditing(api: Api, options: SellerOptions): void {
   const { groups, config } = options
-  const rules = itemEdit(config).extend({ id: field.itemId })
+  const rules = batchEdit(config)
   api.operation(operations.editItems, async (call) => {
     const { body, deadline } = call
     const { accountId: sellerId, context } = await beginWrite(call, options, 'edit')
@@ -78,9 +77,13 @@ function addEditing(api: Api, options: SellerOptions): void {
       sellerId,
       nameMax: config.itemLimits.itemNameMax,
       picturesMaxBytes: config.picturesMaxBytes,
-      edits: valid.map(({ id, ...edit }) => editMessage(id, edit)),
+      edits: valid.map(({ id, ifPrice, ...edit }) => ({
+        ...editMessage(id, edit),
+        ...(ifPrice && { ifPrice }),
+      })),
     }
-    const edit = concernsDrafts(request.edits) ? 'editDrafts' : 'editItems'
+    const always = concernsDrafts(request.edits) ? 'editDrafts' : 'editItems'
+    const edit = valid.some(({ ifPrice }) => ifPrice) ? 'editItemsIf' : always
     const reply = valid.length > 0 ? await groups.products[edit](request, { deadline }) : undefined
     const results: EditResult[] = resultsOf(reply?.refused ?? [], () => ({ status: 'edited' }))
     return { body: { results }, replayed: reply?.replayed ?? false }

@@ -136,14 +136,31 @@ describe('lists', () => {
     ])
   })
 
-  it.each(['limit=0', 'limit=101', 'limit=x', 'limit=1&limit=2', 'colour=red', 'availability=x'])(
-    'refuses ?%s',
-    async (text) => {
-      const { http } = await sellerServer(fakeGroups(goodSession(), query))
-      const answer = await http.get(`/v1/items?${text}`)
-      expect([answer.status, badFields(answer.data)]).toEqual([400, [text.split('=')[0]]])
-    },
-  )
+  it.each([
+    ['search=lamp', { search: 'lamp' }],
+    ['category=0', { category: 0 }],
+    ['sort=oldest', { sort: 'oldest' }],
+    ['availability=draft', { availability: 'draft' }],
+  ])('use a call that old replicas refuse for ?%s', async (text, fields) => {
+    const groups = fakeGroups(goodSession(), { findSellerItems: query.listSellerItems })
+    const { http } = await sellerServer(groups)
+    expect((await http.get(`/v1/items?${text}`)).status).toBe(200)
+    expect(groups.requestsOf('findSellerItems')).toMatchObject([{ ...fields, sellerId: 7 }])
+  })
+
+  it.each([
+    'limit=0',
+    'limit=101',
+    'limit=x',
+    'limit=1&limit=2',
+    'colour=red',
+    'availability=x',
+    'sort=x',
+  ])('refuses ?%s', async (text) => {
+    const { http } = await sellerServer(fakeGroups(goodSession(), query))
+    const answer = await http.get(`/v1/items?${text}`)
+    expect([answer.status, badFields(answer.data)]).toEqual([400, [text.split('=')[0]]])
+  })
 })
 
 it('other paths and methods are refused with 404 and 405', async () => {

@@ -3,7 +3,7 @@ import { AppError } from '../../../common/errors.ts'
 import { fitsVersion9 } from '../../../db-products/api.ts'
 import type { Api } from '../../../platform/http/api.ts'
 import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
-import { etagOf, ownItemBody, pageBody } from '../../../roles/server/wire.ts'
+import { etagOf, given, ownItemBody, pageBody } from '../../../roles/server/wire.ts'
 import { beginWrite } from '../../../roles/server/writes.ts'
 import * as operations from '../../api/operations/items.ts'
 import type { SellerOptions } from '../options.ts'
@@ -44,16 +44,26 @@ function addShowItem(api: Api, { groups: { products }, sessions }: SellerOptions
   })
 }
 
-const availabilities = { all: 'ALL', onSale: 'ON_SALE', soldOut: 'SOLD_OUT' } as const
+const plainLists = {
+  all: 'ALL',
+  onSale: 'ON_SALE',
+  soldOut: 'SOLD_OUT',
+  draft: undefined,
+  hidden: undefined,
+} as const
 
 function addListItems(api: Api, { groups: { products }, sessions }: SellerOptions): void {
   api.operation(operations.listItems, async ({ request, query, deadline }) => {
-    const { limit, cursor = '' } = query
-    const fields = { availability: availabilities[query.availability], cursor, limit }
+    const { limit, cursor = '', search = '', availability, category, sort } = query
+    // Replicas of every version answer the plain list, and need no index for it.
+    const isPlain = search.trim() === '' && category === undefined && sort === 'newest'
+    const plain = isPlain ? plainLists[availability] : undefined
     const address = clientAddressOf(request)
     const { items, nextCursor } = await sessions.checkAndRead(request, deadline, (sellerId) => {
-      const context = { address, accountId: sellerId }
-      return products.listSellerItems({ ...fields, context, sellerId }, { deadline })
+      const page = { context: { address, accountId: sellerId }, sellerId, cursor, limit }
+      if (plain) return products.listSellerItems({ ...page, availability: plain }, { deadline })
+      const filters = given({ search, availability, category, sort })
+      return products.findSellerItems({ ...page, ...filters }, { deadline })
     })
     return { body: pageBody(request, items.map(ownItemBody), nextCursor) }
   })
