@@ -120,7 +120,7 @@ export function operatedTests(visit: () => Visit): void {
     await page.getByText('waits for approval').waitFor({ state: 'detached' })
     await operate('accounts', 'suspend', 'seller', username, '--reason', 'Nothing was shipped.')
     await see(page, 'Nothing was shipped.')
-    await see(page, /^Hidden$/)
+    await page.getByRole('cell', { name: 'Hidden', exact: true }).waitFor()
     await look(page, 'desk-suspended')
   })
 

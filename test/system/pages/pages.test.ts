@@ -9,6 +9,7 @@ import { browsingTests } from './browsing.ts'
 import { browser } from './chromium.ts'
 import { claimTests } from './claims.ts'
 import { deskTests } from './desk.ts'
+import { deskItemTests } from './desk-items.ts'
 import { deskMoneyTests } from './desk-money.ts'
 import { deskOrderTests } from './desk-orders.ts'
 import { failoverTests } from './failover.ts'
@@ -49,6 +50,7 @@ describe('in a browser', needs(browser), () => {
   describe("the operator's decisions", () => operatedTests(visit))
   describe('money at the desk', () => deskMoneyTests(visit))
   describe('claims', () => claimTests(visit, () => mailbox))
+  describe('many items at the desk', () => deskItemTests(visit))
   describe('a first load', () => loadingTests(visit))
   describe('when servers fail', () => failoverTests(visit))
 })
