@@ -9,6 +9,7 @@ import { frontPageBench } from './browsing/front-page.ts'
 import { basePortOption, benchmark } from './benchmark.ts'
 import { positive, positives, someOf } from './command-line.ts'
 import { datagramsBench } from './datagrams/command.ts'
+import { deskBench } from './desk/command.ts'
 import { failuresBench } from './failures/command.ts'
 import { feedBench } from './marketplace/feed.ts'
 import { idleBench } from './marketplace/idle.ts'
@@ -79,6 +80,7 @@ export async function runBench(words: readonly string[]): Promise<number> {
     .addCommand(ordersBench())
     .addCommand(ledgerBench())
     .addCommand(officeBench())
+    .addCommand(deskBench())
     .addCommand(storesBench())
     .addCommand(consortiumBench())
     .addCommand(raftBench())

@@ -10,9 +10,10 @@ import { commandLineCall } from '../../office/work/office.ts'
 import { addOperator } from '../../office/work/operators.ts'
 import { basePortOption, benchmark, type Report, type Scope } from '../benchmark.ts'
 import { positive, say } from '../command-line.ts'
-import { NewCluster } from '../marketplace/cluster.ts'
+import type { NewCluster } from '../marketplace/cluster.ts'
 import { portsApart } from '../marketplace/turns.ts'
-import { formatRatios, machineLine, median, table } from '../report.ts'
+import { newSmallestCluster, type Probe, timeInTurns } from '../marketplace/two-sizes.ts'
+import { machineLine, table } from '../report.ts'
 import { fillHistory, type History } from './fill.ts'
 import { type Page, pages } from './pages.ts'
 
@@ -36,18 +37,12 @@ type Side = {
   readonly cluster: NewCluster
   readonly office: OfficeClient
   readonly history: History
-  /** For each of the pages: the median time of each run. */
-  readonly runsMs: readonly number[][]
 }
 
 /** Leaves the marketplace paused. */
 async function openSide(purchases: number, basePort: number, scope: Scope): Promise<Side> {
   say(`Starting a marketplace with ${purchases} purchases ...`)
-  const cluster = new NewCluster(scope, {
-    flags: ['--customers', '1', '--products', '1', '--sellers', '1', '--buyers', '1'],
-    // A comparison of all rows would slow down some runs of the large marketplace.
-    settings: { GROUP_CHECK_INTERVAL_MS: '0' },
-  })
+  const cluster = newSmallestCluster(scope)
   const target = await cluster.start(basePort)
   const login = { username: 'bench', password }
   await withOffice(target.cluster, (office) => addOperator(commandLineCall(office), login))
@@ -60,18 +55,19 @@ async function openSide(purchases: number, basePort: number, scope: Scope): Prom
   scope.stops.add(() => office.close())
   await office.login(login)
   await cluster.pause()
-  return { cluster, office, history, runsMs: pages.map(() => []) }
+  return { cluster, office, history }
 }
 
-async function timePage({ title, read }: Page, side: Side, calls: number): Promise<number> {
-  const tookMs: number[] = []
-  for (let call = 0; call < calls; call += 1) {
-    const startedAtMs = performance.now()
-    const isWhole = await read(side.office, side.history)
-    tookMs.push(performance.now() - startedAtMs)
-    if (!isWhole) throw new Error(`The page "${title}" lacks what it should show.`)
+function probeOf({ title, read }: Page): Probe<Side> {
+  return {
+    title,
+    async time({ office, history }) {
+      const startedAtMs = performance.now()
+      const isWhole = await read(office, history)
+      if (!isWhole) throw new Error(`The page "${title}" lacks what it should show.`)
+      return performance.now() - startedAtMs
+    },
   }
-  return median(tookMs)
 }
 
 async function compare(flags: Flags, scope: Scope): Promise<Report> {
@@ -81,21 +77,7 @@ async function compare(flags: Flags, scope: Scope): Promise<Report> {
   }
   const many = await openSide(purchases, basePort, scope)
   const few = await openSide(beside, basePort + portsApart, scope)
-  for (let round = 0; round <= flags.repeat; round += 1) {
-    say(round === 0 ? 'Warming up ...' : `Run ${round} ...`)
-    for (const side of [many, few]) {
-      side.cluster.resume()
-      for (const [place, page] of pages.entries()) {
-        const tookMs = await timePage(page, side, flags.calls)
-        if (round > 0) side.runsMs[place]?.push(tookMs)
-      }
-      await side.cluster.pause()
-    }
-  }
-  const rows = pages.map(({ title }, place) => {
-    const [own = [], other = []] = [many, few].map(({ runsMs }) => runsMs[place])
-    return [title, median(own).toFixed(1), median(other).toFixed(1), formatRatios(own, other)]
-  })
+  const rows = await timeInTurns([many, few], pages.map(probeOf), flags)
   const header = ['median, ms', `${purchases} purchases`, `${beside} purchases`, 'ratio']
   return { paragraphs: [machineLine(), table(header, rows)] }
 }
