@@ -11,6 +11,7 @@ import { itemMethods } from './api/items.ts'
 import { moneyMethods } from './api/money.ts'
 import { sellerOrderMethods } from './api/orders.ts'
 import { saleMethods } from './api/sales.ts'
+import { shipmentMethods } from './api/shipments.ts'
 import { storeMethods } from './api/stores.ts'
 
 export type { CatalogueItem, SaleBody, SellerBody } from './api/bodies.ts'
@@ -35,6 +36,7 @@ export type SellerClient = AccountClient<SellerBody> &
   ReturnType<typeof itemMethods> &
   ReturnType<typeof saleMethods> &
   ReturnType<typeof sellerOrderMethods> &
+  ReturnType<typeof shipmentMethods> &
   ReturnType<typeof moneyMethods> &
   ReturnType<typeof storeMethods> &
   ReturnType<typeof changeMethods>
@@ -47,6 +49,7 @@ export function createSellerClient(options: ClientOptions): SellerClient {
     ...itemMethods(api),
     ...saleMethods(api),
     ...sellerOrderMethods(api),
+    ...shipmentMethods(api),
     ...moneyMethods(api),
     ...storeMethods(api),
     ...changeMethods(api),

@@ -1,6 +1,13 @@
 /** Handles the operations with which buyers follow, cancel and return their orders. */
 import type { Api } from '../../platform/http/api.ts'
-import { addOrders, type OrderOptions, replyWithOrder } from '../../roles/server/orders.ts'
+import { listOrders } from '../../roles/api/operations/orders.ts'
+import {
+  addOrders,
+  filterFields,
+  type OrderOptions,
+  replyWithOrder,
+  replyWithOrders,
+} from '../../roles/server/orders.ts'
 import { beginWrite } from '../../roles/server/writes.ts'
 import * as operations from '../api/operations/orders.ts'
 import type { BuyerOptions } from './options.ts'
@@ -14,6 +21,11 @@ export function addBuyerOrders(api: Api, given: BuyerOptions): void {
       lines: body.lines.map(({ sku: _, ...line }) => line),
     }),
   }
+  api.operation(listOrders, ({ request, query, deadline }) =>
+    replyWithOrders({ request, deadline }, options, (buyerId) =>
+      options.groups.products.listBuyerOrders({ ...filterFields(query), buyerId }, { deadline }),
+    ),
+  )
   addOrders(api, options)
   addReturn(api, options)
   addReturnChange(api, options)

@@ -59,12 +59,17 @@ export const orderLimits = {
   remarks: 20,
   /** Refunds of one order that have not ended yet. */
   dueRefunds: 100,
+  /** Orders that one request looks up, or ships. */
+  atOnce: 100,
   /** Lengths of texts. */
   carrier: 60,
   trackingNumber: 100,
   reason: 500,
   note: 500,
 } as const
+
+/** Of a file of tracking numbers. In base64, it fits a body of 1 MiB. */
+export const shipmentFileLimits = { bytes: 750_000, rows: 5_000 } as const
 
 /** Where the units of a line are. `returned` units stay among the `shipped` ones. */
 export type LineUnits = {

@@ -184,3 +184,12 @@ it.each([
     expect((await rowOf(item)).quantity).toBe(now.forSale)
   },
 )
+
+it('makes a numbered shipment once, and only in its turn', async () => {
+  const parcel = { ...bySeller, lines: of(1), carrier: '', trackingNumber: '' }
+  const areMade: boolean[] = []
+  for (const number of [2, 1, 1, 2, 1, 2]) {
+    areMade.push((await run({ type: 'shipOnce', ...parcel, number })).ok)
+  }
+  expect(areMade).toEqual([false, true, false, true, false, false])
+})

@@ -10,6 +10,7 @@ import { mailChanges } from '../mail/orders.ts'
 import {
   choose,
   findOrder,
+  numberInOrder,
   ownOrder,
   reason,
   sellersOrder,
@@ -21,12 +22,15 @@ import {
 import { askOwner, cancelForBuyer, cancelNow } from './cancel.ts'
 import { tooManyRefunds } from './due-refunds.ts'
 import { orderReply, type OrderView, viewOf } from './messages.ts'
-import { sendable, sendUnits, withParts, writeOffProblem } from './parts.ts'
+import { type Placed, sendable, sendUnits, unitsIn, withParts, writeOffProblem } from './parts.ts'
 import { notePickupChanged, openOf, putOrder, withShipment } from './rows.ts'
-import type { SellerOrderRow } from './tables.ts'
+import type { SellerOrderRow, Units } from './tables.ts'
 import { minus } from './units.ts'
 
 const shipment = sellersOrder.extend({ lines: wantedLines, ...tracking })
+
+/** `number`: what the next shipment would have got when the seller looked at the order. */
+const numberedShipment = shipment.extend({ number: numberInOrder })
 
 const cancellation = ownOrder
   .safeExtend({ lines: wantedLines, reason, writesOff: unlessEmpty(z.literal(true)) })
@@ -65,6 +69,19 @@ export const orderCalls = {
     reply: orderReply,
   }),
 
+  /** Repeats need no key, so they may come from another file, on another day. */
+  shipOnce: command('shipOnce', {
+    since: 19,
+    callers: ['sellers'],
+    callersWith: unlessOfHouse,
+    route: 'order',
+    refusals: ['ORDER_NOT_FOUND', 'ORDER_NOT_OPEN', 'QUANTITY_LIMIT'],
+    shape: numberedShipment,
+    costlyFor,
+    apply: shipOnce,
+    reply: orderReply,
+  }),
+
   cancelOrder: cancelling,
   writeOffOrder: cancelling,
 }
@@ -82,15 +99,46 @@ async function openOrder(
 }
 
 async function shipOrder(
-  { lines: wanted, carrier, trackingNumber, ...named }: z.output<typeof shipment>,
+  parcel: z.output<typeof shipment>,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<OrderView>> {
-  const found = await openOrder(named, tables)
+  const found = await openOrder(parcel, tables)
+  if (!found.ok) return found
+  const placed = await withParts(found.value, tables)
+  const units = await sendable(placed, tables)
+  return await send(parcel, { placed, units, groupTimeMs }, tables)
+}
+
+async function shipOnce(
+  { number, ...parcel }: z.output<typeof numberedShipment>,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<Outcome<OrderView>> {
+  const found = await openOrder(parcel, tables)
   if (!found.ok) return found
   const order = found.value
+  // Otherwise this shipment would get a lower number, and a repeat would not find it.
+  if (number > order.shipments.length + 1) {
+    return notOpen(order, `Order ${order.id} has no shipment ${number - 1} yet.`)
+  }
+  if (order.shipments.slice(number - 1).some(({ store }) => store === null)) {
+    return notOpen(order, `You have shipped a parcel of order ${order.id} meanwhile.`)
+  }
   const placed = await withParts(order, tables)
-  const units = await sendable(placed, tables)
+  const units = minus(openOf(order), unitsIn(placed, 'waiting', 'offered', 'accepted'))
+  return await send(parcel, { placed, units, groupTimeMs }, tables)
+}
+
+/** `units`: those that the parcel may take. */
+type Sending = { placed: Placed; units: readonly Units[]; groupTimeMs: number }
+
+async function send(
+  { lines: wanted, carrier, trackingNumber }: z.output<typeof shipment>,
+  { placed, units, groupTimeMs }: Sending,
+  tables: TableSession,
+): Promise<Outcome<OrderView>> {
+  const { order } = placed
   if (units.length === 0) {
     return notOpen(order, `What is left of order ${order.id} is for a store to hand over.`)
   }

@@ -3,7 +3,7 @@ import type { Pool } from 'pg'
 import { z } from 'zod'
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
-import { orderStates } from '../../common/orders/orders.ts'
+import { orderLimits, orderStates } from '../../common/orders/orders.ts'
 import { isPlain, parseOrderRefundId } from '../../common/orders/refunds.ts'
 import { fittingSql, selectRows } from '../../platform/postgres/tables/committed-rows.ts'
 import { pageLimit } from '../../replication/replica/requests.ts'
@@ -13,6 +13,7 @@ import * as field from '../fields.ts'
 import type { FindOrdersRequest, Order__Output, OrderList__Output } from '../gen/index.ts'
 import type { ProductGroup } from '../groups/route.ts'
 import { addressId } from '../shipping/fields.ts'
+import { serialNumber } from '../stores/access.ts'
 import { jsonList, showOrder } from '../stores/messages.ts'
 import { IS_OPEN, type StoreOrderRow } from '../stores/tables.ts'
 import { isOwn, noOrder, ownOrder } from './access.ts'
@@ -28,6 +29,19 @@ export const listed = z.object({
   cursor: z.string(),
   limit: pageLimit,
 })
+
+const searched = listed
+  .extend({
+    sellerId: field.sellerId,
+    oldestFirst: z.boolean(),
+    orderIds: z.array(serialNumber).max(orderLimits.atOnce),
+    isPickup: z.boolean(),
+  })
+  // No index has the pickups, so they are looked for only among the few open orders.
+  .refine(({ isPickup, state }) => !isPickup || state === 'open', {
+    path: ['isPickup'],
+    error: 'is only for open orders',
+  })
 
 /** Whoever settles a return or a dispute may need the address. */
 const IS_UNSETTLED = `has_open_return OR ${IS_DISPUTED}`
@@ -50,6 +64,14 @@ export const orderQueries = {
     callers: ['sellers'],
     route: 'seller',
     shape: listed.extend({ sellerId: field.sellerId }),
+    answer: (request, { pool }, { currency }) =>
+      listOrders(pool, { ...request, of: ['seller_id', request.sellerId] }, showIn(currency)),
+  }),
+
+  searchSellerOrders: query({
+    callers: ['sellers'],
+    route: 'seller',
+    shape: searched,
     answer: (request, { pool }, { currency }) =>
       listOrders(pool, { ...request, of: ['seller_id', request.sellerId] }, showIn(currency)),
   }),
@@ -120,62 +142,76 @@ export const shownSql = `
     ) AS part
   ) AS parts FROM state.seller_orders AS whole`
 
-type Listed = z.output<typeof listed> & {
-  /** Undefined: those of everybody. */
-  readonly of?: readonly ['seller_id' | 'buyer_id', number]
-  /** A further condition in SQL, and its name. */
-  readonly only?: { readonly name: string; readonly sql: string }
-}
+type Search = Partial<Pick<z.output<typeof searched>, 'oldestFirst' | 'orderIds' | 'isPickup'>>
+
+type Listed = z.output<typeof listed> &
+  Search & {
+    /** Undefined: those of everybody. */
+    readonly of?: readonly ['seller_id' | 'buyer_id', number]
+    /** A further condition in SQL, and its name. */
+    readonly only?: { readonly name: string; readonly sql: string }
+  }
 
 const showIn = (currency: string) => (order: Shown) => orderMessage(withOwed(order), currency)
 
-/** Newest first. The place in this order is the same in all groups, and so is the cursor. */
+/** By the time of the sale. The place in this order is the same in all groups, and so is the cursor. */
 export async function listOrders(
   pool: Pool,
   request: Listed,
   show: (order: Shown) => Order__Output,
 ): Promise<OrderList__Output> {
   const { of, only, state, hasOpenReturn, purchaseId, addressId, cursor, limit } = request
-  const last = Number.MAX_SAFE_INTEGER
-  const before = decodeCursor(cursor, filtersOf(request), z.tuple([z.int(), z.int()])) ?? [
-    last,
-    last,
-  ]
-  const texts = Object.entries({ purchase_id: purchaseId, address_id: addressId }).filter(
-    ([, value]) => value !== '',
-  )
-  // A purchase has few orders. Without statistics, the planner would take the index of the owner, or
-  // that of the time.
-  const noIndex = purchaseId === '' ? '' : ' + 0'
+  const { oldestFirst = false, orderIds = [], isPickup = false } = request
+  const [way, beyond, edge] = oldestFirst
+    ? ['ASC', '>', -1]
+    : ['DESC', '<', Number.MAX_SAFE_INTEGER]
+  const from = decodeCursor(cursor, filtersOf(request), z.tuple([z.int(), z.int()])) ?? [edge, edge]
+  // A purchase or a list of ids has few orders. Without statistics, the planner would take the index
+  // of the owner, or that of the time.
+  const noIndex = purchaseId === '' && orderIds.length === 0 ? '' : ' + 0'
+  const matches = Object.entries({
+    ...(purchaseId !== '' && { 'purchase_id = ': purchaseId }),
+    ...(addressId !== '' && { 'address_id = ': addressId }),
+    ...(orderIds.length > 0 && { 'id = ANY': orderIds }),
+    ...(of && { [`${of[0]}${noIndex} = `]: of[1] }),
+  })
   // The state is part of the statement, so that its plan can use the partial index.
   const conditions = [
-    ...(of ? [`${of[0]}${noIndex} = $${4 + texts.length}`] : []),
+    ...matches.map(([test], place) => `${test}($${4 + place})`),
     ...(state === '' ? [] : [`state = '${state}'`]),
     ...(hasOpenReturn ? ['has_open_return'] : []),
+    ...(isPickup ? ['pickup IS NOT NULL'] : []),
     ...(only ? [`(${only.sql})`] : []),
-    ...texts.map(([column], place) => `${column} = $${4 + place}`),
-    `(placed_at_ms${noIndex}, id) < ($1, $2)`,
+    `(placed_at_ms${noIndex}, id) ${beyond} ($1, $2)`,
   ].join(' AND ')
   const text = fittingSql(
-    `${shownSql} WHERE ${conditions} ORDER BY placed_at_ms${noIndex} DESC, id DESC LIMIT $3`,
-    { bytes: orderBytes, order: 'placed_at_ms DESC, id DESC' },
+    `${shownSql} WHERE ${conditions} ORDER BY placed_at_ms${noIndex} ${way}, id ${way} LIMIT $3`,
+    { bytes: orderBytes, order: `placed_at_ms ${way}, id ${way}` },
   )
-  const name = `orders ${of?.[0]} ${only?.name} ${state} ${hasOpenReturn} ${texts.map(([column]) => column)}`
-  const values = [...before, limit + 1, ...texts.map(([, value]) => value), ...(of ? [of[1]] : [])]
+  // PostgreSQL keeps only 63 bytes of a name.
+  const flags = [hasOpenReturn, isPickup, oldestFirst, purchaseId, addressId, orderIds.length]
+  const name = `orders ${of?.[0]} ${only?.name} ${state} ${flags.map((one) => (one ? 1 : 0)).join('')}`
+  const values = [...from, limit + 1, ...matches.map(([, value]) => value)]
   const rows = await selectRows<Shown & { found: number }>(pool, name, text, values)
   const orders = rows.slice(0, limit).map(show)
   return pageOf(orders, (rows[0]?.found ?? 0) > orders.length, request)
 }
 
-type Filters = Pick<FindOrdersRequest, 'state' | 'hasOpenReturn' | 'purchaseId' | 'addressId'>
+type Filters = Pick<
+  FindOrdersRequest,
+  'state' | 'hasOpenReturn' | 'purchaseId' | 'addressId' | keyof Search
+>
 
-function filtersOf({
-  state = '',
-  hasOpenReturn = false,
-  purchaseId = '',
-  addressId = '',
-}: Filters) {
-  return { list: 'seller orders', state, hasOpenReturn, purchaseId, addressId }
+function filtersOf(filters: Filters) {
+  const { state = '', hasOpenReturn = false, purchaseId = '', addressId = '' } = filters
+  const { oldestFirst, orderIds = [], isPickup } = filters
+  return {
+    ...{ list: 'seller orders', state, hasOpenReturn, purchaseId, addressId },
+    // Without these, a cursor is also good at older replicas.
+    ...(oldestFirst && { oldestFirst }),
+    ...(orderIds.length > 0 && { orderIds }),
+    ...(isPickup && { isPickup }),
+  }
 }
 
 function pageOf(orders: Order__Output[], hasMore: boolean, filters: Filters): OrderList__Output {

@@ -10,16 +10,28 @@ import { jsonIn } from '../../common/json.ts'
 import { isLenient, requireAllowedOrigin } from './lenient.ts'
 
 /**
- * `picture`: JSON, or the file itself, which the route gets as `{ base64 }`. `signed`: JSON, which
- * the route gets as text, to check it first.
+ * `picture` and `table`: JSON, or the file itself, which the route gets as `{ base64 }`. `signed`:
+ * JSON, which the route gets as text, to check it first.
  */
-export type BodyKind = 'json' | 'signed' | 'xml' | 'picture'
+export type BodyKind = 'json' | 'signed' | 'xml' | 'picture' | 'table'
+
+const fileTypes: Partial<Record<BodyKind, string[]>> = {
+  picture: ['image/*'],
+  table: [
+    'text/csv',
+    'text/tab-separated-values',
+    'application/vnd.ms-excel',
+    'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet',
+    'application/octet-stream',
+  ],
+}
 
 const mediaTypes = {
   json: ['application/json', 'application/*+json'],
   signed: ['application/json'],
   xml: ['text/xml', 'application/xml'],
   picture: ['application/json', 'image/*'],
+  table: ['application/json', 'text/csv', 'application/octet-stream'],
 }
 
 /** An empty body is undefined, whatever the headers say about it. */
@@ -30,7 +42,8 @@ export function readBodies(kind: BodyKind, limitBytes: number): RequestHandler {
     if (transfer === undefined && Number(length ?? 0) === 0) return next()
     const sent = await receive(request, limitBytes)
     const bytes = sent.length === 0 ? sent : await unpack(request, sent, limitBytes)
-    if (kind === 'picture' && request.is('image/*')) {
+    const ofFile = fileTypes[kind]
+    if (ofFile !== undefined && request.is(ofFile)) {
       request.body = { base64: bytes.toString('base64') }
     } else if (bytes.length > 0) {
       if (isLenient(request) && request.is('text/plain')) requireAllowedOrigin(request, response)

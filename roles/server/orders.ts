@@ -1,16 +1,19 @@
 /** Handles the operations for orders that sellers and buyers have in common. */
+import type { z } from 'zod'
 import { assert } from '../../common/assert.ts'
 import type { Deadline } from '../../common/deadline.ts'
-import type { Order__Output, OrderReply__Output } from '../../db-products/api.ts'
+import type { Order__Output, OrderList__Output, OrderReply__Output } from '../../db-products/api.ts'
 import type { Api } from '../../platform/http/api.ts'
 import type { Reply } from '../../platform/http/operation.ts'
+import type { PageBody } from '../api/bodies.ts'
 import * as operations from '../api/operations/orders.ts'
+import type { orderFilters } from '../api/order-fields.ts'
 import type { OrderBody } from '../api/orders.ts'
 import { orderIn, readOrderBodies } from './order-bodies.ts'
 import type { RoleOptions } from './process.ts'
 import { readReceipt, type ReceiptAtPartner, type ReceiptSources } from './receipts.ts'
 import { pageBody } from './wire.ts'
-import { afterWrite, beginWrite, sessionOf } from './writes.ts'
+import { afterWrite, beginWrite, type Call, sessionOf } from './writes.ts'
 
 export type OrderOptions = RoleOptions & {
   /** Turns the seller's view of an order into that of this role. */
@@ -56,23 +59,25 @@ const ownerOf = ({ sessions }: OrderOptions, id: number) =>
   sessions.role === 'SELLER' ? { sellerId: id } : { buyerId: id }
 
 export function addOrders(api: Api, options: OrderOptions): void {
-  addList(api, options)
   addShow(api, options)
   addReceipt(api, options)
   addCancellation(api, options)
 }
 
-function addList(api: Api, options: OrderOptions): void {
-  const { groups, sessions } = options
-  const list = sessions.role === 'SELLER' ? 'listSellerOrders' : 'listBuyerOrders'
-  api.operation(operations.listOrders, async ({ request, query, deadline }) => {
-    const { limit, cursor = '', state = '', purchaseId = '', returns } = query
-    const fields = { context: {}, limit, cursor, state, purchaseId, hasOpenReturn: !!returns }
-    const { orders, nextCursor } = await sessions.checkAndRead(request, deadline, (id) =>
-      groups.products[list]({ ...fields, ...ownerOf(options, id) }, { deadline }),
-    )
-    return { body: pageBody(request, await bodiesOf(orders, options, deadline), nextCursor) }
-  })
+/** The fields of a request for the orders that these filters let pass. */
+export function filterFields(query: z.output<typeof orderFilters>) {
+  const { limit, cursor = '', state = '', purchaseId = '', returns } = query
+  return { context: {}, limit, cursor, state, purchaseId, hasOpenReturn: !!returns }
+}
+
+/** The answer with the orders that `list` finds for the account. */
+export async function replyWithOrders(
+  { request, deadline }: Call,
+  options: OrderOptions,
+  list: (accountId: number) => Promise<OrderList__Output>,
+): Promise<Reply<PageBody<OrderBody>>> {
+  const { orders, nextCursor } = await options.sessions.checkAndRead(request, deadline, list)
+  return { body: pageBody(request, await bodiesOf(orders, options, deadline), nextCursor) }
 }
 
 function addShow(api: Api, options: OrderOptions): void {

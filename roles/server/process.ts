@@ -44,6 +44,8 @@ const BODY_MAX_BYTES = 8_192
 /** Enough for as many reports as a till may send at once. */
 const REPORTS_MAX_BYTES = 262_144
 
+const SHIPMENTS_FILE_PATH = '/v1/shipments/file'
+
 const isPicturePath = (path: string): boolean => /^\/v1\/items\/[^/]+\/pictures?$/.test(path)
 const isReportsPath = (path: string): boolean => /^\/v1\/stores\/\d+\/reports$/.test(path)
 /** One item, or a batch. A client that escapes all characters needs 12 bytes for some. */
@@ -51,9 +53,14 @@ const isItemsPath = (path: string): boolean => /^\/v1\/items(\/[^/]+)?$/.test(pa
 
 /** Sellers send larger ones. Base64 makes a picture a third longer. */
 const sellersBodies = {
-  bodiesAt: (path: string) => (isPicturePath(path) ? 'picture' : 'json'),
+  bodiesAt(path: string) {
+    if (path === SHIPMENTS_FILE_PATH) return 'table'
+    return isPicturePath(path) ? 'picture' : 'json'
+  },
   bodyLimitBytesAt(path: string) {
     if (isPicturePath(path)) return 1.5 * PICTURE_MAX_BYTES
+    if (path === SHIPMENTS_FILE_PATH) return 2 ** 20
+    if (path === '/v1/shipments') return batchLimits.bytes
     if (isItemsPath(path) || path === '/v1/shipping') return batchLimits.bytes
     return isReportsPath(path) ? REPORTS_MAX_BYTES : undefined
   },

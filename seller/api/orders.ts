@@ -1,7 +1,8 @@
 /** The methods of a seller's client for shipping terms and orders. */
 import { OTHER_COUNTRIES } from '../../common/orders/shipping.ts'
-import type { BodyOf } from '../../platform/http/operation.ts'
+import type { BodyOf, QueryOf } from '../../platform/http/operation.ts'
 import type { WriteOptions } from '../../roles/api/account-client.ts'
+import type { PageBody } from '../../roles/api/bodies.ts'
 import type { ApiClient } from '../../roles/api/http-client.ts'
 import { orderMethods } from '../../roles/api/order-client.ts'
 import type { OrderBody, ShippingTermsBody } from '../../roles/api/orders.ts'
@@ -11,6 +12,8 @@ import type * as operations from './operations/orders.ts'
 export type SetupBody = operations.SetupBody
 /** `countries`: two-letter codes, or `*` for all that no other zone names. */
 export type ShippingRequest = BodyOf<typeof operations.setShipping>
+
+export type SellerOrderQuery = QueryOf<typeof operations.findOrders>
 
 /** Without `lines`: all that the seller can ship. */
 export type ShipmentRequest = BodyOf<typeof operations.shipOrder>
@@ -31,6 +34,8 @@ export function sellerOrderMethods(api: ApiClient) {
   const { call } = typedCalls<typeof operations>(api)
   return {
     ...orderMethods(api),
+    listOrders: (query: SellerOrderQuery = {}): Promise<PageBody<OrderBody>> =>
+      call('GET /v1/orders', { query, waitsForUpgrade: false }),
     shipping: (): Promise<ShippingTermsBody> => call('GET /v1/shipping'),
     setup: (): Promise<SetupBody> => call('GET /v1/setup'),
     /** Replaces all terms. STORE_NOT_FOUND */

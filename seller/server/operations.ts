@@ -22,6 +22,7 @@ import { offering } from './offering.ts'
 import type { SellerOptions } from './options.ts'
 import { addSellerOrders } from './orders.ts'
 import { addRefunds, addSales } from './sales.ts'
+import { addShipments } from './shipments/operations.ts'
 import { addShipping } from './shipping.ts'
 import { addStores } from './stores/operations.ts'
 
@@ -41,6 +42,7 @@ export function addSellerOperations(bare: Api, options: SellerOptions): void {
   addCategories(api, options.settings)
   addRefunds(api, options)
   addSellerOrders(api, options)
+  addShipments(api, options)
   addShipping(api, options)
   addLedger(api, options)
   addMoneyDetails(api, { ...options, checkPassword })

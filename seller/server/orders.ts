@@ -6,7 +6,12 @@ import type { Api } from '../../platform/http/api.ts'
 import type { Reply } from '../../platform/http/operation.ts'
 import type { OrderBody } from '../../roles/api/orders.ts'
 import type { WriteContext } from '../../roles/server/groups.ts'
-import { addOrders, replyWithOrder } from '../../roles/server/orders.ts'
+import {
+  addOrders,
+  filterFields,
+  replyWithOrder,
+  replyWithOrders,
+} from '../../roles/server/orders.ts'
 import { beginWrite } from '../../roles/server/writes.ts'
 import * as operations from '../api/operations/orders.ts'
 import { answerReturn } from './returns.ts'
@@ -35,6 +40,17 @@ export function addSellerOrders(api: Api, options: SellerOptions): void {
     const reply = await send({ context, orderId: params.id, sellerId }, { deadline })
     return await replyWithOrder(reply, options, deadline)
   }
+
+  api.operation(operations.findOrders, ({ request, query, deadline }) => {
+    const [oldestFirst, isPickup] = [query.sort === 'oldest', query.delivery === 'pickup']
+    const orderIds = query.id ?? []
+    const fields = { ...filterFields(query), oldestFirst, isPickup, orderIds }
+    const isSearch = oldestFirst || isPickup || orderIds.length > 0
+    const list = isSearch ? products.searchSellerOrders : products.listSellerOrders
+    return replyWithOrders({ request, deadline }, options, (sellerId) =>
+      list({ ...fields, sellerId }, { deadline }),
+    )
+  })
 
   addOrders(api, options)
 

@@ -8,6 +8,7 @@ import { addressRules, deliveryRules } from './checkout/deliveries.ts'
 import { type Market, openMarket } from './checkout/market.ts'
 import { orderRefundRules } from './checkout/order-refunds.ts'
 import { orderRules } from './checkout/orders.ts'
+import { shipmentRules } from './checkout/shipments.ts'
 import { refundRules } from './checkout/refunds.ts'
 import { terms } from './money/books.ts'
 import { ledgerTests } from './money/ledger.ts'
@@ -70,6 +71,7 @@ describe.concurrent('after a purchase', () => {
   describe('deliveries', () => deliveryRules(here))
   describe('addresses', () => addressRules(here))
   describe('orders', () => orderRules(here))
+  describe('many shipments', () => shipmentRules(here))
   describe('the refunds of an order', () => orderRefundRules(here))
   describe('claims', () => claimRules(here))
   describe('a balance', () => ledgerTests(() => town))

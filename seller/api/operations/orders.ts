@@ -10,7 +10,9 @@ import {
 } from '../../../common/orders/shipping.ts'
 import { defineOperation } from '../../../platform/http/operation.ts'
 import * as field from '../../../roles/api/fields.ts'
+import { listOrders } from '../../../roles/api/operations/orders.ts'
 import {
+  orderFilters,
   orderParams,
   orderUnits,
   optionalFormText,
@@ -22,7 +24,37 @@ import { order, shippingTerms } from '../../../roles/api/orders.ts'
 
 const write = { tag: 'Orders', session: true, idempotent: true } as const
 
-const tracking = {
+export const findOrders = defineOperation({
+  ...listOrders,
+  summary: 'List your orders',
+  query: orderFilters
+    .extend({
+      id: z
+        .preprocess(
+          (value) => (typeof value === 'string' ? [value] : value),
+          z
+            .array(field.orderId)
+            .max(orderLimits.atOnce, { error: `must be given at most ${orderLimits.atOnce} times` })
+            .optional(),
+        )
+        .optional()
+        .meta({ description: 'Only the orders with these numbers: `id=12&id=15`.' }),
+      delivery: z
+        .literal('pickup', { error: 'must be pickup' })
+        .optional()
+        .meta({ description: 'Only those that buyers collect. It needs `state=open`.' }),
+      sort: z
+        .enum(['newest', 'oldest'], { error: 'must be newest or oldest' })
+        .optional()
+        .meta({ description: 'Which come first. Without it: the newest.' }),
+    })
+    .refine(({ delivery, state }) => delivery === undefined || state === 'open', {
+      path: ['delivery'],
+      error: 'needs state=open',
+    }),
+})
+
+export const tracking = {
   carrier: optionalFormText(orderLimits.carrier, 'USPS'),
   trackingNumber: optionalFormText(orderLimits.trackingNumber, '9400 1000 0000 0000 0000 00'),
 }

@@ -30,6 +30,18 @@ export function orderTests(town: () => Town): void {
     expect(await stock()).toMatchObject({ forSale: 0, warehouse: 0, shelves: [empty, empty] })
   })
 
+  it('keeps its part at a store when a file ships the rest [J19]', async () => {
+    const { open, buy, placesOf, seller, itemId } = await town().newTrade(3)
+    const store = await open({ online: 2 })
+    const purchase = await buy(3)
+    const [, row = ''] = (await seller.downloadShipments()).split('\r\n')
+    expect(row).toMatch(new RegExp(`,1,1 x ${itemId}$`))
+    const file = Buffer.from(`Order,Tracking number\n${Number.parseInt(row, 10)},1Z9`)
+    expect(await seller.uploadShipments(file)).toMatchObject([{ outcome: 'shipped' }])
+    expect(await seller.uploadShipments(file)).toMatchObject([{ outcome: 'unchanged' }])
+    expect(await placesOf(purchase)).toEqual([`offered ${store.id}`, 'delivered'])
+  })
+
   it('goes to each store in turn [T7]', async () => {
     const { street, buyer } = await town().newTrade(0)
     expect(await measureSpread(street, [buyer], { orders: 12, stores: 3 })).toEqual([4, 4, 4])

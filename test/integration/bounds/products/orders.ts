@@ -2,6 +2,7 @@
 import { expect } from 'vitest'
 import { orderLimits, patienceMs } from '../../../../common/orders/orders.ts'
 import { orderRefundId } from '../../../../common/orders/refunds.ts'
+import { storeLimits } from '../../../../common/stores.ts'
 import { ERASED_AT_ONCE } from '../../../../db-products/consortium/orders/owner.ts'
 import { items } from '../../../../db-products/items/tables.ts'
 import { orderBooks, releases } from '../../../../db-products/ledger/tables.ts'
@@ -97,7 +98,7 @@ export const troubleStory = story({
   name: 'the longest order, when all goes wrong',
   commands: [
     ...['markReady', 'correctShipment', 'answerReturn', 'changeReturn', 'refundOrder'],
-    ...['refundSales', 'repeatRefunds', 'noteDispute', 'decideDispute'],
+    ...['refundSales', 'repeatRefunds', 'noteDispute', 'decideDispute', 'shipOnce'],
   ] as const,
   async run(group) {
     await longestOrder(group)
@@ -129,6 +130,8 @@ export const troubleStory = story({
     const lost = { orderId, disputeId: 'd'.repeat(255), state: 'lost', amount: price }
     await group.check('large', 'noteDispute', lost)
     await group.check('large', 'decideDispute', { orderId, borneBy: 'seller' })
+    const number = orderLimits.shipments + storeLimits.parts
+    await group.check('large', 'shipOnce', { ...ofSeller, number, lines: [], ...parcel() })
   },
 })
 

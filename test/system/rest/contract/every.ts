@@ -29,6 +29,9 @@ export function everyOperationContract(market: () => Market): void {
       sendReports: 256,
       setShipping: 128,
       showShipping: 128,
+      shipOrders: 128,
+      downloadShipments: 1_024,
+      uploadShipments: 1_024,
     }
     // The limit belongs to the path, whatever the method is.
     const ofSellers: Record<string, number> = { listItems: 128, showItem: 128 }

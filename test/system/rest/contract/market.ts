@@ -147,6 +147,8 @@ export async function openMarket(cluster: TestCluster) {
     downloadStatement: () => ({ params: { month: '2020-01' } }),
     setBankAccount: () => ({ body: { holder: 'Ann', number: '12345678', password: 'wrong one' } }),
     setLegalDetails: () => ({ body: { name: 'Ann Ltd', addressLines: ['Leeds'], taxPercent: 20 } }),
+    shipOrders: () => ({ body: { shipments: [{ orderId: 999_999 }] } }),
+    uploadShipments: () => ({ body: { base64: btoa('Order,Tracking number\n999999,94') } }),
     shipOrder: () => ({ params: noOrder }),
     cancelOrder: () => ({ params: noOrder }),
     requestReturn: () => ({ params: noOrder, body: { reason: 'It is too small.' } }),

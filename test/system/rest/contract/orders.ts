@@ -49,6 +49,8 @@ export function orderContract(market: () => Market): void {
     const why = { reason: 'It is too small.' }
     const steps = [
       [buy, 'listOrders', {}, '200'],
+      [sell, 'listOrders', { query: `id=${params.id}&sort=oldest` }, '200'],
+      [sell, 'downloadShipments', {}, '200'],
       [buy, 'eraseAddress', erasure, '409 ADDRESS_IN_USE'],
       [buy, 'requestReturn', { params, body: why }, '409 NOT_RETURNABLE'],
       [buy, 'cancelOrder', { params, body: one }, '200'],

@@ -1,0 +1,47 @@
+/** The methods of a seller's client that ship many orders at once. */
+import type { BodyOf } from '../../platform/http/operation.ts'
+import { DOWNLOAD_MAX_MS } from '../../roles/api/account-client.ts'
+import type { ApiClient } from '../../roles/api/http-client.ts'
+import { typedCalls } from '../../roles/api/typed-calls.ts'
+import type * as operations from './operations/shipments.ts'
+
+export type ShipmentResult = operations.ShipmentResult
+
+export type WantedShipment = BodyOf<typeof operations.shipOrders>['shipments'][number]
+
+/** `dryRun`: changes nothing, and only says what would happen. */
+type Mode = { readonly dryRun?: boolean }
+
+export function shipmentMethods(api: ApiClient) {
+  const { call } = typedCalls<typeof operations>(api)
+  const queryOf = ({ dryRun }: Mode) => ({ dryRun: dryRun ? ('true' as const) : undefined })
+  return {
+    /** At most 100. A repeat ships nothing twice. */
+    async shipOrders(
+      shipments: readonly WantedShipment[],
+      mode: Mode = {},
+    ): Promise<ShipmentResult[]> {
+      const request = { query: queryOf(mode), body: { shipments: [...shipments] } }
+      return (await call('POST /v1/shipments', { ...request, waitsForUpgrade: false })).results
+    },
+    /** The orders to ship as CSV, with their addresses. RATE_LIMITED during another download. */
+    async downloadShipments(): Promise<string> {
+      const file = { type: 'text/csv', as: 'arraybuffer' } as const
+      const request = { file, lineMs: DOWNLOAD_MAX_MS, waitsForUpgrade: false }
+      const bytes = (await call('GET /v1/shipments/file', request)) as ArrayBuffer
+      return new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes)
+    },
+    /** Sends the file as often as its rows need. After a failure, call it again. */
+    async uploadShipments(file: Uint8Array, mode: Mode = {}): Promise<ShipmentResult[]> {
+      const base64 = btoa(Array.from(file, (byte) => String.fromCharCode(byte)).join(''))
+      const all: ShipmentResult[] = []
+      for (;;) {
+        const query = { ...queryOf(mode), skip: all.length }
+        const request = { query, body: { base64 }, waitsForUpgrade: false }
+        const { results, next } = await call('POST /v1/shipments/file', request)
+        all.push(...results)
+        if (next === null) return all
+      }
+    },
+  }
+}

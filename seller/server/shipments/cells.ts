@@ -1,0 +1,83 @@
+/** Reads the cells of a file of shipments, and refuses those that a spreadsheet has spoilt. */
+import type { z } from 'zod'
+import { orderUnits } from '../../../roles/api/order-fields.ts'
+import type { OrderUnits } from '../../../roles/api/orders.ts'
+import { tracking } from '../../api/operations/orders.ts'
+import { excerpt, RefusedRow } from '../../import/read/report.ts'
+
+/** `isNumber`: a workbook has stored it as one. */
+export type Cell = { readonly text: string; readonly isNumber: boolean }
+
+/** A spreadsheet keeps so many digits of a number, and writes zeros for the others. */
+const DIGITS_KEPT = 15
+
+/** Without what marks it as text: `'0034` or `="0034"`. */
+export const bare = ({ text }: Cell): string =>
+  text
+    .normalize('NFKC')
+    .trim()
+    .replace(/^'|^="(.*)"$/s, '$1')
+    .trim()
+
+const refusal = (column: string, cell: Cell, what: string): RefusedRow =>
+  new RefusedRow(`${column} "${excerpt(cell.text)}" ${what}.`)
+
+/** `12`, `#12`, `12.00`, `1,234`. But `1.000` may be 1. */
+export function readNumber(column: string, cell: Cell): number {
+  const text = bare(cell).replace(/^(order\s*)?#?\s*/i, '')
+  const whole = text.replace(/[.,]0{1,2}$/, '')
+  const isGrouped = /^[1-9]\d{0,2}([.,'’\s]\d{3})+$/.test(whole) && !/^\d+[.,]000$/.test(whole)
+  const digits = isGrouped ? whole.replace(/\D/g, '') : whole
+  if (/^0*[1-9]\d{0,14}$/.test(digits)) return Number(digits)
+  if (text === '') throw new RefusedRow(`The column "${column}" is empty.`)
+  throw refusal(column, cell, 'is no plain number, such as 12')
+}
+
+/** `2 x 3-1, 1 x 3-7` */
+export function readUnits(cell: Cell): OrderUnits | undefined {
+  if (bare(cell) === '') return undefined
+  const lines = bare(cell)
+    .split(/[,;]/)
+    .map((part) => {
+      const [, quantity, itemId] = /^(\d+)\s*[x×]\s*(\S+)$/i.exec(part.trim()) ?? []
+      return { itemId, quantity: Number(quantity) }
+    })
+  const { data } = orderUnits.safeParse(lines)
+  if (data !== undefined) return data
+  throw refusal('Units', cell, 'must be as in the download, such as "2 x 3-1", or empty')
+}
+
+function readText(column: string, cell: Cell, shape: z.ZodType<string>): string {
+  if (/^(=|#[A-Z])/.test(bare(cell))) throw refusal(column, cell, 'is a formula, or its error')
+  const { data, error } = shape.safeParse(bare(cell))
+  if (data !== undefined) return data
+  throw refusal(column, cell, error?.issues[0]?.message ?? 'is not valid')
+}
+
+export const readCarrier = (cell: Cell): string => readText('Carrier', cell, tracking.carrier)
+
+const pasteAgain = 'Format the column as text, and paste the numbers again'
+const hasLostDigits = `has lost digits in a spreadsheet. ${pasteAgain}`
+
+const hasExponent = (text: string): boolean => /^\d([.,]\d+e\+?|e\+)\d+$/i.test(text)
+
+/** For a number that does not come from a file, but may have been copied from a spreadsheet. */
+export function pastedProblem(text: string): string | undefined {
+  return hasExponent(text) ? `Tracking number "${text}" ${hasLostDigits}.` : undefined
+}
+
+export function readTrackingNumber(cell: Cell): string {
+  const text = readText('Tracking number', cell, tracking.trackingNumber)
+  const refuse = (what: string): RefusedRow => refusal('Tracking number', cell, what)
+  if (text === '') return text
+  if (!/\d/.test(text)) throw refuse('has no digit')
+  // Fewer than three zeros at the end are too often right.
+  const isRounded = cell.isNumber
+    ? text.length > DIGITS_KEPT
+    : /^[1-9]\d{14}0{3,}$/.test(cell.text.trim())
+  if (isRounded || hasExponent(text)) throw refuse(hasLostDigits)
+  if (/^\d+[.,]\d{1,2}$|^\d{1,3}([.,]\d{3}){2,}([.,]\d+)?$|^\d{4}-\d\d-\d\d$/.test(text)) {
+    throw refuse(`was taken for an amount or a date by a spreadsheet. ${pasteAgain}`)
+  }
+  return text
+}

@@ -1,0 +1,45 @@
+/** Handles the operations that ship many orders at once. */
+import { orderLimits } from '../../../common/orders/orders.ts'
+import type { Api } from '../../../platform/http/api.ts'
+import { alreadySent } from '../../../platform/http/operation.ts'
+import { pathWithQuery } from '../../../roles/api/request.ts'
+import { FileSender } from '../../../roles/server/accounts/file-sender.ts'
+import { sessionOf } from '../../../roles/server/writes.ts'
+import * as operations from '../../api/operations/shipments.ts'
+import type { SellerOptions } from '../options.ts'
+import { pastedProblem } from './cells.ts'
+import { refused } from './plan.ts'
+import { readRows } from './read-file.ts'
+import { shipAll } from './ship.ts'
+import { ordersFile } from './write-file.ts'
+
+export function addShipments(api: Api, { groups, sessions }: SellerOptions): void {
+  api.operation(operations.shipOrders, async ({ request, query, body, deadline }) => {
+    const { account } = await sessionOf({ request, deadline }, sessions)
+    const job = { groups, sellerId: account.id, deadline, isDryRun: query.dryRun === 'true' }
+    const rows = body.shipments.map((wanted) => {
+      const problem = pastedProblem(wanted.trackingNumber)
+      return { ...wanted, ...(problem && { verdict: refused(problem) }) }
+    })
+    return { body: { results: await shipAll(rows, rows, job) } }
+  })
+
+  const sender = new FileSender(sessions, 'The file of your orders')
+  api.operation(operations.downloadShipments, async (call) => {
+    await sender.send(call, ({ account, withDeadline }) => ({
+      name: 'orders-to-ship.csv',
+      text: ordersFile(account.id, groups, withDeadline),
+    }))
+    return alreadySent
+  })
+
+  api.operation(operations.uploadShipments, async ({ request, query, body, deadline }) => {
+    const { account } = await sessionOf({ request, deadline }, sessions)
+    const job = { groups, sellerId: account.id, deadline, isDryRun: query.dryRun === 'true' }
+    const rows = await readRows(Buffer.from(body.base64, 'base64'))
+    const end = query.skip + orderLimits.atOnce
+    const results = await shipAll(rows.slice(query.skip, end), rows, job)
+    const next = end < rows.length ? pathWithQuery(request.path, { ...query, skip: end }) : null
+    return { body: { results, next } }
+  })
+}
