@@ -50,6 +50,7 @@ export function claimTests(visit: () => Visit, mailbox: () => Mailbox): void {
     await confirm(shop, 'Ask to return 1 unit')
     await see(shop, 'The seller has yet to answer')
 
+    await press(desk, /^Returns/)
     await seeLater(desk, 'It came with a crack.')
     await look(desk, 'mug-desk-claim')
     await press(desk, 'Decline')
@@ -64,7 +65,7 @@ export function claimTests(visit: () => Visit, mailbox: () => Mailbox): void {
     await confirm(shop, 'Ask the marketplace')
     await see(shop, 'The marketplace will decide')
     await seeLater(desk, 'The box had no padding.')
-    await see(desk, 'Returns under way')
+    await see(desk, 'Return with the marketplace')
     expect(await mailed(toSeller, 'Return sent to the marketplace')).not.toContain('padding')
 
     const office = await openOffice(visit())

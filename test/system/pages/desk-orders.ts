@@ -1,8 +1,9 @@
 /** A seller sets shipping terms, and packs, ships and cancels orders at the desk. */
+import { readFile } from 'node:fs/promises'
 import type { Locator, Page } from 'playwright-core'
 import { expect, it } from 'vitest'
 import type { Address } from '../../../common/orders/address.ts'
-import { lamp, usd } from '../../../demo/people.ts'
+import { goodCard, lamp, usd } from '../../../demo/people.ts'
 import { buyCart, newBuyer, newSeller } from '../../e2e/people.ts'
 import { follow, logIn, look, press, see, seeLater, sheetsOf, type Visit } from './browser.ts'
 import { newUsername } from './shopping.ts'
@@ -16,8 +17,13 @@ const anna = {
   country: 'DE',
 }
 
-const cardOf = (page: Page, id: number): Locator =>
-  page.getByRole('article', { name: `Order ${id}`, exact: true })
+const rowOf = (page: Page, id: number): Locator =>
+  page
+    .getByRole('row')
+    .filter({ has: page.getByRole('link', { name: `Order ${id}`, exact: true }) })
+
+const rowsInView = `[...document.querySelectorAll('tbody tr')]
+  .filter((row) => row.getBoundingClientRect().bottom <= innerHeight).length`
 
 const pressIn = (part: Locator, name: string): Promise<void> =>
   part.getByRole('button', { name, exact: true }).click()
@@ -55,12 +61,12 @@ export function deskOrderTests(visit: () => Visit): void {
     const [first, second] = [await order(layla), await order(anna)]
     await page.getByRole('link', { name: 'Orders 2' }).waitFor()
     await see(page, layla.name)
-    await see(page, '07743 Jena')
-    await see(page, /SKU .Smock-1/)
-    await look(page, 'desk-orders')
+    await rowOf(page, second).waitFor()
 
-    await follow(page, 'All packing slips')
+    await page.getByLabel('Select this page').check()
+    await press(page, 'Print packing slips')
     await see(page, '2 packing slips')
+    await see(page, '07743 Jena')
     expect([await sheetsOf(page, 'A4'), await sheetsOf(page, 'Letter')]).toEqual([2, 2])
     await page.emulateMedia({ media: 'print' })
     expect(await page.locator('body').innerText()).not.toMatch(/Items|Print|return address/)
@@ -71,7 +77,7 @@ export function deskOrderTests(visit: () => Visit): void {
     await page.route('**/shipments', (route) => route.fetch().then(() => route.abort()), {
       times: 1,
     })
-    await pressIn(cardOf(page, first), 'Ship')
+    await pressIn(rowOf(page, first), 'Ship')
     await page.keyboard.type('00340434')
     await page.getByLabel(/Units of .Smock/).fill('3')
     await see(page, 'Write a number from 0 to 2.')
@@ -79,14 +85,17 @@ export function deskOrderTests(visit: () => Visit): void {
     await page.getByLabel('Carrier').fill('DHL')
     await look(page, 'desk-ship')
     await press(page, 'Mark as shipped')
-    await see(page, '1 of 2 shipped')
+    await see(page, 'Partly shipped')
     expect(await seller.getOrder(first)).toMatchObject({
       lines: [{ shipped: 1 }, { shipped: 1 }],
       shipments: [{ carrier: 'DHL', trackingNumber: '00340434' }],
     })
 
-    await pressIn(cardOf(page, second), 'Ship')
+    await pressIn(rowOf(page, second), 'Ship')
     expect(await page.getByLabel('Carrier').inputValue()).toBe('DHL')
+    await page.getByLabel('Tracking number').fill('0034 0434')
+    await press(page, 'Mark as shipped')
+    await see(page, `Order ${first} has the same tracking number, but another recipient.`)
     await buyer.cancelOrder(second, { lines: [{ itemId: smock, quantity: 1 }] })
     await press(page, 'Mark as shipped')
     await see(page, /has changed meanwhile. The buyer has cancelled 1 × .Smock/)
@@ -94,33 +103,102 @@ export function deskOrderTests(visit: () => Visit): void {
     await press(page, 'Mark as shipped')
     await press(page, 'Back to the orders')
     await see(page, `The buyer has cancelled order ${second}. Do not ship it.`)
-    await cardOf(page, second).waitFor({ state: 'detached' })
+    await rowOf(page, second).waitFor({ state: 'detached' })
     expect((await seller.getOrder(second)).shipments).toEqual([])
 
     await follow(page, `Order ${first}`)
+    await see(page, /SKU .Smock-1/)
     await follow(page, 'Slip of parcel 1')
     await see(page, /Follows later\s*1 × .Smock/)
     await look(page, 'desk-slip')
   })
 
+  it('forty orders are shipped with their tracking numbers in four actions [J19]', async () => {
+    const { cluster, windows } = visit()
+    const username = newUsername()
+    const seller = await newSeller(cluster.report, username)
+    const { item } = await seller.createItem({ ...lamp, quantity: 40 })
+    const buy = async (address: Address, orders: number): Promise<void> => {
+      const buyer = await newBuyer(cluster.report)
+      for (let count = 0; count < orders; count += 1) {
+        await buyer.addToCart(item.id, 1)
+        await buyer.buy(await buyer.setDelivery({ address }), goodCard)
+      }
+    }
+    const named = (n: number): Address => ({ ...anna, name: `Anna Roth ${n}` })
+    await Promise.all([layla, ...[1, 2, 3].map(named)].map((address) => buy(address, 10)))
+    const page = await windows.open(cluster.report.sellers[0] ?? '')
+    await logIn(page, username)
+    await expect.poll(() => page.locator('tbody tr').count()).toBe(40)
+    await page.getByRole('link', { name: /legal details/i }).waitFor()
+    await look(page, 'desk-orders')
+    await page.setViewportSize({ width: 1366, height: 768 })
+    expect(await page.evaluate(rowsInView)).toBeGreaterThanOrEqual(12)
+
+    const download = page.waitForEvent('download')
+    await press(page, 'Download orders')
+    const text = await readFile(await (await download).path(), 'utf8')
+    const buffer = Buffer.from(text.replace(/^(\d+),,/gm, '$1,DHL,00340434161094$1'))
+    await press(page, 'Upload tracking')
+    await page.getByLabel('Choose a file').setInputFiles({ name: 'a.csv', mimeType: '', buffer })
+    await see(page, '40 orders to ship.')
+    await look(page, 'desk-tracking-file')
+    await press(page, /^Update 40 orders/)
+    await see(page, 'Nothing to ship')
+    const { items } = await seller.listOrders({ limit: 100 })
+    expect(items.map(({ shipments }) => shipments)).toMatchObject(
+      items.map(({ id }) => [{ carrier: 'DHL', trackingNumber: `00340434161094${id}` }]),
+    )
+
+    const id = items[7]?.id ?? 0
+    await page.getByLabel('Search orders').fill(`#${id}`)
+    await expect.poll(() => page.locator('tbody tr').count()).toBe(1)
+    await follow(page, `Order ${id}`)
+    await see(page, 'Slip of parcel 1')
+    await page.goBack()
+    await rowOf(page, id).waitFor()
+    expect(await page.getByLabel('Search orders').inputValue()).toBe(`#${id}`)
+  })
+
+  it('ships the selected orders in one dialog, and names those that fail [J19]', async () => {
+    const { page, seller, buyer, order } = await openDesk()
+    const ids = [await order(layla), await order(anna), await order(anna)] as const
+    const numberOf = (id: number) => page.getByLabel(`Tracking number of order ${id}`)
+    await rowOf(page, ids[2]).waitFor()
+    await page.getByLabel('Select this page').check()
+    await press(page, 'Mark as shipped')
+    await numberOf(ids[0]).pressSequentially('1Z1\n')
+    await page.keyboard.type('1Z1')
+    await press(page, 'Mark 3 orders as shipped')
+    await see(page, `Order ${ids[0]} has the same tracking number`)
+    await look(page, 'desk-ship-many')
+    await buyer.cancelOrder(ids[2])
+    await press(page, 'Mark 3 orders as shipped')
+    await see(page, '1 order not shipped, 2 orders shipped.')
+    await see(page, 'It was cancelled. Do not ship it.')
+    expect((await seller.listOrders({ state: 'shipped' })).items).toMatchObject(
+      [ids[1], ids[0]].map((id) => ({ id, shipments: [{ trackingNumber: '1Z1' }] })),
+    )
+  })
+
   it('says what a cancellation refunds, and answers returns [J5, J8, J10, J12]', async () => {
     const { page, seller, buyer, smock, order } = await openDesk()
     const [bare, unwanted, sent] = [await order(), await order(anna), await order(anna)]
-    await see(page, 'You may cancel this order.')
+    await see(page, 'No address')
     // The warning comes even if the first look at the cancelled order fails.
     const limited = { status: 429, json: { code: 'RATE_LIMITED' } }
-    await page.route(`**/v1/orders/${bare}`, (route) => route.fulfill(limited), { times: 1 })
+    await page.route(/orders\?id=/, (route) => route.fulfill(limited), { times: 1 })
     await buyer.cancelOrder(bare)
     await seeLater(page, `The buyer has cancelled order ${bare}. Do not ship it.`)
 
-    await pressIn(cardOf(page, unwanted), 'Cancel')
+    await pressIn(rowOf(page, unwanted), 'Cancel')
     await page.getByLabel(/Units of .Smock/).fill('0')
     await see(page, 'The buyer gets $9.00 back, including $1.00 of postage.')
     await page.getByLabel(/Units of .Smock/).fill('2')
     await see(page, 'The buyer gets $55.00 back, including $7.00 of postage.')
     await page.getByLabel('Reason').fill('Moths.')
     await press(page, 'Cancel and refund $55.00')
-    await cardOf(page, unwanted).waitFor({ state: 'detached' })
+    await rowOf(page, unwanted).waitFor({ state: 'detached' })
     expect(await buyer.getOrder(unwanted)).toMatchObject({
       state: 'cancelled',
       cancellation: { by: 'seller', reason: 'Moths.' },
@@ -131,16 +209,18 @@ export function deskOrderTests(visit: () => Visit): void {
       reason: 'Too small.',
       lines: [{ itemId: smock, quantity: 1 }],
     })
-    await seeLater(page, 'Too small.')
+    await seeLater(page, 'Returns (1)')
+    await press(page, 'Returns (1)')
+    await see(page, 'Too small.')
     await press(page, 'Decline')
     await press(page, 'Decline the return')
-    await see(page, 'Nothing to ship')
+    await see(page, 'No return waits')
     await buyer.requestReturn(sent, { reason: 'It itches.' })
     await seeLater(page, 'It itches.')
     await press(page, 'Refund')
     expect(await page.getByLabel('Put the units back on sale').isChecked()).toBe(false)
     await press(page, 'Refund $48.00')
-    await see(page, 'Nothing to ship')
+    await see(page, 'No return waits')
     expect((await buyer.getItem(smock)).quantity).toBe(18)
 
     await press(page, 'Cancelled')
@@ -187,9 +267,12 @@ export function deskOrderTests(visit: () => Visit): void {
     await buyer.setDelivery({ pickup: [storeId] })
     await buyCart(buyer)
     await follow(page, 'Orders')
+    await press(page, 'Pickups')
     await seeLater(page, /^Ready$/)
     await press(page, 'Ready')
     await press(page, 'Mark as ready')
+    await see(page, 'Ready for pickup')
+    await follow(page, /^Order \d/)
     await see(page, /The buyer is told to collect 1 × .Smock. at .?Harbour.?\. Press/)
     expect((await buyer.listOrders()).items).toMatchObject([{ readyAt: expect.any(String) }])
   })

@@ -3,84 +3,81 @@
  * feed. A sale there announces a new one at once, and a timer finds all other changes.
  */
 import { batch, signal } from '@preact/signals'
-import type { OrderQuery } from '../../../roles/api/order-client.ts'
+import { waitingReturns } from '../../../roles/api/order-progress.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import { sleep } from '../../kit/client-runtime.ts'
-import type { Loading } from '../../kit/loading.tsx'
 import { hasCode } from '../../kit/words.ts'
 import { updates, seller, session } from '../seller.ts'
+import { allThatMatch, ordersWith } from './find.ts'
 import { needsSeller } from './units.ts'
 import { cancelledText } from './words.ts'
 
 const REFRESH_MS = 5_000
 /** Between two loads, however fast the sales come. */
 const PAUSE_MS = 500
-const PAGE_LIMIT = 100
-const FIRST_PAGES = 3
+/** Of each list, it loads about so many of the newest. Older ones it follows once they were shown. */
+const ORDERS_MAX = 250
 const WARNINGS_MAX = 20
 
-/** `orders`: oldest first, so that a new one moves no button. */
-export type Inbox = { readonly orders: readonly OrderBody[]; readonly hasOlder: boolean }
-
-const loaded = signal<Inbox | undefined>(undefined)
-const failure = signal<unknown>(undefined)
-let pagesMax = FIRST_PAGES
+const loaded = signal<readonly OrderBody[]>([])
+/** Of the latest load. */
+export const failure = signal<unknown>(undefined)
 /** Counts the calls of noteOrder(). A load that has begun before one may be out of date. */
 let notes = 0
+/** Open orders that a list has shown before a load had them. Their cancellation must be told, too. */
+const shownEarly = new Map<number, OrderBody>()
+
+const known = (): OrderBody[] => [...loaded.value, ...shownEarly.values()]
 
 /** Of cancellations. They stay until the seller has read them: the parcel may be packed. */
 export const warnings = signal<readonly { readonly id: number; readonly text: string }[]>([])
 
-/** After a failure, it keeps what it had. */
-export function inbox(): Loading<Inbox> {
-  return { value: loaded.value, error: failure.value, isBusy: false, reload: refresh }
+export const returnsCount = (): number =>
+  loaded.value.filter((order) => waitingReturns(order).length > 0).length
+
+export const waitingCount = (): number => loaded.value.filter(needsSeller).length
+
+export function noteShown(orders: readonly OrderBody[]): void {
+  const ids = new Set(known().map(({ id }) => id))
+  for (const order of orders) {
+    if (order.state === 'open' && !ids.has(order.id)) shownEarly.set(order.id, order)
+  }
 }
 
-export const waitingCount = (): number => loaded.value?.orders.filter(needsSeller).length ?? 0
-
-export function loadOlder(): void {
-  pagesMax += FIRST_PAGES
+/** After a call that has changed orders without returning them. */
+export function noteChanges(): void {
+  notes += 1
+  updates.orders.value += 1
   void refresh()
 }
 
 /** For an order that a call has just returned. */
 export function noteOrder(order: OrderBody): void {
   notes += 1
-  if (loaded.value) show([...loaded.value.orders, order], loaded.value.hasOlder)
+  show([...loaded.value, order])
   void refresh()
 }
 
 /** Of an order that is there twice, the later one counts. */
-function show(all: readonly OrderBody[], hasOlder: boolean): void {
+function show(all: readonly OrderBody[]): void {
   const byId = new Map(all.map((order) => [order.id, order]))
-  const added = (loaded.value?.orders ?? []).flatMap((before) => {
+  const added = known().flatMap((before) => {
     const now = byId.get(before.id) ?? before
     const text = now.cancellation?.by !== 'seller' && cancelledText(before, now)
     return text ? [{ id: now.id, text }] : []
   })
-  const orders = [...byId.values()]
-    .filter((order) => order.state === 'open' || needsSeller(order))
-    .sort((a, b) => Date.parse(a.placedAt) - Date.parse(b.placedAt) || a.id - b.id)
+  for (const id of byId.keys()) shownEarly.delete(id)
+  const orders = [...byId.values()].filter((order) => order.state === 'open' || needsSeller(order))
   // The warning of a whole order replaces those of its parts.
   const kept = warnings.value.filter(
     ({ id }) => byId.get(id)?.state !== 'cancelled' || !added.some((one) => one.id === id),
   )
   batch(() => {
     if (added.length > 0) warnings.value = [...kept, ...added].slice(-WARNINGS_MAX)
-    loaded.value = { orders, hasOlder }
+    loaded.value = orders
     failure.value = undefined
     updates.orders.value += 1
   })
-}
-
-async function listAll(query: OrderQuery): Promise<Inbox> {
-  let { items: orders, next } = await seller.listOrders({ ...query, limit: PAGE_LIMIT })
-  for (let pages = 1; pages < pagesMax && next !== null; pages += 1) {
-    const page = await seller.nextPage<OrderBody>(next)
-    orders = [...orders, ...page.items]
-    next = page.next
-  }
-  return { orders, hasOlder: next !== null }
 }
 
 export function findOrder(id: number): Promise<OrderBody | null> {
@@ -89,18 +86,12 @@ export function findOrder(id: number): Promise<OrderBody | null> {
     .catch((error) => (hasCode(error, 'ORDER_NOT_FOUND') ? null : Promise.reject(error)))
 }
 
-/** It includes the orders that have just ended, to tell whether they were cancelled. */
-async function load(): Promise<Inbox> {
-  const lists = await Promise.all([listAll({ state: 'open' }), listAll({ returns: 'requested' })])
-  const orders = lists.flatMap((list) => list.orders)
+/** It includes all known orders, to tell whether those that have ended were cancelled. */
+async function load(): Promise<OrderBody[]> {
+  const queries = [{ state: 'open' }, { returns: 'requested' }] as const
+  const orders = (await Promise.all(queries.map((one) => allThatMatch(one, ORDERS_MAX)))).flat()
   const ids = new Set(orders.map(({ id }) => id))
-  const gone = (loaded.value?.orders ?? []).filter(({ id }) => !ids.has(id))
-  for (const { id } of gone.slice(0, WARNINGS_MAX)) {
-    // A restore may have lost it. After other failures it must stay, or its warning would be lost.
-    const now = await findOrder(id)
-    if (now && now.state !== 'open') orders.push(now)
-  }
-  return { orders, hasOlder: lists.some(({ hasOlder }) => hasOlder) }
+  return [...orders, ...(await ordersWith(known().flatMap(({ id }) => (ids.has(id) ? [] : id))))]
 }
 
 let isWanted = false
@@ -114,8 +105,8 @@ async function refresh(): Promise<void> {
     isWanted = false
     const [token, notesBefore] = [seller.token, notes]
     try {
-      const { orders, hasOlder } = await session.call(load)
-      if (token === seller.token && notes === notesBefore) show(orders, hasOlder)
+      const orders = await session.call(load)
+      if (token === seller.token && notes === notesBefore) show(orders)
     } catch (error) {
       if (token === seller.token) failure.value = error
     }
@@ -125,10 +116,10 @@ async function refresh(): Promise<void> {
 }
 
 session.holder.subscribe(() => {
-  pagesMax = FIRST_PAGES
-  loaded.value = undefined
+  loaded.value = []
   failure.value = undefined
   warnings.value = []
+  shownEarly.clear()
   void refresh()
 })
 updates.sales.subscribe(() => void refresh())

@@ -1,64 +1,60 @@
-/** The page that the desk opens on: what has to be shipped. Its other tabs list ended orders. */
-import { Printer, X } from 'lucide-preact'
-import { useState } from 'preact/hooks'
+/** The page that the desk opens on: the table of orders, and what can be done to many at once. */
+import { Printer, SearchX, Truck, X } from 'lucide-preact'
+import { useLayoutEffect, useState } from 'preact/hooks'
 import { useLocation } from 'preact-iso/router'
+import { orderLimits } from '../../../common/orders/orders.ts'
 import { isTooOld } from '../../../roles/api/api-problem.ts'
-import { toPack, waitingReturns } from '../../../roles/api/order-progress.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
-import { Button, Choice, Notice } from '../../kit/components.tsx'
-import { Heading } from '../../kit/frame.tsx'
-import { Loaded } from '../../kit/loading.tsx'
-import { moneyText } from '../../kit/market.ts'
-import { OrderBadges, unitsText } from '../../kit/orders.tsx'
-import { isolated, timeText } from '../../kit/words.ts'
+import type { SellerOrderQuery } from '../../../seller/api/orders.ts'
+import { Button, Choice, Empty, Notice, Select } from '../../kit/components.tsx'
+import { Heading, toast, toastProblem } from '../../kit/frame.tsx'
+import { Loaded, useAction, useLoad } from '../../kit/loading.tsx'
 import { BalanceLink, Obstacle, useBalance } from '../money/summary.tsx'
 import { LiveBadge } from '../overview.tsx'
-import { updates, seller } from '../seller.ts'
-import { LiveList } from '../stores/live-list.tsx'
+import { updates, seller, session } from '../seller.ts'
+import { Pager, SearchField, Toolbar } from '../table/controls.tsx'
+import { oneOf, usePlace } from '../table/place.ts'
+import { type Selection, SelectionBar, useSelection } from '../table/selection.tsx'
+import { Table } from '../table/table.tsx'
 import { OrderCard, type Task, TaskDialog } from './card.tsx'
-import { parcelText } from './facts.tsx'
+import { orderColumns, type OrderRow } from './columns.tsx'
+import {
+  allThatMatch,
+  ordersWith,
+  queryOf,
+  SLIPS_MAX,
+  usualSort,
+  type View,
+  views,
+} from './find.ts'
 import { NothingToShip, RemainingSteps } from './first-steps.tsx'
-import { type Inbox, inbox, loadOlder, warnings } from './inbox.ts'
+import { failure, noteShown, returnsCount, warnings } from './inbox.ts'
+import { ShipManyDialog } from './ship-many.tsx'
+import { FileButtons } from './tracking-file.tsx'
 
-const tabs = [
-  ['open', 'To ship'],
-  ['shipped', 'Shipped'],
-  ['cancelled', 'Cancelled'],
+const PAGE_LIMIT = 50
+
+const sorts = [
+  ['oldest', 'Oldest first'],
+  ['newest', 'Newest first'],
 ] as const
 
 export function OrdersPage() {
-  const { query, route } = useLocation()
-  const [tab] = tabs.find(([state]) => state === query.state) ?? tabs[0]
   const balance = useBalance().value
-  const canPrint = inbox().value?.orders.some((order) => toPack(order).length > 0)
+  // The checklist asks for a bank account, and the banner tells of a suspension.
+  const isTold = ['no_bank_account', 'suspended'].includes(balance?.payoutObstacle ?? '')
   return (
-    <>
+    <div class="table-area orders-page">
       <Heading title="Your orders">
         <LiveBadge />
+        {balance && <BalanceLink balance={balance} />}
+        <FileButtons />
       </Heading>
       <RemainingSteps />
-      <div class="row spread">
-        <Choice
-          label="Which orders"
-          value={tab}
-          options={tabs}
-          onChange={(state) => route(state === 'open' ? '/' : `/?state=${state}`)}
-        />
-        <div class="row">
-          {balance && <BalanceLink balance={balance} />}
-          {tab === 'open' && canPrint && (
-            <a class="button" href="/slips">
-              <Printer size={18} /> All packing slips
-            </a>
-          )}
-        </div>
-      </div>
       <Warnings />
-      {balance && balance.available.amount > 0 && balance.payoutObstacle !== 'suspended' && (
-        <Obstacle balance={balance} />
-      )}
-      {tab === 'open' ? <ToShip /> : <Ended key={tab} state={tab} />}
-    </>
+      {balance && balance.available.amount > 0 && !isTold && <Obstacle balance={balance} />}
+      <Orders />
+    </div>
   )
 }
 
@@ -83,110 +79,144 @@ export function Warnings() {
   )
 }
 
-function ToShip() {
+function Orders() {
+  const place = usePlace({ state: 'open', sort: '', q: '' })
+  const { cursor, values } = place
+  const search = values.q.trim()
+  const view = search === '' ? oneOf(views, values.state) : 'all'
+  const sort = oneOf(sorts, values.sort || usualSort(view))
+  const query = queryOf(view, sort, search)
+  const key = `${place.key} ${cursor}`
+  const list = useLoad(`${key} ${updates.orders.value}`, async () => {
+    const load = () => seller.listOrders({ ...query, cursor, limit: PAGE_LIMIT })
+    return { key, view, ...(query ? await session.call(load) : { items: [], next: null }) }
+  })
+  useLayoutEffect(() => noteShown(list.value?.items ?? []), [list.value])
+  const selection = useSelection<OrderRow>(place.key)
   const [task, setTask] = useState<Task>()
-  const waiting = inbox()
-  if (waiting.value === undefined && isTooOld(waiting.error)) {
-    return (
-      <Notice tone="plain">
-        The marketplace is being upgraded, and shows orders when that is done.{' '}
-        <a href="/items">Go to your items.</a>
-      </Notice>
-    )
-  }
+  const sorting = { value: sort, onChange: (sort: string) => place.change({ sort }) }
   return (
     <>
       {task && <TaskDialog task={task} onClose={() => setTask(undefined)} />}
-      {waiting.value !== undefined && waiting.error !== undefined && (
+      <Toolbar>
+        <Choice
+          label="Which orders"
+          value={view}
+          options={views.map(([value, text]) => [value, withCount(value, text)])}
+          onChange={(state) => place.change({ state, sort: '', q: '' })}
+        />
+        <SearchField
+          label="Search orders"
+          placeholder="Order number"
+          value={values.q}
+          maxLength={100}
+          onSearch={(q) => place.change({ q })}
+        />
+        <Select label="Sort" options={sorts} {...sorting} />
+      </Toolbar>
+      {list.value !== undefined && failure.value !== undefined && (
         <Notice tone="warning">This list may be out of date. The page keeps trying.</Notice>
       )}
-      <Loaded from={waiting}>{(value) => <Sections {...value} onTask={setTask} />}</Loaded>
+      {isTooOld(list.error) ? (
+        <Notice tone="plain">
+          The marketplace is being upgraded, and shows this list when that is done. Try “Newest
+          first”.
+        </Notice>
+      ) : (
+        <Loaded from={list}>
+          {({ items, view: shown, key: loaded }) => {
+            if (items.length === 0) return <None view={shown} isNarrowed={!!(search || cursor)} />
+            if (shown === 'returns') return <Cards orders={items} onTask={setTask} />
+            return (
+              <Table
+                label="Orders"
+                columns={orderColumns(setTask)}
+                rows={items.map((order) => ({ id: String(order.id), order }))}
+                nameOf={({ id }) => `order ${id}`}
+                {...{ selection, sort: sorting, isStale: loaded !== key }}
+              />
+            )
+          }}
+        </Loaded>
+      )}
+      <Pager place={place} next={list.value?.next ?? null} isBusy={list.value?.key !== key} />
+      <Actions {...{ selection, query }} hasMore={!!(cursor || list.value?.next)} />
     </>
   )
 }
 
-const sections = [
-  'Waiting for your answer',
-  'To pack',
-  'With your stores',
-  'Returns under way',
-] as const
-
-function sectionOf(order: OrderBody): (typeof sections)[number] {
-  const returns = waitingReturns(order)
-  if (order.isRestored || returns.some(({ stage }) => !stage)) return 'Waiting for your answer'
-  if (toPack(order).length > 0) return 'To pack'
-  return returns.length > 0 ? 'Returns under way' : 'With your stores'
+function withCount(view: View, text: string): string {
+  return view === 'returns' && returnsCount() > 0 ? `${text} (${returnsCount()})` : text
 }
 
-function Sections({ orders, hasOlder, onTask }: Inbox & { readonly onTask: (task: Task) => void }) {
-  if (orders.length === 0 && !hasOlder) return <NothingToShip />
+function None({ view, isNarrowed }: { readonly view: View; readonly isNarrowed: boolean }) {
+  if (view === 'open' && !isNarrowed) return <NothingToShip />
+  return <Empty icon={SearchX} title={view === 'returns' ? 'No return waits' : 'No orders found'} />
+}
+
+type CardsProps = { readonly orders: readonly OrderBody[]; readonly onTask: (task: Task) => void }
+
+/** A return has words to read and three answers, which no row has room for. */
+function Cards({ orders, onTask }: CardsProps) {
+  const titleOf = ({ id }: OrderBody) => (
+    <h2>
+      <a href={`/orders/${id}`}>Order {id}</a>
+    </h2>
+  )
   return (
     <>
-      {hasOlder && (
-        <Notice tone="warning" action={<Button onClick={loadOlder}>Show older ones</Button>}>
-          These are only the newest {orders.length} orders that wait.
-        </Notice>
-      )}
-      {sections.map((name) => {
-        const own = orders.filter((order) => sectionOf(order) === name)
-        if (own.length === 0) return null
-        return (
-          <section key={name} class="stack" aria-label={name}>
-            <h2>
-              {name} <span class="muted">({own.length})</span>
-            </h2>
-            {own.map((order) => (
-              <OrderCard key={order.id} order={order} onTask={onTask} title={titleOf(order)} />
-            ))}
-          </section>
-        )
-      })}
+      {orders.map((order) => (
+        <OrderCard key={order.id} order={order} onTask={onTask} title={titleOf(order)} />
+      ))}
     </>
   )
 }
 
-const titleOf = ({ id }: OrderBody) => (
-  <h3>
-    <a href={`/orders/${id}`}>Order {id}</a>
-  </h3>
-)
-
-function Ended({ state }: { readonly state: 'shipped' | 'cancelled' }) {
-  return (
-    <div class="card stack">
-      <LiveList<OrderBody>
-        version={String(updates.orders.value)}
-        firstPage={(query) => seller.listOrders({ ...query, state })}
-        whenEmpty={`You have no ${state} orders.`}
-      >
-        {(order) => <EndedOrder key={order.id} order={order} />}
-      </LiveList>
-    </div>
-  )
+type ActionsProps = {
+  readonly selection: Selection<OrderRow>
+  readonly query: SellerOrderQuery | undefined
+  readonly hasMore: boolean
 }
 
-function EndedOrder({ order }: { readonly order: OrderBody }) {
-  const { id, address, shipments, total, refunded, placedAt } = order
-  const facts = [
-    timeText(placedAt),
-    ...shipments.slice(-1).map((shipment) => parcelText(order, shipment)),
-    ...(refunded.amount > 0 ? [`${moneyText(refunded)} refunded`] : []),
-  ]
+function Actions({ selection, query = {}, hasMore }: ActionsProps) {
+  const { route } = useLocation()
+  const [toShip, setToShip] = useState<readonly OrderBody[]>()
+  const { isBusy, run } = useAction(toastProblem)
+
+  /** `act` gets them as they are now. */
+  const withSelected = (most: number, act: (orders: readonly OrderBody[]) => unknown) => () =>
+    run(async () => {
+      const ids = selection.rows.map(({ order }) => order.id)
+      const orders = await session.require(() =>
+        selection.isAll ? allThatMatch(query, most) : ordersWith(ids),
+      )
+      if (orders.length > most) toast(`These are the first ${most} of the selected orders.`)
+      act(orders.slice(0, most))
+    })
+
+  const print = withSelected(SLIPS_MAX, (orders) =>
+    route(`/slips?orders=${orders.map(({ id }) => id)}`),
+  )
+  function close(hasShipped: boolean): void {
+    setToShip(undefined)
+    if (hasShipped) selection.clear()
+  }
   return (
-    <li class="stack tight">
-      <div class="sale">
-        <div class="row">
-          <a href={`/orders/${id}`}>
-            <strong>Order {id}</strong>
-          </a>
-          <OrderBadges order={order} />
-        </div>
-        <strong class="figure">{moneyText(total)}</strong>
-      </div>
-      {unitsText(order, order.lines)}
-      {address && ` for ${isolated(address.name)}, ${isolated(address.city)}`}
-      <small class="muted">{facts.join(' · ')}</small>
-    </li>
+    <>
+      {toShip && <ShipManyDialog orders={toShip} onClose={close} />}
+      <SelectionBar selection={selection} thing="order" hasMore={hasMore}>
+        <Button icon={Printer} isOff={isBusy} onClick={print}>
+          Print packing slips
+        </Button>
+        <Button
+          look="primary"
+          icon={Truck}
+          isOff={isBusy}
+          onClick={withSelected(orderLimits.atOnce, setToShip)}
+        >
+          Mark as shipped
+        </Button>
+      </SelectionBar>
+    </>
   )
 }

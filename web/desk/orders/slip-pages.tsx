@@ -1,4 +1,4 @@
-/** The pages that print packing slips: for one parcel, and for all orders that are to pack. */
+/** The pages that print packing slips: for one parcel, and for many orders. */
 import { PackageCheck, Printer } from 'lucide-preact'
 import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
@@ -7,39 +7,51 @@ import { shippable, toPack } from '../../../roles/api/order-progress.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import { Button, Empty, Field, Notice } from '../../kit/components.tsx'
 import { Heading, NotFound } from '../../kit/frame.tsx'
-import { Loaded } from '../../kit/loading.tsx'
+import { Loaded, useLoad } from '../../kit/loading.tsx'
 import { stored } from '../../kit/settings.ts'
-import { counted } from '../../kit/words.ts'
-import { session } from '../seller.ts'
+import { counted, listed } from '../../kit/words.ts'
+import { session, updates } from '../seller.ts'
 import { UnitFields, useChosenUnits } from '../../kit/chosen-units.tsx'
-import { inbox, loadOlder } from './inbox.ts'
+import { allThatMatch, ordersWith, SLIPS_MAX } from './find.ts'
 import { Warnings } from './list-page.tsx'
 import { LiveOrder } from './order-page.tsx'
 import { type Sender, Slip } from './slip.tsx'
 
+/** That of the next parcel, or else of the last one that the seller has sent. */
+function parcelOf(order: OrderBody) {
+  const units = toPack(order)
+  if (units.length > 0) return { order, units, after: order.shipments.length }
+  const after = order.shipments.findLastIndex(({ storeId }) => storeId === null)
+  const sent = order.shipments[after]
+  return sent && { order, units: sent.lines, after }
+}
+
+async function allToPack(): Promise<OrderBody[]> {
+  const open = await allThatMatch({ state: 'open', sort: 'oldest' }, SLIPS_MAX)
+  return open.filter((order) => toPack(order).length > 0)
+}
+
+/** `?orders=12,15`. Without it: the oldest ones that are to pack. */
 export function AllSlipsPage() {
+  const { orders: ids } = useLocation().query
+  const wanted = [...new Set(ids?.match(/[1-9]\d{0,14}/g)?.map(Number))].slice(0, SLIPS_MAX)
+  const found = useLoad(`${ids} ${updates.orders.value}`, () =>
+    session.call(() => (ids === undefined ? allToPack() : ordersWith(wanted))),
+  )
   return (
-    <Loaded from={inbox()}>
-      {({ orders, hasOlder }) => {
-        const toPrint = orders.filter((order) => toPack(order).length > 0)
-        if (toPrint.length === 0 && !hasOlder) return <NothingToPack />
-        const older = hasOlder && (
-          <Notice tone="warning" action={<Button onClick={loadOlder}>Add older ones</Button>}>
-            These are only the newest orders.
+    <Loaded from={found}>
+      {(orders) => {
+        const parcels = orders.flatMap((order) => parcelOf(order) ?? [])
+        if (parcels.length === 0) return <NothingToPack />
+        const without = wanted.filter((id) => !parcels.some(({ order }) => order.id === id))
+        const missing = without.length > 0 && (
+          <Notice tone="warning">
+            Without a slip, because you pack nothing of it: order {listed(without.map(String))}.
           </Notice>
         )
         return (
-          <Printing title={counted(toPrint.length, 'packing slip')} controls={older}>
-            {(sender) =>
-              toPrint.map((order) => (
-                <Slip
-                  key={order.id}
-                  {...{ order, sender }}
-                  units={toPack(order)}
-                  after={order.shipments.length}
-                />
-              ))
-            }
+          <Printing title={counted(parcels.length, 'packing slip')} controls={missing}>
+            {(sender) => parcels.map((one) => <Slip key={one.order.id} {...one} sender={sender} />)}
           </Printing>
         )
       }}

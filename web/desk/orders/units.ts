@@ -12,6 +12,13 @@ import type { OrderBody, OrderUnits } from '../../../roles/api/orders.ts'
 export const needsSeller = (order: OrderBody): boolean =>
   toPack(order).length > 0 || order.isRestored === true || waitingReturns(order).length > 0
 
+/** All that is to pack, named so that a repeat ships nothing, and a change is noticed. */
+export const nextShipment = (order: OrderBody) => ({
+  orderId: order.id,
+  number: order.shipments.length + 1,
+  lines: [...toPack(order)],
+})
+
 const requestedOf = ({ cancellation }: OrderBody): OrderUnits => cancellation?.lines ?? []
 
 /** The units to which something has happened between two looks at an order. */

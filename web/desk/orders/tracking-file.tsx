@@ -1,0 +1,108 @@
+/** Downloads the orders to ship as CSV, and uploads that file again with its tracking numbers. */
+import { Download, FileUp } from 'lucide-preact'
+import { useState } from 'preact/hooks'
+import { shipmentFileLimits } from '../../../common/orders/orders.ts'
+import type { ShipmentResult } from '../../../seller/api/shipments.ts'
+import { Button, Dialog, Notice } from '../../kit/components.tsx'
+import { toast, toastProblem } from '../../kit/frame.tsx'
+import { useAction } from '../../kit/loading.tsx'
+import { saveFile } from '../../kit/save-file.ts'
+import { counted, problemText } from '../../kit/words.ts'
+import { seller, session } from '../seller.ts'
+import { noteChanges } from './inbox.ts'
+import { isChange, Results, summaryOf } from './results.tsx'
+
+async function download(): Promise<void> {
+  const text = await session.require(() => seller.downloadShipments())
+  saveFile('orders-to-ship.csv', new Blob([text], { type: 'text/csv' }))
+}
+
+export function FileButtons() {
+  const { isBusy, run } = useAction(toastProblem)
+  const [isOpen, setOpen] = useState(false)
+  return (
+    <>
+      <Button icon={Download} isBusy={isBusy} onClick={() => run(download)}>
+        Download orders
+      </Button>
+      <Button icon={FileUp} onClick={() => setOpen(true)}>
+        Upload tracking
+      </Button>
+      {isOpen && <UploadDialog onClose={() => setOpen(false)} />}
+    </>
+  )
+}
+
+/** It keeps the bytes, so that what is shipped is what was checked, even if the file is saved again. */
+type Checked = {
+  readonly bytes: Uint8Array
+  readonly results: readonly ShipmentResult[]
+  readonly isDone: boolean
+}
+
+function UploadDialog({ onClose }: { readonly onClose: () => void }) {
+  const [checked, setChecked] = useState<Checked>()
+  const { isBusy, error, run } = useAction()
+
+  async function check(file: File): Promise<void> {
+    setChecked(undefined)
+    if (file.size > shipmentFileLimits.bytes) {
+      throw new Error(`A file may have ${shipmentFileLimits.bytes / 1_000} kB. Split it.`)
+    }
+    const bytes = new Uint8Array(await file.arrayBuffer())
+    const results = await session.require(() => seller.uploadShipments(bytes, { dryRun: true }))
+    setChecked({ bytes, results, isDone: false })
+  }
+
+  async function ship({ bytes }: Checked): Promise<void> {
+    const results = await session.require(() => seller.uploadShipments(bytes)).finally(noteChanges)
+    if (results.some(({ outcome }) => outcome === 'refused')) {
+      return setChecked({ bytes, results, isDone: true })
+    }
+    toast(summaryOf(results, true))
+    onClose()
+  }
+
+  function pick(input: HTMLInputElement): void {
+    const file = input.files?.[0]
+    input.value = ''
+    if (file !== undefined) void run(() => check(file))
+  }
+
+  /** Anywhere else on the desk, a dropped file is taken for a catalogue. */
+  const keepFromImport = (event: DragEvent): void => event.stopPropagation()
+
+  const changes = checked?.isDone === false ? checked.results.filter(isChange).length : 0
+  return (
+    <Dialog title="Upload tracking numbers" onClose={onClose}>
+      <div class="drop tracking-file">
+        <FileUp size={20} /> {checked ? 'Choose another file' : 'Drop the file here, or choose it'}
+        <input
+          type="file"
+          accept=".csv,.tsv,.txt,.xlsx,text/csv"
+          aria-label="Choose a file with tracking numbers"
+          onChange={(event) => pick(event.currentTarget)}
+          onDragOver={keepFromImport}
+          onDrop={keepFromImport}
+        />
+      </div>
+      {checked ? (
+        <Results {...checked} />
+      ) : (
+        <p class="muted">
+          Fill in the carriers and tracking numbers of the downloaded file. Format that column as
+          text first, or your spreadsheet will round long numbers. Any table with the columns
+          “Order” and “Tracking number” will do. You see what will happen before it does.
+        </p>
+      )}
+      {isBusy && !checked && <p role="status">Checking the file …</p>}
+      {error !== undefined && <Notice tone="bad">{problemText(error)}</Notice>}
+      {checked && changes > 0 && (
+        <Button look="primary" isBusy={isBusy} onClick={() => run(() => ship(checked))}>
+          Update {counted(changes, 'order')}, and tell the buyers
+        </Button>
+      )}
+      {checked && changes === 0 && <Button onClick={onClose}>Back to the orders</Button>}
+    </Dialog>
+  )
+}
