@@ -47,6 +47,7 @@ export function orderContract(market: () => Market): void {
     const first = { params: { ...params, number: '1' }, body: { state: 'refunded' } }
     const erasure = { params: { id: (await buy('listAddresses')).body.items[0].id } }
     const why = { reason: 'It is too small.' }
+    const asCsv = { 'Content-Type': 'text/csv' }
     const steps = [
       [buy, 'listOrders', {}, '200'],
       [sell, 'listOrders', { query: `id=${params.id}&sort=oldest` }, '200'],
@@ -57,6 +58,14 @@ export function orderContract(market: () => Market): void {
       [sell, 'cancelOrder', { params, body: { ...one, ...why } }, '200'],
       [sell, 'shipOrder', { params, body: { carrier: 'USPS', trackingNumber: '94' } }, '201'],
       [sell, 'shipOrder', { params }, '409 ORDER_NOT_OPEN'],
+      [sell, 'shipOrders', { body: { shipments: [{ orderId: Number(params.id) }] } }, '200'],
+      [
+        sell,
+        'uploadShipments',
+        { body: { base64: btoa(`Order,Tracking\n${params.id},95`) } },
+        '200',
+      ],
+      [sell, 'uploadShipments', { body: 'Order,Tracking\n1,', headers: asCsv }, '200'],
       [sell, 'cancelOrder', { params }, '409 ORDER_NOT_OPEN'],
       [buy, 'cancelOrder', { params }, '409 ORDER_NOT_OPEN'],
       [buy, 'requestReturn', { params, body: why }, '201'],
