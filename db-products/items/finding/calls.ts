@@ -14,11 +14,19 @@ import { query } from '../../declare.ts'
 import * as field from '../../fields.ts'
 import { asMarked, readMarkings } from '../../office/hidden.ts'
 import type { Marking } from '../../office/tables.ts'
+import { termsAskedFor } from '../../search/terms.ts'
 import { findBriefItems } from '../brief.ts'
 import { itemList } from '../messages.ts'
-import type { Entry, Facts, Place, SellerIndex, SortKey } from './seller-index.ts'
+import {
+  type Entry,
+  type Facts,
+  type SellerIndex,
+  type SortKey,
+  stateNames,
+  states,
+} from './seller-index.ts'
 import { Pace } from './seller-indexes.ts'
-import { matcherOf } from './words.ts'
+import { type Signature, signatureOf } from './signature.ts'
 
 const sorts = {
   newest: ['serial', 'descending'],
@@ -31,17 +39,6 @@ const sorts = {
   stockDesc: ['quantity', 'descending'],
 } as const satisfies Record<string, readonly [SortKey, string]>
 
-const availabilities = {
-  all: () => true,
-  onSale: ({ quantity, hidden }) => quantity > 0 && hidden?.isDraft !== true,
-  soldOut: ({ quantity }) => quantity === 0,
-  draft: ({ hidden }) => hidden?.isDraft === true,
-  hidden: ({ hidden }) => hidden?.by === 'item' || hidden?.by === 'seller',
-} as const satisfies Record<string, (item: Facts) => boolean>
-
-const keyOf = <Key extends string>(table: Record<Key, unknown>) =>
-  z.enum(Object.keys(table) as Key[])
-
 /** The key and the serial of the last entry. Empty: only the item with the SKU has been listed. */
 const position = z.union([z.tuple([]), z.tuple([z.union([z.int(), z.string()]), z.int()])])
 
@@ -49,9 +46,9 @@ const request = z
   .object({
     sellerId: field.accountId,
     search: z.string().max(SEARCH_LENGTH_MAX),
-    availability: keyOf(availabilities),
+    availability: z.enum(['all', ...stateNames]),
     category: field.category.optional(),
-    sort: keyOf(sorts),
+    sort: z.enum(Object.keys(sorts) as (keyof typeof sorts)[]),
     cursor: z.string(),
     limit: pageLimit,
   })
@@ -72,17 +69,17 @@ export const findingQueries = {
     async answer(request, given, { currency, sellerIndexes }) {
       const pace = new Pace()
       const due = await readMarkings(given)
-      const isWanted = filterOf(request.filters, due)
+      const wanted = wantedBy(request.filters, due)
       return await sellerIndexes.use(
         request.filters.sellerId,
         given,
         pace,
         async (index, source) => {
-          const { serials, nextCursor } = await findPage(index, request, isWanted, pace)
+          const { serials, nextCursor } = await findPage(index, request, wanted, pace)
           const rows = await findBriefItems(source, serials)
           // A row may be newer than its entry.
           const items = rows.flatMap((row) =>
-            row && !row.is_removed && isWanted(row) ? asMarked(row, due) : [],
+            row && !row.is_removed && wanted.passes(row) ? asMarked(row, due) : [],
           )
           return itemList({ items, nextCursor }, currency)
         },
@@ -91,34 +88,45 @@ export const findingQueries = {
   }),
 }
 
-function filterOf(
-  { sellerId, availability, category }: Request['filters'],
-  due: readonly Marking[],
-): (item: Facts) => boolean {
-  const isAvailable: (item: Facts) => boolean = availabilities[availability]
+type Wanted = {
+  readonly signature: Signature
+  /** The filters, without the words. */
+  passes(item: Facts): boolean
+  hasWords(entry: Entry): boolean
+}
+
+function wantedBy(filters: Request['filters'], due: readonly Marking[]): Wanted {
+  const { sellerId, search, availability, category } = filters
+  const terms = termsAskedFor([search])
+  const beginnings = terms.map((term) => ` ${term}`)
+  const asked = availability === 'all' ? [] : [availability]
+  // Until a marking has ended, signatures do not say which items are hidden.
   const isBeingMarked = due.some((marking) => marking.sellerId === sellerId)
-  return (item) =>
-    (category === undefined || item.current_category === category) &&
-    isAvailable(isBeingMarked ? asMarked(item, due) : item)
+  return {
+    signature: signatureOf({ terms, category, states: isBeingMarked ? [] : asked }),
+    passes: (item) =>
+      (category === undefined || item.current_category === category) &&
+      asked.every((state) => states[state](asMarked(item, due))),
+    hasWords: ({ words }) => beginnings.every((beginning) => words.includes(beginning)),
+  }
 }
 
 /** The item whose SKU is the search comes first, because `A-1` also begins `A-10` to `A-199`. */
 async function findPage(
   index: SellerIndex,
   { filters, after, limit }: Request,
-  isWanted: (item: Facts) => boolean,
+  { signature, passes, hasWords }: Wanted,
   pace: Pace,
 ): Promise<{ readonly serials: number[]; readonly nextCursor: string }> {
   const { search, sort } = filters
   const [key, direction] = sorts[sort]
-  const hasWords = matcherOf(search)
   const exact = index.withSku(search) ?? index.withSku(search.toUpperCase())
-  const found: Entry[] = exact && after === undefined && isWanted(exact) ? [exact] : []
-  const from: Place | undefined =
-    after?.length === 2 ? { [key]: after[0], serial: after[1] } : undefined
-  for (const block of index.orders[key].beyond(from, direction === 'descending')) {
+  const found: Entry[] = exact && after === undefined && passes(exact) ? [exact] : []
+  const from = after?.length === 2 ? { [key]: after[0], serial: after[1] } : undefined
+  const walk = { after: from, isDescending: direction === 'descending', signature }
+  for (const block of index.orders[key].candidates(walk)) {
     for (const entry of block) {
-      if (!hasWords(entry) || entry === exact || !isWanted(entry)) continue
+      if (!hasWords(entry) || entry === exact || !passes(entry)) continue
       if (found.push(entry) > limit) break
     }
     if (found.length > limit) break

@@ -2,17 +2,30 @@
  * The items of one seller in memory, in each order that a list can have. PostgreSQL cannot keep these
  * orders: with an index on the price or the units, a sale would no longer be a heap-only update.
  */
-import { fold } from '../../search/terms.ts'
+import { fold, termsOfItem } from '../../search/terms.ts'
 import type { ItemRow } from '../tables.ts'
+import { type Signature, type State, signatureOf } from './signature.ts'
 import { SortedList } from './sorted-list.ts'
-import { type ItemWords, wordsOf } from './words.ts'
 
 /** What filters see, in an entry as in a row. */
 export type Facts = Pick<ItemRow, 'seller_id' | 'current_category' | 'quantity' | 'hidden'>
 
+export const states: Readonly<Record<State, (item: Facts) => boolean>> = {
+  onSale: ({ quantity, hidden }) => quantity > 0 && hidden?.isDraft !== true,
+  soldOut: ({ quantity }) => quantity === 0,
+  draft: ({ hidden }) => hidden?.isDraft === true,
+  hidden: ({ hidden }) => hidden?.by === 'item' || hidden?.by === 'seller',
+}
+
+export const stateNames = Object.keys(states) as State[]
+
 export type Entry = Facts &
-  ItemWords &
-  Pick<ItemRow, 'serial' | 'price' | 'sku'> & { readonly nameKey: string }
+  Pick<ItemRow, 'serial' | 'price' | 'sku'> & {
+    readonly nameKey: string
+    /** The terms of its name, SKU and barcode, each after a space. */
+    readonly words: string
+    readonly signature: Signature
+  }
 
 export type SortKey = 'serial' | 'nameKey' | 'price' | 'quantity'
 
@@ -30,29 +43,24 @@ function nameKeyOf(name: string): string {
 
 function entryOf(item: ItemRow): Entry {
   const { serial, seller_id, current_category, quantity, hidden, price, sku, name } = item
-  const codes = [sku ?? '', item.details?.barcode ?? '']
-  const { bits0, bits1, bits2, bits3, words } = wordsOf(name, codes)
-  const nameKey = nameKeyOf(name)
-  // Without a spread, V8 keeps all fields inside the object, and a walk reads it faster.
+  const terms = termsOfItem(name, [sku ?? '', item.details?.barcode ?? ''])
+  const own = stateNames.filter((state) => states[state](item))
   return {
-    bits0,
-    bits1,
-    bits2,
-    bits3,
-    quantity,
-    current_category,
-    hidden,
-    words,
     serial,
     seller_id,
+    current_category,
+    quantity,
+    hidden,
     price,
     sku,
-    nameKey,
+    nameKey: nameKeyOf(name),
+    words: ['', ...terms].join(' '),
+    signature: signatureOf({ terms, category: current_category, states: own }),
   }
 }
 
 /** An estimate, with its places in the orders and the maps. */
-const bytesOf = ({ words, nameKey }: Entry): number => 400 + 2 * (words.length + nameKey.length)
+const bytesOf = ({ words, nameKey }: Entry): number => 500 + 2 * (words.length + nameKey.length)
 
 function orderBy(key: SortKey): SortedList<Entry, Place> {
   return new SortedList((a, b) => {

@@ -18,7 +18,7 @@ import { briefColumns, findBriefItems } from '../brief.ts'
 import type { ItemRow } from '../tables.ts'
 import { SellerIndex } from './seller-index.ts'
 
-/** Of all indexes together. That is about 250,000 items with usual names. */
+/** Of all indexes together. That is about 200,000 items with usual names. */
 const BYTES_MAX = 128 * 2 ** 20
 const ROWS_AT_ONCE = 500
 /** For each item of an index. With more changes in the feed, reading the items again is cheaper. */

@@ -1,11 +1,24 @@
-/** A sorted list in blocks, so that a change moves a few hundred entries and not all of them. */
+/**
+ * A sorted list that is searched by signature. It is cut into blocks, so that a change moves a few
+ * hundred entries and not all of them.
+ */
+import { candidatesAmong, pack, type Signature } from './signature.ts'
 
 const BLOCK_MAX = 512
 
+/** Never empty. `packed`: its signatures, unless it has changed since the last search. */
+type Block<Entry> = { readonly entries: Entry[]; packed: Int32Array | undefined }
+
+type Walk<Key> = {
+  /** Undefined: from the beginning. */
+  readonly after: Key | undefined
+  readonly isDescending: boolean
+  readonly signature: Signature
+}
+
 /** `Key` is the part of an entry by which it is compared. No two entries have the same. */
-export class SortedList<Entry extends Key, Key> {
-  /** None is empty. */
-  readonly #blocks: Entry[][] = []
+export class SortedList<Entry extends Key & { readonly signature: Signature }, Key> {
+  readonly #blocks: Block<Entry>[] = []
   readonly #compare: (a: Key, b: Key) => number
 
   constructor(compare: (a: Key, b: Key) => number) {
@@ -13,43 +26,52 @@ export class SortedList<Entry extends Key, Key> {
   }
 
   add(entry: Entry): void {
-    const at = Math.min(this.#blockAt(entry), this.#blocks.length - 1)
+    const at = this.#blockAt(entry)
     const block = this.#blocks[at]
     if (block === undefined) {
-      this.#blocks.push([entry])
+      this.#blocks.push({ entries: [entry], packed: undefined })
       return
     }
-    block.splice(this.#placeIn(block, entry), 0, entry)
-    if (block.length > BLOCK_MAX) this.#blocks.splice(at + 1, 0, block.splice(BLOCK_MAX / 2))
+    block.entries.splice(this.#placeIn(block, entry), 0, entry)
+    block.packed = undefined
+    if (block.entries.length <= BLOCK_MAX) return
+    const entries = block.entries.splice(BLOCK_MAX / 2)
+    this.#blocks.splice(at + 1, 0, { entries, packed: undefined })
   }
 
   /** It must be in the list. */
   delete(entry: Entry): void {
     const at = this.#blockAt(entry)
-    const block = this.#blocks[at] as Entry[]
-    block.splice(this.#placeIn(block, entry), 1)
-    if (block.length === 0) this.#blocks.splice(at, 1)
+    const block = this.#blocks[at] as Block<Entry>
+    block.entries.splice(this.#placeIn(block, entry), 1)
+    block.packed = undefined
+    if (block.entries.length === 0) this.#blocks.splice(at, 1)
   }
 
-  /** The entries beyond `key`, or all, block by block. The list must not change meanwhile. */
-  *beyond(key: Key | undefined, isDescending: boolean): Generator<readonly Entry[]> {
+  /** The entries that may match, block by block. The list must not change meanwhile. */
+  *candidates({ after, isDescending, signature }: Walk<Key>): Generator<readonly Entry[]> {
     const step = isDescending ? -1 : 1
     const last = this.#blocks.length - 1
-    const first = key ? Math.min(this.#blockAt(key), last) : isDescending ? last : 0
+    const first = after ? this.#blockAt(after) : isDescending ? last : 0
     for (let at = first; at >= 0 && at <= last; at += step) {
-      const own = this.#blocks[at] as Entry[]
-      const block = isDescending ? own.toReversed() : own
-      yield key && at === first ? block.filter((one) => step * this.#compare(one, key) > 0) : block
+      const block = this.#blocks[at] as Block<Entry>
+      block.packed ??= pack(block.entries)
+      const found = candidatesAmong(block.entries, block.packed, signature)
+      if (isDescending) found.reverse()
+      yield after && at === first
+        ? found.filter((one) => step * this.#compare(one, after) > 0)
+        : found
     }
   }
 
-  /** The first block that does not end before `key`. */
+  /** The first block that does not end before `key`, or else the last one. */
   #blockAt(key: Key): number {
-    return firstPlace(this.#blocks, (block) => this.#compare(block.at(-1) as Entry, key) >= 0)
+    const reaches = ({ entries }: Block<Entry>) => this.#compare(entries.at(-1) as Entry, key) >= 0
+    return Math.min(firstPlace(this.#blocks, reaches), this.#blocks.length - 1)
   }
 
-  #placeIn(block: readonly Entry[], key: Key): number {
-    return firstPlace(block, (entry) => this.#compare(entry, key) >= 0)
+  #placeIn({ entries }: Block<Entry>, key: Key): number {
+    return firstPlace(entries, (entry) => this.#compare(entry, key) >= 0)
   }
 }
 
