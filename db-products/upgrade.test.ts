@@ -99,3 +99,10 @@ it('a draft waits for version 19, which would otherwise put it on sale', () => {
     expect(JSON.stringify(inVersion(19, command))).toContain('"isDraft":true')
   }
 })
+
+it('an edit with ifPrice waits for version 19, which would otherwise ignore it', () => {
+  const edits = [{ itemId: '4-1', details: {}, price: message.price, ifPrice: message.price }]
+  const command = parse(productsCalls.editItemsIf, { ...seller, picturesMaxBytes: 0, edits })
+  expect(() => inVersion(18, command)).toThrow('as soon as all replicas run the new version')
+  expect(inVersion(19, command)).toMatchObject({ edits: [{ ifPrice: 900 }] })
+})

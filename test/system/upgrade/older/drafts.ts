@@ -17,9 +17,10 @@ export async function expectDraftsToWait({ report }: TestCluster): Promise<void>
     newer.createItems([draft]),
     newer.editItem(item.id, { isDraft: true }),
     newer.editItems([{ id: item.id, isDraft: true }]),
+    newer.editItems([{ id: item.id, ifPrice: item.price, pricePercent: 5 }]),
     newer.startHoliday(''),
   ])
-  expect(attempts).toMatchObject(Array(5).fill({ reason: { code: 'UNAVAILABLE' } }))
+  expect(attempts).toMatchObject(Array(6).fill({ reason: { code: 'UNAVAILABLE' } }))
   newer.close()
   expect((await seller.listCatalogue()).items).toMatchObject([{ id: item.id, version: 1 }])
 }
