@@ -130,6 +130,8 @@ export const troubleStory = story({
     const lost = { orderId, disputeId: 'd'.repeat(255), state: 'lost', amount: price }
     await group.check('large', 'noteDispute', lost)
     await group.check('large', 'decideDispute', { orderId, borneBy: 'seller' })
+    await group.alter(`UPDATE state.seller_orders SET state = 'open', lines =
+      (SELECT jsonb_agg(line || '{"quantity": 2000}') FROM jsonb_array_elements(lines) AS line)`)
     const number = orderLimits.shipments + storeLimits.parts
     await group.check('large', 'shipOnce', { ...ofSeller, number, lines: [], ...parcel() })
   },
