@@ -2,13 +2,16 @@
 import { once } from 'node:events'
 import { connect, type Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { expect, it } from 'vitest'
+import { afterAll, expect, it } from 'vitest'
 import type { Answer, CallOptions } from '../../../rest/caller.ts'
 import { send } from '../../../rest/http.ts'
 import { until } from '../../../../platform/until.ts'
 import { type Call, limits, type Market, type Sided } from './market.ts'
 
 export function everyOperationContract(market: () => Market): void {
+  // A call that was meant to be refused may have got through.
+  afterAll(async () => void (await market().sell('endHoliday')))
+
   it('refuses unknown fields, malformed JSON, bodies above 8 KiB, and other media types', async () => {
     const { outcomesOf } = market()
     const invalid = new Set(['400 INVALID_ARGUMENT'])

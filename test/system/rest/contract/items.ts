@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { newSession } from '../../../rest/caller.ts'
 import { goodCard, lamp, usd } from '../../../../demo/people.ts'
 import { png } from '../../../e2e/people.ts'
-import { type Market, statusOf } from './market.ts'
+import { type Market, newKey, statusOf } from './market.ts'
 
 export function itemContract(market: () => Market): void {
   it('have an ETag, which is compared with If-Match', async () => {
@@ -33,6 +33,26 @@ export function itemContract(market: () => Market): void {
     expect((await sell('removePicture', { params })).body.picture).toBeUndefined()
     expect(await statusOf(sell('changeUnits', { params, body: { change: 2 } }))).toBe(200)
     expect(await statusOf(sell('changeUnits', { params, body: { change: -1_000 } }))).toBe(409)
+  })
+
+  it('can be drafts, and their seller can go on holiday', async () => {
+    const { sell, buy, seller } = market()
+    const { token } = await newSession(seller)
+    const { body: draft } = await sell('createItem', { token, body: { ...lamp, isDraft: true } })
+    const params = { id: draft.id }
+    expect(await statusOf(buy('showItem', { params }))).toBe(404)
+    await sell('changePrice', { token, params, body: { isDraft: false } })
+
+    const holiday = { note: 'Back soon.' }
+    const [start, end] = [newKey(), newKey()]
+    await sell('startHoliday', { token, key: start, body: holiday })
+    expect((await sell('showHoliday', { token })).body).toEqual({ holiday })
+    expect((await buy('showItem', { params })).body.onHoliday).toBe(true)
+    const rating = await buy('showSellerRating', { params: { id: String(draft.sellerId) } })
+    expect(rating.body.holiday).toEqual(holiday)
+    expect(await statusOf(sell('endHoliday', { token, key: start }))).toBe(422)
+    expect((await sell('endHoliday', { token, key: end })).body).toEqual({ holiday: null })
+    expect(await statusOf(sell('startHoliday', { token, key: end, body: holiday }))).toBe(422)
   })
 
   it('have details, variants and several pictures, which can be edited', async () => {

@@ -122,6 +122,7 @@ export async function openMarket(cluster: TestCluster) {
     changeUnits: () => ({ params: { id: itemId }, body: { change: 1 } }),
     setPicture: () => ({ params: { id: itemId }, body: { base64: png('red') } }),
     removeItems: () => ({ body: { ids: ['1-999999'] } }),
+    startHoliday: () => ({ body: { note: 'Back soon.' } }),
     addToCart: () => ({ body: { itemId, quantity: 1 } }),
     giveFeedback: () => ({ params: { id: itemId }, body: { vote: 'up' } }),
     showSellerRating: () => ({ params: { id: '1' } }),
