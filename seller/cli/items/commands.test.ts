@@ -77,6 +77,20 @@ describe('items', () => {
     expect(code).not.toBe(0)
   })
 
+  it('an import says what keeps its items off sale', async () => {
+    const { run, folder } = await seller({
+      ...categories,
+      'GET /v1/item-limits': { itemNameMax: 200, keywordsMax: 20, keywordLengthMax: 40 },
+      'GET /v1/catalogue': { items: [], next: null },
+      'POST /v1/items/batch': { results: [{ status: 'created', id: '0-1' }] },
+      'GET /v1/setup': { missing: ['legalDetails'], isRequired: true },
+    })
+    const file = join(folder, 'items.csv')
+    writeFileSync(file, 'name,price\nMug,12\n')
+    const { code, said } = await run(`import ${file}`)
+    expect([code, said]).toEqual([0, expect.stringContaining('until you have legal details.')])
+  })
+
   it('one item has its SKU and its barcode', async () => {
     const { run } = await seller(having({ ...mug, sku: 'MUG-1', barcode: '400638' }))
     expect((await run('item 2-1')).said).toMatch(/\nsku +MUG-1\nbarcode +400638\n$/)

@@ -30,6 +30,7 @@ import { categoryFinder } from '../../import/read/values/lists.ts'
 import { ImportRun, listOwnItems } from '../../import/run.ts'
 import { marketOf } from './export.ts'
 import type { Context } from './flags.ts'
+import { sayIfHeldBack } from './held-back.ts'
 import { printOutcome, sayProblems } from './import-outcome.ts'
 
 type Flags = Pick<ReadOptions, 'map' | 'decimalMark' | 'sheet'> & {
@@ -133,6 +134,7 @@ async function importFile(path: string, flags: Flags, context: Context): Promise
   }
   const picturesLeft = flags.pictures ? 0 : countToLoad(plan.galleries)
   printOutcome(context, run.outcome, { path, dryRun, update, picturesLeft })
+  await sayIfHeldBack(context)
   const { invalid, doubts, pictures } = run.outcome
   // Sets the exit code, and prints nothing more.
   if (invalid > 0 || doubts.length > 0 || pictures?.problems.length) {

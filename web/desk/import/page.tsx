@@ -9,6 +9,7 @@ import { exampleAmount, categories, categoryName } from '../../kit/market.ts'
 import { counted, listed } from '../../kit/words.ts'
 import { Export } from '../export.tsx'
 import { session } from '../seller.ts'
+import { SetupNotice } from '../setup.tsx'
 import { Check } from './check.tsx'
 import { type Chosen, choose, chosen } from './chosen-file.ts'
 import { PictureStatus } from './pictures/status.tsx'
@@ -33,6 +34,7 @@ export function ImportPage() {
   return (
     <>
       <Heading title="Import and export" />
+      <SetupNotice />
       {chosen.value ? (
         <ChosenFile key={`${chosen.value.key} ${session.holder.value?.id}`} of={chosen.value} />
       ) : (

@@ -18,7 +18,7 @@ import {
   listed,
 } from '../../kit/words.ts'
 import { seller, session } from '../seller.ts'
-import { isHeldBack, SetupNotice, useSetup, WhyHeldBack } from '../setup.tsx'
+import { isHeldBack, SetupLine, useSetup, WhyHeldBack } from '../setup.tsx'
 import { editProblems, refuse } from './check.ts'
 import { changedFields, type Draft, draftOf, editBetween, rebased, requestOf } from './draft.ts'
 import {
@@ -124,7 +124,7 @@ function Editor({ first }: { readonly first: ItemVersion }) {
         </div>
       </Heading>
       <HiddenNotice hidden={item.hidden} />
-      <SetupNotice />
+      {setup && <SetupLine setup={setup} />}
       <Form onSubmit={() => run(() => submit({ publishes: publishes() }))}>
         <Section
           title={shared}

@@ -14,6 +14,7 @@ import { HolidayButton } from '../holiday.tsx'
 import { Overview } from '../overview.tsx'
 import { LatestSales } from '../sales.tsx'
 import { changedItems, seller, session, updates } from '../seller.ts'
+import { SetupNotice } from '../setup.tsx'
 import { Pager, SearchField, Toolbar } from '../table/controls.tsx'
 import { oneOf, type Place, usePlace } from '../table/place.ts'
 import { SelectionBar, useSelection } from '../table/selection.tsx'
@@ -79,6 +80,7 @@ export function ItemsPage() {
           )}
         </div>
       </Heading>
+      <SetupNotice />
       <Items />
       <Overview />
       <LatestSales />
