@@ -4,6 +4,7 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import UPlot from 'uplot'
 import 'uplot/dist/uPlot.min.css'
 import { amountText } from './market.ts'
+import { dayText } from './words.ts'
 import './chart.css'
 
 export type Series = {
@@ -22,14 +23,11 @@ type Plotted = {
 }
 
 /** A date without a time is parsed as one of UTC, so it must be written as one. */
-const longDay = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeZone: 'UTC' })
 const shortDay = new Intl.DateTimeFormat(undefined, {
   month: 'short',
   day: 'numeric',
   timeZone: 'UTC',
 })
-
-export const dayText = (date: string): string => longDay.format(new Date(date))
 
 const shortMoney = new Intl.NumberFormat(undefined, {
   notation: 'compact',

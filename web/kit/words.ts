@@ -31,6 +31,11 @@ const dateAndTime = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', ti
 /** `at`: as in ISO 8601, or in Unix milliseconds. */
 export const timeText = (at: string | number): string => dateAndTime.format(new Date(at))
 
+const longDay = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeZone: 'UTC' })
+
+/** A date without a time is parsed as one of UTC, so it must be written as one. */
+export const dayText = (date: string): string => longDay.format(new Date(date))
+
 /** `a, b and c`. */
 export const listed = (things: readonly string[]): string =>
   new Intl.ListFormat('en-GB').format(things)

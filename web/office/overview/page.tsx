@@ -1,12 +1,11 @@
 /** The first page: what waits for a decision, the sales, and the ways to the other sites. */
 import { useState } from 'preact/hooks'
 import type { OverviewBody } from '../../../office/api/marketplace-bodies.ts'
-import { DayChart, dayText } from '../../kit/chart.tsx'
 import { Choice } from '../../kit/components.tsx'
 import { Heading } from '../../kit/frame.tsx'
-import { Loaded } from '../../kit/loading.tsx'
+import { Loaded, useLoad } from '../../kit/loading.tsx'
 import { moneyText, settings } from '../../kit/market.ts'
-import { counted } from '../../kit/words.ts'
+import { counted, dayText } from '../../kit/words.ts'
 import { office, site } from '../office.ts'
 import { Card, Missing, Outside } from '../parts/layout.tsx'
 import { useRefresh, useView } from '../views.ts'
@@ -109,25 +108,31 @@ function Sales({ days, total, timeZone }: OverviewBody) {
   )
 }
 
+/** The first load leaves the chart out, because its library is large. */
 function SalesChart({ days }: Pick<OverviewBody, 'days'>) {
+  const chart = useLoad('', () => import('../../kit/chart.tsx'))
   const reading = (place: number): string => {
     const { amount, purchases, refunded } = days[place] as (typeof days)[number]
     const paid = `${moneyText(amount)} in ${counted(purchases, 'purchase')}`
     return refunded.amount > 0 ? `${paid}, ${moneyText(refunded)} refunded` : paid
   }
   return (
-    <DayChart
-      caption={`${settings.currency} per day`}
-      dates={days.map(({ date }) => date)}
-      series={[
-        { amounts: days.map((day) => day.amount.amount), colour: '--accent', look: 'bars' },
-        {
-          amounts: days.map((day) => day.refunded.amount),
-          colour: '--contrast',
-          look: 'thin bars',
-        },
-      ]}
-      reading={reading}
-    />
+    <Loaded from={chart}>
+      {({ DayChart }) => (
+        <DayChart
+          caption={`${settings.currency} per day`}
+          dates={days.map(({ date }) => date)}
+          series={[
+            { amounts: days.map((day) => day.amount.amount), colour: '--accent', look: 'bars' },
+            {
+              amounts: days.map((day) => day.refunded.amount),
+              colour: '--contrast',
+              look: 'thin bars',
+            },
+          ]}
+          reading={reading}
+        />
+      )}
+    </Loaded>
   )
 }
