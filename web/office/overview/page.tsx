@@ -10,6 +10,7 @@ import { office, site } from '../office.ts'
 import { Card, Missing, Outside } from '../parts/layout.tsx'
 import { useRefresh, useView } from '../views.ts'
 import { refreshEveryMs, WaitingCard } from './waiting.tsx'
+import '../../kit/chart.css'
 import './overview.css'
 
 const periods = [7, 30, 90, 365] as const
