@@ -60,3 +60,11 @@ export function allCombinations(choices: readonly Choice[]): Option[][] {
 
 /** Of what a seller who is on holiday tells buyers. */
 export const HOLIDAY_NOTE_LENGTH_MAX = 300
+
+/**
+ * An import notes in the count id of a draft which values it awaits, as in `10 price?`. Publishing
+ * removes that, so no later import can take the item for its own draft.
+ */
+export function withoutAwaited(countId: string): string {
+  return countId.replace(/ (price|quantity)\?/g, '')
+}

@@ -100,6 +100,12 @@ it('a draft waits for version 19, which would otherwise put it on sale', () => {
   }
 })
 
+it('the change of a count waits for version 19', () => {
+  const edits = [{ itemId: '4-1', details: {}, count: { id: 'a', change: -1 } }]
+  const command = parse(productsCalls.editItems, { ...seller, picturesMaxBytes: 0, edits })
+  expect(() => inVersion(18, command)).toThrow('as soon as all replicas run the new version')
+})
+
 it('an edit with ifPrice waits for version 19, which would otherwise ignore it', () => {
   const edits = [{ itemId: '4-1', details: {}, price: message.price, ifPrice: message.price }]
   const command = parse(productsCalls.editItemsIf, { ...seller, picturesMaxBytes: 0, edits })

@@ -221,7 +221,7 @@ export const translations: readonly Translation<ProductsCommand>[] = [
   // Runs have no fetches yet.
   { from: 17, back: (one) => (one.type === 'markPayout' ? { ...one, lastFetch: undefined } : one) },
   { from: 19, back: withoutDrafts },
-  { from: 19, back: withoutPriceConditions },
+  { from: 19, back: withoutRelativeEdits },
   // A detail needs no entry of its own: its rule says since when it exists.
   ...detailNames.map((name) => ({
     from: detailRules[name].since,
@@ -329,11 +329,12 @@ function withoutDrafts(command: ProductsCommand): ProductsCommand | undefined {
   }
 }
 
-/** Older versions would overwrite a price that has changed meanwhile. */
-function withoutPriceConditions(command: ProductsCommand): ProductsCommand | undefined {
+/** Older versions would overwrite a price that has changed meanwhile, and ignore a `change`. */
+function withoutRelativeEdits(command: ProductsCommand): ProductsCommand | undefined {
   const { type } = command
   const edits = type === 'editItems' ? command.edits : type === 'editItem' ? [command.edit] : []
-  return edits.some(({ ifPrice }) => ifPrice !== undefined) ? undefined : command
+  const isNew = edits.some(({ ifPrice, count }) => (ifPrice ?? count?.change) !== undefined)
+  return isNew ? undefined : command
 }
 
 function inVersion9(command: ProductsCommand): ProductsCommand | undefined {

@@ -6,7 +6,7 @@ import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { itemId } from '../../common/ids.ts'
 import { detailsIn, withDetails } from '../../common/item-details.ts'
-import { type Option, optionsText } from '../../common/listings.ts'
+import { type Option, optionsText, withoutAwaited } from '../../common/listings.ts'
 import { QUANTITY_MAX } from '../../common/money.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
@@ -54,7 +54,12 @@ export const itemEdit = (currency: string) =>
       ifPrice: unlessEmpty(field.price(currency)),
       /** Of the warehouse. Without units, the item only remembers the id. */
       count: unlessEmpty(
-        z.object({ id: field.countId, units: integer(0, QUANTITY_MAX).optional() }),
+        z.object({
+          id: field.countId,
+          units: integer(0, QUANTITY_MAX).optional(),
+          /** Since version 19. */
+          change: integer(-QUANTITY_MAX, QUANTITY_MAX).optional(),
+        }),
       ),
     })
     .transform(field.withItem)
@@ -112,12 +117,14 @@ export async function revise(
   if (refusal !== undefined) return refusal
 
   const { isDraft } = edit
+  const { count_id } = counted.value
   if (destination.isMoving) await leaveListing(item, tables)
   const own = {
     ...(await joinListing(counted.value, destination, tables)),
     price: edit.price ?? item.price,
     sku: moveSku(item, edit.sku, tables),
     details: withDetails(item.details, edit.details),
+    ...(isPublished && { count_id: count_id && withoutAwaited(count_id) }),
     hidden: isDraft === undefined ? item.hidden : await markAfter({ isDraft }, item, tables),
   }
   const revised = withShared(own, shared, edit.condition)
@@ -130,7 +137,8 @@ export async function revise(
 /** A count says how many units the warehouse has. Those that open purchases hold are among them. */
 function afterCount(item: ItemRow, count: Edit['count']): Outcome<ItemRow> {
   if (count === undefined || count.id === item.count_id) return succeed(item)
-  const more = count.units === undefined ? 0 : count.units - warehouseOf(item)
+  const { units, change = 0 } = count
+  const more = units === undefined ? Math.max(change, -item.quantity) : units - warehouseOf(item)
   if (item.quantity + more < 0) {
     // Otherwise, if these purchases fail, units that do not exist would be for sale.
     const least = warehouseOf(item) - item.quantity

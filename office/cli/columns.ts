@@ -31,7 +31,9 @@ export function standingText({ standing, deletion }: body.ManagedAccountBody): s
 
 export function hiddenText({ hidden }: body.ManagedItemBody): string {
   if (hidden === undefined) return ''
-  return hidden.by === 'item' ? hidden.reason : 'its seller is suspended or has left'
+  return hidden.by === 'item'
+    ? hidden.reason
+    : 'its seller is suspended, has left, or lacks the required setup'
 }
 
 export const accountColumns: readonly ShownColumn<body.ManagedAccountBody>[] = [

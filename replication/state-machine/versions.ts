@@ -20,7 +20,7 @@ export const stateVersion = 19
  * names the new one. Replace it without raising the version only if no stored byte changes, as when
  * a type is renamed.
  */
-export const stateShape = '28be743d41723ec3'
+export const stateShape = '3fbb4fe7db016159'
 
 /** The oldest version whose replicas work in one group with those of this one. */
 export const oldestRolling = 9

@@ -150,11 +150,23 @@ const pricePercent = z
   .number({ error: 'must be a number' })
   .refine(isPercent, { error: percentRule })
 
+const countOrChange = z
+  .strictObject({
+    id: countId,
+    units: field.unitsForSale.optional(),
+    change: field.unitsChange.optional(),
+  })
+  .refine(({ units, change }) => units === undefined || change === undefined, {
+    path: ['change'],
+    error: 'must not be given with units',
+  })
+
 /** In its output, `price` is what `pricePercent` makes of `ifPrice`. */
 export function batchEdit(rules: ItemRules) {
   return itemEdit(rules)
     .extend({
       id: field.itemId,
+      count: countOrChange.optional(),
       ifPrice: field.price(rules.currency).optional(),
       pricePercent: pricePercent.optional(),
     })
@@ -184,6 +196,8 @@ export type ItemEdit = Given<z.output<ReturnType<typeof itemEdit>>>
 /** An edit in a batch. */
 export type BatchEdit = ItemEdit & {
   readonly id: string
+  /** `change`: adds units, or takes away at most those for sale. */
+  readonly count?: z.output<typeof countOrChange> | undefined
   /** The edit is refused if the item has another price. */
   readonly ifPrice?: Money | undefined
   /** Instead of `price`: changes `ifPrice` by so many percent. */

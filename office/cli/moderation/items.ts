@@ -36,7 +36,9 @@ export async function unhide(
   const { wholeListing = false } = flags
   const changed = await unhideItem(connection.call(), id, { ...noteOf(flags), wholeListing })
   const isOffSale = changed.items.some(({ hidden }) => hidden?.by === 'seller')
-  const still = isOffSale ? ', but not on sale: the seller is suspended or has left' : ''
+  const still = isOffSale
+    ? ', but not on sale: the seller is suspended, has left, or lacks the required setup'
+    : ''
   printResult(connection, changed, `${idsText(changed)} no longer hidden${still}.`)
 }
 

@@ -59,7 +59,10 @@ nothing but price, count, condition, SKU or barcode concerns no other variant.
 
 An edit with \`ifPrice\` is invalid unless the item has that price, or the new one already. Then \
 \`pricePercent\` can stand for \`price\`: 5 makes it 5 % more than \`ifPrice\`, rounded to the nearest \
-minor unit, and at least 1. It ${percentRule}. So a repeat changes no price twice.`
+minor unit, and at least 1. It ${percentRule}. So a repeat changes no price twice.
+
+Instead of \`units\`, a \`count\` can have a \`change\`: it adds so many units, or takes away at most \
+those for sale.`
 
 const edits = unchecked<BatchEdit>('edit').meta({
   description:

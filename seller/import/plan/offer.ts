@@ -1,9 +1,10 @@
 /** Plans the price, the stock and the status of an item that the seller has. A doubt changes nothing. */
+import { withoutAwaited } from '../../../common/listings.ts'
 import type { ItemEdit, CatalogueItem as OwnItem } from '../../api.ts'
 import type { Doubt, CatalogueItem as Line, Update } from '../read/catalogue.ts'
 import { excerpt } from '../read/report.ts'
 import { type Change, priceChanges } from './compare.ts'
-import { awaitedBy, readMark, recountOf, withoutAwaited } from './stock.ts'
+import { awaitedBy, readMark, recountOf } from './stock.ts'
 import type { Plan, PlanOptions, Remark } from './types.ts'
 
 /** A line of a catalogue, or of a list without names. */
@@ -61,12 +62,14 @@ type Status = keyof typeof statusChanges | 'cleared' | 'outdated' | 'own draft' 
 
 /** A draft goes on sale only on the seller's word: with `publish`, or by editing an export. */
 function statusOf(offer: Offer, item: OwnItem, { publish }: PlanOptions): Status {
-  if (!item.isDraft) return offer.isDraft ? 'take off sale' : 'stays'
+  const read = readMark(offer.exported, item)
+  const mark = typeof read === 'object' ? read : undefined
+  // What was exported as a draft may have been published since.
+  if (!item.isDraft) return offer.isDraft && !mark?.isDraft ? 'take off sale' : 'stays'
   if (offer.isDraft || offer.doubts) return 'stays'
   if (offer.isDraft === false) {
     // Only if the item is as it was exported, we know that the seller has edited the cell.
-    const mark = readMark(offer.exported, item)
-    return typeof mark === 'object' && mark.version === item.version ? 'publish' : 'outdated'
+    return mark?.version === item.version ? 'publish' : 'outdated'
   }
   const awaited = awaitedBy(item)
   if (awaited.length === 0) return 'own draft'

@@ -2,27 +2,29 @@
  * What the quantity of a line means for an item that the seller has. It is a count of the warehouse,
  * and a count has its effect once. So a repeated import brings no sold unit back.
  */
+import { withoutAwaited } from '../../../common/listings.ts'
 import type { ItemEdit, CatalogueItem as OwnItem } from '../../api.ts'
 import type { Doubt, CatalogueItem as Line } from '../read/catalogue.ts'
 
 /** What an export writes into the column `exported`: the item as it was then. */
 export function markOf(item: OwnItem): string {
-  return `v${item.version} q${item.warehouse} t${birthOf(item)}`
+  return `v${item.version} q${item.warehouse} t${birthOf(item)}${item.isDraft ? ' d' : ''}`
 }
 
 const birthOf = ({ createdAt }: OwnItem): string => Date.parse(createdAt).toString(36)
 
-type Mark = { readonly version: number; readonly quantity: number }
+type Mark = { readonly version: number; readonly quantity: number; readonly isDraft: boolean }
 
 /** Undefined: the text is no mark. */
 export function readMark(
   text: string | undefined,
   item: OwnItem,
 ): Mark | 'of another item' | undefined {
-  const [, version, quantity, birth] = /^v(\d{1,15}) q(\d{1,15}) t(\w+)$/.exec(text ?? '') ?? []
+  const [, version, quantity, birth, draft] =
+    /^v(\d{1,15}) q(\d{1,15}) t(\w+)( d)?$/.exec(text ?? '') ?? []
   if (birth === undefined) return undefined
   if (birth !== birthOf(item)) return 'of another item'
-  return { version: Number(version), quantity: Number(quantity) }
+  return { version: Number(version), quantity: Number(quantity), isDraft: draft !== undefined }
 }
 
 /**
@@ -39,9 +41,6 @@ type Counts = {
 }
 
 const doubtFields = ['price', 'quantity'] as const
-
-export const withoutAwaited = (countId: string): string =>
-  countId.replace(/ (price|quantity)\?/g, '')
 
 /** Empty unless the item is a draft that an import has made. */
 export const awaitedBy = ({ isDraft, countId = '' }: OwnItem): Doubt['field'][] =>

@@ -83,7 +83,8 @@ function addEditing(api: Api, options: SellerOptions): void {
       })),
     }
     const always = concernsDrafts(request.edits) ? 'editDrafts' : 'editItems'
-    const edit = valid.some(({ ifPrice }) => ifPrice) ? 'editItemsIf' : always
+    const isRelative = valid.some(({ ifPrice, count }) => ifPrice || count?.change)
+    const edit = isRelative ? 'editItemsIf' : always
     const reply = valid.length > 0 ? await groups.products[edit](request, { deadline }) : undefined
     const results: EditResult[] = resultsOf(reply?.refused ?? [], () => ({ status: 'edited' }))
     return { body: { results }, replayed: reply?.replayed ?? false }

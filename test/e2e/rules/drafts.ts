@@ -18,7 +18,11 @@ export function draftRules(cluster: () => TestCluster): void {
   it('a draft cannot be found, opened or bought, until it is published [I26]', async () => {
     const [seller, buyer] = await people()
     const name = newWord()
-    const { id, sellerId, isDraft } = await putUp(seller, { name, isDraft: true })
+    const { id, sellerId, isDraft } = await putUp(seller, {
+      name,
+      isDraft: true,
+      countId: '5 price?',
+    })
     const found = async () => (await buyer.search({ keywords: [name] })).items.map((one) => one.id)
     const page = () => send({ url: `${report().buyers[0]}/items/${id}`, method: 'GET' })
     expect(isDraft).toBe(true)
@@ -40,7 +44,7 @@ export function draftRules(cluster: () => TestCluster): void {
     expect(await codeOf(buyCart(buyer))).toBe('OUT_OF_STOCK')
 
     const [own] = (await seller.listCatalogue()).items
-    expect(own).toMatchObject({ quantity: lamp.quantity, isDraft: true })
+    expect(own).toMatchObject({ quantity: lamp.quantity, isDraft: true, countId: '5' })
     const changes = (await seller.listChanges({ cursor })).items.map(({ data }) => data)
     expect(changes.at(-1)).toMatchObject({ id, isDraft: true })
     for (const shown of [own, ...changes]) expect(shown).not.toHaveProperty('hidden')

@@ -42,6 +42,17 @@ export function itemListRules(cluster: () => TestCluster): void {
     expect(await names({ search: 'jug' })).toEqual(['Jügendstil Vase'])
   })
 
+  it('a count with a change has its effect once, and takes no more than there is [I20]', async () => {
+    const seller = await newSeller(report())
+    const { id } = await putUp(seller, { quantity: 10 })
+    const unitsAfter = async (countId: string, change: number) => {
+      await seller.editItems([{ id, count: { id: countId, change } }])
+      return (await seller.getItem(id)).item.quantity
+    }
+    expect([await unitsAfter('a', 5), await unitsAfter('a', 5)]).toEqual([15, 15])
+    expect(await unitsAfter('b', -20)).toBe(0)
+  })
+
   it('a percentage is applied once, and only to the price that the seller has seen [I3]', async () => {
     const seller = await newSeller(report())
     const seen = []

@@ -109,8 +109,8 @@ function undoRecorder({ file, own, plan }: Prepared): (ids: readonly string[]) =
   }
 }
 
-/** `refused`: how many items the servers have not changed back. */
-export type Undone = { readonly restored: number; readonly refused: number }
+/** `refused`: how many items the servers have not changed back. `stockKept`: see undoingEdits(). */
+export type Undone = Readonly<Record<'restored' | 'refused' | 'stockKept', number>>
 
 /** Removes what this import has put up, and gives the items that it has updated their values back. */
 export async function undoImport(last: Import): Promise<Undone> {
@@ -125,7 +125,8 @@ export async function undoImport(last: Import): Promise<Undone> {
     store.write({ ...last, ids })
   }
   const { reversals = [] } = last
-  const edits = reversals.length > 0 ? undoingEdits(reversals, await call(loadOwnItems)) : []
+  const own = reversals.length > 0 ? await call(loadOwnItems) : []
+  const { edits, stockKept } = undoingEdits(reversals, own)
   let restored = 0
   await sendEdits(
     { editItems: (all) => call(() => seller.editItems(all)) },
@@ -136,5 +137,5 @@ export async function undoImport(last: Import): Promise<Undone> {
   )
   store.write(undefined)
   updates.items.value += 1
-  return { restored, refused: edits.length - restored }
+  return { restored, refused: edits.length - restored, stockKept }
 }

@@ -38,12 +38,16 @@ function Undoing({ last, onUndone, onClose }: Props & { readonly last: Import; o
   const { ids, reversals = [] } = last
   const undo = () =>
     run(async () => {
-      const { restored, refused } = await undoImport(last).finally(onClose)
+      const { restored, refused, stockKept } = await undoImport(last).finally(onClose)
       const effects = [
         ids.length > 0 && `${counted(ids.length, 'item')} removed`,
         reversals.length > 0 && `${counted(restored, 'item')} changed back`,
       ].filter((effect) => effect !== false)
       onUndone()
+      if (stockKept > 0) {
+        const items = counted(stockKept, 'item')
+        toast(`The stock of ${items} stays, because you have edited them since.`, 'warning')
+      }
       if (refused === 0) return toast(`The import is undone: ${listed(effects)}.`)
       const rest = `${counted(refused, 'item')} cannot be changed back. Check them under Items`
       toastProblem(new Error(`${listed(effects)}, but ${rest}`))

@@ -44,7 +44,7 @@ function Item({ item, variants, reports }: ItemDetailBody) {
         <Notice tone="warning">
           {hidden.by === 'item'
             ? 'This item is hidden'
-            : 'This item is hidden, because its seller is suspended or has left'}
+            : 'This item is hidden, because its seller is suspended, has left, or lacks the required setup'}
           {hidden.reason ? ': ' : '.'}
           <Words text={hidden.reason} />
         </Notice>
