@@ -61,10 +61,16 @@ export function allCombinations(choices: readonly Choice[]): Option[][] {
 /** Of what a seller who is on holiday tells buyers. */
 export const HOLIDAY_NOTE_LENGTH_MAX = 300
 
-/**
- * An import notes in the count id of a draft which values it awaits, as in `10 price?`. Publishing
- * removes that, so no later import can take the item for its own draft.
- */
+/** What an import can be unsure about. */
+export const doubtFields = ['price', 'quantity'] as const
+export type DoubtField = (typeof doubtFields)[number]
+
+/** An import notes in the count id of a draft which values it awaits, as in `10 price?`. */
+export function awaitedIn(countId: string | null | undefined): DoubtField[] {
+  return doubtFields.filter((field) => countId?.includes(` ${field}?`))
+}
+
+/** For an item that is published, so that no later import can take it for its own draft. */
 export function withoutAwaited(countId: string): string {
   return countId.replace(/ (price|quantity)\?/g, '')
 }

@@ -4,6 +4,7 @@
  */
 import { itemId } from '../common/ids.ts'
 import { detailsIn } from '../common/item-details.ts'
+import { awaitedIn } from '../common/listings.ts'
 import { picturePath } from '../common/pictures.ts'
 import { defineKind, type Feed, usuallyKept } from '../replication/feed/feed.ts'
 import { type OfferRow, offers } from './consortium/tables.ts'
@@ -50,6 +51,7 @@ export function showItem(item: ItemRow, currency: string) {
   const { product } = item
   const [picture] = item.pictures
   if (item.is_removed || item.origin !== null) return undefined
+  const doubts = item.hidden?.isDraft ? awaitedIn(item.count_id) : []
   return {
     id: itemId(item.category, item.serial),
     sellerId: item.seller_id,
@@ -67,7 +69,7 @@ export function showItem(item: ItemRow, currency: string) {
     ...(item.details && showSinceVersion10(item)),
     // The reason is for the seller alone.
     ...(item.hidden && { hidden: { by: item.hidden.by } }),
-    ...(item.hidden?.isDraft && { isDraft: true }),
+    ...(item.hidden?.isDraft && { isDraft: true, ...(doubts.length > 0 && { doubts }) }),
   }
 }
 

@@ -4,6 +4,7 @@
  */
 import { itemId } from '../../common/ids.ts'
 import { detailsIn } from '../../common/item-details.ts'
+import { awaitedIn } from '../../common/listings.ts'
 import type { Context } from '../declare.ts'
 import type {
   Hidden__Output,
@@ -61,15 +62,18 @@ export function itemMessage(
     formerName: item.renamed?.from ?? '',
     variants: [],
     stock: null,
-    ...(item.hidden && { hidden: hiddenMessage(item.hidden) }),
+    ...(item.hidden && { hidden: hiddenMessage(item.hidden, item.count_id) }),
     ...('is_removed' in item && item.is_removed && { isRemoved: true }),
   }
 }
 
 type Mark = { readonly by: string; readonly reason?: string; readonly isDraft?: boolean }
 
-function hiddenMessage({ by, reason = '', isDraft }: Mark): Hidden__Output {
-  return { by, reason, ...(isDraft && { isDraft }) }
+function hiddenMessage(
+  { by, reason = '', isDraft }: Mark,
+  countId: string | null | undefined,
+): Hidden__Output {
+  return { by, reason, ...(isDraft && { isDraft, doubts: { fields: awaitedIn(countId) } }) }
 }
 
 /** The reply of a command that returns an item. */
@@ -103,6 +107,6 @@ export function variantMessage(item: ItemRow, currency: string): Variant__Output
     options: [...(item.listing?.options ?? [])],
     price: { amount: item.price, currency },
     quantity: item.quantity,
-    ...(item.hidden && { hidden: hiddenMessage(item.hidden) }),
+    ...(item.hidden && { hidden: hiddenMessage(item.hidden, item.count_id) }),
   }
 }

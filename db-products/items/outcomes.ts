@@ -38,6 +38,7 @@ export function itemView(item: ItemRow) {
     ...(details !== null && columnsOf(item, sinceVersion10)),
     // Without the reason, which would have to be erased here, too.
     ...(hidden !== null && { hidden: { by: hidden.by, ...(hidden.isDraft && { isDraft: true }) } }),
+    ...(hidden?.isDraft && { count_id: item.count_id }),
   }
 }
 

@@ -176,8 +176,16 @@ describe('reservations', () => {
       expect.objectContaining({ sale_serial: 2, serial: 2, seller_id: 8, quantity: 1, price: 30 }),
     ])
     expect(tables.all(sellers)).toEqual([
-      { seller_id: seller, up: 0, down: 0, items_sold: 2, items: 1, picture_bytes: 0 },
-      { seller_id: 8, up: 0, down: 0, items_sold: 1, items: 1, picture_bytes: 0 },
+      {
+        seller_id: seller,
+        up: 0,
+        down: 0,
+        items_sold: 2,
+        items: 1,
+        picture_bytes: 0,
+        holiday: null,
+      },
+      { seller_id: 8, up: 0, down: 0, items_sold: 1, items: 1, picture_bytes: 0, holiday: null },
     ])
     expect(tables.all(bought)).toEqual([
       { buyer_id: buyer, serial: 1, vote: null },

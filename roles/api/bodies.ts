@@ -7,6 +7,7 @@ import { forEachDetail } from '../../common/item-details.ts'
 import { refundKinds } from '../../common/orders/refunds.ts'
 import { picturePath, thumbnailSides } from '../../common/pictures.ts'
 import { refundStates } from '../../common/purchase-states.ts'
+import { doubtFields } from '../../common/listings.ts'
 
 export const time = z.iso.datetime().meta({ examples: ['2026-03-01T12:00:00.000Z'] })
 export const itemId = z.string().meta({ examples: ['3-1042'] })
@@ -149,6 +150,11 @@ const isDraft = z
   .optional()
   .meta({ description: `Only if its seller keeps it from buyers. ${forSeller}` })
 
+const doubts = z
+  .array(z.enum(doubtFields))
+  .optional()
+  .meta({ description: 'Only for a draft that an import has made: what it was unsure about.' })
+
 export const item = z
   .object({
     id: itemId,
@@ -187,6 +193,7 @@ export const item = z
       .meta({ description: forSeller, examples: ['red-shoe'] }),
     hidden,
     isDraft,
+    doubts,
     listing: z
       .object({
         id: z.string().meta({ examples: ['17'] }),
@@ -196,7 +203,9 @@ export const item = z
       .meta({ description: 'Only for a variant, and so are `options` and `variants`.' }),
     options: options.optional(),
     variants: z
-      .array(z.object({ id: itemId, options, price: money, quantity: count, hidden, isDraft }))
+      .array(
+        z.object({ id: itemId, options, price: money, quantity: count, hidden, isDraft, doubts }),
+      )
       .optional()
       .meta({ description: 'All items of its listing. Only from GET /v1/items/{id}.' }),
   })

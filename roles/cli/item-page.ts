@@ -56,7 +56,9 @@ function fieldsOf(item: ItemBody, category: string, { role, currencyDecimals }: 
     item: item.id,
     name: item.name,
     ...(hidden && { hidden: hiddenText(hidden) }),
-    ...(item.isDraft && { status: 'draft' }),
+    ...(item.isDraft && {
+      status: item.doubts ? `draft; check the ${item.doubts.join(' and ')}` : 'draft',
+    }),
     ...(item.onHoliday && { status: 'the seller is on holiday' }),
     ...(options.length > 0 && { options: options.map(optionText) }),
     ...(role === 'buyer' && { seller: sellerText(item) }),

@@ -23,6 +23,7 @@ import type {
   RatingBody,
   RefundBody,
 } from '../api/bodies.ts'
+import { doubtFields } from '../../common/listings.ts'
 
 export const conditions = { new: 'NEW', used: 'USED' } as const
 
@@ -107,12 +108,14 @@ function variantBody(variant: Variant__Output): NonNullable<ItemBody['variants']
 /** The products group tells these only to the seller and the office. */
 export function hiddenIn({
   hidden,
-}: Pick<Item__Output, 'hidden'>): Pick<ItemBody, 'hidden' | 'isDraft'> {
+}: Pick<Item__Output, 'hidden'>): Pick<ItemBody, 'hidden' | 'isDraft' | 'doubts'> {
   if (!hidden) return {}
   const { by, reason, isDraft } = hidden
+  const doubts = doubtFields.filter((field) => hidden.doubts?.fields.includes(field))
   return {
     ...((by === 'item' || by === 'seller') && { hidden: { by, reason } }),
     ...(isDraft && { isDraft }),
+    ...(doubts.length > 0 && { doubts }),
   }
 }
 

@@ -183,6 +183,7 @@ function replyTo(
     reports: [],
     votes: [],
     orderIds: [],
+    missing: [],
     item: item(),
     items,
     ids: ['3-1'],

@@ -12,7 +12,7 @@ import type { EditResult } from '../../api/bodies.ts'
 import type { Context } from './flags.ts'
 
 type Flags = { readonly wholeListing?: boolean }
-type Named = Pick<ItemBody, 'id' | 'hidden'>
+type Named = Pick<ItemBody, 'id' | 'hidden' | 'doubts'>
 
 export function addDraftCommands(program: Command, context: () => Context): void {
   const add = (name: string, description: string, isDraft: boolean): Command =>
@@ -61,11 +61,14 @@ function requireEdited(results: readonly EditResult[], batch: readonly Named[]):
   throw new ApiProblem(400, { code: 'INVALID_ARGUMENT', detail: lines.join('\n') })
 }
 
-/** What still keeps published items from buyers. */
+/** What still keeps published items from buyers, or may be wrong with them. */
 async function obstacles(items: readonly Named[], context: Context): Promise<string[]> {
   const lines = items.flatMap(({ id, hidden }) =>
     hidden ? `! ${id} is still hidden ${oneLine(hiddenText(hidden))}` : [],
   )
+  for (const { id, doubts } of items) {
+    if (doubts) lines.push(`! Its import was unsure about the ${doubts.join(' and ')} of ${id}`)
+  }
   const isAway = (await context.client.holiday()) !== null
   return isAway ? [...lines, `! ${awayText(context)}`] : lines
 }

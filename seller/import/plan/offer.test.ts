@@ -68,6 +68,13 @@ pen,Pen,PN,shopify,3,2.00`
   expect([changes, decisionsOf(outcome)]).toEqual([[], []])
 })
 
+it('names an item that is archived in the file, and on sale here', async () => {
+  const text = 'name,sku,price,status\nMug,M,12,archived\nJug,J,9,draft'
+  const { changes, outcome } = await plan(text, [mug])
+  expect([changes, decisionsOf(outcome)]).toMatchObject([[], [{ entries: ['Mug (line 2)'] }]])
+  expect(decisionsOf((await plan(text, [{ ...mug, isDraft: true }])).outcome)).toEqual([])
+})
+
 describe('a draft', () => {
   it('of an import goes on sale with the answer, but only when told to', async () => {
     const drafts = await imported(twoPrices)

@@ -8,6 +8,7 @@ import {
   type CatalogueItem as Line,
   type Note,
 } from '../read/catalogue.ts'
+import { excerpt } from '../read/report.ts'
 import { categoryText, listingNameOf, type Market } from './compare.ts'
 import { withKnownOptions } from './known-options.ts'
 import { planListing } from './listing.ts'
@@ -45,8 +46,24 @@ export function planImport(read: Catalogue, own: readonly OwnItem[], options: Pl
   }
   planUpdates(file.updates, own, options, plan)
   const ofFile = withoutSettled(notesOfFile(file, plan, context.options), lineOf, plan)
-  const notes = [...ofFile, ...plan.notes]
+  const notes = [...ofFile, ...plan.notes, ...stillOnSale(file, own, lineOf)]
   return { ...plan, notes }
+}
+
+/** An import takes nothing off sale that another shop has archived. So the seller must hear of it. */
+function stillOnSale(
+  { notes }: Catalogue,
+  own: readonly OwnItem[],
+  lineOf: ReadonlyMap<OwnItem, Line>,
+): Note[] {
+  const onSale = own.filter((item) => !lineOf.has(item) && !item.isDraft && item.quantity > 0)
+  const names = new Set(onSale.map((item) => excerpt(listingNameOf(item))))
+  const message = 'not for sale in the file, but still on sale here. To stop that, take it off sale'
+  return notes.flatMap((note) =>
+    note.kind === 'left out' && names.has(note.value ?? '')
+      ? { ...note, kind: 'decide', message }
+      : [],
+  )
 }
 
 function completed(file: Catalogue, own: readonly OwnItem[]): Catalogue {

@@ -2,7 +2,7 @@
  * What the quantity of a line means for an item that the seller has. It is a count of the warehouse,
  * and a count has its effect once. So a repeated import brings no sold unit back.
  */
-import { withoutAwaited } from '../../../common/listings.ts'
+import { awaitedIn, doubtFields, withoutAwaited } from '../../../common/listings.ts'
 import type { ItemEdit, CatalogueItem as OwnItem } from '../../api.ts'
 import type { Doubt, CatalogueItem as Line } from '../read/catalogue.ts'
 
@@ -40,11 +40,9 @@ type Counts = {
   readonly awaited: readonly Doubt['field'][]
 }
 
-const doubtFields = ['price', 'quantity'] as const
-
 /** Empty unless the item is a draft that an import has made. */
-export const awaitedBy = ({ isDraft, countId = '' }: OwnItem): Doubt['field'][] =>
-  isDraft ? doubtFields.filter((field) => countId.includes(` ${field}?`)) : []
+export const awaitedBy = ({ isDraft, countId }: OwnItem): Doubt['field'][] =>
+  isDraft ? awaitedIn(countId) : []
 
 /** The `countId` of a new item that is a draft because of these doubts. */
 export function countIdOfDraft(quantity: number, doubts: readonly Doubt[]): string {

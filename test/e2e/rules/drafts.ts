@@ -18,14 +18,15 @@ export function draftRules(cluster: () => TestCluster): void {
   it('a draft cannot be found, opened or bought, until it is published [I26]', async () => {
     const [seller, buyer] = await people()
     const name = newWord()
-    const { id, sellerId, isDraft } = await putUp(seller, {
+    const { id, sellerId, isDraft, doubts } = await putUp(seller, {
       name,
       isDraft: true,
       countId: '5 price?',
     })
     const found = async () => (await buyer.search({ keywords: [name] })).items.map((one) => one.id)
     const page = () => send({ url: `${report().buyers[0]}/items/${id}`, method: 'GET' })
-    expect(isDraft).toBe(true)
+    expect([isDraft, doubts]).toEqual([true, ['price']])
+    expect((await seller.listItems()).items).toMatchObject([{ id, doubts }])
     expect(await found()).toEqual([])
     expect((await buyer.search({ seller: sellerId })).items).toEqual([])
     expect(await codeOf(buyer.getItem(id))).toBe('ITEM_NOT_FOUND')
@@ -47,7 +48,10 @@ export function draftRules(cluster: () => TestCluster): void {
     expect(own).toMatchObject({ quantity: lamp.quantity, isDraft: true, countId: '5' })
     const changes = (await seller.listChanges({ cursor })).items.map(({ data }) => data)
     expect(changes.at(-1)).toMatchObject({ id, isDraft: true })
-    for (const shown of [own, ...changes]) expect(shown).not.toHaveProperty('hidden')
+    for (const shown of [own, ...changes]) {
+      expect(shown).not.toHaveProperty('hidden')
+      expect(shown).not.toHaveProperty('doubts')
+    }
   })
 
   it('buyers do not see the variants that are drafts [I26]', async () => {

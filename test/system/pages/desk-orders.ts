@@ -143,7 +143,7 @@ export function deskOrderTests(visit: () => Visit): void {
     await page.getByLabel('Choose a file').setInputFiles({ name: 'a.csv', mimeType: '', buffer })
     await see(page, '40 orders to ship.')
     await look(page, 'desk-tracking-file')
-    await press(page, /^Update 40 orders/)
+    await press(page, /^Ship 40 orders, and tell/)
     await see(page, 'Nothing to ship')
     const { items } = await seller.listOrders({ limit: 100 })
     expect(items.map(({ shipments }) => shipments)).toMatchObject(

@@ -189,7 +189,7 @@ export function listingTests(visit: () => Visit): void {
     expect(await stored()).toMatchObject({ isDraft: true, price: usd(119_950) })
     await fill(page, 'Units', '2')
     await press(page, 'Publish')
-    await expect.poll(status).toEqual(['On sale'])
+    await expect.poll(status).toEqual(['Active'])
     expect(await stored()).toMatchObject({ quantity: 2 })
 
     await press(page, 'Add a variant')
@@ -197,7 +197,7 @@ export function listingTests(visit: () => Visit): void {
     await fill(page, 'This item is', 'Narrow')
     await fill(page, 'The new one is', 'Wide')
     await press(page, 'Save as draft')
-    await expect.poll(status).toEqual(['On sale', 'On sale', 'Draft'])
+    await expect.poll(status).toEqual(['Active', 'Active', 'Draft'])
     await look(page, 'desk-edit-drafts')
     await press(page, 'Take off sale')
     await expect.poll(status).toEqual(['Draft', 'Draft', 'Draft'])
@@ -206,7 +206,7 @@ export function listingTests(visit: () => Visit): void {
     await page.reload()
     await page.getByRole('button', { name: 'Publish', exact: true, disabled: true }).waitFor()
     await press(page, 'Publish all')
-    await expect.poll(status).toEqual(['HiddenDraft', 'HiddenDraft', 'On sale'])
+    await expect.poll(status).toEqual(['HiddenDraft', 'HiddenDraft', 'Active'])
   })
 
   it('a buyer picks a variant, accepts its new name and price, and buys it', async () => {

@@ -83,6 +83,11 @@ it.each(applications)('each migration of %s has stored data to begin with', (_, 
   expect(oldVersions).toEqual(expect.arrayContaining(needed))
 })
 
+/** Since version 18, the office's record notes a backup once it is made. So it is not in its file. */
+const withoutBackupsRecord = `
+  WITH own AS (DELETE FROM state.actions WHERE action = 'back up' RETURNING serial)
+  UPDATE state.counters SET value = value - (SELECT count(*) FROM own) WHERE name = 'action'`
+
 const backups = cases.filter(({ version }) => version >= oldestRestorable)
 
 describe.each(backups)('a backup of version $version of the $group group', (one) => {
@@ -116,6 +121,7 @@ describe.each(backups)('a backup of version $version of the $group group', (one)
     const upgraded = await emptyDatabase()
     await loadOldData(upgraded, group, version)
     await SqlStateMachine.open(upgraded, application())
+    if (group === 'customers') await upgraded.query(withoutBackupsRecord)
     const { client, fill } = await beginRestore()
     expect(await fill()).toEqual({ ok: true, value: {} })
     expect(await shape(client)).toEqual(await shape(upgraded))

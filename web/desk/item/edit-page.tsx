@@ -34,6 +34,7 @@ import { PictureList, usePictureFiles } from './picture-list.tsx'
 import { save } from './save.ts'
 import { Status, usePublishing } from './status.tsx'
 import { Variants } from './variants.tsx'
+import { backTo } from '../table/place.ts'
 
 const load = (id: string): Promise<ItemVersion> => session.call(() => seller.getItem(id))
 
@@ -158,7 +159,7 @@ function Editor({ first }: { readonly first: ItemVersion }) {
               </Button>
             </>
           )}
-          <a href="/items">Back to your items</a>
+          <a href={backTo('/items')}>Back to your items</a>
         </div>
       </Form>
       <Variants {...{ item, hasChanges }} isHeldBack={isHeldBack(setup)} onChanged={refresh} />

@@ -3,21 +3,23 @@ import { useRef } from 'preact/hooks'
 import type { ItemBody } from '../../../roles/api/bodies.ts'
 import { Badge, Button } from '../../kit/components.tsx'
 
-type Offer = Pick<ItemBody, 'hidden' | 'isDraft' | 'quantity'>
+type Offer = Pick<ItemBody, 'hidden' | 'isDraft' | 'doubts' | 'onHoliday' | 'quantity'>
 
-/** A draft can be hidden, too. Then it has both. */
-export function Status({ item: { hidden, isDraft, quantity } }: { readonly item: Offer }) {
-  const isPublished = !hidden && !isDraft
+export const doubtsText = (doubts: NonNullable<Offer['doubts']>): string =>
+  doubts.map((field) => (field === 'price' ? 'price' : 'stock')).join(' and ')
+
+/** A draft can be hidden or sold out, too. Then it has both. */
+export function Status({ item }: { readonly item: Offer }) {
+  const { hidden, isDraft, doubts, onHoliday, quantity } = item
+  const isActive = !hidden && !isDraft && !onHoliday && quantity > 0
   return (
     <span class="item-status">
+      {isActive && <Badge tone="good">Active</Badge>}
       {hidden && <Badge tone="bad">Hidden</Badge>}
       {isDraft && <Badge>Draft</Badge>}
-      {isPublished &&
-        (quantity > 0 ? (
-          <Badge tone="good">On sale</Badge>
-        ) : (
-          <Badge tone="warning">Sold out</Badge>
-        ))}
+      {doubts && <Badge tone="warning">Check {doubtsText(doubts)}</Badge>}
+      {onHoliday && <Badge>On holiday</Badge>}
+      {quantity === 0 && <Badge tone="warning">Sold out</Badge>}
     </span>
   )
 }

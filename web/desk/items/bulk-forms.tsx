@@ -4,9 +4,10 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import { changedBy, isPercent, percentRule } from '../../../common/price-change.ts'
 import type { ItemBody } from '../../../roles/api/bodies.ts'
 import type { ItemEdit } from '../../../seller/api/item-requests.ts'
-import { Field, Select } from '../../kit/components.tsx'
+import { Field, Notice, Select } from '../../kit/components.tsx'
 import { categoryOptions, moneyText } from '../../kit/market.ts'
 import { abridged, counted } from '../../kit/words.ts'
+import { doubtsText } from '../item/status.tsx'
 import type { Change } from './bulk.ts'
 
 type Props = {
@@ -32,17 +33,49 @@ export type BulkAction = keyof typeof forms
 
 export const bulkActions = Object.keys(forms) as BulkAction[]
 
+const PREVIEW_ROWS = 5
+
 const forEach = (items: readonly ItemBody[], edit: ItemEdit): Change[] =>
   items.map((item) => ({ item, edit: { id: item.id, ...edit } }))
 
+/** The drafts that an import was unsure about need a tick of their own. */
 function Publish({ items, form }: Props) {
-  const hiddenCount = items.filter(({ hidden }) => hidden).length
+  const [isChecked, setChecked] = useState(false)
+  const doubted = items.filter(({ doubts }) => doubts)
+  const published = isChecked ? items : items.filter(({ doubts }) => !doubts)
+  const hiddenCount = published.filter(({ hidden }) => hidden).length
   return form(
-    forEach(items, { isDraft: false }),
-    <p>
-      Buyers can find and buy published items, at the prices that they have now.
-      {hiddenCount > 0 && ` ${counted(hiddenCount, 'item')} will stay hidden by the marketplace.`}
-    </p>,
+    forEach(published, { isDraft: false }),
+    <>
+      <p>
+        Buyers can find and buy published items, at the prices that they have now.
+        {hiddenCount > 0 && ` ${counted(hiddenCount, 'item')} will stay hidden by the marketplace.`}
+      </p>
+      {doubted.length > 0 && (
+        <>
+          <Notice tone="warning">
+            An import was unsure about {counted(doubted.length, 'item')}:
+          </Notice>
+          <ul class="bulk-list">
+            {doubted.slice(0, PREVIEW_ROWS).map(({ id, name, price, quantity, doubts = [] }) => (
+              <li key={id}>
+                <a href={`/items/${id}`}>
+                  <bdi>{abridged(name)}</bdi>
+                </a>
+                : {moneyText(price)}, {counted(quantity, 'unit')}. Check the {doubtsText(doubts)}.
+              </li>
+            ))}
+            {doubted.length > PREVIEW_ROWS && (
+              <li>and {(doubted.length - PREVIEW_ROWS).toLocaleString()} more</li>
+            )}
+          </ul>
+          <label class="tick">
+            <input type="checkbox" checked={isChecked} onChange={() => setChecked(!isChecked)} /> I
+            have checked these. Publish them, too
+          </label>
+        </>
+      )}
+    </>,
   )
 }
 
@@ -108,8 +141,6 @@ function Prices({ items, form }: Props) {
     </div>,
   )
 }
-
-const PREVIEW_ROWS = 5
 
 function Preview({
   changes,

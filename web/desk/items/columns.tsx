@@ -16,6 +16,7 @@ import { shrink } from '../../kit/shrink.ts'
 import { abridged, isolated } from '../../kit/words.ts'
 import { InPlace } from '../in-place.tsx'
 import { HiddenReason } from '../item/hidden.tsx'
+import { Status } from '../item/status.tsx'
 import { PictureInput } from '../pictures.tsx'
 import { changedItems, noteItems, seller, session } from '../seller.ts'
 import type { Column } from '../table/table.tsx'
@@ -96,17 +97,6 @@ function Name({ item }: Props) {
         <Votes {...item.feedback} />
       </div>
       {hidden?.by === 'item' && <HiddenReason id={id} known={hidden.reason} />}
-    </>
-  )
-}
-
-function Status({ item: { hidden, isDraft, quantity } }: Props) {
-  const isOnSale = !hidden && !isDraft && quantity > 0
-  return (
-    <>
-      {isOnSale && <Badge tone="good">On sale</Badge>}
-      {hidden && <Badge tone="bad">Hidden</Badge>} {isDraft && <Badge>Draft</Badge>}{' '}
-      {quantity === 0 && <Badge tone="warning">Sold out</Badge>}
     </>
   )
 }

@@ -29,7 +29,7 @@ const PAGE_ROWS = 50
 
 const availabilities = [
   ['all', 'All'],
-  ['onSale', 'On sale'],
+  ['onSale', 'Active'],
   ['draft', 'Drafts'],
   ['soldOut', 'Sold out'],
   ['hidden', 'Hidden'],

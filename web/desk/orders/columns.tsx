@@ -55,10 +55,12 @@ function Contents({ order }: Props) {
   const own = toPack(order)
   const units = unitsText(order, own.length > 0 ? own : order.lines)
   const sent = order.shipments.slice(-1).map((shipment) => parcelText(order, shipment))
-  const rest = [...sent, ...(order.note ? [`“${isolated(order.note)}”`] : [])]
+  // The end of the cell may be cut off.
+  const facts = order.state === 'open' ? [units, ...sent] : [...sent, units]
+  const [first, ...rest] = [...facts, ...(order.note ? [`“${isolated(order.note)}”`] : [])]
   return (
-    <span title={[units, ...rest].join('\n')}>
-      {units} <span class="muted">{rest.map((text) => ` · ${text}`)}</span>
+    <span title={[first, ...rest].join('\n')}>
+      {first} <span class="muted">{rest.map((text) => ` · ${text}`)}</span>
     </span>
   )
 }

@@ -194,9 +194,10 @@ function Actions({ selection, query = {}, hasMore }: ActionsProps) {
       act(orders.slice(0, most))
     })
 
-  const print = withSelected(SLIPS_MAX, (orders) =>
-    route(`/slips?orders=${orders.map(({ id }) => id)}`),
-  )
+  const print = withSelected(SLIPS_MAX, (orders) => {
+    selection.putAside()
+    route(`/slips?orders=${orders.map(({ id }) => id)}`)
+  })
   function close(hasShipped: boolean): void {
     setToShip(undefined)
     if (hasShipped) selection.clear()

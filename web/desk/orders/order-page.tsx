@@ -13,6 +13,7 @@ import { updates, seller, session } from '../seller.ts'
 import { OrderCard, type Task, TaskDialog } from './card.tsx'
 import { History } from './facts.tsx'
 import { findOrder } from './inbox.ts'
+import { backTo } from '../table/place.ts'
 
 type IdProps = { readonly id: string }
 
@@ -35,7 +36,7 @@ export function OrderPage({ id }: IdProps) {
         {(order) => (
           <>
             <Heading title={`Order ${order.id}`}>
-              <a href="/">Back to your orders</a>
+              <a href={backTo('/')}>Back to your orders</a>
             </Heading>
             <OrderCard order={order} onTask={setTask} title={null} />
             <div class="with-side">

@@ -16,6 +16,7 @@ import { allThatMatch, ordersWith, SLIPS_MAX } from './find.ts'
 import { Warnings } from './list-page.tsx'
 import { LiveOrder } from './order-page.tsx'
 import { type Sender, Slip } from './slip.tsx'
+import { backTo } from '../table/place.ts'
 
 /** That of the next parcel, or else of the last one that the seller has sent. */
 function parcelOf(order: OrderBody) {
@@ -128,7 +129,7 @@ function Printing({ title, controls, children }: PrintingProps) {
       <div class="stack wide unprinted">
         <Heading title={title}>
           <div class="row">
-            <a href="/">Back to your orders</a>
+            <a href={backTo('/')}>Back to your orders</a>
             <Button look="primary" icon={Printer} onClick={() => print()}>
               Print
             </Button>

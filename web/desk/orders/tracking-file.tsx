@@ -17,6 +17,14 @@ async function download(): Promise<void> {
   saveFile('orders-to-ship.csv', new Blob([text], { type: 'text/csv' }))
 }
 
+function actionText(results: Checked['results']): string {
+  const countOf = (wanted: string) => results.filter(({ outcome }) => outcome === wanted).length
+  const [shipped, corrected] = [countOf('shipped'), countOf('corrected')]
+  const numbers = counted(corrected, 'tracking number')
+  if (shipped === 0) return `Correct ${numbers}`
+  return `Ship ${counted(shipped, 'order')}${corrected > 0 ? `, correct ${numbers}` : ''}`
+}
+
 export function FileButtons() {
   const { isBusy, run } = useAction(toastProblem)
   const [isOpen, setOpen] = useState(false)
@@ -99,7 +107,7 @@ function UploadDialog({ onClose }: { readonly onClose: () => void }) {
       {error !== undefined && <Notice tone="bad">{problemText(error)}</Notice>}
       {checked && changes > 0 && (
         <Button look="primary" isBusy={isBusy} onClick={() => run(() => ship(checked))}>
-          Update {counted(changes, 'order')}, and tell the buyers
+          {actionText(checked.results)}, and tell the buyers
         </Button>
       )}
       {checked && changes === 0 && <Button onClick={onClose}>Back to the orders</Button>}

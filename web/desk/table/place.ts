@@ -2,6 +2,7 @@
  * Where the seller is in a list: search, filters, sorting and page. The URL holds all of it, so Back
  * and a reload return there.
  */
+import { useEffect } from 'preact/hooks'
 import { useLocation } from 'preact-iso/router'
 
 export type Place<Name extends string> = {
@@ -16,9 +17,15 @@ export type Place<Name extends string> = {
   turnTo(cursor: string | undefined): void
 }
 
+const lastUrls = new Map<string, string>()
+
+/** For a link back to the list at `path`: where the seller has left it. */
+export const backTo = (path: string): string => lastUrls.get(path) ?? path
+
 /** A value that equals its default is left out of the URL. */
 export function usePlace<Name extends string>(defaults: Record<Name, string>): Place<Name> {
-  const { path, query, route } = useLocation()
+  const { path, url, query, route } = useLocation()
+  useEffect(() => void lastUrls.set(path, url), [path, url])
   const names = Object.keys(defaults) as Name[]
   const values = { ...defaults }
   for (const name of names) values[name] = query[name] ?? defaults[name]

@@ -4,6 +4,7 @@ import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
 import { Button } from '../../kit/components.tsx'
 import { counted } from '../../kit/words.ts'
+import { seller } from '../seller.ts'
 
 export type Identified = { readonly id: string }
 
@@ -17,6 +18,8 @@ export type Selection<Row extends Identified> = {
   set(rows: readonly Row[], isTicked: boolean, page: readonly Row[]): void
   selectAll(): void
   clear(): void
+  /** Has the same rows ticked when the seller comes back to this list. */
+  putAside(): void
 }
 
 type Ticked<Row> = {
@@ -25,10 +28,19 @@ type Ticked<Row> = {
   readonly isAll: boolean
 }
 
+let aside: { readonly token: string | undefined; readonly ticked: Ticked<Identified> } | undefined
+
+/** Only once, and only for the same seller. Its key tells which kind of row it has. */
+function takeAside<Row>(): Ticked<Row> | undefined {
+  const ticked = aside?.token === seller.token ? aside?.ticked : undefined
+  aside = undefined
+  return ticked as Ticked<Row> | undefined
+}
+
 /** Empty again whenever `key` changes, so that no action reaches a row of another list. */
 export function useSelection<Row extends Identified>(key: string): Selection<Row> {
   const none: Ticked<Row> = { key, rows: new Map(), isAll: false }
-  const [kept, keep] = useState(none)
+  const [kept, keep] = useState(() => takeAside<Row>() ?? none)
   if (kept.key !== key) keep(none)
   const ticked = kept.key === key ? kept : none
   return {
@@ -45,6 +57,9 @@ export function useSelection<Row extends Identified>(key: string): Selection<Row
     },
     selectAll: () => keep({ ...ticked, isAll: true }),
     clear: () => keep(none),
+    putAside() {
+      aside = { token: seller.token, ticked }
+    },
   }
 }
 

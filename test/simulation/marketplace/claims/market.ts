@@ -35,8 +35,8 @@ const theOrder: Answers[string] = (tables) =>
 
 const answers: Answers = {
   ...productsAnswers,
-  'orders seller_id undefined  false purchase_id': theOrder,
-  'orders undefined undefined  false purchase_id': theOrder,
+  'orders seller_id undefined  000100': theOrder,
+  'orders undefined undefined  000100': theOrder,
 }
 
 type Hooks = {
