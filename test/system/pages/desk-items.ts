@@ -96,6 +96,9 @@ export function deskItemTests(visit: () => Visit): void {
     await page.goBack()
     await expect.poll(() => firstName(page)).toBe('Oak Spoon No. 252')
     expect(await page.evaluate(rowsInView)).toBeGreaterThanOrEqual(49)
+    await follow(page, 'Oak Spoon No. 492')
+    await follow(page, 'Back to your items')
+    await expect.poll(() => firstName(page)).toBe('Oak Spoon No. 252')
 
     const spoon = async () => (await client.listItems({ search: 'HOME-492' })).items[0]
     const apply = async (done: string) => {

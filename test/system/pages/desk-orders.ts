@@ -166,6 +166,8 @@ export function deskOrderTests(visit: () => Visit): void {
     const numberOf = (id: number) => page.getByLabel(`Tracking number of order ${id}`)
     await rowOf(page, ids[2]).waitFor()
     await page.getByLabel('Select this page').check()
+    await press(page, 'Print packing slips')
+    await follow(page, 'Back to your orders')
     await press(page, 'Mark as shipped')
     await numberOf(ids[0]).pressSequentially('1Z1\n')
     await page.keyboard.type('1Z1')

@@ -11,7 +11,7 @@ import { PICTURE_SOURCE_MAX_BYTES } from '../../../common/pictures.ts'
 import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
 import { cleanPathOf, plainPicture, servePictures } from '../../picture-server.ts'
 import { shopifyExport } from '../../e2e/shopify-export.ts'
-import { createAccount, follow, look, password, press, see, type Visit } from './browser.ts'
+import { createAccount, follow, follow, look, password, press, see, type Visit } from './browser.ts'
 import { checkOut, newUsername, showsPicture } from './shopping.ts'
 
 function drop(page: Page, text: string): Promise<unknown> {
@@ -82,6 +82,19 @@ export function importTests(visit: () => Visit): void {
     await press(desk, 'Save 1 draft')
     await see(desk, 'Not on sale: 1 new draft.')
     expect(await items()).toMatchObject([{ isDraft: true }])
+
+    await follow(desk, 'Items')
+    await see(desk, 'Check price')
+    await desk.getByLabel('Select this page').check()
+    await press(desk, 'Publish')
+    await see(desk, 'Apply to 0 items')
+    await desk.getByLabel('I have checked these').check()
+    await see(desk, 'Apply to 1 item')
+    await look(desk, 'desk-items-doubts')
+    await press(desk, 'Cancel')
+
+    await follow(desk, 'Import')
+    await see(desk, 'Drop your catalogue here')
     await drop(desk, text)
     await press(desk, 'Use Unit Price (11.00)')
     await desk.getByLabel('Publish the drafts').check()
