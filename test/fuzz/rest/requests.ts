@@ -23,13 +23,18 @@ export type FuzzRequest = {
   readonly body: string | undefined
 }
 
-/** An operation with a body is twice as likely, because few bodies are valid. */
+/** Few bodies are valid, and fewest of a new item, which has the most fields. */
+function weightOf({ id, operation }: PlacedOperation): number {
+  if (id === 'createItem') return 8
+  return operation.requestBody ? 2 : 1
+}
+
 export function requestsTo(
   operations: Readonly<Record<Side, readonly PlacedOperation[]>>,
 ): fc.Arbitrary<FuzzRequest> {
   const of = (side: Side) =>
     operations[side].map((placed) => ({
-      weight: placed.operation.requestBody ? 2 : 1,
+      weight: weightOf(placed),
       arbitrary: requestTo(side, placed),
     }))
   return fc.oneof(...of('seller'), ...of('buyer'))

@@ -11,7 +11,7 @@ import { PICTURE_SOURCE_MAX_BYTES } from '../../../common/pictures.ts'
 import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
 import { cleanPathOf, plainPicture, servePictures } from '../../picture-server.ts'
 import { shopifyExport } from '../../e2e/shopify-export.ts'
-import { createAccount, follow, follow, look, password, press, see, type Visit } from './browser.ts'
+import { createAccount, follow, look, password, press, see, type Visit } from './browser.ts'
 import { checkOut, newUsername, showsPicture } from './shopping.ts'
 
 function drop(page: Page, text: string): Promise<unknown> {

@@ -44,15 +44,16 @@ export function itemContract(market: () => Market): void {
     await sell('changePrice', { token, params, body: { isDraft: false } })
 
     const holiday = { note: 'Back soon.' }
-    const [start, end] = [newKey(), newKey()]
-    await sell('startHoliday', { token, key: start, body: holiday })
+    const key = newKey()
+    await sell('startHoliday', { token, key, body: holiday })
     expect((await sell('showHoliday', { token })).body).toEqual({ holiday })
     expect((await buy('showItem', { params })).body.onHoliday).toBe(true)
     const rating = await buy('showSellerRating', { params: { id: String(draft.sellerId) } })
     expect(rating.body.holiday).toEqual(holiday)
-    expect(await statusOf(sell('endHoliday', { token, key: start }))).toBe(422)
-    expect((await sell('endHoliday', { token, key: end })).body).toEqual({ holiday: null })
-    expect(await statusOf(sell('startHoliday', { token, key: end, body: holiday }))).toBe(422)
+    expect(await statusOf(sell('startHoliday', { token, key, body: {} }))).toBe(422)
+    expect((await sell('endHoliday', { token, key })).body).toEqual({ holiday: null })
+    const headers = { 'If-Match': '"1"' }
+    expect(await statusOf(sell('endHoliday', { token, key, headers }))).toBe(422)
   })
 
   it('have details, variants and several pictures, which can be edited', async () => {
