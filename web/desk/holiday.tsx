@@ -46,12 +46,12 @@ export function HolidayBanner() {
       toast('Your shop is open again.')
     })
   const actions = (
-    <div class="row">
+    <>
       {!isRestricted(session) && <Button onClick={() => setEditing(true)}>Edit note</Button>}
       <Button look="primary" isBusy={isBusy} onClick={reopen}>
         Reopen shop
       </Button>
-    </div>
+    </>
   )
   return (
     <div class="standing">
