@@ -72,6 +72,8 @@ export function deskOrderTests(visit: () => Visit): void {
     expect(await page.locator('body').innerText()).not.toMatch(/Items|Print|return address/)
     await page.emulateMedia({ media: null })
     await follow(page, 'Back to your orders')
+    await see(page, '2 orders selected')
+    await press(page, 'Clear the selection')
 
     // The answer is lost, and the page repeats the request.
     await page.route('**/shipments', (route) => route.fetch().then(() => route.abort()), {

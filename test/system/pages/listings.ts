@@ -3,10 +3,10 @@ import type { Page, Route } from 'playwright-core'
 import { expect, it } from 'vitest'
 import { createSellerClient, type ItemRequest } from '../../../seller/api.ts'
 import { lamp, usd } from '../../../demo/people.ts'
+import { command } from '../../e2e/commands.ts'
 import { newSeller } from '../../e2e/people.ts'
 import { putUp } from '../../e2e/rules/asking.ts'
 import { createAccount, follow, logIn, look, password, press, see, type Visit } from './browser.ts'
-import { officeClient } from './office-steps.ts'
 import { checkOut, newUsername } from './shopping.ts'
 
 /** Of one colour, so that the order of several can be told. */
@@ -202,7 +202,8 @@ export function listingTests(visit: () => Visit): void {
     await press(page, 'Take off sale')
     await expect.poll(status).toEqual(['Draft', 'Draft', 'Draft'])
 
-    await (await officeClient(visit())).hideItem(id, { reason: 'It is veneer.' })
+    const hiding = await command(visit().cluster, 'items', 'hide', id, '--reason', 'It is veneer.')
+    expect(hiding.status).toBe(0)
     await page.reload()
     await page.getByRole('button', { name: 'Publish', exact: true, disabled: true }).waitFor()
     await press(page, 'Publish all')
