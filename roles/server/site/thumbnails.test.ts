@@ -31,9 +31,14 @@ function open({ maxBytes = 10_000_000, makingMs = MAKING_MS } = {}) {
     expect(answer.picture.type).toBe((answer.isSubstitute ? original : small).type)
     return answer.isSubstitute ? 'substitute' : 'thumbnail'
   }
-  const get = async (...request: Parameters<typeof ask>): Promise<string> =>
-    (await Promise.all([ask(...request), vi.runAllTimersAsync()]))[0]
-  return { counts, ask, get }
+  /** Not runAllTimers(): files share a process, so the timers of another one may never end. */
+  async function finish<Value>(asking: Promise<Value>): Promise<Value> {
+    await vi.advanceTimersByTimeAsync(0)
+    while (counts.running > 0) await vi.advanceTimersByTimeAsync(makingMs)
+    return await asking
+  }
+  const get = (...request: Parameters<typeof ask>): Promise<string> => finish(ask(...request))
+  return { counts, ask, get, finish }
 }
 
 const failing = (code: 'ROUTE_NOT_FOUND' | 'UNAVAILABLE') => ({
@@ -41,10 +46,9 @@ const failing = (code: 'ROUTE_NOT_FOUND' | 'UNAVAILABLE') => ({
 })
 
 it('makes each thumbnail once, and one at a time', async () => {
-  const { counts, ask, get } = open()
+  const { counts, ask, get, finish } = open()
   const answers = Promise.all([ask('x'), ask('x'), ask('x', { side: 400 }), ask('y'), ask('x')])
-  await vi.runAllTimersAsync()
-  expect(new Set(await answers)).toEqual(new Set(['thumbnail']))
+  expect(new Set(await finish(answers))).toEqual(new Set(['thumbnail']))
   await get('x')
   expect(counts).toMatchObject({ found: 5, made: 3, runningMax: 1 })
 })
@@ -69,13 +73,12 @@ it('looks for the picture again after a minute, and keeps no failure', async () 
 })
 
 it('a crawler that fills the queue gets whole pictures, and others still get their turn', async () => {
-  const { ask } = open()
+  const { ask, finish } = open()
   const crawled = Promise.all(Array.from({ length: 100 }, (_, at) => ask(`x${at}`)))
   const other = ask('y', { address: 'b' })
   await vi.advanceTimersByTimeAsync(3 * MAKING_MS)
   expect(await other).toBe('thumbnail')
-  await vi.runAllTimersAsync()
-  expect((await crawled).filter((answer) => answer === 'thumbnail')).toHaveLength(64)
+  expect((await finish(crawled)).filter((answer) => answer === 'thumbnail')).toHaveLength(64)
 })
 
 it('a crawler that asks for one after another has five made in a second', async () => {
