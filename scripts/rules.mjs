@@ -1,11 +1,11 @@
-// Compares the tests with docs/using/rules.md. Lists rules that no test shows on the running
+// Compares the tests with docs/reference/rules.md. Lists rules that no test shows on the running
 // system, and citations of rules that do not exist. Exits with 1 if there are any. Tests cite rules
 // in their titles: [P3, P7].
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, relative, resolve } from 'node:path'
 
 const root = resolve(process.argv[2] ?? '.')
-const rulesPath = join(root, 'docs/using/rules.md')
+const rulesPath = join(root, 'docs/reference/rules.md')
 /** Where tests go through a surface: REST, the command line or SOAP of running processes. */
 const testFolders = ['test/e2e', 'test/integration']
 
@@ -41,14 +41,14 @@ const cited = new Set(onEveryMachine.filter(({ hasNeeds }) => !hasNeeds).map(({ 
 const citations = [...onEveryMachine, ...filesUnder('test/system').flatMap(citationsIn)]
 
 const complaints = [
-  ...(rules.length === 0 ? ['docs/using/rules.md has no rules'] : []),
+  ...(rules.length === 0 ? ['docs/reference/rules.md has no rules'] : []),
   ...rules
     .filter(({ id }, index) => rules.findIndex((one) => one.id === id) !== index)
-    .map(({ id }) => `docs/using/rules.md has ${id} twice`),
+    .map(({ id }) => `docs/reference/rules.md has ${id} twice`),
   ...rules.filter(({ id }) => !cited.has(id)).map(({ id, rule }) => `no test cites ${id}: ${rule}`),
   ...citations
     .filter(({ id }) => !known.has(id))
-    .map(({ id, where }) => `${where} cites ${id}, which docs/using/rules.md does not have`),
+    .map(({ id, where }) => `${where} cites ${id}, which docs/reference/rules.md does not have`),
 ]
 for (const complaint of complaints) process.stderr.write(`${complaint}\n`)
 process.stdout.write(`${rules.length} rules, ${citations.length} citations by tests\n`)

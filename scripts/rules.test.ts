@@ -9,10 +9,10 @@ const script = fileURLToPath(new URL('rules.mjs', import.meta.url))
 const root = folderForEach()
 
 beforeEach(() => {
-  for (const folder of ['docs/using', 'test/e2e/deeper', 'test/integration', 'test/system']) {
+  for (const folder of ['docs/reference', 'test/e2e/deeper', 'test/integration', 'test/system']) {
     mkdirSync(join(root, folder), { recursive: true })
   }
-  write('docs/using/rules.md', '- **A1.** One.\n- **A2.** Two.\n')
+  write('docs/reference/rules.md', '- **A1.** One.\n- **A2.** Two.\n')
 })
 
 function write(path: string, text: string): void {
@@ -43,18 +43,18 @@ it('a rule needs a test that runs on every machine', () => {
   expect(run().complaints).toEqual([
     'no test cites A1: One.',
     'no test cites A2: Two.',
-    'test/system/b.test.ts:1 cites B7, which docs/using/rules.md does not have',
+    'test/system/b.test.ts:1 cites B7, which docs/reference/rules.md does not have',
   ])
 })
 
 it('lists citations of unknown rules, and rules that are defined twice', () => {
-  write('docs/using/rules.md', '- **A1.** One.\n- **A1.** One again.\n')
+  write('docs/reference/rules.md', '- **A1.** One.\n- **A1.** One again.\n')
   write('test/e2e/a.test.ts', `\nit('one [A1, B7]', () => {})`)
   expect(run()).toEqual({
     status: 1,
     complaints: [
-      'docs/using/rules.md has A1 twice',
-      'test/e2e/a.test.ts:2 cites B7, which docs/using/rules.md does not have',
+      'docs/reference/rules.md has A1 twice',
+      'test/e2e/a.test.ts:2 cites B7, which docs/reference/rules.md does not have',
     ],
   })
 })

@@ -1,6 +1,6 @@
 /**
  * Answers a search: the index finds the best items, and the database has their rows. The rules are
- * those with a Q in docs/using/rules.md.
+ * those with a Q in docs/reference/rules.md.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { z } from 'zod'

@@ -1,4 +1,4 @@
-/** Rules of answers that may be older (docs/using/rules.md), on a cluster with groups of three. */
+/** Rules of answers that may be older (docs/reference/rules.md), on a cluster with groups of three. */
 import { expect, it, onTestFinished } from 'vitest'
 import { createBuyerClient, type ReadOptions } from '../../buyer/api.ts'
 import { operatorCluster } from '../../cluster/cluster.ts'

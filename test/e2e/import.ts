@@ -1,4 +1,4 @@
-/** The rules of docs/using/rules.md about `./agora seller import` and `export`. */
+/** The rules of docs/reference/rules.md about `./agora seller import` and `export`. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'

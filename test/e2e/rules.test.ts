@@ -1,4 +1,4 @@
-/** The main rules of docs/using/rules.md, through REST. They share one small cluster. */
+/** The main rules of docs/reference/rules.md, through REST. They share one small cluster. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { differences } from '../../torture/cluster/databases.ts'
 import { emailRules } from './account/email.ts'

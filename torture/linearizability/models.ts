@@ -1,5 +1,5 @@
 /**
- * An item, a cart and a session as docs/using/rules.md describes them, for one caller at a time. They
+ * An item, a cart and a session as docs/reference/rules.md describes them, for one caller at a time. They
  * use nothing of the marketplace's code. An output that is a text is the code of a refusal.
  */
 import type { ShrinkableModel } from './shrink.ts'

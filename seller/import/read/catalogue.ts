@@ -1,4 +1,4 @@
-/** What `readCatalogue` in read.ts takes and gives. docs/using/import-formats.md describes the files. */
+/** What `readCatalogue` in read.ts takes and gives. docs/reference/import-formats.md describes the files. */
 import { type Details, detailNames } from '../../../common/item-details.ts'
 import type { ItemLimits, Option } from '../../../common/listings.ts'
 import type { Currency } from '../../../common/money.ts'

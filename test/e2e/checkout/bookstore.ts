@@ -1,4 +1,4 @@
-/** The rules of docs/using/rules.md about POST /checkout. */
+/** The rules of docs/reference/rules.md about POST /checkout. */
 import { randomUUID } from 'node:crypto'
 import { expect, it } from 'vitest'
 import { type CallOptions, createCaller } from '../../rest/caller.ts'

@@ -1,4 +1,4 @@
-/** The rules of docs/using/rules.md about the stages of a return, and about corrections. */
+/** The rules of docs/reference/rules.md about the stages of a return, and about corrections. */
 import { expect, it } from 'vitest'
 import { usd } from '../../../demo/people.ts'
 import type { Market } from './market.ts'

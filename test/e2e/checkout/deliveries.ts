@@ -1,4 +1,4 @@
-/** The rules of docs/using/rules.md about shipping terms, deliveries and addresses. */
+/** The rules of docs/reference/rules.md about shipping terms, deliveries and addresses. */
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import type { CartBody } from '../../../buyer/api.ts'

@@ -1,4 +1,4 @@
-/** The rules of docs/using/rules.md about purchases whose payment hangs, or whose server dies. */
+/** The rules of docs/reference/rules.md about purchases whose payment hangs, or whose server dies. */
 import { expect, it } from 'vitest'
 import type { BuyerClient } from '../../../buyer/api.ts'
 import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'

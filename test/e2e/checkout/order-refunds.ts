@@ -1,4 +1,4 @@
-/** The rules of docs/using/rules.md about what an order refunds, whoever asks, and through what. */
+/** The rules of docs/reference/rules.md about what an order refunds, whoever asks, and through what. */
 import { expect, it } from 'vitest'
 import { usd } from '../../../demo/people.ts'
 import { followRefund } from '../../../roles/api/refunds.ts'

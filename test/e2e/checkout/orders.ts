@@ -1,4 +1,4 @@
-/** The rules of docs/using/rules.md about shipping, cancelling and returning an order. */
+/** The rules of docs/reference/rules.md about shipping, cancelling and returning an order. */
 import { expect, it } from 'vitest'
 import { usd } from '../../../demo/people.ts'
 import { eventually } from '../../../platform/until.ts'

@@ -1,4 +1,4 @@
-/** The rules of docs/using/rules.md about the queue. Each of two servers must have one turn. */
+/** The rules of docs/reference/rules.md about the queue. Each of two servers must have one turn. */
 import { once } from 'node:events'
 import { request } from 'node:http'
 import { expect, it } from 'vitest'

@@ -1,4 +1,4 @@
-/** The rules of docs/using/rules.md about refunds. */
+/** The rules of docs/reference/rules.md about refunds. */
 import { expect, it } from 'vitest'
 import { followRefund } from '../../../roles/api/refunds.ts'
 import { eventually, until } from '../../../platform/until.ts'

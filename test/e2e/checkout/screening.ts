@@ -1,4 +1,4 @@
-/** The rules of docs/using/rules.md about screening and reviews. */
+/** The rules of docs/reference/rules.md about screening and reviews. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { invalidRulesNote, usualRules } from '../../../buyer/config.ts'

@@ -1,4 +1,4 @@
-/** The rules of docs/using/rules.md about lists of orders, and shipping many at once. */
+/** The rules of docs/reference/rules.md about lists of orders, and shipping many at once. */
 import { parse } from 'csv-parse/sync'
 import { expect, it } from 'vitest'
 import { csvOf } from '../../../common/csv.ts'

@@ -1,4 +1,4 @@
-/** The rules of docs/using/rules.md about items that are bought together. */
+/** The rules of docs/reference/rules.md about items that are bought together. */
 import { expect, it } from 'vitest'
 import type { BuyerClient } from '../../../buyer/api.ts'
 import { until } from '../../../platform/until.ts'

@@ -1,4 +1,4 @@
-/** The rules of docs/using/rules.md about the consortium, on three small marketplaces. */
+/** The rules of docs/reference/rules.md about the consortium, on three small marketplaces. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { needs } from '../../../platform/testing/needs.ts'
 import { browser } from '../../system/pages/chromium.ts'

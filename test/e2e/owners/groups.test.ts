@@ -1,4 +1,4 @@
-/** The rules of docs/using/rules.md about several products groups. The cluster begins with one. */
+/** The rules of docs/reference/rules.md about several products groups. The cluster begins with one. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { Street } from '../../../bench/stores/street.ts'
 import type { BuyerClient, SearchQuery } from '../../../buyer/api.ts'

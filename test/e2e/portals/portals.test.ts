@@ -1,4 +1,4 @@
-/** The rules of the portals and of the feed in docs/using/rules.md, on a small cluster. */
+/** The rules of the portals and of the feed in docs/reference/rules.md, on a small cluster. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { differences } from '../../../torture/cluster/databases.ts'

@@ -1,5 +1,5 @@
 /**
- * Rules of accounts, sessions and who sees what (docs/using/rules.md), through the servers of a
+ * Rules of accounts, sessions and who sees what (docs/reference/rules.md), through the servers of a
  * cluster.
  */
 import { expect, it } from 'vitest'

@@ -1,4 +1,4 @@
-/** Rules of the cart (docs/using/rules.md), through the servers of a cluster. */
+/** Rules of the cart (docs/reference/rules.md), through the servers of a cluster. */
 import { expect, it } from 'vitest'
 import type { BuyerClient } from '../../../buyer/api.ts'
 import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'

@@ -1,4 +1,4 @@
-/** Rules of drafts and holidays (docs/using/rules.md). */
+/** Rules of drafts and holidays (docs/reference/rules.md). */
 import { expect, it } from 'vitest'
 import { lamp } from '../../../demo/people.ts'
 import { MARKED_AT_ONCE } from '../../../db-products/office/marking.ts'

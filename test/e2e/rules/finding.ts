@@ -1,4 +1,4 @@
-/** Rules of orders, sellers and listings in a search (docs/using/rules.md), through a cluster. */
+/** Rules of orders, sellers and listings in a search (docs/reference/rules.md), through a cluster. */
 import { expect, it } from 'vitest'
 import type { SearchQuery } from '../../../buyer/api.ts'
 import type { ItemBody } from '../../../roles/api/bodies.ts'

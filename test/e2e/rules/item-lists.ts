@@ -1,4 +1,4 @@
-/** Rules of a seller's list of items, and of changing many prices (docs/using/rules.md). */
+/** Rules of a seller's list of items, and of changing many prices (docs/reference/rules.md). */
 import { expect, it } from 'vitest'
 import { AMOUNT_MAX } from '../../../common/money.ts'
 import { allPages } from '../../../common/pages.ts'

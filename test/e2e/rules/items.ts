@@ -1,4 +1,4 @@
-/** Rules of items, money and search (docs/using/rules.md), through the servers of a cluster. */
+/** Rules of items, money and search (docs/reference/rules.md), through the servers of a cluster. */
 import { expect, it } from 'vitest'
 import type { ItemRequest } from '../../../seller/api.ts'
 import type { ApiProblem } from '../../../roles/api/api-problem.ts'

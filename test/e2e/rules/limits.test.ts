@@ -1,5 +1,5 @@
 /**
- * The rules of limits and of expiring sessions (docs/using/rules.md), with low limits, a short timeout
+ * The rules of limits and of expiring sessions (docs/reference/rules.md), with low limits, a short timeout
  * and long names of items.
  */
 import { once } from 'node:events'

@@ -1,4 +1,4 @@
-/** Rules of details, edits and listings (docs/using/rules.md), through the servers of a cluster. */
+/** Rules of details, edits and listings (docs/reference/rules.md), through the servers of a cluster. */
 import { expect, it } from 'vitest'
 import type { ItemRequest, SellerClient } from '../../../seller/api.ts'
 import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'

@@ -1,4 +1,4 @@
-/** Rules of the metadata in pictures (docs/using/rules.md). */
+/** Rules of the metadata in pictures (docs/reference/rules.md). */
 import { expect, it } from 'vitest'
 import { operatorCluster } from '../../../cluster/cluster.ts'
 import { withOffice } from '../../../cluster/office/calls.ts'

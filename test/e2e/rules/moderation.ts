@@ -1,4 +1,4 @@
-/** Rules of what the operator's decisions mean for sellers and buyers (docs/using/rules.md). */
+/** Rules of what the operator's decisions mean for sellers and buyers (docs/reference/rules.md). */
 import { createHash } from 'node:crypto'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { operatorCluster } from '../../../cluster/cluster.ts'

@@ -1,4 +1,4 @@
-/** Rules of pictures, of removing items, and of what sells (docs/using/rules.md). */
+/** Rules of pictures, of removing items, and of what sells (docs/reference/rules.md). */
 import { createHash } from 'node:crypto'
 import { expect, it } from 'vitest'
 import { PICTURE_MAX_BYTES } from '../../../common/pictures.ts'

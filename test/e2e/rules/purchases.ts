@@ -1,4 +1,4 @@
-/** Rules of purchases and feedback (docs/using/rules.md), through the servers of a cluster. */
+/** Rules of purchases and feedback (docs/reference/rules.md), through the servers of a cluster. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'

@@ -1,4 +1,4 @@
-/** Rules of repeated requests (docs/using/rules.md), at different servers of a cluster. */
+/** Rules of repeated requests (docs/reference/rules.md), at different servers of a cluster. */
 import { expect, it } from 'vitest'
 import { until } from '../../../platform/until.ts'
 import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'

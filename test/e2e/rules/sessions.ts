@@ -1,5 +1,5 @@
 /**
- * Rules about changing the password and about the list of sessions (docs/using/rules.md), through the
+ * Rules about changing the password and about the list of sessions (docs/reference/rules.md), through the
  * servers of a cluster.
  */
 import { writeFileSync } from 'node:fs'

@@ -1,4 +1,4 @@
-/** The rules of docs/using/rules.md about stores, import and export, on a small cluster. */
+/** The rules of docs/reference/rules.md about stores, import and export, on a small cluster. */
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { operatorCluster } from '../../../cluster/cluster.ts'
 import { withHome } from '../../../cluster/consortium/home.ts'

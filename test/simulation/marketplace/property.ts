@@ -1,4 +1,4 @@
-/** The property of all random scenarios: no rule of docs/using/rules.md is broken. */
+/** The property of all random scenarios: no rule of docs/reference/rules.md is broken. */
 import fc from 'fast-check'
 import { expect } from 'vitest'
 

@@ -1,4 +1,4 @@
-/** Checks the rules of docs/using/rules.md at the end of a run. Each violation is a sentence. */
+/** Checks the rules of docs/reference/rules.md at the end of a run. Each violation is a sentence. */
 import type { ErrorCode } from '../../../common/errors.ts'
 import {
   isLegalTransition,

@@ -1,5 +1,5 @@
 /**
- * Checks the rules of docs/using/rules.md during a run: after each command that a group applied, and at
+ * Checks the rules of docs/reference/rules.md during a run: after each command that a group applied, and at
  * each charge. Each violation is a sentence.
  */
 import type { Outcome } from '../../../common/errors.ts'

@@ -1,5 +1,5 @@
 /**
- * What the buyer of one order should end up paying, from docs/using/rules.md alone. It shares no code
+ * What the buyer of one order should end up paying, from docs/reference/rules.md alone. It shares no code
  * with the groups and reads none of their rows: it only hears who did what, and in which order.
  */
 

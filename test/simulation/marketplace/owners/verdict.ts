@@ -1,4 +1,4 @@
-/** Checks the rules H and U of docs/using/rules.md. It compares stock and payments, not the trades. */
+/** Checks the rules H and U of docs/reference/rules.md. It compares stock and payments, not the trades. */
 import { sumOfPostage } from '../../../../common/orders/shipping.ts'
 import { groupOfItem } from '../../../../common/product-groups.ts'
 import { isOpen, isRefundOpen } from '../../../../common/purchase-states.ts'
