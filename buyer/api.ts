@@ -11,6 +11,7 @@ import { catalogMethods } from './api/catalog.ts'
 import { buyerOrderMethods } from './api/orders.ts'
 import { purchaseMethods } from './api/purchases.ts'
 import { type ReportClient, reportMethods } from './api/reports.ts'
+import { shopMethods } from './api/shops.ts'
 import { voteMethods } from './api/votes.ts'
 
 export type { ReadOptions } from '../roles/api/http-client.ts'
@@ -23,6 +24,7 @@ export type { ReturnRequest } from './api/orders.ts'
 export type BuyerClient = AccountClient<BuyerBody> &
   MarketplaceClient &
   ReturnType<typeof catalogMethods> &
+  ReturnType<typeof shopMethods> &
   ReturnType<typeof voteMethods> &
   ReportClient &
   ReturnType<typeof cartMethods> &
@@ -34,6 +36,7 @@ export function createBuyerClient(options: ClientOptions): BuyerClient {
   // Assigned, because spreading would copy the values of `token` and `server`.
   return Object.assign(createAccountClient<BuyerBody>(api), {
     ...marketplaceMethods(api),
+    ...shopMethods(api),
     ...voteMethods(api),
     ...reportMethods(api),
     ...cartMethods(api),

@@ -104,10 +104,14 @@ export function withDetails(details: Details | null, edit: Details | undefined):
   return Object.fromEntries(entries.filter(([, value]) => value !== ''))
 }
 
-/** As it is stored: lines end with U+000A, and at most one empty line follows another line. */
+/** As it is stored. */
 export function tidyDetail(name: DetailName, text: string): string {
   const { isLong, form } = detailRules[name]
-  if (!isLong) return form?.read(tidyName(text)) ?? tidyName(text)
+  return isLong ? tidyParagraphs(text) : (form?.read(tidyName(text)) ?? tidyName(text))
+}
+
+/** Lines end with U+000A, and at most one empty line follows another line. */
+export function tidyParagraphs(text: string): string {
   // Word processors put soft hyphens and byte order marks into text that people copy from them.
   const lines = text.replace(/[\u00ad\ufeff]/g, '').split(/\r\n?|[\n\u2028\u2029]/)
   return nfc(

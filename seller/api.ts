@@ -12,6 +12,7 @@ import { moneyMethods } from './api/money.ts'
 import { sellerOrderMethods } from './api/orders.ts'
 import { saleMethods } from './api/sales.ts'
 import { shipmentMethods } from './api/shipments.ts'
+import { shopMethods } from './api/shop.ts'
 import { storeMethods } from './api/stores.ts'
 
 export type { CatalogueItem, SaleBody, SellerBody } from './api/bodies.ts'
@@ -30,6 +31,7 @@ export type {
 export type { BankAccountRequest, LegalDetailsRequest } from './api/money.ts'
 export type { ReturnDecision, ShipmentRequest, ShippingRequest } from './api/orders.ts'
 export type { RefundRequest } from './api/sales.ts'
+export type { ShopChange } from './api/shop.ts'
 
 export type SellerClient = AccountClient<SellerBody> &
   MarketplaceClient &
@@ -38,6 +40,7 @@ export type SellerClient = AccountClient<SellerBody> &
   ReturnType<typeof sellerOrderMethods> &
   ReturnType<typeof shipmentMethods> &
   ReturnType<typeof moneyMethods> &
+  ReturnType<typeof shopMethods> &
   ReturnType<typeof storeMethods> &
   ReturnType<typeof changeMethods>
 
@@ -51,6 +54,7 @@ export function createSellerClient(options: ClientOptions): SellerClient {
     ...sellerOrderMethods(api),
     ...shipmentMethods(api),
     ...moneyMethods(api),
+    ...shopMethods(api),
     ...storeMethods(api),
     ...changeMethods(api),
   })

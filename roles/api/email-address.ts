@@ -20,7 +20,7 @@ export function tidyEmail(typed: string): string {
   return `${text.slice(0, at)}@${ascii}`
 }
 
-function emailProblem(text: string): string | undefined {
+export function emailProblem(text: string): string | undefined {
   if (isEmail(text)) return undefined
   if (text.length > EMAIL_LENGTH_MAX) return `must be at most ${EMAIL_LENGTH_MAX} characters`
   const local = text.slice(0, Math.max(0, text.lastIndexOf('@')))

@@ -38,7 +38,9 @@ export type ApiRequest = ReadOptions & {
   readonly idempotencyKey?: string | undefined
 }
 
-export type Query = Readonly<Record<string, string | number | readonly string[] | undefined>>
+export type Query = Readonly<
+  Record<string, string | number | readonly (string | number)[] | undefined>
+>
 
 export function headersOf(request: ApiRequest, token: string | undefined): Record<string, string> {
   const key = request.method === 'get' ? undefined : (request.idempotencyKey ?? newKey())

@@ -152,10 +152,12 @@ const onePixel =
 
 const base64 = z.base64({ error: 'must be a file in base64' }).meta({ examples: [onePixel] })
 
+export const pictureUpload = z.strictObject({ base64 })
+
 const anyUpload = {
   ...anyEdit,
   description: aboutPictures,
-  body: z.strictObject({ base64 }),
+  body: pictureUpload,
   problems: [...anyEdit.problems, 'QUANTITY_LIMIT'],
 } as const
 

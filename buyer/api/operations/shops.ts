@@ -1,0 +1,62 @@
+/** The REST operations for finding and showing shops. */
+import { z } from 'zod'
+import { defineOperation } from '../../../platform/http/operation.ts'
+import * as bodies from '../../../roles/api/bodies.ts'
+import * as field from '../../../roles/api/fields.ts'
+import { shop } from '../../../roles/api/shops.ts'
+
+const wrongCount = { error: `must be given 1 to ${field.PAGE_LIMIT_MAX} times` }
+
+const sellerIds = z
+  .preprocess(
+    (value) => (typeof value === 'string' ? [value] : value),
+    z.array(field.sellerId, wrongCount).max(field.PAGE_LIMIT_MAX, wrongCount).optional(),
+  )
+  .meta({
+    description:
+      'Only the shops of these sellers, in this order and on one page, even if the directory ' +
+      'leaves them out. Those that `showShop` would not find are missing. May be repeated.',
+  })
+
+const shopsQuery = z
+  .strictObject({
+    ...field.page,
+    keyword: field.searchTexts.meta({
+      description:
+        'Only shops whose names have all these words, or words that begin with them. Case and ' +
+        'accents do not count. If there is none, one typo is forgiven.',
+      examples: [['old town']],
+    }),
+    id: sellerIds,
+  })
+  .refine(({ id, keyword, cursor }) => id === undefined || (keyword ?? cursor) === undefined, {
+    path: ['id'],
+    error: 'must not be given with keyword or cursor',
+  })
+
+export const listShops = defineOperation({
+  method: 'get',
+  path: '/v1/shops',
+  id: 'listShops',
+  tag: 'Items',
+  summary: 'List or search the shops, by name',
+  description:
+    'A shop is listed if it has something for sale, or if its seller has filled in its page. ' +
+    'A page may have fewer shops than `limit`, even none, although another one follows.',
+  session: 'optional',
+  query: shopsQuery,
+  replies: { 200: { description: 'A page of shops', schema: bodies.page(shop) } },
+})
+
+export const showShop = defineOperation({
+  method: 'get',
+  path: '/v1/shops/{id}',
+  id: 'showShop',
+  tag: 'Items',
+  summary: 'Show the shop of a seller',
+  description: 'Sellers who are suspended, not approved yet or being deleted have none.',
+  session: 'optional',
+  params: z.strictObject({ id: field.sellerId }),
+  replies: { 200: { description: 'The shop', schema: shop } },
+  problems: ['ACCOUNT_NOT_FOUND'],
+})

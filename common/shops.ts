@@ -1,0 +1,21 @@
+/** The limits of what sellers say about their shops. The name's limit is that of any account. */
+
+/** In code points. */
+export const shopTextLimits = {
+  text: 2_000,
+  place: 200,
+  hours: 300,
+  phone: 32,
+  returnPolicy: 2_000,
+} as const
+
+export const DISPATCH_DAYS_MAX = 90
+
+/** Each replica keeps the logos of all shops. */
+export const SHOP_LOGO_MAX_BYTES = 64 * 1024
+/** Clients shrink a logo to this. */
+export const SHOP_LOGO_SIDE_PIXELS = 256
+
+/** As people write it: `+49 (0)30 123-456`. */
+export const isPhone = (text: string): boolean =>
+  text.length <= shopTextLimits.phone && /^\+?[ ()./-]*(?:\d[ ()./-]*){3,}$/.test(text)
