@@ -13,7 +13,7 @@ describe.each([[[]], [['https://shop.example']]])('with the origins %j', (corsOr
         app.get('/v1/items/:id', (_request, response) => void response.json({}))
         app.patch('/v1/items/:id', (_request, response) => void response.json({}))
         app.post('/v1/sessions', (_request, response) => void response.json({}))
-        servePages(app, 'shop', () => ({ settings: {}, otherOrigins: [] }), /^\/items\//)
+        servePages(app, 'shop', () => ({ settings: {}, otherOrigins: [] }), ['/items/:id'])
       },
       { corsOrigins },
     )

@@ -1,9 +1,9 @@
-/** The seller's desk. A new page needs a line in `pages`; with `link`, it is in the header, too. */
+/** The seller's desk. A new page needs a line in `pages`, and one in common/site-paths.ts. */
 import { FileUp, Globe, Package, ReceiptText, Store, Truck, Wallet } from 'lucide-preact'
 import { AccountMenu, NeedsAccount } from '../kit/account.tsx'
 import { accountPages } from '../kit/account/pages.tsx'
 import { StandingBanner } from '../kit/account/standing.tsx'
-import { type SitePage, startSite } from '../kit/frame.tsx'
+import { pagesOf, type SitePage, startSite } from '../kit/frame.tsx'
 import { LegalFooter, legalPage } from '../kit/legal/pages.tsx'
 import { HolidayBanner } from './holiday.tsx'
 import { ImportPage, useDroppedFiles } from './import/entry.tsx'
@@ -29,7 +29,7 @@ const forSellers = (Page: SitePage['page']) => (props: { readonly id: string }) 
   </NeedsAccount>
 )
 
-const pages: readonly SitePage[] = [
+const pages = pagesOf('desk', [
   {
     path: '/',
     page: forSellers(OrdersPage),
@@ -59,7 +59,7 @@ const pages: readonly SitePage[] = [
     orders: { listOrders: seller.listOrders, pathOf: ({ id }) => `/orders/${id}` },
   }),
   legalPage(seller),
-]
+])
 
 function HeaderEnd() {
   useDroppedFiles()

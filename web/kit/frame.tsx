@@ -4,6 +4,7 @@ import { Compass, type LucideIcon, X } from 'lucide-preact'
 import { type ComponentChildren, type ComponentType, render } from 'preact'
 import { useEffect } from 'preact/hooks'
 import { LocationProvider, Route, Router, useLocation } from 'preact-iso/router'
+import type { SiteName, SitePath } from '../../common/site-paths.ts'
 import { applyBrand, BrandLink, brand } from './brand/brand.tsx'
 import { Button, Empty, Notice, type Tone } from './components.tsx'
 import { problemText } from './words.ts'
@@ -11,9 +12,9 @@ import './style.css'
 import './components.css'
 import './frame.css'
 
-export type SitePage = {
+export type SitePage<Path extends string = string> = {
   /** `/items/:id` gives the page the property `id`. */
-  readonly path: string
+  readonly path: Path
   readonly page: ComponentType<{ readonly id: string }>
   /** With this, the header links to the page. */
   readonly link?: {
@@ -21,6 +22,17 @@ export type SitePage = {
     readonly icon: LucideIcon
     readonly count?: () => number
   }
+}
+
+/** No list fits this while a path is missing, and the compiler's message names the path. */
+type Lacking<Path> = [Path] extends [never] ? unknown : { readonly lacksPageFor: Path }
+
+/** It compiles only if `pages` have exactly the paths of common/site-paths.ts. */
+export function pagesOf<Name extends SiteName, Path extends SitePath<Name>>(
+  _site: Name,
+  pages: readonly SitePage<Path>[] & Lacking<Exclude<SitePath<Name>, NoInfer<Path>>>,
+): readonly SitePage[] {
+  return pages
 }
 
 type Site = {
@@ -43,6 +55,8 @@ export function startSite(site: Site): void {
     history.replaceState(null, '', '/not-found')
   }
   applyBrand(brand.value)
+  // What the server has written for those who run no script.
+  document.querySelector('.plain')?.remove()
   render(
     <LocationProvider>
       <Frame {...site} />
@@ -53,8 +67,11 @@ export function startSite(site: Site): void {
 
 const content = () => document.querySelector('main')
 
-/** A screen reader then reads the new page. Whoever types into the header goes on typing. */
-function focusContent(): void {
+function onRouteChange(): void {
+  // They are about the first page. A browser would share its address in place of the new one.
+  const ofFirstPage = 'link[rel="canonical"], script[type="application/ld+json"]'
+  for (const element of document.querySelectorAll(ofFirstPage)) element.remove()
+  // A screen reader then reads the new page. Whoever types into the header goes on typing.
   if (!(document.activeElement instanceof HTMLInputElement))
     content()?.focus({ preventScroll: true })
 }
@@ -81,7 +98,7 @@ function Frame({ name, pages, middle, end, banner, footer }: Site) {
       </header>
       <main class="wrap stack wide" tabIndex={-1}>
         {banner}
-        <Router onRouteChange={focusContent}>
+        <Router onRouteChange={onRouteChange}>
           {[
             ...pages.map(({ path, page }) => <Route key={path} path={path} component={page} />),
             <Route key="none" default component={NotFound} />,

@@ -1,4 +1,4 @@
-/** The office. A new page needs a line in `pages`; with `link`, it is in the header, too. */
+/** The office. A new page needs a line in `pages`, and one in common/site-paths.ts. */
 import {
   Banknote,
   Gauge,
@@ -10,7 +10,7 @@ import {
   Settings,
   Users,
 } from 'lucide-preact'
-import { type SitePage, startSite } from '../kit/frame.tsx'
+import { pagesOf, type SitePage, startSite } from '../kit/frame.tsx'
 import { AccountsPage } from './accounts/list.tsx'
 import { BuyerPage, SellerPage } from './accounts/page.tsx'
 import { ItemsPage } from './items/list.tsx'
@@ -32,7 +32,7 @@ import { operator } from './session.ts'
 import { SettingsPage } from './settings/page.tsx'
 import './office.css'
 
-const pages: readonly SitePage[] = [
+const pages = pagesOf('office', [
   { path: '/', page: OverviewPage, link: { text: 'Overview', icon: Gauge } },
   { path: '/search', page: SearchPage },
   {
@@ -87,7 +87,7 @@ const pages: readonly SitePage[] = [
   { path: '/partners/:id', page: StatementPage },
   { path: '/record', page: AuditLogPage, link: { text: 'Record', icon: ScrollText } },
   { path: '/settings', page: SettingsPage, link: { text: 'Settings', icon: Settings } },
-]
+])
 
 /** With the key, a page never offers its buttons for the thing that it showed before. */
 const forOperators = (Page: SitePage['page']) => (props: { readonly id: string }) => (

@@ -1,4 +1,4 @@
-/** The shop. A new page needs a line in `pages`; with `link`, it is in the header, too. */
+/** The shop. A new page needs a line in `pages`, and one in common/site-paths.ts. */
 import { computed } from '@preact/signals'
 import { Package, ShoppingBag } from 'lucide-preact'
 import { DEFAULT_SHOP_NAME } from '../../common/office/settings.ts'
@@ -6,7 +6,7 @@ import { brand } from '../kit/brand/brand.tsx'
 import { settings } from '../kit/market.ts'
 import { AccountMenu } from '../kit/account.tsx'
 import { accountPages } from '../kit/account/pages.tsx'
-import { type SitePage, startSite } from '../kit/frame.tsx'
+import { pagesOf, startSite } from '../kit/frame.tsx'
 import { LegalFooter, legalPage } from '../kit/legal/pages.tsx'
 import { Banner } from './banner.tsx'
 import { buyer, cart, session, unitsInCart } from './buyer.ts'
@@ -24,7 +24,7 @@ import './delivery/delivery.css'
 import './item/item.css'
 import './orders/orders.css'
 
-const pages: readonly SitePage[] = [
+const pages = pagesOf('shop', [
   { path: '/', page: FrontPage },
   { path: '/search', page: SearchPage },
   { path: '/items/:id', page: ItemPage },
@@ -44,7 +44,7 @@ const pages: readonly SitePage[] = [
     sections: <AddressesSection />,
   }),
   legalPage({ legalPage: (slug) => browse((options) => buyer.legalPage(slug, options)) }),
-]
+])
 
 // Long before the buyer leaves, while the server of this page is still there.
 computed(() => cart.value?.paymentProvider).subscribe(

@@ -3,7 +3,7 @@ import { Boxes, PackageCheck, ReceiptText, ShoppingBasket, Wifi, WifiOff } from 
 import type { ComponentType } from 'preact'
 import type { TillView } from '../../till/view.ts'
 import { Badge, Button, Notice } from '../kit/components.tsx'
-import { type SitePage, startSite } from '../kit/frame.tsx'
+import { pagesOf, startSite } from '../kit/frame.tsx'
 import { useAction } from '../kit/loading.tsx'
 import { counted } from '../kit/words.ts'
 import { Banner, SoundSwitch } from './alerts.tsx'
@@ -50,7 +50,7 @@ const withNotices = (Page: ComponentType<{ readonly view: TillView }>) => () => 
 
 const offers = (): number => view.value?.status.offers ?? 0
 
-const pages: readonly SitePage[] = [
+const pages = pagesOf('till', [
   { path: '/', page: withNotices(SellPage), link: { text: 'Sell', icon: ShoppingBasket } },
   {
     path: '/orders',
@@ -63,7 +63,7 @@ const pages: readonly SitePage[] = [
     page: withNotices(ReceiptsPage),
     link: { text: 'Receipts', icon: ReceiptText },
   },
-]
+])
 
 function Network() {
   const { isBusy, run } = useAction(toastTrouble)

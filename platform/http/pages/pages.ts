@@ -4,6 +4,7 @@ import { extname } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import type { Express, Request } from 'express'
 import { AppError } from '../../../common/errors.ts'
+import { type FoundPage, findPage, type SiteName } from '../../../common/site-paths.ts'
 import { assetPath } from '../../assets.ts'
 import type { Logger } from '../../observability/log.ts'
 import { createMetrics } from '../../observability/metrics.ts'
@@ -12,6 +13,7 @@ import { equalSecrets } from '../../secrets/cluster-key.ts'
 import { createHttpApp } from '../app.ts'
 import { declareMethods } from '../methods.ts'
 import { type Head, withHead } from './head.ts'
+import { jsonScript, type Markup, markup } from './markup.ts'
 
 export const cachedForEver = 'public, max-age=31536000, immutable'
 
@@ -25,9 +27,16 @@ export type Page = {
   readonly otherOrigins: readonly string[]
   /** Default: that of the site. */
   readonly head?: Head
-  /** Default: 200. */
+  /** For those who run no script. Default: a note that the page needs one. */
+  readonly body?: Markup
+  /** Default: 200, or 404 at a path that the site does not have. */
   readonly status?: number
+  /** Gets the whole HTML, when the response has all its headers. */
+  readonly onSent?: (html: string) => void
 }
+
+/** `found` is undefined at a path that the site does not have. */
+type PageFor = (request: Request, found: FoundPage | undefined) => Page | Promise<Page>
 
 type Asset = { readonly bytes: Buffer; gzipped?: Buffer }
 type Build = {
@@ -38,14 +47,14 @@ type Build = {
 
 /**
  * Call this after all other routes. A browser gets the HTML at any path that is left, and the
- * script decides what it shows there. At `sharedPaths`, so do crawlers, which ask for no type.
- * `site` names a folder of web/.
+ * script decides what it shows there. At `publicPaths`, so do crawlers, which ask for no type. A
+ * site without such paths asks them to stay away.
  */
 export function servePages(
   app: Express,
-  site: string,
-  pageFor: (request: Request) => Page | Promise<Page>,
-  sharedPaths?: RegExp,
+  site: SiteName,
+  pageFor: PageFor,
+  publicPaths: readonly string[] = [],
 ): void {
   // Read at once and kept: HTML and scripts must fit together, even if a new build replaces them.
   let kept: Build | undefined
@@ -70,17 +79,40 @@ export function servePages(
   app.get(`/${noticesFile}`, (_request, response) => {
     response.set('Cache-Control', 'no-cache').type('text').send(build().notices)
   })
-  declareMethods(app, (request) => (isPage(request, sharedPaths) ? ['GET'] : []))
-  app.use(async (request, response, next) => {
-    if (!['GET', 'HEAD'].includes(request.method) || !isPage(request, sharedPaths)) return next()
-    const { settings, otherOrigins, head, status = 200 } = await pageFor(request)
-    const json = JSON.stringify(settings).replaceAll('<', '\\u003c')
-    const element = `<script id="settings" type="application/json">${json}</script>`
-    response.set({ 'Cache-Control': 'no-cache', 'Content-Security-Policy': policy(otherOrigins) })
-    const html = head === undefined ? build().html : withHead(build().html, head)
-    response.status(status).type('html')
-    response.send(html.replace('</head>', (end) => element + end))
+  if (publicPaths.length === 0) {
+    app.get('/robots.txt', (_request, response) => {
+      response.set('Cache-Control', 'no-cache').type('text').send('User-agent: *\nDisallow: /\n')
+    })
+  }
+  const isPublic = (found: FoundPage | undefined): boolean =>
+    publicPaths.includes(found?.path ?? '')
+  declareMethods(app, (request) => {
+    const found = findPage(site, request.path)
+    return found && wantsPage(request, isPublic(found)) ? ['GET'] : []
   })
+  app.use(async (request, response, next) => {
+    if (!['GET', 'HEAD'].includes(request.method)) return next()
+    const found = findPage(site, request.path)
+    if (!wantsPage(request, isPublic(found))) return next()
+    const page = await pageFor(request, found)
+    const { otherOrigins, head, status = found ? 200 : 404 } = page
+    response.set({ 'Cache-Control': 'no-cache', 'Content-Security-Policy': policy(otherOrigins) })
+    // During an outage, that would take a page out of the index.
+    if (head?.canonical === undefined && status < 500) response.set('X-Robots-Tag', 'noindex')
+    const html = htmlOf(build().html, page)
+    response.status(status).type('html').send(html)
+    page.onSent?.(html)
+  })
+}
+
+/** The style sheet hides `.plain` while a script is on its way, and web/kit/frame.tsx removes it. */
+function htmlOf(ofSite: string, { settings, head, body }: Page): string {
+  const element = jsonScript(markup`id="settings" type="application/json"`, settings).source
+  return (head === undefined ? ofSite : withHead(ofSite, head))
+    .replace('</head>', (end) => element + end)
+    .replace(/<noscript>.*<\/noscript>/, (note) =>
+      body === undefined ? note : markup`<div class="plain">${body}</div>`.source,
+    )
 }
 
 /** For a process that serves a page besides its real work. Such a server is always ready. */
@@ -104,7 +136,7 @@ export function requireKey(request: Request, key: string, message: string): void
   throw new AppError('FORBIDDEN', { message })
 }
 
-function readBuild(site: string): Build {
+function readBuild(site: SiteName): Build {
   const read = (path: string): Buffer => readFileSync(assetPath(`dist/web/${path}`))
   const names = readdirSync(assetPath('dist/web/assets'))
   return {
@@ -115,10 +147,10 @@ function readBuild(site: string): Build {
 }
 
 /** Programs that get a path wrong must be told so. */
-function isPage(request: Request, sharedPaths: RegExp | undefined): boolean {
+function wantsPage(request: Request, isPublic: boolean): boolean {
   const { path } = request
   if (/^\/+(v1|assets)\b/i.test(path)) return false
-  if (sharedPaths?.test(path) && request.accepts('html', 'json') === 'html') return true
+  if (isPublic && request.accepts('html', 'json') === 'html') return true
   return path === '/' || request.get('Accept')?.startsWith('text/html') === true
 }
 

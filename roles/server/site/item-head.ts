@@ -12,7 +12,7 @@ import { AcceptedAge, ageSeconds } from '../older-data.ts'
 import { itemBody } from '../wire.ts'
 
 /** As in web/shop/main.tsx. */
-export const itemPagePath = /^\/items\/([^/]+)\/?$/
+const itemPagePath = /^\/items\/([^/]+)\/?$/
 
 /** The page works without its own head, so nobody waits long for that. */
 const HEAD_WAIT_MS = 1_000

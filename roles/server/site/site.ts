@@ -10,7 +10,7 @@ import { type Page, servePages } from '../../../platform/http/pages/pages.ts'
 import type { ShopConfig } from '../../config.ts'
 import type { Groups } from '../groups.ts'
 import type { Settings } from '../settings.ts'
-import { itemHead, itemPagePath } from './item-head.ts'
+import { itemHead } from './item-head.ts'
 import { serveLogo } from './logo.ts'
 import { servePictures } from './pictures.ts'
 import type { SiteSettings } from '../../api/site-settings.ts'
@@ -56,14 +56,19 @@ export function createSite(
       deskUrl: config.siteUrls.seller[0],
     }
     const head = { ...(item?.head ?? usualHead(role, brand.name)), siteName: brand.name }
-    return { settings: fields, otherOrigins: otherServers, head, status: item?.status ?? 200 }
+    return {
+      settings: fields,
+      otherOrigins: otherServers,
+      head,
+      ...(item?.status && { status: item.status }),
+    }
   }
   return {
     origins,
     serve(app) {
       servePictures(app, products)
       serveLogo(app, customers)
-      if (role === 'buyer') servePages(app, 'shop', pageFor, itemPagePath)
+      if (role === 'buyer') servePages(app, 'shop', pageFor, ['/items/:id'])
       else servePages(app, 'desk', pageFor)
     },
   }

@@ -22,8 +22,10 @@ type Props = {
   readonly sections?: ComponentChildren
 }
 
+type AccountPath = '/account' | '/account/confirm' | '/account/reset'
+
 /** The paths of the links are those of roles/server/accounts/link-tokens.ts. */
-export function accountPages(props: Props): SitePage[] {
+export function accountPages(props: Props): SitePage<AccountPath>[] {
   const { session } = props
   return [
     { path: '/account', page: () => <AccountPage {...props} /> },

@@ -9,7 +9,7 @@ import { LegalText } from './text.tsx'
 
 const pathOf = (slug: string): string => `/legal/${slug}`
 
-export function legalPage(client: Pick<MarketplaceClient, 'legalPage'>): SitePage {
+export function legalPage(client: Pick<MarketplaceClient, 'legalPage'>): SitePage<'/legal/:id'> {
   function LegalPage({ id: slug }: { readonly id: string }) {
     const loading = useLoad(slug, () => client.legalPage(slug))
     if (hasCode(loading.error, 'PAGE_NOT_FOUND') || hasCode(loading.error, 'INVALID_ARGUMENT'))
@@ -28,7 +28,7 @@ export function legalPage(client: Pick<MarketplaceClient, 'legalPage'>): SitePag
       </article>
     )
   }
-  return { path: pathOf(':id'), page: LegalPage }
+  return { path: '/legal/:id', page: LegalPage }
 }
 
 export function LegalFooter() {
