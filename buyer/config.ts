@@ -5,7 +5,7 @@ import { paymentConfig } from '../payment-soap/config.ts'
 import { stripeConfig } from '../payment-stripe/config.ts'
 import { assetPath } from '../platform/assets.ts'
 import type { ConfigReader } from '../platform/config-reader.ts'
-import { shopConfig } from '../roles/config.ts'
+import { sellerServers, shopConfig } from '../roles/config.ts'
 
 export const usualRules = assetPath('buyer/screening/usual-rules.yaml')
 /** What /readyz tells `./agora status`. */
@@ -17,6 +17,8 @@ export function buyerConfig(read: ConfigReader) {
   const fallback = '127.0.0.1:5020,127.0.0.1:5025,127.0.0.1:5030,127.0.0.1:5035'
   return {
     buyerServers: read.servers('BUYER_SERVERS', fallback),
+    /** For the front page's link to the desk. */
+    sellerServers: sellerServers(read),
     /** How many purchases one server drives at once, and how many may wait for all of them. */
     purchasesAtOnce: read.integer('PURCHASES_AT_ONCE', 32, [1, 10_000]),
     queueMax: read.integer('PURCHASE_QUEUE_MAX', 10_000, [1, 1_000_000]),

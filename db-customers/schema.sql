@@ -277,7 +277,8 @@ CREATE TABLE IF NOT EXISTS state.settings (
   sellers_need_approval boolean NOT NULL,
   logo_hash             text    COLLATE "C" NOT NULL,
   pages                 jsonb   NOT NULL,
-  sellers_need_setup    boolean
+  sellers_need_setup    boolean,
+  front_page            jsonb
 );
 
 CREATE TABLE IF NOT EXISTS state.logos (

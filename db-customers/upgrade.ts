@@ -96,6 +96,11 @@ export const migrations: readonly Migration[] = [
     // The operator can require shipping terms and legal details.
     sql: 'ALTER TABLE IF EXISTS state.settings ADD COLUMN sellers_need_setup boolean',
   },
+  {
+    to: 20,
+    // The front page is the operator's.
+    sql: 'ALTER TABLE IF EXISTS state.settings ADD COLUMN front_page jsonb',
+  },
 ]
 
 /** Only for new fields. A new command needs none: its `since` keeps it from older replicas. */

@@ -111,3 +111,8 @@ function trustedProxies(read: ConfigReader): readonly string[] {
   }
   return proxies
 }
+
+export function sellerServers(read: ConfigReader): ReturnType<ConfigReader['servers']> {
+  const fallback = '127.0.0.1:5000,127.0.0.1:5005,127.0.0.1:5010,127.0.0.1:5015'
+  return read.servers('SELLER_SERVERS', fallback)
+}

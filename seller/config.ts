@@ -1,21 +1,20 @@
 import type { ConfigReader } from '../platform/config-reader.ts'
 import { itemLimits } from '../common/listings.ts'
 import { bucketUrl } from '../db-products/config.ts'
-import { shopConfig } from '../roles/config.ts'
+import { sellerServers, shopConfig } from '../roles/config.ts'
 
 export type SellerConfig = ReturnType<typeof sellerConfig>
 
 const IN_ROWS_MIB = 200
 
 export function sellerConfig(read: ConfigReader) {
-  const fallback = '127.0.0.1:5000,127.0.0.1:5005,127.0.0.1:5010,127.0.0.1:5015'
   const { itemNameMax, keywordsMax, keywordLengthMax } = itemLimits
   // In a bucket, 2,000 items with four of the largest pictures fit.
   const picturesMiB = bucketUrl(read) === undefined ? IN_ROWS_MIB : 2_048
   const picturesMaxBytes = read.integer('PICTURES_MAX_MIB', picturesMiB, [0, 1_000_000]) * 2 ** 20
   const isChosen = read.optional('PICTURES_MAX_MIB') !== undefined
   return {
-    sellerServers: read.servers('SELLER_SERVERS', fallback),
+    sellerServers: sellerServers(read),
     ...shopConfig(read),
     /** For names and keywords that sellers give from now on. Lengths are in code points. */
     itemLimits: {

@@ -24,6 +24,12 @@ export function catalogMethods(api: ApiClient) {
     /** What has sold most lately. */
     bestsellers: async (query?: PageQuery, options?: ReadOptions): Promise<readonly ItemBody[]> =>
       (await call('GET /v1/bestsellers', { query, ...options })).items,
+    /** New listings of several shops. */
+    newArrivals: async (
+      query?: PageQuery,
+      options?: ReadOptions,
+    ): Promise<readonly FoundItemBody[]> =>
+      (await call('GET /v1/new-arrivals', { query, ...options })).items,
     /** Up to three other items that most buyers have bought with these. */
     boughtTogether: async (
       itemIds: readonly string[],

@@ -18,6 +18,7 @@ import type { BuyerOptions } from './options.ts'
 import { addBuyerOrders } from './orders.ts'
 import { addPurchaseOperations } from './purchases.ts'
 import { addReports } from './reports.ts'
+import { addNewArrivals } from './new-arrivals.ts'
 import { addSearch } from './search.ts'
 import { sellerNames } from './seller-names.ts'
 import { addVoteOperations } from './votes.ts'
@@ -28,6 +29,7 @@ export function addBuyerOperations(bare: Api, given: Omit<BuyerOptions, 'sellerN
   const catalogue = catalogueApi(api, options)
   // Routes are tried in this order, and these get most requests.
   addSearch(catalogue, options)
+  addNewArrivals(catalogue, options)
   addCatalogOperations(catalogue, options)
   addCategories(catalogue, options.settings)
   addAccountOperations(api, options, { body: buyerBody, schema: buyer })

@@ -52,7 +52,7 @@ function searchRequest(query: RouteInput<typeof operations.searchItems>['query']
   }
 }
 
-function foundItemBody(item: Item__Output): FoundItemBody {
+export function foundItemBody(item: Item__Output): FoundItemBody {
   if (!item.offered) return itemBody(item)
   const { variants, minPrice, maxPrice } = item.offered
   const offered = { variants, minPrice: moneyOf(minPrice), maxPrice: moneyOf(maxPrice) }

@@ -2,10 +2,24 @@
 
 export const DEFAULT_SHOP_NAME = 'Agora'
 
+/** What the shop's front page says above the items. `picture` is a path at any server. */
+export type FrontPage = {
+  readonly headline: string
+  readonly text: string
+  readonly picture?: string | undefined
+  /** Whether it invites people to sell. */
+  readonly sellWithUs: boolean
+}
+
+export const DEFAULT_HEADLINE = 'Good things from independent shops'
+
 /** A logo or a page is one command of the customers group, which takes 256 KiB of JSON. */
 export const settingLimits = {
   name: 40,
   categoryName: 40,
+  headline: 80,
+  frontText: 400,
+  /** Also for the picture of the front page. */
   logoBytes: 128 * 1024,
   pages: 10,
   pageTitle: 60,

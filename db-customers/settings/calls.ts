@@ -1,4 +1,4 @@
-/** The marketplace's name, colour, logo, categories and legal pages. Servers poll them. */
+/** The marketplace's name, colour, logo, front page, categories and legal pages. Servers poll them. */
 import { createHash } from 'node:crypto'
 import { z } from 'zod'
 import { AppError, type Outcome, refuse, succeed } from '../../common/errors.ts'
@@ -11,8 +11,15 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer } from '../../replication/replica/requests.ts'
 import { command, query } from '../declare.ts'
 import * as field from '../fields.ts'
-import type { Settings__Output } from '../gen/index.ts'
-import { legalPages, logos, settings, type SettingsRow, theOne } from './tables.ts'
+import type { Settings } from '../gen/index.ts'
+import {
+  legalPages,
+  logos,
+  settings,
+  type SettingsRow,
+  type StoredFrontPage,
+  theOne,
+} from './tables.ts'
 
 const defaults: SettingsRow = {
   ...theOne,
@@ -23,6 +30,14 @@ const defaults: SettingsRow = {
   logo_hash: '',
   pages: [],
   sellers_need_setup: null,
+  front_page: null,
+}
+
+const usualFrontPage: StoredFrontPage = {
+  headline: '',
+  text: '',
+  pictureHash: '',
+  hidesSellWithUs: false,
 }
 
 const categories = z
@@ -52,6 +67,14 @@ const logo = z
     type,
     base64: bytes.toString('base64'),
   }))
+
+const frontPageChange = z.object({
+  headline: field.text(0, settingLimits.headline).optional(),
+  text: field.text(0, settingLimits.frontText).optional(),
+  sellWithUs: z.boolean().optional(),
+  picture: logo.nullable(),
+  removesPicture: z.boolean(),
+})
 
 const slug = z.string().regex(slugPattern, { error: 'must be a word such as terms' })
 
@@ -110,12 +133,28 @@ export const settingsCalls = {
     shape: z.object({ logo: logo.nullable() }),
     async apply({ logo }, tables) {
       const before = await settingsIn(tables)
-      if (before.logo_hash !== '') tables.remove(logos, { hash: before.logo_hash })
-      if (logo !== null) {
-        const { hash, type, base64 } = logo
-        tables.put(logos, { hash, type, bytes: Buffer.from(base64, 'base64') })
+      const hashes = { replaced: before.logo_hash, kept: before.front_page?.pictureHash }
+      return stored({ ...before, logo_hash: putPicture(logo, hashes, tables) }, tables)
+    },
+    reply: (message) => message,
+  }),
+
+  changeFrontPage: command('changeFrontPage', {
+    since: 20,
+    callers: [],
+    shape: frontPageChange,
+    async apply({ headline, text, sellWithUs, picture, removesPicture }, tables) {
+      const before = await settingsIn(tables)
+      const page = before.front_page ?? usualFrontPage
+      const hashes = { replaced: page.pictureHash, kept: before.logo_hash }
+      const changed = {
+        headline: headline ?? page.headline,
+        text: text ?? page.text,
+        pictureHash:
+          picture || removesPicture ? putPicture(picture, hashes, tables) : page.pictureHash,
+        hidesSellWithUs: sellWithUs === undefined ? page.hidesSellWithUs : !sellWithUs,
       }
-      return stored({ ...before, logo_hash: logo?.hash ?? '' }, tables)
+      return stored({ ...before, front_page: changed }, tables)
     },
     reply: (message) => message,
   }),
@@ -182,12 +221,25 @@ export async function settingsIn(tables: TableSession): Promise<SettingsRow> {
   return (await tables.get(settings, theOne)) ?? defaults
 }
 
-function stored(row: SettingsRow, tables: TableSession): Outcome<Settings__Output> {
+/** Returns its hash, or an empty one for none. `kept`: the other picture of the settings. */
+function putPicture(
+  picture: z.output<typeof logo> | null,
+  { replaced, kept }: { readonly replaced: string; readonly kept: string | undefined },
+  tables: TableSession,
+): string {
+  if (replaced !== '' && replaced !== kept) tables.remove(logos, { hash: replaced })
+  if (picture === null) return ''
+  const { hash, type, base64 } = picture
+  tables.put(logos, { hash, type, bytes: Buffer.from(base64, 'base64') })
+  return hash
+}
+
+function stored(row: SettingsRow, tables: TableSession): Outcome<Settings> {
   tables.put(settings, row)
   return succeed(settingsMessage(row))
 }
 
-function settingsMessage(row: SettingsRow): Settings__Output {
+function settingsMessage(row: SettingsRow): Settings {
   return {
     name: row.name,
     colour: row.colour,
@@ -196,5 +248,6 @@ function settingsMessage(row: SettingsRow): Settings__Output {
     logoHash: row.logo_hash,
     pages: row.pages.map((one) => ({ ...one, text: '' })),
     ...(row.sellers_need_setup !== null && { sellersNeedSetup: row.sellers_need_setup }),
+    ...(row.front_page !== null && { frontPage: row.front_page }),
   }
 }

@@ -3,6 +3,13 @@ import { defineTable, jsonb, nullable, type RowOf } from '../../platform/postgre
 
 export const theOne = { one: true } as const
 
+export type StoredFrontPage = {
+  readonly headline: string
+  readonly text: string
+  readonly pictureHash: string
+  readonly hidesSellWithUs: boolean
+}
+
 /** Whatever is empty has its default. */
 export const settings = defineTable({
   name: 'state.settings',
@@ -18,12 +25,14 @@ export const settings = defineTable({
     pages: jsonb<readonly { readonly slug: string; readonly title: string }[]>(),
     /** Null until it is set, so that stored results stay as in older versions. */
     sellers_need_setup: nullable('boolean'),
+    /** Likewise. */
+    front_page: nullable(jsonb<StoredFrontPage>()),
   },
 })
 
 export type SettingsRow = RowOf<typeof settings>
 
-/** At most one row. */
+/** The logo and the picture of the front page. They share a row if they are the same. */
 export const logos = defineTable({
   name: 'state.logos',
   key: ['hash'],

@@ -48,6 +48,7 @@ const searchRequest = z
     minPrice: priceLimit,
     maxPrice: priceLimit,
     sellerId: integer(HOUSE_SELLER, Number.MAX_SAFE_INTEGER).optional(),
+    withoutSellers: z.array(integer(HOUSE_SELLER, Number.MAX_SAFE_INTEGER)).max(100).default([]),
     sort: z.enum(['BEST', 'NEWEST', 'OLDEST', 'PRICE_ASC', 'PRICE_DESC']).default('BEST'),
     grouped: z.boolean().default(false),
     withRanks: z.boolean().default(false),
@@ -72,8 +73,9 @@ const searchRequest = z
     const filters = { category, condition, minPrice, maxPrice, sellerId, words, ...order }
     const at = decodeCursor(request.cursor, filters, position)
     const after: Rank | undefined = at && [at[0], at[1], at[2]]
-    const { limit, withRanks, speltRight } = request
-    return { filters, after, weighing: at?.[3] ?? request.weighing, limit, withRanks, speltRight }
+    const { limit, withRanks, speltRight, withoutSellers } = request
+    const weighing = at?.[3] ?? request.weighing
+    return { filters, after, weighing, limit, withRanks, speltRight, withoutSellers }
   })
 
 export const searchCalls = {
@@ -109,14 +111,15 @@ async function searchItems(
     limit,
     withRanks,
     speltRight,
+    withoutSellers,
   }: z.output<typeof searchRequest>,
 ): Promise<SearchPage> {
   // Otherwise a queue of searches that need no SQL would keep the protocol waiting.
   await nextTurn()
-  const unmarked = unmarkedSellers(await readMarkings(source))
+  const leftOut = [...unmarkedSellers(await readMarkings(source)), ...withoutSellers]
   const filters = {
     ...requested,
-    withoutSellers: unmarked.length > 0 ? new Set(unmarked) : undefined,
+    withoutSellers: leftOut.length > 0 ? new Set(leftOut) : undefined,
   }
   const index = await follower.current()
   const { words, isGrouped } = filters

@@ -113,9 +113,10 @@ function sourcesOf({ itemNames = ['Desk Lamp', 'Linen Shade'], name, ...scene }:
     },
   }
   const brand = { name: name ?? 'Lamp Market', ...(scene.colour && { colour: scene.colour }) }
+  const front = { headline: '', text: '', sellWithUs: false }
   return {
     groups: groups as unknown as Sources['groups'],
-    settings: { current: async () => ({ ...brand, pages: [], categoryNames: {} }) },
+    settings: { current: async () => ({ ...brand, pages: [], categoryNames: {}, front }) },
     sellerName: async () => soldBy || (name ?? 'Sam’s Lights'),
     config: { clusterSecret: secret, currency: 'USD', currencyDecimals: 2 },
     origins: { buyer: 'https://shop.example', seller: 'https://desk.example' },

@@ -223,6 +223,11 @@ function marketplaceMethods(api: ApiClient) {
     setLogo: (base64: string, options?: WriteOptions): Settings =>
       call('PUT /v1/settings/logo', { body: { base64: stripBase64(base64) }, ...options }),
     removeLogo: (options?: WriteOptions): Settings => call('DELETE /v1/settings/logo', options),
+    /** Changes only what is given. */
+    changeFrontPage(given: requests.FrontPageRequest, options?: WriteOptions): Settings {
+      const body = { ...given, picture: given.picture && stripBase64(given.picture) }
+      return call('PATCH /v1/settings/front', { body, ...options })
+    },
     getLegalPage: (slug: string): Promise<marketplace.LegalPageBody> =>
       call('GET /v1/settings/pages/{slug}', { params: { slug } }),
     setLegalPage: (

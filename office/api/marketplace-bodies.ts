@@ -73,6 +73,12 @@ export const settings = z
     categories: z.array(category).meta({ description: 'Until they are set: CATEGORY_NAMES.' }),
     sellersNeedApproval: z.boolean(),
     sellersNeedSetup: z.boolean(),
+    front: z.object({
+      headline: z.string(),
+      text: z.string(),
+      picture: z.string().optional().meta({ description: 'A path, like that of the logo.' }),
+      sellWithUs: z.boolean(),
+    }),
     pages: z.array(z.object({ slug: z.string(), title: z.string() })),
   })
   .meta({ id: 'Settings' })

@@ -181,6 +181,17 @@ export const logo = z.strictObject({
   }),
 })
 
+export const frontPage = z.strictObject({
+  headline: formText([0, settingLimits.headline], 'Made in Riverside')
+    .optional()
+    .meta({ description: 'Empty: the default.' }),
+  text: formText([0, settingLimits.frontText], 'Forty shops, one checkout.').optional(),
+  picture: logo.shape.base64
+    .optional()
+    .meta({ description: 'In Base64, with the limits of the logo. Empty: none.' }),
+  sellWithUs: flag.optional().meta({ description: 'Whether it links to the desk.' }),
+})
+
 export const legalPageKey = z.strictObject({
   slug: z.string(field.notText).regex(slugPattern, {
     error: 'must be up to 32 small letters, digits and dashes, such as terms',
@@ -250,6 +261,7 @@ export type HidingRequest = z.input<typeof hiding>
 export type UnhidingRequest = z.input<typeof unhiding>
 export type ReviewRequest = z.input<typeof review>
 export type RefundRequest = z.input<typeof refund>
+export type FrontPageRequest = z.input<typeof frontPage>
 export type SettingsRequest = z.input<typeof settings>
 export type LegalPageRequest = z.input<typeof legalPage>
 

@@ -17,7 +17,7 @@ import { createRequestLog } from '../../platform/observability/request-log.ts'
 import { groupsReadiness } from '../../roles/server/readiness.ts'
 import { BANK_FILE_MAX_BYTES } from '../api/money/words.ts'
 import { enterBankFile } from '../api/operations/lock.ts'
-import { setLegalPage, setLogo } from '../api/operations/settings.ts'
+import { changeFrontPage, setLegalPage, setLogo } from '../api/operations/settings.ts'
 import type { OfficeConfig } from '../config.ts'
 import { commandLineCall, type Office, type OfficeCall, openOffice } from '../work/office.ts'
 import { syncSetupRule } from '../work/setup-rule.ts'
@@ -106,7 +106,7 @@ const PAGES_PATH = setLegalPage.path.replace('{slug}', '')
 
 /** Base64 makes a file a third longer. A client that escapes all but ASCII triples a page. */
 function bodyLimitBytesAt(path: string): number | undefined {
-  if (path === setLogo.path) return 2 * settingLimits.logoBytes
+  if (path === setLogo.path || path === changeFrontPage.path) return 2 * settingLimits.logoBytes
   if (path === enterBankFile.path) return 1.5 * BANK_FILE_MAX_BYTES
   return path.startsWith(PAGES_PATH) ? 4 * settingLimits.pageBytes : undefined
 }

@@ -8,6 +8,7 @@ export function addSettingsRoutes(route: Routes): void {
   route(operations.changeSettings, (call, input) => work.changeSettings(call, input.body))
   route(operations.setLogo, (call, input) => work.setLogo(call, input.body.base64))
   route(operations.removeLogo, work.removeLogo)
+  route(operations.changeFrontPage, (call, input) => work.changeFrontPage(call, input.body))
   route(operations.getLegalPage, (call, { params }) => work.getLegalPage(call, params.slug))
   route(operations.setLegalPage, (call, input) =>
     work.setLegalPage(call, input.params.slug, input.body),

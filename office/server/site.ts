@@ -30,7 +30,7 @@ export function serveSite(app: Express, office: Office): void {
     config,
   )
   servePages(app, 'office', async (request): Promise<Page> => {
-    const [{ categoryNames, ...brand }, hasOperators] = await Promise.all([
+    const [{ categoryNames, front: _, ...brand }, hasOperators] = await Promise.all([
       current.current(READ_TIMEOUT_MS),
       mayHaveOperators(office),
     ])

@@ -1,10 +1,10 @@
-/** The marketplace's name, colour, logo, categories and legal pages. */
+/** The marketplace's name, colour, logo, front page, categories and legal pages. */
 import { AppError } from '../../common/errors.ts'
 import { DEFAULT_SHOP_NAME, settingLimits } from '../../common/office/settings.ts'
 import type { Settings__Output } from '../../db-customers/api.ts'
 import { invalid } from '../../platform/http/route.ts'
 import type { WriteContext } from '../../roles/server/groups.ts'
-import { logoPath } from '../../roles/server/settings.ts'
+import { frontPageOf, logoPath } from '../../roles/server/settings.ts'
 import { given } from '../../roles/server/wire.ts'
 import { readPicture } from '../../seller/pictures/read.ts'
 import type { LegalPageBody, SettingsBody } from '../api/marketplace-bodies.ts'
@@ -25,6 +25,7 @@ function settingsBody({ office }: OfficeCall, settings: Settings__Output): Setti
     categories: categories.length > 0 ? categories : configured,
     sellersNeedApproval,
     sellersNeedSetup: settings.sellersNeedSetup ?? false,
+    front: frontPageOf(settings.frontPage),
     pages: pages.map(({ slug, title }) => ({ slug, title })),
   }
 }
@@ -100,14 +101,14 @@ const logoRule =
   'and 4096 by 4096 pixels'
 
 /** No SVG: mail programs do not show it, and a real logo is more than the shapes that are safe. */
-function readLogo(base64: string): ReturnType<typeof readPicture> {
+function readLogo(base64: string, path = 'logo'): ReturnType<typeof readPicture> {
   try {
     const logo = readPicture(base64)
     if (logo.type !== 'image/svg+xml' && logo.bytes.length <= settingLimits.logoBytes) return logo
   } catch (error) {
     if (!(error instanceof AppError)) throw error
   }
-  throw invalid([{ path: 'logo', message: logoRule }])
+  throw invalid([{ path, message: logoRule }])
 }
 
 export async function setLogo(call: OfficeCall, base64: string): Promise<SettingsBody> {
@@ -120,6 +121,32 @@ export async function setLogo(call: OfficeCall, base64: string): Promise<Setting
 export function removeLogo(call: OfficeCall): Promise<SettingsBody> {
   return change(call, { action: 'remove logo', subject: 'settings' }, (context) =>
     call.office.customers.setLogo({ context }, call.withDeadline()),
+  )
+}
+
+/** Changes only what is given. */
+export async function changeFrontPage(
+  call: OfficeCall,
+  request: requests.FrontPageRequest,
+): Promise<SettingsBody> {
+  const { headline, text, picture, sellWithUs } = checked(requests.frontPage, request)
+  const changes = [
+    headline !== undefined && `headline: ${headline || 'the default'}`,
+    text !== undefined && `text: ${text || 'none'}`,
+    picture !== undefined && `picture: ${picture ? 'new' : 'none'}`,
+    sellWithUs !== undefined && `sell with us: ${sellWithUs ? 'yes' : 'no'}`,
+  ].filter(Boolean)
+  if (changes.length === 0) {
+    throw new AppError('INVALID_ARGUMENT', { message: 'Name at least one thing to change' })
+  }
+  const fields = {
+    ...given({ headline, text, sellWithUs }),
+    picture: picture ? readLogo(picture, 'picture') : null,
+    removesPicture: picture === '',
+  }
+  const entry = { action: 'change front page', subject: 'settings', note: changes.join('; ') }
+  return await change(call, entry, (context) =>
+    call.office.customers.changeFrontPage({ context, ...fields }, call.withDeadline()),
   )
 }
 

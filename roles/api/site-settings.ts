@@ -1,6 +1,7 @@
 /** What a server tells its pages. It is part of their HTML. */
 import type { ItemLimits } from '../../common/listings.ts'
 import type { Currency } from '../../common/money.ts'
+import type { FrontPage } from '../../common/office/settings.ts'
 import type { MarketplaceBody } from './marketplace-bodies.ts'
 
 export type SiteSettings = Currency & {
@@ -12,7 +13,9 @@ export type SiteSettings = Currency & {
   readonly categoryNames: Readonly<Record<number, string>>
   /** Only for buyers: the name by which partners know this marketplace, if it has one. */
   readonly marketplaceName?: string | undefined
-  /** Only if the marketplace has a public address for it, and so is no demo. */
+  /** Only for buyers. */
+  readonly front?: FrontPage
+  /** Behind a proxy, only if DESK_URLS names it. */
   readonly deskUrl?: string | undefined
   /** While some of several are down, the items of the others can be bought. */
   readonly productGroupCount?: number

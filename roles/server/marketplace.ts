@@ -15,7 +15,7 @@ export function addMarketplace(
 ): void {
   api.operation(operations.showMarketplace, async ({ deadline }) => {
     const reading = deadline.older ? settings.read(deadline) : settings.current()
-    const { categoryNames: _, ...body } = await reading
+    const { categoryNames: _, front: __, ...body } = await reading
     return { body }
   })
   api.operation(operations.showLegalPage, async ({ params, deadline }) => {

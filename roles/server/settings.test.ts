@@ -5,7 +5,8 @@ import type { Customers } from './groups.ts'
 import { createSettings } from './settings.ts'
 
 const categoryNames = { 0: 'Other', 1: 'Books' }
-const defaults = { name: 'Agora', pages: [], categoryNames }
+const front = { headline: 'Good things from independent shops', text: '', sellWithUs: true }
+const defaults = { name: 'Agora', pages: [], categoryNames, front }
 const unset: Settings__Output = {
   name: '',
   colour: '',
@@ -13,6 +14,7 @@ const unset: Settings__Output = {
   categories: [],
   pages: [],
   sellersNeedApproval: false,
+  frontPage: null,
 }
 
 function cache() {
@@ -44,6 +46,7 @@ it('the operator’s categories replace those of the configuration', async () =>
     name: 'Souk',
     colour: '#0b6e4f',
     logo: '/logos/ab',
+    front,
     categoryNames: { 0: 'Other', 9: 'Spices' },
     pages: [{ slug: 'terms', title: 'Terms' }],
   })

@@ -6,7 +6,11 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { type Deadline, unlessOutage, unlessUpgrading } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { DEFAULT_CATEGORY } from '../../common/listings.ts'
-import { DEFAULT_SHOP_NAME } from '../../common/office/settings.ts'
+import {
+  DEFAULT_HEADLINE,
+  DEFAULT_SHOP_NAME,
+  type FrontPage,
+} from '../../common/office/settings.ts'
 import type { Settings__Output } from '../../db-customers/api.ts'
 import type { MarketplaceBody } from '../api/marketplace-bodies.ts'
 import type { ShopConfig } from '../config.ts'
@@ -17,6 +21,7 @@ import { AcceptedAge } from './older-data.ts'
 export type CurrentSettings = MarketplaceBody & {
   /** By number. A category may have none. */
   readonly categoryNames: Readonly<Record<number, string>>
+  readonly front: FrontPage
 }
 
 export type Settings = {
@@ -53,6 +58,7 @@ export function createSettings(
     name: DEFAULT_SHOP_NAME,
     pages: [],
     categoryNames: config.categoryNames,
+    front: frontPageOf(null),
   }
   let hasAnswered = false
   let keptUntilMs = Number.NEGATIVE_INFINITY
@@ -95,8 +101,17 @@ export function createSettings(
   }
 }
 
+export function frontPageOf(page: Settings__Output['frontPage']): FrontPage {
+  return {
+    headline: page?.headline || DEFAULT_HEADLINE,
+    text: page?.text ?? '',
+    ...(page?.pictureHash && { picture: logoPath(page.pictureHash) }),
+    sellWithUs: !page?.hidesSellWithUs,
+  }
+}
+
 function withDefaults(
-  { name, colour, logoHash, pages, categories }: Settings__Output,
+  { name, colour, logoHash, pages, categories, frontPage }: Settings__Output,
   config: Pick<ShopConfig, 'categoryNames'>,
 ): CurrentSettings {
   const named = Object.fromEntries(categories.map(({ id, name }) => [id, name]))
@@ -107,5 +122,6 @@ function withDefaults(
     pages: pages.map(({ slug, title }) => ({ slug, title })),
     categoryNames:
       categories.length === 0 ? config.categoryNames : { [DEFAULT_CATEGORY]: 'Other', ...named },
+    front: frontPageOf(frontPage),
   }
 }

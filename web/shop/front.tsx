@@ -1,4 +1,4 @@
-/** The front page: the categories, what sells, and what is new. */
+/** The front page: the operator's welcome, the categories, best sellers and new arrivals. */
 import { Store } from 'lucide-preact'
 import { DEFAULT_CATEGORY } from '../../common/listings.ts'
 import { Empty } from '../kit/components.tsx'
@@ -10,6 +10,7 @@ import { symbolFor } from '../kit/symbols.ts'
 import { buyer } from './buyer.ts'
 import { browse, useCatalog } from './catalog.ts'
 import { asListings, Shelf, Tiles } from './items.tsx'
+import './front.css'
 
 export function FrontPage() {
   useTitle('Shop')
@@ -19,41 +20,27 @@ export function FrontPage() {
       browse((options) => buyer.bestsellers({ limit: 30 }, options)).then((items) =>
         asListings(items, 6),
       ),
-      browse((options) => buyer.search({ variants: 'grouped', limit: 18 }, options)),
+      browse((options) => buyer.newArrivals({ limit: 18 }, options)),
     ]),
   )
   return (
     <>
-      <div class="welcome stack">
-        <h1>Good things, from many sellers.</h1>
-        <p class="muted">
-          Look around. You need an account only when you put something into your cart.
-        </p>
-        <Categories />
-      </div>
+      <Welcome />
+      <Categories />
       <Loaded from={shelves}>
-        {([bestsellers, { items: newest }]) =>
+        {([bestsellers, newest]) =>
           newest.length === 0 ? (
             <Empty icon={Store} title="Nothing is for sale yet">
-              {settings.deskUrl ? (
-                <p>
-                  Sellers put their items up at <a href={settings.deskUrl}>the seller’s desk</a>.
-                </p>
-              ) : (
-                <p>
-                  Sellers put their items up at the seller’s desk. If you run this marketplace,{' '}
-                  <code>./agora seed</code> adds demo items.
-                </p>
-              )}
+              <p>The first shops are opening soon.</p>
             </Empty>
           ) : (
             <>
               {bestsellers.length > 0 && (
-                <Shelf title="What sells">
+                <Shelf title="Best sellers">
                   <Tiles items={bestsellers} />
                 </Shelf>
               )}
-              <Shelf title="What is new" more="/search">
+              <Shelf title="New arrivals" more="/search">
                 <Tiles items={newest} />
               </Shelf>
             </>
@@ -61,6 +48,30 @@ export function FrontPage() {
         }
       </Loaded>
     </>
+  )
+}
+
+function Welcome() {
+  const { front, deskUrl } = settings
+  if (front === undefined) return null
+  return (
+    <section class="welcome">
+      <div class="stack">
+        <h1 dir="auto">{front.headline}</h1>
+        {front.text && <p dir="auto">{front.text}</p>}
+        <div class="row">
+          <a class="button primary" href="/shops">
+            Browse shops
+          </a>
+          {front.sellWithUs && deskUrl && (
+            <a class="button" href={deskUrl}>
+              Sell with us
+            </a>
+          )}
+        </div>
+      </div>
+      {front.picture && <img src={front.picture} alt="" fetchpriority="high" />}
+    </section>
   )
 }
 

@@ -78,6 +78,20 @@ export const listBestsellers = defineOperation({
   replies: ranking,
 })
 
+export const listNewArrivals = defineOperation({
+  method: 'get',
+  path: '/v1/new-arrivals',
+  id: 'listNewArrivals',
+  tag: 'Items',
+  summary: 'List new listings. The shops take turns, and none has more than a third of the places',
+  description: 'If only one shop sells anything, it has all places.',
+  session: 'optional',
+  query: z.strictObject({ limit: field.page.limit }),
+  replies: {
+    200: { description: 'The listings', schema: z.object({ items: z.array(foundItem) }) },
+  },
+})
+
 const wrongCount = { error: 'must be given 1 to 100 times' }
 
 const itemIds = z

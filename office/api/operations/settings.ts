@@ -1,4 +1,4 @@
-/** The office's operations for the settings, the logo and the legal pages. */
+/** The office's operations for the settings, the logo, the front page and the legal pages. */
 import * as body from '../marketplace-bodies.ts'
 import * as requests from '../requests.ts'
 import { operationsOf } from './define.ts'
@@ -38,6 +38,15 @@ export const removeLogo = define({
   method: 'delete',
   id: 'removeLogo',
   summary: 'Remove the logo',
+})
+
+export const changeFrontPage = define({
+  ...ofSettings,
+  path: '/v1/settings/front',
+  method: 'patch',
+  id: 'changeFrontPage',
+  summary: 'Change what the front page of the shop says above the items',
+  body: requests.frontPage,
 })
 
 const page = {

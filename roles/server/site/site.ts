@@ -15,7 +15,9 @@ import { serveLogo } from './logo.ts'
 import { servePictures } from './pictures.ts'
 import type { SiteSettings } from '../../api/site-settings.ts'
 
-export type SiteConfig = Pick<SiteSettings, 'itemLimits' | 'marketplaceName'>
+export type SiteConfig = Pick<SiteSettings, 'itemLimits' | 'marketplaceName'> & {
+  readonly sellerServers?: readonly HostPort[]
+}
 
 export type Site = {
   /** A page of one of these may call any server of the role. */
@@ -37,7 +39,7 @@ export function createSite(
   const addressLists = [config.siteUrls[role], ...originLists(config, servers)]
   const origins = addressLists.flat()
   const pageFor = async (request: Request): Promise<Page> => {
-    const [{ categoryNames, ...brand }, item] = await Promise.all([
+    const [{ categoryNames, front, ...brand }, item] = await Promise.all([
       settings.current(),
       role === 'buyer'
         ? itemHead(request, originOf(request, origins), products, currencyDecimals)
@@ -53,7 +55,8 @@ export function createSite(
       itemLimits,
       marketplaceName,
       productGroupCount: config.productGroups.length,
-      deskUrl: config.siteUrls.seller[0],
+      ...(role === 'buyer' && { front }),
+      deskUrl: deskUrlFor(request.get('Host') ?? '', servers, config),
     }
     const head = { ...(item?.head ?? usualHead(role, brand.name)), siteName: brand.name }
     return {
@@ -85,6 +88,19 @@ export function originLists(
 ): string[][] {
   const own = servers.map((address) => originAt(config, address))
   return [own, own.map((origin) => origin.replace('//127.0.0.1:', '//localhost:'))]
+}
+
+/** The address of a seller server is of use only to a browser that has come by that of a server. */
+function deskUrlFor(
+  host: string,
+  servers: readonly HostPort[],
+  config: ShopConfig & SiteConfig,
+): string | undefined {
+  const [first] = config.sellerServers ?? []
+  const isDirect = originLists(config, servers)
+    .flat()
+    .some((origin) => new URL(origin).host === host.toLowerCase())
+  return config.siteUrls.seller[0] ?? (isDirect && first ? originAt(config, first) : undefined)
 }
 
 function usualHead(role: 'seller' | 'buyer', name: string): Head {

@@ -44,6 +44,7 @@ const bodies = {
   '/tier': { tier: 'premium' },
   '/review': { approve: true },
   '/settings': { name: 'Mine' },
+  '/front': { headline: 'Mine' },
   '/logo': { base64: png('logo') },
   '/{slug}': { title: 'Terms', text: 'None.' },
   '/operators': { username: 'mallory', password },

@@ -1,6 +1,6 @@
 /** The marketplace's settings and its partners, through the office. */
 import { expect, it, onTestFinished } from 'vitest'
-import { settingLimits } from '../../../common/office/settings.ts'
+import { DEFAULT_HEADLINE, settingLimits } from '../../../common/office/settings.ts'
 import { formatPartner } from '../../../consortium/config.ts'
 import { identityOf } from '../../../consortium/signatures.ts'
 import { goodCard, lamp, usd } from '../../../demo/people.ts'
@@ -36,6 +36,7 @@ export function settingsRules(market: () => OfficeMarket): void {
       categories,
       sellersNeedApproval: false,
       sellersNeedSetup: false,
+      front: { headline: DEFAULT_HEADLINE, text: '', sellWithUs: true },
     })
     for (const client of [await newBuyer(report), await newSeller(report)]) {
       await eventually(async () => expect(await client.marketplace()).toEqual(brand))
@@ -48,6 +49,43 @@ export function settingsRules(market: () => OfficeMarket): void {
     const usual = await first.changeSettings({ name: '', colour: '', categories: [] })
     expect(usual).toMatchObject({ name: 'Agora', colour: null, logo: null })
     expect(usual.categories).toContainEqual({ id: 1, name: 'Books' })
+  })
+
+  it('the front page changes part by part, and keeps a picture that was the logo, too [X8]', async () => {
+    const { first, second, report } = market()
+    const base64 = png('both', settingLimits.logoBytes)
+    const { logo: picture } = await first.setLogo(base64)
+    const statusOfPicture = async () =>
+      (await send({ method: 'GET', url: `${report.buyers[0]}${picture}` })).status
+    await first.changeFrontPage({ headline: ' Made <here> ', picture: base64 })
+    await first.removeLogo()
+    const { front } = await second.changeFrontPage({ text: 'Forty\nshops.', sellWithUs: false })
+    expect(front).toEqual({
+      headline: 'Made <here>',
+      text: 'Forty shops.',
+      picture,
+      sellWithUs: false,
+    })
+    expect(await statusOfPicture()).toBe(200)
+    await expect(first.changeFrontPage({})).rejects.toThrow('at least one')
+    await expect(first.changeFrontPage({ picture: btoa('text') })).rejects.toThrow('must be JPEG')
+    const usual = { headline: '', text: '', picture: '', sellWithUs: true }
+    expect((await first.changeFrontPage(usual)).front).toEqual({
+      headline: DEFAULT_HEADLINE,
+      text: '',
+      sellWithUs: true,
+    })
+    await eventually(async () => expect(await statusOfPicture()).toBe(404))
+  })
+
+  it('a large import leaves the other shops their places among the new arrivals', async () => {
+    const { report } = market()
+    const [small, large] = [await newSeller(report), await newSeller(report)]
+    const { item } = await small.createItem(lamp)
+    for (let count = 0; count < 4; count += 1) await large.createItem(lamp)
+    const items = await (await newBuyer(report)).newArrivals({ limit: 3 })
+    expect(items[0]?.sellerId).toBe((await large.me()).id)
+    expect(items[1]?.id).toBe(item.id)
   })
 
   it('what is refused says why, and leaves no entry in the record [X9]', async () => {

@@ -93,7 +93,7 @@ export function browsingTests(visit: () => Visit): void {
 
   it('shows no note while a call is slow, but no server knows of an outage', async () => {
     const page = await openShop('/')
-    await see(page, 'What is new')
+    await see(page, 'New arrivals')
     const asked = () => page.waitForResponse('**/v1/outages')
     await page.route('**/v1/items?*', async (route) => {
       await asked().then(asked)

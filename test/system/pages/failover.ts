@@ -41,7 +41,7 @@ export function failoverTests(visit: () => Visit): void {
     const page = await windows.open(
       cluster.report.buyers[1]?.replace('127.0.0.1', 'localhost') ?? '',
     )
-    await see(page, 'What is new')
+    await see(page, 'New arrivals')
     await without('buyer-1', 'pause', async () => {
       await page.getByRole('searchbox').fill('compass')
       await follow(page, 'Brass Compass, good')

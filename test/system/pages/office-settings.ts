@@ -75,6 +75,39 @@ export function settingsTests(visit: () => Visit, mailbox: () => Mailbox): void 
     expect(categories.at(-1)?.name).toBe('Saplings')
   })
 
+  it('writes the front page, which invites sellers until that is turned off [X8]', async () => {
+    const { cluster, windows } = visit()
+    const office = await officeClient(visit())
+    onTestFinished(async () => {
+      await office.changeFrontPage({ headline: '', text: '', picture: '', sellWithUs: true })
+    })
+    const shop = await windows.open(cluster.report.buyers[0] ?? '')
+    const invitation = shop.getByRole('link', { name: 'Sell with us' })
+    expect(await invitation.getAttribute('href')).toBe(cluster.report.sellers[0])
+
+    const page = await openOffice(visit(), '/settings')
+    await follow(page, 'Front page')
+    const buffer = Buffer.from(await page.evaluate<string>(largeLogo), 'base64')
+    const file = { name: 'market.png', mimeType: 'image/png', buffer }
+    await page.getByLabel('File of the picture').setInputFiles(file)
+    await see(page, 'The picture is saved.')
+    await page.getByLabel('Headline').fill('Made in <b>Riverside</b>')
+    await page.getByLabel('Text', { exact: true }).fill('Forty shops, one checkout.')
+    await page.getByLabel('Sell with us').uncheck()
+    await press(page, 'Save')
+    await see(page, 'The front page is saved.')
+    await look(page, 'office-front-page')
+
+    await expect
+      .poll(async () => (await fetch(shop.url())).text())
+      .toContain('Forty shops, one checkout.')
+    await shop.reload()
+    await shop.locator('.welcome img').waitFor()
+    expect(await shop.locator('.welcome h1').textContent()).toBe('Made in <b>Riverside</b>')
+    expect(await invitation.count()).toBe(0)
+    await look(shop, 'shop-front-welcome')
+  })
+
   it('requires shipping terms and legal details, and the desk says what is missing [X6]', async () => {
     const { cluster, windows } = visit()
     const username = newUsername()

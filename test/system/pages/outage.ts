@@ -57,7 +57,7 @@ export function outageTests(visit: () => Visit): void {
     const paying = await atCheckout(visit(), shoeId)
     await paying.getByLabel('Name on the card').fill('Typed Before')
     const page = await openShop('/')
-    await see(page, 'What is new')
+    await see(page, 'New arrivals')
     const sellerName = newUsername()
     await newSeller(cluster.report, sellerName)
     const desk = await windows.open(`${cluster.report.sellers[0]}/shipping`)
@@ -70,7 +70,7 @@ export function outageTests(visit: () => Visit): void {
       await see(page, 'You can add this as soon as the pause is over.')
       await look(page, 'shop-paused-item')
       await page.goto(cluster.report.buyers[0] ?? '')
-      await see(page, 'What is new')
+      await see(page, 'New arrivals')
       await note(page).waitFor()
       await look(page, 'shop-paused-front')
 

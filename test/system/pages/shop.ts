@@ -140,7 +140,7 @@ export function shopTests(visit: () => Visit): void {
       if (id === short) await look(page, 'shop-item-long-name')
     }
     await follow(page, 'Agora')
-    await reloadUntil(page, () => page.getByText('What sells').isVisible())
+    await reloadUntil(page, () => page.getByText('Best sellers').isVisible())
     await look(page, 'shop-front')
     await seller.changePrice(risen, usd(1_200))
     await seller.changeUnits(short, -2)

@@ -7,6 +7,7 @@ import { adopt, office } from '../office.ts'
 import { Tabbed } from '../parts/layout.tsx'
 import { useView } from '../views.ts'
 import { Categories } from './categories.tsx'
+import { Front } from './front.tsx'
 import { General } from './general.tsx'
 import { LegalPages } from './legal.tsx'
 import { Operators } from './operators.tsx'
@@ -23,6 +24,7 @@ export function SettingsPage() {
   )
   const tabs = [
     { name: 'general', text: 'General', content: loaded(General) },
+    { name: 'front', text: 'Front page', content: loaded(Front) },
     { name: 'categories', text: 'Categories', content: loaded(Categories) },
     { name: 'legal', text: 'Legal pages', content: loaded(LegalPages) },
     { name: 'receipts', text: 'Receipts', content: <Receipts /> },

@@ -36,7 +36,7 @@ export const officeStory = story({
     ...['addOperator', 'setOperatorPassword', 'removeOperator', 'recordFailedOperatorLogin'],
     ...['createOperatorSession', 'endOperatorSession', 'setStanding', 'noteStandingTold'],
     ...['addOperatorTotp', 'useOperatorCode', 'removeOperatorTotp'],
-    ...['reportItem', 'closeItemReports', 'requireSetup'],
+    ...['reportItem', 'closeItemReports', 'requireSetup', 'changeFrontPage'],
   ] as const,
   async run(group) {
     const names = times(CATEGORY_MAX + 1, (n) => ({
@@ -51,6 +51,11 @@ export const officeStory = story({
     await group.check('small', 'requireSetup', { isRequired: true })
     const logo = { type: 'image/png', bytes: bytes(settingLimits.logoBytes) }
     await group.check('small', 'setLogo', { logo })
+    await group.check('small', 'changeFrontPage', {
+      headline: text(settingLimits.headline),
+      text: text(settingLimits.frontText),
+      picture: { ...logo, bytes: bytes(settingLimits.logoBytes) },
+    })
     const { page } = newPage(settingLimits.pageBytes)
     await group.check('small', 'setLegalPage', { page })
     await group.check('small', 'removeLegalPage', page)

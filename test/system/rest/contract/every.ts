@@ -60,6 +60,7 @@ export function everyOperationContract(market: () => Market): void {
     const open = [
       'searchItems',
       'listBestsellers',
+      'listNewArrivals',
       'listBoughtTogether',
       'showItem',
       'showSellerRating',

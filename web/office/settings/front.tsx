@@ -1,0 +1,122 @@
+/** What the front page of the shop says above the items. */
+import { ImageUp, Trash2 } from 'lucide-preact'
+import { useRef, useState } from 'preact/hooks'
+import { DEFAULT_HEADLINE, settingLimits } from '../../../common/office/settings.ts'
+import type { SettingsBody } from '../../../office/api/marketplace-bodies.ts'
+import { Button, Field, Form, TextArea } from '../../kit/components.tsx'
+import { toast } from '../../kit/frame.tsx'
+import { useAction } from '../../kit/loading.tsx'
+import { shrink } from '../../kit/shrink.ts'
+import { fieldProblem } from '../../kit/words.ts'
+import { office } from '../office.ts'
+import { Problem, useWork } from '../parts/action.tsx'
+import { Card } from '../parts/layout.tsx'
+import { act } from '../views.ts'
+
+type Props = { readonly settings: SettingsBody }
+
+/** Twice as wide as the shop shows it. */
+const pictureShape = {
+  sideMaxPixels: 1_200,
+  maxBytes: settingLimits.logoBytes,
+  type: 'image/jpeg',
+} as const
+
+export function Front({ settings }: Props) {
+  return (
+    <div class="halves">
+      <Words settings={settings} />
+      <FrontPicture settings={settings} />
+    </div>
+  )
+}
+
+function Words({ settings: { front } }: Props) {
+  const [headline, setHeadline] = useState(front.headline)
+  const [text, setText] = useState(front.text)
+  const [sellWithUs, setSellWithUs] = useState(front.sellWithUs)
+  const { isBusy, error, submit } = useWork(async () => {
+    await office.changeFrontPage({ headline, text, sellWithUs })
+    return 'The front page is saved.'
+  })
+  return (
+    <Card title="Welcome">
+      <Form onSubmit={submit}>
+        <Field
+          label="Headline"
+          dir="auto"
+          maxLength={settingLimits.headline}
+          placeholder={DEFAULT_HEADLINE}
+          value={headline}
+          problem={fieldProblem(error, 'headline')}
+          onInput={(event) => setHeadline(event.currentTarget.value)}
+        />
+        <TextArea
+          label="Text"
+          dir="auto"
+          rows={4}
+          maxLength={settingLimits.frontText}
+          value={text}
+          hint="One paragraph below the headline. Search engines show it, too."
+          problem={fieldProblem(error, 'text')}
+          onInput={(event) => setText(event.currentTarget.value)}
+        />
+        <label class="tick">
+          <input
+            type="checkbox"
+            checked={sellWithUs}
+            onChange={(event) => setSellWithUs(event.currentTarget.checked)}
+          />{' '}
+          Show “Sell with us”, which leads to the seller’s desk
+        </label>
+        <Problem error={error} fields={['headline', 'text']} />
+        <div class="row">
+          <Button type="submit" look="primary" isBusy={isBusy}>
+            Save
+          </Button>
+        </div>
+      </Form>
+    </Card>
+  )
+}
+
+function FrontPicture({ settings: { front } }: Props) {
+  const input = useRef<HTMLInputElement>(null)
+  const { isBusy, error, run } = useAction()
+  const change = (file: File | null) =>
+    run(async () => {
+      const picture = file ? await shrink(file, pictureShape) : ''
+      await act(() => office.changeFrontPage({ picture }))
+      toast(file ? 'The picture is saved.' : 'The picture is removed.')
+    })
+  const pick = (field: HTMLInputElement): void => {
+    const file = field.files?.[0]
+    field.value = ''
+    if (file !== undefined) void change(file)
+  }
+  return (
+    <Card title="Picture">
+      {front.picture && <img class="front-picture" src={front.picture} alt="The front page’s" />}
+      <p class="muted">It stands beside the headline. A wide photo looks best.</p>
+      <input
+        ref={input}
+        type="file"
+        accept="image/*"
+        aria-label="File of the picture"
+        hidden
+        onChange={(event) => pick(event.currentTarget)}
+      />
+      <Problem error={error} />
+      <div class="row">
+        <Button icon={ImageUp} isBusy={isBusy} onClick={() => input.current?.click()}>
+          Choose a picture
+        </Button>
+        {front.picture && (
+          <Button look="quiet" icon={Trash2} onClick={() => change(null)}>
+            Remove the picture
+          </Button>
+        )}
+      </div>
+    </Card>
+  )
+}
