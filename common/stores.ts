@@ -22,19 +22,22 @@ export const storeLimits = {
 export type Units = { readonly itemId: string; readonly quantity: number }
 
 export const reportKinds = [
+  // The till has a new disk, or has noticed that it is out of step.
   'start',
   'sale',
   'count',
+  // The till will not sell the units that the seller has recalled.
   'give-back',
   'accept',
   'refuse',
+  // An order has lost units to a sale or a count and must move on, or its buyer may cancel it.
   'give-up',
   'hand-over',
   'void',
   'return',
 ] as const
 
-/** Something that has happened at a till. docs/using/till.md explains each kind. */
+/** Something that has happened at a till. */
 export type Report = {
   /** 1, 2, 3, … for each store. */
   readonly number: number

@@ -1,6 +1,6 @@
 /**
  * Reads a file of orders. Either each line is an order (file-units.ts), or it is a table whose
- * header names the columns. docs/using/till.md describes both.
+ * header names the columns. docs/reference/import-formats.md describes both.
  */
 import { CsvError, parse } from 'csv-parse/sync'
 import { RefusedFile, readText } from '../platform/text-file.ts'
