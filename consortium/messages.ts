@@ -1,5 +1,5 @@
 /**
- * All that marketplaces say to each other. docs/operating/consortium.md explains it. Prices are minor units.
+ * All that marketplaces say to each other. docs/reference/consortium.md explains it. Prices are minor units.
  */
 import { z } from 'zod'
 import { parsePurchaseId } from '../common/ids.ts'

@@ -1,6 +1,6 @@
 /**
  * What readers of the feed see of the customers group: accounts, purchases and refunds. Passwords,
- * sessions, carts, addresses and cards are not for them. docs/integrating/feed.md describes it.
+ * sessions, carts, addresses and cards are not for them. docs/reference/feed.md describes it.
  */
 import type { Money } from '../common/money.ts'
 import { type Postage, sumOfPostage } from '../common/orders/shipping.ts'

@@ -1,5 +1,5 @@
 /**
- * What readers of the feed see of the products group (docs/integrating/feed.md). It is
+ * What readers of the feed see of the products group (docs/reference/feed.md). It is
  * replicated state, so each kind lists its fields, and a row of an older version shows no new one.
  */
 import { itemId } from '../common/ids.ts'

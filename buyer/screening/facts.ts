@@ -1,5 +1,5 @@
 /**
- * What rules can ask about a purchase. docs/operating/screening.md explains each fact.
+ * What rules can ask about a purchase. docs/reference/screening.md explains each fact.
  *
  * The first three subjects are in the record of the purchase. The other two are looked up in the
  * products group, and only if a rule names them.

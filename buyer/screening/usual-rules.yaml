@@ -1,4 +1,4 @@
-# The rules that screen each purchase before its card is used. docs/operating/screening.md lists the facts.
+# The rules that screen each purchase before its card is used. docs/reference/screening.md lists the facts.
 #
 # To change them, copy this file and name the copy in SCREENING_RULES. To try them first:
 #   ./agora screening test my-rules.yaml

@@ -1,6 +1,40 @@
 /**
  * What Agora relies on at Stripe, as checks that go through the adapter and the SDK. The tests run
  * them against the stand-in, and `./agora stripe check` against Stripe's test mode.
+ *
+ * The sources are docs.stripe.com and the comments of SDK 23.4.0 (API 2026-12-16.endive).
+ *
+ * Documented, and checked at least in part:
+ * - An idempotency key lasts 24 hours, and repeats the first answer, also a 400 or 500. Use at the
+ *   same time gives 409, and a 429 is not kept (/error-low-level).
+ * - A session lasts from 30 minutes to 24 hours, and only an open one can be expired. Its
+ *   PaymentIntent can be cancelled only while it holds money.
+ * - Managed Payments and Adaptive Pricing may be on unless the session turns them off. Only the
+ *   person who pays can see the second.
+ * - Each change of a refund or dispute makes an event, which is listed for 30 days.
+ * - The units of each currency, and the smallest and largest amounts (/currencies).
+ * - A refund can be pending, and can fail after it has succeeded (/refunds). No more can be
+ *   refunded than is left, and nothing of a disputed charge.
+ * - A released hold is no refund, although API versions before 2025-03-31 show it as one.
+ * - Lists come newest first, in pages of up to 100. Search can lag by an hour, so it is not used.
+ *
+ * Documented, but not checked:
+ * - A request that got a 500 may still be carried out later (/error-low-level).
+ * - A 429, also for a lock timeout, has had no effect (/rate-limits).
+ * - A hold lasts 7 days, and then the payment is `canceled` (/payments/place-a-hold-on-a-payment-method).
+ * - A session has no PaymentIntent until the buyer submits a card (/upgrades#2022-08-01).
+ *
+ * Not confirmed by the documentation, but checked:
+ * - A list shows a new object at once, and a key with other parameters is refused.
+ * - The page offers cards when it is told to allow nothing else, and to hold the money.
+ * - Checkout's PaymentIntent takes new metadata after its capture.
+ * - Too small a total is refused with the code `amount_too_small`.
+ * - The permissions of a restricted key.
+ *
+ * Neither confirmed nor checked:
+ * - Stripe carries out a request at most a day after its 500.
+ * - Amounts with three decimals must end in 0 (woocommerce/woocommerce-gateway-stripe#2991 cites
+ *   this), and the list of currencies that Stripe offers.
  */
 import { randomUUID } from 'node:crypto'
 import type Stripe from 'stripe'
