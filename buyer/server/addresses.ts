@@ -63,9 +63,9 @@ async function endedPurchases(
   if (!use?.purchases) return 0
   const inUse = (what: string): AppError =>
     new AppError('ADDRESS_IN_USE', {
-      message: `${what} still needs this address. Erase it afterwards.`,
+      message: `${what} still needs this address. Delete it afterwards.`,
     })
-  if (use.openPurchaseId !== '') throw inUse(`Purchase ${use.openPurchaseId}`)
+  if (use.openPurchaseId !== '') throw inUse('An order in progress')
   const [order] = (
     await products.listBuyerOrders({ ...request, state: 'open', limit: 1 }, { deadline })
   ).orders

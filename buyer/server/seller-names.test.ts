@@ -17,5 +17,5 @@ it('a name is kept for half a minute, and no longer even if the group is down', 
   for (nowMs of [0, 29_999, 30_000, 30_001]) {
     names.push(await nameOf({ sellerId: 7 }, { atUnixMs: Date.now() + 1_000 }))
   }
-  expect(names).toEqual(['Ada', 'Ada', 'Seller 7', DELETED_NAME])
+  expect(names).toEqual(['Ada', 'Ada', 'A seller', DELETED_NAME])
 })

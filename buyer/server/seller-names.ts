@@ -39,6 +39,6 @@ export function sellerNames(
   return async ({ sellerId, soldBy }, deadline) => {
     if (soldBy) return soldBy
     if (sellerId === HOUSE_SELLER) return 'The marketplace'
-    return (kept(sellerId) ?? (await read(sellerId, deadline))) || `Seller ${sellerId}`
+    return (kept(sellerId) ?? (await read(sellerId, deadline))) || 'A seller'
   }
 }

@@ -22,29 +22,29 @@ function lifetimeOf(kind: LinkKind): string {
 export function confirmMail(occasion: Occasion): Content {
   const { market, mail } = occasion
   return {
-    subject: `Confirm your e-mail address at ${market}`,
-    heading: 'Is this your address?',
+    subject: `Confirm your email address at ${market}`,
+    heading: 'Confirm your email address',
     blocks: [
-      says(`Somebody has entered it for a ${mail.role}'s account at ${market}.`),
+      says(`Someone entered this address for a ${mail.role} account at ${market}.`),
       says(`If that was you, please confirm it. ${lifetimeOf('confirm')}`),
     ],
-    link: { label: 'Confirm this address', path: linkPath('confirm', occasion) },
-    footer: 'If it was not you, ignore this mail. The account cannot use your address then.',
+    link: { label: 'Confirm email address', path: linkPath('confirm', occasion) },
+    footer: 'If it was not you, ignore this email. The account cannot use your address then.',
   }
 }
 
 export function resetMail(occasion: Occasion): Content {
   const { market, mail, username } = occasion
-  const account = `your ${mail.role}'s account “${isolated(username)}”`
+  const account = `your ${mail.role} account “${isolated(username)}”`
   return {
     subject: `Reset your password at ${market}`,
     heading: 'Choose a new password',
     blocks: [
-      says(`Somebody has asked to reset the password of ${account}.`),
+      says(`Someone asked to reset the password of ${account}.`),
       says(`${lifetimeOf('reset')} A new password logs you out on all devices.`),
     ],
     link: { label: 'Choose a new password', path: linkPath('reset', occasion) },
-    footer: 'If it was not you, ignore this mail. Your password stays as it is.',
+    footer: 'If it was not you, ignore this email. Your password stays as it is.',
   }
 }
 
@@ -53,7 +53,7 @@ export function standingMail({ market, mail, username }: Occasion): Content {
   const standings: Readonly<Record<string, readonly [state: string, effect: string]>> = {
     active: ['is active', `can ${trade} from now on.`],
     suspended: ['is suspended', `cannot ${trade} for now. You can still finish its open orders.`],
-    unapproved: ['waits for approval', `can ${trade} once the marketplace has approved it.`],
+    unapproved: ['is awaiting approval', `can ${trade} once the marketplace has approved it.`],
   }
   const standing = standings[mail.about]
   if (standing === undefined) throw new Error(`There is no standing "${mail.about}"`)
@@ -65,7 +65,7 @@ export function standingMail({ market, mail, username }: Occasion): Content {
       says(`Your account “${isolated(username)}” ${effect}`),
       ...quotes('The marketplace says', mail.text),
     ],
-    link: { label: 'Open your account', path: '/account' },
+    link: { label: 'View your account', path: '/account' },
   }
 }
 
@@ -75,13 +75,13 @@ export async function hiddenMail({ market, mail, groups, deadline }: Occasion): 
   // It may have been removed since.
   const name = items[0]?.name ?? `Item ${mail.about}`
   return {
-    subject: `Your item is hidden: ${summaryOf([{ name }])}`,
-    heading: 'One of your items is hidden',
+    subject: `Your product is hidden: ${summaryOf([{ name }])}`,
+    heading: 'One of your products is hidden',
     blocks: [
       { kind: 'rows', rows: [{ label: isolated(name), value: `item ${mail.about}` }] },
-      says(`${market} has taken it off sale. You can still finish its open orders.`),
+      says(`${market} has removed it from the shop. You can still finish its open orders.`),
       ...quotes('The marketplace says', mail.text),
     ],
-    link: { label: 'Open the item', path: `/items/${mail.about}` },
+    link: { label: 'View product', path: `/items/${mail.about}` },
   }
 }

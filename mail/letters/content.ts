@@ -112,5 +112,5 @@ export function pricedRow(
 
 /** Nothing if it is free. */
 export function postageRows(postage: Money, sources: Pick<Sources, 'config'>): Row[] {
-  return postage.amount === 0 ? [] : [{ label: 'Postage', value: amountText(postage, sources) }]
+  return postage.amount === 0 ? [] : [{ label: 'Shipping', value: amountText(postage, sources) }]
 }

@@ -64,24 +64,24 @@ function nextForBuyer(
   { soldBy }: OrderBody,
   occasion: Occasion,
 ): string {
-  if (stage === 'accepted') return 'Send the goods back. You get your money when they have arrived.'
+  if (stage === 'accepted') return 'Send the items back. You get your refund when they arrive.'
   if (stage === 'refunded') {
     const what = amount
-      ? `${amountText(amount, occasion)} back, and keep the goods`
+      ? `${amountText(amount, occasion)} back, and keep the items`
       : 'your money back'
-    return `You get ${what}. The refund has a mail of its own.`
+    return `You get ${what}. We will confirm the refund in a separate email.`
   }
   if (occasion.mail.by === 'operator') return 'This decision is final.'
   return soldBy
     ? "If you disagree, ask the marketplace's operator."
-    : 'If you disagree, you can ask the marketplace to decide, on the page of your order.'
+    : 'If you disagree, you can ask the marketplace to decide, on your order page.'
 }
 
 function nextForSeller(stage: ReturnStage, { amount }: Return, occasion: Occasion): string {
   if (stage === 'appealed') return 'Its money is held until then. You can still refund it yourself.'
   if (stage !== 'refunded') return 'Its money is no longer held.'
   const what = amount
-    ? `The buyer gets ${amountText(amount, occasion)}, and keeps the goods. That`
+    ? `The buyer gets ${amountText(amount, occasion)}, and keeps the items. That`
     : 'The refund'
   return `${what} comes out of your balance, and has a credit note.`
 }
@@ -97,11 +97,11 @@ export async function reminderMail(occasion: Occasion): Promise<Content | undefi
     : order.lines.flatMap((line) => (line.open > 0 ? { ...line, quantity: line.open } : []))
   const waited = `for more than ${days(patienceMs.reminder)}`
   return {
-    subject: `Reminder: ${claim ? 'a return waits' : 'an order waits'} (order ${order.id})`,
-    heading: claim ? 'A return waits for your answer' : 'An order waits for you',
+    subject: `Reminder: ${claim ? 'a return needs your answer' : 'an order is waiting to ship'} (order ${order.id})`,
+    heading: claim ? 'A return needs your answer' : 'An order is waiting to ship',
     blocks: [
       says(
-        `The buyer has waited ${waited} for ${claim ? 'an answer about ' : ''}these units of order ${order.id}.`,
+        `The buyer has waited ${waited} for ${claim ? 'an answer about ' : ''}these items of order ${order.id}.`,
       ),
       { kind: 'rows', rows: lines.map(unitsRow) },
       says(
@@ -135,20 +135,20 @@ const disputeWords = {
     'Its money is held until the bank has decided. Think twice before you ship more of it.',
   ],
   won: [
-    'A dispute has ended well',
+    'A dispute is won',
     'The bank has decided for the marketplace. The money is no longer held.',
   ],
   lost: [
     'A dispute is lost',
-    'The bank has given the money back. Do not send anything more: open units are cancelled. The marketplace decides who bears the rest.',
+    'The bank has given the money back. Do not send anything more: open items are cancelled. The marketplace decides who covers the rest.',
   ],
   seller: [
-    'You bear a lost dispute',
-    'The marketplace has decided that you bear it. It comes out of your balance, and has a credit note.',
+    'A lost dispute is charged to you',
+    'The marketplace has decided that you cover it. It comes out of your balance, and has a credit note.',
   ],
   marketplace: [
-    'The marketplace bears a lost dispute',
-    'The marketplace has decided to bear it. Your money is no longer held.',
+    'The marketplace covers a lost dispute',
+    'The marketplace has decided to cover it. Your money is no longer held.',
   ],
 } as const
 

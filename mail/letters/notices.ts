@@ -5,9 +5,9 @@ import { type AccountChange, FORMER_ADDRESS_DAYS } from '../../common/office/mai
 import { type Content, isolated, type Occasion, says } from './content.ts'
 
 const words: Readonly<Record<AccountChange, readonly [heading: string, action: string]>> = {
-  address_asked: ['A new e-mail address was entered', 'entered a new e-mail address for'],
-  address: ['Your e-mail address was changed', 'changed the e-mail address of'],
-  address_removed: ['Your e-mail address was removed', 'removed the e-mail address of'],
+  address_asked: ['A new email address was entered', 'entered a new email address for'],
+  address: ['Your email address was changed', 'changed the email address of'],
+  address_removed: ['Your email address was removed', 'removed the email address of'],
   password: ['Your password was changed', 'changed the password of'],
   bank: ['Your bank account was changed', 'entered a bank account for the payouts of'],
 }
@@ -15,11 +15,11 @@ const words: Readonly<Record<AccountChange, readonly [heading: string, action: s
 export function noticeMail({ market, mail, username }: Occasion): Content {
   if (!Object.hasOwn(words, mail.about)) throw new Error(`There is no change "${mail.about}"`)
   const [heading, action] = words[mail.about as AccountChange]
-  const account = `your ${mail.role}'s account “${isolated(username)}”`
+  const account = `your ${mail.role} account “${isolated(username)}”`
   const told = {
     subject: `${heading} at ${market}`,
     heading,
-    blocks: [says(`Somebody has ${action} ${account}. If that was you, there is nothing to do.`)],
+    blocks: [says(`Someone ${action} ${account}. If that was you, there is nothing to do.`)],
   }
   if (mail.number === 0) {
     return {
@@ -32,7 +32,7 @@ export function noticeMail({ market, mail, username }: Occasion): Content {
   return {
     ...told,
     blocks: [...told.blocks, says(advice)],
-    link: { label: 'Open your account', path: '/account' },
-    footer: `This address belonged to the account. It gets such notices for ${FORMER_ADDRESS_DAYS} days, and no other mail.`,
+    link: { label: 'View your account', path: '/account' },
+    footer: `This address belonged to the account. It gets such notices for ${FORMER_ADDRESS_DAYS} days, and no other email.`,
   }
 }

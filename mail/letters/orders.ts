@@ -29,12 +29,12 @@ export async function orderOf({ mail, groups, deadline }: Occasion): Promise<Ord
 }
 
 export const atDesk = ({ id }: OrderBody): Content['link'] => ({
-  label: 'Open the order',
+  label: 'View order',
   path: `/orders/${id}`,
 })
 
 export const inShop = ({ purchaseId }: OrderBody): Content['link'] => ({
-  label: 'See your order',
+  label: 'View your order',
   path: purchasePath(purchaseId),
 })
 
@@ -104,10 +104,10 @@ export async function trackingMail(occasion: Occasion): Promise<Content | undefi
   const lines = linesFor(shipment.lines, order.lines)
   const rows = trackingRows(shipment)
   return {
-    subject: `Tracking corrected: ${summaryOf(lines)}`,
-    heading: 'The tracking of your parcel is corrected',
+    subject: `Tracking updated: ${summaryOf(lines)}`,
+    heading: 'Your tracking details have changed',
     blocks: [
-      says(`The seller has corrected what it has told you about this parcel of order ${order.id}.`),
+      says(`The seller has updated the tracking details for this parcel of order ${order.id}.`),
       { kind: 'rows', rows: lines.map(unitsRow) },
       rows.length > 0
         ? { kind: 'rows', title: 'Tracking', rows }
@@ -127,7 +127,7 @@ export async function readyMail(occasion: Occasion): Promise<Content | undefined
     subject: `Ready for pickup: ${summaryOf(lines)}`,
     heading: 'Your order is ready',
     blocks: [
-      says(`You can collect these units of order ${order.id}.`),
+      says(`You can collect these items of order ${order.id}.`),
       { kind: 'rows', rows: lines.map(unitsRow) },
       {
         kind: 'rows',
@@ -178,8 +178,8 @@ export async function cancellationMail(occasion: Occasion): Promise<Content> {
       ...quotes(`${canceller} says`, by === 'buyer' ? '' : text),
       says(
         isSeller
-          ? 'Do not send these units. The buyer gets a refund for them.'
-          : 'You get your money back. The refund has a mail of its own.',
+          ? 'Do not send these items. The buyer gets a refund for them.'
+          : 'We will confirm your refund in a separate email.',
       ),
     ],
     link: isSeller ? atDesk(order) : inShop(order),
@@ -193,9 +193,9 @@ export async function returnMail(occasion: Occasion): Promise<Content | undefine
   const lines = linesFor(request.lines, order.lines)
   return {
     subject: `Return requested: ${summaryOf(lines)} (order ${order.id})`,
-    heading: 'A buyer asks for a return',
+    heading: 'A buyer requested a return',
     blocks: [
-      says(`The buyer wants to return these units of order ${order.id}.`),
+      says(`The buyer wants to return these items of order ${order.id}.`),
       { kind: 'rows', rows: lines.map((line) => pricedRow(line, occasion)) },
       says(
         'At the desk you can read why, and accept, refund or decline it. Its money is held while the return is open.',

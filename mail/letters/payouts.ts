@@ -4,7 +4,7 @@ import { parsePayoutId } from '../../common/ledger/payouts.ts'
 import type { Payout__Output } from '../../db-products/api.ts'
 import { amountText, type Content, isolated, type Occasion, quotes, says } from './content.ts'
 
-const toBalance = { label: 'See your balance', path: '/balance' } as const
+const toBalance = { label: 'View your balance', path: '/balance' } as const
 const toBankAccount = { label: 'Check your bank account', path: '/balance/details' } as const
 
 export function bankMail({ market, mail, username }: Occasion): Content {
@@ -13,7 +13,7 @@ export function bankMail({ market, mail, username }: Occasion): Content {
     heading: 'Your payouts go to a new account',
     blocks: [
       says(
-        `Somebody has entered a bank account ending in ${mail.about} for “${isolated(username)}”, with your password.`,
+        `Someone entered a bank account ending in ${mail.about} for “${isolated(username)}”, with your password.`,
       ),
       ...(mail.number > 0 ? [says(`Payouts to it wait for ${mail.number} days.`)] : []),
       says(`If it was not you, change your password and the account now, and tell ${market}.`),
@@ -45,11 +45,11 @@ export async function payoutMail(occasion: Occasion): Promise<Content | undefine
   const amount = amountOf(payout, occasion)
   const rows = [
     { label: 'Payout', value: payout.id },
-    { label: 'Reference of the bank', value: isolated(payout.reference) },
+    { label: 'Bank reference', value: isolated(payout.reference) },
   ]
   return {
     subject: `Your payout of ${amount}`,
-    heading: 'We have paid you',
+    heading: 'Your payout is on its way',
     blocks: [
       says(`We have sent ${amount} to ${accountOf(payout)}. Banks may take a few days.`),
       { kind: 'rows', rows },
@@ -62,8 +62,8 @@ export async function bounceMail(occasion: Occasion): Promise<Content> {
   const payout = await payoutOf(occasion)
   const amount = amountOf(payout, occasion)
   return {
-    subject: `Your payout of ${amount} has come back`,
-    heading: 'A payout has come back',
+    subject: `Your payout of ${amount} was returned`,
+    heading: 'A payout was returned',
     blocks: [
       says(`The bank could not pay ${amount} to ${accountOf(payout)} (payout ${payout.id}).`),
       ...quotes('The marketplace says', payout.reason),

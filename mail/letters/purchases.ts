@@ -4,6 +4,7 @@ import { groupBy } from '../../common/group-by.ts'
 import { pickupCode } from '../../common/orders/orders.ts'
 import { sumOfPostage } from '../../common/orders/shipping.ts'
 import type { Purchase__Output } from '../../db-customers/api.ts'
+import type { Order__Output } from '../../db-products/api.ts'
 import { adjustmentText } from '../../roles/api/order-money.ts'
 import { moneyOf } from '../../roles/server/wire.ts'
 import {
@@ -24,6 +25,9 @@ import {
 /** A purchase has at most as many lines, and so as many orders. */
 const ORDERS_MAX = 100
 
+/** A subject has room for this many order numbers. */
+const IN_SUBJECT_MAX = 3
+
 export const purchasePath = (id: string): string => `/purchases/${encodeURIComponent(id)}`
 
 async function purchaseOf(purchaseId: string, occasion: Occasion): Promise<Purchase__Output> {
@@ -34,6 +38,22 @@ async function purchaseOf(purchaseId: string, occasion: Occasion): Promise<Purch
   return purchase
 }
 
+async function ordersOf(purchaseId: string, occasion: Occasion): Promise<Order__Output[]> {
+  const { groups, mail, deadline } = occasion
+  const wanted = { context: {}, buyerId: mail.accountId, purchaseId, limit: ORDERS_MAX }
+  const { orders } = await groups.products.listBuyerOrders(wanted, { deadline })
+  return orders.toSorted((a, b) => a.id - b.id)
+}
+
+/** ` (order 12)` or ` (orders 12, 13)`, to follow a subject or a title. */
+function numbersOf(orders: readonly Order__Output[], most = ORDERS_MAX): string {
+  if (orders.length === 0 || orders.length > most) return ''
+  return ` (${orders.length === 1 ? 'order' : 'orders'} ${orders.map(({ id }) => id).join(', ')})`
+}
+
+const hasAnyOf = (order: Order__Output, lines: readonly { readonly itemId: string }[]): boolean =>
+  order.lines.some(({ itemId }) => lines.some((line) => line.itemId === itemId))
+
 /** Agora does not see a card that is entered on the provider's page. */
 const cardOf = ({ cardLast4 }: Purchase__Output): string =>
   cardLast4 ? `your card ending in ${cardLast4}` : 'your card'
@@ -41,25 +61,26 @@ const cardOf = ({ cardLast4 }: Purchase__Output): string =>
 export async function purchaseMail(occasion: Occasion): Promise<Content> {
   const purchase = await purchaseOf(occasion.mail.about, occasion)
   const total = amountText(moneyOf(purchase.total), occasion)
-  const [parcels, pickups] = await Promise.all([
-    parcelsOf(purchase, occasion),
-    pickupsOf(purchase, occasion),
-  ])
+  const orders = await ordersOf(purchase.id, occasion)
   return {
-    subject: `Your purchase: ${summaryOf(purchase.lines)}`,
-    heading: 'Thank you for your purchase',
+    subject: `Order confirmed: ${summaryOf(purchase.lines)}${numbersOf(orders, IN_SUBJECT_MAX)}`,
+    heading: 'Thank you for your order',
     blocks: [
       says(`We have charged ${total} to ${cardOf(purchase)}.`),
-      ...parcels,
+      ...(await parcelsOf(purchase, orders, occasion)),
       { kind: 'rows', rows: [{ label: 'Total', value: total, isTotal: true }] },
-      ...pickups,
+      ...pickupsOf(purchase, orders),
     ],
-    link: { label: 'See your purchase and its receipts', path: purchasePath(purchase.id) },
+    link: { label: 'View your order', path: purchasePath(purchase.id) },
   }
 }
 
 /** One for each of our sellers, and for each partner: a line does not name the partner's seller. */
-function parcelsOf(purchase: Purchase__Output, occasion: Occasion): Promise<Block[]> {
+function parcelsOf(
+  purchase: Purchase__Output,
+  orders: readonly Order__Output[],
+  occasion: Occasion,
+): Promise<Block[]> {
   const bySeller = groupBy(purchase.lines, ({ sellerId, soldBy }) => soldBy || String(sellerId))
   const blocks = [...bySeller].map(async ([seller, lines]): Promise<Block> => {
     const name = await occasion.sellerName(lines[0], occasion.deadline)
@@ -69,24 +90,27 @@ function parcelsOf(purchase: Purchase__Output, occasion: Occasion): Promise<Bloc
       { ...moneyOf(purchase.total), amount: sumOfPostage(paid) },
       occasion,
     )
-    return { kind: 'rows', title: `Sold by ${isolated(name)}`, rows: [...rows, ...postage] }
+    const numbers = numbersOf(orders.filter((order) => hasAnyOf(order, lines)))
+    return {
+      kind: 'rows',
+      title: `Sold by ${isolated(name)}${numbers}`,
+      rows: [...rows, ...postage],
+    }
   })
   return Promise.all(blocks)
 }
 
 /** Only the orders know the stores by name. */
-async function pickupsOf({ id, delivery }: Purchase__Output, occasion: Occasion): Promise<Block[]> {
+function pickupsOf({ id, delivery }: Purchase__Output, orders: readonly Order__Output[]): Block[] {
   if (!delivery?.pickup.length) return []
-  const { groups, mail, deadline } = occasion
-  const wanted = { context: {}, buyerId: mail.accountId, purchaseId: id, limit: ORDERS_MAX }
-  const { orders } = await groups.products.listBuyerOrders(wanted, { deadline })
+
   const stores = orders.flatMap(({ pickup }) =>
     pickup ? { label: [pickup.name, pickup.where].filter(Boolean).map(isolated).join(', ') } : [],
   )
   const code = { label: 'Your pickup code', value: pickupCode(id) }
   return [
     { kind: 'rows', title: 'Pickup', rows: [...stores, code] },
-    says('The page of your purchase shows when it is ready for you.'),
+    says('Your order page shows when it is ready for you.'),
   ]
 }
 
@@ -96,6 +120,12 @@ export async function refundMail(occasion: Occasion): Promise<Content> {
   const { refund } = await groups.customers.getRefund(wanted, { deadline })
   assert(refund !== null, 'a reply about a refund contains it')
   const purchase = await purchaseOf(refund.purchaseId, occasion)
+  const orders = (await ordersOf(purchase.id, occasion)).filter(
+    (order) =>
+      order.id === refund.decision?.orderId ||
+      hasAnyOf(order, refund.lines) ||
+      refund.postage.some(({ sender }) => sender === order.sender),
+  )
   const money = moneyOf(refund.total)
   const total = amountText(money, occasion)
   const adjustment = refund.decision?.rebate?.adjustment ?? 0
@@ -113,8 +143,8 @@ export async function refundMail(occasion: Occasion): Promise<Content> {
     { label: 'Refunded', value: total, isTotal: true },
   ]
   return {
-    subject: `Your refund of ${total}`,
-    heading: 'You get your money back',
+    subject: `Your refund of ${total}${numbersOf(orders, IN_SUBJECT_MAX)}`,
+    heading: 'Your refund is on its way',
     blocks: [
       says(
         refund.decision?.isPaidElsewhere
@@ -122,8 +152,8 @@ export async function refundMail(occasion: Occasion): Promise<Content> {
           : `We have refunded ${total} to ${cardOf(purchase)}.`,
       ),
       { kind: 'rows', rows },
-      ...quotes('The reason', refund.reason),
+      ...quotes('Reason', refund.reason),
     ],
-    link: { label: 'See your purchase', path: purchasePath(purchase.id) },
+    link: { label: 'View your order', path: purchasePath(purchase.id) },
   }
 }

@@ -19,49 +19,56 @@ const shipments = [{ ...byStore, lines: [{ itemId: '4-0', quantity: 2 }] }]
 
 it('a purchase lists what each seller gets, and the total', async () => {
   const { subject, text } = await letterOf(samples.purchase)
-  expect(subject).toBe('Your purchase: Desk Lamp and 1 more')
-  expect(text).toBe(`Thank you for your purchase
+  expect(subject).toBe('Order confirmed: Desk Lamp and 1 more (order 12)')
+  expect(text).toBe(`Thank you for your order
 
 We have charged 184.60 USD to your card ending in 4242.
 
-Sold by Sam’s Lights
+Sold by Sam’s Lights (order 12)
 - 2 × Desk Lamp: 89.80 USD
 - 2 × Linen Shade: 89.80 USD
-- Postage: 5.00 USD
+- Shipping: 5.00 USD
 
 Total: 184.60 USD
 
-See your purchase and its receipts:
+View your order:
 https://shop.example/purchases/p1
 
 Lamp Market
-You get this mail because your buyer's account at Lamp Market has this address.
+You get this email because your buyer account at Lamp Market has this address.
 `)
 })
 
 it.each([
   ['purchase', { pickup }, `Old Town, 5 Pearl Street\n- Your pickup code: ${pickupCode('p1')}`],
-  ['purchase', { soldBy: 'nord' }, 'Sold by nord\n- 2 × Desk Lamp: 89.80 USD\n- Postage'],
+  [
+    'purchase',
+    { soldBy: 'nord' },
+    'Sold by nord (order 12)\n- 2 × Desk Lamp: 89.80 USD\n- Shipping',
+  ],
   ['order', { pickup }, 'The buyer collects it at Old Town.'],
   ['order', { purchaseId: 'nord/p1' }, 'A buyer at the partner nord has paid'],
   ['shipment', { soldBy: 'nord' }, 'Part of your order 12 from nord was shipped with USPS.'],
   ['shipment', { shipments }, 'Your order 12 from Sam’s Lights was handed over by Old Town.'],
   ['shipment', { shipments, pickup }, 'was collected at Old Town.'],
   ['cancelledBySeller', {}, 'The seller says:\n> The last one was broken.'],
-  ['accepted', {}, 'The seller says:\n> Send it to 5 Pearl Street.\n\nSend the goods back.'],
+  ['accepted', {}, 'The seller says:\n> Send it to 5 Pearl Street.\n\nSend the items back.'],
   ['declined', {}, 'If you disagree, you can ask the marketplace to decide'],
   ['declined', { soldBy: 'nord' }, "ask the marketplace's operator"],
   ['overruled', {}, 'The marketplace has refunded the return of order 12.'],
-  ['lateOrder', {}, 'more than 3 days for these units of order 12.\n\n- 2 × Desk Lamp'],
-  ['lateAnswer', {}, 'for an answer about these units of order 12.\n\n- 1 × Desk Lamp'],
+  ['lateOrder', {}, 'more than 3 days for these items of order 12.\n\n- 2 × Desk Lamp'],
+  ['lateAnswer', {}, 'for an answer about these items of order 12.\n\n- 1 × Desk Lamp'],
   ['repayment', {}, 'The marketplace has refunded 3.00 USD of order 12'],
-  ['disputeBorne', {}, 'The marketplace has decided that you bear it.'],
+  ['disputeBorne', {}, 'The marketplace has decided that you cover it.'],
   ['tracking', {}, '- Number: 9400 1000 0000 0034 0434'],
-  ['refund', {}, '- 1 × Desk Lamp: 44.90 USD\n- Postage: 5.00 USD\nRefunded: 49.90 USD'],
+  ['refund', {}, '- 1 × Desk Lamp: 44.90 USD\n- Shipping: 5.00 USD\nRefunded: 49.90 USD'],
 ] as const)('the mail %s with %j', async (sample, order, expected) => {
   const { text } = await letterOf(samples[sample], { itemNames: ['Desk Lamp'], order })
   expect(text).toContain(expected)
 })
+
+it('a refund names its order', async () =>
+  expect((await letterOf(samples.refund)).subject).toBe('Your refund of 49.90 USD (order 12)'))
 
 it('only the last of several shipments is the rest of its order', async () => {
   const price = { amount: 100, currency: 'USD' }
@@ -91,7 +98,7 @@ it('a reminder is dropped once its order has ended', () =>
 
 it('a bounce names only the ending of the bank account, and asks for it again', async () => {
   const { subject, text } = await letterOf(samples.bounce)
-  expect(subject).toBe('Your payout of 161.64 USD has come back')
+  expect(subject).toBe('Your payout of 161.64 USD was returned')
   expect(text).toContain('ending in 3000')
   expect(text).toContain('Enter your bank account again')
   expect(text).not.toContain('DE89')

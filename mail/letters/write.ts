@@ -60,7 +60,7 @@ export async function writeLetter(
   if (content === undefined) return undefined
   const origin = sources.origins[mail.role === 'seller' ? 'seller' : 'buyer']
   const page: Page = {
-    footer: `You get this mail because your ${mail.role}'s account at ${market} has this address.`,
+    footer: `You get this email because your ${mail.role} account at ${market} has this address.`,
     ...content,
     market,
     colour,

@@ -30,7 +30,7 @@ const noDrafts: BatchResult = {
     {
       path: '',
       message:
-        'is not put up: it would be a draft, and the marketplace has no drafts until its upgrade is finished',
+        'is not added: it would be a draft, and the marketplace has no drafts until its upgrade is finished',
     },
   ],
 }

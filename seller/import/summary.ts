@@ -52,7 +52,7 @@ function effectText(effect: LineDoubt['effect'], field: LineDoubt['field'], coun
   const [ofOne, ofMany] = {
     draft: ['is a draft that nobody can buy yet', 'are drafts that nobody can buy yet'],
     kept: [`keeps its ${field}`, `keep their ${field}`],
-    'left out': ['is not put up', 'are not put up'],
+    'left out': ['is not added', 'are not added'],
   }[effect]
   return `${counted(count, 'item')} ${count === 1 ? ofOne : ofMany}`
 }

@@ -14,7 +14,7 @@ async function download(): Promise<void> {
   const own = await loadOwnItems()
   const parts = exportParts(own, { ...settings, server: serverInUse.value })
   saveFile('items.csv', new Blob([...parts], { type: 'text/csv' }))
-  toast(`items.csv has ${counted(own.length, 'item')}.`)
+  toast(`items.csv has ${counted(own.length, 'product')}.`)
 }
 
 export function Export() {
@@ -24,12 +24,12 @@ export function Export() {
       <div class="row spread">
         <h2>Export</h2>
         <Button icon={Download} isBusy={isBusy} onClick={() => run(download)}>
-          Download my items
+          Export products
         </Button>
       </div>
       <p>
-        A CSV file with all your items. Change prices, stock or texts in a spreadsheet, and drop the
-        file here again.
+        A CSV file with all your products. Change prices, stock or texts in a spreadsheet, and drop
+        the file here again.
       </p>
     </section>
   )

@@ -88,12 +88,12 @@ function NoteDialog({ action, onClose }: { readonly action: string; onClose(): v
     <Dialog title="Holiday mode" onClose={onClose}>
       <Form onSubmit={(text) => save(text('note'))}>
         <p>
-          Your items leave the search, and nobody can order them until you reopen your shop. Open
-          orders and your tills go on.
+          Your products are hidden from search, and nobody can order them until you reopen your
+          shop. Open orders and your tills go on.
         </p>
         <TextArea
           label="Note to buyers"
-          hint="Optional. It stands on the pages of your items."
+          hint="Optional. It is shown on your product pages."
           name="note"
           rows={3}
           maxLength={HOLIDAY_NOTE_LENGTH_MAX}

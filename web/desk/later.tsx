@@ -9,7 +9,7 @@ import { session } from './seller.ts'
 export function fetchedEarly<Part>(fetchPart: () => Promise<Part>): () => Promise<Part> {
   const load = (): Promise<Part> =>
     fetchPart().catch((cause) => {
-      throw new Error('A part of this page has not arrived. Reload it.', { cause })
+      throw new Error('Part of this page did not load. Please reload it.', { cause })
     })
   // Whatever needs the part reports a failure.
   session.holder.subscribe((holder) => holder && void load().catch(() => undefined))

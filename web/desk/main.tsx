@@ -21,7 +21,7 @@ import './desk.css'
 import './item/item.css'
 import './orders/orders.css'
 
-const reason = 'Log in to put items up and to ship your orders. Sellers have accounts of their own.'
+const reason = 'Log in to add products and ship your orders. Sellers have accounts of their own.'
 
 const forSellers = (Page: SitePage['page']) => (props: { readonly id: string }) => (
   <NeedsAccount session={session} title="Seller’s desk" reason={reason}>
@@ -40,7 +40,7 @@ const pages = pagesOf('desk', [
   { path: '/orders/:id/slip', page: forSellers(SlipPage) },
   { path: '/orders/:id/receipt', page: forSellers(laterPage('OrderReceiptPage')) },
   { path: '/slips', page: forSellers(AllSlipsPage) },
-  { path: '/items', page: forSellers(ItemsPage), link: { text: 'Items', icon: Package } },
+  { path: '/items', page: forSellers(ItemsPage), link: { text: 'Products', icon: Package } },
   { path: '/items/new', page: forSellers(laterPage('NewItemPage')) },
   { path: '/items/:id', page: forSellers(laterPage('EditItemPage')) },
   { path: '/sales', page: forSellers(SalesPage), link: { text: 'Sales', icon: ReceiptText } },
@@ -48,7 +48,7 @@ const pages = pagesOf('desk', [
   {
     path: '/balance',
     page: forSellers(laterPage('BalancePage')),
-    link: { text: 'Money', icon: Wallet },
+    link: { text: 'Finances', icon: Wallet },
   },
   { path: '/balance/details', page: forSellers(laterPage('DetailsPage')) },
   { path: '/shipping', page: forSellers(ShippingPage), link: { text: 'Shipping', icon: Globe } },

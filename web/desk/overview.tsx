@@ -11,8 +11,8 @@ export function Overview() {
   const balance = useBalance().value
   const figures = [
     ['Sold online', value?.itemsSold.toLocaleString()],
-    ['Votes', value && (value.up + value.down).toLocaleString()],
-    ['Votes up', value && shareUp(value)],
+    ['Ratings', value && (value.up + value.down).toLocaleString()],
+    ['Positive ratings', value && shareUp(value)],
   ]
   return (
     <dl class="figures">

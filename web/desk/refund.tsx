@@ -19,8 +19,8 @@ import { updates, seller, session } from './seller.ts'
 type Props = { readonly sale: SaleBody; readonly onClose: () => void }
 
 const fates = [
-  ['restock', 'Sell them again'],
-  ['gone', 'Do not sell them again'],
+  ['restock', 'Restock them'],
+  ['gone', 'Do not restock them'],
 ] as const
 
 export function RefundDialog({ sale, onClose }: Props) {
@@ -59,7 +59,7 @@ export function RefundDialog({ sale, onClose }: Props) {
       const opened = await session.call(() => seller.refund(sale.id, request, write))
       const ended = await followRefund(opened, seller.getRefund).catch(toastProblem)
       const how = ended?.state === 'completed' ? 'went' : 'is on its way'
-      const rest = postage > 0 ? ' The postage follows.' : ''
+      const rest = postage > 0 ? ' The shipping refund follows.' : ''
       if (ended) toast(`${moneyText(ended.total)} ${how} back to the buyer.${rest}`)
       updates.sales.value += 1
       onClose()
@@ -69,22 +69,22 @@ export function RefundDialog({ sale, onClose }: Props) {
     <Dialog title={`Refund ${isolated(sale.name)}`} onClose={onClose}>
       <Form onSubmit={() => isReady && send()}>
         <Field
-          label="Units"
+          label="Quantity"
           inputMode="numeric"
           value={units}
           readOnly={isFixed}
           hint={`The buyer has paid for ${left}, at ${moneyText(sale.price)} each.`}
-          problem={isValid || isFixed ? undefined : `Write a number from 1 to ${left}.`}
+          problem={isValid || isFixed ? undefined : `Enter a number from 1 to ${left}.`}
           onInput={(event) => setUnits(event.currentTarget.value)}
         />
         {mustAsk && <SourceChoice from={from} onChange={(chosen) => isFixed || setFrom(chosen)} />}
         <Choice
-          label="The units"
+          label="The items"
           value={fate}
           options={fates}
           onChange={(chosen) => isFixed || setFate(chosen)}
         />
-        <small class="muted">Units that have not left are cancelled in their order.</small>
+        <small class="muted">Items that have not shipped are cancelled in their order.</small>
         <FollowingPostage amount={postage} />
         {error !== undefined && <Notice tone="bad">{problemText(error)}</Notice>}
         <Button type="submit" look="primary" isBusy={isBusy} isOff={!isReady}>

@@ -31,7 +31,7 @@ export function SalesPage() {
       <Paged from={sales} nextPage={(next) => session.call(() => seller.nextPage<SaleBody>(next))}>
         {(all) =>
           all.length === 0 ? (
-            <Empty icon={ReceiptText} title="Nothing is sold online yet">
+            <Empty icon={ReceiptText} title="No online sales yet">
               <p>A sale shows up here the moment it happens.</p>
             </Empty>
           ) : (
@@ -85,7 +85,7 @@ function Sales({ sales, onRefund }: SalesProps) {
               <small class="muted">{timeText(soldAt)}</small>
               {canHaveOrder(purchaseId) && (
                 <a href={`/sales/order?${new URLSearchParams({ purchase: purchaseId })}`}>
-                  <small>Its order</small>
+                  <small>View order</small>
                 </a>
               )}
               {refunded > 0 && (

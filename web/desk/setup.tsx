@@ -1,5 +1,5 @@
 /** Warns a seller who lacks shipping terms or legal details. For pages that put items on sale. */
-import { type SetupStep, setupWords } from '../../common/office/settings.ts'
+import type { SetupStep } from '../../common/office/settings.ts'
 import type { SetupBody } from '../../seller/api/orders.ts'
 import { Notice } from '../kit/components.tsx'
 import { useLoad } from '../kit/loading.tsx'
@@ -7,7 +7,7 @@ import { listed } from '../kit/words.ts'
 import { seller, session } from './seller.ts'
 
 const setupLinks = {
-  shipping: { href: '/shipping', text: 'Set shipping terms' },
+  shipping: { href: '/shipping', text: 'Set shipping rates' },
   legalDetails: { href: '/balance/details', text: 'Enter legal details' },
   bank: { href: '/balance/details', text: 'Enter a bank account' },
 } as const
@@ -16,6 +16,10 @@ const risks: Readonly<Record<SetupStep, string>> = {
   shipping: 'you ship anywhere for free',
   legalDetails: 'your receipts have no legal details',
 }
+
+const stepTexts = { shipping: 'shipping rates', legalDetails: 'legal details' }
+
+const needs = (steps: readonly SetupStep[]): string => listed(steps.map((step) => stepTexts[step]))
 
 /** Undefined until it is loaded. */
 export function useSetup(): SetupBody | undefined {
@@ -53,12 +57,12 @@ export function SetupLine(props: { readonly setup: SetupBody; readonly lacksBank
 
 export function setupText({ missing, isRequired }: SetupBody): string {
   if (missing.length === 0) return 'The marketplace keeps your money until you say where it goes.'
-  if (isRequired) return `Your items are not on sale until you have ${setupWords(missing)}.`
+  if (isRequired) return `Your products are not for sale until you have ${needs(missing)}.`
   return `So far, ${listed(missing.map((step) => risks[step]))}.`
 }
 
 /** Stands beside a "Publish" that is off. The notice may be a screen away. */
 export function WhyHeldBack({ setup }: { readonly setup: SetupBody | undefined }) {
   if (!setup || !isHeldBack(setup)) return null
-  return <small class="muted">You can publish once you have {setupWords(setup.missing)}.</small>
+  return <small class="muted">You can publish once you have {needs(setup.missing)}.</small>
 }

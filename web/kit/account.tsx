@@ -37,7 +37,7 @@ export function AccountMenu({ session }: Props) {
         </>
       )}
       {prompt && (
-        <Dialog title="Log in to go on" onClose={prompt.cancel}>
+        <Dialog title="Log in to continue" onClose={prompt.cancel}>
           <LoginForm session={session} />
         </Dialog>
       )}

@@ -56,12 +56,12 @@ export function UnitFields({ legend, chosen, isFixed = false, mayBeNone }: Props
             <bdi>{row.line.name}</bdi>
             {!isRight(row) && (
               <small class="bad-text" role="alert">
-                Write a number from 0 to {row.most}.
+                Enter a number from 0 to {row.most}.
               </small>
             )}
           </span>
           <input
-            aria-label={`Units of ${isolated(row.line.name)}`}
+            aria-label={`Quantity of ${isolated(row.line.name)}`}
             aria-invalid={!isRight(row)}
             inputMode="numeric"
             autocomplete="off"
@@ -74,7 +74,7 @@ export function UnitFields({ legend, chosen, isFixed = false, mayBeNone }: Props
         </div>
       ))}
       {units.length === 0 && chosen.isRight && !mayBeNone && (
-        <small class="muted">Choose at least one unit.</small>
+        <small class="muted">Choose at least one item.</small>
       )}
     </fieldset>
   )

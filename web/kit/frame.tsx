@@ -82,7 +82,7 @@ function Frame({ name, pages, middle, end, banner, footer }: Site) {
     <>
       <header class="site-header">
         <button type="button" class="button primary skip" onClick={() => content()?.focus()}>
-          Skip to the content
+          Skip to content
         </button>
         <div class="wrap">
           <BrandLink siteName={name} />
@@ -152,9 +152,9 @@ export function NotFound() {
   return (
     <>
       <Heading title="Not found" />
-      <Empty icon={Compass} title="There is nothing at this address">
+      <Empty icon={Compass} title="Page not found">
         <a class="button primary" href="/">
-          Go to the front page
+          Go to the home page
         </a>
       </Empty>
     </>

@@ -36,7 +36,7 @@ export function moneyText({ amount }: Pick<Money, 'amount'>): string {
 export const exampleAmount = (hundredths: number): string =>
   amountText(fromHundredths(hundredths, settings.currencyDecimals))
 
-export const priceHint = `Write the price like ${exampleAmount(1999)}.`
+export const priceHint = `Enter the price like ${exampleAmount(1999)}.`
 
 /** Those that have a name. "Other" comes last. */
 export const categories = Object.keys(settings.categoryNames)

@@ -59,7 +59,7 @@ export function refundedText(
   const change = adjustment?.amount ?? 0
   const parts = [
     ...unitsTexts(lines, refund.lines),
-    ...(postage ? ['the postage'] : []),
+    ...(postage ? ['shipping'] : []),
     ...(change > 0 ? ['a price reduction'] : []),
   ]
   return listed(parts) + (change < 0 ? ', less other refunds' : '')

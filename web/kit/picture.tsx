@@ -81,7 +81,7 @@ export function Picture({ item, look = 'row', alt = '', isEager = false }: Props
 export function Votes({ up, down }: ItemBody['feedback']) {
   if (up + down === 0) return null
   return (
-    <span class="votes" role="img" aria-label={`Votes: ${up} up, ${down} down`}>
+    <span class="votes" role="img" aria-label={`Ratings: ${up} up, ${down} down`}>
       <ThumbsUp size={14} /> {up}
       <ThumbsDown size={14} /> {down}
     </span>

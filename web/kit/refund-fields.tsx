@@ -43,7 +43,7 @@ function TypedField({ label, hint, typed }: TypedProps) {
       label={`${label} in ${settings.currency}`}
       value={typed.text}
       hint={`${hint} At most ${most}.`}
-      problem={typed.amount === undefined ? `Write an amount up to ${most}.` : undefined}
+      problem={typed.amount === undefined ? `Enter an amount up to ${most}.` : undefined}
       onText={typed.setText}
     />
   )
@@ -105,16 +105,14 @@ export function useOrderRefund(order: OrderBody, isFixed: boolean): Fields<Order
   const total = capped(order, others + (amount.amount ?? 0))
   const fields = (
     <fieldset class="stack bare" aria-label="What to refund" disabled={isFixed}>
-      {shipped.rows.length > 0 && <UnitFields legend="Shipped units" chosen={shipped} mayBeNone />}
+      {shipped.rows.length > 0 && <UnitFields legend="Shipped items" chosen={shipped} mayBeNone />}
       {open.rows.length > 0 && (
-        <UnitFields legend="Open units, to cancel" chosen={open} mayBeNone />
+        <UnitFields legend="Unshipped items, to cancel" chosen={open} mayBeNone />
       )}
-      {goods > 0 && (
-        <Check label="Put the units back on sale" isOn={restock} onChange={setRestock} />
-      )}
+      {goods > 0 && <Check label="Restock items" isOn={restock} onChange={setRestock} />}
       {postage.most > 0 && (
         <TypedField
-          label="Postage"
+          label="Shipping"
           typed={postage}
           hint={freed > 0 ? `${moneyText({ amount: freed })} goes back in any case.` : 'Optional.'}
         />
@@ -157,13 +155,13 @@ export function useReturnRefund(
         <Choice label="How much" value={extent} options={extents} onChange={setExtent} />
       )}
       {isPrice ? (
-        <Check label="Put the units back on sale" isOn={restock} onChange={setRestock} />
+        <Check label="Restock items" isOn={restock} onChange={setRestock} />
       ) : (
-        <TypedField label="Amount" typed={typed} hint="The buyer keeps the goods." />
+        <TypedField label="Amount" typed={typed} hint="The buyer keeps the items." />
       )}
       {postageLeftOf(order) > 0 && (
         <Check
-          label={`Also refund ${moneyText({ amount: postageLeftOf(order) })} of postage`}
+          label={`Also refund ${moneyText({ amount: postageLeftOf(order) })} for shipping`}
           isOn={withPostage}
           onChange={setWithPostage}
         />
@@ -191,8 +189,8 @@ export function SourceChoice(props: {
 }) {
   return (
     <>
-      <p>Some units are shipped, and some are not. Which do you mean?</p>
-      <Choice label="Which units" value={props.from} options={sources} onChange={props.onChange} />
+      <p>Some items are shipped, and some are not. Which do you mean?</p>
+      <Choice label="Which items" value={props.from} options={sources} onChange={props.onChange} />
     </>
   )
 }
@@ -200,5 +198,5 @@ export function SourceChoice(props: {
 /** `amount`: see postageFollowing(). */
 export function FollowingPostage({ amount }: { readonly amount: number }) {
   if (amount === 0) return null
-  return <p>Fewer units are shipped, so {moneyText({ amount })} of postage goes back, too.</p>
+  return <p>Fewer items are shipped, so {moneyText({ amount })} for shipping goes back, too.</p>
 }

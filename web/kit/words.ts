@@ -69,17 +69,29 @@ export const isUndecided = (error: unknown): boolean =>
 export const hasCode = (error: unknown, code: string): boolean =>
   error instanceof ApiProblem && error.code === code
 
+/**
+ * Replicas store their refusals, so the wording of those is fixed. Some name a purchase by its id,
+ * which people know nothing of.
+ */
+const withoutPurchaseId = (message: string): string =>
+  message.replace(/ \(purchase p[\w-]{22}\)/g, '').replace(/\bpurchase p[\w-]{22}/gi, 'this order')
+
 export function problemText(error: unknown): string {
   if (isUndecided(error) && !isPaused(error))
-    return 'The marketplace does not answer at the moment. Please try again.'
-  return sentence(error instanceof Error ? error.message : String(error))
+    return 'The marketplace is not responding. Please try again.'
+  return sentence(withoutPurchaseId(error instanceof Error ? error.message : String(error)))
 }
 
 /** Why a purchase has failed, and what has become of the money. */
 export function failureText({ code, message }: { code: string; message: string }): string {
   // The card may have been charged for these, so their messages speak of the money themselves.
   const speaksOfMoney = code === 'PURCHASE_ABANDONED' || code === 'INTERNAL'
-  return sentence(message || 'It has failed') + (speaksOfMoney ? '' : ' You were not charged.')
+  const reason =
+    code === 'PRICE_CHANGED' ? 'A price or a shipping cost went up, or an item changed' : message
+  return (
+    sentence(withoutPurchaseId(reason) || 'It has failed') +
+    (speaksOfMoney ? '' : ' You were not charged.')
+  )
 }
 
 /** What the server has said about one field of a form, or about its parts. */

@@ -11,12 +11,12 @@ import { Party } from './parts/links.tsx'
 export function AuditLogPage() {
   return (
     <>
-      <Heading title="Record" />
+      <Heading title="Activity log" />
       <List
         load={() => office.listActions({ limit: 50 })}
         row={actionRow}
         empty={
-          <Empty icon={ScrollText} title="Nobody has done anything yet">
+          <Empty icon={ScrollText} title="No activity yet">
             <p>Each action of an operator shows up here, also those on the command line.</p>
           </Empty>
         }
@@ -35,12 +35,25 @@ const pagesOf: Readonly<Record<string, string>> = {
   payout: 'payouts',
 }
 
-/** `hide item` and `item 3-1042` read as `Hide item: 3-1042`, with a link to its page. */
+/** The actions that the pages call by another name than the log. */
+const actionTexts: Readonly<Record<string, string>> = {
+  'hide item': 'Hide product',
+  'unhide item': 'Unhide product',
+  'make run': 'Pay sellers',
+  'refuse purchase': 'Decline purchase',
+  'send mail again': 'Send email again',
+}
+
+/** `hide item` and `item 3-1042` read as `Hide product: 3-1042`, with a link to its page. */
 function Subject({ action, subject }: Pick<ActionBody, 'action' | 'subject'>) {
   const [, kind = '', id = ''] = /^(\w+) (.+)$/.exec(subject) ?? []
   const text = kind !== '' && action.endsWith(` ${kind}`) ? id : subject
   if (!Object.hasOwn(pagesOf, kind)) return <bdi>{text}</bdi>
-  return <a href={`/${pagesOf[kind]}/${encodeURIComponent(id)}`}>{text}</a>
+  return (
+    <a href={`/${pagesOf[kind]}/${encodeURIComponent(id)}`}>
+      {kind === 'purchase' ? 'view purchase' : text}
+    </a>
+  )
 }
 
 export function actionRow({
@@ -59,7 +72,7 @@ export function actionRow({
       key={serial}
       title={
         <span>
-          {capitalized(action)}
+          {actionTexts[action] ?? capitalized(action)}
           {subject !== 'settings' && subject !== 'payouts' && (
             <>
               :{' '}
@@ -86,7 +99,7 @@ export function actionRow({
           )}
         </>
       }
-      end={!isDone && <Badge tone="warning">Begun, outcome unknown</Badge>}
+      end={!isDone && <Badge tone="warning">Started, outcome unknown</Badge>}
     >
       <Words text={note} />
     </Entry>

@@ -46,10 +46,9 @@ export function OperatorMenu() {
         onClick={() => run(logOut)}
       />
       {hasEnded.value && (
-        <Dialog title="Log in to go on" onClose={logOut}>
+        <Dialog title="Log in to continue" onClose={logOut}>
           <Notice tone="plain">
-            Your session has ended. Log in again to go on where you were. If you close this, you are
-            logged out.
+            Your session has ended. Log in again to continue. If you close this, you are logged out.
           </Notice>
           <LoginForm username={username} />
         </Dialog>

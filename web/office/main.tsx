@@ -68,7 +68,7 @@ const pages = pagesOf('office', [
   {
     path: '/items',
     page: ItemsPage,
-    link: { text: 'Items', icon: Package, count: () => countOf('reports') },
+    link: { text: 'Products', icon: Package, count: () => countOf('reports') },
   },
   { path: '/items/:id', page: ItemPage },
   {
@@ -81,11 +81,11 @@ const pages = pagesOf('office', [
   {
     path: '/mail',
     page: MailPage,
-    link: { text: 'Mail', icon: Mail, count: () => countOf('mailsStuck') },
+    link: { text: 'Email', icon: Mail, count: () => countOf('mailsStuck') },
   },
   { path: '/partners', page: PartnersPage, link: { text: 'Partners', icon: Handshake } },
   { path: '/partners/:id', page: StatementPage },
-  { path: '/record', page: AuditLogPage, link: { text: 'Record', icon: ScrollText } },
+  { path: '/record', page: AuditLogPage, link: { text: 'Activity log', icon: ScrollText } },
   { path: '/settings', page: SettingsPage, link: { text: 'Settings', icon: Settings } },
 ])
 

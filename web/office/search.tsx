@@ -39,7 +39,7 @@ export function SearchBox() {
         <input
           type="search"
           aria-label="Search"
-          placeholder="Account, item, purchase or order"
+          placeholder="Order number, account or product"
           dir="auto"
           autocapitalize="none"
           maxLength={254}
@@ -53,8 +53,8 @@ export function SearchBox() {
 
 const help = (
   <p>
-    Search for the beginning of a username, a whole e-mail address, the words of an item, or the id
-    of an item, a purchase, an order, a run or a payout.
+    Search for the beginning of a username, a whole email address, the words of a product, an order
+    number, a payment reference, or the ID of a product, a payout run or a payout.
   </p>
 )
 
@@ -84,7 +84,8 @@ async function findPayouts(sought: string): Promise<readonly ManagedPayoutBody[]
 
 function Results({ sought }: { readonly sought: string }) {
   const found = useView(sought, async () => {
-    const [others, payouts] = await Promise.all([office.find(sought), findPayouts(sought)])
+    const text = sought.replace(/^(?:order +#?|#)(\d+)$/i, '$1')
+    const [others, payouts] = await Promise.all([office.find(text), findPayouts(sought)])
     return { ...others, payouts }
   })
   return <Loaded from={found}>{(value) => <Found {...value} />}</Loaded>
@@ -98,13 +99,13 @@ function Found({ accounts, items, purchases, orders, payouts, missing }: All) {
     Purchases: purchases.map(purchaseRow),
     Orders: orders.map(orderRow),
     Payouts: payouts.map((payout) => payoutRow(payout)),
-    Items: items.map(itemRow),
+    Products: items.map(itemRow),
   }).filter(([, rows]) => rows.length > 0)
   return (
     <>
       <Missing sentences={missing} />
       {kinds.length === 0 && (
-        <Empty icon={SearchX} title="Nothing was found">
+        <Empty icon={SearchX} title="No results">
           {help}
         </Empty>
       )}

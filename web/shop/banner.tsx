@@ -45,7 +45,7 @@ function PauseNote() {
       {asOfMs !== undefined && (
         <Notice tone="warning">
           <strong>{title}</strong> {cause} Prices and stock are from {timeText(asOfMs)} or later.
-          This note goes away by itself.
+          This note disappears by itself.
         </Notice>
       )}
     </div>

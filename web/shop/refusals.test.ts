@@ -8,7 +8,7 @@ const clear = { version: 'a', problems: [] }
 
 it('names the postage if only that has risen', () => {
   expect(explain(new ApiProblem(409, { code: 'PRICE_CHANGED', detail: '' }), risen)).toMatch(
-    /^A seller has just raised the postage\. .* You were not charged\.$/,
+    /^A seller has just raised the shipping cost\. .* You were not charged\.$/,
   )
 })
 
@@ -16,7 +16,7 @@ it('does not blame other buyers for an item that is taken off sale', () => {
   const gone = { itemId: '2-1', code: 'SOLD_OUT', withdrawn: true, message: '' } as const
   const refusal = new ApiProblem(409, { code: 'OUT_OF_STOCK', detail: '' })
   expect(explain(refusal, { version: 'a', problems: [gone] })).toMatch(/no longer for sale/)
-  expect(explain(refusal, clear)).toMatch(/Somebody else was faster/)
+  expect(explain(refusal, clear)).toMatch(/Someone else was faster/)
 })
 
 it('ends a refusal when the cart has changed, and nothing is in its way', () => {

@@ -6,8 +6,8 @@ import { formProblem, hasCode } from '../kit/words.ts'
 type Cart = Pick<CartBody, 'version' | 'problems'>
 
 const ofCart: Readonly<Record<string, string>> = {
-  OUT_OF_STOCK: 'Somebody else was faster, and there are not enough units left.',
-  PRICE_CHANGED: 'A seller has just raised a price or the postage, or changed an item.',
+  OUT_OF_STOCK: 'Someone else was faster, and there is not enough stock left.',
+  PRICE_CHANGED: 'A seller has just raised a price or the shipping cost, or changed an item.',
   UNDELIVERABLE: 'A seller can no longer deliver this way.',
   CART_CHANGED: 'Your cart has changed since this page showed it. Please check it again.',
 }
@@ -26,11 +26,11 @@ function changesIn({ problems }: Cart): string | undefined {
   const changes = problems
     .filter(({ code }) => code === 'PRICE_ROSE')
     .map(({ delivery, renamed }) =>
-      delivery ? 'raised the postage' : renamed ? 'changed an item' : 'raised a price',
+      delivery ? 'raised the shipping cost' : renamed ? 'changed an item' : 'raised a price',
     )
   if (changes.length === 0) return undefined
   const what = [...new Set(changes)].join(' and ')
-  return `A seller has just ${what}. You can accept that under “What you buy”.`
+  return `A seller has just ${what}. You can accept that under “Order summary”.`
 }
 
 /** `now`: the cart as it was loaded after the refusal. */
@@ -38,12 +38,12 @@ export function explain(error: unknown, now: Cart): string | undefined {
   if (hasCode(error, 'IDEMPOTENCY_MISMATCH'))
     return 'Your earlier attempt went through: see your orders. Pay again only if you want all this twice.'
   if (hasCode(error, 'PURCHASE_IN_PROGRESS'))
-    return 'There is another purchase of this cart, so it was not paid for a second time.'
+    return 'There is another order for this cart, so it was not paid for a second time.'
   if (error instanceof ApiProblem && isAboutCart(error)) {
     if (now.problems.some(({ withdrawn }) => withdrawn))
-      return 'An item of your cart is no longer for sale. You were not charged.'
+      return 'An item in your cart is no longer for sale. You were not charged.'
     if (now.problems.some(({ onHoliday }) => onHoliday))
-      return 'A seller of your cart has just gone on holiday. You were not charged.'
+      return 'A seller in your cart has just gone on holiday. You were not charged.'
     const changes = error.code === 'PRICE_CHANGED' ? changesIn(now) : undefined
     return `${changes ?? ofCart[error.code]} You were not charged.`
   }

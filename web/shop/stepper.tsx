@@ -25,12 +25,12 @@ export function Stepper({ label, value, min = 1, max, isBusy = false, onChange }
       <Button
         look="quiet"
         icon={Minus}
-        label="One less"
+        label="Decrease quantity"
         isOff={isBusy || value <= min}
         onClick={() => onChange(value - 1)}
       />
       <input
-        aria-label="Units"
+        aria-label="Quantity"
         inputMode="numeric"
         value={value}
         onChange={(event) => typed(event.currentTarget)}
@@ -38,7 +38,7 @@ export function Stepper({ label, value, min = 1, max, isBusy = false, onChange }
       <Button
         look="quiet"
         icon={Plus}
-        label="One more"
+        label="Increase quantity"
         isOff={isBusy || value >= max}
         onClick={() => onChange(value + 1)}
       />

@@ -28,7 +28,7 @@ export function Finder({ shelves, onEnter, children }: Props) {
       <Field
         label="Find an item"
         type="search"
-        placeholder="Name, id, SKU or barcode"
+        placeholder="Name, ID, SKU or barcode"
         value={typed}
         onInput={(event) => setTyped(event.currentTarget.value)}
         onKeyDown={({ key, currentTarget: { value } }) => {

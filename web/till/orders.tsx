@@ -51,7 +51,7 @@ function State({ order: { answerBy, isAccepting, isRestored } }: { readonly orde
 function afterRefusal({ isRestored, delivery }: FloorOrder): string {
   if (isRestored) return 'Its seller then decides what becomes of it.'
   return delivery === 'pickup'
-    ? 'Its seller brings the units from the warehouse. If it has none, its buyer is refunded.'
+    ? 'Its seller brings the items from the warehouse. If it has none, its buyer is refunded.'
     : 'It goes to another store. If nobody else can deliver it, its buyer is refunded.'
 }
 
@@ -72,7 +72,7 @@ function Destination({ order }: { readonly order: ShownOrder }) {
 }
 
 function Order({ order }: { readonly order: ShownOrder }) {
-  const { id, offer, lines, purchaseId, isAccepting } = order
+  const { id, offer, lines, isAccepting } = order
   const number = orderNumber(order)
   // Neither can be undone, and the second tap on Accept would hit Hand over.
   const [asking, setAsking] = useState<'refuse' | 'hand-over'>()
@@ -97,11 +97,11 @@ function Order({ order }: { readonly order: ShownOrder }) {
         </p>
       ))}
       <Destination order={order} />
-      <small class="muted">Purchase {purchaseId}</small>
+
       {order.isRestored && <Notice tone="warning">{restoredWarning}</Notice>}
       <div class="pair">
         <Button look="danger" isOff={isBusy} onClick={() => setAsking('refuse')}>
-          Refuse
+          Decline
         </Button>
         <Button
           look="primary"
@@ -112,19 +112,19 @@ function Order({ order }: { readonly order: ShownOrder }) {
         </Button>
       </div>
       {asking === 'refuse' && (
-        <Dialog title={`Refuse order ${number}?`} onClose={() => setAsking(undefined)}>
+        <Dialog title={`Decline order ${number}?`} onClose={() => setAsking(undefined)}>
           <p>{afterRefusal(order)}</p>
-          <Button look="danger" isBusy={isBusy} onClick={() => answer('refuse', 'refused')}>
-            Refuse it
+          <Button look="danger" isBusy={isBusy} onClick={() => answer('refuse', 'declined')}>
+            Decline order
           </Button>
         </Dialog>
       )}
       {asking === 'hand-over' && (
         <Dialog title={`Hand over order ${number}?`} onClose={() => setAsking(undefined)}>
           <Destination order={order} />
-          <p>It belongs to purchase {purchaseId}.</p>
+
           <Button look="primary" isBusy={isBusy} onClick={() => answer('hand-over', 'handed over')}>
-            It has left the store
+            Mark as handed over
           </Button>
         </Dialog>
       )}

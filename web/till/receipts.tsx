@@ -35,11 +35,11 @@ export function ReceiptDialog({ receipt, onClose }: Props) {
         </div>
       ))}
       <strong class="row spread total">
-        {of === undefined ? 'Total' : 'To pay back'} <span class="figure">{moneyText(total)}</span>
+        {of === undefined ? 'Total' : 'To refund'} <span class="figure">{moneyText(total)}</span>
       </strong>
       {isLeft && (
         <div class="pair">
-          <Button onClick={() => setStep('return')}>Return units</Button>
+          <Button onClick={() => setStep('return')}>Return items</Button>
           <Button look="danger" onClick={() => setStep('void')}>
             Void
           </Button>
@@ -66,7 +66,7 @@ export function ReceiptsPage({ view: { receipts } }: { readonly view: TillView }
       <Form onSubmit={(text) => run(async () => setShown(await findReceipt(text('number'))))}>
         <div class="entry find-receipt">
           <Field
-            label="Number of a receipt"
+            label="Receipt number"
             name="number"
             inputMode="numeric"
             pattern="\d{1,15}"
@@ -75,13 +75,13 @@ export function ReceiptsPage({ view: { receipts } }: { readonly view: TillView }
             problem={error === undefined ? undefined : troubleText(error)}
           />
           <Button type="submit" isBusy={isBusy}>
-            Find it
+            Find
           </Button>
         </div>
       </Form>
       {shown && <ReceiptDialog receipt={shown} onClose={() => setShown(undefined)} />}
       {receipts.length === 0 ? (
-        <Empty icon={ReceiptText} title="Nothing is sold yet" />
+        <Empty icon={ReceiptText} title="No sales yet" />
       ) : (
         <ul class="card lines">
           {receipts.map((receipt) => (

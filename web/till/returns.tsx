@@ -49,11 +49,11 @@ export function TakeBack({ receipt, kind, onDone, onClose }: Props) {
       const body = { id, receipt: number, ...(kind === 'return' && { lines }) }
       onDone(await act<Receipt>(`/v1/${kind}s`, body))
     })
-  const title = kind === 'void' ? `Void receipt ${number}?` : `Return units of receipt ${number}`
+  const title = kind === 'void' ? `Void receipt ${number}?` : `Return items from receipt ${number}`
   return (
     <Dialog title={title} onClose={onClose}>
       {kind === 'void' ? (
-        <p>Void a sale that was a mistake. If a customer brings units back, return them instead.</p>
+        <p>Void a sale that was a mistake. If a customer brings items back, return them instead.</p>
       ) : (
         receipt.lines.map((line) => (
           <ReturnLine
@@ -76,7 +76,7 @@ export function TakeBack({ receipt, kind, onDone, onClose }: Props) {
         isOff={amount === 0}
         onClick={send}
       >
-        {kind === 'void' ? 'Void' : 'Pay back'} {moneyText({ ...total, amount })}
+        {kind === 'void' ? 'Void' : 'Refund'} {moneyText({ ...total, amount })}
       </Button>
     </Dialog>
   )

@@ -19,7 +19,7 @@ export function SellPage({ view: { status, shelves } }: { readonly view: TillVie
       <Heading title={status.name || `Store ${status.storeId}`} />
       {shelves.length === 0 ? (
         <Empty icon={ShoppingBasket} title="This store has no items yet">
-          <p>The seller hands them out at the desk, under Stores.</p>
+          <p>The seller transfers stock at the desk, under Stores.</p>
         </Empty>
       ) : (
         <div class="with-side">
@@ -81,9 +81,9 @@ function Basket({ shelves }: { readonly shelves: readonly Shelf[] }) {
   const amount = lines.reduce((sum, { price, quantity }) => sum + price.amount * quantity, 0)
   const isOff = basket.value.isInDoubt
   return (
-    <section class={`card stack basket ${isOpen ? '' : 'folded'}`} aria-label="Basket">
+    <section class={`card stack basket ${isOpen ? '' : 'folded'}`} aria-label="Cart">
       <div class="row spread">
-        <h2>Basket</h2>
+        <h2>Cart</h2>
         {lines.length > 0 && (
           <Button
             look="quiet"
@@ -92,7 +92,7 @@ function Basket({ shelves }: { readonly shelves: readonly Shelf[] }) {
               basket.value = newBasket()
             }}
           >
-            Empty it
+            Clear cart
           </Button>
         )}
       </div>
@@ -131,7 +131,7 @@ function Basket({ shelves }: { readonly shelves: readonly Shelf[] }) {
           onClick={() => setOpen(!isOpen)}
         >
           {isOpen ? <ChevronDown size={18} /> : <ChevronUp size={18} />}
-          Basket {lines.length > 0 && <span class="count">{unitsIn(lines)}</span>}
+          Cart {lines.length > 0 && <span class="count">{unitsIn(lines)}</span>}
         </button>
         <Button
           look="primary"
@@ -147,7 +147,7 @@ function Basket({ shelves }: { readonly shelves: readonly Shelf[] }) {
           {warning.value.split('\n').map((line) => (
             <p key={line}>{line}</p>
           ))}
-          <p class="muted">An order that loses its units goes to another store, or is refunded.</p>
+          <p class="muted">An order that loses its items goes to another store, or is refunded.</p>
           <div class="pair">
             <Button onClick={dismiss}>Do not sell</Button>
             <Button look="primary" onClick={() => sell(true)}>

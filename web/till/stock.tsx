@@ -83,7 +83,7 @@ function Count({ shelf, onClose }: { readonly shelf: Shelf; readonly onClose: ()
         />
         {error !== undefined && <Notice tone="bad">{troubleText(error)}</Notice>}
         <Button type="submit" look="primary" isBusy={isBusy}>
-          Save the count
+          Save count
         </Button>
       </Form>
     </Dialog>

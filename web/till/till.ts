@@ -19,7 +19,7 @@ export const moneyText = (money: Money): string =>
 
 export function troubleText(error: unknown): string {
   if (hasCode(error, 'INTERNAL')) return 'The till has failed. Is its disk full?'
-  return isUndecided(error) ? 'The till does not answer. Is it running?' : problemText(error)
+  return isUndecided(error) ? 'The till is not responding. Is it running?' : problemText(error)
 }
 
 export const toastTrouble = (error: unknown): void => toast(troubleText(error), 'bad')

@@ -52,7 +52,7 @@ export function deliveryProblems(
     const { sender, name, quote } = parcel
     const about = { itemId: parcel.lines[0]?.itemId ?? '', delivery: true } as const
     if (quote === undefined) {
-      const message = `The postage of ${name} cannot be had at the moment.`
+      const message = `The shipping cost of ${name} is not available right now.`
       return { ...about, code: 'UNREACHABLE', message }
     }
     if (quote.obstacle) {
@@ -61,7 +61,7 @@ export function deliveryProblems(
     }
     const seen = ceilingFor(sender, delivery.postage)
     if (quote.postage === seen) return []
-    const message = `The postage of ${name} is now ${text(quote.postage)} instead of ${text(seen)}.`
+    const message = `The shipping cost of ${name} is now ${text(quote.postage)} instead of ${text(seen)}.`
     return { ...about, code: quote.postage > seen ? 'PRICE_ROSE' : 'PRICE_FELL', message }
   })
 }

@@ -45,7 +45,7 @@ export function planListing(
   const newItems = planNewItems(lines, present, context, plan)
   const otherId = anchor === undefined ? context.otherIds.get(folded(first.name)) : undefined
   if (otherId !== undefined && newItems.length > 0) {
-    const message = 'an item of the same name stays, and the line is put up beside it'
+    const message = 'an item of the same name stays, and the line is added beside it'
     const value = `${excerpt(first.name)} (${otherId})`
     plan.notes.push({ kind: 'kept', line: first.line, message, value })
   }
@@ -120,7 +120,7 @@ function whyAmbiguous(items: readonly OwnItem[] | undefined): string | undefined
   if (items === undefined) return undefined
   const ids = items.slice(0, 3).map(({ id }) => id)
   const which = `${items.length > 1 ? 'items' : 'item'} ${ids.join(', ')}`
-  return `has the name of your ${which}, and it is not clear which line means which. To change an item, edit an export. To put up another one, give the line an sku`
+  return `has the name of your ${which}, and it is not clear which line means which. To change an item, edit an export. To add another one, give the line an sku`
 }
 
 /** The server checks the same. It is checked here for the dry run. */

@@ -92,8 +92,8 @@ it('without a mail server, the outbox tells both sides what happens to an order 
   await buyer.cancelOrder(id, { reason: 'I have changed my mind' })
   await buyer.requestReturn(id, { ...some(1), reason: 'It flickers' })
 
-  const bought = await inOutbox(ada, 'Your purchase: Desk Lamp')
-  expect(bought.text).toContain('- 3 × Desk Lamp: 134.70 USD\n- Postage: 5.00 USD')
+  const bought = await inOutbox(ada, `Order confirmed: Desk Lamp (order ${id})`)
+  expect(bought.text).toContain('- 3 × Desk Lamp: 134.70 USD\n- Shipping: 5.00 USD')
   expect(linkIn(bought)).toBe(`https://shop.example/purchases/${purchaseId}`)
   const shipped = await inOutbox(ada, 'Part of your order was shipped')
   expect(shipped.text).toMatch(/2 × Desk Lamp.*USPS.*00340434/s)
@@ -120,7 +120,7 @@ it('it also tells where to collect, and what the operator has decided [Z1]', asy
   const because = ['--reason', 'No safety mark']
   await command(cluster, 'items', 'hide', item.id, ...because)
   await command(cluster, 'accounts', 'suspend', 'seller', 'tom', ...because)
-  for (const subject of ['Your item is hidden: Floor Lamp', 'is suspended']) {
+  for (const subject of ['Your product is hidden: Floor Lamp', 'is suspended']) {
     expect((await inOutbox(email, subject)).text).toContain('> No safety mark')
   }
 })
@@ -196,7 +196,7 @@ it('a buyer who enters an address after paying gets the mail of the purchase [Z1
   await mailbox.waitFor(sam, 'Bought first')
   expect(mailbox.mails.filter(({ to }) => to === email)).toHaveLength(1)
   await late.confirmEmail({ token })
-  await mailbox.waitFor(email, 'Your purchase: Bought first')
+  await mailbox.waitFor(email, 'Order confirmed: Bought first')
   await mailbox.waitFor(email, 'was shipped')
 })
 

@@ -48,7 +48,7 @@ export function payoutTests(town: () => Town): void {
 
     await operator().mark(seller, 'bounced', 'The account is closed')
     expect(await seller.balance()).toMatchObject({ available: usd(899), payoutObstacle: 'bounced' })
-    const bounce = await waitInOutbox(cluster, email, '8.99 USD has come back')
+    const bounce = await waitInOutbox(cluster, email, '8.99 USD was returned')
     expect(bounce.text).toContain('> The account is closed')
     expect(await deletion()).toBe('BALANCE_OPEN')
 

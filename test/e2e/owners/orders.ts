@@ -75,8 +75,8 @@ export function orderTests(three: () => Three): void {
       })
       expect((await buyCart(buyer)).total).toEqual(usd(6 * price + 1_801))
       await shows(other.seller, { postage: usd(1_100), boughtAt: 'sud' })
-      expect((await inOutbox(email, 'Your purchase')).text).toMatch(
-        /Sold by nord\n(- 3 × .*: 134.70 USD\n){2}- Postage: 18.01 USD\n\nTotal: 287.41 USD/,
+      expect((await inOutbox(email, 'Order confirmed')).text).toMatch(
+        /Sold by nord \(orders \d+, \d+\)\n(- 3 × .*: 134.70 USD\n){2}- Shipping: 18.01 USD\n\nTotal: 287.41 USD/,
       )
     })
 

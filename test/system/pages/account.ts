@@ -105,7 +105,7 @@ export function accountTests(visit: () => Visit, mailbox: () => Mailbox): void {
     const newPassword = 'a much better one'
     await stranger.getByLabel('New password').fill(newPassword)
     await press(stranger, 'Set the password')
-    await see(stranger, 'all your logins have ended')
+    await see(stranger, 'you are logged out on all devices')
 
     await page.reload()
     await see(page, 'Your session has ended.')
@@ -134,7 +134,7 @@ export function accountTests(visit: () => Visit, mailbox: () => Mailbox): void {
     await page.getByLabel('E-mail').fill('ada@example.com')
     await createAccount(page, newUsername())
     await see(page, 'Your account is made, but without your address. Too many mails')
-    await see(page, 'You have given no address.')
+    await see(page, 'You have not added an email address.')
   })
 
   it('a seller adds an address, changes the password, and removes the address', async () => {
@@ -143,15 +143,15 @@ export function accountTests(visit: () => Visit, mailbox: () => Mailbox): void {
     const other = await newSeller(visit().cluster.report, username)
     const page = await openDesk('/')
     await logIn(page, username)
-    await follow(page, 'Add an e-mail address')
+    await follow(page, 'Add an email address')
     await press(page, 'Add an address')
-    await page.getByLabel('E-mail address', { exact: true }).fill(address)
+    await page.getByLabel('Email address', { exact: true }).fill(address)
     await confirmWith(page, 'a wrong one', 'Send the link')
     await see(page, 'This is not your password.')
     await look(page, 'account-add-address')
     await confirmWith(page, password, 'Send the link')
     await mailbox().waitFor(address, /Confirm/)
-    await press(page, 'Send the link again')
+    await press(page, 'Resend link')
     await confirmWith(page, password, 'Send the link')
     await page.goto(linkIn(await mailbox().waitFor(address, /Confirm/)))
     await press(page, 'Confirm my address')
@@ -161,12 +161,12 @@ export function accountTests(visit: () => Visit, mailbox: () => Mailbox): void {
 
     await press(page, 'Change password')
     await page.getByLabel('New password').fill('a much better one')
-    await confirmWith(page, password, 'Change it')
+    await confirmWith(page, password, 'Save password')
     await see(page, 'Your password is changed.')
     expect(await statusOf(other)).toBe(401)
     await press(page, 'Remove')
-    await confirmWith(page, 'a much better one', 'Remove it')
-    await see(page, 'You have given no address.')
+    await confirmWith(page, 'a much better one', 'Remove address')
+    await see(page, 'You have not added an email address.')
   })
 
   it('stays logged in only if asked to, and ends other logins [S12]', async () => {
@@ -190,12 +190,12 @@ export function accountTests(visit: () => Visit, mailbox: () => Mailbox): void {
     expect(await idleSecondsOfLogin()).toBe(30 * 86_400)
 
     await see(page, 'This browser')
-    await press(page, /^End the login of .Agora client/)
-    await see(page, 'That login has ended.')
+    await press(page, /^Log out .Agora client/)
+    await see(page, 'That device is logged out.')
     const statuses = async () => (await Promise.all([first, second].map(statusOf))).sort()
     expect(await statuses()).toEqual([200, 401])
-    await press(page, 'End all others')
-    await see(page, 'Your other logins have ended.')
+    await press(page, 'Log out all other devices')
+    await see(page, 'You are logged out on all other devices.')
     expect(await statuses()).toEqual([401, 401])
   })
 
@@ -204,8 +204,8 @@ export function accountTests(visit: () => Visit, mailbox: () => Mailbox): void {
     const { page, buyer } = await withCart(visit(), [await offer(seller)])
     await checkOut(page)
     await press(page, /^Pay/)
-    await see(page, 'Thank you')
-    await see(page, 'to hear when your parcels leave')
+    await see(page, 'Order confirmed')
+    await see(page, 'to get shipping updates')
     await follow(page, 'Your account')
     await see(page, '12 Main Street')
     await look(page, 'account-shop')
@@ -223,7 +223,7 @@ export function accountTests(visit: () => Visit, mailbox: () => Mailbox): void {
     await look(page, 'account-waiting')
     await follow(page, /^Order \d+/)
     await see(page, 'Not shipped yet')
-    await see(page, 'See what it waits for.')
+    await see(page, 'See what is still open.')
   })
 
   it('says goodbye to an account that has nothing open [A14]', async () => {
@@ -232,7 +232,7 @@ export function accountTests(visit: () => Visit, mailbox: () => Mailbox): void {
     const page = await openDesk('/account')
     await logIn(page, username)
     // These move the button when they arrive.
-    await see(page, 'You have given no address.')
+    await see(page, 'You have not added an email address.')
     await see(page, 'This browser')
     await press(page, 'Delete account')
     await deleteAccount(page)

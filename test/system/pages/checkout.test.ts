@@ -46,7 +46,7 @@ describe('in a browser', needs(browser), () => {
     await look(page, 'shop-cart-together')
     await follow(page, 'Check out')
     await press(page, /^Pay/)
-    await see(page, 'Thank you')
+    await see(page, 'Order confirmed')
     await look(page, 'shop-thanks-together')
     await shelf.getByText('Mat').click()
     await shelf.getByText('Tent').waitFor()
@@ -63,9 +63,9 @@ describe('in a browser', needs(browser), () => {
     const desk = await windows.open(`${cluster.report.sellers[0]}/sales`)
     await logIn(desk, sellerName)
     await press(desk, /^Refund .Teapot/)
-    await desk.getByLabel('Units', { exact: true }).fill('4')
-    await see(desk, 'Write a number from 1 to 3.')
-    await desk.getByLabel('Units', { exact: true }).fill('2')
+    await desk.getByLabel('Quantity', { exact: true }).fill('4')
+    await see(desk, 'Enter a number from 1 to 3.')
+    await desk.getByLabel('Quantity', { exact: true }).fill('2')
     await look(desk, 'desk-refund')
     await press(desk, 'Refund $50.00')
     await see(desk, '2 refunded')
@@ -75,7 +75,7 @@ describe('in a browser', needs(browser), () => {
 
     const shop = await windows.open(`${cluster.report.buyers[0]}/purchases`)
     await logIn(shop, buyerName)
-    await see(shop, 'Partly refunded')
+    await see(shop, 'Partially refunded')
     await see(shop, /\$50.00 went back to your card, for 2 × .Teapot/)
     await look(shop, 'shop-refunded')
   })
@@ -91,17 +91,20 @@ describe('in a browser', needs(browser), () => {
     await see(page, 'Your place is 2.')
     await look(page, 'shop-queue')
     release()
-    await see(page, 'Thank you')
+    await see(page, 'Order confirmed')
   })
 
   it('a buyer sees that a purchase is being checked, and what became of it [G4, G6]', async () => {
     await cluster.useRules(rule('true', 'review'))
     const item = await offer(await newSeller(cluster.report), { name: 'Gold watch' })
-    const endings = { approve: 'Thank you', refuse: 'we cannot accept this purchase. You were not' }
+    const endings = {
+      approve: 'Order confirmed',
+      refuse: 'we cannot accept this purchase. You were not',
+    }
     for (const [decision, ending] of Object.entries(endings)) {
       const page = await atCheckout(visit(), item.id)
       await press(page, /^Pay/)
-      await see(page, 'We are checking your purchase')
+      await see(page, 'We are reviewing your order')
       if (decision === 'approve') await look(page, 'shop-review')
       await command(cluster, 'screening', decision, page.url().split('/').at(-1) ?? '')
       await see(page, ending)
@@ -142,7 +145,7 @@ describe('in a browser', needs(browser), () => {
     await see(laptop, 'Test card')
     await follow(phone, 'Check out')
     await press(phone, /^Pay/)
-    await see(phone, 'We are checking your purchase')
+    await see(phone, 'We are reviewing your order')
     const address = phone.url()
 
     await press(phone, 'Log out')
@@ -154,14 +157,14 @@ describe('in a browser', needs(browser), () => {
     await press(phone, 'Buy it a second time')
     await follow(phone, 'Check out')
     await press(phone, /^Pay/)
-    await see(phone, 'We are checking your purchase')
+    await see(phone, 'We are reviewing your order')
     expect(phone.url()).not.toBe(address)
 
     // This page has shown the cart since before the first purchase.
     await command(cluster, 'screening', 'approve', address.split('/').at(-1) ?? '')
     await until(async () => (await seller.listSales()).items.length === 1, 'it is sold')
     await command(cluster, 'screening', 'refuse', phone.url().split('/').at(-1) ?? '')
-    await see(phone, 'Not bought')
+    await see(phone, 'Failed')
     await press(laptop, /^Pay/)
     await see(laptop, 'This was already bought')
     await laptop.waitForURL(address)

@@ -55,7 +55,7 @@ export function consortiumPageTests(three: () => Three): void {
     await see(page, /By our list, we owe nord/)
     await see(page, 'Both lists agree')
     await press(page, 'Record a payment')
-    await page.getByLabel('Reference of the bank').fill('Transfer 88')
+    await page.getByLabel('Bank reference').fill('Transfer 88')
     await look(page, 'statement-payment')
     await confirm(page, /^Record \d/)
     await see(page, 'Paid to nord')

@@ -44,21 +44,21 @@ export function deskItemTests(visit: () => Visit): void {
     await logIn(page, username)
 
     // Two actions find an item by its SKU.
-    await follow(page, 'Items')
+    await follow(page, 'Products')
     await page.getByRole('searchbox').fill('home-0')
     await expect.poll(() => names(page)).toEqual(['Beeswax Candle No. 0'])
     await look(page, 'desk-items-found')
 
     // Six actions raise 100 prices.
-    await follow(page, 'Items')
+    await follow(page, 'Products')
     await page.getByLabel('Filter by category').selectOption('2')
     await press(page, 'Select all')
     await press(page, 'Change prices')
     await page.getByLabel('Change by (%)').fill('5')
     await see(page, '$114.66')
     await look(page, 'desk-items-prices')
-    await press(page, 'Apply to 100 items')
-    await see(page, 'Changed the price of 100 items.')
+    await press(page, 'Apply to 100 products')
+    await see(page, 'Changed the price of 100 products.')
     const amounts = async (category: number) =>
       (await stored(category)).map(({ price }) => price.amount)
     const raised = (category: number) =>
@@ -75,18 +75,18 @@ export function deskItemTests(visit: () => Visit): void {
     const loseAnswer = async (route: Route) =>
       route.fulfill({ response: await route.fetch(), status: 500, json: { code: 'INTERNAL' } })
     await page.route('**/v1/items/edits', loseAnswer)
-    await press(page, 'Apply to 100 items')
-    await see(page, 'No item will be changed twice.')
+    await press(page, 'Apply to 100 products')
+    await see(page, 'No product will be changed twice.')
     await page.unrouteAll()
     await press(page, 'Try again')
     await see(page, 'Oak Spoon No. 2: Its price has changed meanwhile.')
-    await see(page, '99 of 100 items changed.')
+    await see(page, '99 of 100 products changed.')
     await press(page, 'Done')
     expect(await amounts(3)).toEqual(raised(3).with(0, 777))
 
     // Twelve rows fit, and Back returns to the same row of the same page.
     await page.setViewportSize({ width: 1366, height: 768 })
-    await press(page, 'Item')
+    await press(page, 'Product')
     await expect.poll(() => firstName(page)).toBe('Oak Spoon No. 2')
     await page.evaluate('scrollTo(0, 0)')
     expect(await page.evaluate(rowsInView)).toBeGreaterThanOrEqual(12)
@@ -97,12 +97,12 @@ export function deskItemTests(visit: () => Visit): void {
     await expect.poll(() => firstName(page)).toBe('Oak Spoon No. 252')
     expect(await page.evaluate(rowsInView)).toBeGreaterThanOrEqual(49)
     await follow(page, 'Oak Spoon No. 492')
-    await follow(page, 'Back to your items')
+    await follow(page, 'Back to products')
     await expect.poll(() => firstName(page)).toBe('Oak Spoon No. 252')
 
     const spoon = async () => (await client.listItems({ search: 'HOME-492' })).items[0]
     const apply = async (done: string) => {
-      await press(page, 'Apply to 1 item')
+      await press(page, 'Apply to 1 product')
       await see(page, done)
     }
     const select = async (action: string) => {
@@ -110,13 +110,13 @@ export function deskItemTests(visit: () => Visit): void {
       await press(page, action)
     }
     await select('Publish')
-    await apply('Published 1 item.')
+    await apply('Published 1 product.')
     expect(await spoon()).not.toHaveProperty('isDraft')
-    await select('Take off sale')
-    await apply('Took 1 item off sale.')
+    await select('Unpublish')
+    await apply('Unpublished 1 product.')
     await select('Change category')
     await page.getByLabel('New category').selectOption('4')
-    await apply('Moved 1 item.')
+    await apply('Moved 1 product.')
     expect(await spoon()).toMatchObject({ isDraft: true, category: 4 })
   })
 }

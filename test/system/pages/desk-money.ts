@@ -59,7 +59,7 @@ export function deskMoneyTests(visit: () => Visit): void {
   it('a seller gives its details, sells, and follows the money to the bank [M7, M12, M15]', async () => {
     const { page, seller, putUp, order } = await openDesk()
     const office = await officeClient(visit())
-    await follow(page, 'Money')
+    await follow(page, 'Finances')
     await see(page, 'Each sale, refund and payout shows up here.')
     await look(page, 'desk-money-empty')
     await follow(page, 'Orders')
@@ -68,10 +68,10 @@ export function deskMoneyTests(visit: () => Visit): void {
     await page.getByLabel('Address', { exact: true }).fill(' 12 Main Street\n\nLondon N1 9GU\n')
     await page.getByLabel('Tax id').fill(legal.taxId)
     await page.getByLabel('Tax rate').fill('120')
-    await press(page, 'Save the legal details')
-    await see(page, 'Write it like 20 or 8.875')
+    await press(page, 'Save legal details')
+    await see(page, 'Enter it like 20 or 8.875')
     await page.getByLabel('Tax rate').fill('8,875 %')
-    await press(page, 'Save the legal details')
+    await press(page, 'Save legal details')
     await see(page, 'The legal details are saved.')
     expect(await seller.legalDetails()).toEqual(legal)
 
@@ -79,18 +79,18 @@ export function deskMoneyTests(visit: () => Visit): void {
     await page.getByLabel('Account holder').fill('Ada Lovelace')
     await page.getByLabel('IBAN').fill('de89 3704 0044 0532 0130 00')
     await page.getByLabel('Current password').fill('a wrong one')
-    await press(page, 'Save the bank account')
+    await press(page, 'Save bank account')
     await see(page, 'This is not your password.')
     await look(page, 'desk-bank-account')
     await page.getByLabel('Current password').fill(password)
-    await press(page, 'Save the bank account')
+    await press(page, 'Save bank account')
     await see(page, 'DE89 3704 0044 0532 0130 00')
 
     await office.setCommission((await seller.me()).id, 10)
-    await follow(page, 'Back to your money')
+    await follow(page, 'Back to finances')
     const mug = await putUp('Mug')
     const [shipped, open] = [await order([mug], 3), await order([mug], 1)]
-    await seeLater(page, '$9.99 for goods + $5.00 postage − $1.00 commission')
+    await seeLater(page, '$9.99 for items + $5.00 shipping − $1.00 commission')
     await seller.shipOrder(shipped)
     await seeLater(page, 'pending → available')
     await expect.poll(textOf(page, '.balance')).toMatch(/Pending \$8.00 .* Available \$13.99 /)
@@ -99,31 +99,31 @@ export function deskMoneyTests(visit: () => Visit): void {
     await seeLater(page, 'available → in transit')
     const [payout] = (await seller.listPayouts()).items
     await office.markPayoutBounced(payout?.id ?? '', { reason: 'The account is <closed>.' })
-    await seeLater(page, 'A payout has come back.')
+    await seeLater(page, 'A payout was returned.')
     await page.getByRole('region', { name: 'Payouts' }).getByText('is <closed>.').waitFor()
     await look(page, 'desk-money')
     const month = (await seller.listLedger()).items[0]?.at.slice(0, 7) ?? ''
     await page.getByLabel('Month', { exact: true }).selectOption(month)
     const download = page.waitForEvent('download')
-    await press(page, 'Download the statement')
+    await press(page, 'Download statement')
     const saved = await readFile(await (await download).path(), 'utf8')
     expect(withoutClosingTime(saved)).toBe(withoutClosingTime(await seller.statement(month)))
 
     await follow(page, `Order ${open}`)
-    await follow(page, 'Back to your orders')
+    await follow(page, 'Back to orders')
     await see(page, '$13.99 available, $8.00 pending')
     await follow(page, 'Enter your bank account')
     await see(page, 'Check this account with your bank')
     await look(page, 'desk-money-details')
-    await press(page, 'Enter it again')
+    await press(page, 'Re-enter bank account')
     await page.getByLabel('Current password').fill(password)
-    await press(page, 'Save the bank account')
-    await page.getByRole('button', { name: 'Change it' }).waitFor()
+    await press(page, 'Save bank account')
+    await page.getByRole('button', { name: 'Change bank account' }).waitFor()
     expect(await seller.balance()).toMatchObject({ payoutObstacle: null })
 
     await follow(page, 'Your account')
     // These move the button when they arrive.
-    await see(page, 'You have given no address.')
+    await see(page, 'You have not added an email address.')
     await see(page, 'This browser')
     await press(page, 'Delete account')
     await page.getByLabel('nobody can undo this').check()
@@ -134,8 +134,8 @@ export function deskMoneyTests(visit: () => Visit): void {
       .getByText(/balance/)
       .waitFor()
     await look(page, 'desk-delete-with-balance')
-    await follow(page, 'See your money')
-    await see(page, 'Latest entries')
+    await follow(page, 'View your balance')
+    await see(page, 'Recent transactions')
   })
 
   it('seller and buyer print a receipt, and each credit note on its own sheet [M17]', async () => {
@@ -146,7 +146,7 @@ export function deskMoneyTests(visit: () => Visit): void {
     await follow(desk, `Order ${early}`)
     await follow(desk, 'Receipt')
     await see(desk, 'the seller had given no legal details')
-    expect(await textOf(desk, '.receipt-sums')()).toBe('Goods $3.33 Postage $5.00 Total $8.33')
+    expect(await textOf(desk, '.receipt-sums')()).toBe('Subtotal $3.33 Shipping $5.00 Total $8.33')
     await look(desk, 'desk-receipt-without-details')
     expect([await sheetsOf(desk, 'A4'), await sheetsOf(desk, 'Letter')]).toEqual([1, 1])
 
@@ -163,7 +163,7 @@ export function deskMoneyTests(visit: () => Visit): void {
     await see(shop, legal.name)
     await see(shop, 'Total refunded')
     expect(await textOf(shop, '.receipt-sums')()).toBe(
-      'Goods $299.70 Postage $5.00 Total $304.70 Includes tax at 8.875 % $24.84 Without tax $279.86',
+      'Subtotal $299.70 Shipping $5.00 Total $304.70 Includes tax at 8.875 % $24.84 Without tax $279.86',
     )
     await look(shop, 'shop-receipt')
     await shop.emulateMedia({ media: 'print', colorScheme: 'dark' })

@@ -30,13 +30,13 @@ export function deskTests(visit: () => Visit): void {
   it('a seller puts up an item with a picture; a buyer finds it, buys it and votes', async () => {
     const { cluster, windows } = visit()
     const { page: desk, client } = await openDesk('Weaver & Daughter')
-    await see(desk, 'You have no items yet')
+    await see(desk, 'You have no products yet')
     await see(desk, 'Until then, you ship anywhere for free.')
     await look(desk, 'desk-first-steps')
-    await follow(desk, 'Put up an item')
+    await follow(desk, 'Add product')
     await desk.getByLabel('Name').fill('Woven Rug')
     await desk.getByLabel('Price').fill('129.50')
-    await desk.getByLabel('Units').fill('4')
+    await desk.getByLabel('Quantity').fill('4')
     await desk.getByLabel('Category').selectOption('Everyday')
     await desk.getByLabel('Keywords').fill('handwoven'.repeat(5))
     const buffer = Buffer.from(await desk.evaluate<string>(photo), 'base64')
@@ -49,7 +49,7 @@ export function deskTests(visit: () => Visit): void {
     await look(desk, 'desk-new-item')
     await desk.getByLabel('Keywords').fill('rug, pure wool')
     await press(desk, 'Publish')
-    await see(desk, 'is put up')
+    await see(desk, 'is added')
 
     const shop = await windows.open(cluster.report.buyers[1] ?? '')
     await shop.getByRole('searchbox').pressSequentially('woven')
@@ -63,10 +63,10 @@ export function deskTests(visit: () => Visit): void {
     await follow(shop, 'Go to cart')
     await checkOut(shop)
     await press(shop, 'Pay $129.50')
-    await press(shop, 'Vote up')
-    await shop.getByText('You voted up.').waitFor()
+    await press(shop, 'Thumbs up')
+    await shop.getByText('You gave it a thumbs up.').waitFor()
     await shop.reload()
-    await see(shop, 'You voted up.')
+    await see(shop, 'You gave it a thumbs up.')
     await look(shop, 'shop-purchase')
     await follow(shop, 'Woven Rug')
     await see(shop, '100 % positive (1 vote) · 1 unit sold')
@@ -74,7 +74,7 @@ export function deskTests(visit: () => Visit): void {
     // Nobody has touched the desk since.
     await see(desk, '1 × $129.50')
     await see(desk, '100 %')
-    await expect.poll(() => desk.getByLabel('Units of').inputValue()).toBe('3')
+    await expect.poll(() => desk.getByLabel('Quantity of').inputValue()).toBe('3')
     await follow(desk, 'Sales')
     await see(desk, 'Your sales')
     await look(desk, 'desk-sales')
@@ -85,12 +85,12 @@ export function deskTests(visit: () => Visit): void {
     const { page, client } = await openDesk()
     const stool = { name: 'Oak Stool', category: 3, keywords: [], condition: 'new' } as const
     await client.createItem({ ...stool, price: { amount: 4_000, currency: 'USD' }, quantity: 10 })
-    await follow(page, 'Items')
+    await follow(page, 'Products')
     const stock = async () => (await client.listItems()).items
-    const [price, units] = [page.getByLabel(/Price .* of/), page.getByLabel('Units of')]
+    const [price, units] = [page.getByLabel(/Price .* of/), page.getByLabel('Quantity of')]
     await price.fill('cheap')
     await price.press('Enter')
-    await see(page, 'Write the price like 19.99.')
+    await see(page, 'Enter the price like 19.99.')
     await price.fill('1.299')
     await look(page, 'desk-items-error')
     await press(page, '$1,299.00')
@@ -109,8 +109,8 @@ export function deskTests(visit: () => Visit): void {
     await units.press('Enter')
     await expect.poll(stock).toMatchObject([{ quantity: 0 }])
     await press(page, /^Remove .Oak Stool/)
-    await press(page, 'Remove it')
-    await see(page, 'You have no items yet')
+    await press(page, 'Delete product')
+    await see(page, 'You have no products yet')
   })
 
   it('shows a demo seller its items', async () => {

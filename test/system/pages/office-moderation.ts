@@ -1,4 +1,4 @@
-/** What an operator does in the office about items and accounts. */
+/** What an operator does in the office about products and accounts. */
 import { expect, it, onTestFinished } from 'vitest'
 import { goodCard, lamp } from '../../../demo/people.ts'
 import { offer } from '../../e2e/checkout/market.ts'
@@ -33,7 +33,7 @@ export function moderationTests(visit: () => Visit): void {
     await checkOut(shop)
 
     const page = await openOffice(visit())
-    await follow(page, /reports? about items/)
+    await follow(page, /reports? about products/)
     await see(page, 'It is <i>brass</i>.')
     await look(page, 'office-reports')
     await follow(page, 'Gilded <b>Watch</b>')
@@ -45,7 +45,7 @@ export function moderationTests(visit: () => Visit): void {
     await page.getByLabel('Reason').fill('It is <u>not</u> gold.')
     await look(page, 'office-hide')
     await confirm(page, 'Hide')
-    await see(page, 'This item is hidden: It is <u>not</u> gold.')
+    await see(page, 'This product is hidden: It is <u>not</u> gold.')
     await see(page, 'None is open.')
 
     // This page has been waiting with its button since before.
@@ -57,10 +57,10 @@ export function moderationTests(visit: () => Visit): void {
     await logIn(desk, sellerName)
     await see(desk, 'It is <u>not</u> gold.')
 
-    await follow(page, 'Record')
-    await see(page, `Hide item: ${watch.id}`)
+    await follow(page, 'Activity log')
+    await see(page, `Hide product: ${watch.id}`)
     await look(page, 'office-record')
-    await follow(page, 'Items')
+    await follow(page, 'Products')
     await follow(page, 'Hidden')
     await see(page, 'It is <u>not</u> gold.')
     await look(page, 'office-hidden-items')
@@ -115,7 +115,7 @@ export function moderationTests(visit: () => Visit): void {
     await look(page, 'office-waiting-sellers')
     await press(page, new RegExp(`^Approve .${name}`))
     await confirm(page, 'Approve')
-    await see(page, 'No seller waits')
+    await see(page, 'No sellers to approve')
     const item = await offer(seller)
 
     await search(page, name)
@@ -141,7 +141,7 @@ export function moderationTests(visit: () => Visit): void {
     const buyer = await newBuyer(visit().cluster.report, name)
     const page = await openOffice(visit())
     await search(page, 'nobodyhasthisname')
-    await see(page, 'Nothing was found')
+    await see(page, 'No results')
     await search(page, name)
     await follow(page, name)
     await press(page, 'Change tier')
@@ -150,13 +150,13 @@ export function moderationTests(visit: () => Visit): void {
     expect(await buyer.me()).toMatchObject({ tier: 'premium' })
 
     await press(page, 'Delete')
-    await see(page, 'Nobody can undo this.')
+    await see(page, 'This cannot be undone.')
     await page.getByLabel('Type the username').fill('somebody else')
     await page.getByLabel('Type the username').press('Enter')
     await look(page, 'office-delete')
     expect((await buyer.me()).isBeingDeleted).toBeFalsy()
     await page.getByLabel('Type the username').fill(name)
-    await confirm(page, 'Delete for good')
+    await confirm(page, 'Delete permanently')
     await see(page, 'This account is deleted.')
     await see(page, /^.?Deleted account.?$/)
   })

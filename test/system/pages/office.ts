@@ -38,7 +38,7 @@ export function officeTests(visit: () => Visit, mailbox: () => Mailbox): void {
     await see(page, 'Log in to run the marketplace.')
     await page.goto(`${cluster.report.office}/orders/nonsense`)
     await logIn(page, username)
-    await see(page, 'There is nothing at this address')
+    await see(page, 'Page not found')
   })
 
   it('asks for the login when the session has ended, and goes on with what was typed', async () => {
@@ -66,11 +66,11 @@ export function officeTests(visit: () => Visit, mailbox: () => Mailbox): void {
     await press(elsewhere, 'Change your password')
     await elsewhere.getByLabel('Current password').fill(password)
     await elsewhere.getByLabel('New password').fill('another good password')
-    await confirm(elsewhere, 'Change it')
+    await confirm(elsewhere, 'Save password')
 
     // Unless the page has noticed already, and asks.
     await page.evaluate("document.querySelector('main dialog form').requestSubmit()")
-    const login = page.getByRole('dialog', { name: 'Log in to go on' })
+    const login = page.getByRole('dialog', { name: 'Log in to continue' })
     await login.getByLabel('Password').fill('another good password')
     await look(page, 'office-session-ended')
     await login.getByLabel('Password').press('Enter')
@@ -99,7 +99,7 @@ export function officeTests(visit: () => Visit, mailbox: () => Mailbox): void {
       await code.fill(totpCode)
     }
     const shownCodes = async () => {
-      await press(page, 'Turn on one-time codes')
+      await press(page, 'Turn on two-step authentication')
       return codesOf((await page.locator('dialog code').innerText()).replaceAll(' ', ''))
     }
 
@@ -110,7 +110,7 @@ export function officeTests(visit: () => Visit, mailbox: () => Mailbox): void {
     await prove(former.first)
     await look(page, 'office-totp-on')
     await confirm(page, 'Turn on')
-    await press(page, 'Turn off one-time codes')
+    await press(page, 'Turn off two-step authentication')
     await prove(former.next)
     await confirm(page, 'Turn off')
 
@@ -127,7 +127,7 @@ export function officeTests(visit: () => Visit, mailbox: () => Mailbox): void {
     await look(page, 'office-totp-login')
     await code.fill(`${next.slice(0, 3)} ${next.slice(3)}`)
     await press(page, 'Log in')
-    await see(page, 'Turn off one-time codes')
+    await see(page, 'Turn off two-step authentication')
     await look(page, 'office-totp-operators')
     for (const opener of ['Change your password', 'Add an operator']) {
       await press(page, opener)

@@ -55,7 +55,7 @@ export function outageTests(visit: () => Visit): void {
   it('of the products group: people search and read, and buy afterwards [V7]', async () => {
     const { cluster, windows } = visit()
     const paying = await atCheckout(visit(), shoeId)
-    await paying.getByLabel('Name on the card').fill('Typed Before')
+    await paying.getByLabel('Name on card').fill('Typed Before')
     const page = await openShop('/')
     await see(page, 'New arrivals')
     const sellerName = newUsername()
@@ -74,12 +74,12 @@ export function outageTests(visit: () => Visit): void {
       await note(page).waitFor()
       await look(page, 'shop-paused-front')
 
-      await paying.getByLabel('Name on the card').press('Enter')
+      await paying.getByLabel('Name on card').press('Enter')
       await see(paying, 'You can pay as soon as the pause is over.')
       await look(paying, 'shop-paused-checkout')
 
       for (const other of [desk, office]) {
-        await follow(other, /^Items/)
+        await follow(other, /^Products/)
         await see(other, 'This cannot be shown while part of the marketplace is down.')
       }
       await look(desk, 'desk-paused')
@@ -89,9 +89,9 @@ export function outageTests(visit: () => Visit): void {
     for (const other of [desk, office]) {
       await other.getByText('This cannot be shown').first().waitFor({ state: 'detached' })
     }
-    expect(await paying.getByLabel('Name on the card').inputValue()).toBe('Typed Before')
+    expect(await paying.getByLabel('Name on card').inputValue()).toBe('Typed Before')
     await press(paying, /^Pay/)
-    await see(paying, 'Thank you')
+    await see(paying, 'Order confirmed')
   })
 
   it('of the customers group: a buyer reads, reloads, and is still logged in', async () => {

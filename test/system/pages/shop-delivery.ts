@@ -47,7 +47,7 @@ export function deliveryTests(visit: () => Visit): void {
     await look(page, 'shop-not-shipped-there')
     await press(page, 'Collect at Harbour')
     await see(page, 'Test card')
-    await page.getByRole('radio', { name: 'Have it shipped' }).check()
+    await page.getByRole('radio', { name: 'Ship to my address' }).check()
     await page.getByRole('button', { name: 'Take out their item' }).waitFor()
     await page.getByRole('radio', { name: /Collect at Harbour/ }).check()
     await see(page, 'Test card')
@@ -63,14 +63,14 @@ export function deliveryTests(visit: () => Visit): void {
     const [order] = (await anywhere.listOrders()).items
     expect(order?.address).toEqual({ ...address, postalCode: '00123' })
 
-    await follow(page, 'All your orders')
+    await follow(page, 'View all orders')
     await follow(page, 'Your addresses')
     await press(page, /^Erase .نور/)
-    await press(page, 'Erase it')
+    await press(page, 'Delete address')
     await see(page, 'still needs this address')
     await anywhere.shipOrder(order?.id ?? 0)
-    await press(page, 'Erase it')
-    await see(page, 'No address is remembered')
+    await press(page, 'Delete address')
+    await see(page, 'No saved addresses')
     expect(await buyer.addresses()).toEqual([])
   })
 
@@ -81,7 +81,10 @@ export function deliveryTests(visit: () => Visit): void {
     await abroad.setShipping({ zones: [{ ...zone(0), countries: ['FR'] }] })
     const { id } = await offer(seller, { name: 'Mug', price: usd(1_000) })
     const page = await windows.open(`${cluster.report.buyers[0]}/items/${id}`)
-    await see(page, 'Shipping to United States: $5.00, plus $1.00 for each further unit; free from')
+    await see(
+      page,
+      'Shipping to United States: $5.00, plus $1.00 for each additional item; free shipping over',
+    )
     const username = newUsername()
     const buyer = await newBuyer(cluster.report, username)
     await buyer.addToCart(id, 2)
@@ -101,7 +104,7 @@ export function deliveryTests(visit: () => Visit): void {
     await seller.setShipping({ zones: [zone(700)] })
     await page.setViewportSize(phone)
     await press(page, 'Pay $26.00')
-    await see(page, 'A seller has just raised the postage.')
+    await see(page, 'A seller has just raised the shipping cost.')
     const note = page.getByText('The postage has risen from $6.00 to $8.00.')
     await expect.poll(async () => (await note.boundingBox())?.y).toBeGreaterThan(0)
     await press(page, 'Accept the new postage')
@@ -121,7 +124,7 @@ export function deliveryTests(visit: () => Visit): void {
     await page.reload()
     await see(page, 'The postage has fallen from $9.00 to $4.00.')
     await press(page, 'Pay $34.00')
-    await see(page, 'Thank you')
+    await see(page, 'Order confirmed')
     expect((await seller.listOrders()).items).toMatchObject([{ total: usd(3_400) }])
   })
 
@@ -148,8 +151,8 @@ export function deliveryTests(visit: () => Visit): void {
     })
     await page.reload()
     await press(page, /^Pay/)
-    await press(page, 'Vote up')
-    await see(page, 'You voted up.')
+    await press(page, 'Thumbs up')
+    await see(page, 'You gave it a thumbs up.')
     await page.unrouteAll({ behavior: 'wait' })
     await page.reload()
     await see(page, 'You have given no address, so the seller may cancel it.')

@@ -42,7 +42,7 @@ export function orderTests(visit: () => Visit): void {
     await desk.getByLabel('Reason').fill('It <i>broke</i>.')
     await press(desk, 'Cancel and refund $25.00')
 
-    await seeLater(page, /\$25.00 went back to your card, for 1 × .Blue Vase. and the postage/)
+    await seeLater(page, /\$25.00 went back to your card, for 1 × .Blue Vase. and shipping/)
     const orderOf = (name: string) =>
       page.getByRole('region', { name: /^Order/ }).filter({ hasText: name })
     await orderOf(names[0])
@@ -64,14 +64,17 @@ export function orderTests(visit: () => Visit): void {
     await page.clock.install()
     await checkOut(page)
     await press(page, /^Pay/)
-    await follow(page, 'All your orders')
+    await follow(page, 'View all orders')
     await see(page, 'Your addresses')
     await press(page, 'Cancel items')
     for (const name of [/Cup/, /Jug/]) {
-      await page.getByRole('group', { name }).getByRole('button', { name: 'One less' }).click()
+      await page
+        .getByRole('group', { name })
+        .getByRole('button', { name: 'Decrease quantity' })
+        .click()
     }
     await look(page, 'shop-cancel')
-    await press(page, 'Cancel 2 units')
+    await press(page, 'Cancel 2 items')
     await see(page, 'Cancelled by you')
     const { id: orderId = 0, lines } = (await seller.listOrders()).items[0] ?? {}
     expect(lines).toMatchObject([{ cancelled: 2 }, { cancelled: 0 }])
@@ -79,7 +82,7 @@ export function orderTests(visit: () => Visit): void {
     await seeLater(page, 'Partly shipped')
     await press(page, 'Return items')
     await page.getByLabel('Reason').fill('It leaks.')
-    await press(page, 'Ask to return 1 unit')
+    await press(page, 'Request return 1 item')
     await see(page, 'The seller has yet to answer')
     const answer = 'That is its spout.'
     const { returns } = await seller.decideReturn(

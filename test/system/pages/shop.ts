@@ -57,10 +57,10 @@ export function shopTests(visit: () => Visit): void {
     await expect.poll(names).toContain('Night Trains')
     await look(page, 'shop-search')
     await page.goto(`${cluster.report.buyers[0]}/items/2-999999`)
-    await see(page, 'There is nothing at this address')
+    await see(page, 'Page not found')
     await look(page, 'shop-not-found')
     await page.goto(`${cluster.report.buyers[0]}/items/%E0`)
-    await see(page, 'There is nothing at this address')
+    await see(page, 'Page not found')
   })
 
   it('sells to someone who has only a keyboard', async () => {
@@ -96,13 +96,13 @@ export function shopTests(visit: () => Visit): void {
     await tabTo('Password')
     await keyboard.type(`${password}\n`)
     for (const name of ['Go to cart', 'Check out']) await use(name)
-    const address = { 'Full name': 'Ada', 'Street and number': '12 Main Street', City: 'Banff' }
+    const address = { 'Full name': 'Ada', 'Street address': '12 Main Street', City: 'Banff' }
     for (const [label, text] of Object.entries({ ...address, Country: 'Canada' })) {
       await tabTo(label)
       await keyboard.type(text)
     }
     for (const name of ['Use this address', 'Pay $95.90']) await use(name)
-    await see(page, 'Thank you')
+    await see(page, 'Order confirmed')
   })
 
   it('explains what has changed about a cart, and a card that is declined', async () => {
@@ -130,11 +130,11 @@ export function shopTests(visit: () => Visit): void {
     await see(page, 'Your cart is empty')
     await look(page, 'shop-cart-empty')
     await follow(page, 'Orders')
-    await see(page, 'You have not bought anything yet')
+    await see(page, 'No orders yet')
     await look(page, 'shop-purchases-empty')
     for (const id of ids) {
       await page.goto(`${cluster.report.buyers[0]}/items/${id}`)
-      await press(page, 'One more')
+      await press(page, 'Increase quantity')
       await press(page, 'Add to cart')
       await see(page, 'You have 2 in your cart')
       if (id === short) await look(page, 'shop-item-long-name')
@@ -158,9 +158,9 @@ export function shopTests(visit: () => Visit): void {
     await look(page, 'shop-checkout-declined')
     await page.getByLabel('Test card').selectOption({ index: 0 })
     await press(page, 'Pay $50.00')
-    await see(page, 'Thank you')
-    await follow(page, 'All your orders')
-    await see(page, 'Not bought')
+    await see(page, 'Order confirmed')
+    await follow(page, 'View all orders')
+    await see(page, 'Failed')
     await look(page, 'shop-purchases')
   })
 
@@ -175,7 +175,7 @@ export function shopTests(visit: () => Visit): void {
     await see(page, 'Your session has ended')
     await look(page, 'shop-login')
     await logIn(page, username)
-    await see(page, 'Thank you')
+    await see(page, 'Order confirmed')
     expect((await elsewhere.listOrders()).items).toMatchObject([{ address: { city: 'Boulder' } }])
   })
 
@@ -192,11 +192,11 @@ export function shopTests(visit: () => Visit): void {
       return (await elsewhere.cart()).lines.map(({ quantity }) => quantity)
     }
     await follow(page, 'Change')
-    await press(page, 'One more')
+    await press(page, 'Increase quantity')
     await expect.poll(savedUnits).toEqual([2])
     await elsewhere.addToCart('2-2', 1)
     await elsewhere.saveCart()
-    await press(page, 'One more')
+    await press(page, 'Increase quantity')
     await see(page, 'Total for 3 units')
     await page.unroute('**/v1/cart/merge')
     await page.reload()
@@ -230,11 +230,11 @@ export function shopTests(visit: () => Visit): void {
     const pages = [await atCheckout(visit(), id), await atCheckout(visit(), id)]
     await Promise.all(pages.map((page) => press(page, /^Pay/)))
     const outcomes = pages.map((page) =>
-      page.getByText(/Thank you|Somebody else was faster/).textContent(),
+      page.getByText(/Order confirmed|Someone else was faster/).textContent(),
     )
     expect((await Promise.all(outcomes)).sort()).toEqual([
-      'Somebody else was faster, and there are not enough units left. You were not charged.',
-      'Thank you. It is yours.',
+      'Someone else was faster, and there is not enough stock left. You were not charged.',
+      'Order confirmed',
     ])
     expect((await seller.listSales()).items).toHaveLength(1)
   })

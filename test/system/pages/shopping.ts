@@ -60,7 +60,7 @@ export async function payDespite(page: Page, change: () => Promise<unknown>): Pr
 /** In the form that the page shows. */
 export async function giveAddress(page: Page, country = 'US'): Promise<void> {
   await page.getByLabel('Full name').fill('Ada Lovelace')
-  await page.getByLabel('Street and number').fill('12 Main Street')
+  await page.getByLabel('Street address').fill('12 Main Street')
   await page.getByLabel('City').fill('Boulder')
   await page.getByLabel('Country').selectOption(country)
   await press(page, 'Use this address')

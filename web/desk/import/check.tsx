@@ -111,7 +111,7 @@ function Preview({ file, catalogue, own, isOld, onAnswer, onDone }: PreviewProps
       <Start {...{ prepared, outcome, isOld, onDone }} />
       {differences.length > 0 && (
         <Option isOn={update} onChange={(isOn) => change({ update: isOn, publish: false })}>
-          Update the items that differ from the file ({countDiffering(outcome).toLocaleString()})
+          Update the products that differ from the file ({countDiffering(outcome).toLocaleString()})
         </Option>
       )}
       {(outcome.cleared > 0 || publish) && (
@@ -122,7 +122,7 @@ function Preview({ file, catalogue, own, isOld, onAnswer, onDone }: PreviewProps
       <PictureChoice galleries={plan.galleries} choices={choices} onChange={change} />
       {plan.notes.some(({ kind, field }) => kind === 'default' && field === 'category') && (
         <Select
-          label="Category for new items without a known one"
+          label="Category for new products without a known one"
           value={String(defaultCategory)}
           options={categories.map((number) => [String(number), categoryName(number)])}
           onChange={(text) => change({ defaultCategory: Number(text) })}
@@ -132,7 +132,7 @@ function Preview({ file, catalogue, own, isOld, onAnswer, onDone }: PreviewProps
       {differences.length > 0 && (
         <Sections
           sections={[
-            { title: update ? 'Updates' : 'Differences, not taken over', findings: differences },
+            { title: update ? 'Updates' : 'Differences, not applied', findings: differences },
           ]}
         />
       )}
@@ -155,9 +155,9 @@ function Start({ prepared, outcome, isOld, onDone }: StartProps) {
   const { plan } = prepared
   const { created, drafts, existing, updated, invalid } = outcome
   const steps = [
-    created > drafts && `put up ${counted(created - drafts, 'item')}`,
+    created > drafts && `add ${counted(created - drafts, 'product')}`,
     drafts > 0 && `save ${counted(drafts, 'draft')}`,
-    updated > 0 && `update ${counted(updated, 'item')}`,
+    updated > 0 && `update ${counted(updated, 'product')}`,
     updated === 0 && plan.edits.length > 0 && 'confirm the stock',
     galleriesToLoad(plan.galleries, prepared).length > 0 && 'load the pictures',
   ].filter((step) => step !== false)
@@ -180,10 +180,10 @@ function Start({ prepared, outcome, isOld, onDone }: StartProps) {
           isOff={isOld || steps.length === 0 || isRestricted(session)}
           onClick={() => run(async () => onDone(await runImport(prepared)))}
         >
-          {isBusy ? progress.value : error ? 'Go on' : label}
+          {isBusy ? progress.value : error ? 'Continue' : label}
         </Button>
       </div>
-      <WhyNot session={session} action="import items" />
+      <WhyNot session={session} action="import products" />
       {error !== undefined && (
         <Notice tone="bad">
           Stopped after {progress.value}. {problemText(error)}

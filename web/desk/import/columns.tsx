@@ -32,7 +32,7 @@ export function ColumnChoice({ columns, sheets, isNeeded, reading, onChange }: P
     onChange({ ...reading, decimalMark: text === '.' || text === ',' ? text : undefined })
   return (
     <details open={isOpen || isNeeded} onToggle={(event) => setIsOpen(event.currentTarget.open)}>
-      <summary>Say which column is which</summary>
+      <summary>Match columns</summary>
       <div class="mapping">
         {sheets.length > 1 && (
           <Select

@@ -42,7 +42,7 @@ export function ImportPage() {
           {ended.value && <Result outcome={ended.value} />}
           {unfinished.now.value && (
             <Notice tone="warning">
-              An import has not come to its end. To go on with it, drop the same file again.
+              An import was interrupted. To continue, drop the same file again.
             </Notice>
           )}
           <PictureStatus />
@@ -84,7 +84,7 @@ function FileChoice() {
           <code>{example}</code>
         </pre>
         <p>A list with only SKUs and prices or quantities changes just those.</p>
-        <p>Nothing is put up twice, so you can fix a file and drop it again.</p>
+        <p>Nothing is added twice, so you can fix a file and drop it again.</p>
         <p class="muted">The categories are {listed(categories.map(categoryName))}.</p>
       </section>
     </>
@@ -98,7 +98,7 @@ function ChosenFile({ of }: { readonly of: Chosen }) {
     ended.value = outcome
   }
   return (
-    <section class="card stack import" aria-label="The check of the file">
+    <section class="card stack import" aria-label="File check">
       <div class="row spread">
         <h2>
           <bdi>{of.file.name}</bdi>
@@ -116,12 +116,12 @@ function Result({ outcome }: { readonly outcome: Outcome }) {
     <>
       <Decisions outcome={outcome} />
       <Notice tone="good">
-        {counted(created, 'item')} put up.
-        {drafts > 0 && ` Not on sale: ${counted(drafts, 'new draft')}.`}
+        {counted(created, 'product')} added.
+        {drafts > 0 && ` Not published: ${counted(drafts, 'new draft')}.`}
         {existing > 0 && ` You had ${existing.toLocaleString()} already.`}
-        {updated > 0 && ` ${counted(updated, 'item')} updated.`}
+        {updated > 0 && ` ${counted(updated, 'product')} updated.`}
         {invalid > 0 && ` ${counted(invalid, 'line')} left out.`}{' '}
-        <a href="/items">See your items.</a>
+        <a href="/items">See your products.</a>
       </Notice>
       <Problems problems={problems} />
     </>

@@ -53,7 +53,7 @@ export async function runImport(prepared: Prepared): Promise<Outcome> {
   const remember = undoRecorder(prepared)
   const run = new ImportRun(catalogue, plan)
   const step = <Value>(work: () => Promise<Value>): Promise<Value> => {
-    progress.value = `${run.sent.toLocaleString()} of ${counted(run.total, 'item')}`
+    progress.value = `${run.sent.toLocaleString()} of ${counted(run.total, 'product')}`
     return call(work)
   }
   remember(plan.knownIds)

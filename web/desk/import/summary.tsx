@@ -70,7 +70,7 @@ export function Decisions({ outcome, onAnswer }: DecisionsProps) {
       {!onAnswer && outcome.doubts.some(({ effect }) => effect === 'draft') && (
         <p>
           To sell the drafts, check their prices and stock under{' '}
-          <a href="/items?availability=draft">Items</a>, and publish them there. Or drop the file
+          <a href="/items?availability=draft">Products</a>, and publish them there. Or drop the file
           again once it is clear.
         </p>
       )}
@@ -137,11 +137,11 @@ export function NewItems({ all }: { readonly all: readonly NewItem[] }) {
   if (all.length === 0) return null
   return (
     <>
-      <table aria-label="New items">
+      <table aria-label="New products">
         <thead>
           <tr>
             <th>Line</th>
-            <th>New item</th>
+            <th>New product</th>
           </tr>
         </thead>
         <tbody>
@@ -163,7 +163,7 @@ export function NewItems({ all }: { readonly all: readonly NewItem[] }) {
         </tbody>
       </table>
       {all.length > rowsShownMax && (
-        <p class="muted">And {counted(all.length - rowsShownMax, 'more item')}.</p>
+        <p class="muted">And {counted(all.length - rowsShownMax, 'more product')}.</p>
       )}
     </>
   )

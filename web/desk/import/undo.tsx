@@ -15,8 +15,8 @@ export function LastImport({ onUndone }: Props) {
   if (last === undefined) return null
   const { ids, reversals = [] } = last
   const effects = [
-    ids.length > 0 && `removes the ${counted(ids.length, 'item')} that it has put up`,
-    reversals.length > 0 && `takes back its changes to ${counted(reversals.length, 'item')}`,
+    ids.length > 0 && `removes the ${counted(ids.length, 'product')} that it added`,
+    reversals.length > 0 && `takes back its changes to ${counted(reversals.length, 'product')}`,
   ].filter((effect) => effect !== false)
   const ask = (
     <Button icon={Undo2} onClick={() => setIsAsking(true)}>
@@ -40,30 +40,30 @@ function Undoing({ last, onUndone, onClose }: Props & { readonly last: Import; o
     run(async () => {
       const { restored, refused, stockKept } = await undoImport(last).finally(onClose)
       const effects = [
-        ids.length > 0 && `${counted(ids.length, 'item')} removed`,
-        reversals.length > 0 && `${counted(restored, 'item')} changed back`,
+        ids.length > 0 && `${counted(ids.length, 'product')} removed`,
+        reversals.length > 0 && `${counted(restored, 'product')} changed back`,
       ].filter((effect) => effect !== false)
       onUndone()
       if (stockKept > 0) {
-        const items = counted(stockKept, 'item')
+        const items = counted(stockKept, 'product')
         toast(`The stock of ${items} stays, because you have edited them since.`, 'warning')
       }
       if (refused === 0) return toast(`The import is undone: ${listed(effects)}.`)
-      const rest = `${counted(refused, 'item')} cannot be changed back. Check them under Items`
+      const rest = `${counted(refused, 'product')} cannot be changed back. Check them under Products`
       toastProblem(new Error(`${listed(effects)}, but ${rest}`))
     })
   return (
     <Dialog title="Undo this import?" onClose={onClose}>
       {ids.length > 0 && (
         <p>
-          This removes {counted(ids.length, 'item')} for good, with what you have edited since.
+          This removes {counted(ids.length, 'product')} for good, with what you have edited since.
           Their sales stay.
         </p>
       )}
       {reversals.length > 0 && (
         <p>
-          This gives {counted(reversals.length, 'item')} their earlier prices, stock and texts back.
-          Sold units stay sold. Pictures stay, and so does what you have changed since.
+          This gives {counted(reversals.length, 'product')} their earlier prices, stock and texts
+          back. Sold units stay sold. Pictures stay, and so does what you have changed since.
         </p>
       )}
       <div class="row">

@@ -85,7 +85,7 @@ function useEditing(first: ItemVersion) {
   async function takeOffSale(): Promise<void> {
     await session.require(() => seller.editItem(seen.item.id, { isDraft: true }))
     await refresh()
-    toast('It is off sale, and kept as a draft.')
+    toast('It is unpublished, and kept as a draft.')
   }
   const change = (changed: Partial<Draft>): void =>
     setState((state) => ({ ...state, draft: { ...state.draft, ...changed } }))
@@ -96,7 +96,7 @@ function useEditing(first: ItemVersion) {
 function conflictText(before: Draft, now: Draft): string {
   const fields = changedFields(before, now).map(fieldLabel)
   const which = fields.length > 0 ? `: ${listed(fields)}` : ''
-  return `This item has changed since you opened it${which}. Check the form, and save again.`
+  return `This product has changed since you opened it${which}. Check the form, and save again.`
 }
 
 function Editor({ first }: { readonly first: ItemVersion }) {
@@ -111,7 +111,7 @@ function Editor({ first }: { readonly first: ItemVersion }) {
   const [shared, own] =
     variants > 1
       ? [`Shared by all ${counted(variants, 'variant')}`, 'Only this variant']
-      : ['What it is', 'What you sell']
+      : ['Product details', 'Price and stock']
   const isOpen = !files.isBusy && !isRestricted(session)
   const canSave = isOpen && hasChanges
   const canPublish = isOpen && !item.hidden && !isHeldBack(setup)
@@ -121,7 +121,7 @@ function Editor({ first }: { readonly first: ItemVersion }) {
       <Heading title={`Edit ${isolated(abridged(item.name))}`}>
         <div class="row">
           <Status item={item} />
-          <small class="muted">Item {item.id}</small>
+          <small class="muted">Product {item.id}</small>
         </div>
       </Heading>
       <HiddenNotice hidden={item.hidden} />
@@ -139,11 +139,11 @@ function Editor({ first }: { readonly first: ItemVersion }) {
           <OwnFields {...form} />
         </Section>
         <FormProblem error={error} />
-        <WhyNot session={session} action="change items" />
+        <WhyNot session={session} action="change products" />
         {item.isDraft && <WhyHeldBack setup={setup} />}
         {variants > 1 && (
           <small class="muted">
-            “{item.isDraft ? 'Publish' : 'Take off sale'}” is only for this variant.
+            “{item.isDraft ? 'Publish' : 'Unpublish'}” is only for this variant.
           </small>
         )}
         <div class="row">
@@ -155,11 +155,11 @@ function Editor({ first }: { readonly first: ItemVersion }) {
                 Save
               </Button>
               <Button isOff={isBusy || isRestricted(session)} onClick={() => run(takeOffSale)}>
-                Take off sale
+                Unpublish
               </Button>
             </>
           )}
-          <a href={backTo('/items')}>Back to your items</a>
+          <a href={backTo('/items')}>Back to products</a>
         </div>
       </Form>
       <Variants {...{ item, hasChanges }} isHeldBack={isHeldBack(setup)} onChanged={refresh} />

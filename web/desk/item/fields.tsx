@@ -25,7 +25,7 @@ export type FormProps = {
 
 const labels: Partial<Record<keyof Draft, string>> = {
   price: `Price (${settings.currency})`,
-  quantity: 'Units',
+  quantity: 'Quantity',
   sku: 'SKU',
 }
 export const fieldLabel = (field: keyof Draft): string => labels[field] ?? labelOf(field)

@@ -12,7 +12,7 @@ export function HiddenNotice({ hidden }: Props) {
   return (
     <Notice tone="warning">
       <p>
-        <strong>This item is hidden.</strong> Buyers can neither find nor buy it
+        <strong>This product is hidden.</strong> Buyers can neither find nor buy it
         {hidden.by === 'item'
           ? ', and only the marketplace can bring it back.'
           : ' for as long as your account cannot sell.'}

@@ -50,7 +50,7 @@ export function NewItemPage() {
         })
       const { length } = attempt.items
       const variants = length > 1 ? `, in ${counted(length, 'variant')}` : ''
-      const how = attempt.items[0]?.isDraft ? 'saved as a draft' : 'put up'
+      const how = attempt.items[0]?.isDraft ? 'saved as a draft' : 'added'
       toast(`${isolated(abridged(draft.name))} is ${how}${variants}.`)
       route('/items')
     })
@@ -61,16 +61,16 @@ export function NewItemPage() {
   const canPublish = canSave && !isHeldBack(setup)
   return (
     <div class="stack wide item-form">
-      <Heading title="Put up an item" />
+      <Heading title="Add product" />
       {setup && <SetupLine setup={setup} />}
       <Form onSubmit={submit}>
         <fieldset class="stack" disabled={isInDoubt}>
-          <Section title="What it is">
+          <Section title="Product details">
             <SharedFields {...form} />
             <PictureList files={files} />
           </Section>
           <Section
-            title="What you sell"
+            title="Price and stock"
             note={hasOptions ? 'For each variant that has no other numbers below.' : undefined}
           >
             <OwnFields {...form} isPattern={hasOptions} />
@@ -84,12 +84,12 @@ export function NewItemPage() {
         </fieldset>
         {isInDoubt ? (
           <Notice tone="bad">
-            The marketplace has not answered. It is safe to try again: nothing is put up twice.
+            The marketplace has not answered. It is safe to try again: nothing is added twice.
           </Notice>
         ) : (
           <FormProblem error={error} />
         )}
-        <WhyNot session={session} action="put items up" />
+        <WhyNot session={session} action="add products" />
         <WhyHeldBack setup={setup} />
         <div class="row">
           {isInDoubt ? (
@@ -99,7 +99,7 @@ export function NewItemPage() {
           ) : (
             buttons({ isDraftFirst: isHeldBack(setup), isBusy, canSave, canPublish })
           )}
-          <a href="/items">Back to your items</a>
+          <a href="/items">Back to products</a>
         </div>
       </Form>
     </div>

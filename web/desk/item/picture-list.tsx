@@ -34,7 +34,7 @@ export function usePictureFiles(pictures: Pictures, onChange: (pictures: Picture
           problems.push(`${isolated(file.name)} is left out. ${why}`)
         if (latest.current.length < PICTURES_MAX)
           await addOne(file).catch((error) => leaveOut(problemText(error)))
-        else leaveOut(`An item has at most ${counted(PICTURES_MAX, 'picture')}.`)
+        else leaveOut(`A product has at most ${counted(PICTURES_MAX, 'picture')}.`)
       }
       if (problems.length > 0) throw new Error(problems.join(' '))
     })

@@ -137,7 +137,7 @@ function VariantRow(props: Props & { readonly options: readonly Option[] }) {
         <bdi>{name}</bdi>
       </label>
       {row.isLeftOut ? (
-        <small class="muted">Not offered</small>
+        <small class="muted">Unavailable</small>
       ) : (
         <div class="variant-fields">
           <MoneyField {...bound('price')} onText={(price) => change({ price })} />

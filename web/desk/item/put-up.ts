@@ -67,7 +67,8 @@ async function addVariants(
       (await seller.getItem(result.id)).item.handle === handle
     )
       ids.push(result.id)
-    else errors.push({ path: rowPath(options, 'sku'), message: `Item ${result.id} has this SKU` })
+    else
+      errors.push({ path: rowPath(options, 'sku'), message: `Product ${result.id} has this SKU` })
   }
   if (errors.length > 0) throw new ApiProblem(400, { errors })
 }

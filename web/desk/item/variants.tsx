@@ -72,7 +72,7 @@ function ForAll({ item: { variants = [] }, hasChanges, isHeldBack, onChanged }: 
       await onChanged()
       const [problem] = results.flatMap((result) => ('errors' in result ? result.errors : []))
       if (problem) throw new Error(problem.message)
-      toast(`${counted(which.length, 'variant')} ${isDraft ? 'taken off sale' : 'published'}.`)
+      toast(`${counted(which.length, 'variant')} ${isDraft ? 'unpublished' : 'published'}.`)
     })
   return (
     <>
@@ -83,7 +83,7 @@ function ForAll({ item: { variants = [] }, hasChanges, isHeldBack, onChanged }: 
       )}
       {published.length > 0 && (
         <Button isOff={isBusy} onClick={() => set(published, true)}>
-          Take all off sale
+          Unpublish all
         </Button>
       )}
     </>
@@ -136,7 +136,7 @@ function NewVariant({ item, isHeldBack, onChanged, onClose }: Props & { onClose(
               <Field label="They differ in" placeholder="Size" {...typed(option, place, 'name')} />
               <div class="pair">
                 <Field
-                  label="This item is"
+                  label="This product is"
                   placeholder="M"
                   value={own}
                   required

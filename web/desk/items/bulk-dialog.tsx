@@ -45,12 +45,12 @@ export function BulkDialog({ action, load, onClose }: Props) {
         setEdited(own.edited)
       }
       if (!isOpen.current || own.refusals.length > 0) return
-      toast(done(counted(own.edited, 'item')))
+      toast(done(counted(own.edited, 'product')))
       onClose(true)
     })
   function close(): void {
     if (bulk && !bulk.isDone) {
-      const text = `Stopped after ${bulk.edited} of ${counted(bulk.total, 'item')}. More may have changed: check them before you do this again.`
+      const text = `Stopped after ${bulk.edited} of ${counted(bulk.total, 'product')}. More may have changed: check them before you do this again.`
       toast(text, 'bad')
     }
     onClose(bulk !== undefined)
@@ -60,7 +60,7 @@ export function BulkDialog({ action, load, onClose }: Props) {
       {fields}
       <div class="row">
         <Button type="submit" look="primary" isOff={changes.length === 0}>
-          Apply to {counted(changes.length, 'item')}
+          Apply to {counted(changes.length, 'product')}
         </Button>
         <Button onClick={close}>Cancel</Button>
       </div>
@@ -72,13 +72,13 @@ export function BulkDialog({ action, load, onClose }: Props) {
       {bulk === undefined ? (
         <>
           <Loaded from={selected}>{(items) => <Fields items={items} form={submit} />}</Loaded>
-          {selected.isBusy && loadedCount > 0 && <p>{counted(loadedCount, 'item')} so far.</p>}
+          {selected.isBusy && loadedCount > 0 && <p>{counted(loadedCount, 'product')} so far.</p>}
         </>
       ) : (
         <>
           <p role="status">
             {isBusy && <span class="spinner" />} {edited.toLocaleString()} of{' '}
-            {counted(bulk.total, 'item')} changed.
+            {counted(bulk.total, 'product')} changed.
           </p>
           <Refusals bulk={bulk} />
           {!isBusy && !bulk.isDone && (
@@ -87,7 +87,7 @@ export function BulkDialog({ action, load, onClose }: Props) {
               takesFocus
               action={<Button onClick={() => send(bulk)}>Try again</Button>}
             >
-              {error !== undefined && problemText(error)} No item will be changed twice.
+              {error !== undefined && problemText(error)} No product will be changed twice.
             </Notice>
           )}
           {bulk.isDone && <Button onClick={close}>Done</Button>}
@@ -101,7 +101,7 @@ function Refusals({ bulk: { refusals } }: { readonly bulk: BulkEdit }) {
   if (refusals.length === 0) return null
   return (
     <>
-      <Notice tone="warning">{counted(refusals.length, 'item')} could not be changed.</Notice>
+      <Notice tone="warning">{counted(refusals.length, 'product')} could not be changed.</Notice>
       <ul class="bulk-list">
         {refusals.map(({ item, reason }) => (
           <li key={item.id}>

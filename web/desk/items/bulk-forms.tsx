@@ -24,7 +24,7 @@ type ActionForm = {
 
 export const forms = {
   Publish: { Fields: Publish, done: (items) => `Published ${items}.` },
-  'Take off sale': { Fields: TakeOffSale, done: (items) => `Took ${items} off sale.` },
+  Unpublish: { Fields: TakeOffSale, done: (items) => `Unpublished ${items}.` },
   'Change category': { Fields: Category, done: (items) => `Moved ${items}.` },
   'Change prices': { Fields: Prices, done: (items) => `Changed the price of ${items}.` },
 } as const satisfies Record<string, ActionForm>
@@ -48,13 +48,14 @@ function Publish({ items, form }: Props) {
     forEach(published, { isDraft: false }),
     <>
       <p>
-        Buyers can find and buy published items, at the prices that they have now.
-        {hiddenCount > 0 && ` ${counted(hiddenCount, 'item')} will stay hidden by the marketplace.`}
+        Buyers can find and buy published products, at the prices that they have now.
+        {hiddenCount > 0 &&
+          ` ${counted(hiddenCount, 'product')} will stay hidden by the marketplace.`}
       </p>
       {doubted.length > 0 && (
         <>
           <Notice tone="warning">
-            An import was unsure about {counted(doubted.length, 'item')}:
+            An import was unsure about {counted(doubted.length, 'product')}:
           </Notice>
           <ul class="bulk-list">
             {doubted.slice(0, PREVIEW_ROWS).map(({ id, name, price, quantity, doubts = [] }) => (
@@ -153,7 +154,7 @@ function Preview({
     <table aria-label="Preview">
       <thead>
         <tr>
-          <th>Item</th>
+          <th>Product</th>
           <th class="figure">Now</th>
           <th class="figure">New</th>
         </tr>

@@ -25,7 +25,7 @@ const priceTitle = `Price (${settings.currency})`
 
 export const columns: readonly Column<ItemBody>[] = [
   {
-    title: 'Item',
+    title: 'Product',
     kind: 'main',
     sorts: { ascending: 'nameAsc', descending: 'nameDesc' },
     cell: (item) => <Name item={item} />,
@@ -53,7 +53,7 @@ export const columns: readonly Column<ItemBody>[] = [
     cell: (item) => <Price item={item} />,
   },
   {
-    title: 'Units',
+    title: 'Quantity',
     kind: 'figure',
     sorts: { ascending: 'stockAsc', descending: 'stockDesc' },
     cell: (item) => <Units item={item} />,
@@ -131,13 +131,13 @@ function changeUnits(id: string, change: number): Promise<ItemVersion> {
 function Units({ item: { id, name, quantity } }: Props) {
   // As a difference, so that units which are sold while the seller types are not sold twice.
   async function save(typed: string, seen: string): Promise<void> {
-    if (!/^\d+$/.test(typed)) throw new Error('Write a whole number, 0 or more.')
+    if (!/^\d+$/.test(typed)) throw new Error('Enter a whole number, 0 or more.')
     const change = Number(typed) - Number(seen)
     if (change !== 0) await edit(id, () => changeUnits(id, change))
   }
   return (
     <InPlace
-      label="Units"
+      label="Quantity"
       of={isolated(name)}
       value={String(quantity)}
       isOff={isRestricted(session)}
@@ -157,7 +157,7 @@ function Tools({ item }: Props) {
       <Button
         look="quiet"
         icon={Trash2}
-        label={`Remove ${name}`}
+        label={`Delete ${name}`}
         onClick={() => setRemoving(true)}
       />
       {isRemoving && <Removal item={item} onClose={() => setRemoving(false)} />}
@@ -171,17 +171,17 @@ function Removal({ item, onClose }: Props & { onClose(): void }) {
     run(async () => {
       await session.require(() => seller.removeItems([item.id])).finally(onClose)
       noteItems([[item.id, null]])
-      toast(`${isolated(abridged(item.name))} is removed.`)
+      toast(`${isolated(abridged(item.name))} is deleted.`)
     })
   return (
-    <Dialog title="Remove this item?" onClose={onClose}>
+    <Dialog title="Delete this product?" onClose={onClose}>
       <p>
         Buyers will no longer find <bdi>{item.name}</bdi>, and you cannot bring it back. Its sales
-        stay. To pause it instead, select it and take it off sale.
+        stay. To pause it instead, select it and unpublish it.
       </p>
       <div class="row">
         <Button look="danger" isBusy={isBusy} onClick={remove}>
-          Remove it
+          Delete product
         </Button>
         <Button onClick={onClose}>Keep it</Button>
       </div>

@@ -42,8 +42,8 @@ const sorts = [
   ['nameDesc', 'Name Z–A'],
   ['priceAsc', 'Lowest price'],
   ['priceDesc', 'Highest price'],
-  ['stockAsc', 'Fewest units'],
-  ['stockDesc', 'Most units'],
+  ['stockAsc', 'Lowest stock'],
+  ['stockDesc', 'Highest stock'],
 ] as const
 
 const defaults = { search: '', availability: 'all', category: '', sort: 'newest' }
@@ -68,14 +68,14 @@ function asOfNow(items: readonly ItemBody[]): ItemBody[] {
 export function ItemsPage() {
   return (
     <>
-      <Heading title="Your items">
+      <Heading title="Products">
         <div class="row">
           <HolidayButton />
           {isRestricted(session) ? (
-            <WhyNot session={session} action="put up or change items" />
+            <WhyNot session={session} action="add or edit products" />
           ) : (
             <a class="button primary" href="/items/new">
-              <Plus size={18} /> Put up an item
+              <Plus size={18} /> Add product
             </a>
           )}
         </div>
@@ -120,11 +120,11 @@ function Items() {
           const rows = asOfNow(items)
           if (rows.length === 0) return <NoItems place={place} hasMore={hasMore} />
           const nameOf = ({ name }: ItemBody) => isolated(name)
-          return <Table label="Items" {...{ columns, rows, nameOf, selection, sort, isStale }} />
+          return <Table label="Products" {...{ columns, rows, nameOf, selection, sort, isStale }} />
         }}
       </Loaded>
       <Pager place={place} next={list.value?.next ?? null} isBusy={isStale} />
-      <SelectionBar selection={selection} thing="item" hasMore={hasMore}>
+      <SelectionBar selection={selection} thing="product" hasMore={hasMore}>
         {bulkActions.map((one) => (
           <Button key={one} isOff={isRestricted(session)} onClick={() => setAction(one)}>
             {one}
@@ -160,14 +160,14 @@ function Filters({ place }: { readonly place: ItemsPlace }) {
   return (
     <>
       <SearchField
-        label="Search items"
+        label="Search products"
         placeholder="Name, SKU or barcode"
         maxLength={SEARCH_LENGTH_MAX}
         value={place.values.search}
         onSearch={(search) => place.change({ search })}
       />
       <Choice
-        label="Which items"
+        label="Which products"
         value={availability}
         options={availabilities}
         onChange={(availability) => place.change({ availability })}
@@ -190,18 +190,18 @@ function Filters({ place }: { readonly place: ItemsPlace }) {
 
 function NoItems({ place, hasMore }: { readonly place: ItemsPlace; readonly hasMore: boolean }) {
   const { search, category, availability } = queryOf(place)
-  if (hasMore) return <Empty icon={Package} title="This page has no items any more" />
+  if (hasMore) return <Empty icon={Package} title="No more products on this page" />
   if (search !== undefined || category !== undefined || availability !== 'all') {
     return (
-      <Empty icon={Package} title="You have no such items">
-        <Button onClick={() => place.change(defaults)}>Show all items</Button>
+      <Empty icon={Package} title="No products found">
+        <Button onClick={() => place.change(defaults)}>Show all products</Button>
       </Empty>
     )
   }
   return (
-    <Empty icon={Package} title="You have no items yet">
+    <Empty icon={Package} title="You have no products yet">
       <p>
-        Put one up, or drop a CSV file on this page to <a href="/import">import many</a>.
+        Add one, or drop a CSV file on this page to <a href="/import">import many</a>.
       </p>
     </Empty>
   )

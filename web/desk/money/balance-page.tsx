@@ -19,12 +19,12 @@ export function BalancePage() {
   const loading = useBalance()
   return (
     <>
-      <Heading title="Your money">
+      <Heading title="Finances">
         <a href="/balance/details">Bank account and legal details</a>
       </Heading>
       {isTooOld(loading.error) ? (
         <Notice tone="plain">
-          The marketplace is being upgraded, and shows your money when that is done.
+          The marketplace is being upgraded, and shows your balance when that is done.
         </Notice>
       ) : (
         <Loaded from={loading}>{(balance) => <Sections balance={balance} />}</Loaded>
@@ -45,7 +45,7 @@ function Sections({ balance }: Props) {
       <BalanceFigures balance={balance} />
       {balance.available.amount < 0 && (
         <Notice tone="plain">
-          Less than nothing is available, as after a refund of money that was paid out. Your next
+          Your balance is negative, for example after a refund of money that was paid out. Your next
           sales make up for it, and then payouts go on.
         </Notice>
       )}
@@ -157,24 +157,24 @@ const isSomething = ([, amount]: Sum): boolean => amount !== 0
 function Earnings({ balance }: Props) {
   const { goods, postage, commission, adjusted, paidOut, commissionPercent, holdDays } = balance
   const others: Sum[] = [
-    ['Postage', postage.amount],
+    ['Shipping', postage.amount],
     ['Commission', -commission.amount],
     ['Adjustments', adjusted.amount],
   ]
   return (
-    <section class="card stack earnings" aria-label="What you have earned">
-      <h2>What you have earned</h2>
+    <section class="card stack earnings" aria-label="Earnings">
+      <h2>Earnings</h2>
       <Sums
         sums={[
-          ['Goods, less refunds', goods.amount],
+          ['Sales, less refunds', goods.amount],
           ...others.filter(isSomething),
-          ['In all', owedOf(balance) + paidOut.amount],
+          ['Total', owedOf(balance) + paidOut.amount],
         ]}
       />
       <small class="muted">
         {commissionPercent === 0
           ? 'The marketplace takes no commission.'
-          : `The marketplace keeps ${percentText(commissionPercent)} of your goods, and nothing of the postage.`}{' '}
+          : `The marketplace keeps ${percentText(commissionPercent)} of your item sales, and nothing on shipping.`}{' '}
         Money is available {holdDays === 0 ? 'as soon as' : `${counted(holdDays, 'day')} after`} you
         have shipped.
       </small>
@@ -184,7 +184,7 @@ function Earnings({ balance }: Props) {
 
 function OnlyShown({ balance: { atCounter, onAccount, earlierRefunds } }: Props) {
   const all: Sum[] = [
-    ['At your counters', atCounter.amount],
+    ['In-store sales', atCounter.amount],
     ['On account, at portals', onAccount.amount],
     ['Refunds of older sales', earlierRefunds.amount],
   ]

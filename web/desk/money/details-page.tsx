@@ -15,7 +15,7 @@ export function DetailsPage() {
   return (
     <div class="stack wide column">
       <Heading title="Bank account and legal details">
-        <a href="/balance">Back to your money</a>
+        <a href="/balance">Back to finances</a>
       </Heading>
       <BankSection />
       <Section
@@ -48,14 +48,18 @@ function BankSection() {
   const { account, hasBounced } = loading.value ?? {}
   const action = loading.value && (
     <Button look={account && !hasBounced ? 'plain' : 'primary'} onClick={() => setOpen(true)}>
-      {hasBounced ? 'Enter it again' : account ? 'Change it' : 'Enter a bank account'}
+      {hasBounced
+        ? 'Re-enter bank account'
+        : account
+          ? 'Change bank account'
+          : 'Enter a bank account'}
     </Button>
   )
   return (
     <Section title="Bank account" note="Your payouts go here. Buyers never see it." action={action}>
       {hasBounced && (
         <Notice tone="warning">
-          A payout has come back, and its money is available again. Check this account with your
+          A payout was returned, and its money is available again. Check this account with your
           bank, and enter it again, even if it was right. Then the next payout has that money, too.
         </Notice>
       )}
@@ -98,7 +102,7 @@ function BankDialog({ account, onSaved, onClose }: DialogProps) {
     <PasswordDialog
       session={session}
       title="Your bank account"
-      action="Save the bank account"
+      action="Save bank account"
       work={save}
       onClose={onClose}
     >

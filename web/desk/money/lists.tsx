@@ -13,8 +13,8 @@ type Props = { readonly version: string }
 
 export function Entries({ version }: Props) {
   return (
-    <section class="card stack" aria-label="Latest entries">
-      <h2>Latest entries</h2>
+    <section class="card stack" aria-label="Recent transactions">
+      <h2>Recent transactions</h2>
       <LiveList<LedgerEntryBody>
         version={version}
         firstPage={(query) => seller.listLedger(query)}
@@ -60,7 +60,7 @@ function Payout({ payout }: { readonly payout: SellerPayoutBody }) {
         {reference && (
           <>
             <br />
-            The bank’s reference: <bdi>{reference}</bdi>
+            Bank reference: <bdi>{reference}</bdi>
           </>
         )}
       </small>

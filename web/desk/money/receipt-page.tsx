@@ -7,7 +7,7 @@ export function OrderReceiptPage({ id }: { readonly id: string }) {
     <ReceiptPage
       id={id}
       load={(orderId) => session.call(() => seller.receipt(orderId))}
-      back={{ href: `/orders/${id}`, text: 'Back to the order' }}
+      back={{ href: `/orders/${id}`, text: 'Back to order' }}
       withoutIssuer={<a href="/balance/details">See what your next receipts will say.</a>}
     />
   )

@@ -42,7 +42,7 @@ export function CancelDialog(props: DecisionProps) {
           hint="Optional. The buyer sees it."
         />
         <Check
-          label="Put the units back on sale"
+          label="Restock items"
           isOn={restock}
           onChange={(isOn) => isFixed || setRestock(isOn)}
         />
@@ -60,9 +60,9 @@ export function CancelDialog(props: DecisionProps) {
         {lines.length > 0 && (
           <p>
             The buyer gets <strong>{total}</strong> back
-            {postage > 0 && `, including ${moneyText({ amount: postage })} of postage`}.{' '}
-            {postage === 0 && postageLeftOf(order) > 0 && 'You keep the postage. '}
-            The units are {restock ? '' : 'not '}for sale again.
+            {postage > 0 && `, including ${moneyText({ amount: postage })} for shipping`}.{' '}
+            {postage === 0 && postageLeftOf(order) > 0 && 'The shipping cost is not refunded. '}
+            The items are {restock ? '' : 'not '}for sale again.
           </p>
         )}
         <DecisionProblem decision={decision} />

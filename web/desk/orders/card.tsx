@@ -100,7 +100,7 @@ function Actions({ order, onTask }: Props) {
       )}
       {isOwn && (
         <a class="button" href={`/orders/${order.id}/slip`}>
-          <Printer size={18} /> Slip
+          <Printer size={18} /> Packing slip
         </a>
       )}
       <Button look="quiet" onClick={() => onTask({ seen: order, to: 'cancel' })}>
@@ -163,7 +163,7 @@ function Requests({ order, onTask }: Props) {
         >
           The buyer wants to return {unitsText(order, claimedIn(order, request))}.{' '}
           <Words text={request.reason} />
-          {request.stage === 'accepted' && <p>Refund it when the goods are back.</p>}
+          {request.stage === 'accepted' && <p>Refund it when the items are back.</p>}
           {request.stage === 'appealed' && (
             <p>
               You have declined it. The buyer disagrees, and the marketplace will decide.{' '}

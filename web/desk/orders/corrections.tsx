@@ -19,7 +19,7 @@ export function TrackingDialog({ number, ...props }: DecisionProps & { readonly 
   }
   return (
     <DecisionDialog
-      title={`Correct parcel ${number} of order ${order.id}`}
+      title={`Edit parcel ${number} of order ${order.id}`}
       decision={decision}
       isPossible
     >
@@ -27,7 +27,7 @@ export function TrackingDialog({ number, ...props }: DecisionProps & { readonly 
         <CarrierFields isFixed={isFixed} first={order.shipments[number - 1]} />
         <DecisionProblem decision={decision} />
         <Button type="submit" look="primary" isBusy={isBusy}>
-          Correct it, and tell the buyer
+          Save and notify buyer
         </Button>
       </Form>
     </DecisionDialog>

@@ -75,10 +75,10 @@ export function DecisionDialog({ title, decision, isPossible, children }: Dialog
       {change && (
         <Notice tone="bad">
           <strong>This order has changed meanwhile.</strong> {change}{' '}
-          {isPossible && 'Check the units, and confirm again.'}
+          {isPossible && 'Check the items, and confirm again.'}
         </Notice>
       )}
-      {isPossible ? children : <Button onClick={close}>Back to the orders</Button>}
+      {isPossible ? children : <Button onClick={close}>Back to orders</Button>}
     </Dialog>
   )
 }

@@ -52,7 +52,7 @@ export function CarrierNotes({ order: { contact, shippingMethod, note } }: Props
       )}
       {shippingMethod && (
         <small class="muted">
-          Asks for: <bdi>{shippingMethod}</bdi>
+          Shipping method: <bdi>{shippingMethod}</bdi>
         </small>
       )}
       {note && (
@@ -134,14 +134,12 @@ export function History({
   order,
   onCorrect,
 }: Props & { readonly onCorrect: (parcel: number) => void }) {
-  const { id, placedAt, purchaseId, shipments, cancellation, returns } = order
+  const { id, placedAt, shipments, cancellation, returns } = order
   return (
     <ul class="lines">
       <li class="stack tight">
         <strong>Ordered</strong>
-        <small class="muted">
-          {timeText(placedAt)} · purchase {purchaseId}
-        </small>
+        <small class="muted">{timeText(placedAt)}</small>
       </li>
       {shipments.map((shipment, place) => (
         <li key={`shipment ${place}`} class="stack tight">
@@ -149,15 +147,17 @@ export function History({
           {unitsText(order, shipment.lines)}
           <small class="muted">
             {timeText(shipment.shippedAt)} ·{' '}
-            <a href={`/orders/${id}/slip?shipment=${place + 1}`}>Slip of parcel {place + 1}</a>
+            <a href={`/orders/${id}/slip?shipment=${place + 1}`}>
+              Packing slip for parcel {place + 1}
+            </a>
           </small>
           {!shipment.storeName && !order.pickup && !order.boughtAt && (
             <span class="below">
               <Button
-                aria-label={`Correct the tracking of parcel ${place + 1}`}
+                aria-label={`Edit tracking of parcel ${place + 1}`}
                 onClick={() => onCorrect(place + 1)}
               >
-                Correct the tracking
+                Edit tracking
               </Button>
             </span>
           )}
@@ -167,7 +167,7 @@ export function History({
         <li class="stack tight">
           <strong>
             {cancellation.state === 'declined'
-              ? 'The buyer wanted to cancel, but the units had left'
+              ? 'The buyer wanted to cancel, but the items had shipped'
               : `${cancellerTexts[cancellation.by]} cancelled ${order.state === 'cancelled' ? 'all that was open' : 'a part'}`}
           </strong>
           <Words text={cancellation.reason} />

@@ -50,32 +50,32 @@ export function NothingToShip() {
             <h2>No orders yet</h2>
             {isHeldBack(setup) && <Notice tone="warning">{setupText(setup)}</Notice>}
             <ol class="lines">
-              <Step isDone={hasItems} title="Add your items">
-                {!hasItems && <p class="muted">You have no items yet.</p>}
+              <Step isDone={hasItems} title="Add your products">
+                {!hasItems && <p class="muted">You have no products yet.</p>}
                 {isRestricted(session) ? (
                   <WhyNot session={session} action="add any" />
                 ) : (
                   <div class="row">
                     <a class={`button ${hasItems ? '' : 'primary'}`} href="/items/new">
-                      Put up an item
+                      Add product
                     </a>
                     <a class="button" href="/import">
-                      Import a catalogue
+                      Import products
                     </a>
                   </div>
                 )}
               </Step>
-              <Step isDone={hasTerms} title="Say where you ship, and for how much">
+              <Step isDone={hasTerms} title="Set up shipping">
                 {!hasTerms && !setup.isRequired && (
                   <p class="muted">Until then, you ship anywhere for free.</p>
                 )}
                 <div class="row">
                   <a class={`button ${hasItems && !hasTerms ? 'primary' : ''}`} href="/shipping">
-                    Set shipping terms
+                    Set shipping rates
                   </a>
                 </div>
               </Step>
-              <Step isDone={hasLegal} title="Say who sells, and at which tax rate">
+              <Step isDone={hasLegal} title="Add your legal details and tax rate">
                 {!hasLegal && (
                   <p class="muted">
                     Receipts keep the details of their sale, so do this before the first.
@@ -87,7 +87,7 @@ export function NothingToShip() {
                   </a>
                 </div>
               </Step>
-              <Step isDone={hasBank} title="Say where your money goes">
+              <Step isDone={hasBank} title="Set up payouts">
                 {!hasBank && <p class="muted">Until then, the marketplace keeps it for you.</p>}
                 <div class="row">
                   <a class="button" href="/balance/details">

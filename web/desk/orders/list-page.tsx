@@ -151,7 +151,7 @@ function withCount(view: View, text: string): string {
 
 function None({ view, isNarrowed }: { readonly view: View; readonly isNarrowed: boolean }) {
   if (view === 'open' && !isNarrowed) return <NothingToShip />
-  return <Empty icon={SearchX} title={view === 'returns' ? 'No return waits' : 'No orders found'} />
+  return <Empty icon={SearchX} title={view === 'returns' ? 'No open returns' : 'No orders found'} />
 }
 
 type CardsProps = { readonly orders: readonly OrderBody[]; readonly onTask: (task: Task) => void }

@@ -36,12 +36,12 @@ export function OrderPage({ id }: IdProps) {
         {(order) => (
           <>
             <Heading title={`Order ${order.id}`}>
-              <a href={backTo('/')}>Back to your orders</a>
+              <a href={backTo('/')}>Back to orders</a>
             </Heading>
             <OrderCard order={order} onTask={setTask} title={null} />
             <div class="with-side">
-              <section class="card stack" aria-label="History">
-                <h2>History</h2>
+              <section class="card stack" aria-label="Timeline">
+                <h2>Timeline</h2>
                 <History
                   order={order}
                   onCorrect={(parcel) => setTask({ seen: order, to: { parcel } })}
@@ -65,8 +65,8 @@ function Amounts({
 }) {
   const { id, total, postage, refunded } = order
   const amounts = [
-    ['Goods', total.amount - postage.amount],
-    ['Postage', postage.amount],
+    ['Subtotal', total.amount - postage.amount],
+    ['Shipping', postage.amount],
     ['Paid', total.amount],
     ...(refunded.amount > 0 ? [['Refunded', refunded.amount] as const] : []),
   ] as const
@@ -86,7 +86,7 @@ function Amounts({
       </a>
       {leftOf(order) > 0 && (
         <Button icon={Undo2} onClick={onRefund}>
-          Refund a part
+          Partial refund
         </Button>
       )}
     </section>

@@ -17,7 +17,7 @@ export type ReturnAnswer = {
 const verbs = { accepted: 'Accept', refunded: 'Refund', declined: 'Decline' }
 
 const hints = {
-  accepted: 'Where and how to send the goods. No money moves yet: you refund when they are back.',
+  accepted: 'Where and how to send the items. No money moves yet: you refund when they are back.',
   refunded: 'Optional. The buyer sees it.',
   declined: 'Optional. The buyer sees it, and can ask the marketplace to decide.',
 }

@@ -60,7 +60,7 @@ export function ShipManyDialog({ orders, onClose }: Props) {
     return (
       <Dialog title={title} onClose={() => onClose(true)}>
         <Results results={done} isDone />
-        <Button onClick={() => onClose(true)}>Back to the orders</Button>
+        <Button onClick={() => onClose(true)}>Back to orders</Button>
       </Dialog>
     )
   }

@@ -56,7 +56,7 @@ export function ShipDialog(props: DecisionProps) {
         )}
         {lines.some(({ itemId, quantity }) => quantity > countOf(itemId, own)) && (
           <Notice tone="plain">
-            Some of these units are meant for a store. They will come from your warehouse instead.
+            Some of these items are meant for a store. They will come from your warehouse instead.
           </Notice>
         )}
         {order.cancellation?.lines && (

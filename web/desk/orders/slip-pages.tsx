@@ -47,7 +47,8 @@ export function AllSlipsPage() {
         const without = wanted.filter((id) => !parcels.some(({ order }) => order.id === id))
         const missing = without.length > 0 && (
           <Notice tone="warning">
-            Without a slip, because you pack nothing of it: order {listed(without.map(String))}.
+            Without a packing slip, because you pack nothing of it: order{' '}
+            {listed(without.map(String))}.
           </Notice>
         )
         return (
@@ -106,7 +107,7 @@ function NothingToPack({ order }: { readonly order?: OrderBody }) {
       <Warnings />
       <Empty icon={PackageCheck} title="Nothing is left for you to pack">
         <a class="button" href={order ? `/orders/${order.id}` : '/'}>
-          {order ? `See order ${order.id}` : 'Back to your orders'}
+          {order ? `See order ${order.id}` : 'Back to orders'}
         </a>
       </Empty>
     </>
@@ -129,7 +130,7 @@ function Printing({ title, controls, children }: PrintingProps) {
       <div class="stack wide unprinted">
         <Heading title={title}>
           <div class="row">
-            <a href={backTo('/')}>Back to your orders</a>
+            <a href={backTo('/')}>Back to orders</a>
             <Button look="primary" icon={Printer} onClick={() => print()}>
               Print
             </Button>

@@ -46,10 +46,10 @@ export function Slip({ order, sender, units, after }: Props) {
         <Fact name="Note" text={note} />
       </dl>
       <table>
-        <caption>In this parcel: {counted(total, 'unit')}</caption>
+        <caption>In this parcel: {counted(total, 'item')}</caption>
         <thead>
           <tr>
-            <th class="figure">Units</th>
+            <th class="figure">Quantity</th>
             <th>Item of order {id}</th>
             <th>SKU</th>
           </tr>

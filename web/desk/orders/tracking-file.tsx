@@ -107,10 +107,10 @@ function UploadDialog({ onClose }: { readonly onClose: () => void }) {
       {error !== undefined && <Notice tone="bad">{problemText(error)}</Notice>}
       {checked && changes > 0 && (
         <Button look="primary" isBusy={isBusy} onClick={() => run(() => ship(checked))}>
-          {actionText(checked.results)}, and tell the buyers
+          {actionText(checked.results)} and notify buyers
         </Button>
       )}
-      {checked && changes === 0 && <Button onClick={onClose}>Back to the orders</Button>}
+      {checked && changes === 0 && <Button onClick={onClose}>Back to orders</Button>}
     </Dialog>
   )
 }

@@ -41,8 +41,8 @@ export function amountProblem(zone: ZoneDraft, name: AmountName): string | undef
   const isOptional = name === 'freeFrom'
   if (postageFrom(zone[name]) || (isOptional && zone[name].trim() === '')) return undefined
   return isOptional
-    ? `Write it like ${exampleAmount(5000)}, or leave it empty.`
-    : `Write it like ${exampleAmount(490)}, or 0.`
+    ? `Enter it like ${exampleAmount(5000)}, or leave it empty.`
+    : `Enter it like ${exampleAmount(490)}, or 0.`
 }
 
 /** Undefined while something is wrong or missing. */

@@ -25,7 +25,7 @@ export function ShippingPage() {
   )
   return (
     <div class="stack wide terms">
-      <Heading title="Shipping terms" />
+      <Heading title="Shipping rates" />
       <Loaded from={loaded}>{([terms, stores]) => <Terms terms={terms} stores={stores} />}</Loaded>
     </div>
   )
@@ -56,7 +56,7 @@ function Terms({ terms, stores }: Props) {
       await session.require(() => seller.setShipping(request))
       setSaved(draft)
       setHasTried(false)
-      toast('Your shipping terms are saved.')
+      toast('Your shipping rates are saved.')
     })
   const addZone = () => {
     setZones([...zones, newZone])
@@ -73,7 +73,7 @@ function Terms({ terms, stores }: Props) {
         />
       )}
       <Form onSubmit={save}>
-        <h2>Where you ship, and the postage in {settings.currency}</h2>
+        <h2>Shipping zones and rates in {settings.currency}</h2>
         {zones.map((zone, place) => (
           <Zone
             key={place}
@@ -99,12 +99,12 @@ function Terms({ terms, stores }: Props) {
           onChange={(pickup) => setDraft({ zones, pickup })}
         />
         {problem && <Notice tone="bad">{problem}</Notice>}
-        {isStopped() && <WhyNot session={session} action="change these terms" />}
+        {isStopped() && <WhyNot session={session} action="change these rates" />}
         <div class="row">
           <Button type="submit" look="primary" isBusy={isBusy} isOff={isStopped()}>
-            Save the terms
+            Save rates
           </Button>
-          {draft !== saved && <span class="muted">You have changes that are not saved.</span>}
+          {draft !== saved && <span class="muted">You have unsaved changes.</span>}
         </div>
       </Form>
     </>
@@ -145,7 +145,7 @@ function Pickup({ stores, pickup, onChange }: PickupProps) {
       <h2>Pickup</h2>
       <p class="muted">
         Buyers can collect their orders for free at the stores that you tick.{' '}
-        {stores.length === 0 && <a href="/stores">Open a store first.</a>}
+        {stores.length === 0 && <a href="/stores">Add a store first.</a>}
       </p>
       {stores.map(({ id: storeId, name }) => {
         const place = pickup.findIndex((one) => one.storeId === storeId)

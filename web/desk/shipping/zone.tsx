@@ -8,9 +8,9 @@ import { countriesText } from './countries.tsx'
 import { type AmountName, amountProblem, type ZoneDraft, zoneFrom } from './draft.ts'
 
 const labels: readonly (readonly [AmountName, string])[] = [
-  ['first', 'First unit'],
-  ['further', 'Each further unit'],
-  ['freeFrom', 'Free from'],
+  ['first', 'First item'],
+  ['further', 'Each additional item'],
+  ['freeFrom', 'Free shipping over'],
 ]
 
 type Props = {
@@ -63,12 +63,12 @@ export function Zone(props: Props) {
 
 function exampleOf(draft: ZoneDraft): string {
   const zone = zoneFrom(draft)
-  if (zone === undefined) return 'An order pays postage once, however many parcels it becomes.'
+  if (zone === undefined) return 'An order pays shipping once, however many parcels it becomes.'
   const { countries, first, further, freeFrom } = zone
   const amounts = { countries, first: first.amount, further: further.amount }
   const amount = postageIn(amounts, { units: 3, total: 0 })
-  if (amount === undefined) return 'That is more than a purchase may cost.'
+  if (amount === undefined) return 'That is more than an order may cost.'
   if (amount === 0 || freeFrom?.amount === 0) return 'Shipping there is free.'
-  const unless = freeFrom ? `, or nothing if its goods cost ${moneyText(freeFrom)} or more` : ''
-  return `An order of 3 units pays ${moneyText({ amount })}${unless}.`
+  const unless = freeFrom ? `, or nothing if its items cost ${moneyText(freeFrom)} or more` : ''
+  return `An order of 3 items pays ${moneyText({ amount })}${unless}.`
 }

@@ -27,9 +27,9 @@ export function CounterSales() {
   const store = all?.find(({ id }) => String(id) === chosen) ?? all?.[0]
   if (all === undefined || store === undefined) return null
   return (
-    <section class="card stack" aria-label="At the counter">
+    <section class="card stack" aria-label="In-store sales">
       <div class="row spread">
-        <h2>At the counter</h2>
+        <h2>In-store sales</h2>
         <Select
           label="Store"
           value={String(store.id)}

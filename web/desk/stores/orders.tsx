@@ -65,7 +65,7 @@ export function Orders({ stores, round, onChange }: Props) {
       </div>
       {cancelling && (
         <Dialog title={`Cancel order ${cancelling}?`} onClose={() => setCancelling(undefined)}>
-          <p>Its buyer is refunded, and its units are for sale again.</p>
+          <p>Its buyer is refunded, and its items are for sale again.</p>
           <Button look="danger" onClick={() => end(cancelling, 'cancelled')}>
             Cancel and refund
           </Button>
@@ -74,7 +74,7 @@ export function Orders({ stores, round, onChange }: Props) {
       <LiveList<StoreOrderBody>
         version={`${round} ${show}`}
         firstPage={(query) => seller.listStoreOrders({ ...query, show })}
-        whenEmpty="A delivery shows up here when somebody buys an item that lies in stores."
+        whenEmpty="A delivery shows up here when somebody buys a product that your stores have in stock."
       >
         {(order) => (
           <li key={order.id} class="stack tight">
@@ -90,7 +90,7 @@ export function Orders({ stores, round, onChange }: Props) {
             </div>
             {listed(order.lines.map(({ quantity, name }) => `${quantity} × ${isolated(name)}`))}
             <small class="muted">
-              {timeText(order.placedAt)}, purchase {order.purchaseId}.{' '}
+              {timeText(order.placedAt)}.{' '}
               {order.passedBy.length > 0 && `Passed on by ${listed(order.passedBy.map(nameOf))}. `}
               {order.reason}
             </small>

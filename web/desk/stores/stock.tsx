@@ -16,14 +16,14 @@ export function Stock(props: Stores & { readonly round: number; readonly onChang
   const { stores, round, onChange } = props
   const [editing, setEditing] = useState<Place>()
   return (
-    <section class="card stack" aria-label="What lies where">
+    <section class="card stack" aria-label="Inventory by store">
       <div class="row spread">
-        <h2>What lies where</h2>
+        <h2>Inventory by store</h2>
         <Button
           icon={PackagePlus}
           onClick={() => setEditing({ itemId: '', storeId: stores[0]?.id })}
         >
-          Hand out units
+          Transfer stock
         </Button>
       </div>
       {editing && (
@@ -37,7 +37,7 @@ export function Stock(props: Stores & { readonly round: number; readonly onChang
       <LiveList<StockBody>
         version={String(round)}
         firstPage={seller.listStock}
-        whenEmpty="All your units are in your warehouse. Hand some out to a store."
+        whenEmpty="All your stock is in your warehouse. Transfer some to a store."
       >
         {(stock) => <Item key={stock.itemId} stock={stock} stores={stores} onEdit={setEditing} />}
       </LiveList>
@@ -120,15 +120,15 @@ function HandOut({ stores, onSaved, onClose, ...first }: HandOutProps) {
     })
   const numeric = { inputMode: 'numeric', pattern: '\\d{1,7}', placeholder: 'As it is' } as const
   return (
-    <Dialog title="Hand out units" onClose={onClose}>
+    <Dialog title="Transfer stock" onClose={onClose}>
       <Form onSubmit={save}>
         <Field
-          label="Item"
+          label="Product"
           list="own-items"
           required
           autocomplete="off"
           value={itemId}
-          hint={offered.value?.items.find(({ id }) => id === itemId)?.name ?? 'Its id, as in 2-1.'}
+          hint={offered.value?.items.find(({ id }) => id === itemId)?.name ?? 'Its ID, as in 2-1.'}
           problem={fieldProblem(error, 'itemId')}
           onInput={(event) => setItemId(event.currentTarget.value)}
         />
@@ -161,7 +161,7 @@ function HandOut({ stores, onSaved, onClose, ...first }: HandOutProps) {
         </div>
         {formProblem(error) && <Notice tone="bad">{formProblem(error)}</Notice>}
         <Button type="submit" look="primary" isBusy={isBusy}>
-          Set these numbers
+          Save stock
         </Button>
       </Form>
     </Dialog>

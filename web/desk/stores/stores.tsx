@@ -41,7 +41,7 @@ export function StoresPage() {
         <div class="row">
           <LiveBadge />
           <Button look="primary" icon={Plus} onClick={() => setKeyFor('new')}>
-            Open a store
+            Add store
           </Button>
         </div>
       </Heading>
@@ -127,7 +127,7 @@ function KeyDialog({ store, onMade, onClose }: KeyProps) {
       setMade(await session.require(call))
       onMade()
     })
-  const title = store === 'new' ? 'Open a store' : `New key for ${isolated(store.name)}`
+  const title = store === 'new' ? 'Add store' : `New key for ${isolated(store.name)}`
   if (made !== undefined) {
     return (
       <Dialog title={`The key of store ${made.id}`} onClose={onClose}>
@@ -153,7 +153,7 @@ function KeyDialog({ store, onMade, onClose }: KeyProps) {
         )}
         {formProblem(error) && <Notice tone="bad">{formProblem(error)}</Notice>}
         <Button type="submit" look="primary" isBusy={isBusy}>
-          {store === 'new' ? 'Open it' : 'Replace the key'}
+          {store === 'new' ? 'Add' : 'Replace the key'}
         </Button>
       </Form>
     </Dialog>

@@ -41,7 +41,7 @@ export async function setEmail(
   toast(
     email === confirmed
       ? `Your address stays ${email}.`
-      : `A mail is on its way to ${email}. Open its link to confirm the address.`,
+      : `An email is on its way to ${email}. Open its link to confirm the address.`,
   )
 }
 
@@ -51,7 +51,7 @@ export function EmailSection({ session }: Props) {
   const loading = useEmail(session)
   const [dialog, setDialog] = useState<{ readonly task: Task; readonly email: EmailBody }>()
   return (
-    <Section title="E-mail" note="For news of your orders, and to reset a forgotten password.">
+    <Section title="Email" note="For order updates, and to reset a forgotten password.">
       <Loaded from={loading}>
         {(email) => <Addresses email={email} onTask={(task) => setDialog({ task, email })} />}
       </Loaded>
@@ -78,13 +78,13 @@ function Addresses({ email: { address, pending }, onTask }: AddressesProps) {
           </p>
           <small class="muted">
             Open the link that we have sent there. It works for a day.
-            {address !== null && ' Until then, mails go to your confirmed address.'}
+            {address !== null && ' Until then, emails go to your confirmed address.'}
           </small>
         </div>
       )}
-      {!hasAny && <p>You have given no address.</p>}
+      {!hasAny && <p>You have not added an email address.</p>}
       <div class="row">
-        {pending !== null && <Button onClick={() => onTask('repeat')}>Send the link again</Button>}
+        {pending !== null && <Button onClick={() => onTask('repeat')}>Resend link</Button>}
         <Button look={hasAny ? 'plain' : 'primary'} onClick={() => onTask('set')}>
           {hasAny ? 'Change address' : 'Add an address'}
         </Button>
@@ -111,18 +111,18 @@ function TaskDialog({ task, email: { address, pending }, ...dialog }: TaskProps)
       <PasswordDialog
         {...dialog}
         title="Remove your address?"
-        action="Remove it"
+        action="Remove address"
         isDangerous
         work={remove}
       >
-        {() => <p>You then get no more mails, and cannot reset a forgotten password.</p>}
+        {() => <p>You then get no more emails, and cannot reset a forgotten password.</p>}
       </PasswordDialog>
     )
   }
   return (
     <PasswordDialog
       {...dialog}
-      title={task === 'repeat' ? 'Send the link again' : 'Your e-mail address'}
+      title={task === 'repeat' ? 'Resend link' : 'Your email address'}
       action="Send the link"
       work={(password, text) =>
         setEmail(session, { email: text('email').trim(), password }, address)
@@ -130,13 +130,13 @@ function TaskDialog({ task, email: { address, pending }, ...dialog }: TaskProps)
     >
       {(error) => (
         <Field
-          label="E-mail address"
+          label="Email address"
           name="email"
           type="email"
           autocomplete="email"
           required
           defaultValue={task === 'repeat' ? (pending ?? '') : ''}
-          hint="It counts once you have opened the link that we send there."
+          hint="We will send you a link to confirm it."
           problem={fieldProblem(error, 'email')}
         />
       )}
@@ -152,7 +152,7 @@ export function EmailHint({ session, children }: Props & { readonly children: Co
     <p class="email-hint muted">
       <Mail size={18} />
       <span>
-        <a href="/account">{value.pending === null ? 'Add an' : 'Confirm your'} e-mail address</a>{' '}
+        <a href="/account">{value.pending === null ? 'Add an' : 'Confirm your'} email address</a>{' '}
         {children}
       </span>
     </p>

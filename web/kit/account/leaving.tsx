@@ -48,15 +48,15 @@ const effects = {
   buyer: {
     waits: 'It waits until your open orders have ended.',
     atOnce: 'You can no longer buy anything.',
-    erased: 'Your names, e-mail address, delivery addresses, cart and what you have written.',
-    kept: 'The items and amounts of your purchases and refunds, without your name.',
+    erased: 'Your names, email address, delivery addresses, cart and what you have written.',
+    kept: 'The items and amounts of your orders and refunds, without your name.',
   },
   seller: {
     waits: 'Your balance must be zero, and it waits until your open orders have ended.',
-    atOnce: 'All your items go off sale.',
+    atOnce: 'All your products are unpublished.',
     erased:
-      'Your names, e-mail address, bank account, the names of your stores, and your notes on orders.',
-    kept: 'Your sales, refunds and payouts, and the texts and pictures of your items, without your name. Your buyers’ receipts keep your legal details.',
+      'Your names, email address, bank account, the names of your stores, and your notes on orders.',
+    kept: 'Your sales, refunds and payouts, and the texts and pictures of your products, without your name. Your buyers’ receipts keep your legal details.',
   },
 }
 
@@ -97,9 +97,11 @@ export function DeletionSection({ session, onGone }: DeletionProps) {
           action="Delete my account"
           isDangerous
           work={remove}
-          after={() => <Tick label="I know that nobody can undo this" name="isSure" required />}
+          after={() => (
+            <Tick label="I understand that this cannot be undone" name="isSure" required />
+          )}
           remedy={(error) =>
-            hasCode(error, 'BALANCE_OPEN') && <a href="/balance">See your money.</a>
+            hasCode(error, 'BALANCE_OPEN') && <a href="/balance">View your balance.</a>
           }
           onClose={() => setOpen(false)}
         >

@@ -54,11 +54,11 @@ function Card({
 export function ConfirmPage({ session }: Props) {
   const link = useLink()
   return (
-    <Card title="Your e-mail address">
+    <Card title="Your email address">
       {link ? (
         <Confirm key={link.idempotencyKey} session={session} link={link} />
       ) : (
-        <Unconfirmed why="This page needs the link in your mail." />
+        <Unconfirmed why="This page needs the link in your email." />
       )}
     </Card>
   )
@@ -148,7 +148,7 @@ function Reset({ session, link }: Props & { readonly link: Link }) {
     return (
       <>
         <Notice tone="good" takesFocus>
-          Your password is changed, and all your logins have ended.
+          Your password is changed, and you are logged out on all devices.
         </Notice>
         <a class="button primary" href="/account">
           Log in with the new password

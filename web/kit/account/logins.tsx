@@ -32,14 +32,14 @@ export function PasswordSection({ session }: Props) {
   return (
     <Section
       title="Password"
-      note="Changing it ends your other logins."
+      note="Changing it logs you out on your other devices."
       action={<Button onClick={() => setOpen(true)}>Change password</Button>}
     >
       {isOpen && (
         <PasswordDialog
           session={session}
           title="Change your password"
-          action="Change it"
+          action="Save password"
           work={change}
           after={(error) => <NewPasswordField error={error} />}
           onClose={() => setOpen(false)}
@@ -56,16 +56,16 @@ export function LoginsSection({ session }: Props) {
   const endOthers = () =>
     run(async () => {
       await ending(session, () => client.endOtherSessions())
-      toast('Your other logins have ended.')
+      toast('You are logged out on all other devices.')
     })
   return (
     <Section
-      title="Logins"
+      title="Devices"
       note="If you do not recognise one, change your password."
       action={
         list.value?.items.some(({ current }) => !current) && (
           <Button isBusy={isBusy} onClick={endOthers}>
-            End all others
+            Log out all other devices
           </Button>
         )
       }
@@ -97,7 +97,7 @@ function Login({ session, login }: Props & { readonly login: ListedSessionBody }
       await ending(session, () => session.client.endSession(id)).catch((error) =>
         hasCode(error, 'SESSION_NOT_FOUND') ? undefined : Promise.reject(error),
       )
-      toast('That login has ended.')
+      toast('That device is logged out.')
     })
   const facts = [
     address && `From ${address}`,
@@ -116,8 +116,8 @@ function Login({ session, login }: Props & { readonly login: ListedSessionBody }
         <small class="muted">{facts.filter(Boolean).join(' · ')}</small>
       </div>
       {!current && (
-        <Button aria-label={`End the login of ${isolated(name)}`} isBusy={isBusy} onClick={end}>
-          End
+        <Button aria-label={`Log out ${isolated(name)}`} isBusy={isBusy} onClick={end}>
+          Log out
         </Button>
       )}
     </li>

@@ -13,7 +13,7 @@ const restrictions = {
   },
   suspended: { title: 'Your account is suspended.', during: 'while your account is suspended' },
   unapproved: {
-    title: 'Your account waits for approval.',
+    title: 'Your account is awaiting approval.',
     during: 'until your account is approved',
   },
 } as const
@@ -26,7 +26,7 @@ export const isRestricted = (session: Session): boolean => restrictionOf(session
 
 const consequences = {
   buyer: 'You cannot buy anything, but you can still finish your open orders.',
-  seller: 'Buyers cannot see your items, but you can still finish your open orders.',
+  seller: 'Buyers cannot see your products, but you can still finish your open orders.',
 }
 
 /**
@@ -54,10 +54,10 @@ export function StandingBanner({ session }: Props) {
         <p>
           <strong>{restrictions[restriction].title}</strong>{' '}
           {restriction === 'unapproved'
-            ? 'You can offer items once the marketplace has approved it.'
+            ? 'You can add products once the marketplace has approved it.'
             : consequences[session.role]}{' '}
           {restriction === 'deleting' && path !== '/account' && (
-            <a href="/account">See what it waits for.</a>
+            <a href="/account">See what is still open.</a>
           )}
         </p>
         {reason && <Reason text={reason} />}

@@ -24,14 +24,16 @@ function partsText({ change: { goods, postage, commission } }: LedgerEntryBody):
   if (postage.amount === 0 && commission.amount === 0) return ''
   const text = ({ amount }: typeof goods): string => moneyText({ amount: Math.abs(amount) })
   return [
-    `${text(goods)} for goods`,
-    postage.amount === 0 ? '' : ` + ${text(postage)} postage`,
+    `${text(goods)} for items`,
+    postage.amount === 0 ? '' : ` + ${text(postage)} shipping`,
     commission.amount === 0 ? '' : ` − ${text(commission)} commission`,
   ].join('')
 }
 
 export function LedgerEntry({ entry }: { readonly entry: LedgerEntryBody }) {
-  const { kind, at, orderId, reference, note, amount } = entry
+  const { kind, at, orderId, note, amount } = entry
+  // The reference of such a refund is the id of a purchase.
+  const reference = kind === 'earlier_refund' ? '' : entry.reference
   const move = moves[kind]
   const isGain = move === undefined && amount.amount > 0
   const isMoved = move !== undefined && move !== 'only shown'

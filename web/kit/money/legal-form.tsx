@@ -28,7 +28,7 @@ const draftOf = (details: Details | null): Draft => ({
 function detailsFrom({ name, addressLines, taxId, taxPercent }: Draft): Details {
   const taxPpm = parsePercent(taxPercent.replace(',', '.').replace('%', '').trim())
   if (taxPpm === undefined) {
-    const message = 'Write it like 20 or 8.875, from 0 to 100'
+    const message = 'Enter it like 20 or 8.875, from 0 to 100'
     throw new ApiProblem(400, { errors: [{ path: 'taxPercent', message }] })
   }
   const lines = addressLines.split('\n').map((line) => line.trim())
@@ -75,7 +75,7 @@ export function LegalDetailsForm({ details, save }: Props) {
         {...field('addressLines')}
       />
       <div class="pair">
-        <Field label="Tax id" hint="Optional, such as a VAT number." {...field('taxId')} />
+        <Field label="Tax ID" hint="Optional, such as a VAT number." {...field('taxId')} />
         <Field
           label="Tax rate in %"
           inputMode="decimal"
@@ -85,15 +85,15 @@ export function LegalDetailsForm({ details, save }: Props) {
         />
       </div>
       <p class="muted">
-        Prices and postage include the tax, so this rate changes no price. It counts in every
+        Prices and shipping include the tax, so this rate changes no price. It counts in every
         country, and for every item that has no tax rate of its own.
       </p>
       {problem && <Notice tone="bad">{problem}</Notice>}
       <div class="row">
         <Button type="submit" look="primary" isBusy={isBusy}>
-          Save the legal details
+          Save legal details
         </Button>
-        {draft !== saved && <span class="muted">You have changes that are not saved.</span>}
+        {draft !== saved && <span class="muted">You have unsaved changes.</span>}
       </div>
     </Form>
   )

@@ -43,7 +43,7 @@ export function Statement({ since, load, name = 'statement' }: Props) {
       <h2>Monthly statement</h2>
       <Select label="Month" value={month} options={months} onChange={setMonth} />
       <Button icon={Download} isBusy={isBusy} onClick={() => run(download)}>
-        Download the statement
+        Download statement
       </Button>
       <small class="muted">A CSV file with every entry of that month in UTC.</small>
     </section>

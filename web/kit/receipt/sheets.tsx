@@ -70,7 +70,7 @@ function Sheet({ receipt, creditNote }: Props & { readonly creditNote?: Document
             , for a seller of <bdi>{receipt.soldBy}</bdi>
           </>
         )}
-        . Purchase {receipt.purchaseId}.
+        .
       </p>
     </article>
   )
@@ -89,7 +89,7 @@ function Issuer({ receipt: { issuer, sellerName } }: Props) {
       ))}
       {issuer?.taxId && (
         <div class="tax-id">
-          Tax id <bdi>{issuer.taxId}</bdi>
+          Tax ID <bdi>{issuer.taxId}</bdi>
         </div>
       )}
     </div>
@@ -121,7 +121,7 @@ function Lines({ of, document: { lines }, isByRate }: LinesProps) {
         <tr>
           <th>Items of {of}</th>
           {isByRate && <th class="figure">Tax</th>}
-          <th class="figure">Units</th>
+          <th class="figure">Quantity</th>
           <th class="figure">Price</th>
           <th class="figure">Amount</th>
         </tr>
@@ -188,8 +188,8 @@ function Sums({
   )
   return (
     <dl class="receipt-sums">
-      {lines.length > 0 && goods !== total.amount && sum('Goods', goods)}
-      {postage.amount > 0 && sum('Postage', postage.amount)}
+      {lines.length > 0 && goods !== total.amount && sum('Subtotal', goods)}
+      {postage.amount > 0 && sum('Shipping', postage.amount)}
       {adjustment && sum(adjustmentText(adjustment.amount), adjustment.amount)}
       {sum(totalName, total.amount)}
       {taxPercent > 0 && sum(`Includes tax at ${percentText(taxPercent)}`, tax.amount)}

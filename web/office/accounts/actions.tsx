@@ -4,9 +4,10 @@ import { useState } from 'preact/hooks'
 import { type Tier, tiers } from '../../../common/fair-queue.ts'
 import type { ManagedAccountBody } from '../../../office/api/bodies.ts'
 import { Choice, Field, Notice } from '../../kit/components.tsx'
-import { capitalized, fieldProblem, isolated } from '../../kit/words.ts'
+import { capitalized, fieldProblem } from '../../kit/words.ts'
 import { office } from '../office.ts'
 import { ActionDialog, type Closing, Opener } from '../parts/action.tsx'
+import { uniqueNameOf } from '../parts/links.tsx'
 
 type Props = { readonly account: ManagedAccountBody }
 
@@ -14,7 +15,7 @@ const is = ({ standing, deletion }: ManagedAccountBody, wanted: typeof standing)
   deletion === null && standing === wanted
 
 export function Approve({ account }: Props) {
-  const name = isolated(account.username)
+  const name = uniqueNameOf(account)
   return (
     <Opener
       text="Approve"
@@ -34,7 +35,7 @@ export function Approve({ account }: Props) {
             return `${name} is approved.`
           }}
         >
-          <p>The seller can then put up items and sell them.</p>
+          <p>The seller can then add products and sell them.</p>
         </ActionDialog>
       )}
     </Opener>
@@ -43,12 +44,12 @@ export function Approve({ account }: Props) {
 
 const suspensions = {
   seller:
-    'Nobody can find or buy this seller’s items then. The seller can still log in, and ship or refund open orders.',
+    'Nobody can find or buy this seller’s products then. The seller can still log in, and ship or refund open orders.',
   buyer: 'The buyer can buy nothing then, but can still log in. Open orders go on.',
 }
 
 export function Suspend({ account }: Props) {
-  const name = isolated(account.username)
+  const name = uniqueNameOf(account)
   return (
     <Opener
       text="Suspend"
@@ -61,7 +62,7 @@ export function Suspend({ account }: Props) {
           title={`Suspend ${name}?`}
           verb="Suspend"
           look="danger"
-          reasonHint={`The ${account.role} sees it in the account, and in a mail. Operators see it, too.`}
+          reasonHint={`The ${account.role} sees it in the account, and in an email. Operators see it, too.`}
           work={async (text) => {
             await office.suspendAccount(account, { reason: text('reason') })
             return `${name} is suspended.`
@@ -76,12 +77,12 @@ export function Suspend({ account }: Props) {
 
 const reinstatements = {
   seller:
-    'The seller’s items are for sale again, except those that were hidden one by one. A seller who was never approved waits for that again.',
+    'The seller’s products are for sale again, except those that were hidden one by one. A seller who was never approved waits for that again.',
   buyer: 'The buyer can buy again.',
 }
 
 export function Reinstate({ account }: Props) {
-  const name = isolated(account.username)
+  const name = uniqueNameOf(account)
   return (
     <Opener text="Reinstate" icon={Undo2} look="primary" isOffered={is(account, 'suspended')}>
       {(closing) => (
@@ -111,7 +112,7 @@ export function Recover({ account }: Props) {
 }
 
 function RecoverDialog({ account, onClose }: Props & Closing) {
-  const name = isolated(account.username)
+  const name = uniqueNameOf(account)
   return (
     <ActionDialog
       title={`Give ${name} back to its owner?`}
@@ -159,7 +160,7 @@ export function ChangeTier({ account }: Props) {
 
 function TierDialog({ account, onClose }: Props & Closing) {
   const [tier, setTier] = useState(account.tier ?? 'standard')
-  const name = isolated(account.username)
+  const name = uniqueNameOf(account)
   return (
     <ActionDialog
       title={`The tier of ${name}`}
@@ -191,11 +192,11 @@ export function Delete({ account }: Props) {
 
 function DeleteDialog({ account, onClose }: Props & Closing) {
   const [typed, setTyped] = useState('')
-  const name = isolated(account.username)
+  const name = uniqueNameOf(account)
   return (
     <ActionDialog
-      title={`Delete ${name} for good?`}
-      verb="Delete for good"
+      title={`Delete ${name} permanently?`}
+      verb="Delete permanently"
       look="danger"
       isOff={typed.trim().normalize() !== account.username}
       takesNote
@@ -206,10 +207,12 @@ function DeleteDialog({ account, onClose }: Props & Closing) {
       }}
     >
       <Notice tone="warning">
-        <strong>Nobody can undo this.</strong> To stop an account for a while, suspend it.
+        <strong>This cannot be undone.</strong> To stop an account for a while, suspend it.
       </Notice>
       <p>
-        {account.role === 'seller' ? 'Its items go off sale at once.' : 'It can buy nothing more.'}{' '}
+        {account.role === 'seller'
+          ? 'Its products are unpublished at once.'
+          : 'It can buy nothing more.'}{' '}
         When its open orders have ended{account.role === 'seller' && ' and its balance is 0'}, its
         names, addresses and own words are erased, and so are the notes about it. The amounts stay.
       </p>

@@ -6,7 +6,7 @@ import { capitalized, timeText } from '../../kit/words.ts'
 import { office } from '../office.ts'
 import { countOf } from '../overview/waiting.tsx'
 import { Entry, List, Tabbed, Words } from '../parts/layout.tsx'
-import { nameOf, Party } from '../parts/links.tsx'
+import { Party } from '../parts/links.tsx'
 import { Approve } from './actions.tsx'
 
 const lists = [
@@ -31,7 +31,7 @@ const lists = [
     text: 'To approve',
     query: { role: 'seller', which: 'unapproved' },
     icon: UserRoundCheck,
-    title: 'No seller waits',
+    title: 'No sellers to approve',
     hint: 'If the settings ask for approval, new sellers wait here until you decide.',
   },
   {
@@ -73,18 +73,18 @@ export function AccountsPage() {
 }
 
 export function accountRow(account: ManagedAccountBody) {
-  const { role, id, name, email, createdAt, standing, reason } = account
+  const { role, id, name, username, email, createdAt, standing, reason } = account
   return (
     <Entry
       key={`${role} ${id}`}
       title={<Party account={account} />}
       about={
         <>
-          {capitalized(role)} {id}
-          {name !== nameOf(account) && (
+          {capitalized(role)}
+          {username && username !== name && (
             <>
               {' '}
-              · <bdi>{name}</bdi>
+              · <bdi>{username}</bdi>
             </>
           )}
           {email && ` · ${email}`} · since {timeText(createdAt)}
@@ -110,5 +110,5 @@ function StandingBadge({
 }) {
   if (deletion !== null) return <Badge>{deletion === 'done' ? 'Deleted' : 'Being deleted'}</Badge>
   if (standing === 'suspended') return <Badge tone="bad">Suspended</Badge>
-  return standing === 'unapproved' ? <Badge tone="warning">Waits for approval</Badge> : null
+  return standing === 'unapproved' ? <Badge tone="warning">Awaiting approval</Badge> : null
 }

@@ -60,7 +60,7 @@ function ReleaseDialog({ sellerId, name, onClose, ...given }: Releasing) {
       </p>
       <p>
         Ask the seller whether this account is theirs, by phone or in person. Whoever has stolen the
-        password may have changed the e-mail address, too.
+        password may have changed the email address, too.
       </p>
     </ActionDialog>
   )
@@ -87,12 +87,12 @@ function CommissionDialog({ balance, name, onClose }: Props & Closing) {
     >
       <p>It applies to later sales. Earlier ones keep their rate, also when they are refunded.</p>
       <Field
-        label="Percent of the goods"
+        label="Percent of item sales"
         inputMode="decimal"
         autocomplete="off"
         value={typed}
         hint="Empty: the rate of the marketplace."
-        problem={isWrong ? 'Write a number from 0 to 100, with at most 4 decimals.' : undefined}
+        problem={isWrong ? 'Enter a number from 0 to 100, with at most 4 decimals.' : undefined}
         onInput={(event) => setTyped(event.currentTarget.value)}
       />
     </ActionDialog>
@@ -119,7 +119,7 @@ function AdjustDialog({ balance: { sellerId, available }, name, onClose }: Props
   return (
     <ActionDialog
       title={`Adjust the balance of ${name}`}
-      verb={earlier ? 'Ask again' : verb}
+      verb={earlier ? 'Try again' : verb}
       isOff={!(earlier || amount)}
       fields={['amount']}
       {...{ work, onClose }}
@@ -141,7 +141,7 @@ function AdjustDialog({ balance: { sellerId, available }, name, onClose }: Props
             />
             <LineField name="reason" error={error} hint="The seller sees it in the ledger." />
             <small class="muted">
-              The marketplace bears or keeps the difference. Only another adjustment can undo it.
+              The marketplace covers or keeps the difference. Only another adjustment can undo it.
             </small>
           </>
         )

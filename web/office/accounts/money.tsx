@@ -8,10 +8,10 @@ import { moneyText } from '../../kit/market.ts'
 import { BalanceFigures } from '../../kit/money/balance.tsx'
 import { LedgerEntry } from '../../kit/money/entry.tsx'
 import { Statement } from '../../kit/money/statement.tsx'
-import { isolated, percentText, timeText } from '../../kit/words.ts'
+import { percentText, timeText } from '../../kit/words.ts'
 import { office } from '../office.ts'
 import { Card, Facts, ListCard } from '../parts/layout.tsx'
-import { nameOf } from '../parts/links.tsx'
+import { uniqueNameOf } from '../parts/links.tsx'
 import { BankAccount, payoutRow } from '../payouts/rows.tsx'
 import { asOperator } from '../session.ts'
 import { useView } from '../views.ts'
@@ -29,12 +29,12 @@ export function SellerMoney({ account }: { readonly account: ManagedAccountBody 
           <BalanceFigures balance={balance} />
           {balance.obstacle && balance.available.amount > 0 && (
             <Notice tone="warning">
-              Runs leave this seller out: {leftOutTexts[balance.obstacle]}.
+              Payouts skip this seller: {leftOutTexts[balance.obstacle]}.
             </Notice>
           )}
           <div class="with-side side-first">
             <div class="stack wide">
-              <Terms balance={balance} name={isolated(nameOf(account))} />
+              <Terms balance={balance} name={uniqueNameOf(account)} />
               <SellerStatement sellerId={sellerId} since={createdAt} />
             </div>
             <div class="stack wide">
@@ -63,7 +63,7 @@ function Terms({ balance, name }: { readonly balance: ManagedBalanceBody; readon
           'Payouts wait until': balance.payoutsWaitUntil && timeText(balance.payoutsWaitUntil),
           'Legal name': legal ? <bdi>{legal.name}</bdi> : 'None is entered',
           Address: legal && <bdi class="written">{legal.addressLines.join('\n')}</bdi>,
-          'Tax id': legal?.taxId && <bdi>{legal.taxId}</bdi>,
+          'Tax ID': legal?.taxId && <bdi>{legal.taxId}</bdi>,
           'Tax rate': legal && percentText(legal.taxPercent),
         }}
       />

@@ -37,7 +37,7 @@ function Account(detail: AccountDetailBody) {
   const trade = <Trade {...detail} />
   const tabs = [
     { name: 'account', text: 'Account', content: trade },
-    { name: 'money', text: 'Money', content: <SellerMoney account={account} /> },
+    { name: 'money', text: 'Finances', content: <SellerMoney account={account} /> },
   ]
   return (
     <>
@@ -59,15 +59,16 @@ function Account(detail: AccountDetailBody) {
 }
 
 function Trade({ account, purchases, items, orders, actions }: AccountDetailBody) {
-  const { role, id, name, email, pendingEmail, formerEmails, tier, createdAt } = account
+  const { role, id, username, email, pendingEmail, formerEmails, tier, createdAt } = account
   return (
     <div class="with-side side-first">
       <div class="stack wide">
-        <Card title={`${capitalized(role)} ${id}`}>
+        <Card title={capitalized(role)}>
           <Facts
             of={{
-              Name: <bdi>{name}</bdi>,
-              'E-mail': email ?? 'None is confirmed',
+              Username: username && <bdi>{username}</bdi>,
+              'Account ID': String(id),
+              Email: email ?? 'None is confirmed',
               Unconfirmed: pendingEmail,
               Formerly: formerEmails.join(', ') || null,
               Tier: tier && capitalized(tier),
@@ -76,7 +77,7 @@ function Trade({ account, purchases, items, orders, actions }: AccountDetailBody
           />
         </Card>
         <ListCard
-          title="What was done"
+          title="Activity"
           first={actions}
           row={actionRow}
           empty="What operators do about this account shows up here."
@@ -92,10 +93,10 @@ function Trade({ account, purchases, items, orders, actions }: AccountDetailBody
           />
         ) : (
           <ListCard
-            title="Items"
+            title="Products"
             first={items}
             row={itemRow}
-            empty="This seller’s items would show up here, also hidden ones."
+            empty="This seller’s products would show up here, also hidden ones."
           />
         )}
         <ListCard
@@ -133,8 +134,8 @@ function Standing({ account }: { readonly account: ManagedAccountBody }) {
       )}
       {isUntold && (
         <Notice tone="warning">
-          The seller’s items do not follow this yet, because their products group has not answered.
-          The office keeps trying.
+          The seller’s products do not follow this yet, because their products group has not
+          answered. The office keeps trying.
         </Notice>
       )}
     </>

@@ -22,8 +22,8 @@ const subjectOf = (item: ManagedItemBody, changed: readonly unknown[]): string =
 
 export function Hide({ item, variants }: Props) {
   const owner = item.seller
-    ? 'The seller sees it at the desk, and in a mail.'
-    : 'Only operators see it: this item has no seller here.'
+    ? 'The seller sees it at the desk, and in an email.'
+    : 'Only operators see it: this product has no seller here.'
   return (
     <Opener
       text="Hide"
@@ -100,7 +100,7 @@ export function Dismiss({ id, name }: { readonly id: string; readonly name: stri
             return `${counted(reportsClosed, 'report')} dismissed.`
           }}
         >
-          <p>All reports about this item are closed, and it stays as it is. Nobody is told.</p>
+          <p>All reports about this product are closed, and it stays as it is. Nobody is told.</p>
         </ActionDialog>
       )}
     </Opener>

@@ -17,8 +17,8 @@ export function ItemsPage() {
       load={() => office.listItems()}
       row={itemRow}
       empty={
-        <Empty icon={Package} title="There are no items yet">
-          <p>What sellers put up shows up here, the newest first.</p>
+        <Empty icon={Package} title="There are no products yet">
+          <p>Products that sellers add show up here, the newest first.</p>
         </Empty>
       }
     />
@@ -28,9 +28,9 @@ export function ItemsPage() {
       load={() => office.listReports()}
       row={reportRow}
       empty={
-        <Empty icon={Flag} title="No item is reported">
+        <Empty icon={Flag} title="No product is reported">
           <p>
-            When a buyer reports an item, it waits here until you hide it or dismiss the report.
+            When a buyer reports a product, it waits here until you hide it or dismiss the report.
           </p>
         </Empty>
       }
@@ -41,8 +41,8 @@ export function ItemsPage() {
       load={() => office.listItems({ which: 'hidden' })}
       row={itemRow}
       empty={
-        <Empty icon={EyeOff} title="No item is hidden">
-          <p>An item that you hide shows up here, with the reason.</p>
+        <Empty icon={EyeOff} title="No product is hidden">
+          <p>A product that you hide shows up here, with the reason.</p>
         </Empty>
       }
     />
@@ -52,7 +52,7 @@ export function ItemsPage() {
     { name: 'reported', text: 'Reported', count: countOf('reports'), content: reported },
     { name: 'hidden', text: 'Hidden', content: hidden },
   ]
-  return <Tabbed title="Items" tabs={tabs} />
+  return <Tabbed title="Products" tabs={tabs} />
 }
 
 export function itemRow(item: ManagedItemBody) {
@@ -64,7 +64,7 @@ export function itemRow(item: ManagedItemBody) {
       title={<ItemLink id={id} name={name} />}
       about={
         <>
-          Item {id} · {counted(quantity, 'unit')} · sold by <Seller of={item} />
+          Product {id} · {counted(quantity, 'unit')} · sold by <Seller of={item} />
         </>
       }
       end={
@@ -88,7 +88,7 @@ function reportRow({ itemId, item, buyer, reason, reportedAt }: ReportBody) {
     <Entry
       key={`${itemId} ${buyer?.id} ${reportedAt}`}
       picture={<Picture item={item ?? undefined} />}
-      title={item ? <ItemLink id={itemId} name={item.name} /> : `Item ${itemId} cannot be found`}
+      title={item ? <ItemLink id={itemId} name={item.name} /> : `Product ${itemId} cannot be found`}
       about={
         <>
           Reported by <Party account={buyer} /> · {timeText(reportedAt)}

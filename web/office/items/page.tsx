@@ -17,7 +17,7 @@ type Props = { readonly item: ManagedItemBody }
 
 export function ItemPage({ id }: { readonly id: string }) {
   return (
-    <Detail title="Item" from={useView(id, () => office.getItem(id))}>
+    <Detail title="Product" from={useView(id, () => office.getItem(id))}>
       {(detail) => <Item {...detail} />}
     </Detail>
   )
@@ -37,14 +37,14 @@ function Item({ item, variants, reports }: ItemDetailBody) {
           <Hide {...{ item, variants }} />
         </div>
       </Heading>
-      {isRemoved && <Notice tone="plain">Its seller has removed this item.</Notice>}
+      {isRemoved && <Notice tone="plain">Its seller has removed this product.</Notice>}
       {item.isDraft && <Notice tone="plain">This is a draft. Buyers cannot see it.</Notice>}
       {item.onHoliday && <Notice tone="plain">Its seller is on holiday.</Notice>}
       {hidden && (
         <Notice tone="warning">
           {hidden.by === 'item'
-            ? 'This item is hidden'
-            : 'This item is hidden, because its seller is suspended, has left, or lacks the required setup'}
+            ? 'This product is hidden'
+            : 'This product is hidden, because its seller is suspended, has left, or lacks the required setup'}
           {hidden.reason ? ': ' : '.'}
           <Words text={hidden.reason} />
         </Notice>
@@ -55,7 +55,7 @@ function Item({ item, variants, reports }: ItemDetailBody) {
             title="Reports"
             first={reports}
             row={reportRow}
-            empty="None is open. What buyers report about this item shows up here."
+            empty="None is open. What buyers report about this product shows up here."
           >
             {reports.items.length > 0 && <Dismiss {...{ id, name }} />}
           </ListCard>
@@ -114,19 +114,19 @@ function About({ item }: Props) {
     .filter((name) => name !== 'description' && item[name])
     .map((name) => [labelOf(name), <bdi key={name}>{item[name]}</bdi>])
   return (
-    <Card title={`Item ${id}`}>
+    <Card title={`Product ${id}`}>
       <Facts
         of={{
           'Sold by': <Seller of={item} />,
           Price: moneyText(price),
-          Units: quantity.toLocaleString(),
+          Quantity: quantity.toLocaleString(),
           Category: <bdi>{categoryNames.value[category] ?? category}</bdi>,
           Condition: capitalized(condition),
           ...Object.fromEntries(details),
           Keywords: keywords.map(isolated).join(', '),
           SKU: sku && <bdi>{sku}</bdi>,
           Votes: `${feedback.up} up, ${feedback.down} down`,
-          'Put up': timeText(createdAt),
+          Added: timeText(createdAt),
         }}
       />
     </Card>

@@ -25,8 +25,8 @@ export function MailPage() {
       empty={
         <Empty icon={Inbox} title="The outbox is empty">
           <p>
-            Without <code>SMTP_URL</code>, every mail shows up here instead of being sent. With it,
-            only those that were given up do.
+            Until a mail server is set up, every email shows up here instead of being sent. After
+            that, only those that could not be sent do.
           </p>
         </Empty>
       }
@@ -36,19 +36,19 @@ export function MailPage() {
     { name: 'outbox', text: 'Outbox', content: outbox },
     { name: 'due', text: 'Due or stuck', count: countOf('mailsStuck'), content: <Due /> },
   ]
-  return <Tabbed title="Mail" tabs={tabs} />
+  return <Tabbed title="Email" tabs={tabs} />
 }
 
 function keptRow({ messageId, keptAt, account, isGivenUp, canResend, mail }: KeptMailBody) {
   if (mail === null) {
-    const title = 'This mail was sealed with another CLUSTER_SECRET'
+    const title = 'This email cannot be read, because the cluster’s secret has changed'
     return <Entry key={messageId} title={title} about={timeText(keptAt)} />
   }
   return (
     <li key={messageId}>
       <details class="mail">
         <summary>
-          <bdi>{mail.subject}</bdi> {isGivenUp && <Badge tone="bad">Given up</Badge>}
+          <bdi>{mail.subject}</bdi> {isGivenUp && <Badge tone="bad">Failed</Badge>}
           <small class="muted">
             To {mail.to} · {timeText(keptAt)}
           </small>
@@ -56,7 +56,7 @@ function keptRow({ messageId, keptAt, account, isGivenUp, canResend, mail }: Kep
         <div class="stack">
           {mail.problem && (
             <Notice tone="warning">
-              It was given up. <bdi>{mail.problem}</bdi>
+              It could not be sent. <bdi>{mail.problem}</bdi>
             </Notice>
           )}
           {canResend && <Resend messageId={messageId} />}
@@ -73,7 +73,7 @@ function keptRow({ messageId, keptAt, account, isGivenUp, canResend, mail }: Kep
 function Resend({ messageId }: { readonly messageId: string }) {
   const { isBusy, error, submit } = useWork(async () => {
     await office.resendMail(messageId)
-    return 'The mail is being sent again.'
+    return 'The email is being sent again.'
   })
   return (
     <>
@@ -114,12 +114,12 @@ function Due() {
           <Missing sentences={missing} />
           {count > items.length && (
             <p class="muted">
-              These are the first {items.length} of {counted(count, 'mail')}.
+              These are the first {items.length} of {counted(count, 'email')}.
             </p>
           )}
           {items.length === 0 ? (
-            <Empty icon={MailCheck} title="No mail waits">
-              <p>A mail shows up here until it is sent. If that fails, you see why.</p>
+            <Empty icon={MailCheck} title="No emails are waiting">
+              <p>An email shows up here until it is sent. If that fails, you see why.</p>
             </Empty>
           ) : (
             <ul class="card lines">{items.map(dueRow)}</ul>
@@ -135,7 +135,7 @@ const kindTexts: Readonly<Record<string, string>> = {
   reset: 'Link to reset a password',
   notice: 'Notice of a change to the account',
   standing: 'Decision about the account',
-  hidden: 'Hidden item',
+  hidden: 'Hidden product',
   order: 'New order',
 }
 

@@ -104,7 +104,7 @@ function Sales({ days, total, timeZone }: OverviewBody) {
           </details>
         </>
       )}
-      <small class="muted">With postage. Days are those of the time zone {timeZone}.</small>
+      <small class="muted">With shipping. Days are those of the time zone {timeZone}.</small>
     </>
   )
 }

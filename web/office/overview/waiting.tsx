@@ -84,7 +84,7 @@ const tasksOf = (waiting: Waiting): Task[] => [
     count: waiting.lostDisputes,
     thing: 'lost dispute',
     rest: 'to decide',
-    hint: 'Its money is held until you say who bears it.',
+    hint: 'Its money is held until you say who covers it.',
     icon: CreditCard,
     href: '/sales?show=waiting',
   },
@@ -108,7 +108,7 @@ const tasksOf = (waiting: Waiting): Task[] => [
     count: waiting.lateOrders,
     thing: 'order',
     rest: 'late',
-    hint: 'Ask the seller, or refund what has not left.',
+    hint: 'Ask the seller, or refund what has not shipped.',
     icon: Clock,
     href: '/sales?show=waiting',
   },
@@ -139,15 +139,15 @@ const tasksOf = (waiting: Waiting): Task[] => [
   {
     count: Number(waiting.payable.amount > 0 && !waiting.payoutsLocked),
     rest: `${moneyText(waiting.payable)} can be paid out`,
-    hint: 'Make a run of payouts.',
+    hint: 'Pay sellers.',
     icon: Banknote,
     href: '/payouts',
   },
   {
     count: waiting.reports,
     thing: 'report',
-    rest: 'about items',
-    hint: 'Hide the item, or dismiss the report.',
+    rest: 'about products',
+    hint: 'Hide the product, or dismiss the report.',
     icon: Flag,
     href: '/items?show=reported',
   },
@@ -169,7 +169,7 @@ const tasksOf = (waiting: Waiting): Task[] => [
   },
   {
     count: waiting.mailsStuck,
-    thing: 'mail',
+    thing: 'email',
     rest: 'stuck',
     hint: 'Check the mail server.',
     icon: MailWarning,
@@ -177,8 +177,8 @@ const tasksOf = (waiting: Waiting): Task[] => [
   },
   {
     count: waiting.mailsGivenUp,
-    thing: 'mail',
-    rest: 'given up',
+    thing: 'email',
+    rest: 'that failed',
     hint: 'The outbox says why.',
     icon: MailX,
     href: '/mail?show=outbox',
@@ -188,11 +188,11 @@ const tasksOf = (waiting: Waiting): Task[] => [
 export function WaitingCard({ waiting }: { readonly waiting: Waiting }) {
   const tasks = tasksOf(waiting).filter(({ count }) => count > 0)
   return (
-    <Card title="Waiting for you">
+    <Card title="To do">
       {tasks.length === 0 ? (
         <p class="all-done muted">
           <CircleCheck size={22} /> Nothing. Late orders, returns, failed refunds, purchases to
-          review, payouts, reported items, new sellers and stuck mail would show up here.
+          review, payouts, reported products, new sellers and stuck email would show up here.
         </p>
       ) : (
         <ul class="tasks">

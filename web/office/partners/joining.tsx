@@ -114,7 +114,7 @@ export function RevokePartner({ partner: { name, unitsHeld }, onClose }: OfPartn
       work={async () => revokedText(name, await office.revokePartner(name))}
     >
       <p>
-        This frees the {counted(unitsHeld, 'unit')} that it holds, and takes its items out of the
+        This frees the {counted(unitsHeld, 'unit')} that it holds, and takes its products out of the
         shop until it is back. If it has already charged a buyer for these units, it will have to
         refund them.
       </p>
@@ -132,8 +132,8 @@ export function RemovePartner({ partner: { name }, onClose }: OfPartner) {
       work={async () => removedText(name, await office.removePartner(name))}
     >
       <p>
-        This ends all trade with {name}, takes its items out of the shop, and frees the units that
-        it holds. The statements stay.
+        This ends all trade with {name}, takes its products out of the shop, and frees the units
+        that it holds. The statements stay.
       </p>
     </ActionDialog>
   )

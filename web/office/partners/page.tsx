@@ -47,8 +47,8 @@ export function PartnersPage() {
           value.partners.length === 0 ? (
             <Empty icon={Handshake} title="This marketplace has no partners">
               <p>
-                Partners sell each other's goods. Each would be shown here, with what you owe each
-                other.
+                Partners sell each other's products. Each would be shown here, with what you owe
+                each other.
               </p>
             </Empty>
           ) : (
@@ -74,7 +74,7 @@ function Partner({ partner, overview }: Props & { readonly overview: Overview })
   const Open = dialog && dialogs[dialog]
   const money = moneyIn(overview)
   const facts = [
-    ['Its items in our shop', items.toLocaleString()],
+    ['Its products in our shop', items.toLocaleString()],
     ['Its catalogue', catalogueText(partner)],
     ['Our units that it holds', `${unitsHeld.toLocaleString()} of ${unitsMax.toLocaleString()}`],
     [`We owe it for ${overview.month}`, money(weOwe)],
@@ -97,7 +97,7 @@ function Partner({ partner, overview }: Props & { readonly overview: Overview })
         ))}
       </dl>
       {problem && (
-        <Notice tone="warning">Nobody can buy its items here. The reason: {problem}</Notice>
+        <Notice tone="warning">Nobody can buy its products here. The reason: {problem}</Notice>
       )}
       <div class="row">
         <a class="button" href={`/partners/${name}`}>

@@ -66,7 +66,7 @@ function PaymentDialog({ statement, onClose }: Props & Closing) {
   return (
     <ActionDialog
       title={`A payment for ${month}`}
-      verb={earlier ? 'Ask again' : `Record ${amount > 0 ? money(amount) : ''}`}
+      verb={earlier ? 'Try again' : `Record ${amount > 0 ? money(amount) : ''}`}
       isOff={!(earlier || amount)}
       fields={['amount', 'reference']}
       {...{ work, onClose }}

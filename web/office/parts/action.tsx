@@ -111,7 +111,7 @@ export function ActionDialog(props: DialogProps) {
             label="Note"
             name="note"
             rows={2}
-            hint="Optional. Only operators see it, in the record."
+            hint="Optional. Only operators see it, in the activity log."
             problem={fieldProblem(error, 'note')}
           />
         )}

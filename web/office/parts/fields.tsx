@@ -36,7 +36,7 @@ export function AmountField({
 }: AmountProps) {
   // What is half typed is not wrong yet.
   const isWrong = typed.amount === undefined && !/^\s*(0*|\d+[.,]0*)$/.test(typed.text)
-  const advice = `Write an amount above 0, like ${exampleAmount(1999)}.`
+  const advice = `Enter an amount above 0, like ${exampleAmount(1999)}.`
   return (
     <MoneyField
       label={`${label} in ${settings.currency}`}
@@ -48,7 +48,7 @@ export function AmountField({
   )
 }
 
-const labels = { reference: 'Reference of the bank', reason: 'Reason' }
+const labels = { reference: 'Bank reference', reason: 'Reason' }
 
 type LineProps = {
   readonly name: keyof typeof labels
@@ -75,8 +75,8 @@ export function LineField({ name, error, hint }: LineProps) {
 export function Unanswered({ what }: { readonly what: string }) {
   return (
     <p>
-      Your {what} has had no answer yet. Ask again to learn what has become of it. That cannot make
-      it happen twice.
+      Your {what} has had no answer yet. Try again to find out whether it went through. That cannot
+      make it happen twice.
     </p>
   )
 }

@@ -191,7 +191,7 @@ export function Sums({ of, total }: SumsProps) {
   return (
     <dl class="amounts">
       {Object.entries(of).map(([name, amount]) => line(name, amount))}
-      {line('In all', total)}
+      {line('Total', total)}
     </dl>
   )
 }

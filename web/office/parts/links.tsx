@@ -1,11 +1,17 @@
 /** The links between the pages of accounts, items, purchases and orders. */
 import type { ComponentChildren } from 'preact'
 import type { AccountNameBody } from '../../../office/api/bodies.ts'
+import { isolated } from '../../kit/words.ts'
 
-type Children = { readonly children?: ComponentChildren }
+type Children = { readonly children: ComponentChildren }
 
-/** Anybody can choose any name. Only the username is unique, and an erased account has none. */
-export const nameOf = ({ username, name }: AccountNameBody): string => username || name
+export const nameOf = ({ username, name }: AccountNameBody): string => name || username
+
+/** For decisions: anybody can choose any name. An erased account has no username. */
+export const uniqueNameOf = ({ username, name }: AccountNameBody): string =>
+  name && username && name !== username
+    ? `${isolated(name)} (${isolated(username)})`
+    : isolated(name || username)
 
 export const accountPath = ({ role, id }: AccountNameBody): string => `/${role}s/${id}`
 
@@ -36,12 +42,8 @@ type Paid = { readonly sellerId: number; readonly seller: AccountNameBody | null
 
 /** Money can outlast its account, if a restore has lost that. */
 export function Payee({ of: { sellerId, seller } }: { readonly of: Paid }) {
-  if (seller === null) return <>Seller {sellerId}</>
-  return (
-    <a href={`${accountPath(seller)}?show=money`}>
-      <bdi>{nameOf(seller)}</bdi>
-    </a>
-  )
+  if (seller === null) return <>Unknown seller (account {sellerId})</>
+  return <a href={`${accountPath(seller)}?show=money`}>{uniqueNameOf(seller)}</a>
 }
 
 /** `id`: that of a run, or of one of its payouts. */
@@ -56,11 +58,11 @@ export function ItemLink({
 }) {
   return (
     <a href={`/items/${encodeURIComponent(id)}`}>
-      <bdi>{name ?? `Item ${id}`}</bdi>
+      <bdi>{name ?? `Product ${id}`}</bdi>
     </a>
   )
 }
 
 export function PurchaseLink({ id, children }: Children & { readonly id: string }) {
-  return <a href={`/purchases/${encodeURIComponent(id)}`}>{children ?? id}</a>
+  return <a href={`/purchases/${encodeURIComponent(id)}`}>{children}</a>
 }

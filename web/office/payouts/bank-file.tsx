@@ -34,7 +34,7 @@ export function FetchFile({ detail, onFetched }: Props) {
   const isFirst = detail.fetches.length === 0
   return (
     <Opener
-      text={isFirst ? 'Fetch the file' : 'Fetch it again'}
+      text={isFirst ? 'Download bank file' : 'Download again'}
       icon={FileDown}
       look={isFirst ? 'primary' : 'plain'}
     >
@@ -62,8 +62,8 @@ function FetchDialog({ detail: { run, fetches, warnings }, onFetched, onClose }:
   }
   return (
     <ActionDialog
-      title={last ? 'Fetch the file again?' : 'Fetch the file for the bank?'}
-      verb={last ? 'Fetch it again' : 'Fetch the file'}
+      title={last ? 'Download the bank file again?' : 'Download the bank file?'}
+      verb={last ? 'Download again' : 'Download bank file'}
       look={last ? 'danger' : 'primary'}
       fields={format === 'sepa' ? ownAccountFields : []}
       {...{ work, onClose }}
@@ -100,7 +100,7 @@ function FetchDialog({ detail: { run, fetches, warnings }, onFetched, onClose }:
 
 export function fetchedText({ operator, at }: FetchBody): string {
   const who = operator === null ? 'on the command line' : `by ${isolated(operator)}`
-  return `The file was fetched ${who} on ${timeText(at)}.`
+  return `The file was downloaded ${who} on ${timeText(at)}.`
 }
 
 export function Fetches({ fetches }: { readonly fetches: readonly FetchBody[] }) {

@@ -50,7 +50,7 @@ export function Lock() {
               </Step>
             )}
             <Step title="Confirm that nothing is missing" action={<Unlock />}>
-              <p class="muted">After that, you can make runs, and can enter no more payouts.</p>
+              <p class="muted">After that, you can pay sellers, and can enter no more payouts.</p>
             </Step>
           </ol>
         )}
@@ -108,7 +108,7 @@ function FileDialog({ onProblems, onClose }: FileProps) {
             label="File"
             type="file"
             accept=".csv,.xml,text/csv,application/xml"
-            hint="As you have fetched it from a run."
+            hint="As you have downloaded it from a run."
             problem={isTooLarge ? 'No run has so large a file.' : fieldProblem(error, 'base64')}
             onChange={(event) => setFile(event.currentTarget.files?.[0])}
           />
@@ -155,7 +155,7 @@ function PayoutDialog({ onClose }: Closing) {
             It is taken from the seller’s balance. If its sales were lost, that becomes negative.
           </p>
           <Field
-            label="Id of the payout"
+            label="Payout ID"
             name="id"
             required
             autocomplete="off"

@@ -22,7 +22,7 @@ const subject = 'run'
 export function MakeRun({ sums, runs }: Props) {
   return (
     <Opener
-      text="Make a run"
+      text="Pay sellers"
       icon={Banknote}
       look="primary"
       isOffered={(sums.payableSellers > 0 && !sums.isLocked) || isUnanswered(subject)}
@@ -52,8 +52,8 @@ function RunDialog({ sums, runs, onClose }: Props & Closing) {
   }
   return (
     <ActionDialog
-      title="Make a run of payouts?"
-      verb={earlier ? 'Ask again' : `Make a run of ${amount}`}
+      title="Pay sellers?"
+      verb={earlier ? 'Try again' : `Create payouts of ${amount}`}
       isOff={!(earlier || isReady)}
       fields={['minimum']}
       {...{ work, onClose }}
@@ -80,7 +80,7 @@ function RunDialog({ sums, runs, onClose }: Props & Closing) {
               typed={minimum}
               error={error}
               name="minimum"
-              label="Smallest payout"
+              label="Minimum payout"
               hint="Optional. Smaller balances wait for a later run."
             />
           </>

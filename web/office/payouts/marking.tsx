@@ -9,11 +9,11 @@ import type {
 import type { PayingRequest } from '../../../office/api/money/requests.ts'
 import { Notice, Tick } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
-import { counted, isolated } from '../../kit/words.ts'
+import { counted } from '../../kit/words.ts'
 import { office } from '../office.ts'
 import { ActionDialog, type Closing, Opener } from '../parts/action.tsx'
 import { LineField } from '../parts/fields.tsx'
-import { nameOf } from '../parts/links.tsx'
+import { uniqueNameOf } from '../parts/links.tsx'
 import { fetchedText } from './bank-file.tsx'
 import { countText } from './rows.tsx'
 
@@ -67,7 +67,7 @@ function Paying(props: RunProps & { readonly what: string; readonly error: unkno
       <LineField name="reference" error={error} hint="As in its statement. Sellers see it." />
       {!mayBeSent(detail) && (
         <>
-          <Notice tone="warning">Nobody has fetched the file of this run.</Notice>
+          <Notice tone="warning">Nobody has downloaded the file of this run.</Notice>
           <Tick name="withoutFile" label="The money was sent without the file" required />
         </>
       )}
@@ -100,7 +100,7 @@ export function Marking({ payout, detail }: Props) {
 }
 
 const payeeOf = ({ seller, sellerId }: ManagedPayoutBody): string =>
-  seller ? isolated(nameOf(seller)) : `seller ${sellerId}`
+  seller ? uniqueNameOf(seller) : `an unknown seller (account ${sellerId})`
 
 const payoutText = (payout: ManagedPayoutBody): string =>
   `${moneyText(payout.amount)} to ${payeeOf(payout)}`
@@ -137,10 +137,10 @@ function BouncedDialog({ payout, onClose }: Props & Closing) {
         <>
           <p>
             Do this only if the bank has refused or returned <strong>{payoutText(payout)}</strong>.
-            A later run pays it again, once the seller has entered a bank account anew. Nobody can
-            undo this.
+            A later run pays it again, once the seller has entered a bank account anew. This cannot
+            be undone.
           </p>
-          <LineField name="reason" error={error} hint="The seller sees it, and gets a mail." />
+          <LineField name="reason" error={error} hint="The seller sees it, and gets an email." />
         </>
       )}
     </ActionDialog>

@@ -46,10 +46,10 @@ export function PayoutsPage() {
     />
   )
   const tabs = [
-    { name: 'runs', text: 'Runs', content: <Runs /> },
+    { name: 'runs', text: 'Payout runs', content: <Runs /> },
     { name: 'open', text: 'Open', content: open },
     { name: 'balances', text: 'Balances', content: balances },
-    { name: 'own', text: 'Own items', content: <OwnItems /> },
+    { name: 'own', text: 'Own products', content: <OwnItems /> },
   ]
   return <Tabbed title="Payouts" tabs={tabs} />
 }
@@ -75,10 +75,10 @@ function Runs() {
               <Payable {...{ sums, runs }} />
               {sums.leftOut.length > 0 && <LeftOut sellers={sums.leftOut} />}
               <ListCard
-                title="Latest runs"
+                title="Latest payout runs"
                 first={whole(runs)}
                 row={runRow}
-                empty="There has been no run yet. A run makes one payout for each seller, and a file for your bank."
+                empty="No payouts yet. “Pay sellers” starts a payout run, which makes one payout for each seller, and a file for your bank."
               />
             </div>
             <Totals sums={sums} />
@@ -101,9 +101,9 @@ function Payable({ sums, runs }: { readonly sums: SumsBody; readonly runs: reado
         <MakeRun {...{ sums, runs }} />
       </div>
       <small class="muted">
-        {isLocked && 'You can make a run when payouts are unlocked. '}
+        {isLocked && 'You can pay sellers when payouts are unlocked. '}
         The money of a sale becomes available{' '}
-        {holdDays === 0 ? 'when' : `${counted(holdDays, 'day')} after`} its goods have left.
+        {holdDays === 0 ? 'when' : `${counted(holdDays, 'day')} after`} its items have shipped.
       </small>
     </Card>
   )
@@ -127,12 +127,12 @@ function Totals({ sums: { sellers, house, commissionPercent } }: { readonly sums
         <Sums
           of={{
             Commission: sellers.commission,
-            'Own items': house.amount !== 0 && house,
+            'Own products': house.amount !== 0 && house,
             Adjustments: sellers.adjusted.amount !== 0 && { amount: -sellers.adjusted.amount },
           }}
         />
         <small class="muted">
-          Commission is {percentText(commissionPercent)} of the goods, unless a seller has another
+          Commission is {percentText(commissionPercent)} of item sales, unless a seller has another
           rate. Fees of the payment provider are not counted.
         </small>
       </Card>

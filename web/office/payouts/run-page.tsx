@@ -59,8 +59,8 @@ function Next({ detail }: Props) {
   const marking = (
     <Step title="Mark what the bank has done" action={<MarkAllPaid detail={detail} />}>
       <p class="muted">
-        First mark those below that it has not paid. Each seller gets a mail about a payout that is
-        paid or has bounced.
+        First mark those below that it has not paid. Each seller gets an email about a payout that
+        is paid or has bounced.
       </p>
     </Step>
   )
@@ -71,15 +71,18 @@ function Next({ detail }: Props) {
           <Step title="Look for its payouts in your bank’s statement">
             <p class="muted">
               This run is from before a restore. Its file may have gone to the bank in the time that
-              was lost, so you cannot fetch it. Cancel the payouts that the bank never got. The next
-              run then pays that money.
+              was lost, so you cannot download it. Cancel the payouts that the bank never got. The
+              next run then pays that money.
             </p>
           </Step>
           {marking}
         </ol>
       ) : (
         <ol class="steps">
-          <Step title="Fetch the file" action={<FetchFile detail={detail} onFetched={setRest} />}>
+          <Step
+            title="Download bank file"
+            action={<FetchFile detail={detail} onFetched={setRest} />}
+          >
             <Fetches fetches={fetches} />
             {rest && <Rest rest={rest} />}
             <BankWarnings warnings={warnings} />

@@ -45,7 +45,7 @@ const purchaseLists = [
     which: 'unpaid',
     icon: Hourglass,
     title: 'No purchase waits for its payment',
-    hint: 'A purchase waits here, with its units, while its buyer is on Stripe’s page.',
+    hint: 'A purchase waits here, with its items, while its buyer is on Stripe’s page.',
   },
 ] as const
 

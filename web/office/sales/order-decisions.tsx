@@ -52,13 +52,13 @@ function RefundDialog({ order, onClose }: Props & Closing) {
     )
     const isAsked = order.soldBy && (earlier ?? chosen)?.open
     return isAsked
-      ? `${order.soldBy} is asked to cancel these units.`
+      ? `${order.soldBy} is asked to cancel these items.`
       : `${total} is on its way back to the buyer.`
   }
   return (
     <ActionDialog
       title={`Refund order ${order.id}`}
-      verb={earlier ? 'Ask again' : `Refund ${chosen ? total : ''}`}
+      verb={earlier ? 'Try again' : `Refund ${chosen ? total : ''}`}
       isOff={(earlier ?? chosen) === undefined}
       work={work}
       onClose={onClose}
@@ -83,7 +83,7 @@ export function DecideReturn({ order, claim }: ReturnProps) {
   const mayRefund = isOpen || (stageOf(claim) === 'declined' && claimedIn(order, claim).length > 0)
   if (order.soldBy)
     return isOpen ? (
-      <small>Only {order.soldBy} can answer it. You can refund its units.</small>
+      <small>Only {order.soldBy} can answer it. You can refund its items.</small>
     ) : null
   return (
     <div class="row entry-actions">
@@ -123,8 +123,8 @@ function VerdictDialog({
     >
       <p>
         {unitsText(order, claimedIn(order, claim))}.{' '}
-        {isRefund ? 'The seller bears the refund.' : 'The seller keeps the money.'} The buyer and
-        the seller are told by mail.
+        {isRefund ? 'The seller covers the refund.' : 'The seller keeps the money.'} The buyer and
+        the seller are told by email.
       </p>
       {isRefund && fields}
       <ReasonField name="verdict" />
@@ -200,18 +200,18 @@ export function Disputes({ order: { id, disputes = [], soldBy } }: Props) {
     <span class="row">
       {!soldBy && (
         <Confirmed
-          text="The seller bears it"
+          text="Charge the seller"
           work={() => office.decideDispute(id, { borneBy: 'seller' })}
-          outcome="The seller bears the dispute."
+          outcome="The seller covers the dispute."
         >
           Up to {amount} comes out of the seller’s balance, with a credit note. The buyer is not
           paid again.
         </Confirmed>
       )}
       <Confirmed
-        text="The marketplace bears it"
+        text="The marketplace covers it"
         work={() => office.decideDispute(id, { borneBy: 'marketplace' })}
-        outcome="The marketplace bears the dispute."
+        outcome="The marketplace covers the dispute."
       >
         The seller is paid as usual, and the marketplace has lost {amount}.
       </Confirmed>
@@ -219,8 +219,8 @@ export function Disputes({ order: { id, disputes = [], soldBy } }: Props) {
   )
   return (
     <Notice tone="bad" action={action}>
-      A dispute is lost, and {amount} of it is yet to be borne. The order’s money is held until you
-      decide.
+      A dispute is lost, and {amount} of it is yet to be covered. The order’s money is held until
+      you decide.
     </Notice>
   )
 }

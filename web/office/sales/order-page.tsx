@@ -38,7 +38,7 @@ export function OrderReceiptPage({ id }: { readonly id: string }) {
     <ReceiptPage
       id={id}
       load={(orderId) => asOperator(() => office.receipt(orderId))}
-      back={{ href: `/orders/${id}`, text: 'Back to the order' }}
+      back={{ href: `/orders/${id}`, text: 'Back to order' }}
     />
   )
 }
@@ -69,17 +69,15 @@ function Order({ order }: Props) {
               of={{
                 Seller: <Seller of={order} />,
                 Buyer: <Party account={buyer} partner={boughtAt} />,
-                Postage: moneyText(postage),
+                Shipping: moneyText(postage),
                 Total: moneyText(total),
                 Refunded: refunded.amount > 0 && moneyText(refunded),
               }}
             />
             {boughtAt === undefined ? (
-              <PurchaseLink id={purchaseId}>Its purchase, and refunds</PurchaseLink>
+              <PurchaseLink id={purchaseId}>View payment and refunds</PurchaseLink>
             ) : (
-              <small class="muted">
-                The buyer has paid at {boughtAt}, in {purchaseId}.
-              </small>
+              <small class="muted">The buyer has paid at {boughtAt}.</small>
             )}
           </Card>
           <Card title="Delivery">
@@ -96,7 +94,7 @@ const places = ['open', 'shipped', 'cancelled', 'returned'] as const
 
 function Lines({ order }: Props) {
   return (
-    <Card title="Goods">
+    <Card title="Items">
       <ul class="lines">
         {order.lines.map((line) => (
           <Entry
@@ -146,7 +144,7 @@ const speakers = { buyer: 'The buyer', seller: 'The seller', operator: 'The mark
 function History({ order }: Props) {
   const { placedAt, parts, shipments, cancellation, returns } = order
   return (
-    <Card title="What has happened">
+    <Card title="Timeline">
       <ul class="lines">
         <Entry title="Ordered" about={timeText(placedAt)} />
         {parts.map(({ id, state, storeName, lines }) => (

@@ -71,10 +71,10 @@ const remedies: Readonly<Record<PaymentProblemBody['kind'], string>> = {
   refund_pending: 'Wait. It leaves this list when the buyer has the money.',
   refund_failed: 'Pay it again. Or pay the buyer in another way, and dismiss it.',
   refund_foreign:
-    'Do not refund it here, too. If the seller is to bear it, adjust the seller’s balance. Then dismiss it.',
+    'Do not refund it here, too. If the seller is to cover it, adjust the seller’s balance. Then dismiss it.',
   refund_repeated: 'Ask the buyer to pay the second refund back. Then dismiss it.',
   dispute:
-    'Deal with it at Stripe. Its money is held. If it is lost, decide at its orders who bears that.',
+    'Deal with it at Stripe. Its money is held. If it is lost, decide at its orders who covers that.',
 }
 
 function problemRow(problem: PaymentProblemBody, linksPurchase: boolean) {
@@ -100,7 +100,7 @@ function problemRow(problem: PaymentProblemBody, linksPurchase: boolean) {
         <Outside href={url}>Open at Stripe</Outside>
         {linksPurchase && (
           <a class="button" href={`/purchases/${purchaseId}`}>
-            Its purchase
+            View purchase
           </a>
         )}
         {kind === 'refund_failed' && <PayAgain problem={problem} />}

@@ -56,13 +56,13 @@ function Purchase({ purchase, orders, facts, missing }: PurchaseDetailBody) {
       )}
       {purchase.payBy && (
         <Notice tone="plain">
-          Its units are held while the buyer pays at Stripe. Unless that happens by{' '}
+          Its items are held while the buyer pays at Stripe. Unless that happens by{' '}
           {timeText(purchase.payBy)}, they go back on sale. You need not do anything.
         </Notice>
       )}
       {failure && (
         <Notice tone="plain">
-          It has failed with {failure.code}. {failure.message && sentence(failure.message)}
+          This purchase has failed. {failure.message && sentence(failure.message)}
         </Notice>
       )}
       <Missing sentences={missing} />
@@ -91,11 +91,11 @@ function Purchase({ purchase, orders, facts, missing }: PurchaseDetailBody) {
                 Card: cardLast4 && `Ending in ${cardLast4}`,
                 Total: moneyText(total),
                 Refundable: state === 'completed' && moneyText(refundable),
-                Id: <code class="id">{id}</code>,
+                'Payment reference': <code class="id">{id}</code>,
               }}
             />
           </Card>
-          <Card title="Steps">
+          <Card title="Timeline">
             <Facts
               of={Object.fromEntries(
                 steps.map(({ state, at }) => [stepTexts[state], timeText(at)]),
@@ -110,7 +110,7 @@ function Purchase({ purchase, orders, facts, missing }: PurchaseDetailBody) {
 
 function Lines({ purchase: { lines, postage } }: Props) {
   return (
-    <Card title="Goods">
+    <Card title="Items">
       <ul class="lines">
         {lines.map((line) => {
           const { itemId, name, price, quantity, refunded } = line
@@ -141,7 +141,7 @@ function Lines({ purchase: { lines, postage } }: Props) {
         {postage.map((one) => (
           <Entry
             key={one.sender}
-            title="Postage"
+            title="Shipping"
             about={
               <>
                 From <Seller of={one} />
@@ -162,8 +162,8 @@ function Lines({ purchase: { lines, postage } }: Props) {
 
 const refundBadges = {
   pending: <Badge>On its way</Badge>,
-  repaid: <Badge tone="good">Paid back</Badge>,
-  completed: <Badge tone="good">Paid back</Badge>,
+  repaid: <Badge tone="good">Refund sent</Badge>,
+  completed: <Badge tone="good">Refund sent</Badge>,
   failed: <Badge tone="bad">Failed</Badge>,
 }
 

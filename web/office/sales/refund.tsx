@@ -47,8 +47,8 @@ export function Refund({ purchase }: Props) {
 type Planned = { readonly request: RefundRequest; readonly amount: number }
 
 const extents = [
-  ['all', 'All that is left'],
-  ['part', 'A part'],
+  ['all', 'Full refund'],
+  ['part', 'Partial refund'],
 ] as const
 
 function RefundDialog({ purchase, onClose }: Props & Closing) {
@@ -86,13 +86,13 @@ function RefundDialog({ purchase, onClose }: Props & Closing) {
       followRefund(await office.refund(purchase.id, request, options), office.getRefund),
     )
     const how = state === 'pending' ? 'is on its way' : 'went'
-    const rest = !earlier && following > 0 ? ' The postage follows.' : ''
+    const rest = !earlier && following > 0 ? ' The shipping refund follows.' : ''
     return `${moneyText(total)} ${how} back to the buyer.${rest}`
   }
   return (
     <ActionDialog
       title="Refund this purchase"
-      verb={earlier ? 'Ask again' : `Refund ${plan ? moneyText({ amount }) : ''}`}
+      verb={earlier ? 'Try again' : `Refund ${plan ? moneyText({ amount }) : ''}`}
       isOff={earlier === undefined && (plan === undefined || (mustAsk && from === ''))}
       takesNote={earlier === undefined}
       {...{ work, onClose }}
@@ -113,12 +113,12 @@ function RefundDialog({ purchase, onClose }: Props & Closing) {
                 checked={restock}
                 onChange={(event) => setRestock(event.currentTarget.checked)}
               />
-              Put the units back on sale
+              Restock items
             </label>
             <small class="muted">
               The money goes back to the buyer’s card
               {purchase.cardLast4 && ` ending in ${purchase.cardLast4}`}, and nobody can undo that.
-              Units that have not left are cancelled in their order.
+              Items that have not shipped are cancelled in their order.
             </small>
           </fieldset>
         )
@@ -134,7 +134,7 @@ function Units({ purchase, chosen, choose }: PartProps) {
   if (lines.length === 0) return null
   return (
     <fieldset class="chosen-units">
-      <legend>Units</legend>
+      <legend>Quantity</legend>
       {lines.map((line) => {
         const { itemId, name, price } = line
         const isWrong = unitsOf(line, chosen) === undefined
@@ -144,14 +144,14 @@ function Units({ purchase, chosen, choose }: PartProps) {
               <bdi>{name ?? itemId}</bdi>
               {isWrong ? (
                 <small class="bad-text" role="alert">
-                  Write a number from 0 to {unitsLeft(line)}.
+                  Enter a number from 0 to {unitsLeft(line)}.
                 </small>
               ) : (
                 <small class="muted">{moneyText(price)} each</small>
               )}
             </span>
             <input
-              aria-label={`Units of ${isolated(name ?? itemId)}`}
+              aria-label={`Quantity of ${isolated(name ?? itemId)}`}
               aria-invalid={isWrong}
               inputMode="numeric"
               autocomplete="off"
@@ -184,7 +184,7 @@ function Postage({ purchase, chosen, choose }: PartProps) {
             choose({ ...chosen, postageOf: checked ? [...others, sender] : others })
           }
         />
-        {moneyText({ amount: postageLeft(paid) })} of postage from{' '}
+        {moneyText({ amount: postageLeft(paid) })} for shipping from{' '}
         {isolated(seller ? nameOf(seller) : (soldBy ?? 'the marketplace'))}
         {isDue && ', as nothing will be shipped'}
       </label>

@@ -9,7 +9,7 @@ import { Card, Facts, Words } from '../parts/layout.tsx'
 type Props = { readonly purchase: ManagedPurchaseBody; readonly approve: boolean }
 
 export function Decide({ purchase: { id, state, total }, approve }: Props) {
-  const verb = approve ? 'Approve' : 'Refuse'
+  const verb = approve ? 'Approve' : 'Decline'
   const look = approve ? 'primary' : 'danger'
   return (
     <Opener text={verb} icon={approve ? Check : X} look={look} isOffered={state === 'review'}>
@@ -20,13 +20,13 @@ export function Decide({ purchase: { id, state, total }, approve }: Props) {
           takesNote
           work={async (text) => {
             await office.decideReview(id, { approve, note: text('note') })
-            return `The purchase is ${approve ? 'approved' : 'refused'}.`
+            return `The purchase is ${approve ? 'approved' : 'declined'}.`
           }}
         >
           <p>
             {approve
               ? `The card is charged ${moneyText(total)}, and the sellers get their orders.`
-              : 'Nothing is charged, and the units are for sale again. The buyer is not told why.'}
+              : 'Nothing is charged, and the items are for sale again. The buyer is not told why.'}
           </p>
         </ActionDialog>
       )}

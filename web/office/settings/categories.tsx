@@ -33,8 +33,8 @@ export function Categories({ settings }: { readonly settings: SettingsBody }) {
   return (
     <Card title="Categories">
       <p class="muted">
-        Sellers choose from these, and buyers browse by them. If you remove one, its items stay for
-        sale under its number. If you remove all, those of <code>CATEGORY_NAMES</code> come back.
+        Sellers choose from these, and buyers browse by them. If you remove one, its products stay
+        for sale under its number. If you remove all, the default categories come back.
       </p>
       <Form onSubmit={submit}>
         <div class="categories">
@@ -49,7 +49,7 @@ export function Categories({ settings }: { readonly settings: SettingsBody }) {
                 hint={
                   settings.categories.some((saved) => saved.id === id)
                     ? undefined
-                    : `Any items that still have the number ${id} will be in it.`
+                    : `Any products that still have the number ${id} will be in it.`
                 }
                 problem={fieldProblem(error, fields[place] ?? '')}
                 onInput={(event) => rename(id, event.currentTarget.value)}

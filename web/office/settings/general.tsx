@@ -58,7 +58,7 @@ function Looks({ settings }: Props) {
             maxLength={settingLimits.name}
             placeholder={DEFAULT_SHOP_NAME}
             value={name}
-            hint="In the shop, at the desk and in mails."
+            hint="In the shop, at the desk and in emails."
             problem={fieldProblem(error, 'name')}
             onInput={(event) => setName(event.currentTarget.value)}
           />
@@ -142,7 +142,7 @@ function Logo({ settings: { logo } }: Props) {
     <Card title="Logo">
       {logo && <img class="logo" src={logo} alt="The logo" />}
       <p class="muted">
-        It stands beside the name. Any picture will do: a large one is made smaller.
+        It is shown beside the name. Any picture will do: a large one is made smaller.
       </p>
       <input
         ref={input}
@@ -195,17 +195,17 @@ function Approval({ settings: { sellersNeedApproval: isOn } }: Props) {
 function Setup({ settings: { sellersNeedSetup: isOn } }: Props) {
   const { isBusy, error, submit } = useWork(async () => {
     await office.changeSettings({ sellersNeedSetup: !isOn })
-    return `Sellers ${isOn ? 'no longer' : 'now'} need shipping terms and legal details.`
+    return `Sellers ${isOn ? 'no longer' : 'now'} need shipping rates and legal details.`
   })
   return (
     <Card
-      title="Shipping terms and legal details"
+      title="Shipping rates and legal details"
       action={<Badge tone={isOn ? 'good' : 'plain'}>{isOn ? 'Required' : 'Optional'}</Badge>}
     >
       <p class="muted">
         {isOn
           ? 'A seller who lacks either can prepare drafts, but has nothing on sale. Open orders and tills go on.'
-          : 'A seller without them ships anywhere for free, and its receipts lack its details. If you require them, the items of such sellers go off sale until they have both.'}
+          : 'A seller without them ships anywhere for free, and its receipts lack its details. If you require them, the products of such sellers are not for sale until they have both.'}
       </p>
       <Problem error={error} />
       <div class="row">

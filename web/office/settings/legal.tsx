@@ -25,7 +25,7 @@ export function LegalPages({ settings: { pages } }: { readonly settings: Setting
   if (edited !== undefined) return <Existing slug={edited} onClose={onClose} />
   const add = (
     <Button look="primary" icon={Plus} onClick={() => setEdited('')}>
-      Write a page
+      Add page
     </Button>
   )
   if (pages.length === 0) {
@@ -143,7 +143,7 @@ function Editor({ page, others, onClose }: EditorProps) {
   }, onClose)
   return (
     <div class="halves">
-      <Card title={page.slug ? 'Edit the page' : 'A new page'}>
+      <Card title={page.slug ? 'Edit the page' : 'New page'}>
         <Form onSubmit={() => isTaken || submit()}>
           <Field
             label="Title"

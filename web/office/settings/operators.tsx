@@ -43,7 +43,7 @@ function operatorRow({ username, createdAt, hasTotp }: OperatorBody) {
       title={
         <>
           <bdi>{username}</bdi> {isSelf && <Badge>You</Badge>}{' '}
-          {hasTotp && <Badge tone="good">One-time codes</Badge>}
+          {hasTotp && <Badge tone="good">Two-step authentication</Badge>}
         </>
       }
       about={`Since ${timeText(createdAt)}`}
@@ -116,7 +116,7 @@ function Remove({ username }: { readonly username: string }) {
             return `${name} is no longer an operator.`
           }}
         >
-          <p>This operator is logged out at once. The record keeps what they have done.</p>
+          <p>This operator is logged out at once. The activity log keeps what they have done.</p>
         </ActionDialog>
       )}
     </Opener>
@@ -130,7 +130,7 @@ function ChangePassword({ hasTotp }: Own) {
         <ActionDialog
           {...closing}
           title="Change your password"
-          verb="Change it"
+          verb="Save password"
           fields={['currentPassword', 'newPassword', 'totpCode']}
           work={async (text) => {
             const request = { currentPassword: text('current'), newPassword: text('new') }

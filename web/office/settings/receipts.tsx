@@ -12,8 +12,8 @@ export function Receipts() {
         <div class="halves">
           <Card title="Your legal details">
             <p class="muted">
-              They stand on the receipts for what the marketplace sells itself. Sellers enter their
-              own at the desk.
+              They are shown on the receipts for what the marketplace sells itself. Sellers enter
+              their own at the desk.
             </p>
             <LegalDetailsForm
               details={legal}

@@ -13,10 +13,10 @@ import { asOperator } from '../session.ts'
 export function OwnTotp({ hasTotp }: { readonly hasTotp: boolean }) {
   return (
     <>
-      <Opener text="Turn on one-time codes" icon={ShieldCheck} isOffered={!hasTotp}>
+      <Opener text="Turn on two-step authentication" icon={ShieldCheck} isOffered={!hasTotp}>
         {(closing) => <TurnOn {...closing} />}
       </Opener>
-      <Opener text="Turn off one-time codes" icon={ShieldOff} isOffered={hasTotp}>
+      <Opener text="Turn off two-step authentication" icon={ShieldOff} isOffered={hasTotp}>
         {(closing) => <TurnOff {...closing} />}
       </Opener>
     </>
@@ -32,7 +32,7 @@ function TurnOn(closing: Closing) {
   return (
     <ActionDialog
       {...closing}
-      title="Turn on one-time codes"
+      title="Turn on two-step authentication"
       verb="Turn on"
       isOff={made.value === undefined}
       fields={fields}
@@ -73,7 +73,7 @@ function TurnOff(closing: Closing) {
   return (
     <ActionDialog
       {...closing}
-      title="Turn off one-time codes?"
+      title="Turn off two-step authentication?"
       verb="Turn off"
       look="danger"
       fields={fields}

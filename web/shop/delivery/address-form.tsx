@@ -51,8 +51,8 @@ export function AddressForm({ given, isBusy, error, onSubmit, onCancel }: Props)
       }}
     >
       <Field label="Full name" required {...field('name', 'name')} />
-      <Field label="Street and number" required {...field('line1', 'address-line1')} />
-      <Field label="Flat, floor or company (optional)" {...field('line2', 'address-line2')} />
+      <Field label="Street address" required {...field('line1', 'address-line1')} />
+      <Field label="Apartment, floor or company (optional)" {...field('line2', 'address-line2')} />
       <Field label="City" required {...field('city', 'address-level2')} />
       <div class="pair">
         <Field label="Region (if any)" {...field('region', 'address-level1')} />
@@ -60,7 +60,7 @@ export function AddressForm({ given, isBusy, error, onSubmit, onCancel }: Props)
       </div>
       <Country initial={initial.country} />
       <Field
-        label="Phone or e-mail (optional)"
+        label="Phone or email (optional)"
         hint="For the carrier."
         {...field('contact', 'tel')}
       />

@@ -41,7 +41,7 @@ export function EraseButton({ entry, onErased }: Props & { readonly onErased: ()
       <Button
         look="quiet"
         icon={Trash2}
-        label={`Erase ${shortName(entry.address)}`}
+        label={`Delete ${shortName(entry.address)}`}
         onClick={() => setAsked(true)}
       />
       {isAsked && <Erasure entry={entry} onErased={onErased} onClose={() => setAsked(false)} />}
@@ -59,18 +59,18 @@ function Erasure(props: Props & { readonly onErased: () => void; readonly onClos
         .catch((error) => (hasCode(error, 'ADDRESS_NOT_FOUND') ? undefined : Promise.reject(error)))
       // The cart may have had it.
       await loadCart().catch(() => undefined)
-      toast('The address is erased.')
+      toast('The address is deleted.')
       onClose()
       onErased()
     })
   return (
-    <Dialog title="Erase this address?" onClose={onClose}>
+    <Dialog title="Delete this address?" onClose={onClose}>
       <AddressText entry={entry} />
-      <p>It also vanishes from your past orders, for you and for their sellers.</p>
+      <p>It is also removed from your past orders, for you and for their sellers.</p>
       {error !== undefined && <Notice tone="bad">{problemText(error)}</Notice>}
       <div class="row grown">
         <Button look="danger" isBusy={isBusy} onClick={erase}>
-          Erase it
+          Delete address
         </Button>
         <Button onClick={onClose}>Keep it</Button>
       </div>
@@ -95,8 +95,8 @@ function AddressList() {
     <Loaded from={addresses}>
       {(entries) =>
         entries.length === 0 ? (
-          <Empty icon={MapPin} title="No address is remembered">
-            <p>The checkout asks for one.</p>
+          <Empty icon={MapPin} title="No saved addresses">
+            <p>You can add one at checkout.</p>
           </Empty>
         ) : (
           <div class="card">
@@ -112,11 +112,11 @@ function AddressList() {
 export function AddressesSection() {
   const addresses = useAddresses()
   return (
-    <Section title="Delivery addresses" note="The checkout remembers those that you use.">
+    <Section title="Delivery addresses" note="Addresses that you use at checkout are saved here.">
       <Loaded from={addresses}>
         {(entries) =>
           entries.length === 0 ? (
-            <p>No address is remembered.</p>
+            <p>No saved addresses.</p>
           ) : (
             <Entries entries={entries} onErased={addresses.reload} />
           )

@@ -20,7 +20,8 @@ const addressesShown = 3
 
 export function DeliveryStep({ seen, delivering }: Props) {
   const { isAllCollected, isSkipped, placesOf } = delivering
-  if (isSkipped) return <Notice tone="warning">You buy without an address. {withoutAddress}</Notice>
+  if (isSkipped)
+    return <Notice tone="warning">You are ordering without an address. {withoutAddress}</Notice>
   const collectable = seen.sellers.filter((seller) => placesOf(seller).length > 0)
   return (
     <>
@@ -76,7 +77,7 @@ function Pickup({ seller, delivering: { placesOf, storeOf, collect } }: SellerPr
         From <bdi>{seller.name}</bdi>
       </legend>
       <Option {...option(undefined)}>
-        <strong>Have it shipped</strong>
+        <strong>Ship to my address</strong>
       </Option>
       {placesOf(seller).map(({ storeId, name, where }) => (
         <Option key={storeId} {...option(storeId)}>
@@ -153,7 +154,7 @@ function Remembered(
                 <Button
                   look="quiet"
                   icon={Pencil}
-                  label={`Correct ${shortName(address)}`}
+                  label={`Edit ${shortName(address)}`}
                   onClick={() => write({ ...address, contact })}
                 />
                 <EraseButton entry={entry} onErased={addresses.reload} />
@@ -198,7 +199,7 @@ function Obstacle({ seen, seller, delivering }: Props & SellerProps) {
             </span>
           </Button>
         )}
-        {mayShip && <Button onClick={() => collect(seller)}>Have it shipped</Button>}
+        {mayShip && <Button onClick={() => collect(seller)}>Ship to my address</Button>}
         {chosen === undefined && written === undefined && (
           <Button onClick={() => write({})}>Use another address</Button>
         )}

@@ -10,7 +10,7 @@ const zone = (countries: string, first: number, further = 0) => ({
 })
 const text = ({ amount }: Money): string => `$${amount}`
 const home = { ...zone('DE AT', 5, 1), freeFrom: usd(50) }
-const atHome = '$5, plus $1 for each further unit; free from $50.'
+const atHome = '$5, plus $1 for each additional item; free shipping over $50.'
 
 it.each([
   [[zone('*', 0)], undefined, 'Free shipping worldwide.'],

@@ -53,6 +53,6 @@ function toAnywhere(zones: readonly Zone[], text: MoneyText): string {
 function zoneText({ first, further, freeFrom }: Zone, where: string, text: MoneyText): string {
   if (first.amount + further.amount === 0 || freeFrom?.amount === 0)
     return `Free shipping ${where}.`
-  const more = further.amount > 0 ? `, plus ${text(further)} for each further unit` : ''
-  return `Shipping ${where}: ${text(first)}${more}${freeFrom ? `; free from ${text(freeFrom)}` : ''}.`
+  const more = further.amount > 0 ? `, plus ${text(further)} for each additional item` : ''
+  return `Shipping ${where}: ${text(first)}${more}${freeFrom ? `; free shipping over ${text(freeFrom)}` : ''}.`
 }

@@ -43,7 +43,10 @@ export function Order({
     <section class="order stack" aria-label={`Order ${id}`}>
       <div class="row spread">
         <h3>
-          Sold by <bdi>{sellerName}</bdi> <small class="muted figure">Order {id}</small>
+          Order {id}{' '}
+          <small class="muted">
+            Sold by <bdi>{sellerName}</bdi>
+          </small>
         </h3>
         {!order.isUntracked && (
           <div class="row">
@@ -69,7 +72,7 @@ export function Order({
       </ul>
       {postage.amount > 0 && (
         <p class="postage">
-          Postage <strong class="figure">{moneyText(postage)}</strong>
+          Shipping <strong class="figure">{moneyText(postage)}</strong>
         </p>
       )}
       <Refunds refunds={ownRefunds} lines={lines} />
@@ -152,7 +155,7 @@ function PickupCode({ code }: { readonly code: string }) {
       <Ticket size={20} />
       <div class="described">
         <strong>Pickup code {code}</strong>
-        <small class="muted">Say it when you collect the order.</small>
+        <small class="muted">Show it when you pick up your order.</small>
       </div>
     </li>
   )
@@ -175,6 +178,6 @@ function destinationText({ delivery, pickup, address, state }: OrderBody): strin
     return `Pickup at ${inOneLine([pickup.name, pickup.where].filter(Boolean))}`
   }
   if (address) return `To ${inOneLine(addressLines(address))}`
-  if (delivery === 'shipping') return 'The address is erased.'
+  if (delivery === 'shipping') return 'The address is deleted.'
   return `You have given no address${state === 'open' ? ', so the seller may cancel it' : ''}.`
 }

@@ -19,11 +19,7 @@ import { PurchaseCard, unpaidEndOf } from './purchase.tsx'
 
 export function OrdersPage() {
   return (
-    <NeedsAccount
-      session={session}
-      title="Your orders"
-      reason="Log in to see what you have bought."
-    >
+    <NeedsAccount session={session} title="Your orders" reason="Log in to see your orders.">
       <div class="stack wide column">
         <Heading title="Your orders">
           <a href="/addresses">Your addresses</a>
@@ -42,9 +38,9 @@ function History() {
     <Loaded from={history}>
       {({ items, next }) =>
         items.length === 0 ? (
-          <Empty icon={Package} title="You have not bought anything yet">
+          <Empty icon={Package} title="No orders yet">
             <a class="button primary" href="/">
-              Look around
+              Start shopping
             </a>
           </Empty>
         ) : (
@@ -80,7 +76,7 @@ function Purchases({ purchases, from, orders, isAlone = false }: PurchasesProps)
     <>
       {(from.error ?? orders.error) !== undefined && (
         <Notice tone="warning">
-          The latest news of your orders cannot be had at the moment. This page keeps trying.
+          We cannot update your orders right now. This page keeps trying.
         </Notice>
       )}
       {purchases.map((purchase) => (
@@ -106,10 +102,10 @@ export function PurchasePage({ id }: { readonly id: string }) {
   // The provider's payment page sends the buyer back with `?paid`.
   const seemsPaid = 'paid' in useLocation().query
   const reason = seemsPaid
-    ? 'Your purchase goes on by itself, so you need not pay again. Log in to see it.'
-    : 'Log in to see this purchase.'
+    ? 'Your order is being processed, so you need not pay again. Log in to see it.'
+    : 'Log in to see this order.'
   return (
-    <NeedsAccount session={session} title="Your purchase" reason={reason}>
+    <NeedsAccount session={session} title="Your order" reason={reason}>
       <Outcome key={id} id={id} seemsPaid={seemsPaid} />
     </NeedsAccount>
   )
@@ -117,12 +113,12 @@ export function PurchasePage({ id }: { readonly id: string }) {
 
 const headings: Partial<Record<PurchaseBody['state'], string>> = {
   queued: 'You are in the queue',
-  review: 'We are checking your purchase',
-  completed: 'Thank you. It is yours.',
+  review: 'We are reviewing your order',
+  completed: 'Order confirmed',
 }
 
 function headingOf(purchase: PurchaseBody, seemsPaid: boolean): string | undefined {
-  if (purchase.payment !== undefined && !seemsPaid) return 'Your purchase is not paid yet'
+  if (purchase.payment !== undefined && !seemsPaid) return 'Your order is not paid yet'
   // Those words do not fit once some of it has been given back.
   if (purchase.refunds.length > 0) return undefined
   return unpaidEndOf(purchase)?.heading ?? headings[purchase.state]
@@ -143,7 +139,7 @@ function Outcome({ id, seemsPaid }: { readonly id: string; readonly seemsPaid: b
     return <NotFound />
   return (
     <div class="stack wide column">
-      <Heading title={(value && headingOf(value, seemsPaid)) ?? 'Your purchase'} />
+      <Heading title={(value && headingOf(value, seemsPaid)) ?? 'Your order'} />
       <Loaded from={loading}>
         {(purchase) => (
           <>
@@ -158,11 +154,11 @@ function Outcome({ id, seemsPaid }: { readonly id: string; readonly seemsPaid: b
             )}
             <Purchases purchases={[purchase]} from={loading} orders={orders} isAlone />
             {purchase.state !== 'failed' && !purchase.payment && (
-              <EmailHint session={session}>to hear when your parcels leave.</EmailHint>
+              <EmailHint session={session}>to get shipping updates.</EmailHint>
             )}
             <div class="row">
               <Onward purchase={purchase} />
-              <a href="/orders">All your orders</a>
+              <a href="/orders">View all orders</a>
             </div>
             {purchase.state === 'completed' && (
               <BoughtTogether itemIds={purchase.lines.map(({ itemId }) => itemId)} />
@@ -181,7 +177,7 @@ function Onward({ purchase }: Props) {
   const isBack = purchase.state === 'failed' && unpaidEndOf(purchase) !== undefined
   return (
     <a class="button primary" href={isBack ? '/cart' : '/'}>
-      {isBack ? 'Back to your cart' : 'Go on shopping'}
+      {isBack ? 'Back to your cart' : 'Continue shopping'}
     </a>
   )
 }
@@ -190,7 +186,7 @@ const steps: Partial<Record<PurchaseBody['state'], string>> = {
   reserved: 'We are waiting for the payment service.',
   unpaid: 'We are waiting for the payment service.',
   approved: 'We are waiting for the payment service.',
-  paid: 'You have paid. We are recording the sale.',
+  paid: 'Payment received. We are confirming your order.',
   releasing: 'It cannot be completed, and is being cancelled.',
 }
 
@@ -201,7 +197,7 @@ function Progress({ purchase }: Props) {
     card.last4 === '' && ['pending', 'queued', 'admitted', 'reserved'].includes(state)
   const goesOn = isBeforePayment
     ? 'Keep this page open: the payment is next.'
-    : 'The purchase goes on even if you close this page.'
+    : 'We keep processing your order even if you close this page.'
   if (state === 'queued') {
     return (
       <Notice tone="plain">
@@ -213,8 +209,8 @@ function Progress({ purchase }: Props) {
   if (state === 'review') {
     return (
       <Notice tone="plain">
-        Somebody will look at it shortly. Your items are set aside for you, and you pay only if it
-        goes through. {goesOn}
+        We will review it shortly. Your items are reserved for you, and you pay only if it goes
+        through. {goesOn}
       </Notice>
     )
   }

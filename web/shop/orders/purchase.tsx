@@ -2,7 +2,6 @@
 import type { PurchaseBody } from '../../../buyer/api.ts'
 import { isOpen } from '../../../common/purchase-states.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
-import { brand } from '../../kit/brand/brand.tsx'
 import { Badge } from '../../kit/components.tsx'
 import type { Loading } from '../../kit/loading.tsx'
 import { moneyText } from '../../kit/market.ts'
@@ -39,8 +38,9 @@ export function PurchaseCard({ purchase, orders, onChange, isAlone }: CardProps)
         <div class="stack tight">
           <h2 class="purchase-title">{timeText(transitions[0]?.at ?? '')}</h2>
           <small class="muted">
-            {card.last4 && `Card ending in ${card.last4} · `}Purchase{' '}
-            <a href={`/purchases/${id}`}>{id}</a> at <bdi>{brand.value.name}</bdi>
+            {card.last4 && `Card ending in ${card.last4}`}
+            {card.last4 && !isAlone && ' · '}
+            {!isAlone && <a href={`/purchases/${id}`}>View details</a>}
           </small>
         </div>
         <div class="row">
@@ -65,7 +65,7 @@ export function PurchaseCard({ purchase, orders, onChange, isAlone }: CardProps)
       {/* Servers up to 0.2.0 name no postage. */}
       {own.length === 0 && !isAwaited && postage?.amount > 0 && (
         <p class="row spread muted">
-          Postage <span class="figure">{moneyText(postage)}</span>
+          Shipping <span class="figure">{moneyText(postage)}</span>
         </p>
       )}
       {!isAwaited && <Refunds refunds={otherRefunds} lines={lines} withReasons />}
@@ -76,13 +76,13 @@ export function PurchaseCard({ purchase, orders, onChange, isAlone }: CardProps)
 const unpaidEnds: Readonly<Record<string, { badge: string; heading: string; text: string }>> = {
   PURCHASE_CANCELLED: {
     badge: 'Cancelled',
-    heading: 'Your purchase is cancelled',
-    text: 'You have cancelled this purchase, and were not charged.',
+    heading: 'Your order is cancelled',
+    text: 'You cancelled this order, and were not charged.',
   },
   PURCHASE_EXPIRED: {
-    badge: 'Not paid in time',
+    badge: 'Expired',
     heading: 'The time to pay has run out',
-    text: 'We could not keep these items aside any longer. You were not charged, and a payment that came too late is cancelled. You are welcome to buy them again.',
+    text: 'We could not reserve these items any longer. You were not charged, and a payment that came too late is cancelled. You are welcome to buy them again.',
   },
 }
 
@@ -94,12 +94,12 @@ function StateBadge({ purchase }: Props) {
   const end = unpaidEndOf(purchase)
   if (end !== undefined) return <Badge>{end.badge}</Badge>
   if (payment !== undefined) return <Badge tone="warning">Waiting for payment</Badge>
-  if (state === 'failed') return <Badge tone="bad">Not bought</Badge>
+  if (state === 'failed') return <Badge tone="bad">Failed</Badge>
   if (state === 'queued') return <Badge tone="warning">In the queue</Badge>
-  if (state === 'review') return <Badge tone="warning">Being checked</Badge>
-  if (isOpen(state)) return <Badge tone="warning">Under way</Badge>
-  if (refunds.some((refund) => refund.state === 'pending')) return <Badge>Being refunded</Badge>
+  if (state === 'review') return <Badge tone="warning">In review</Badge>
+  if (isOpen(state)) return <Badge tone="warning">Processing</Badge>
+  if (refunds.some((refund) => refund.state === 'pending')) return <Badge>Refund pending</Badge>
   if (lines.every(({ quantity, refunded }) => refunded === quantity)) return <Badge>Refunded</Badge>
-  if (lines.some(({ refunded }) => refunded > 0)) return <Badge>Partly refunded</Badge>
+  if (lines.some(({ refunded }) => refunded > 0)) return <Badge>Partially refunded</Badge>
   return <Badge tone="good">Paid</Badge>
 }

@@ -23,11 +23,11 @@ const kinds = {
     offer: cancellable,
     send: buyer.cancelOrder,
     label: 'Reason (optional)',
-    terms: 'You get their price back, and any postage that this saves.',
+    terms: 'We refund these items, and any shipping cost that this saves.',
     verb: 'Cancel',
     outcome: ({ cancellation }: OrderBody) =>
       cancellation?.state === 'requested'
-        ? 'You have asked to cancel. The order will show the answer.'
+        ? 'Cancellation requested. Your order will show the answer.'
         : 'It is cancelled. Your money is on its way back.',
   },
   return: {
@@ -36,7 +36,7 @@ const kinds = {
     send: buyer.requestReturn,
     label: 'Reason',
     terms: 'The seller answers here. If it declines, you can ask the marketplace to decide.',
-    verb: 'Ask to return',
+    verb: 'Request return',
     outcome: () => 'The seller has your request.',
   },
 }
@@ -88,7 +88,7 @@ export function RequestDialog({ kind, order, onChange, onClose }: Props) {
         />
         {problem && <Notice tone="bad">{problem}</Notice>}
         <Button type="submit" look="primary" isBusy={isBusy} isOff={count === 0}>
-          {verb} {counted(count, 'unit')}
+          {verb} {counted(count, 'item')}
         </Button>
       </Form>
     </Dialog>
@@ -109,7 +109,7 @@ function Units({ order, offered, wanted, onChange }: UnitsProps) {
         <bdi>{name}</bdi>
         {(offered.length > 1 || max > 1) && (
           <Stepper
-            label={`Units of ${isolated(name)}`}
+            label={`Quantity of ${isolated(name)}`}
             value={wanted[place]?.quantity ?? 0}
             min={offered.length > 1 ? 0 : 1}
             max={max}

@@ -13,7 +13,7 @@ import { buyer, session } from '../buyer.ts'
 const stages = {
   withdrawn: {
     verb: 'Withdraw the return',
-    about: 'You keep the goods, and get no refund.',
+    about: 'You keep the items, and get no refund.',
     outcome: 'The return is withdrawn.',
   },
   appealed: {

@@ -34,14 +34,16 @@ export function Vote({ itemId, isEarly }: Props) {
     onClick: () => cast(own),
   })
   const invitation = isEarly
-    ? 'Your one vote can wait until you have it.'
-    : 'How is it? You have one vote.'
+    ? 'You can rate it once. You may want to wait until it arrives.'
+    : 'How is it? You can rate it once.'
   return (
     <div class="row below">
-      <Button icon={ThumbsUp} label="Vote up" {...button('up')} />
-      <Button icon={ThumbsDown} label="Vote down" {...button('down')} />
+      <Button icon={ThumbsUp} label="Thumbs up" {...button('up')} />
+      <Button icon={ThumbsDown} label="Thumbs down" {...button('down')} />
       <small class="muted" aria-live="polite">
-        {vote ? `You voted ${vote}.` : vote === null && (whyNot(session, 'vote') ?? invitation)}
+        {vote
+          ? `You gave it a thumbs ${vote}.`
+          : vote === null && (whyNot(session, 'rate items') ?? invitation)}
       </small>
     </div>
   )

@@ -58,7 +58,7 @@ it('puts each unit in one place, and does not offer to cancel one twice', () => 
     '1 Mill has yet to confirm it',
     '3 Not shipped yet',
     '1 Cancelled',
-    '2 You have asked to cancel',
+    '2 Cancellation requested',
   ])
   expect(cancellable(order)).toEqual(units(4))
 })
@@ -76,7 +76,7 @@ it('says what can be collected, and that a cancellation came too late', () => {
   )
   expect(said(order)).toEqual([
     '2 Collected at Harbour',
-    '3 Ready for you at Harbour',
+    '3 Ready for pickup at Harbour',
     '4 The seller brings it to Harbour',
     '0 Too late to cancel',
   ])

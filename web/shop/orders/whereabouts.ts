@@ -42,16 +42,14 @@ type Refund = { readonly lines: OrderUnits; readonly kind?: string | undefined }
 export function whereaboutsOf(order: OrderBody, refunds: readonly Refund[] = []): Whereabouts[] {
   const { pickup, parts, shipments, returns } = order
   if (order.isUntracked) {
-    const notes = ['It has no address of yours, and takes no cancellations or returns here.']
-    return [
-      { kind: 'waiting', title: 'This partner tells nothing of its shipments', units: [], notes },
-    ]
+    const notes = ['It does not have your address, and takes no cancellations or returns here.']
+    return [{ kind: 'waiting', title: 'This partner does not provide tracking', units: [], notes }]
   }
   const withSeller = toPack(order)
   const title = pickup ? `The seller brings it to ${isolated(pickup.name)}` : 'Not shipped yet'
   const waiting: Whereabouts =
     pickup && order.readyAt
-      ? { kind: 'store', title: `Ready for you at ${isolated(pickup.name)}`, units: withSeller }
+      ? { kind: 'store', title: `Ready for pickup at ${isolated(pickup.name)}`, units: withSeller }
       : { kind: 'waiting', title, units: withSeller }
   return [
     ...shipments.map((shipment) => ofShipment(shipment, order)),
@@ -77,7 +75,7 @@ function ofPart(part: OrderBody['parts'][number], { pickup }: OrderBody): Wherea
   if (state === 'waiting') return { kind: 'waiting', title: 'Waiting for a store', units }
   if (state === 'offered')
     return { kind: 'waiting', title: `${store} has yet to confirm it`, units }
-  const title = pickup ? `Ready for you at ${store}` : `${store} has it, and will deliver it`
+  const title = pickup ? `Ready for pickup at ${store}` : `${store} has it, and will deliver it`
   return { kind: 'store', title, units }
 }
 
@@ -91,13 +89,11 @@ function ofCancellations(order: OrderBody, refunds: readonly Refund[]): Whereabo
   if (order.cancellation === null) return earlier
   const { state, by, reason, lines = [] } = order.cancellation
   if (state === 'requested') {
-    const notes = [
-      'It may have left already. You get your money back once it is clear that it has not.',
-    ]
-    return [...earlier, { kind: 'waiting', title: 'You have asked to cancel', units: lines, notes }]
+    const notes = ['It may have shipped already. If it has not, you get a refund.']
+    return [...earlier, { kind: 'waiting', title: 'Cancellation requested', units: lines, notes }]
   }
   if (state === 'declined') {
-    const notes = ['It had left already. You can ask for a return.']
+    const notes = ['It had already shipped. You can request a return.']
     return [...earlier, { kind: 'cancelled', title: 'Too late to cancel', units: [], notes }]
   }
   if (by === 'marketplace') return [{ ...done, notes: reason ? [reason] : [] }]
@@ -116,7 +112,7 @@ const speakers = { buyer: 'You', seller: 'The seller', operator: 'The marketplac
 
 const returnTitles = {
   requested: 'Return requested. The seller has yet to answer',
-  accepted: 'Return accepted. You get your money when the goods are back',
+  accepted: 'Return accepted. You get your refund when the items are back',
   appealed: 'The marketplace will decide about your return',
   refunded: 'Return refunded',
   declined: 'Return declined',
@@ -126,6 +122,6 @@ const returnTitles = {
 function ofReturn(claim: OrderReturn): Whereabouts {
   const title = returnTitles[stageOf(claim)] + (claim.byOperator ? ' by the marketplace' : '')
   const notes = wordsAbout(claim).flatMap(({ by, text }) => quoted(speakers[by], text))
-  if (claim.amount) notes.push('You keep the goods.')
+  if (claim.amount) notes.push('You keep the items.')
   return { kind: 'return', title, units: claim.lines, notes, claim }
 }

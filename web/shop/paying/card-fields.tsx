@@ -6,7 +6,7 @@ import { fieldProblem } from '../../kit/words.ts'
 
 const declines = {
   CARD_DECLINED: 'Declined',
-  INSUFFICIENT_FUNDS: 'Declined: not enough money',
+  INSUFFICIENT_FUNDS: 'Declined: insufficient funds',
   EXPIRED_CARD: 'Declined: expired',
   INCORRECT_SECURITY_CODE: 'Declined: wrong security code',
   PROCESSING_ERROR: 'Declined: error at the bank',
@@ -48,9 +48,7 @@ export function CardFields({ card, error, onChange }: Props) {
   })
   return (
     <>
-      <Notice tone="plain">
-        Nobody is charged: the payment service only pretends to. Do not enter a real card.
-      </Notice>
+      <Notice tone="plain">Test mode: no card is charged. Do not enter a real card.</Notice>
       <Select
         label="Test card"
         value={cardOptions.some(([number]) => number === card.number) ? card.number : ''}
@@ -58,7 +56,7 @@ export function CardFields({ card, error, onChange }: Props) {
         onChange={(number) => onChange({ ...card, number })}
       />
       <Field label="Card number" inputMode="numeric" autocomplete="off" {...field('number')} />
-      <Field label="Name on the card" dir="auto" autocomplete="off" {...field('name')} />
+      <Field label="Name on card" dir="auto" autocomplete="off" {...field('name')} />
       <div class="pair">
         <Field label="Expires (MM/YY)" autocomplete="off" {...field('expiration')} />
         <Field

@@ -88,7 +88,7 @@ function Choices(props: Props & { readonly address: string | undefined }) {
         </Notice>
       )}
       <p>
-        Your items are set aside until {clock.format(new Date(payment.expiresAt))}. You have{' '}
+        Your items are reserved until {clock.format(new Date(payment.expiresAt))}. You have{' '}
         <strong>{timeLeftText(payment.expiresAt, Date.now())}</strong> left to pay on Stripe’s page.
       </p>
       {address === undefined && (
@@ -101,7 +101,7 @@ function Choices(props: Props & { readonly address: string | undefined }) {
           </a>
         )}
         <Button isBusy={isBusy} onClick={cancel}>
-          Cancel the purchase
+          Cancel order
         </Button>
       </div>
       <small class="muted">

@@ -37,7 +37,7 @@ export class Identities {
     const earlier = isOwnerAgain ? owner.line : key && this.#lines.get(key)
     if (earlier) {
       const advice = item.id ? 'empty its id' : `give this one an${sku ? 'other' : ''} sku`
-      const message = `describes the same item as line ${earlier}. To put up both, ${advice}`
+      const message = `describes the same item as line ${earlier}. To add both, ${advice}`
       this.#report.refuse(line, message)
       return undefined
     }

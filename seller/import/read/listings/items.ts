@@ -134,7 +134,7 @@ function variantsForSale(product: Product, { table, report, offers }: Context): 
         : [offer.sku, table.cell(row, 'name') || name, table.cell(row, 'variant name')]
       const key = JSON.stringify([options, ...labels])
       const earlier = lines.get(key)
-      const advice = table.isOwn ? '. To put up another item, empty its handle' : ''
+      const advice = table.isOwn ? '. To add another item, empty its handle' : ''
       if (earlier !== undefined)
         throw new RefusedRow(`is the same variant as line ${earlier}${advice}`)
       lines.set(key, row.line)

@@ -53,7 +53,7 @@ function startWorker(signal: AbortSignal): (address: string) => Promise<Download
     worker.terminate()
     for (const reject of waiting) reject(failure)
   }
-  worker.onerror = () => end(new Error('A part of this page has not arrived. Reload it.'))
+  worker.onerror = () => end(new Error('Part of this page did not load. Please reload it.'))
   signal.addEventListener('abort', () => end(signal.reason))
   return (address) =>
     new Promise((resolve, reject) => {

@@ -67,12 +67,12 @@ function Missing({ waiting }: { readonly waiting: readonly Waiting[] }) {
       )}
       <div class="row">
         <Button look={isInterrupted ? 'primary' : 'plain'} onClick={() => startLoading()}>
-          {isInterrupted ? 'Go on loading' : 'Try again'}
+          {isInterrupted ? 'Continue loading' : 'Try again'}
         </Button>
         <FileButton text="Choose a folder" isForFolder />
         {/* Phones cannot choose a folder. */}
         <FileButton text="Choose files" />
-        <Button onClick={() => void giveUp()}>Do without them</Button>
+        <Button onClick={() => void giveUp()}>Skip them</Button>
       </div>
     </>
   )
