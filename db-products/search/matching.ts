@@ -1,8 +1,9 @@
 /** Finds the words that stand for each term of a search, where they are, and what they are worth. */
+import { singularsAndPlurals } from '../../common/spelling.ts'
 import { hashOf, type Posting } from './postings.ts'
 import type { Candidate, Match } from './scoring.ts'
 import type { Segment } from './segment.ts'
-import { singularsAndPlurals, type Vocabulary } from './vocabulary.ts'
+import type { Vocabulary } from './vocabulary.ts'
 
 /** In hundredths of what the term itself is worth in a name or a keyword. */
 const worth = { itself: 100, otherNumber: 90, similarMax: 80, inDescription: 30 }
@@ -19,8 +20,10 @@ type Word = {
 }
 
 export type Term = {
-  /** Some item has it exactly as it was typed. */
+  /** Some item has it as it was typed, or is named with its singular or plural. */
   readonly isFound: boolean
+  /** It is not found, but some item has a near word (see similarity.ts). */
+  readonly isNear: boolean
   /** The term itself, its singular and its plural. */
   readonly forms: readonly Word[]
   /** The most similar first. */
@@ -29,12 +32,15 @@ export type Term = {
 
 type Words = { readonly segments: readonly Segment[]; readonly vocabulary: Vocabulary }
 
-/** `isKnown` decides whether typing errors are forgiven. It is told whether an item has the term. */
-export function lookUp(
-  text: string,
-  { segments, vocabulary }: Words,
-  isKnown: (isFound: boolean) => boolean,
-): Term {
+/** Each is told what holds in this index, and answers for the whole search, in all groups. */
+type Verdicts = {
+  /** If so, no typing error is forgiven. */
+  isFound(here: boolean): boolean
+  /** If so, loose words are left out. */
+  isNear(here: boolean): boolean
+}
+
+export function lookUp(text: string, { segments, vocabulary }: Words, verdicts: Verdicts): Term {
   const at = (part: 'named' | 'described', word: string, own: number, rough = own): Word[] => {
     const hash = hashOf(word)
     const postings = segments.map((segment) => segment[part].find(hash))
@@ -48,18 +54,23 @@ export function lookUp(
   }
   const itself = anywhere(text, worth.itself)
   const others = singularsAndPlurals(text)
-  const isFound = itself.length > 0
-  const isSpeltRight = isKnown(isFound)
-  const similar = vocabulary
+  const isNamed = (word: string): boolean => at('named', word, 0).length > 0
+  const isFound = itself.length > 0 || others.some(isNamed)
+  const isSpeltRight = verdicts.isFound(isFound)
+  const resembling = vocabulary
     .similarTo(text, isSpeltRight)
     .filter(({ word }) => !others.includes(word))
+  const isNear = !isSpeltRight && resembling.some(({ word, isLoose }) => !isLoose && isNamed(word))
+  const hidesLoose = verdicts.isNear(isNear)
+  const similar = resembling
+    .filter(({ isLoose }) => !(isLoose && hidesLoose))
     .flatMap(({ word, similarity }, number) => {
       const own = Math.round((similarity * worth.similarMax) / 100)
       // A long text has some word that resembles any term. Only the best correction counts there.
       return number === 0 && !isSpeltRight ? anywhere(word, own) : at('named', word, own)
     })
   const forms = others.flatMap((word) => anywhere(word, worth.otherNumber, worth.itself))
-  return { isFound, forms: [...itself, ...forms], similar }
+  return { isFound, isNear, forms: [...itself, ...forms], similar }
 }
 
 /** How many listings have the term, or else the word that is most similar to it. */

@@ -16,7 +16,7 @@ import { TermShare } from './term-share.ts'
 import { termsOfItem, wordsOfItem } from './terms.ts'
 import { Variants } from './variants.ts'
 import { Vocabulary } from './vocabulary.ts'
-import { type TermCounts, type Weighing, weigh } from './weighing.ts'
+import { bitsOfTerm, type TermCounts, type Weighing, weigh } from './weighing.ts'
 
 export type Query = Paging & {
   readonly filters: Filters
@@ -24,7 +24,7 @@ export type Query = Paging & {
   readonly isGrouped?: boolean | undefined
   /** Undefined: by the items of this index. */
   readonly weighing?: Weighing | undefined
-  /** Without a weighing, for one of several groups: the bits of terms that another one has. */
+  /** Without a weighing, for one of several groups: what the others know (see bitsOfTerm). */
   readonly knownElsewhere?: number | undefined
 }
 
@@ -156,14 +156,20 @@ export class SearchIndex {
    */
   find(texts: readonly string[], query: Query): FoundByTerms {
     const segments = this.#segments
-    const terms = texts.map((text, term) => {
-      const has = (bits = 0): boolean => (bits & (1 << term)) !== 0
-      return lookUp(text, { segments, vocabulary: this.#vocabulary }, (isFound) =>
-        query.weighing ? has(query.weighing.known) : isFound || has(query.knownElsewhere),
-      )
+    const verdictOn = (bit: number) => (here: boolean) =>
+      query.weighing
+        ? (query.weighing.known & bit) !== 0
+        : bit !== 0 && (here || ((query.knownElsewhere ?? 0) & bit) !== 0)
+    let known = 0
+    const terms = texts.map((text, number) => {
+      const { found, near } = bitsOfTerm(number, texts.length)
+      const verdicts = { isFound: verdictOn(found), isNear: verdictOn(near) }
+      const term = lookUp(text, { segments, vocabulary: this.#vocabulary }, verdicts)
+      known |= (term.isFound ? found : 0) | (term.isNear ? near : 0)
+      return term
     })
     const counts = {
-      known: terms.reduce((bits, { isFound }, term) => bits | (Number(isFound) << term), 0),
+      known,
       listings: this.#size - this.variants.repeats,
       withTerm: terms.map((term) => (terms.length > 1 ? listingsWith(term, segments) : 0)),
     }

@@ -1,8 +1,16 @@
 /**
  * Each distinct word of all names and keywords once, and how often it has come. What people type is
  * compared with these words, not with the items. That forgives typing errors, and finds parts of
- * words. Similarity is that of PostgreSQL's word_similarity(): the share of common trigrams.
+ * words. Their trigrams find the candidates, and similarity.ts judges them.
  */
+import { oneSlipLettersMin, singularsAndPlurals } from '../../common/spelling.ts'
+import {
+  similarityByOneSlip,
+  similarityByTrigrams,
+  similarityByTwoSlips,
+  trigramsOf,
+  withLettersSwapped,
+} from './similarity.ts'
 
 /** Bounds the memory. Words that appear after so many are found only if they are spelt right. */
 const wordsMax = 500_000
@@ -16,16 +24,25 @@ const comparedMax = 60
 const similarMax = 20
 /** Shorter words resemble many others, so they must be more similar. */
 const longWordMin = 6
-/** Two swapped letters, or one too many or too few. In a short word, few trigrams survive it. */
-const slipSimilarity = 0.8
+/** Of the words about as long as a term, at most this many are checked for slips. */
+const checkedMax = 500
+/** A wrong letter changes three trigrams, so two slips leave all but this many. */
+const slippedTrigramsMax = 6
 
-/** `similarity`: in hundredths. */
-export type Similar = { readonly word: string; readonly similarity: number }
+export type Similar = {
+  readonly word: string
+  /** In hundredths. */
+  readonly similarity: number
+  /** See similarity.ts. A search uses loose words only if no item has a near one. */
+  readonly isLoose?: true
+}
 
 export class Vocabulary {
   /** Words are numbered from 0. The number of a word that is gone is used again. */
   readonly #numbers = new Map<string, number>()
   readonly #words: string[] = []
+  /** Of the words. Reading these is faster than reaching for each string. */
+  readonly #lengths = new Uint8Array(wordsMax)
   readonly #frequencies: number[] = []
   /** Whose share each word takes, and how much of it. */
   readonly #sellers: number[] = []
@@ -35,7 +52,7 @@ export class Vocabulary {
   #swept = 0
   readonly #byTrigram = new Map<string, number[]>()
   readonly #sellerShares = new Map<number, number>()
-  /** For #sharing(), which leaves it zeroed. */
+  /** For #resembling(), which leaves it zeroed. */
   readonly #shared = new Uint8Array(wordsMax)
 
   /** One more item has this word. */
@@ -51,6 +68,7 @@ export class Vocabulary {
     const number = this.#unused.pop() ?? this.#words.length
     this.#numbers.set(word, number)
     this.#words[number] = word
+    this.#lengths[number] = word.length
     this.#frequencies[number] = 1
     for (const trigram of new Set(trigramsOf(word))) {
       const numbers = this.#byTrigram.get(trigram)
@@ -88,9 +106,9 @@ export class Vocabulary {
   }
 
   /**
-   * The other words that a search for this term uses, the most similar first: its longer forms, and its singular
-   * or plural. If no item has the term, also words that resemble it. So a word that is spelt right
-   * brings few unrelated items.
+   * The other words that a search for this term may use: its longer forms, and its singular or
+   * plural. If it may be misspelt, also words that resemble it. So a word that is spelt right brings
+   * few unrelated items. Near words come first, and the most similar first.
    */
   similarTo(term: string, isSpeltRight = this.#numbers.has(term)): Similar[] {
     const trigrams = trigramsOf(term)
@@ -98,28 +116,32 @@ export class Vocabulary {
     if (letters < 3) return []
     const wanted = new Set(trigrams)
     const least = letters >= longWordMin ? 0.4 : 0.5
-    const mayBeMisspelt = letters > 3 && !isSpeltRight
-    const near = mayBeMisspelt ? this.#sharing(wanted, least) : this.#longerForms(term, trigrams)
+    const mayBeMisspelt = letters >= oneSlipLettersMin && !isSpeltRight
+    const found = mayBeMisspelt
+      ? this.#resembling(term, wanted, least)
+      : this.#longerForms(term, trigrams)
+    // In a short word, a swap leaves too few trigrams to be found by.
     const swapped = mayBeMisspelt ? withLettersSwapped(term) : []
     const forms = singularsAndPlurals(term)
+    const guessed = [...swapped, ...swapped.flatMap(singularsAndPlurals), ...forms]
     const words = new Set([
-      ...[...swapped, ...forms].filter((word) => this.#numbers.has(word)),
-      ...near.map((number) => this.#words[number] as string),
+      ...guessed.filter((word) => this.#numbers.has(word)),
+      ...found.map((number) => this.#words[number] as string),
     ])
     words.delete(term)
-    const isSlip = (word: string) =>
-      swapped.includes(word) || lacksOneLetter(term, word) || lacksOneLetter(word, term)
-    const share = (word: string) =>
-      Math.max(
-        similarityOf(wanted, word),
-        mayBeMisspelt && isSlip(word) ? slipSimilarity : 0,
-        // `fly` has few trigrams of `flies`.
-        forms.includes(word) ? least : 0,
-      )
+    const judged = (word: string): Similar => {
+      const bySlip = mayBeMisspelt ? similarityByOneSlip(term, word) : 0
+      // `fly` has few trigrams of `flies`.
+      const asWhole = forms.includes(word) ? Math.max(least, bySlip) : bySlip
+      const isNear = asWhole > 0 || word.includes(term)
+      const bySlips = isNear ? asWhole : similarityByTwoSlips(term, word)
+      const similarity = Math.round(100 * Math.max(bySlips, similarityByTrigrams(wanted, word)))
+      return isNear ? { word, similarity } : { word, similarity, isLoose: true }
+    }
     return [...words]
-      .map((word) => ({ word, similarity: Math.round(100 * share(word)) }))
+      .map(judged)
       .filter(({ similarity }) => similarity >= 100 * least)
-      .sort((a, b) => b.similarity - a.similarity)
+      .sort((a, b) => Number(!b.isLoose) - Number(!a.isLoose) || b.similarity - a.similarity)
       .slice(0, similarMax)
   }
 
@@ -133,21 +155,36 @@ export class Vocabulary {
     return highest(longer, similarMax + 1, (number) => this.#frequencyOf(number))
   }
 
-  /** The words that have most of these trigrams, and at least this share. Frequent ones win a tie. */
-  #sharing(trigrams: ReadonlySet<string>, share: number): number[] {
+  /**
+   * The words that the term is with a slip or two, and those that have most of its trigrams, and at
+   * least this share. Frequent ones win a tie.
+   */
+  #resembling(term: string, trigrams: ReadonlySet<string>, share: number): number[] {
     const shared = this.#shared
-    const needed = Math.ceil(share * trigrams.size)
-    const found: number[] = []
+    const forShare = Math.ceil(share * trigrams.size)
+    const forSlips = Math.max(2, trigrams.size - slippedTrigramsMax)
+    const sharing: number[] = []
+    let alike: number[] = []
     for (const trigram of trigrams) {
       for (const number of this.#byTrigram.get(trigram) ?? []) {
-        shared[number] = (shared[number] as number) + 1
-        if (shared[number] === needed) found.push(number)
+        const count = (shared[number] as number) + 1
+        shared[number] = count
+        if (count === forShare) sharing.push(number)
+        if (count === forSlips && Math.abs((this.#lengths[number] as number) - term.length) <= 2)
+          alike.push(number)
       }
     }
+    for (let count = forSlips; alike.length > checkedMax; count += 1) {
+      alike = alike.filter((number) => (shared[number] as number) > count)
+    }
     const worth = (number: number) => (shared[number] as number) - 1 / this.#frequencyOf(number)
-    const best = highest(found, comparedMax, worth)
+    const slipped = (by: typeof similarityByOneSlip): number[] => {
+      const fitting = alike.filter((number) => by(term, this.#words[number] as string) > 0)
+      return highest(fitting, similarMax, (number) => this.#frequencyOf(number))
+    }
+    const best = highest(sharing, comparedMax, worth)
     shared.fill(0, 0, this.#words.length)
-    return best
+    return [...slipped(similarityByOneSlip), ...slipped(similarityByTwoSlips), ...best]
   }
 
   #frequencyOf(number: number): number {
@@ -166,65 +203,4 @@ function highest(numbers: readonly number[], count: number, worth: (number: numb
     if (best.length > count) best.pop()
   }
   return best
-}
-
-/** `red` has `  r`, ` re`, `red` and `ed `. */
-function trigramsOf(word: string): string[] {
-  const letters = [...`  ${word} `]
-  return letters.slice(2).map((last, at) => `${letters[at]}${letters[at + 1]}${last}`)
-}
-
-/** From 0 to 1, for the part of the word that fits best. */
-function similarityOf(wanted: ReadonlySet<string>, word: string): number {
-  const trigrams = trigramsOf(word)
-  const areAsked = trigrams.map((trigram) => wanted.has(trigram))
-  const earlier = trigrams.map((trigram, at) =>
-    at === 0 ? -1 : trigrams.lastIndexOf(trigram, at - 1),
-  )
-  let best = 0
-  for (let from = 0; from < trigrams.length; from += 1) {
-    // The best part begins with a run of common trigrams.
-    if (!areAsked[from] || areAsked[from - 1]) continue
-    let common = 0
-    let others = 0
-    for (let at = from; at < trigrams.length; at += 1) {
-      if ((earlier[at] as number) >= from) continue
-      if (areAsked[at]) common += 1
-      else others += 1
-      best = Math.max(best, common / (wanted.size + others))
-    }
-  }
-  return best
-}
-
-/** `lmap` gives `mlap`, `lamp` and `lmpa`. */
-function withLettersSwapped(word: string): string[] {
-  const letters = [...word]
-  return letters.slice(1).map((next, at) => letters.toSpliced(at, 2, next + letters[at]).join(''))
-}
-
-/** True for `tepot` and `teapot`. */
-function lacksOneLetter(short: string, long: string): boolean {
-  if (short.length + 1 !== long.length) return false
-  let at = 0
-  while (short[at] === long[at]) at += 1
-  return short.slice(at) === long.slice(at + 1)
-}
-
-const endings = [
-  ['', 's'],
-  ['', 'es'],
-  ['y', 'ies'],
-  ['f', 'ves'],
-  ['fe', 'ves'],
-] as const
-
-/** What may be the English singular or plural of a word: `boxes`, `batteries`, `knives`. */
-export function singularsAndPlurals(word: string): string[] {
-  if (word.length < 3) return []
-  const swap = (from: string, to: string): string[] =>
-    word.endsWith(from) ? [word.slice(0, word.length - from.length) + to] : []
-  return endings
-    .flatMap(([one, many]) => [...swap(one, many), ...swap(many, one)])
-    .filter(({ length }) => length >= 3)
 }

@@ -5,7 +5,7 @@
 import { z } from 'zod'
 
 export type Weighing = {
-  /** One bit for each term, from the lowest: some item has it, so it is no typing error. */
+  /** See bitsOfTerm(). */
   readonly known: number
   /** For each term, from 1 to 255. */
   readonly rarities: readonly number[]
@@ -21,16 +21,31 @@ export type TermCounts = {
   readonly withTerm: readonly number[]
 }
 
+/** A cursor has room for so many. */
+const knownBitsMax = 24
+
+/**
+ * A term's bits in `known`. `found`: some item has it, so it is no typing error. `near`: some item
+ * has a near word, so loose ones are left out. The `near` bits follow those of all terms, where
+ * older replicas ignore them and older servers pass them on. Beyond 12 terms some have none: 0.
+ */
+export function bitsOfTerm(term: number, terms: number): { found: number; near: number } {
+  return { found: 1 << term, near: terms + term < knownBitsMax ? 1 << (terms + term) : 0 }
+}
+
 /** For the items of all these groups together. */
 export function weigh(groups: readonly TermCounts[]): Weighing {
   const known = groups.reduce((bits, group) => bits | group.known, 0)
   const listings = groups.reduce((sum, group) => sum + group.listings, 0)
   const terms = groups[0]?.withTerm ?? []
-  // A group that has corrected a word which another one has, has counted the wrong word.
-  const withTerm = (term: number): number =>
-    groups
-      .filter((group) => ((group.known ^ known) & (1 << term)) === 0)
+  // A group that has guessed, while another one has a better word, has counted the wrong word.
+  const withTerm = (term: number): number => {
+    const { found, near } = bitsOfTerm(term, terms.length)
+    const best = known & found || known & near
+    return groups
+      .filter((group) => (group.known & best) === best)
       .reduce((sum, group) => sum + (group.withTerm[term] ?? 0), 0)
+  }
   const rarities = terms.map((_, term) => (terms.length > 1 ? rarity(withTerm(term), listings) : 1))
   return { known, rarities, least: 0 }
 }

@@ -190,11 +190,11 @@ export function searchRules(cluster: () => TestCluster): void {
     const item = await putUp(seller, { category, name: 'Mahogany Table', keywords: ['Zq9'] })
     const found = async (...keywords: string[]) =>
       (await buyer.search({ category, keywords })).items.map(({ id }) => id)
-    for (const word of ['zq9', 'ZQ9', 'mahogany', 'TABLE', 'mahogani']) {
+    for (const word of ['zq9', 'ZQ9', 'mahogany', 'TABLE', 'mahogani', 'mahagony']) {
       expect(await found(word), word).toEqual([item.id])
     }
-    // Its word similarity is only 0.33.
-    expect(await found('mahagony')).toEqual([])
+    // Three wrong letters, and few common trigrams.
+    expect(await found('mehagony')).toEqual([])
     expect(await found('bicycle')).toEqual([])
     expect(await found('bicycle', 'zq9', 'a', 'b', 'c')).toEqual([item.id])
     expect(await found('the old mahogany tables that nobody wants')).toEqual([item.id])
