@@ -10,6 +10,9 @@ export const sitePaths = {
   shop: [
     '/',
     '/search',
+    '/categories/:id',
+    '/shops',
+    '/shops/:id',
     '/items/:id',
     '/cart',
     '/checkout',

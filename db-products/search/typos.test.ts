@@ -9,8 +9,16 @@ import { termsAskedFor } from './terms.ts'
 import { weighingFromText } from './weighing.ts'
 
 const plain = {
-  ...{ seller_id: 1, keywords: [], details: null, listing: null, current_category: 0 },
-  ...{ condition: 'new', price: 100, quantity: 1, up: 0, down: 0 },
+  seller_id: 1,
+  keywords: [],
+  details: null,
+  listing: null,
+  current_category: 0,
+  condition: 'new',
+  price: 100,
+  quantity: 1,
+  up: 0,
+  down: 0,
 } as const
 const firstPage = { filters: {}, sort: 'best', after: undefined, count: 20 } as const
 

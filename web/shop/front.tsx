@@ -4,11 +4,10 @@ import { DEFAULT_CATEGORY } from '../../common/listings.ts'
 import { Empty } from '../kit/components.tsx'
 import { useTitle } from '../kit/frame.tsx'
 import { Loaded } from '../kit/loading.tsx'
-import { categories, categoryName, settings } from '../kit/market.ts'
-import { hueOf } from '../kit/picture.tsx'
-import { symbolFor } from '../kit/symbols.ts'
+import { categories, settings } from '../kit/market.ts'
 import { buyer } from './buyer.ts'
 import { browse, useCatalog } from './catalog.ts'
+import { CategoryLinks } from './finding/category.tsx'
 import { asListings, Shelf, Tiles } from './items.tsx'
 import './front.css'
 
@@ -82,21 +81,5 @@ function Categories() {
   )
   const hasOthers = others !== undefined && others.items.length > 0
   const shown = categories.filter((category) => category !== DEFAULT_CATEGORY || hasOthers)
-  return (
-    <nav class="categories" aria-label="Categories">
-      {shown.map((category) => {
-        const Icon = symbolFor([categoryName(category)])
-        return (
-          <a
-            key={category}
-            href={`/search?category=${category}`}
-            style={{ '--hue': hueOf(category) }}
-          >
-            <Icon size={20} />
-            <bdi>{categoryName(category)}</bdi>
-          </a>
-        )
-      })}
-    </nav>
-  )
+  return <CategoryLinks shown={shown} />
 }

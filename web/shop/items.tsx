@@ -7,21 +7,32 @@ import { Picture, Votes } from '../kit/picture.tsx'
 import { buyer } from './buyer.ts'
 import { browse, findItem, rememberItem, useCatalog, useSeenItem } from './catalog.ts'
 import { listingPath, offeredAmong, oncePerListing } from './listings.ts'
+import { useSellerNames } from './shops/shops.ts'
 
 /** From here down, buyers are told how few are left. */
 export const fewUnits = 5
 
-export function Tiles({ items }: { readonly items: readonly FoundItemBody[] }) {
+type TilesProps = {
+  readonly items: readonly FoundItemBody[]
+  /** The page names the shop, so the tiles do not. */
+  readonly isOfOneShop?: boolean
+}
+
+export function Tiles({ items, isOfOneShop = false }: TilesProps) {
+  const sellerOf = useSellerNames(isOfOneShop ? [] : items)
   return (
     <ul class="tiles">
       {oncePerListing(items).map((item) => (
-        <Tile key={item.id} item={item} />
+        <Tile key={item.id} item={item} seller={isOfOneShop ? undefined : (sellerOf(item) ?? '')} />
       ))}
     </ul>
   )
 }
 
-function Tile({ item }: { readonly item: FoundItemBody }) {
+/** An empty `seller` keeps the line free for a name that has not arrived. */
+type TileProps = { readonly item: FoundItemBody; readonly seller: string | undefined }
+
+function Tile({ item, seller }: TileProps) {
   const { id, listing, offered, unreachable, quantity } = item
   const name = listing?.name ?? item.name
   const variants = offered?.variants ?? 1
@@ -33,6 +44,11 @@ function Tile({ item }: { readonly item: FoundItemBody }) {
           {name}
         </bdi>
       </a>
+      {seller !== undefined && (
+        <small class="muted one-line sold-by">
+          <bdi>{seller}</bdi>
+        </small>
+      )}
       <div class="row">
         <Price price={item.price} offered={offered} />
         {unreachable && <Badge tone="bad">Not available now</Badge>}
@@ -47,7 +63,6 @@ function Tile({ item }: { readonly item: FoundItemBody }) {
           </>
         )}
       </div>
-      {item.soldBy && <small class="muted">Sold by {item.soldBy}</small>}
     </li>
   )
 }
@@ -107,7 +122,7 @@ export function BoughtTogether({ itemIds }: { readonly itemIds: readonly string[
   const others = value.filter(({ id }) => !itemIds.includes(id))
   if (others.length === 0) return null
   return (
-    <Shelf title="Often bought together">
+    <Shelf title="Frequently bought together">
       <Tiles items={others} />
     </Shelf>
   )

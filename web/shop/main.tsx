@@ -1,6 +1,6 @@
 /** The shop. A new page needs a line in `pages`, and one in common/site-paths.ts. */
 import { computed } from '@preact/signals'
-import { Package, ShoppingBag } from 'lucide-preact'
+import { Package, ShoppingBag, Store } from 'lucide-preact'
 import { DEFAULT_SHOP_NAME } from '../../common/office/settings.ts'
 import { brand } from '../kit/brand/brand.tsx'
 import { settings } from '../kit/market.ts'
@@ -14,12 +14,16 @@ import { CartPage } from './cart/page.tsx'
 import { browse } from './catalog.ts'
 import { CheckoutPage } from './checkout.tsx'
 import { AddressesPage, AddressesSection } from './delivery/addresses.tsx'
+import { CategoryPage } from './finding/category.tsx'
 import { FrontPage } from './front.tsx'
 import { ItemPage } from './item/page.tsx'
 import { OrderReceiptPage, OrdersPage, PurchasePage } from './orders/pages.tsx'
 import { keepWayBack } from './paying/way-back.ts'
 import { SearchBox, SearchPage } from './search.tsx'
+import { DirectoryPage } from './shops/directory.tsx'
+import { ShopPage } from './shops/page.tsx'
 import './shop.css'
+import './shops/shops.css'
 import './delivery/delivery.css'
 import './item/item.css'
 import './orders/orders.css'
@@ -27,6 +31,9 @@ import './orders/orders.css'
 const pages = pagesOf('shop', [
   { path: '/', page: FrontPage },
   { path: '/search', page: SearchPage },
+  { path: '/categories/:id', page: CategoryPage },
+  { path: '/shops', page: DirectoryPage, link: { text: 'Shops', icon: Store } },
+  { path: '/shops/:id', page: ShopPage },
   { path: '/items/:id', page: ItemPage },
   { path: '/orders', page: OrdersPage, link: { text: 'Orders', icon: Package } },
   { path: '/orders/:id/receipt', page: OrderReceiptPage },

@@ -1,49 +1,25 @@
-/** Search as one types, with filters. All of a search is in the address, so it can be shared. */
-import { Search, SearchX, X } from 'lucide-preact'
-import { useEffect, useState } from 'preact/hooks'
-import { useLocation } from 'preact-iso/router'
+/** Search as one types. Categories and shops with such a name stand above the items. */
+import { Search, X } from 'lucide-preact'
 import type { SearchQuery } from '../../buyer/api.ts'
-import type { ItemBody, PageBody } from '../../roles/api/bodies.ts'
-import { Button, Empty, Notice, Select } from '../kit/components.tsx'
+import { Button } from '../kit/components.tsx'
 import { Heading } from '../kit/frame.tsx'
-import { Paged } from '../kit/loading.tsx'
-import { categoryName, categoryOptions, priceHint, settings } from '../kit/market.ts'
-import { amountFrom, MoneyField } from '../kit/money-field.tsx'
-import { counted, isolated } from '../kit/words.ts'
-import { buyer, session } from './buyer.ts'
-import { browse, useCatalog } from './catalog.ts'
-import { Tiles } from './items.tsx'
+import { type Loading, useLoad } from '../kit/loading.tsx'
+import { categoryName } from '../kit/market.ts'
+import { isolated } from '../kit/words.ts'
+import { useCatalog } from './catalog.ts'
+import { CategoryLinks, categoryPath } from './finding/category.tsx'
+import { type Everything, findEverything } from './finding/everything.ts'
+import { Filters } from './finding/filters.tsx'
+import { queryOf, useParams, useSettled } from './finding/params.ts'
+import { NoResults, Results } from './finding/results.tsx'
+import { Shelf, Tiles } from './items.tsx'
+import { listingKey } from './listings.ts'
 import { Holiday, Seller, sellerName, useSeller } from './seller.tsx'
-
-type SearchParams = Partial<
-  Record<'q' | 'category' | 'condition' | 'min' | 'max' | 'seller' | 'sort', string>
->
-
-const sorts = [
-  ['best', 'Best match'],
-  ['newest', 'Newest first'],
-  ['oldest', 'Oldest first'],
-  ['priceAsc', 'Lowest price first'],
-  ['priceDesc', 'Highest price first'],
-] as const
-
-/** Without words, nothing matches better than anything else. The first is the default. */
-const sortsFor = (q = '') => (q.trim() === '' ? sorts.slice(1) : sorts)
-
-/** Reads and changes the search in the address. A whole search is one entry in the history. */
-function useParams(): [SearchParams, (change: SearchParams) => void] {
-  const { path, query, route } = useLocation()
-  const isHere = path === '/search'
-  const params: SearchParams = isHere ? query : {}
-  const change = (changed: SearchParams): void => {
-    const entries = Object.entries({ ...params, ...changed }).filter(([, value]) => value !== '')
-    route(`/search?${new URLSearchParams(entries)}`, isHere)
-  }
-  return [params, change]
-}
+import { ShopCards } from './shops/card.tsx'
+import { shopPath } from './shops/shops.ts'
 
 export function SearchBox() {
-  const [{ q = '' }, change] = useParams()
+  const [{ q = '' }, change] = useParams('/search')
   return (
     <search class="search-box">
       <Search size={18} />
@@ -61,155 +37,89 @@ export function SearchBox() {
   )
 }
 
-const pauseMs = 120
-
-/** `value`, once it has stayed the same for a moment. So not every key that is pressed is a search. */
-function useSettled(value: string): string {
-  const [settled, setSettled] = useState(value)
-  useEffect(() => {
-    const timer = setTimeout(() => setSettled(value), pauseMs)
-    return () => clearTimeout(timer)
-  }, [value])
-  return settled
-}
-
-/** Leaves out what cannot be meant. The fields say why. */
-function queryOf({
-  q,
-  category = '',
-  condition,
-  min,
-  max,
-  seller = '',
-  sort,
-}: SearchParams): SearchQuery {
-  const [minPrice, maxPrice] = [amountFrom(min ?? ''), amountFrom(max ?? '')]
-  return {
-    keywords: q ? [q] : undefined,
-    category: /^\d\d?$/.test(category) ? Number(category) : undefined,
-    condition: condition === 'new' || condition === 'used' ? condition : undefined,
-    minPrice,
-    maxPrice: (maxPrice ?? 0) < (minPrice ?? 0) ? undefined : maxPrice,
-    seller: /^(0|[1-9]\d{0,14})$/.test(seller) ? Number(seller) : undefined,
-    sort: sortsFor(q).find(([name]) => name === sort)?.[0],
-    variants: 'grouped',
-    limit: 24,
-  }
-}
-
-function nextPage(next: string): Promise<PageBody<ItemBody>> {
-  // The address stays the same, so nothing else counts this.
-  session.noteActivity()
-  return browse((options) => buyer.nextPage(next, options))
+function useEverything(query: SearchQuery): Loading<Everything> {
+  const settled = useSettled(JSON.stringify(query))
+  const first = useCatalog(settled, () => findEverything(JSON.parse(settled)))
+  const later = first.value?.later
+  const late = useLoad(`${first.isBusy} ${settled}`, async () => ({ later, whole: await later }))
+  return later && late.value?.later === later ? { ...first, value: late.value.whole } : first
 }
 
 export function SearchPage() {
-  const [params, change] = useParams()
+  const [params, change] = useParams('/search')
   const query = queryOf(params)
-  const settled = useSettled(JSON.stringify(query))
-  const found = useCatalog(settled, () =>
-    browse((options) => buyer.search(JSON.parse(settled), options)),
-  )
-  const words = params.q?.trim()
+  const found = useEverything(query)
+  const [words] = query.keywords ?? []
   const seller = useSeller(query.seller)
-  const goods = seller.value ? `All goods of ${isolated(sellerName(seller.value))}` : 'All items'
-  const everything = query.category === undefined ? goods : categoryName(query.category)
+  const ofSeller = seller.value ? `Items from ${isolated(sellerName(seller.value))}` : 'All items'
+  const everything = query.category === undefined ? ofSeller : categoryName(query.category)
+  const { categories = [], shops = [] } = found.value ?? {}
   return (
     <>
       <Heading title={words ? `Results for “${isolated(words)}”` : everything} />
       {query.seller !== undefined && (
         <Seller seller={seller}>
           <Button icon={X} onClick={() => change({ seller: '' })}>
-            Show all sellers
+            Search all shops
           </Button>
         </Seller>
       )}
       {seller.value?.holiday && <Holiday note={seller.value.holiday.note} />}
       <Filters params={params} query={query} change={change} />
-      <Paged from={found} nextPage={nextPage}>
-        {(items) => (
-          <>
-            <p class="unseen" role="status">
-              {counted(items.length, 'item')} shown
-            </p>
-            {found.value?.partial && (
-              <Notice tone="plain">Very many items match. Add a word to find better ones.</Notice>
-            )}
-            {words && items.length > 0 && (query.sort ?? 'best') !== 'best' && (
-              <Notice tone="plain">
-                These are the closest matches. Sort by “Best match” to see all.
-              </Notice>
-            )}
-            {found.value?.incomplete && (
-              <Notice tone="warning">
-                Some items cannot be reached right now, and are missing here.
-              </Notice>
-            )}
-            {items.length > 0 ? <Tiles items={items} /> : <NothingFound words={words} />}
-          </>
-        )}
-      </Paged>
+      {categories.length > 0 && <CategoryLinks shown={categories} />}
+      {shops.length > 0 && (
+        <Shelf title="Shops">
+          <ShopCards shops={shops} />
+        </Shelf>
+      )}
+      <Items found={found} query={query} />
     </>
   )
 }
 
-function NothingFound({ words = '' }: { readonly words: string | undefined }) {
-  // A word finds its longer forms only from three letters on.
-  const isBegun = words.length > 0 && words.length < 3
-  return (
-    <Empty icon={isBegun ? Search : SearchX} title={isBegun ? 'Keep typing' : 'Nothing found'}>
-      {!isBegun && <p>Try other words or fewer filters. Items that are sold out are not shown.</p>}
-      <a href="/search">Show all items</a>
-    </Empty>
+/** Of the category or shop that the words name, if the items that they find are shown, too. */
+const BESIDE_RESULTS_MAX = 12
+
+type ItemsProps = { readonly found: Loading<Everything>; readonly query: SearchQuery }
+
+function Items({ found, query }: ItemsProps) {
+  const { items, meant, shops = [], categories = [] } = found.value ?? {}
+  const isNamed = shops.length + categories.length > 0
+  const results = (
+    <Results from={{ ...found, value: items }} query={query}>
+      {isNamed ? (
+        <p class="muted">No items for sale match this search.</p>
+      ) : (
+        <NoResults words={query.keywords?.[0] ?? ''} />
+      )}
+    </Results>
   )
-}
-
-const conditions = [
-  ['', 'New or used'],
-  ['new', 'New'],
-  ['used', 'Used'],
-] as const
-
-type FiltersProps = {
-  readonly params: SearchParams
-  readonly query: SearchQuery
-  change(changed: SearchParams): void
-}
-
-function Filters({ params, query, change }: FiltersProps) {
-  const price = (name: 'min' | 'max', used: number | undefined) => {
-    const text = params[name] ?? ''
-    // `19.` is on its way to `19.99`.
-    const isWrong = text !== '' && !/^\d+[.,]\d?$/.test(text) && amountFrom(text) === undefined
-    const isTooLow = amountFrom(text) !== undefined && used === undefined
-    return {
-      value: text,
-      problem: isWrong ? priceHint : isTooLow ? 'This is below the lowest price.' : undefined,
-      onText: (typed: string) => change({ [name]: typed }),
-    }
-  }
+  const hasResults = items !== undefined && items.items.length > 0
+  const shown = new Set(meant?.isFirst ? [] : items?.items.map(listingKey))
+  const own = meant?.items.items.filter((item) => !shown.has(listingKey(item))) ?? []
+  const titled = shops.length > 0 && hasResults ? <Shelf title="Items">{results}</Shelf> : results
+  if (meant === undefined || own.length === 0) return titled
+  const { name, filter, isFirst } = meant
+  const where = `${'seller' in filter ? 'from' : 'in'} ${isolated(name)}`
+  const shelf = (
+    <Shelf
+      title={`${isFirst ? 'Items' : 'More'} ${where}`}
+      more={'seller' in filter ? shopPath(filter.seller) : categoryPath(filter.category)}
+    >
+      {hasResults ? (
+        <Tiles items={own.slice(0, BESIDE_RESULTS_MAX)} />
+      ) : (
+        <Results from={{ ...found, value: meant.items }} query={{}}>
+          {null}
+        </Results>
+      )}
+    </Shelf>
+  )
   return (
-    <fieldset class="filters" aria-label="Filters">
-      <Select
-        label="Category"
-        value={String(query.category ?? '')}
-        options={[['', 'All'], ...categoryOptions(query.category)]}
-        onChange={(category) => change({ category })}
-      />
-      <Select
-        label="Condition"
-        value={query.condition ?? ''}
-        options={conditions}
-        onChange={(condition) => change({ condition })}
-      />
-      <MoneyField label={`Price from (${settings.currency})`} {...price('min', query.minPrice)} />
-      <MoneyField label={`Price up to (${settings.currency})`} {...price('max', query.maxPrice)} />
-      <Select
-        label="Sort by"
-        value={query.sort ?? sortsFor(params.q)[0]?.[0] ?? ''}
-        options={sortsFor(params.q)}
-        onChange={(sort) => change({ sort })}
-      />
-    </fieldset>
+    <>
+      {!isFirst && titled}
+      {shelf}
+      {isFirst && hasResults && <Shelf title="Other results">{results}</Shelf>}
+    </>
   )
 }

@@ -35,7 +35,7 @@ export function browsingTests(visit: () => Visit): void {
     await page.getByRole('searchbox').fill('pewter')
     await see(page, '3 left')
     await follow(page, 'Pewter Jug')
-    await see(page, 'No votes yet · 0 units sold')
+    await see(page, 'No ratings yet · 0 sold')
     const [other] = await Promise.all([page.waitForEvent('popup'), page.evaluate('void open()')])
     const showInOther = (path: string) => other.goto(new URL(path, page.url()).href)
     await press(page, 'Add to cart')
@@ -52,7 +52,7 @@ export function browsingTests(visit: () => Visit): void {
     await showInOther(`/items/${id}`)
     for (const one of [page, other]) {
       await see(one, 'Only 2 left')
-      await see(one, '100 % positive (1 vote) · 1 unit sold')
+      await see(one, '100 % positive (1 rating) · 1 sold')
     }
     await page.context().unrouteAll({ behavior: 'ignoreErrors' })
   })
@@ -69,7 +69,7 @@ export function browsingTests(visit: () => Visit): void {
     for (const name of ['Copper Kettle', 'Trail Shoe', 'Night Trains']) {
       await page.getByRole('searchbox').fill(name)
       await page.locator('.tiles').getByRole('link', { name }).first().click()
-      await see(page, 'All goods of this seller')
+      await see(page, 'Visit shop')
     }
     const told = page.waitForResponse('**/v1/me')
     await page.getByRole('searchbox').fill('compass')
@@ -119,7 +119,7 @@ export function browsingTests(visit: () => Visit): void {
       return route.fulfill({ status: 503, json: { code: 'UNAVAILABLE', outage: true } })
     })
     await Promise.all([page.waitForResponse(`${other}/v1/items?limit=1`), page.reload()])
-    await see(page, 'All goods of this seller')
+    await see(page, 'Visit shop')
     expect(await page.locator('.pause').textContent()).toBe('')
     expect(await page.getByRole('button', { name: 'Add to cart' }).isEnabled()).toBe(true)
   })

@@ -40,7 +40,7 @@ describe('in a browser', needs(browser), () => {
     for (const { id } of [tent, mat]) await camper.addToCart(id, 1)
     await buyCart(camper)
     const page = await atCheckout(visit(), tent.id)
-    const shelf = page.getByRole('region', { name: 'Often bought together' })
+    const shelf = page.getByRole('region', { name: 'Frequently bought together' })
     await follow(page, 'Change')
     await shelf.getByText('Mat').waitFor()
     await look(page, 'shop-cart-together')

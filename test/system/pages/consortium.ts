@@ -25,7 +25,7 @@ export function consortiumPageTests(three: () => Three): void {
     const page = await windows.open(`${sud.report.buyers[0]}/cart`)
     await createAccount(page, uniqueName('b'))
     await page.goto(`${sud.report.buyers[0]}/search?q=birch`)
-    await see(page, 'Sold by nord')
+    await page.locator('.tiles .sold-by', { hasText: 'nord' }).first().waitFor()
     await follow(page, 'Birch Stool')
     await see(page, 'A partner marketplace')
     await look(page, 'partner-item')

@@ -69,7 +69,7 @@ export function deskTests(visit: () => Visit): void {
     await see(shop, 'You gave it a thumbs up.')
     await look(shop, 'shop-purchase')
     await follow(shop, 'Woven Rug')
-    await see(shop, '100 % positive (1 vote) · 1 unit sold')
+    await see(shop, '100 % positive (1 rating) · 1 sold')
 
     // Nobody has touched the desk since.
     await see(desk, '1 × $129.50')

@@ -228,7 +228,7 @@ export function listingTests(visit: () => Visit): void {
     expect(await page.locator('.prose p').allTextContents()).toEqual(['One.', 'Two.'])
     await pick(page, 'Sand')
     const values = () => page.locator('.value').allTextContents()
-    await expect.poll(values).toEqual(['S Sold out', 'M Not offered', 'Navy', 'Sand Sold out'])
+    await expect.poll(values).toEqual(['S Sold out', 'M Unavailable', 'Navy', 'Sand Sold out'])
     await pick(page, 'M')
     await see(page, 'This combination is not offered.')
     await look(page, 'shop-item-missing')

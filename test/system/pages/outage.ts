@@ -45,7 +45,7 @@ export function outageTests(visit: () => Visit): void {
     await expect.poll(() => showsPicture(page)).toBe(true)
     // In its first seconds an outage looks like an election, so this visitor goes on browsing.
     const hasNote = async (): Promise<boolean> => {
-      await follow(page, 'All goods of this seller')
+      await follow(page, 'Visit shop')
       await page.goBack()
       return await note(page).isVisible()
     }

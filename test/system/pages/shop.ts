@@ -43,7 +43,7 @@ export function shopTests(visit: () => Visit): void {
     await page.getByRole('searchbox').fill('copper')
     await page.getByLabel('Category').selectOption('Books')
     await page.getByLabel('Price from').fill('a lot')
-    await see(page, 'Nothing found')
+    await see(page, 'No results')
     await look(page, 'shop-search-empty')
     await follow(page, 'Show all items')
     await press(page, 'Show more')

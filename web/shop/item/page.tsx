@@ -1,6 +1,7 @@
 /** The page of one item, or of a listing with its variants. */
 import { detailNames, detailRules } from '../../../common/item-details.ts'
 import type { ItemBody } from '../../../roles/api/bodies.ts'
+import type { ShopBody } from '../../../roles/api/shops.ts'
 import { Badge, Notice } from '../../kit/components.tsx'
 import { Heading, NotFound, useTitle } from '../../kit/frame.tsx'
 import { Loaded } from '../../kit/loading.tsx'
@@ -9,10 +10,12 @@ import { Votes } from '../../kit/picture.tsx'
 import { hasCode, labelOf } from '../../kit/words.ts'
 import { buyer } from '../buyer.ts'
 import { browse, findItem, rememberItem, useCatalog } from '../catalog.ts'
-import { PublicShippingLine } from '../delivery/shipping.tsx'
+import { categoryPath } from '../finding/category.tsx'
 import { BoughtTogether, fewUnits, Price, Shelf, Tiles } from '../items.tsx'
 import { listingKey, offeredAmong } from '../listings.ts'
 import { Holiday, Partner, Seller, useSeller } from '../seller.tsx'
+import { mailLink, Policies } from '../shops/facts.tsx'
+import { shopPath, useShop } from '../shops/shops.ts'
 import { AddToCart, ChooseFirst } from './add-to-cart.tsx'
 import { chosenVariant, variantsWith } from './choice.ts'
 import { Gallery } from './gallery.tsx'
@@ -51,6 +54,7 @@ function Offer({ id, item, reload }: Props & { readonly id: string; reload(): vo
   const isLoaded = chosen?.id === item.id
   const name = item.listing?.name ?? item.name
   useTitle(isLoaded ? item.name : name)
+  const shop = useShop(item.sellerId).value
   const offered =
     picking &&
     (offeredAmong(variantsWith(picking.range, picking.choice)) ??
@@ -59,12 +63,21 @@ function Offer({ id, item, reload }: Props & { readonly id: string; reload(): vo
     <article class="offer">
       <Gallery item={item} name={name} />
       <div class="stack">
-        <a href={`/search?category=${item.category}`}>
+        <a href={categoryPath(item.category)}>
           <bdi>{categoryName(item.category)}</bdi>
         </a>
         <h1 class={name.length > 60 ? 'long' : undefined} dir="auto">
           {name}
         </h1>
+        {item.sellerId > 0 && (
+          <p class="one-line by-shop">
+            {shop && (
+              <a href={shopPath(shop.sellerId)}>
+                <bdi>{shop.name}</bdi>
+              </a>
+            )}
+          </p>
+        )}
         <div class="row" aria-live="polite">
           <Price price={item.price} offered={offered} />
           {isLoaded && <Badge>{item.condition === 'new' ? 'New' : 'Used'}</Badge>}
@@ -91,9 +104,13 @@ function Offer({ id, item, reload }: Props & { readonly id: string; reload(): vo
         ) : (
           picking && <ChooseFirst picking={picking} />
         )}
-        {!item.soldBy && <PublicShippingLine sellerId={item.sellerId} />}
+        {!item.soldBy && (
+          <div class="stack policies">
+            <Policies sellerId={item.sellerId} shop={shop} />
+          </div>
+        )}
         <Details item={item} />
-        {item.soldBy ? <Partner name={item.soldBy} /> : <SoldBy item={item} />}
+        {item.soldBy ? <Partner name={item.soldBy} /> : <SoldBy item={item} shop={shop} />}
         <p class="row keywords">
           {item.keywords.map((word) => (
             <a key={word} class="keyword" href={`/search?${new URLSearchParams({ q: word })}`}>
@@ -139,10 +156,22 @@ function Details({ item }: Props) {
   })
 }
 
-function SoldBy({ item: { sellerId } }: Props) {
+function SoldBy({
+  item: { sellerId },
+  shop,
+}: Props & { readonly shop: ShopBody | null | undefined }) {
   return (
-    <Seller seller={useSeller(sellerId)}>
-      <a href={`/search?seller=${sellerId}`}>All goods of this seller</a>
+    <Seller seller={useSeller(sellerId)} shop={shop}>
+      <p class="row">
+        <a class="button plain" href={shopPath(sellerId)}>
+          Visit shop
+        </a>
+        {shop?.email && (
+          <a class="button plain" href={mailLink(shop.email)}>
+            Contact shop
+          </a>
+        )}
+      </p>
     </Seller>
   )
 }

@@ -36,7 +36,7 @@ export function usePicking(item: ItemBody, id: string): Picking | undefined {
   return { range, choice: named?.values ?? begun ?? firstChoice(range), choose }
 }
 
-const notes = { onSale: undefined, soldOut: 'Sold out', missing: 'Not offered' }
+const notes = { onSale: undefined, soldOut: 'Sold out', missing: 'Unavailable' }
 
 export function Picker({ picking }: { readonly picking: Picking }) {
   return (
