@@ -11,6 +11,12 @@ export const shopTextLimits = {
 
 export const DISPATCH_DAYS_MAX = 90
 
+/** All former names are kept, for receipts and for the operator. */
+export const RENAMES_MAX = 50
+
+/** Of a search for a name. The rest is ignored. */
+export const SHOP_SEARCH_LENGTH_MAX = 200
+
 /** Each replica keeps the logos of all shops. */
 export const SHOP_LOGO_MAX_BYTES = 64 * 1024
 /** Clients shrink a logo to this. */

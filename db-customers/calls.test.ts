@@ -3,11 +3,15 @@ import { AppError } from '../common/errors.ts'
 import { shapeOf } from '../replication/replica/declarations.ts'
 import { parseRequest } from '../replication/replica/requests.ts'
 import { customersCalls } from './calls.ts'
+import { NameIndex } from './shops/name-index.ts'
 
 type Name = keyof typeof customersCalls
 
 function parse(name: Name, request: unknown): unknown {
-  return parseRequest(shapeOf(customersCalls[name], { groupTimeMs: () => 0 }), request)
+  return parseRequest(
+    shapeOf(customersCalls[name], { groupTimeMs: () => 0, shopNames: new NameIndex() }),
+    request,
+  )
 }
 
 /** The paths of the bad fields, in the order of their names. */

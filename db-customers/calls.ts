@@ -29,6 +29,8 @@ import { screeningCalls } from './screening/calls.ts'
 import { sessionCalls } from './sessions/calls.ts'
 import { sessionQueries } from './sessions/queries.ts'
 import { settingsCalls } from './settings/calls.ts'
+import { shopCalls } from './shops/calls.ts'
+import { shopQueries } from './shops/queries.ts'
 
 export const customersCalls = {
   ...accountCalls,
@@ -53,6 +55,8 @@ export const customersCalls = {
   ...recoveryCalls,
   ...sendingCalls,
   ...reportCalls,
+  ...shopCalls,
+  ...shopQueries,
   ...settingsCalls,
   ...operatorCalls,
   ...totpCalls,

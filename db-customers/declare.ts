@@ -3,10 +3,12 @@
  * and screening/calls.ts is a short example.
  */
 import { declarersFor } from '../replication/replica/declarations.ts'
+import type { NameIndex } from './shops/name-index.ts'
 
 export type Context = {
   /** Group time at this replica, Unix ms. */
   groupTimeMs(): number
+  readonly shopNames: NameIndex
 }
 
 export const { command, query } = declarersFor<Context>()

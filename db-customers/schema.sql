@@ -41,6 +41,23 @@ CREATE TABLE IF NOT EXISTS state.usernames (
   PRIMARY KEY (role, username_key)
 );
 
+-- shops/tables.ts explains this table and the next.
+CREATE TABLE IF NOT EXISTS state.shops (
+  seller_id    bigint PRIMARY KEY,
+  page         jsonb  NOT NULL,
+  former_names jsonb  NOT NULL,
+  revision     bigint NOT NULL
+);
+CREATE INDEX IF NOT EXISTS shops_by_revision ON state.shops (revision);
+
+CREATE TABLE IF NOT EXISTS state.shop_logos (
+  seller_id bigint PRIMARY KEY,
+  hash      text   COLLATE "C" NOT NULL,
+  type      text   COLLATE "C" NOT NULL,
+  bytes     bytea  NOT NULL
+);
+CREATE INDEX IF NOT EXISTS shop_logos_by_hash ON state.shop_logos (hash);
+
 -- Counts for rate limits: of new accounts, failed logins and mails with a link. Key columns that do
 -- not apply are empty.
 CREATE TABLE IF NOT EXISTS state.attempts (

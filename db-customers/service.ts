@@ -4,8 +4,9 @@ import { serviceOf } from '../replication/replica/handlers.ts'
 import type { ServiceContext } from '../replication/replica/plan.ts'
 import { customersDefinition } from './api.ts'
 import { customersCalls, type CustomersCommand } from './calls.ts'
+import { NameIndex } from './shops/name-index.ts'
 
 export function customersService(replica: ServiceContext<CustomersCommand>): RpcService {
-  const context = { groupTimeMs: replica.groupTimeMs }
+  const context = { groupTimeMs: replica.groupTimeMs, shopNames: new NameIndex() }
   return serviceOf(customersDefinition(), customersCalls, { replica, context })
 }

@@ -50,6 +50,7 @@ import { rankingQueries } from './sales/rankings.ts'
 import { refundCalls } from './sales/refunds.ts'
 import { searchCalls } from './search/calls.ts'
 import { sellerCalls } from './sellers/calls.ts'
+import { sellingQueries } from './sellers/selling.ts'
 import { setupCalls } from './setup/calls.ts'
 import { shippingCalls } from './shipping/calls.ts'
 import { endingCalls } from './stores/endings.ts'
@@ -97,6 +98,7 @@ export const productsCalls = {
   ...voteCalls,
   ...voteQueries,
   ...sellerCalls,
+  ...sellingQueries,
   ...storeCalls,
   ...reportCalls,
   ...endingCalls,

@@ -153,10 +153,11 @@ function step(
 }
 
 function bytesOf(message: Message): Promise<Buffer> {
-  const { from, fromName, to, subject, text, html, messageId, date } = message
+  const { from, fromName, to, replyTo, subject, text, html, messageId, date } = message
   const composer = new MailComposer({
     from: { name: inHeader(fromName), address: from },
     to: { name: '', address: to },
+    ...(replyTo && { replyTo: { ...replyTo, name: inHeader(replyTo.name) } }),
     subject: inHeader(subject),
     text,
     html,

@@ -24,7 +24,7 @@ export function shopMethods(api: ApiClient) {
     async shops(
       { ids, keyword, ...page }: ShopsQuery = {},
       options?: ReadOptions,
-    ): Promise<PageBody<ShopBody>> {
+    ): Promise<PageBody<ShopBody> & { readonly incomplete?: true | undefined }> {
       // Without any `id`, the server would answer with the directory.
       if (ids?.length === 0) return { items: [], next: null }
       const words = keyword === undefined ? undefined : [keyword]

@@ -21,6 +21,7 @@ import { addReports } from './reports.ts'
 import { addNewArrivals } from './new-arrivals.ts'
 import { addSearch } from './search.ts'
 import { sellerNames } from './seller-names.ts'
+import { addShops } from './shops.ts'
 import { addVoteOperations } from './votes.ts'
 
 export function addBuyerOperations(bare: Api, given: Omit<BuyerOptions, 'sellerName'>): void {
@@ -31,6 +32,7 @@ export function addBuyerOperations(bare: Api, given: Omit<BuyerOptions, 'sellerN
   addSearch(catalogue, options)
   addNewArrivals(catalogue, options)
   addCatalogOperations(catalogue, options)
+  addShops(catalogue, options)
   addCategories(catalogue, options.settings)
   addAccountOperations(api, options, { body: buyerBody, schema: buyer })
   addMyData(api, options, buyerBody)

@@ -5,7 +5,7 @@ import type { Customers } from '../../roles/server/groups.ts'
 import { account, fakeGroups } from '../../roles/testing/fake-groups.ts'
 import { sellerNames } from './seller-names.ts'
 
-it('a name is kept for half a minute, and no longer even if the group is down', async () => {
+it('a name is kept for five seconds, and no longer even if the group is down', async () => {
   let nowMs = 0
   const getAccount = vi
     .fn<Customers['getAccount']>()
@@ -14,7 +14,7 @@ it('a name is kept for half a minute, and no longer even if the group is down', 
     .mockResolvedValueOnce({ account: account({ name: DELETED_NAME }), replayed: false })
   const nameOf = sellerNames(fakeGroups({ getAccount }).customers, () => nowMs)
   const names: string[] = []
-  for (nowMs of [0, 29_999, 30_000, 30_001]) {
+  for (nowMs of [0, 4_999, 5_000, 5_001]) {
     names.push(await nameOf({ sellerId: 7 }, { atUnixMs: Date.now() + 1_000 }))
   }
   expect(names).toEqual(['Ada', 'Ada', 'A seller', DELETED_NAME])

@@ -11,8 +11,8 @@ type Seller = { readonly sellerId: number; readonly soldBy?: string | undefined 
 export type SellerName = (seller: Seller, deadline: Deadline) => Promise<string>
 
 const NAMES_MAX = 10_000
-/** A name changes only when its account is deleted. Then no server may go on showing it. */
-const KEEP_MS = 30_000
+/** For so long, a server may go on showing the name of a shop that is renamed or deleted. */
+const KEEP_MS = 5_000
 
 export function sellerNames(
   customers: Customers,

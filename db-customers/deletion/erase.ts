@@ -17,6 +17,7 @@ import { itemReports } from '../reports/tables.ts'
 import { accountKey } from '../screening/activity.ts'
 import { activity } from '../screening/tables.ts'
 import { removeSession, sessionsOfAccount } from '../sessions/rows.ts'
+import { eraseShop } from '../shops/calls.ts'
 
 /** $1: the role, $2: the id. */
 const ofAnyAccount: readonly BulkChange[] = [
@@ -66,6 +67,7 @@ export async function eraseRows(account: AccountRow, tables: TableSession): Prom
   const { role, id, username_key } = account
   await eraseMore(account, tables)
   if (role === 'buyer') tables.remove(activity, accountKey(id))
+  else await eraseShop(id, tables)
   await changeSome(failedLogins, [role, username_key], tables)
   for (const one of await sessionsOfAccount({ role, account_id: id }, tables)) {
     removeSession(one, tables)

@@ -12,6 +12,7 @@ import { integer } from '../../replication/replica/requests.ts'
 import { command, query } from '../declare.ts'
 import * as field from '../fields.ts'
 import type { Settings } from '../gen/index.ts'
+import { findShopLogo } from '../shops/queries.ts'
 import {
   legalPages,
   logos,
@@ -164,7 +165,8 @@ export const settingsCalls = {
     refusals: ['PAGE_NOT_FOUND'],
     shape: z.object({ hash: field.ascii(1, 64) }),
     async answer(key, source) {
-      const [found] = await findRows(source, logos, [key])
+      const [own] = await findRows(source, logos, [key])
+      const found = own ?? (await findShopLogo(source, key.hash))
       if (!found) throw new AppError('PAGE_NOT_FOUND', { message: 'There is no such logo' })
       return { type: found.type, bytes: found.bytes }
     },

@@ -8,6 +8,7 @@
 import { assert } from '../../common/assert.ts'
 import { Descriptions } from './descriptions.ts'
 import { candidatesFor, listingsWith, lookUp } from './matching.ts'
+import { OfferCounts } from './offer-counts.ts'
 import { hashOf } from './postings.ts'
 import { compare, highestIn, Page, type Paging, type Rank } from './ranking.ts'
 import { type Candidate, scoreItems, scoreOf } from './scoring.ts'
@@ -47,6 +48,7 @@ export class SearchIndex {
   readonly #namesShare: TermShare
   readonly #placesMax: number
   readonly variants = new Variants((serial) => this.#segmentOf(serial))
+  readonly offerCounts = new OfferCounts()
   /** All items up to this serial are added. A restore leaves out serials, so it may have none. */
   lastSerial: number
   #size = 0
@@ -82,7 +84,9 @@ export class SearchIndex {
     const place = serial - segment.firstSerial
     const to = listing?.id ?? noListing
     this.variants.move(serial, { from: segment.listings[place] as number, to })
+    const before = place < segment.size && segment.offers(place, {})
     segment.set(place, item)
+    this.offerCounts.note(item.seller_id, { before, after: segment.offers(place, {}) })
     this.#setNames(segment, place, item)
     this.#setDescription(segment, place, item)
   }

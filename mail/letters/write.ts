@@ -4,7 +4,7 @@ import type { MailKind } from '../../common/office/mail.ts'
 import { SETTINGS_READ_MS } from '../../roles/server/settings.ts'
 import type { Addressed, Letter } from '../sender/ports.ts'
 import { confirmMail, hiddenMail, resetMail, standingMail } from './accounts.ts'
-import { isolated, oneLine, type Sources, type Writer } from './content.ts'
+import { isolated, oneLine, says, type Sources, type Writer } from './content.ts'
 import { claimMail, disputeMail, reminderMail, repaymentMail } from './decisions.ts'
 import { asHtml, asText, type Page } from './layout.ts'
 import { noticeMail } from './notices.ts'
@@ -18,6 +18,7 @@ import {
 } from './orders.ts'
 import { bankMail, bounceMail, payoutMail } from './payouts.ts'
 import { purchaseMail, refundMail } from './purchases.ts'
+import { replyToFor } from './reply-to.ts'
 
 /** The accent of web/kit/style.css. */
 const USUAL_COLOUR = '#0b6b5d'
@@ -56,16 +57,22 @@ export async function writeLetter(
   const { name, colour = USUAL_COLOUR } = await sources.settings.current(SETTINGS_READ_MS)
   const market = isolated(name)
   const write = writers[mail.kind as MailKind]
-  const content = await write({ ...addressed, ...sources, market, deadline })
+  const occasion = { ...addressed, ...sources, market, deadline }
+  const content = await write(occasion)
   if (content === undefined) return undefined
+  const replyTo = await replyToFor(occasion)
+  const replies = replyTo
+    ? [says(`Questions? Reply to this email to reach ${isolated(replyTo.name)}.`)]
+    : []
   const origin = sources.origins[mail.role === 'seller' ? 'seller' : 'buyer']
   const page: Page = {
     footer: `You get this email because your ${mail.role} account at ${market} has this address.`,
     ...content,
+    blocks: [...content.blocks, ...replies],
     market,
     colour,
     link: { label: content.link.label, url: origin + content.link.path },
   }
   const subject = oneLine(content.subject)
-  return { to, fromName: market, subject, text: asText(page), html: asHtml(page) }
+  return { to, fromName: market, replyTo, subject, text: asText(page), html: asHtml(page) }
 }

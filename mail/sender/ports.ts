@@ -18,7 +18,10 @@ export type Addressed = {
 }
 
 /** A mail with its words. */
-export type Letter = Omit<KeptMail, 'problem' | 'cause'> & { readonly fromName: string }
+export type Letter = Omit<KeptMail, 'problem' | 'cause'> & {
+  readonly fromName: string
+  readonly replyTo?: { readonly name: string; readonly address: string } | undefined
+}
 
 /** `problem` may have an address in it. */
 export type Delivery =

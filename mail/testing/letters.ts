@@ -14,6 +14,10 @@ export type Scene = {
   /** Of the marketplace, the seller, the carrier and the account. */
   readonly name?: string
   readonly colour?: string
+  /** The public contact of the seller's shop. */
+  readonly shopEmail?: string
+  /** The last item is that of another seller. */
+  readonly hasTwoSellers?: true
   readonly order?: Partial<Order__Output>
 }
 
@@ -24,7 +28,7 @@ function sourcesOf({ itemNames = ['Desk Lamp', 'Linen Shade'], name, ...scene }:
     itemId: `4-${place}`,
     name: itemName,
     sku: '',
-    sellerId,
+    sellerId: scene.hasTwoSellers && place === itemNames.length - 1 ? 8 : sellerId,
     soldBy,
     price: usd(4_490),
     quantity: 2,
@@ -101,7 +105,13 @@ function sourcesOf({ itemNames = ['Desk Lamp', 'Linen Shade'], name, ...scene }:
     reason: name ?? 'The account is closed.',
   }
   const groups = {
-    customers: { getPurchase: async () => ({ purchase }), getRefund: async () => ({ refund }) },
+    customers: {
+      getPurchase: async () => ({ purchase }),
+      getRefund: async () => ({ refund }),
+      getShops: async () => ({
+        shops: [{ name: name ?? 'Sam’s Lights', page: { email: scene.shopEmail } }],
+      }),
+    },
     products: {
       async getOrder({ orderId }: { orderId: number }) {
         if (orderId !== order.id) throw new AppError('ORDER_NOT_FOUND')

@@ -6,6 +6,7 @@ import { type PurchaseState, purchaseTransitions } from '../../common/purchase-s
 import * as shared from '../../roles/api/bodies.ts'
 import { fromOne, fromZero, itemId, money, orNull, time } from '../../roles/api/bodies.ts'
 import * as orders from '../../roles/api/orders.ts'
+import { wholeShop } from '../../roles/api/shops.ts'
 
 export const accountName = z
   .object({
@@ -139,6 +140,7 @@ export const order = z
 
 export const accountDetail = z.object({
   account,
+  shop: wholeShop.optional().meta({ description: 'What a seller has published.' }),
   purchases: shared.page(purchase).meta({ description: 'The latest ones of a buyer.' }),
   items: shared.page(item).meta({ description: 'The latest ones of a seller.' }),
   orders: shared.page(order),

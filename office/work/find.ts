@@ -3,6 +3,7 @@ import { parseItemId, parsePurchaseId } from '../../common/ids.ts'
 import { AppError } from '../../common/errors.ts'
 import { isEmail } from '../../common/office/mail.ts'
 import { codePointLength, NAME_LENGTH_MAX, usernameKey } from '../../common/unicode.ts'
+import { readWholeShopBody } from '../../roles/server/shops.ts'
 import type {
   AccountDetailBody,
   FoundBody,
@@ -94,11 +95,20 @@ export async function getAccount(
   const own = { ...(isSeller ? { sellerId: id } : { buyerId: id }), limit }
   const none = { items: [], next: null }
   const parts = new Parts(call)
-  const [purchases, items = none, orders = none, actions] = await Promise.all([
+  const [purchases, items = none, orders = none, actions, shop] = await Promise.all([
     isSeller ? none : listPurchases(call, own),
     isSeller ? parts.read('Its items', (part) => listItems(part, own)) : none,
     parts.read('Its orders', (part) => listOrders(part, own)),
     listActions(call, { role, accountId: id, limit }),
+    isSeller && readWholeShopBody(call.office.customers, account, call.withDeadline().deadline),
   ])
-  return { account, purchases, items, orders, actions, missing: parts.missing }
+  return {
+    account,
+    ...(shop && { shop }),
+    purchases,
+    items,
+    orders,
+    actions,
+    missing: parts.missing,
+  }
 }

@@ -2,11 +2,10 @@
 import { AppError } from '../../common/errors.ts'
 import { DEFAULT_SHOP_NAME, settingLimits } from '../../common/office/settings.ts'
 import type { Settings__Output } from '../../db-customers/api.ts'
-import { invalid } from '../../platform/http/route.ts'
 import type { WriteContext } from '../../roles/server/groups.ts'
 import { frontPageOf, logoPath } from '../../roles/server/settings.ts'
 import { given } from '../../roles/server/wire.ts'
-import { readPicture } from '../../seller/pictures/read.ts'
+import { readLogo } from '../../seller/pictures/read.ts'
 import type { LegalPageBody, SettingsBody } from '../api/marketplace-bodies.ts'
 import * as requests from '../api/requests.ts'
 import { checked, type OfficeCall } from './office.ts'
@@ -96,23 +95,8 @@ const setupLeft =
   'The settings are saved, but the one about setup may not hold for all sellers yet. ' +
   'An office finishes this as soon as it can, and so does a repeat.'
 
-const logoRule =
-  `must be JPEG, PNG or WebP, of at most ${settingLimits.logoBytes / 1024} KiB ` +
-  'and 4096 by 4096 pixels'
-
-/** No SVG: mail programs do not show it, and a real logo is more than the shapes that are safe. */
-function readLogo(base64: string, path = 'logo'): ReturnType<typeof readPicture> {
-  try {
-    const logo = readPicture(base64)
-    if (logo.type !== 'image/svg+xml' && logo.bytes.length <= settingLimits.logoBytes) return logo
-  } catch (error) {
-    if (!(error instanceof AppError)) throw error
-  }
-  throw invalid([{ path, message: logoRule }])
-}
-
 export async function setLogo(call: OfficeCall, base64: string): Promise<SettingsBody> {
-  const logo = readLogo(checked(requests.logo, { base64 }).base64)
+  const logo = readLogo(checked(requests.logo, { base64 }).base64, settingLimits.logoBytes)
   return await change(call, { action: 'set logo', subject: 'settings' }, (context) =>
     call.office.customers.setLogo({ context, logo }, call.withDeadline()),
   )
@@ -141,7 +125,7 @@ export async function changeFrontPage(
   }
   const fields = {
     ...given({ headline, text, sellWithUs }),
-    picture: picture ? readLogo(picture, 'picture') : null,
+    picture: picture ? readLogo(picture, settingLimits.logoBytes, 'picture') : null,
     removesPicture: picture === '',
   }
   const entry = { action: 'change front page', subject: 'settings', note: changes.join('; ') }

@@ -20,7 +20,7 @@ export const stateVersion = 20
  * names the new one. Replace it without raising the version only if no stored byte changes, as when
  * a type is renamed.
  */
-export const stateShape = 'bdf31ffe297b3abb'
+export const stateShape = '58b229607dcd34fb'
 
 /** The oldest version whose replicas work in one group with those of this one. */
 export const oldestRolling = 9

@@ -50,7 +50,10 @@ export const receipt = document
   .extend({
     orderId: fromOne,
     purchaseId,
-    sellerName: text('Sole Traders').meta({ description: 'The name in the shop, as it is today.' }),
+    sellerName: text('Sole Traders').meta({
+      description:
+        'The name of the shop: today’s, or without an `issuer` the one that it had then.',
+    }),
     soldBy,
     issuer: orNull(issuer).meta({
       description: 'As it was at the sale. Null: the seller had not entered legal details.',

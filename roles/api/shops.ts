@@ -1,6 +1,6 @@
 /** A shop, as its seller has described it for the public. */
 import { z } from 'zod'
-import { fromOne, fromZero } from './bodies.ts'
+import { fromOne, fromZero, time } from './bodies.ts'
 
 const inLines = (description: string, example: string) =>
   z
@@ -38,4 +38,13 @@ export const shop = z
   })
   .meta({ id: 'Shop', description: 'Fields that the seller has not filled in are absent.' })
 
+/** For its seller's download, and for the operator. */
+export const wholeShop = z.object({
+  ...shop.shape,
+  formerNames: z
+    .array(z.object({ name: z.string().meta({ examples: ['Old Town Bakrey'] }), until: time }))
+    .meta({ description: 'The oldest first. They are not public.' }),
+})
+
 export type ShopBody = z.infer<typeof shop>
+export type WholeShopBody = z.infer<typeof wholeShop>

@@ -46,7 +46,8 @@ const REPORTS_MAX_BYTES = 262_144
 
 const SHIPMENTS_FILE_PATH = '/v1/shipments/file'
 
-const isPicturePath = (path: string): boolean => /^\/v1\/items\/[^/]+\/pictures?$/.test(path)
+const isPicturePath = (path: string): boolean =>
+  /^\/v1\/(items\/[^/]+\/pictures?|shop\/logo)$/.test(path)
 const isReportsPath = (path: string): boolean => /^\/v1\/stores\/\d+\/reports$/.test(path)
 /** One item, or a batch. A client that escapes all characters needs 12 bytes for some. */
 const isItemsPath = (path: string): boolean => /^\/v1\/items(\/[^/]+)?$/.test(path)
@@ -61,7 +62,8 @@ const sellersBodies = {
     if (isPicturePath(path)) return 1.5 * PICTURE_MAX_BYTES
     if (path === SHIPMENTS_FILE_PATH) return 2 ** 20
     if (path === '/v1/shipments') return batchLimits.bytes
-    if (isItemsPath(path) || path === '/v1/shipping') return batchLimits.bytes
+    if (isItemsPath(path) || path === '/v1/shipping' || path === '/v1/shop')
+      return batchLimits.bytes
     return isReportsPath(path) ? REPORTS_MAX_BYTES : undefined
   },
 } as const

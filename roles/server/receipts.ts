@@ -12,6 +12,7 @@ import type {
 import type { DocumentBody, OrderReceiptBody } from '../api/receipts.ts'
 import type { Customers, Products } from './groups.ts'
 import { readRecipients } from './order-bodies.ts'
+import { nameAt, readWholeShop } from './shops.ts'
 import { timeOf } from './wire.ts'
 
 export type ReceiptQuestion = PartnersOrder__Output & { readonly skipNotes: number }
@@ -21,7 +22,7 @@ export type ReceiptAtPartner = (request: ReceiptQuestion) => Promise<IssuedRecei
 
 export type ReceiptSources = {
   readonly products: Pick<Products, 'getReceipt'>
-  readonly customers: Pick<Customers, 'getAddresses'>
+  readonly customers: Pick<Customers, 'getAddresses' | 'getShops'>
   readonly currency: string
   sellerName(seller: { readonly sellerId: number; readonly soldBy?: string }): Promise<string>
   /** The seller of a partner's item issues the receipt there. */
@@ -43,12 +44,17 @@ export async function readReceipt(
   const partner = atPartner && { soldBy: atPartner.partner }
   // The receipt has no copy of the address, so that one erasure is enough.
   const recipient = (await readRecipients(customers, [addressId], deadline)).get(addressId)
+  // Without legal details, the shop's name stands for the issuer. So a rename must not change it.
+  const isUnderShopName = !issuer && !atPartner
+  const shop = isUnderShopName ? await readWholeShop(customers, sellerId, deadline) : undefined
   const bodyOf = (document: Document__Output) => documentBody(document, issuer?.taxPpm, currency)
   return {
     orderId,
     purchaseId,
     ...partner,
-    sellerName: await sellerName({ sellerId, ...partner }),
+    sellerName: shop
+      ? nameAt(shop, receipt.issuedAtMs)
+      : await sellerName({ sellerId, ...partner }),
     issuer: issuer && {
       name: issuer.name,
       addressLines: issuer.addressLines,

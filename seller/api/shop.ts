@@ -14,7 +14,7 @@ export function shopMethods(api: ApiClient) {
   const { call } = typedCalls<typeof operations>(api)
   return {
     shop: (): Promise<ShopBody> => call('GET /v1/shop'),
-    /** All of it is public. */
+    /** All of it is public. QUANTITY_LIMIT for a shop that was renamed too often. */
     changeShop: (fields: ShopChange, options?: WriteOptions): Promise<ShopBody> =>
       call('PATCH /v1/shop', { body: fields, ...options }),
     /** `base64`: JPEG, PNG or WebP of at most 64 KiB. It is sent without its metadata. */

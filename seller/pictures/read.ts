@@ -64,3 +64,15 @@ function isPlainDrawing(bytes: Buffer): boolean {
     throw error
   }
 }
+
+/** No SVG: mail programs do not show it, and a real logo is more than the shapes that are safe. */
+export function readLogo(base64: string, maxBytes: number, path = 'logo'): ReturnType<typeof readPicture> {
+  try {
+    const logo = readPicture(base64)
+    if (logo.type !== 'image/svg+xml' && logo.bytes.length <= maxBytes) return logo
+  } catch (error) {
+    if (!(error instanceof AppError)) throw error
+  }
+  const size = `${maxBytes / 1024} KiB and ${PICTURE_SIDE_MAX_PIXELS} by ${PICTURE_SIDE_MAX_PIXELS} pixels`
+  throw invalid([{ path, message: `must be JPEG, PNG or WebP, of at most ${size}` }])
+}

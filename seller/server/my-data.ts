@@ -4,6 +4,7 @@ import type { JsonList__Output } from '../../db-products/api.ts'
 import type { Api } from '../../platform/http/api.ts'
 import { account, fromOne, holiday, orNull, rating } from '../../roles/api/bodies.ts'
 import { order, shippingTerms } from '../../roles/api/orders.ts'
+import { wholeShop } from '../../roles/api/shops.ts'
 import {
   addDownload,
   listPart,
@@ -13,6 +14,7 @@ import {
   valuePart,
 } from '../../roles/server/accounts/download.ts'
 import { orderBody, shippingBody } from '../../roles/server/order-bodies.ts'
+import { readWholeShopBody } from '../../roles/server/shops.ts'
 import { accountBody, ratingBody } from '../../roles/server/wire.ts'
 import { catalogueItem, sale } from '../api/bodies.ts'
 import * as money from '../api/money-bodies.ts'
@@ -28,8 +30,12 @@ export function addMyData(api: Api, options: SellerOptions): void {
   addDownload(api, options, view, parts)
 }
 
-function onlineParts({ groups: { products }, config }: SellerOptions): Record<string, Part> {
+function onlineParts({ groups, config }: SellerOptions): Record<string, Part> {
+  const { customers, products } = groups
   return {
+    shop: valuePart(wholeShop, ({ account, withDeadline }) =>
+      readWholeShopBody(customers, account, withDeadline().deadline),
+    ),
     rating: valuePart(rating, async ({ account, withDeadline }) =>
       ratingBody(await products.getSellerRating({ sellerId: account.id }, withDeadline())),
     ),

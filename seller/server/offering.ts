@@ -2,7 +2,12 @@
  * The operations that offer goods. A seller who is suspended, not approved yet, or being deleted
  * cannot use them, but can still read, remove items, and finish orders.
  */
-import type { Restrictions } from '../../roles/server/restriction.ts'
+import type { Restriction, Restrictions } from '../../roles/server/restriction.ts'
+
+/** New sellers can get ready while they wait. */
+const unlessWaiting: Restriction = {
+  unless: ({ standing, deletion }) => standing === 'unapproved' && deletion === '',
+}
 
 export const offering: Restrictions = {
   createItem: {},
@@ -17,6 +22,7 @@ export const offering: Restrictions = {
   startHoliday: {},
   // An item can only be removed once its stores have none of it.
   setStock: { unless: (_, body) => !(body as { readonly online?: number }).online },
-  // New sellers can get ready while they wait.
-  setShipping: { unless: ({ standing, deletion }) => standing === 'unapproved' && deletion === '' },
+  setShipping: unlessWaiting,
+  changeShop: unlessWaiting,
+  setShopLogo: unlessWaiting,
 }

@@ -24,6 +24,7 @@ import { addSellerOrders } from './orders.ts'
 import { addRefunds, addSales } from './sales.ts'
 import { addShipments } from './shipments/operations.ts'
 import { addShipping } from './shipping.ts'
+import { addShop } from './shop.ts'
 import { addStores } from './stores/operations.ts'
 
 export function addSellerOperations(bare: Api, options: SellerOptions): void {
@@ -33,6 +34,7 @@ export function addSellerOperations(bare: Api, options: SellerOptions): void {
     schema: account,
   })
   addMyData(api, options)
+  addShop(api, options)
   addItems(api, options)
   addBatches(api, options)
   addEdits(api, options)

@@ -182,6 +182,8 @@ function replyTo(
     pages: [],
     reports: [],
     votes: [],
+    shops: nothingFound ? [] : [{ sellerId: 7, name: 'Ada', logoHash: '', formerNames: [] }],
+    blocks: [],
     orderIds: [],
     missing: [],
     item: item(),

@@ -24,7 +24,7 @@ const shopsQuery = z
     keyword: field.searchTexts.meta({
       description:
         'Only shops whose names have all these words, or words that begin with them. Case and ' +
-        'accents do not count. If there is none, one typo is forgiven.',
+        'accents do not count. Names that begin so come first. If none fits, one typo is forgiven.',
       examples: [['old town']],
     }),
     id: sellerIds,
@@ -33,6 +33,10 @@ const shopsQuery = z
     path: ['id'],
     error: 'must not be given with keyword or cursor',
   })
+
+const incomplete = z.literal(true).optional().meta({
+  description: 'A part of the marketplace cannot be asked at the moment. Shops may be missing.',
+})
 
 export const listShops = defineOperation({
   method: 'get',
@@ -45,7 +49,9 @@ export const listShops = defineOperation({
     'A page may have fewer shops than `limit`, even none, although another one follows.',
   session: 'optional',
   query: shopsQuery,
-  replies: { 200: { description: 'A page of shops', schema: bodies.page(shop) } },
+  replies: {
+    200: { description: 'A page of shops', schema: bodies.page(shop).extend({ incomplete }) },
+  },
 })
 
 export const showShop = defineOperation({

@@ -2,7 +2,8 @@
  * The items of one seller in memory, in each order that a list can have. PostgreSQL cannot keep these
  * orders: with an index on the price or the units, a sale would no longer be a heap-only update.
  */
-import { fold, termsOfItem } from '../../search/terms.ts'
+import { fold } from '../../../common/fold.ts'
+import { termsOfItem } from '../../search/terms.ts'
 import type { ItemRow } from '../tables.ts'
 import { type Signature, type State, signatureOf } from './signature.ts'
 import { SortedList } from './sorted-list.ts'

@@ -82,6 +82,7 @@ export const changeShop = defineOperation({
     'Fields that are left out stay as they are. Null or an empty text removes one. The name is ' +
     'that of your account.',
   body: change,
+  problems: [...write.problems, 'QUANTITY_LIMIT'],
 })
 
 export const setShopLogo = defineOperation({

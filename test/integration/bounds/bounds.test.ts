@@ -12,6 +12,7 @@ import { scratchPostgres } from '../postgres/postgres-fixture.ts'
 import { accountStory, erasureStory } from './customers/accounts.ts'
 import { officeStory } from './customers/office.ts'
 import { cartStory, purchaseStory } from './customers/purchases.ts'
+import { shopStory, shopTests } from './customers/shops.ts'
 import { erasureTests } from './erasure.ts'
 import { Group, type Story } from './group.ts'
 import { buyingStory, rosterStory, sellingStory } from './products/consortium.ts'
@@ -35,7 +36,7 @@ const ofProducts = [
   ...[spreadStory, splitStory, scatterStory, repricingStory, tillStory, setupStory],
   ...[portalStory, sellingStory, buyingStory, rosterStory, bucketStory, galleryStory],
 ]
-const ofCustomers = [accountStory, erasureStory, cartStory, purchaseStory, officeStory]
+const ofCustomers = [accountStory, erasureStory, cartStory, purchaseStory, officeStory, shopStory]
 
 // The compiler names a command that no story has.
 type LeftOut<Type, Stories extends readonly Story<string>[]> = Exclude<
@@ -65,3 +66,4 @@ function boundTests(application: unknown, calls: Calls[], stories: readonly Stor
 describe('products', () => boundTests(productsApplication('USD'), services, ofProducts))
 describe('customers', () => boundTests(customersApplication(), [customersCalls], ofCustomers))
 describe('erasure in steps', () => erasureTests(postgres))
+describe('shops', () => shopTests(postgres))

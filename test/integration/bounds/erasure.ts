@@ -20,7 +20,7 @@ import { SqlStateMachine } from '../../../replication/state-machine/sql-state-ma
 import { emptiedDatabase } from '../postgres/postgres-fixture.ts'
 import { clock, command, ordered } from '../postgres/state-machine-fixture.ts'
 
-async function open(postgres: Postgres, application: unknown) {
+export async function open(postgres: Postgres, application: unknown) {
   const client = await emptiedDatabase(postgres, 'erasure')
   onTestFinished(() => client.end())
   const machine = await SqlStateMachine.open(client, application as Application<never>)
@@ -47,7 +47,7 @@ async function open(postgres: Postgres, application: unknown) {
   return { client, applyAll, must, toTheEnd }
 }
 
-async function tablesWith(client: Client, text: string): Promise<string[]> {
+export async function tablesWith(client: Client, text: string): Promise<string[]> {
   const all = await client.query(
     "SELECT tablename FROM pg_tables WHERE schemaname = 'state' ORDER BY 1",
   )

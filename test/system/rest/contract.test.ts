@@ -88,6 +88,8 @@ const notHere = [
     `${id} 503 UNAVAILABLE`,
     `${id} 504 DEADLINE_EXCEEDED`,
   ]),
+  // Only after 50 renames: see test/integration/bounds/customers/shops.ts.
+  'changeShop 409 QUANTITY_LIMIT',
   // Only for a store with 5,000 different items.
   'setStock 409 QUANTITY_LIMIT',
   // Only while no buyer server takes up an order's refunds. Both roles have it.

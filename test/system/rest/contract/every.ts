@@ -32,6 +32,10 @@ export function everyOperationContract(market: () => Market): void {
       sendReports: 256,
       setShipping: 128,
       showShipping: 128,
+      showOwnShop: 128,
+      changeShop: 128,
+      setShopLogo: 384,
+      removeShopLogo: 384,
       shipOrders: 128,
       downloadShipments: 1_024,
       uploadShipments: 1_024,
@@ -65,6 +69,8 @@ export function everyOperationContract(market: () => Market): void {
       'showItem',
       'showSellerRating',
       'showSellerShipping',
+      'showShop',
+      'listShops',
     ]
     const isOpen = ({ call, id }: Sided) => call !== sell && open.includes(id)
     const without = (options: CallOptions) => ({ ...options, token: undefined })

@@ -1,6 +1,6 @@
 /** Items and their lists, as the OpenAPI documents describe them. */
 import { expect, it } from 'vitest'
-import { newSession } from '../../../rest/caller.ts'
+import { type CallOptions, newSession } from '../../../rest/caller.ts'
 import { goodCard, lamp, usd } from '../../../../demo/people.ts'
 import { png } from '../../../e2e/people.ts'
 import { type Market, newKey, statusOf } from './market.ts'
@@ -54,6 +54,25 @@ export function itemContract(market: () => Market): void {
     expect((await sell('endHoliday', { token, key })).body).toEqual({ holiday: null })
     const headers = { 'If-Match': '"1"' }
     expect(await statusOf(sell('endHoliday', { token, key, headers }))).toBe(422)
+  })
+
+  it('are in a shop, which its seller describes', async () => {
+    const { sell, buy, seller } = market()
+    const { token } = await newSession(seller)
+    const writes: [id: string, first: CallOptions, other: CallOptions][] = [
+      ['changeShop', { body: { hours: '9 to 5', dispatchDays: 0 } }, { body: { hours: '' } }],
+      ['removeShopLogo', {}, { headers: { 'If-Match': '"1"' } }],
+      ['setShopLogo', { body: { base64: png('red') } }, { body: { base64: png('blue') } }],
+    ]
+    for (const [id, first, other] of writes) {
+      const shared = { token, key: newKey() }
+      expect([id, await statusOf(sell(id, { ...shared, ...first }))]).toEqual([id, 200])
+      expect([id, await statusOf(sell(id, { ...shared, ...other }))]).toEqual([id, 422])
+    }
+    const { body: shop } = await sell('showOwnShop', { token })
+    expect((await buy('showShop', { params: { id: String(shop.sellerId) } })).body).toEqual(shop)
+    expect((await buy('listShops', { query: `id=${shop.sellerId}` })).body.items).toEqual([shop])
+    expect(await statusOf(buy('showShop', { params: { id: '999999' } }))).toBe(404)
   })
 
   it('have details, variants and several pictures, which can be edited', async () => {

@@ -1,0 +1,55 @@
+/** Handles the operations for the public page of a seller's shop. */
+import type { Deadline } from '../../common/deadline.ts'
+import { SHOP_LOGO_MAX_BYTES } from '../../common/shops.ts'
+import type { Api } from '../../platform/http/api.ts'
+import type { Reply } from '../../platform/http/operation.ts'
+import type { ShopBody } from '../../roles/api/shops.ts'
+import type { WriteContext } from '../../roles/server/groups.ts'
+import { bareShop, readWholeShop, shopBody } from '../../roles/server/shops.ts'
+import { given } from '../../roles/server/wire.ts'
+import { afterWrite, beginWrite, type Call, sessionOf } from '../../roles/server/writes.ts'
+import * as operations from '../api/operations/shop.ts'
+import { readLogo } from '../pictures/read.ts'
+import type { SellerOptions } from './options.ts'
+
+type Write = (
+  fields: { readonly context: WriteContext; readonly sellerId: number },
+  options: { readonly deadline: Deadline },
+) => Promise<{ readonly replayed: boolean }>
+
+export function addShop(api: Api, options: SellerOptions): void {
+  const { customers } = options.groups
+
+  async function ownShop(call: Call): Promise<ShopBody> {
+    const { account } = await sessionOf(call, options.sessions)
+    const shop = await readWholeShop(customers, account.id, call.deadline)
+    return shop ? shopBody(shop) : bareShop(account)
+  }
+
+  async function change(call: Call, step: string, write: Write): Promise<Reply<ShopBody>> {
+    const { accountId: sellerId, context } = await beginWrite(call, options, step)
+    const { replayed } = await write({ context, sellerId }, { deadline: call.deadline })
+    return { body: await afterWrite(() => ownShop(call)), replayed }
+  }
+
+  api.operation(operations.showOwnShop, async (call) => ({ body: await ownShop(call) }))
+  api.operation(operations.changeShop, (call) => {
+    const { name, dispatchDays: days, ...texts } = call.body
+    const page = {
+      ...Object.fromEntries(Object.entries(texts).map(([key, text]) => [key, text ?? ''])),
+      ...(days !== undefined && { dispatchDays: days ?? -1 }),
+    }
+    return change(call, 'shop', (fields, by) =>
+      customers.changeShop({ ...fields, ...given({ name }), page }, by),
+    )
+  })
+  api.operation(operations.setShopLogo, (call) =>
+    change(call, 'shop logo', (fields, by) => {
+      const logo = readLogo(call.body.base64, SHOP_LOGO_MAX_BYTES)
+      return customers.setShopLogo({ ...fields, logo }, by)
+    }),
+  )
+  api.operation(operations.removeShopLogo, (call) =>
+    change(call, 'shop logo', (fields, by) => customers.setShopLogo(fields, by)),
+  )
+}
