@@ -1,4 +1,4 @@
-/** Refuses what a later release has stored. docs/operating/upgrade.md lists the formats. */
+/** Refuses what a later release has stored. docs/reference/releases.md lists the formats. */
 
 /** The data is sound, and must stay as it is. */
 export class NewerData extends Error {

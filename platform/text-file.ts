@@ -1,6 +1,6 @@
 /**
  * Reads files and standard input up to a limit. Text may come from whatever machine: UTF-8, or
- * UTF-16 with a byte order mark, as Windows saves it. docs/operating/security.md lists the limits.
+ * UTF-16 with a byte order mark, as Windows saves it. docs/reference/threats.md lists the limits.
  */
 import { closeSync, constants, fstatSync, openSync, readSync } from 'node:fs'
 import { TextDecoder } from 'node:util'

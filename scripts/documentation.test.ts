@@ -83,11 +83,11 @@ it('every page and section that a source file names exists', () => {
   expect(broken).toEqual([])
 })
 
-it('every alert names a section of the manual, and monitoring.md lists it', () => {
+it('every alert names a section of the manual, and the reference lists it', () => {
   const alerts = textOf('deploy/monitoring/alerts.yml').split('- alert: ').slice(1)
   expect(alerts).not.toEqual([])
   for (const alert of alerts) {
     expect(alert).toMatch(/^ +help: docs\/operating\/[\w-]+\.md#[\w-]+$/m)
-    expect(textOf('docs/operating/monitoring.md')).toContain(`\`${alert.split('\n')[0]}\``)
+    expect(textOf('docs/reference/alerts.md')).toContain(`\`${alert.split('\n')[0]}\``)
   }
 })

@@ -1,4 +1,4 @@
-/** What the audit finds. Scripts rely on the kinds; docs/operating/audit.md explains them. */
+/** What the audit finds. Scripts rely on the kinds; docs/reference/audit.md explains them. */
 import type { StripeProblem } from '../../payment-stripe/problems.ts'
 
 /** Their subject is the id of a purchase. Its payment and its reservations have the same id. */

@@ -1,4 +1,4 @@
-/** Each shape of a stored format has its own version, which docs/operating/upgrade.md names. */
+/** Each shape of a stored format has its own version, which docs/reference/releases.md names. */
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
@@ -38,9 +38,9 @@ it.each(Object.entries(formats))('the shape of %s is that of its version', (name
   expect(hash, advice).toBe(shapes[`${name} ${format.version}`])
 })
 
-/** The rows of the table in docs/operating/upgrade.md, by its headings. */
+/** The rows of the table in docs/reference/releases.md, by its headings. */
 function releases(): Record<string, string>[] {
-  const page = readFileSync(assetPath('docs/operating/upgrade.md'), 'utf8')
+  const page = readFileSync(assetPath('docs/reference/releases.md'), 'utf8')
   const [headings = [], , ...rows] = (/^\| release \|(.+\n)+/m.exec(page)?.[0] ?? '')
     .trim()
     .split('\n')

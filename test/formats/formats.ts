@@ -53,7 +53,7 @@ export const samples = {
   }),
 }
 
-/** By their columns in the table of docs/operating/upgrade.md. */
+/** By their columns in the table of docs/reference/releases.md. */
 export const formats: Readonly<Record<string, Format>> = {
   databases: { version: stateVersion, shape: shapeOfDatabases() },
   Raft: binary(samples.raft, typesIn('replication/raft/hard-state.ts')),

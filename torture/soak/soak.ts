@@ -36,7 +36,7 @@ const fullLoadMs = 60_000
 const eightDaysMs = 8 * 86_400_000
 /** After a gap in its time, a group keeps all results for six more minutes. */
 const forgetsWithinMs = 15 * 60_000
-/** As docs/operating/operations.md says: five parts of 8 MiB. They are looked at every few seconds. */
+/** As docs/reference/cluster.md says: five parts of 8 MiB. They are looked at every few seconds. */
 const logMaxMiB = 5 * 9
 /** A log is trimmed in steps. */
 const entriesSlack = 5_000
