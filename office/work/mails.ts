@@ -135,7 +135,7 @@ export async function resendMail(
     const cause = openKeptMail(kept.sealed, config.clusterSecret)?.cause
     if (cause === undefined) {
       const message =
-        'This mail was given up before an upgrade or a change of CLUSTER_SECRET, and cannot be written again.'
+        'This mail was given up before an upgrade or a change of the cluster secret, and cannot be written again.'
       throw new AppError('MAIL_NOT_FOUND', { message })
     }
     const fields = {

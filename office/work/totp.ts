@@ -57,7 +57,7 @@ export async function requireCode(call: CodeCall, code: string | undefined): Pro
   if (code === undefined) throw new AppError('TOTP_REQUIRED')
   const secret = unseal(checkedTotp, 'totp', office.config.clusterSecret)
   if (secret === undefined) {
-    const message = `Your codes were set up with another CLUSTER_SECRET. Reset them: ./agora operators reset-totp ${operator}`
+    const message = `Your codes were set up with another cluster secret. Reset them: ./agora operators reset-totp ${operator}`
     throw new AppError('WRONG_TOTP_CODE', { message })
   }
   // A repeat of the request gets the first verdict. With another code, it is another guess.

@@ -89,7 +89,7 @@ function NoteDialog({ action, onClose }: { readonly action: string; onClose(): v
       <Form onSubmit={(text) => save(text('note'))}>
         <p>
           Your products are hidden from search, and nobody can order them until you reopen your
-          shop. Open orders and your tills go on.
+          shop. Open orders and your tills are not affected.
         </p>
         <TextArea
           label="Note to buyers"

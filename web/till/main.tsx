@@ -34,7 +34,7 @@ const withNotices = (Page: ComponentType<{ readonly view: TillView }>) => () => 
       ))}
       {isKeyRefused && (
         <Notice tone="warning">
-          The key of this store was replaced. You can go on selling. To report the sales, enter the
+          The key of this store was replaced. You can keep selling. To report the sales, enter the
           new key: <code>./agora till {storeId} connect</code>
         </Notice>
       )}

@@ -56,8 +56,8 @@ function Undoing({ last, onUndone, onClose }: Props & { readonly last: Import; o
     <Dialog title="Undo this import?" onClose={onClose}>
       {ids.length > 0 && (
         <p>
-          This removes {counted(ids.length, 'product')} for good, with what you have edited since.
-          Their sales stay.
+          This permanently removes {counted(ids.length, 'product')}, with what you have edited
+          since. Their sales stay.
         </p>
       )}
       {reversals.length > 0 && (

@@ -83,7 +83,7 @@ function Publish({ items, form }: Props) {
 function TakeOffSale({ items, form }: Props) {
   return form(
     forEach(items, { isDraft: true }),
-    <p>They become drafts, which buyers can neither find nor buy. Open orders go on.</p>,
+    <p>They become drafts, which buyers can neither find nor buy. Open orders are not affected.</p>,
   )
 }
 

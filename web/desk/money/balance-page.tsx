@@ -46,7 +46,7 @@ function Sections({ balance }: Props) {
       {balance.available.amount < 0 && (
         <Notice tone="plain">
           Your balance is negative, for example after a refund of money that was paid out. Your next
-          sales make up for it, and then payouts go on.
+          sales make up for it, and then payouts resume.
         </Notice>
       )}
       <div class="with-side">

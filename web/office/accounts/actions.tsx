@@ -45,7 +45,7 @@ export function Approve({ account }: Props) {
 const suspensions = {
   seller:
     'Nobody can find or buy this seller’s products then. The seller can still log in, and ship or refund open orders.',
-  buyer: 'The buyer can buy nothing then, but can still log in. Open orders go on.',
+  buyer: 'The buyer can buy nothing then, but can still log in. Open orders are not affected.',
 }
 
 export function Suspend({ account }: Props) {

@@ -46,7 +46,7 @@ export function Hide({ item, variants }: Props) {
         >
           <p>
             Nobody can find or buy it then, not even from a cart. Its reports are closed, and open
-            orders go on. You can undo this.
+            orders are not affected. You can undo this.
           </p>
           <WholeListing variants={variants} />
         </ActionDialog>

@@ -180,7 +180,7 @@ function Approval({ settings: { sellersNeedApproval: isOn } }: Props) {
       <p class="muted">
         {isOn
           ? 'A new seller can offer nothing until you approve. If you turn this off, those who wait still need your approval.'
-          : 'Anybody who creates an account can sell at once. If you turn this on, the present sellers go on as before.'}
+          : 'Anybody who creates an account can sell at once. If you turn this on, existing sellers are not affected.'}
       </p>
       <Problem error={error} />
       <div class="row">
@@ -204,7 +204,7 @@ function Setup({ settings: { sellersNeedSetup: isOn } }: Props) {
     >
       <p class="muted">
         {isOn
-          ? 'A seller who lacks either can prepare drafts, but has nothing on sale. Open orders and tills go on.'
+          ? 'A seller who lacks either can prepare drafts, but has nothing on sale. Open orders and tills are not affected.'
           : 'A seller without them ships anywhere for free, and its receipts lack its details. If you require them, the products of such sellers are not for sale until they have both.'}
       </p>
       <Problem error={error} />

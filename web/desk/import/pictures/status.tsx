@@ -22,7 +22,7 @@ export function PictureStatus() {
           <progress aria-label="Listings whose pictures are done" value={done} max={total} />
           <p>
             {done.toLocaleString()} of {counted(total ?? 0, 'listing')} done. You can use the desk
-            meanwhile. If you close it, you can go on here later.
+            meanwhile. If you close it, you can continue here later.
           </p>
         </>
       ) : (
