@@ -13,11 +13,13 @@ export function stored<Value>(name: string) {
         return undefined
       }
     },
-    write(value: Value | undefined): void {
+    /** False if the browser stores nothing. */
+    write(value: Value | undefined): boolean {
       try {
         localStorage.setItem(key, JSON.stringify(value ?? null))
+        return true
       } catch {
-        // The page works without it.
+        return false
       }
     },
     /** Calls `changed` when another window has written it. */

@@ -1,10 +1,14 @@
 /** What all pages of the shop share: the client, the session and the cart. */
 import { signal } from '@preact/signals'
-import { type CartBody, createBuyerClient } from '../../buyer/api.ts'
+import { type CartBody, type CartLineBody, createBuyerClient } from '../../buyer/api.ts'
+import { toast } from '../kit/frame.tsx'
 import { Cancelled } from '../kit/loading.tsx'
 import { clientOptions } from '../kit/market.ts'
 import { Session } from '../kit/session.ts'
 import { hasCode, isUndecided } from '../kit/words.ts'
+import { currentGuestLines, dropGuestLines, guestLines } from './cart/guest-cart.ts'
+import { dismiss, type Joined, type Joiner, join, take } from './cart/joining.ts'
+import { sharedValue } from './cart/shared-value.ts'
 import { cutOffServer, paused, watchCall, watchForPause } from './pause.ts'
 
 export const buyer = createBuyerClient({ ...clientOptions, onCall: watchCall })
@@ -13,8 +17,41 @@ export const session = new Session('buyer', buyer, watchForPause)
 /** As it was last seen. */
 export const cart = signal<CartBody | undefined>(undefined)
 
+/** The buyer's, or without a login the guest's. */
+export const linesInCart = (): readonly Pick<CartLineBody, 'itemId' | 'quantity'>[] =>
+  session.holder.value === undefined ? guestLines.value : (cart.value?.lines ?? [])
+
 export const unitsInCart = (): number =>
-  cart.value?.lines.reduce((sum, { quantity }) => sum + quantity, 0) ?? 0
+  linesInCart().reduce((sum, { quantity }) => sum + quantity, 0)
+
+/** What has not joined the buyer's cart, of all that was added before the login. */
+export const notJoined = signal<Joined | undefined>(undefined)
+
+const update = sharedValue('joining carts')
+
+async function joinGuestCart(): Promise<void> {
+  const holder = session.holder.peek()
+  if (holder === undefined) return
+  // Each client keeps its token, whoever logs in meanwhile.
+  const sessionOf = (token: string) =>
+    createBuyerClient({ ...clientOptions, onCall: watchCall, token })
+  const joiner: Joiner = { buyerId: holder.id, token: holder.token, update, sessionOf }
+  const lines = currentGuestLines()
+  if (lines.length > 0) await take(joiner, lines).then(() => dropGuestLines(lines))
+  const joined = await join(joiner)
+  if (holder.token !== buyer.token) return
+  notJoined.value = joined
+  const isShown = ['/cart', '/checkout'].includes(location.pathname)
+  if (lines.length > 0 && joined.notes.length > 0 && !isShown) {
+    toast('Not everything could be added to your cart. Open your cart to see why.', 'warning')
+  }
+}
+
+export async function dismissNotes(): Promise<void> {
+  const buyerId = session.holder.peek()?.id
+  if (buyerId !== undefined) await dismiss({ buyerId, update })
+  notJoined.value &&= { ...notJoined.value, notes: [] }
+}
 
 /** Calls about the cart take turns, so that an older answer never replaces a newer one. */
 let latest: Promise<unknown> = Promise.resolve()
@@ -37,6 +74,7 @@ function inTurn(work: (show: Show) => Promise<CartBody>): Promise<CartBody> {
 
 /** The cart, with what other devices have changed. If it cannot be merged, it is shown as it is. */
 async function refreshed(show: Show): Promise<CartBody> {
+  await joinGuestCart()
   const now = await buyer.cart()
   const isSettled = now.saved || now.purchaseId !== null
   return await show(async () => (isSettled ? now : buyer.mergeCart().catch(() => now)))
@@ -91,8 +129,11 @@ function refreshCart(): void {
 
 session.holder.subscribe(() => {
   cart.value = undefined
+  notJoined.value = undefined
   refreshCart()
 })
+// Another tab had not heard of the login yet.
+guestLines.subscribe((lines) => lines.length > 0 && cart.peek() !== undefined && refreshCart())
 // Its items may have been out of reach.
 let wasPaused = false
 paused.subscribe((now) => {

@@ -14,6 +14,7 @@ import { fieldProblem } from '../kit/words.ts'
 import { isAllPaused, useLasting, WhilePaused } from './banner.tsx'
 import { cart, session } from './buyer.ts'
 import { buy, isUnanswered } from './buying.ts'
+import { GuestCheckout } from './cart/guest-page.tsx'
 import { wantedAgain } from './cart/other-purchases.tsx'
 import { isBlocked, Total, totalText, WithCart } from './cart/page.tsx'
 import { Sellers } from './cart/sellers.tsx'
@@ -25,7 +26,11 @@ import { justBegun } from './paying/unpaid.tsx'
 import { explain, isAboutCart, isMended } from './refusals.ts'
 
 export function CheckoutPage() {
-  return <WithCart title="Checkout">{(seen) => <Steps seen={seen} />}</WithCart>
+  return (
+    <WithCart title="Checkout" forGuests={<GuestCheckout />}>
+      {(seen) => <Steps seen={seen} />}
+    </WithCart>
+  )
 }
 
 function Steps({ seen }: { readonly seen: CartBody }) {
@@ -39,10 +44,10 @@ function Steps({ seen }: { readonly seen: CartBody }) {
             <DeliveryStep seen={seen} delivering={delivering} />
           </section>
         )}
-        <section class="card stack" aria-label="What you buy">
+        <section class="card stack" aria-label="Order summary">
           <div class="row spread">
-            <h2>What you buy</h2>
-            <a href="/cart">Change</a>
+            <h2>Order summary</h2>
+            <a href="/cart">Edit cart</a>
           </div>
           <Sellers seen={seen} />
           <Total seen={seen} />
@@ -107,13 +112,13 @@ function Payment({ seen, delivering }: PaymentProps) {
     isAllPaused() ||
     ((isBlocked(seen) || isRestricted(session) || delivering.isBusy) && !isRepeat)
   const payText = `Pay ${totalText(seen)}${isHosted ? ' with Stripe' : ''}`
-  const busyText = isHosted ? 'Setting your items aside …' : 'Paying …'
+  const busyText = isHosted ? 'Reserving your items …' : 'Paying …'
   if (!delivering.isSettled && !isRepeat && !isBusy) {
     return (
       <section class="card stack" aria-label="Payment">
         <h2>Payment</h2>
         {problem && <Notice tone="bad">{problem}</Notice>}
-        <p class="muted">You can pay once the delivery is settled.</p>
+        <p class="muted">Choose a delivery method to continue.</p>
       </section>
     )
   }
@@ -123,7 +128,7 @@ function Payment({ seen, delivering }: PaymentProps) {
       <Form onSubmit={pay}>
         {isHosted ? (
           <p>
-            You pay on Stripe’s page, and then come back here. Your items are set aside meanwhile,
+            You pay on Stripe’s page, and then come back here. Your items are reserved meanwhile,
             and we never see your card number.
           </p>
         ) : (
@@ -143,7 +148,7 @@ function Payment({ seen, delivering }: PaymentProps) {
         )}
         {problem && <Notice tone="bad">{problem}</Notice>}
         {isBlocked(seen) && !isBusy && !isRepeat && (
-          <p class="muted">You can pay once the notes on this page are settled.</p>
+          <p class="muted">Review the notes in your order summary to continue.</p>
         )}
         <WhyNot session={session} action="pay" />
         <WhilePaused action="pay" />
@@ -165,5 +170,5 @@ const noAnswer = {
 
 function noteHint({ sellers = [] }: CartBody): string {
   const but = sellers.some(({ soldBy }) => soldBy) ? ', except at other marketplaces' : ''
-  return `For whoever packs your order${but}. It is erased with your address.`
+  return `For whoever packs your order${but}. It is deleted with your address.`
 }

@@ -17,9 +17,9 @@ async function confirmWith(page: Page, given: string, button: string): Promise<v
 }
 
 async function askForLink(page: Page, usernameOrEmail: string): Promise<void> {
-  await page.getByLabel('Username or e-mail').fill(usernameOrEmail)
+  await page.getByLabel('Username or email').fill(usernameOrEmail)
   await press(page, 'Send me a link')
-  await see(page, 'a mail is on its way')
+  await see(page, 'an email is on its way')
 }
 
 async function deleteAccount(page: Page): Promise<void> {
@@ -53,7 +53,7 @@ export function accountTests(visit: () => Visit, mailbox: () => Mailbox): void {
     })
     await press(desk, 'Log out')
     // The desk's next look at its orders brings the form.
-    await see(desk, 'I am new here')
+    await see(desk, 'Sign up')
     expect(await desk.getByText('Your session has ended').count()).toBe(0)
     await logIn(desk, username)
     const loggingOut = desk.locator('.account .spinner')
@@ -69,8 +69,8 @@ export function accountTests(visit: () => Visit, mailbox: () => Mailbox): void {
     const username = newUsername()
     const address = `${username}@example.com`
     const page = await openShop('/account')
-    await press(page, 'I am new here')
-    await page.getByLabel('E-mail').fill(address)
+    await press(page, 'Sign up')
+    await page.getByLabel('Email').fill(address)
     await createAccount(page, username)
     await see(page, 'Not confirmed yet')
     await look(page, 'account-pending')
@@ -130,8 +130,8 @@ export function accountTests(visit: () => Visit, mailbox: () => Mailbox): void {
         ? route.fulfill({ status: 429, headers, json })
         : route.continue(),
     )
-    await press(page, 'I am new here')
-    await page.getByLabel('E-mail').fill('ada@example.com')
+    await press(page, 'Sign up')
+    await page.getByLabel('Email').fill('ada@example.com')
     await createAccount(page, newUsername())
     await see(page, 'Your account is made, but without your address. Too many mails')
     await see(page, 'You have not added an email address.')

@@ -105,10 +105,10 @@ export const password = 'correct horse battery'
 
 /** In the form that the page shows. */
 export async function createAccount(page: Page, username: string, name = ''): Promise<void> {
-  await press(page, 'I am new here')
+  await press(page, 'Sign up')
   await page.getByLabel('Username').fill(username)
   await page.getByLabel('Password').fill(password)
-  await page.getByLabel('Name to show').fill(name)
+  await page.getByLabel('Display name').fill(name)
   await press(page, 'Create account')
   await page.getByRole('button', { name: 'Log out' }).waitFor()
 }

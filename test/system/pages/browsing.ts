@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import { offer } from '../../e2e/checkout/market.ts'
 import { newSeller } from '../../e2e/people.ts'
 import { createAccount, follow, press, see, type Visit } from './browser.ts'
-import { checkOut, newUsername } from './shopping.ts'
+import { checkOutAsNew, newUsername } from './shopping.ts'
 
 const maxStaleOf = (request: Request): number =>
   Number(/^max-stale=(\d+)$/.exec(request.headers()['cache-control'] ?? '')?.[1] ?? -1)
@@ -39,9 +39,8 @@ export function browsingTests(visit: () => Visit): void {
     const [other] = await Promise.all([page.waitForEvent('popup'), page.evaluate('void open()')])
     const showInOther = (path: string) => other.goto(new URL(path, page.url()).href)
     await press(page, 'Add to cart')
-    await createAccount(page, newUsername())
     await follow(page, 'Go to cart')
-    await checkOut(page)
+    await checkOutAsNew(page)
     await press(page, /^Pay/)
     await see(page, 'Order confirmed')
     await showInOther('/search?q=pewter')

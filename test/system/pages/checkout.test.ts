@@ -14,7 +14,7 @@ import { deliveryTests } from './shop-delivery.ts'
 import { orderTests } from './shop-orders.ts'
 import { atCheckout, newUsername } from './shopping.ts'
 
-const totalOn = (page: Page) => page.getByText(/^Total for/).textContent()
+const totalOn = (page: Page) => page.getByText(/^Total \(/).textContent()
 
 describe('in a browser', needs(browser), () => {
   let cluster: Market
@@ -41,7 +41,7 @@ describe('in a browser', needs(browser), () => {
     await buyCart(camper)
     const page = await atCheckout(visit(), tent.id)
     const shelf = page.getByRole('region', { name: 'Frequently bought together' })
-    await follow(page, 'Change')
+    await follow(page, 'Edit cart')
     await shelf.getByText('Mat').waitFor()
     await look(page, 'shop-cart-together')
     await follow(page, 'Check out')
@@ -123,7 +123,7 @@ describe('in a browser', needs(browser), () => {
     const phone = await atCheckout(visit(), watch.id, username)
     const laptop = await windows.open(`${cluster.report.buyers[0]}/cart`)
     await logIn(laptop, username)
-    await see(laptop, 'Total for 1 unit')
+    await see(laptop, 'Total (1 item)')
     await phone.goto(`${cluster.report.buyers[0]}/items/${strap.id}`)
     // The merge after the change fails. A save instead would wipe what other devices have added.
     const writes: string[] = []
@@ -135,12 +135,12 @@ describe('in a browser', needs(browser), () => {
     })
     await press(phone, 'Add to cart')
     await follow(phone, 'Go to cart')
-    await see(phone, 'Total for 2 units')
+    await see(phone, 'Total (2 items)')
     await expect.poll(() => writes.length).toBeGreaterThan(3)
     expect(writes.slice(0, 4)).toEqual(['merge', 'items', 'merge', 'merge'])
-    await press(laptop, /^Take out .Watch/)
-    await laptop.getByRole('button', { name: /^Take out .Strap/ }).waitFor()
-    await expect.poll(async () => (await phone.reload()) && totalOn(phone)).toBe('Total for 1 unit')
+    await press(laptop, /^Remove .Watch/)
+    await laptop.getByRole('button', { name: /^Remove .Strap/ }).waitFor()
+    await expect.poll(async () => (await phone.reload()) && totalOn(phone)).toBe('Total (1 item)')
     await follow(laptop, 'Check out')
     await see(laptop, 'Test card')
     await follow(phone, 'Check out')
@@ -154,7 +154,7 @@ describe('in a browser', needs(browser), () => {
     await see(phone, /Strap. is already being bought/)
     expect(await phone.getByRole('link', { name: 'Check out' }).count()).toBe(0)
     await look(phone, 'shop-cart-being-bought')
-    await press(phone, 'Buy it a second time')
+    await press(phone, 'Buy it again')
     await follow(phone, 'Check out')
     await press(phone, /^Pay/)
     await see(phone, 'We are reviewing your order')

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { PICTURE_MAX_BYTES } from '../../../common/pictures.ts'
 import { createSellerClient } from '../../../seller/api.ts'
 import { createAccount, follow, look, password, press, see, type Visit } from './browser.ts'
-import { checkOut, newUsername, thumbnailShown } from './shopping.ts'
+import { checkOutAsNew, newUsername, thumbnailShown } from './shopping.ts'
 
 /** As large as the photo of a phone. Its noise makes it hard to compress. */
 const photo = `(() => {
@@ -59,9 +59,8 @@ export function deskTests(visit: () => Visit): void {
     await see(shop, 'Weaver & Daughter')
     await expect.poll(() => thumbnailShown(shop)).toBe('?w800')
     await press(shop, 'Add to cart')
-    await createAccount(shop, newUsername())
     await follow(shop, 'Go to cart')
-    await checkOut(shop)
+    await checkOutAsNew(shop)
     await press(shop, 'Pay $129.50')
     await press(shop, 'Thumbs up')
     await shop.getByText('You gave it a thumbs up.').waitFor()

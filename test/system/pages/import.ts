@@ -12,7 +12,7 @@ import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
 import { cleanPathOf, plainPicture, servePictures } from '../../picture-server.ts'
 import { shopifyExport } from '../../e2e/shopify-export.ts'
 import { createAccount, follow, look, password, press, see, type Visit } from './browser.ts'
-import { checkOut, newUsername, showsPicture } from './shopping.ts'
+import { checkOutAsNew, newUsername, showsPicture } from './shopping.ts'
 
 function drop(page: Page, text: string): Promise<unknown> {
   return page.evaluate(`(() => {
@@ -222,9 +222,8 @@ export function importTests(visit: () => Visit): void {
     await expect.poll(() => showsPicture(shop)).toBe(true)
     await shop.getByRole('radio', { name: 'M', exact: true }).check()
     await press(shop, 'Add to cart')
-    await createAccount(shop, newUsername())
     await follow(shop, 'Go to cart')
-    await checkOut(shop)
+    await checkOutAsNew(shop)
     await press(shop, 'Pay $48.00')
     await see(shop, 'Order confirmed')
     await see(shop, 'Harbour Shirt, M')

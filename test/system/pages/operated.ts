@@ -78,7 +78,7 @@ export function operatedTests(visit: () => Visit): void {
     await cart.reload()
     await see(cart, 'This is no longer for sale.')
     await look(cart, 'shop-cart-withdrawn')
-    await press(cart, 'Take it out')
+    await press(cart, 'Remove')
     await cart.getByRole('link', { name: 'Check out' }).waitFor()
   })
 
@@ -165,10 +165,10 @@ export function operatedTests(visit: () => Visit): void {
     await shop.getByRole('article').getByText(name).waitFor()
 
     const desk = await openDesk('/slips')
-    await press(desk, 'I am new here')
+    await press(desk, 'Sign up')
     await see(desk, 'Before you create an account, please read: Terms of sale.')
     await look(desk, 'brand-sign-up')
-    await press(desk, 'I have an account')
+    await desk.getByRole('group', { name: 'Account' }).getByText('Log in').click()
     await logIn(desk, username)
     await desk.getByRole('article').getByText(name).waitFor()
     await look(desk, 'brand-slip')

@@ -114,8 +114,8 @@ export function outageTests(visit: () => Visit): void {
     })
 
     await note(page).waitFor({ state: 'detached' })
-    await see(page, 'Total for 1 unit')
+    await see(page, 'Total (1 item)')
     await guest.getByLabel('Password').press('Enter')
-    await see(guest, 'Total for 1 unit')
+    await see(guest, 'Total (1 item)')
   })
 }

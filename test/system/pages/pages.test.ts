@@ -13,6 +13,7 @@ import { deskItemTests } from './desk-items.ts'
 import { deskMoneyTests } from './desk-money.ts'
 import { deskOrderTests } from './desk-orders.ts'
 import { failoverTests } from './failover.ts'
+import { guestCartTests } from './guest-cart.ts'
 import { holidayTests } from './holiday.ts'
 import { importTests } from './import.ts'
 import { listingTests } from './listings.ts'
@@ -39,6 +40,7 @@ describe('in a browser', needs(browser), () => {
   })
 
   describe('the shop', () => shopTests(visit))
+  describe('a cart before an account', () => guestCartTests(visit))
   describe('browsing', () => browsingTests(visit))
   describe('the desk', () => deskTests(visit))
   describe('orders at the desk', () => deskOrderTests(visit))

@@ -4,7 +4,17 @@ import { createBuyerClient } from '../../../buyer/api.ts'
 import { usd } from '../../../demo/people.ts'
 import { newBuyer, newSeller } from '../../e2e/people.ts'
 import { putUp } from '../../e2e/rules/asking.ts'
-import { createAccount, follow, logIn, look, password, press, see, type Visit } from './browser.ts'
+import {
+  createAccount,
+  follow,
+  logIn,
+  look,
+  password,
+  phone,
+  press,
+  see,
+  type Visit,
+} from './browser.ts'
 import {
   atCheckout,
   checkOut,
@@ -26,6 +36,47 @@ export function shopTests(visit: () => Visit): void {
     await reloadUntil(page, async () => (await categories.count()) === 7 && showsPicture(page))
     expect(await page.locator('.tiles .drawn').count()).toBe(0)
     expect(await categories.allTextContents()).not.toContain('Other')
+  })
+
+  it('sells to a stranger with a phone, who finds a shop by its name and signs up last', async () => {
+    const page = await visit().windows.open(visit().cluster.report.buyers[0] ?? '')
+    const lookOnPhone = (name: string) => look(page, name).then(() => page.setViewportSize(phone))
+    await page.setViewportSize(phone)
+    await page.getByRole('searchbox').fill('second attic')
+    await follow(page, 'The Second Attic')
+    await page.waitForURL('**/shops/*')
+    await follow(page, 'Typewriter')
+    await press(page, 'Add to cart')
+    await see(page, 'You have 1 in your cart')
+    await page.goto(`${visit().cluster.report.buyers[0]}/items/2-1`)
+    await press(page, 'Add to cart')
+    await follow(page, 'Go to cart')
+    await page
+      .getByRole('group', { name: /Trail Shoe/ })
+      .getByLabel('Increase quantity')
+      .click()
+    await see(page, 'Subtotal (3 items)')
+    await see(page, 'Shipping is calculated at checkout.')
+    await expect
+      .poll(() => page.locator('.sender').allTextContents())
+      .toEqual(['Sold by The Second Attic', 'Sold by North Lane Outfitters'])
+    await lookOnPhone('shop-guest-cart')
+    await follow(page, 'Check out')
+    await see(page, 'Sign up or log in to check out')
+    await lookOnPhone('shop-guest-checkout')
+    const username = newUsername()
+    await createAccount(page, username)
+    await giveAddress(page)
+    await see(page, 'Total (3 items)')
+    await press(page, /^Pay \$/)
+    await see(page, 'Order confirmed')
+    const buyer = createBuyerClient({ servers: visit().cluster.report.buyers })
+    await buyer.login({ username, password })
+    const lines = (await buyer.listOrders()).items.flatMap((order) => order.lines)
+    expect(lines.map(({ name, quantity }) => `${quantity} ${name.split(',')[0]}`).sort()).toEqual([
+      '1 Typewriter',
+      '2 Trail Shoe',
+    ])
   })
 
   it('searches as one types and filters, without an account [V1]', async () => {
@@ -90,12 +141,11 @@ export function shopTests(visit: () => Visit): void {
     await page.waitForURL('**/items/2-1')
     await expect.poll(() => page.title()).toBe('Trail Shoe, red · Agora')
     await use('Add to cart')
-    await use('I am new here', 'Shift+Tab')
+    for (const name of ['Go to cart', 'Check out']) await use(name)
     await tabTo('Username')
     await keyboard.type(newUsername())
     await tabTo('Password')
     await keyboard.type(`${password}\n`)
-    for (const name of ['Go to cart', 'Check out']) await use(name)
     const address = { 'Full name': 'Ada', 'Street address': '12 Main Street', City: 'Banff' }
     for (const [label, text] of Object.entries({ ...address, Country: 'Canada' })) {
       await tabTo(label)
@@ -147,10 +197,10 @@ export function shopTests(visit: () => Visit): void {
     await seller.removeItems([gone])
     await seller.changePrice(fallen, usd(800))
     await follow(page, 'Cart')
-    await see(page, 'The price has risen from $10.00 to $12.00.')
-    await see(page, 'The price has fallen from $10.00 to $8.00.')
+    await see(page, 'The price has gone up from $10.00 to $12.00.')
+    await see(page, 'The price has gone down from $10.00 to $8.00.')
     await look(page, 'shop-cart-problems')
-    for (const way of ['Accept the new price', 'Take 1', 'Take it out']) await press(page, way)
+    for (const way of ['Accept the new price', 'Change to 1', 'Remove']) await press(page, way)
     await checkOut(page)
     await page.getByLabel('Test card').selectOption('4000 0000 0000 9995')
     await press(page, 'Pay $50.00')
@@ -191,16 +241,16 @@ export function shopTests(visit: () => Visit): void {
       await elsewhere.login({ username, password })
       return (await elsewhere.cart()).lines.map(({ quantity }) => quantity)
     }
-    await follow(page, 'Change')
+    await follow(page, 'Edit cart')
     await press(page, 'Increase quantity')
     await expect.poll(savedUnits).toEqual([2])
     await elsewhere.addToCart('2-2', 1)
     await elsewhere.saveCart()
     await press(page, 'Increase quantity')
-    await see(page, 'Total for 3 units')
+    await see(page, 'Total (3 items)')
     await page.unroute('**/v1/cart/merge')
     await page.reload()
-    await see(page, 'Total for 4 units')
+    await see(page, 'Total (4 items)')
     expect(await savedUnits()).toEqual([3, 1])
   })
 

@@ -16,9 +16,8 @@ export async function atCheckout(
 ): Promise<Page> {
   const page = await windows.open(`${cluster.report.buyers[0]}/items/${itemId}`)
   await press(page, 'Add to cart')
-  await createAccount(page, username)
   await follow(page, 'Go to cart')
-  await checkOut(page)
+  await checkOutAsNew(page, username)
   return page
 }
 
@@ -39,6 +38,14 @@ export async function withCart(
 /** From the cart of a buyer who has no address yet, to the click that pays. */
 export async function checkOut(page: Page): Promise<void> {
   await follow(page, 'Check out')
+  await giveAddress(page)
+  await see(page, 'Test card')
+}
+
+/** From the cart of somebody who has no account yet, to the click that pays. */
+export async function checkOutAsNew(page: Page, username = newUsername()): Promise<void> {
+  await follow(page, 'Check out')
+  await createAccount(page, username)
   await giveAddress(page)
   await see(page, 'Test card')
 }

@@ -14,19 +14,20 @@ import { NEW_PASSWORD_HINT } from './parts.tsx'
 type Props = { readonly session: Session }
 
 const ways = [
-  ['known', 'I have an account'],
-  ['new', 'I am new here'],
+  ['known', 'Log in'],
+  ['new', 'Sign up'],
 ] as const
 
-export function LoginForm({ session }: Props) {
-  const [way, setWay] = useState('known')
+/** `expectsNew`: it begins with "Sign up". */
+export function LoginForm({ session, expectsNew }: Props & { readonly expectsNew?: boolean }) {
+  const [way, setWay] = useState(expectsNew ? 'new' : 'known')
   const { isBusy, error, run } = useAction()
   if (way === 'forgotten') {
     return (
       <>
         <ForgottenForm session={session} />
         <Button look="quiet" onClick={() => setWay('known')}>
-          Back to the login
+          Back to login
         </Button>
       </>
     )
@@ -39,12 +40,12 @@ export function LoginForm({ session }: Props) {
         <Notice tone="plain">
           {session.wasBeingDeleted
             ? 'Your session has ended. If your last order has ended too, your account is deleted.'
-            : 'Your session has ended. Log in again to go on where you were.'}
+            : 'Your session has ended. Log in again to continue.'}
         </Notice>
       )}
       <Choice label="Account" value={way} options={ways} onChange={setWay} />
       <Field
-        label={isNew ? 'Username' : 'Username or e-mail'}
+        label={isNew ? 'Username' : 'Username or email'}
         name="username"
         autocomplete="username"
         autocapitalize="none"
@@ -81,7 +82,7 @@ function NewcomerFields({ error }: { readonly error: unknown }) {
   return (
     <>
       <Field
-        label="Name to show"
+        label="Display name"
         name="name"
         autocomplete="nickname"
         dir="auto"
@@ -89,11 +90,11 @@ function NewcomerFields({ error }: { readonly error: unknown }) {
         problem={fieldProblem(error, 'name')}
       />
       <Field
-        label="E-mail"
+        label="Email"
         name="email"
         type="email"
         autocomplete="email"
-        hint="Optional. For news of your orders, and to reset a forgotten password."
+        hint="Optional. For order updates, and to reset a forgotten password."
         problem={fieldProblem(error, 'email')}
       />
     </>
@@ -116,7 +117,10 @@ async function enter(
   if (email === '') return
   await setEmail(session, { email, password }).catch((error: unknown) => {
     const advice = 'You can add it on your account page.'
-    toast(`Your account is made, but without your address. ${problemText(error)} ${advice}`, 'bad')
+    toast(
+      `Your account was created, but without your email address. ${problemText(error)} ${advice}`,
+      'bad',
+    )
   })
 }
 
@@ -140,16 +144,16 @@ export function ForgottenForm({ session }: Props) {
         takesFocus
         action={<Button onClick={() => setAsked(false)}>Ask again</Button>}
       >
-        If that account has a confirmed address, a mail is on its way. Its link works once, for an
-        hour. If none arrives, look into your spam folder.
+        If that account has a confirmed email address, an email is on its way. Its link works once,
+        for an hour. If none arrives, check your spam folder.
       </Notice>
     )
   }
   return (
     <Form onSubmit={ask}>
-      <p>We send you a link with which you can choose a new password.</p>
+      <p>We will email you a link to reset your password.</p>
       <Field
-        label="Username or e-mail"
+        label="Username or email"
         name="usernameOrEmail"
         autocomplete="username"
         autocapitalize="none"

@@ -24,17 +24,50 @@ export async function withUnits(itemId: string, units: number): Promise<CartBody
 /** One click accepts all new prices, names and postage of the cart, so the button says how many. */
 export function acceptText({ problems }: CartBody): string {
   const changes = problems.filter(({ code }) => code === 'PRICE_ROSE')
-  if (changes.length === 1 && changes[0]?.delivery) return 'Accept the new postage'
+  if (changes.length === 1 && changes[0]?.delivery) return 'Accept the new shipping cost'
   const what = changes.some(({ renamed, delivery }) => renamed || delivery) ? 'change' : 'new price'
   return changes.length > 1 ? `Accept all ${counted(changes.length, what)}` : `Accept the ${what}`
 }
 
 function soldOutText({ problems }: CartBody, itemId: string): string {
   const problem = problems.find((one) => one.itemId === itemId && one.code === 'SOLD_OUT')
-  if (problem?.onHoliday) return 'Its seller is on holiday. You can buy this when they are back.'
+  if (problem?.onHoliday) return 'This shop is on holiday. You can buy this when they are back.'
   return problem?.withdrawn
     ? 'This is no longer for sale.'
     : 'This has sold out since you added it.'
+}
+
+type QuantityProps = Pick<CartLineBody, 'name' | 'quantity' | 'available'> & {
+  readonly isBusy?: boolean
+  /** 0 removes the line. */
+  readonly onChange: (quantity: number) => void
+}
+
+export function QuantityRow({
+  name,
+  quantity,
+  available,
+  isBusy = false,
+  onChange,
+}: QuantityProps) {
+  return (
+    <div class="row spread below">
+      <Stepper
+        label={`Quantity of ${isolated(name)}`}
+        value={quantity}
+        max={Math.max(available, quantity)}
+        isBusy={isBusy}
+        onChange={onChange}
+      />
+      <Button
+        look="quiet"
+        icon={Trash2}
+        label={`Remove ${isolated(name)}`}
+        isOff={isBusy}
+        onClick={() => onChange(0)}
+      />
+    </div>
+  )
 }
 
 export function CartLine({
@@ -49,7 +82,7 @@ export function CartLine({
   const setUnits = (units: number) => change(() => withUnits(itemId, units))
   const prices = `from ${moneyText(price)} to ${moneyText(currentPrice)}`
   const accept = { way: acceptText(seen), solve: () => change(() => buyer.acceptPrices(seen)) }
-  const takeOut = { way: 'Take it out', solve: remove }
+  const takeOut = { way: 'Remove', solve: remove }
   const isWithdrawn = seen.problems.some((one) => one.itemId === itemId && one.withdrawn)
   const explanations: Partial<Record<CartProblemCode, typeof takeOut & { text: string }>> = {
     SOLD_OUT: { text: soldOutText(seen, itemId), ...takeOut },
@@ -61,10 +94,10 @@ export function CartLine({
     },
     TOO_FEW: {
       text: `Only ${available} left, and you have ${quantity} in your cart.`,
-      way: `Take ${available}`,
+      way: `Change to ${available}`,
       solve: () => setUnits(available),
     },
-    PRICE_ROSE: { text: `The price has risen ${prices}.`, ...accept },
+    PRICE_ROSE: { text: `The price has gone up ${prices}.`, ...accept },
   }
   const notes = seen.problems
     .filter((problem) => problem.itemId === itemId && !problem.delivery)
@@ -72,7 +105,7 @@ export function CartLine({
       if (code === 'PRICE_FELL')
         return (
           <Notice key={code} tone="good">
-            The price has fallen {prices}.
+            The price has gone down {prices}.
           </Notice>
         )
       const asTold = { text: message, ...(renamed ? accept : takeOut) }
@@ -94,22 +127,7 @@ export function CartLine({
   return (
     <Line {...{ itemId, name, quantity }} amount={currentPrice.amount}>
       {canEdit && !isWithdrawn && (
-        <div class="row spread below">
-          <Stepper
-            label={`Units of ${isolated(name)}`}
-            value={quantity}
-            max={Math.max(available, quantity)}
-            isBusy={isBusy}
-            onChange={setUnits}
-          />
-          <Button
-            look="quiet"
-            icon={Trash2}
-            label={`Take out ${isolated(name)}`}
-            isOff={isBusy}
-            onClick={remove}
-          />
-        </div>
+        <QuantityRow {...{ name, quantity, available, isBusy }} onChange={setUnits} />
       )}
       {seen.purchaseId === null && notes}
     </Line>

@@ -30,12 +30,12 @@ export function OtherPurchases({ seen }: { readonly seen: CartBody }) {
       <Notice
         key={other.purchaseId}
         tone={isWanted(other) ? 'plain' : 'warning'}
-        action={!isWanted(other) && <Button onClick={want}>Buy it a second time</Button>}
+        action={!isWanted(other) && <Button onClick={want}>Buy it again</Button>}
       >
         {alreadyBoughtText(other, seen, (name) => isolated(abridged(name)))}.{' '}
-        {isWanted(other) && 'You have chosen to buy it a second time. '}
+        {isWanted(other) && 'You have chosen to buy it again. '}
         <a href={`/purchases/${other.purchaseId}`}>
-          {mayBeUnpaid ? 'Pay for that purchase, or cancel it.' : 'See that purchase.'}
+          {mayBeUnpaid ? 'Pay for that order, or cancel it.' : 'View that order.'}
         </a>
       </Notice>
     )

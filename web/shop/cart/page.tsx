@@ -1,10 +1,9 @@
 /** The cart, and what it has in common with the checkout. */
 import { ShoppingBag } from 'lucide-preact'
-import type { ComponentChildren } from 'preact'
+import { type ComponentChildren, Fragment } from 'preact'
 import { useEffect } from 'preact/hooks'
 import { useLocation } from 'preact-iso/router'
 import type { CartBody } from '../../../buyer/api.ts'
-import { NeedsAccount } from '../../kit/account.tsx'
 import { isRestricted, WhyNot } from '../../kit/account/standing.tsx'
 import { Empty, Notice } from '../../kit/components.tsx'
 import { Heading } from '../../kit/frame.tsx'
@@ -15,6 +14,8 @@ import { cart, loadCart, session, unitsInCart } from '../buyer.ts'
 import { isUnanswered } from '../buying.ts'
 import { chooseLastAddress, isDeliverable, takesDelivery } from '../delivery/choice.ts'
 import { BoughtTogether } from '../items.tsx'
+import { GuestCart } from './guest-page.tsx'
+import { NotJoined } from './not-joined.tsx'
 import { OtherPurchases, wouldBuyTwice } from './other-purchases.tsx'
 import { goodsOf, postageOf, Sellers } from './sellers.tsx'
 
@@ -35,7 +36,7 @@ export const totalText = (seen: CartBody): string =>
 
 export function CartPage() {
   return (
-    <WithCart title="Your cart">
+    <WithCart title="Your cart" forGuests={<GuestCart />}>
       {(seen) => (
         <>
           <div class="with-side">
@@ -47,7 +48,7 @@ export function CartPage() {
               {isRestricted(session) ? (
                 <WhyNot session={session} action="check out" />
               ) : isBlocked(seen) ? (
-                <p class="muted">You can check out once the notes on this page are settled.</p>
+                <p class="muted">Review the notes above to continue to checkout.</p>
               ) : (
                 <a class="button primary" href="/checkout">
                   Check out
@@ -65,16 +66,25 @@ export function CartPage() {
 
 type WithCartProps = {
   readonly title: string
+  readonly forGuests: ComponentChildren
   readonly children: (seen: CartBody) => ComponentChildren
 }
 
 /** A page about a cart that has something in it. */
 export function WithCart(props: WithCartProps) {
+  const holder = session.holder.value
   return (
-    <NeedsAccount session={session} title={props.title} reason="Log in to see your cart.">
+    <>
       <Heading title={props.title} />
-      <LoadedCart {...props} />
-    </NeedsAccount>
+      {holder === undefined ? (
+        props.forGuests
+      ) : (
+        <Fragment key={holder.token}>
+          <NotJoined />
+          <LoadedCart {...props} />
+        </Fragment>
+      )}
+    </>
   )
 }
 
@@ -105,16 +115,16 @@ function LoadedCart({ children }: WithCartProps) {
               </p>
             )}
             <a class="button primary" href="/">
-              Look around
+              Start shopping
             </a>
           </Empty>
         ) : (
           <>
             {seen.purchaseId !== null && (
               <Notice tone="warning">
-                This cart is being bought right now.{' '}
+                Your order is being processed.{' '}
                 <a href={`/purchases/${seen.purchaseId}`}>
-                  {seen.paymentProvider === 'stripe' ? 'Pay or cancel.' : 'See how far that is.'}
+                  {seen.paymentProvider === 'stripe' ? 'Pay or cancel.' : 'View its status.'}
                 </a>
               </Notice>
             )}
@@ -134,19 +144,19 @@ export function Total({ seen }: Props) {
       {postage > 0 && (
         <>
           <p class="row spread muted">
-            Goods <span class="figure">{moneyText({ amount: goodsOf(seen.lines) })}</span>
+            Subtotal <span class="figure">{moneyText({ amount: goodsOf(seen.lines) })}</span>
           </p>
           <p class="row spread muted">
-            Postage <span class="figure">{moneyText({ amount: postage })}</span>
+            Shipping <span class="figure">{moneyText({ amount: postage })}</span>
           </p>
         </>
       )}
       <p class="row spread total">
-        <span>Total for {counted(unitsInCart(), 'unit')}</span>
+        <span>Total ({counted(unitsInCart(), 'item')})</span>
         <strong class="figure">{totalText(seen)}</strong>
       </p>
       {takesDelivery(seen) && !isDeliverable(seen) && (
-        <small class="muted">Postage may be added once the delivery is settled.</small>
+        <small class="muted">Shipping is calculated at checkout.</small>
       )}
     </div>
   )

@@ -40,15 +40,9 @@ export function Sellers({ seen, canEdit = false }: Props) {
     </ul>
   )
   if (!takesDelivery(seen)) return <div class={look}>{list(seen.lines)}</div>
-  const Title = canEdit ? 'h2' : 'h3'
   return seen.sellers.map((seller) => (
     <div key={seller.soldBy ? seller.itemIds[0] : seller.sellerId} class={look}>
-      <Title class="with-icon sender">
-        {seller.soldBy ? <Handshake size={18} /> : <Store size={18} />}
-        <span>
-          Sold by <bdi>{seller.name}</bdi>
-        </span>
-      </Title>
+      <ShopTitle shop={seller} canEdit={canEdit} />
       {list(linesOf(seen, seller))}
       {seller.isUntracked ? (
         <Notice tone="plain">
@@ -63,6 +57,25 @@ export function Sellers({ seen, canEdit = false }: Props) {
   ))
 }
 
+type TitleProps = {
+  readonly shop: Pick<CartSellerBody, 'sellerId' | 'soldBy' | 'name'>
+  readonly canEdit: boolean | undefined
+}
+
+/** In the cart, it leads to the shop. */
+export function ShopTitle({ shop: { sellerId, soldBy, name }, canEdit }: TitleProps) {
+  const Title = canEdit ? 'h2' : 'h3'
+  const text = <bdi>{name}</bdi>
+  return (
+    <Title class="with-icon sender">
+      {soldBy ? <Handshake size={18} /> : <Store size={18} />}
+      <span>
+        Sold by {canEdit && sellerId && !soldBy ? <a href={`/shops/${sellerId}`}>{text}</a> : text}
+      </span>
+    </Title>
+  )
+}
+
 function Postage({ seen, seller }: SellerProps) {
   const { pickup, freeFrom } = seller
   const amount = postageOf(seller)
@@ -74,11 +87,12 @@ function Postage({ seen, seller }: SellerProps) {
   const lacking = freeFrom ? freeFrom.amount - goodsOf(linesOf(seen, seller)) : 0
   return (
     <div class="postage">
-      <span>{pickup ? `Pickup at ${isolated(pickup.name)}` : `Postage to ${country}`}</span>
+      <span>{pickup ? `Pickup at ${isolated(pickup.name)}` : `Shipping to ${country}`}</span>
       <strong class="figure">{amount === 0 ? 'Free' : moneyText({ amount })}</strong>
       {freeFrom && amount > 0 && lacking > 0 && (
         <small class="muted">
-          Free from {moneyText(freeFrom)}: add {moneyText({ amount: lacking })} from this seller.
+          Free shipping over {moneyText(freeFrom)}: add {moneyText({ amount: lacking })} from this
+          shop.
         </small>
       )}
     </div>
@@ -93,7 +107,8 @@ function Note({ seen, seller, canEdit }: SellerProps) {
   const { postage, currentPostage } = seller
   if (postage && currentPostage) {
     const amounts = `from ${moneyText(postage)} to ${moneyText(currentPostage)}`
-    if (code === 'PRICE_FELL') return <Notice tone="good">The postage has fallen {amounts}.</Notice>
+    if (code === 'PRICE_FELL')
+      return <Notice tone="good">The shipping cost has gone down {amounts}.</Notice>
     const accept = (
       <Button isBusy={isBusy} onClick={() => run(() => changeCart(() => buyer.acceptPrices(seen)))}>
         {acceptText(seen)}
@@ -101,7 +116,7 @@ function Note({ seen, seller, canEdit }: SellerProps) {
     )
     return (
       <Notice tone="warning" action={accept}>
-        The postage has risen {amounts}.
+        The shipping cost has gone up {amounts}.
       </Notice>
     )
   }
@@ -113,7 +128,7 @@ function Note({ seen, seller, canEdit }: SellerProps) {
       <div class="row ways">
         {code === 'UNDELIVERABLE' && (
           <a class="button" href="/checkout">
-            Change the delivery
+            Change delivery method
           </a>
         )}
         <TakeOut seller={seller} />
@@ -130,7 +145,7 @@ export function TakeOut({ seller: { itemIds } }: Pick<SellerProps, 'seller'>) {
   }
   return (
     <Button isBusy={isBusy} onClick={() => run(() => changeCart(withoutThem))}>
-      Take out their {itemIds.length > 1 ? `${itemIds.length} items` : 'item'}
+      Remove their {itemIds.length > 1 ? `${itemIds.length} items` : 'item'}
     </Button>
   )
 }

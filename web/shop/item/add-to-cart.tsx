@@ -7,7 +7,8 @@ import { Button, Notice } from '../../kit/components.tsx'
 import { useAction } from '../../kit/loading.tsx'
 import { hasCode, isolated, isUndecided, listed, problemText } from '../../kit/words.ts'
 import { isAllPaused, useLasting, WhilePaused } from '../banner.tsx'
-import { buyer, cart, changeCart } from '../buyer.ts'
+import { buyer, cart, changeCart, linesInCart, session } from '../buyer.ts'
+import { changeGuestLine } from '../cart/guest-cart.ts'
 import { noteChange } from '../catalog.ts'
 import { Stepper } from '../stepper.tsx'
 import { availabilityOf } from './choice.ts'
@@ -15,6 +16,8 @@ import type { Picking } from './picker.tsx'
 
 type Props = {
   readonly item: Pick<ItemBody, 'id' | 'quantity'>
+  /** Without the values of a variant. */
+  readonly title: string
   /** Of a variant: `M / Blue`. */
   readonly values: string | undefined
   /** The page does not show all of this item yet. */
@@ -23,7 +26,7 @@ type Props = {
 }
 
 function refusalText(error: unknown): string {
-  if (hasCode(error, 'OUT_OF_STOCK')) return 'There are not that many left.'
+  if (hasCode(error, 'OUT_OF_STOCK')) return 'There are not that many in stock.'
   return hasCode(error, 'ITEM_NOT_FOUND') ? 'This is no longer for sale.' : problemText(error)
 }
 
@@ -32,15 +35,14 @@ function Refusal({ error }: { readonly error: unknown }) {
   if (hasCode(error, 'PURCHASE_IN_PROGRESS') && cart.value?.paymentProvider === 'stripe') {
     return (
       <Notice tone="warning">
-        You are buying your cart already. <a href="/cart">Pay for it, or cancel</a>, and then add
-        this.
+        You have a checkout in progress. <a href="/cart">Pay or cancel</a>, and then add this.
       </Notice>
     )
   }
   return <Notice tone="bad">{refusalText(error)}</Notice>
 }
 
-export function AddToCart({ item, values, isLoading, reload }: Props) {
+export function AddToCart({ item, title, values, isLoading, reload }: Props) {
   const [units, setUnits] = useState(1)
   const { isBusy, error, run } = useAction((error) => {
     if (!hasCode(error, 'OUT_OF_STOCK')) return
@@ -49,13 +51,17 @@ export function AddToCart({ item, values, isLoading, reload }: Props) {
     reload()
   })
   const refusal = useLasting(error)
-  const inCart = cart.value?.lines.find(({ itemId }) => itemId === item.id)?.quantity ?? 0
+  const inCart = linesInCart().find(({ itemId }) => itemId === item.id)?.quantity ?? 0
   const left = item.quantity - inCart
   const wanted = Math.max(1, Math.min(units, left))
   /** Kept while a request has no answer, so that trying again does not add the units twice. */
   const attempt = useRef<{ readonly units: number; readonly idempotencyKey: string }>(undefined)
   const add = () =>
     run(async () => {
+      if (session.holder.value === undefined) {
+        const line = { itemId: item.id, name: values ? `${title}, ${values}` : title }
+        return changeGuestLine(line, (quantity) => Math.min(quantity + wanted, item.quantity))
+      }
       if (attempt.current?.units !== wanted)
         attempt.current = { units: wanted, idempotencyKey: newKey() }
       const { idempotencyKey } = attempt.current
@@ -76,7 +82,7 @@ export function AddToCart({ item, values, isLoading, reload }: Props) {
     <>
       {item.quantity > 0 && (
         <div class="row add">
-          <Stepper label="Units to add" value={wanted} max={left} onChange={setUnits} />
+          <Stepper label="Quantity" value={wanted} max={left} onChange={setUnits} />
           <Button
             look="primary"
             icon={ShoppingBag}
@@ -93,7 +99,7 @@ export function AddToCart({ item, values, isLoading, reload }: Props) {
       {inCart > 0 && (
         <Notice tone="good" action={toCart}>
           You have {inCart} in your cart{values && `: ${isolated(values)}`}.
-          {left === 0 && ' That is all there is.'}
+          {left === 0 && ' That is all there is in stock.'}
         </Notice>
       )}
     </>
@@ -104,7 +110,7 @@ export function AddToCart({ item, values, isLoading, reload }: Props) {
 export function ChooseFirst({ picking: { range, choice } }: { readonly picking: Picking }) {
   const [isAsked, setAsked] = useState(false)
   if (availabilityOf(range, choice) === 'missing') {
-    return <Notice tone="warning">This combination is not offered. Choose another.</Notice>
+    return <Notice tone="warning">This combination is unavailable. Choose another.</Notice>
   }
   const open = range.options.filter((_, place) => choice[place] === undefined)
   const ask = (): void => {

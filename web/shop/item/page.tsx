@@ -97,6 +97,7 @@ function Offer({ id, item, reload }: Props & { readonly id: string; reload(): vo
           <AddToCart
             key={chosen.id}
             item={chosen}
+            title={name}
             values={picking?.choice.join(' / ')}
             isLoading={!isLoaded}
             reload={reload}
