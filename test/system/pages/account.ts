@@ -133,7 +133,7 @@ export function accountTests(visit: () => Visit, mailbox: () => Mailbox): void {
     await press(page, 'Sign up')
     await page.getByLabel('Email').fill('ada@example.com')
     await createAccount(page, newUsername())
-    await see(page, 'Your account is made, but without your address. Too many mails')
+    await see(page, 'Your account was created, but without your email address. Too many mails')
     await see(page, 'You have not added an email address.')
   })
 

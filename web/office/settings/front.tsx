@@ -97,7 +97,7 @@ function FrontPicture({ settings: { front } }: Props) {
   return (
     <Card title="Picture">
       {front.picture && <img class="front-picture" src={front.picture} alt="The front page’s" />}
-      <p class="muted">It stands beside the headline. A wide photo looks best.</p>
+      <p class="muted">It is shown beside the headline. A wide photo looks best.</p>
       <input
         ref={input}
         type="file"
