@@ -5,7 +5,7 @@ import { paymentConfig } from '../payment-soap/config.ts'
 import { stripeConfig } from '../payment-stripe/config.ts'
 import { assetPath } from '../platform/assets.ts'
 import type { ConfigReader } from '../platform/config-reader.ts'
-import { sellerServers, shopConfig } from '../roles/config.ts'
+import { buyerServers, sellerServers, shopConfig } from '../roles/config.ts'
 
 export const usualRules = assetPath('buyer/screening/usual-rules.yaml')
 /** What /readyz tells `./agora status`. */
@@ -14,9 +14,8 @@ export const invalidRulesNote = 'its screening file is not valid, so the earlier
 export type BuyerConfig = ReturnType<typeof buyerConfig>
 
 export function buyerConfig(read: ConfigReader) {
-  const fallback = '127.0.0.1:5020,127.0.0.1:5025,127.0.0.1:5030,127.0.0.1:5035'
   return {
-    buyerServers: read.servers('BUYER_SERVERS', fallback),
+    buyerServers: buyerServers(read),
     /** For the front page's link to the desk. */
     sellerServers: sellerServers(read),
     /** How many purchases one server drives at once, and how many may wait for all of them. */

@@ -38,6 +38,7 @@ export const sitePaths = {
     '/balance',
     '/balance/details',
     '/shipping',
+    '/shop',
     '/stores',
     '/import',
     ...ofBothRoles,

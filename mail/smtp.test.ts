@@ -60,6 +60,14 @@ it('sends several mails over one connection, and opens another when that is gone
   })
 })
 
+it('a shop’s name in Reply-To adds neither a header nor an address', async () => {
+  const { mailbox, send } = await connect()
+  const address = 'hello@bakery.example'
+  await send({ replyTo: { name: '" <eve@evil.example>,\r\nBcc: eve@evil.example', address } })
+  const { replyTo, bcc } = mailbox.mails[0]?.parsed ?? {}
+  expect([replyTo?.map((one) => one.address), bcc]).toEqual([[address], undefined])
+})
+
 describe('a failure', () => {
   it.each<[SmtpStep, number, string]>([
     ['greeting', 421, 'trouble'],

@@ -116,3 +116,8 @@ export function sellerServers(read: ConfigReader): ReturnType<ConfigReader['serv
   const fallback = '127.0.0.1:5000,127.0.0.1:5005,127.0.0.1:5010,127.0.0.1:5015'
   return read.servers('SELLER_SERVERS', fallback)
 }
+
+export function buyerServers(read: ConfigReader): ReturnType<ConfigReader['servers']> {
+  const fallback = '127.0.0.1:5020,127.0.0.1:5025,127.0.0.1:5030,127.0.0.1:5035'
+  return read.servers('BUYER_SERVERS', fallback)
+}

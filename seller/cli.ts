@@ -25,6 +25,7 @@ import { addLedgerCommands, printEntries, printPayouts } from './cli/money/lists
 import { addOrdersCommand, addReady } from './cli/orders.ts'
 import { addRefundCommand, addSalesCommands, printSales } from './cli/sales.ts'
 import { addShippingCommand } from './cli/shipping.ts'
+import { addShopCommand } from './cli/shop.ts'
 import { addStoresCommand } from './cli/stores.ts'
 
 const definition: CliDefinition<SellerClient> = {
@@ -71,6 +72,7 @@ function addCommands(program: Command, context: () => Context): void {
   addBankCommand(program, context)
   addLegalCommand(program, context)
   program.commandsGroup('Your shop:')
+  addShopCommand(program, context)
   addShowCommands(program, context)
   addCategoriesCommand(program, context)
   addAboutCommand(program, context)

@@ -1,7 +1,7 @@
 import type { ConfigReader } from '../platform/config-reader.ts'
 import { itemLimits } from '../common/listings.ts'
 import { bucketUrl } from '../db-products/config.ts'
-import { sellerServers, shopConfig } from '../roles/config.ts'
+import { buyerServers, sellerServers, shopConfig } from '../roles/config.ts'
 
 export type SellerConfig = ReturnType<typeof sellerConfig>
 
@@ -15,6 +15,8 @@ export function sellerConfig(read: ConfigReader) {
   const isChosen = read.optional('PICTURES_MAX_MIB') !== undefined
   return {
     sellerServers: sellerServers(read),
+    /** For the desk's link to the shop's page. */
+    buyerServers: buyerServers(read),
     ...shopConfig(read),
     /** For names and keywords that sellers give from now on. Lengths are in code points. */
     itemLimits: {

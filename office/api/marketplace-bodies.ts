@@ -132,7 +132,7 @@ export type DueMailBody = z.infer<typeof dueMail>
 export type DueMailsBody = z.infer<typeof dueMails>
 
 /** What an office tells its page. It is part of the HTML, so it needs no login. */
-export type OfficeSettings = Omit<SiteSettings, 'deskUrl'> & {
+export type OfficeSettings = Omit<SiteSettings, 'deskUrl' | 'shopUrl'> & {
   /** False: the first one has yet to be made, on the command line. */
   readonly hasOperators: boolean
   readonly paymentProvider: 'mock' | 'stripe'

@@ -17,6 +17,8 @@ export type SiteSettings = Currency & {
   readonly front?: FrontPage
   /** Behind a proxy, only if DESK_URLS names it. */
   readonly deskUrl?: string | undefined
+  /** Likewise with SHOP_URLS. */
+  readonly shopUrl?: string | undefined
   /** While some of several are down, the items of the others can be bought. */
   readonly productGroupCount?: number
   /** Only for sellers. */

@@ -2,13 +2,35 @@
 import { AppError } from '../../common/errors.ts'
 import { stripMetadata } from '../../common/metadata/strip.ts'
 import { PICTURE_MAX_BYTES } from '../../common/pictures.ts'
-import { readPicture } from './read.ts'
+import { SHOP_LOGO_MAX_BYTES, SHOP_LOGO_SIDE_PIXELS } from '../../common/shops.ts'
+import { readLogo, readPicture } from './read.ts'
 import { NoPicture } from '../import/pictures/send.ts'
 
 export { NoPicture }
 
-/** Twice as wide as the page of an item shows it. */
-const SIDE_MAX_PIXELS = 1_200
+type Shape = {
+  readonly sidePixels: number
+  readonly maxBytes: number
+  readonly type: 'jpeg' | 'png'
+  /** The check of the servers. */
+  readonly read: (base64: string, maxBytes: number) => unknown
+}
+
+const ofItem: Shape = {
+  // Twice as wide as the page of an item shows it.
+  sidePixels: 1_200,
+  maxBytes: PICTURE_MAX_BYTES,
+  type: 'jpeg',
+  read: readPicture,
+}
+
+const ofLogo: Shape = {
+  sidePixels: SHOP_LOGO_SIDE_PIXELS,
+  maxBytes: SHOP_LOGO_MAX_BYTES,
+  type: 'png',
+  read: readLogo,
+}
+
 /** More than cameras take. A small file can describe a picture that fills the memory. */
 const INPUT_MAX_PIXELS = 200_000_000
 
@@ -16,9 +38,14 @@ const INPUT_MAX_PIXELS = 200_000_000
  * Returns the picture without its metadata. If the servers would refuse that, it becomes a JPEG. The
  * same bytes always give the same result. Throws NoPicture.
  */
-export async function shrinkPicture(bytes: Buffer): Promise<Buffer> {
+export const shrinkPicture = (bytes: Buffer): Promise<Buffer> => shrink(bytes, ofItem)
+
+/** The same for a shop's logo. It becomes a PNG, so what is transparent stays so. */
+export const shrinkLogo = (bytes: Buffer): Promise<Buffer> => shrink(bytes, ofLogo)
+
+async function shrink(bytes: Buffer, shape: Shape): Promise<Buffer> {
   const clean = Buffer.from(stripMetadata(bytes))
-  if (isAcceptable(clean)) return clean
+  if (isAcceptable(clean, shape)) return clean
   // It is native code, and slow to load.
   const { default: sharp } = await import('sharp')
   // Other formats, above all SVG, can refer to further files.
@@ -27,13 +54,15 @@ export async function shrinkPicture(bytes: Buffer): Promise<Buffer> {
   sharp.unblock({ operation: loaders.map((format) => `VipsForeignLoad${format}Buffer`) })
   const reading = { autoOrient: true, failOn: 'error', limitInputPixels: INPUT_MAX_PIXELS } as const
   try {
-    for (let side = SIDE_MAX_PIXELS; ; side = Math.floor(side * 0.8)) {
-      const smaller = await sharp(bytes, reading)
-        .resize(side, side, { fit: 'inside', withoutEnlargement: true })
-        .flatten({ background: 'white' })
-        .jpeg({ quality: 85 })
-        .toBuffer()
-      if (smaller.length <= PICTURE_MAX_BYTES) return smaller
+    for (let side = shape.sidePixels; ; side = Math.floor(side * 0.8)) {
+      const inside = { fit: 'inside', withoutEnlargement: true } as const
+      const resized = sharp(bytes, reading).resize(side, side, inside)
+      const encoded =
+        shape.type === 'png'
+          ? resized.png()
+          : resized.flatten({ background: 'white' }).jpeg({ quality: 85 })
+      const smaller = await encoded.toBuffer()
+      if (smaller.length <= shape.maxBytes) return smaller
     }
   } catch (cause) {
     const message = /pixel limit/.test(String(cause))
@@ -43,10 +72,10 @@ export async function shrinkPicture(bytes: Buffer): Promise<Buffer> {
   }
 }
 
-function isAcceptable(bytes: Buffer): boolean {
-  if (bytes.length > PICTURE_MAX_BYTES) return false
+function isAcceptable(bytes: Buffer, { maxBytes, read }: Shape): boolean {
+  if (bytes.length > maxBytes) return false
   try {
-    readPicture(bytes.toString('base64'))
+    read(bytes.toString('base64'), maxBytes)
     return true
   } catch (error) {
     if (error instanceof AppError) return false

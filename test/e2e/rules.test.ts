@@ -28,6 +28,7 @@ import { pictureRules, shelfRules } from './rules/pictures.ts'
 import { purchaseRules } from './rules/purchases.ts'
 import { repeatRules } from './rules/repeats.ts'
 import { sessionRules } from './rules/sessions.ts'
+import { shopRules } from './rules/shops.ts'
 import { stoppingRules } from './rules/stopping.ts'
 import { type Town, townAt } from './stores/town.ts'
 
@@ -55,6 +56,7 @@ describe('lists of items', () => itemListRules(here))
 describe('an edit', () => editRules(here))
 describe('a listing', () => listingRules(here))
 describe('drafts and holidays', () => draftRules(here))
+describe('a shop', () => shopRules(here))
 describe('pictures', () => pictureRules(here))
 describe('metadata in pictures', () => metadataRules(here))
 describe('what is on the shelves', () => shelfRules(here))

@@ -1,5 +1,5 @@
 /** The seller's desk. A new page needs a line in `pages`, and one in common/site-paths.ts. */
-import { FileUp, Globe, Package, ReceiptText, Store, Truck, Wallet } from 'lucide-preact'
+import { FileUp, Globe, Package, ReceiptText, Signpost, Store, Truck, Wallet } from 'lucide-preact'
 import { AccountMenu, NeedsAccount } from '../kit/account.tsx'
 import { accountPages } from '../kit/account/pages.tsx'
 import { StandingBanner } from '../kit/account/standing.tsx'
@@ -52,6 +52,11 @@ const pages = pagesOf('desk', [
   },
   { path: '/balance/details', page: forSellers(laterPage('DetailsPage')) },
   { path: '/shipping', page: forSellers(ShippingPage), link: { text: 'Shipping', icon: Globe } },
+  {
+    path: '/shop',
+    page: forSellers(laterPage('ShopPage')),
+    link: { text: 'Your shop', icon: Signpost },
+  },
   { path: '/stores', page: forSellers(StoresPage), link: { text: 'Stores', icon: Store } },
   { path: '/import', page: forSellers(ImportPage), link: { text: 'Import', icon: FileUp } },
   ...accountPages({

@@ -25,7 +25,8 @@ export function AccountMenu({ session }: Props) {
         <>
           <a class="button quiet to-account" href="/account" title="Your account">
             <UserRound size={18} />
-            <span class="unseen">Your account:</span> <bdi class="holder">{holder.name}</bdi>
+            <span class="unseen">Your account:</span>{' '}
+            <bdi class="holder">{(session.account.value ?? holder).name}</bdi>
           </a>
           <Button
             look="quiet"

@@ -2,6 +2,7 @@
 import type { AccountRole } from '../../../common/office/standing.ts'
 import type { ManagedAccountBody } from '../../api/bodies.ts'
 import { accountNamed, listAccounts, recoverAccount } from '../../work/accounts.ts'
+import { shopFields } from '../../../roles/cli/shop.ts'
 import { find as findAnything, getAccount } from '../../work/find.ts'
 import * as standing from '../../work/standing.ts'
 import { describeFields, printResult, shownTime } from '../../../roles/cli/output.ts'
@@ -84,7 +85,12 @@ export async function remove(
 
 export async function show(connection: Connection, named: Named): Promise<void> {
   const found = await getAccount(connection.call(), await accountNamed(connection.call(), named))
-  const { account, purchases, items, orders, actions } = found
+  const { account, purchases, items, orders, actions, shop } = found
+  const formerNames = shop?.formerNames.map(({ name, until }) => `${name} (${shownTime(until)})`)
+  const page = {
+    ...(shop && shopFields(shop)),
+    ...(formerNames?.length && { formerly: formerNames }),
+  }
   const fields = describeFields({
     [account.role]: `${account.username} (id ${account.id})`,
     name: account.name,
@@ -98,6 +104,7 @@ export async function show(connection: Connection, named: Named): Promise<void> 
     ...(account.reason && { reason: account.reason }),
   })
   const sections = [
+    ...(Object.keys(page).length > 0 ? [`Shop page\n${describeFields(page)}`] : []),
     ...section(connection, 'Latest purchases', purchases.items, columns.purchaseColumns),
     ...section(connection, 'Latest items', items.items, columns.itemColumns),
     ...section(connection, 'Latest orders', orders.items, columns.orderColumns),

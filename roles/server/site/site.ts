@@ -17,6 +17,7 @@ import type { SiteSettings } from '../../api/site-settings.ts'
 
 export type SiteConfig = Pick<SiteSettings, 'itemLimits' | 'marketplaceName'> & {
   readonly sellerServers?: readonly HostPort[]
+  readonly buyerServers?: readonly HostPort[]
 }
 
 export type Site = {
@@ -56,7 +57,8 @@ export function createSite(
       marketplaceName,
       productGroupCount: config.productGroups.length,
       ...(role === 'buyer' && { front }),
-      deskUrl: deskUrlFor(request.get('Host') ?? '', servers, config),
+      deskUrl: siteUrlFor('seller', request.get('Host') ?? '', servers, config),
+      shopUrl: siteUrlFor('buyer', request.get('Host') ?? '', servers, config),
     }
     const head = { ...(item?.head ?? usualHead(role, brand.name)), siteName: brand.name }
     return {
@@ -90,17 +92,18 @@ export function originLists(
   return [own, own.map((origin) => origin.replace('//127.0.0.1:', '//localhost:'))]
 }
 
-/** The address of a seller server is of use only to a browser that has come by that of a server. */
-function deskUrlFor(
+/** The address of a server is of use only to a browser that has come by that of a server. */
+function siteUrlFor(
+  role: 'seller' | 'buyer',
   host: string,
   servers: readonly HostPort[],
   config: ShopConfig & SiteConfig,
 ): string | undefined {
-  const [first] = config.sellerServers ?? []
+  const [first] = config[`${role}Servers`] ?? []
   const isDirect = originLists(config, servers)
     .flat()
     .some((origin) => new URL(origin).host === host.toLowerCase())
-  return config.siteUrls.seller[0] ?? (isDirect && first ? originAt(config, first) : undefined)
+  return config.siteUrls[role][0] ?? (isDirect && first ? originAt(config, first) : undefined)
 }
 
 function usualHead(role: 'seller' | 'buyer', name: string): Head {

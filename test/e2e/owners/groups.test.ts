@@ -72,6 +72,7 @@ it('a group can be added: old sellers stay, and new ones are dealt to all groups
   expect(ids[1]).toBe('4-2000000001')
   expect((await sellers[0].listItems()).items.map(({ id }) => id)).toEqual([ids[0], oldItem])
   const buyer = await newBuyer(cluster.report)
+  expect((await buyer.shops()).items.map(({ sellerId }) => sellerId).sort()).toEqual([2, 4])
   await expect(buyer.getItem('4-3000000001')).rejects.toMatchObject({ code: 'ITEM_NOT_FOUND' })
   await expect(sellers[0].changeUnits(ids[1] ?? '', 1)).rejects.toMatchObject({ status: 404 })
 })

@@ -15,6 +15,7 @@ import { deskOrderTests } from './desk-orders.ts'
 import { failoverTests } from './failover.ts'
 import { guestCartTests } from './guest-cart.ts'
 import { holidayTests } from './holiday.ts'
+import { ownShopTests } from './own-shop.ts'
 import { importTests } from './import.ts'
 import { listingTests } from './listings.ts'
 import { loadingTests } from './loading.ts'
@@ -46,6 +47,7 @@ describe('in a browser', needs(browser), () => {
   describe('orders at the desk', () => deskOrderTests(visit))
   describe('listings', () => listingTests(visit))
   describe('a holiday', () => holidayTests(visit))
+  describe('your shop', () => ownShopTests(visit))
   describe('the import', () => importTests(visit))
   describe('the account', () => accountTests(visit, () => mailbox))
   describe('the office', () => officeTests(visit, () => mailbox))

@@ -13,6 +13,7 @@ import { orderRow, purchaseRow } from '../sales/lists.tsx'
 import { useRefresh, useView } from '../views.ts'
 import { Approve, ChangeTier, Delete, Recover, Reinstate, Suspend } from './actions.tsx'
 import { SellerMoney } from './money.tsx'
+import { ShopCard } from './shop.tsx'
 
 const refreshEveryMs = 3_000
 
@@ -58,7 +59,7 @@ function Account(detail: AccountDetailBody) {
   )
 }
 
-function Trade({ account, purchases, items, orders, actions }: AccountDetailBody) {
+function Trade({ account, shop, purchases, items, orders, actions }: AccountDetailBody) {
   const { role, id, username, email, pendingEmail, formerEmails, tier, createdAt } = account
   return (
     <div class="with-side side-first">
@@ -76,6 +77,7 @@ function Trade({ account, purchases, items, orders, actions }: AccountDetailBody
             }}
           />
         </Card>
+        {shop && <ShopCard shop={shop} />}
         <ListCard
           title="Activity"
           first={actions}

@@ -22,6 +22,12 @@ export async function items({ seller, buyer, file }: Scene): Promise<string> {
   await seller('units', id, '+5')
   await seller('unpublish', spare.id)
   await seller('publish', spare.id)
+  const about = ['--text', 'Lamps', '--place', 'Leeds', '--hours', '9 to 5', '--dispatch-days', 2]
+  const contact = ['--email', 'a@lamps.example', '--phone', '0113 496 0000']
+  await seller('shop', 'logo', png)
+  await seller('shop', 'set', ...about, ...contact, '--return-policy', 'Within 14 days')
+  await seller('shop', 'show')
+  await seller('shop', 'remove-logo')
   await seller('holiday', 'start', 'Back soon')
   await seller('holiday', 'show')
   await seller('holiday', 'end')

@@ -19,8 +19,10 @@ export async function expectDraftsToWait({ report }: TestCluster): Promise<void>
     newer.editItems([{ id: item.id, isDraft: true }]),
     newer.editItems([{ id: item.id, ifPrice: item.price, pricePercent: 5 }]),
     newer.startHoliday(''),
+    newer.changeShop({ name: 'Renamed' }),
   ])
-  expect(attempts).toMatchObject(Array(6).fill({ reason: { code: 'UNAVAILABLE' } }))
+  expect(attempts).toMatchObject(Array(7).fill({ reason: { code: 'UNAVAILABLE' } }))
+  expect(await newer.shop()).toEqual({ sellerId: item.sellerId, name: (await seller.me()).name })
   newer.close()
   expect((await seller.listCatalogue()).items).toMatchObject([{ id: item.id, version: 1 }])
 }
