@@ -27,9 +27,11 @@ import { purchaseRecords } from './purchase/services.ts'
 import { ANSWER_WITHIN_MS } from './purchase/timing.ts'
 import { Turns } from './purchase/turns.ts'
 import { createScreen, followRules } from './screening/screen.ts'
+import { catalogueCache } from './server/browsing/catalogue-api.ts'
 import { addBuyerOperations } from './server/operations.ts'
 import { withPaymentHints } from './server/payment-hints.ts'
 import { sellerNames } from './server/seller-names.ts'
+import { withPublicPages } from './server/site/public-pages.ts'
 
 const PAYMENT_TIMEOUT_MS = 4_000
 /** How long a stopping server waits for its purchases. Another server takes over the rest. */
@@ -127,10 +129,13 @@ const ofPartners = routesForPartners(consortium.watch, forPartners, config)
 const { stripe } = config
 const others = stripe && watch ? withPaymentHints(ofPartners, stripe, watch) : ofPartners
 const buy = createBuy({ customers: groups.customers, checkout, config, serverName: name })
-const app = createShopApp({ ...shop, readiness, others }, (api) =>
+const cache = catalogueCache(shop)
+const site = withPublicPages(shop.site, { ...shop, cache })
+const app = createShopApp({ ...shop, readiness, others, site }, (api) =>
   addBuyerOperations(api, {
     ...shop,
     config,
+    cache,
     buy,
     cancel: createCancel({ ports, serverName: name, report }),
     awaitOutcome: createOutcomes(ports),

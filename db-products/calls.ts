@@ -19,6 +19,7 @@ import { editCalls } from './items/edit.ts'
 import { findingQueries } from './items/finding/calls.ts'
 import { itemQueries } from './items/queries.ts'
 import { renewalQueries } from './items/renewal.ts'
+import { sitemapQueries } from './items/sitemap.ts'
 import { balanceQueries } from './ledger/balances.ts'
 import { partnerPaymentCalls } from './ledger/partners.ts'
 import { payeeCalls } from './ledger/payees.ts'
@@ -67,6 +68,7 @@ export const productsCalls = {
   ...itemQueries,
   ...findingQueries,
   ...renewalQueries,
+  ...sitemapQueries,
   ...pictureCalls,
   ...bucketCalls,
   ...searchCalls,

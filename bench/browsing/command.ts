@@ -22,7 +22,7 @@ type Flags = Readonly<
 
 export function browsingBench(): Command {
   const command = new Command('browsing')
-    .description('measure items and searches, with and without max-stale, against bare Express')
+    .description('measure items, their pages and searches against bare Express')
     .option('--items <n>', 'generated items, of which clients pick any', positive, 1_000)
     .option('--clients <n>', 'spread over the buyer servers', positive, 10)
     .option('--seconds <n>', 'measured time of each run', positive, 4)
@@ -92,6 +92,12 @@ async function loadsOn(
       nextPath: item,
     },
     { name: 'item, max-stale=1', visitors: stale, nextPath: item },
+    {
+      name: "item's HTML page",
+      visitors: stale.map((one) => ({ ...one, headers: { accept: 'text/html' } })),
+      isHtml: true,
+      nextPath: () => `/items/${pick(items, random).id}`,
+    },
     { name: 'item', visitors: loggedIn, nextPath: item },
     { name: 'search', visitors: loggedIn, nextPath: search },
   ]

@@ -11,20 +11,23 @@ export type Visitor = {
 export type Load = {
   readonly name: string
   readonly visitors: readonly Visitor[]
+  /** Default: the answers are JSON. */
+  readonly isHtml?: true
   nextPath(): string
 }
 
-/** Each visitor asks again as soon as it has an answer. Only JSON with the status 200 counts. */
+/** Each visitor asks again as soon as it has an answer. Only the status 200 counts. */
 export async function visit(load: Load, seconds: number, signal: AbortSignal): Promise<RunSummary> {
   const agent = new Agent({ keepAlive: true })
   setMaxListeners(0, signal)
+  const read = load.isHtml ? productIn : JSON.parse
   const loops = load.visitors.map(({ server, headers }) =>
     runClosedLoop({
       name: load.name,
       outstanding: 1,
       warmUpMs: 500,
       measuredMs: seconds * 1_000,
-      call: async () => JSON.parse(await textAt(server + load.nextPath(), { agent, headers })),
+      call: async () => read(await textAt(server + load.nextPath(), { agent, headers })),
       codeOf: String,
       signal,
     }),
@@ -34,6 +37,11 @@ export async function visit(load: Load, seconds: number, signal: AbortSignal): P
   } finally {
     agent.destroy()
   }
+}
+
+/** Throws unless the page has the JSON-LD of its item. */
+function productIn(html: string): unknown {
+  return JSON.parse(/<script type="application\/ld\+json">([^<]*)/.exec(html)?.[1] ?? '')
 }
 
 function textAt(

@@ -8,7 +8,7 @@ import { HOUSE_SELLER } from '../../common/ids.ts'
 import { groupOfItem } from '../../common/product-groups.ts'
 import type { Api } from '../../platform/http/api.ts'
 import { clientAddressOf } from '../../platform/http/rate-limit.ts'
-import type { Customers } from '../../roles/server/groups.ts'
+import type { Customers, Products } from '../../roles/server/groups.ts'
 import { shippingBody } from '../../roles/server/order-bodies.ts'
 import type { Sessions } from '../../roles/server/sessions.ts'
 import { etagOf, itemBody, ratingBody } from '../../roles/server/wire.ts'
@@ -62,20 +62,23 @@ function addBoughtTogether(api: Api, { groups, sessions }: BuyerOptions): void {
 }
 
 function addShowItem(api: CatalogueApi, { groups, sessions }: BuyerOptions): void {
-  api.operation(operations.showItem, async ({ request, params, deadline }) => {
-    const fields = { ids: [params.id], inFull: true, ...(deadline.older && { withBasis: true }) }
-    const { items, basis } = await browse(sessions, { request, deadline }, () =>
-      groups.products.getItems({ context: {}, ...fields }, { deadline }),
-    )
-    const item = items[0]
-    if (item === undefined) throw itemNotFound(params.id)
-    const renewable: Renewable = {
-      basis: basis?.position
-        ? { ...basis, position: basis.position, group: groupOfItem(item.id) }
-        : undefined,
-    }
-    return { body: itemBody(item), headers: { ETag: etagOf(item) }, ...renewable }
-  })
+  api.operation(operations.showItem, ({ request, params, deadline }) =>
+    browse(sessions, { request, deadline }, () => readItem(groups.products, params.id, deadline)),
+  )
+}
+
+/** The reply of `showItem`. ITEM_NOT_FOUND. */
+export async function readItem(products: Products, id: string, deadline: Deadline) {
+  const fields = { ids: [id], inFull: true, ...(deadline.older && { withBasis: true }) }
+  const { items, basis } = await products.getItems({ context: {}, ...fields }, { deadline })
+  const item = items[0]
+  if (item === undefined) throw itemNotFound(id)
+  const renewable: Renewable = {
+    basis: basis?.position
+      ? { ...basis, position: basis.position, group: groupOfItem(item.id) }
+      : undefined,
+  }
+  return { body: itemBody(item), headers: { ETag: etagOf(item) }, ...renewable }
 }
 
 function addSellerRating(api: Api, { groups, sessions }: BuyerOptions): void {

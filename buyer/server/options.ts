@@ -8,6 +8,7 @@ import type { BuyerConfig } from '../config.ts'
 import type { Buy } from '../purchase/buy.ts'
 import type { Cancel } from '../purchase/hosted/cancel.ts'
 import type { AwaitOutcome } from '../purchase/outcomes.ts'
+import type { AnswerCache } from './browsing/cache.ts'
 import type { SellerName } from './seller-names.ts'
 
 export type BuyerOptions = RoleOptions<ProcessConfig & BuyerConfig> & {
@@ -16,6 +17,8 @@ export type BuyerOptions = RoleOptions<ProcessConfig & BuyerConfig> & {
   readonly awaitOutcome: AwaitOutcome
   readonly sellerName: SellerName
   readonly metrics?: Metrics
+  /** Default: one of their own. */
+  readonly cache?: AnswerCache
   /** Without it, the postage of partners cannot be had. */
   readonly quoteAt?: QuoteAtPartner
   readonly receiptAt?: ReceiptAtPartner

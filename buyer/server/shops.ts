@@ -45,7 +45,7 @@ type Found = {
 }
 
 /** The products groups know who has something on sale, and the customers group knows the names. */
-async function findShops(
+export async function findShops(
   { customers, products }: Groups,
   request: Omit<FindShopsRequest, 'selling'>,
   deadline: Deadline,
@@ -64,7 +64,7 @@ async function findShops(
 }
 
 /** In the order of `ids`, without those that the public must not see. */
-async function readShops(
+export async function readShops(
   customers: Customers,
   ids: readonly number[],
   deadline: Deadline,

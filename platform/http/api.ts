@@ -16,7 +16,7 @@ import { beLenientAt } from './lenient.ts'
 import type { Operation, ReplyOf } from './operation.ts'
 import { REQUEST_ID_HEADER } from './request-id.ts'
 import { type RouteInput, type RouteReply, type RouteSchemas, route } from './route.ts'
-import { type Shortcut, setShortcut } from './shortcut.ts'
+import { addShortcut, type Shortcut } from './shortcut.ts'
 
 export type Api = {
   /** Adds an operation to the server and to the documentation. */
@@ -24,8 +24,8 @@ export type Api = {
     operation: Op,
     work: NoInfer<(input: RouteInput<Op>) => Promise<ReplyOf<Op>>>,
   ): void
-  /** For answers of its operations that lie ready. An API has one. */
-  setShortcut(shortcut: Shortcut): void
+  /** For answers of its operations that lie ready. */
+  addShortcut(shortcut: Shortcut): void
   /** Serves /openapi.json and /docs. Call it after the last operation. */
   serveDocs(): void
 }
@@ -80,7 +80,7 @@ export function createApi(app: Express, info: ApiTitle): Api {
         responses: responsesOf(operation, operation.idempotent === true),
       })
     },
-    setShortcut: (shortcut) => setShortcut(app, shortcut),
+    addShortcut: (shortcut) => addShortcut(app, shortcut),
     serveDocs() {
       let json: string | undefined
       app.get('/openapi.json', (_request, response) => {

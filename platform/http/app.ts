@@ -78,8 +78,8 @@ export function createHttpApp(options: HttpAppOptions, addRoutes: (app: Express)
   const { rateLimitPerAddress = 0 } = options
   const limiter = rateLimitPerAddress > 0 ? new AddressLimiter(rateLimitPerAddress) : undefined
   const durations = durationsIn(metrics)
-  const timeShortcut = (durationMs: number): void =>
-    durations.observe({ method: 'GET', route: SHORTCUT_ROUTE, status: 200 }, durationMs / 1_000)
+  const timeShortcut = (durationMs: number, route = SHORTCUT_ROUTE): void =>
+    durations.observe({ method: 'GET', route, status: 200 }, durationMs / 1_000)
   // Traces and the debug log show every request.
   if (!hasTraces() && !requestLog.writes('debug')) app.use(takeShortcut(app, limiter, timeShortcut))
   app.use(work.shed)

@@ -1,13 +1,13 @@
 import { expect, it, onTestFinished } from 'vitest'
 import { createMetrics } from '../observability/metrics.ts'
 import type { HttpAppOptions } from './app.ts'
-import { setShortcut } from './shortcut.ts'
+import { addShortcut } from './shortcut.ts'
 import { serveApp } from './testing.ts'
 
 async function server(options: Partial<HttpAppOptions> = {}) {
   const { url, close } = await serveApp((app) => {
     app.all('/:any', (_request, response) => void response.end('usual'))
-    setShortcut(app, ({ url }) => (url === '/kept' ? { headers: [], body: 'ready' } : undefined))
+    addShortcut(app, ({ url }) => (url === '/kept' ? { headers: [], body: 'ready' } : undefined))
   }, options)
   onTestFinished(() => close(0))
   return async (path: string, init?: RequestInit) => {

@@ -6,30 +6,43 @@ import type { Application, Request, RequestHandler } from 'express'
 import { type AddressLimiter, clientAddressOf } from './rate-limit.ts'
 
 /** With the status 200. `headers` are complete: a name, its value, the next name, and so on. */
-export type ReadyAnswer = { readonly headers: string[]; readonly body: string }
+export type ReadyAnswer = {
+  readonly headers: string[]
+  readonly body: string | Buffer
+  /** In the metrics. Default: one that counts as part of the API. */
+  readonly route?: string
+}
 
 /** Gets only GET requests without a body and without an Origin. Undefined: it goes the usual way. */
 export type Shortcut = (request: Request) => ReadyAnswer | undefined
 
-const shortcuts = new WeakMap<Application, Shortcut>()
+const shortcuts = new WeakMap<Application, readonly Shortcut[]>()
 
-export function setShortcut(app: Application, shortcut: Shortcut): void {
-  shortcuts.set(app, shortcut)
+export function addShortcut(app: Application, shortcut: Shortcut): void {
+  shortcuts.set(app, [...(shortcuts.get(app) ?? []), shortcut])
+}
+
+function readyAnswer(app: Application, request: Request): ReadyAnswer | undefined {
+  for (const shortcut of shortcuts.get(app) ?? []) {
+    const answer = shortcut(request)
+    if (answer !== undefined) return answer
+  }
+  return undefined
 }
 
 export function takeShortcut(
   app: Application,
   limiter: AddressLimiter | undefined,
-  onSent: (durationMs: number) => void,
+  onSent: (durationMs: number, route?: string) => void,
 ): RequestHandler {
   return (request, response, next) => {
     const startedAtMs = performance.now()
-    const answer = isPlain(request) ? shortcuts.get(app)?.(request) : undefined
+    const answer = isPlain(request) ? readyAnswer(app, request) : undefined
     if (answer === undefined) return next()
     // Without a token, the usual way refuses it.
     if (limiter && limiter.take(clientAddressOf(request), startedAtMs).waitMs > 0) return next()
     response.writeHead(200, answer.headers).end(answer.body)
-    onSent(performance.now() - startedAtMs)
+    onSent(performance.now() - startedAtMs, answer.route)
   }
 }
 

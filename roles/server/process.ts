@@ -83,6 +83,7 @@ export type ShopProcess = ShopAppOptions &
     readonly name: string
     readonly address: HostPort
     readonly config: ShopConfig
+    readonly site: Site
     /** Each of the groups that `groups.products` stands for. */
     readonly productGroups: readonly ProductGroup[]
     /** Of the products groups. It connects when it is first read. */

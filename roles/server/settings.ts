@@ -36,6 +36,8 @@ export type Settings = {
 export type KeptSettings = Settings & {
   /** False until the group has told them once, or has said that it is too old to have any. */
   areKnown(): boolean
+  /** What `current` gives, if that needs no read. */
+  peek(): CurrentSettings | undefined
   /** Asks the group, for a caller that must know their age. */
   read(deadline: Deadline): Promise<CurrentSettings>
 }
@@ -98,6 +100,7 @@ export function createSettings(
     },
     read,
     areKnown: () => hasAnswered,
+    peek: () => (steadyMs() < keptUntilMs ? known : undefined),
   }
 }
 

@@ -10,6 +10,7 @@ import { eventually, until } from '../../platform/until.ts'
 import { differences } from '../../torture/cluster/databases.ts'
 import type { TestCluster } from '../../torture/cluster/temporary-cluster.ts'
 import { command } from './commands.ts'
+import { inSitemaps, openPage } from './crawler.ts'
 import { kill, startAgain } from './outages.ts'
 import { buyCart, newBuyer, newSeller, png, uniqueName } from './people.ts'
 import { codeOf, putUp } from './rules/asking.ts'
@@ -122,7 +123,13 @@ export function browsingRules(cluster: () => TestCluster): void {
       expect(await codeOf(reader.getItem('1-999999', old))).toBe('ITEM_NOT_FOUND')
       expect((await fetch(reader.server + item.picture)).status).toBe(200)
       await eventually(async () => {
-        expect(await (await fetch(`${reader.server}/items/${id}`)).text()).toContain(name)
+        for (const path of ['/', '/search', `/shops/${sellerId}`, `/items/${id}`]) {
+          const page = await openPage(reader.server, path)
+          expect(page, path).toMatchObject({ status: 200, text: expect.stringContaining(name) })
+        }
+        expect(await inSitemaps(reader.server)).toContain(`/items/${id}`)
+        // This replica cannot know whether the others have it.
+        expect((await openPage(reader.server, '/items/1-999999')).status).toBe(503)
         const { stdout, stderr } = await command(
           cluster(),
           'buyer',

@@ -16,6 +16,7 @@ import { payoutTests } from './money/payouts.ts'
 import { patientWith } from './patience.ts'
 import { accountRules } from './rules/accounts.ts'
 import { cartRules } from './rules/carts.ts'
+import { crawlingRules } from './rules/crawling.ts'
 import { draftRules } from './rules/drafts.ts'
 import { findingRules } from './rules/finding.ts'
 import { itemListRules } from './rules/item-lists.ts'
@@ -52,6 +53,8 @@ const here = (): Market => cluster
 describe('accounts and sessions', () => accountRules(here))
 describe('the holder of an account', () => sessionRules(here))
 describe('items', () => itemRules(here))
+// Early, while there are few items.
+describe('a crawler', () => crawlingRules(here))
 describe('lists of items', () => itemListRules(here))
 describe('an edit', () => editRules(here))
 describe('a listing', () => listingRules(here))

@@ -56,7 +56,7 @@ export function startSite(site: Site): void {
   }
   applyBrand(brand.value)
   // What the server has written for those who run no script.
-  document.querySelector('.plain')?.remove()
+  document.querySelector('.scriptless')?.remove()
   render(
     <LocationProvider>
       <Frame {...site} />

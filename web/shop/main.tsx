@@ -27,6 +27,7 @@ import './shops/shops.css'
 import './delivery/delivery.css'
 import './item/item.css'
 import './orders/orders.css'
+import './scriptless.css'
 
 const pages = pagesOf('shop', [
   { path: '/', page: FrontPage },

@@ -23,8 +23,8 @@ export type Load = (
 type Outcome =
   /** `isIncomplete`: a group is missing in it. */
   | { readonly json: string; readonly isIncomplete: boolean }
-  /** Such as ITEM_NOT_FOUND, which has an age, too. */
-  | { readonly refusal: AppError }
+  /** Such as ITEM_NOT_FOUND, which has an age, too. With `lagMs`, no majority has confirmed it. */
+  | { readonly refusal: AppError; readonly lagMs: number }
 
 export type Answer = Outcome & { readonly ageMs: number }
 

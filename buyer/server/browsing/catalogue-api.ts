@@ -28,16 +28,22 @@ export type Renewable = { readonly basis?: Basis | undefined }
 
 const CACHE_MAX_BYTES = 32 * 1024 * 1024
 
+/** A server has one, for its API and its pages. */
+export function catalogueCache(options: Pick<BuyerOptions, 'groups' | 'metrics'>): AnswerCache {
+  const { products } = options.groups
+  const cache = new AnswerCache({ products, clocks: realClocks, maxBytes: CACHE_MAX_BYTES })
+  if (options.metrics) showMetrics(cache, options.metrics)
+  return cache
+}
+
 export function catalogueApi(
   api: Api,
-  { groups, sessions, metrics }: Pick<BuyerOptions, 'groups' | 'sessions' | 'metrics'>,
+  options: Pick<BuyerOptions, 'groups' | 'sessions' | 'metrics' | 'cache'>,
 ): CatalogueApi {
-  const { products } = groups
-  const cache = new AnswerCache({ products, clocks: realClocks, maxBytes: CACHE_MAX_BYTES })
-  if (metrics) showMetrics(cache, metrics)
+  const { sessions, cache = catalogueCache(options) } = options
   const replies = new Replies()
   // Only a valid request has put its URL into the cache, so a hit needs no further checks.
-  api.setShortcut((request) => {
+  api.addShortcut((request) => {
     const seconds = acceptedAgeSeconds(request.headers['cache-control'])
     if (seconds === 0 || hasToken(request)) return undefined
     const hit = cache.peek(request.originalUrl, seconds * 1_000)
@@ -96,7 +102,7 @@ function documented(operation: Operation): Operation {
 function showMetrics(cache: AnswerCache, metrics: Metrics): void {
   new Counter({
     name: 'agora_catalogue_cache_requests_total',
-    help: 'Requests with max-stale: hit, miss, or old (kept answers because no replica answered).',
+    help: 'Reads for pages and with max-stale: hit, miss, or old (kept answers because no replica answered).',
     labelNames: ['result'],
     registers: [metrics],
     collect() {
@@ -104,6 +110,6 @@ function showMetrics(cache: AnswerCache, metrics: Metrics): void {
       for (const [result, count] of Object.entries(cache.counts)) this.inc({ result }, count)
     },
   })
-  const help = 'Size of the answers that are kept for requests with max-stale.'
+  const help = 'Size of the answers that are kept for pages and for requests with max-stale.'
   addGauge(metrics, 'agora_catalogue_cache_bytes', help, () => cache.sizeBytes)
 }

@@ -9,8 +9,10 @@ import type { Answer } from './cache.ts'
 const SHARED_MAX_SECONDS = 4
 /** They belong to one client. */
 const personalHeaders = [REQUEST_ID_HEADER, 'RateLimit', 'RateLimit-Policy']
-/** They differ between answers that may be shared. */
-const changingHeaders: ReadonlySet<string> = new Set(['age', 'cache-control', 'connection'])
+/** The first three differ between answers that may be shared. */
+const unsharedHeaders: ReadonlySet<string> = new Set(
+  ['Age', 'Cache-Control', 'Connection', ...personalHeaders].map((name) => name.toLowerCase()),
+)
 
 export const hasToken = (request: Request): boolean => request.headers.authorization !== undefined
 
@@ -51,11 +53,14 @@ export class Replies {
 
   #remember(response: Response): void {
     const { secure } = response.req
-    if (this.#usual.has(secure)) return
-    const names = response.getHeaderNames().filter((name) => !changingHeaders.has(name))
-    const headers = names.flatMap((name) => [name, String(response.getHeader(name))])
-    this.#usual.set(secure, headers)
+    if (!this.#usual.has(secure)) this.#usual.set(secure, sharedHeadersOf(response))
   }
+}
+
+/** Those that the same answer has for any client at any time, as in a ReadyAnswer. */
+export function sharedHeadersOf(response: Response): string[] {
+  const names = response.getHeaderNames().filter((name) => !unsharedHeaders.has(name))
+  return names.flatMap((name) => [name, String(response.getHeader(name))])
 }
 
 /** Without must-revalidate, a cache would apply max-stale itself, and keep an answer for long. */

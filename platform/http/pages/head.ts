@@ -27,7 +27,6 @@ export function withHead(html: string, head: Head): string {
     title: title ?? siteName,
     description,
     image: picture,
-    url: canonical,
   }).map(([name, text]) => text && markup`<meta property="og:${name}" content="${text}">`)
   const tags = markup`
     <meta name="description" content="${description}">

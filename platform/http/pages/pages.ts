@@ -31,8 +31,8 @@ export type Page = {
   readonly body?: Markup
   /** Default: 200, or 404 at a path that the site does not have. */
   readonly status?: number
-  /** Gets the whole HTML, when the response has all its headers. */
-  readonly onSent?: (html: string) => void
+  /** Gets the bytes of the response, when that has all its headers. */
+  readonly onSent?: (bytes: Buffer) => void
 }
 
 /** `found` is undefined at a path that the site does not have. */
@@ -99,19 +99,22 @@ export function servePages(
     response.set({ 'Cache-Control': 'no-cache', 'Content-Security-Policy': policy(otherOrigins) })
     // During an outage, that would take a page out of the index.
     if (head?.canonical === undefined && status < 500) response.set('X-Robots-Tag', 'noindex')
-    const html = htmlOf(build().html, page)
-    response.status(status).type('html').send(html)
-    page.onSent?.(html)
+    const html = Buffer.from(htmlOf(build().html, page))
+    const isPacked = request.acceptsEncodings('gzip') !== false
+    if (isPacked) response.set('Content-Encoding', 'gzip')
+    const bytes = isPacked ? gzipSync(html) : html
+    response.status(status).vary('Accept-Encoding').type('html').send(bytes)
+    page.onSent?.(bytes)
   })
 }
 
-/** The style sheet hides `.plain` while a script is on its way, and web/kit/frame.tsx removes it. */
+/** A style sheet hides the body while a script is on its way, and web/kit/frame.tsx removes it. */
 function htmlOf(ofSite: string, { settings, head, body }: Page): string {
   const element = jsonScript(markup`id="settings" type="application/json"`, settings).source
   return (head === undefined ? ofSite : withHead(ofSite, head))
     .replace('</head>', (end) => element + end)
     .replace(/<noscript>.*<\/noscript>/, (note) =>
-      body === undefined ? note : markup`<div class="plain">${body}</div>`.source,
+      body === undefined ? note : markup`<div class="scriptless">${body}</div>`.source,
     )
 }
 

@@ -5,12 +5,12 @@
  */
 import type { Express, Request } from 'express'
 import { formatHostPort, type HostPort } from '../../../common/host-port.ts'
+import type { FoundPage } from '../../../common/site-paths.ts'
 import type { Head } from '../../../platform/http/pages/head.ts'
 import { type Page, servePages } from '../../../platform/http/pages/pages.ts'
 import type { ShopConfig } from '../../config.ts'
 import type { Groups } from '../groups.ts'
-import type { Settings } from '../settings.ts'
-import { itemHead } from './item-head.ts'
+import type { CurrentSettings, KeptSettings } from '../settings.ts'
 import { serveLogo } from './logo.ts'
 import { servePictures } from './pictures.ts'
 import type { SiteSettings } from '../../api/site-settings.ts'
@@ -23,12 +23,28 @@ export type SiteConfig = Pick<SiteSettings, 'itemLimits' | 'marketplaceName'> & 
 export type Site = {
   /** A page of one of these may call any server of the role. */
   readonly origins: readonly string[]
-  serve(app: Express): void
+  /** For absolute addresses: the first public one, or else that by which the client has come. */
+  originOf(request: Request): string
+  serve(app: Express, publicPages?: PublicPages): void
+}
+
+/** What is left out is as on any page of the site. */
+export type Content = Pick<Page, 'head' | 'body' | 'status' | 'onSent'>
+
+/** The pages that crawlers may read. */
+export type PublicPages = {
+  readonly paths: readonly string[]
+  /** It is asked at any path. `found` is undefined at one that the site does not have. */
+  contentFor(
+    request: Request,
+    found: FoundPage | undefined,
+    settings: CurrentSettings,
+  ): Promise<Content>
 }
 
 type SiteOptions = Groups & {
   readonly config: ShopConfig & SiteConfig
-  readonly settings: Settings
+  readonly settings: KeptSettings
 }
 
 export function createSite(
@@ -39,13 +55,8 @@ export function createSite(
   const { currency, currencyDecimals, itemLimits, marketplaceName } = config
   const addressLists = [config.siteUrls[role], ...originLists(config, servers)]
   const origins = addressLists.flat()
-  const pageFor = async (request: Request): Promise<Page> => {
-    const [{ categoryNames, front, ...brand }, item] = await Promise.all([
-      settings.current(),
-      role === 'buyer'
-        ? itemHead(request, originOf(request, origins), products, currencyDecimals)
-        : undefined,
-    ])
+  const pageOf = (request: Request, current: CurrentSettings, content: Content): Page => {
+    const { categoryNames, front, ...brand } = current
     const otherServers = othersThan(request.get('Host') ?? '', addressLists)
     const fields: SiteSettings = {
       otherServers,
@@ -60,21 +71,24 @@ export function createSite(
       deskUrl: siteUrlFor('seller', request.get('Host') ?? '', servers, config),
       shopUrl: siteUrlFor('buyer', request.get('Host') ?? '', servers, config),
     }
-    const head = { ...(item?.head ?? usualHead(role, brand.name)), siteName: brand.name }
-    return {
-      settings: fields,
-      otherOrigins: otherServers,
-      head,
-      ...(item?.status && { status: item.status }),
-    }
+    const head = { ...(content.head ?? usualHead(role, brand.name)), siteName: brand.name }
+    return { ...content, head, settings: fields, otherOrigins: otherServers }
+  }
+  const privateContent: PublicPages['contentFor'] = async (_request, found, { pages }) => {
+    const isMissing = found?.path === '/legal/:id' && !pages.some(({ slug }) => slug === found.id)
+    return isMissing && settings.areKnown() ? { status: 404 } : {}
   }
   return {
     origins,
-    serve(app) {
+    originOf: (request) => config.siteUrls[role][0] ?? originOf(request, origins),
+    serve(app, { paths, contentFor } = { paths: [], contentFor: privateContent }) {
       servePictures(app, products)
       serveLogo(app, customers)
-      if (role === 'buyer') servePages(app, 'shop', pageFor, ['/items/:id'])
-      else servePages(app, 'desk', pageFor)
+      const pageFor = async (request: Request, found: FoundPage | undefined): Promise<Page> => {
+        const current = await settings.current()
+        return pageOf(request, current, await contentFor(request, found, current))
+      }
+      servePages(app, role === 'buyer' ? 'shop' : 'desk', pageFor, paths)
     },
   }
 }

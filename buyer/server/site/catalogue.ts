@@ -1,0 +1,102 @@
+/** The reads of the shop's pages. All go through the catalogue's cache. */
+import { AppError } from '../../../common/errors.ts'
+import { parseItemId } from '../../../common/ids.ts'
+import type { ItemBody } from '../../../roles/api/bodies.ts'
+import type { ShopBody } from '../../../roles/api/shops.ts'
+import type { Groups } from '../../../roles/server/groups.ts'
+import { notFoundIfTooOld } from '../../../roles/server/marketplace.ts'
+import type { FoundItemBody } from '../../api/bodies.ts'
+import { itemNotFound, readItem } from '../catalog.ts'
+import { newArrivals } from '../new-arrivals.ts'
+import { foundItemBody } from '../search.ts'
+import { findShops, readShops } from '../shops.ts'
+import type { Reading } from './reading.ts'
+
+/** `nextCursor` is empty on the last page. An earlier page may have no entries, too. */
+export type List<Entry> = { readonly entries: readonly Entry[]; readonly nextCursor: string }
+
+type ItemFilter = {
+  readonly category?: number
+  readonly sellerId?: number
+  /** Each listing once. */
+  readonly grouped: boolean
+}
+
+/** As in the script's lists. */
+const PAGE_SIZE = 24
+const NEW_ARRIVALS = 18
+
+export type Catalogue = ReturnType<typeof catalogueOf>
+
+export function catalogueOf(groups: Groups, reading: Reading) {
+  const { products, customers } = groups
+  const { context } = reading
+  return {
+    async item(id: string): Promise<ItemBody> {
+      if (parseItemId(id) === undefined) throw itemNotFound(id)
+      return await reading.get(`/v1/items/${id}`, (deadline) => readItem(products, id, deadline))
+    },
+
+    /** Newest first. Without words a search has no limit of work, so its pages have every item. */
+    items(filter: ItemFilter, cursor: string): Promise<List<FoundItemBody>> {
+      return reading.list(`items ${JSON.stringify(filter)} ${cursor}`, async (deadline) => {
+        const request = { ...filter, context, keywords: [], cursor, limit: PAGE_SIZE }
+        const { items, nextCursor } = await products.search(request, { deadline })
+        return { body: { entries: items.map(foundItemBody), nextCursor } }
+      })
+    },
+
+    newArrivals(): Promise<readonly FoundItemBody[]> {
+      return reading.list('new arrivals', async (deadline) => {
+        const items = await newArrivals(NEW_ARRIVALS, async (withoutSellers) => {
+          const request = { context, grouped: true, limit: NEW_ARRIVALS, withoutSellers }
+          return (await products.search(request, { deadline })).items
+        })
+        return { body: items.map(foundItemBody) }
+      })
+    },
+
+    async shop(id: string): Promise<ShopBody> {
+      const notFound = () => new AppError('ACCOUNT_NOT_FOUND')
+      if (!/^[1-9]\d{0,14}$/.test(id)) throw notFound()
+      return await reading.get(`shop ${id}`, async (deadline) => {
+        const [body] = await readShops(customers, [Number(id)], deadline)
+        if (body === undefined) throw notFound()
+        return { body }
+      })
+    },
+
+    shops(cursor: string): Promise<List<ShopBody>> {
+      return reading.list(`shops ${cursor}`, async (deadline) => {
+        const request = { context, keyword: '', cursor, limit: PAGE_SIZE }
+        const { shops, nextCursor, lacksGroups } = await findShops(groups, request, deadline)
+        if (lacksGroups) deadline.older?.onMissing()
+        return { body: { entries: shops, nextCursor } }
+      })
+    },
+
+    legalPage(slug: string): Promise<{ readonly title: string; readonly text: string }> {
+      return reading.get(`legal ${slug}`, async (deadline) => {
+        const page = customers.getLegalPage({ context: {}, slug }, { deadline })
+        const { title, text } = await page.catch(notFoundIfTooOld)
+        return { body: { title, text } }
+      })
+    },
+
+    /** See db-products/items/sitemap.ts. */
+    ranges(): Promise<readonly number[]> {
+      return reading.get('all ranges', async (deadline) => {
+        const { ranges } = await products.listItemRanges({ context }, { deadline })
+        return { body: ranges }
+      })
+    },
+
+    range(range: number): Promise<{ itemIds: readonly string[]; sellerIds: readonly number[] }> {
+      return reading.get(`range ${range}`, async (deadline) => {
+        const { itemIds, sellerIds } = await products.getItemRange({ context, range }, { deadline })
+        if (itemIds.length === 0) throw new AppError('PAGE_NOT_FOUND')
+        return { body: { itemIds, sellerIds } }
+      })
+    },
+  }
+}

@@ -1,0 +1,84 @@
+/** The page of an item without a script. It links to all variants of its listing. */
+import { AppError } from '../../../common/errors.ts'
+import { HOUSE_SELLER } from '../../../common/ids.ts'
+import { formatMoney } from '../../../common/money.ts'
+import { type Markup, markup } from '../../../platform/http/pages/markup.ts'
+import type { ItemBody } from '../../../roles/api/bodies.ts'
+import type { ShopBody } from '../../../roles/api/shops.ts'
+import {
+  categoryName,
+  link,
+  paragraphs,
+  picture,
+  summaryOf,
+  type View,
+  type Visit,
+} from './layout.ts'
+import { isOnSale, productOf, type Seller } from './product.ts'
+import { shopPath, termsOf } from './shop-pages.ts'
+
+/** With `isForListing`, the buyer has yet to choose a variant. */
+export async function itemPage(visit: Visit, isForListing: boolean): Promise<View> {
+  const { catalogue, settings, currencyDecimals, origin } = visit
+  const item = await catalogue.item(visit.id)
+  const shop = await shopOf(item, visit)
+  const seller = sellerOf(item, shop, visit)
+  const { name, condition, category, description } = item
+  const price = formatMoney(item.price, currencyDecimals)
+  const head = {
+    title: (isForListing && item.listing?.name) || name,
+    description: summaryOf(description ?? `${name}, ${condition}, for ${price}.`),
+    picture: item.picture && origin + item.picture,
+    canonical: `${origin}/items/${item.id}`,
+    linkedData: productOf(item, seller, visit),
+  }
+  const soldBy = seller && (seller.path ? link(seller.path, seller.name) : seller.name)
+  const main = markup`
+    <article class="offer">
+      <div class="gallery">${picture(item.picture, 800, name)}</div>
+      <div class="stack">
+        ${link(`/categories/${category}`, categoryName(settings, category))}
+        <h1 dir="auto">${name}</h1>
+        <p class="row">
+          <strong class="price">${price}</strong>
+          <span class="badge">${condition === 'new' ? 'New' : 'Used'}</span>
+          ${stockOf(item)}
+        </p>
+        ${soldBy && markup`<p>Sold by ${soldBy}</p>`}
+        ${variantsOf(item, currencyDecimals)}
+        <div class="prose">${paragraphs(description)}${shop && termsOf(shop)}</div>
+      </div>
+    </article>`
+  return { head, main }
+}
+
+/** The page is worth having without it. */
+async function shopOf({ sellerId }: ItemBody, { catalogue }: Visit): Promise<ShopBody | undefined> {
+  if (sellerId === HOUSE_SELLER) return undefined
+  try {
+    return await catalogue.shop(String(sellerId))
+  } catch (error) {
+    if (error instanceof AppError) return undefined
+    throw error
+  }
+}
+
+function sellerOf(item: ItemBody, shop: ShopBody | undefined, visit: Visit): Seller | undefined {
+  if (item.sellerId === HOUSE_SELLER) return { name: item.soldBy ?? visit.settings.name }
+  return shop && { name: shop.name, path: shopPath(shop) }
+}
+
+function stockOf(item: ItemBody): Markup {
+  if (isOnSale(item)) return markup`<span class="badge good">In stock</span>`
+  const isAway = item.onHoliday || item.unreachable
+  return markup`<span class="badge bad">${isAway ? 'Not available now' : 'Sold out'}</span>`
+}
+
+function variantsOf({ variants = [] }: ItemBody, decimals: number): Markup | false {
+  const rows = variants.map(({ id, options, price, quantity }) => {
+    const name = options.map(({ value }) => value).join(' / ') || `Item ${id}`
+    const note = quantity === 0 && ', sold out'
+    return markup`<li>${link(`/items/${id}`, name)}: ${formatMoney(price, decimals)}${note}</li>`
+  })
+  return rows.length > 1 && markup`<ul aria-label="Variants">${rows}</ul>`
+}

@@ -1,0 +1,67 @@
+/** The directory and the page of a shop, without a script. */
+import { type Markup, markup } from '../../../platform/http/pages/markup.ts'
+import type { ShopBody } from '../../../roles/api/shops.ts'
+import { link, nextLink, pagePath, paragraphs, summaryOf, type View, type Visit } from './layout.ts'
+import { itemList } from './list-pages.ts'
+
+export const shopPath = ({ sellerId }: Pick<ShopBody, 'sellerId'>): string => `/shops/${sellerId}`
+
+export async function directoryPage({ catalogue, settings, origin, cursor }: Visit): Promise<View> {
+  const { entries, nextCursor } = await catalogue.shops(cursor)
+  const cards = entries.map(
+    (shop) => markup`
+      <li class="card stack tight">
+        <h2>${link(shopPath(shop), shop.name)}</h2>
+        ${shop.place && markup`<p class="muted" dir="auto">${shop.place}</p>`}
+        ${shop.text && markup`<p dir="auto">${summaryOf(shop.text)}</p>`}
+      </li>`,
+  )
+  const head = {
+    title: 'Shops',
+    description: `The shops on ${settings.name}.`,
+    canonical: origin + pagePath('/shops', cursor),
+  }
+  const isEmpty = cards.length === 0 && nextCursor === ''
+  const main = markup`
+    <h1>Shops</h1>
+    ${isEmpty ? markup`<p>There are no shops here yet.</p>` : markup`<ul class="cards">${cards}</ul>`}
+    ${nextLink('/shops', nextCursor)}`
+  return { head, main }
+}
+
+export async function shopPage(visit: Visit): Promise<View> {
+  const { catalogue, settings, origin, cursor } = visit
+  const shop = await catalogue.shop(visit.id)
+  const { sellerId, name, logo, text } = shop
+  const items = await catalogue.items({ sellerId, grouped: true }, cursor)
+  const head = {
+    title: name,
+    description: summaryOf(text ?? `What ${name} sells on ${settings.name}.`),
+    picture: logo && origin + logo,
+    canonical: origin + pagePath(shopPath(shop), cursor),
+  }
+  const main = markup`
+    <div class="row">
+      ${logo && markup`<img class="logo" loading="lazy" src="${logo}" alt="">`}
+      <h1 dir="auto">${name}</h1>
+    </div>
+    <div class="prose">
+      ${paragraphs(text)}
+      ${fact('Location', shop.place)}${fact('Opening hours', shop.hours)}
+      ${fact('Email', shop.email)}${fact('Phone', shop.phone)}
+      ${termsOf(shop)}
+    </div>
+    ${itemList(shopPath(shop), items, visit)}`
+  return { head, main }
+}
+
+export function termsOf({ dispatchDays: days, returnPolicy }: ShopBody): Markup {
+  const within = days === 1 ? 'within 1 business day' : `within ${days} business days`
+  const ships = days !== undefined && markup`<p>Ships ${days === 0 ? 'the same day' : within}.</p>`
+  return markup`${ships}${fact('Return policy', returnPolicy)}`
+}
+
+function fact(label: string, text: string | undefined): Markup | undefined {
+  if (text === undefined) return undefined
+  return markup`<p><span class="muted">${label}:</span> <bdi>${text}</bdi></p>`
+}
