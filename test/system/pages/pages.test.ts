@@ -22,6 +22,7 @@ import { loadingTests } from './loading.ts'
 import { officeTests } from './office.ts'
 import { operatedTests } from './operated.ts'
 import { shopTests } from './shop.ts'
+import { storefrontTests } from './storefront.ts'
 
 describe('in a browser', needs(browser), () => {
   let cluster: TestCluster
@@ -43,6 +44,7 @@ describe('in a browser', needs(browser), () => {
   describe('the shop', () => shopTests(visit))
   describe('a cart before an account', () => guestCartTests(visit))
   describe('browsing', () => browsingTests(visit))
+  describe('shops and categories', () => storefrontTests(visit))
   describe('the desk', () => deskTests(visit))
   describe('orders at the desk', () => deskOrderTests(visit))
   describe('listings', () => listingTests(visit))
