@@ -1,6 +1,6 @@
 /** The shop. A new page needs a line in `pages`, and one in common/site-paths.ts. */
 import { computed } from '@preact/signals'
-import { Package, ShoppingBag, Store } from 'lucide-preact'
+import { Package, ShoppingBag } from 'lucide-preact'
 import { DEFAULT_SHOP_NAME } from '../../common/office/settings.ts'
 import { brand } from '../kit/brand/brand.tsx'
 import { settings } from '../kit/market.ts'
@@ -33,7 +33,7 @@ const pages = pagesOf('shop', [
   { path: '/', page: FrontPage },
   { path: '/search', page: SearchPage },
   { path: '/categories/:id', page: CategoryPage },
-  { path: '/shops', page: DirectoryPage, link: { text: 'Shops', icon: Store } },
+  { path: '/shops', page: DirectoryPage },
   { path: '/shops/:id', page: ShopPage },
   { path: '/items/:id', page: ItemPage },
   { path: '/orders', page: OrdersPage, link: { text: 'Orders', icon: Package } },

@@ -1,5 +1,5 @@
 /** Search as one types. Categories and shops with such a name stand above the items. */
-import { Search, X } from 'lucide-preact'
+import { Search, Store, X } from 'lucide-preact'
 import type { SearchQuery } from '../../buyer/api.ts'
 import { Button } from '../kit/components.tsx'
 import { Heading } from '../kit/frame.tsx'
@@ -18,22 +18,28 @@ import { Holiday, Seller, sellerName, useSeller } from './seller.tsx'
 import { ShopCards } from './shops/card.tsx'
 import { shopPath } from './shops/shops.ts'
 
+/** With the link to the directory, for which a phone has no room among the other links. */
 export function SearchBox() {
   const [{ q = '' }, change] = useParams('/search')
   return (
-    <search class="search-box">
-      <Search size={18} />
-      <input
-        type="search"
-        aria-label="Search"
-        placeholder="Search for anything"
-        dir="auto"
-        maxLength={200}
-        value={q}
-        onInput={(event) => change({ q: event.currentTarget.value })}
-        onKeyDown={(event) => event.key === 'Enter' && change({})}
-      />
-    </search>
+    <div class="finding">
+      <a href="/shops">
+        <Store size={20} /> Shops
+      </a>
+      <search class="search-box">
+        <Search size={18} />
+        <input
+          type="search"
+          aria-label="Search"
+          placeholder="Search for anything"
+          dir="auto"
+          maxLength={200}
+          value={q}
+          onInput={(event) => change({ q: event.currentTarget.value })}
+          onKeyDown={(event) => event.key === 'Enter' && change({})}
+        />
+      </search>
+    </div>
   )
 }
 

@@ -51,7 +51,7 @@ export function storefrontTests(visit: () => Visit): void {
     await see(page, 'Returns: Unused pieces')
     expect(await linkOf('Visit shop')).toBe(`/shops/${sellerId}`)
 
-    await page.getByRole('navigation', { name: 'Main' }).getByText('Shops').click()
+    await page.getByRole('banner').getByRole('link', { name: 'Shops' }).click()
     await see(page, 'Paper Boat Books')
     await look(page, 'shop-directory')
     await page.getByLabel('Find a shop by name').fill('harb')
@@ -77,6 +77,8 @@ export function storefrontTests(visit: () => Visit): void {
     await page.getByRole('region', { name: /^Items in .Clothing/ }).waitFor()
     await expect.poll(namesOn(page)).toContain('Trail Shoe')
     await page.setViewportSize(phone)
+    // Two rows.
+    expect((await page.getByRole('banner').boundingBox())?.height).toBeLessThan(140)
     await follow(page, 'Clothing')
     await page.waitForURL('**/categories/2')
     await press(page, 'Filter and sort')

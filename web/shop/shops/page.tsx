@@ -77,7 +77,7 @@ function Header({ shop, rating }: HeaderProps) {
       </div>
       <div class="row">
         <a class="button plain to-about" href="#about">
-          {hasAbout(shop) ? 'About and policies' : 'Shop policies'}
+          {hasAbout(shop) ? 'About' : 'Shop policies'}
         </a>
         {shop.email && (
           <a class="button plain" href={mailLink(shop.email)}>
