@@ -47,6 +47,14 @@ export function findServers(role: Role, flags: ServerFlags): ServerAddresses {
   return { servers: [...new Set(servers)], ca }
 }
 
+/** The buyer servers that belong to the seller servers of findServers(). Undefined: not known. */
+export function findItsBuyers(flags: ServerFlags): ServerAddresses | undefined {
+  if (flags.server !== undefined) return undefined
+  const { SELLER_SERVERS, BUYER_SERVERS } = processEnvironment()
+  // With only one of them, the others would be those of this machine.
+  return !SELLER_SERVERS === !BUYER_SERVERS ? findServers('buyer', flags) : undefined
+}
+
 /** From the environment, or else from what the cluster has recorded. */
 export function findCurrency({ dataDir }: ServerFlags): string {
   const CURRENCY =

@@ -43,7 +43,7 @@ type Shelf = {
   readonly lines: readonly string[]
 }
 
-/** Of all demo sellers. */
+/** Of all demo sellers and buyers. */
 export const demoPassword = 'agora-demo-password'
 
 const sellers: readonly (Shelf & Pick<DemoSeller, 'username' | 'name'>)[] = [

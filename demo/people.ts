@@ -1,6 +1,8 @@
 /** The accounts, cards and goods of the made-up people in benchmarks, torture and tests. */
 import type { Card } from '../common/card.ts'
 import type { AccountClient } from '../roles/api/account-client.ts'
+import { ApiProblem } from '../roles/api/api-problem.ts'
+import { demoPassword } from './items.ts'
 
 export const password = 'correct horse battery'
 
@@ -11,6 +13,19 @@ export async function signUp(client: AccountClient<unknown>, username: string): 
   await client.createAccount({ username, password })
   await client.login({ username, password })
   return { username, password }
+}
+
+/** Creates the demo account if it is missing. Resolves with the currency of the marketplace. */
+export async function logInAsDemo(
+  client: AccountClient<unknown>,
+  { username, name }: { readonly username: string; readonly name: string },
+): Promise<string> {
+  try {
+    await client.createAccount({ username, name, password: demoPassword })
+  } catch (error) {
+    if (!(error instanceof ApiProblem && error.code === 'USERNAME_TAKEN')) throw error
+  }
+  return (await client.login({ username, password: demoPassword })).currency
 }
 
 export const goodCard: Card = {

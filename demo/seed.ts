@@ -1,31 +1,31 @@
 /**
- * `./agora seed`: adds the demo sellers and their items to a marketplace, through its REST
- * servers.
+ * `./agora seed`: adds the demo sellers, their items and their orders to a marketplace, through its
+ * REST servers.
  */
 import { assert } from '../common/assert.ts'
 import { standardDecimals } from '../common/money.ts'
 import { exitCodes } from '../platform/terminal/exit-codes.ts'
 import { progress } from '../platform/terminal/progress.ts'
-import { createSellerClient, type SellerClient } from '../seller/api.ts'
+import { createSellerClient } from '../seller/api.ts'
 import { sendItems } from '../seller/import/send.ts'
 import { ApiProblem } from '../roles/api/api-problem.ts'
 import type { ServerAddresses } from '../roles/cli/context.ts'
 import { reportFailure } from '../roles/cli/failures.ts'
 import { say } from '../roles/cli/output.ts'
+import type { DemoServers } from './activity.ts'
 import { generatedItem } from './generated.ts'
 import { demoPassword, type DemoSeller, demoSellers } from './items.ts'
 import { setLegalDetails } from './legal-details.ts'
+import { logInAsDemo } from './people.ts'
 import { setTerms } from './shipping.ts'
 import { stock } from './stock.ts'
 
 export const itemsPerWarehouse = 10_000
 
-/** Adds the demo items, or else `count` generated ones. Resolves with the exit code. */
-export async function runSeed(sellers: ServerAddresses, count?: number): Promise<number> {
+/** Adds the whole demo, or else `count` generated items. Resolves with the exit code. */
+export async function runSeed(servers: DemoServers, count?: number): Promise<number> {
   try {
-    await (count === undefined
-      ? seed(sellers, { withPictures: true })
-      : seedGenerated(sellers, count))
+    await (count === undefined ? seedAll(servers) : seedGenerated(servers.sellers, count))
     return exitCodes.ok
   } catch (error) {
     const exitCode = reportFailure(error, { json: false, inPrompt: false, role: 'seller' })
@@ -35,9 +35,19 @@ export async function runSeed(sellers: ServerAddresses, count?: number): Promise
       return exitCode
     }
     const flag = count === undefined ? '' : ` --items ${count}`
-    say(`Not all demo items were added. To add the others: ./agora seed${flag}`)
+    say(`Not all of the demo was added. To add the rest: ./agora seed${flag}`)
     return exitCode
   }
+}
+
+/** The items with their pictures, and then the shops' pages and the orders. `takes`: see seed(). */
+export async function seedAll(
+  servers: DemoServers,
+  takes = (_seller: number): boolean => true,
+): Promise<void> {
+  await seed(servers.sellers, { withPictures: true, takes })
+  const { addActivity } = await import('./activity.ts')
+  await addActivity(servers, takes)
 }
 
 /**
@@ -53,7 +63,7 @@ export async function seed(
   const add = async (seller: DemoSeller): Promise<number> => {
     const client = createSellerClient({ servers, ca, onCall })
     try {
-      const currency = await logIn(client, { username: seller.username, name: seller.name })
+      const currency = await logInAsDemo(client, { username: seller.username, name: seller.name })
       const currencyDecimals = client.currencyDecimals ?? standardDecimals(currency)
       const added = await stock(client, seller.offers, { currency, currencyDecimals, withPictures })
       await setTerms(client, seller.username, { currency, currencyDecimals })
@@ -81,16 +91,6 @@ export async function seed(
   )
 }
 
-/** Creates the account if it is missing. Resolves with the currency of the marketplace. */
-async function logIn(client: SellerClient, seller: { username: string; name: string }) {
-  try {
-    await client.createAccount({ ...seller, password: demoPassword })
-  } catch (error) {
-    if (!(error instanceof ApiProblem && error.code === 'USERNAME_TAKEN')) throw error
-  }
-  return (await client.login({ username: seller.username, password: demoPassword })).currency
-}
-
 /** Adds those of the first `count` generated items that are not there yet. */
 export async function seedGenerated(
   { servers, ca }: ServerAddresses,
@@ -106,7 +106,7 @@ export async function seedGenerated(
     for (let first = 0, seller = 1; first < count; first += itemsPerWarehouse, seller += 1) {
       if (first > 0 && first % 100_000 === 0) say(done())
       const account = { username: `warehouse-${seller}`, name: `Warehouse ${seller}` }
-      const currency = await logIn(client, account)
+      const currency = await logInAsDemo(client, account)
       const length = Math.min(itemsPerWarehouse, count - first)
       const all = Array.from({ length }, (_, n) => ({ item: generatedItem(first + n, currency) }))
       await sendItems(client, all, ({ status }) => {

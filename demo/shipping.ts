@@ -50,3 +50,14 @@ export async function setTerms(
   }))
   await client.setShipping({ zones, pickup: present.pickup })
 }
+
+/** Opens a store without stock or till, unless there is one for pickup. Resolves with its id. */
+export async function offerPickup(client: SellerClient): Promise<number> {
+  const { zones, pickup } = await client.shipping()
+  if (pickup[0] !== undefined) return pickup[0].storeId
+  const name = 'Copper Street'
+  const stores = await client.listStores()
+  const { id } = stores.find((store) => store.name === name) ?? (await client.openStore({ name }))
+  await client.setShipping({ zones, pickup: [{ storeId: id, where: '88 Copper Street, Boston' }] })
+  return id
+}

@@ -102,7 +102,7 @@ async function addPictures(client: SellerClient, offers: readonly DemoOffer[]): 
 const pathOf = (drawing: string): string =>
   picturePath(createHash('sha256').update(drawing, 'latin1').digest('hex'))
 
-async function ownItems(client: SellerClient): Promise<ItemBody[]> {
+export async function ownItems(client: SellerClient): Promise<ItemBody[]> {
   return await allPages(await client.listItems({ limit: 100 }), (next) => client.nextPage(next))
 }
 

@@ -1,7 +1,13 @@
 /** The commands that use a marketplace through its servers, which may be on other machines. */
 import type { Command } from 'commander'
 import { parseCount } from '../cluster/flags.ts'
-import { findCurrency, findDecimals, findPortals, findServers } from '../cluster/servers.ts'
+import {
+  findCurrency,
+  findDecimals,
+  findItsBuyers,
+  findPortals,
+  findServers,
+} from '../cluster/servers.ts'
 import { stateFolder } from '../platform/terminal/state-folder.ts'
 import { serverOptions } from '../roles/cli/program.ts'
 import type { ServerFlags } from '../roles/cli/run.ts'
@@ -39,11 +45,12 @@ const runPortal: Run = async (words) => {
 }
 
 export function addSeedCommand(program: Command): void {
-  addClientCommand(program, 'seed', 'add demo sellers and items to a running marketplace')
+  addClientCommand(program, 'seed', 'add demo shops, items and orders to a running marketplace')
     .option('--items <n>', 'add this many generated items instead, for tests', parseCount)
     .action(async (flags: ServerFlags & { readonly items?: number }) => {
       const { runSeed } = await import('../demo/seed.ts')
-      process.exitCode = await runSeed(findServers('seller', flags), flags.items)
+      const servers = { sellers: findServers('seller', flags), buyers: findItsBuyers(flags) }
+      process.exitCode = await runSeed(servers, flags.items)
     })
 }
 

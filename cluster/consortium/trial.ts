@@ -17,7 +17,7 @@ import { type Cluster, completeShape, lastShape, newCluster } from '../cluster.t
 import { type ClusterDirectory, openDirectory } from '../directory.ts'
 import { madeWith } from '../made-with.ts'
 import { type ClusterShape, serversOf, serverUrls } from '../plan.ts'
-import { seed } from '../../demo/seed.ts'
+import { seedAll } from '../../demo/seed.ts'
 import type { ReadyReport, UpOptions } from '../start/up.ts'
 import { trialDirectory, trialNames } from './trial-folders.ts'
 import { basePortsOf } from './trial-ports.ts'
@@ -149,10 +149,9 @@ function whenReady(name: string, child: ChildProcess): Promise<[string, ReadyRep
 /** Each gets other demo sellers, so that there is something to buy from the others. */
 async function addDemoItems(marketplaces: readonly Marketplace[]): Promise<void> {
   for (const [place, { cluster }] of marketplaces.entries()) {
-    await seed(serversOf(cluster.config, 'sellers'), {
-      withPictures: true,
-      takes: (seller) => seller % marketplaces.length === place,
-    })
+    const sellers = serversOf(cluster.config, 'sellers')
+    const buyers = serversOf(cluster.config, 'buyers')
+    await seedAll({ sellers, buyers }, (seller) => seller % marketplaces.length === place)
   }
 }
 

@@ -43,7 +43,7 @@ export function addUpCommand(program: Command): void {
       from(2, trialNames.length),
     )
     .option('--base-port <port>', 'first port; one marketplace uses up to 1,210 more', parseCount)
-    .option('--seed', 'add demo sellers and items')
+    .option('--seed', 'add demo shops, items and orders')
     .option('--no-seed', 'with --consortium: leave them out')
     .option('--json', 'when everything is ready, print the addresses as JSON')
     .option('--ready-file <file>', 'when everything is ready, write the same JSON to a file')
@@ -79,7 +79,8 @@ async function runUp(flags: OptionValues): Promise<number> {
   // If it fails, the user is told. The marketplace runs all the same.
   const addDemoItems = async (): Promise<void> => {
     const { runSeed } = await import('../../demo/seed.ts')
-    await runSeed(serversOf(cluster.config, 'sellers'))
+    const { config } = cluster
+    await runSeed({ sellers: serversOf(config, 'sellers'), buyers: serversOf(config, 'buyers') })
   }
   const { up } = await import('./up.ts')
   return await up(cluster, {

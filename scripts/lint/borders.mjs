@@ -50,7 +50,7 @@ export const mayImport = {
   portals: [...base, ...databases, 'roles'],
   till: [...base, 'roles', 'seller/api/operations'],
   office: [...base, ...databases, ...payments, 'roles', 'consortium', 'mail', 'seller', 'buyer'],
-  demo: [...base, 'roles', 'seller'],
+  demo: [...base, 'roles', 'seller', 'buyer'],
   cluster: [...marketplace, 'demo'],
   'audit-and-recovery': [
     ...marketplace,

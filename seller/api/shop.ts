@@ -19,8 +19,10 @@ export function shopMethods(api: ApiClient) {
   return {
     shop: (): Promise<ShopBody> => call('GET /v1/shop'),
     /** All of it is public. QUANTITY_LIMIT for a shop that was renamed too often. */
-    changeShop: (fields: ShopChange, options?: WriteOptions): Promise<ShopBody> =>
-      call('PATCH /v1/shop', { body: fields as Fields, ...options }),
+    changeShop: (
+      fields: ShopChange,
+      options?: WriteOptions & { readonly waitsForUpgrade?: false },
+    ): Promise<ShopBody> => call('PATCH /v1/shop', { body: fields as Fields, ...options }),
     /** `base64`: JPEG, PNG or WebP of at most 64 KiB. It is sent without its metadata. */
     setShopLogo: (base64: string, options?: WriteOptions): Promise<ShopBody> =>
       call('PUT /v1/shop/logo', { body: { base64: stripBase64(base64) }, ...options }),

@@ -58,11 +58,12 @@ async function expectTrade(market: Folder, { buyers, sellers }: ReadyReport): Pr
     `import { createSellerClient } from 'agora'
     const seller = createSellerClient({ servers: ${JSON.stringify(sellers)} })
     await seller.login({ username: 'northlane', password: '${demoPassword}' })
-    console.log(JSON.stringify((await seller.listSales()).items))`,
+    console.log(JSON.stringify((await seller.listSales()).items[0]))`,
   )
-  expect(JSON.parse(await market.run('node sales.mjs'))).toMatchObject([
-    { name: expect.stringContaining('Trail Shoe'), quantity: 2 },
-  ])
+  expect(JSON.parse(await market.run('node sales.mjs'))).toMatchObject({
+    name: expect.stringContaining('Trail Shoe'),
+    quantity: 2,
+  })
 }
 
 describe('the package', needs(program('git'), clone, cachedPackages), () => {

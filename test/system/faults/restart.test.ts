@@ -10,6 +10,7 @@ import { startCluster, type TestCluster } from '../../../torture/cluster/tempora
 import { kill } from '../../e2e/outages.ts'
 import { password } from '../../../demo/people.ts'
 import { openCall, pidsOf } from '../../e2e/rules/stopping.ts'
+import { seedingTests } from './seeding.ts'
 
 const server = 'buyer-0'
 let cluster: TestCluster
@@ -36,6 +37,8 @@ function elsewhere(args: readonly string[], environment: Readonly<Record<string,
     encoding: 'utf8',
   })
 }
+
+seedingTests(() => cluster)
 
 it('other terminals use the currency of the cluster [M4]', () => {
   const { status, stderr } = elsewhere(['seed'])

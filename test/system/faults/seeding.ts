@@ -1,0 +1,82 @@
+/** What `./agora seed` leaves in an empty marketplace, although its first run is interrupted. */
+import { once } from 'node:events'
+import { createServer, request } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { expect, it } from 'vitest'
+import { createBuyerClient } from '../../../buyer/api.ts'
+import { addActivity } from '../../../demo/activity.ts'
+import { demoPassword, demoSellers } from '../../../demo/items.ts'
+import { seed } from '../../../demo/seed.ts'
+import { ownItems } from '../../../demo/stock.ts'
+import type { OrderBody } from '../../../roles/api/orders.ts'
+import { createSellerClient } from '../../../seller/api.ts'
+import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+
+/** Restocking and shipping take effect, but their callers get a refusal and stop. */
+async function interrupting(server: string) {
+  const proxy = createServer((asked, answer) => {
+    const { method, headers, url = '' } = asked
+    const forwarded = request(server + url, { method, headers }, (reply) => {
+      const status = /\/(units|shipments)$/.test(url) ? 409 : (reply.statusCode ?? 500)
+      reply.pipe(answer.writeHead(status, reply.headers))
+    })
+    asked.pipe(forwarded)
+  }).listen(0, '127.0.0.1')
+  await once(proxy, 'listening')
+  return { proxy, url: `http://127.0.0.1:${(proxy.address() as AddressInfo).port}` }
+}
+
+function stageOf({ state, pickup, readyAt, returns: [back] }: OrderBody): string {
+  if (back !== undefined) return `return ${back.state}`
+  if (pickup === null) return state
+  return state === 'shipped' ? 'collected' : readyAt ? 'ready' : 'not ready'
+}
+
+async function survey({ report }: TestCluster) {
+  const sellers = demoSellers().map(async ({ username }) => {
+    const client = createSellerClient({ servers: report.sellers })
+    await client.login({ username, password: demoPassword })
+    const { items: orders } = await client.listOrders()
+    const found = { items: await ownItems(client), orders, shop: await client.shop() }
+    client.close()
+    return found
+  })
+  return await Promise.all(sellers)
+}
+
+export function seedingTests(running: () => TestCluster): void {
+  it('the demo has orders in each state and its usual stock, after any number of runs', async () => {
+    const cluster = running()
+    const { sellers, buyers } = cluster.report
+    const at = (servers: readonly string[]) => ({ servers, ca: undefined })
+    await seed(at(sellers))
+    const { proxy, url } = await interrupting(sellers[0] ?? '')
+    await addActivity({ sellers: at([url]), buyers: at(buyers) }).finally(() => proxy.close())
+    const stages = async () => (await survey(cluster)).flatMap(({ orders }) => orders.map(stageOf))
+    expect(await stages()).toContain('not ready')
+
+    expect((await cluster.agoraMeanwhile(['seed'])).status).toBe(0)
+    const twice = ['cancelled', 'collected', 'ready', 'return refunded', 'return requested']
+    const wanted = [...twice, ...twice, ...Array(3).fill('open'), ...Array(5).fill('shipped')]
+    expect((await stages()).sort()).toEqual(wanted.sort())
+    const again = await cluster.agoraMeanwhile(['seed'])
+    expect(again.stderr.trim()).toBe('The demo items are already there.')
+
+    const found = await survey(cluster)
+    const items = found.flatMap((one) => one.items)
+    const stock = (all: readonly { sku?: string | undefined; quantity: number }[]) =>
+      all.map(({ sku, quantity }) => `${sku} ${quantity}`).sort()
+    expect(stock(items)).toEqual(stock(demoSellers().flatMap((one) => one.items)))
+    expect(items.reduce((sum, { feedback }) => sum + feedback.up + feedback.down, 0)).toBe(15)
+    for (const { shop } of found) {
+      expect(shop).toMatchObject({
+        logo: expect.any(String),
+        email: expect.stringMatching(/\.example$/),
+      })
+    }
+    const guest = createBuyerClient({ servers: buyers })
+    expect((await guest.bestsellers()).length).toBeGreaterThan(5)
+    guest.close()
+    await expect.poll(async () => (await cluster.agoraMeanwhile(['audit'])).status).toBe(0)
+  })
+}
