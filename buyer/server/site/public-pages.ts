@@ -96,7 +96,7 @@ function contents(site: Site, ready: ReadyPages, options: Options): PublicPages[
 }
 
 const notices = {
-  404: ['Not found', 'There is nothing at this address.'],
+  404: ['Page not found', 'Check the address, or go to the front page.'],
   503: ['Back soon', 'Part of the marketplace is down. Try again in a moment.'],
 } as const
 

@@ -36,6 +36,7 @@ export function officeTests(visit: () => Visit, mailbox: () => Mailbox): void {
     expect(await hrefOf('Cluster')).toBe(cluster.report.clusterPage)
     await press(page, 'Log out')
     await see(page, 'Log in to run the marketplace.')
+    expect((await page.goto(`${cluster.report.office}/nonsense`))?.status()).toBe(404)
     await page.goto(`${cluster.report.office}/orders/nonsense`)
     await logIn(page, username)
     await see(page, 'Page not found')
