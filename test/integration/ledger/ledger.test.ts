@@ -155,7 +155,10 @@ it.each([
       FROM generate_series(1, ${lines}) AS n);
     INSERT INTO state.credit_notes (order_id, entry_id, number, issued_at_ms, lines, postage, tax)
       SELECT id, n, n, 0, lines, 0, 0 FROM state.seller_orders, generate_series(1, ${notes}) AS n`)
-    const customers = { getAddresses: async () => ({ addresses: [] }) }
+    const customers = {
+      getAddresses: async () => ({ addresses: [] }),
+      getShops: async () => ({ shops: [] }),
+    }
     const sources = {
       products: calls,
       customers,

@@ -17,6 +17,7 @@ function bodyOf({ calls }: Group, named: { orderId: number; sellerId: number }) 
     getAddresses: async ({ ids }: { ids: string[] }) => ({
       addresses: ids.map((id) => ({ id, recipient: { ...ada, contact: '555 0100' } })),
     }),
+    getShops: async () => ({ shops: [] }),
   }
   const sources = { products: calls, customers, currency: 'USD', sellerName: async () => 'cleo' }
   return readReceipt(sources as never, { ...named, skipNotes: 0 }, { atUnixMs: Infinity })
