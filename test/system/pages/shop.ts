@@ -45,7 +45,7 @@ export function shopTests(visit: () => Visit): void {
     await page.getByRole('searchbox').fill('second attic')
     await follow(page, 'The Second Attic')
     await page.waitForURL('**/shops/*')
-    await follow(page, 'Typewriter')
+    await follow(page, 'Record Player')
     await press(page, 'Add to cart')
     await see(page, 'You have 1 in your cart')
     await page.goto(`${visit().cluster.report.buyers[0]}/items/2-1`)
@@ -74,7 +74,7 @@ export function shopTests(visit: () => Visit): void {
     await buyer.login({ username, password })
     const lines = (await buyer.listOrders()).items.flatMap((order) => order.lines)
     expect(lines.map(({ name, quantity }) => `${quantity} ${name.split(',')[0]}`).sort()).toEqual([
-      '1 Typewriter',
+      '1 Record Player',
       '2 Trail Shoe',
     ])
   })
