@@ -41,7 +41,8 @@ export async function addActivity(
     const vendors = new Map(
       await allEnded(usernames.map((name) => vendorOf(kept(createSellerClient(sellers)), name))),
     )
-    const newBuyer = buyers && (() => kept(createBuyerClient(buyers)))
+    // All at one server: the first purchase of each server is much slower than the next.
+    const newBuyer = buyers && (() => kept(createBuyerClient({ ...buyers, beginsWithFirst: true })))
     return await allEnded([addShops(vendors), addOrders(vendors, newBuyer)])
   }
   const [shops, orders] = await add().finally(async () => {
