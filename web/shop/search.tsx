@@ -8,12 +8,11 @@ import { categoryName } from '../kit/market.ts'
 import { isolated } from '../kit/words.ts'
 import { useCatalog } from './catalog.ts'
 import { CategoryLinks, categoryPath } from './finding/category.tsx'
-import { type Everything, findEverything } from './finding/everything.ts'
+import { BESIDE_RESULTS_MAX, type Everything, findEverything } from './finding/everything.ts'
 import { Filters } from './finding/filters.tsx'
 import { queryOf, useParams, useSettled } from './finding/params.ts'
 import { NoResults, Results } from './finding/results.tsx'
 import { Shelf, Tiles } from './items.tsx'
-import { listingKey } from './listings.ts'
 import { Holiday, Seller, sellerName, useSeller } from './seller.tsx'
 import { ShopCards } from './shops/card.tsx'
 import { shopPath } from './shops/shops.ts'
@@ -83,9 +82,6 @@ export function SearchPage() {
   )
 }
 
-/** Of the category or shop that the words name, if the items that they find are shown, too. */
-const BESIDE_RESULTS_MAX = 12
-
 type ItemsProps = { readonly found: Loading<Everything>; readonly query: SearchQuery }
 
 function Items({ found, query }: ItemsProps) {
@@ -101,8 +97,7 @@ function Items({ found, query }: ItemsProps) {
     </Results>
   )
   const hasResults = items !== undefined && items.items.length > 0
-  const shown = new Set(meant?.isFirst ? [] : items?.items.map(listingKey))
-  const own = meant?.items.items.filter((item) => !shown.has(listingKey(item))) ?? []
+  const own = meant?.items.items ?? []
   const titled = shops.length > 0 && hasResults ? <Shelf title="Items">{results}</Shelf> : results
   if (meant === undefined || own.length === 0) return titled
   const { name, filter, isFirst } = meant

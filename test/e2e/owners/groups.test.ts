@@ -120,7 +120,7 @@ it('a word that only one group has is not taken for a slip by the other [H3]', a
   const names = async (word: string) =>
     (await searchAll(buyer, { keywords: [word] })).map(({ name }) => name)
   expect(await names('knife')).toEqual(['Knife'])
-  expect(await names('knifr')).toContain('Knife')
+  expect(await names('knifr')).toEqual(['Knife'])
 })
 
 it('one purchase buys in two groups; sales, votes, ratings, pictures and refunds follow [H3, H4]', async () => {

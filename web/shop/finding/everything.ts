@@ -4,6 +4,7 @@ import type { ShopBody } from '../../../roles/api/shops.ts'
 import { categories, categoryName } from '../../kit/market.ts'
 import { buyer } from '../buyer.ts'
 import { browse } from '../catalog.ts'
+import { listingKey } from '../listings.ts'
 import { type Meaning, meaningOf } from './meaning.ts'
 import { type Found, findItems } from './results.tsx'
 
@@ -17,6 +18,8 @@ export type Everything = {
   readonly later?: Promise<Everything>
 }
 
+/** Of the category or shop that the words name, if the items that they find are shown, too. */
+export const BESIDE_RESULTS_MAX = 12
 const SHOPS_MAX = 6
 /** Shops are in the customers group. If that is slow, the items must not wait for long. */
 const SHOPS_PATIENCE_MS = 500
@@ -42,15 +45,23 @@ export async function findEverything(query: SearchQuery): Promise<Everything> {
     const own =
       meant &&
       (await findItems({ ...query, keywords: undefined, ...meant.filter }).catch(() => undefined))
-    return {
-      items,
-      shops,
-      categories: numbers,
-      ...(meant && own && { meant: { ...meant, items: own } }),
-    }
+    const named = { shops, categories: numbers }
+    if (meant === undefined || own === undefined) return { ...named, items }
+    return meant.isFirst
+      ? {
+          ...named,
+          meant: { ...meant, items: own },
+          items: without(items, own.items.slice(0, BESIDE_RESULTS_MAX)),
+        }
+      : { ...named, items, meant: { ...meant, items: without(own, items.items) } }
   }
   const patience = new Promise<void>((resolve) => setTimeout(resolve, SHOPS_PATIENCE_MS))
   const shops = await Promise.race([finding, patience])
   if (shops) return await withShops(shops)
   return { ...(await withShops([])), later: finding.then(withShops) }
+}
+
+function without(found: Found, shownAbove: Found['items']): Found {
+  const keys = new Set(shownAbove.map(listingKey))
+  return { ...found, items: found.items.filter((item) => !keys.has(listingKey(item))) }
 }
