@@ -33,10 +33,25 @@ const counterSql = (name: string): string =>
 
 const positionSql = `SELECT ${counterSql('seller')} AS id, ${counterSql(REVISION_COUNTER)} AS revision`
 
-const namesSql = (column: keyof Position): string => `
-  SELECT id, name, revision, coalesce(page <> '{}', false) AS has_page
-  FROM state.accounts LEFT JOIN state.shops ON seller_id = id ${column === 'id' ? 'AND seller_id > $1' : ''}
-  WHERE role = 'seller' AND ${column} > $1 ORDER BY ${column} LIMIT ${READ_AT_ONCE}`
+const firstIdSql = "(SELECT min(id) FROM state.accounts WHERE role = 'seller' AND id > $1)"
+
+/**
+ * With a LIMIT on ids and no statistics, PostgreSQL would sort all the rest each time. Without the
+ * OFFSET, it may hash all shops each time.
+ */
+const namesSql: Readonly<Record<keyof Position, string>> = {
+  id: `
+    SELECT id, name, EXISTS (
+      SELECT FROM state.shops WHERE seller_id = id AND page <> '{}' OFFSET 0
+    ) AS has_page
+    FROM state.accounts
+    WHERE role = 'seller' AND id >= ${firstIdSql} AND id < ${firstIdSql} + ${READ_AT_ONCE}
+    ORDER BY id`,
+  revision: `
+    SELECT seller_id AS id, revision, page <> '{}' AS has_page,
+      (SELECT name FROM state.accounts WHERE role = 'seller' AND id = seller_id) AS name
+    FROM state.shops WHERE revision > $1 ORDER BY revision LIMIT ${READ_AT_ONCE}`,
+}
 
 export class NameIndex {
   #entries = new Map<number, Entry>()
@@ -113,7 +128,7 @@ async function readNames(
   entries: Map<number, Entry>,
 ): Promise<void> {
   for (let done = after; done < upTo; ) {
-    const rows = await selectRows<Found>(pool, `shops: by ${column}`, namesSql(column), [done])
+    const rows = await selectRows<Found>(pool, `shops: by ${column}`, namesSql[column], [done])
     for (const { id, name, has_page: hasPage } of rows) {
       const { key, words } = nameOf(name)
       entries.set(id, { id, key, words, hasPage })
