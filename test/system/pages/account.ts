@@ -23,7 +23,7 @@ async function askForLink(page: Page, usernameOrEmail: string): Promise<void> {
 }
 
 async function deleteAccount(page: Page): Promise<void> {
-  await page.getByLabel('nobody can undo this').check()
+  await page.getByLabel('this cannot be undone').check()
   await confirmWith(page, password, 'Delete my account')
 }
 

@@ -66,7 +66,7 @@ export function deskMoneyTests(visit: () => Visit): void {
     await follow(page, 'Enter legal details')
     await page.getByLabel('Legal name').fill(legal.name)
     await page.getByLabel('Address', { exact: true }).fill(' 12 Main Street\n\nLondon N1 9GU\n')
-    await page.getByLabel('Tax id').fill(legal.taxId)
+    await page.getByLabel('Tax ID').fill(legal.taxId)
     await page.getByLabel('Tax rate').fill('120')
     await press(page, 'Save legal details')
     await see(page, 'Enter it like 20 or 8.875')
@@ -126,7 +126,7 @@ export function deskMoneyTests(visit: () => Visit): void {
     await see(page, 'You have not added an email address.')
     await see(page, 'This browser')
     await press(page, 'Delete account')
-    await page.getByLabel('nobody can undo this').check()
+    await page.getByLabel('this cannot be undone').check()
     await page.getByLabel('Current password').fill(password)
     await press(page, 'Delete my account')
     await page

@@ -145,7 +145,7 @@ export function deskOrderTests(visit: () => Visit): void {
     await page.getByLabel('Choose a file').setInputFiles({ name: 'a.csv', mimeType: '', buffer })
     await see(page, '40 orders to ship.')
     await look(page, 'desk-tracking-file')
-    await press(page, /^Ship 40 orders, and tell/)
+    await press(page, /^Ship 40 orders and notify/)
     await see(page, 'Nothing to ship')
     const { items } = await seller.listOrders({ limit: 100 })
     expect(items.map(({ shipments }) => shipments)).toMatchObject(

@@ -107,7 +107,7 @@ export function deskTests(visit: () => Visit): void {
     await client.changeUnits((await stock())[0]?.id ?? '', -1)
     await units.press('Enter')
     await expect.poll(stock).toMatchObject([{ quantity: 0 }])
-    await press(page, /^Remove .Oak Stool/)
+    await press(page, /^Delete .Oak Stool/)
     await press(page, 'Delete product')
     await see(page, 'You have no products yet')
   })

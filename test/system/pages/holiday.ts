@@ -22,7 +22,7 @@ export function holidayTests(visit: () => Visit): void {
     await look(desk, 'desk-holiday')
 
     await shop.reload()
-    await see(shop, 'Its seller is on holiday.')
+    await see(shop, 'This shop is on holiday.')
     await shop.goto(`${cluster.report.buyers[0]}/items/${loaf.id}`)
     await see(shop, 'We bake again on <b>14 August</b>.')
     expect(await shop.getByRole('button', { name: 'Add to cart' }).count()).toBe(0)

@@ -69,7 +69,7 @@ export function importTests(visit: () => Visit): void {
     await see(desk, 'Undo takes back its changes to 1 product.')
     await press(desk, 'Undo')
     await press(desk, 'Undo the import')
-    await see(desk, 'The import is undone: 1 item changed back.')
+    await see(desk, 'The import is undone: 1 product changed back.')
     expect(await items()).toMatchObject([{ name: 'Rechen', price: { amount: 1_250 } }])
   })
 
@@ -180,7 +180,7 @@ export function importTests(visit: () => Visit): void {
     await desk.reload()
     await press(desk, 'Undo')
     await press(desk, 'Undo the import')
-    await see(desk, 'The import is undone: 600 items removed.')
+    await see(desk, 'The import is undone: 600 products removed.')
     expect(await items()).toMatchObject([{ name: 'Rake' }])
   })
 

@@ -65,7 +65,7 @@ export function deliveryTests(visit: () => Visit): void {
 
     await follow(page, 'View all orders')
     await follow(page, 'Your addresses')
-    await press(page, /^Erase .نور/)
+    await press(page, /^Delete .نور/)
     await press(page, 'Delete address')
     await see(page, 'still needs this address')
     await anywhere.shipOrder(order?.id ?? 0)

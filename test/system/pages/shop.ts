@@ -283,8 +283,8 @@ export function shopTests(visit: () => Visit): void {
       page.getByText(/Order confirmed|Someone else was faster/).textContent(),
     )
     expect((await Promise.all(outcomes)).sort()).toEqual([
-      'Someone else was faster, and there is not enough stock left. You were not charged.',
       'Order confirmed',
+      'Someone else was faster, and there is not enough stock left. You were not charged.',
     ])
     expect((await seller.listSales()).items).toHaveLength(1)
   })

@@ -111,7 +111,7 @@ function Editor({ first }: { readonly first: ItemVersion }) {
   const [shared, own] =
     variants > 1
       ? [`Shared by all ${counted(variants, 'variant')}`, 'Only this variant']
-      : ['Product details', 'Price and stock']
+      : ['Product details', 'Pricing and inventory']
   const isOpen = !files.isBusy && !isRestricted(session)
   const canSave = isOpen && hasChanges
   const canPublish = isOpen && !item.hidden && !isHeldBack(setup)

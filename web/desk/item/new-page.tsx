@@ -70,7 +70,7 @@ export function NewItemPage() {
             <PictureList files={files} />
           </Section>
           <Section
-            title="Price and stock"
+            title="Pricing and inventory"
             note={hasOptions ? 'For each variant that has no other numbers below.' : undefined}
           >
             <OwnFields {...form} isPattern={hasOptions} />
