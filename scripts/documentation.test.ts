@@ -24,6 +24,7 @@ const sources = files.filter((file) =>
   /\.(tsx?|m?js|py|sh|sql|proto|wsdl|json|ya?ml|txt|example)$/.test(file),
 )
 
+const isDecision = (page: string): boolean => /decisions\/\d/.test(page)
 const textOf = (page: string): string => readFileSync(join(root, page), 'utf8')
 const withoutCode = (text: string): string => text.replace(/^```[\s\S]*?^```/gm, '')
 
@@ -46,10 +47,24 @@ function isBroken(page: string, link: string): boolean {
   return anchor !== undefined && target.endsWith('.md') && !anchorsOf(target).includes(anchor)
 }
 
-it('the README links to every page of the manual', () => {
-  const manual = pages.filter((page) => page.startsWith('docs/') && !/decisions\/\d/.test(page))
+it('the README links to the index, and that to every page of the manual', () => {
+  expect(textOf('README.md')).toContain('](docs/README.md)')
+  const index = textOf('docs/README.md')
+  const manual = pages.filter((page) => /^docs\/.+\//.test(page) && !isDecision(page))
   expect(manual).toContain('docs/using/tutorial.md')
-  expect(manual.filter((page) => !textOf('README.md').includes(`](${page})`))).toEqual([])
+  expect(manual.filter((page) => !index.includes(`](${page.slice('docs/'.length)})`))).toEqual([])
+})
+
+it('the manual stays short enough to be read', () => {
+  const wordsIn = (some: readonly string[]): number =>
+    some.map(textOf).join('\n').trim().split(/\s+/).length
+  const guides = pages.filter((page) =>
+    /^(docs\/(using|operating|integrating)|deploy)\//.test(page),
+  )
+  expect(guides).toContain('docs/operating/backup.md')
+  expect(guides.filter((page) => wordsIn([page]) > 750)).toEqual([])
+  expect(wordsIn(guides)).toBeLessThanOrEqual(20_000)
+  expect(wordsIn(pages.filter((page) => !isDecision(page)))).toBeLessThanOrEqual(50_000)
 })
 
 describe.each(pages)('%s', (page) => {
