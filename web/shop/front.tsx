@@ -9,6 +9,8 @@ import { buyer } from './buyer.ts'
 import { browse, useCatalog } from './catalog.ts'
 import { CategoryLinks } from './finding/category.tsx'
 import { asListings, Shelf, Tiles } from './items.tsx'
+import { ShopCards } from './shops/card.tsx'
+import { shopIdsAmong } from './shops/shops.ts'
 import './front.css'
 
 export function FrontPage() {
@@ -42,6 +44,7 @@ export function FrontPage() {
               <Shelf title="New arrivals" more="/search">
                 <Tiles items={newest} />
               </Shelf>
+              <Shops sellerIds={newest.map(({ sellerId }) => sellerId)} />
             </>
           )
         }
@@ -71,6 +74,20 @@ function Welcome() {
       </div>
       {front.picture && <img src={front.picture} alt="" fetchpriority="high" />}
     </section>
+  )
+}
+
+/** Those of the new arrivals. The page does without them if they cannot be loaded. */
+function Shops({ sellerIds }: { readonly sellerIds: readonly number[] }) {
+  const ids = shopIdsAmong(sellerIds)
+  const { value: shops = [] } = useCatalog(ids.join(), async () =>
+    ids.length === 0 ? [] : (await browse((options) => buyer.shops({ ids }, options))).items,
+  )
+  if (shops.length === 0) return null
+  return (
+    <Shelf title="Shops to discover" more="/shops">
+      <ShopCards shops={shops.slice(0, 6)} />
+    </Shelf>
   )
 }
 

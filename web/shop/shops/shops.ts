@@ -27,14 +27,15 @@ const IDS_MAX = 100
 /** So that tiles have a name at once, if an earlier page had it. */
 const seenNames = new LruMap<number, string>(2_000)
 
+/** The last ones, since a list grows at its end. Sorted, so that visitors share cached answers. */
+export const shopIdsAmong = (sellerIds: readonly number[]): number[] =>
+  [...new Set(sellerIds.filter(isShop))].slice(-IDS_MAX).sort((a, b) => a - b)
+
 type Sold = Pick<ItemBody, 'sellerId' | 'soldBy'>
 
 /** Tells who sells each of these items. Undefined until that is loaded, and if it cannot be. */
 export function useSellerNames(items: readonly Sold[]): (item: Sold) => string | undefined {
-  // A list grows at its end. Sorted, so that more visitors share an answer from the cache.
-  const ids = [...new Set(items.map(({ sellerId }) => sellerId).filter(isShop))]
-    .slice(-IDS_MAX)
-    .sort((a, b) => a - b)
+  const ids = shopIdsAmong(items.map(({ sellerId }) => sellerId))
   useCatalog(ids.join(), async () => {
     if (ids.length === 0) return
     const shops = await browse((options) => buyer.shops({ ids }, options))
