@@ -82,13 +82,21 @@ const processCommands: Readonly<Record<Exclude<ProcessCommand, 'restart'>, strin
 /** `kill`, `pause`, `resume` and `wipe` */
 export function addFaultCommands(program: Command): void {
   for (const [name, description] of Object.entries(processCommands)) {
-    addClusterCommand(program, `${name} <process>`, description).action(
-      async (target: string, { dataDir }) => {
-        const { controlProcess } = await import('./control.ts')
-        const directory = ownDirectory(dataDir)
-        process.exitCode = await controlProcess(directory, name as ProcessCommand, target)
-      },
-    )
+    const command = addClusterCommand(program, `${name} <process>`, description)
+    const takesLeader = name !== 'resume'
+    if (takesLeader) command.addHelpText('after', '\n"leader" stands for the leader of products.')
+    command.action(async (given: string, { dataDir }) => {
+      const { controlProcess } = await import('./control.ts')
+      const directory = ownDirectory(dataDir)
+      const target =
+        takesLeader && given === 'leader'
+          ? await (await import('./leader.ts')).findLeader(existingCluster(dataDir))
+          : given
+      process.exitCode =
+        typeof target === 'number'
+          ? target
+          : await controlProcess(directory, name as ProcessCommand, target)
+    })
   }
   addClusterCommand(
     program,

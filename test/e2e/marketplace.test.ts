@@ -19,6 +19,8 @@ import { goodCard, lamp, password, usd } from '../../demo/people.ts'
 import { readLedger } from '../../torture/checks/ledger.ts'
 import { buyCart, newBuyer, newSeller, uniqueName } from './people.ts'
 import { startWorkload, type Workload, moreWork } from './workload.ts'
+import { existingCluster } from '../../cluster/cluster.ts'
+import { findLeader } from '../../cluster/control/leader.ts'
 
 let cluster: TestCluster
 let workload: Workload | undefined
@@ -145,7 +147,10 @@ describe('while clients work', () => {
   it('kill -9 of the Raft leader, then of one process of each kind, only delays calls, and nothing is lost [E4, L12]', async () => {
     workload = await startWorkload(cluster.report, traders)
     await moreWork(workload)
-    await crash(await memberWithRole(cluster, 'leader'))
+    await memberWithRole(cluster, 'leader')
+    const killed = await findLeader(existingCluster(cluster.directory.path))
+    expect(killed).toBe(await memberWithRole(cluster, 'leader'))
+    await crash(String(killed))
     const follower = await memberWithRole(cluster, 'follower')
     await crash('customers-2', follower, 'seller-0', 'buyer-1', 'payment')
     await expectNothingLost()
