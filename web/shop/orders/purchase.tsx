@@ -2,6 +2,7 @@
 import type { PurchaseBody } from '../../../buyer/api.ts'
 import { isOpen } from '../../../common/purchase-states.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
+import { brand } from '../../kit/brand/brand.tsx'
 import { Badge } from '../../kit/components.tsx'
 import type { Loading } from '../../kit/loading.tsx'
 import { moneyText } from '../../kit/market.ts'
@@ -38,8 +39,9 @@ export function PurchaseCard({ purchase, orders, onChange, isAlone }: CardProps)
         <div class="stack tight">
           <h2 class="purchase-title">{timeText(transitions[0]?.at ?? '')}</h2>
           <small class="muted">
-            {card.last4 && `Card ending in ${card.last4}`}
-            {card.last4 && !isAlone && ' · '}
+            <bdi>{brand.value.name}</bdi>
+            {card.last4 && ` · Card ending in ${card.last4}`}
+            {!isAlone && ' · '}
             {!isAlone && <a href={`/purchases/${id}`}>View details</a>}
           </small>
         </div>
