@@ -30,7 +30,7 @@ export const payoutWords: Readonly<Record<PayoutState, string>> = {
 
 export const obstacleWords: Readonly<Record<PayoutObstacle, string>> = {
   no_bank_account: 'You get no payout until you have entered a bank account.',
-  bounced: 'A payout has come back. You get no other until you enter your bank account again.',
+  bounced: 'A payout was returned. You get no other until you enter your bank account again.',
   suspended: 'You get no payout while your account is suspended.',
   bank_changed: `Your bank account has changed. For your safety, payouts wait for ${BANK_CHANGE_WAIT_DAYS} days after that.`,
 }
