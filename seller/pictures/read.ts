@@ -66,7 +66,11 @@ function isPlainDrawing(bytes: Buffer): boolean {
 }
 
 /** No SVG: mail programs do not show it, and a real logo is more than the shapes that are safe. */
-export function readLogo(base64: string, maxBytes: number, path = 'logo'): ReturnType<typeof readPicture> {
+export function readLogo(
+  base64: string,
+  maxBytes: number,
+  path = 'logo',
+): ReturnType<typeof readPicture> {
   try {
     const logo = readPicture(base64)
     if (logo.type !== 'image/svg+xml' && logo.bytes.length <= maxBytes) return logo
