@@ -191,6 +191,15 @@ it('a repeated page lies ready, with the same headers, and needs no read', async
   expect(asProgram).toMatchObject({ status: 404, html: expect.stringContaining('ROUTE_NOT_FOUND') })
 })
 
+it("one client's conditional request does not take the type from the page of others", async () => {
+  vi.useFakeTimers({ toFake: ['performance', 'Date'] })
+  onTestFinished(() => void vi.useRealTimers())
+  const open = await siteWith(having())
+  expect((await open('/items/3-1', { 'if-none-match': '*' })).status).toBe(304)
+  const { status, headers } = await open('/items/3-1')
+  expect([status, headers['content-type']]).toEqual([200, 'text/html; charset=utf-8'])
+})
+
 it.each(['/items/3-2', '/items/shoe', '/items/%E0', '/categories/100', '/nothing', '/cart/1'])(
   '%s is 404, with the script [V9]',
   async (path) => {

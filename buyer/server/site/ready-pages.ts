@@ -40,9 +40,10 @@ export class ReadyPages {
     this.#settings = settings
   }
 
-  /** `response` has been sent with the status 200. */
+  /** `response` has been sent. */
   keep(response: Response, { body: sent, sources, settings }: Made): void {
-    if (response.req.headers.origin !== undefined) return
+    // For `If-None-Match: *`, Express has sent 304 instead, and removed the type and the length.
+    if (response.statusCode !== 200 || response.req.headers.origin !== undefined) return
     const key = keyOf(response.req)
     // What was sent may be a part of a larger buffer, which it would keep alive.
     const body = Buffer.alloc(sent.length, sent)
