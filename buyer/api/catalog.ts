@@ -1,5 +1,6 @@
 /** The methods of a buyer's client that find and show items and sellers. They need no account. */
 import type { AnswerOf, QueryOf } from '../../platform/http/operation.ts'
+import { isTooOld } from '../../roles/api/api-problem.ts'
 import type { ItemBody, PageBody, PageQuery } from '../../roles/api/bodies.ts'
 import type { ApiClient, ReadOptions } from '../../roles/api/http-client.ts'
 import type { ShippingTermsBody } from '../../roles/api/orders.ts'
@@ -24,12 +25,16 @@ export function catalogMethods(api: ApiClient) {
     /** What has sold most lately. */
     bestsellers: async (query?: PageQuery, options?: ReadOptions): Promise<readonly ItemBody[]> =>
       (await call('GET /v1/bestsellers', { query, ...options })).items,
-    /** New listings of several shops. */
-    newArrivals: async (
-      query?: PageQuery,
-      options?: ReadOptions,
-    ): Promise<readonly FoundItemBody[]> =>
-      (await call('GET /v1/new-arrivals', { query, ...options })).items,
+    /** New listings of several shops. A server of an older release gives just the newest. */
+    async newArrivals(query?: PageQuery, options?: ReadOptions): Promise<readonly FoundItemBody[]> {
+      try {
+        return (await call('GET /v1/new-arrivals', { query, ...options })).items
+      } catch (error) {
+        if (!isTooOld(error)) throw error
+        const newest = { ...query, variants: 'grouped' } as const
+        return (await call('GET /v1/items', { query: newest, ...options })).items
+      }
+    },
     /** Up to three other items that most buyers have bought with these. */
     boughtTogether: async (
       itemIds: readonly string[],
