@@ -1,5 +1,7 @@
 /** The mails that tell a buyer what was paid, and what was paid back. */
 import { assert } from '../../common/assert.ts'
+import { unlessOutage } from '../../common/deadline.ts'
+import { isOutage } from '../../common/errors.ts'
 import { groupBy } from '../../common/group-by.ts'
 import { pickupCode } from '../../common/orders/orders.ts'
 import { sumOfPostage } from '../../common/orders/shipping.ts'
@@ -38,11 +40,21 @@ async function purchaseOf(purchaseId: string, occasion: Occasion): Promise<Purch
   return purchase
 }
 
-async function ordersOf(purchaseId: string, occasion: Occasion): Promise<Order__Output[]> {
-  const { groups, mail, deadline } = occasion
+/** None while a products group has no majority, unless they are needed for more than numbers. */
+async function ordersOf(
+  purchaseId: string,
+  { groups, mail, deadline }: Occasion,
+  { areNeeded = false } = {},
+): Promise<Order__Output[]> {
   const wanted = { context: {}, buyerId: mail.accountId, purchaseId, limit: ORDERS_MAX }
-  const { orders } = await groups.products.listBuyerOrders(wanted, { deadline })
-  return orders.toSorted((a, b) => a.id - b.id)
+  try {
+    const options = { deadline: unlessOutage(deadline) }
+    const { orders } = await groups.products.listBuyerOrders(wanted, options)
+    return orders.toSorted((a, b) => a.id - b.id)
+  } catch (error) {
+    if (areNeeded || !isOutage(error)) throw error
+    return []
+  }
 }
 
 /** ` (order 12)` or ` (orders 12, 13)`, to follow a subject or a title. */
@@ -61,7 +73,8 @@ const cardOf = ({ cardLast4 }: Purchase__Output): string =>
 export async function purchaseMail(occasion: Occasion): Promise<Content> {
   const purchase = await purchaseOf(occasion.mail.about, occasion)
   const total = amountText(moneyOf(purchase.total), occasion)
-  const orders = await ordersOf(purchase.id, occasion)
+  const areNeeded = Boolean(purchase.delivery?.pickup.length)
+  const orders = await ordersOf(purchase.id, occasion, { areNeeded })
   return {
     subject: `Order confirmed: ${summaryOf(purchase.lines)}${numbersOf(orders, IN_SUBJECT_MAX)}`,
     heading: 'Thank you for your order',
@@ -103,7 +116,6 @@ function parcelsOf(
 /** Only the orders know the stores by name. */
 function pickupsOf({ id, delivery }: Purchase__Output, orders: readonly Order__Output[]): Block[] {
   if (!delivery?.pickup.length) return []
-
   const stores = orders.flatMap(({ pickup }) =>
     pickup ? { label: [pickup.name, pickup.where].filter(Boolean).map(isolated).join(', ') } : [],
   )

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { AppError } from '../../common/errors.ts'
 import { pickupCode } from '../../common/orders/orders.ts'
 import { seededRandom } from '../../common/random.ts'
 import { linkIn as linkInToken } from '../../roles/server/accounts/link-tokens.ts'
@@ -37,6 +38,14 @@ https://shop.example/purchases/p1
 Lamp Market
 You get this email because your buyer account at Lamp Market has this address.
 `)
+})
+
+it('in an outage of products, a confirmation goes without its numbers unless it has a pickup', async () => {
+  const ordersFailWith = new AppError('UNAVAILABLE', { details: { outage: true } })
+  const { subject } = await letterOf(samples.purchase, { ordersFailWith })
+  expect(subject).toBe('Order confirmed: Desk Lamp and 1 more')
+  const collected = letterOf(samples.purchase, { ordersFailWith, order: { pickup } })
+  await expect(collected).rejects.toBe(ordersFailWith)
 })
 
 it.each([

@@ -13,6 +13,7 @@ export type Scene = {
   readonly itemNames?: readonly string[]
   /** Of the marketplace, the seller, the carrier and the account. */
   readonly name?: string
+  readonly ordersFailWith?: Error
   readonly colour?: string
   /** The public contact of the seller's shop. */
   readonly shopEmail?: string
@@ -117,7 +118,10 @@ function sourcesOf({ itemNames = ['Desk Lamp', 'Linen Shade'], name, ...scene }:
         if (orderId !== order.id) throw new AppError('ORDER_NOT_FOUND')
         return { order }
       },
-      listBuyerOrders: async () => ({ orders: [order] }),
+      async listBuyerOrders() {
+        if (scene.ordersFailWith) throw scene.ordersFailWith
+        return { orders: [order] }
+      },
       listPayoutsForMail: async () => ({ payouts: [payout] }),
       getItems: async () => ({ items: lines }),
     },
