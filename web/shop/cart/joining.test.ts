@@ -12,6 +12,8 @@ const jug = { itemId: '1-2', name: 'Jug', quantity: 3, key: 'b' }
 /** A browser, and the carts of one buyer as servers keep them. Each call is two steps. */
 function world(stock: Units, saved: Units = { '1-1': 1 }) {
   const state = { saved, ledger: undefined as unknown, steps: 0, failsAt: 0, isLocked: false }
+  /** By item: what its next additions fail with. */
+  const troubles = new Map<string, ApiProblem>()
   const ended = new Set<string>()
   const sessions = new Map<string, CartSession>()
   const step = async (): Promise<void> => {
@@ -47,7 +49,9 @@ function world(stock: Units, saved: Units = { '1-1': 1 }) {
       saveCart: () => Promise.reject(new Error('It would wipe what other sessions have saved.')),
       addToCart: (itemId, units, { idempotencyKey: key } = {}) =>
         call(() => {
-          if (!answers.has(key)) answers.set(key, add(itemId, units))
+          const trouble = troubles.get(itemId)
+          if (trouble?.status === 503) throw trouble
+          if (!answers.has(key)) answers.set(key, trouble ?? add(itemId, units))
           if (answers.get(key)) throw answers.get(key)
         }),
       mergeCart: () =>
@@ -68,7 +72,7 @@ function world(stock: Units, saved: Units = { '1-1': 1 }) {
       })
     return { buyerId, token, update, sessionOf: (one) => sessions.get(one) as CartSession }
   }
-  return { state, ended, logIn }
+  return { state, ended, troubles, logIn }
 }
 
 const arrive = (tab: Joiner, lines = [mug, jug]) => take(tab, lines).then(() => join(tab))
@@ -133,6 +137,20 @@ it('waits while a purchase locks the cart, also with two lines of one item', asy
   state.isLocked = false
   expect(await join(tab)).toEqual({ notes: [], waiting: [] })
   expect(state.saved).toEqual({ '1-1': 5 })
+})
+
+it.each([
+  ['its products group is away', new ApiProblem(503, { code: 'UNAVAILABLE', outage: true })],
+  ['a purchase has just locked the cart', new ApiProblem(409, { code: 'PURCHASE_IN_PROGRESS' })],
+])('a line waits if %s, and the others join', async (_, trouble) => {
+  const { state, troubles, logIn } = world({ '1-1': 9, '1-2': 9 })
+  const tab = logIn('first')
+  troubles.set(mug.itemId, trouble)
+  expect(await arrive(tab)).toMatchObject({ notes: [], waiting: [{ name: 'Mug' }] })
+  expect(state.saved).toEqual({ '1-1': 1, '1-2': 3 })
+  troubles.clear()
+  expect(await join(tab)).toEqual({ notes: [], waiting: [] })
+  expect(state.saved).toEqual({ '1-1': 3, '1-2': 3 })
 })
 
 it.each([7, 'text', [null], { taken: 1, buyers: { 1: { lines: [{}], token: 3, notes: {} } } }])(

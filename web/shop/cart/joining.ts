@@ -7,7 +7,8 @@
  * from the quantities which lines were saved.
  */
 import type { BuyerClient, CartBody } from '../../../buyer/api.ts'
-import { ApiProblem } from '../../../roles/api/api-problem.ts'
+import { ApiProblem, isPaused } from '../../../roles/api/api-problem.ts'
+import { newKey } from '../../kit/client-runtime.ts'
 import { hasCode, isolated, problemText } from '../../kit/words.ts'
 import { GUEST_LINES_MAX, type GuestLine, isGuestLine } from './guest-line.ts'
 import type { Update } from './shared-value.ts'
@@ -90,7 +91,7 @@ export async function take(
 
 export type Joined = {
   readonly notes: readonly string[]
-  /** Lines that join once the purchase that locks the cart has ended. */
+  /** Lines that join later: a purchase locks the cart, or their products group is away. */
   readonly waiting: readonly GuestLine[]
 }
 
@@ -103,7 +104,8 @@ export async function join(joiner: Joiner): Promise<Joined> {
     }))
     if (token === undefined) return { notes, waiting: [] }
     try {
-      if (!(await joinIn(joiner.sessionOf(token), lines, joiner))) return { notes, waiting: lines }
+      const rest = await joinIn(joiner.sessionOf(token), lines, joiner)
+      if (rest !== undefined) return { notes: rest.notes, waiting: rest.lines }
     } catch (error) {
       const hasEnded = error instanceof ApiProblem && error.status === 401
       if (!hasEnded || token === joiner.token) throw error
@@ -123,22 +125,24 @@ const quantityIn = ({ lines }: CartBody, itemId: string): number =>
 const isRefusal = (error: unknown): error is ApiProblem =>
   error instanceof ApiProblem && error.status < 500 && ![401, 429].includes(error.status)
 
+const isLocked = (error: unknown): boolean => hasCode(error, 'PURCHASE_IN_PROGRESS')
+
 const refusalIn = (error: unknown): Promise<ApiProblem> =>
   isRefusal(error) ? Promise.resolve(error) : Promise.reject(error)
 
-/** False if the cart is locked. */
+/** Resolves with what is left if a line has to wait. */
 async function joinIn(
   session: CartSession,
   all: readonly GuestLine[],
   joiner: Joiner,
-): Promise<boolean> {
+): Promise<Joining | undefined> {
   // After an interruption, an item can have a second line. That one waits for the next round.
   const isDue = ({ itemId, key }: GuestLine): boolean =>
     all.find((line) => line.itemId === itemId)?.key === key
   const cart = await session
     .mergeCart()
     .catch((error) => refusalIn(error).then(() => session.cart()))
-  if (cart.purchaseId !== null) return false
+  if (cart.purchaseId !== null) return await change(joiner, (now) => now)
   const { lines } = await change(joiner, (now) => ({
     ...now,
     lines: now.lines.map((line) =>
@@ -146,30 +150,42 @@ async function joinIn(
     ),
   }))
   const notes = new Map<string, string | undefined>()
+  /** The key for the next try of each line that waits. */
+  const nextKeys = new Map<string, string>()
   for (const line of lines.filter(isDue)) {
     const hasJoined = quantityIn(cart, line.itemId) >= (line.before ?? 0) + line.quantity
-    notes.set(line.key, hasJoined ? undefined : await add(session, line))
+    try {
+      notes.set(line.key, hasJoined ? undefined : await add(session, line))
+    } catch (error) {
+      // A refusal is stored, and the same key would get it again.
+      if (isLocked(error)) nextKeys.set(line.key, newKey())
+      else if (isPaused(error)) nextKeys.set(line.key, line.key)
+      else throw error
+    }
   }
   const merged = await session.mergeCart().catch(refusalIn)
   const cannotMerge =
     merged instanceof ApiProblem ? hasCode(merged, 'ROUTE_NOT_FOUND') : !merged.saved
   // That is so during an upgrade. Replacing a saved cart that was this one loses nothing.
   if (cannotMerge && cart.saved) await session.saveCart().catch(refusalIn)
-  await change(joiner, (now) => ({
+  const rest = await change(joiner, (now) => ({
     ...now,
-    lines: now.lines.filter(({ key }) => !notes.has(key)),
+    lines: now.lines
+      .filter(({ key }) => !notes.has(key))
+      .map((line) => ({ ...line, key: nextKeys.get(line.key) ?? line.key })),
     notes: [...now.notes, ...now.lines.flatMap(({ key }) => notes.get(key) ?? [])],
   }))
-  return true
+  return nextKeys.size > 0 ? rest : undefined
 }
 
 /** Adds as many units as there are. Resolves with a note for the buyer if that is not all. */
 async function add(session: CartSession, line: GuestLine): Promise<string | undefined> {
   const { itemId, quantity, key } = line
   const refusalOf = (units: number): Promise<ApiProblem | undefined> =>
-    session
-      .addToCart(itemId, units, { idempotencyKey: `${key}:${units}` })
-      .then(() => undefined, refusalIn)
+    session.addToCart(itemId, units, { idempotencyKey: `${key}:${units}` }).then(
+      () => undefined,
+      (error) => (isLocked(error) ? Promise.reject(error) : refusalIn(error)),
+    )
   const refusal = await refusalOf(quantity)
   if (refusal === undefined) return undefined
   // A repeat gets the same refusal, and so asks for the same number.

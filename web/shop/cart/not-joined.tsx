@@ -17,8 +17,8 @@ export function NotJoined() {
       )}
       {waiting.length > 0 && (
         <Notice tone="plain">
-          {listed(waiting.map(({ name }) => isolated(name)))} will be added to your cart once your
-          current order is complete.
+          {listed(waiting.map(({ name }) => isolated(name)))} will be added to your cart as soon as
+          that is possible.
         </Notice>
       )}
     </>
