@@ -1,12 +1,13 @@
 /** Finds the words that stand for each term of a search, where they are, and what they are worth. */
 import { singularsAndPlurals } from '../../common/spelling.ts'
+import { describedWordNear } from './described-typos.ts'
 import { hashOf, type Posting } from './postings.ts'
 import type { Candidate, Match } from './scoring.ts'
 import type { Segment } from './segment.ts'
 import type { Vocabulary } from './vocabulary.ts'
 
 /** In hundredths of what the term itself is worth in a name or a keyword. */
-const worth = { itself: 100, otherNumber: 90, similarMax: 80, inDescription: 30 }
+const worth = { itself: 100, otherNumber: 90, similarMax: 80, guessed: 56, inDescription: 30 }
 
 type Word = {
   /** In hundredths. */
@@ -60,7 +61,12 @@ export function lookUp(text: string, { segments, vocabulary }: Words, verdicts: 
   const resembling = vocabulary
     .similarTo(text, isSpeltRight)
     .filter(({ word }) => !others.includes(word))
-  const isNear = !isSpeltRight && resembling.some(({ word, isLoose }) => !isLoose && isNamed(word))
+  const forms = others.flatMap((word) => anywhere(word, worth.otherNumber, worth.itself))
+  const isNearName = resembling.some(({ word, isLoose }) => !isLoose && isNamed(word))
+  const isLost = !isSpeltRight && !isNearName && forms.length === 0
+  const guess = isLost ? describedWordNear(text, segments) : undefined
+  const guessed = guess === undefined ? [] : at('described', guess, lessened(worth.guessed))
+  const isNear = !isSpeltRight && (isNearName || guessed.length > 0)
   const hidesLoose = verdicts.isNear(isNear)
   const similar = resembling
     .filter(({ isLoose }) => !(isLoose && hidesLoose))
@@ -69,8 +75,7 @@ export function lookUp(text: string, { segments, vocabulary }: Words, verdicts: 
       // A long text has some word that resembles any term. Only the best correction counts there.
       return number === 0 && !isSpeltRight ? anywhere(word, own) : at('named', word, own)
     })
-  const forms = others.flatMap((word) => anywhere(word, worth.otherNumber, worth.itself))
-  return { isFound, isNear, forms: [...itself, ...forms], similar }
+  return { isFound, isNear, forms: [...itself, ...forms], similar: [...guessed, ...similar] }
 }
 
 /** How many listings have the term, or else the word that is most similar to it. */

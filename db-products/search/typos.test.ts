@@ -64,6 +64,16 @@ it.each([
   expect([results[0], results.toSorted()]).toEqual([meant[0], meant.toSorted()])
 })
 
+it.each(['labtop', 'lapton', 'laptpo', 'lapptop', 'latop'])(
+  '%s finds a word that only a description has, and no fragments [Q4]',
+  (typed) => {
+    const described = indexOf(['Lab', 'Label'])
+    const details = { description: 'Holds a laptop.' }
+    described.add({ ...plain, name: 'Backpack', details, serial: 3 })
+    expect(described.find([typed], firstPage).ranks.map(serialOf)).toEqual([3])
+  },
+)
+
 it('a word that an edit has removed hides nothing [Q4]', () => {
   const edited = indexOf(names.slice(0, 4))
   for (const serial of [1, 2]) edited.update({ ...plain, serial, name: '' })
