@@ -54,7 +54,7 @@ function Tile({ item, seller }: TileProps) {
         {unreachable && <Badge tone="bad">Not available now</Badge>}
         {/* Condition, units and votes are those of one variant. */}
         {variants > 1 ? (
-          <small class="muted variants">{variants} variants</small>
+          <small class="muted variants">{variants} options</small>
         ) : (
           <>
             {item.condition === 'used' && <Badge>Used</Badge>}
