@@ -7,12 +7,8 @@ import type { ShopBody } from '../../roles/api/shops.ts'
 import { typedCalls } from '../../roles/api/typed-calls.ts'
 import type * as operations from './operations/shop.ts'
 
-type Fields = BodyOf<typeof operations.changeShop>
-
-/** What is left out stays. Null or an empty text removes a field. */
-export type ShopChange = Pick<Fields, 'name'> & {
-  readonly [Name in Exclude<keyof Fields, 'name'>]?: Fields[Name] | null
-}
+/** What is left out stays. An empty text removes a field. */
+export type ShopChange = BodyOf<typeof operations.changeShop>
 
 export function shopMethods(api: ApiClient) {
   const { call } = typedCalls<typeof operations>(api)
@@ -22,7 +18,7 @@ export function shopMethods(api: ApiClient) {
     changeShop: (
       fields: ShopChange,
       options?: WriteOptions & { readonly waitsForUpgrade?: false },
-    ): Promise<ShopBody> => call('PATCH /v1/shop', { body: fields as Fields, ...options }),
+    ): Promise<ShopBody> => call('PATCH /v1/shop', { body: fields, ...options }),
     /** `base64`: JPEG, PNG or WebP of at most 64 KiB. It is sent without its metadata. */
     setShopLogo: (base64: string, options?: WriteOptions): Promise<ShopBody> =>
       call('PUT /v1/shop/logo', { body: { base64: stripBase64(base64) }, ...options }),

@@ -15,6 +15,6 @@ it('sends only what is named, and an empty value removes a field', async () => {
   }
   expect(sent.flatMap(({ body }) => body ?? [])).toEqual([
     { place: 'Leeds', dispatchDays: 0 },
-    { phone: '', dispatchDays: null },
+    { phone: '', dispatchDays: '' },
   ])
 })

@@ -12,7 +12,6 @@ import { shopFields } from '../../roles/cli/shop.ts'
 import type { SellerClient, ShopChange } from '../api.ts'
 
 type Context = CliContext<SellerClient>
-type Flags = Omit<ShopChange, 'dispatchDays'> & { readonly dispatchDays?: number | '' }
 
 export function addShopCommand(program: Command, context: () => Context): void {
   const shop = program
@@ -41,7 +40,7 @@ export function addShopCommand(program: Command, context: () => Context): void {
     .option('--phone <number>', "for buyers' questions")
     .option('--dispatch-days <days>', 'business days until you ship an order', days)
     .option('--return-policy <text>', 'what you take back')
-    .action((flags: Flags) => changeShop(flags, context()))
+    .action((flags: ShopChange) => changeShop(flags, context()))
   shop
     .command('logo <file>')
     .description('set its logo; a large file is made small enough')
@@ -60,12 +59,11 @@ function days(text: string): number | '' {
   throw new InvalidArgumentError(`Expected a whole number from 0 to ${DISPATCH_DAYS_MAX}.`)
 }
 
-async function changeShop(flags: Flags, context: Context): Promise<void> {
+async function changeShop(flags: ShopChange, context: Context): Promise<void> {
   if (Object.keys(flags).length === 0) {
     throw new UsageError(`Say what to change, as in: ${asTyped(context, 'shop set --name NAME')}`)
   }
-  const dispatchDays = flags.dispatchDays === '' ? null : flags.dispatchDays
-  printShop(await context.client.changeShop({ ...flags, dispatchDays }), context)
+  printShop(await context.client.changeShop(flags), context)
 }
 
 async function readLogo(file: string): Promise<string> {

@@ -36,8 +36,8 @@ export function addShop(api: Api, options: SellerOptions): void {
   api.operation(operations.changeShop, (call) => {
     const { name, dispatchDays: days, ...texts } = call.body
     const page = {
-      ...Object.fromEntries(Object.entries(texts).map(([key, text]) => [key, text ?? ''])),
-      ...(days !== undefined && { dispatchDays: days ?? -1 }),
+      ...given(texts),
+      ...(days !== undefined && { dispatchDays: days === '' ? -1 : days }),
     }
     return change(call, 'shop', (fields, by) =>
       customers.changeShop({ ...fields, ...given({ name }), page }, by),

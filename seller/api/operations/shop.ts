@@ -22,7 +22,7 @@ const paragraphs = (max: number, example: string) =>
     .overwrite(tidyParagraphs)
     .refine(...field.without((text) => textProblem(text.replaceAll('\n', ' '), 0, max)))
     .meta({ maxLength: max, examples: [example] })
-    .nullish()
+    .optional()
 
 const email = z
   .string(field.notText)
@@ -44,12 +44,14 @@ const change = z
     text: paragraphs(shopTextLimits.text, 'Sourdough from a wood-fired oven.'),
     place: paragraphs(shopTextLimits.place, 'Boulder, Colorado'),
     hours: paragraphs(shopTextLimits.hours, 'Monday to Saturday, 7 to 14'),
-    email: email.nullish(),
-    phone: phone.nullish(),
-    dispatchDays: field
-      .integer(0, DISPATCH_DAYS_MAX)
+    email: email.optional(),
+    phone: phone.optional(),
+    dispatchDays: z
+      .union([field.integer(0, DISPATCH_DAYS_MAX), z.literal('')], {
+        error: `must be a whole number from 0 to ${DISPATCH_DAYS_MAX}, or an empty text`,
+      })
       .meta({ description: 'Business days until you ship an order.', examples: [2] })
-      .nullish(),
+      .optional(),
     returnPolicy: paragraphs(shopTextLimits.returnPolicy, 'Unopened goods, within 14 days.'),
   })
   .refine((fields) => Object.keys(fields).length > 0, {
@@ -79,8 +81,8 @@ export const changeShop = defineOperation({
   id: 'changeShop',
   summary: 'Rename your shop, or change what its page says. All of it is public',
   description:
-    'Fields that are left out stay as they are. Null or an empty text removes one. The name is ' +
-    'that of your account.',
+    'Fields that are left out stay as they are. An empty text removes one. The name is that ' +
+    'of your account.',
   body: change,
   problems: [...write.problems, 'QUANTITY_LIMIT'],
 })

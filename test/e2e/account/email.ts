@@ -76,7 +76,7 @@ export function emailRules(cluster: () => TestCluster): void {
       await seller.setBankAccount({ holder: 'A Thief', number: '12345678', password })
       await seller.changePassword({ currentPassword: password, newPassword })
       for (const change of [
-        `e-mail address was ${way.slice(0, -1)}d`,
+        `email address was ${way.slice(0, -1)}d`,
         'bank account',
         'password',
       ]) {

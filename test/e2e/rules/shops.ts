@@ -30,7 +30,7 @@ export function shopRules(cluster: () => TestCluster): void {
 
     const page = { text: ' <b>Hot</b>\r\n\r\n\r\nbread ', email: 'Ann@Bäckerei.example' }
     await seller.changeShop({ ...page, phone: '+1 (303) 555-0142', dispatchDays: 2 })
-    const shop = await seller.changeShop({ phone: null, dispatchDays: null, hours: '' })
+    const shop = await seller.changeShop({ phone: '', dispatchDays: '', hours: '' })
     const tidy = { text: '<b>Hot</b>\n\nbread', email: 'Ann@xn--bckerei-5wa.example' }
     expect(shop).toEqual({ ...bare, ...tidy })
     expect(await found()).toEqual([shop])

@@ -35,7 +35,7 @@ function changeBetween(saved: Draft, draft: Draft): ShopChange {
   const { dispatchDays: days, ...texts }: Partial<Draft> = Object.fromEntries(edited)
   return {
     ...texts,
-    ...(days !== undefined && { dispatchDays: days === '' ? null : Number(days) }),
+    ...(days !== undefined && { dispatchDays: days === '' ? '' : Number(days) }),
   }
 }
 
