@@ -130,7 +130,7 @@ describe('the package', needs(program('git'), clone, cachedPackages), () => {
 
     it('names no npx to people at other machines, where it would fetch another package', async () => {
       const dist = 'node_modules/agora/dist'
-      expect(await market.run(`grep -rl 'agora seed' ${dist}/web`)).toContain('.js')
+      expect(await market.run(`grep -rl 'agora operators add' ${dist}/web`)).toContain('.js')
       expect(await market.try(`grep -rl 'npx agora' ${dist}/web`)).toMatchObject({ stdout: '' })
       expect(await market.run(`cat ${dist}/seller/api/store-words.js`)).toContain('`agora till ')
     })
