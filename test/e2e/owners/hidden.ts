@@ -68,23 +68,6 @@ export function hidingTests(three: () => Three): void {
     expect(await buyCart(buyer)).toMatchObject({ state: 'completed' })
   })
 
-  it('a crawler finds the items of partners and of all groups, but no hidden copy [V8]', async () => {
-    const { est, nord } = three()
-    const own = [await est.offer(), await est.offer({}, 1)]
-    const [shown, hidden] = [await est.find(await nord.offer()), await est.find(await nord.offer())]
-    await operatorOf(est).hide(hidden.id, 'Not allowed here')
-    const shop = est.report.buyers[0] ?? ''
-    expect(new Set(own.map(({ id }) => groupOfItem(id))).size).toBe(2)
-    await eventually(async () => {
-      for (const found of [(await crawl(shop)).paths, await inSitemaps(shop)]) {
-        for (const { id } of [...own, shown]) expect(found).toContain(`/items/${id}`)
-        expect(found).not.toContain(`/items/${hidden.id}`)
-      }
-      const { offers } = (await openPage(shop, `/items/${shown.id}`)).linkedData
-      expect(offers.seller).toEqual({ '@type': 'Organization', name: shown.soldBy })
-    })
-  })
-
   it('the office finds the items and the orders of all groups, page by page [X3]', async () => {
     const { est } = three()
     const { products, withDeadline, hide } = operatorOf(est)
@@ -130,5 +113,22 @@ export function hidingTests(three: () => Three): void {
       expect.arrayContaining(orders),
     )
     expect((await products.getManagedOrder({ orderId }, withDeadline())).order).toEqual(orders[0])
+  })
+
+  it('a crawler finds the items of partners and of all groups, but no hidden copy [V8]', async () => {
+    const { est, nord } = three()
+    const own = [await est.offer(), await est.offer({}, 1)]
+    const [shown, hidden] = [await est.find(await nord.offer()), await est.find(await nord.offer())]
+    await operatorOf(est).hide(hidden.id, 'Not allowed here')
+    const shop = est.report.buyers[0] ?? ''
+    expect(new Set(own.map(({ id }) => groupOfItem(id))).size).toBe(2)
+    await eventually(async () => {
+      for (const found of [(await crawl(shop)).paths, await inSitemaps(shop)]) {
+        for (const { id } of [...own, shown]) expect(found).toContain(`/items/${id}`)
+        expect(found).not.toContain(`/items/${hidden.id}`)
+      }
+      const { offers } = (await openPage(shop, `/items/${shown.id}`)).linkedData
+      expect(offers.seller).toEqual({ '@type': 'Organization', name: shown.soldBy })
+    })
   })
 }
