@@ -19,6 +19,7 @@ const open = [
   'GET /third-party-notices.txt',
   'GET /pictures/{hash}',
   'GET /logos/{hash}',
+  'GET /robots.txt',
 ]
 const isOpen = (route: string): boolean => open.includes(route) || route.startsWith('GET /docs')
 

@@ -55,6 +55,7 @@ export const officeStory = story({
       headline: text(settingLimits.headline),
       text: text(settingLimits.frontText),
       picture: { ...logo, bytes: bytes(settingLimits.logoBytes) },
+      removesPicture: false,
     })
     const { page } = newPage(settingLimits.pageBytes)
     await group.check('small', 'setLegalPage', { page })
