@@ -75,11 +75,7 @@ export function emailRules(cluster: () => TestCluster): void {
       else await seller.removeEmail({ password })
       await seller.setBankAccount({ holder: 'A Thief', number: '12345678', password })
       await seller.changePassword({ currentPassword: password, newPassword })
-      for (const change of [
-        `email address was ${way.slice(0, -1)}d`,
-        'bank account',
-        'password',
-      ]) {
+      for (const change of [`email address was ${way.slice(0, -1)}d`, 'bank account', 'password']) {
         const { text } = await waitInOutbox(cluster(), owner, `Your ${change}`)
         expect(text).toContain('give the account back to you')
         expect(text).not.toContain('@')
