@@ -1,5 +1,6 @@
 /** These follow from single looks at the group, which a busy machine would make unreliable. */
 import { afterEach, expect, it, vi } from 'vitest'
+import { AppError } from '../../common/errors.ts'
 import { memberId } from '../../common/member.ts'
 import { temporaryFolder } from '../../platform/testing/temporary-folder.ts'
 import { raftGroupStatus } from '../../replication/operator/raft-status.ts'
@@ -7,6 +8,7 @@ import { answerOf, configuredMembers, reportOf } from '../../replication/operato
 import type { GroupAction } from '../../replication/replicated-log.ts'
 import { ClusterDirectory } from '../directory.ts'
 import { addMember, type Changing, replaceMember } from './change-members.ts'
+import { change } from './request-change.ts'
 
 const ids = [0, 1, 2]
 const configured = configuredMembers(ids)
@@ -39,6 +41,15 @@ it.each([0, 1])('the healthy member %i is not replaced', async (id) => {
     status: 1,
     stderr: expect.stringContaining(`Member ${id} is healthy`),
   })
+})
+
+it('an unknown member has the same exit code if only the group finds that', async () => {
+  const message = 'There is no member 77 in this group.'
+  const administer = () => Promise.reject(new AppError('MEMBERSHIP_REFUSED', { message }))
+  const group = { ...changing.group, operator: { administer } } as unknown as Changing['group']
+  const removal = { kind: 'remove', id: memberId(77) } as const
+  const remove = async () => (await change(group, removal, { wait: false, timeoutMs: 0 })).exitCode
+  expect(await run(remove)).toEqual({ status: 4, stderr: expect.stringContaining(message) })
 })
 
 /** Member 0 moves to another machine, while its process still runs at the old address. */

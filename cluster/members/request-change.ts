@@ -132,6 +132,10 @@ async function refused(
   const view = await group.look()
   if (code === 'MEMBERSHIP_REFUSED') {
     say(`The group refuses: ${message}`)
+    // The look before the request would have found that, if the group had answered it in time.
+    if (message.startsWith('There is no member ')) {
+      return { kind: 'refused', exitCode: exitCodes.notFound }
+    }
     if (joining !== undefined && awaitsNewDisk(view, action)) say(joining.hint)
   } else {
     say(`Nothing was changed: ${message}`)
