@@ -43,9 +43,12 @@ export function guestCartTests(visit: () => Visit): void {
     await seller.changePrice(cup, usd(1_200))
     await seller.changeUnits(plate, -7)
     await seller.removeItems([spoon])
-    await reloadUntil(other, () => other.getByText('This has sold out').isVisible())
-    await see(other, 'Only 2 left, and you have 3 in your cart.')
-    await see(other, '$64.00')
+    // The cache renews each item by itself.
+    const changes = ['This has sold out', 'Only 2 left, and you have 3 in your cart.', '$64.00']
+    await reloadUntil(other, async () => {
+      const text = await other.getByRole('main').innerText()
+      return changes.every((change) => text.includes(change))
+    })
     await look(other, 'shop-guest-cart-problems')
 
     // Both logins succeed before either tab hears of one. The first addition gets no answer.
