@@ -1,4 +1,6 @@
 /** The pages of the demo shops. Their addresses and numbers are reserved for examples. */
+import { readFileSync } from 'node:fs'
+import { assetPath } from '../platform/assets.ts'
 import type { SellerClient } from '../seller/api.ts'
 import type { ShopChange } from '../seller/api/shop.ts'
 
@@ -61,8 +63,6 @@ export async function describeShop(client: SellerClient, username: string): Prom
   const email = `hello@${username}.example`
   if (isBlank) await client.changeShop({ ...page, email }, { waitsForUpgrade: false })
   if (logo !== undefined) return isBlank
-  const { logoOf } = await import('./drawings/logos.ts')
-  const drawn = await logoOf(username)
-  if (drawn !== undefined) await client.setShopLogo(drawn.toString('base64'))
-  return isBlank || drawn !== undefined
+  await client.setShopLogo(readFileSync(assetPath(`demo/logos/${username}.png`), 'base64'))
+  return true
 }

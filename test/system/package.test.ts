@@ -102,6 +102,10 @@ describe('the package', needs(program('git'), clone, cachedPackages), () => {
 
     it('trades through the exported clients', () => expectTrade(market, report))
 
+    it('adds the whole demo', () => {
+      expect(report.said).toContain('Added 6 shop pages and 18 orders')
+    })
+
     it('has types that a strict project accepts, and that refuse a wrong call', async () => {
       expect(example?.trim().split('\n')).toHaveLength(10)
       market.write('buy.mts', `${example}// @ts-expect-error\nbuyer.addToCart(2, 'x')\n`)
