@@ -18,12 +18,14 @@ export type Vendor = {
   readonly items: readonly ItemBody[]
   /** Offers pickup, and resolves with the id of the store. */
   pickupStore(): Promise<number>
+  /** One order after the other, because replicas slow down a seller who sends several at once. */
+  markReady(orderId: number): Promise<unknown>
 }
 
 /** By username. A marketplace of a consortium has only some. */
 export type Vendors = ReadonlyMap<string, Vendor>
 
-type Parties = { readonly buyer: BuyerClient; readonly seller: SellerClient }
+type Parties = { readonly buyer: BuyerClient; readonly vendor: Vendor }
 
 const isPickup = (fate: Fate): boolean => fate === 'ready' || fate === 'collected'
 
@@ -48,7 +50,7 @@ export async function placeOrders(
     const vendor = vendors.get(username)
     const order = orders.find(({ sellerId }) => sellerId === vendor?.id)
     if (vendor === undefined || order === undefined) return
-    const parties = { buyer, seller: vendor.client }
+    const parties = { buyer, vendor }
     // The units of the others come back by themselves.
     if (fate !== 'cancelled' && fate !== 'refunded') await restockAndVote(order, fate, parties)
     await advance(order, fate, parties)
@@ -94,7 +96,8 @@ async function buy(
  * The seller replaces what was sold, so the stock stays as it is. The vote comes second and marks
  * that as done for good. Between the two, the idempotency key does.
  */
-async function restockAndVote(order: OrderBody, fate: Fate, { buyer, seller }: Parties) {
+async function restockAndVote(order: OrderBody, fate: Fate, { buyer, vendor }: Parties) {
+  const seller = vendor.client
   for (const { itemId, quantity } of order.lines) {
     try {
       if ((await buyer.ownVote(itemId)) !== null) continue
@@ -109,7 +112,8 @@ async function restockAndVote(order: OrderBody, fate: Fate, { buyer, seller }: P
 }
 
 /** An order that somebody has taken further stays as it is. */
-async function advance(placed: OrderBody, fate: Fate, { buyer, seller }: Parties): Promise<void> {
+async function advance(placed: OrderBody, fate: Fate, { buyer, vendor }: Parties): Promise<void> {
+  const seller = vendor.client
   const { id } = placed
   let order = placed
   if (fate === 'open' || order.cancellation !== null) return
@@ -118,7 +122,7 @@ async function advance(placed: OrderBody, fate: Fate, { buyer, seller }: Parties
       await buyer.cancelOrder(id, { reason: 'I ordered this by mistake.' })
       return
     }
-    if (order.pickup !== null && order.readyAt === undefined) await seller.markReady(id)
+    if (order.pickup !== null && order.readyAt === undefined) await vendor.markReady(id)
     if (fate === 'ready') return
     const tracking = { carrier: 'Demo Post', trackingNumber: `DP${100_000_000 + id}US` }
     order = await seller.shipOrder(id, order.pickup === null ? tracking : {})
