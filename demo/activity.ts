@@ -38,12 +38,12 @@ export async function addActivity(
   const end = progress.begin(() => 'Adding the demo shops and orders')
   const add = async (): Promise<Result[]> => {
     const usernames = demoSellers().flatMap(({ username }, place) => (takes(place) ? username : []))
-    const vendors = new Map(
-      await allEnded(usernames.map((name) => vendorOf(kept(createSellerClient(sellers)), name))),
-    )
-    // All at one server: the first purchase of each server is much slower than the next.
+    // All at one server: its first call of each kind is much slower than the next.
+    const newSeller = () => kept(createSellerClient({ ...sellers, beginsWithFirst: true }))
     const newBuyer = buyers && (() => kept(createBuyerClient({ ...buyers, beginsWithFirst: true })))
-    return await allEnded([addShops(vendors), addOrders(vendors, newBuyer)])
+    const loggedIn = allEnded(usernames.map((name) => vendorOf(newSeller(), name)))
+    const vendors = loggedIn.then((all): Vendors => new Map(all))
+    return await allEnded([vendors.then(addShops), addOrders(vendors, newBuyer)])
   }
   const [shops, orders] = await add().finally(async () => {
     await Promise.allSettled(clients.map((client) => client.token && client.logout()))
@@ -89,7 +89,7 @@ async function addShops(vendors: Vendors): Promise<Result> {
 }
 
 async function addOrders(
-  vendors: Vendors,
+  vendors: Promise<Vendors>,
   newBuyer: (() => BuyerClient) | undefined,
 ): Promise<Result> {
   if (newBuyer === undefined) {
@@ -101,7 +101,7 @@ async function addOrders(
   const order = async (demo: DemoBuyer, place: number): Promise<Result> => {
     try {
       const client = place === 0 ? await first : await logIn(demo)
-      return { count: await placeOrders(client, demo, vendors) }
+      return { count: await placeOrders(client, demo, await vendors) }
     } catch (error) {
       return refused(error)
     }

@@ -52,7 +52,9 @@ export async function placeOrders(
     if (vendor === undefined || order === undefined) return
     const parties = { buyer, vendor }
     // The units of the others come back by themselves.
-    if (fate !== 'cancelled' && fate !== 'refunded') await restockAndVote(order, fate, parties)
+    if (fate !== 'cancelled' && fate !== 'refunded') {
+      await restockAndVote(order, { fate, isNew: earlier === undefined }, parties)
+    }
     await advance(order, fate, parties)
   }
   await allEnded(demo.orders.map(finish))
@@ -96,11 +98,15 @@ async function buy(
  * The seller replaces what was sold, so the stock stays as it is. The vote comes second and marks
  * that as done for good. Between the two, the idempotency key does.
  */
-async function restockAndVote(order: OrderBody, fate: Fate, { buyer, vendor }: Parties) {
+async function restockAndVote(
+  order: OrderBody,
+  { fate, isNew }: { readonly fate: Fate; readonly isNew: boolean },
+  { buyer, vendor }: Parties,
+): Promise<void> {
   const seller = vendor.client
   for (const { itemId, quantity } of order.lines) {
     try {
-      if ((await buyer.ownVote(itemId)) !== null) continue
+      if (!isNew && (await buyer.ownVote(itemId)) !== null) continue
       await seller.changeUnits(itemId, quantity, { idempotencyKey: `demo-${order.purchaseId}` })
       await buyer.giveFeedback(itemId, fate === 'return' ? 'down' : 'up')
     } catch (error) {
