@@ -168,17 +168,6 @@ describe.concurrent('a client', () => {
     expect(await say()).toBe('0')
   })
 
-  it('stays with the remembered group if a former member has founded another', async (context) => {
-    const { start, connect, onMachine } = world(context)
-    const [former, present] = [await start(0), await start(1)]
-    form([former])
-    form([present])
-    rememberMembers(onMachine([former.member]), [present.member])
-    const { say } = connect([former.member])
-    for (let count = 0; count < 20; count += 1) expect(await say()).toBe('1')
-    expect(former.calls).toBe(0)
-  })
-
   it('does not believe a replica of another group at a former address', async (context) => {
     const { start, connect, hasLearnt, onMachine } = world(context)
     const [stranger, member] = [await start(0, { groupName: 'products2' }), await start(1)]
@@ -229,6 +218,20 @@ describe.concurrent('a client', () => {
     await until(() => first.questions >= 2)
     await first.stop()
     expect(await say()).toBe('1')
+  })
+
+  // Beside the others, its first answer could miss the head start that remembered members have.
+  it('stays with the remembered group if a former member has founded another', {
+    concurrent: false,
+  }, async (context) => {
+    const { start, connect, onMachine } = world(context)
+    const [former, present] = [await start(0), await start(1)]
+    form([former])
+    form([present])
+    rememberMembers(onMachine([former.member]), [present.member])
+    const { say } = connect([former.member])
+    for (let count = 0; count < 20; count += 1) expect(await say()).toBe('1')
+    expect(former.calls).toBe(0)
   })
 })
 
