@@ -255,6 +255,22 @@ it('a list that lacks a group is 503, and so is an item that an older replica la
   expect((await open('/items/3-1')).status).toBe(503)
 })
 
+it('a list that lacks a group does not say that it is empty [V9]', async () => {
+  const groups = having({}, 'Ada', {
+    async search(_request, { deadline }) {
+      deadline.older?.onMissing()
+      return { items: [], nextCursor: '' } as never
+    },
+  })
+  const tooOld = new AppError('UNAVAILABLE', { details: { awaitsUpgrade: true } })
+  const customers = { ...groups.customers, findShops: () => Promise.reject(tooOld) }
+  const open = await siteWith({ ...groups, customers })
+  for (const path of ['/', '/search', '/shops', '/shops/7']) {
+    const page = await open(path)
+    expect(page, path).toMatchObject({ status: 503, text: expect.stringContaining('Back soon') })
+  }
+})
+
 it.each([
   ['is gone', {}],
   ['awaits its upgrade', { awaitsUpgrade: true }],

@@ -10,10 +10,7 @@ import { itemNotFound, readItem } from '../catalog.ts'
 import { newArrivals } from '../new-arrivals.ts'
 import { foundItemBody } from '../search.ts'
 import { findShops, readShops } from '../shops.ts'
-import type { Reading } from './reading.ts'
-
-/** `nextCursor` is empty on the last page. An earlier page may have no entries, too. */
-export type List<Entry> = { readonly entries: readonly Entry[]; readonly nextCursor: string }
+import type { List, Reading } from './reading.ts'
 
 type ItemFilter = {
   readonly category?: number
@@ -46,13 +43,13 @@ export function catalogueOf(groups: Groups, reading: Reading) {
       })
     },
 
-    newArrivals(): Promise<readonly FoundItemBody[]> {
+    newArrivals(): Promise<List<FoundItemBody>> {
       return reading.list('new arrivals', async (deadline) => {
         const items = await newArrivals(NEW_ARRIVALS, async (withoutSellers) => {
           const request = { context, grouped: true, limit: NEW_ARRIVALS, withoutSellers }
           return (await products.search(request, { deadline })).items
         })
-        return { body: items.map(foundItemBody) }
+        return { body: { entries: items.map(foundItemBody), nextCursor: '' } }
       })
     },
 

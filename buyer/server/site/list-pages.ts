@@ -4,7 +4,6 @@ import { DEFAULT_CATEGORY } from '../../../common/listings.ts'
 import { type Markup, markup } from '../../../platform/http/pages/markup.ts'
 import type { CurrentSettings } from '../../../roles/server/settings.ts'
 import type { FoundItemBody } from '../../api/bodies.ts'
-import type { List } from './catalogue.ts'
 import {
   categoryName,
   link,
@@ -16,6 +15,7 @@ import {
   type View,
   type Visit,
 } from './layout.ts'
+import { isEmpty, type List } from './reading.ts'
 
 /** The default one comes last. */
 export function namedCategories({ categoryNames }: CurrentSettings): number[] {
@@ -40,7 +40,7 @@ export async function frontPage(visit: Visit): Promise<View> {
     <div class="stack"><h1 dir="auto">${headline}</h1>${paragraphs(text)}</div>
     <nav class="chips" aria-label="Categories">${categories}</nav>
     <div class="row spread"><h2>New arrivals</h2><a href="/search">See all</a></div>
-    ${itemList('/', { entries: items, nextCursor: '' }, { currencyDecimals })}`
+    ${itemList('/', items, { currencyDecimals })}`
   return { head, main }
 }
 
@@ -87,6 +87,3 @@ export function itemList(
   if (isEmpty(list)) return markup`<p>Nothing is for sale here right now.</p>`
   return markup`${tiles(list.entries, currencyDecimals)}${nextLink(path, list.nextCursor)}`
 }
-
-const isEmpty = ({ entries, nextCursor }: List<unknown>): boolean =>
-  entries.length === 0 && nextCursor === ''

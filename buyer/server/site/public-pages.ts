@@ -75,9 +75,8 @@ function contents(site: Site, ready: ReadyPages, options: Options): PublicPages[
       view = await views[found.path]?.(visit, query)
     } catch (error) {
       if (!(error instanceof AppError)) throw error
-      // A page may have concluded that from an incomplete list, or from the default settings.
-      const isInDoubt =
-        reading.isIncomplete || (found.path === '/categories/:id' && !options.settings.areKnown())
+      // A page may have concluded that from the default settings.
+      const isInDoubt = found.path === '/categories/:id' && !options.settings.areKnown()
       if (isNotFound(error) && !isInDoubt) return notice(404, settings)
       response?.setHeader('Retry-After', RETRY_AFTER_SECONDS)
       return notice(503, settings)

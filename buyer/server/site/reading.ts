@@ -19,6 +19,12 @@ const WAIT_MS = 2_500
 /** An entry of the cache, as a page has used it. */
 export type Source = { readonly key: string; readonly json: string }
 
+/** `nextCursor` is empty on the last page. An earlier page may have no entries, too. */
+export type List<Entry> = { readonly entries: readonly Entry[]; readonly nextCursor: string }
+
+export const isEmpty = ({ entries, nextCursor }: List<unknown>): boolean =>
+  entries.length === 0 && nextCursor === ''
+
 type Read<Body> = (deadline: Deadline) => Promise<{ readonly body: Body } & Renewable>
 
 export class Reading {
@@ -49,11 +55,13 @@ export class Reading {
     return JSON.parse((await this.#answer(key, read)).json)
   }
 
-  /** Like `get`, for what is merged from several groups and may lack one. */
-  async list<Body>(key: string, read: Read<Body>): Promise<Body> {
+  /** Like `get`, for what is merged from several groups. If it lacks one, it is never empty. */
+  async list<Entry>(key: string, read: Read<List<Entry>>): Promise<List<Entry>> {
     const { json, isIncomplete } = await this.#answer(key, read)
+    const list: List<Entry> = JSON.parse(json)
+    if (isIncomplete && isEmpty(list)) throw new AppError('UNAVAILABLE')
     this.isIncomplete ||= isIncomplete
-    return JSON.parse(json)
+    return list
   }
 
   async #answer(key: string, read: Read<unknown>) {

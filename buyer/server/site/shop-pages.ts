@@ -3,12 +3,13 @@ import { type Markup, markup } from '../../../platform/http/pages/markup.ts'
 import type { ShopBody } from '../../../roles/api/shops.ts'
 import { link, nextLink, pagePath, paragraphs, summaryOf, type View, type Visit } from './layout.ts'
 import { itemList } from './list-pages.ts'
+import { isEmpty } from './reading.ts'
 
 export const shopPath = ({ sellerId }: Pick<ShopBody, 'sellerId'>): string => `/shops/${sellerId}`
 
 export async function directoryPage({ catalogue, settings, origin, cursor }: Visit): Promise<View> {
-  const { entries, nextCursor } = await catalogue.shops(cursor)
-  const cards = entries.map(
+  const shops = await catalogue.shops(cursor)
+  const cards = shops.entries.map(
     (shop) => markup`
       <li class="card stack tight">
         <h2>${link(shopPath(shop), shop.name)}</h2>
@@ -21,11 +22,10 @@ export async function directoryPage({ catalogue, settings, origin, cursor }: Vis
     description: `The shops on ${settings.name}.`,
     canonical: origin + pagePath('/shops', cursor),
   }
-  const isEmpty = cards.length === 0 && nextCursor === ''
   const main = markup`
     <h1>Shops</h1>
-    ${isEmpty ? markup`<p>There are no shops here yet.</p>` : markup`<ul class="cards">${cards}</ul>`}
-    ${nextLink('/shops', nextCursor)}`
+    ${isEmpty(shops) ? markup`<p>There are no shops here yet.</p>` : markup`<ul class="cards">${cards}</ul>`}
+    ${nextLink('/shops', shops.nextCursor)}`
   return { head, main }
 }
 
