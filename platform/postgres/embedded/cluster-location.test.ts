@@ -1,8 +1,9 @@
-import { rm } from 'node:fs/promises'
+import { mkdir, rm, utimes, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { dirname } from 'node:path'
+import { dirname, join } from 'node:path'
 import { afterEach, expect, it, vi } from 'vitest'
-import { socketDirectory } from './cluster-location.ts'
+import { temporaryFolder } from '../../testing/temporary-folder.ts'
+import { abandonedClusters, socketDirectory } from './cluster-location.ts'
 
 afterEach(() => {
   vi.unstubAllEnvs()
@@ -28,4 +29,17 @@ it('puts the socket into the cluster, unless PostgreSQL cannot use the path', as
 it('does without a temporary directory that is missing', async () => {
   vi.stubEnv('TMPDIR', `${tmpdir()}/missing`)
   expect(dirname(await chosenFor('/data, old/products-0/postgres'))).toBe('/tmp')
+})
+
+it('gives up only an old cluster whose note names a data directory that is gone', async () => {
+  const folder = temporaryFolder()
+  vi.stubEnv('TMPDIR', folder)
+  const gone = join(folder, 'gone')
+  const clusterOf = (name: string) => join(folder, 'agora-postgres', name)
+  for (const [name, note] of Object.entries({ gone, recent: gone, used: folder, unwritten: '' })) {
+    await mkdir(clusterOf(name), { recursive: true, mode: 0o700 })
+    await writeFile(`${clusterOf(name)}.owner`, note)
+    if (name !== 'recent') await utimes(clusterOf(name), 0, 0)
+  }
+  expect(await abandonedClusters()).toEqual([{ dataDir: gone, cluster: clusterOf('gone') }])
 })

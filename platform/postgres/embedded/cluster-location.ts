@@ -213,7 +213,8 @@ export async function abandonedClusters(): Promise<{ dataDir: string; cluster: s
   for (const name of await readdir(temporaryClusters()).catch(() => [])) {
     const cluster = join(temporaryClusters(), name)
     const dataDir = await ownerOf(cluster)
-    if (dataDir === undefined || (await exists(dataDir))) continue
+    // The note is empty while another process writes it, and a new cluster has its template's date.
+    if (!dataDir || (await exists(dataDir))) continue
     // Changes whenever its server starts or stops.
     const usedMs = await stat(cluster).then(({ mtimeMs }) => mtimeMs, Date.now)
     if (Date.now() - usedMs > abandonedAfterMs) found.push({ dataDir, cluster })
