@@ -66,13 +66,7 @@ async function vendorOf(client: SellerClient, username: string): Promise<[string
     store ??= offerPickup(client)
     return store
   }
-  let last: Promise<unknown> = Promise.resolve()
-  const markReady = (orderId: number): Promise<unknown> => {
-    last = Promise.allSettled([last]).then(() => client.markReady(orderId))
-    return last
-  }
-  const items = await ownItems(client)
-  return [username, { id: account.id, client, items, pickupStore, markReady }]
+  return [username, { id: account.id, client, items: await ownItems(client), pickupStore }]
 }
 
 async function addShops(vendors: Vendors): Promise<Result> {

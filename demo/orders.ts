@@ -18,14 +18,12 @@ export type Vendor = {
   readonly items: readonly ItemBody[]
   /** Offers pickup, and resolves with the id of the store. */
   pickupStore(): Promise<number>
-  /** One order after the other, because replicas slow down a seller who sends several at once. */
-  markReady(orderId: number): Promise<unknown>
 }
 
 /** By username. A marketplace of a consortium has only some. */
 export type Vendors = ReadonlyMap<string, Vendor>
 
-type Parties = { readonly buyer: BuyerClient; readonly vendor: Vendor }
+type Parties = { readonly buyer: BuyerClient; readonly seller: SellerClient }
 
 const isPickup = (fate: Fate): boolean => fate === 'ready' || fate === 'collected'
 
@@ -50,7 +48,7 @@ export async function placeOrders(
     const vendor = vendors.get(username)
     const order = orders.find(({ sellerId }) => sellerId === vendor?.id)
     if (vendor === undefined || order === undefined) return
-    const parties = { buyer, vendor }
+    const parties = { buyer, seller: vendor.client }
     // The units of the others come back by themselves.
     if (fate !== 'cancelled' && fate !== 'refunded') {
       await restockAndVote(order, { fate, isNew: earlier === undefined }, parties)
@@ -101,9 +99,8 @@ async function buy(
 async function restockAndVote(
   order: OrderBody,
   { fate, isNew }: { readonly fate: Fate; readonly isNew: boolean },
-  { buyer, vendor }: Parties,
+  { buyer, seller }: Parties,
 ): Promise<void> {
-  const seller = vendor.client
   for (const { itemId, quantity } of order.lines) {
     try {
       if (!isNew && (await buyer.ownVote(itemId)) !== null) continue
@@ -118,8 +115,7 @@ async function restockAndVote(
 }
 
 /** An order that somebody has taken further stays as it is. */
-async function advance(placed: OrderBody, fate: Fate, { buyer, vendor }: Parties): Promise<void> {
-  const seller = vendor.client
+async function advance(placed: OrderBody, fate: Fate, { buyer, seller }: Parties): Promise<void> {
   const { id } = placed
   let order = placed
   if (fate === 'open' || order.cancellation !== null) return
@@ -128,7 +124,7 @@ async function advance(placed: OrderBody, fate: Fate, { buyer, vendor }: Parties
       await buyer.cancelOrder(id, { reason: 'I ordered this by mistake.' })
       return
     }
-    if (order.pickup !== null && order.readyAt === undefined) await vendor.markReady(id)
+    if (order.pickup !== null && order.readyAt === undefined) await seller.markReady(id)
     if (fate === 'ready') return
     const tracking = { carrier: 'Demo Post', trackingNumber: `DP${100_000_000 + id}US` }
     order = await seller.shipOrder(id, order.pickup === null ? tracking : {})

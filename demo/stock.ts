@@ -11,6 +11,7 @@ import type { DemoItem, DemoOffer } from './items.ts'
 
 /** All sellers send at once, each in so many batches. So the newest items are from all of them. */
 const BATCHES = 8
+const PICTURES_AT_ONCE = 8
 
 type Settings = Currency & { readonly withPictures: boolean }
 
@@ -95,8 +96,7 @@ async function addPictures(client: SellerClient, offers: readonly DemoOffer[]): 
       if (!pictures.includes(pathOf(drawing))) await client.addPicture(id, btoa(drawing))
     }
   }
-  // Replicas slow down a seller whose uploads overlap (replication/replica/costly-calls.ts).
-  for (const offer of offers) await complete(offer)
+  for (const some of inParts(offers, PICTURES_AT_ONCE)) await Promise.all(some.map(complete))
 }
 
 const pathOf = (drawing: string): string =>
