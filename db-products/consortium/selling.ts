@@ -36,6 +36,7 @@ import {
 import { reservations, type ReservedDelivery } from '../reservations/tables.ts'
 import { type Goods, reserveDelivery } from '../shipping/quote.ts'
 import { Step } from '../step.ts'
+import { weightOfItems } from '../items/weights.ts'
 import { withdrawOffers } from './catalogue.ts'
 import { count, evidence, month, ofTrade, partner, tradeShapes } from './fields.ts'
 import { asJson, fromJson } from './messages.ts'
@@ -81,6 +82,11 @@ export const sellingCalls = {
     callers: ['buyers'],
     shape: fromJson(holdRequest),
     costlyFor: ({ lines, partner }) => (areManyLines(lines) ? `partner ${partner}` : undefined),
+    weigh: ({ lines }, source) =>
+      weightOfItems(
+        lines.flatMap(({ itemId }) => parseItemId(itemId) ?? []),
+        source,
+      ),
     prefetch({ partner, purchaseId, lines }, keys) {
       keys.add(trades, keyOf(partner, purchaseId))
       keys.add(reservations, { purchase_id: reservationIdOf(partner, purchaseId) })

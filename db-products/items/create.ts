@@ -3,6 +3,7 @@ import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { itemId, parseItemId } from '../../common/ids.ts'
 import { haveSameValues } from '../../common/listings.ts'
+import { rowBytes } from '../../platform/postgres/tables/row-bytes.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { counters } from '../../replication/state-machine/counters.ts'
 import type { RowKeys } from '../../replication/state-machine/prefetch.ts'
@@ -17,6 +18,7 @@ import { addItem, creator, type NewItem, newItem } from './new-item.ts'
 import { type CreatedItems, type ItemView, itemView, type Refused, refusedAt } from './outcomes.ts'
 import { findBySku } from './rows.ts'
 import { type ItemRow, items, listings, skus } from './tables.ts'
+import { type ItemChange, weightOfChanges } from './weights.ts'
 
 const single = ({ currency }: Context) => creator.extend(newItem(currency).shape)
 
@@ -25,6 +27,16 @@ const batch = ({ currency }: Context) =>
 
 type Single = z.output<ReturnType<typeof single>>
 type Batch = z.output<ReturnType<typeof batch>>
+
+/** A variant may get the texts of an earlier one in the same batch. */
+function changesOf(given: Batch['items']): ItemChange[] {
+  const largest = new Map<string | undefined, number>()
+  return given.map((item) => {
+    const bytes = Math.max(rowBytes(item), largest.get(item.handle) ?? 0)
+    if (item.handle) largest.set(item.handle, bytes)
+    return { handle: item.handle, bytes }
+  })
+}
 
 const createItem = command('createItem', {
   since: 1,
@@ -45,6 +57,7 @@ const createItems = command('createItems', {
   shape: batch,
   // Each variant gets the description of its listing.
   costlyFor: ({ items, sellerId }) => (items.some(({ handle }) => handle) ? sellerId : undefined),
+  weigh: ({ items, sellerId }, source) => weightOfChanges(changesOf(items), source, sellerId),
   prefetch(command, keys) {
     const { sellerId: seller_id, items: given } = command
     const handles = new Set(given.flatMap(({ handle }) => handle ?? []))

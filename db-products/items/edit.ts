@@ -4,6 +4,7 @@ import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { itemId } from '../../common/ids.ts'
 import { QUANTITY_MAX } from '../../common/money.ts'
 import { unitsOn } from '../../common/stores.ts'
+import { rowBytes } from '../../platform/postgres/tables/row-bytes.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer } from '../../replication/replica/requests.ts'
 import type { RowKeys } from '../../replication/state-machine/prefetch.ts'
@@ -14,9 +15,10 @@ import { clearShelves, shelvesOf, notifyTills, withUnits } from '../stores/units
 import { LISTED_MAX, serialsOfListings } from './listings.ts'
 import { itemReply } from './messages.ts'
 import { type Refused, refusedAt } from './outcomes.ts'
-import { concernsListing, editingSeller, itemEdit, revise } from './revise.ts'
+import { concernsListing, type Edit, editingSeller, itemEdit, revise } from './revise.ts'
 import { belongsTo, edited, findItem, prefetchItem, removeItem } from './rows.ts'
 import { items, listings, skus } from './tables.ts'
+import { type ItemChange, weightOfChanges, weightOfItems } from './weights.ts'
 
 const edits = ({ currency }: Context) =>
   editingSeller.extend({ edits: z.array(itemEdit(currency)).min(1) })
@@ -26,6 +28,13 @@ const removal = z
   .transform(({ sellerId, itemIds }) => ({ sellerId, items: itemIds }))
 
 type Edits = z.output<ReturnType<typeof edits>>
+
+const changeOf = (edit: Edit): ItemChange => ({
+  item: edit.item,
+  handle: edit.handle,
+  isShared: concernsListing(edit),
+  bytes: rowBytes(edit),
+})
 
 const calls = {
   changePrice: command('changePrice', {
@@ -79,6 +88,7 @@ const calls = {
     shape: ({ currency }) =>
       editingSeller.extend({ edit: itemEdit(currency), ifVersion: field.ifVersion }),
     costlyFor: ({ edit, sellerId }) => (concernsListing(edit) ? sellerId : undefined),
+    weigh: ({ edit, sellerId }, source) => weightOfChanges([changeOf(edit)], source, sellerId),
     apply: (command, tables) =>
       edited({ ...command, item: command.edit.item }, tables, async (item) => {
         const revised = await revise(item, command.edit, command, tables)
@@ -94,6 +104,7 @@ const calls = {
     refusals: ['QUANTITY_LIMIT'],
     shape: edits,
     costlyFor: ({ sellerId }) => sellerId,
+    weigh: ({ edits, sellerId }, source) => weightOfChanges(edits.map(changeOf), source, sellerId),
     prefetch(command, keys) {
       for (const edit of command.edits) prefetchItem(edit, keys)
     },
@@ -109,6 +120,7 @@ const calls = {
     refusals: ['STILL_IN_STORES'],
     shape: removal,
     costlyFor: ({ sellerId }) => sellerId,
+    weigh: (command, source) => weightOfItems(command.items, source),
     prefetch: (command, keys) =>
       keys.add(items, ...command.items.map(({ serial }) => ({ serial }))),
     apply: removeItems,

@@ -4,6 +4,7 @@ import type { Deadline } from '../../common/deadline.ts'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { PICTURES_MAX } from '../../common/listings.ts'
 import { PICTURE_MAX_BYTES, pictureTypes } from '../../common/pictures.ts'
+import type { ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { unlessEmpty } from '../../replication/replica/requests.ts'
 import { command, query } from '../declare.ts'
@@ -15,6 +16,7 @@ import { itemsOfListing } from '../items/listings.ts'
 import { itemReply } from '../items/messages.ts'
 import { edited, findItem, prefetchItem } from '../items/rows.ts'
 import { type ItemRow, items } from '../items/tables.ts'
+import { weightOfChanges } from '../items/weights.ts'
 import { sha256 } from './store.ts'
 import {
   exchangePictures,
@@ -55,8 +57,12 @@ const replacement = z
 
 const client = z.object({ address: z.string(), accountId: z.number() }).nullish()
 
+type OwnItem = Pick<z.output<typeof upload>, 'sellerId' | 'item'>
+
 /** Each variant of the listing is written again. */
-const costlyFor = ({ sellerId }: { readonly sellerId: number }): number => sellerId
+const costlyFor = ({ sellerId }: OwnItem): number => sellerId
+const weigh = (command: OwnItem, source: ReadSource): Promise<number> =>
+  weightOfChanges([{ item: command.item, isShared: true }], source, command.sellerId)
 
 export const pictureCalls = {
   /** Replaces the first picture. */
@@ -68,6 +74,7 @@ export const pictureCalls = {
     shape: upload,
     submitWith: (submission, { pictures }) => pictures.upload(submission),
     costlyFor,
+    weigh,
     prefetch: prefetchItem,
     apply: (command, tables) =>
       edited(command, tables, async (item) => {
@@ -86,6 +93,7 @@ export const pictureCalls = {
     shape: upload,
     submitWith: (submission, { pictures }) => pictures.upload(submission),
     costlyFor,
+    weigh,
     prefetch: prefetchItem,
     apply: (command, tables) =>
       edited(command, tables, async (item) => {
@@ -109,6 +117,7 @@ export const pictureCalls = {
     refusals: ['ITEM_NOT_FOUND', 'VERSION_MISMATCH'],
     shape: z.object(field.ownItem).transform(field.withItem),
     costlyFor,
+    weigh,
     prefetch: prefetchItem,
     apply(command, tables) {
       const seller = { sellerId: command.sellerId, picturesMaxBytes: 0 }

@@ -6,7 +6,8 @@ import { findRows, type ReadSource } from '../../platform/postgres/tables/commit
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { query } from '../declare.ts'
 import { findBySku, findItem } from '../items/rows.ts'
-import type { ItemRow } from '../items/tables.ts'
+import { type ItemRow, skus } from '../items/tables.ts'
+import { weightOfItems } from '../items/weights.ts'
 
 type Rows = Pick<TableSession, 'get'>
 
@@ -19,6 +20,19 @@ export async function findProduct(id: string, tables: Rows): Promise<ItemRow | u
   const item = reference && (await findItem(reference, tables))
   // A product has only its own id, so that an order cannot have it in two lines.
   return item?.product === null && item.origin === null ? item : undefined
+}
+
+/** The weight of rewriting the items that the lines of an order name. */
+export async function weightOfProducts(
+  lines: readonly { readonly productId: string }[],
+  source: ReadSource,
+): Promise<number> {
+  const ids = lines.map(({ productId }) => productId)
+  const products = await findRows(source, skus, ids.map(skuOf))
+  const named = ids.flatMap(
+    (id, place) => parseItemId(products[place]?.item_id ?? id.slice(ITEM_PREFIX.length)) ?? [],
+  )
+  return await weightOfItems(named, source)
 }
 
 export function productNotFound(id: string): Outcome<never> {

@@ -21,6 +21,7 @@ import { reserveDelivery } from '../shipping/quote.ts'
 import { shipping } from '../shipping/tables.ts'
 import { beforeRestore } from '../stores/tables.ts'
 import { bought } from '../votes/tables.ts'
+import { weightOfItems } from '../items/weights.ts'
 import {
   confirm,
   hold,
@@ -84,6 +85,11 @@ const reserving = command('reserve', {
   ],
   shape: purchase,
   costlyFor: ({ lines, buyerId }) => (field.areManyLines(lines) ? `buyer ${buyerId}` : undefined),
+  weigh: ({ lines }, source) =>
+    weightOfItems(
+      lines.map(({ item }) => item),
+      source,
+    ),
   prefetch({ purchaseId, buyerId, lines }, keys) {
     keys.addNew(reservations, { purchase_id: purchaseId })
     for (const one of lines) prefetchItem(one, keys)

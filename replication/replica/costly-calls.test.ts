@@ -1,12 +1,12 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import { expect, onTestFinished, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import type { AppError } from '../../common/errors.ts'
 import { CostlyCalls } from './costly-calls.ts'
 
 const later = (ms = 600_000) => ({ atUnixMs: Date.now() + ms })
 
 /** Reads that end only when told, the oldest first. */
-function open(options: { runningMax: number; waitMaxMs?: number; isForWrites?: boolean }) {
+function open(options: { runningMax: number; waitMaxMs?: number }) {
   let nowMs = 0
   const reads = new CostlyCalls({ waitMaxMs: 600_000, nowMs: () => nowMs, ...options })
   const running: { name: string; end: () => void }[] = []
@@ -91,43 +91,6 @@ test('an account with one read is not blamed for the others at its address', asy
   void read('a', 1)
   expect(await read('a', 2)).toBe('OVERLOADED true')
   expect(await read('a', 1)).toBe('RATE_LIMITED true')
-})
-
-test('an account has one write under way, and its others are to be repeated', async () => {
-  const { read: write, begun, endFirst } = open({ runningMax: 6, isForWrites: true })
-  for (const account of ['a', 'a', 'a', 'b']) void write(account)
-  expect(await write('a', 1, later(5))).toBe('OVERLOADED true')
-  expect(begun).toEqual(['a1', 'b1'])
-  await endFirst(10)
-  expect(begun).toEqual(['a1', 'b1', 'a1'])
-})
-
-test('after a long write, the waiting ones of its account let the group rest', async () => {
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
-  onTestFinished(() => void vi.useRealTimers())
-  const { read: write, begun, endFirst } = open({ runningMax: 6, isForWrites: true })
-  for (const account of ['a', 'a']) void write(account)
-  await endFirst(400)
-  await vi.advanceTimersByTimeAsync(2_399)
-  expect(begun).toEqual(['a1'])
-  await vi.advanceTimersByTimeAsync(1)
-  expect(begun).toEqual(['a1', 'a1'])
-  // Also if nobody waits at this moment, because a refused one is about to be repeated.
-  await endFirst(400)
-  void write('a')
-  expect(begun).toHaveLength(2)
-  await vi.advanceTimersByTimeAsync(2_400)
-  // Whoever goes on to send one after the other does not wait.
-  await endFirst(5_000)
-  void write('a')
-  expect(begun).toHaveLength(4)
-})
-
-test('an account that rests keeps no other waiting', async () => {
-  const { read: write, begun, endFirst } = open({ runningMax: 1, isForWrites: true })
-  for (const account of ['a', 'a', 'b']) void write(account)
-  await endFirst(400)
-  expect(begun).toEqual(['a1', 'b1'])
 })
 
 test('nobody waits beyond the deadline', async () => {

@@ -1,20 +1,25 @@
 /**
  * Runs costly calls, such as searches or large edits, a few at a time. The next is always for whoever
- * has used the least time lately. So a client that asks for hundreds waits for itself, and others are
+ * has used the least lately. So a client that asks for hundreds waits for itself, and others are
  * served soon.
  */
 import { type Deadline, remainingMs } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { LruMap } from '../../common/lru-map.ts'
 
-/** Addresses share the time, and so do the accounts behind one address. See also `writerOf`. */
+/** Addresses share the time, and so do the accounts behind one address. */
 export type Client = { readonly address: string; readonly accountId: number }
 
-/** Writes have a session, so their account takes the place of the address. */
-export const writerOf = (account: number | string): Client => ({
-  address: `${account}`,
-  accountId: 0,
-})
+/** An account whose calls overlap begins no other for `restMs`. */
+export type Charge = { readonly used: number; readonly restMs: number }
+
+type Tariff<T> = {
+  /** How much of one place the call takes: more than 0, and at most 1. */
+  readonly share: number
+  chargeOf(ended: PromiseSettledResult<T>, tookMs: number): Charge
+}
+
+const byTime: Tariff<unknown> = { share: 1, chargeOf: (_, tookMs) => ({ used: tookMs, restMs: 0 }) }
 
 /** Leaves two of the connections for reads (database.ts) to those that cost little. */
 const runningMax = 6
@@ -23,17 +28,13 @@ const waitMaxMs = 1_500
 const waitingPerAddressMax = 200
 const waitingMax = 1_000
 const rememberedMax = 10_000
-/** Of the time that a client has used, half is forgotten after this time. */
+/** Of what a client has used, half is forgotten after this time. */
 const halfLifeMs = 10_000
-/**
- * An account that sends long writes faster than they end rests after each, `times` as long as it took.
- * The other replicas apply it meanwhile, and a purchase does not meet another one at each step.
- */
-const rest = { afterMs: 100, times: 6, maxMs: 3_000 }
 /** One that got no turn is repeated within this time. */
 const repeatedWithinMs = 5_000
 
-type Waiting = { readonly client: Client; readonly begin: () => void }
+type Call = { readonly client: Client; readonly share: number }
+type Waiting = Call & { readonly begin: () => void }
 
 export class CostlyCalls {
   readonly #isForWrites: boolean
@@ -43,11 +44,15 @@ export class CostlyCalls {
   readonly #waitMaxMs: number
   /** In the order of their arrival. */
   readonly #waiting = new Set<Waiting>()
-  readonly #running: Client[] = []
+  readonly #running = new Set<Call>()
+  /** The shares of the running calls, by address and in total. */
+  readonly #places = { byAddress: new Map<string, number>(), total: 0 }
   /** By address and by account. */
-  readonly #used = new LruMap<string, { readonly ms: number; readonly atMs: number }>(rememberedMax)
-  /** Their call has ended. They stay in #running, but take no place from others. */
-  readonly #resting = new Set<string>()
+  readonly #used = new LruMap<string, { readonly used: number; readonly atMs: number }>(
+    rememberedMax,
+  )
+  /** The timer that ends each rest. These accounts take no place from others. */
+  readonly #resting = new Map<string, NodeJS.Timeout>()
   /** When each account last had two writes here at once. */
   readonly #overlappedAtMs = new LruMap<string, number>(rememberedMax)
   readonly #nowMs: () => number
@@ -72,60 +77,79 @@ export class CostlyCalls {
    * Rejects with RATE_LIMITED if the client has too many reads here. Otherwise, and for writes, a
    * call that gets no turn is OVERLOADED, which servers and clients repeat.
    */
-  async run<T>(client: Client, deadline: Deadline, call: () => Promise<T>): Promise<T> {
-    if (this.#mayBegin(client)) this.#running.push(client)
-    else await this.#wait(client, deadline)
-    const startedAtMs = this.#nowMs()
-    try {
-      return await call()
-    } finally {
-      const atMs = this.#nowMs()
-      for (const key of keysOf(client)) {
-        this.#used.set(key, { ms: this.#usedLatelyMs(key) + atMs - startedAtMs, atMs })
-      }
-      const restMs = this.#restMs(client, atMs - startedAtMs)
-      if (restMs === 0) this.#leave(client)
-      else {
-        this.#resting.add(client.address)
-        setTimeout(() => this.#leave(client), restMs).unref()
-        this.#beginNext()
-      }
+  async run<T>(
+    client: Client,
+    deadline: Deadline,
+    work: () => Promise<T>,
+    { share, chargeOf }: Tariff<T> = byTime,
+  ): Promise<T> {
+    // Sums of such fractions are exact, so the places return to zero.
+    const call = { client, share: Math.ceil(share * 1_024) / 1_024 }
+    if (this.#isForWrites && (this.#runningAt(client) > 0 || this.#waitingAt(client) > 0)) {
+      this.#overlappedAtMs.set(client.address, this.#nowMs())
     }
+    if (this.#mayBegin(client)) this.#enter(call)
+    else await this.#wait(call, deadline)
+    const startedAtMs = this.#nowMs()
+    const [ended] = await Promise.allSettled([(async () => work())()])
+    this.#charge(client, chargeOf(ended, this.#nowMs() - startedAtMs))
+    this.#leave(call)
+    if (ended.status === 'rejected') throw ended.reason
+    return ended.value
   }
 
-  #restMs({ address }: Client, tookMs: number): number {
-    const overlapAgoMs = this.#nowMs() - (this.#overlappedAtMs.get(address) ?? -Infinity)
-    const mustRest = tookMs >= rest.afterMs && overlapAgoMs < repeatedWithinMs
-    return mustRest ? Math.min(rest.maxMs, rest.times * tookMs) : 0
+  #charge(client: Client, { used, restMs }: Charge): void {
+    const { address } = client
+    const atMs = this.#nowMs()
+    for (const key of keysOf(client))
+      this.#used.set(key, { used: this.#usedLately(key, atMs) + used, atMs })
+    const overlapAgoMs = atMs - (this.#overlappedAtMs.get(address) ?? -Infinity)
+    if (restMs === 0 || overlapAgoMs >= repeatedWithinMs) return
+    const end = (): void => {
+      this.#resting.delete(address)
+      this.#beginWaiting()
+    }
+    clearTimeout(this.#resting.get(address))
+    this.#resting.set(address, setTimeout(end, restMs).unref())
   }
 
-  #leave(client: Client): void {
-    this.#resting.delete(client.address)
-    this.#running.splice(this.#running.indexOf(client), 1)
-    this.#beginNext()
+  #enter(call: Call): void {
+    this.#running.add(call)
+    this.#addPlaces(call.client, call.share)
   }
 
+  #leave(call: Call): void {
+    this.#running.delete(call)
+    this.#addPlaces(call.client, -call.share)
+    this.#beginWaiting()
+  }
+
+  #addPlaces(client: Client, share: number): void {
+    const own = this.#runningAt(client) + share
+    if (own === 0) this.#places.byAddress.delete(client.address)
+    else this.#places.byAddress.set(client.address, own)
+    this.#places.total += share
+  }
+
+  /** The call's own share does not count, or smaller ones could overtake it for ever. */
   #mayBegin(client: Client): boolean {
-    const working = this.#running.length - this.#resting.size
-    return working < this.#runningMax && this.#runningAt(client) < this.#ownMax
+    if (this.#resting.has(client.address)) return false
+    return this.#places.total < this.#runningMax && this.#runningAt(client) < this.#ownMax
   }
 
   #runningAt({ address }: Client): number {
-    return this.#running.filter((one) => one.address === address).length
+    return this.#places.byAddress.get(address) ?? 0
   }
 
-  #usedLatelyMs(key: string): number {
-    const { ms, atMs } = this.#used.get(key) ?? { ms: 0, atMs: 0 }
-    return ms * 0.5 ** ((this.#nowMs() - atMs) / halfLifeMs)
+  #usedLately(key: string, nowMs: number): number {
+    const { used, atMs } = this.#used.get(key) ?? { used: 0, atMs: 0 }
+    return used * 0.5 ** ((nowMs - atMs) / halfLifeMs)
   }
 
-  async #wait(client: Client, deadline: Deadline): Promise<void> {
+  async #wait(call: Call, deadline: Deadline): Promise<void> {
+    const { client } = call
     if (this.#waitingAt(client) >= waitingPerAddressMax) throw this.#tooMany()
     if (this.#waiting.size >= waitingMax) throw this.#busy()
-    const hasOther = this.#runningAt(client) > 0 && !this.#resting.has(client.address)
-    if (this.#isForWrites && (hasOther || this.#waitingAt(client) > 0)) {
-      this.#overlappedAtMs.set(client.address, this.#nowMs())
-    }
     const waitMs = Math.min(this.#waitMaxMs, remainingMs(deadline, Date.now()))
     await new Promise<void>((resolve, reject) => {
       const giveUp = (): void => {
@@ -136,10 +160,10 @@ export class CostlyCalls {
       const begin = (): void => {
         clearTimeout(timer)
         this.#waiting.delete(waiting)
-        this.#running.push(client)
+        this.#enter(call)
         resolve()
       }
-      const waiting = { client, begin }
+      const waiting = { ...call, begin }
       this.#waiting.add(waiting)
     })
   }
@@ -150,8 +174,9 @@ export class CostlyCalls {
 
   /** Many accounts may share an address, and one with a single call is not to blame for theirs. */
   #waitsForItself(client: Client): boolean {
-    const own = [...this.#running, ...[...this.#waiting].map((one) => one.client)].filter(
-      ({ address, accountId }) => address === client.address && accountId === client.accountId,
+    if (this.#resting.has(client.address)) return true
+    const own = [...this.#running, ...this.#waiting].filter(
+      (one) => one.client.address === client.address && one.client.accountId === client.accountId,
     )
     return this.#runningAt(client) >= this.#ownMax && own.length >= this.#ownMax
   }
@@ -172,15 +197,21 @@ export class CostlyCalls {
     return new AppError('OVERLOADED', { message })
   }
 
-  #beginNext(): void {
-    let next: { readonly one: Waiting; readonly usedMs: readonly [number, number] } | undefined
+  #beginWaiting(): void {
+    for (let next = this.#next(); next !== undefined; next = this.#next()) next.begin()
+  }
+
+  #next(): Waiting | undefined {
+    // With one reading of the clock, the calls of a client tie, and the earliest is next.
+    const nowMs = this.#nowMs()
+    let next: { readonly one: Waiting; readonly used: readonly [number, number] } | undefined
     for (const one of this.#waiting) {
       if (!this.#mayBegin(one.client)) continue
       const [address, account] = keysOf(one.client)
-      const usedMs = [this.#usedLatelyMs(address), this.#usedLatelyMs(account)] as const
-      if (next === undefined || isBefore(usedMs, next.usedMs)) next = { one, usedMs }
+      const used = [this.#usedLately(address, nowMs), this.#usedLately(account, nowMs)] as const
+      if (next === undefined || isBefore(used, next.used)) next = { one, used }
     }
-    next?.one.begin()
+    return next?.one
   }
 }
 

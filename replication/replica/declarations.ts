@@ -54,9 +54,14 @@ export type CommandDeclaration<Fields, Value, Reply, Context> = Common<Fields, C
   readonly callersWith?: (command: NoInfer<Fields>) => readonly Role[] | undefined
   /**
    * For a command that may write much more than its own size: the account whose turn it waits for
-   * (costly-calls.ts). Undefined: with these fields it is cheap.
+   * (costly-writes.ts). Undefined: with these fields it is cheap.
    */
   readonly costlyFor?: (command: NoInfer<Fields>) => number | string | undefined
+  /**
+   * Estimates the weight of a costly command from this replica's rows, so that small ones run side
+   * by side. Without it, an account has one under way at a time.
+   */
+  readonly weigh?: (command: NoInfer<Fields>, source: ReadSource) => Promise<number>
   /**
    * It records what has happened elsewhere, such as a payment or a till's sale, or it settles that.
    * So the operator cannot refuse it if `apply` has a bug (docs/operating/halts.md).

@@ -6,7 +6,8 @@ import { roles } from '../../platform/secrets/cluster-secret.ts'
 import type { RpcService } from '../../platform/rpc/authorization.ts'
 import { unary } from '../../platform/rpc/unary.ts'
 import { readCall, writeCall } from './write-and-read.ts'
-import { CostlyCalls } from './costly-calls.ts'
+import type { CostlyCalls } from './costly-calls.ts'
+import { CostlyWrites } from './costly-writes.ts'
 import { type AnyCommand, type AnyQuery, type Calls, shapeOf } from './declarations.ts'
 import { methodNameOf, type RpcName } from './group-client.ts'
 import type { ServiceContext } from './plan.ts'
@@ -43,7 +44,7 @@ export function serviceOf<
   { replica, context, costlyReads }: Serving<Body, Context>,
 ): RpcService {
   const calls = declared as Calls<Context>
-  const costlyWrites = new CostlyCalls({ isForWrites: true })
+  const costlyWrites = new CostlyWrites()
   const methodOf = (name: string) => {
     if (name === 'GetStatus') {
       const status = (request: { readonly metrics: boolean }) => statusReply(replica, request)

@@ -4,6 +4,7 @@ import { z } from 'zod'
 import { AppError } from '../../common/errors.ts'
 import { readCall, writeCall } from './write-and-read.ts'
 import { CostlyCalls } from './costly-calls.ts'
+import { CostlyWrites } from './costly-writes.ts'
 
 const deadline = { atUnixMs: Date.now() + 600_000, requestId: 'r' }
 
@@ -111,8 +112,11 @@ test('a costly write waits for the earlier one of its account, and no other writ
   } as unknown as Parameters<typeof writeCall>[0]
   const shape = z.object({ type: z.string(), account: z.number().optional() })
   const costlyFor = ({ account }: z.output<typeof shape>) => account
-  const turns = new CostlyCalls({ isForWrites: true, waitMaxMs: 1 })
-  const method = writeCall(context, shape, () => ({}), { costlyFor }, turns)
+  const turns = new CostlyWrites()
+  // The writes of account 3 are small. The others count as large, because they cannot be weighed.
+  const weigh = async ({ account }: z.output<typeof shape>) =>
+    account === 3 ? 1 : Promise.reject(new Error('no rows'))
+  const method = writeCall(context, shape, () => ({}), { costlyFor, weigh }, turns)
   const write = (requestId: string, account?: number) => {
     const request = {
       type: 'edit',
@@ -125,8 +129,10 @@ test('a costly write waits for the earlier one of its account, and no other writ
   const second = write('second', 1)
   void write('other', 2)
   void write('cheap')
+  void write('small', 3)
+  void write('tiny', 3)
   expect(await second).toMatchObject({
     error: { code: 'OVERLOADED', definite: true, details: { waitsForTurn: true } },
   })
-  expect(submitted).toEqual(['first', 'other', 'cheap'])
+  expect(submitted.sort()).toEqual(['cheap', 'first', 'other', 'small', 'tiny'])
 })

@@ -13,7 +13,8 @@ import { traceQueries } from '../../platform/postgres/trace-queries.ts'
 import { type UnaryCall, type UnaryMethod, unary } from '../../platform/rpc/unary.ts'
 import { inSpan } from '../../platform/observability/traces.ts'
 import type { AppliedResult } from '../state-machine/application.ts'
-import { type Client, type CostlyCalls, writerOf } from './costly-calls.ts'
+import type { Client, CostlyCalls } from './costly-calls.ts'
+import { type CostlyWrites, largeWeight } from './costly-writes.ts'
 import type { AnyCommand, Submission } from './declarations.ts'
 import type { ServiceContext } from './plan.ts'
 import {
@@ -34,11 +35,11 @@ export type ReadRequest = {
 
 /** `shape` turns the request into a command, and `reply` gets the command's value. */
 export function writeCall<Body extends { readonly type: string }, Value, Reply>(
-  { log, groupTimeMs, databaseWatch, requestLog }: ServiceContext<Body>,
+  { log, reads, groupTimeMs, databaseWatch, requestLog }: ServiceContext<Body>,
   shape: Parser<Body>,
   reply: (value: Value, replayed: boolean) => Reply,
-  { callersWith, costlyFor, answersAfterMs }: Partial<AnyCommand> = {},
-  costlyWrites?: CostlyCalls,
+  { callersWith, costlyFor, weigh, answersAfterMs }: Partial<AnyCommand> = {},
+  costlyWrites?: CostlyWrites,
   submitWith = ({ request, body, submit }: Submission<Body>): Promise<AppliedResult> =>
     submit(request, body),
 ): UnaryMethod<WriteRequest, Reply> {
@@ -53,11 +54,12 @@ export function writeCall<Body extends { readonly type: string }, Value, Reply>(
       const account = costlyFor?.(body as never)
       const submit: Submission<Body>['submit'] = (request, body) => {
         const order = () => log.submit({ request, body: body as Body }, deadline)
-        return databaseWatch.answer(() =>
-          account === undefined || costlyWrites === undefined
-            ? order()
-            : costlyWrites.run(writerOf(account), deadline, order),
-        )
+        if (account === undefined || costlyWrites === undefined) return databaseWatch.answer(order)
+        return databaseWatch.answer(async () => {
+          // If the rows cannot be read, the write still gets its turn as a large one.
+          const weight = await weigh?.(body as never, reads).catch(() => undefined)
+          return await costlyWrites.run({ account, weight: weight ?? largeWeight }, deadline, order)
+        })
       }
       const result = await submitWith({ request, body, deadline, submit })
       const { value, replayed } = resultOf<Value>(result)

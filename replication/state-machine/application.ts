@@ -46,6 +46,11 @@ export type AppliedResult = {
   readonly outcome: Outcome<unknown>
   /** The request id was applied before, and `outcome` is the stored one. */
   readonly replayed: boolean
+  /**
+   * The weight (row-bytes.ts) of applying it, unless nothing was applied. It differs between
+   * replicas, and is never stored.
+   */
+  readonly weight?: number
 }
 
 /** Takes the tables one version forward (migrations.ts). */

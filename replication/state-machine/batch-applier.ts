@@ -153,7 +153,9 @@ export class BatchApplier<Body extends { readonly type: string }> {
     if (index <= this.#appliedIndex || isTooOld(this.applied.time, request.submittedAtMs)) {
       return { outcome: refuse('REQUEST_TOO_OLD'), replayed: false }
     }
-    return this.#apply(request, body)
+    const weightBefore = this.#session.weight
+    const { outcome, replayed } = await this.#apply(request, body)
+    return { outcome, replayed, weight: this.#session.weight - weightBefore }
   }
 
   async #storedResult(request: RequestContext): Promise<ResultRow | undefined> {

@@ -23,6 +23,7 @@ import { itemListRules } from './rules/item-lists.ts'
 import { itemRules, searchRules } from './rules/items.ts'
 import { keyRules } from './rules/keys.ts'
 import { editRules, listingRules } from './rules/listings.ts'
+import { manyWorkersRules } from './rules/many-workers.ts'
 import { metadataRules } from './rules/metadata.ts'
 import { moderationRules } from './rules/moderation.ts'
 import { pictureRules, shelfRules } from './rules/pictures.ts'
@@ -57,6 +58,7 @@ describe('items', () => itemRules(here))
 describe('a crawler', () => crawlingRules(here))
 describe('lists of items', () => itemListRules(here))
 describe('an edit', () => editRules(here))
+describe('many workers', () => manyWorkersRules(here))
 describe('a listing', () => listingRules(here))
 describe('drafts and holidays', () => draftRules(here))
 describe('a shop', () => shopRules(here))

@@ -1,5 +1,11 @@
 /** Estimates the size of rows, so that batches, statements, caches and pages can have limits. */
 
+/**
+ * The weight of a command stands for the work of applying it: the bytes of the rows that it handles,
+ * and this much more for each row that it writes.
+ */
+export const rowWeight = 4_096
+
 /** For a number, or for the name and the framing of any other value. */
 const valueBytes = 8
 /** Counting the bytes of shorter texts would take more time than it is worth. */

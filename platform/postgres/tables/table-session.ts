@@ -15,7 +15,7 @@ import type { Client, QueryResult } from 'pg'
 import { assert } from '../../../common/assert.ts'
 import type { RowCache } from './committed-rows.ts'
 import { HeldRows, type TableRows } from './held-rows.ts'
-import { changedBytes, rowBytes } from './row-bytes.ts'
+import { changedBytes, rowBytes, rowWeight } from './row-bytes.ts'
 import type { SelectedRows } from './selected-rows.ts'
 import {
   type AnyRow,
@@ -50,6 +50,7 @@ export class SqlTableSession implements TableSession {
   #inTransaction = false
   #hasEnded = false
   #workBytes = 0
+  #weight = 0
   #putsThisTurn = 0
   #mayGuess = false
   #isGuessWrong = false
@@ -66,6 +67,11 @@ export class SqlTableSession implements TableSession {
    */
   get workBytes(): number {
     return this.#workBytes
+  }
+
+  /** The weight (row-bytes.ts) of all work so far. A row that is put counts whole. */
+  get weight(): number {
+    return this.#weight
   }
 
   /** The statement given to commit() must then fit writeStatement() with guesses. */
@@ -120,6 +126,7 @@ export class SqlTableSession implements TableSession {
     const { added, dropped } = changedBytes(stored, before?.row)
     const bytes = before?.row === undefined ? added : before.bytes + added - dropped
     this.#workBytes += added
+    this.#weight += rowWeight + bytes
     this.#putsThisTurn += 1
     this.#held.change(rows, { row: stored, key: stored, bytes })
   }
@@ -128,6 +135,7 @@ export class SqlTableSession implements TableSession {
     table: Table<Row, Key>,
     key: Pick<Row, Key>,
   ): void {
+    this.#weight += rowWeight
     this.#held.change(this.#held.of(table), {
       row: undefined,
       key: key as AnyRow,
@@ -280,12 +288,15 @@ export class SqlTableSession implements TableSession {
     const loaded = await this.#run(selectByKeys(rows.table, keys))
     const loadedBytes = this.#held.addLoaded(rows, keys, loaded.rows)
     this.#workBytes += loadedBytes
+    this.#weight += loadedBytes
     return loadedBytes
   }
 
   async #counted(statement: Statement): Promise<{ rows: Record<string, unknown>[] }> {
-    const { rows } = await this.#run(statement)
-    this.#workBytes += rowBytes(rows)
+    const { rows, command, rowCount } = await this.#run(statement)
+    const bytes = rowBytes(rows)
+    this.#workBytes += bytes
+    this.#weight += bytes + (command === 'SELECT' ? 0 : rowWeight * (rowCount ?? 0))
     return { rows }
   }
 

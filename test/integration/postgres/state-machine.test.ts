@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { Client } from 'pg'
 import type { Postgres } from '../../../platform/postgres/postgres.ts'
+import { rowWeight } from '../../../platform/postgres/tables/row-bytes.ts'
 import type { LogIndex } from '../../../replication/replicated-log.ts'
 import type { AppliedResult, Command } from '../../../replication/state-machine/application.ts'
 import {
@@ -98,7 +99,7 @@ describe('apply', () => {
       ]),
       { index: 7 as LogIndex, context },
     )
-    expect(results).toEqual([
+    expect(results.map(({ weight: _, ...result }) => result)).toEqual([
       { outcome: { ok: true, value: { balance: 5 } }, replayed: false },
       { outcome: { ok: true, value: { balance: 11 } }, replayed: false },
       { outcome: { ok: true, value: {} }, replayed: false },
@@ -148,6 +149,22 @@ describe('apply', () => {
     const later = await one.apply(...commands)
     expect(later.map(({ outcome }) => outcome)).toEqual(first.map(({ outcome }) => outcome))
     expect(later.map(({ replayed }) => replayed)).toEqual([version < 18, true])
+    await one.end()
+  })
+
+  it('weighs each command of a batch by its own rows and bytes, and a repeat not at all', async () => {
+    const one = await Machine.create()
+    const first = command({ type: 'add', owner: 'a', amount: 1 })
+    const results = await one.apply(
+      first,
+      command({ type: 'add', owner: 'b'.repeat(1_000), amount: 1 }),
+      command({ type: 'addToAll', amount: 1, refuse: false }),
+      first,
+    )
+    const weights = results.map(({ weight = 0 }) => weight)
+    // Each stores its result. The third also puts two rows, and its SQL changes three.
+    expect(weights.map((weight) => Math.floor(weight / rowWeight))).toEqual([2, 2, 6, 0])
+    expect(Number(weights[1]) - Number(weights[0])).toBeGreaterThanOrEqual(999)
     await one.end()
   })
 

@@ -1,0 +1,70 @@
+/** Estimates what a command will weigh, from the items that it rewrites (costly-writes.ts). */
+import { findRows, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
+import { rowBytes, rowWeight } from '../../platform/postgres/tables/row-bytes.ts'
+import { largeWeight } from '../../replication/replica/costly-writes.ts'
+import { type ItemRow, items, listings } from './tables.ts'
+
+export type ItemChange = {
+  /** It is undefined for a new item. */
+  readonly item?: { readonly serial: number }
+  /** The listing that the item joins. */
+  readonly handle?: string | undefined
+  /** The other items of its listing change, too. */
+  readonly isShared?: boolean
+  /** The bytes of the new values. */
+  readonly bytes?: number
+}
+
+/** An item that changes also adds a row to the feed. */
+const itemWeight = 2 * rowWeight
+/** An item may have 50 kB, so this bounds what is read beyond `largeWeight`. */
+const readAtOnce = 16
+
+/** It stops reading once the changes are known to be large. `sellerId` owns the handles. */
+export async function weightOfChanges(
+  changes: readonly ItemChange[],
+  source: ReadSource,
+  sellerId: number,
+): Promise<number> {
+  if (changes.length * itemWeight >= largeWeight) return largeWeight
+  // The stored result is a row, too.
+  let weight = rowWeight
+  for (let from = 0; from < changes.length && weight < largeWeight; from += readAtOnce) {
+    weight += await weightOfPart(changes.slice(from, from + readAtOnce), source, sellerId)
+  }
+  return weight
+}
+
+/** The weight of rewriting these items, and no others of their listings. */
+export function weightOfItems(
+  rewritten: readonly { readonly serial: number }[],
+  source: ReadSource,
+): Promise<number> {
+  const changes = rewritten.map((item) => ({ item }))
+  return weightOfChanges(changes, source, 0)
+}
+
+async function weightOfPart(
+  changes: readonly ItemChange[],
+  source: ReadSource,
+  seller_id: number,
+): Promise<number> {
+  const known = new Map<number | undefined, ItemRow>()
+  const load = async (serials: readonly number[]): Promise<void> => {
+    const keys = serials.filter((serial) => !known.has(serial)).map((serial) => ({ serial }))
+    for (const row of await findRows(source, items, keys)) if (row) known.set(row.serial, row)
+  }
+  await load(changes.flatMap(({ item }) => item?.serial ?? []))
+  const handles = changes.map(({ item, handle, isShared }) =>
+    isShared ? (handle ?? known.get(item?.serial)?.listing?.handle) : handle,
+  )
+  const keys = [...new Set(handles)].flatMap((handle) => (handle ? { seller_id, handle } : []))
+  const found = (await findRows(source, listings, keys)).filter((row) => row !== undefined)
+  // The items of a listing share their long texts, so its first one stands for all.
+  await load(found.flatMap(({ serials }) => serials[0] ?? []))
+  return changes.reduce((sum, { item, isShared, bytes = 0 }, place) => {
+    const serials = found.find(({ handle }) => handle === handles[place])?.serials ?? []
+    const count = isShared ? Math.max(1, serials.length) : 1
+    return sum + count * (itemWeight + bytes + rowBytes(known.get(serials[0] ?? item?.serial)))
+  }, 0)
+}
