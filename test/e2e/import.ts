@@ -118,6 +118,20 @@ export function importTests(cluster: () => TestCluster): void {
     ])
   })
 
+  it("follows Agora's own columns, whatever stands beside them [I23]", async () => {
+    const seller = await logIn()
+    await run('name,price,quantity,sku\nTin Jug,11,4,J')
+    const head = 'name,price,quantity,sku,Stock,Retail Price'
+    const text = `${head}\nTin Jug,12,0,J,7,15\nElm Bowl,28,3,B,9,35`
+    const { status, stderr } = await run(text, '--update')
+    const items = await listOwnItems(seller)
+    expect(items.map((item) => [item.price.amount, item.quantity, item.isDraft])).toEqual([
+      [1_200, 0, undefined],
+      [2_800, 3, undefined],
+    ])
+    expect([status, stderr]).toEqual([0, expect.stringMatching(/Stock.*Retail Price/)])
+  })
+
   it('sells nothing on a guess, and publishes only its own drafts when told to [I22]', async () => {
     const seller = await logIn()
     await run('name,price,quantity,sku\nTin Jug,11,4,J')

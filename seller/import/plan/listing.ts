@@ -107,9 +107,9 @@ function planNewItems(lines: Lines, present: readonly OwnItem[], context: Contex
       continue
     }
     added.push({ line: line.line, item: requestOf(line, context), reach })
-    for (const doubt of line.doubts ?? []) {
+    for (const { field, message } of line.doubts ?? []) {
       const name = variantName(line.name, line.options)
-      plan.doubts.push({ line: line.line, name, ...doubt, effect: 'draft' })
+      plan.doubts.push({ line: line.line, name, field, message, effect: 'draft' })
     }
   }
   plan.newItems.push(...added)

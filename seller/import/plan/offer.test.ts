@@ -42,6 +42,28 @@ describe('a doubt', () => {
     expect((await plan(twoStocks, [mug])).changes).toEqual([{ id: '3-1', price: usd(1_500) }])
   })
 
+  it.each([
+    ['Status', 'Reorder', ''],
+    ['Unit', 'kg', ''],
+    ['Visible at fairs', 'no', 'yes'],
+  ])(
+    "from %s beside Agora's own headers holds back only new items",
+    async (column, cell, other) => {
+      const text = `name,price,quantity,sku,${column}\nMug,15,0,M,${cell}\nJar,3,1,J,${other}`
+      const { changes, doubts } = await plan(text, [mug])
+      expect(changes).toMatchObject([{ price: usd(1_500), count: { units: 0 } }])
+      expect(doubts).toEqual([])
+      const items = await imported(text)
+      expect(items[0]?.isDraft).toBe(true)
+      expect((await plan(text, items, { publish: true })).changes).toEqual([])
+    },
+  )
+
+  it('about two counts of one item is not hidden by one that holds back only new items', async () => {
+    const text = 'sku,quantity,Visible at fairs\nM,3,no\nM,4,no\nJ,1,yes'
+    expect((await plan(text, [mug])).changes).toEqual([])
+  })
+
   it('does not overwrite the prices that the seller has given to packs', async () => {
     const packs = `TITLE,PRICE,CURRENCY_CODE,QUANTITY,MATERIALS,VARIATION 1 NAME,VARIATION 1 VALUES
 Soap,5.00,USD,12,oil,Pack,"1 bar,6 bars"`

@@ -14,14 +14,15 @@ export const isInDoubt = ({ doubts = [] }: Offer, field: Doubt['field']): boolea
   doubts.some((doubt) => doubt.field === field)
 
 /** Adds the differences and remarks to `plan`. Returns what an update sends, which may be nothing. */
-export function planOffer(offer: Offer, item: OwnItem, options: PlanOptions, plan: Plan): ItemEdit {
+export function planOffer(read: Offer, item: OwnItem, options: PlanOptions, plan: Plan): ItemEdit {
+  const offer = withDoubtsAbout(item, read)
   const { line, doubts = [] } = offer
   const { id, name } = item
   const remark = (kind: Remark['kind'], message: string): void => {
     plan.notes.push({ kind, line, message, value: excerpt(name) })
   }
   const effect = awaitedBy(item).length > 0 ? 'draft' : 'kept'
-  for (const doubt of doubts) plan.doubts.push({ line, name, ...doubt, effect })
+  for (const { field, message } of doubts) plan.doubts.push({ line, name, field, message, effect })
 
   const changes = isInDoubt(offer, 'price') ? [] : priceChanges(offer.price, item, options)
   const recount = isInDoubt(offer, 'quantity') ? undefined : recountOf(offer, item)
@@ -44,6 +45,13 @@ export function planOffer(offer: Offer, item: OwnItem, options: PlanOptions, pla
 
   for (const { edit: _, ...one } of changes) plan.differences.push({ line, id, name, ...one })
   return Object.assign({}, ...changes.map(({ edit }) => edit), count && { count })
+}
+
+/** A draft that an import has made still counts as new. */
+function withDoubtsAbout(item: OwnItem, offer: Offer): Offer {
+  if (awaitedBy(item).length > 0) return offer
+  const doubts = offer.doubts?.filter(({ isOnlyForNew }) => !isOnlyForNew)
+  return { ...offer, doubts: doubts?.length ? doubts : undefined }
 }
 
 const doubtfulCount =

@@ -84,7 +84,12 @@ export type Column = {
  * A value that the file leaves unclear. Nothing may be sold on it. The message says what is unclear
  * and what to do, and is the same for the same cause. It has no full stop at its end.
  */
-export type Doubt = { readonly field: 'price' | 'quantity'; readonly message: string }
+export type Doubt = {
+  readonly field: 'price' | 'quantity'
+  readonly message: string
+  /** It makes a new item a draft, but does not hold back the update of one that the seller sells. */
+  readonly isOnlyForNew?: boolean
+}
 
 /** A `map` from one of `columns` to `field` answers it. Its doubts have the same message. */
 export type Question = Doubt & { readonly columns: readonly string[] }

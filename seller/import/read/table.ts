@@ -11,6 +11,7 @@ export type Row = Pick<SheetRow, 'line' | 'cells' | 'isHidden'>
 
 export type Slot = Source & { readonly at: number }
 
+const namingFields: readonly Field[] = ['name', 'sku', 'barcode', 'id']
 const flagFields: readonly Field[] = ['status', 'availability', 'counted', 'oversold', 'sold out']
 
 export class Table {
@@ -50,17 +51,33 @@ export class Table {
     return slots.sort((a, b) => a.at - b.at)[0]
   }
 
-  /** A row keeps its first doubt about each field. */
+  /**
+   * Whether the field's column has Agora's own header, letter for letter, and so has one that names
+   * the items. Such a table was written for Agora, so no other column can be meant.
+   */
+  hasOwnHeader(field: Doubt['field']): boolean {
+    const isExact = (one: Field): boolean => this.slots(one)[0]?.name === one
+    return this.layout === tableLayout && isExact(field) && namingFields.some(isExact)
+  }
+
+  /** For a doubt that a status or a unit raises. Under Agora's own header, it stops no update. */
+  doubtByOtherColumn(row: Row, doubt: Doubt): void {
+    this.doubt(row, this.hasOwnHeader(doubt.field) ? { ...doubt, isOnlyForNew: true } : doubt)
+  }
+
+  /** A row keeps its first doubt about each field, unless a later one also stops updates. */
   doubt(row: Row, doubt: Doubt): void {
     const earlier = this.#doubts.get(row) ?? []
-    if (!earlier.some(({ field }) => field === doubt.field))
-      this.#doubts.set(row, [...earlier, doubt])
+    const first = earlier.find(({ field }) => field === doubt.field)
+    if (first !== undefined && (!first.isOnlyForNew || doubt.isOnlyForNew)) return
+    this.#doubts.set(row, [...earlier.filter((one) => one !== first), doubt])
   }
 
   /** Undefined if the rows have none. */
   doubtsOf(...rows: Row[]): Doubt[] | undefined {
-    const doubts = new Set(rows.flatMap((row) => this.#doubts.get(row) ?? []))
-    return doubts.size === 0 ? undefined : [...doubts]
+    const all = rows.flatMap((row) => this.#doubts.get(row) ?? [])
+    const byCause = new Map(all.map((doubt) => [doubt.message, doubt]))
+    return byCause.size === 0 ? undefined : [...byCause.values()]
   }
 
   has(field: Field): boolean {

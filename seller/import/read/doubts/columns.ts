@@ -1,6 +1,7 @@
 /**
  * Chooses the columns of the price and of the quantity by their names and their values. Where
- * another column could be meant and says something else, the row is in doubt.
+ * another column could be meant and says something else, the row is in doubt. A column with Agora's
+ * own header has no such rivals.
  */
 import type { Question, ReadOptions } from '../catalogue.ts'
 import { labelOf } from '../layouts/headings.ts'
@@ -56,7 +57,7 @@ function choosePrice(table: Table, options: ReadOptions): Question | undefined {
     .map((slot): Priced => ({ ...slot, kind: priceKindOf(slot.name) }))
     .sort((a, b) => rank(a) - rank(b))
   table.choose('price', first ?? all.find(({ origin }) => origin === 'usual'))
-  if (first === undefined) return undefined
+  if (first === undefined || table.hasOwnHeader('price')) return undefined
   const isWeak = ['unit', 'reference', 'offer', 'net'].includes(first.kind)
   const standsIn = isWeak && all[0] !== undefined && !hasPrices(all[0])
   if (standsIn || isDubious(first)) return ask(table, 'price', [first, ...others], table.rows)
@@ -113,7 +114,7 @@ function chooseQuantity(table: Table): Question | undefined {
   const all = table.slots('quantity')
   const [first, ...others] = all.filter((slot) => holdsStock(table, slot))
   table.choose('quantity', first ?? all.find(({ origin }) => origin === 'usual'))
-  if (first === undefined) return undefined
+  if (first === undefined || table.hasOwnHeader('quantity')) return undefined
   if (first.origin === 'guess') return ask(table, 'quantity', [first, ...others], table.rows)
   const disagrees = (other: Slot) => (row: Row) => {
     const [ours, theirs] = [cellAt(row, first), cellAt(row, other)]

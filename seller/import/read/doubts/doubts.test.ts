@@ -49,7 +49,7 @@ describe('the price', () => {
   })
 
   it('is in doubt only in rows that are for sale and have two prices', async () => {
-    const head = 'name,price,shop price,status'
+    const head = 'Name,Price,Shop price,Status'
     expect(doubted(await read(lines(head, 'A,5,5,', 'B,5,6,', 'C,5,,')))).toEqual(['', 'price', ''])
     expect((await read(lines(head, 'A,5,5,', 'B,5,6,draft'))).questions).toEqual([])
   })
@@ -175,6 +175,29 @@ describe('the stock', () => {
     expect(notes(await read(stocked('Qty', '0', '0')), 'decide')).toEqual([
       expect.stringContaining('all items have 0 units'),
     ])
+  })
+})
+
+describe("Agora's own headers", () => {
+  it.each([
+    ['name,price,quantity,sku,Stock,Retail Price', 'Jug,9,0,J,7,15', ''],
+    ['Stock,Web price,quantity,price,name', '7,15,0,9,Jug', ''],
+    ['Title,sku,price,quantity,Shelf stock,Sale price', 'Jug,J,9,0,7,15', ''],
+    ['name,price,Qty,Stock,Retail Price', 'Jug,9,0,7,15', 'quantity'],
+    ['name,Price,quantity,Stock,Retail Price', 'Jug,9,0,7,15', 'price'],
+    ['title,price,quantity,stock', 'Jug,9,0,7', 'quantity'],
+  ])('under %s, the row %s has the doubts "%s"', async (head, row, doubts) => {
+    const file = await read(lines(head, row))
+    expect([offers(file), doubted(file)]).toEqual([[['Jug', 900, 0]], [doubts]])
+  })
+
+  it.each([
+    ['sku,quantity,Stock', 'J,0,7', { quantity: 0 }],
+    ['barcode,price,Retail Price', '4006381333931,9,15', { price: 900 }],
+    ['id,price,quantity,Stock,Retail Price', '3-1,9,0,7,15', { price: 900, quantity: 0 }],
+  ])('decide in the list %s', async (head, row, update) => {
+    const { updates } = await read(lines(head, row))
+    expect(updates).toMatchObject([{ ...update, doubts: undefined }])
   })
 })
 

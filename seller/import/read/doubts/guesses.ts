@@ -64,7 +64,7 @@ export function doubtStatuses(table: Table): void {
     const doubt = { field: 'quantity', message } as const
     for (const row of table.rows) {
       const cell = cellAt(row, slot)
-      if (cell !== '' && statusOf(cell) !== 'for sale') table.doubt(row, doubt)
+      if (cell !== '' && statusOf(cell) !== 'for sale') table.doubtByOtherColumn(row, doubt)
     }
   }
   table.choose('status', ...slots.filter(({ origin }) => origin !== 'guess'))

@@ -169,7 +169,7 @@ function whyLeftOut(row: Row, head: Row, table: Table): string | undefined {
     }
     if (status === undefined) {
       const message = `its status in "${excerpt(slot.name)}" may mean that it is not for sale. Publish it, or ignore the column`
-      table.doubt(row, { field: 'quantity', message })
+      table.doubtByOtherColumn(row, { field: 'quantity', message })
     }
   }
   return undefined

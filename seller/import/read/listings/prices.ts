@@ -106,7 +106,7 @@ export function doubtPrices(table: Table, product: Product, tell: Tell): void {
   for (const { row } of variants) {
     if (!isPricedByMeasure(table, row)) continue
     const message = 'the price is for a weight or measure. Set the price of one item'
-    table.doubt(row, { field: 'price', message })
+    table.doubtByOtherColumn(row, { field: 'price', message })
   }
 }
 
