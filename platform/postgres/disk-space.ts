@@ -5,6 +5,7 @@
 import { open, stat, statfs } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { DatabaseError } from 'pg'
+import { ServerDidNotStart } from './embedded/postmaster.ts'
 
 export class DiskFull extends Error {
   override readonly name = 'DiskFull'
@@ -113,7 +114,8 @@ function isLost(error: Error): boolean {
   if (error instanceof DatabaseError) return /^(08|57P)/.test(error.code ?? '')
   const code = 'code' in error ? error.code : undefined
   if (code === 'EPIPE' || code === 'ECONNRESET' || code === 'ECONNREFUSED') return true
-  return code === 'ENOENT' || /connection|did not start/i.test(error.message)
+  if (error instanceof ServerDidNotStart) return true
+  return code === 'ENOENT' || /connection/i.test(error.message)
 }
 
 /** The last line about a full disk, without the prefix of the server's log. */
