@@ -1,6 +1,7 @@
 /**
  * How a portal answers a call: who may make it, how long it may take, and how errors are told. A
  * write has its error in the Reply. Other calls have no place for one, and end with a gRPC status.
+ * For programs, both have the error's fields in their trailer.
  */
 import { createHash, randomUUID } from 'node:crypto'
 import { once } from 'node:events'
@@ -13,7 +14,7 @@ import {
 } from '@grpc/grpc-js'
 import { Counter } from 'prom-client'
 import { type RequestDeadline, unlessOutage } from '../common/deadline.ts'
-import { AppError, type ErrorCode, errorTable } from '../common/errors.ts'
+import { AppError, type ErrorCode, errorTable, isOutage } from '../common/errors.ts'
 import { publicMessage } from '../platform/http/problem.ts'
 import type { Metrics } from '../platform/observability/metrics.ts'
 import type { RequestLog } from '../platform/observability/request-log.ts'
@@ -72,7 +73,10 @@ export class Calls {
     return (call, answer) =>
       void this.#run(admit, call, (options) => work(call.request, contextOf(call), options())).then(
         () => answer(null, { error: 0 }),
-        (error: AppError) => answer(null, { error: replyCode(error), description: error.message }),
+        (error: AppError) => {
+          const reply = { error: replyCode(error), description: error.message }
+          answer(null, reply, statusOf(error).metadata)
+        },
       )
   }
 
@@ -149,7 +153,11 @@ export class Calls {
         const line = { requestId, method, address, reason: error.message }
         this.#requestLog.warnings.warn(address, line, 'a call has failed')
       }
-      throw new AppError(code, { message: publicMessage(error), definite })
+      const details = {
+        outage: isOutage(error),
+        awaitsUpgrade: error.details.awaitsUpgrade === true,
+      }
+      throw new AppError(code, { message: publicMessage(error), definite, details })
     }
   }
 }

@@ -14,11 +14,12 @@ import {
   type StatusObject,
   status,
 } from '@grpc/grpc-js'
-import { PAUSED } from '../common/errors.ts'
+import type { ErrorDetails } from '../common/errors.ts'
 import { parseHostPort } from '../common/host-port.ts'
+import { factsInMessage } from '../common/older-errors.ts'
 import { unlessAborted } from '../platform/abort.ts'
 import { clientOptions } from '../platform/rpc/channel.ts'
-import { lastErrorIn } from '../platform/rpc/errors.ts'
+import { errorInTrailer, lastErrorIn } from '../platform/rpc/errors.ts'
 import type { Changes__Output } from './feed/gen/index.ts'
 import type {
   AdminPortalDefinition,
@@ -51,11 +52,24 @@ export type PortalClientOptions = {
 export class PortalError extends Error {
   override readonly name = 'PortalError'
   readonly code: number
+  /** A group that the call needs is known to have no majority. */
+  readonly outage: boolean
+  /** The call is refused until an upgrade of the marketplace has ended. */
+  readonly awaitsUpgrade: boolean
 
-  constructor(code: number, description: string) {
+  constructor(code: number, description: string, details: ErrorDetails = {}) {
     super(description)
     this.code = code
+    this.outage = details.outage === true
+    this.awaitsUpgrade = details.awaitsUpgrade === true
   }
+}
+
+/** Portals up to 0.4.0 send no trailer with a Reply. */
+function errorOfReply(reply: Reply__Output, trailer: Metadata | undefined): PortalError {
+  const description = reply.description ?? ''
+  const older = reply.error === 502 ? factsInMessage(description, 'UNAVAILABLE') : {}
+  return new PortalError(reply.error, description, errorInTrailer(trailer)?.details ?? older)
 }
 
 type Methods = AdminPortalDefinition & OrderPortalDefinition
@@ -109,6 +123,7 @@ export class PortalClient {
     const method = this.#methods[name] as Methods['DeleteOrder']
     return this.#atAnyPortal(async (client, metadata, options) => {
       const { path, requestSerialize: encode, responseDeserialize: decode } = method
+      let trailer: Metadata | undefined
       const answer = await new Promise<Reply__Output | undefined>((resolve, reject) =>
         client
           .makeUnaryRequest(
@@ -120,9 +135,12 @@ export class PortalClient {
             options,
             (error, got) => (error ? reject(error) : resolve(got)),
           )
-          .on('status', this.#noteDecimals),
+          .on('status', (ended: StatusObject) => {
+            trailer = ended.metadata
+            this.#noteDecimals(ended)
+          }),
       )
-      if (answer?.error) throw new PortalError(answer.error, answer.description ?? '')
+      if (answer?.error) throw errorOfReply(answer, trailer)
       return answer as AnswerOf<Name>
     })
   }
@@ -197,8 +215,8 @@ export class PortalClient {
         signal.throwIfAborted()
         const error = thrown instanceof PortalError ? thrown : this.#errorOf(thrown as ServiceError)
         if (error.code !== 502 || Date.now() + pauseMs >= giveUpAtMs) throw error
-        if (error.message.startsWith(PAUSED) && mayGiveUp) paused = error
-        else if (error === thrown) paused = undefined
+        // Only writes give up early. They have their error in the Reply.
+        if (error === thrown) paused = error.outage && mayGiveUp ? error : undefined
       }
       if (paused !== undefined && attempts % this.#clients.length === 0) throw paused
       this.#current = (index + 1) % this.#clients.length
@@ -217,11 +235,12 @@ export class PortalClient {
     return metadata
   }
 
-  #errorOf({ code, details }: ServiceError): PortalError {
+  #errorOf({ code, details, metadata }: ServiceError): PortalError {
     if (code === status.UNAUTHENTICATED) return new PortalError(401, details)
     if (code === status.INVALID_ARGUMENT) return new PortalError(400, details)
     if (code === status.FAILED_PRECONDITION) return new PortalError(409, details)
     if (/larger than max/.test(details)) return new PortalError(400, 'The request is too large')
-    return new PortalError(502, `${this.portal} cannot answer: ${lastErrorIn(details)}`)
+    const description = `${this.portal} cannot answer: ${lastErrorIn(details)}`
+    return new PortalError(502, description, errorInTrailer(metadata)?.details)
   }
 }

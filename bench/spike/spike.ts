@@ -3,7 +3,6 @@ import { randomUUID } from 'node:crypto'
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises'
 import { type BuyerClient, createBuyerClient } from '../../buyer/api.ts'
 import type { Tier } from '../../common/fair-queue.ts'
-import { errorTable } from '../../common/errors.ts'
 import { createCustomersClient } from '../../db-customers/api.ts'
 import { goodCard, password } from '../../demo/people.ts'
 import { PaymentLedger } from '../../audit-and-recovery/backup/payments.ts'
@@ -59,8 +58,8 @@ async function eachOf<T>(all: readonly T[], work: (one: T) => Promise<void>): Pr
 
 export async function runSpike(cluster: Cluster, options: SpikeOptions): Promise<SpikeResult> {
   let overloaded = 0
-  const onServerChange = ({ reason }: { readonly reason: string }): void => {
-    if (reason === errorTable.OVERLOADED.title) overloaded += 1
+  const onServerChange = ({ code }: { readonly code?: string }): void => {
+    if (code === 'OVERLOADED') overloaded += 1
   }
   const servers = serverUrls(cluster.config).buyers
   const buyers = Array.from({ length: options.purchases }, (_, n): Buyer => {

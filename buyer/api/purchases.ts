@@ -3,7 +3,7 @@ import type { Card } from '../../common/card.ts'
 import { errorTable, isErrorCode } from '../../common/errors.ts'
 import { isOpen } from '../../common/purchase-states.ts'
 import type { WriteOptions } from '../../roles/api/account-client.ts'
-import { ApiProblem, isPaused } from '../../roles/api/api-problem.ts'
+import { ApiProblem, inDoubt, isPaused } from '../../roles/api/api-problem.ts'
 import type { PageBody, PageQuery } from '../../roles/api/bodies.ts'
 import { sleep } from '../../roles/api/client-runtime.ts'
 import type { ApiClient } from '../../roles/api/http-client.ts'
@@ -109,6 +109,7 @@ async function settledPurchase(
     isPatient: true,
   }
   let giveUpAtMs = Date.now() + SETTLED_WITHIN_MS
+  const stillOpen = { purchaseId, mayTakeEffect: true }
   let purchase = started
   let hasToldPage = false
   while (isOpen(purchase.state)) {
@@ -116,25 +117,26 @@ async function settledPurchase(
       const detail =
         `We have to check purchase ${purchaseId} first. Its items are set aside for you, ` +
         'and you pay only if it goes through.'
-      throw new ApiProblem(409, { code: 'PURCHASE_IN_PROGRESS', detail, purchaseId })
+      throw new ApiProblem(409, { code: 'PURCHASE_IN_PROGRESS', detail, ...stillOpen })
     }
     const { payment } = purchase
     if (payment && !hasToldPage) {
       const detail = `Purchase ${purchaseId} waits for its payment, at ${payment.url}`
-      if (!onUnpaid) throw new ApiProblem(409, { code: 'PURCHASE_IN_PROGRESS', detail, purchaseId })
+      if (!onUnpaid)
+        throw new ApiProblem(409, { code: 'PURCHASE_IN_PROGRESS', detail, ...stillOpen })
       onUnpaid(purchase)
       hasToldPage = true
     }
     if (purchase.state === 'queued' || payment) giveUpAtMs = Date.now() + SETTLED_WITHIN_MS
     if (Date.now() >= giveUpAtMs) {
       const detail = `Purchase ${purchaseId} is still ${purchase.state}. Look it up again later.`
-      throw new ApiProblem(504, { code: 'DEADLINE_EXCEEDED', detail, purchaseId })
+      throw new ApiProblem(504, { code: 'DEADLINE_EXCEEDED', detail, ...stillOpen })
     }
     if (purchase !== started) await sleep(POLL_MS)
     purchase = await call('GET /v1/purchases/{id}', request).catch((error) => {
-      if (!isPaused(error)) throw error
+      if (!isPaused(error)) throw error instanceof ApiProblem ? inDoubt(error) : error
       const detail = `Purchase ${purchaseId} goes on when the outage is over. Look it up again later.`
-      throw new ApiProblem(504, { code: 'DEADLINE_EXCEEDED', detail, purchaseId })
+      throw new ApiProblem(504, { code: 'DEADLINE_EXCEEDED', detail, ...stillOpen })
     })
   }
   const { failure } = purchase

@@ -4,9 +4,8 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Card } from '../../common/card.ts'
-import { MAY_TAKE_EFFECT, messageOf } from '../../common/errors.ts'
 import { isOpen } from '../../common/purchase-states.ts'
-import { isPaused } from '../../roles/api/api-problem.ts'
+import { isPaused, mayTakeEffect } from '../../roles/api/api-problem.ts'
 import { asTyped, type CliContext } from '../../roles/cli/context.ts'
 import { ifInDoubt } from '../../roles/cli/failures.ts'
 import { say, shownTime } from '../../roles/cli/output.ts'
@@ -51,7 +50,7 @@ export async function buyWithProgress(
       note,
     })
   } catch (error) {
-    if (isPaused(error) && !messageOf(error).endsWith(MAY_TAKE_EFFECT)) throw error
+    if (isPaused(error) && !mayTakeEffect(error)) throw error
     throw ifInDoubt(error, `It may have been bought. Check first: ${asTyped(context, 'purchases')}`)
   } finally {
     settled.abort()

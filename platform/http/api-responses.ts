@@ -52,6 +52,27 @@ const problemSchema = z
       description: 'Whether the same request, with the same Idempotency-Key, may succeed later.',
       examples: [false],
     }),
+    mayTakeEffect: z
+      .boolean()
+      .optional()
+      .meta({
+        description:
+          'Whether a change that the request has begun may have taken effect, or still may. ' +
+          'Repeat it with its Idempotency-Key to find out. Servers up to 0.4.0 omit this field.',
+        examples: [false],
+      }),
+    awaitsUpgrade: z
+      .boolean()
+      .optional()
+      .meta({
+        description:
+          'Whether the request is refused until an upgrade of the marketplace has ended. ' +
+          'Servers up to 0.4.0 omit this field.',
+        examples: [false],
+      }),
+    outage: z.boolean().optional().meta({
+      description: 'True if too many machines are down or cut off. That may last for long.',
+    }),
     purchaseId: z
       .string()
       .optional()

@@ -44,7 +44,11 @@ export type WorkLimit = {
 
 /** All refusals share it. Making an error costs more than sending it. */
 const overloaded = new AppError('OVERLOADED')
-const overloadedProblem = problemFromError(overloaded, overloaded.message, '')
+const overloadedProblem = problemFromError(
+  overloaded,
+  { detail: overloaded.message, mayTakeEffect: false, awaitsUpgrade: false },
+  '',
+)
 const probePaths: ReadonlySet<string> = new Set(['/livez', '/readyz', '/metrics'])
 
 /** Lets requests begin as admission.ts decides. `max`: those that wait or are worked on. */

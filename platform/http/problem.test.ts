@@ -14,7 +14,7 @@ async function failWith(error: AppError, options: Parameters<typeof serveApp>[1]
   const lines: Record<string, unknown>[] = []
   const logTo = { write: (line: string) => void lines.push(JSON.parse(line)) }
   const readiness = async () => ({ ready: false, checks: { products: failedCheck(error) } })
-  server = await serveApp((app) => app.get('/', () => Promise.reject(error)), {
+  server = await serveApp((app) => app.all('/', () => Promise.reject(error)), {
     logTo,
     readiness,
     ...options,
@@ -53,6 +53,27 @@ it.each([
   await failWith(new AppError('UNAVAILABLE', { message: noMajority, ...options }))
   expect(await ask('/')).toMatchObject({ detail })
 })
+
+const upgrade = { details: { awaitsUpgrade: true } }
+
+it.each([
+  ['POST', 'UNAVAILABLE', {}, false, [false, false]],
+  ['POST', 'UNAVAILABLE', { definite: false }, false, [true, false]],
+  ['POST', 'UNAVAILABLE', { definite: false }, true, [true, false]],
+  ['POST', 'INTERNAL', { definite: false }, false, [true, false]],
+  ['GET', 'UNAVAILABLE', { definite: false }, false, [false, false]],
+  ['POST', 'UNAVAILABLE', upgrade, false, [false, true]],
+  ['POST', 'UNAVAILABLE', upgrade, true, [false, true]],
+  ['POST', 'UNAVAILABLE', { ...upgrade, definite: false }, false, [true, true]],
+  ['POST', 'UNAVAILABLE', { ...upgrade, definite: false }, true, [true, false]],
+] as const)(
+  'a %s has fields for %s %j (for operators: %s)',
+  async (method, code, options, isForOperators, [mayTakeEffect, awaitsUpgrade]) => {
+    await failWith(new AppError(code, options), { isForOperators })
+    const response = await fetch(server.url, { method })
+    expect(await response.json()).toMatchObject({ code, mayTakeEffect, awaitsUpgrade })
+  },
+)
 
 it('the pages for operators say what is wrong', async () => {
   await failWith(new AppError('UNAVAILABLE', { message: noMajority }), { isForOperators: true })

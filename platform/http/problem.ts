@@ -13,12 +13,18 @@ import {
 } from '../../common/errors.ts'
 import { isLenient } from './lenient.ts'
 
-export type Problem = {
+/** The fields of a problem that depend on who asks, and how. api-responses.ts describes them. */
+type Explanation = {
+  readonly detail: string
+  readonly mayTakeEffect: boolean
+  readonly awaitsUpgrade: boolean
+}
+
+export type Problem = Explanation & {
   /** One for each code: `urn:agora:problem:out-of-stock`. */
   readonly type: string
   readonly title: string
   readonly status: number
-  readonly detail: string
   readonly code: ErrorCode
   /** Also in the X-Request-Id header and in the servers' logs. */
   readonly requestId: string
@@ -30,17 +36,21 @@ export type Problem = {
   readonly [extension: string]: unknown
 }
 
-export function problemFromError(error: AppError, detail: string, requestId: string): Problem {
+export function problemFromError(
+  error: AppError,
+  explanation: Explanation,
+  requestId: string,
+): Problem {
   const { http: status, title } = errorTable[error.code]
   // A header says whether this is a repeat; the body is the same.
-  const { replayed: _, awaitsUpgrade: _inDetail, waitsForTurn: _own, ...rest } = error.details
-  const { pictureStore: _alsoInDetail, storeTimedOut: _forRetries, ...details } = rest
+  const { replayed: _, waitsForTurn: _own, ...rest } = error.details
+  const { pictureStore: _inDetail, storeTimedOut: _forRetries, ...details } = rest
   return {
     ...details,
     type: `urn:agora:problem:${error.code.toLowerCase().replaceAll('_', '-')}`,
     title,
     status,
-    detail,
+    ...explanation,
     code: error.code,
     requestId,
     ...(error.fields.length > 0 ? { errors: error.fields } : {}),
@@ -75,23 +85,26 @@ export function showReasons(app: Application): void {
 }
 
 /** What the caller is told. What it is not told goes into the log when the response ends. */
-export function detailFor(response: Response, error: AppError): string {
+export function explanationFor(response: Response, error: AppError): Explanation {
   const { code, message } = error
   response.locals.code = code
-  if (code !== 'INTERNAL' && response.app.enabled(reasonsSetting)) {
-    // At these words, the office's client gives up. So the request must have had no effect.
-    const isRefused = error.definite && error.details.awaitsUpgrade === true
-    return isRefused ? `${AWAITS_UPGRADE}. ${message}` : message
-  }
   const isRead = ['GET', 'HEAD'].includes(response.req.method)
+  const mayTakeEffect = !error.definite && !isRead
+  const awaitsUpgrade = error.details.awaitsUpgrade === true
+  if (code !== 'INTERNAL' && response.app.enabled(reasonsSetting)) {
+    // The office's client gives up at an upgrade, so the request must have had no effect.
+    const isRefused = error.definite && awaitsUpgrade
+    const detail = isRefused ? `${AWAITS_UPGRADE}. ${message}` : message
+    return { detail, mayTakeEffect, awaitsUpgrade: isRefused }
+  }
   const detail = isRead && isOutage(error) ? PAUSED : publicMessage(error)
   if (message !== detail && message !== errorTable[code].title) response.locals.reason = message
-  return detail
+  return { detail, mayTakeEffect, awaitsUpgrade }
 }
 
 /** Sends the problem, with the headers that belong to its status. */
 export function sendProblem(response: Response, error: AppError, requestId: string): void {
-  const problem = problemFromError(error, detailFor(response, error), requestId)
+  const problem = problemFromError(error, explanationFor(response, error), requestId)
   if (problem.status === 401) response.setHeader('WWW-Authenticate', 'Bearer')
   if (error.details.replayed === true) response.setHeader('Idempotent-Replayed', 'true')
   if ((problem.status === 429 || problem.status === 503) && !response.hasHeader('Retry-After')) {

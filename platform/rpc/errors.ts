@@ -4,6 +4,7 @@
  */
 import { Metadata, type ServiceError, type StatusObject, status } from '@grpc/grpc-js'
 import { AppError, errorTable, isErrorCode } from '../../common/errors.ts'
+import { factsInMessage } from '../../common/older-errors.ts'
 
 const ERROR_TRAILER = 'agora-error-bin'
 
@@ -28,9 +29,13 @@ export function encodeError(error: AppError): Buffer {
  * The AppError for a failed call: the service's own one, or one for a failure of the connection.
  */
 export function errorFromStatus(error: ServiceError): AppError {
-  const trailer = error.metadata?.get(ERROR_TRAILER)[0]
-  const sent = Buffer.isBuffer(trailer) ? decodeError(trailer) : undefined
-  return sent ?? errorFromTransport(error)
+  return errorInTrailer(error.metadata) ?? errorFromTransport(error)
+}
+
+/** Undefined if the service has sent none. */
+export function errorInTrailer(metadata: Metadata | undefined): AppError | undefined {
+  const encoded = metadata?.get(ERROR_TRAILER)[0]
+  return Buffer.isBuffer(encoded) ? decodeError(encoded) : undefined
 }
 
 /** Undefined when `encoded` was not written by encodeError. */
@@ -38,15 +43,13 @@ export function decodeError(encoded: Buffer): AppError | undefined {
   try {
     const { code, message, definite, fields, details } = JSON.parse(encoded.toString('utf8'))
     if (typeof code !== 'string' || !isErrorCode(code)) return undefined
-    return new AppError(code, { message, definite: definite === true, fields, details })
+    const all = { ...factsInMessage(String(message), code), ...details }
+    return new AppError(code, { message, definite: definite === true, fields, details: all })
   } catch (cause) {
     if (!(cause instanceof SyntaxError)) throw cause
     return undefined
   }
 }
-
-/** The start of the message for an unknown rpc. Callers of all versions must find it unchanged. */
-export const NOT_SERVED = 'This replica does not serve'
 
 function errorFromTransport(error: ServiceError): AppError {
   const options = { message: reasonIn(error.details), cause: error }

@@ -300,6 +300,7 @@ describe('a call that fails at one replica', () => {
 
   it.each([
     { message: 'This replica does not serve /agora.products.v1.Products/ListSellerOrders' },
+    { details: { notServed: true } },
     { details: { awaitsUpgrade: true } },
   ])('stays with a replica that refuses one call until an upgrade: %j', async (refusal) => {
     const older = await serve(async ({ text }) => {

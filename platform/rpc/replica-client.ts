@@ -12,7 +12,6 @@ import { type Random, seededRandom } from '../../common/random.ts'
 import { startSpan } from '../observability/traces.ts'
 import type { CallOutcome } from './call-stream.ts'
 import { isServing } from './client.ts'
-import { NOT_SERVED } from './errors.ts'
 import { type ConnectionsOptions, ReplicaConnections } from './members/connections.ts'
 import { askAvailability } from './outage/ask.ts'
 import { OutageWatch } from './outage/outage-watch.ts'
@@ -278,12 +277,11 @@ function outageError(message: string, definite: boolean): AppError {
   return new AppError('UNAVAILABLE', { message, definite, details: { outage: true } })
 }
 
-/** Only the message says that a replica lacks the rpc. Released versions have the same words. */
+/** A replica that lacks an rpc is older than its caller. */
 function withUpgradeNote(error: AppError): AppError {
-  const { code } = error
-  if (code !== 'UNAVAILABLE' || !error.message.startsWith(NOT_SERVED)) return error
+  if (error.details.notServed !== true) return error
   const message = `${error.message}, because it runs an older version. Upgrade all replicas first`
-  return new AppError(code, { message, details: { awaitsUpgrade: true } })
+  return new AppError(error.code, { message, details: { awaitsUpgrade: true } })
 }
 
 function codeOf(outcome: CallOutcome): ErrorCode | undefined {

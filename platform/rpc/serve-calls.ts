@@ -3,12 +3,12 @@
  * per call costs more than most calls do. docs/internals/decisions/0016 explains the design.
  */
 import type { ServerDuplexStream, ServiceDefinition } from '@grpc/grpc-js'
-import { AppError } from '../../common/errors.ts'
+import { AppError, NOT_SERVED } from '../../common/errors.ts'
 import { type Role, roles } from '../secrets/cluster-secret.ts'
 import type { RequestLog } from '../observability/request-log.ts'
 import { callerOf, type MayCall, refusalOf, type RpcService } from './authorization.ts'
 import { MESSAGE_MAX_BYTES } from './channel.ts'
-import { encodeError, NOT_SERVED } from './errors.ts'
+import { encodeError } from './errors.ts'
 import type { Answer, Call__Output, CallsHandlers } from './gen/index.ts'
 import { Packer } from './packing.ts'
 import { callsDefinition } from './proto.ts'
@@ -159,7 +159,8 @@ class OpenStream {
     const served = methods.get(call.method)
     if (served === undefined) {
       const message = `${NOT_SERVED} ${call.method}`
-      return { ok: false, error: new AppError('UNAVAILABLE', { message }) }
+      const details = { notServed: true }
+      return { ok: false, error: new AppError('UNAVAILABLE', { message, details }) }
     }
     if (!mayCall(this.#caller, call.method)) {
       const message = refusalOf(this.#caller, call.method)

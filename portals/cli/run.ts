@@ -107,8 +107,10 @@ export async function runCli(words: readonly string[], environment: PortalEnviro
   }
 }
 
-function reportRefusal({ code, message }: PortalError, json: boolean): ExitCode {
-  if (json) printResult({ json }, { error: code, description: message }, '')
+function reportRefusal(error: PortalError, json: boolean): ExitCode {
+  const { code, message, outage, awaitsUpgrade } = error
+  const facts = code === 502 && { outage, awaitsUpgrade }
+  if (json) printResult({ json }, { error: code, description: message, ...facts }, '')
   say(`${styled('stderr', 'red', String(code))}: ${message}`)
   if (code === 401) say('Set PORTAL_KEY to your key, in the environment or in .env.')
   if (code === 502) say('Check the cluster: ./agora status')

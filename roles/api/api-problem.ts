@@ -1,5 +1,6 @@
 /** The error of a request that a server refused, as a problem document (RFC 9457). */
-import { AWAITS_UPGRADE, type FieldProblem } from '../../common/errors.ts'
+import type { FieldProblem } from '../../common/errors.ts'
+import { factsInMessage } from '../../common/older-errors.ts'
 
 export type ProblemBody = {
   readonly title?: string
@@ -9,6 +10,11 @@ export type ProblemBody = {
   readonly requestId?: string
   readonly errors?: readonly FieldProblem[]
   readonly purchaseId?: string
+  readonly mayTakeEffect?: boolean
+  readonly awaitsUpgrade?: boolean
+  readonly outage?: boolean
+  /** With ROUTE_NOT_FOUND, the client adds the path that it has asked for. */
+  readonly instance?: string
   readonly [extension: string]: unknown
 }
 
@@ -20,6 +26,11 @@ export class ApiProblem extends Error {
   readonly code: string
   readonly detail: string
   readonly errors: readonly FieldProblem[]
+  /** The write may have taken effect, or still may. Repeat it with its key to find out. */
+  readonly mayTakeEffect: boolean
+  /** The request is refused until an upgrade of the marketplace has ended. */
+  readonly awaitsUpgrade: boolean
+  /** It has both of the fields above, even if the server is too old to send them. */
   readonly body: ProblemBody
   /** From the header Retry-After. */
   readonly retryAfterSeconds: number | undefined
@@ -31,14 +42,27 @@ export class ApiProblem extends Error {
     this.code = body.code ?? 'INTERNAL'
     this.detail = detail
     this.errors = body.errors ?? []
-    this.body = body
+    const older = factsInMessage(this.message, this.code)
+    this.mayTakeEffect = body.mayTakeEffect ?? older.mayTakeEffect ?? false
+    this.awaitsUpgrade = body.awaitsUpgrade ?? older.awaitsUpgrade ?? false
+    this.body = { ...body, mayTakeEffect: this.mayTakeEffect, awaitsUpgrade: this.awaitsUpgrade }
     this.retryAfterSeconds = retryAfterSeconds
   }
 }
 
+/** Marks a problem as that of a write which is still open. A server knows only its own attempt. */
+export function inDoubt(problem: ApiProblem, detail: string = problem.detail): ApiProblem {
+  if (problem.mayTakeEffect) return problem
+  const body = { ...problem.body, detail, mayTakeEffect: true }
+  return new ApiProblem(problem.status, body, problem.retryAfterSeconds, problem.cause)
+}
+
 /** A group refuses the request until all its replicas are upgraded. */
 export const awaitsUpgrade = (error: unknown): boolean =>
-  error instanceof ApiProblem && error.detail.startsWith(AWAITS_UPGRADE)
+  error instanceof ApiProblem && error.awaitsUpgrade
+
+export const mayTakeEffect = (error: unknown): boolean =>
+  error instanceof ApiProblem && error.mayTakeEffect
 
 /** A group that the request needs is known to have no majority. That may last for long. */
 export const isPaused = (error: unknown): boolean =>

@@ -1,6 +1,5 @@
 /** Sends a request once, to one server, and says whether another server may answer instead. */
 import { type AxiosInstance, type AxiosResponse, isAxiosError } from 'axios'
-import { MAY_TAKE_EFFECT } from '../../common/errors.ts'
 import { problemOf } from './answer.ts'
 import { ApiProblem } from './api-problem.ts'
 import { sleep } from './client-runtime.ts'
@@ -35,11 +34,11 @@ function unreached(server: string, reason: string): ApiProblem {
 export const isUnreached = (result: unknown): boolean =>
   result instanceof ApiProblem && result.cause instanceof NotReached
 
-/** A problem without a code comes from a proxy. */
-export function mayTakeEffect(result: AxiosResponse | ApiProblem): boolean {
+/** Whether a write may take effect after this attempt. A problem without a code comes from a proxy. */
+export function leavesDoubt(result: AxiosResponse | ApiProblem): boolean {
   if (!(result instanceof ApiProblem)) return false
   if (result.cause instanceof NotReached) return result.cause.message !== 'ECONNREFUSED'
-  return result.body.code === undefined || result.detail.endsWith(MAY_TAKE_EFFECT)
+  return result.body.code === undefined || result.mayTakeEffect
 }
 
 type AttemptOptions = {

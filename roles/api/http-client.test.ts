@@ -262,3 +262,48 @@ describe('a server that reports an outage', () => {
     expect(await api.request(write)).toMatchObject({ attempts: 7 })
   })
 })
+
+describe('the fields of a problem', () => {
+  /** The problem of a request whose attempts get these answers. */
+  async function problemAfter(
+    answers: ReturnType<Behaviour>[],
+    method: 'get' | 'post' = 'post',
+  ): Promise<unknown> {
+    const attemptsMax = answers.length
+    const { url } = await serverThat(() => answers.shift() ?? 'cut')
+    const api = createApiClient({ servers: [url], attemptsMax })
+    return await api.request({ method, path: '/v1/orders?limit=1' }).catch((error) => error)
+  }
+
+  // The sentences are those of 0.4.0, and must not follow a change of the constants.
+  it.each([
+    [{ detail: 'Später', mayTakeEffect: true, awaitsUpgrade: true }, true, true],
+    [{ detail: 'Down. A change may still take effect.' }, true, false],
+    [{ detail: 'This needs an upgrade that is under way' }, false, true],
+    [{ detail: MAY_TAKE_EFFECT, mayTakeEffect: false }, false, false],
+    [{ detail: AWAITS_UPGRADE, awaitsUpgrade: false }, false, false],
+    [{ detail: `${AWAITS_UPGRADE}: only 1 left`, code: 'OUT_OF_STOCK' }, false, false],
+  ])('come from the words only if %j lacks them', async (body, mayTakeEffect, awaitsUpgrade) => {
+    const fields = { mayTakeEffect, awaitsUpgrade }
+    const problem = await problemAfter([{ status: 503, body: { code: 'UNAVAILABLE', ...body } }])
+    expect(problem).toMatchObject({ ...fields, body: fields })
+  })
+
+  it.each([
+    ['post', 503, 'OVERLOADED', true],
+    ['post', 429, 'RATE_LIMITED', true],
+    ['post', 409, 'OUT_OF_STOCK', false],
+    ['get', 503, 'OVERLOADED', false],
+  ] as const)(
+    'cover a lost %s that is followed by %i',
+    async (method, status, code, mayTakeEffect) => {
+      const last = { status, body: { code, mayTakeEffect: false } }
+      expect(await problemAfter(['cut', last], method)).toMatchObject({ code, mayTakeEffect })
+    },
+  )
+
+  it('name the path that a server does not know', async () => {
+    const problem = await problemAfter([{ status: 404, body: { code: 'ROUTE_NOT_FOUND' } }])
+    expect(problem).toMatchObject({ body: { instance: '/v1/orders' } })
+  })
+})

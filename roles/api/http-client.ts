@@ -4,9 +4,9 @@
  */
 import type { AxiosResponse } from 'axios'
 import { MAY_TAKE_EFFECT } from '../../common/errors.ts'
-import { type ApiAnswer, decimalsIn, finalAnswer } from './answer.ts'
-import { ApiProblem, awaitsUpgrade, isPaused } from './api-problem.ts'
-import { ATTEMPT_TIMEOUT_MS, attempt, isAlive, isUnreached, mayTakeEffect } from './attempt.ts'
+import { type ApiAnswer, decimalsIn, finalAnswer, problemOf } from './answer.ts'
+import { ApiProblem, inDoubt, isPaused } from './api-problem.ts'
+import { ATTEMPT_TIMEOUT_MS, attempt, isAlive, isUnreached, leavesDoubt } from './attempt.ts'
 import { createHttpClient, randomInt, sleep } from './client-runtime.ts'
 import { passOver, type Tried } from './pass-over.ts'
 import {
@@ -19,7 +19,13 @@ import {
 
 export { type ApiAnswer, type ApiRequest, pathWithQuery, type ReadOptions }
 
-export type ServerChange = { readonly from: string; readonly to: string; readonly reason: string }
+export type ServerChange = {
+  readonly from: string
+  readonly to: string
+  readonly reason: string
+  /** The code of the problem that has caused the change. */
+  readonly code?: string
+}
 
 export type ClientOptions = {
   /** Base URLs: `http://127.0.0.1:5000`. */
@@ -69,15 +75,10 @@ export type ApiClient = {
 const GIVE_UP_AFTER_MS = 20_000
 const FIRST_PAUSE_MS = 50
 const LONGEST_PAUSE_MS = 1_000
+/** These statuses end a request, but do not say what has become of its earlier attempts. */
+const noVerdict: ReadonlySet<number> = new Set([401, 429, 500])
 
 type Send = (server: number) => Promise<AxiosResponse | ApiProblem>
-
-/** A server speaks only for the attempt that it got, and not for earlier ones. */
-function inDoubt(problem: ApiProblem): ApiProblem {
-  if (problem.detail.endsWith(MAY_TAKE_EFFECT)) return problem
-  const detail = `${problem.detail} ${MAY_TAKE_EFFECT}`
-  return new ApiProblem(problem.status, { ...problem.body, detail }, problem.retryAfterSeconds)
-}
 
 export function createApiClient(options: ClientOptions): ApiClient {
   const { servers, onServerChange, giveUpAfterMs = GIVE_UP_AFTER_MS } = options
@@ -89,11 +90,15 @@ export function createApiClient(options: ClientOptions): ApiClient {
 
   const waitsInOutage = options.giveUpAfterMs !== undefined || options.attemptsMax !== undefined
 
-  const changeServer = (index: number, reason: string, to?: number): void => {
+  const changeServer = (
+    index: number,
+    why: Pick<ServerChange, 'reason' | 'code'>,
+    to?: number,
+  ): void => {
     // Another request may have changed the server already.
     if (current !== index || servers.length === 1 || to === index) return
     current = to ?? (index + randomInt(1, servers.length)) % servers.length
-    onServerChange?.({ from: serverAt(index), to: serverAt(current), reason })
+    onServerChange?.({ from: serverAt(index), to: serverAt(current), ...why })
   }
 
   /** Asks the server in use. If that reports an outage, asks the others. */
@@ -105,7 +110,8 @@ export function createApiClient(options: ClientOptions): ApiClient {
       isAlive: (index) => isAlive(http, serverAt(index)),
       send: (index) => send(index).then((result) => (isUnreached(result) ? undefined : result)),
     })
-    changeServer(first.server, 'it reaches no majority of a group', last.server)
+    const reason = 'it reaches no majority of a group'
+    changeServer(first.server, { reason, code: 'UNAVAILABLE' }, last.server)
     return last
   }
 
@@ -126,20 +132,25 @@ export function createApiClient(options: ClientOptions): ApiClient {
         signal,
         probeIntervalMs: options.probeIntervalMs,
       })
-      isInDoubt ||= request.method !== 'get' && mayTakeEffect(result)
+      isInDoubt ||= request.method !== 'get' && leavesDoubt(result)
       return result
     }
+    const withDoubt = (problem: ApiProblem, detailInDoubt?: string): ApiProblem =>
+      isInDoubt ? inDoubt(problem, detailInDoubt) : problem
     for (;;) {
       const sentAtMs = Date.now()
       const { server: index, result } = await askPastOutage(send)
       if (!(result instanceof ApiProblem)) {
         currencyDecimals = decimalsIn(result) ?? currencyDecimals
         request.onAge?.(Number(result.headers.age ?? 0))
+        if (noVerdict.has(result.status)) throw withDoubt(problemOf(result))
         return finalAnswer<Body>(result, attempts)
       }
-      if (request.waitsForUpgrade === false && awaitsUpgrade(result)) throw result
-      if (!waitsInOutage && isPaused(result)) throw isInDoubt ? inDoubt(result) : result
-      changeServer(index, result.detail)
+      if (request.waitsForUpgrade === false && result.awaitsUpgrade) throw withDoubt(result)
+      if (!waitsInOutage && isPaused(result)) {
+        throw withDoubt(result, `${result.detail} ${MAY_TAKE_EFFECT}`)
+      }
+      changeServer(index, { reason: result.detail, code: result.code })
       // The time in the line of a server that has then died must not count. Once is enough.
       if (mayStartOver && Date.now() - sentAtMs > ATTEMPT_TIMEOUT_MS) {
         giveUpAtMs += Date.now() - sentAtMs
@@ -150,7 +161,7 @@ export function createApiClient(options: ClientOptions): ApiClient {
       // Also before it asks another server: all of them share the groups.
       const askedMs = result.code === 'OVERLOADED' ? (result.retryAfterSeconds ?? 0) * 1_000 : 0
       const isLate = Date.now() + askedMs + pauseMs >= giveUpAtMs
-      if (attempts === options.attemptsMax || isLate) throw answered ?? result
+      if (attempts === options.attemptsMax || isLate) throw withDoubt(answered ?? result)
       // Try each server once without a pause, unless they are busy.
       if (attempts >= servers.length || result.code === 'OVERLOADED') {
         await sleep(askedMs + randomInt(Math.ceil(pauseMs / 2), pauseMs + 1))

@@ -71,7 +71,7 @@ function reportProblem(problem: ApiProblem, context: ReportContext): ExitCode {
 
 /** What to do next, in terms of commands, which the servers do not know. */
 export function hintFor(
-  { code, body, detail, retryAfterSeconds }: ApiProblem,
+  { code, body, retryAfterSeconds }: ApiProblem,
   context: TypedContext,
 ): string | undefined {
   const typed = (words: string): string => asTyped(context, words)
@@ -138,10 +138,10 @@ export function hintFor(
       return `See its state: ${typed(`purchase ${body.purchaseId}`)}${again}`
     }
     case 'ROUTE_NOT_FOUND':
-      if (/\/(orders|shipping|addresses|delivery)\b/.test(detail)) {
+      if (/\/(orders|shipping|addresses|delivery)\b/.test(body.instance ?? '')) {
         return `This server has no orders yet, or it is not one for ${context.role}s. Try again after its upgrade.`
       }
-      if (/\/(marketplace|reports)\b/.test(detail)) {
+      if (/\/(marketplace|reports)\b/.test(body.instance ?? '')) {
         return 'This server runs an older Agora. Try again after its upgrade.'
       }
       return `Is this a server for ${context.role}s? Sellers and buyers have different ones.`

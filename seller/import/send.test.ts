@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest'
-import { AWAITS_UPGRADE } from '../../common/errors.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
 import { batchLimits } from '../../roles/api/batch-limits.ts'
 import type { BatchResult } from '../api/bodies.ts'
@@ -53,7 +52,7 @@ it.each(['group', 'server'])('a %s without drafts gets all items but those', asy
   const created: ItemRequest[] = []
   const createItems = async (items: readonly ItemRequest[]): Promise<BatchResult[]> => {
     if (old === 'group' && items.some(({ isDraft }) => isDraft)) {
-      throw new ApiProblem(503, { detail: AWAITS_UPGRADE })
+      throw new ApiProblem(503, { awaitsUpgrade: true })
     }
     return items.map((item) =>
       item.isDraft

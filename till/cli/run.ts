@@ -217,6 +217,7 @@ class Runner {
             ...error.details,
             code: error.code,
             detail: error.message,
+            mayTakeEffect: !error.definite,
           })
         : error
     return reportFailure(problem, { ...this.#typed(), json: this.#json })

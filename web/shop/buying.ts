@@ -2,8 +2,7 @@
 import { signal } from '@preact/signals'
 import type { CartBody } from '../../buyer/api.ts'
 import type { Card } from '../../common/card.ts'
-import { MAY_TAKE_EFFECT } from '../../common/errors.ts'
-import { ApiProblem, isPaused } from '../../roles/api/api-problem.ts'
+import { ApiProblem, isPaused, mayTakeEffect } from '../../roles/api/api-problem.ts'
 import { newKey } from '../kit/client-runtime.ts'
 import { isUndecided } from '../kit/words.ts'
 import { buyer, changeCart, loadCart, session } from './buyer.ts'
@@ -38,7 +37,7 @@ const isVerdict = (error: unknown): boolean =>
 
 /** During an outage, servers refuse a new purchase before they record anything. */
 const mayHaveBegun = (error: unknown): boolean =>
-  isPaused(error) ? String(error).endsWith(MAY_TAKE_EFFECT) : isUndecided(error)
+  isPaused(error) ? mayTakeEffect(error) : isUndecided(error)
 
 /**
  * Resolves with the id of the purchase, which may still be under way. `inAdditionTo`: the other

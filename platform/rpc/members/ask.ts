@@ -4,7 +4,6 @@ import { formatHostPort, type HostPort, type Member } from '../../../common/host
 import { memberId } from '../../../common/member.ts'
 import { CallStream } from '../call-stream.ts'
 import { createClient, type RpcClientOptions } from '../channel.ts'
-import { NOT_SERVED } from '../errors.ts'
 import { availabilityDefinition } from '../outage/ask.ts'
 import type { MembersReport__Output } from '../outage/gen/index.ts'
 
@@ -40,7 +39,7 @@ export class MemberAsker {
     const atUnixMs = Date.now() + TIMEOUT_MS + (knownTag === '' ? 0 : HOLD_MS)
     const outcome = await stream.call(method, { knownTag }, { atUnixMs })
     if (outcome.kind === 'timeout') stream.closeIfSilent(startedAtMs)
-    if (outcome.kind === 'refused' && outcome.error.message.startsWith(NOT_SERVED)) return 'too old'
+    if (outcome.kind === 'refused' && outcome.error.details.notServed === true) return 'too old'
     if (outcome.kind !== 'reply') return 'silent'
     const report = outcome.reply as MembersReport__Output
     if (report.group !== this.#options.groupName) return 'silent'

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import type { Response } from 'express'
 import { AppError } from '../../../common/errors.ts'
 import { type Change, type FeedClient, follow, type Page } from '../../../db-products/api.ts'
-import { detailFor } from '../../../platform/http/problem.ts'
+import { explanationFor } from '../../../platform/http/problem.ts'
 import { hiddenIn } from '../../../roles/server/wire.ts'
 import { type ChangeBody, eventStreamType } from '../../api/change-bodies.ts'
 
@@ -53,7 +53,7 @@ export async function sendEvents(
     }
   } catch (error) {
     if (!(error instanceof AppError)) throw error
-    const problem = { code: error.code, detail: detailFor(response, error) }
+    const problem = { code: error.code, ...explanationFor(response, error) }
     await write(response, `event: problem\ndata: ${JSON.stringify(problem)}\n\n`)
   }
   response.end()
