@@ -28,7 +28,7 @@
  *    core delivers nothing. After that it continues with the first index after the snapshot.
  */
 import type { Brand } from '../common/ids.ts'
-import type { ErrorCode } from '../common/errors.ts'
+import type { ErrorCode, ErrorDetails } from '../common/errors.ts'
 import type { Member } from '../common/host-port.ts'
 import type { MemberId } from '../common/member.ts'
 import type { GroupAction, LogIndex, Position } from './replicated-log.ts'
@@ -129,7 +129,12 @@ export type InstallSnapshot = { readonly index: LogIndex; readonly meta: Uint8Ar
 export type Administered = {
   readonly id: ActionId
   readonly error:
-    | { readonly code: ErrorCode; readonly definite: boolean; readonly message: string }
+    | {
+        readonly code: ErrorCode
+        readonly definite: boolean
+        readonly message: string
+        readonly details?: ErrorDetails
+      }
     | undefined
 }
 

@@ -5,6 +5,7 @@
 import { assert, unreachable } from '../../../common/assert.ts'
 import type { MemberId } from '../../../common/member.ts'
 import type { ActionId } from '../../protocol.ts'
+import { isRefusal, notNow, type Refusal, refusal, unknownMember } from '../../refused-change.ts'
 import type { GroupAction } from '../../replicated-log.ts'
 import { changedVoters, seatOf, seatsMax, withoutSeat, withSeat } from './configuration.ts'
 import { configurationEntry } from '../log/entry.ts'
@@ -16,7 +17,7 @@ import { beginTransfer, bestSuccessor } from '../election/transfer.ts'
 import type { Configuration, Seat } from '../types.ts'
 
 /** The new configuration, or why the change is refused. */
-type Change = string | Configuration
+type Change = Refusal | Configuration
 
 export function administer(raft: Raft, id: ActionId, action: GroupAction): void {
   const { role } = raft
@@ -32,9 +33,8 @@ export function administer(raft: Raft, id: ActionId, action: GroupAction): void 
     transfer(raft, role, id, action.to)
     return
   }
-  const refusal = changeObstacle(raft, role)
-  const change = refusal ?? changed(raft, role, action)
-  if (typeof change === 'string') refuse(raft, id, 'MEMBERSHIP_REFUSED', change)
+  const change = changeObstacle(raft, role) ?? changed(raft, role, action)
+  if (isRefusal(change)) raft.outbox.administered.push({ id, error: refusal(change) })
   else if (change === configurationOf(raft)) raft.outbox.administered.push({ id, error: undefined })
   else {
     role.change = id
@@ -43,15 +43,14 @@ export function administer(raft: Raft, id: ActionId, action: GroupAction): void 
 }
 
 /** One change at a time, and none before an entry of the leader's term is committed. */
-function changeObstacle(raft: Raft, leader: Leader): string | undefined {
+function changeObstacle(raft: Raft, leader: Leader): Refusal | undefined {
   if (raft.commitIndex < leader.termStartIndex) {
-    return 'The leader has just been elected. Try again in a moment.'
+    return notNow('The leader has just been elected.')
   }
   if (isChanging(raft) || leader.change !== undefined) {
-    return 'Another change is still in progress. Try again in a moment.'
+    return notNow('Another change is still in progress.')
   }
-  if (leader.transfer !== undefined)
-    return 'Leadership is being transferred. Try again in a moment.'
+  if (leader.transfer !== undefined) return notNow('Leadership is being transferred.')
   return undefined
 }
 
@@ -68,7 +67,7 @@ function changed(raft: Raft, leader: Leader, action: SeatAction): Change {
   const id = action.kind === 'add' ? action.member.id : action.id
   const seat = seatOf(configuration, id)
   if (action.kind === 'add') return added(raft, configuration, action)
-  if (seat === undefined) return `There is no member ${id} in this group.`
+  if (seat === undefined) return unknownMember(id)
   switch (action.kind) {
     case 'promote':
       return seat.role === 'learner'

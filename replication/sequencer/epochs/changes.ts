@@ -2,6 +2,7 @@
 import { formatHostPort } from '../../../common/host-port.ts'
 import { type MemberId, quorumOf } from '../../../common/member.ts'
 import type { ActionId, Administered } from '../../protocol.ts'
+import { isRefusal, notNow, type Refusal, refusal, unknownMember } from '../../refused-change.ts'
 import type { GroupAction } from '../../replicated-log.ts'
 import {
   type Configuration,
@@ -19,16 +20,14 @@ import { incarnationIn, sameViewId, type View } from '../view.ts'
 import type { ViewState } from '../membership/states.ts'
 
 /** The new seats, or why the change is refused. */
-type Checked = readonly Seat[] | string
-
-const tryAgain = 'Try again in a moment.'
+type Checked = readonly Seat[] | Refusal
 
 /** `unavailable`: why this member is in no view, if it knows. */
 export function administer(
   node: Node,
   id: ActionId,
   action: GroupAction,
-  unavailable = `The members are forming a new view. ${tryAgain}`,
+  unavailable = 'The members are forming a new view. Try again in a moment.',
 ): void {
   const { administered, state } = node
   if (state.kind !== 'operational') {
@@ -37,7 +36,7 @@ export function administer(
   }
   const { view } = state.viewState
   const seats = check(node, view, action)
-  if (typeof seats === 'string') administered.push({ id, error: refusal(seats) })
+  if (isRefusal(seats)) administered.push({ id, error: refusal(seats) })
   else requestChange(node, view, seats, id)
 }
 
@@ -50,19 +49,19 @@ function check(node: Node, view: View, action: GroupAction): Checked {
   if (!isUpgraded()) {
     return 'The members cannot change until all of them run the new version. Finish the upgrade first.'
   }
-  if (change !== undefined) return `Another change is still in progress. ${tryAgain}`
+  if (change !== undefined) return notNow('Another change is still in progress.')
   const id = action.kind === 'add' ? action.member.id : action.id
   const seat = seatOf(seats, id)
   const joining = seats.find((one) => one.role === 'joining' && one !== seat)
   if (joining !== undefined) {
-    return `Member ${joining.id} is still joining. It must catch up, or be removed. ${tryAgain}`
+    return notNow(`Member ${joining.id} is still joining. It must catch up, or be removed.`)
   }
   if (action.kind === 'add') {
     if (seat !== undefined) return `Member ${id} already belongs to the group.`
     if (seats.length >= seatsMax) return `This group can have at most ${seatsMax} members.`
     return withJoining(seats, action.member)
   }
-  if (seat === undefined) return `There is no member ${id} in this group.`
+  if (seat === undefined) return unknownMember(id)
   const obstacle = quorumObstacle(node, view, id)
   if (obstacle !== undefined) return obstacle
   if (action.kind === 'remove') return withoutSeat(seats, id)
@@ -136,12 +135,12 @@ export function settleChange(node: Node): void {
   } else if (configuration.epoch === change.configuration.epoch) {
     if (!writes.isHardStateDurable) return
     const isOwn = textOf(configuration) === textOf(change.configuration)
-    endChange(node, isOwn ? undefined : refusal(`Another change came first. ${tryAgain}`))
+    endChange(node, isOwn ? undefined : refusal(notNow('Another change came first.')))
   } else if (state.kind === 'operational') {
     const { id, firstGlobal } = state.viewState.view
     // Had the change been in the recovered log of this view, it would have ended the epoch by now.
     if (sameViewId(id, change.checkedIn) || delivery.deliveredUpTo < firstGlobal - 1) return
-    endChange(node, refusal(`The view has changed since the request. ${tryAgain}`))
+    endChange(node, refusal(notNow('The view has changed since the request.')))
   }
 }
 
@@ -160,10 +159,6 @@ function endChange(node: Node, error: Administered['error']): void {
   const id = node.change?.action
   node.change = undefined
   if (id !== undefined) node.administered.push({ id, error })
-}
-
-function refusal(message: string): Administered['error'] {
-  return { code: 'MEMBERSHIP_REFUSED', definite: true, message }
 }
 
 function textOf({ seats }: Configuration): string {
