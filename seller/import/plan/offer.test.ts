@@ -59,6 +59,11 @@ describe('a doubt', () => {
     },
   )
 
+  it("is not raised by an empty cell under Agora's own header, which means no change", async () => {
+    const { changes, doubts } = await plan('name,price,quantity,In stock\nMug,12,,7', [mug])
+    expect([changes, doubts]).toEqual([[], []])
+  })
+
   it('about two counts of one item is not hidden by one that holds back only new items', async () => {
     const text = 'sku,quantity,Visible at fairs\nM,3,no\nM,4,no\nJ,1,yes'
     expect((await plan(text, [mug])).changes).toEqual([])

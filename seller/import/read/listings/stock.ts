@@ -33,7 +33,7 @@ export function quantityOf(
   }
   if (quantity === undefined && availability !== '' && isInStock(availability) === undefined) {
     const message = 'it has no quantity, and its availability is unclear. Enter a quantity'
-    table.doubt(row, { field: 'quantity', message })
+    table.doubtByOtherColumn(row, { field: 'quantity', message })
   }
   if (quantity === undefined && table.has('quantity')) tell('default', 'quantity', 'no quantity')
   return quantity
