@@ -11,7 +11,12 @@ const databases = [
 const payments = ['payment-soap/client', 'payment-soap/config', 'payment-stripe']
 const clients = ['buyer/api', 'seller/api', 'roles/api']
 /** A protocol core sees neither the other core, nor the driver, the storage or the transport. */
-const pureCore = ['common', 'replication/protocol', 'replication/replicated-log']
+const pureCore = [
+  'common',
+  'replication/protocol',
+  'replication/replicated-log',
+  'replication/refused-change',
+]
 /** What those need who start and operate the marketplace. */
 const marketplace = [
   ...base,
