@@ -59,9 +59,11 @@ describe('a doubt', () => {
     },
   )
 
-  it("is not raised by an empty cell under Agora's own header, which means no change", async () => {
+  it("about an empty quantity under Agora's own header holds back only new items", async () => {
     const { changes, doubts } = await plan('name,price,quantity,In stock\nMug,12,,7', [mug])
     expect([changes, doubts]).toEqual([[], []])
+    const { added } = await plan('name,price,quantity,Stock\nMug,12,,0')
+    expect(added).toMatchObject([{ isDraft: true, quantity: 0 }])
   })
 
   it('about two counts of one item is not hidden by one that holds back only new items', async () => {

@@ -60,7 +60,7 @@ export class Table {
     return this.layout === tableLayout && isExact(field) && namingFields.some(isExact)
   }
 
-  /** For a doubt that a status or a unit raises. Under Agora's own header, it stops no update. */
+  /** For a doubt that another column raises. Under Agora's own header, it stops no update. */
   doubtByOtherColumn(row: Row, doubt: Doubt): void {
     this.doubt(row, this.hasOwnHeader(doubt.field) ? { ...doubt, isOnlyForNew: true } : doubt)
   }

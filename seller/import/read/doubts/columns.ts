@@ -111,10 +111,11 @@ function isRival(
 }
 
 function chooseQuantity(table: Table): Question | undefined {
+  if (table.hasOwnHeader('quantity')) return keepOwnQuantity(table)
   const all = table.slots('quantity')
   const [first, ...others] = all.filter((slot) => holdsStock(table, slot))
   table.choose('quantity', first ?? all.find(({ origin }) => origin === 'usual'))
-  if (first === undefined || table.hasOwnHeader('quantity')) return undefined
+  if (first === undefined) return undefined
   if (first.origin === 'guess') return ask(table, 'quantity', [first, ...others], table.rows)
   const disagrees = (other: Slot) => (row: Row) => {
     const [ours, theirs] = [cellAt(row, first), cellAt(row, other)]
@@ -129,6 +130,21 @@ function chooseQuantity(table: Table): Question | undefined {
   if (rivals.length === 0) return undefined
   const rows = table.rows.filter((row) => rivals.some((other) => disagrees(other)(row)))
   return ask(table, 'quantity', [first, ...rivals], rows)
+}
+
+/** An empty cell means no change. But a new item must not get the default beside another count. */
+function keepOwnQuantity(table: Table): undefined {
+  const [own, ...others] = table.slots('quantity')
+  table.choose('quantity', own)
+  const uncounted = table.rows.filter((row) => cellAt(row, own) === '')
+  for (const other of others) {
+    const isCount = holdsStock(table, other) && !isAvailability(table, other)
+    if (!isCount || stockLikeness(other.name) !== 'likely') continue
+    const message = `it has no quantity, but a value in "${excerpt(other.name)}". Enter a quantity, or choose that column`
+    for (const row of uncounted) {
+      if (cellAt(row, other) !== '') table.doubtByOtherColumn(row, { field: 'quantity', message })
+    }
+  }
 }
 
 /** Such as `In stock` with words, or with nothing but 0 and 1. It is read as yes or no. */
