@@ -2,7 +2,8 @@
 import { once } from 'node:events'
 import { connect } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { isAxiosError } from 'axios'
+import type { Client } from '@grpc/grpc-js'
+import { type AxiosInstance, isAxiosError } from 'axios'
 import { AppError, messageOf } from '../../common/errors.ts'
 import type { HostPort } from '../../common/host-port.ts'
 import { paymentTls, type Trusted } from '../../payment-soap/config.ts'
@@ -31,17 +32,29 @@ type Answer = Pick<Probe, 'answered' | 'reason' | 'notes' | 'certificates'>
 
 const probeTimeoutMs = 2_000
 const silence = `no answer within ${probeTimeoutMs / 1_000} s`
-const probeEveryMs = 150
+const pauseMinMs = 200
+const pauseMaxMs = 1_000
 const slowMs = 10_000
 
 /** Never rejects: what goes wrong is the reason. */
 export async function probe(plan: PlannedProcess): Promise<Probe> {
-  const { host, port, readyUrl } = plan
   const startedAtMs = performance.now()
-  const answer = await (readyUrl === undefined
-    ? probeReplica({ host, port }, plan)
-    : probeServer(readyUrl, plan))
+  const prober = proberOf(plan)
+  const answer = await prober.ask().finally(prober.close)
   return { ...answer, ready: answer.reason === '', tookMs: performance.now() - startedAtMs }
+}
+
+/** Its probes share one connection, because a TLS handshake costs both sides more than a probe. */
+type Prober = { ask(): Promise<Answer>; close(): void }
+
+function proberOf(plan: PlannedProcess): Prober {
+  const { host, port, readyUrl } = plan
+  if (readyUrl === undefined) {
+    const client = createClient({ host, port }, plan)
+    return { ask: () => probeReplica(client), close: () => client.close() }
+  }
+  const { http, close } = createHttpClient({ ...trustedBy(plan), anyStatus: true })
+  return { ask: () => probeServer(http, readyUrl, plan), close }
 }
 
 /** What a client of this server trusts. */
@@ -55,8 +68,11 @@ export function trustedBy({
   return tls && { ca: readText(tls.caPath) }
 }
 
-async function probeServer(url: string, plan: PlannedProcess): Promise<Answer> {
-  const { http, close } = createHttpClient({ ...trustedBy(plan), anyStatus: true })
+async function probeServer(
+  http: AxiosInstance,
+  url: string,
+  plan: PlannedProcess,
+): Promise<Answer> {
   try {
     // The payment service may belong to several clusters, and has no reasons to hide.
     const headers =
@@ -75,14 +91,10 @@ async function probeServer(url: string, plan: PlannedProcess): Promise<Answer> {
   } catch (error) {
     const isSilent = isAxiosError(error) && error.code === 'ECONNABORTED'
     return { answered: false, reason: isSilent ? silence : messageOf(error) }
-  } finally {
-    close()
   }
 }
 
-async function probeReplica(address: HostPort, plan: PlannedProcess): Promise<Answer> {
-  // A new client for each probe, because a used one waits before it connects again.
-  const client = createClient(address, plan)
+async function probeReplica(client: Client): Promise<Answer> {
   try {
     const isReady = await isServing(client, probeTimeoutMs)
     return { answered: true, reason: isReady ? '' : 'is catching up with its group' }
@@ -90,8 +102,6 @@ async function probeReplica(address: HostPort, plan: PlannedProcess): Promise<An
     if (!(error instanceof AppError)) throw error
     const isSilent = error.code === 'DEADLINE_EXCEEDED'
     return { answered: false, reason: isSilent ? silence : error.message }
-  } finally {
-    client.close()
   }
 }
 
@@ -99,16 +109,34 @@ async function probeReplica(address: HostPort, plan: PlannedProcess): Promise<An
  * Undefined unless the port refuses connections. This costs far less than a probe, and processes that
  * start need the processor.
  */
-async function refusalOf({ host, port }: HostPort) {
+export async function refusalOf({ host, port }: HostPort): Promise<Answer | undefined> {
   const socket = connect({ host, port })
   try {
-    await once(socket, 'connect', { signal: AbortSignal.timeout(probeEveryMs) })
+    await once(socket, 'connect', { signal: AbortSignal.timeout(probeTimeoutMs) })
     return undefined
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException
-    return code === 'ECONNREFUSED' ? { ready: false, reason: message || code } : undefined
+    return code === 'ECONNREFUSED' ? { answered: false, reason: message || code } : undefined
   } finally {
     socket.destroy()
+  }
+}
+
+/** Probes without end. The pauses grow, so a short wait ends soon and a long one costs little. */
+async function* answersOf(plan: PlannedProcess): AsyncGenerator<Answer, never> {
+  const startedAtMs = performance.now()
+  let prober: Prober | undefined
+  try {
+    for (;;) {
+      const refusal = prober === undefined ? await refusalOf(plan) : undefined
+      if (refusal === undefined) {
+        prober ??= proberOf(plan)
+        yield await prober.ask()
+      } else yield refusal
+      await sleep(Math.min(pauseMaxMs, pauseMinMs + (performance.now() - startedAtMs) / 40))
+    }
+  } finally {
+    prober?.close()
   }
 }
 
@@ -126,7 +154,7 @@ export type WaitOptions = {
 export type NotReady = {
   readonly plan: PlannedProcess
   readonly reason: string
-  /** It runs, but cannot become ready without the user's help. */
+  /** It cannot become ready without the user's help. */
   readonly isBlocked: boolean
 }
 
@@ -140,24 +168,21 @@ export async function waitUntilReady(
   let ready = 0
   const waitFor = async (plan: PlannedProcess): Promise<NotReady[]> => {
     let isReported = false
-    for (;;) {
-      const answer = (await refusalOf(plan)) ?? (await probe(plan))
-      if (answer.ready) {
-        ready += 1
-        onReady?.(plan, ready, plans.length)
-        return []
-      }
+    for await (const { reason } of answersOf(plan)) {
+      if (reason === '') break
       if (!isReported && performance.now() > startedAtMs + slowMs) {
         isReported = true
-        onSlow?.(plan, answer.reason)
+        onSlow?.(plan, reason)
       }
       const block = blockedBy?.(plan)
       if (block !== undefined) return [{ plan, reason: block, isBlocked: true }]
       if (signal.aborted || performance.now() > giveUpAtMs) {
-        return [{ plan, reason: answer.reason, isBlocked: false }]
+        return [{ plan, reason, isBlocked: false }]
       }
-      await sleep(probeEveryMs)
     }
+    ready += 1
+    onReady?.(plan, ready, plans.length)
+    return []
   }
   // Probes slow down a start. So unless it takes long, replicas are asked one after the other, and
   // only then the servers, which need them.
