@@ -22,6 +22,8 @@ import { replicaGroups } from '../plan.ts'
 
 type Wanted = { readonly group: string; readonly position: string; readonly yes: boolean }
 
+/** A slow member must not count as absent, because it may be the one that has applied the entry. */
+const answerWithinMs = 10_000
 const resumeWithinMs = 30_000
 const pollMs = 200
 
@@ -43,7 +45,7 @@ export async function refuseEntry({ config }: Cluster, wanted: Wanted): Promise<
 }
 
 async function refuseAt(admin: GroupAdmin, { group, position, yes }: Wanted): Promise<ExitCode> {
-  const answers = await admin.askAll()
+  const answers = await admin.askAll(answerWithinMs)
   if (isRefusedAlready(answers, position)) {
     say(`The entry at ${position} is refused already.`)
     return exitCodes.ok
@@ -84,14 +86,17 @@ async function isConfirmed(): Promise<boolean> {
 /** The entries that were ordered meanwhile may have the same bug. Undefined: they are applied. */
 async function nextHalt(admin: GroupAdmin, plan: RefusalPlan): Promise<Halt | 'slow' | undefined> {
   const look = async () => (await admin.askAll()).flatMap(({ report }) => report ?? [])
-  const orderedIndex = Math.max(...(await look()).map(agreedIndexOf))
+  let orderedIndex: number | undefined
   const giveUpAtMs = performance.now() + resumeWithinMs
   for (; performance.now() < giveUpAtMs; await sleep(pollMs)) {
     const reports = await look()
+    if (reports.length === 0) continue
+    orderedIndex ??= Math.max(...reports.map(agreedIndexOf))
     const failures = reports.flatMap(({ halt }) => (halt?.error === undefined ? [] : halt))
     const next = failures.find((halt) => !isSameEntry(halt, plan.halt))
     if (next !== undefined) return next
-    if (reports.some((one) => one.writable && one.appliedIndex >= orderedIndex)) return undefined
+    const applied = reports.flatMap(({ writable, appliedIndex }) => (writable ? appliedIndex : []))
+    if (Math.max(...applied) >= orderedIndex) return undefined
   }
   return 'slow'
 }

@@ -40,12 +40,14 @@ export class GroupAdmin {
   }
 
   /** Asks all known members for their status, and the members that they report. Never rejects. */
-  async askAll(): Promise<MemberAnswer[]> {
+  async askAll(timeoutMs = statusTimeoutMs): Promise<MemberAnswer[]> {
     const answers = new Map<string, Promise<MemberAnswer>>()
     for (;;) {
       const unasked = [...this.#clients].filter(([address]) => !answers.has(address))
       if (unasked.length === 0 || this.#closed) return await Promise.all(answers.values())
-      for (const [address, { at, client }] of unasked) answers.set(address, this.#ask(at, client))
+      for (const [address, { at, client }] of unasked) {
+        answers.set(address, this.#ask(at, client, timeoutMs))
+      }
       for (const { report } of await Promise.all(answers.values())) {
         for (const member of report?.protocolDetails.configuration ?? []) this.#clientOf(member)
       }
@@ -109,16 +111,16 @@ export class GroupAdmin {
     for (const { client } of this.#clients.values()) client.close()
   }
 
-  async #ask(at: HostPort, client: RpcClient): Promise<MemberAnswer> {
+  async #ask(at: HostPort, client: RpcClient, timeoutMs: number): Promise<MemberAnswer> {
     try {
-      const deadline = { atUnixMs: Date.now() + statusTimeoutMs }
+      const deadline = { atUnixMs: Date.now() + timeoutMs }
       const { json } = await client.call(this.#definition.GetStatus, {}, deadline)
       const report = parseReport(json)
       return { ...at, report, problem: report === undefined ? 'its status cannot be read' : '' }
     } catch (error) {
       if (!(error instanceof AppError)) throw error
       const isSilent = error.code === 'DEADLINE_EXCEEDED'
-      const silence = `no answer within ${statusTimeoutMs} ms`
+      const silence = `no answer within ${timeoutMs} ms`
       return { ...at, report: undefined, problem: isSilent ? silence : error.message }
     }
   }

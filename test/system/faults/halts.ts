@@ -67,11 +67,8 @@ export function haltTests(cluster: () => TestCluster): void {
     expect(run.stderr).toContain(`No answer from ${group}-4`)
     expect(run.stderr).toContain('may be lost')
     expect(run.stderr).toContain(`${group} takes writes again`)
-    // On a machine that stalls, no member may answer in time. Without --yes, nothing changes.
-    await eventually(async () => {
-      const again = await command(cluster(), 'refuse', group, position)
-      expect(again).toMatchObject({ status: 0, stderr: expect.stringContaining('refused already') })
-    })
+    const again = await command(cluster(), 'refuse', group, position)
+    expect(again).toMatchObject({ status: 0, stderr: expect.stringContaining('refused already') })
   }
 
   async function expectAllWell(): Promise<void> {
