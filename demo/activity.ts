@@ -8,6 +8,7 @@ import { createSellerClient, type SellerClient } from '../seller/api.ts'
 import { type DemoBuyer, demoBuyers } from './customers.ts'
 import { demoPassword, demoSellers } from './items.ts'
 import { allEnded, placeOrders, type Vendor, type Vendors } from './orders.ts'
+import { patient } from './patience.ts'
 import { logInAsDemo } from './people.ts'
 import { offerPickup } from './shipping.ts'
 import { describeShop } from './shops.ts'
@@ -39,14 +40,20 @@ export async function addActivity(
   const add = async (): Promise<Result[]> => {
     const usernames = demoSellers().flatMap(({ username }, place) => (takes(place) ? username : []))
     // All at one server: its first call of each kind is much slower than the next.
-    const newSeller = () => kept(createSellerClient({ ...sellers, beginsWithFirst: true }))
-    const newBuyer = buyers && (() => kept(createBuyerClient({ ...buyers, beginsWithFirst: true })))
+    const options = { ...patient, beginsWithFirst: true }
+    const newSeller = () => kept(createSellerClient({ ...sellers, ...options }))
+    const newBuyer = buyers && (() => kept(createBuyerClient({ ...buyers, ...options })))
     const loggedIn = allEnded(usernames.map((name) => vendorOf(newSeller(), name)))
     const vendors = loggedIn.then((all): Vendors => new Map(all))
     return await allEnded([vendors.then(addShops), addOrders(vendors, newBuyer)])
   }
-  const [shops, orders] = await add().finally(async () => {
+  const addAndLogOut = async (): Promise<Result[]> => {
+    // After a failure the sessions are left to expire, because a logout would wait as long again.
+    const results = await add()
     await Promise.allSettled(clients.map((client) => client.token && client.logout()))
+    return results
+  }
+  const [shops, orders] = await addAndLogOut().finally(() => {
     for (const client of clients) client.close()
     end()
   })

@@ -9,6 +9,7 @@ import type { ItemBody } from '../roles/api/bodies.ts'
 import type { OrderBody } from '../roles/api/orders.ts'
 import type { SellerClient } from '../seller/api.ts'
 import type { DemoBuyer, DemoOrder, Fate } from './customers.ts'
+import { againIfAbandoned } from './patience.ts'
 import { goodCard } from './people.ts'
 
 /** A demo seller who is logged in. */
@@ -36,7 +37,7 @@ export async function placeOrders(
   const all = await allPages(await buyer.listPurchases(), (next) => buyer.nextPage(next))
   // The oldest, because anybody can log in as this buyer and buy more.
   const earlier = all.findLast(({ state }) => state !== 'failed')
-  const purchase = earlier ?? (await buy(buyer, demo, vendors))
+  const purchase = earlier ?? (await againIfAbandoned(() => buy(buyer, demo, vendors)))
   if (purchase === undefined) return 0
   if (purchase.state !== 'completed') {
     const detail = `The purchase of ${demo.username} is not complete yet.`

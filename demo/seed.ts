@@ -16,6 +16,7 @@ import type { DemoServers } from './activity.ts'
 import { generatedItem } from './generated.ts'
 import { demoPassword, type DemoSeller, demoSellers } from './items.ts'
 import { setLegalDetails } from './legal-details.ts'
+import { patient } from './patience.ts'
 import { logInAsDemo } from './people.ts'
 import { setTerms } from './shipping.ts'
 import { stock } from './stock.ts'
@@ -61,7 +62,7 @@ export async function seed(
   const startedAtMs = performance.now()
   const sellers = demoSellers().filter((_, place) => takes(place))
   const add = async (seller: DemoSeller): Promise<number> => {
-    const client = createSellerClient({ servers, ca, onCall })
+    const client = createSellerClient({ ...patient, servers, ca, onCall })
     try {
       const currency = await logInAsDemo(client, { username: seller.username, name: seller.name })
       const currencyDecimals = client.currencyDecimals ?? standardDecimals(currency)
@@ -100,7 +101,7 @@ export async function seedGenerated(
   const startedAtMs = performance.now()
   const counts = { created: 0, existing: 0, invalid: 0 }
   const done = () => `${counts.created + counts.existing} of ${count} items`
-  const client = createSellerClient({ servers, ca, signal: () => signal })
+  const client = createSellerClient({ ...patient, servers, ca, signal: () => signal })
   const end = progress.begin(done)
   try {
     for (let first = 0, seller = 1; first < count; first += itemsPerWarehouse, seller += 1) {

@@ -9,6 +9,7 @@ import { createInterface } from 'node:readline'
 import { messageOf } from '../../common/errors.ts'
 import { formatPartner, type Partner } from '../../consortium/config.ts'
 import { identityOf } from '../../consortium/signatures.ts'
+import { unlessAborted } from '../../platform/abort.ts'
 import { assetPath } from '../../platform/assets.ts'
 import { writeFileAtomically } from '../../platform/atomic-file.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
@@ -47,13 +48,16 @@ export async function upTrial(options: TrialOptions): Promise<number> {
   }
   const children = marketplaces.map((one) => start(one, marketplaces))
   const ended = Promise.all(children.map(({ child }) => once(child, 'close')))
+  const stopping = new AbortController()
   const stop = (): void => {
+    stopping.abort(new Error('The start was interrupted.'))
     for (const { child } of children) child.kill('SIGTERM')
   }
   process.on('SIGINT', stop).on('SIGTERM', stop)
   try {
     const reports = await Promise.all(children.map(({ ready }) => ready))
-    if (options.withDemoItems) await addDemoItems(marketplaces)
+    // After Ctrl-C, the demo would wait for the stopped servers as it does in an outage.
+    if (options.withDemoItems) await unlessAborted(addDemoItems(marketplaces), stopping.signal)
     const report: TrialReport = Object.fromEntries(reports)
     if (options.readyFile !== undefined) {
       writeFileAtomically(options.readyFile, `${JSON.stringify(report, undefined, 2)}\n`)

@@ -1,13 +1,15 @@
-/** What `./agora seed` leaves in an empty marketplace, although its first run is interrupted. */
+/** What `./agora seed` leaves in an empty marketplace, despite outages and an interrupted run. */
 import { once } from 'node:events'
 import { createServer, request } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished } from 'vitest'
 import { createBuyerClient } from '../../../buyer/api.ts'
 import { addActivity } from '../../../demo/activity.ts'
 import { demoPassword, demoSellers } from '../../../demo/items.ts'
 import { seed } from '../../../demo/seed.ts'
 import { ownItems } from '../../../demo/stock.ts'
+import { listenLocally } from '../../../platform/testing/listen.ts'
+import type { ServerAddresses } from '../../../roles/cli/context.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import { createSellerClient } from '../../../seller/api.ts'
 import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
@@ -24,6 +26,32 @@ async function interrupting(server: string) {
   }).listen(0, '127.0.0.1')
   await once(proxy, 'listening')
   return { proxy, url: `http://127.0.0.1:${(proxy.address() as AddressInfo).port}` }
+}
+
+/**
+ * The first write of each kind takes effect, but its caller hears of an outage. The first purchase
+ * is given up instead. `hit` has the kinds.
+ */
+async function withOutages(server: string, hit: Set<string>): Promise<ServerAddresses> {
+  const proxy = createServer((asked, answer) => {
+    const { method, headers, url = '' } = asked
+    const isFirst = (kind: string): boolean => !hit.has(kind) && Boolean(hit.add(kind))
+    const refuse = (status: number, problem: object): void =>
+      void answer.writeHead(status).end(JSON.stringify(problem))
+    const kind = `${method} ${url.replace(/\/\d[^/]*/g, '/ID')}`
+    if (kind === 'POST /v1/purchases' && isFirst('abandoned')) {
+      return refuse(409, { code: 'PURCHASE_ABANDONED' })
+    }
+    const forwarded = request(server + url, { method, headers }, (reply) => {
+      if (method !== 'GET' && isFirst(kind)) {
+        reply.resume()
+        refuse(503, { code: 'UNAVAILABLE', outage: true })
+      } else reply.pipe(answer.writeHead(reply.statusCode ?? 500, reply.headers))
+    })
+    asked.pipe(forwarded)
+  })
+  onTestFinished(() => void proxy.close())
+  return { servers: [`http://127.0.0.1:${await listenLocally(proxy)}`], ca: undefined }
 }
 
 function stageOf({ state, pickup, readyAt, returns: [back] }: OrderBody): string {
@@ -48,12 +76,20 @@ export function seedingTests(running: () => TestCluster): void {
   it('the demo has orders in each state and its usual stock, after any number of runs', async () => {
     const cluster = running()
     const { sellers, buyers } = cluster.report
-    const at = (servers: readonly string[]) => ({ servers, ca: undefined })
-    await seed(at(sellers))
+    const hit = new Set<string>()
+    await seed(await withOutages(sellers[0] ?? '', hit))
     const { proxy, url } = await interrupting(sellers[0] ?? '')
-    await addActivity({ sellers: at([url]), buyers: at(buyers) }).finally(() => proxy.close())
+    const shaky = {
+      sellers: await withOutages(url, hit),
+      buyers: await withOutages(buyers[0] ?? '', hit),
+    }
+    await addActivity(shaky).finally(() => proxy.close())
+    expect([...hit]).toEqual(
+      expect.arrayContaining(['POST /v1/accounts', 'POST /v1/purchases', 'abandoned']),
+    )
     const stages = async () => (await survey(cluster)).flatMap(({ orders }) => orders.map(stageOf))
     expect(await stages()).toContain('not ready')
+    expect(await stages()).toHaveLength(18)
 
     expect((await cluster.agoraMeanwhile(['seed'])).status).toBe(0)
     const twice = ['cancelled', 'collected', 'ready', 'return refunded', 'return requested']

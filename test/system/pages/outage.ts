@@ -1,6 +1,6 @@
 /** The pages while two of a group's three replicas are dead. */
 import type { Page } from 'playwright-core'
-import { beforeAll, expect, it, vi } from 'vitest'
+import { beforeAll, expect, it } from 'vitest'
 import { createBuyerClient } from '../../../buyer/api.ts'
 import { kill, startAgain } from '../../e2e/outages.ts'
 import { newSeller } from '../../e2e/people.ts'
@@ -13,12 +13,7 @@ const note = (page: Page) => page.getByRole('status').getByText('Ordering is pau
 export function outageTests(visit: () => Visit): void {
   let shoeId = ''
   beforeAll(async () => {
-    // The groups may still be recovering from what the tests before have done to them.
-    const seed = async () => {
-      const { status, stderr } = await visit().cluster.agoraMeanwhile(['seed'])
-      expect(status, stderr).toBe(0)
-    }
-    await vi.waitFor(seed, { timeout: 300_000, interval: 1_000 })
+    expect((await visit().cluster.agoraMeanwhile(['seed'])).status).toBe(0)
     const guest = createBuyerClient({ servers: visit().cluster.report.buyers })
     shoeId = (await guest.search({ keywords: ['trail shoe'] })).items[0]?.id ?? ''
     guest.close()
