@@ -60,6 +60,20 @@ describe('a supervisor', () => {
     expect(directory.findProcess('payment')).toMatchObject({ pid: pid(), restarts: 1 })
   })
 
+  it('takes three crashes for a loop, but not restarts on purpose', async () => {
+    const end = async (signal: NodeJS.Signals): Promise<string[]> => {
+      await until(() => pid() !== undefined)
+      const before = pid() ?? Number.NaN
+      process.kill(before, signal)
+      await until(() => pid() !== before)
+      return [...supervisor.crashLoops().keys()]
+    }
+    expect(await end('SIGKILL')).toEqual([])
+    expect(await end('SIGKILL')).toEqual([])
+    expect(await end('SIGKILL')).toEqual(['payment'])
+    expect(await end('SIGTERM')).toEqual([])
+  })
+
   it('starts the next process of a server before the first one closes its port', async () => {
     const file = (name: string): string => join(directory.path, name)
     // Has loaded when the file exists. Ends some time after the supervisor has closed the channel.

@@ -3,14 +3,14 @@
  * them down. A full disk does not end the supervisor: what cannot be written is tried again.
  */
 import { type ChildProcess, spawn } from 'node:child_process'
-import { closeSync } from 'node:fs'
+import { closeSync, fstatSync } from 'node:fs'
 import { messageOf } from '../../common/errors.ts'
 import { processEnvironment } from '../../platform/config.ts'
 import { serverMessages } from '../../platform/next-process.ts'
 import { processIdentity } from '../../platform/postgres/processes.ts'
 import type { ClusterDirectory, ProcessRecord } from '../directory.ts'
 import type { Group, PlannedProcess } from '../plan.ts'
-import { lastFatalError } from '../status/last-error.ts'
+import { causeOfCrash, lastFatalError } from '../status/last-error.ts'
 import { openLog, tendLogs } from './log-file.ts'
 import { nodeFlags } from './runtime.ts'
 
@@ -18,6 +18,7 @@ const restartDelayMinMs = 200
 const restartDelayMaxMs = 5_000
 /** After a process has run for this long, its next restart has the shortest delay again. */
 const stableAfterMs = 10_000
+const crashesOfLoop = 3
 const pollMs = 250
 /** Longer than a server waits for its requests. */
 const stopTimeoutMs = 15_000
@@ -27,12 +28,24 @@ const stopOrder: readonly (readonly Group[])[] = [
   ['customers', 'products'],
 ]
 
+export type Crash = {
+  /** The signal, or the exit code: `exit code 1`. */
+  readonly how: string
+  /** What its log says. It may be empty, or have several lines. */
+  readonly cause: string
+}
+
 type Supervised = {
   readonly plan: PlannedProcess
   child: ChildProcess | undefined
   identity: string | undefined
   state: ProcessRecord['state']
   restarts: number
+  /** Counts since somebody last stopped it on purpose. */
+  crashes: number
+  lastCrash: Crash | undefined
+  /** Where the log of its latest run begins. */
+  logStartByte: number
   startedAtMs: number
   restartDelayMs: number
   restartTimer: NodeJS.Timeout | undefined
@@ -73,7 +86,8 @@ export class Supervisor {
     ]
   }
 
-  start(plans: readonly PlannedProcess[]): void {
+  /** Those that are `deferred` are only recorded, until startDeferred() is called. */
+  start(plans: readonly PlannedProcess[], deferred: readonly PlannedProcess[] = []): void {
     for (const plan of plans) {
       const supervised: Supervised = {
         plan,
@@ -81,14 +95,34 @@ export class Supervisor {
         identity: undefined,
         state: 'starting',
         restarts: 0,
+        crashes: 0,
+        lastCrash: undefined,
+        logStartByte: 0,
         startedAtMs: 0,
         restartDelayMs: restartDelayMinMs,
         restartTimer: undefined,
       }
       this.#processes.set(plan.name, supervised)
-      this.#start(supervised)
+      if (!deferred.includes(plan)) this.#start(supervised)
     }
     this.#save()
+  }
+
+  startDeferred(): void {
+    for (const supervised of this.#processes.values()) {
+      if (supervised.state === 'starting') this.#start(supervised)
+    }
+    this.#save()
+  }
+
+  /** The last crash of each process that has crashed several times and has not recovered, by name. */
+  crashLoops(): Map<string, Crash> {
+    const loops = new Map<string, Crash>()
+    for (const [name, { child, crashes, lastCrash, startedAtMs }] of this.#processes) {
+      const isStable = child !== undefined && performance.now() - startedAtMs > stableAfterMs
+      if (lastCrash && crashes >= crashesOfLoop && !isStable) loops.set(name, lastCrash)
+    }
+    return loops
   }
 
   /**
@@ -141,6 +175,7 @@ export class Supervisor {
     const { name } = supervised.plan
     if (this.#options.directory.isHeldDown(name)) {
       supervised.state = 'down'
+      supervised.crashes = 0
       return
     }
     supervised.startedAtMs = performance.now()
@@ -153,6 +188,7 @@ export class Supervisor {
     const { plan } = supervised
     const log = openLog(this.#options.directory, plan.name)
     try {
+      supervised.logStartByte = fstatSync(log).size
       const child = spawn(process.execPath, [...nodeFlags, ...plan.argv], {
         env: { ...processEnvironment(), ...this.#options.environment(plan.group) },
         stdio: ['ignore', log, log, 'ipc'],
@@ -211,11 +247,17 @@ export class Supervisor {
     if (this.#isStopping || this.#processes.get(name) !== supervised) return
     if (this.#options.directory.isHeldDown(name)) {
       supervised.state = 'down'
+      supervised.crashes = 0
       const restart = `./agora restart ${name}${this.#options.directory.flag}`
       this.#options.say(`${name} is down (${how}). To start it again: ${restart}`)
     } else {
       const delayMs = this.#restartLater(supervised)
-      const reason = lastFatalError(this.#options.directory.logPath(name), Date.now())
+      const logPath = this.#options.directory.logPath(name)
+      // `./agora restart` ends a process in one of these two ways.
+      const isOnPurpose = child.exitCode === 0 || child.signalCode === 'SIGTERM'
+      supervised.crashes = isOnPurpose ? 0 : supervised.crashes + 1
+      supervised.lastCrash = { how, cause: causeOfCrash(logPath, supervised.logStartByte) }
+      const reason = lastFatalError(logPath, Date.now())
       const why = reason === undefined ? '' : ` ${reason}`
       this.#options.say(`${name} has stopped (${how}) and is restarted in ${delayMs} ms.${why}`)
     }

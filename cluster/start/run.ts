@@ -13,6 +13,8 @@ import { Supervisor, type SupervisorOptions } from '../processes/supervisor.ts'
 
 export type RunOptions = SupervisorOptions & {
   readonly plans: readonly PlannedProcess[]
+  /** Those of `plans` that `getReady` starts, with Supervisor.startDeferred(). */
+  readonly deferred?: readonly PlannedProcess[]
   /**
    * Waits until the processes are ready. If it resolves with false or rejects, all are stopped.
    */
@@ -62,7 +64,7 @@ export async function runUntilStopped(options: RunOptions): Promise<number> {
   }
   const supervisor = new Supervisor(options)
   try {
-    supervisor.start(plans)
+    supervisor.start(plans, options.deferred)
     const isReady = await Promise.race([getReady(supervisor, stopping.signal), stopped])
     if (isReady) await stopped
     return isReady ? exitCodes.ok : exitCodes.error

@@ -71,6 +71,30 @@ describe('up', () => {
     expect(listen.mock.contexts.filter((server) => server instanceof Server)).toEqual([])
   })
 
+  it('ends on a crash loop, tells its cause, and leaves nothing running', async () => {
+    const printed = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
+    // The replicas fail as they load, and the servers never get ready.
+    const preload = join(folder, 'broken.mjs')
+    writeFileSync(
+      preload,
+      `if (process.argv.includes('--id')) throw new Error('a file is missing')
+      await new Promise(() => setInterval(() => {}, 1000))`,
+    )
+    vi.stubEnv('NODE_OPTIONS', `--import ${preload}`)
+    const shape = { customers: 1, products: 1, sellers: 1, buyers: 1, basePort: firstPort }
+    const cluster = newCluster(folder, shape)
+    const saved = vi.spyOn(cluster.directory, 'writeRecord')
+    const options = { json: false, readyFile: undefined, readyTimeoutMs: 86_400_000 }
+    expect(await up(cluster, options)).toBe(1)
+    const said = printed.mock.calls.join('')
+    expect(said).toMatch(/products-0 keeps crashing \(exit code 1\).*Error: a file is missing/s)
+    expect(said).not.toContain('is not ready')
+    const running = saved.mock.calls.map(([{ processes }]) => processes.filter(({ pid }) => pid))
+    expect(running[0]?.map(({ name }) => name)).toEqual(['customers-0', 'products-0', 'payment'])
+    expect(running.flat().map(({ name }) => name)).toContain('buyer-0')
+    expect(running.flat().filter(({ pid = 0 }) => isAlive(pid))).toEqual([])
+  })
+
   it('stops the processes if something fails after the start', async () => {
     const directory = new ClusterDirectory(folder)
     directory.create()

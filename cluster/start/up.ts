@@ -10,7 +10,6 @@ import { whyForeign } from '../../platform/private-folder.ts'
 import { isTestKey } from '../../payment-stripe/config.ts'
 import { withoutCredentials } from '../../platform/secrets/hide.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
-import { canRedraw } from '../../platform/terminal/style.ts'
 import { say } from '../../roles/cli/output.ts'
 import { bucketProblems, settingsAllowStart } from './settings-check.ts'
 import { rulesProblems } from './rules-file.ts'
@@ -22,9 +21,9 @@ import { stopLeftovers } from '../control/down.ts'
 import { currencyProblem } from './currency.ts'
 import { dataProblems } from './data-problems.ts'
 import { databaseProblems } from './database-problems.ts'
-import { outwaitStuckGroups, watchGroups } from './group-problems.ts'
+import { allReady } from './all-ready.ts'
 import { portProblems } from './ports.ts'
-import { waitUntilReady } from '../processes/readiness.ts'
+import { needsReplicas, startAfterReplicas } from './replicas-first.ts'
 import type { Sites } from './sites.ts'
 import { recordIn, runUntilStopped } from './run.ts'
 import { runningParts, runningSupervisor } from '../processes/running.ts'
@@ -80,6 +79,7 @@ export async function up(cluster: Cluster, options: UpOptions): Promise<number> 
   const running = runUntilStopped({
     directory,
     plans,
+    deferred: plans.filter(needsReplicas),
     say,
     environment: (group) => environmentOf(current, group),
     save: recordIn(directory, () => current),
@@ -94,9 +94,10 @@ export async function up(cluster: Cluster, options: UpOptions): Promise<number> 
           return supervisor.update(planCluster(changed.config))
         },
       })
-      if (!(await allReady(cluster, plans, { timeoutMs: options.readyTimeoutMs, signal }))) {
-        return false
-      }
+      const waiting = { timeoutMs: options.readyTimeoutMs, signal }
+      const spentMs = await startAfterReplicas(supervisor, waiting)
+      if (signal.aborted) return true
+      if (!(await allReady(cluster, supervisor, waiting, spentMs))) return false
       if (signal.aborted) return true
       sites = await openSites(cluster)
       if (!signal.aborted) await options.beforeReady?.()
@@ -159,44 +160,6 @@ function whyUnwritable(file: string): string | undefined {
   } catch (error) {
     return messageOf(error)
   }
-}
-
-/** Tells the user how far the start is. False if a process is not ready in time. */
-async function allReady(
-  cluster: Cluster,
-  plans: readonly PlannedProcess[],
-  waiting: { readonly timeoutMs: number; readonly signal: AbortSignal },
-): Promise<boolean> {
-  const { directory } = cluster
-  const heldDown = plans.filter(({ name }) => directory.isHeldDown(name))
-  for (const { name } of heldDown) {
-    say(`${name} stays down after ./agora kill. To start it: ./agora restart ${name}`)
-  }
-  const isTTY = canRedraw(process.stderr)
-  const groups = watchGroups(cluster, say, waiting.timeoutMs)
-  const notReady = await waitUntilReady(
-    plans.filter((plan) => !heldDown.includes(plan)),
-    {
-      ...waiting,
-      blockedBy: ({ name }) => groups.reasonOutside(name),
-      onReady: ({ name }, ready, total) => {
-        if (isTTY) process.stderr.write(`\r\u001b[K${ready} of ${total} ready (${name})`)
-        else if (ready === total || ready % 5 === 0) say(`${ready} of ${total} ready`)
-      },
-    },
-  )
-  groups.stop()
-  if (isTTY) process.stderr.write('\r\u001b[K')
-  if (waiting.signal.aborted) return true
-  const isFailed = !notReady.every(({ isBlocked }) => isBlocked)
-  if (isFailed && (await outwaitStuckGroups(cluster, say, waiting.signal))) {
-    return waiting.signal.aborted || (await allReady(cluster, plans, waiting))
-  }
-  for (const { plan, reason, isBlocked } of notReady) {
-    if (isBlocked) say(`${plan.name} runs, but does not belong to its group. ${reason}`)
-    else say(`${plan.name} is not ready: ${reason}. Its log: ${directory.logPath(plan.name)}`)
-  }
-  return !isFailed
 }
 
 export function readyReport(

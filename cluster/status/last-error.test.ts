@@ -2,13 +2,28 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { folderForAll } from '../../platform/testing/temporary-folder.ts'
-import { lastFatalError } from './last-error.ts'
+import { causeOfCrash, lastFatalError } from './last-error.ts'
 
 const directory = folderForAll()
 
 const path = join(directory, 'products-1.log')
 const now = Date.parse('2030-01-01T00:01:00Z')
 const line = (level: number, time: string, msg: string) => JSON.stringify({ level, time, msg })
+
+describe('the cause of a crash', () => {
+  const earlier = `${line(60, '2030-01-01T00:00:50Z', 'of an earlier run')}\n`
+  const fatal = (msg: string): string => JSON.stringify({ level: 60, msg, err: { message: 'EIO' } })
+
+  it.each([
+    [fatal('cannot serve'), 'cannot serve: EIO'],
+    [fatal('cannot start: EIO'), 'cannot start: EIO'],
+    ['{"level":30}\nNot valid:\n  PORT\n', 'Not valid:\n  PORT'],
+    ['', ''],
+  ])('is taken from the last run only: %j', (logged, cause) => {
+    writeFileSync(path, earlier + logged)
+    expect(causeOfCrash(path, earlier.length)).toBe(cause)
+  })
+})
 
 describe('the last fatal error of a process', () => {
   it('is found among the lines that follow it', () => {

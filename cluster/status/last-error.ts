@@ -1,4 +1,4 @@
-/** Why a process on this machine has ended: the last line with level "fatal" in its log. */
+/** Finds in the log of a process on this machine why it has ended. */
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs'
 import { jsonIn } from '../../common/json.ts'
 
@@ -7,6 +7,8 @@ const tailMaxBytes = 64 * 1024
 const fatalLevel = 60
 /** A process that fails at each start logs it again within the longest restart delay. */
 const recentMs = 20_000
+/** This is enough for an error with its stack trace. */
+const plainLinesMax = 25
 
 /** Undefined if there is none, or if it is old. */
 export function lastFatalError(logPath: string, nowUnixMs: number): string | undefined {
@@ -22,7 +24,24 @@ export function lastFatalError(logPath: string, nowUnixMs: number): string | und
   return undefined
 }
 
-function readTail(path: string): string {
+/**
+ * The fatal error of the run whose log begins at `fromByte`. A process that fails before it has a
+ * logger prints plain lines, which are then the cause. Empty if the log tells nothing.
+ */
+export function causeOfCrash(logPath: string, fromByte: number): string {
+  const lines = readTail(logPath, fromByte).split('\n')
+  const fatal = lines
+    .map((line) => Object(jsonIn(line)))
+    .findLast(({ level }) => level === fatalLevel)
+  if (fatal === undefined) {
+    const plain = lines.filter((line) => line.trim() !== '' && jsonIn(line) === undefined)
+    return plain.slice(-plainLinesMax).join('\n')
+  }
+  const [message, detail] = [String(fatal.msg), String(fatal.err?.message ?? '')]
+  return message.includes(detail) ? message : `${message}: ${detail}`
+}
+
+function readTail(path: string, fromByte = 0): string {
   let file: number
   try {
     file = openSync(path, 'r')
@@ -33,7 +52,9 @@ function readTail(path: string): string {
   }
   try {
     const { size } = fstatSync(file)
-    const tail = Buffer.alloc(Math.min(size, tailMaxBytes))
+    // A log that has become shorter was rotated.
+    const newBytes = size < fromByte ? size : size - fromByte
+    const tail = Buffer.alloc(Math.min(newBytes, tailMaxBytes))
     const read = readSync(file, tail, 0, tail.length, size - tail.length)
     return tail.toString('utf8', 0, read)
   } finally {
