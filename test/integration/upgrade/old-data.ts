@@ -24,9 +24,26 @@ export const oldPeople = {
   shipper: 'cleo',
   recipient: 'dora',
   operator: 'olga',
+  // These four from version 20 on.
+  respondent: 'emil',
+  claimant: 'fay',
+  baker: 'gus',
+  traveller: 'hana',
   password: 'correct horse battery',
 } as const
 export type Role = 'seller' | 'buyer'
+
+/** The page of the baker's shop. */
+export const oldShopPage = {
+  name: 'Old Town Bakery',
+  text: 'Sourdough.\n\nFrom a wood-fired oven.',
+  place: 'Boulder, Colorado',
+  hours: 'Monday to Saturday, 7 to 14',
+  email: 'hello@bakery.example',
+  phone: '+1 303 555 0142',
+  dispatchDays: 2,
+  returnPolicy: 'Unopened goods, within 14 days.',
+} as const
 
 /** From version 9 on, the CLUSTER_SECRET of this data. Request ids are derived from it. */
 export const oldSecret = 'the secret of the stored test data, known to all'

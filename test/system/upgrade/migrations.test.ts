@@ -140,9 +140,10 @@ describe.each(backups)('a backup of version $version of the $group group', (one)
       return Object.fromEntries(rows.map(({ name, value }) => [name, value]))
     }
     const [before, after] = [await counted(undefined), await counted(1_000)]
-    // Receipts and credit notes get a new series instead.
+    // Receipts and credit notes get a new series instead. A shop's revision is no id: only the
+    // replicas' own index of names reads it.
     const others =
-      /^(client|stores of|held by|latest run|receipts of|credit notes of|next reminders|reminded)/
+      /^(client|stores of|held by|latest run|receipts of|credit notes of|next reminders|reminded|shop revision)/
     const ids = Object.keys(before).filter((name) => !others.test(name))
     expect(ids.length).toBeGreaterThan(2)
     for (const name of ids)

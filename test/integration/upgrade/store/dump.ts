@@ -5,6 +5,7 @@ import { assert } from '../../../../common/assert.ts'
 import { type Postgres, startPostgres } from '../../../../platform/postgres/postgres.ts'
 import type { StoredEntry } from '../../../../replication/protocol.ts'
 import { decodeEntry as decodeRaftEntry } from '../../../../replication/raft/log/entry.ts'
+import { isChange } from '../../../../replication/sequencer/log/change.ts'
 import { decodeEntry as decodeSequence } from '../../../../replication/sequencer/log/disk-format.ts'
 import { JournaledLog } from '../../../../replication/storage/journaled-log.ts'
 import { PostgresLogStorage } from '../../../../replication/storage/postgres-log.ts'
@@ -109,7 +110,7 @@ async function dumpLog(postgres: Postgres, group: Group, appliedIndex: number): 
 }
 
 function payloadsOf(stored: StoredEntry, group: Group): readonly Uint8Array[] {
-  if (group === 'customers') return decodeSequence(stored).payloads
+  if (group === 'customers') return decodeSequence(stored).payloads.filter((one) => !isChange(one))
   const entry = decodeRaftEntry(stored.index, stored.bytes)
   return entry.kind === 'command' ? [entry.payload] : []
 }

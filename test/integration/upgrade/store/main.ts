@@ -17,13 +17,15 @@ import {
 import { firstPort } from '../../../../platform/testing/ports.ts'
 import { groups, oldFile, oldSecret } from '../old-data.ts'
 import { dumpReplica } from './dump.ts'
+import { changeMembers } from './members.ts'
 import { moneySettings } from './orders.ts'
 import type { Scene } from './people.ts'
 import { type Traded, trade } from './trade.ts'
 
 const sud = { name: 'sud', secret: oldSecret, basePort: firstPort }
 const nord = { name: 'nord', secret: `${oldSecret} in nord`, basePort: firstPort + 250 }
-const flags = '--customers 1 --products 1 --sellers 1 --buyers 1 --partners'.split(' ')
+const flagsFor = (members: number): string[] =>
+  `--customers ${members} --products ${members} --sellers 1 --buyers 1 --partners`.split(' ')
 
 function write(path: string, text: string): void {
   mkdirSync(dirname(path), { recursive: true })
@@ -50,6 +52,7 @@ function storeFiles(dataDir: string, version: number, traded: Traded): void {
   const copies = {
     'backup.gz': join(dataDir, 'backup.gz'),
     'ledger.jsonl': join(dataDir, 'payment', 'ledger.jsonl'),
+    'members.json': join(dataDir, 'members.json'),
     'till-journal': join(traded.tillFolder, 'journal'),
   }
   for (const [name, source] of Object.entries(copies)) {
@@ -72,12 +75,16 @@ function keepWholeLog({ folder }: Release): void {
 async function storeData(release: Release, commit: string): Promise<void> {
   keepWholeLog(release)
   const clusters: TestCluster[] = []
-  const start = async (own: Marketplace, other: Marketplace): Promise<TestCluster> => {
+  const start = async (
+    own: Marketplace,
+    other: Marketplace,
+    members: number,
+  ): Promise<TestCluster> => {
     const options = asPartnerOf(own, other)
     const cluster = await startCluster({
       ...options,
       environment: { ...options.environment, ...moneySettings },
-      flags,
+      flags: flagsFor(members),
       version: release.folder,
     })
     clusters.push(cluster)
@@ -89,10 +96,12 @@ async function storeData(release: Release, commit: string): Promise<void> {
     return stdout
   }
   try {
-    const partner = await start(nord, sud)
-    const own = await start(sud, nord)
+    const partner = await start(nord, sud, 1)
+    const own = await start(sud, nord, 3)
     const { dataDir } = own.report
-    const traded = await trade({ own, partner, agora })
+    const scene = { own, partner, agora }
+    changeMembers(scene, firstPort + 500)
+    const traded = await trade(scene)
     agora(own, ['backup', join(dataDir, 'backup.gz')])
     await own.stop()
     const version = await storeGroups(dataDir, commit)

@@ -14,6 +14,7 @@ import { tokenIn, waitInOutbox } from '../../../e2e/mail/mailbox.ts'
 import { png } from '../../../e2e/people.ts'
 import { type OldAnswer, oldPeople } from '../old-data.ts'
 import { buy, item, type Person, type Scene, signUp } from './people.ts'
+import { writeFrontPage } from './shops.ts'
 
 export const moneySettings = { COMMISSION_PERCENT: '10', PAYOUT_HOLD_DAYS: '0' } as const
 
@@ -26,6 +27,7 @@ export async function deliverAndPayOut(scene: Scene): Promise<OldAnswer[]> {
   const shop = await openShop(scene)
   const { seller, buyer, own, agora } = shop
   await moderate(shop)
+  await writeFrontPage(shop)
   await shipAndTakeBack(shop)
   await payOut(shop)
 

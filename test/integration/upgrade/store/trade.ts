@@ -12,8 +12,10 @@ import { decliningCard, usd } from '../../../../demo/people.ts'
 import { png } from '../../../e2e/people.ts'
 import { until } from '../../../../platform/until.ts'
 import { type OldAnswer, oldPeople } from '../old-data.ts'
+import { raiseClaims } from './claims.ts'
 import { deliverAndPayOut } from './orders.ts'
 import { buy, item, type Person, type Scene, signUp } from './people.ts'
+import { describeShops } from './shops.ts'
 
 /** What only the clients have. */
 export type Traded = {
@@ -39,7 +41,12 @@ export async function trade(scene: Scene): Promise<Traded> {
   await bob.send('post', '/v1/cart/save')
   await ann.send('patch', `/v1/items/${items.folder}`, { price: usd(990) })
   await lookAround({ ann, bob }, items)
-  return { answers: [...ann.answers, ...bob.answers, ...(await deliverAndPayOut(scene))], ...store }
+  const answers = [...ann.answers, ...bob.answers]
+  // The last of these kills the buyer server.
+  for (const part of [describeShops, raiseClaims, deliverAndPayOut]) {
+    answers.push(...(await part(scene)))
+  }
+  return { answers, ...store }
 }
 
 const csv = `name,category,price,quantity,condition,keywords,sku
