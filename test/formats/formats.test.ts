@@ -77,7 +77,7 @@ it('the tests of upgrades know every release, and the latest has stored data', (
 })
 
 /** How many commands and details each data version has added, from version 1 on. */
-const added = [20, 3, 0, 1, 7, 3, 6, 6, 7, 5, 2, 23, 33, 12]
+const added = [20, 3, 0, 1, 7, 3, 6, 6, 7, 5, 2, 23, 33, 12, 0, 9, 9, 3, 4, 3]
 
 it('nothing new claims a data version that a release has had', () => {
   const latest = releases().findLast(({ commit }) => commit !== 'unreleased')

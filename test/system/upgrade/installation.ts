@@ -2,6 +2,7 @@
 import { join } from 'node:path'
 import { expect } from 'vitest'
 import { lamp, password } from '../../../demo/people.ts'
+import { describeVersion } from '../../../launcher/version.ts'
 import { readContents } from '../../../audit-and-recovery/backup/restore.ts'
 import { stateVersion } from '../../../replication/state-machine/versions.ts'
 import { differences } from '../../../torture/cluster/databases.ts'
@@ -55,6 +56,9 @@ export async function install(commit: string, options: ClusterOptions) {
       expect(release.agora(cluster, login, password).status).toBe(0)
       const before = pids()
       bringThisVersion(installed.folder)
+      // The data version may be that of the release, so it cannot show that the program has changed.
+      const [program] = describeVersion().split(',')
+      expect(installed.agora(cluster, ['--version']).stdout).toContain(program)
       const workload = await startWorkload(cluster.report, { sellers: 1, buyers: 2, restMs: 500 })
       await moreWork(workload).then(restartAll).finally(workload.stop)
       expect(pids().filter((pid) => !before.includes(pid))).toHaveLength(11)

@@ -9,8 +9,15 @@ import { offer, paymentOf } from '../../../e2e/checkout/market.ts'
 import { inUs as address, placed, termsOf } from '../../../e2e/checkout/shopping.ts'
 import { newBuyer, newSeller } from '../../../e2e/people.ts'
 
-/** Call it under a release that has orders: three units at 10.00, with 7.00 of postage. */
-export async function placeOrder(cluster: TestCluster) {
+/**
+ * Call it under a release that has orders: three units at 10.00, with 7.00 of postage. If the order is
+ * placed under 0.4.0 or later, cancelling a unit lowers its postage.
+ */
+export async function placeOrder(
+  cluster: TestCluster,
+  { lowersPostage }: { readonly lowersPostage: boolean },
+) {
+  const postage = lowersPostage ? 100 : 0
   const { shop, shopper, repaid } = await placed(cluster)
   const id = (await shop.orders())[0]?.id ?? 0
   const expectRepaid = (amount: number) =>
@@ -22,13 +29,13 @@ export async function placeOrder(cluster: TestCluster) {
       await shop.client.shipOrder(id, shop.units(2))
       await shopper.client.cancelOrder(id)
       await shopper.client.requestReturn(id, { ...shop.units(1), reason: 'It flickers' })
-      await expectRepaid(1_000)
+      await expectRepaid(1_000 + postage)
     },
 
     async expectReturn(): Promise<void> {
       await shop.client.decideReturn({ orderId: id, number: 1 }, { state: 'refunded' })
-      await expectRepaid(2_000)
-      expect(await shop.client.balance()).toMatchObject({ pending: usd(1_700) })
+      await expectRepaid(2_000 + postage)
+      expect(await shop.client.balance()).toMatchObject({ pending: usd(1_700 - postage) })
     },
   }
 }

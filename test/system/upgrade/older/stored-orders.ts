@@ -14,7 +14,13 @@ import { oldPeople } from '../../../integration/upgrade/old-data.ts'
 
 const { password, shipper, operator } = oldPeople
 
-export function storedOrderTests(cluster: () => TestCluster, isRestored: boolean): void {
+export function storedOrderTests(
+  cluster: () => TestCluster,
+  version: number,
+  isRestored: boolean,
+): void {
+  // From version 16 on, a cancelled unit takes its postage with it. Two orders have such a unit.
+  const postage = version >= 16 ? 100 : 0
   let seller: SellerClient
   beforeAll(async () => {
     seller = createSellerClient({ servers: cluster().report.sellers, giveUpAfterMs: 60_000 })
@@ -31,7 +37,8 @@ export function storedOrderTests(cluster: () => TestCluster, isRestored: boolean
       expect(all.map(({ purchaseId }) => repaid(purchaseId))).toEqual(amounts)
     })
 
-  it('pays each refund that was under way once', () => expectRepaid([4_000, 0, 2_000, 2_000]))
+  it('pays each refund that was under way once', () =>
+    expectRepaid([4_000 + postage, 0, 2_000 + postage, 2_000]))
 
   it('keeps the outbox and sends the mails that were due, unless it was restored [Z4]', async () => {
     await eventually(async () => {
@@ -50,7 +57,7 @@ export function storedOrderTests(cluster: () => TestCluster, isRestored: boolean
       address: { line1: '12 Main Street' },
       lines: [{ shipped: 1, cancelled: 1 }],
     })
-    await expectRepaid([4_000, 2_000, 2_000, 2_000])
+    await expectRepaid([4_000 + postage, 2_000, 2_000 + postage, 2_000])
   })
 
   it('lets the operator log in and mark the open payout, and the money adds up [E6]', async () => {
@@ -64,11 +71,11 @@ export function storedOrderTests(cluster: () => TestCluster, isRestored: boolean
     // Three units stay sold, with the postage of four orders.
     expect(await seller.balance()).toMatchObject({
       goods: usd(6_000),
-      postage: usd(2_400),
+      postage: usd(2_400 - 2 * postage),
       commission: usd(600),
       adjusted: usd(1_200),
       inTransit: usd(0),
-      paidOut: usd(4_400 + 1_200),
+      paidOut: usd(4_400 - postage + 1_200),
     })
     await expectNoDifferences(cluster())
   })
