@@ -13,7 +13,7 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { dirname, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { formatPartner } from '../../../consortium/config.ts'
 import { identityOf } from '../../../consortium/signatures.ts'
 import { packageRoot } from '../../../platform/assets.ts'
@@ -109,8 +109,11 @@ function cachePathOf(name: string): string {
 
 /** It has its name only once it is complete. Earlier builds of the commit are deleted. */
 function keep(folder: string, path: string): void {
-  rmSync(dirname(path), { recursive: true, force: true })
-  mkdirSync(dirname(path), { recursive: true })
+  const home = dirname(path)
+  mkdirSync(home, { recursive: true })
+  // Another test file may be writing or reading the same build, so that one stays.
+  const earlier = readdirSync(home).filter((name) => !name.startsWith(basename(path)))
+  for (const name of earlier) rmSync(join(home, name), { recursive: true, force: true })
   const draft = `${path}.${process.pid}.new`
   shell('tar -cf "$1" -C "$2" --exclude ./node_modules .', draft, folder)
   renameSync(draft, path)
