@@ -4,6 +4,7 @@ import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config
 import { builtModules } from './test/runner/built.ts'
 import { MixingSequencer } from './test/runner/order.ts'
 import { ProgressReporter } from './test/runner/progress.ts'
+import { releaseParts } from './test/runner/release-parts.ts'
 import { BudgetReporter } from './test/runner/reporter.ts'
 import { folderInMemory } from './test/runner/scratch.ts'
 import { suites } from './test/runner/suites.ts'
@@ -29,11 +30,21 @@ process.env.TMPDIR ??= folderInMemory(maxWorkers) ?? tmpdir()
 
 const minuteMs = 60_000
 const setupFiles = ['test/runner/measure.ts', 'test/seeds/fast-check.ts']
-/** These two have just built. `npx vitest` runs the sources, because dist/ may be old. */
-const isBuilt = ['test', 'test:system'].includes(process.env.npm_lifecycle_event ?? '')
+/** These have just built. `npx vitest` runs the sources, because dist/ may be old. */
+const isBuilt = ['test', 'test:system', 'test:release'].includes(
+  process.env.npm_lifecycle_event ?? '',
+)
 
-/** Simulated purchases with partners, at Stripe, and after a restore. */
-const optionalSweeps = 'test/simulation/marketplace/{owners,hosted,restored}/*.test.ts'
+/** These need no cluster, but they run other programs or read all sources, which takes long. */
+const slowFiles = [
+  'deploy/cloudlab/deploy.test.ts',
+  'platform/missing-packages.test.ts',
+  'test/rest/refusals.test.ts',
+  'test/surface/surface.test.ts',
+]
+
+const parts = Object.entries(releaseParts)
+const filesOf = (some: typeof parts): string[] => some.flatMap(([, { files }]) => files)
 
 type Project = TestProjectInlineConfiguration
 
@@ -61,7 +72,7 @@ const project = (name: string, minutes: number, own: Project['test']): Project =
   },
 })
 
-// `npm test` runs the first three projects, and `npm run test:system` the others.
+// `npm test` runs the first three projects, `test:system` the next, and `test:release` the others.
 export default defineConfig({
   test: {
     maxWorkers,
@@ -77,7 +88,8 @@ export default defineConfig({
           'node_modules/**',
           'dist/**',
           'test/{formats,integration,e2e,system}/**',
-          optionalSweeps,
+          ...slowFiles,
+          ...filesOf(parts),
         ],
       }),
       // Always from the sources: it hashes the text of functions, which each compiler writes its way.
@@ -86,18 +98,20 @@ export default defineConfig({
       project('e2e', 5, { include: ['test/e2e/*.test.ts'] }),
       // All else that needs a PostgreSQL, a cluster or another program.
       project('system', 30, {
-        include: ['test/{integration,system}/**/*.test.ts', 'test/e2e/*/**/*.test.ts'],
-        exclude: ['test/system/{seeds,last}/**'],
+        include: [
+          'test/{integration,system}/**/*.test.ts',
+          'test/e2e/*/**/*.test.ts',
+          ...slowFiles,
+        ],
+        exclude: filesOf(parts),
       }),
-      // Torture waits for each recovery. Beside a busy cluster it would take twice as long.
-      project('system-last', 30, {
-        include: ['test/system/last/*.test.ts'],
-      }),
-      // These never wait. They use the processor time that torture leaves.
-      project('system-seeds', 30, {
-        setupFiles: [...setupFiles, 'test/runner/give-way.ts'],
-        include: ['test/system/seeds/*.test.ts', optionalSweeps],
-      }),
+      ...parts.map(([name, { files, onlyComputes }], place) =>
+        project(`release-${name}`, 30, {
+          setupFiles: onlyComputes ? [...setupFiles, 'test/runner/give-way.ts'] : setupFiles,
+          include: [...files],
+          exclude: filesOf(parts.slice(0, place)),
+        }),
+      ),
     ],
   },
 })

@@ -1,4 +1,4 @@
-/** The two suites, and what each may start. To add a test, join a cluster that runs already. */
+/** The suites of every change, and what each may start. To add a test, join a cluster that runs already. */
 import type { Starts } from './costs.ts'
 
 export type Suite = {
@@ -12,7 +12,7 @@ export type Suite = {
 export const suites: readonly Suite[] = [
   {
     name: 'npm test',
-    projects: /^(?!system)/,
+    projects: /^(?!system|release)/,
     startsMax: { clusters: 2, 'PostgreSQL servers': 16, browsers: 0 },
   },
   {
