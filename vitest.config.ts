@@ -35,8 +35,10 @@ const isBuilt = ['test', 'test:system', 'test:release'].includes(
   process.env.npm_lifecycle_event ?? '',
 )
 
-/** These need no cluster, but they run other programs or read all sources, which takes long. */
+/** These need no cluster, but each takes much longer than a unit test should. */
 const slowFiles = [
+  'cluster/secrets/hidden.test.ts',
+  'db-products/search/search-index.test.ts',
   'deploy/cloudlab/deploy.test.ts',
   'platform/missing-packages.test.ts',
   'test/rest/refusals.test.ts',

@@ -3,10 +3,10 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node'
 
 /** Longest first. Vitest knows this only after a run, and a fresh clone has had none. */
 const busiest = [
-  ...['pages/pages', 'package', 'rolling', 'cluster-page', 'system/surface', 'e2e/rules'],
+  ...['pages/pages', 'rules/further', 'cluster-page', 'system/surface', 'e2e/rules', 'rolling'],
   ...['owners/consortium', 'rest/contract', 'pages/checkout', 'owners/groups', 'faults/backup'],
-  ...['stores/stores', 'feed-drill', 'paying', 'salvage', 'patroni', 'checkout/checkout'],
-  ...['portals/portals', 'members-customers', 'old-data', 'model', 'moments'],
+  ...['rules/full-size', 'stores/stores', 'feed-drill', 'paying', 'salvage', 'checkout/checkout'],
+  ...['portals/portals', 'members-customers', 'old-data', 'moments'],
 ]
 
 /** The share of the other files after which all of those have begun. None may run alone at the end. */

@@ -1,8 +1,6 @@
 /** Purchases over the real code of both groups and of the buyer servers: see run.ts. */
 import { describe, expect, it } from 'vitest'
-import { bugs, copyBugs, hidingBugs } from './bugs.ts'
-import { expectBugFound } from './planted.ts'
-import { expectRulesKept, expectSameRuns, fixedUnlessAsked } from './property.ts'
+import { expectRulesKept, fixedUnlessAsked } from './property.ts'
 import { run } from './run.ts'
 import {
   alive,
@@ -11,9 +9,7 @@ import {
   copyScenarios,
   hidingScenarios,
   type Request,
-  scenarios,
 } from './scenario.ts'
-import { waitingBugs } from './waiting-bugs.ts'
 
 const request: Request = { afterMs: 0, key: 0, diesAfter: alive }
 const within30s = { untilMs: 30_000 }
@@ -107,29 +103,4 @@ describe('purchases, whatever dies and however late messages arrive', () => {
       ...Array(5).fill('completed'),
     ])
   })
-})
-
-describe('the property test finds each planted bug', () => {
-  it.each(Object.entries({ ...bugs, ...waitingBugs }))('%s', (name, bug) =>
-    expectBugFound(name, { scenarios, withBug: (one) => run(one, { bug }), withoutBug: run }),
-  )
-
-  it.each(Object.entries(copyBugs))('%s', (name, bug) =>
-    expectBugFound(name, {
-      scenarios: copyScenarios,
-      withBug: (one) => run(one, { bug }),
-      withoutBug: run,
-    }),
-  )
-
-  it.each(Object.entries(hidingBugs))('%s', (name, bug) =>
-    expectBugFound(name, {
-      scenarios: hidingScenarios,
-      withBug: (one) => run(one, { bug }),
-      withoutBug: run,
-    }),
-  )
-
-  it('and can replay it, because a scenario always gives the same run', () =>
-    expectSameRuns(scenarios, run))
 })

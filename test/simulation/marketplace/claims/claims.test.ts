@@ -1,8 +1,6 @@
 /** Buyer, seller and operator act on one order in any order, while servers die: see run.ts. */
 import { expect, it } from 'vitest'
-import { expectBugFound } from '../planted.ts'
 import { expectRulesKept, fixedUnlessAsked } from '../property.ts'
-import { claimBugs } from './bugs.ts'
 import { plainStep, run } from './run.ts'
 import { stories } from './story.ts'
 
@@ -23,12 +21,4 @@ it('the postage counts as refunded only when its own refund is paid [J10]', asyn
     const story = { seed, sale, steps, mishapRate: 0, paymentsAreDownMs: 5_000, payersDieAfter: [] }
     expect((await run(story)).problems).toEqual([])
   }
-})
-
-it.each(Object.entries(claimBugs))('the property test finds the bug: %s', async (name, bug) => {
-  await expectBugFound(name, {
-    scenarios: stories,
-    withBug: (story) => run(story, bug),
-    withoutBug: run,
-  })
 })

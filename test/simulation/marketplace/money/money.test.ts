@@ -1,12 +1,10 @@
 /** The ledger, payouts and receipts. Every run of ../run.ts checks them: see verdict.ts. */
-import { describe, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import { noTerms } from '../../../../audit-and-recovery/audit/equation.ts'
 import type { Action, OrderPlan } from '../orders/plan.ts'
-import { expectBugFound } from '../planted.ts'
 import { expectRulesKept, fixedUnlessAsked } from '../property.ts'
 import { run } from '../run.ts'
 import { calm, calmCart, type Scenario } from '../scenario.ts'
-import { moneyBugs } from './bugs.ts'
 import { type Act, currencies, type MoneyPlan } from './plan.ts'
 import { moneyScenarios } from './scenario.ts'
 
@@ -85,14 +83,4 @@ it('a refund after the payout leaves a debt, unless the payout bounces [M8, M12]
   const inDebt = { ...refunded, paidToSellers: 899, balances: -899 }
   expect(await termsAfter(actions, { acts, fates: [['paid']] })).toEqual(inDebt)
   expect(await termsAfter(actions, { acts, fates: [['paid', 'bounced']] })).toEqual(refunded)
-})
-
-describe('the property test finds each planted bug', () => {
-  it.each(Object.entries(moneyBugs))('%s', (name, bug) =>
-    expectBugFound(name, {
-      scenarios: moneyScenarios,
-      withBug: (one) => run(one, { bug }),
-      withoutBug: run,
-    }),
-  )
 })

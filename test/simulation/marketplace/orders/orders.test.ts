@@ -1,11 +1,9 @@
 /** Postage and orders, with stores and two products groups: see ../run.ts, people.ts and ledger.ts. */
 import { describe, expect, it } from 'vitest'
-import { expectBugFound } from '../planted.ts'
-import { expectRulesKept, expectSameRuns, fixedUnlessAsked } from '../property.ts'
+import { expectRulesKept, fixedUnlessAsked } from '../property.ts'
 import { type Run, run } from '../run.ts'
 import { alive, type Cart, calm, calmCart, type Scenario } from '../scenario.ts'
 import type { Cashier } from '../stores/plan.ts'
-import { orderBugs } from './bugs.ts'
 import type { Action, OrderPlan } from './plan.ts'
 import { orderScenarios } from './scenario.ts'
 
@@ -140,17 +138,4 @@ it('a buyer who collects from one seller pays only the postage of the other [J2]
   const { money, reached } = await play({ terms, destinations }, { stores })
   expect(money).toBe('1340')
   expect(reached).toEqual(expect.arrayContaining(['pickup', 'order accepted', 'whole shipped']))
-})
-
-describe('the property test finds each planted bug', () => {
-  it.each(Object.entries(orderBugs))('%s', (name, bug) =>
-    expectBugFound(name, {
-      scenarios: orderScenarios,
-      withBug: (one) => run(one, { bug }),
-      withoutBug: run,
-    }),
-  )
-
-  it('and can replay it, because a scenario always gives the same run', () =>
-    expectSameRuns(orderScenarios, run))
 })

@@ -1,0 +1,20 @@
+/** The simulation of stores.test.ts must find each bug that is planted in it. */
+import { describe, it } from 'vitest'
+import { expectBugFound } from '../planted.ts'
+import { expectSameRuns } from '../property.ts'
+import { run } from '../run.ts'
+import { storeBugs } from './bugs.ts'
+import { storeScenarios } from '../scenario.ts'
+
+describe('the property test finds each planted bug', () => {
+  it.each(Object.entries(storeBugs))('%s', (name, bug) =>
+    expectBugFound(name, {
+      scenarios: storeScenarios,
+      withBug: (one) => run(one, { bug }),
+      withoutBug: run,
+    }),
+  )
+
+  it('and can replay it, because a scenario always gives the same run', () =>
+    expectSameRuns(storeScenarios, run))
+})
