@@ -26,7 +26,7 @@ async function checkOverLineFor(objectsMax: number) {
   const checking = checkPictures(call as unknown as OfficeCall, { isQuick: false }).catch(
     ({ message }: Error) => message,
   )
-  await vi.runAllTimersAsync()
+  await vi.advanceTimersByTimeAsync(600_000)
   return { result: await checking, limits }
 }
 

@@ -46,6 +46,6 @@ it('a slow link delays messages as they were, and passes none once it is closed'
   talk(2)
   vi.advanceTimersByTime(1)
   await link.close()
-  vi.runAllTimers()
+  vi.advanceTimersByTime(60_000)
   expect(passed).toEqual(['out 1', 'all 1', 'in 1'])
 })

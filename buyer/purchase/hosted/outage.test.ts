@@ -62,7 +62,7 @@ it('while Stripe is down, recovery releases units, and ends what does not need S
     new Set(['released', 'card completed', 'refund repaid', 'refund completed']),
   )
   expect(onError).not.toHaveBeenCalled()
-  await Promise.all([recovery.stop(), vi.runAllTimersAsync()])
+  await Promise.all([recovery.stop(), vi.advanceTimersByTimeAsync(120_000)])
 })
 
 it('a refund that must wait for a day costs few calls and log lines, and is then made', async () => {
@@ -104,5 +104,5 @@ it('a refund that must wait for a day costs few calls and log lines, and is then
   expect(refund.state).toBe('completed')
   expect(refundPayment.mock.calls.length).toBeLessThan(60)
   expect(report).toHaveBeenCalledTimes(refundPayment.mock.calls.length - 1)
-  await Promise.all([recovery.stop(), vi.runAllTimersAsync()])
+  await Promise.all([recovery.stop(), vi.advanceTimersByTimeAsync(120_000)])
 })

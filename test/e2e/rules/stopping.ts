@@ -48,7 +48,10 @@ function callAllTheTime(url: string, token: string, whenever: () => Promise<void
       const failed = (error: NodeJS.ErrnoException): void =>
         resolve(isReceived ? (error.code ?? error.message) : 'not received')
       const call = request(`${url}/v1/cart/save`, { method: 'POST', agent, headers })
-      call.once('response', (response) => read(response).then(resolve, failed))
+      // A closing server ends a connection on which no request has arrived with 408.
+      const answered = (outcome: string): void =>
+        resolve(!isReceived && outcome === '408 close' ? 'not received' : outcome)
+      call.once('response', (response) => read(response).then(answered, failed))
       call.once('error', failed)
       call.once('continue', () => {
         isReceived = true
@@ -88,7 +91,9 @@ export function stoppingRules(here: () => TestCluster): void {
     const slow = Array.from({ length: 4 }, () =>
       callAllTheTime(url(), token, async () => {
         const before = answered()
-        await until(() => answered() > before + 5)
+        // However long the next server takes to start, a body must arrive within 10 s.
+        const latestMs = performance.now() + 3_000
+        await until(() => answered() > before + 5 || performance.now() > latestMs)
       }),
     )
     const clients = [...fast, ...slow]
