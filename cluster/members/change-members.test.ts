@@ -45,7 +45,8 @@ it.each([0, 1])('the healthy member %i is not replaced', async (id) => {
 
 it('an unknown member has the same exit code if only the group finds that', async () => {
   const message = 'There is no member 77 in this group.'
-  const administer = () => Promise.reject(new AppError('MEMBERSHIP_REFUSED', { message }))
+  const details = { unknownMember: true }
+  const administer = () => Promise.reject(new AppError('MEMBERSHIP_REFUSED', { message, details }))
   const group = { ...changing.group, operator: { administer } } as unknown as Changing['group']
   const removal = { kind: 'remove', id: memberId(77) } as const
   const remove = async () => (await change(group, removal, { wait: false, timeoutMs: 0 })).exitCode

@@ -111,7 +111,7 @@ async function request(
       const hasAsked = wasMissing && !mustJoin
       wasMissing = mustJoin
       if (hasAsked) continue
-      const mayPass = mustJoin || isBusy(view) || error.message.endsWith('Try again in a moment.')
+      const mayPass = mustJoin || isBusy(view) || error.details.mayPass === true
       const patienceMs = mustJoin && joining ? joining.timeoutMs : refusalTimeoutMs
       if (performance.now() - startedAtMs > patienceMs || (attempt > 1 && !mayPass)) return error
       if (attempt === 3) {
@@ -126,14 +126,14 @@ async function request(
 async function refused(
   group: ChangeableGroup,
   action: GroupAction,
-  { code, message }: AppError,
+  { code, message, details }: AppError,
   joining: Joining | undefined,
 ): Promise<Outcome> {
   const view = await group.look()
   if (code === 'MEMBERSHIP_REFUSED') {
     say(`The group refuses: ${message}`)
     // The look before the request would have found that, if the group had answered it in time.
-    if (message.startsWith('There is no member ')) {
+    if (details.unknownMember === true) {
       return { kind: 'refused', exitCode: exitCodes.notFound }
     }
     if (joining !== undefined && awaitsNewDisk(view, action)) say(joining.hint)
