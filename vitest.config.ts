@@ -4,7 +4,7 @@ import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config
 import { builtModules } from './test/runner/built.ts'
 import { MixingSequencer } from './test/runner/order.ts'
 import { ProgressReporter } from './test/runner/progress.ts'
-import { releaseParts } from './test/runner/release-parts.ts'
+import releaseParts from './test/runner/release-parts.json' with { type: 'json' }
 import { BudgetReporter } from './test/runner/reporter.ts'
 import { folderInMemory } from './test/runner/scratch.ts'
 import { suites } from './test/runner/suites.ts'
@@ -45,7 +45,11 @@ const slowFiles = [
   'test/surface/surface.test.ts',
 ]
 
-const parts = Object.entries(releaseParts)
+/** Tests that only compute get the processor time that others leave. */
+type ReleasePart = { readonly files: readonly string[]; readonly onlyComputes?: boolean }
+
+/** A file belongs to the first part that names it, and to no other suite. */
+const parts = Object.entries<ReleasePart>(releaseParts)
 const filesOf = (some: typeof parts): string[] => some.flatMap(([, { files }]) => files)
 
 type Project = TestProjectInlineConfiguration
