@@ -140,7 +140,10 @@ it('a repeat leaves the line, also if its purchase is recorded late or a read fa
     beforeWaiting: async () => ({ tier: 'standard', isOpened }),
     open: () => Promise.reject(new Error('it goes on')),
   })
-  await Promise.all([expect(answer).rejects.toThrow('it goes on'), vi.advanceTimersByTimeAsync(120_000)])
+  await Promise.all([
+    expect(answer).rejects.toThrow('it goes on'),
+    vi.advanceTimersByTimeAsync(120_000),
+  ])
   expect(isOpened).toHaveBeenCalledTimes(3)
   expect(skips).toHaveReturnedWith(expect.objectContaining({ queue: { max: 100 } }))
 })
