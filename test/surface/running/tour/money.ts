@@ -68,6 +68,9 @@ export async function restore({ agora, seller, password, file }: Scene): Promise
   await agora('payouts enter', `R4B8N2C6DF-${(await seller('whoami')).id}`, 5, ...reference)
   await agora('payouts unlock', '--yes')
   await seller('stores resume', firstOf(await seller('stores orders', '--open')).id)
+  // This comes last, because it locks the seller's password.
+  await seller('remove-email', ...password)
+  await agora('accounts recover', 'seller', 'ada', 'seller@example.com')
 }
 
 /** `scene` pays at the stand-in, and sells a sledge. */

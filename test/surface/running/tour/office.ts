@@ -29,6 +29,7 @@ export async function moderation(scene: Scene, lamp: string): Promise<void> {
   await agora('items list', '--hidden')
   await seller('item', lamp)
   await agora('items unhide', lamp)
+  await agora('items clean-pictures')
 
   await agora('settings set', '--approve-sellers', 'yes')
   await seller('create-account', 'di', ...password)
@@ -51,5 +52,6 @@ export async function operators({ agora, password }: Scene): Promise<void> {
   await agora('operators password', 'olga', ...password)
   await agora('operators reset-totp', 'olga')
   await agora('operators remove', 'olga')
+  await agora('mail resend', '--all')
   await agora('record')
 }
