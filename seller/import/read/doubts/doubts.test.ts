@@ -191,6 +191,15 @@ describe("Agora's own headers", () => {
     expect([offers(file), doubted(file)]).toEqual([[['Jug', 900, 0]], [doubts]])
   })
 
+  it('let no other column fill a gap in the prices', async () => {
+    const rows = ['Jug,9,2,15', 'Scarf,,0,20']
+    const catalogue = await read(lines('name,price,quantity,Retail Price', ...rows))
+    expect(offers(catalogue)).toEqual([['Jug', 900, 2]])
+    expect(catalogue.problems).toMatchObject([{ line: 3, message: 'has no price' }])
+    const { updates } = await read(lines('sku,price,quantity,Retail Price', ...rows))
+    expect(updates?.[1]).toMatchObject({ price: undefined, quantity: 0, doubts: undefined })
+  })
+
   it.each([
     ['sku,quantity,Stock', 'J,0,7', { quantity: 0 }],
     ['barcode,price,Retail Price', '4006381333931,9,15', { price: 900 }],
