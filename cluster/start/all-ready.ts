@@ -6,13 +6,13 @@ import type { Cluster } from '../cluster.ts'
 import { planCluster } from '../plan.ts'
 import { type WaitOptions, waitUntilReady } from '../processes/readiness.ts'
 import type { Supervisor } from '../processes/supervisor.ts'
-import { watchCrashLoops } from './crash-loops.ts'
+import { describeLoop, watchCrashLoops } from './crash-loops.ts'
 import { outwaitStuckGroups, watchGroups } from './group-problems.ts'
 
 /** False if the start has failed. `spentMs`: how much of the timeout has passed already. */
 export async function allReady(
   cluster: Cluster,
-  supervisor: Supervisor,
+  supervisor: Pick<Supervisor, 'crashLoops'>,
   waiting: Pick<WaitOptions, 'timeoutMs' | 'signal'>,
   spentMs = 0,
 ): Promise<boolean> {
@@ -55,9 +55,13 @@ export async function allReady(
     for (const note of crashes.fatal.values()) say(note)
     return false
   }
+  const loops = supervisor.crashLoops()
   for (const { plan, reason, isBlocked } of notReady) {
+    const crash = loops.get(plan.name)
+    const logPath = directory.logPath(plan.name)
     if (isBlocked) say(reason)
-    else say(`${plan.name} is not ready: ${reason}. Its log: ${directory.logPath(plan.name)}`)
+    else if (crash !== undefined) say(describeLoop(plan.name, crash, logPath))
+    else say(`${plan.name} is not ready: ${reason}. Its log: ${logPath}`)
   }
   return !isFailed
 }

@@ -46,7 +46,10 @@ export type CrashWatch = {
 }
 
 /** It asks no process anything unless one keeps crashing. */
-export function watchCrashLoops(cluster: Cluster, supervisor: Supervisor): CrashWatch {
+export function watchCrashLoops(
+  cluster: Cluster,
+  supervisor: Pick<Supervisor, 'crashLoops'>,
+): CrashWatch {
   const ending = new AbortController()
   const spared = new Map<string, string>()
   const fatal = new Map<string, string>()
@@ -67,7 +70,7 @@ export function watchCrashLoops(cluster: Cluster, supervisor: Supervisor): Crash
   return { ended: ending.signal, spared, fatal, stop: () => ending.abort() }
 }
 
-function describeLoop(name: string, { how, cause }: Crash, logPath: string): string {
+export function describeLoop(name: string, { how, cause }: Crash, logPath: string): string {
   const lines = cause.split('\n').filter((line) => line !== '')
   return [`${name} keeps crashing (${how}). Its log: ${logPath}`, ...lines].join('\n  ')
 }

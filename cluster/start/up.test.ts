@@ -8,6 +8,7 @@ import { folderForEach } from '../../platform/testing/temporary-folder.ts'
 import { newCluster } from '../cluster.ts'
 import { ClusterDirectory } from '../directory.ts'
 import { runUntilStopped } from './run.ts'
+import { allReady } from './all-ready.ts'
 import { up } from './up.ts'
 import { needs, root } from '../../platform/testing/needs.ts'
 
@@ -93,6 +94,18 @@ describe('up', () => {
     expect(running[0]?.map(({ name }) => name)).toEqual(['customers-0', 'products-0', 'payment'])
     expect(running.flat().map(({ name }) => name)).toContain('buyer-0')
     expect(running.flat().filter(({ pid = 0 }) => isAlive(pid))).toEqual([])
+  })
+
+  it('tells the cause of a crash loop also when the time is up', async () => {
+    const printed = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
+    const shape = { customers: 1, products: 1, sellers: 1, buyers: 1, basePort: firstPort }
+    const crash = { how: 'exit code 1', cause: 'Error: a file is missing' }
+    const supervisor = { crashLoops: () => new Map([['products-0', crash]]) }
+    const waiting = { timeoutMs: 0, signal: new AbortController().signal }
+    expect(await allReady(newCluster(folder, shape), supervisor, waiting)).toBe(false)
+    const said = printed.mock.calls.join('')
+    expect(said).toMatch(/products-0 keeps crashing .*\n {2}Error: a file is missing/)
+    expect(said).toContain('customers-0 is not ready')
   })
 
   it('stops the processes if something fails after the start', async () => {
