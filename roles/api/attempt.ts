@@ -1,7 +1,7 @@
 /** Sends a request once, to one server, and says whether another server may answer instead. */
 import { type AxiosInstance, type AxiosResponse, isAxiosError } from 'axios'
 import { problemOf } from './answer.ts'
-import { ApiProblem } from './api-problem.ts'
+import { ApiProblem, type ProblemBody } from './api-problem.ts'
 import { sleep } from './client-runtime.ts'
 import type { ApiRequest } from './request.ts'
 
@@ -36,9 +36,14 @@ export const isUnreached = (result: unknown): boolean =>
 
 /** Whether a write may take effect after this attempt. A problem without a code comes from a proxy. */
 export function leavesDoubt(result: AxiosResponse | ApiProblem): boolean {
-  if (!(result instanceof ApiProblem)) return false
+  if (!(result instanceof ApiProblem)) return result.status === 500 && isOpenFault(result.data)
   if (result.cause instanceof NotReached) return result.cause.message !== 'ECONNREFUSED'
   return result.body.code === undefined || result.mayTakeEffect
+}
+
+/** Servers up to 0.4.0 do not say how far a request got before it failed on their side. */
+function isOpenFault(body: ProblemBody | null | undefined): boolean {
+  return body?.mayTakeEffect ?? (body?.code ?? 'INTERNAL') === 'INTERNAL'
 }
 
 type AttemptOptions = {

@@ -302,6 +302,17 @@ describe('the fields of a problem', () => {
     },
   )
 
+  it.each([
+    ['post', { code: 'INTERNAL' }, true],
+    ['post', {}, true],
+    ['post', { code: 'INTERNAL', mayTakeEffect: false }, false],
+    ['post', { code: 'REQUEST_REFUSED' }, false],
+    ['get', { code: 'INTERNAL' }, false],
+  ] as const)('say whether a %s is open after a 500 with %j', async (method, body, isOpen) => {
+    const problem = await problemAfter([{ status: 500, body }], method)
+    expect(problem).toMatchObject({ mayTakeEffect: isOpen, body: { mayTakeEffect: isOpen } })
+  })
+
   it('name the path that a server does not know', async () => {
     const problem = await problemAfter([{ status: 404, body: { code: 'ROUTE_NOT_FOUND' } }])
     expect(problem).toMatchObject({ body: { instance: '/v1/orders' } })
