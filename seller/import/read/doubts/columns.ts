@@ -52,7 +52,9 @@ function choosePrice(table: Table, options: ReadOptions): Question | undefined {
   const lateKinds: readonly PriceKind[] = ['net', 'measure', 'cost']
   const rank = ({ kind, origin }: Priced) => lateKinds.indexOf(kind) + (origin === 'guess' ? 9 : 0)
   const all = table.slots('price')
-  const [first, ...others] = all
+  // A list without names makes no items, so its own column may be empty. That means no change.
+  const mayBeEmpty = table.hasOwnHeader('price') && !table.has('name')
+  const [first, ...others] = (mayBeEmpty ? all.slice(0, 1) : all)
     .filter(hasPrices)
     .map((slot): Priced => ({ ...slot, kind: priceKindOf(slot.name) }))
     .sort((a, b) => rank(a) - rank(b))

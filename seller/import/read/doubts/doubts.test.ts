@@ -203,6 +203,7 @@ describe("Agora's own headers", () => {
   it.each([
     ['sku,quantity,Stock', 'J,0,7', { quantity: 0 }],
     ['barcode,price,Retail Price', '4006381333931,9,15', { price: 900 }],
+    ['sku,price,quantity,Retail Price', 'J,,0,15', { price: undefined, quantity: 0 }],
     ['id,price,quantity,Stock,Retail Price', '3-1,9,0,7,15', { price: 900, quantity: 0 }],
   ])('decide in the list %s', async (head, row, update) => {
     const { updates } = await read(lines(head, row))
