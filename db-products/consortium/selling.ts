@@ -36,7 +36,7 @@ import {
 import { reservations, type ReservedDelivery } from '../reservations/tables.ts'
 import { type Goods, reserveDelivery } from '../shipping/quote.ts'
 import { Step } from '../step.ts'
-import { weightOfItems } from '../items/weights.ts'
+import { estimateItems } from '../items/weights.ts'
 import { withdrawOffers } from './catalogue.ts'
 import { count, evidence, month, ofTrade, partner, tradeShapes } from './fields.ts'
 import { asJson, fromJson } from './messages.ts'
@@ -83,7 +83,7 @@ export const sellingCalls = {
     shape: fromJson(holdRequest),
     costlyFor: ({ lines, partner }) => (areManyLines(lines) ? `partner ${partner}` : undefined),
     weigh: ({ lines }, source) =>
-      weightOfItems(
+      estimateItems(
         lines.flatMap(({ itemId }) => parseItemId(itemId) ?? []),
         source,
       ),

@@ -18,7 +18,7 @@ import { addItem, creator, type NewItem, newItem } from './new-item.ts'
 import { type CreatedItems, type ItemView, itemView, type Refused, refusedAt } from './outcomes.ts'
 import { findBySku } from './rows.ts'
 import { type ItemRow, items, listings, skus } from './tables.ts'
-import { type ItemChange, weightOfChanges } from './weights.ts'
+import { type ItemChange, estimateChanges } from './weights.ts'
 
 const single = ({ currency }: Context) => creator.extend(newItem(currency).shape)
 
@@ -29,7 +29,7 @@ type Single = z.output<ReturnType<typeof single>>
 type Batch = z.output<ReturnType<typeof batch>>
 
 /** A variant may get the texts of an earlier one in the same batch. */
-function changesOf(given: Batch['items']): ItemChange[] {
+function changesToWeigh(given: readonly NewItem[]): ItemChange[] {
   const largest = new Map<string | undefined, number>()
   return given.map((item) => {
     const bytes = Math.max(rowBytes(item), largest.get(item.handle) ?? 0)
@@ -44,6 +44,9 @@ const createItem = command('createItem', {
   route: 'seller',
   refusals: ['ID_TAKEN', 'QUANTITY_LIMIT', 'ACCOUNT_RESTRICTED'],
   shape: single,
+  // A variant gets the description of its listing, and adds to the weight of each edit of that.
+  costlyFor: ({ handle, sellerId }) => (handle ? sellerId : undefined),
+  weigh: (item, source) => estimateChanges(changesToWeigh([item]), source, item.sellerId),
   prefetch: prefetchCounts,
   apply: createOne,
   reply: itemReply,
@@ -57,7 +60,7 @@ const createItems = command('createItems', {
   shape: batch,
   // Each variant gets the description of its listing.
   costlyFor: ({ items, sellerId }) => (items.some(({ handle }) => handle) ? sellerId : undefined),
-  weigh: ({ items, sellerId }, source) => weightOfChanges(changesOf(items), source, sellerId),
+  weigh: ({ items, sellerId }, source) => estimateChanges(changesToWeigh(items), source, sellerId),
   prefetch(command, keys) {
     const { sellerId: seller_id, items: given } = command
     const handles = new Set(given.flatMap(({ handle }) => handle ?? []))

@@ -18,7 +18,7 @@ import { type Refused, refusedAt } from './outcomes.ts'
 import { concernsListing, type Edit, editingSeller, itemEdit, revise } from './revise.ts'
 import { belongsTo, edited, findItem, prefetchItem, removeItem } from './rows.ts'
 import { items, listings, skus } from './tables.ts'
-import { type ItemChange, weightOfChanges, weightOfItems } from './weights.ts'
+import { type ItemChange, estimateChanges, estimateItems } from './weights.ts'
 
 const edits = ({ currency }: Context) =>
   editingSeller.extend({ edits: z.array(itemEdit(currency)).min(1) })
@@ -29,7 +29,7 @@ const removal = z
 
 type Edits = z.output<ReturnType<typeof edits>>
 
-const changeOf = (edit: Edit): ItemChange => ({
+const changeToWeigh = (edit: Edit): ItemChange => ({
   item: edit.item,
   handle: edit.handle,
   isShared: concernsListing(edit),
@@ -88,7 +88,7 @@ const calls = {
     shape: ({ currency }) =>
       editingSeller.extend({ edit: itemEdit(currency), ifVersion: field.ifVersion }),
     costlyFor: ({ edit, sellerId }) => (concernsListing(edit) ? sellerId : undefined),
-    weigh: ({ edit, sellerId }, source) => weightOfChanges([changeOf(edit)], source, sellerId),
+    weigh: ({ edit, sellerId }, source) => estimateChanges([changeToWeigh(edit)], source, sellerId),
     apply: (command, tables) =>
       edited({ ...command, item: command.edit.item }, tables, async (item) => {
         const revised = await revise(item, command.edit, command, tables)
@@ -104,7 +104,8 @@ const calls = {
     refusals: ['QUANTITY_LIMIT'],
     shape: edits,
     costlyFor: ({ sellerId }) => sellerId,
-    weigh: ({ edits, sellerId }, source) => weightOfChanges(edits.map(changeOf), source, sellerId),
+    weigh: ({ edits, sellerId }, source) =>
+      estimateChanges(edits.map(changeToWeigh), source, sellerId),
     prefetch(command, keys) {
       for (const edit of command.edits) prefetchItem(edit, keys)
     },
@@ -120,7 +121,7 @@ const calls = {
     refusals: ['STILL_IN_STORES'],
     shape: removal,
     costlyFor: ({ sellerId }) => sellerId,
-    weigh: (command, source) => weightOfItems(command.items, source),
+    weigh: (command, source) => estimateItems(command.items, source),
     prefetch: (command, keys) =>
       keys.add(items, ...command.items.map(({ serial }) => ({ serial }))),
     apply: removeItems,

@@ -47,11 +47,11 @@ async function weigh(name: string, command: object) {
     return { row: rowAt(key) }
   }
   const source = { rows: { find } } as unknown as ReadSource
-  const weight = await calls[name as 'editItem'].weigh?.(
+  const estimate = await calls[name as 'editItem'].weigh?.(
     { sellerId: 1, ...command } as never,
     source,
   )
-  return { weight, reads }
+  return { ...estimate, reads }
 }
 
 it.each([
@@ -60,6 +60,7 @@ it.each([
   ['editItems', 40, { edits: [{ item: long, price: 1 }] }],
   ['removeItems', 150, { items: [single] }],
   ['createItems', 150, { items: [{ handle: 'new' }] }],
+  ['createItem', 150, { handle: 'new' }],
   ['addPicture', 150, { item: single }],
   ['setPicture', 150, { item: single }],
   ['removePicture', 150, { item: single }],
@@ -92,4 +93,22 @@ it('stops reading once a command is known to be large', async () => {
     weight: largeWeight,
     reads: 0,
   })
+})
+
+const rename = (item: object) => ({ edit: { item, name: 'Lamp' } })
+const variants = (count: number, handle: string) => ({ items: Array(count).fill({ handle }) })
+
+it.each([
+  ['createItems', variants(99, 'short'), short, 99 * 58_192],
+  ['createItems', variants(999, 'short'), short, 999 * 58_192],
+  ['createItem', { handle: 'short' }, short, 58_192],
+  ['editItem', { edit: { item: single, handle: 'short' } }, short, 58_192],
+  ['editItems', { edits: [{ item: single, handle: 'long' }] }, single, largeWeight],
+  ['createItems', variants(99, 'new'), short, 0],
+  ['editItem', rename(short), short, 0],
+])('%s tells what it adds to the weight of a rename (%#)', async (name, command, item, added) => {
+  expect(calls[name as 'editItem'].costlyFor?.({ sellerId: 1, ...command } as never)).toBe(1)
+  const { enlarges } = await weigh(name, command)
+  const { rewrites = [] } = await weigh('editItem', rename(item))
+  expect(rewrites.reduce((sum, one) => sum + (enlarges?.get(one) ?? 0), 0)).toBe(added)
 })

@@ -26,7 +26,7 @@ import { type Placed, sendable, sendUnits, unitsIn, withParts, writeOffProblem }
 import { notePickupChanged, openOf, putOrder, withShipment } from './rows.ts'
 import type { SellerOrderRow, Units } from './tables.ts'
 import { minus } from './units.ts'
-import { weightOfOrder } from './weights.ts'
+import { estimateOrder } from './weights.ts'
 
 const shipment = sellersOrder.extend({ lines: wantedLines, ...tracking })
 
@@ -53,7 +53,7 @@ const cancelling = command('cancelOrder', {
   refusals: ['ORDER_NOT_FOUND', 'ORDER_NOT_OPEN', 'QUANTITY_LIMIT'],
   shape: cancellation,
   costlyFor,
-  weigh: weightOfOrder,
+  weigh: estimateOrder,
   apply: cancelOrder,
   reply: orderReply,
 })
@@ -67,7 +67,7 @@ export const orderCalls = {
     refusals: ['ORDER_NOT_FOUND', 'ORDER_NOT_OPEN', 'QUANTITY_LIMIT'],
     shape: shipment,
     costlyFor,
-    weigh: weightOfOrder,
+    weigh: estimateOrder,
     apply: shipOrder,
     reply: orderReply,
   }),
@@ -81,7 +81,7 @@ export const orderCalls = {
     refusals: ['ORDER_NOT_FOUND', 'ORDER_NOT_OPEN', 'QUANTITY_LIMIT'],
     shape: numberedShipment,
     costlyFor,
-    weigh: weightOfOrder,
+    weigh: estimateOrder,
     apply: shipOnce,
     reply: orderReply,
   }),

@@ -11,7 +11,7 @@ import { unitsIn, withParts } from './parts.ts'
 import { openOf, putOrder } from './rows.ts'
 import { decisionsSinceVersion, type SellerOrderRow } from './tables.ts'
 import { minus } from './units.ts'
-import { weightOfOrder } from './weights.ts'
+import { estimateOrder } from './weights.ts'
 
 const correction = sellersOrder.extend({ number: numberInOrder, ...tracking })
 
@@ -22,7 +22,7 @@ const declared = {
   route: 'order',
   refusals: ['ORDER_NOT_FOUND', 'ILLEGAL_TRANSITION'],
   costlyFor: ({ sellerId }: z.output<typeof sellersOrder>): number => sellerId,
-  weigh: weightOfOrder,
+  weigh: estimateOrder,
 } as const
 
 export const correctionCalls = {

@@ -25,7 +25,7 @@ import { debtOf, isNoDebt, noDebt, postageLeft, totalOf } from './money.ts'
 import { keptOf, openOf, putOwing } from './rows.ts'
 import { decisionsSinceVersion, type SellerOrderRow, type Units } from './tables.ts'
 import { atMost } from './units.ts'
-import { weightOfOrder } from './weights.ts'
+import { estimateOrder } from './weights.ts'
 
 const money = integer(0, AMOUNT_MAX)
 
@@ -69,7 +69,7 @@ export const refundingCalls = {
     ...declared,
     shape: ofOrder,
     costlyFor,
-    weigh: weightOfOrder,
+    weigh: estimateOrder,
     apply: refundOrder,
     reply: orderReply,
   }),
@@ -79,7 +79,7 @@ export const refundingCalls = {
     ...declared,
     shape: ofSales,
     costlyFor,
-    weigh: weightOfOrder,
+    weigh: estimateOrder,
     apply: refundSales,
     reply: ({ refund }, replayed) => ({ refund, replayed }),
   }),
@@ -89,7 +89,7 @@ export const refundingCalls = {
     callersWith: (named) => (named.isPaidElsewhere ? onlyOperator : unlessByOperator(named)),
     shape: ofDebt,
     costlyFor,
-    weigh: weightOfOrder,
+    weigh: estimateOrder,
     apply: repeatRefunds,
     reply: orderReply,
   }),

@@ -6,6 +6,7 @@ import { PICTURES_MAX } from '../../common/listings.ts'
 import { PICTURE_MAX_BYTES, pictureTypes } from '../../common/pictures.ts'
 import type { ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import type { Estimate } from '../../replication/replica/costly-writes.ts'
 import { unlessEmpty } from '../../replication/replica/requests.ts'
 import { command, query } from '../declare.ts'
 import * as field from '../fields.ts'
@@ -16,7 +17,7 @@ import { itemsOfListing } from '../items/listings.ts'
 import { itemReply } from '../items/messages.ts'
 import { edited, findItem, prefetchItem } from '../items/rows.ts'
 import { type ItemRow, items } from '../items/tables.ts'
-import { weightOfChanges } from '../items/weights.ts'
+import { estimateChanges } from '../items/weights.ts'
 import { sha256 } from './store.ts'
 import {
   exchangePictures,
@@ -61,8 +62,9 @@ type OwnItem = Pick<z.output<typeof upload>, 'sellerId' | 'item'>
 
 /** Each variant of the listing is written again. */
 const costlyFor = ({ sellerId }: OwnItem): number => sellerId
-const weigh = (command: OwnItem, source: ReadSource): Promise<number> =>
-  weightOfChanges([{ item: command.item, isShared: true }], source, command.sellerId)
+/** The picture itself does not count, because the log bounds the bytes of all commands. */
+const weigh = (command: OwnItem, source: ReadSource): Promise<Estimate> =>
+  estimateChanges([{ item: command.item, isShared: true }], source, command.sellerId)
 
 export const pictureCalls = {
   /** Replaces the first picture. */

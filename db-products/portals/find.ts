@@ -4,10 +4,11 @@ import { type Outcome, refuse } from '../../common/errors.ts'
 import { HOUSE_SELLER, ITEM_PREFIX, parseItemId, portalIdProblem } from '../../common/ids.ts'
 import { findRows, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import type { Estimate } from '../../replication/replica/costly-writes.ts'
 import { query } from '../declare.ts'
 import { findBySku, findItem } from '../items/rows.ts'
 import { type ItemRow, skus } from '../items/tables.ts'
-import { weightOfItems } from '../items/weights.ts'
+import { estimateItems } from '../items/weights.ts'
 
 type Rows = Pick<TableSession, 'get'>
 
@@ -23,16 +24,16 @@ export async function findProduct(id: string, tables: Rows): Promise<ItemRow | u
 }
 
 /** The weight of rewriting the items that the lines of an order name. */
-export async function weightOfProducts(
+export async function estimateProducts(
   lines: readonly { readonly productId: string }[],
   source: ReadSource,
-): Promise<number> {
+): Promise<Estimate> {
   const ids = lines.map(({ productId }) => productId)
   const products = await findRows(source, skus, ids.map(skuOf))
   const named = ids.flatMap(
     (id, place) => parseItemId(products[place]?.item_id ?? id.slice(ITEM_PREFIX.length)) ?? [],
   )
-  return await weightOfItems(named, source)
+  return await estimateItems(named, source)
 }
 
 export function productNotFound(id: string): Outcome<never> {

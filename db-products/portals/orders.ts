@@ -19,7 +19,7 @@ import { skus } from '../items/tables.ts'
 import { confirm, hold, release } from '../reservations/holds.ts'
 import type { ReservationLine } from '../reservations/tables.ts'
 import * as field from './fields.ts'
-import { clientNotFound, queryById, skuOf, weightOfProducts } from './find.ts'
+import { clientNotFound, queryById, skuOf, estimateProducts } from './find.ts'
 import { addedUp, changedLines } from './lines.ts'
 import { isElsewhere, orderReply, type OrderResult, revise } from './revisions.ts'
 import { clients, type OrderLine, orderRevisions, type OrderRow, orders } from './tables.ts'
@@ -72,7 +72,7 @@ export const orderCalls = {
     refusals: refusalsOfOrders,
     shape: givenOrder,
     costlyFor,
-    weigh: ({ lines }, source) => weightOfProducts(lines, source),
+    weigh: ({ lines }, source) => estimateProducts(lines, source),
     prefetch({ id, clientId, lines }, keys) {
       keys.add(orders, { id })
       keys.add(clients, { id: clientId })
@@ -93,7 +93,7 @@ export const orderCalls = {
     refusals: refusalsOfOrders,
     shape: givenStep,
     costlyFor: ({ order }) => costlyFor(order),
-    weigh: ({ order }, source) => weightOfProducts(order.lines, source),
+    weigh: ({ order }, source) => estimateProducts(order.lines, source),
     apply: takeStep,
     reply: orderReply,
   }),

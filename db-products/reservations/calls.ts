@@ -21,7 +21,7 @@ import { reserveDelivery } from '../shipping/quote.ts'
 import { shipping } from '../shipping/tables.ts'
 import { beforeRestore } from '../stores/tables.ts'
 import { bought } from '../votes/tables.ts'
-import { weightOfItems } from '../items/weights.ts'
+import { estimateItems } from '../items/weights.ts'
 import {
   confirm,
   hold,
@@ -86,7 +86,7 @@ const reserving = command('reserve', {
   shape: purchase,
   costlyFor: ({ lines, buyerId }) => (field.areManyLines(lines) ? `buyer ${buyerId}` : undefined),
   weigh: ({ lines }, source) =>
-    weightOfItems(
+    estimateItems(
       lines.map(({ item }) => item),
       source,
     ),

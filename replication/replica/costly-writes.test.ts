@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { AppError, succeed } from '../../common/errors.ts'
-import { CostlyWrites, largeWeight } from './costly-writes.ts'
+import { CostlyWrites, type Estimate, largeWeight } from './costly-writes.ts'
 
 const MiB = 2 ** 20
 const small = largeWeight / 128
@@ -16,7 +16,7 @@ function open() {
   const begun: string[] = []
   return {
     begun,
-    write(account: string, weight = largeWeight, name = account) {
+    write(account: string, weight = largeWeight, name = account, more: Partial<Estimate> = {}) {
       const write = async () => {
         begun.push(name)
         const end = await new Promise<number | Error>((resolve) => running.push(resolve))
@@ -24,9 +24,11 @@ function open() {
         return { outcome: succeed({}), replayed: false, weight: end }
       }
       const deadline = { atUnixMs: Date.now() + 600_000 }
-      return writes.run({ account, weight }, deadline, write).catch((error) => error)
+      const weigh = async () => ({ weight, ...more })
+      return writes.run({ account, weigh }, deadline, write).catch((error) => error)
     },
     async endFirst(weightOrError: number | Error) {
+      await pass(0)
       running.shift()?.(weightOrError)
       await pass(0)
     },
@@ -78,11 +80,13 @@ test('after a large write, its account rests by the weight', async () => {
   await pass(2_999)
   expect(await refused).toMatchObject({ details: { waitsForTurn: true } })
   void write('a')
+  await pass(0)
   expect(begun).toHaveLength(2)
   await pass(5_000)
   // Whoever goes on to send one after the other does not wait.
   await endFirst(100 * MiB)
   void write('a')
+  await pass(0)
   expect(begun).toHaveLength(4)
 })
 
@@ -114,8 +118,49 @@ test.each([
 test('an account that rests keeps no other waiting, and no small write waits for large ones', async () => {
   const { write, begun, endFirst } = open()
   for (const account of 'aabcdefg') void write(account)
+  await pass(0)
   expect(begun.join('')).toBe('abcdef')
   await endFirst(10 * MiB)
   void write('a', small, 's')
+  await pass(0)
   expect(begun.join('')).toBe('abcdefgs')
+})
+
+const enlarging = (weight: number) => ({ enlarges: new Map([['mugs', weight]]) })
+const rewriting = { rewrites: ['mugs'] }
+
+test.each([
+  ['much', 'a', rewriting, largeWeight, 1],
+  ['a little', 'a', rewriting, 15 * small, 8],
+  ['other rows', 'a', { rewrites: ['jugs'] }, largeWeight, 100],
+  ["another account's rows", 'b', rewriting, largeWeight, 100],
+])('beside a write that enlarges %s', async (_, account, rewrites, growth, atOnce) => {
+  const { write, begun } = open()
+  void write(account, small, 'growth', enlarging(growth))
+  await pass(0)
+  for (let count = 0; count < 100; count += 1) void write('a', small, 'edit', rewrites)
+  await pass(0)
+  expect(begun).toHaveLength(1 + atOnce)
+})
+
+test('small writes take larger turns if their rows are enlarged while they wait', async () => {
+  const { write, begun, endFirst } = open()
+  for (const name of 'pq') void write('a', largeWeight / 2, name)
+  for (const name of 'rst') void write('a', small, name, rewriting)
+  await pass(0)
+  void write('a', largeWeight, 'G', enlarging(largeWeight))
+  for (const _ of 'pq') await endFirst(small)
+  expect(begun.join('')).toBe('pqG')
+  await endFirst(small)
+  expect(begun.join('')).toBe('pqGr')
+})
+
+test('growth no longer counts once it is in the rows', async () => {
+  const { write, begun, endFirst } = open()
+  void write('a', small, 'G', enlarging(largeWeight))
+  void write('a', small, 'p')
+  await endFirst(small)
+  for (const name of 'qr') void write('a', small, name, rewriting)
+  await pass(0)
+  expect(begun.join('')).toBe('Gpqr')
 })

@@ -19,31 +19,88 @@ export const largeWeight = 2 * MiB
  */
 const rest = { msPerMiB: 64, maxMs: 3_000 }
 
+export type Estimate = {
+  /** What the write weighs on the rows as they are now. */
+  readonly weight: number
+  /** The names of the sets of rows that it rewrites as a whole, such as a listing. */
+  readonly rewrites?: readonly string[]
+  readonly enlarges?: Growth | undefined
+}
+
+/** For each set of rows, the most that a write adds to the weight of rewriting it. */
+type Growth = ReadonlyMap<string, number>
+
+/** A write that is being weighed, waits, or is under way. */
+type Pending = {
+  enlarges: Growth | undefined
+  /** Its estimate may have missed this growth, which comes from the writes that overlap it. */
+  readonly missed: Growth[]
+}
+
 export class CostlyWrites {
   // There are two queues, so that a small write never waits for the turns of large ones.
   readonly #small = new CostlyCalls({ isForWrites: true })
   readonly #large = new CostlyCalls({ isForWrites: true })
+  readonly #pendingByAccount = new Map<string, Set<Pending>>()
 
   /**
-   * The expected weight decides when `write` begins, and the weight in its result is charged.
-   * Rejects with OVERLOADED if it gets no turn.
+   * The estimate decides when `write` begins, and the weight in its result is charged. Rejects with
+   * OVERLOADED if it gets no turn.
    */
-  run(
-    expected: { readonly account: number | string; readonly weight: number },
+  async run(
+    { account, weigh }: { readonly account: string; weigh(): Promise<Estimate> },
     deadline: Deadline,
     write: () => Promise<AppliedResult>,
   ): Promise<AppliedResult> {
-    const share = Math.min(1, expected.weight / largeWeight)
-    const queue = share < 1 ? this.#small : this.#large
+    const pending = this.#pendingByAccount.get(account) ?? new Set()
+    const missed = [...pending].flatMap((other) => other.enlarges ?? [])
+    const own: Pending = { enlarges: undefined, missed }
+    this.#pendingByAccount.set(account, pending.add(own))
+    try {
+      const estimate = await weigh()
+      own.enlarges = estimate.enlarges
+      for (const other of pending) {
+        if (other !== own && own.enlarges !== undefined) other.missed.push(own.enlarges)
+      }
+      for (;;) {
+        const weight = weightAfter(missed, estimate)
+        // If its rows have grown while it waited, it needs a larger turn.
+        const result = await this.#inTurn({ account, weight }, deadline, async () =>
+          weightAfter(missed, estimate) > weight ? undefined : await write(),
+        )
+        if (result !== undefined) return result
+      }
+    } finally {
+      pending.delete(own)
+      if (pending.size === 0) this.#pendingByAccount.delete(account)
+    }
+  }
+
+  #inTurn(
+    { account, weight }: { readonly account: string; readonly weight: number },
+    deadline: Deadline,
+    write: () => Promise<AppliedResult | undefined>,
+  ): Promise<AppliedResult | undefined> {
+    const queue = weight < largeWeight ? this.#small : this.#large
     // Writes have a session, so their account takes the place of the address.
-    return queue.run({ address: `${expected.account}`, accountId: 0 }, deadline, write, {
-      share,
+    return queue.run({ address: account, accountId: 0 }, deadline, write, {
+      share: Math.min(1, weight / largeWeight),
       chargeOf: (ended) =>
         ended.status === 'fulfilled'
-          ? chargeFor(ended.value.weight ?? 0)
-          : chargeForFailure(ended.reason, expected.weight),
+          ? chargeFor(ended.value?.weight ?? 0)
+          : chargeForFailure(ended.reason, weight),
     })
   }
+}
+
+/** A write that is large anyway takes a whole turn, so more growth does not count. */
+function weightAfter(growths: readonly Growth[], { weight, rewrites = [] }: Estimate): number {
+  if (weight >= largeWeight) return weight
+  const added = growths.flatMap((growth) => rewrites.map((name) => growth.get(name) ?? 0))
+  return Math.min(
+    largeWeight,
+    added.reduce((sum, one) => sum + one, weight),
+  )
 }
 
 function chargeFor(weight: number): Charge {

@@ -13,6 +13,7 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import type { AppliedResult, RequestContext, Translation } from '../state-machine/application.ts'
 import { RowKeys } from '../state-machine/prefetch.ts'
 import { oldestRolling, stateVersion } from '../state-machine/versions.ts'
+import type { Estimate } from './costly-writes.ts'
 
 /**
  * Turns a gRPC request into fields, and refuses what is never valid. `Context` is what the group
@@ -61,7 +62,7 @@ export type CommandDeclaration<Fields, Value, Reply, Context> = Common<Fields, C
    * Estimates the weight of a costly command from this replica's rows, so that small ones run side
    * by side. Without it, an account has one under way at a time.
    */
-  readonly weigh?: (command: NoInfer<Fields>, source: ReadSource) => Promise<number>
+  readonly weigh?: (command: NoInfer<Fields>, source: ReadSource) => Promise<Estimate>
   /**
    * It records what has happened elsewhere, such as a payment or a till's sale, or it settles that.
    * So the operator cannot refuse it if `apply` has a bug (docs/operating/halts.md).

@@ -115,7 +115,7 @@ test('a costly write waits for the earlier one of its account, and no other writ
   const turns = new CostlyWrites()
   // The writes of account 3 are small. The others count as large, because they cannot be weighed.
   const weigh = async ({ account }: z.output<typeof shape>) =>
-    account === 3 ? 1 : Promise.reject(new Error('no rows'))
+    account === 3 ? { weight: 1 } : Promise.reject(new Error('no rows'))
   const method = writeCall(context, shape, () => ({}), { costlyFor, weigh }, turns)
   const write = (requestId: string, account?: number) => {
     const request = {

@@ -14,7 +14,7 @@ import { type UnaryCall, type UnaryMethod, unary } from '../../platform/rpc/unar
 import { inSpan } from '../../platform/observability/traces.ts'
 import type { AppliedResult } from '../state-machine/application.ts'
 import type { Client, CostlyCalls } from './costly-calls.ts'
-import { type CostlyWrites, largeWeight } from './costly-writes.ts'
+import { type CostlyWrites, type Estimate, largeWeight } from './costly-writes.ts'
 import type { AnyCommand, Submission } from './declarations.ts'
 import type { ServiceContext } from './plan.ts'
 import {
@@ -55,11 +55,12 @@ export function writeCall<Body extends { readonly type: string }, Value, Reply>(
       const submit: Submission<Body>['submit'] = (request, body) => {
         const order = () => log.submit({ request, body: body as Body }, deadline)
         if (account === undefined || costlyWrites === undefined) return databaseWatch.answer(order)
-        return databaseWatch.answer(async () => {
-          // If the rows cannot be read, the write still gets its turn as a large one.
-          const weight = await weigh?.(body as never, reads).catch(() => undefined)
-          return await costlyWrites.run({ account, weight: weight ?? largeWeight }, deadline, order)
-        })
+        // If the rows cannot be read, the write still gets its turn as a large one.
+        const estimate = async (): Promise<Estimate> =>
+          (await weigh?.(body as never, reads).catch(() => undefined)) ?? { weight: largeWeight }
+        return databaseWatch.answer(() =>
+          costlyWrites.run({ account: `${account}`, weigh: estimate }, deadline, order),
+        )
       }
       const result = await submitWith({ request, body, deadline, submit })
       const { value, replayed } = resultOf<Value>(result)
