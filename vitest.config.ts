@@ -78,7 +78,7 @@ const project = (name: string, minutes: number, own: Project['test']): Project =
   },
 })
 
-// `npm test` runs the first three projects, `test:system` the next, and `test:release` the others.
+// `npm test` runs the first three projects, `test:system` the next, and `check:release` the others.
 export default defineConfig({
   test: {
     maxWorkers,

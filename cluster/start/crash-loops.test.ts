@@ -15,14 +15,14 @@ type Case = [
   what: string,
   crashing: string,
   others: Record<string, keyof typeof states>,
-  verdict: 'spared' | 'fatal' | 'open',
+  verdict: 'tolerated' | 'fatal' | 'open',
 ]
 
 it.each<Case>([
   ['a server', 'payment', { 'products-0': 'works' }, 'fatal'],
   ['a server, while a replica loads', 'payment', { 'products-0': 'loads' }, 'open'],
   ['a server, beside a killed replica', 'payment', { 'products-0': 'killed' }, 'fatal'],
-  ['a replica of a working group', 'products-0', { 'products-1': 'works' }, 'spared'],
+  ['a replica of a working group', 'products-0', { 'products-1': 'works' }, 'tolerated'],
   ['a replica of a group without majority', 'products-0', { 'products-1': 'survives' }, 'open'],
   ['a replica of a new group', 'customers-0', { 'customers-1': 'empty' }, 'fatal'],
   ['a whole group, beside one that works', 'products2-0', { 'products-0': 'works' }, 'fatal'],
@@ -32,7 +32,7 @@ it.each<Case>([
       ({ name, group: name.replace(/[\d-]+/, ''), ...states[state] }) as ProcessStatus,
   )
   expect(judgeCrashLoops([crashing], status)).toEqual({
-    spared: verdict === 'spared' ? [crashing] : [],
+    tolerated: verdict === 'tolerated' ? [crashing] : [],
     fatal: verdict === 'fatal' ? [crashing] : [],
   })
 })

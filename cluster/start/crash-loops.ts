@@ -9,7 +9,7 @@ const lookEveryMs = 1_000
 
 export type Verdict = {
   /** Replicas whose group works without them. Only a running cluster can give them a new disk. */
-  readonly spared: readonly string[]
+  readonly tolerated: readonly string[]
   /** The processes that make it useless to wait. */
   readonly fatal: readonly string[]
 }
@@ -25,22 +25,22 @@ export function judgeCrashLoops(
   )
   // A replica that is still loading may hold data, which can be salvaged only while it runs.
   const areAllHeard = others.every(({ replication }) => replication !== undefined)
-  const spared: string[] = []
+  const tolerated: string[] = []
   const fatal: string[] = []
   for (const crashed of status.filter(({ name }) => looping.includes(name))) {
     const peers = others.filter((one) => serviceOf(one) === serviceOf(crashed))
     const hasData = peers.some(({ replication }) => (replication?.appliedIndex ?? 0) > 0)
-    if (peers.some(({ replication }) => replication?.writable)) spared.push(crashed.name)
+    if (peers.some(({ replication }) => replication?.writable)) tolerated.push(crashed.name)
     else if (areAllHeard && !hasData) fatal.push(crashed.name)
   }
-  return { spared, fatal }
+  return { tolerated, fatal }
 }
 
 export type CrashWatch = {
   /** Aborted when it is useless to wait, and by stop(). */
   readonly ended: AbortSignal
   /** For the user, by the name of the process. See Verdict. */
-  readonly spared: ReadonlyMap<string, string>
+  readonly tolerated: ReadonlyMap<string, string>
   readonly fatal: ReadonlyMap<string, string>
   stop(): void
 }
@@ -51,23 +51,24 @@ export function watchCrashLoops(
   supervisor: Pick<Supervisor, 'crashLoops'>,
 ): CrashWatch {
   const ending = new AbortController()
-  const spared = new Map<string, string>()
+  const tolerated = new Map<string, string>()
   const fatal = new Map<string, string>()
   const watch = async (): Promise<void> => {
     for (; !ending.signal.aborted; await pause(lookEveryMs, ending.signal)) {
       const loops = supervisor.crashLoops()
-      if ([...loops.keys()].every((name) => spared.has(name))) continue
+      if ([...loops.keys()].every((name) => tolerated.has(name))) continue
       const verdict = judgeCrashLoops([...loops.keys()], await readStatus(cluster))
       for (const [name, crash] of loops) {
         const note = describeLoop(name, crash, cluster.directory.logPath(name))
         if (verdict.fatal.includes(name)) fatal.set(name, note)
-        if (verdict.spared.includes(name)) spared.set(name, `${note}\nIts group works without it.`)
+        if (verdict.tolerated.includes(name))
+          tolerated.set(name, `${note}\nIts group works without it.`)
       }
       if (fatal.size > 0) ending.abort()
     }
   }
   void watch()
-  return { ended: ending.signal, spared, fatal, stop: () => ending.abort() }
+  return { ended: ending.signal, tolerated, fatal, stop: () => ending.abort() }
 }
 
 export function describeLoop(name: string, { how, cause }: Crash, logPath: string): string {

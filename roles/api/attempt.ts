@@ -36,13 +36,14 @@ export const isUnreached = (result: unknown): boolean =>
 
 /** Whether a write may take effect after this attempt. A problem without a code comes from a proxy. */
 export function leavesDoubt(result: AxiosResponse | ApiProblem): boolean {
-  if (!(result instanceof ApiProblem)) return result.status === 500 && isOpenFault(result.data)
+  if (!(result instanceof ApiProblem))
+    return result.status === 500 && hasUnknownOutcome(result.data)
   if (result.cause instanceof NotReached) return result.cause.message !== 'ECONNREFUSED'
   return result.body.code === undefined || result.mayTakeEffect
 }
 
 /** Servers up to 0.4.0 do not say how far a request got before it failed on their side. */
-function isOpenFault(body: ProblemBody | null | undefined): boolean {
+function hasUnknownOutcome(body: ProblemBody | null | undefined): boolean {
   return body?.mayTakeEffect ?? (body?.code ?? 'INTERNAL') === 'INTERNAL'
 }
 

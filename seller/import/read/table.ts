@@ -52,8 +52,8 @@ export class Table {
   }
 
   /**
-   * Whether the field's column has Agora's own header, letter for letter, and so has one that names
-   * the items. Such a table was written for Agora, so no other column can be meant.
+   * Whether both the field's column and one that names the items have Agora's own headers, letter
+   * for letter. Such a table was written for Agora, so no other column can be meant.
    */
   hasOwnHeader(field: Doubt['field']): boolean {
     const isExact = (one: Field): boolean => this.slots(one)[0]?.name === one
