@@ -11,13 +11,13 @@ import { LruMap } from '../../common/lru-map.ts'
 export type Client = { readonly address: string; readonly accountId: number }
 
 /**
- * `used` is in milliseconds for reads, and a weight for writes. An account whose calls overlap begins
- * no other for `restMs`.
+ * `used` is in milliseconds for reads, and a weight for writes. An account whose calls overlap
+ * begins no other for `restMs`.
  */
 export type Charge = { readonly used: number; readonly restMs: number }
 
 type Tariff<T> = {
-  /** A queue has a few places for running calls. This call takes more than 0 of one, and at most 1. */
+  /** A queue has a few places for running calls. This one takes more than 0, and at most 1. */
   readonly share: number
   chargeOf(ended: PromiseSettledResult<T>, tookMs: number): Charge
 }

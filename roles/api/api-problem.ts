@@ -50,7 +50,7 @@ export class ApiProblem extends Error {
   }
 }
 
-/** Marks a problem as that of a write whose outcome is unknown. A server knows only its own attempt. */
+/** Marks the outcome of a write as unknown. A server knows only its own attempt. */
 export function inDoubt(problem: ApiProblem, detail: string = problem.detail): ApiProblem {
   if (problem.mayTakeEffect) return problem
   const body = { ...problem.body, detail, mayTakeEffect: true }
