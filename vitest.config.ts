@@ -42,6 +42,7 @@ const slowFiles = [
   'deploy/cloudlab/deploy.test.ts',
   'platform/missing-packages.test.ts',
   'test/rest/refusals.test.ts',
+  'test/simulation/marketplace/owners/orders.test.ts',
   'test/surface/surface.test.ts',
 ]
 
