@@ -18,7 +18,7 @@ import type { ErrorDetails } from '../common/errors.ts'
 import { parseHostPort } from '../common/host-port.ts'
 import { factsInMessage } from '../common/older-errors.ts'
 import { unlessAborted } from '../platform/abort.ts'
-import { clientOptions } from '../platform/rpc/channel.ts'
+import { clientOptions, stayingClosed } from '../platform/rpc/channel.ts'
 import { errorInTrailer, lastErrorIn } from '../platform/rpc/errors.ts'
 import type { Changes__Output } from './feed/gen/index.ts'
 import type {
@@ -109,7 +109,7 @@ export class PortalClient {
   constructor(options: PortalClientOptions) {
     const { portals, ca } = options
     this.#options = options
-    this.#clients = portals.map((portal) => connect(portal, ca))
+    this.#clients = portals.map((portal) => stayingClosed(connect(portal, ca)))
     this.#current = randomInt(portals.length)
   }
 

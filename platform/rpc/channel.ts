@@ -102,5 +102,18 @@ export function createClient(
     'grpc.ssl_target_name_override': replicaName(group),
     ...options,
   })
+  return stayingClosed(client)
+}
+
+/**
+ * grpc-js resolves an IP address in the turn after the first call. That revives a channel which was
+ * closed meanwhile, and it would reconnect for ever. So this client closes it once more.
+ */
+export function stayingClosed(client: Client): Client {
+  const close = client.close.bind(client)
+  client.close = () => {
+    close()
+    setImmediate(close)
+  }
   return client
 }
