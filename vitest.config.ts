@@ -39,7 +39,6 @@ const isBuilt = ['test', 'test:system', 'test:release'].includes(
 const slowFiles = [
   'cluster/secrets/hidden.test.ts',
   'db-products/search/search-index.test.ts',
-  'deploy/cloudlab/deploy.test.ts',
   'platform/missing-packages.test.ts',
   'test/rest/refusals.test.ts',
   'test/simulation/marketplace/owners/orders.test.ts',
