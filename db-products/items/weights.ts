@@ -22,7 +22,7 @@ const itemMaxBytes = 50_000
 const readAtOnce = 16
 
 const nameOfListing = (handle: string): string => `listing ${handle}`
-/** It stands for whichever listing the item is in when a command is applied. */
+/** This name stands for whichever listing the item is in when a command is applied. */
 const nameOfItem = ({ serial }: { readonly serial: number }): string => `item ${serial}`
 
 /** It stops reading once the changes are known to be large. `sellerId` owns the handles. */
@@ -44,13 +44,17 @@ export async function estimateChanges(
   return { weight, rewrites, enlarges }
 }
 
-/** Only items that join a listing count. Longer texts make an edit at most seven times as heavy. */
+/**
+ * Only items that join a listing count. Longer texts make an edit at most seven times as heavy,
+ * because `itemMaxBytes` is six times `itemWeight`.
+ */
 function growthBy(changes: readonly ItemChange[]): Estimate['enlarges'] {
   const growth = new Map<string, number>()
   for (const { item, handle } of changes) {
     if (!handle) continue
     const name = nameOfListing(handle)
     growth.set(name, (growth.get(name) ?? 0) + itemWeight + itemMaxBytes)
+    // Other edits of a moving item were weighed with its old listing, and the new one may be full.
     if (item !== undefined) growth.set(nameOfItem(item), largeWeight)
   }
   return growth.size > 0 ? growth : undefined
@@ -62,6 +66,7 @@ export function estimateItems(
   source: ReadSource,
 ): Promise<Estimate> {
   const changes = rewritten.map((item) => ({ item }))
+  // No listing is read, so any seller will do.
   return estimateChanges(changes, source, 0)
 }
 

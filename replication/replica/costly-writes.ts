@@ -64,7 +64,7 @@ export class CostlyWrites {
       }
       for (;;) {
         const weight = weightAfter(missed, estimate)
-        // If its rows have grown while it waited, it needs a larger turn.
+        // Other writes add to `missed` while this one waits. It then queues for a larger turn.
         const result = await this.#inTurn({ account, weight }, deadline, async () =>
           weightAfter(missed, estimate) > weight ? undefined : await write(),
         )

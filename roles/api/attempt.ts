@@ -42,7 +42,7 @@ export function leavesDoubt(result: AxiosResponse | ApiProblem): boolean {
   return result.body.code === undefined || result.mayTakeEffect
 }
 
-/** Servers up to 0.4.0 do not say how far a request got before it failed on their side. */
+/** For a 500. Proxies and servers up to 0.4.0 send no field, and may have begun the write. */
 function hasUnknownOutcome(body: ProblemBody | null | undefined): boolean {
   return body?.mayTakeEffect ?? (body?.code ?? 'INTERNAL') === 'INTERNAL'
 }
