@@ -1,5 +1,5 @@
 import type { Pool } from 'pg'
-import { describe, expect, it } from 'vitest'
+import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { seededRandom } from '../../../common/random.ts'
 import { RowCache } from '../../../platform/postgres/tables/committed-rows.ts'
 import { type AnyRow, type AnyTable, keyText } from '../../../platform/postgres/tables/table-sql.ts'
@@ -25,6 +25,16 @@ const lamp = {
   ...{ category: 1, current_category: 1, seller_id: sellerId, name: 'Lamp', sku: null },
   ...{ keywords: [], details: null, hidden: null, is_removed: false, price: 100, quantity: 1 },
 }
+
+// A call gives up after some time. This clock moves with the work, however slow the machine is.
+beforeEach(() => {
+  let readings = 0
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => {
+    readings += 1
+    return readings / 100
+  })
+  return () => clock.mockRestore()
+})
 
 /** A database with these items, whose serials count from 1. */
 function shopWith(given: readonly Partial<ItemRow>[], sellerIndexes = new SellerIndexes()) {
