@@ -18,6 +18,6 @@ export const suites: readonly Suite[] = [
   {
     name: 'npm run test:system',
     projects: /^system/,
-    startsMax: { clusters: 37, 'PostgreSQL servers': 217, browsers: 6 },
+    startsMax: { clusters: 29, 'PostgreSQL servers': 170, browsers: 6 },
   },
 ]
