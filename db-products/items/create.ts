@@ -44,7 +44,7 @@ const createItem = command('createItem', {
   route: 'seller',
   refusals: ['ID_TAKEN', 'QUANTITY_LIMIT', 'ACCOUNT_RESTRICTED'],
   shape: single,
-  // A variant gets the description of its listing, and adds to the weight of each edit of that.
+  // A new variant gets the description of its listing, and makes the listing's edits heavier.
   costlyFor: ({ handle, sellerId }) => (handle ? sellerId : undefined),
   weigh: (item, source) => estimateChanges(changesToWeigh([item]), source, item.sellerId),
   prefetch: prefetchCounts,

@@ -17,7 +17,7 @@ export type Client = { readonly address: string; readonly accountId: number }
 export type Charge = { readonly used: number; readonly restMs: number }
 
 type Tariff<T> = {
-  /** A queue has a few places for running calls. This one takes more than 0, and at most 1. */
+  /** A queue has a few places for running calls. This is the fraction of one that the call takes. */
   readonly share: number
   chargeOf(ended: PromiseSettledResult<T>, tookMs: number): Charge
 }
