@@ -12,11 +12,9 @@ import { writeFileAtomically } from '../../atomic-file.ts'
 import { passageMode, refuseForeign } from '../../private-folder.ts'
 import { reasonsKeyOf } from '../../secrets/cluster-secret.ts'
 import { readJson } from '../../text-file.ts'
+import { type PinnedGroup, readPin } from './pin.ts'
 
-export type GroupOnMachine = {
-  readonly dataDir: string
-  /** `customers`, `products`, `products2`, … */
-  readonly groupName: string
+export type GroupOnMachine = PinnedGroup & {
   /** CUSTOMER_DBS, or the PRODUCT_DBS of this group. */
   readonly configured: readonly Member[]
   /** CLUSTER_SECRET, or a part of it. */
@@ -42,6 +40,11 @@ type Entry = z.infer<typeof entrySchema>
 
 export function knownMembersPath(dataDir: string): string {
   return join(dataDir, 'known-members.json')
+}
+
+/** Of the group that this machine calls, whatever its list and its secret are. See pin.ts. */
+export function pinnedIdentity(group: PinnedGroup): string | undefined {
+  return readPin(group)?.identity ?? undefined
 }
 
 /**
