@@ -86,8 +86,8 @@ test('a statement that takes too long says nothing about whether the replica is 
   expect((await read(timeout)).error).toMatchObject({ code: 'OVERLOADED', definite: true })
 })
 
-test('a database out of reach is UNAVAILABLE, and a wrong statement is a bug', async () => {
-  const passing = ['57P01', '08006', '40001'].map(coded)
+test('a database out of reach or without its files is UNAVAILABLE, and a wrong statement is a bug', async () => {
+  const passing = ['57P01', '08006', '40001', '42501', '58030', 'XX001'].map(coded)
   for (const cause of [new Error('Connection terminated'), ...passing]) {
     const { error, bugs } = await read(() => Promise.reject(cause))
     expect(error).toMatchObject({ code: 'UNAVAILABLE', cause })

@@ -6,9 +6,9 @@
  */
 import type { Pool } from 'pg'
 import type { Deadline } from '../../common/deadline.ts'
-import { AppError } from '../../common/errors.ts'
+import { AppError, messageOf } from '../../common/errors.ts'
 import { isTimeout, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
-import { isPassing } from '../../platform/postgres/errors.ts'
+import { isFileTrouble, isPassing } from '../../platform/postgres/errors.ts'
 import { traceQueries } from '../../platform/postgres/trace-queries.ts'
 import { type UnaryCall, type UnaryMethod, unary } from '../../platform/rpc/unary.ts'
 import { inSpan } from '../../platform/observability/traces.ts'
@@ -94,6 +94,7 @@ export function readCall<Request extends ReadRequest, Query, Reply>(
     try {
       return await answer(traced(reads, deadline), query)
     } catch (error) {
+      if (isFileTrouble(error)) throw unreadable(error)
       if (error instanceof AppError || !isPassing(error)) throw error
       if (isTimeout(error)) throw slow(error)
       const message = 'This replica cannot reach its database at the moment'
@@ -139,4 +140,10 @@ function requireFreeConnection({ waitingCount }: Pool): void {
 function slow(cause: unknown): AppError {
   const message = 'The database of this replica is busy. Try again in a moment'
   return new AppError('OVERLOADED', { message, cause })
+}
+
+/** The caller asks another replica, which has other files. */
+function unreadable(cause: unknown): AppError {
+  const message = `The database of this replica cannot use its files: ${messageOf(cause)}`
+  return new AppError('UNAVAILABLE', { message, cause })
 }

@@ -11,7 +11,7 @@ import { assert } from '../../common/assert.ts'
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import type { MemberId } from '../../common/member.ts'
-import { isPassing } from '../../platform/postgres/errors.ts'
+import { isFileTrouble, isPassing } from '../../platform/postgres/errors.ts'
 import {
   type DriverHooks,
   type DriverLimits,
@@ -52,7 +52,7 @@ export type SharedLogOptions<C, R> = {
   readonly hooks?: DriverHooks
   /** The database has forgotten this many commands whose results this process has returned. */
   readonly onForgotten: (commands: number) => void
-  /** This command cannot be applied. Its caller gets INTERNAL, and all others go on. */
+  /** This command cannot be applied. Its caller gets an error, and all others go on. */
   readonly onBug: (command: C, error: unknown) => void
   /** Called once, if this process cannot go on: it must end. */
   readonly onFatal: (error: unknown) => void
@@ -209,7 +209,12 @@ export class SharedLog<C, R> implements ReplicatedLog<C, R> {
   #withoutCulprit(batch: readonly Waiting<C>[], failure: ApplyFailure): readonly Waiting<C>[] {
     const { id, command } = batch[failure.offset] as Waiting<C>
     this.#options.onBug(command, failure.cause)
-    this.#submits.reject(id, new AppError('INTERNAL', { message: failure.message, cause: failure }))
+    const told = { message: failure.message, cause: failure }
+    // With unreadable files, nobody knows whether an earlier copy of the request has had its effect.
+    const error = isFileTrouble(failure.cause)
+      ? new AppError('UNAVAILABLE', { ...told, definite: false })
+      : new AppError('INTERNAL', told)
+    this.#submits.reject(id, error)
     return batch.filter((waiting) => waiting.id !== id)
   }
 
@@ -228,8 +233,8 @@ export class SharedLog<C, R> implements ReplicatedLog<C, R> {
         if (connection.problem() === undefined) return applied
       } catch (error) {
         if (error instanceof ApplyFailure) return error
-        if (!isPassing(error)) throw error
-        connection.close(error)
+        if (!isPassing(error) && !isFileTrouble(error)) throw error
+        connection.close(error as Error)
       } finally {
         this.#batchSinceMs = undefined
       }

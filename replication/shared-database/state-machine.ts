@@ -6,6 +6,7 @@
  * What this process remembers is valid only if the position is still the one that it has left.
  */
 import type { Client } from 'pg'
+import { isBug, isFileTrouble } from '../../platform/postgres/errors.ts'
 import { RowCache } from '../../platform/postgres/tables/committed-rows.ts'
 import { SqlTableSession } from '../../platform/postgres/tables/table-session.ts'
 import type { LogIndex, Position } from '../replicated-log.ts'
@@ -73,7 +74,12 @@ export class SharedStateMachine<Body extends { readonly type: string }> {
   async apply(
     commands: readonly Command<Body | GroupBody>[],
   ): Promise<AppliedBatch<AppliedResult>> {
-    const { results, applied } = await commitBatch(this.#application, () => this.#begin(commands))
+    const { results, applied } = await commitBatch(
+      this.#application,
+      () => this.#begin(commands),
+      // All processes have the same files, so commands that need other tables must go on here.
+      (error) => isBug(error) || isFileTrouble(error),
+    )
     this.#applied = applied
     return { results, position: applied.position.index }
   }

@@ -25,11 +25,12 @@ type Committed = { readonly results: AppliedResult[]; readonly applied: Applied 
 
 /**
  * Calls `begin` for each attempt. After an ApplyFailure nothing has changed. After any other error,
- * nobody knows whether the batch was committed.
+ * nobody knows whether the batch was committed. `isOfCommand`: which errors become an ApplyFailure.
  */
 export async function commitBatch<Body extends { readonly type: string }>(
   application: Application<Body>,
   begin: () => Promise<BegunBatch<Body>>,
+  isOfCommand: (error: unknown) => boolean = isBug,
 ): Promise<Committed> {
   for (let way: 'guessing' | 'asking' | 'singly' = 'guessing'; ; ) {
     const { session, applied, batch, upTo, positionAt } = await begin()
@@ -47,7 +48,7 @@ export async function commitBatch<Body extends { readonly type: string }>(
       await session.commit({ text: movePositionSql, values })
       return { results, applied: { ...applier.applied, position } }
     } catch (error) {
-      if (error instanceof AppliedRefusedEntry || !isBug(error)) throw error
+      if (error instanceof AppliedRefusedEntry || !isOfCommand(error)) throw error
       if (!(await session.abandon())) throw error
       if (isSingly) throw isCommitting ? error : new ApplyFailure(results.length, error)
       way = error instanceof WrongGuess ? 'asking' : 'singly'

@@ -11,6 +11,7 @@ import { DatabaseError, escapeIdentifier, escapeLiteral } from 'pg'
 import { z } from 'zod'
 import { assert } from '../../common/assert.ts'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
+import { isBug } from '../../platform/postgres/errors.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { restartFeed } from '../feed/record.ts'
 import type { Application, Restored } from './application.ts'
@@ -137,9 +138,12 @@ async function fillEmpty(
   }
 }
 
-/** Classes 21, 22, 23 and 42: every replica finds the same error in the same rows. */
+/**
+ * Classes 21, 22, 23 and 42: every replica finds the same error in the same rows. But class 42 also
+ * has trouble with files, which only this replica may have.
+ */
 function isWrongData(error: unknown): error is DatabaseError {
-  return error instanceof DatabaseError && /^(21|22|23|42)/.test(error.code ?? '')
+  return error instanceof DatabaseError && isBug(error) && /^(21|22|23|42)/.test(error.code ?? '')
 }
 
 /**
