@@ -78,6 +78,10 @@ export class ApplyQueue<C, R> {
     return this.#backlog.sizeBytes
   }
 
+  get entries(): readonly Delivered[] {
+    return this.#backlog.after(0 as LogIndex)
+  }
+
   /** Settled if there is none. */
   get batchInFlight(): Promise<void> | undefined {
     return this.#batchInFlight
@@ -116,6 +120,18 @@ export class ApplyQueue<C, R> {
     this.#start()
   }
 
+  /** Tries the index of the halt again, alone. The halt lasts until that has succeeded. */
+  retry(): void {
+    const index = this.#backlog.at(0)?.index
+    const isIdle = this.#running === undefined && !this.#isPaused && !this.#isStopped
+    if (!isIdle || index === undefined || !this.#options.gate?.mayRetry(index)) return
+    this.#running = this.#run(async () => {
+      this.#batchInFlight = this.#applyBatch(this.#nextBatch(index))
+      await this.#batchInFlight
+      if (this.#backlog.at(0)?.index !== index) this.#setHalt(undefined)
+    })
+  }
+
   /**
    * Before an install. Resolves when all that is delivered is applied, or the queue has halted or
    * stopped.
@@ -148,7 +164,7 @@ export class ApplyQueue<C, R> {
     if (this.#backlog.at(0) === undefined || this.#tryGate() === 'closed') return
     if (this.#isDue()) {
       this.#endLinger()
-      this.#running = this.#applyBatches()
+      this.#running = this.#run(() => this.#applyBatches())
       return
     }
     const { clock, limits } = this.#options
@@ -201,24 +217,27 @@ export class ApplyQueue<C, R> {
     return isNeeded || applyLingerMs === 0 || this.commands >= applyLingerCommands
   }
 
-  async #applyBatches(): Promise<void> {
-    const { gate, onFailed } = this.#options
+  async #run(work: () => Promise<void>): Promise<void> {
     try {
-      do {
-        const waiting = gate?.beforeBatch()
-        if (waiting !== undefined) await waiting
-        else {
-          this.#batchInFlight = this.#applyBatch(this.#nextBatch())
-          await this.#batchInFlight
-        }
-      } while (!this.#isStopped && this.#isDue() && this.#tryGate() === 'open')
+      await work()
     } catch (error) {
       this.#isStopped = true
-      onFailed(error)
+      this.#options.onFailed(error)
     } finally {
       this.#running = undefined
     }
     this.#start()
+  }
+
+  async #applyBatches(): Promise<void> {
+    do {
+      const waiting = this.#options.gate?.beforeBatch()
+      if (waiting !== undefined) await waiting
+      else {
+        this.#batchInFlight = this.#applyBatch(this.#nextBatch())
+        await this.#batchInFlight
+      }
+    } while (!this.#isStopped && this.#isDue() && this.#tryGate() === 'open')
   }
 
   async #applyBatch({ entries, ordered, proposals }: Batch<C>): Promise<void> {
@@ -250,15 +269,19 @@ export class ApplyQueue<C, R> {
     onApplied({ index, proposals: proposals.slice(0, commands), results })
   }
 
-  /** As many whole log indexes as the limits allow: the database's position is always an index. */
-  #nextBatch(): Batch<C> {
+  /**
+   * As many whole log indexes as the limits allow: the database's position is always an index. With
+   * `retried`, only that closed one.
+   */
+  #nextBatch(retried?: LogIndex): Batch<C> {
     const { commands, limits, endsBatch, gate } = this.#options
     const { entries, ordered, proposals }: Batch<C> = { entries: [], ordered: [], proposals: [] }
     let sizeBytes = 0
     for (let isEnded = false; !isEnded; ) {
       const next = this.#backlog.at(entries.length)
-      if (next === undefined || gate?.isClosed(next.index)) break
+      if (next === undefined) break
       const { index } = next
+      if (retried === undefined ? gate?.isClosed(index) : index !== retried) break
       sizeBytes += sizeOf(next)
       const fits =
         ordered.length + next.commands.length <= limits.applyBatchCommands &&

@@ -8,7 +8,7 @@ import { assert } from '../../common/assert.ts'
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import type { MemberId } from '../../common/member.ts'
-import type { Activity, Completed, Outgoing, ProtocolCore, Ready } from '../protocol.ts'
+import type { Activity, Completed, Delivered, Outgoing, ProtocolCore, Ready } from '../protocol.ts'
 import type { GroupAction, GroupStatus, ReplicatedLog } from '../replicated-log.ts'
 import { ApplyQueue } from './apply-queue.ts'
 import { LogWriter } from './log-writer.ts'
@@ -188,6 +188,16 @@ export class Driver<C, R, M> implements ReplicatedLog<C, R> {
   /** Resolves when the batch in flight has ended. Later ones obey what the gate says now. */
   async batchEnded(): Promise<void> {
     await this.#applyQueue.batchInFlight
+  }
+
+  /** Tries the entry again at which applying has failed, if the gate allows it. */
+  retryHalted(): void {
+    this.#applyQueue.retry()
+  }
+
+  /** The entries that are delivered but not applied, in order. */
+  backlog(): readonly Delivered[] {
+    return this.#applyQueue.entries
   }
 
   load(): DriverLoad {

@@ -113,6 +113,8 @@ export type ApplyGate<C> = {
   isRefused(entry: EntryId): boolean
   /** The state machine has a bug at this entry. Its index is closed from now on. */
   failed(entry: EntryId, command: C, error: unknown): void
+  /** Whether this closed index may be tried again now. The batch must begin in the same turn. */
+  mayRetry(index: LogIndex): boolean
   /** Applying waits at this closed index. Undefined: it goes on. */
   haltAt(index: LogIndex | undefined): void
   /** During a halt it sees the commands that wait, each once and in order. They may open the index. */

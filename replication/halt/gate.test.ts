@@ -4,9 +4,9 @@ import { silent } from '../../platform/testing/log.ts'
 import { stateOf } from '../driver/driver.fixture.ts'
 import { ManualClock, pending } from '../driver/manual-clock.fixture.ts'
 import type { Promised } from './halt.ts'
-import { withdrawAbandoned } from './open.ts'
 import { commandOf, HaltingReplica, promiseOf, verdictOn } from './replica.fixture.ts'
 import { decide, prepare } from './service.ts'
+import { retryHalted, withdrawAbandoned } from './watch.ts'
 
 const late = () => ({ atUnixMs: Date.now() + 3_600_000 })
 const proposed = ({ journal }: HaltingReplica) =>
@@ -140,5 +140,84 @@ describe('a promise', () => {
     expect(proposed(replica)).toEqual([expect.stringContaining('"isRefused":false')])
     await replica.deliver(verdictOn(promiseOf(1), false))
     expect(replica.applied).toEqual(['poison'])
+  })
+})
+
+describe('a halted entry', () => {
+  /** A replica that has halted at index 1. `wait` lets the time until its next try pass. */
+  async function halted(askNow = async (): Promise<Promised[] | undefined> => []) {
+    const halts: unknown[] = []
+    const replica = new HaltingReplica({ onHalt: (halt) => halts.push(halt) })
+    const clock = new ManualClock()
+    retryHalted({ gate: replica.gate, log: replica.log, askNow }, clock, silent)
+    await replica.deliver('poison', 'a')
+    const wait = async (): Promise<void> => {
+      clock.pass(5_000)
+      await replica.deliver()
+    }
+    return { replica, wait, halts }
+  }
+
+  it('is tried again, and the halt lasts until that succeeds', async () => {
+    const { replica, wait, halts } = await halted()
+    await wait()
+    const database = pending<void>()
+    replica.database = database.promise
+    replica.isCorrected = true
+    await wait()
+    expect([replica.gate.halt, halts]).toMatchObject([{ index: 1 }, [{ index: 1 }]])
+    database.resolve()
+    await replica.deliver()
+    expect([replica.applied, replica.gate.halt]).toEqual([['poison', 'a'], undefined])
+    expect(replica.log.status().writable).toBe(true)
+  })
+
+  it.each([
+    [true, ['a']],
+    [false, ['poison', 'a']],
+  ])('is not tried between a promise and the verdict %s', async (isRefused, applied) => {
+    const { replica, wait } = await halted()
+    expect(await prepare(replica, promiseOf(1))).toBe(true)
+    replica.isCorrected = true
+    await wait()
+    expect(replica.applied).toEqual([])
+    await replica.deliver(verdictOn(promiseOf(1), isRefused))
+    await wait()
+    expect(replica.applied).toEqual(applied)
+  })
+
+  it('is not tried if the promise comes while the replica asks the others', async () => {
+    const answer = pending<Promised[]>()
+    const { replica, wait } = await halted(() => answer.promise)
+    await wait()
+    expect(await prepare(replica, promiseOf(1))).toBe(true)
+    replica.isCorrected = true
+    answer.resolve([])
+    await replica.deliver()
+    expect(replica.applied).toEqual([])
+  })
+
+  it.each([true, false])('holds up a promise during a try. Success: %s', async (succeeds) => {
+    const { replica, wait } = await halted()
+    const database = pending<void>()
+    replica.database = database.promise
+    await wait()
+    const prepared = prepare(replica, promiseOf(1))
+    expect(await stateOf(prepared)).toBe('waiting')
+    replica.isCorrected = succeeds
+    database.resolve()
+    expect(await prepared).toBe(!succeeds)
+    await replica.deliver()
+    expect(replica.applied).toEqual(succeeds ? ['poison', 'a'] : [])
+  })
+
+  it.each([
+    ['others have promised', [promiseOf(1)]],
+    ['no majority answers', undefined],
+  ])('is not tried if %s', async (_when, promises) => {
+    const { replica, wait } = await halted(async () => promises)
+    replica.isCorrected = true
+    await wait()
+    expect(replica.applied).toEqual([])
   })
 })

@@ -6,6 +6,7 @@
  *   verdict  a later entry of the log says whether it is refused. Halted replicas look ahead for it
  *
  * A replica that was out of touch first asks a majority for their promises, and keeps them, too.
+ * One that has promised nothing tries the entry again now and then.
  */
 import { AppError, messageOf } from '../../common/errors.ts'
 import type { ApplyGate } from '../driver/options.ts'
@@ -104,6 +105,13 @@ export class Gate<C extends AnyCommand> implements ApplyGate<C> {
     const error = messageOf(cause).slice(0, errorLengthMax)
     const isRefusable = this.#options.mayRefuse(command)
     this.#failure = { halt: { ...entry, type: command.body.type, error, isRefusable }, cause }
+  }
+
+  mayRetry(index: LogIndex): boolean {
+    const halt = this.#halt
+    return (
+      halt?.index === index && halt.error !== undefined && this.openPromises(index).length === 0
+    )
   }
 
   haltAt(index: LogIndex | undefined): void {

@@ -2,12 +2,10 @@
 import { Gauge } from 'prom-client'
 import type { Member } from '../../common/host-port.ts'
 import { type MemberId, quorumOf } from '../../common/member.ts'
-import type { Logger } from '../../platform/observability/log.ts'
 import type { Metrics } from '../../platform/observability/metrics.ts'
 import { createRequestLog } from '../../platform/observability/request-log.ts'
 import type { RpcService } from '../../platform/rpc/authorization.ts'
 import { pollClock, systemClock } from '../driver/timers.ts'
-import type { Clock } from '../ports.ts'
 import type { ReplicaDatabase } from '../replica/database.ts'
 import type { EngineOptions } from '../replica/engine.ts'
 import { groupNameOf } from '../replica/plan.ts'
@@ -17,13 +15,15 @@ import type { Command } from '../state-machine/application.ts'
 import { type GroupBody, isGroupCommand } from '../state-machine/group-commands.ts'
 import { Gate } from './gate.ts'
 import { adviceOn, describeHalt, nameOf, type Promised } from './halt.ts'
+import { askingOthers, type Others } from './others.ts'
 import { Inquiry, storedPromises, storePromise } from './promises.ts'
-import { decide, type Refusing, refusalsService } from './service.ts'
+import { type Refusing, refusalsService } from './service.ts'
+import { type Retrying, retryHalted, withdrawAbandoned } from './watch.ts'
 
 export type Halting<Body extends { readonly type: string }> = {
   readonly gate: Gate<Command<Body | GroupBody>>
   /** Call it as soon as the driver runs. */
-  start(log: Refusing['log'], metrics: Metrics): RpcService
+  start(log: Refusing['log'] & Retrying['log'], metrics: Metrics): RpcService
 }
 
 type HaltingOptions<Body extends { readonly type: string }, M> = EngineOptions<Body, M> & {
@@ -37,10 +37,13 @@ export async function openHalting<Body extends { readonly type: string }, M>(
   const { plan, database, lastBarrier, logger, stops } = options
   const group = groupNameOf(plan)
   let running: Refusing['log'] | undefined
+  const askOthers = askingOthers(() => otherVoters(running?.status(), options), {
+    group: plan.group,
+    secret: plan.config.clusterSecret,
+  })
   const inquiry = new Inquiry({
     barrierAgeMs: () => lastBarrier.ageMs(),
-    others: () => otherVoters(running?.status(), options),
-    client: { group: plan.group, secret: plan.config.clusterSecret },
+    askOthers,
     nowMs: () => systemClock.nowMs(),
     onGiveUp: () => logger.warn('no majority says whether an entry was refused; going on'),
   })
@@ -71,6 +74,8 @@ export async function openHalting<Body extends { readonly type: string }, M>(
       const replica = { gate, log, store }
       stops.add(() => inquiry.stop())
       stops.add(withdrawAbandoned(replica, pollClock, logger).cancel)
+      const askNow = () => inquiry.askNow()
+      stops.add(retryHalted({ gate, log, askNow }, pollClock, logger).cancel)
       showHalt(metrics, () => gate.halt)
       return refusalsService(replica, createRequestLog(logger))
     },
@@ -81,36 +86,12 @@ export async function openHalting<Body extends { readonly type: string }, M>(
 function otherVoters<Body extends { readonly type: string }, M>(
   status: GroupStatus | undefined,
   { plan, addressOf }: HaltingOptions<Body, M>,
-): { readonly addresses: Member[]; readonly needed: number } {
+): Others {
   const known = status === undefined ? [] : votersIn(status)
   const voters = known.length > 0 ? known : plan.members.map(({ id }) => id)
   const others = voters.filter((id) => id !== plan.self.id)
   const addresses = others.flatMap((id) => addressOf(id) ?? [])
   return { addresses, needed: quorumOf(voters.length) - (voters.length - others.length) }
-}
-
-const lookEveryMs = 5_000
-/** Much longer than `./agora refuse` takes. */
-const abandonedAfterLooks = 10
-
-/** If the operator's command has died between its phases, the promises must not hold for ever. */
-export function withdrawAbandoned(
-  replica: Refusing,
-  clock: Clock,
-  logger: Logger,
-): { cancel(): void } {
-  const { gate } = replica
-  let looks = new Map<string, number>()
-  return clock.every(lookEveryMs, () => {
-    const open = gate.halt === undefined ? [] : gate.openPromises(gate.halt.index)
-    looks = new Map(open.map(({ attempt }) => [attempt, (looks.get(attempt) ?? 0) + 1]))
-    for (const promise of open) {
-      if ((looks.get(promise.attempt) ?? 0) < abandonedAfterLooks) continue
-      decide(replica, promise, false, { atUnixMs: Date.now() + lookEveryMs }).catch((err) =>
-        logger.debug({ err }, 'could not withdraw a refusal'),
-      )
-    }
-  })
 }
 
 function showHalt(registry: Metrics, current: () => Halt | undefined): void {

@@ -1,13 +1,10 @@
 /** Stores the promises of this replica, and asks the other members for theirs. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { ClientBase } from 'pg'
-import { AppError } from '../../common/errors.ts'
-import type { HostPort } from '../../common/host-port.ts'
-import type { RpcClientOptions } from '../../platform/rpc/channel.ts'
-import { RpcClient } from '../../platform/rpc/client.ts'
 import { parseReport } from '../operator/report.ts'
 import { groupDefinition } from '../operator/service.ts'
 import { inTouchMs, type Promised, promiseSchema } from './halt.ts'
+import type { AskOthers } from './others.ts'
 
 export async function storedPromises(connection: Pick<ClientBase, 'query'>): Promise<Promised[]> {
   const { rows } = await connection.query(`SELECT to_regclass('replica.promises') AS found`)
@@ -34,15 +31,12 @@ export async function storePromise(connection: ClientBase, promise: Promised): P
 export type InquiryOptions = {
   /** How long ago the latest barrier of this replica began. */
   readonly barrierAgeMs: () => number
-  /** The other voters, and how many of them make a majority with this replica. */
-  readonly others: () => { readonly addresses: readonly HostPort[]; readonly needed: number }
-  readonly client: RpcClientOptions
+  readonly askOthers: AskOthers
   readonly nowMs: () => number
   /** No majority has answered, and the replica goes on without. */
   readonly onGiveUp: () => void
 }
 
-const answerWithinMs = 2_000
 const retryMs = 100
 /** A member may reach its leader and nobody else. The verdict stops it if it was wrong to go on. */
 const giveUpAfterMs = 10_000
@@ -61,6 +55,12 @@ export class Inquiry {
     const { barrierAgeMs, nowMs } = this.#options
     const isInTouch = barrierAgeMs() < inTouchMs || nowMs() - this.#askedAtMs < inTouchMs
     return isInTouch ? undefined : this.#askMajority()
+  }
+
+  /** The promises of a majority, asked for just now. Undefined: no majority answers. */
+  async askNow(): Promise<Promised[] | undefined> {
+    const found: Promised[] = []
+    return (await this.#askOnce(found)) ? found : undefined
   }
 
   /** An inquiry under way then ends soon, and none succeeds any more. */
@@ -82,29 +82,10 @@ export class Inquiry {
     }
   }
 
-  /** With new connections, because a used one waits before it connects again. */
   async #askOnce(found: Promised[]): Promise<boolean> {
-    const { addresses, needed } = this.#options.others()
-    if (needed <= 0) return true
-    const clients = addresses.map((address) => new RpcClient(address, this.#options.client))
-    const deadline = { atUnixMs: Date.now() + answerWithinMs }
-    let answered = 0
-    try {
-      return await new Promise<boolean>((resolve, reject) => {
-        const ask = async (client: RpcClient): Promise<void> => {
-          const { json } = await client.call(groupDefinition().GetStatus, {}, deadline)
-          found.push(...(parseReport(json)?.promises ?? []).map((one) => promiseSchema.parse(one)))
-          answered += 1
-          if (answered >= needed) resolve(true)
-        }
-        const unlessSilent = (error: unknown): void => {
-          if (!(error instanceof AppError)) reject(error)
-        }
-        const calls = clients.map((client) => ask(client).catch(unlessSilent))
-        void Promise.all(calls).then(() => resolve(false))
-      })
-    } finally {
-      for (const client of clients) client.close()
-    }
+    return await this.#options.askOthers(async (client, deadline) => {
+      const { json } = await client.call(groupDefinition().GetStatus, {}, deadline)
+      found.push(...(parseReport(json)?.promises ?? []).map((one) => promiseSchema.parse(one)))
+    })
   }
 }

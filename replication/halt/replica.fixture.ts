@@ -39,11 +39,14 @@ export class HaltingReplica {
   readonly fatal: unknown[] = []
   /** A batch ends when this resolves. */
   database: Promise<void> = Promise.resolve()
+  /** The cause of its failures has passed. */
+  isCorrected: boolean
   readonly gate: Gate<AnyCommand>
   readonly log: Driver<AnyCommand, string, string>
   #index = 0
 
   constructor({ isCorrected = false, ...options }: Options = {}) {
+    this.isCorrected = isCorrected
     this.gate = new Gate({
       group: 'products',
       promises: [],
@@ -71,7 +74,9 @@ export class HaltingReplica {
         apply: async (batch) => {
           await this.database
           const types = batch.map(({ command, isRefused }) => (isRefused ? '' : command.body.type))
-          const offset = isCorrected ? -1 : types.findIndex((type) => type.startsWith('poison'))
+          const offset = this.isCorrected
+            ? -1
+            : types.findIndex((type) => type.startsWith('poison'))
           if (offset >= 0) throw new ApplyFailure(offset, new Error('a bug'))
           this.applied.push(...types.filter((type) => type !== '' && type !== 'verdict'))
           return types
