@@ -184,7 +184,10 @@ export type Completed =
   | { readonly kind: 'persisted' }
   /** The database has committed it, perhaps not durably yet. */
   | { readonly kind: 'applied'; readonly index: LogIndex }
-  /** The entries up to here wait behind a halt. Flow control must treat them as applied. */
+  /**
+   * The entries up to here wait behind a halt. Flow control must treat them as applied. For
+   * everything else, this member has halted until they are (halted-voters.ts).
+   */
   | { readonly kind: 'halted'; readonly index: LogIndex }
   /** It survives a crash: the log may be trimmed up to here. */
   | { readonly kind: 'appliedDurably'; readonly index: LogIndex }

@@ -133,6 +133,8 @@ const anyBody: fc.Arbitrary<RaftBody> = fc.oneof(
     lastTerm: term,
     source: fc.nat(6).map(memberId),
   }),
+  fc.record({ kind: fc.constant('applyAsk') }),
+  fc.record({ kind: fc.constant('applyReport'), appliedIndex: index, isHalted: fc.boolean() }),
   fc.record({ kind: fc.constant('discover'), incarnation }),
   fc.record({ kind: fc.constant('discoverReply'), incarnation, blank: fc.boolean() }),
   fc.record({ kind: fc.constant('discovered'), configuration }),

@@ -43,6 +43,8 @@ const kinds = {
   discover: 17,
   discoverReply: 18,
   discovered: 19,
+  applyAsk: 30,
+  applyReport: 31,
 } as const satisfies Record<RaftMessage['kind'], number>
 
 const kindOf = new Map<number, RaftMessage['kind']>(
@@ -73,10 +75,12 @@ const plainFields: {
   installSnapshot: ['term', 'lastIndex', 'lastTerm', 'source'],
   discover: ['incarnation'],
   discoverReply: ['incarnation', 'blank'],
+  applyAsk: [],
+  applyReport: ['appliedIndex', 'isHalted'],
 }
 
 /** Fields that are not a u53. */
-const booleans: ReadonlySet<string> = new Set(['granted', 'seated', 'forced', 'blank'])
+const booleans: ReadonlySet<string> = new Set(['granted', 'seated', 'forced', 'blank', 'isHalted'])
 const memberIds: ReadonlySet<string> = new Set(['source'])
 
 const headerBytes = 2 + 8

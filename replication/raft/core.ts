@@ -26,6 +26,7 @@ import {
   rejectProposals,
   tickForwards,
 } from './replication/proposals.ts'
+import { tickApplying } from './membership/applying.ts'
 import { tickFormation } from './membership/formation.ts'
 import { noteHeldByAll } from './election/heartbeat.ts'
 import { administer } from './membership/membership.ts'
@@ -63,6 +64,7 @@ export class RaftCore implements ProtocolCore<RaftMessage> {
     tickBarriers(raft)
     tickFormation(raft)
     tickHandover(raft)
+    tickApplying(raft)
     const reason = refusalReason(raft)
     if (reason === undefined) return
     rejectProposals(raft, reason)

@@ -98,6 +98,7 @@ export function createRaft(given: RaftCoreOptions): Raft {
     appliedIndex: applied,
     appliedDurablyIndex: applied,
     haltedIndex: applied,
+    applyReports: new Map(),
     verifiedIndex: emptyPrefixIndex,
     uncommittedBytes: 0,
     heldByAllIndex: log.baseIndex,

@@ -156,6 +156,13 @@ export type BarriersInFlight = {
   readonly askedTick: number
 }
 
+export type HeardApplyReport = {
+  readonly disk: DiskId
+  readonly appliedIndex: LogIndex
+  readonly isHalted: boolean
+  readonly heardTick: number
+}
+
 /** What the next Ready hands out. */
 export type Outbox = {
   send: Outgoing<RaftBody>[]
@@ -237,6 +244,8 @@ export type Raft = {
   appliedDurablyIndex: LogIndex
   /** The last entry that was delivered while applying had halted. */
   haltedIndex: LogIndex
+  /** What other members have reported: see membership/applying.ts. */
+  readonly applyReports: Map<MemberId, HeardApplyReport>
   /**
    * Follower: up to here this log equals that of the leader of `term`. 0 until an append matches.
    */

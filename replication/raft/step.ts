@@ -19,6 +19,7 @@ import {
   receiveDiscover,
   receiveDiscovered,
 } from './membership/formation.ts'
+import { receiveApplyReport, sendApplyReport } from './membership/applying.ts'
 import { receiveForward } from './replication/proposals.ts'
 import { followCommit, receiveHeartbeat } from './election/heartbeat.ts'
 import { noteDelay } from './election/patience.ts'
@@ -65,6 +66,8 @@ const handlers: Handlers = {
   forward: receiveForward,
   readIndexRequest: receiveReadIndexRequest,
   readIndexReply: (raft, _from, message) => receiveReadIndexReply(raft, message),
+  applyAsk: (raft, from) => sendApplyReport(raft, from),
+  applyReport: (raft, id, message) => receiveApplyReport(raft, { id, disk: message.disk }, message),
 }
 
 export function step(raft: Raft, from: MemberId, message: RaftMessage): void {

@@ -220,6 +220,15 @@ export type ReadIndexReply = {
   readonly readIndex: LogIndex
 }
 
+/** Asks for an ApplyReport. Neither carries a term. */
+export type ApplyAsk = { readonly kind: 'applyAsk' }
+
+export type ApplyReport = {
+  readonly kind: 'applyReport'
+  readonly appliedIndex: LogIndex
+  readonly isHalted: boolean
+}
+
 export type RaftBody =
   | PreVote
   | PreVoteReply
@@ -240,6 +249,8 @@ export type RaftBody =
   | Forward
   | ReadIndexRequest
   | ReadIndexReply
+  | ApplyAsk
+  | ApplyReport
 
 /** A message as it is sent: `disk` is the sender's. */
 export type RaftMessage = RaftBody & { readonly disk: DiskId }

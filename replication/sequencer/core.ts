@@ -150,9 +150,10 @@ export class SequencerCore implements ProtocolCore<SequencerMessage> {
         persisted(this.#node)
         break
       case 'applied':
-      case 'halted':
-        // Only flow control goes by this. Trimming goes by what is applied durably.
         delivery.applied(globalSequenceOf(done.index))
+        break
+      case 'halted':
+        delivery.halted(globalSequenceOf(done.index))
         break
       case 'appliedDurably':
         delivery.appliedDurably(globalSequenceOf(done.index))

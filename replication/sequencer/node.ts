@@ -2,6 +2,7 @@
  * Everything that one member consists of, and how it is put together: Node lives as long as the
  * process, ViewState as long as the member is in one view.
  */
+import type { MemberId } from '../../common/member.ts'
 import type { Random } from '../../common/random.ts'
 import type { ActionId, Administered, FetchSnapshot, Rejected } from '../protocol.ts'
 import type { Position } from '../replicated-log.ts'
@@ -70,6 +71,8 @@ export type Node = Seating &
     readonly outbox: Outbox
     readonly joinTable: JoinTable
     readonly damping: Damping
+    /** Other members that have halted, each with the last entry that it had delivered. */
+    readonly halted: Map<MemberId, GlobalSequence>
     /** The latest last. */
     transitions: readonly Transition[]
     /** All entries up to here are stable, as far as this member knows from any view. */
@@ -158,6 +161,7 @@ export function createNode(
       firstTicks: ticksOf(config.dampingMs, config),
       maxTicks: ticksOf(config.dampingMaxMs, config),
     }),
+    halted: new Map(),
     transitions: [],
     stableUpTo: appliedUpTo,
     reportedStableUpTo: appliedUpTo,
@@ -240,6 +244,7 @@ export function headerOf(node: Node): Header {
     sender: self,
     incarnation,
     metadata,
+    ...(delivery.isHalted ? { isHalted: true } : {}),
   }
 }
 

@@ -34,6 +34,7 @@ import type {
 } from './wire/message.ts'
 import { type Seat, seatOf } from './configuration.ts'
 import { learnConfiguration, receiveEpoch } from './epochs/epoch.ts'
+import { noteHalt } from './epochs/halts.ts'
 import { receiveCandidate } from './epochs/joining.ts'
 
 /** False: the message was ignored. */
@@ -43,6 +44,7 @@ export function receiveMessage(node: Node, from: MemberId, message: SequencerMes
   if (!isForUs || node.state.kind === 'starting' || !receiveEpoch(node, message)) return false
   const seat = seatOf(node.seats, from)
   if (seat === undefined || node.role === 'outside') return false
+  noteHalt(node, header)
   if (seat.role === 'joining' || node.role === 'joining') {
     for (const part of parts) receiveWhileJoining(node, seat, part)
     return true

@@ -5,10 +5,14 @@
  */
 import type { MemberId } from '../../../common/member.ts'
 import type { ActionId } from '../../protocol.ts'
+import { haltsOf } from '../membership/applying.ts'
 import { isActive } from '../replication/progress.ts'
 import type { Leader, Raft } from '../state.ts'
 
-/** The other voter with the longest matching log. Undefined if no other voter answers. */
+/**
+ * The other voter with the longest matching log, and a halted one only if there is no other.
+ * Undefined if no other voter answers.
+ */
 export function bestSuccessor(raft: Raft, leader: Leader): MemberId | undefined {
   const fit = [...leader.progress.values()].filter(
     (progress) =>
@@ -16,7 +20,8 @@ export function bestSuccessor(raft: Raft, leader: Leader): MemberId | undefined 
       isActive(progress, raft.now, raft.options.checkQuorumTicks),
   )
   fit.sort((a, b) => b.matchIndex - a.matchIndex || b.activeTick - a.activeTick)
-  return fit[0]?.member
+  const halts = haltsOf(raft)
+  return (fit.find(({ member }) => !halts.has(member)) ?? fit[0])?.member
 }
 
 export function beginTransfer(

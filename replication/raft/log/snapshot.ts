@@ -8,6 +8,7 @@ import { assert } from '../../../common/assert.ts'
 import type { MemberId } from '../../../common/member.ts'
 import type { FetchSnapshot } from '../../protocol.ts'
 import type { LogIndex, Position } from '../../replicated-log.ts'
+import { haltsOf } from '../membership/applying.ts'
 import { seatOf } from '../membership/configuration.ts'
 import { decodeAppliedContext } from '../hard-state.ts'
 import { noteTruncated } from '../replication/proposals.ts'
@@ -41,11 +42,13 @@ export function sendInstallSnapshot(raft: Raft, leader: Leader, progress: Progre
 
 /** Prefers a follower that keeps up, to spare the leader. */
 function bestSource(raft: Raft, leader: Leader, receiver: MemberId): MemberId {
+  const halts = haltsOf(raft)
   let best: Progress | undefined
   for (const progress of leader.progress.values()) {
     const { member, state, matchIndex, activeTick } = progress
     const fit =
       member !== receiver &&
+      !halts.has(member) &&
       state === 'replicate' &&
       matchIndex >= raft.log.baseIndex &&
       raft.now - activeTick <= raft.options.heartbeatTicks * 3

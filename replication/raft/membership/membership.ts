@@ -5,8 +5,10 @@
 import { assert, unreachable } from '../../../common/assert.ts'
 import type { MemberId } from '../../../common/member.ts'
 import type { ActionId } from '../../protocol.ts'
+import { haltObstacle, haveHalted, wayOut } from '../../halted-voters.ts'
 import { isRefusal, notNow, type Refusal, refusal, unknownMember } from '../../refused-change.ts'
 import type { GroupAction } from '../../replicated-log.ts'
+import { haltsOf, hasAppliedItsSeat } from './applying.ts'
 import { changedVoters, seatOf, seatsMax, withoutSeat, withSeat } from './configuration.ts'
 import { configurationEntry } from '../log/entry.ts'
 import { isActive, newProgress, type Progress } from '../replication/progress.ts'
@@ -76,7 +78,7 @@ function changed(raft: Raft, leader: Leader, action: SeatAction): Change {
     case 'remove': {
       const last = seat.role === 'voter' && raft.voters.length === 1
       if (last) return `Member ${id} is the only voter.`
-      return quorumObstacle(raft, leader, id) ?? withoutSeat(configuration, id)
+      return quorumObstacle(raft, leader, id, 'remove') ?? withoutSeat(configuration, id)
     }
     case 'replace':
       return replaced(raft, leader, { configuration, seat, action })
@@ -121,22 +123,33 @@ function replaced(
   const address = action.address ?? seat
   const role = seat.role === 'learner' ? 'learner' : 'joining'
   const next: Seat = { id, disk, role, host: address.host, port: address.port }
-  return quorumObstacle(raft, leader, id) ?? withSeat(configuration, next)
+  return quorumObstacle(raft, leader, id, 'replace') ?? withSeat(configuration, next)
 }
 
-/** The remaining voters must be able to commit entries without this one. */
-function quorumObstacle(raft: Raft, leader: Leader, without: MemberId): string | undefined {
+/** The remaining voters must be able to commit and apply entries without this one. */
+function quorumObstacle(
+  raft: Raft,
+  leader: Leader,
+  without: MemberId,
+  change: 'remove' | 'replace',
+): string | undefined {
   if (!raft.voters.includes(without)) return undefined
   const remaining = raft.voters.filter((id) => id !== without)
-  const answering = remaining.filter((id) => {
+  const live = raft.voters.filter((id) => {
     const progress = leader.progress.get(id)
     if (progress === undefined) return id === raft.self
     // Only a follower in `replicate` can acknowledge new entries at once.
     const acknowledges = progress.state === 'replicate'
     return acknowledges && isActive(progress, raft.now, raft.options.checkQuorumTicks)
   })
+  const answering = live.filter((id) => id !== without)
   const needed = Math.floor(remaining.length / 2) + 1
-  if (answering.length >= needed) return undefined
+  if (answering.length >= needed) {
+    // To replace a lost disk takes nothing away. One member with the present state is enough.
+    const isLost = change === 'replace' && leader.progress.get(without)?.diskLost === true
+    const halts = haltsOf(raft)
+    return haltObstacle({ leaving: without, live, needed: isLost ? 1 : needed, halts })
+  }
   return (
     `Without member ${without}, the group needs ${needed} of the other ${remaining.length} voters. ` +
     `Up to date now: ${answering.length}.`
@@ -164,6 +177,8 @@ function transfer(raft: Raft, leader: Leader, id: ActionId, wanted: MemberId | u
   else if (to === undefined) refuse(raft, id, 'MEMBERSHIP_REFUSED', 'No other voter answers.')
   else if (!raft.voters.includes(to)) {
     refuse(raft, id, 'MEMBERSHIP_REFUSED', `Member ${to} is not a voter of this group.`)
+  } else if (haltsOf(raft).has(to)) {
+    refuse(raft, id, 'MEMBERSHIP_REFUSED', `The lead stays, as ${haveHalted([to])}. ${wayOut}`)
   } else if (leader.transfer !== undefined) {
     const message = `Leadership is already being transferred to member ${leader.transfer.to}.`
     refuse(raft, id, 'MEMBERSHIP_REFUSED', message)
@@ -278,6 +293,7 @@ export function tickMembership(raft: Raft, leader: Leader): void {
     if (seat.role !== 'joining') continue
     const progress = leader.progress.get(seat.id)
     if (progress === undefined || !hasCaughtUp(raft, progress)) continue
+    if (!hasAppliedItsSeat(raft, progress)) continue
     propose(raft, leader, withSeat(configuration, { ...seat, role: 'voter' }))
     return
   }

@@ -14,6 +14,7 @@ import {
   withoutSeat,
   withSeat,
 } from '../configuration.ts'
+import { haltObstacleIn } from './halts.ts'
 import { encodeChange } from '../log/change.ts'
 import type { Node } from '../node.ts'
 import { incarnationIn, sameViewId, type View } from '../view.ts'
@@ -62,7 +63,7 @@ function check(node: Node, view: View, action: GroupAction): Checked {
     return withJoining(seats, action.member)
   }
   if (seat === undefined) return unknownMember(id)
-  const obstacle = quorumObstacle(node, view, id)
+  const obstacle = quorumObstacle(node, view, id) ?? haltObstacleIn(node, view, id)
   if (obstacle !== undefined) return obstacle
   if (action.kind === 'remove') return withoutSeat(seats, id)
   return withJoining(seats, { ...(action.address ?? seat), id })
@@ -120,6 +121,13 @@ export function tickChange(node: Node, { peers, view }: ViewState): void {
     outbox.send(id, [{ kind: 'retransmitRequest', sequences: [], requests: [] }])
   }
   if (silent.length > 0) return
+  // Their answers may have told of a halt.
+  const leaving = node.voters.find((id) => seatOf(change.configuration.seats, id)?.role !== 'voter')
+  const obstacle = leaving === undefined ? undefined : haltObstacleIn(node, view, leaving)
+  if (obstacle !== undefined) {
+    endChange(node, refusal(obstacle))
+    return
+  }
   const payload = encodeChange(view.id, change.configuration)
   pool.hold(ownRequests.add(undefined, payload), payload)
   node.change = { ...change, askingSinceTick: undefined }

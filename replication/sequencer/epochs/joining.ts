@@ -8,17 +8,18 @@ import { type Seat, withSeat } from '../configuration.ts'
 import { sendCurrentView } from '../membership/operational.ts'
 import type { Gather } from '../membership/states.ts'
 import type { Node } from '../node.ts'
-import { step } from '../view.ts'
+import { noneGlobal } from '../view.ts'
 import type { CandidatePart } from '../wire/message.ts'
 import { requestChange } from './changes.ts'
 
 export function sendCandidate(node: Node, gather: Gather): void {
-  const { config, delivery, hardState, isLeaving, log, now, outbox, writes } = node
+  const { config, delivery, hardState, isLeaving, now, outbox, writes } = node
   // A vote for an id that a crash can take from this disk would be lost.
   if (isLeaving || !writes.isHardStateDurable || now < gather.nextJoinTick) return
   gather.nextJoinTick = now + ticksOf(config.joinMs, config)
   // A voter that has much to apply would hold its turn, so those entries do not count yet.
-  const upTo = step(log.receivedUpTo, -delivery.backlogEntries)
+  // A member that has halted is close to nothing, however little it lacks.
+  const upTo = delivery.isHalted ? noneGlobal : delivery.appliedUpTo
   outbox.broadcast([{ kind: 'candidate', disk: hardState.disk, upTo }])
 }
 

@@ -7,6 +7,7 @@
 import { assert } from '../../../common/assert.ts'
 import type { MemberId } from '../../../common/member.ts'
 import type { Position } from '../../replicated-log.ts'
+import { haltedLast } from '../epochs/halts.ts'
 import { decodeContext } from '../log/disk-format.ts'
 import { planRecovery, type RecoveredLog, viewAt } from '../log/recovered-log.ts'
 import type { Node } from '../node.ts'
@@ -67,7 +68,7 @@ function plan(node: Node, catchUp: CatchUp): void {
     // good, and perhaps no holder is running any more.
     const holders = target.holders.map(({ id }) => id)
     const from = [...new Set([...holders, ...voters])].filter((id) => id !== self)
-    node.wantedSnapshot = { from, atLeast: logIndexOf(atLeast) }
+    node.wantedSnapshot = { from: haltedLast(node, from), atLeast: logIndexOf(atLeast) }
     node.fetchedSnapshot = undefined
     catchUp.stage = { kind: 'transferring', atLeast }
     return

@@ -32,8 +32,10 @@ export class Delivery {
   #configuration: Configuration | undefined
   #deliveredUpTo: GlobalSequence
   #appliedUpTo: GlobalSequence
+  /** Up to here, entries are applied or wait behind a halt. Flow control goes by this. */
+  #releasedUpTo: GlobalSequence
   #appliedDurablyUpTo: GlobalSequence
-  /** Sizes of the entries that are delivered and not applied yet, in order. */
+  /** Sizes of the entries that are delivered and not released yet, in order. */
   readonly #backlog: number[] = []
   #backlogBytes = 0
 
@@ -43,6 +45,7 @@ export class Delivery {
     this.#configuration = options.configuration
     this.#deliveredUpTo = options.appliedUpTo
     this.#appliedUpTo = options.appliedUpTo
+    this.#releasedUpTo = options.appliedUpTo
     this.#appliedDurablyUpTo = options.appliedUpTo
   }
 
@@ -61,6 +64,7 @@ export class Delivery {
     this.#configuration = configuration
     this.#deliveredUpTo = k
     this.#appliedUpTo = k
+    this.#releasedUpTo = k
     this.#appliedDurablyUpTo = k
     this.#backlog.length = 0
     this.#backlogBytes = 0
@@ -69,6 +73,15 @@ export class Delivery {
 
   get deliveredUpTo(): GlobalSequence {
     return this.#deliveredUpTo
+  }
+
+  get appliedUpTo(): GlobalSequence {
+    return this.#appliedUpTo
+  }
+
+  /** After a halt, this holds until all that waited behind it is applied. */
+  get isHalted(): boolean {
+    return this.#appliedUpTo < this.#releasedUpTo
   }
 
   get appliedDurablyUpTo(): GlobalSequence {
@@ -95,8 +108,18 @@ export class Delivery {
   }
 
   applied(k: GlobalSequence): void {
+    this.#release(k)
+    this.#appliedUpTo = higher(this.#appliedUpTo, k)
+  }
+
+  /** The entries up to k wait behind a halt. */
+  halted(k: GlobalSequence): void {
+    this.#release(k)
+  }
+
+  #release(k: GlobalSequence): void {
     assert(k <= this.#deliveredUpTo, 'only what was delivered is applied')
-    for (; this.#appliedUpTo < k; this.#appliedUpTo = step(this.#appliedUpTo, 1)) {
+    for (; this.#releasedUpTo < k; this.#releasedUpTo = step(this.#releasedUpTo, 1)) {
       this.#backlogBytes -= this.#backlog.shift() ?? 0
     }
   }

@@ -31,7 +31,7 @@ import {
 const tags = { request: 1, sequence: 2, retransmitRequest: 3, barrierAsk: 4, barrierAnswer: 5 }
 
 /** Bits for what a header has. Epoch 0 is left out, because older versions know no other. */
-const has = { view: 1, epoch: 2 }
+const has = { view: 1, epoch: 2, halt: 128 }
 
 /** Most messages fit a datagram. */
 const scratch = new ByteWriter(1_500)
@@ -71,7 +71,8 @@ export function readSequence(reader: ByteReader): SequenceMessage {
 function writeHeader(writer: ByteWriter, header: Header): void {
   const { epoch, metadata, viewId } = header
   writer.u32(header.cluster)
-  writer.u8((viewId === undefined ? 0 : has.view) | (epoch === 0 ? 0 : has.epoch))
+  const halt = header.isHalted ? has.halt : 0
+  writer.u8((viewId === undefined ? 0 : has.view) | (epoch === 0 ? 0 : has.epoch) | halt)
   if (viewId !== undefined) writeViewId(writer, viewId)
   if (epoch !== 0) writer.uint(epoch)
   writer.u8(header.sender).uint(header.incarnation)
@@ -97,6 +98,7 @@ function readHeader(reader: ByteReader): Header {
       hears: reader.u8(),
       damped: reader.u8(),
     },
+    ...(present & has.halt ? { isHalted: true } : {}),
   }
 }
 

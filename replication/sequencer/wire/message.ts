@@ -28,6 +28,8 @@ export type Header = {
   readonly sender: MemberId
   readonly incarnation: Incarnation
   readonly metadata: Metadata
+  /** The sender applies no entries (epochs/halts.ts). */
+  readonly isHalted?: boolean
 }
 
 /** How far a member is. −1 where there is nothing yet. */
@@ -227,7 +229,7 @@ export type ConfigurationPart = {
   readonly configuration: Configuration
 }
 
-/** A joining member has the log up to here, on this disk. */
+/** A joining member has applied the log up to here, on this disk. */
 export type CandidatePart = {
   readonly kind: 'candidate'
   readonly disk: DiskId

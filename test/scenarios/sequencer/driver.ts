@@ -27,6 +27,8 @@ export type Member = {
   traced: Transition | undefined
   /** The fetched snapshot, until it is installed. */
   fetched: readonly AppliedEntry[]
+  /** Default: what the whole group reports. */
+  reports?: Reports
 }
 
 /** What members report of the entries that they deliver. */
@@ -78,7 +80,7 @@ export class ScenarioDriver {
       this.#options.trace(`${id} delivers ${index - 1}: ${texts.join(', ') || 'no command'}`)
       const attempts = commands.map(({ proposal }) => ({ request: proposal ?? 0, attempt: 0 }))
       disk.applied.push({ index, context, commands: attempts })
-      const { reports } = this.#options
+      const { reports = this.#options.reports } = member
       if (reports !== 'nothing') member.core?.advance({ kind: reports, index })
     }
     for (const { id: barrier, index } of ready.barriers) {
