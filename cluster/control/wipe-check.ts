@@ -4,6 +4,8 @@ import { waitFor } from '../../platform/postgres/processes.ts'
 import type { SequencerGroupStatus } from '../../replication/operator/sequencer-status.ts'
 import type { RaftGroupStatus } from '../../replication/operator/raft-status.ts'
 import { say } from '../../roles/cli/output.ts'
+import type { GroupStatus } from '../members/changeable.ts'
+import { whyHaltsNeed, whyLagsNeed } from '../members/halted.ts'
 
 const onlyCopy = 'it is the only voting member of its group, and there is no other copy of its data'
 
@@ -27,7 +29,11 @@ export async function whyStillNeeded(
 }
 
 /** Why this disk must not be wiped; undefined if it can be. */
-export function whyProductsNeed(id: MemberId, view: RaftGroupStatus): string | undefined {
+export function whyProductsNeed(
+  id: MemberId,
+  view: RaftGroupStatus,
+  first = view,
+): string | undefined {
   if (view.leader === undefined) return whyUnknown('leader', view)
   const voters = view.members.filter(({ role }) => role === 'voter' || role === 'leader')
   if (!voters.some((voter) => voter.id === id)) return undefined
@@ -35,14 +41,21 @@ export function whyProductsNeed(id: MemberId, view: RaftGroupStatus): string | u
   const healthy = voters.filter(
     ({ id: other, state }) => other !== id && (state === 'replicate' || state === 'probe'),
   ).length
-  return whyTooFew({ healthy, members: voters.length, quorum: quorumOf(voters.length) })
+  const quorum = quorumOf(voters.length)
+  return (
+    whyTooFew({ healthy, members: voters.length, quorum }) ?? whyBehind(id, quorum, first, view)
+  )
 }
 
 /**
  * Why this disk must not be wiped; undefined if it can be. A majority of the voters must be in
  * the view without this one: together they have every acknowledged write, or are about to have it.
  */
-export function whyCustomersNeed(id: MemberId, view: SequencerGroupStatus): string | undefined {
+export function whyCustomersNeed(
+  id: MemberId,
+  view: SequencerGroupStatus,
+  first = view,
+): string | undefined {
   const { configured: members, quorum, views } = view
   const [main] = views
   const hasVote = view.members.some(
@@ -52,7 +65,17 @@ export function whyCustomersNeed(id: MemberId, view: SequencerGroupStatus): stri
   if (members === 1 && hasVote) return onlyCopy
   if (main === undefined) return whyUnknown('view', view)
   const healthy = main.entered.filter((other) => other !== id).length
-  return whyTooFew({ healthy, members, quorum })
+  return whyTooFew({ healthy, members, quorum }) ?? whyBehind(id, quorum, first, view)
+}
+
+/** The others must also apply the log, as far as this member had when the command began. */
+function whyBehind(
+  id: MemberId,
+  quorum: number,
+  first: GroupStatus,
+  now: GroupStatus,
+): string | undefined {
+  return whyHaltsNeed(id, quorum, now) ?? whyLagsNeed(id, quorum, { first, now })
 }
 
 /** A group accepts writes for a short time without a leader or a view. Then `reason` is empty. */

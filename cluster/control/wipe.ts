@@ -8,12 +8,20 @@ import { type MemberId, memberId } from '../../common/member.ts'
 import { productGroupOf } from '../../common/product-groups.ts'
 import { waitFor } from '../../platform/postgres/processes.ts'
 import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
+import { describeHalt } from '../../replication/halt/halt.ts'
+import { wayOut } from '../../replication/halted-voters.ts'
 import { belongsToGroup, memberOf } from '../../replication/operator/raft-status.ts'
 import { ownDatabaseUrl } from '../../replication/replica/config.ts'
+import type { Halt } from '../../replication/replicated-log.ts'
 import { say } from '../../roles/cli/output.ts'
 import { aboutProducts, type Cluster, customersOf, productsOf } from '../cluster.ts'
 import { isDatabaseGroup } from '../plan.ts'
-import { connectToCustomers, connectToProducts, withConnection } from '../members/group.ts'
+import {
+  connectToCustomers,
+  connectToProducts,
+  type GroupConnection,
+  withConnection,
+} from '../members/group.ts'
 import { deleteReplicaData } from '../members/member-process.ts'
 import { rememberPresentMembers } from '../members/present.ts'
 import { findRecorded, waitForRestart } from './control.ts'
@@ -50,12 +58,8 @@ export async function wipe(
   }
   const id = memberId(Number(name.split('-')[1]))
   const need = await (group === 'products'
-    ? withConnection(connectToProducts(cluster), ({ look }) =>
-        whyStillNeeded(async () => whyProductsNeed(id, await look())),
-      )
-    : withConnection(connectToCustomers(cluster), ({ look }) =>
-        whyStillNeeded(async () => whyCustomersNeed(id, await look())),
-      ))
+    ? whyNeeded(id, connectToProducts(cluster), whyProductsNeed)
+    : whyNeeded(id, connectToCustomers(cluster), whyCustomersNeed))
   if (need !== undefined) {
     say(`${name} is not wiped: ${need}`)
     return exitCodes.error
@@ -78,6 +82,21 @@ export async function wipe(
   const code = await waitForRestart(found)
   if (code !== exitCodes.ok) return code
   return await (group === 'products' ? isOutside(cluster, id) : hasReturned(cluster, id))
+}
+
+function whyNeeded<View>(
+  id: MemberId,
+  connection: GroupConnection<View>,
+  why: (id: MemberId, view: View, first: View) => string | undefined,
+): Promise<string | undefined> {
+  let first: View | undefined
+  return withConnection(connection, ({ look }) =>
+    whyStillNeeded(async () => {
+      const view = await look()
+      first ??= view
+      return why(id, view, first)
+    }),
+  )
 }
 
 /** This terminal need not have the replica's DATABASE_URL. One that is down may have been wiped. */
@@ -113,9 +132,23 @@ async function hasReturned(cluster: Cluster, id: MemberId): Promise<ExitCode> {
     'Its disk is empty. It copies the data from the other members, and counts as a member after that.',
   )
   const startedAtMs = performance.now()
+  const furthest = Math.max(...view.members.map(({ appliedUpTo = -1 }) => appliedUpTo))
+  let halt: Halt | undefined
   const isDone = await withConnection(connectToCustomers(cluster), ({ look }) =>
-    waitFor(async () => (await look()).views[0]?.entered.includes(id) === true, returnWait),
+    waitFor(async () => {
+      const now = await look()
+      const own = memberOf(now, id)
+      halt = own?.halt
+      const hasApplied = (own?.appliedUpTo ?? -1) >= furthest
+      return (
+        halt?.error !== undefined || (hasApplied && now.views[0]?.entered.includes(id) === true)
+      )
+    }, returnWait),
   )
+  if (halt?.error !== undefined) {
+    say(`customers-${id} has ${describeHalt(halt)}.\n${wayOut}`)
+    return exitCodes.unavailable
+  }
   const seconds = ((performance.now() - startedAtMs) / 1_000).toFixed(1)
   if (isDone) {
     say(`customers-${id} has returned to its group after ${seconds} s.`)

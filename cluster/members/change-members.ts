@@ -5,6 +5,7 @@
 import { formatHostPort, type HostPort, type Member } from '../../common/host-port.ts'
 import type { MemberId } from '../../common/member.ts'
 import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
+import { wayOut } from '../../replication/halted-voters.ts'
 import { belongsToGroup } from '../../replication/operator/raft-status.ts'
 import { say } from '../../roles/cli/output.ts'
 import { membersVariable } from '../plan.ts'
@@ -17,6 +18,7 @@ import {
   lacks,
   seatOf,
 } from './changeable.ts'
+import { haltOf } from './halted.ts'
 import {
   hasLeftData,
   keepsItsDisk,
@@ -109,6 +111,9 @@ export async function replaceMember(
   const isThere = wanted === undefined || wanted === seatOf(view, id).seatAddress
   const isUnderWay = isJoining(view, id, wanted)
   if (isThere && !isUnderWay && isHealthy(view, id)) {
+    if (haltOf(view, id) !== undefined) {
+      return failed(`Member ${id} has halted, but its disk is not lost. ${wayOut}`)
+    }
     say(`Member ${id} is healthy: it runs and has its data. There is nothing to replace.`)
     if (address !== undefined) return await stopMovedMember(changing, { id, ...address })
     say(`To try how a lost disk is replaced: ./agora restart ${processName(changing, id)} --wipe`)

@@ -72,6 +72,7 @@ function describeState(member: SequencerMemberStatus, { views }: SequencerGroupS
   if (role === 'removed') return role
   if (problem !== '') return 'unreachable'
   if (role === 'outsider' || outside !== undefined) return 'outside'
+  if (member.halt !== undefined) return 'halted'
   if (role === 'joining') return role
   switch (state) {
     case 'operational':

@@ -1,5 +1,6 @@
 /** The members of the products group as a table. */
 import { type Column, formatTable } from '../../platform/terminal/table.ts'
+import { nameOf } from '../../replication/halt/halt.ts'
 import type { RaftGroupStatus, RaftMemberStatus } from '../../replication/operator/raft-status.ts'
 import { formatDuration, numberColumn } from '../format.ts'
 import { lacksMajority, salvageAdvice } from '../status/lost-majority.ts'
@@ -37,6 +38,7 @@ const columns: readonly Column<RaftMemberStatus>[] = [
   { title: '', value: ({ outside, problem }) => outside ?? problem, mayCut: true },
 ]
 
-function describeState({ role, state, transfer }: RaftMemberStatus): string {
+function describeState({ role, state, transfer, halt }: RaftMemberStatus): string {
+  if (halt !== undefined) return `halted at ${nameOf(halt)}`
   return transfer ?? (role === 'leader' || state === 'unknown' ? '-' : state)
 }

@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { AppError } from '../../common/errors.ts'
 import { waitFor } from '../../platform/postgres/processes.ts'
 import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
+import { wayOut } from '../../replication/halted-voters.ts'
 import type { ChangeProgress } from '../../replication/operator/progress.ts'
 import type { GroupAction } from '../../replication/replicated-log.ts'
 import { say } from '../../roles/cli/output.ts'
@@ -15,6 +16,7 @@ import {
   isBusy,
   progressSince,
 } from './changeable.ts'
+import { haltObstacleTo } from './halted.ts'
 
 export type WaitOptions = {
   /** False: return as soon as the group has agreed to the change. */
@@ -58,8 +60,13 @@ export async function change(
   options: ChangeOptions,
 ): Promise<Outcome> {
   const { wait, timeoutMs, joining, onAgreed } = options
-  const startedAtMs = performance.now()
   const before = await group.look()
+  const obstacle = await haltObstacleTo(action, before, group)
+  if (obstacle !== undefined) {
+    say(`Nothing was changed. ${obstacle}`)
+    return { kind: 'refused', exitCode: exitCodes.error }
+  }
+  const startedAtMs = performance.now()
   const hasAgreed = async (): Promise<boolean> => hasTakenEffect(action, before, await group.look())
   // A request that a dying member has taken with it is sent again.
   for (let isInDoubt = false; ; isInDoubt = true) {
@@ -164,6 +171,11 @@ async function follow(
     if (progress.done) {
       say(`Done after ${(elapsedMs / 1_000).toFixed(1)} s: ${progress.message}.`)
       return done
+    }
+    if (progress.isStuck) {
+      say(`Not finished: ${progress.message}.`)
+      say(`${wayOut} Once the halt has ended, the change is finished by itself.`)
+      return unknown
     }
     if (elapsedMs > timeoutMs) {
       say(`Not finished after ${timeoutMs / 1_000} s: ${progress.message}.`)

@@ -1,7 +1,8 @@
 /** How far a change of the group has come, in words for the operator who asked for it. */
 import { unreachable } from '../../common/assert.ts'
 import type { MemberId } from '../../common/member.ts'
-import type { GroupAction } from '../replicated-log.ts'
+import { describeHalt } from '../halt/halt.ts'
+import type { GroupAction, Halt } from '../replicated-log.ts'
 import {
   belongsToGroup,
   memberOf,
@@ -15,7 +16,12 @@ export type Change = {
   readonly before: { readonly leader: MemberId | undefined; readonly wasLearner: boolean }
 }
 
-export type ChangeProgress = { readonly done: boolean; readonly message: string }
+export type ChangeProgress = {
+  readonly done: boolean
+  readonly message: string
+  /** It cannot be finished until the operator has ended a halt. */
+  readonly isStuck?: boolean
+}
 
 /** A learner that is at most this far behind has the data. The rest is on its way. */
 const closeBehindEntries = 200
@@ -43,6 +49,7 @@ export function progressOf({ action, before }: Change, group: RaftGroupStatus): 
 function admission(group: RaftGroupStatus, id: MemberId, asLearner: boolean): ChangeProgress {
   const member = memberOf(group, id)
   if (member === undefined) return pending(`member ${id} is not admitted yet`)
+  if (member.halt !== undefined && belongsToGroup(group, id)) return halted(id, member.halt)
   switch (member.role) {
     case 'outsider':
     case 'removed':
@@ -87,6 +94,7 @@ function catchingUp(
     case 'unknown':
       return pending(admitted)
     case 'replicate':
+      if (lag === 0) return pending(`member ${id} has the log, and is applying it`)
       return pending(`member ${id} is catching up, ${lag ?? 'many'} entries behind`)
     default:
       return unreachable(state)
@@ -112,6 +120,12 @@ function leadershipTransfer(
 
 export function pending(message: string): ChangeProgress {
   return { done: false, message }
+}
+
+/** A member that has halted has not caught up, whatever its log holds. */
+export function halted(id: MemberId, halt: Halt): ChangeProgress {
+  const message = `member ${id} has ${describeHalt(halt)}`
+  return { done: false, message, isStuck: halt.error !== undefined }
 }
 
 export function done(message: string): ChangeProgress {

@@ -4,6 +4,7 @@
  */
 import { formatHostPort, type Member } from '../../common/host-port.ts'
 import type { MemberId } from '../../common/member.ts'
+import type { Halt } from '../replicated-log.ts'
 import {
   describeTransfer,
   leaderAmong,
@@ -51,6 +52,8 @@ export type RaftMemberStatus = {
   readonly lastHeardMsAgo: number | undefined
   /** Undefined when it does not answer. */
   readonly appliedIndex: number | undefined
+  /** Set while it applies nothing. */
+  readonly halt?: Halt
   /** While it fetches or installs another member's state: `fetching the state, 40 %`. */
   readonly transfer: string | undefined
   /** Why it is not part of the group, and what to do. */
@@ -156,6 +159,7 @@ function memberStatus(id: MemberId, group: Group): RaftMemberStatus {
     lag: isKnown ? Math.max(0, lastIndex - matchIndex) : undefined,
     lastHeardMsAgo: seen?.lastHeardMsAgo,
     appliedIndex: own.report?.appliedIndex,
+    ...(own.report?.halt && { halt: own.report.halt }),
     transfer: describeTransfer(own.report),
     outside: own.report?.protocolDetails.outside,
     problem: own.problem,

@@ -2,7 +2,7 @@
 import { unreachable } from '../../common/assert.ts'
 import type { MemberId } from '../../common/member.ts'
 import type { GroupAction } from '../replicated-log.ts'
-import { type ChangeProgress, done, pending } from './progress.ts'
+import { type ChangeProgress, done, halted, pending } from './progress.ts'
 import { belongsToGroup, memberOf } from './raft-status.ts'
 import type { SequencerGroupStatus } from './sequencer-status.ts'
 
@@ -45,6 +45,7 @@ function admission(group: SequencerGroupStatus, id: MemberId): ChangeProgress {
   if (member === undefined || !belongsToGroup(group, id)) {
     return pending(`member ${id} is not admitted yet`)
   }
+  if (member.halt !== undefined) return halted(id, member.halt)
   const { role, outside, problem, transfer, receivedUpTo = -1 } = member
   if (role === 'voter') {
     return group.views[0]?.entered.includes(id)

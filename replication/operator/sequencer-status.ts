@@ -4,6 +4,7 @@
  */
 import { formatHostPort, type Member } from '../../common/host-port.ts'
 import { type MemberId, quorumOf } from '../../common/member.ts'
+import type { Halt } from '../replicated-log.ts'
 import { standings } from '../sequencer/wire/message.ts'
 import { isSameAddress, latestReport, presentSeats, type Seat } from './present-members.ts'
 import type { MemberRole } from './raft-status.ts'
@@ -68,6 +69,8 @@ export type SequencerMemberStatus = {
   readonly deliveredUpTo: number | undefined
   /** In its database. */
   readonly appliedUpTo: number | undefined
+  /** Set while it applies nothing. */
+  readonly halt?: Halt
   /** Why it accepts no writes; empty when it does, or does not answer. */
   readonly reason: string
   /** While it fetches or installs another member's state: `fetching the state, 40 %`. */
@@ -184,6 +187,7 @@ function memberStatus(
     deliveredUpTo: details?.deliveredUpTo,
     // The log counts from 1, and 0 means none.
     appliedUpTo: report && report.appliedIndex - 1,
+    ...(report?.halt && { halt: report.halt }),
     reason: report?.reason ?? '',
     transfer: describeTransfer(report),
     isHeldBack: opinions.some((seen) => seen.details.damped === true),
