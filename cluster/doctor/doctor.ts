@@ -14,6 +14,7 @@ import { checkDataDirectory, checkSecrets } from './data-directory.ts'
 import { error, type Finding, ok } from './finding.ts'
 import { checkMachine } from './machine.ts'
 import { checkMail } from './mail.ts'
+import { checkOutsideDatabases } from './outside-databases.ts'
 import { checkSharedDatabase } from './shared-database.ts'
 import { checkStripe } from './stripe.ts'
 import { checkSystem, thisSystem } from './system.ts'
@@ -31,6 +32,7 @@ export async function checkAll(cluster: Cluster): Promise<Finding[]> {
     ...checkSystem(thisSystem(), { ports: local.map(({ port }) => port), databases }),
     ...(await checkMachine({ processes: local.length, databases })),
     ...(await checkDataDirectory(directory, databases)),
+    ...(await checkOutsideDatabases(directory)),
     ...checkSettings(
       directory,
       local.some(({ group }) => isDatabaseGroup(group)),

@@ -7,6 +7,7 @@ import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { secretDigest } from '../../replication/replica/data-settings.ts'
 import type { Cluster } from '../cluster.ts'
 import type { ClusterDirectory, ProcessRecord } from '../directory.ts'
+import { checkOutsideDatabases } from '../doctor/outside-databases.ts'
 import type { PlannedProcess } from '../plan.ts'
 import { isOpenToAll, settingsWithSecrets } from '../secrets/settings-file.ts'
 import { Supervisor, type SupervisorOptions } from '../processes/supervisor.ts'
@@ -61,6 +62,9 @@ export async function runUntilStopped(options: RunOptions): Promise<number> {
   const settings = settingsWithSecrets()
   if (settings !== undefined && isOpenToAll(settings)) {
     say(`Other users of this machine can read the secrets in ${settings}: chmod o= ${settings}`)
+  }
+  for (const { found, advice } of await checkOutsideDatabases(options.directory)) {
+    say(`Warning: ${found}; ${advice}`)
   }
   const supervisor = new Supervisor(options)
   try {

@@ -119,12 +119,23 @@ export function asUser(user: ServerUser): Pick<SpawnOptions, 'uid' | 'gid' | 'cw
 
 /** Whether the user may enter `directory` and all directories above it. */
 export async function canTraverse(user: ServerUser, directory: string): Promise<boolean> {
+  return (await closedFolders(user, directory)).length === 0
+}
+
+/** Those among `directory` and the directories above it that the user may not enter. */
+export async function closedFolders(user: ServerUser, directory: string): Promise<string[]> {
+  const closed: string[] = []
   for (let path = resolve(directory); ; path = dirname(path)) {
     const { uid, gid, mode } = await stat(path)
     const bit = uid === user.uid ? 0o100 : gid === user.gid ? 0o010 : 0o001
-    if ((mode & bit) === 0) return false
-    if (path === dirname(path)) return true
+    if ((mode & bit) === 0) closed.unshift(path)
+    if (path === dirname(path)) return closed
   }
+}
+
+/** For a command that the user is told to run. */
+export function shellWord(text: string): string {
+  return /^[\w./-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`
 }
 
 /** Waits until the program ends. Rejects with its output when it fails. */
@@ -132,8 +143,9 @@ export async function runAs(
   user: ServerUser,
   file: string,
   args: readonly string[],
+  cwd = '/',
 ): Promise<void> {
-  const child = startAs(user, file, args)
+  const child = startAs(user, file, args, cwd)
   const output: Buffer[] = []
   child.stdout?.on('data', (chunk: Buffer) => output.push(chunk))
   child.stderr?.on('data', (chunk: Buffer) => output.push(chunk))
@@ -145,9 +157,14 @@ export async function runAs(
   throw new Error(`${file} failed (${exit}): ${Buffer.concat(output).toString('utf8').trim()}`)
 }
 
-function startAs(user: ServerUser, file: string, args: readonly string[]): ChildProcess {
+function startAs(
+  user: ServerUser,
+  file: string,
+  args: readonly string[],
+  cwd: string,
+): ChildProcess {
   try {
-    return spawn(file, args, { ...asUser(user), stdio: ['ignore', 'pipe', 'pipe'] })
+    return spawn(file, args, { ...asUser(user), cwd, stdio: ['ignore', 'pipe', 'pipe'] })
   } catch (cause) {
     if (!user.switches) throw cause
     // Some containers have taken this right from root.

@@ -19,9 +19,10 @@ if (process.send && process.argv[1]?.endsWith('db-customers/main.js')) {
 process.getBuiltinModule('diagnostics_channel').subscribe('child_process', ({ process: child }) =>
   child.once('spawn', () => {
     const [program, ...words] = child.spawnargs
-    if (program.endsWith('/postgres') && words[0] === '-D') {
-      // Outside its data directory, a wiped replica's folder gets another suffix.
-      note('PostgreSQL servers', words[1].replace(/-[0-9a-f]{8}$/, ''))
+    if (program.endsWith('/postgres') && words.includes('-D')) {
+      // The second word names its folder. With a release that keeps that outside the data
+      // directory, a wiped replica's folder gets another suffix.
+      note('PostgreSQL servers', words[1].replace(/^agora\.cluster=|-[0-9a-f]{8}$/g, ''))
     }
     const profile = words.find((word) => word.startsWith('--user-data-dir='))
     if (profile !== undefined) note('browsers', profile)

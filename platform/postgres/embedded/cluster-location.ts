@@ -1,8 +1,8 @@
 /**
- * Where a replica's database cluster and its socket are. Usually the cluster is
- * `<dataDir>/postgres`, and contains the socket. If the server's user cannot enter the data
- * directory, `<dataDir>/postgres` is a link to a cluster outside it. If the path of the socket
- * does not suit PostgreSQL, the socket gets a directory of its own with a short path.
+ * Where a replica's database cluster and its socket are. The cluster is `<dataDir>/postgres`, and
+ * contains the socket. In data of releases up to 0.4.0, that may be a link to a cluster outside the
+ * data directory. If the path of the socket does not suit PostgreSQL, the socket gets a directory
+ * of its own with a short path.
  */
 import { createHash, randomBytes } from 'node:crypto'
 import {
@@ -18,14 +18,13 @@ import {
   rename,
   rm,
   stat,
-  symlink,
   writeFile,
 } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { basename, dirname, join, relative, resolve } from 'node:path'
+import { basename, dirname, join, resolve } from 'node:path'
 import { passageMode, refuseForeign, whyForeign } from '../../private-folder.ts'
-import { directoryProblem, exists } from './installation.ts'
-import { canTraverse, giveTo } from '../processes.ts'
+import { exists } from './installation.ts'
+import { canTraverse, closedFolders, giveTo, shellWord } from '../processes.ts'
 import { chooseServerUser, type ServerUser } from './server-user.ts'
 
 export type ClusterLocation = {
@@ -85,9 +84,24 @@ export async function repairAccess(location: ClusterLocation): Promise<void> {
   if ((mode & 0o777) !== 0o700) await chmod(cluster, 0o700)
 }
 
-/** Whether the server's user can enter the directories above the cluster. */
-export async function isReachable({ cluster, user }: ClusterLocation): Promise<boolean> {
-  return !user.switches || (await canTraverse(user, dirname(cluster)))
+/** On Linux, a process reaches its working directory by this path, even in a closed folder. */
+export const workingDirectory = '/proc/self/cwd'
+
+/** How a program of the server's user is started, so that it finds a cluster at `path`. */
+export type Approach = { readonly cwd: string; readonly path: string }
+
+/**
+ * The server's user may be unable to enter the folders above the cluster, such as /root or a volume
+ * of mode 0700. Root then starts the program inside the cluster, so no folder has to be opened.
+ */
+export async function approachTo(cluster: string, user: ServerUser): Promise<Approach> {
+  const closed = user.switches ? await closedFolders(user, dirname(cluster)) : []
+  if (closed.length === 0) return { cwd: '/', path: cluster }
+  if (await exists(workingDirectory)) return { cwd: cluster, path: workingDirectory }
+  throw new Error(
+    `PostgreSQL does not run as root, and its user cannot enter ${dirname(cluster)}. Start Agora as ` +
+      `another user, or let that one through: chmod o+x ${closed.map(shellWord).join(' ')}`,
+  )
 }
 
 /**
@@ -108,31 +122,13 @@ export async function createDataDirectory(dataDir: string): Promise<void> {
   await mkdir(dataDir, { recursive: true, mode: passageMode })
 }
 
-/** Chooses the location of a new cluster, and creates the directories above it. */
+/** The location of a new cluster. Creates the directories above it. */
 export async function planCluster(dataDir: string): Promise<ClusterLocation> {
   await createDataDirectory(dataDir)
   const absolute = await realpath(dataDir)
   const user = await chooseServerUser()
   const entry = join(absolute, 'postgres')
-  if (!user.switches || (await canTraverse(user, absolute))) {
-    return { dataDir: absolute, entry, cluster: entry, user }
-  }
-  const outside = await outsideDirectory(absolute, user)
-  const name = `${keyOf(absolute)}-${randomBytes(4).toString('hex')}`
-  return { dataDir: absolute, entry, cluster: join(outside, name), user }
-}
-
-/** Links a cluster outside the data directory. False: another process has already linked one. */
-export async function linkCluster({ dataDir, entry, cluster }: ClusterLocation): Promise<boolean> {
-  if (cluster === entry) return true
-  try {
-    await writeFile(ownerNote(cluster), dataDir, { flush: true, mode: 0o600 })
-    await symlink(cluster, entry)
-    return true
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error
-    return false
-  }
+  return { dataDir: absolute, entry, cluster: entry, user }
 }
 
 /**
@@ -172,7 +168,7 @@ export async function claimMovedClusters(dataDir: string): Promise<void> {
 }
 
 /** Undefined: the cluster is not outside, or the link is not from this user. */
-async function outsideTarget(dataDir: string): Promise<string | undefined> {
+export async function outsideTarget(dataDir: string): Promise<string | undefined> {
   try {
     const entry = join(dataDir, 'postgres')
     if ((await lstat(entry)).uid !== process.getuid?.()) return undefined
@@ -228,23 +224,6 @@ const temporaryClusters = () => join(tmpdir(), 'agora-postgres')
 /** Without one that another user has created. */
 function outsideDirectories(): string[] {
   return [varLib, temporaryClusters()].filter((path) => whyForeign(path) === undefined)
-}
-
-/** The cluster of a temporary data directory is temporary, too. */
-async function outsideDirectory(dataDir: string, user: ServerUser): Promise<string> {
-  // TMPDIR may name a directory that is missing.
-  const temporary = await realpath(tmpdir()).catch(tmpdir)
-  const isTemporary = !relative(temporary, dataDir).startsWith('..')
-  const problems: string[] = []
-  for (const directory of isTemporary ? [temporaryClusters()] : [varLib, temporaryClusters()]) {
-    const problem = await directoryProblem(directory, user, 0o711)
-    if (problem === undefined) return directory
-    problems.push(`${directory}: ${problem}`)
-  }
-  throw new Error(
-    `PostgreSQL does not run as root, and its user cannot enter ${dataDir}. There is no other ` +
-      `place for its data. ${problems.join('; ')}. Choose another DATA_DIR.`,
-  )
 }
 
 function keyOf(dataDir: string): string {

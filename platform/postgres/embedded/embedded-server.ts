@@ -11,13 +11,12 @@ import { promisify } from 'node:util'
 import pg from 'pg'
 import {
   abandonedClusters,
+  approachTo,
   claimMovedClusters,
   type ClusterLocation,
   createDataDirectory,
   findCluster,
   hasOtherOwner,
-  isReachable,
-  linkCluster,
   originalOf,
   outsideClusters,
   planCluster,
@@ -25,6 +24,7 @@ import {
   removeSocketDirectory,
   repairAccess,
   socketDirectory,
+  workingDirectory,
 } from './cluster-location.ts'
 import { applicationName, clientConfig } from '../connections.ts'
 import { createMinBytes, requireSpace, startMinBytes } from '../disk-space.ts'
@@ -117,6 +117,11 @@ async function startOrAdopt(options: EmbeddedOptions): Promise<EmbeddedServer> {
 }
 
 async function findExisting(dataDir: string): Promise<ClusterLocation | undefined> {
+  // Releases up to 0.4.0 give a cluster this name while they copy it out of the data directory.
+  const aside = join(resolve(dataDir), 'postgres.unreachable')
+  if ((await findCluster(dataDir)) === undefined && (await exists(aside))) {
+    await rename(aside, join(resolve(dataDir), 'postgres'))
+  }
   const location = await findCluster(dataDir)
   if (location === undefined) {
     await requireSpace(resolve(dataDir), createMinBytes)
@@ -140,17 +145,9 @@ async function findExisting(dataDir: string): Promise<ClusterLocation | undefine
     await stopServer(location)
   }
   await repairAccess(location)
-  await rm(unreachableCopy(dataDir), { recursive: true, force: true })
-  if ((await isReachable(location)) || (await findPostmaster(location)) !== undefined) {
-    return location
-  }
-  await refuseHiddenServer(location)
-  await rename(entry, unreachableCopy(dataDir))
-  return undefined
+  await rm(aside, { recursive: true, force: true })
+  return location
 }
-
-/** A copied cluster that the server's user cannot reach. createCluster() copies it elsewhere. */
-const unreachableCopy = (dataDir: string) => join(resolve(dataDir), 'postgres.unreachable')
 
 /** If several processes create the cluster at the same time, all of them use the first one. */
 async function createCluster(
@@ -158,23 +155,21 @@ async function createCluster(
   planned: ClusterLocation,
   binaries: Binaries,
 ): Promise<ClusterLocation> {
-  const { cluster, entry, user } = planned
-  const copy = unreachableCopy(dataDir)
-  const source = (await exists(copy)) ? copy : await ensureTemplate(user, binaries)
+  const { cluster, user } = planned
+  const source = await ensureTemplate(user, binaries)
   const temporary = `${cluster}.new-${randomBytes(6).toString('hex')}`
   try {
     // cp shares blocks if the file system can, and copies many small files faster than Node.
     await promisify(execFile)('cp', ['-R', '-p', source, temporary])
     await giveTo(user, temporary)
-    await runAs(user, binaries.initdb, ['--sync-only', '-D', temporary])
-    const isPlaced = await renameUnlessTaken(temporary, cluster)
-    if (isPlaced && !(await linkCluster(planned))) await removeOutsideCluster(cluster)
+    const { cwd, path } = await approachTo(temporary, user)
+    await runAs(user, binaries.initdb, ['--sync-only', '-D', path], cwd)
+    await renameUnlessTaken(temporary, cluster)
     // The new names are durable once their directories are synced.
-    for (const directory of new Set([cluster, entry, planned.dataDir].map(dirname))) {
+    for (const directory of [cluster, planned.dataDir].map(dirname)) {
       const handle = await open(directory, 'r')
       await handle.sync().finally(() => handle.close())
     }
-    await rm(copy, { recursive: true, force: true })
   } finally {
     await rm(temporary, { recursive: true, force: true })
   }
@@ -235,7 +230,7 @@ async function answers(
   try {
     await client.connect()
     const { rows } = await client.query('SHOW data_directory')
-    return rows[0].data_directory === cluster
+    return [cluster, workingDirectory].includes(rows[0].data_directory)
   } catch {
     return false // The caller stops this server and starts a new one, which reports any problem.
   } finally {

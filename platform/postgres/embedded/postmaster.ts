@@ -7,10 +7,12 @@ import { lstat, open, readFile, rename, rm, stat } from 'node:fs/promises'
 import { connect } from 'node:net'
 import { join } from 'node:path'
 import {
+  approachTo,
   type ClusterLocation,
   findCluster,
   removeSocketDirectory,
   socketFile,
+  workingDirectory,
 } from './cluster-location.ts'
 import type { Binaries } from './installation.ts'
 import {
@@ -38,7 +40,7 @@ async function readPidFile({ cluster }: ClusterLocation): Promise<Postmaster | u
   const lines = text.split('\n')
   const pid = Number(lines[0])
   if (!Number.isInteger(pid) || pid <= 0) return undefined
-  const socketDir = lines[4] ?? ''
+  const socketDir = lines[4] === workingDirectory ? cluster : (lines[4] ?? '')
   // It may have been in /tmp, where another user can create one of the same name after a reboot.
   const isOwn = (await ownerOf(socketDir)) === (await ownerOf(cluster))
   return { pid, socketDir: isOwn ? socketDir : cluster, state: lines[7]?.trim() ?? '' }
@@ -67,9 +69,15 @@ export async function findPostmasterIn(dataDir: string): Promise<Postmaster | un
  * server. PostgreSQL runs as the owner of its cluster.
  */
 async function isPostmaster(pid: number, { cluster }: ClusterLocation): Promise<boolean> {
-  const isServer = (await commandLine(pid))?.includes(`postgres -D ${cluster} -k `) ?? false
+  const line = (await commandLine(pid)) ?? ''
+  const isServer = [`postgres -D ${cluster} -k `, `postgres -c ${labelOf(cluster)} -D `].some(
+    (words) => line.includes(words),
+  )
   return isServer && userOf(pid) === (await stat(cluster)).uid
 }
+
+/** A setting without effect. It shows the cluster of a server whose `-D` does not. */
+const labelOf = (cluster: string): string => `agora.cluster=${cluster}`
 
 /** Children of a killed server may hold its socket for a moment. */
 const socketClosedWithinMs = 3_000
@@ -166,10 +174,14 @@ export async function startPostmaster(
   await removeStaleFiles(location)
   const lockFiles = [join(cluster, 'postmaster.pid'), join(socketDir, `${socketFile}.lock`)]
   await Promise.all(lockFiles.map(removeIfBlank))
+  const { cwd, path } = await approachTo(cluster, user)
+  const label = path === cluster ? [] : ['-c', labelOf(cluster)]
+  const args = [...label, '-D', path, '-k', socketDir === cluster ? path : socketDir]
   const log = await open(postgresLogPath(location), 'a', 0o600)
   const logStartBytes = (await log.stat()).size
-  const child = spawn(binaries.postgres, ['-D', cluster, '-k', socketDir], {
+  const child = spawn(binaries.postgres, args, {
     ...asUser(user),
+    cwd,
     // In a process group of its own, so that Ctrl-C does not reach it. Agora stops it in order.
     detached: true,
     stdio: ['ignore', log.fd, log.fd],

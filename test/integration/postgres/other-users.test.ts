@@ -35,7 +35,7 @@ const children: ChildProcess[] = []
 let folder: string
 
 beforeEach(async () => {
-  // Open to all, like /tmp. Databases that root cannot keep in a private folder are below it.
+  // Open to all, like /tmp.
   folder = await mkdtemp(join(await realpath(tmpdir()), 'agora-shared-'))
   await chmod(folder, 0o1777)
   vi.stubEnv('TMPDIR', folder)
@@ -180,9 +180,6 @@ describe('other users of the machine', needs(root), () => {
     await symlink(join(taken, 'lost'), join(dataDir, 'postgres'))
     await expect(places.start(dataDir)).rejects.toThrow(`${taken} belongs to user ${stranger.uid}`)
     expect((await lstat(join(dataDir, 'postgres'))).isSymbolicLink()).toBe(true)
-    await rm(join(dataDir, 'postgres'))
-    // There is no other place for it, and it is not put into their folder.
-    await expect(places.start(dataDir)).rejects.toThrow(`${taken} belongs to user`)
   })
 
   it('cannot get the files of root by a link to them', async () => {

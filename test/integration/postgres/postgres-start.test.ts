@@ -2,6 +2,7 @@ import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import {
   chmod,
   lstat,
+  mkdir,
   readdir,
   readFile,
   realpath,
@@ -11,8 +12,11 @@ import {
   utimes,
   writeFile,
 } from 'node:fs/promises'
-import { join } from 'node:path'
+import { tmpdir } from 'node:os'
+import { basename, dirname, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { ClusterDirectory } from '../../../cluster/directory.ts'
+import { checkOutsideDatabases } from '../../../cluster/doctor/outside-databases.ts'
 import {
   removePostgresData,
   stopOrphanIn,
@@ -42,6 +46,17 @@ async function valueIn(postgres: Postgres, sql: string): Promise<unknown> {
   return rows[0].value
 }
 
+/** Makes the stopped database a link to a place outside, as releases up to 0.4.0 do for root. */
+async function moveOutside(dataDir: string): Promise<string> {
+  const outside = join(tmpdir(), 'agora-postgres')
+  await mkdir(outside, { recursive: true, mode: 0o711 })
+  const cluster = join(outside, basename(dirname(dataDir)))
+  await writeFile(`${cluster}.owner`, dataDir)
+  await rename(join(dataDir, 'postgres'), cluster)
+  await symlink(cluster, join(dataDir, 'postgres'))
+  return cluster
+}
+
 /**
  * The data of a killed server, its user, and a function that writes another process id into its
  * pid file.
@@ -49,7 +64,7 @@ async function valueIn(postgres: Postgres, sql: string): Promise<unknown> {
 async function killedServer(places: Places) {
   const dataDir = await places.dataDir()
   const postgres = await places.start(dataDir)
-  const cluster = String(await valueIn(postgres, `SELECT current_setting('data_directory')`))
+  const cluster = postgres.clusterDir ?? ''
   const pidFile = join(cluster, 'postmaster.pid')
   const lines = (await readFile(pidFile, 'utf8')).split('\n')
   const { uid, gid } = await stat(cluster)
@@ -163,15 +178,42 @@ describe('a server of its own', () => {
     await expect(stat(postgres.socketDir ?? '')).rejects.toThrow('ENOENT')
   })
 
+  it('is in the data directory although only its owner can enter that', async ({ places }) => {
+    const dataDir = await places.dataDir('products-0', 0o700)
+    const volume = new ClusterDirectory(dirname(dataDir))
+    const isLink = async () => (await lstat(join(dataDir, 'postgres'))).isSymbolicLink()
+    const reopen = async (): Promise<void> => {
+      const again = await places.start(dataDir)
+      expect(await valueIn(again, 'SELECT n FROM kept')).toBe(7)
+      await again.stop()
+    }
+    const postgres = await places.start(dataDir)
+    await (await postgres.connect('test')).query('CREATE TABLE kept AS SELECT 7 AS n')
+    await postgres.stop()
+    expect(await isLink()).toBe(false)
+    expect((await stat(volume.path)).mode & 0o777).toBe(0o700)
+    expect(await checkOutsideDatabases(volume)).toEqual([])
+
+    // What a release has left while it was copying the database to another place.
+    await rename(join(dataDir, 'postgres'), join(dataDir, 'postgres.unreachable'))
+    await reopen()
+
+    // What it has put elsewhere opens, and the command of the warning brings it back.
+    await moveOutside(dataDir)
+    await reopen()
+    const [{ found = '', advice = '' } = {}] = await checkOutsideDatabases(volume)
+    expect(found).toContain(`products-0 is in ${join(tmpdir(), 'agora-postgres')}`)
+    execFileSync('sh', ['-c', advice.split('\n')[1] ?? ''])
+    expect(await isLink()).toBe(false)
+    await reopen()
+  })
+
   it('is removed completely, wherever its files are', async ({ places }) => {
     const dataDir = await places.dataDir()
     const postgres = await places.start(dataDir)
-    // Root's temporary directory is private, so PostgreSQL's data is elsewhere.
-    const isLink = (await lstat(join(dataDir, 'postgres'))).isSymbolicLink()
-    expect(isLink).toBe(process.getuid?.() === 0)
     await (await postgres.connect('test')).query('CREATE TABLE kept ()')
-    const cluster = String(await valueIn(postgres, `SELECT current_setting('data_directory')`))
     await postgres.stop()
+    const cluster = await moveOutside(dataDir)
     await removePostgresData(dataDir)
     await expect(stat(cluster)).rejects.toThrow('ENOENT')
     await expect(lstat(join(dataDir, 'postgres'))).rejects.toThrow('ENOENT')
@@ -189,7 +231,6 @@ describe('a server of its own', () => {
     const client = await original.connect('test')
     await client.query('CREATE TABLE kept AS SELECT 7 AS n')
     await original.stop()
-    // Root's temporary directory is private, so the second copy cannot stay where it is.
     for (const mode of [0o755, 0o700]) {
       const copy = await places.dataDir('replica', mode)
       execFileSync('cp', ['-R', join(dataDir, 'postgres'), copy])
@@ -199,7 +240,7 @@ describe('a server of its own', () => {
       expect(await valueIn(postgres, 'SELECT n FROM kept')).toBe(7)
       await postgres.stop()
       expect((await places.start(copy)).adopted).toBe(false)
-      expect(await readdir(copy)).toEqual(expect.not.arrayContaining(['postgres.unreachable']))
+      expect(postgres.clusterDir).toBe(join(copy, 'postgres'))
     }
   })
 
@@ -208,6 +249,8 @@ describe('a server of its own', () => {
     needs(root),
     async ({ places }) => {
       const dataDir = await places.dataDir()
+      await (await places.start(dataDir)).stop()
+      await moveOutside(dataDir)
       const postgres = await places.start(dataDir)
       const copy = await places.dataDir()
       await symlink(await realpath(join(dataDir, 'postgres')), join(copy, 'postgres'))
@@ -234,6 +277,7 @@ describe('a server of its own', () => {
     const first = await places.start(dataDir)
     await (await first.connect('test')).query('CREATE TABLE kept AS SELECT 1 AS n')
     await first.stop()
+    await moveOutside(dataDir)
     await rename(dataDir, moved)
     await (await places.start(moved)).stop()
     // Data that nobody has used for long is deleted if its directory is gone.

@@ -6,7 +6,6 @@ import { memberId } from '../../../common/member.ts'
 import { ClusterDirectory } from '../../../cluster/directory.ts'
 import { readMemberChanges, writeMemberChange } from '../../../cluster/member-changes.ts'
 import { Ledger } from '../../../payment-soap/ledger.ts'
-import { linkCluster } from '../../../platform/postgres/embedded/cluster-location.ts'
 import { buildOnce } from '../../../platform/postgres/embedded/installation.ts'
 import type { LogIndex } from '../../../replication/replicated-log.ts'
 import { Journal } from '../../../replication/storage/journal.ts'
@@ -23,15 +22,10 @@ it('keeps the small files that a cluster cannot do without', async (context) => 
     await mkdir(join(temporary, 'base'), { recursive: true })
     await writeFile(join(temporary, 'base', 'PG_VERSION'), '17')
   })
-  const cluster = join(path, 'cluster')
-  const user = { uid: 65_534, gid: 65_534, switches: true }
-  await linkCluster({ dataDir: path, entry: join(path, 'postgres'), cluster, user })
   const after = cutPower()
   const directory = new ClusterDirectory(join(after, 'data'))
   expect(directory.readSecret()).toBe(secret)
   expect(readMemberChanges(directory)).toEqual(new Map([[3, '10.0.0.7:6080']]))
-  // Without its owner, it would be deleted as abandoned.
-  expect(await readFile(join(after, 'cluster.owner'), 'utf8')).toBe(path)
   expect(await readFile(join(after, 'template', 'base', 'PG_VERSION'), 'utf8')).toBe('17')
 })
 
