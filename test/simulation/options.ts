@@ -37,6 +37,8 @@ export type SimulationOptions = {
   readonly restartEveryMs: number
   /** Mean time between membership changes by an operator. 0: never. */
   readonly administerEveryMs: number
+  /** Mean time until a member halts alone, for up to six times as long. 0: never. */
+  readonly haltEveryMs: number
   /** The share of partitions that only cut single links in one direction. */
   readonly oneWayShare: number
   /** The longest duration of a partition, a crash or a pause. */
@@ -104,6 +106,7 @@ export function drawOptions(random: Random, limits: DrawLimits): SimulationOptio
     pauseEveryMs: coin(0.3) ? random.integer(800, 6_000) : 0,
     restartEveryMs: coin(0.3) ? random.integer(1_000, 6_000) : 0,
     administerEveryMs: administers || wipeShare > 0 ? random.integer(200, 2_500) : 0,
+    haltEveryMs: administers && operations % 3 === 0 ? Math.ceil(safetyMs / 8) : 0,
     oneWayShare: pick(0, 0.5, 1),
     faultMaxMs: pick(300, 1_500, 4_000),
     crashAllShare: pick(0, 0.1, 0.4),

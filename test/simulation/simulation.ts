@@ -10,6 +10,7 @@ import type { ProtocolCore } from '../../replication/protocol.ts'
 import { EventQueue } from './event-queue.ts'
 import { CheckFailed, require } from './failure.ts'
 import { Faults } from './faults.ts'
+import { Halts } from './halts.ts'
 import { Ledger } from './ledger.ts'
 import { SimulatedMember } from './member/member.ts'
 import { SimulatedNetwork } from './network.ts'
@@ -47,6 +48,7 @@ class Simulation<M, Core extends ProtocolCore<M>> implements World<Core> {
   readonly #workload: Workload
   readonly #faults: Faults
   readonly #operator: Operator
+  readonly #halts: Halts<Core>
   readonly #checks: readonly SimulationCheck<M, Core>[]
   readonly #trace: ((line: string) => void) | undefined
   #check = 'exception'
@@ -72,7 +74,6 @@ class Simulation<M, Core extends ProtocolCore<M>> implements World<Core> {
     const shared = { queue, options, trace: this.#trace }
     this.#queue = queue
     this.#ledger = new Ledger(protocol)
-    this.#checks = protocol.createChecks()
     const memberRandom = stream()
     this.members = Array.from({ length: options.members + options.spares }, (_, id) =>
       this.#createMember(memberId(id), memberRandom),
@@ -98,6 +99,15 @@ class Simulation<M, Core extends ProtocolCore<M>> implements World<Core> {
     })
     const group = (): SimulatedGroup | undefined => protocol.membership?.group(this)
     this.#operator = new Operator({ ...shared, random: stream(), members, group })
+    this.#halts = new Halts({
+      ...shared,
+      random: stream(),
+      network,
+      victims: members,
+      world: this,
+      membership: protocol.membership,
+    })
+    this.#checks = [...protocol.createChecks(), this.#halts]
   }
 
   get nowMs(): number {
@@ -111,6 +121,7 @@ class Simulation<M, Core extends ProtocolCore<M>> implements World<Core> {
       this.#faults.start()
       this.#workload.start()
       this.#operator.start()
+      this.#halts.start()
       this.#runUntil(this.options.safetyMs, () => false)
       this.#heal()
     } catch (error) {
@@ -130,6 +141,7 @@ class Simulation<M, Core extends ProtocolCore<M>> implements World<Core> {
     this.phase = 'liveness'
     const healedAtMs = this.nowMs
     this.#operator.windUp()
+    this.#halts.heal()
     const healed = this.#faults.heal(liveness.needs)
     this.#workload.windUp(healed)
     const caughtUp = (): boolean =>
@@ -302,6 +314,7 @@ class Simulation<M, Core extends ProtocolCore<M>> implements World<Core> {
       actionsDone: this.#operator.actionsDone,
       actionsRefused: this.#operator.actionsRefused,
       pauses: this.#faults.pauses,
+      halts: this.#halts.count,
       partitions: this.#faults.partitions,
       appliedIndexMax: this.#ledger.order.length,
       recoveryMs: this.#recoveryMs === undefined ? undefined : Math.round(this.#recoveryMs),

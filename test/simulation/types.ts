@@ -49,6 +49,14 @@ export type SimulatedMembership<Core> = {
    * their disks. This must hold for every configuration that may turn out to be in force.
    */
   canDecideWithout(world: World<Core>, away: ReadonlySet<MemberId>): boolean
+  /** The change that this member has checked and now orders. `configuration` identifies it. */
+  changeBy(core: Core): VoterChange | undefined
+}
+
+export type VoterChange = {
+  readonly configuration: object
+  readonly before: readonly MemberId[]
+  readonly after: readonly MemberId[]
 }
 
 /** According to the latest committed configuration. */
@@ -214,6 +222,7 @@ export type SimulationStatistics = {
   readonly actionsDone: number
   readonly actionsRefused: number
   readonly pauses: number
+  readonly halts: number
   readonly partitions: number
   readonly appliedIndexMax: number
   /** How long it took from the last fault until all pending operations had finished. */

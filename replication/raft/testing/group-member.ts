@@ -35,6 +35,8 @@ export type GroupMember = {
   diskHeld: boolean
   /** Delivered entries are not reported as applied. */
   applyHeld: boolean
+  /** It reports that its entries wait behind a halt. */
+  hasHalted?: boolean
   writing:
     | {
         readonly write: LogWrite | InstallSnapshot

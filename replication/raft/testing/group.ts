@@ -354,8 +354,8 @@ export class Group {
     }
     const last = ready.deliver.at(-1)
     if (last === undefined || member.applyHeld) return
-    core.advance({ kind: 'applied', index: last.index })
-    if (member.durablyApplied !== undefined) return
+    core.advance({ kind: member.hasHalted ? 'halted' : 'applied', index: last.index })
+    if (member.hasHalted || member.durablyApplied !== undefined) return
     core.advance({ kind: 'appliedDurably', index: last.index })
   }
 

@@ -138,6 +138,9 @@ class ScenarioRun {
       case 'release': // release MEMBER [once]: finishes its writes; once: only the one in flight
         group.releaseDisk(member, rest.includes('once'))
         return true
+      case 'halt': // it halts at the next entry
+        group.member(member).hasHalted = true
+        return true
       case 'volatile': // a crash loses what it applies from now on
         group.applyVolatile(member)
         return true

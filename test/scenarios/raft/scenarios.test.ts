@@ -30,6 +30,8 @@ const shownBy: Readonly<Record<RaftBug, string>> = {
   changeBeforeTermCommit: 'change-before-term-commit.txt',
   changeTwiceAtOnce: 'one-change-at-a-time.txt',
   learnerCounts: 'learner-does-not-count.txt',
+  removeBesideHalted: 'halted-member.txt',
+  promoteHalted: 'halted-member.txt',
   installKeepsTail: 'state-conflicting-tail.txt',
   installForgetsTerm: 'state-later-term.txt',
   foundWithoutAll: 'formation.txt',

@@ -10,6 +10,8 @@ type ApplyingParts = {
   readonly disk: SimulatedDisk
   readonly applyMs: () => number
   readonly onApplied: (batch: readonly Delivered[]) => void
+  /** The entries up to `index` wait behind a halt. */
+  readonly onWaiting: (index: number) => void
 }
 
 export class Applying {
@@ -20,6 +22,9 @@ export class Applying {
   /** A snapshot is about to be installed, so nothing may be delivered. */
   #isDraining = false
   #whenIdle: (() => void) | undefined
+  #isBroken = false
+  /** The last entry that was reported to wait behind a halt. 0: there is no halt. */
+  #waitingIndex = 0
 
   constructor(parts: ApplyingParts) {
     this.#parts = parts
@@ -32,6 +37,18 @@ export class Applying {
     this.#deliveredIndex = this.#parts.disk.appliedIndex
     this.#isDraining = false
     this.#whenIdle = undefined
+    this.#waitingIndex = 0
+  }
+
+  get hasHalted(): boolean {
+    return this.#waitingIndex > 0
+  }
+
+  /** A broken member halts at its next entry, also after a restart. */
+  setBroken(isBroken: boolean): void {
+    this.#isBroken = isBroken
+    this.#waitingIndex = 0
+    if (this.#parts.life.state !== 'crashed') this.#parts.life.whenRunning(() => this.applyQueued())
   }
 
   requireNext({ index }: Delivered): void {
@@ -47,7 +64,13 @@ export class Applying {
 
   applyQueued(): void {
     if (this.#inFlight > 0) return
-    if (this.#queue.length === 0) {
+    if (this.#isBroken && this.#queue.length > 0 && this.#waitingIndex < this.#deliveredIndex) {
+      this.#waitingIndex = this.#deliveredIndex
+      this.#parts.onWaiting(this.#deliveredIndex)
+    }
+    // An install does not wait for entries behind a halt. It replaces them.
+    if (this.#isBroken && this.#isDraining) this.#queue = []
+    if (this.#queue.length === 0 || this.#isBroken) {
       const idle = this.#whenIdle
       this.#whenIdle = undefined
       idle?.()

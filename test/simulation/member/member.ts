@@ -83,6 +83,7 @@ export class SimulatedMember<M, Core extends ProtocolCore<M>> implements MemberV
       disk: this.disk,
       applyMs,
       onApplied: (batch) => this.#applied(batch),
+      onWaiting: (index) => this.#advance('applied', { kind: 'halted', index: index as LogIndex }),
     })
     this.#writing = new Writing({
       life: this.#life,
@@ -103,6 +104,10 @@ export class SimulatedMember<M, Core extends ProtocolCore<M>> implements MemberV
 
   get state(): 'running' | 'paused' | 'crashed' {
     return this.#life.state
+  }
+
+  get applying(): Pick<Applying, 'hasHalted' | 'setBroken'> {
+    return this.#applying
   }
 
   get starts(): number {

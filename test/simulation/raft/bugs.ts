@@ -87,6 +87,18 @@ export const raftBugs = {
       replace: 'false',
     },
   ],
+  /** A halted member counts as up to date when another one is removed. */
+  removeBesideHalted: [
+    { file: 'membership/membership.ts', find: 'return haltObstacle(', replace: 'return void (' },
+  ],
+  /** A joining member gets its vote for its log alone, even if it has halted. */
+  promoteHalted: [
+    {
+      file: 'membership/membership.ts',
+      find: '!hasAppliedItsSeat(raft, progress)',
+      replace: 'false',
+    },
+  ],
   /** Learners count in quorums. */
   learnerCounts: [
     {

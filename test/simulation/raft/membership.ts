@@ -6,6 +6,7 @@ import { type MemberId, quorumOf } from '../../../common/member.ts'
 import type { RaftCore } from '../../../replication/raft/core.ts'
 import { decodeAppliedContext } from '../../../replication/raft/hard-state.ts'
 import { decodeEntry } from '../../../replication/raft/log/entry.ts'
+import { votersOf } from '../../../replication/raft/membership/configuration.ts'
 import { asIndex, type Configuration, type Seat } from '../../../replication/raft/types.ts'
 import { diskOf, hardStateOn } from './disk.ts'
 import type { MemberView, SimulatedGroup, SimulatedMembership, World } from '../types.ts'
@@ -16,6 +17,14 @@ export const raftMembership: SimulatedMembership<RaftCore> = {
   group(world) {
     const configuration = agreedConfiguration(world)
     return configuration === undefined ? undefined : groupOf(world, configuration)
+  },
+
+  changeBy({ state: { role, configurations, commitIndex, voters } }) {
+    const { latest } = configurations
+    if (role.kind !== 'leader' || latest === undefined) return undefined
+    if (latest.index <= Math.max(role.termStartIndex, commitIndex)) return undefined
+    const before = votersOf(configurations.at(asIndex(latest.index - 1)))
+    return { configuration: latest.configuration, before, after: voters }
   },
 
   canDecideWithout(world, away) {

@@ -43,6 +43,7 @@ const manyLearners: Partial<SimulationOptions> = {
   crashAllShare: 0,
   administerEveryMs: 200,
 }
+const manyHalts: Partial<SimulationOptions> = { ...manyLearners, haltEveryMs: 1_000 }
 /** A leader that was cut off comes back with more entries than the snapshot that it then needs. */
 const lonelyLeaders: Partial<SimulationOptions> = {
   members: 3,
@@ -164,6 +165,8 @@ describe('each planted bug is found', () => {
     // Also `progress`: after a removal that only a learner has acknowledged, voters may believe
     // that they were removed.
     learnerCounts: { check: /commit safety|only voters lead|progress/, overrides: manyLearners },
+    removeBesideHalted: { check: /halted is missing/, overrides: manyHalts },
+    promoteHalted: { check: /halted is missing/, overrides: manyHalts },
     installKeepsTail: { check: /exception|log matching|durable/, overrides: lonelyLeaders },
     installForgetsTerm: { check: /states tell their term/, overrides: movingLeads },
     foundWithoutAll: {

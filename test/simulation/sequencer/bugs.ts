@@ -334,6 +334,18 @@ export const sequencerBugs = {
   ],
   /** A joining member gets its vote as soon as it is heard. */
   voteBeforeCaughtUp: [{ file: 'epochs/joining.ts', find: '!hasCaughtUp || ', replace: '' }],
+  /** A halted member counts as live when another one is removed. */
+  removeBesideHalted: [
+    { file: 'epochs/halts.ts', find: 'return haltObstacle(', replace: 'return void (' },
+  ],
+  /** A joining member reports the entries behind its halt as applied. */
+  promoteHalted: [
+    {
+      file: 'epochs/joining.ts',
+      find: 'delivery.isHalted ? noneGlobal : delivery.appliedUpTo',
+      replace: 'node.log.receivedUpTo - delivery.backlogEntries',
+    },
+  ],
   /** A member keeps the quorum of its first epoch. */
   keepOldQuorum: [
     {

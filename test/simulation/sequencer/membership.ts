@@ -52,6 +52,11 @@ export const sequencerMembership: SimulatedMembership<SequencerCore> = {
     const seated = latest.seats.map(({ id }) => id)
     return { leader: undefined, seated, learners: [], lost, hasOnlySeats: true }
   },
+  changeBy({ node: { change, voters } }) {
+    if (change === undefined || change.askingSinceTick !== undefined) return undefined
+    const { configuration } = change
+    return { configuration, before: voters, after: votersOf(configuration.seats) }
+  },
   canDecideWithout(world, away) {
     // A new group forms only when all members are there.
     if (!isFounded(world)) return away.size === 0

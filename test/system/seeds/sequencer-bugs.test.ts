@@ -83,6 +83,8 @@ const manyChanges: Partial<SimulationOptions> = {
   faultMaxMs: 1_500,
 }
 
+const manyHalts: Partial<SimulationOptions> = { ...manyChanges, haltEveryMs: 1_000 }
+
 /** How a planted bug is found. docs/internals/sequencer.md says which invariant each bug breaks. */
 type Hunt = {
   readonly rule?: SubtleRule
@@ -166,6 +168,8 @@ const bugs: Readonly<Record<SequencerBug, Hunt>> = {
   removeNeededVoter: { check: /live majority/, overrides: manyChanges },
   removeTwoVoters: { check: /one voter/, overrides: manyChanges },
   voteBeforeCaughtUp: { check: /caught up/, overrides: manyChanges },
+  removeBesideHalted: { check: /halted is missing/, overrides: manyHalts },
+  promoteHalted: { check: /halted is missing/, overrides: manyHalts },
   keepOldQuorum: {
     check: /members counted|stable before delivery/,
     overrides: manyChanges,
