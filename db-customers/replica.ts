@@ -2,6 +2,7 @@
  * A replica of the customers group: its state machine, its protocol (the sequencer), its service.
  */
 import type { Member } from '../common/host-port.ts'
+import type { Stamped } from '../replication/identity/stamp.ts'
 import type { ReplicaPlan } from '../replication/replica/plan.ts'
 import type { SequencerMessage } from '../replication/sequencer/wire/message.ts'
 import { openSequencer } from '../replication/transport/udp-sequencer.ts'
@@ -15,7 +16,7 @@ import { customersService } from './service.ts'
 export function customersReplica(
   config: CustomersReplicaConfig,
   self: Member,
-): ReplicaPlan<CustomersCommand, SequencerMessage> {
+): ReplicaPlan<CustomersCommand, Stamped<SequencerMessage>> {
   const group = 'customers'
   const { currency, currencyDecimals } = config
   return {

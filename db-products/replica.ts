@@ -2,6 +2,7 @@
 import type { Member } from '../common/host-port.ts'
 import { productGroupName } from '../common/product-groups.ts'
 import { openBucket } from '../platform/object-store/bucket.ts'
+import type { Stamped } from '../replication/identity/stamp.ts'
 import type { RaftMessage } from '../replication/raft/types.ts'
 import type { ReplicaPlan } from '../replication/replica/plan.ts'
 import { openRaft } from '../replication/transport/grpc-raft.ts'
@@ -26,7 +27,7 @@ export function productsReplica(
   config: ProductsReplicaConfig,
   self: Member,
   { number, members } = { number: 1, members: config.productDbs },
-): ReplicaPlan<ProductsCommand, RaftMessage> {
+): ReplicaPlan<ProductsCommand, Stamped<RaftMessage>> {
   const group = 'products'
   const { currency, currencyDecimals } = config
   const bucket = config.pictureBucket && openBucket(config.pictureBucket)

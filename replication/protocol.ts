@@ -38,6 +38,9 @@ export type ProposalId = Brand<number, 'ProposalId'>
 export type BarrierId = Brand<number, 'BarrierId'>
 export type ActionId = Brand<number, 'ActionId'>
 
+/** Tells a group from all others, also from those with the same name and members (identity/). */
+export type GroupIdentity = Brand<number, 'GroupIdentity'>
+
 export interface ProtocolCore<M> {
   /** One tick has passed. The core's configuration says how many milliseconds that is. */
   tick(): void
@@ -117,7 +120,12 @@ export const emptyReady = {
 } as const satisfies Ready<never>
 
 /** Asks one of these members, the best source first. It must have applied at least `atLeast`. */
-export type FetchSnapshot = { readonly from: readonly MemberId[]; readonly atLeast: LogIndex }
+export type FetchSnapshot = {
+  readonly from: readonly MemberId[]
+  readonly atLeast: LogIndex
+  /** The snapshot must be of the group with this identity. Undefined: of one that has none. */
+  readonly identity?: GroupIdentity | undefined
+}
 
 /**
  * One transaction replaces state and position with the snapshot fetched last, empties the log, and

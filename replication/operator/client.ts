@@ -7,6 +7,7 @@ import type { RpcClientOptions } from '../../platform/rpc/channel.ts'
 import { RpcClient } from '../../platform/rpc/client.ts'
 import type { Promised } from '../halt/halt.ts'
 import { refusalsDefinition } from '../halt/service.ts'
+import { groupAmong, type KnownGroup, withoutStrangers } from '../identity/reports.ts'
 import type { GroupAction } from '../replicated-log.ts'
 import { awaitsUpgrade } from '../state-machine/versions.ts'
 import { configurationNumber } from './present-members.ts'
@@ -16,6 +17,8 @@ import { encodeAction, groupDefinition } from './service.ts'
 export type GroupAdminOptions = RpcClientOptions & {
   /** Addresses to begin with. Members report further ones. */
   readonly members: readonly HostPort[]
+  /** The identity of the group that is meant. Default: see groupAmong(). */
+  readonly pinned?: string | undefined
 }
 
 /** A person is waiting: a member that hangs is soon given up. */
@@ -40,18 +43,18 @@ export class GroupAdmin {
   }
 
   /** Asks all known members for their status, and the members that they report. Never rejects. */
-  async askAll(timeoutMs = statusTimeoutMs): Promise<MemberAnswer[]> {
-    const answers = new Map<string, Promise<MemberAnswer>>()
-    for (;;) {
-      const unasked = [...this.#clients].filter(([address]) => !answers.has(address))
-      if (unasked.length === 0 || this.#closed) return await Promise.all(answers.values())
-      for (const [address, { at, client }] of unasked) {
-        answers.set(address, this.#ask(at, client, timeoutMs))
-      }
-      for (const { report } of await Promise.all(answers.values())) {
-        for (const member of report?.protocolDetails.configuration ?? []) this.#clientOf(member)
-      }
-    }
+  askAll(timeoutMs = statusTimeoutMs): Promise<MemberAnswer[]> {
+    let group: KnownGroup | undefined
+    return this.#askEach(timeoutMs, (answers) => {
+      // The first answers decide. A stranger must not win through the members that it names.
+      group = groupAmong(answers, this.#options.pinned ?? group?.identity)
+      return withoutStrangers(answers, group)
+    })
+  }
+
+  /** Like askAll(), but also with the reports of other groups. */
+  askAnyGroup(): Promise<MemberAnswer[]> {
+    return this.#askEach(statusTimeoutMs, (answers) => answers)
   }
 
   /**
@@ -109,6 +112,24 @@ export class GroupAdmin {
   close(): void {
     this.#closed = true
     for (const { client } of this.#clients.values()) client.close()
+  }
+
+  async #askEach(
+    timeoutMs: number,
+    sortOut: (answers: MemberAnswer[]) => MemberAnswer[],
+  ): Promise<MemberAnswer[]> {
+    const asked = new Map<string, Promise<MemberAnswer>>()
+    for (let answers: MemberAnswer[] = []; ; ) {
+      const unasked = [...this.#clients].filter(([address]) => !asked.has(address))
+      if (unasked.length === 0 || this.#closed) return answers
+      for (const [address, { at, client }] of unasked) {
+        asked.set(address, this.#ask(at, client, timeoutMs))
+      }
+      answers = sortOut(await Promise.all(asked.values()))
+      for (const { report } of answers) {
+        for (const member of report?.protocolDetails.configuration ?? []) this.#clientOf(member)
+      }
+    }
   }
 
   async #ask(at: HostPort, client: RpcClient, timeoutMs: number): Promise<MemberAnswer> {

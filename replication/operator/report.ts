@@ -81,6 +81,14 @@ const sequencerDetails = {
   transitions: list(transition),
 }
 
+const identityDetails = {
+  /** Of the group that the member's data belongs to (replication/identity/). */
+  identity: text,
+  isSealed: flag,
+  /** The disk holds nothing of any group. Members of 0.4.0 do not tell. */
+  isEmpty: flag,
+}
+
 const postgresDetails = {
   /** Such as db2:5432. */
   primary: text,
@@ -127,7 +135,12 @@ const reportSchema = z.object({
       productGroup: optional(z.number()),
     }),
   ),
-  protocolDetails: z.object({ ...raftDetails, ...sequencerDetails, ...postgresDetails }),
+  protocolDetails: z.object({
+    ...raftDetails,
+    ...sequencerDetails,
+    ...identityDetails,
+    ...postgresDetails,
+  }),
   /** While the member fetches or installs the state of another one. */
   stateTransfer: optional(stateTransfer),
   halt: optional(haltSchema),
@@ -145,6 +158,8 @@ export function parseReport(json: string): MemberReport | undefined {
 export type MemberAnswer = HostPort & {
   readonly report: MemberReport | undefined
   readonly problem: string
+  /** The replica there holds the data of another group, so its report is left out. */
+  readonly isStranger?: boolean
 }
 
 /** The leader of the latest term. In a group without leaders: any member that answers. */

@@ -27,7 +27,7 @@ import {
   tickForwards,
 } from './replication/proposals.ts'
 import { tickApplying } from './membership/applying.ts'
-import { tickFormation } from './membership/formation.ts'
+import { isBlank, tickFormation } from './membership/formation.ts'
 import { noteHeldByAll } from './election/heartbeat.ts'
 import { administer } from './membership/membership.ts'
 import { abandonBarrier, readBarrier, rejectBarriers, tickBarriers } from './read-index.ts'
@@ -147,6 +147,10 @@ export class RaftCore implements ProtocolCore<RaftMessage> {
 
   leader(): MemberId | undefined {
     return this.#raft.leader
+  }
+
+  isEmpty(): boolean {
+    return isBlank(this.#raft)
   }
 
   activity(): Activity {

@@ -41,10 +41,12 @@ import type { SequencerOptions } from './config.ts'
 import type { Configuration, Seat } from './configuration.ts'
 import { administer } from './epochs/changes.ts'
 import { learnAddress, learnConfiguration } from './epochs/epoch.ts'
+import { isEmptyDisk } from './log/disk-format.ts'
 import { isChange } from './log/change.ts'
 import { nextTrim } from './log/trim.ts'
 import { advanceCatchUp, snapshotFetched } from './membership/catch-up.ts'
 import { enterGather } from './membership/gather.ts'
+import { forgetAnswers } from './membership/rebuild.ts'
 import { leaveWhenDone, canStop, start } from './membership/start-stop.ts'
 import { createNode, type Node } from './node.ts'
 import { followLog, takeDelivered, takePeers } from './ready/deliver.ts'
@@ -54,7 +56,7 @@ import { receiveMessage } from './receive.ts'
 import { repairDueAtMs, repairLoss } from './repair/repair-loss.ts'
 import { activityOf, describe, unavailableReason } from './status.ts'
 import { tick } from './tick.ts'
-import { globalSequenceOf } from './view.ts'
+import { globalSequenceOf, noneGlobal } from './view.ts'
 import type { SequencerMessage } from './wire/message.ts'
 
 export class SequencerCore implements ProtocolCore<SequencerMessage> {
@@ -134,6 +136,10 @@ export class SequencerCore implements ProtocolCore<SequencerMessage> {
     learnAddress(this.#node, seat, at)
   }
 
+  forgetOthers(): void {
+    forgetAnswers(this.#node)
+  }
+
   prepareToStop(): void {
     this.#node.isLeaving = true
     leaveWhenDone(this.#node)
@@ -210,6 +216,12 @@ export class SequencerCore implements ProtocolCore<SequencerMessage> {
 
   unavailableReason(): string | undefined {
     return unavailableReason(this.#node)
+  }
+
+  isEmpty(): boolean {
+    const { fetchedSnapshot, hardState, installingSnapshot, log } = this.#node
+    const hasLog = log.orderedUpTo > noneGlobal || (fetchedSnapshot ?? installingSnapshot)
+    return !hasLog && hardState.configuration.epoch === 0 && isEmptyDisk(hardState)
   }
 
   activity(): Activity {

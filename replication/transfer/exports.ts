@@ -7,6 +7,8 @@ import { mkdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { AppError, messageOf } from '../../common/errors.ts'
 import type { Logger } from '../../platform/observability/log.ts'
+import { identityIn } from '../identity/stamp.ts'
+import type { FetchSnapshot } from '../protocol.ts'
 import type { LogIndex, Position } from '../replicated-log.ts'
 import {
   type ChunkChecksum,
@@ -41,7 +43,7 @@ export type ExportsOptions = {
 }
 
 /** `resume`: the id of an export that the caller has fetched in part; empty: none. */
-export type ExportRequest = { readonly atLeast: LogIndex; readonly resume: string }
+export type ExportRequest = Omit<FetchSnapshot, 'from'> & { readonly resume: string }
 export type ExportOffer =
   | { readonly kind: 'ready'; readonly manifest: Uint8Array }
   | { readonly kind: 'preparing'; readonly sizeBytes: number }
@@ -128,7 +130,7 @@ export class Exports {
     }
     if (this.#making === undefined) {
       this.#throwRecentFailure()
-      await this.#requireApplied(request.atLeast)
+      await this.#requireApplied(request)
       this.#requireNotSuspended()
       this.#making ??= this.#start()
     }
@@ -211,8 +213,10 @@ export class Exports {
     return [...ready, { kind: 'preparing', sizeBytes: this.#making.writtenBytes }]
   }
 
-  #find({ atLeast, resume }: ExportRequest): StoredExport | undefined {
-    const recent = this.#stored.filter(({ manifest }) => manifest.position.index >= atLeast)
+  #find({ atLeast, resume, identity }: ExportRequest): StoredExport | undefined {
+    const recent = this.#stored.filter(
+      ({ manifest: { position } }) => position.index >= atLeast && isOfGroup(position, identity),
+    )
     const begun = recent.find(({ manifest }) => manifest.exportId === resume)
     const newest = recent.at(-1)
     if (begun !== undefined || newest === undefined) return begun
@@ -321,8 +325,13 @@ export class Exports {
     throw new AppError('UNAVAILABLE', { message, cause: error })
   }
 
-  async #requireApplied(atLeast: LogIndex): Promise<void> {
-    const { index } = await this.#options.position()
+  async #requireApplied({ atLeast, identity }: ExportRequest): Promise<void> {
+    const position = await this.#options.position()
+    if (!isOfGroup(position, identity)) {
+      const message = 'the state of this replica does not have the identity that is wanted'
+      throw new AppError('UNAVAILABLE', { message })
+    }
+    const { index } = position
     if (index >= atLeast) return
     const message = `this replica has applied index ${index}, but the state of ${atLeast} is wanted`
     throw new AppError('UNAVAILABLE', { message })
@@ -342,4 +351,9 @@ export async function logProgress<T>(
   } finally {
     clearInterval(timer)
   }
+}
+
+/** Without an identity, the caller decides: it may be a backup, which takes the state of any. */
+function isOfGroup({ context }: Position, identity: ExportRequest['identity']): boolean {
+  return identity === undefined || identityIn(context)?.identity === identity
 }

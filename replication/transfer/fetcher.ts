@@ -7,6 +7,7 @@ import { AppError, messageOf } from '../../common/errors.ts'
 import { formatHostPort, type HostPort } from '../../common/host-port.ts'
 import type { MemberId } from '../../common/member.ts'
 import type { Logger } from '../../platform/observability/log.ts'
+import { identityIn } from '../identity/stamp.ts'
 import type { FetchSnapshot } from '../protocol.ts'
 import type { LogIndex } from '../replicated-log.ts'
 import { download, ExportDeleted } from './download.ts'
@@ -46,7 +47,7 @@ export type ReceivedExport = {
 type Attempt = {
   readonly id: MemberId
   readonly source: StateSource
-  readonly atLeast: LogIndex
+  readonly wanted: FetchSnapshot
   readonly signal: AbortSignal
 }
 
@@ -69,7 +70,7 @@ export class Fetcher {
     await spool.verify(signal)
     const { manifest } = spool
     // Perhaps an earlier process has fetched everything already.
-    if (manifest !== undefined && spool.isComplete() && suits(manifest, group, wanted.atLeast)) {
+    if (manifest !== undefined && spool.isComplete() && suits(manifest, group, wanted)) {
       return manifest
     }
     const failures: string[] = []
@@ -77,7 +78,7 @@ export class Fetcher {
     try {
       for (const id of sourceOrder(wanted, self, manifest)) {
         try {
-          return await this.#fetchFrom(id, wanted.atLeast, signal)
+          return await this.#fetchFrom(id, wanted, signal)
         } catch (error) {
           signal.throwIfAborted()
           failures.push(`member ${id}: ${messageOf(error)}`)
@@ -104,12 +105,12 @@ export class Fetcher {
     return spool.isComplete() ? { kind: 'fetched', ...received } : undefined
   }
 
-  async #fetchFrom(id: MemberId, atLeast: LogIndex, signal: AbortSignal): Promise<Manifest> {
+  async #fetchFrom(id: MemberId, wanted: FetchSnapshot, signal: AbortSignal): Promise<Manifest> {
     let failure: unknown = new Error('its address is not known here')
     for (const address of this.#options.addressesOf(id)) {
       const source = this.#options.connect(address)
       try {
-        return await this.#fetchAt(formatHostPort(address), { id, source, atLeast, signal })
+        return await this.#fetchAt(formatHostPort(address), { id, source, wanted, signal })
       } catch (error) {
         signal.throwIfAborted()
         failure = error
@@ -148,9 +149,11 @@ export class Fetcher {
   async #agreeOnExport(attempt: Attempt): Promise<Manifest> {
     const { spool, requireInstallable, group } = this.#options
     const manifest = decodeManifest(await this.#awaitExport(attempt))
-    if (!suits(manifest, group, attempt.atLeast)) {
+    const { wanted } = attempt
+    if (!hasIdentity(manifest, wanted)) throw new Error('its state has another identity')
+    if (!suits(manifest, group, wanted)) {
       const offered = `index ${manifest.position.index} of group ${manifest.group}`
-      throw new Error(`it offers ${offered}, but index ${attempt.atLeast} of ${group} is needed`)
+      throw new Error(`it offers ${offered}, but index ${wanted.atLeast} of ${group} is needed`)
     }
     await requireInstallable(manifest)
     await spool.begin(manifest)
@@ -158,14 +161,15 @@ export class Fetcher {
   }
 
   /** Polls until the source has written its export. */
-  async #awaitExport({ id, source, atLeast, signal }: Attempt): Promise<Uint8Array> {
+  async #awaitExport({ id, source, wanted, signal }: Attempt): Promise<Uint8Array> {
+    const { atLeast, identity } = wanted
     const { spool, patienceMs } = this.#options
     const resume = spool.manifest?.exportId ?? ''
     let preparedBytes = -1
     let movedAtMs = performance.now()
     try {
       for (;;) {
-        const offer = await source.describe({ atLeast, resume }, signal)
+        const offer = await source.describe({ atLeast, identity, resume }, signal)
         if (offer.kind === 'ready') return offer.manifest
         if (offer.sizeBytes !== preparedBytes) movedAtMs = performance.now()
         preparedBytes = offer.sizeBytes
@@ -181,8 +185,13 @@ export class Fetcher {
   }
 }
 
-function suits({ group, position }: Manifest, wanted: string, atLeast: LogIndex): boolean {
-  return group === wanted && position.index >= atLeast
+function suits(manifest: Manifest, group: string, wanted: FetchSnapshot): boolean {
+  const isRecent = manifest.position.index >= wanted.atLeast
+  return manifest.group === group && isRecent && hasIdentity(manifest, wanted)
+}
+
+function hasIdentity({ position }: Manifest, { identity }: FetchSnapshot): boolean {
+  return identityIn(position.context)?.identity === identity
 }
 
 /** The wanted order, but the source of an export that is already fetched in part comes first. */

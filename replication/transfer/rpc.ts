@@ -9,6 +9,7 @@ import { RpcClient } from '../../platform/rpc/client.ts'
 import { loadService } from '../../platform/rpc/proto.ts'
 import type { RpcService } from '../../platform/rpc/authorization.ts'
 import { unary } from '../../platform/rpc/unary.ts'
+import type { GroupIdentity } from '../protocol.ts'
 import type { LogIndex } from '../replicated-log.ts'
 import { checksumOf, CorruptChunk } from './export-files.ts'
 import type { ExportOffer, ExportRequest, Exports } from './exports.ts'
@@ -35,7 +36,8 @@ export function transferService({
           throw new AppError('INVALID_ARGUMENT', { message: `${message}: compare the addresses` })
         }
         const { atLeast, resume } = request
-        const offer = await exports.offer({ atLeast: atLeast as LogIndex, resume })
+        const identity = (request.identity || undefined) as GroupIdentity | undefined
+        const offer = await exports.offer({ atLeast: atLeast as LogIndex, resume, identity })
         if (offer.kind === 'preparing') return { preparing: { sizeBytes: offer.sizeBytes } }
         return { manifest: Buffer.from(offer.manifest) }
       },
@@ -79,7 +81,8 @@ export function connectToSource(address: HostPort, options: StateSourceOptions):
   const deadline = () => ({ atUnixMs: Date.now() + timeoutMs })
   return {
     async describe(request, signal) {
-      const reply = await client.call(Describe, { group, ...request }, deadline(), signal)
+      const asked = { group, ...request, identity: request.identity ?? 0 }
+      const reply = await client.call(Describe, asked, deadline(), signal)
       if (reply.manifest !== undefined) return { kind: 'ready', manifest: reply.manifest }
       return { kind: 'preparing', sizeBytes: reply.preparing?.sizeBytes ?? 0 }
     },

@@ -4,6 +4,8 @@
  * it was removed, that the group has other members by now, or that one has moved with its disk.
  */
 import type { Member } from '../../common/host-port.ts'
+import type { IdentifiedCore } from '../identity/identified-core.ts'
+import { believedBy } from '../identity/reports.ts'
 import { GroupAdmin, type GroupAdminOptions } from '../operator/client.ts'
 import type { MemberAnswer, MemberReport } from '../operator/report.ts'
 import {
@@ -13,14 +15,16 @@ import {
   type Seat,
 } from '../sequencer/configuration.ts'
 import type { SequencerCore } from '../sequencer/core.ts'
+import type { SequencerMessage } from '../sequencer/wire/message.ts'
 
 const askEveryMs = 500
 
 export function askForEpochs(
-  core: SequencerCore,
+  identified: IdentifiedCore<SequencerMessage, SequencerCore>,
   listed: readonly Member[],
   client: Omit<GroupAdminOptions, 'members'>,
 ): { stop(): void } {
+  const core = identified.inner
   let admin: GroupAdmin | undefined
   let isAsking = false
   const ask = async (): Promise<void> => {
@@ -34,7 +38,8 @@ export function askForEpochs(
     const { seats, self } = core.node
     admin ??= new GroupAdmin({ ...client, members: [] })
     for (const member of [...listed, ...seats]) if (member.id !== self) admin.addAddress(member)
-    learnFrom(core, await admin.askAll())
+    const answers = await admin.askAnyGroup()
+    learnFrom(core, believedBy(identified, answers))
     isAsking = false
   }
   const timer = setInterval(() => void ask(), askEveryMs).unref()

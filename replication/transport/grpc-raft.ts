@@ -1,6 +1,9 @@
 /** Raft over gRPC streams, as the products group runs it. */
 import { randomInt } from 'node:crypto'
 import { seededRandom } from '../../common/random.ts'
+import { stampedMessages, withGroupIdentity } from '../identity/open.ts'
+import type { Stamped } from '../identity/stamp.ts'
+import type { DurableState } from '../protocol.ts'
 import { raftCodec } from '../raft/codec.ts'
 import { RaftCore } from '../raft/core.ts'
 import { raftOptionsFrom } from '../raft/options.ts'
@@ -18,7 +21,7 @@ export async function openRaft(
   group: string,
   { self, members, config, logger }: ReplicaContext,
   { raft }: RaftConfig,
-): Promise<Protocol<RaftMessage>> {
+): Promise<Protocol<Stamped<RaftMessage>>> {
   const random = seededRandom(randomInt(0x1_0000_0000))
   let core: RaftCore | undefined
   const transport = new GrpcPeers({
@@ -30,25 +33,26 @@ export async function openRaft(
     onDisconnected: (member) => core?.disconnected(member),
     loss: { share: config.datagramLoss, random },
   })
+  const createCore = (durable: DurableState): RaftCore => {
+    core = new RaftCore({
+      self: self.id,
+      members,
+      newDisk: asDisk(randomInt(1, 2 ** 48 - 1)),
+      // 48 random bits, so that an incarnation never repeats an earlier one.
+      incarnation: asIncarnation(randomInt(1, 2 ** 48 - 1)),
+      random,
+      durable,
+      options: raftOptionsFrom({ tickMs, ...raft }),
+    })
+    return core
+  }
   return {
-    codec: raftCodec,
-    gistOf: raftGist,
+    ...stampedMessages(raftCodec, raftGist),
     transport,
     tickMs,
     heartbeats: { everyMs: raft.heartbeatMs, timeoutMs: raft.electionMinMs },
-    createCore: (durable) => {
-      core = new RaftCore({
-        self: self.id,
-        members,
-        newDisk: asDisk(randomInt(1, 2 ** 48 - 1)),
-        // 48 random bits, so that an incarnation never repeats an earlier one.
-        incarnation: asIncarnation(randomInt(1, 2 ** 48 - 1)),
-        random,
-        durable,
-        options: raftOptionsFrom({ tickMs, ...raft }),
-      })
-      return core
-    },
+    createCore: (durable, data) =>
+      withGroupIdentity({ self: self.id, members, durable, tickMs, createCore }, data),
     peerServices: [transport.service],
   }
 }

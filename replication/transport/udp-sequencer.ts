@@ -1,6 +1,9 @@
 /** Runs the rotating sequencer over UDP, for replica/start.ts. */
 import { randomInt } from 'node:crypto'
 import { type Random, seededRandom } from '../../common/random.ts'
+import { stampedMessages, withGroupIdentity } from '../identity/open.ts'
+import { type Stamped, stampBytes } from '../identity/stamp.ts'
+import type { DurableState } from '../protocol.ts'
 import { sequencerGist } from '../recording/gist.ts'
 import { type SequencerSettings, udpAddress } from '../replica/config.ts'
 import type { Protocol, ReplicaContext } from '../replica/plan.ts'
@@ -37,7 +40,7 @@ export async function openSequencer(
   group: string,
   context: ReplicaContext,
   { sequencer }: SequencerSettings,
-): Promise<Protocol<SequencerMessage>> {
+): Promise<Protocol<Stamped<SequencerMessage>>> {
   const { self, members } = context
   const cluster = clusterIdOf(group)
   const random = seededRandom(randomInt(2 ** 32))
@@ -46,8 +49,7 @@ export async function openSequencer(
   let asking: { stop(): void } | undefined
   const repairCounters = () => core?.node.repairCounters ?? zeroRepairCounters()
   return {
-    codec: sequencerCodec,
-    gistOf: sequencerGist,
+    ...stampedMessages(sequencerCodec, sequencerGist),
     transport: {
       send: (to, message) => transport.send(to, message),
       broadcast: (message) => transport.broadcast(message),
@@ -65,20 +67,26 @@ export async function openSequencer(
     tickMs,
     heartbeats: { everyMs: sequencer.idleStatusMs, timeoutMs: sequencer.failureTimeoutMs },
     peerServices: [],
-    createCore: (durable, { founders, groupVersion }) => {
-      core = new SequencerCore({
-        self: self.id,
-        members,
-        founders,
-        isUpgraded: () => groupVersion() >= epochsSinceVersion,
-        cluster,
-        durable,
-        startedAtUnixMs: Date.now(),
-        random,
-        config: coreConfig(sequencer),
-      })
-      asking = askForEpochs(core, members, { group, secret: context.config.clusterSecret })
-      return core
+    createCore: (durable, data) => {
+      const createCore = (ofCore: DurableState): SequencerCore =>
+        new SequencerCore({
+          self: self.id,
+          members,
+          founders: data.founders,
+          isUpgraded: () => data.groupVersion() >= epochsSinceVersion,
+          cluster,
+          durable: ofCore,
+          startedAtUnixMs: Date.now(),
+          random,
+          config: coreConfig(sequencer),
+        })
+      const identified = withGroupIdentity<SequencerMessage, SequencerCore>(
+        { self: self.id, members, durable, tickMs, createCore },
+        data,
+      )
+      core = identified.inner
+      asking = askForEpochs(identified, members, { group, secret: context.config.clusterSecret })
+      return identified
     },
   }
 }
@@ -117,6 +125,6 @@ function coreConfig(sequencer: SequencerSettings['sequencer']): SequencerConfig 
     heartbeatMs: sequencer.idleStatusMs,
     repairMinMs: sequencer.repairMinMs,
     repairMaxMs: Math.max(sequencer.repairMinMs, defaultSequencerConfig.repairMaxMs),
-    messageTargetBytes: sequencer.datagramMaxBytes - packedFrameBytes,
+    messageTargetBytes: sequencer.datagramMaxBytes - packedFrameBytes - stampBytes,
   }
 }

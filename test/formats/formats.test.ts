@@ -19,6 +19,7 @@ const shapes: Readonly<Record<string, string>> = {
   'Raft 2': '981fda4269ea1842',
   'sequencer 2': '137b97e80768edf9',
   'sequencer 3': 'fc3328cd5e90e08d',
+  'identity 1': '4327b2b26cbdf4a9',
   'log 1': '3377696f8a180680',
   'backup 1': '894a8fc2fd6eabd2',
   'backup 2': '0eb4c550d4a220a2',

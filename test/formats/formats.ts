@@ -12,6 +12,8 @@ import { ledgerVersion } from '../../payment-soap/ledger.ts'
 import { assetPath } from '../../platform/assets.ts'
 import { sessionFileVersion } from '../../platform/terminal/session-file.ts'
 import { feedSchemaSql } from '../../replication/feed/feed.ts'
+import { identityVersion, withIdentity } from '../../replication/identity/stamp.ts'
+import type { GroupIdentity } from '../../replication/protocol.ts'
 import * as raft from '../../replication/raft/hard-state.ts'
 import { asDisk, asTerm } from '../../replication/raft/types.ts'
 import { type Calls, shapeOf } from '../../replication/replica/declarations.ts'
@@ -61,6 +63,13 @@ export const formats: Readonly<Record<string, Format>> = {
     ...typesIn('replication/sequencer/log/disk-format.ts'),
     ...typesIn('replication/sequencer/configuration.ts'),
   ]),
+  identity: {
+    version: identityVersion,
+    shape: [
+      Buffer.from(withIdentity({ identity: 7 as GroupIdentity, isSealed: true })).toString('hex'),
+      ...typesIn('replication/identity/stamp.ts', /^Stored/),
+    ],
+  },
   log: binary(samples.log, []),
   backup: {
     version: backupVersion,

@@ -57,6 +57,11 @@ function beginRound(node: Node, rebuild: Rebuild): void {
   ask(node, rebuild)
 }
 
+/** They may have come from another group. */
+export function forgetAnswers(node: Node): void {
+  if (node.state.kind === 'rebuild' && node.state.round > 0) beginRound(node, node.state)
+}
+
 function ask({ config, now, outbox, self, voters }: Node, rebuild: Rebuild): void {
   rebuild.nextAskTick = now + ticksOf(askEveryMs, config)
   for (const id of voters) {

@@ -1,0 +1,31 @@
+import { expect, it } from 'vitest'
+import { groupAmong, withoutStrangers } from './reports.ts'
+
+const answer = (identity, { isSealed = identity !== undefined, ...more } = {}) => ({
+  host: 'db',
+  port: 1,
+  problem: '',
+  report: { appliedIndex: 9, writable: true, protocolDetails: { identity, isSealed }, ...more },
+})
+const strangersAmong = (answers, pinned = undefined) =>
+  withoutStrangers(answers, groupAmong(answers, pinned)).map(({ isStranger }) => !!isStranger)
+
+it('means the pinned group, however large another is', () => {
+  const answers = [answer('a'), answer('b'), answer('b')]
+  expect(strangersAmong(answers)).toEqual([true, false, false])
+  expect(strangersAmong(answers, 'a')).toEqual([false, true, true])
+  expect(groupAmong(answers, 'c').hasAnswered).toBe(false)
+})
+
+it('means the group that takes writes if none is pinned', () => {
+  const stuck = answer('b', { writable: false })
+  expect(strangersAmong([stuck, stuck, answer('a')])).toEqual([true, true, false])
+})
+
+it('takes a used disk without an identity for a stranger once that is sealed', () => {
+  const [used, empty] = [answer(undefined), answer(undefined, { appliedIndex: 0 })]
+  expect(strangersAmong([answer('a'), used, empty], 'a')).toEqual([false, true, false])
+  const open = answer('a', { isSealed: false })
+  expect(strangersAmong([open, used], 'a')).toEqual([false, false])
+  expect(strangersAmong([used, used, open, answer('b')])).toEqual([false, false, false, true])
+})
