@@ -4,6 +4,7 @@ import {
   type GroupOnMachine,
   knownMembers,
   membersToAsk,
+  pinnedIdentity,
   rememberMembers,
 } from '../../platform/rpc/members/known-members.ts'
 import { GroupAdmin } from '../../replication/operator/client.ts'
@@ -32,9 +33,14 @@ export function lastKnown(config: ClusterConfig, group: ReplicaGroup): readonly 
   return (!isListed(config, group) && knownMembers(onMachine(config, group))) || group.members
 }
 
+/** The identity of the group that this machine calls. */
+export function pinnedOn(config: ClusterConfig, group: ReplicaGroup): string | undefined {
+  return isListed(config, group) ? undefined : pinnedIdentity(onMachine(config, group))
+}
+
 export function adminOf(config: ClusterConfig, group: ReplicaGroup): GroupAdmin {
-  const members = firstToAsk(config, group)
-  return new GroupAdmin({ group: group.kind, members, secret: config.clusterSecret })
+  const known = { members: firstToAsk(config, group), pinned: pinnedOn(config, group) }
+  return new GroupAdmin({ group: group.kind, ...known, secret: config.clusterSecret })
 }
 
 /** Never rejects. */

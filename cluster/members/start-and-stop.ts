@@ -4,7 +4,9 @@ import { join } from 'node:path'
 import { formatHostPort, type Member } from '../../common/host-port.ts'
 import type { MemberId } from '../../common/member.ts'
 import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
+import { strangerAdvice } from '../../replication/identity/reports.ts'
 import { isSameAddress, presentSeats } from '../../replication/operator/present-members.ts'
+import type { MemberAnswer } from '../../replication/operator/report.ts'
 import { say } from '../../roles/cli/output.ts'
 import { formatMembers } from '../member-changes.ts'
 import { membersVariable } from '../plan.ts'
@@ -34,27 +36,62 @@ export async function prepareStart(
   operator.addAddress(member)
   const answers = await operator.askAll()
   const there = answers.find((answer) => isSameAddress(answer, member))
+  const seats = presentSeats(answers, local.replicas.members)
+  const unfit = (answer: MemberAnswer | undefined): string | undefined =>
+    whyUnfit(
+      answer,
+      processName(local, member.id),
+      seats?.some(({ id }) => id === member.id),
+    )
+  const unfitNow = unfit(there)
+  if (unfitNow !== undefined) return unfitNow
   if (there?.report?.self === member.id) return async () => ({ kind: 'already running' })
   if (!(await canRunHere(local.cluster, member))) {
-    const { members } = local.replicas
-    return howToStart(local, presentSeats(answers, members) ?? members, member, there?.problem)
+    return howToStart(local, seats ?? local.replicas.members, member, there?.problem)
   }
   const wasOutsider = answers.some(({ report }) =>
     report?.protocolDetails.outsiders.some(({ id }) => id === member.id),
   )
-  const isAnswering = async (): Promise<boolean> =>
-    (await operator.askAll()).some((one) => isSameAddress(one, member) && one.report !== undefined)
+  let answer: MemberAnswer | undefined
+  const isAnswering = async (): Promise<boolean> => {
+    answer = (await operator.askAll()).find((one) => isSameAddress(one, member))
+    return answer?.report !== undefined || answer?.isStranger === true
+  }
   const start = async (): Promise<StartResult> => {
-    const result = await startMember(local, member)
     const name = processName(local, member.id)
-    if (result.kind === 'started') {
-      say(`Started ${name}. Its log: ${local.cluster.directory.logPath(name)}`)
-      // Until the new process asks, the leader would give the seat to the disk of the former one.
-      if (wasOutsider) await waitFor(isAnswering, { timeoutMs: answerTimeoutMs, pollMs: 200 })
+    const hasData = existsSync(join(local.cluster.directory.path, name))
+    const result = await startMember(local, member)
+    if (result.kind !== 'started') return result
+    say(`Started ${name}. Its log: ${local.cluster.directory.logPath(name)}`)
+    // Until the new process asks, the leader would give the seat to the disk of the former one.
+    if (wasOutsider || hasData) {
+      await waitFor(isAnswering, { timeoutMs: answerTimeoutMs, pollMs: 200 })
     }
-    return result
+    const reason = unfit(answer)
+    if (reason === undefined) return result
+    await result.undo()
+    say(`${name} was stopped again.`)
+    return { kind: 'failed', reason }
   }
   return (await whyCannotStart(local, member)) ?? start
+}
+
+/**
+ * A newcomer begins empty, unless its identity proves that its data is of this group. `hasSeat` is
+ * undefined if no member of the group answers.
+ */
+function whyUnfit(
+  answer: MemberAnswer | undefined,
+  name: string,
+  hasSeat: boolean | undefined,
+): string | undefined {
+  const { report, problem, isStranger } = answer ?? {}
+  // While the group is silent, this data may be that of its successor.
+  const advice = hasSeat === undefined ? 'See ./agora status' : strangerAdvice(name)
+  if (isStranger) return `${name} cannot join: ${problem}. ${advice}`
+  const isUnproven = report?.appliedIndex && report.protocolDetails.identity === undefined
+  if (!isUnproven || hasSeat !== false) return undefined
+  return `${name} cannot join: it has data, and a new member begins empty. ${advice}`
 }
 
 export async function ensureRunning(

@@ -7,7 +7,7 @@ import { createLogger } from '../../platform/observability/log.ts'
 import { isSameAddress } from '../../replication/operator/present-members.ts'
 import type { ReplicaStatus, StatusReply } from '../../replication/replica/status.ts'
 import type { Cluster } from '../cluster.ts'
-import { firstToAsk, lastKnown } from '../members/present.ts'
+import { firstToAsk, lastKnown, pinnedOn } from '../members/present.ts'
 import {
   type Group,
   isDatabaseGroup,
@@ -99,7 +99,8 @@ export async function readStatus(cluster: Cluster, only?: Group): Promise<Proces
     .filter(({ kind }) => isWanted(kind))
     .map((group) => {
       const known = { firstToAsk: firstToAsk(config, group), lastKnown: lastKnown(config, group) }
-      return readGroup({ listed: group.members, ...known }, (member) =>
+      const pinned = pinnedOn(config, group)
+      return readGroup({ listed: group.members, ...known, pinned }, (member) =>
         read(planReplica(config, group, member)),
       )
     })

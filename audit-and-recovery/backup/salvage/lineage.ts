@@ -9,6 +9,8 @@ import type { ReplicaStatus } from '../../../replication/replica/status.ts'
 const details = z.object({
   configurationIndex: z.number().optional(),
   epoch: z.number().optional(),
+  identity: z.string().nullish(),
+  isSealed: z.boolean().optional(),
   configuration: z
     .array(z.object({ id: z.number().optional(), role: z.string().optional(), disk: z.unknown() }))
     .nullish(),
@@ -48,9 +50,10 @@ export function lineageOf(survivors: readonly ReplicaStatus[]): Lineage {
 }
 
 /** Those that are of one group with the first. */
-export function groupOfFirst(survivors: readonly ReplicaStatus[]): ReplicaStatus[] {
-  const [first] = survivors
+export function groupOfFirst(all: readonly ReplicaStatus[]): ReplicaStatus[] {
+  const [first] = all
   if (first === undefined) return []
+  const survivors = all.filter((one) => mayShareIdentity(first, one))
   if (first.protocol === 'sequencer') return survivors.filter((one) => mayShareEpochs(first, one))
   // Each change keeps a disk. A member that has missed many changes is linked through the others.
   const own = [first]
@@ -61,6 +64,12 @@ export function groupOfFirst(survivors: readonly ReplicaStatus[]): ReplicaStatus
     own.push(...survivors.filter((one) => !own.includes(one) && isLinked(one)))
   }
   return own
+}
+
+/** Until an identity is sealed, some members of its group may lack it. */
+function mayShareIdentity(...both: readonly [ReplicaStatus, ReplicaStatus]): boolean {
+  const [a, b] = both.map(({ protocolDetails }) => details.parse(protocolDetails))
+  return a?.identity && b?.identity ? a.identity === b.identity : !a?.isSealed && !b?.isSealed
 }
 
 /** An epoch has one list of members. It takes no writes once it is over, and its log has ended. */
