@@ -21,11 +21,11 @@ export function followGroups(
   const watches = replicaGroups(cluster.config).map(({ kind, name, members }) =>
     watchMembers(
       { group: kind, groupName: name, configured: members, dataDir, secret, logger },
-      (seats) =>
-        learnt.set(
-          name,
-          seats.filter(({ isJoining }) => withJoining || !isJoining),
-        ),
+      (seats) => {
+        const shown = seats?.filter(({ isJoining }) => withJoining || !isJoining)
+        if (shown === undefined) learnt.delete(name)
+        else learnt.set(name, shown)
+      },
     ),
   )
   return {

@@ -15,6 +15,7 @@ import { AppError } from '../../common/errors.ts'
 import { MESSAGE_MAX_BYTES } from './channel.ts'
 import { decodeError, errorFromStatus } from './errors.ts'
 import type { Answer__Output, Call } from './gen/index.ts'
+import { metadataFor, notOfGroup } from './group-identity.ts'
 import { Packer } from './packing.ts'
 import { callsDefinition } from './proto.ts'
 import { REQUEST_ID_HEADER } from './unary.ts'
@@ -59,6 +60,8 @@ type OpenStream = {
 }
 
 export type StreamOptions = {
+  /** The pinned identity. Only a replica that has it runs the calls. */
+  readonly identity?: string | undefined
   /** Silence is normal for this much longer. */
   readonly longPollMs?: number
   /** An answer has named the member that leads the group. */
@@ -158,8 +161,11 @@ export class CallStream {
 
   /** `requestId` appears in the replica's log if it refuses the stream. */
   #openStream(requestId: string): OpenStream {
-    const { path, requestSerialize, responseDeserialize } = callsDefinition().Open
-    const metadata = new Metadata()
+    const { identity } = this.#options
+    const { Open, OpenPinned } = callsDefinition()
+    const { path, requestSerialize, responseDeserialize } =
+      identity === undefined ? Open : OpenPinned
+    const metadata = metadataFor(identity)
     if (requestId !== '') metadata.set(REQUEST_ID_HEADER, requestId)
     const stream = this.#client.makeBidiStreamRequest(
       path,
@@ -185,7 +191,11 @@ export class CallStream {
   }
 
   #disconnected(open: OpenStream, cause: ServiceError): void {
-    const { message, definite } = errorFromStatus(cause)
+    const { identity } = this.#options
+    const isTooOld = identity !== undefined && cause.code === status.UNIMPLEMENTED
+    const { message, definite } = isTooOld
+      ? notOfGroup(identity, undefined)
+      : errorFromStatus(cause)
     const error = new AppError('UNAVAILABLE', { message, definite, cause })
     this.#end(open, { kind: 'disconnected', error })
   }

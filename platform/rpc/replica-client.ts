@@ -91,8 +91,10 @@ export function createReplicaClient<Definition extends ServiceDefinition>(
   assert(members.length > 0, 'a group has members')
   const random = options.random ?? seededRandom(Math.floor(Math.random() * 2 ** 32))
   const replicas = new Replicas({
-    checkHealth: (index) =>
-      isServing(connections.at(index).client, HEALTH_CHECK_TIMEOUT_MS).catch(() => false),
+    checkHealth(index) {
+      const { client, identity } = connections.at(index)
+      return isServing(client, HEALTH_CHECK_TIMEOUT_MS, identity).catch(() => false)
+    },
     checkIntervalMs: options.checkIntervalMs ?? 500,
     nowMs: () => performance.now(),
     random,
@@ -108,7 +110,10 @@ export function createReplicaClient<Definition extends ServiceDefinition>(
   const about = { group, service: Object.values(serviceDefinition)[0]?.path.split('/')[1] }
   const outage = new OutageWatch({
     replicas: () => connections.indexes(),
-    ask: (index) => askAvailability(connections.at(index).client),
+    ask(index) {
+      const { client, identity } = connections.at(index)
+      return askAvailability(client, identity)
+    },
     onBegin({ reason, silent }) {
       logger.warn({ ...about, reason }, 'a group has an outage: requests that need it fail at once')
       for (const index of silent) {

@@ -39,13 +39,12 @@ export function serveCalls(
 ): ServedCalls {
   const methods = methodsOf(services)
   const streams = new Set<OpenStream>()
-  const implementation: CallsHandlers = {
-    Open: (stream) => {
-      const open = new OpenStream(stream, { methods, mayCall, requestLog, leader })
-      streams.add(open)
-      stream.once('close', () => streams.delete(open))
-    },
+  const serve = (stream: CallStream): void => {
+    const open = new OpenStream(stream, { methods, mayCall, requestLog, leader })
+    streams.add(open)
+    stream.once('close', () => streams.delete(open))
   }
+  const implementation: CallsHandlers = { Open: serve, OpenPinned: serve }
   return {
     definition: callsDefinition(),
     implementation,

@@ -19,6 +19,8 @@ import { formatHostPort } from '../../common/host-port.ts'
 import { createRequestLog, type RequestLog } from '../observability/request-log.ts'
 import { callerOf, type MayCall, refusalOf, rightsOf, type RpcService } from './authorization.ts'
 import { serverOptions } from './channel.ts'
+import { statusOf } from './errors.ts'
+import { identityRefusal } from './group-identity.ts'
 import { type Listening, listen } from './listen.ts'
 import { callsProto } from './proto.ts'
 import { addReflection } from './reflection.ts'
@@ -35,6 +37,8 @@ export type GrpcServerOptions = {
   readonly logger: Logger
   /** The id of the member that leads this replica's group. Each answer tells it to the caller. */
   readonly leader?: () => number | undefined
+  /** Of the group that this replica's data belongs to. Callers that name another are refused. */
+  readonly identity?: () => string | undefined
   /** The .proto files that reflection describes, such as `db-products/products.proto`. */
   readonly reflectionProtos?: readonly string[]
 }
@@ -49,13 +53,13 @@ export type RpcServer = {
 
 /** Rejects when it cannot listen on the address; the message names the address. */
 export async function startGrpcServer(options: GrpcServerOptions): Promise<RpcServer> {
-  const { services, logger, reflectionProtos = [] } = options
+  const { services, logger, reflectionProtos = [], identity = () => undefined } = options
   // grpc-js would write lines to stderr that are not JSON. Its errors say the same.
   setLogVerbosity(logVerbosity.NONE)
   const requestLog = createRequestLog(logger)
   const calls = serveCalls(services, rightsOf(services), requestLog, options.leader)
   const all = [...services, calls]
-  const interceptors = [authorize(rightsOf(all), requestLog)]
+  const interceptors = [authorize(rightsOf(all), identity, requestLog)]
   const server = new Server({ ...serverOptions, interceptors })
   for (const { definition, implementation } of all) server.addService(definition, implementation)
   const health = new HealthImplementation()
@@ -127,15 +131,21 @@ function serviceName(definition: ServiceDefinition): string {
 
 /**
  * Refuses what the caller's role does not allow. All roles may ask for the health. Without a
- * certificate of the cluster nobody gets this far.
+ * certificate of the cluster nobody gets this far. Also refuses whatever is meant for another group.
  */
-function authorize(mayCall: MayCall, requestLog: RequestLog): ServerInterceptor {
+function authorize(
+  mayCall: MayCall,
+  identity: () => string | undefined,
+  requestLog: RequestLog,
+): ServerInterceptor {
   return ({ path }, call) => {
-    if (path.startsWith('/grpc.health.v1.Health/')) return new ServerInterceptingCall(call)
     return new ServerInterceptingCall(call, {
       start: (next) =>
         next({
           onReceiveMetadata: (metadata, proceed) => {
+            const refusal = identityRefusal(metadata, identity)
+            if (refusal !== undefined) return call.sendStatus(statusOf(refusal))
+            if (path.startsWith('/grpc.health.v1.Health/')) return proceed(metadata)
             const caller = callerOf(call)
             if (mayCall(caller, path)) return proceed(metadata)
             const source = call.getConnectionInfo().remoteAddress ?? 'unknown'

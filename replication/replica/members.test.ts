@@ -2,114 +2,19 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it, type TestContext } from 'vitest'
-import { AppError } from '../../common/errors.ts'
 import type { Member } from '../../common/host-port.ts'
 import { memberId } from '../../common/member.ts'
-import { createRequestLog } from '../../platform/observability/request-log.ts'
 import { knownMembers, rememberMembers } from '../../platform/rpc/members/known-members.ts'
-import { createReplicaClient } from '../../platform/rpc/replica-client.ts'
-import { startGrpcServer } from '../../platform/rpc/server.ts'
-import { type EchoDefinition, echoDefinition, SECRET } from '../../platform/rpc/testing/echo.ts'
-import { unary } from '../../platform/rpc/unary.ts'
+import { SECRET as secret } from '../../platform/rpc/testing/echo.ts'
 import { silent as logger } from '../../platform/testing/log.ts'
 import { folderForAll, temporaryFolder } from '../../platform/testing/temporary-folder.ts'
 import { until } from '../../platform/until.ts'
-import { systemClock } from '../driver/timers.ts'
 import type { GroupStatus } from '../replicated-log.ts'
-import { availabilityService } from './availability.ts'
+import { clock, form, type Replica, worldIn } from './members.fixture.ts'
 import { membersAtStart, tellMembers, withAdviceToForget } from './members.ts'
 
 const folder = folderForAll()
-const secret = SECRET
-const clock = {
-  ...systemClock,
-  every: (_: number, poll: () => void) => systemClock.every(50, poll),
-}
-const requestLog = createRequestLog(logger)
-
-type Replica = {
-  readonly member: Member
-  seats: readonly (Member & { readonly role: string })[] | undefined
-  /** Without one it still calls itself available, as it does just after it was cut off. */
-  hasMajority: boolean
-  calls: number
-  questions: number
-  stop(): Promise<void>
-}
-
-function world({ task, onTestFinished }: TestContext) {
-  const dataDir = join(folder, task.id)
-  const onMachine = (configured: readonly Member[]) => ({
-    groupName: 'products',
-    configured,
-    dataDir,
-    secret,
-  })
-
-  async function start(id: number, { groupName = 'products', isOld = false } = {}) {
-    const state = { seats: [] as Replica['seats'], hasMajority: false, calls: 0, questions: 0 }
-    const barrier = async (): Promise<void> => {
-      if (!state.hasMajority) throw new AppError('UNAVAILABLE')
-    }
-    const status = () => ({ self: id, protocolDetails: { configuration: state.seats } }) as never
-    const report = () => ({ state: 'AVAILABLE', reason: '', appliedIndex: 0 }) as const
-    const group = { ...onMachine([]), groupName, dataDir: join(dataDir, `machine-${id}`) }
-    const log = { status, barrier }
-    const teller = tellMembers({ group, log, availability: { report }, clock, logger })
-    const tell = (tag: string) => {
-      state.questions += 1
-      return teller.tell(tag)
-    }
-    const say = async () => {
-      state.calls += 1
-      await barrier()
-      return { heardBy: String(id) }
-    }
-    const implementation = { Say: unary(say, { requestLog }) }
-    const services = [
-      { definition: { Say: echoDefinition.Say }, implementation, callers: [] },
-      ...(isOld ? [] : [availabilityService({ report }, { tell }, requestLog)]),
-    ]
-    const server = await startGrpcServer({ host: '127.0.0.1', port: 0, services, secret, logger })
-    server.setServing(true)
-    const stop = async (): Promise<void> => {
-      await server.close(0)
-      teller.stop()
-    }
-    onTestFinished(stop)
-    const member = { id: memberId(id), host: '127.0.0.1', port: server.port }
-    return Object.assign(state, { member, stop, group })
-  }
-
-  function connect(members: readonly Member[], at = dataDir) {
-    const options = { members, dataDir: at, group: 'products', secret, logger }
-    const client = createReplicaClient<EchoDefinition>({
-      ...options,
-      serviceDefinition: echoDefinition,
-    })
-    onTestFinished(() => client.close())
-    const say = async (): Promise<string> => {
-      const deadline = { atUnixMs: Date.now() + 30_000 }
-      return (await client.call('Say', {}, { deadline, idempotent: true })).heardBy
-    }
-    return { say, close: client.close }
-  }
-
-  const hasLearnt = (configured: readonly Member[], replicas: readonly Replica[]) =>
-    until(() => {
-      const known = knownMembers(onMachine(configured))
-      return JSON.stringify(known) === JSON.stringify(replicas.map(({ member }) => member))
-    })
-  return { start, connect, hasLearnt, onMachine, dataDir }
-}
-
-function form(voters: readonly Replica[], joining: readonly Replica[] = []): void {
-  const seats = [
-    ...joining.map(({ member }) => ({ ...member, role: 'joining' })),
-    ...voters.map(({ member }) => ({ ...member, role: 'voter' })),
-  ]
-  for (const voter of voters) Object.assign(voter, { seats, hasMajority: true })
-}
+const world = (context: TestContext) => worldIn(folder, context)
 
 describe.concurrent('a client', () => {
   it('follows while idle from one member to five others, and after a restart', async (context) => {
@@ -156,7 +61,7 @@ describe.concurrent('a client', () => {
     expect(removed.calls).toBe(callsBefore)
   })
 
-  it('takes a new group at the configured address in place of the remembered one', async (context) => {
+  it('takes a listed group without an identity in place of the remembered one', async (context) => {
     const { start, connect, hasLearnt, onMachine } = world(context)
     const [restored, earlier] = [await start(0), await start(1)]
     form([restored])
@@ -166,6 +71,20 @@ describe.concurrent('a client', () => {
     const { say } = connect([restored.member])
     await hasLearnt([restored.member], [restored])
     expect(await say()).toBe('0')
+  })
+
+  it('stays with the remembered group if a former member has founded another', async (context) => {
+    const { start, connect, onMachine } = world(context)
+    const [former, present] = [await start(0), await start(1)]
+    former.identity = 'aaaaaaaaaaaa'
+    form([former])
+    rememberMembers(onMachine([former.member]), [present.member])
+    const { say } = connect([former.member])
+    // The remembered member is slow, so the former one answers first.
+    await until(() => former.questions >= 2)
+    form([present])
+    for (let count = 0; count < 20; count += 1) expect(await say()).toBe('1')
+    expect(former.calls).toBe(0)
   })
 
   it('does not believe a replica of another group at a former address', async (context) => {
@@ -218,20 +137,6 @@ describe.concurrent('a client', () => {
     await until(() => first.questions >= 2)
     await first.stop()
     expect(await say()).toBe('1')
-  })
-
-  // Beside the others, its first answer could miss the head start that remembered members have.
-  it('stays with the remembered group if a former member has founded another', {
-    concurrent: false,
-  }, async (context) => {
-    const { start, connect, onMachine } = world(context)
-    const [former, present] = [await start(0), await start(1)]
-    form([former])
-    form([present])
-    rememberMembers(onMachine([former.member]), [present.member])
-    const { say } = connect([former.member])
-    for (let count = 0; count < 20; count += 1) expect(await say()).toBe('1')
-    expect(former.calls).toBe(0)
   })
 })
 

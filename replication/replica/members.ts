@@ -1,6 +1,6 @@
 /**
  * Tells callers who the members of this replica's group are (platform/rpc/members/watch.ts), and
- * lets the machine remember them for the replica's next start.
+ * lets the machine remember them for the replica's next start. It pins the group there, too.
  */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
@@ -13,6 +13,7 @@ import {
   knownMembersPath,
   Reminder,
 } from '../../platform/rpc/members/known-members.ts'
+import { Pin } from '../../platform/rpc/members/pin.ts'
 import type { MembersReport__Output, Report__Output } from '../../platform/rpc/outage/gen/index.ts'
 import type { Clock } from '../ports.ts'
 import type { GroupStatus, ReplicatedLog } from '../replicated-log.ts'
@@ -41,19 +42,31 @@ export type MemberTeller = {
 export function tellMembers(options: TellerOptions): MemberTeller {
   const { group, log, availability, clock, logger } = options
   const reminder = new Reminder(group, logger)
+  const pin = new Pin(group, logger)
   const held = new Set<{ readonly tag: string; readonly untilMs: number; release(): void }>()
   let remembered: { readonly tag: string; readonly polls: number } = { tag: '', polls: 0 }
   let isStopped = false
+  let hasWarned = false
 
   const isAvailable = (): boolean => !isStopped && availability.report().state === 'AVAILABLE'
   /** Undefined: this replica may not be up to date. */
-  const steadyTag = (): string | undefined =>
-    isAvailable() ? tagOf(seatsIn(log.status()) ?? []) : undefined
+  const steadyTag = (): string | undefined => (isAvailable() ? tagOf(log.status()) : undefined)
 
   const report = (state: Report['state']): Report => {
     const status = log.status()
     const seats = seatsIn(status) ?? []
-    return { state, group: group.groupName, self: status.self, seats, tag: tagOf(seats) }
+    const about = { group: group.groupName, identity: identityIn(status) ?? '' }
+    return { state, ...about, self: status.self, seats, tag: tagOf(status) }
+  }
+
+  /** The members of another group must not replace those of the pinned one. */
+  const remember = ({ identity, seats }: Report): void => {
+    pin.refresh()
+    if (pin.offer(identity || undefined)) reminder.remember(seats)
+    else if (identity !== '' && !hasWarned) {
+      hasWarned = true
+      logger.error({ identity, pinned: pin.identity }, notPinned(group.groupName, identity))
+    }
   }
 
   const confirm = async (): Promise<Report> => {
@@ -78,7 +91,7 @@ export function tellMembers(options: TellerOptions): MemberTeller {
     const told = tag === remembered.tag ? report('UNCHANGED') : await confirm()
     if (told.state === 'DOUBTFUL' || isStopped) return
     remembered = { tag: told.tag, polls: 0 }
-    reminder.remember(told.seats)
+    remember(told)
   }
 
   if (seatsIn(log.status()) === undefined) {
@@ -112,9 +125,23 @@ export function seatsIn({ protocolDetails }: GroupStatus): Seat[] | undefined {
   }))
 }
 
+/** Undefined: its disk belongs to no group that has one. */
+export function identityIn({ protocolDetails: { identity } }: GroupStatus): string | undefined {
+  return typeof identity === 'string' ? identity : undefined
+}
+
 /** Never empty. */
-function tagOf(seats: readonly Seat[]): string {
-  return `[${seats.map((seat) => `${formatMember(seat)}${seat.isJoining ? '?' : ''}`).join()}]`
+function tagOf(status: GroupStatus): string {
+  const seats = seatsIn(status)?.map((seat) => `${formatMember(seat)}${seat.isJoining ? '?' : ''}`)
+  return `[${seats?.join() ?? ''}]${identityIn(status) ?? ''}`
+}
+
+function notPinned(groupName: string, identity: string): string {
+  return (
+    `this replica is of another ${groupName} group than the one that this machine has pinned, so ` +
+    'the servers here do not call it. If it has lost its data, bring that back. If the new group ' +
+    `is wanted, run this on each machine: ./agora members ${groupName} adopt ${identity}`
+  )
 }
 
 /**

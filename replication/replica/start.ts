@@ -17,7 +17,7 @@ import { availabilityService, watchAvailability } from './availability.ts'
 import { Batching } from './batching.ts'
 import { type Engine, type EngineOptions, StopList } from './engine.ts'
 import { LastBarrier } from './last-barrier.ts'
-import { seatsIn, tellMembers, withAdviceToForget } from './members.ts'
+import { identityIn, seatsIn, tellMembers, withAdviceToForget } from './members.ts'
 import { groupNameOf, type ReplicaPlan, type ServiceContext } from './plan.ts'
 import { watchDetails } from './watch/details.ts'
 import { serveWhenReady, watchWritable } from './watch/readiness.ts'
@@ -150,6 +150,7 @@ async function serve<Body extends { readonly type: string }, M>(
     secret: config.clusterSecret,
     logger,
     leader: engine.leader,
+    identity: () => identityIn(ordered.status()),
     reflectionProtos: [...plan.protoFiles, ...(feed ? [feedProto] : []), groupProto],
   })
   stops.add(() => server.close())

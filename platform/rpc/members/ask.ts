@@ -10,7 +10,8 @@ import type { MembersReport__Output } from '../outage/gen/index.ts'
 export type Seat = Member & { readonly isJoining: boolean }
 
 /** `MembersReport` of availability.proto. */
-export type Told = Omit<MembersReport__Output, 'seats'> & {
+export type Told = Omit<MembersReport__Output, 'seats' | 'identity'> & {
+  readonly identity: string | undefined
   readonly seats: readonly Seat[]
   readonly from: HostPort
 }
@@ -30,7 +31,7 @@ export class MemberAsker {
     this.#options = options
   }
 
-  /** `silent` also stands for a replica of another group. Never rejects. */
+  /** `silent` also stands for a replica of a group with another name. Never rejects. */
   async ask(at: HostPort, knownTag = ''): Promise<Told | 'too old' | 'silent'> {
     if (this.#isClosed) return 'silent'
     const stream = this.#streamTo(at)
@@ -44,7 +45,7 @@ export class MemberAsker {
     const report = outcome.reply as MembersReport__Output
     if (report.group !== this.#options.groupName) return 'silent'
     const seats = report.seats.map((seat) => ({ ...seat, id: memberId(seat.id) }))
-    return { ...report, seats, from: at }
+    return { ...report, seats, identity: report.identity || undefined, from: at }
   }
 
   /** Closes all other connections. */

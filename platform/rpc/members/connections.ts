@@ -16,7 +16,8 @@ export type ConnectionsOptions = RpcClientOptions & {
   readonly members: readonly Address[]
   /**
    * DATA_DIR. With it, `members` only says whom to ask first: the client follows the changes of the
-   * group until it is closed, and the machine remembers them.
+   * group until it is closed, and the machine remembers them. It calls only the group that the
+   * machine has pinned.
    */
   readonly dataDir?: string | undefined
   /** If there are several groups of this kind, such as `products2`. Default: `group`. */
@@ -36,6 +37,8 @@ type Options = ConnectionsOptions & {
 
 type Connection = {
   readonly id: number | undefined
+  /** What was pinned when it was made. */
+  readonly identity: string | undefined
   readonly replica: Replica
   readonly client: Client
   readonly stream: CallStream
@@ -69,11 +72,12 @@ export class ReplicaConnections {
     const configured = members.map((one, place) => ({ ...one, id: memberId(one.id ?? place) }))
     const watched = { group, groupName, configured, dataDir, secret, logger }
     // A former member may have founded an empty group since.
-    this.#connectTo(knownMembers(watched) ?? membersToAsk(watched))
+    const remembered = (): Address[] => knownMembers(watched) ?? membersToAsk(watched)
     this.#watch = watchMembers(watched, (seats) => {
-      this.#connectTo(seats.filter(({ isJoining }) => !isJoining))
+      this.#connectTo(seats?.filter(({ isJoining }) => !isJoining) ?? remembered())
       options.onChange()
     })
+    this.#connectTo(remembered())
   }
 
   /** Of the present replicas. */
@@ -107,23 +111,28 @@ export class ReplicaConnections {
   }
 
   #connectTo(members: readonly Address[]): void {
+    const identity = this.#watch?.identity()
     const before = this.#present
     this.#present = members.map(
       (member) =>
         before.find(
-          ({ id, replica }) => id === member.id && replica.address === formatHostPort(member),
-        ) ?? this.#connect(member),
+          (one) =>
+            one.id === member.id &&
+            one.identity === identity &&
+            one.replica.address === formatHostPort(member),
+        ) ?? this.#connect(member, identity),
     )
     this.#options.replicas.keep(this.#present.map(({ replica }) => replica))
     for (const one of before) if (!this.#present.includes(one)) this.#removed.add(one)
     this.closeRemoved()
   }
 
-  #connect(member: Address): Connection {
+  #connect(member: Address, identity: string | undefined): Connection {
     const { replicas, longPollMs = 0, onSilent } = this.#options
     const replica = replicas.add(member)
     const client = createClient(member, this.#options, { ...closingUnused, ...wideWindow })
     const stream = new CallStream(client, {
+      identity,
       longPollMs,
       onLeader: (leader) =>
         replicas.follow(this.#present.find(({ id }) => id === leader)?.replica.index ?? -1),
@@ -133,7 +142,7 @@ export class ReplicaConnections {
         if (await replicas.doubted(replica.index)) stream.closeIfSilent(sinceMs)
       },
     })
-    return { id: member.id, replica, client, stream }
+    return { id: member.id, identity, replica, client, stream }
   }
 }
 

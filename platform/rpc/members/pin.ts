@@ -96,14 +96,18 @@ export class Pin {
     return this.#adopted?.members.flatMap((text) => parseMember(text) ?? []) ?? []
   }
 
-  /** Takes the machine's pin if this process has none, or if the operator has moved it. */
-  refresh(): void {
+  /**
+   * Takes the machine's pin if this process has none, or if the operator has moved it. Returns
+   * whether the operator has.
+   */
+  refresh(): boolean {
     const stored = readPin(this.#group)
-    if (stored === undefined) return
+    if (stored === undefined) return false
     const isMoved = stored.adopted !== undefined && stored.adopted.at !== this.#adopted?.at
-    if (this.#identity !== undefined && !isMoved) return
+    if (this.#identity !== undefined && !isMoved) return false
     this.#identity = stored.identity ?? undefined
     this.#adopted = stored.adopted
+    return isMoved
   }
 
   /**

@@ -2,12 +2,20 @@
  * Follows the members of a group. One replica holds a question back until they change. If it fails
  * or has doubts, all are asked. Only a replica that has just passed a read barrier is believed, so
  * no number has to be compared, and one with an old configuration only says whom else to ask.
+ * The first identity that is believed is pinned, and no other group is believed afterwards.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Logger } from 'pino'
-import { formatHostPort, formatMember, type Member } from '../../../common/host-port.ts'
+import {
+  formatHostPort,
+  formatMember,
+  type HostPort,
+  type Member,
+} from '../../../common/host-port.ts'
 import { MemberAsker, type Seat, type Told } from './ask.ts'
 import { type GroupOnMachine, knownMembers, membersToAsk, Reminder } from './known-members.ts'
+import { describeOtherGroup, isOfOtherGroup } from './other-group.ts'
+import { Pin } from './pin.ts'
 
 export type WatchedGroup = GroupOnMachine & {
   /** `customers` or `products`. */
@@ -16,12 +24,15 @@ export type WatchedGroup = GroupOnMachine & {
 }
 
 export type MemberWatch = {
+  /** The pinned one. */
+  identity(): string | undefined
   /** A call has met trouble: makes sure soon that the replica which is believed still works. */
   suspect(): void
   close(): void
 }
 
-type Listener = (seats: readonly Seat[]) => void
+/** Undefined: the pin has changed, and its group has not told its seats yet. */
+type Listener = (seats: readonly Seat[] | undefined) => void
 
 const SEARCH_EVERY_MS = { usual: 1_000, oldReplicas: 5_000 }
 /** So much later than the members, as far as they are known, are others asked. */
@@ -30,7 +41,7 @@ const HEAD_START_MS = 1_000
 /** The clients of a process share one for each group. */
 const followers = new Map<string, Follower>()
 
-/** Calls `onChange` when the seats are first known, and after each change. Never at once. */
+/** Calls `onChange` when the seats are first known, and when they or the pin change. Never at once. */
 export function watchMembers(group: WatchedGroup, onChange: Listener): MemberWatch {
   const { groupName, dataDir, secret, configured } = group
   const key = JSON.stringify([groupName, dataDir, secret, configured.map(formatMember)])
@@ -41,6 +52,7 @@ export function watchMembers(group: WatchedGroup, onChange: Listener): MemberWat
     if (follower.seats !== undefined && follower.listeners.has(onChange)) onChange(follower.seats)
   })
   return {
+    identity: () => follower.pin.identity,
     suspect: () => follower.suspect(),
     close() {
       if (!follower.listeners.delete(onChange) || follower.listeners.size > 0) return
@@ -54,6 +66,7 @@ class Follower {
   readonly listeners = new Set<Listener>()
   /** With the addresses by which this process reaches them. */
   seats: readonly Seat[] | undefined
+  readonly pin: Pin
   readonly #group: WatchedGroup
   readonly #asker: MemberAsker
   readonly #reminder: Reminder
@@ -62,11 +75,18 @@ class Follower {
   readonly #hints = new Map<string, Member>()
   /** The seats that have answered at their configured address, though the group knows another. */
   readonly #aliased = new Set<string>()
+  /** The pin as the listeners know it. */
+  #identity: string | undefined
+  /** A working replica of another group, if the latest search has met one. */
+  #stranger: Told | undefined
+  #hasReportedStranger = false
   #nextSearchAtMs = 0
   #stopWaiting: (() => void) | undefined
 
   constructor(group: WatchedGroup) {
     this.#group = group
+    this.pin = new Pin(group, group.logger)
+    this.#identity = this.pin.identity
     this.#asker = new MemberAsker(group)
     this.#reminder = new Reminder(group, group.logger)
     void this.#run()
@@ -86,6 +106,8 @@ class Follower {
     for (;;) {
       told = (told && (await this.#nextFrom(told))) ?? (await this.#search())
       if (this.#closing.signal.aborted) return
+      told = this.#pinned(told)
+      this.#reportStranger(told)
       if (told === undefined) continue
       if (told.state === 'NO_SEATS') break
       this.#reminder.remember(told.seats)
@@ -97,15 +119,58 @@ class Follower {
     this.#asker.close()
   }
 
+  /** Brings the pin up to date. Undefined: `told` is not of the pinned group, after all. */
+  #pinned(told: Told | undefined): Told | undefined {
+    const isMoved = this.pin.refresh()
+    const isOwn = told !== undefined && !isMoved && this.pin.offer(told.identity)
+    if (isMoved) {
+      this.seats = undefined
+      this.#stranger = undefined
+      this.#aliased.clear()
+    }
+    if (isMoved || this.pin.identity !== this.#identity) {
+      const { groupName: group, logger } = this.#group
+      this.#identity = this.pin.identity
+      logger.info({ group, identity: this.#identity ?? null }, 'a group is pinned')
+      for (const listener of this.listeners) listener(this.seats)
+    }
+    return isOwn ? told : undefined
+  }
+
+  /** Once, until the own group has answered again. */
+  #reportStranger(told: Told | undefined): void {
+    if (told !== undefined) this.#hasReportedStranger = false
+    else if (this.#stranger !== undefined && !this.#hasReportedStranger) {
+      const { groupName: group, logger } = this.#group
+      const { found, advice } = describeOtherGroup(group, this.#stranger, this.pin.identity)
+      logger.error({ group }, `${found}: ${advice}`)
+      this.#hasReportedStranger = true
+    }
+    this.#stranger = undefined
+  }
+
+  /** A replica of another group counts as silent. */
+  async #ask(at: HostPort, knownTag?: string): ReturnType<MemberAsker['ask']> {
+    const answer = await this.#asker.ask(at, knownTag)
+    const pinned = this.pin.identity
+    if (typeof answer === 'string') return pinned === undefined ? answer : 'silent'
+    const known = pinned === undefined ? (this.seats ?? knownMembers(this.#group)) : undefined
+    if (!isOfOtherGroup(answer, { ...this.#group, pinned, known })) return answer
+    if (answer.state !== 'DOUBTFUL') this.#stranger = answer
+    // It may be a member that was removed before its group got an identity.
+    else if (answer.identity === undefined) return answer
+    return 'silent'
+  }
+
   /** Undefined: that replica cannot be believed any more. */
   async #nextFrom({ from, tag }: Told): Promise<Told | undefined> {
-    const held = this.#asker.ask(from, tag)
+    const held = this.#ask(from, tag)
     const suspected = new Promise<void>((resolve) => {
       this.#stopWaiting = resolve
     })
     // A replica answers within a second of a change. If it has not, it may be gone itself.
     const again = suspected.then(() => this.#pause(SEARCH_EVERY_MS.usual))
-    return this.#believed((await Promise.race([held, again])) ?? (await this.#asker.ask(from)))
+    return this.#believed((await Promise.race([held, again])) ?? (await this.#ask(from)))
   }
 
   async #search(): Promise<Told | undefined> {
@@ -117,7 +182,7 @@ class Follower {
     const ask = async (member: Member): Promise<Told | undefined> => {
       if (asked.has(formatHostPort(member))) return undefined
       asked.add(formatHostPort(member))
-      const answer = await this.#asker.ask(member)
+      const answer = await this.#ask(member)
       hasAnswered ||= answer !== 'silent'
       if (answer === 'too old' && this.seats === undefined) {
         this.#nextSearchAtMs = startedAtMs + SEARCH_EVERY_MS.oldReplicas
@@ -130,8 +195,10 @@ class Follower {
     const early = await Promise.race([first, this.#pause(HEAD_START_MS)])
     if (early !== undefined) return early
     // While a member answers, a new group at a former address must not take this one's place.
-    const listed = hasAnswered && this.seats ? knownMembers(this.#group) : membersToAsk(this.#group)
-    return await firstOf([first, ...[...this.#hints.values(), ...(listed ?? [])].map(ask)])
+    const isWary = hasAnswered && this.seats !== undefined && this.pin.identity === undefined
+    const listed = isWary ? knownMembers(this.#group) : membersToAsk(this.#group)
+    const others = [...this.#hints.values(), ...this.pin.adoptedMembers, ...(listed ?? [])]
+    return await firstOf([first, ...others.map(ask)])
   }
 
   #believed(answer: Told | string): Told | undefined {
@@ -159,7 +226,7 @@ class Follower {
   }
 
   async #choose(seat: Seat, listed: Seat): Promise<Seat> {
-    const answer = await this.#asker.ask(listed)
+    const answer = await this.#ask(listed)
     if (answer === 'too old') return listed
     if (answer === 'silent' || answer.state !== 'CURRENT' || answer.self !== seat.id) return seat
     this.#aliased.add(formatMember(seat))

@@ -17,11 +17,11 @@ export function availabilityDefinition(): AvailabilityDefinition {
 }
 
 /** Never rejects. A replica that is too old to tell counts as available, so calls wait for it. */
-export async function askAvailability(client: Client): Promise<Report> {
+export async function askAvailability(client: Client, identity?: string): Promise<Report> {
   const deadline = { atUnixMs: Date.now() + TIMEOUT_MS }
   const { Ask } = availabilityDefinition()
   try {
-    return await callUnary(client, Ask, {}, { deadline })
+    return await callUnary(client, Ask, {}, { deadline, identity })
   } catch (error) {
     const { details, definite, message } = error as AppError
     if (details.awaitsUpgrade === true) return { state: 'AVAILABLE', reason: '', appliedIndex: 0 }

@@ -1,0 +1,74 @@
+/** Tells the replicas of a machine's own group from those of another group with the same name. */
+import { formatHostPort, formatMember, type HostPort } from '../../../common/host-port.ts'
+import { MemberAsker, type Told } from './ask.ts'
+import { type GroupOnMachine, membersToAsk } from './known-members.ts'
+
+export type OwnGroup = {
+  readonly pinned: string | undefined
+  readonly configured: readonly HostPort[]
+  /** The members that were last heard of. */
+  readonly known: readonly HostPort[] | undefined
+}
+
+type Claim = Pick<Told, 'identity' | 'from'> & { readonly seats: readonly HostPort[] }
+
+/**
+ * With a pin, the identity decides. Before that, a listed address that the group has left must not
+ * get its own identity pinned, unless it has a member in common with the group.
+ */
+export function isOfOtherGroup(
+  { identity, from, seats }: Claim,
+  { pinned, configured, known }: OwnGroup,
+): boolean {
+  if (pinned !== undefined) return identity !== pinned
+  if (identity === undefined || known === undefined || !isAmong(from, configured)) return false
+  return ![from, ...seats].some((address) => isAmong(address, known))
+}
+
+/** For a log or a warning. */
+export function describeOtherGroup(
+  groupName: string,
+  other: Told,
+  pinned: string | undefined,
+): { readonly found: string; readonly advice: string } {
+  const own = pinned === undefined ? 'the one that it remembers' : pinned
+  const command = `./agora members ${groupName} adopt ${other.identity ?? ''}`.trim()
+  return {
+    found:
+      `only another ${groupName} group answers: ${nameGroup(other)}. ` +
+      `This machine calls only ${own}`,
+    advice:
+      'start the members of that one. If it is gone for good, as after a restore, run this on ' +
+      `each machine: ${command}`,
+  }
+}
+
+export function nameGroup({ identity, seats, from }: Told): string {
+  const where = seats.length > 0 ? seats.map(formatMember).join() : formatHostPort(from)
+  return `${identity ?? 'one without an identity'} at ${where}`
+}
+
+/**
+ * One report of each group with a majority that this machine can find, whatever it has pinned.
+ * `kind`: `customers` or `products`. Never rejects.
+ */
+export async function workingGroups(group: GroupOnMachine, kind: string): Promise<Told[]> {
+  const asker = new MemberAsker({ ...group, group: kind })
+  const asked = new Set<string>()
+  const working = new Map<string | undefined, Told>()
+  const ask = async (address: HostPort): Promise<void> => {
+    if (asked.has(formatHostPort(address))) return
+    asked.add(formatHostPort(address))
+    const told = await asker.ask(address)
+    if (typeof told === 'string') return
+    if (told.state === 'DOUBTFUL') await Promise.all(told.seats.map(ask))
+    else working.set(told.identity, told)
+  }
+  await Promise.all(membersToAsk(group).map(ask))
+  asker.close()
+  return [...working.values()]
+}
+
+function isAmong(address: HostPort, list: readonly HostPort[]): boolean {
+  return list.some((one) => formatHostPort(one) === formatHostPort(address))
+}
