@@ -5,6 +5,7 @@
 import type { Cluster } from '../../cluster/cluster.ts'
 import { replicaGroups } from '../../cluster/plan.ts'
 import { openStripeRecords } from '../../payment-stripe/records.ts'
+import { pinnedIdentity } from '../../platform/rpc/members/known-members.ts'
 import type { Difference } from './difference.ts'
 import { ownShareIn, type Terms, unexplainedIn } from './equation.ts'
 import { type AuditOptions, Findings } from './findings.ts'
@@ -81,7 +82,10 @@ export async function audit(
 }
 
 export function openSources(cluster: Pick<Cluster, 'config'>) {
-  const groups = replicaGroups(cluster.config).map((group) => new AuditedGroup(cluster, group))
+  const { dataDir } = cluster.config
+  const groups = replicaGroups(cluster.config).map(
+    (group) => new AuditedGroup(cluster, group, pinnedIdentity({ dataDir, groupName: group.name })),
+  )
   const [customers, ...products] = groups as [AuditedGroup, ...AuditedGroup[]]
   const ledger = openLedger(cluster)
   const { currency, currencyDecimals: decimals, stripe: settings } = cluster.config

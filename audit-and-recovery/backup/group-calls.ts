@@ -2,7 +2,8 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { AppError, errorTable } from '../../common/errors.ts'
 import { formatHostPort, type Member } from '../../common/host-port.ts'
-import { RpcClient } from '../../platform/rpc/client.ts'
+import { PinnedClient } from '../../platform/rpc/client.ts'
+import { pinnedIdentity } from '../../platform/rpc/members/known-members.ts'
 import { backupDefinition, type RestoreTarget } from '../../replication/backup/service.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
 import { type DatabaseGroup, type ReplicaGroup, replicaGroups } from '../../cluster/plan.ts'
@@ -24,14 +25,15 @@ export class GroupCalls {
   readonly kind: DatabaseGroup
   readonly group: ReplicaGroup['name']
   readonly members: readonly Member[]
-  readonly #clients: ReadonlyMap<Member, RpcClient>
+  readonly #clients: ReadonlyMap<Member, PinnedClient>
 
   constructor({ config }: Cluster, { kind, name, members }: ReplicaGroup) {
     this.kind = kind
     this.group = name
     this.members = members
     const options = { group: kind, secret: config.clusterSecret }
-    this.#clients = new Map(this.members.map((one) => [one, new RpcClient(one, options)]))
+    const pinned = pinnedIdentity({ dataDir: config.dataDir, groupName: name })
+    this.#clients = new Map(members.map((one) => [one, new PinnedClient(one, options, pinned)]))
   }
 
   /** Rejects with an AppError that names the member. */

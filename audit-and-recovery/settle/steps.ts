@@ -9,6 +9,7 @@ import { createCustomersClient } from '../../db-customers/api.ts'
 import {
   connectToProductGroups,
   createPortalsGroupClient,
+  eachGroup,
   PortalOrders,
 } from '../../db-products/api.ts'
 import { createLogger } from '../../platform/observability/log.ts'
@@ -42,12 +43,13 @@ export type AllSteps = Steps & { readonly portalOrders: PortalOrders }
 export function connectSteps({ config }: Cluster): AllSteps & { close(): void } {
   const shared = {
     secret: config.clusterSecret,
+    dataDir: config.dataDir,
     logger: createLogger({ name: 'operator', level: 'silent' }),
   }
   const customers = createCustomersClient({ members: config.customerDbs, ...shared })
   const products = connectToProductGroups({ groups: config.productGroups, ...shared })
-  const forPortals = config.productGroups.map((members) =>
-    createPortalsGroupClient({ members, ...shared }),
+  const forPortals = eachGroup({ groups: config.productGroups, ...shared }).map(
+    createPortalsGroupClient,
   )
   const providers = connectProviders(config, paymentTimeoutMs)
   return {

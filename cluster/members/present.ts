@@ -1,4 +1,5 @@
 /** The members that the groups have now, also on a machine whose lists are out of date. */
+import { existsSync } from 'node:fs'
 import type { Member } from '../../common/host-port.ts'
 import {
   type GroupOnMachine,
@@ -7,13 +8,15 @@ import {
   pinnedIdentity,
   rememberMembers,
 } from '../../platform/rpc/members/known-members.ts'
+import { isOfOtherGroup } from '../../platform/rpc/members/other-group.ts'
+import { pinFirst } from '../../platform/rpc/members/pin.ts'
 import { GroupAdmin } from '../../replication/operator/client.ts'
 import { presentSeats } from '../../replication/operator/present-members.ts'
 import type { MemberAnswer } from '../../replication/operator/report.ts'
 import type { ClusterConfig } from '../config.ts'
 import { type ReplicaGroup, replicaGroups } from '../plan.ts'
 
-function onMachine(config: ClusterConfig, { name, members }: ReplicaGroup): GroupOnMachine {
+export function onMachine(config: ClusterConfig, { name, members }: ReplicaGroup): GroupOnMachine {
   const { dataDir, clusterSecret: secret } = config
   return { dataDir, groupName: name, configured: members, secret }
 }
@@ -58,8 +61,30 @@ export async function presentMembers(
   group: ReplicaGroup,
 ): Promise<readonly Member[]> {
   if (isListed(config, group)) return group.members
-  const seats = presentSeats(await askGroup(config, group), group.members)
+  const answers = await askGroup(config, group)
+  pinWorkingGroup(onMachine(config, group), answers)
+  const seats = presentSeats(answers, group.members)
   return seats?.map(({ id, host, port }) => ({ id, host, port })) ?? lastKnown(config, group)
+}
+
+/** A machine may run nothing but commands, such as the nightly backup. They create no folder. */
+function pinWorkingGroup(machine: GroupOnMachine, answers: readonly MemberAnswer[]): void {
+  const own = { ...machine, pinned: undefined, known: knownMembers(machine) }
+  const identities = answers.flatMap(({ report, ...from }) => {
+    if (!report?.writable) return []
+    const { identity, configuration: seats = [] } = report.protocolDetails as {
+      identity?: string
+      configuration?: Member[]
+    }
+    return isOfOtherGroup({ identity, from, seats }, own) ? [] : [identity]
+  })
+  const [identity, another] = new Set(identities)
+  if (identity === undefined || another !== undefined || !existsSync(machine.dataDir)) return
+  try {
+    pinFirst(machine, identity)
+  } catch {
+    // A command works without a pin, as it does before a group has an identity.
+  }
 }
 
 /** For commands that call replicas, not for those that start them. Never rejects. */
