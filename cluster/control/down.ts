@@ -8,6 +8,7 @@ import {
 } from '../../platform/postgres/embedded/embedded-server.ts'
 import { sendSignal, waitFor } from '../../platform/postgres/processes.ts'
 import { AlreadyRunning } from '../../platform/postgres/replica-lock.ts'
+import { pinFilePattern } from '../../platform/rpc/members/pin.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { say } from '../../roles/cli/output.ts'
 import type { ClusterDirectory } from '../directory.ts'
@@ -114,8 +115,15 @@ const clusterFile = new RegExp(
 
 async function deleteData(directory: ClusterDirectory): Promise<void> {
   const { path } = directory
+  // Commands pin groups, too, also on a machine that runs no process of the cluster.
+  const pins = namesIn(path).filter((name) => pinFilePattern.test(name))
+  const deletePins = (): void => {
+    for (const name of pins) rmSync(join(path, name))
+  }
   if (!directory.exists()) {
-    say(`No cluster was ever started in ${path}. Nothing was deleted.`)
+    deletePins()
+    const deleted = pins.length === 0 ? 'Nothing was deleted' : `Deleted only ${pins.join(', ')}`
+    say(`No cluster was ever started in ${path}. ${deleted}.`)
     return
   }
   const { CUSTOMERS_ENGINE, PRODUCTS_ENGINE } = directory.recordedEnvironment()
@@ -132,6 +140,7 @@ async function deleteData(directory: ClusterDirectory): Promise<void> {
     }
     removeIfEmpty(replica)
   }
+  deletePins()
   // The last ones show that there was a cluster, in case this is interrupted.
   for (const folder of ['payment', 'logs', 'drills', 'open-logs', '']) {
     for (const name of namesIn(join(path, folder))) {
