@@ -8,8 +8,15 @@ import {
   productGroupOf,
   SLOTS,
 } from '../../common/product-groups.ts'
+import { identityPattern } from '../../platform/rpc/members/pin.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
-import { aboutProducts, customersOf, operatorCluster, productsOf } from '../cluster.ts'
+import {
+  aboutProducts,
+  customersOf,
+  existingCluster,
+  operatorCluster,
+  productsOf,
+} from '../cluster.ts'
 import { dataDirOption, outputOption, parseAddress, parseCount } from '../flags.ts'
 import type { ReplicaGroup } from '../plan.ts'
 import type { Changing } from './change-members.ts'
@@ -29,6 +36,12 @@ continues by itself, and repeating the command does the rest.
 Exit codes: 0 done, 1 refused or failed, 2 wrong usage, 4 no such member, 5 already a member,
 7 not reachable, or not finished in time.`
 
+const adoptHelp = `
+A machine calls only the group that it has pinned. If that group is gone for good, as after a
+restore, run this on each machine that has kept its data directory. Running servers follow.
+Exit codes: 0 done, 1 several groups answer or it failed, 2 wrong usage, 4 no such group,
+7 no group answers.`
+
 type Commands = typeof import('./change-members.ts')
 
 type Flags = {
@@ -47,7 +60,9 @@ export function addMembersCommands(program: Command): void {
         'Further products groups are called products2, products3 and so on.',
     )
   for (const group of ['customers' as const, ...groupNumbers(SLOTS).map(productGroupName)]) {
-    addChanges(addShow(members, group), group)
+    const parent = addShow(members, group)
+    addChanges(parent, group)
+    addAdopt(parent, group)
   }
 }
 
@@ -130,6 +145,23 @@ function addChanges(parent: Command, groupName: ReplicaGroup['name']): void {
     )
 }
 
+function addAdopt(parent: Command, groupName: ReplicaGroup['name']): void {
+  parent
+    .command('adopt')
+    .description("move this machine's servers to another group, such as a restored one")
+    .argument('[identity]', 'of that group; default: the only one that answers', parseIdentity)
+    .addOption(dataDirOption())
+    .addHelpText('after', adoptHelp)
+    .action(async (identity: string | undefined, { dataDir }: Pick<Flags, 'dataDir'>) => {
+      const { adoptGroup } = await import('./adopt.ts')
+      const { onMachine } = await import('./present.ts')
+      // A machine of servers has only their part of the secret.
+      const cluster = aboutProducts(existingCluster(dataDir), productGroupOf(groupName))
+      const group = groupName === 'customers' ? customersOf(cluster) : productsOf(cluster)
+      process.exitCode = await adoptGroup(onMachine(cluster.config, group), group, identity)
+    })
+}
+
 function addShow(members: Command, group: ReplicaGroup['name']): Command {
   const number = productGroupOf(group)
   return members
@@ -157,6 +189,11 @@ function parseNewMember(text: string): Member {
   const member = parseMember(text)
   if (member === undefined) throw new InvalidArgumentError('Expected id-host:port.')
   return member
+}
+
+function parseIdentity(text: string): string {
+  if (!identityPattern.test(text)) throw new InvalidArgumentError('Expected 12 hex digits.')
+  return text
 }
 
 function parseId(text: string): MemberId {
