@@ -20,7 +20,14 @@ it.each([
   [false, 'customers-0 products-1 products2-3'],
 ])('has the members that a group tells, with joining ones: %s', async (withJoining, names) => {
   const seats = [3, 4].map((id) => ({ ...at(id), isJoining: id === 4 }))
-  const report = { state: 'CURRENT', group: 'products2', self: 2, seats, tag: 'last' } as const
+  const report = {
+    state: 'CURRENT',
+    group: 'products2',
+    self: 2,
+    identity: '',
+    seats,
+    tag: 'last',
+  } as const
   const tell = async (tag: string) => (tag === '' ? report : new Promise<never>(() => undefined))
   const services = [availabilityService({} as never, { tell }, createRequestLog(logger))]
   const server = await startGrpcServer({ ...at(2), services, secret, logger })

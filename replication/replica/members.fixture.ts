@@ -45,7 +45,10 @@ export function worldIn(folder: string, { task, onTestFinished }: TestContext) {
     secret,
   })
 
-  async function start(id: number, { groupName = 'products', isOld = false, isShared = false, port = 0 } = {}) {
+  async function start(
+    id: number,
+    { groupName = 'products', isOld = false, isShared = false, port = 0 } = {},
+  ) {
     const state = {
       seats: (isShared ? undefined : []) as Replica['seats'],
       identity: undefined as string | undefined,
