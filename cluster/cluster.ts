@@ -5,16 +5,16 @@
  */
 import { existsSync } from 'node:fs'
 import { isLoopback, type Member } from '../common/host-port.ts'
+import { groupNumbers, productGroupName, SLOTS } from '../common/product-groups.ts'
 import {
-  groupNumbers,
-  productDbsVariable,
-  productGroupName,
-  SLOTS,
-} from '../common/product-groups.ts'
-import { loadConfig, loadConfigOrExit, processEnvironment } from '../platform/config.ts'
+  loadConfig,
+  loadConfigOrExit,
+  processEnvironment,
+  shellEnvironment,
+} from '../platform/config.ts'
 import { PartialSecretError, parsePart } from '../platform/secrets/cluster-key.ts'
 import { secretFor } from '../platform/secrets/cluster-secret.ts'
-import { ConfigError } from '../platform/config-reader.ts'
+import { ConfigError, type Environment } from '../platform/config-reader.ts'
 import { exitCodes } from '../platform/terminal/exit-codes.ts'
 import { readJson, RefusedFile } from '../platform/text-file.ts'
 import { UsageError } from '../roles/cli/failures.ts'
@@ -39,6 +39,16 @@ import {
   type ReplicaGroup,
   replicaGroups,
 } from './plan.ts'
+import { runningSupervisor } from './processes/running.ts'
+import {
+  addressVariables,
+  engineVariables,
+  fromFileKey,
+  optionalVariables,
+  runningVariables,
+  sharedVariables,
+  valueIn,
+} from './settings/variables.ts'
 
 export type Cluster = {
   readonly directory: ClusterDirectory
@@ -47,6 +57,22 @@ export type Cluster = {
   readonly environment: Readonly<Record<string, string>>
   /** The products group that a command is about. Default: the first. */
   readonly productGroup?: number
+  /** What it was loaded from, so that withSettings() can do that again. */
+  readonly source?: Source
+}
+
+type Source = {
+  /** The environment, completed by `.env`. */
+  readonly given: Environment
+  /** What flags, the data and earlier starts say. */
+  readonly settings: Readonly<Record<string, string>>
+  /** The addresses that the environment may set. */
+  readonly fromEnvironment: readonly string[]
+}
+
+/** The environment from which the cluster was loaded, completed by `.env`. */
+export function givenTo({ source }: Cluster): Environment {
+  return source?.given ?? processEnvironment()
 }
 
 /** The products group that a command is about. */
@@ -68,7 +94,7 @@ export function aboutProducts(cluster: Cluster, productGroup: number): Cluster {
   )
 }
 
-/** Empty, because a process takes a variable that is missing from `.env`. */
+/** Empty, so that they override the environment and `.env`. */
 const withoutMail = { SMTP_URL: '', MAIL_FROM: '' }
 const withoutStripe = {
   PAYMENT_PROVIDER: '',
@@ -172,17 +198,26 @@ export function refuseSharedDatabase(): void {
 /** For `start-server-group`: it begins or joins the cluster of this configuration. */
 export function joinedCluster(dataDir: string | undefined): Cluster {
   const directory = openDirectory(dataDir)
-  return knownCluster(directory, () => {
+  const secret = (): string => {
     const known = directory.readSecret()
     if (known !== undefined || isOnOneMachine(plannedCluster(dataDir))) return directory.secret()
     throw new UsageError(`CLUSTER_SECRET is not set. This cluster has several machines, which recognise each other by it.
   To make one:            openssl rand -base64 32
   Then, on each machine:  set it as CLUSTER_SECRET, in the environment or in .env`)
-  })
+  }
+  const fromFile = directory.recordedEnvironment()[fromFileKey]?.split(',') ?? []
+  return knownCluster(directory, secret, { forgotten: fromFile })
 }
 
 export function isOnOneMachine({ config }: Pick<Cluster, 'config'>): boolean {
   return planCluster(config).every(({ host }) => isLoopback(host))
+}
+
+/** How to restart all processes at once. It follows the word "run". */
+export function stopAndStart(cluster: Cluster): string {
+  const down = `./agora down${cluster.directory.flag}`
+  if (!isOnOneMachine(cluster)) return `${down} on all machines, and only then start them again`
+  return `${down}, and then start it as you did before`
 }
 
 /** For commands that need a cluster. They create nothing. Throws UsageError if there is none. */
@@ -191,7 +226,7 @@ export function existingCluster(dataDir: string | undefined): Cluster {
     openDirectory(dataDir),
     // If the processes have it from their environment, the configuration says that it is missing.
     () => ownDirectory(dataDir).readSecret() ?? '',
-    runningVariables,
+    { inherited: runningVariables },
   )
 }
 
@@ -209,11 +244,18 @@ export function plannedCluster(dataDir: string | undefined): Cluster {
   return knownCluster(directory, () => directory.readSecret() ?? 'there is no secret yet')
 }
 
+type Inheritance = {
+  /** Taken from the record of the last start, beside the addresses. */
+  readonly inherited?: readonly string[]
+  /** Not taken from there. */
+  readonly forgotten?: readonly string[]
+}
+
 /** What the running cluster has recorded comes before the defaults. */
 function knownCluster(
   directory: ClusterDirectory,
   secret: () => string,
-  inherited: readonly string[] = sharedVariables,
+  { inherited = sharedVariables, forgotten = [] }: Inheritance = {},
 ): Cluster {
   const settings: Record<string, string> = localAddresses(defaultShape)
   const recorded = directory.recordedEnvironment()
@@ -221,30 +263,13 @@ function knownCluster(
   for (const name of [...addressVariables, ...inherited]) {
     settings[name] = recorded[name] ?? settings[name] ?? ''
   }
+  // Under `up`, an empty variable means that its flags decide.
+  const shell = runningSupervisor(directory) === undefined ? shellEnvironment() : {}
+  for (const name of optionalVariables) {
+    if (forgotten.includes(name) || valueIn(shell, name) === '') settings[name] = ''
+  }
   return loadCluster(directory, settings, { fromEnvironment: addressVariables, secret })
 }
-
-const addressVariables = [
-  'SELLER_SERVERS',
-  'BUYER_SERVERS',
-  'PAYMENT_URL',
-  'ADMIN_PORTALS',
-  'ORDER_PORTALS',
-  'CUSTOMER_DBS',
-  'PRODUCT_GROUPS',
-  ...groupNumbers(SLOTS).map(productDbsVariable),
-]
-
-const engineVariables = ['CUSTOMERS_ENGINE', 'PRODUCTS_ENGINE'] as const
-
-/**
- * Other terminals must use the same as the processes. CONSORTIUM is stored and passed on under its
- * former name, which every release reads.
- */
-const sharedVariables = [...engineVariables, 'CURRENCY', 'MARKETPLACE_NAME', 'PARTNERS']
-
-/** `./agora settings` changes the categories that the servers have. A new start may drop them. */
-const runningVariables = [...sharedVariables, 'CATEGORY_NAMES']
 
 function trialSettings({ trialSettings: path }: ClusterDirectory): Record<string, string> {
   if (!existsSync(path)) return {}
@@ -254,9 +279,7 @@ function trialSettings({ trialSettings: path }: ClusterDirectory): Record<string
   throw new RefusedFile(`${path} does not have the settings that up --consortium writes.`)
 }
 
-type LoadOptions = {
-  /** The addresses that the environment may set. */
-  readonly fromEnvironment: readonly string[]
+type LoadOptions = Pick<Source, 'fromEnvironment'> & {
   /** Called if the environment has none. */
   readonly secret: () => string
 }
@@ -266,7 +289,32 @@ function loadCluster(
   settings: Readonly<Record<string, string>>,
   { fromEnvironment, secret }: LoadOptions,
 ): Cluster {
-  const given = processEnvironment()
+  const source = { given: { ...processEnvironment() }, settings, fromEnvironment }
+  return orExit(() => clusterFrom(directory, source, secret, loadConfigOrExit))
+}
+
+/**
+ * What the command that has loaded `cluster` would load with the environment `given`. It creates no
+ * secret. Throws ConfigError and MemberChangesError.
+ */
+export function withSettings(cluster: Cluster, given: Environment): Cluster {
+  const { directory, config, source } = cluster
+  const settings: Record<string, string> = { ...source?.settings, CURRENCY: config.currency }
+  for (const name of optionalVariables) {
+    const isByFlag = addressVariables.includes(name) && !source?.fromEnvironment.includes(name)
+    if (valueIn(givenTo(cluster), name) && !isByFlag) settings[name] = ''
+  }
+  const next = { given, settings, fromEnvironment: source?.fromEnvironment ?? [] }
+  return clusterFrom(directory, next, () => directory.readSecret() ?? '', loadConfig)
+}
+
+function clusterFrom(
+  directory: ClusterDirectory,
+  source: Source,
+  secret: LoadOptions['secret'],
+  load: typeof loadConfig,
+): Cluster {
+  const { given, settings, fromEnvironment } = source
   const environment: Record<string, string> = { ...settings, DATA_DIR: directory.path }
   // The key may be that of a real marketplace, whose open payments a trial's `settle` would cancel.
   if (existsSync(directory.trialSettings)) Object.assign(environment, withoutStripe)
@@ -275,10 +323,10 @@ function loadCluster(
     environment[name] = given[name] || (environment[name] ?? '')
   }
   environment.CLUSTER_SECRET = given.CLUSTER_SECRET || secret()
-  const config = loadConfigOrExit(clusterConfig, { ...given, ...environment })
+  const config = load(clusterConfig, { ...given, ...environment })
   // Other terminals find it in cluster.json, even if it is the default.
   environment.CURRENCY = config.currency
-  return orExit(() => withMemberChanges({ directory, config, environment }))
+  return withMemberChanges({ directory, config, environment, source })
 }
 
 /** If the configuration or members.json is not valid, the user is told, and the process ends. */
@@ -327,6 +375,7 @@ export function withMembers(
   members: readonly Member[],
 ): Cluster {
   const environment = { ...cluster.environment, [membersVariable(group)]: formatMembers(members) }
-  const config = loadConfig(clusterConfig, { ...processEnvironment(), ...environment })
-  return { directory: cluster.directory, config, environment }
+  const config = loadConfig(clusterConfig, { ...givenTo(cluster), ...environment })
+  const { directory, source } = cluster
+  return { directory, config, environment, ...(source && { source }) }
 }

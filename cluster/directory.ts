@@ -105,6 +105,8 @@ export class ClusterDirectory {
    * `./agora up --consortium` has made this marketplace.
    */
   readonly trialSettings: string
+  /** A folder. See settings/record.ts. */
+  readonly runningSettings: string
   readonly #record: string
   readonly #logs: string
   readonly #openLogs: string
@@ -116,6 +118,7 @@ export class ClusterDirectory {
     this.group = group
     this.memberChanges = join(this.path, 'members.json')
     this.trialSettings = join(this.path, 'trial.json')
+    this.runningSettings = join(this.path, 'running-settings')
     this.#record = join(this.path, group === undefined ? 'cluster.json' : `cluster-${group}.json`)
     this.#logs = join(this.path, 'logs')
     this.#openLogs = join(this.path, 'open-logs')

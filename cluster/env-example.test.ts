@@ -160,6 +160,7 @@ it('only these files use process.env without the name of a variable', () => {
       'cluster/servers.ts',
       'platform/config.ts',
       'platform/postgres/external/parameters.ts',
+      'platform/settings/env-file.ts',
       'vitest.config.ts',
     ],
   )

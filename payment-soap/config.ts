@@ -25,6 +25,8 @@ export function paymentConfig(read: ConfigReader) {
       get apiKey() {
         return ownKey ?? deriveKey(clusterSecret, 'payment').toString('base64url')
       },
+      /** PAYMENT_API_KEY, if it is set. */
+      ownKey,
       /** Empty: the service has a key and certificates of its own. */
       clusterSecret,
       /** The share of payments that are approved. Test cards have fixed answers instead. */

@@ -12,9 +12,10 @@ import { ConfigError, ConfigReader, type Environment } from './config-reader.ts'
 import { logLevels } from './observability/log.ts'
 import { whyForeign } from './private-folder.ts'
 import {
-  addSettings,
+  addValues,
   describeProblem,
   originOf,
+  readValues,
   settingsFile,
   settingsProblems,
 } from './settings/env-file.ts'
@@ -89,10 +90,37 @@ function explained({ problems }: ConfigError): string[] {
   return [...settingsWarnings(), located.message]
 }
 
+type FileAtStart = {
+  readonly values: Readonly<Record<string, string>>
+  /** Those of its variables that the environment did not have. */
+  readonly added: readonly string[]
+}
+
+let atStart: FileAtStart | undefined
+
+/** The file is read only once, so a process that runs does not see later changes. */
+function fileAtStart(): FileAtStart {
+  if (atStart !== undefined) return atStart
+  const values = readValues(settingsFile)
+  atStart = { values, added: Object.keys(values).filter((name) => !(name in process.env)) }
+  return atStart
+}
+
+/** What `.env` said when this process first read it. */
+export function settingsAtStart(): Readonly<Record<string, string>> {
+  return fileAtStart().values
+}
+
 /** process.env, completed by `.env`. Pass the result on to processes that you start. */
 export function processEnvironment(): Environment {
-  addSettings(process.env, settingsFile)
+  addValues(process.env, settingsAtStart())
   return process.env
+}
+
+/** process.env without what `.env` has added. */
+export function shellEnvironment(): Environment {
+  const { added } = fileAtStart()
+  return Object.fromEntries(Object.entries(process.env).filter(([name]) => !added.includes(name)))
 }
 
 /** Lines that are probably mistakes. `./agora up` and `doctor` also mention others. */

@@ -12,6 +12,7 @@ import { identityOf } from '../../consortium/signatures.ts'
 import { unlessAborted } from '../../platform/abort.ts'
 import { assetPath } from '../../platform/assets.ts'
 import { writeFileAtomically } from '../../platform/atomic-file.ts'
+import { shellEnvironment } from '../../platform/config.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { say } from '../../roles/cli/output.ts'
 import { type Cluster, completeShape, lastShape, newCluster } from '../cluster.ts'
@@ -127,7 +128,12 @@ function start(own: Marketplace, all: readonly Marketplace[]) {
     [assetPath('dist/launcher/main.js'), 'up', '--json', ...flags],
     {
       // Under both names, in case the user has set one for a marketplace of their own.
-      env: { ...process.env, ...settings, CONSORTIUM: settings.PARTNERS, OFFICE_SERVERS: '' },
+      env: {
+        ...shellEnvironment(),
+        ...settings,
+        CONSORTIUM: settings.PARTNERS,
+        OFFICE_SERVERS: '',
+      },
       stdio: ['ignore', 'pipe', 'pipe'],
     },
   )

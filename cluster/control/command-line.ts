@@ -39,7 +39,8 @@ export function addRestartCommand(program: Command): void {
     .addHelpText(
       'after',
       '\n--rolling waits until each process is back and its group is complete, on all machines. Nobody\n' +
-        'who uses the marketplace notices. Example: ./agora restart --rolling customers',
+        'who uses the marketplace notices. Example: ./agora restart --rolling customers\n' +
+        'A restart applies all of .env, or stops nothing and says why.',
     )
     .action(async (target: string | undefined, flags: RestartFlags) => {
       process.exitCode = await restart(target, flags)
@@ -53,7 +54,9 @@ async function restart(
 ): Promise<number> {
   if (target?.startsWith('buyer') ?? rolling) {
     const { whyNoRestart } = await import('../start/rules-file.ts')
-    const problem = await whyNoRestart(plannedCluster(dataDir), target)
+    const { staleSettings } = await import('../settings/stale.ts')
+    const cluster = plannedCluster(dataDir)
+    const problem = await whyNoRestart(cluster, target, staleSettings(cluster.directory))
     if (problem !== undefined) throw new UsageError(problem)
   }
   if (rolling) {

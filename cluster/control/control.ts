@@ -13,6 +13,8 @@ import {
   signalProcess,
   terminate,
 } from '../processes/running.ts'
+import { applySettingsTo } from '../settings/apply.ts'
+import { refusedSettings } from './refused-settings.ts'
 
 export type ProcessCommand = 'kill' | 'pause' | 'resume' | 'restart'
 
@@ -48,9 +50,16 @@ export async function controlProcess(
           : `${name} continues.`,
       )
       return exitCodes.ok
-    case 'restart':
+    case 'restart': {
+      const refusal = await applySettingsTo(found)
+      const problem = refusal ? `${refusal}\nNothing was restarted.` : refusedSettings([found])
+      if (problem !== undefined) {
+        say(problem)
+        return exitCodes.error
+      }
       stopForRestart(found)
       return await waitForRestart(found)
+    }
   }
 }
 

@@ -39,7 +39,7 @@ async function runningWith(settings: Record<string, string>, when = 'account.tie
     environment: {},
     processes: [buyer],
   })
-  return { cluster, buyer }
+  return { cluster, buyer, targets: [{ part: cluster.directory, process: buyer }] }
 }
 
 const overGrpc = {
@@ -62,21 +62,25 @@ describe('a rolling restart', needs(linux), () => {
     ['OTEL_EXPORTER_OTLP_PROTOCOL is "grpc"', overGrpc],
     ['no PGSERVICE', { DATABASE_URL: 'postgres://127.0.0.1/agora', PGSERVICE: 'shop' }],
   ])('is refused if a process would fail with: %s', async (reason, settings) => {
-    const { cluster, buyer } = await runningWith(settings)
-    expect(refusedSettings(cluster, [buyer], '')).toContain(reason)
+    const { cluster, targets } = await runningWith(settings)
+    expect(refusedSettings(targets, cluster)).toContain(reason)
   })
 
   it('goes by the settings and the folder of the process, not of the terminal', async () => {
-    const { cluster, buyer } = await runningWith({})
+    const { cluster, targets } = await runningWith({})
     for (const [name, value] of Object.entries(overGrpc)) vi.stubEnv(name, value)
-    expect(refusedSettings(cluster, [buyer], '')).toBeUndefined()
-    expect(refusedSettings(cluster, [{ ...buyer, pid: undefined }], '')).toContain('"grpc"')
+    expect(refusedSettings(targets, cluster)).toBeUndefined()
   })
 
-  it('does not take a process that shows no environment for one without settings', async () => {
+  it('goes by the terminal for a process that shows no environment', async () => {
     const { cluster, buyer } = await runningWith({})
     const child = spawn('/bin/cat', { env: {} })
     onTestFinished(() => void child.kill())
-    expect(refusedSettings(cluster, [{ ...buyer, pid: child.pid }], '')).toBeUndefined()
+    const { pid = 0 } = child
+    const silent = { ...buyer, pid, identity: processIdentity(pid) }
+    const targets = [{ part: cluster.directory, process: silent }]
+    expect(refusedSettings(targets, cluster)).toBeUndefined()
+    for (const [name, value] of Object.entries(overGrpc)) vi.stubEnv(name, value)
+    expect(refusedSettings(targets, cluster)).toContain('"grpc"')
   })
 })

@@ -11,19 +11,24 @@ import { settingsIn } from '../../platform/settings/env-file.ts'
 import { type Cluster, environmentOf } from '../cluster.ts'
 import { clusterConfig } from '../config.ts'
 import type { ProcessRecord } from '../directory.ts'
-import { surroundingsOf } from '../processes/running.ts'
+import { isRunning, type RecordedProcess, surroundingsOf } from '../processes/running.ts'
+import { changesFor } from '../settings/apply.ts'
 
-type Running = Pick<ProcessRecord, 'name' | 'group' | 'pid'>
-
-/** Undefined: each would start again. `stopAndStart` names the commands that change settings. */
+/**
+ * Undefined: each would start again. Where the system does not tell what a process has, the
+ * settings of `terminal` must do.
+ */
 export function refusedSettings(
-  cluster: Cluster,
-  running: readonly Running[],
-  stopAndStart: string,
+  targets: readonly RecordedProcess[],
+  terminal?: Cluster,
 ): string | undefined {
-  for (const one of running) {
+  for (const target of targets) {
+    const { part, process: one } = target
+    // A process that gets other settings has them checked by its supervisor.
+    if (!isRunning(part, one) || changesFor(target).length > 0) continue
     try {
-      const environment = nextEnvironment(cluster, one)
+      const environment = nextEnvironment(one, terminal)
+      if (environment === undefined) continue
       const config = loadConfig(clusterConfig, environment)
       loadConfig(tracesConfig, environment)
       if (one.group === 'buyers') readRules(config.screeningRules, config)
@@ -32,18 +37,17 @@ export function refusedSettings(
       const refusal = `${one.name} would not start again. Nothing was restarted.\n${error.message}`
       if (error instanceof RulesError) return refusal
       return `${refusal}
-A restarted process keeps its settings. To change them: ${stopAndStart}.`
+Correct that in .env. If it is set in the environment, stop Agora, and start it without that value.`
     }
   }
   return undefined
 }
 
-/**
- * A supervisor passes on what it has read at its start, whatever `.env` says by now. Where the
- * system does not tell what that was, the settings of this terminal must do.
- */
-function nextEnvironment(cluster: Cluster, { pid, group }: Running): Environment {
+function nextEnvironment(
+  { pid, group }: ProcessRecord,
+  terminal: Cluster | undefined,
+): Environment | undefined {
   const found = pid === undefined ? undefined : surroundingsOf(pid)
   if (found !== undefined) return settingsIn(found.folder, found.environment)
-  return { ...processEnvironment(), ...environmentOf(cluster, group) }
+  return terminal && { ...processEnvironment(), ...environmentOf(terminal, group) }
 }

@@ -6,12 +6,14 @@
 import { rememberCurrency } from '../../platform/currency-config.ts'
 import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { say } from '../../roles/cli/output.ts'
-import { type Cluster, isOnOneMachine } from '../cluster.ts'
+import { type Cluster, stopAndStart } from '../cluster.ts'
 import { groupCalled, groups, serviceOf } from '../plan.ts'
+import { checkSettingsFor, handSettingsTo } from '../settings/apply.ts'
 import { currencyProblem } from '../start/currency.ts'
 import { groupProblems, whatRemains } from '../status/problems.ts'
 import { type ProcessStatus, readStatus } from '../status/status.ts'
 import { stopForRestart, supervisedProcesses } from './control.ts'
+import { hasHalted, problemsAround } from './halted-others.ts'
 import { refusedSettings } from './refused-settings.ts'
 import { rollingObstacle } from './rolling-obstacle.ts'
 import { isRunning, type RecordedProcess } from '../processes/running.ts'
@@ -28,6 +30,19 @@ export async function restartRolling(
   cluster: Cluster,
   { only, timeoutMs }: RollingOptions,
 ): Promise<ExitCode> {
+  const isWanted = ({ process: { name, group, state } }: RecordedProcess): boolean =>
+    state !== 'stopping' &&
+    (only === undefined ||
+      groupCalled(only) === group ||
+      [name, serviceOf({ name, group })].includes(only))
+  const supervised = supervisedProcesses(cluster.directory)
+  // First, because with another secret or other addresses, the next checks would reach nobody.
+  const ofSettings =
+    typeof supervised === 'number' ? undefined : await checkSettingsFor(supervised.filter(isWanted))
+  if (ofSettings !== undefined) {
+    say(`${ofSettings}\nNothing was restarted.`)
+    return exitCodes.error
+  }
   const obstacle = await rollingObstacle(cluster.config, stopAndStart(cluster))
   if (obstacle !== undefined) {
     say(obstacle)
@@ -38,22 +53,14 @@ export async function restartRolling(
     say(`${ofCurrency}\nNothing was restarted.`)
     return exitCodes.error
   }
-  const supervised = supervisedProcesses(cluster.directory)
   if (typeof supervised === 'number') return supervised
-  const targets = supervised.filter(
-    ({ process: { name, group, state } }) =>
-      state !== 'stopping' &&
-      (only === undefined ||
-        groupCalled(only) === group ||
-        [name, serviceOf({ name, group })].includes(only)),
-  )
+  const targets = supervised.filter(isWanted)
   if (targets.length === 0) {
     const names = new Set(supervised.map(({ process }) => process.name))
     say(`There is no ${only} on this machine. The processes are: ${[...names].join(' ')}`)
     return exitCodes.notFound
   }
-  const running = targets.flatMap(({ part, process }) => (isRunning(part, process) ? process : []))
-  const refusal = refusedSettings(cluster, running, stopAndStart(cluster))
+  const refusal = refusedSettings(targets, cluster)
   if (refusal !== undefined) {
     say(refusal)
     return exitCodes.error
@@ -80,22 +87,20 @@ export async function restartRolling(
   return exitCodes.ok
 }
 
-function stopAndStart(cluster: Cluster): string {
-  const down = `./agora down${cluster.directory.flag}`
-  if (!isOnOneMachine(cluster)) return `${down} on all machines, and only then start them again`
-  return `${down}, and then start it as you did before`
-}
-
-/** Those that do not work come first. The leader comes last, so that it hands over only once. */
+/**
+ * Those that have halted come first, then others that do not work. The leader comes last, so that
+ * it hands over only once.
+ */
 function inOrder(
   targets: readonly RecordedProcess[],
   members: readonly ProcessStatus[],
 ): RecordedProcess[] {
   const problems = groupProblems(members)
   const rank = ({ process: { name } }: RecordedProcess): number => {
-    if (problems.has(name)) return 0
     const status = members.find((member) => member.name === name)
-    return status?.replication?.protocolDetails.role === 'leader' ? 2 : 1
+    if (status !== undefined && hasHalted(status)) return 0
+    if (problems.has(name)) return 1
+    return status?.replication?.protocolDetails.role === 'leader' ? 3 : 2
   }
   return targets.toSorted((a, b) => rank(a) - rank(b))
 }
@@ -108,12 +113,9 @@ async function restart(
 ): Promise<string | undefined> {
   const { part, process } = target
   const { name, group } = process
-  // Other members that have halted still order entries, and wait for this very restart.
-  const counts = (one: ProcessStatus): boolean =>
-    serviceOf(one) === serviceOf(process) &&
-    (one.name === name || one.replication?.halt === undefined)
+  const problemsIn = problemsAround(process)
   const problemsNow = async (): Promise<Map<string, string>> =>
-    groupProblems((await readStatus(cluster, group)).filter(counts))
+    problemsIn(await readStatus(cluster, group))
 
   const missing = await whatRemains(timeoutMs, async () => {
     const problems = await problemsNow()
@@ -123,6 +125,8 @@ async function restart(
   if (missing !== undefined)
     return `${name} was not restarted, because others are missing:\n${missing}`
 
+  const refusal = await handSettingsTo(target)
+  if (refusal !== undefined) return `${name} was not restarted. ${refusal}`
   stopForRestart(target)
   const notBack = await whatRemains(timeoutMs, async () => {
     const next = part.findProcess(name)

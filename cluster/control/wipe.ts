@@ -24,6 +24,7 @@ import {
 } from '../members/group.ts'
 import { deleteReplicaData } from '../members/member-process.ts'
 import { rememberPresentMembers } from '../members/present.ts'
+import { checkSettingsFor, handSettingsTo } from '../settings/apply.ts'
 import { findRecorded, waitForRestart } from './control.ts'
 import { isRunning, type RecordedProcess, signalProcess, terminate } from '../processes/running.ts'
 import { whyStillNeeded, whyCustomersNeed, whyProductsNeed } from './wipe-check.ts'
@@ -56,18 +57,23 @@ export async function wipe(
     say('To do that, stop the replica, and drop the schemas state and replica there.')
     return exitCodes.error
   }
+  const refuse = (reason: string): ExitCode => {
+    say(`${name} is not wiped: ${reason}`)
+    return exitCodes.error
+  }
+  const ofSettings = await checkSettingsFor([found])
+  if (ofSettings !== undefined) return refuse(ofSettings)
   const id = memberId(Number(name.split('-')[1]))
   const need = await (group === 'products'
     ? whyNeeded(id, connectToProducts(cluster), whyProductsNeed)
     : whyNeeded(id, connectToCustomers(cluster), whyCustomersNeed))
-  if (need !== undefined) {
-    say(`${name} is not wiped: ${need}`)
-    return exitCodes.error
-  }
+  if (need !== undefined) return refuse(need)
   // An empty disk that knows of no other member would found a new group.
   const replicas = group === 'products' ? productsOf(cluster) : customersOf(cluster)
   await rememberPresentMembers(cluster.config, replicas)
   const staysDown = directory.isHeldDown(name) && !restart
+  const refusal = staysDown ? undefined : await handSettingsTo(found)
+  if (refusal !== undefined) return refuse(refusal)
   say(`Deleting all data of ${name} ...`)
   if (!(await stopAndHoldDown(found))) {
     say(`${name} does not stop. Nothing was deleted. To start it again: ./agora restart ${name}`)

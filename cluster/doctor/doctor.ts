@@ -15,6 +15,7 @@ import { error, type Finding, ok } from './finding.ts'
 import { checkMachine } from './machine.ts'
 import { checkMail } from './mail.ts'
 import { checkOutsideDatabases } from './outside-databases.ts'
+import { withRunningSettings } from './running-settings.ts'
 import { checkSharedDatabase } from './shared-database.ts'
 import { checkStripe } from './stripe.ts'
 import { checkSystem, thisSystem } from './system.ts'
@@ -28,7 +29,7 @@ export async function checkAll(cluster: Cluster): Promise<Finding[]> {
   )
   const databases = ownDatabaseUrl(config) === undefined ? replicas.length : 0
   const hasBuyers = local.some(({ group }) => group === 'buyers')
-  return [
+  const findings = [
     ...checkSystem(thisSystem(), { ports: local.map(({ port }) => port), databases }),
     ...(await checkMachine({ processes: local.length, databases })),
     ...(await checkDataDirectory(directory, databases)),
@@ -44,6 +45,7 @@ export async function checkAll(cluster: Cluster): Promise<Finding[]> {
     ...(hasBuyers ? [...(await checkMail(config)), ...(await checkStripe(config))] : []),
     ...(await checkCluster(cluster, local)),
   ]
+  return withRunningSettings(findings, cluster)
 }
 
 async function checkCurrency(cluster: Cluster): Promise<Finding> {

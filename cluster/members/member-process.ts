@@ -13,6 +13,7 @@ import { waitFor } from '../../platform/postgres/processes.ts'
 import { type Cluster, withMembers } from '../cluster.ts'
 import { readMemberChanges, writeMemberChange } from '../member-changes.ts'
 import { planCluster, type ReplicaGroup } from '../plan.ts'
+import { checkSettingsFor, handSettingsTo, type Target } from '../settings/apply.ts'
 import { isThisMachine, portProblems } from '../start/ports.ts'
 import { isRunning, runningSupervisor } from '../processes/running.ts'
 
@@ -50,13 +51,19 @@ export type StartResult =
   | { readonly kind: 'already running' }
   | { readonly kind: 'failed'; readonly reason: string }
 
-/** Undefined if the member's address collides with no other one, and its ports are free. */
+function targetOf(local: LocalGroup, id: MemberId): Target {
+  const process = { name: processName(local, id), group: local.replicas.kind }
+  return { part: local.cluster.directory, process }
+}
+
+/** Undefined if `.env` can be applied, and the member's ports are free and meant for nobody else. */
 export async function whyCannotStart(
   local: LocalGroup,
   member: Member,
 ): Promise<string | undefined> {
   const { cluster, replicas } = local
-  if (isSupervised(local, member)) return undefined
+  const ofSettings = await checkSettingsFor([targetOf(local, member.id)])
+  if (ofSettings !== undefined || isSupervised(local, member)) return ofSettings
   const others = replicas.members.filter(({ id }) => id !== member.id)
   try {
     const planned = planCluster(withMembers(cluster, replicas.name, [...others, member]).config)
@@ -79,6 +86,9 @@ export async function startMember(local: LocalGroup, member: Member): Promise<St
   const { directory } = cluster
   const { id, port } = member
   const name = processName(local, id)
+  const willStart = directory.isHeldDown(name) || !isSupervised(local, member)
+  const reason = willStart ? await handSettingsTo(targetOf(local, id)) : undefined
+  if (reason !== undefined) return { kind: 'failed', reason }
   directory.release(name)
   if (isSupervised(local, member)) return { kind: 'already running' }
   const before = readMemberChanges(directory, replicas.name).get(id)

@@ -11,9 +11,11 @@ import { killProcess } from '../control/control.ts'
 import {
   isPaused,
   type RecordedProcess,
+  recordedProcesses,
   runningProcesses,
   signalProcess,
 } from '../processes/running.ts'
+import { handSettingsTo } from '../settings/apply.ts'
 import {
   type Action,
   type ClusterEvent,
@@ -94,6 +96,10 @@ export class ClusterWatch {
     } else if (action === 'pause') {
       if (!signal('SIGSTOP')) throw notRunning
     } else if (action === 'bringBack') {
+      const isIt = ({ process }: RecordedProcess): boolean => process.name === name
+      const found = directory.isHeldDown(name) ? recordedProcesses(directory).find(isIt) : undefined
+      const message = found && (await handSettingsTo(found))
+      if (message !== undefined) throw new AppError('UNAVAILABLE', { message })
       directory.release(name)
       signal('SIGCONT')
       if (watched.link !== undefined) await this.#disturb(watched, undefined)

@@ -54,6 +54,13 @@ export type RecordedProcess = {
   readonly process: ProcessRecord
 }
 
+/** Also those that do not run at the moment, as long as their supervisor does. */
+export function recordedProcesses(directory: ClusterDirectory): RecordedProcess[] {
+  return runningParts(directory).flatMap((part) =>
+    part.processes().map((process) => ({ part, process })),
+  )
+}
+
 export function runningProcesses(directory: ClusterDirectory): RecordedProcess[] {
   const recorded = directory
     .parts()
@@ -121,6 +128,11 @@ export function surroundingsOf(pid: number): Surroundings | undefined {
   } catch {
     return undefined
   }
+}
+
+/** The program and its arguments. Empty without /proc. */
+export function argumentsOf(pid: number): string[] {
+  return readProcFile(pid, 'cmdline')?.split('\0') ?? []
 }
 
 /** The data directory of one of our processes: its flag, its environment, or the default. */

@@ -5,7 +5,8 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { closeSync, fstatSync } from 'node:fs'
 import { messageOf } from '../../common/errors.ts'
-import { processEnvironment } from '../../platform/config.ts'
+import { shellEnvironment } from '../../platform/config.ts'
+import type { Environment } from '../../platform/config-reader.ts'
 import { serverMessages } from '../../platform/next-process.ts'
 import { processIdentity } from '../../platform/postgres/processes.ts'
 import type { ClusterDirectory, ProcessRecord } from '../directory.ts'
@@ -54,10 +55,10 @@ type Supervised = {
 export type SupervisorOptions = {
   readonly directory: ClusterDirectory
   /**
-   * For the processes of this group. Called at every start, because the addresses of a cluster may
-   * change while it runs.
+   * For the process of this group and name, beside the variables of the shell. Called at every
+   * start, because the addresses and settings of a cluster may change while it runs.
    */
-  readonly environment: (group: Group) => Readonly<Record<string, string>>
+  readonly environment: (group: Group, name: string) => Environment
   /** Tells the user one sentence. */
   readonly say: (line: string) => void
   /** Called after every change. If it throws, the user is told once, and it is called again. */
@@ -190,7 +191,7 @@ export class Supervisor {
     try {
       supervised.logStartByte = fstatSync(log).size
       const child = spawn(process.execPath, [...nodeFlags, ...plan.argv], {
-        env: { ...processEnvironment(), ...this.#options.environment(plan.group) },
+        env: { ...shellEnvironment(), ...this.#options.environment(plan.group, plan.name) },
         stdio: ['ignore', log, log, 'ipc'],
         // Ctrl-C at the terminal reaches the supervisor only, which stops the others in order.
         detached: true,

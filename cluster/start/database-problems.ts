@@ -27,8 +27,14 @@ export function unusedParameters(url: string): string | undefined {
 
 const timeoutMs = 5_000
 
-/** A server that does not answer is no reason to refuse: it may be starting, or failing over. */
-export async function databaseProblems(config: DatabaseConfig): Promise<string[]> {
+/**
+ * Without `mustAnswer`, a server that does not answer is no reason to refuse: it may be starting,
+ * or failing over.
+ */
+export async function databaseProblems(
+  config: DatabaseConfig,
+  { mustAnswer = false } = {},
+): Promise<string[]> {
   const { databaseUrl } = config
   if (databaseUrl === undefined) return []
   const unused = unusedParameters(databaseUrl)
@@ -39,6 +45,7 @@ export async function databaseProblems(config: DatabaseConfig): Promise<string[]
     else await inspectShared(databaseUrl, groups, AbortSignal.timeout(timeoutMs))
   } catch (error) {
     if (error instanceof UnusableDatabase) return [`PostgreSQL cannot be used. ${error.message}`]
+    if (mustAnswer) return [`DATABASE_URL does not work: ${messageOf(error)}`]
     say(`PostgreSQL does not answer yet: ${messageOf(error)}`)
   }
   return []

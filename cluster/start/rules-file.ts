@@ -28,10 +28,18 @@ export function withInvalidRules(processes: readonly ProcessStatus[]): string[] 
     .map(({ name }) => name)
 }
 
-/** `only`: a process or a group. Without it, all are restarted. */
-export async function whyNoRestart(cluster: Cluster, only = 'buyers'): Promise<string | undefined> {
+/**
+ * `only`: a process or a group. Without it, all are restarted. `stale`: the variables that a
+ * restart would change, by process.
+ */
+export async function whyNoRestart(
+  cluster: Cluster,
+  only = 'buyers',
+  stale: ReadonlyMap<string, readonly string[]> = new Map(),
+): Promise<string | undefined> {
   const invalid = withInvalidRules(await readStatus(cluster, 'buyers'))
-  const name = invalid.find((one) => [one, 'buyer', 'buyers'].includes(only))
+  const keepsFile = (one: string): boolean => !stale.get(one)?.includes('SCREENING_RULES')
+  const name = invalid.find((one) => [one, 'buyer', 'buyers'].includes(only) && keepsFile(one))
   if (name === undefined) return undefined
   return `${name} would not start again, because its screening file is not valid.
 Nothing was restarted. Fix the file first; ${howToCheckRules}`

@@ -5,11 +5,13 @@ import { processIdentity } from '../../platform/postgres/processes.ts'
 import { withoutCredentials } from '../../platform/secrets/hide.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { secretDigest } from '../../replication/replica/data-settings.ts'
-import type { Cluster } from '../cluster.ts'
+import { type Cluster, givenTo } from '../cluster.ts'
 import type { ClusterDirectory, ProcessRecord } from '../directory.ts'
 import { checkOutsideDatabases } from '../doctor/outside-databases.ts'
 import type { PlannedProcess } from '../plan.ts'
 import { isOpenToAll, settingsWithSecrets } from '../secrets/settings-file.ts'
+import type { SettingsKeeper } from '../settings/keeper.ts'
+import { noteOfFile } from '../settings/variables.ts'
 import { Supervisor, type SupervisorOptions } from '../processes/supervisor.ts'
 
 export type RunOptions = SupervisorOptions & {
@@ -35,9 +37,29 @@ export function recordIn(
   return (processes) => {
     const { environment: all, config } = cluster()
     const { CLUSTER_SECRET: _, ...others } = all
-    const environment = { ...others, PAYMENT_URL: withoutCredentials(config.paymentUrl) }
+    const environment = {
+      ...others,
+      ...noteOfFile(givenTo(cluster())),
+      PAYMENT_URL: withoutCredentials(config.paymentUrl),
+    }
     const data = { environment, secretDigest: secretDigest(config.clusterSecret) }
     directory.writeRecord({ ...supervisor, ...data, processes })
+  }
+}
+
+/** The options with which a supervisor takes its settings from `keeper`, and records them. */
+export function keptBy(
+  keeper: SettingsKeeper,
+  part: ClusterDirectory,
+): Pick<RunOptions, 'environment' | 'save'> {
+  const record = recordIn(part, () => keeper.cluster)
+  return {
+    environment: (group, name) => keeper.environmentFor(group, name),
+    save: (processes) => {
+      // First, so that whoever finds a process in the other record also finds its settings.
+      keeper.save()
+      record(processes)
+    },
   }
 }
 

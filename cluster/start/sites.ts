@@ -14,6 +14,8 @@ export type Sites = {
   /** Only with partners. */
   readonly partnersPage: string | undefined
   readonly lacksOperators: boolean
+  /** Serves the office with these settings, once its open requests are answered. */
+  reopenOffice(cluster: Cluster): void
   close(): Promise<void>
 }
 
@@ -24,13 +26,28 @@ export async function openSites(cluster: Cluster): Promise<Sites> {
     mayLackOperators(cluster),
     hasPartners(cluster),
   ])
+  let served: Promise<ServedOffice | undefined> = Promise.resolve(office)
+  const reopen = async (before: ServedOffice | undefined, changed: Cluster) => {
+    try {
+      await before?.close()
+      const next = await officeOf(changed, page.url)
+      say(`The office has the new settings: ${next.url}`)
+      return next
+    } catch (error) {
+      say(`The office does not start again: ${messageOf(error)}. To serve it: ./agora office`)
+      return undefined
+    }
+  }
   return {
     clusterPage: page.url,
     office: office.url,
     partnersPage: isInConsortium ? `${office.url}/partners` : undefined,
     lacksOperators,
+    reopenOffice(changed) {
+      served = served.then((before) => reopen(before, changed))
+    },
     async close() {
-      await Promise.all([page.close(), office.close(0)])
+      await Promise.all([page.close(), served.then((last) => last?.close(0))])
     },
   }
 }

@@ -9,7 +9,7 @@ import { ownDatabaseUrl } from '../../replication/replica/config.ts'
 import { say } from '../../roles/cli/output.ts'
 import { bucketProblems, settingsAllowStart } from './settings-check.ts'
 import { rulesProblems } from './rules-file.ts'
-import { type Cluster, environmentOf, refuseSharedDatabase } from '../cluster.ts'
+import { type Cluster, refuseSharedDatabase } from '../cluster.ts'
 import type { ClusterDirectory } from '../directory.ts'
 import {
   type Group,
@@ -24,7 +24,8 @@ import { engineProblems } from './data-problems.ts'
 import { databaseProblems } from './database-problems.ts'
 import { onThisMachine, portProblems } from './ports.ts'
 import { waitUntilReady } from '../processes/readiness.ts'
-import { recordIn, runUntilStopped } from './run.ts'
+import { keptBy, runUntilStopped } from './run.ts'
+import { SettingsKeeper } from '../settings/keeper.ts'
 import { runningSupervisor } from '../processes/running.ts'
 
 const readyTimeoutMs = 120_000
@@ -78,12 +79,12 @@ export async function startServerGroup(cluster: Cluster, group: Group): Promise<
   }
   directory.create()
   rememberCurrency(directory.path, cluster.config)
-  return await runUntilStopped({
+  const keeper = new SettingsKeeper(own, cluster)
+  const running = runUntilStopped({
     directory,
     plans,
     say,
-    environment: () => environmentOf(cluster, group),
-    save: recordIn(own, () => cluster),
+    ...keptBy(keeper, own),
     getReady: async (_, signal) => {
       for (const plan of plans) {
         const { name } = plan
@@ -101,4 +102,5 @@ export async function startServerGroup(cluster: Cluster, group: Group): Promise<
       return true
     },
   })
+  return await running.finally(() => keeper.close())
 }

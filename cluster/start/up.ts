@@ -13,7 +13,7 @@ import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { say } from '../../roles/cli/output.ts'
 import { bucketProblems, settingsAllowStart } from './settings-check.ts'
 import { rulesProblems } from './rules-file.ts'
-import { type Cluster, environmentOf } from '../cluster.ts'
+import type { Cluster } from '../cluster.ts'
 import type { ProcessRecord } from '../directory.ts'
 import { type PlannedProcess, planCluster, portalAddresses, serverUrls } from '../plan.ts'
 import { followMemberChanges } from '../members/follow-changes.ts'
@@ -25,7 +25,8 @@ import { allReady } from './all-ready.ts'
 import { portProblems } from './ports.ts'
 import { needsReplicas, startAfterReplicas } from './replicas-first.ts'
 import type { Sites } from './sites.ts'
-import { recordIn, runUntilStopped } from './run.ts'
+import { keptBy, runUntilStopped } from './run.ts'
+import { SettingsKeeper } from '../settings/keeper.ts'
 import { runningParts, runningSupervisor } from '../processes/running.ts'
 import { nodeAdvice } from '../processes/runtime.ts'
 
@@ -74,15 +75,14 @@ export async function up(cluster: Cluster, options: UpOptions): Promise<number> 
   const advice = nodeAdvice(process.versions.node)
   if (advice !== undefined) say(advice)
   const startedAtUnixMs = Date.now()
-  let current = cluster
   let sites: Sites | undefined
+  const keeper = new SettingsKeeper(directory, cluster, () => sites?.reopenOffice(keeper.cluster))
   const running = runUntilStopped({
     directory,
     plans,
     deferred: plans.filter(needsReplicas),
     say,
-    environment: (group) => environmentOf(current, group),
-    save: recordIn(directory, () => current),
+    ...keptBy(keeper, directory),
     getReady: async (supervisor, signal) => {
       say(`Starting ${plans.length} processes. Data and logs: ${directory.path}`)
       // While the processes start, this one has nothing else to do.
@@ -90,7 +90,7 @@ export async function up(cluster: Cluster, options: UpOptions): Promise<number> 
       followMemberChanges(cluster, {
         signal,
         apply: (changed) => {
-          current = changed
+          keeper.followMembers(changed)
           return supervisor.update(planCluster(changed.config))
         },
       })
@@ -99,7 +99,7 @@ export async function up(cluster: Cluster, options: UpOptions): Promise<number> 
       if (signal.aborted) return true
       if (!(await allReady(cluster, supervisor, waiting, spentMs))) return false
       if (signal.aborted) return true
-      sites = await openSites(cluster)
+      sites = await openSites(keeper.cluster)
       if (!signal.aborted) await options.beforeReady?.()
       // Somebody has stopped the cluster during its start: it must not be reported as ready.
       if (signal.aborted) return true
@@ -116,7 +116,10 @@ export async function up(cluster: Cluster, options: UpOptions): Promise<number> 
       return true
     },
   })
-  return await running.finally(() => sites?.close())
+  return await running.finally(() => {
+    keeper.close()
+    return sites?.close()
+  })
 }
 
 /** Why the cluster cannot start. Also stops what an earlier cluster has left behind. */

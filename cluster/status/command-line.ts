@@ -24,7 +24,8 @@ export function addStatusCommand(program: Command): void {
       const { printResult } = await import('./print.ts')
       const { untilWhole } = await import('./problems.ts')
       const { withPurchases } = await import('./purchases.ts')
-      const { situationOf, withWarnings } = await import('./warnings.ts')
+      const { situationOf, withStaleSettings, withWarnings } = await import('./warnings.ts')
+      const { staleSettings } = await import('../settings/stale.ts')
       // Also if there is no cluster.
       process.exitCode = nothingWorks
       const cluster = existingCluster(dataDir)
@@ -34,7 +35,8 @@ export function addStatusCommand(program: Command): void {
       const seen = watch ? undefined : waited?.status
       const look = async (width: number | undefined) => {
         const processes = await withPurchases(seen ?? (await read()), cluster)
-        const status = withWarnings(processes, situationOf(cluster))
+        const warned = withWarnings(processes, situationOf(cluster))
+        const status = withStaleSettings(warned, staleSettings(cluster.directory))
         const text = output === 'json' ? JSON.stringify(status) : formatStatus(status, width)
         return { text, exitCode: statusExitCode(status) | incomplete }
       }

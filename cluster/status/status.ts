@@ -23,7 +23,7 @@ import { readGroup, type ReplicaRole } from './group-status.ts'
 import { lastFatalError } from './last-error.ts'
 
 export type Warning = {
-  readonly kind: 'backup' | 'certificate' | 'disk'
+  readonly kind: 'backup' | 'certificate' | 'disk' | 'settings'
   readonly found: string
   readonly advice: string
 }
@@ -53,6 +53,8 @@ export type ProcessStatus = {
     readonly drives: number
     readonly waiting: Readonly<Record<Tier | 'reviews' | 'refunds' | 'unpaid', number>>
   }
+  /** The variables that it does not have as `.env` says. Only if it runs on this machine. */
+  readonly staleSettings?: readonly string[]
   /** Those that concern it. withWarnings() adds them. */
   readonly warnings?: readonly Warning[]
 }

@@ -10,6 +10,7 @@ import { reserveBytes } from '../../replication/transfer/export-files.ts'
 import { type Cluster, isOnOneMachine } from '../cluster.ts'
 import { formatSize } from '../format.ts'
 import { serviceOf } from '../plan.ts'
+import { describeStale, type VariablesByProcess } from '../settings/stale.ts'
 import type { ProcessStatus, Warning } from './status.ts'
 
 /** With the processes that it is about. */
@@ -48,6 +49,25 @@ export function withWarnings(
       .filter(({ about }) => about.includes(process))
       .map(({ kind, found, advice }) => ({ kind, found, advice })),
   }))
+}
+
+export const staleAdvice = './agora restart --rolling applies the file, or says why it cannot'
+
+/** Adds `staleSettings` and its warnings, after withWarnings(). */
+export function withStaleSettings(
+  processes: readonly ProcessStatus[],
+  stale: VariablesByProcess,
+): ProcessStatus[] {
+  const all = describeStale(stale, '.env')
+  return processes.map((process) => {
+    const { name, pid, warnings = [] } = process
+    if (pid === undefined) return process
+    // The office has no line of its own, so a warning about it alone is for all of its machine.
+    const own = all
+      .filter(({ names }) => names.includes(name) || String(names) === 'office')
+      .map(({ found }): Warning => ({ kind: 'settings', found, advice: staleAdvice }))
+    return { ...process, staleSettings: stale.get(name) ?? [], warnings: [...warnings, ...own] }
+  })
 }
 
 /** Each only once. */

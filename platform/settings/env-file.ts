@@ -14,20 +14,39 @@ import { misspelt, placeOf, problemsIn, type SettingsProblem } from './problems.
 const pathVariables =
   /^(DATA_DIR|TLS_(CA|CERT|KEY)|SCREENING_RULES|OTEL_EXPORTER_OTLP_\w*(CERTIFICATE|CLIENT_KEY))$/
 
-/**
- * The `.env` of this process, which need not exist. A clone has its own: a file of this name where
- * the user is belongs to another project. An installed package takes that of the current folder.
- */
-export const settingsFile = isPackage ? settingsHere() : assetPath('.env')
+/** A supervisor sets this variable for its processes: they have all settings, and read no file. */
+export const completeMark = 'AGORA_SETTINGS_COMPLETE'
 
-function settingsHere(): string | undefined {
-  if (!existsSync('.env')) return undefined
-  const path = resolve('.env')
-  // With NODE_OPTIONS in it, another user could let our processes run their code.
-  const foreign = whyForeign(path, { isDefault: true })
-  if (foreign === undefined) return path
-  process.stderr.write(`${path} is not used: ${foreign}.\n`)
+/**
+ * Where the `.env` of this process is, if there is one. A clone has its own: a file of this name
+ * where the user is belongs to another project. An installed package takes that of the current
+ * folder.
+ */
+export const settingsPath = isPackage ? pathHere() : assetPath('.env')
+
+/** The same, but undefined if this process must not read it. It need not exist. */
+export const settingsFile = process.env[completeMark] ? undefined : ownFile()
+
+function pathHere(): string {
+  // The folder may have been deleted, and then it has no path.
+  try {
+    return resolve('.env')
+  } catch {
+    return '.env'
+  }
+}
+
+function ownFile(): string | undefined {
+  if (isPackage && !existsSync(settingsPath)) return undefined
+  const foreign = whyNotUsed(settingsPath)
+  if (foreign === undefined) return settingsPath
+  process.stderr.write(`${settingsPath} is not used: ${foreign}.\n`)
   return undefined
+}
+
+/** With NODE_OPTIONS in it, another user could let our processes run their code. */
+function whyNotUsed(path: string): string | undefined {
+  return isPackage && existsSync(path) ? whyForeign(path, { isDefault: true }) : undefined
 }
 
 /** Empty if there is no such file. Throws like readText(). */
@@ -43,9 +62,23 @@ export function readSettings(file: string | undefined): SettingsText {
   }
 }
 
+/** What the file sets, with absolute paths. Empty if it is not used. Throws like readText(). */
+export function readValues(file: string | undefined): Readonly<Record<string, string>> {
+  if (file === undefined || whyNotUsed(file) !== undefined) return {}
+  const values = Object.entries(valuesOf(readSettings(file)))
+  return Object.fromEntries(values.map(([name, value]) => [name, effectOf({ name, value }, file)]))
+}
+
 /** Adds what the file sets and the environment does not. Doing it twice changes nothing. */
 export function addSettings(environment: Record<string, string | undefined>, file?: string): void {
-  const settings = valuesOf(readSettings(file))
+  addValues(environment, readValues(file))
+}
+
+/** The same with what readValues() has returned. */
+export function addValues(
+  environment: Record<string, string | undefined>,
+  settings: Readonly<Record<string, string>>,
+): void {
   for (const [name, value] of Object.entries(settings)) {
     // The environment comes before the file, also under the other name of a variable.
     const other = otherName(name)
@@ -54,7 +87,7 @@ export function addSettings(environment: Record<string, string | undefined>, fil
       if (environment[name] === value) delete environment[name]
       continue
     }
-    environment[name] ??= effectOf({ name, value }, file)
+    environment[name] ??= value
   }
   for (const name of Object.keys(environment)) {
     if (pathVariables.test(name)) environment[name] = expandHome(environment[name] ?? '')
@@ -64,7 +97,8 @@ export function addSettings(environment: Record<string, string | undefined>, fil
 /** What a process would read that starts in `folder` with this environment. */
 export function settingsIn(folder: string, given: Environment): Environment {
   const environment = { ...given }
-  addSettings(environment, isPackage ? resolve(folder, '.env') : settingsFile)
+  const file = isPackage ? resolve(folder, '.env') : settingsFile
+  addSettings(environment, given[completeMark] ? undefined : file)
   for (const [name, path] of Object.entries(environment)) {
     if (pathVariables.test(name) && path?.trim()) environment[name] = resolve(folder, path.trim())
   }
