@@ -25,6 +25,7 @@ export function customersApplication(): Application<CustomersCommand> {
     prefetch: dispatch.prefetch,
     apply,
     mayRefuse: dispatch.mayRefuse,
+    refusableTypes: dispatch.refusableTypes,
     groupTimeMoved: sweep,
     groupTimeCorrected: postpone,
     restored,

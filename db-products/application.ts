@@ -47,6 +47,7 @@ export function productsApplication(currency: string, group = 1): Application<Pr
     prefetch: commands.prefetch,
     apply: applyInGroup(group),
     mayRefuse: commands.mayRefuse,
+    refusableTypes: commands.refusableTypes,
     // Offers to stores and holding times end. Reservations wait for a confirm or a release.
     async groupTimeMoved(tables, groupTimeMs) {
       await keepCounterInMemory(tables)

@@ -17,6 +17,10 @@ export const packedMark = join(packageRoot, 'dist', '.packed')
 export const isPackage =
   existsSync(packedMark) && !existsSync(join(packageRoot, 'launcher', 'main.ts'))
 
+/** Changes with the code of the running program, also without a new version or commit. */
+export const buildId: string =
+  (import.meta as { sourceChecksum?: number }).sourceChecksum?.toString(16) ?? 'not bundled'
+
 /** The absolute path of a file in the package: `db-products/schema.sql`. */
 export function assetPath(pathInPackage: string): string {
   const path = resolve(packageRoot, pathInPackage)

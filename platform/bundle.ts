@@ -26,7 +26,10 @@ type Program = (meta: ImportMeta, importModule: (name: string) => unknown) => Pr
 export async function runBundle(meta: ImportMeta): Promise<void> {
   const filename = meta.filename.replace(/js$/, 'bundle.cjs')
   const source = fs.readFileSync(filename)
-  const cache = cacheOf(filename, source)
+  const sourceChecksum = crc32(source)
+  // See buildId in assets.ts.
+  Object.assign(meta, { sourceChecksum })
+  const cache = cacheOf(filename, sourceChecksum)
   const cachedData = cache && read(cache)
   const { Script } = process.getBuiltinModule('vm')
   const script = new Script(source.toString('latin1'), {
@@ -38,12 +41,12 @@ export async function runBundle(meta: ImportMeta): Promise<void> {
 }
 
 /** Each command of `./agora` runs other functions, and so has its own file. */
-function cacheOf(filename: string, source: Buffer): Cache | undefined {
+function cacheOf(filename: string, sourceChecksum: number): Cache | undefined {
   const { NODE_COMPILE_CACHE: folder, NODE_DISABLE_COMPILE_CACHE: isOff } = process.env
   if (!folder || isOff) return undefined
   const engine = process.getBuiltinModule('v8').cachedDataVersionTag()
   const key = crc32([filename, process.argv[2], engine, process.getuid?.()].join(' '))
-  return { path: `${folder}/agora-${key.toString(16)}`, sourceChecksum: crc32(source) }
+  return { path: `${folder}/agora-${key.toString(16)}`, sourceChecksum }
 }
 
 /** V8 notices neither a damaged file, nor another source of the same length. */

@@ -137,6 +137,8 @@ export type GroupStatus = {
   readonly madeWith?: DataSettings
   /** Set while this replica applies nothing, because of this entry. */
   readonly halt?: Halt
+  /** The types of commands that the operator has blocked, if there are any. */
+  readonly blocked?: readonly string[]
   /** Depends on the protocol: term, role and leader, or the view and the next sequencer. */
   readonly protocolDetails: Readonly<Record<string, unknown>>
 }

@@ -2,21 +2,21 @@
 import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { AppError } from '../../common/errors.ts'
-import { type MemberId, quorumOf } from '../../common/member.ts'
-import type { MemberAnswer, MemberReport } from '../operator/report.ts'
+import type { MemberId } from '../../common/member.ts'
+import type { MemberAnswer } from '../operator/report.ts'
 import type { Halt } from '../replicated-log.ts'
+import {
+  type Attendance,
+  attendanceOf,
+  type Heard,
+  heardAmong,
+  noReply,
+  requireMajority,
+} from './attendance.ts'
 import { describeHalt, inTouchMs, nameOf, type Promised, runbook } from './halt.ts'
 
-type Heard = MemberAnswer & { readonly report: MemberReport }
-
-export type RefusalPlan = {
-  readonly halt: Halt
-  /** Those that have failed at the entry come first. */
-  readonly heard: readonly Heard[]
-  readonly voters: readonly MemberId[]
-  /** Members that do not answer. Nobody knows whether they have applied the entry. */
-  readonly away: readonly MemberId[]
-}
+/** Among `heard`, those that have failed at the entry come first. */
+export type RefusalPlan = Attendance & { readonly halt: Halt }
 
 /** The rpcs of halt.proto. They reject with an AppError. */
 export type RefusalCalls = {
@@ -36,8 +36,7 @@ export function planRefusal(
   group: string,
   position: string,
 ): RefusalPlan {
-  const all = answers.filter((answer): answer is Heard => answer.report !== undefined)
-  if (all.length === 0) throw tooFew(`No replica of ${group} answers`)
+  const all = heardAmong(answers, group)
   const hasFailed = ({ report: { halt } }: Heard): boolean =>
     halt?.error !== undefined && nameOf(halt) === position
   const halt = all.find(hasFailed)?.report.halt
@@ -54,26 +53,11 @@ export function planRefusal(
   }
   const ahead = all.find(({ report }) => report.appliedIndex >= halt.index)
   if (ahead !== undefined) throw tooLate(`${group}-${ahead.report.self}`)
-  // A disk that was replaced must not promise in the name of its successor.
-  const seated = all.filter(({ report }) => report.protocolDetails.outside === undefined)
-  const heard = [...seated.filter(hasFailed), ...seated.filter((one) => !hasFailed(one))]
-  const { members, voters } = membersIn(heard.map(({ report }) => report))
-  const away = members.filter((id) => !heard.some(({ report }) => report.self === id))
-  requireMajority(heard, voters, 'answer')
-  return { halt, heard, voters, away }
-}
-
-/** Those of the latest configuration. Older members of the sequencer tell none, and all vote. */
-function membersIn(reports: readonly MemberReport[]): { members: MemberId[]; voters: MemberId[] } {
-  const indexOf = ({ protocolDetails: told }: MemberReport): number =>
-    told.configuration === undefined ? -1 : (told.configurationIndex ?? told.epoch ?? 0)
-  const [latest] = reports.toSorted((a, b) => indexOf(b) - indexOf(a))
-  const seats =
-    latest?.protocolDetails.configuration ??
-    latest?.members.map(({ id }) => ({ id, role: 'voter' })) ??
-    []
-  const voters = seats.filter(({ role }) => role === 'voter')
-  return { members: seats.map(({ id }) => id), voters: voters.map(({ id }) => id) }
+  const attendance = attendanceOf([
+    ...all.filter(hasFailed),
+    ...all.filter((one) => !hasFailed(one)),
+  ])
+  return { halt, ...attendance }
 }
 
 /**
@@ -125,29 +109,6 @@ async function decideAtAny(
   }
   const message = `The group has not confirmed the refusal: ${reason}. See ./agora status, and try again.`
   throw new AppError('UNAVAILABLE', { definite: false, message })
-}
-
-/** An empty disk that waits for its admission is not the voter whose id it has. */
-function requireMajority(
-  some: readonly Heard[],
-  voters: readonly MemberId[],
-  doWhat: string,
-): void {
-  const isOf = (id: MemberId, { report }: Heard): boolean =>
-    report.self === id && report.protocolDetails.outside === undefined
-  const count = voters.filter((id) => some.some((one) => isOf(id, one))).length
-  const needed = quorumOf(voters.length)
-  if (count < needed) throw tooFew(`Only ${count} of ${voters.length} members ${doWhat}`)
-}
-
-function noReply(error: unknown): undefined {
-  if (error instanceof AppError) return undefined
-  throw error
-}
-
-function tooFew(problem: string): AppError {
-  const message = `${problem}, and a refusal needs a majority. Start the others, and try again.`
-  return new AppError('UNAVAILABLE', { message })
 }
 
 function tooLate(member: string): AppError {

@@ -1,7 +1,8 @@
-/** The gRPC service of halt.proto: a replica's part in a refusal. */
+/** The gRPC service of halt.proto: a replica's part in a refusal and in a block. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Deadline, remainingMs } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
+import type { MemberId } from '../../common/member.ts'
 import type { RequestLog } from '../../platform/observability/request-log.ts'
 import type { RpcService } from '../../platform/rpc/authorization.ts'
 import { loadService } from '../../platform/rpc/proto.ts'
@@ -10,6 +11,7 @@ import { parseRequest } from '../replica/requests.ts'
 import type { ReplicatedLog } from '../replicated-log.ts'
 import type { Command } from '../state-machine/application.ts'
 import { type VerdictBody, verdictCommand } from '../state-machine/group-commands.ts'
+import type { Block } from './blocks.ts'
 import type { Gate } from './gate.ts'
 import type { RefusalsDefinition, RefusalsHandlers } from './gen/index.ts'
 import { isSameEntry, nameOf, type Promised, promiseSchema } from './halt.ts'
@@ -27,13 +29,19 @@ export type Refusing = {
   readonly store: (promise: Promised) => Promise<void>
 }
 
+/** What else a replica is asked. Both reject with an AppError. */
+export type Inquiries = {
+  departed(index: number): Promise<MemberId[]>
+  exchangeBlocks(message: unknown): Promise<{ blocks: Block[]; build: string; types: string[] }>
+}
+
 const pollMs = 20
 
 export function refusalsDefinition(): RefusalsDefinition {
   return loadService('replication/halt/halt.proto', 'agora.halt.v1.Refusals')
 }
 
-export function refusalsService(replica: Refusing, requestLog: RequestLog): RpcService {
+export function refusalsService(replica: Refusing & Inquiries, requestLog: RequestLog): RpcService {
   const implementation: RefusalsHandlers = {
     Prepare: unary(
       async (message) => ({
@@ -49,6 +57,10 @@ export function refusalsService(replica: Refusing, requestLog: RequestLog): RpcS
       },
       { requestLog },
     ),
+    GetDeparted: unary(async ({ index }) => ({ members: await replica.departed(index) }), {
+      requestLog,
+    }),
+    ExchangeBlocks: unary((message) => replica.exchangeBlocks(message), { requestLog }),
   }
   return { definition: refusalsDefinition(), implementation, callers: [] }
 }

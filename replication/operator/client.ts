@@ -3,8 +3,10 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { type Deadline, remainingMs } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { formatHostPort, type HostPort } from '../../common/host-port.ts'
+import { type MemberId, memberId } from '../../common/member.ts'
 import type { RpcClientOptions } from '../../platform/rpc/channel.ts'
 import { RpcClient } from '../../platform/rpc/client.ts'
+import type { Block, KnownBlocks } from '../halt/blocks.ts'
 import type { Promised } from '../halt/halt.ts'
 import { refusalsDefinition } from '../halt/service.ts'
 import { groupAmong, type KnownGroup, withoutStrangers } from '../identity/reports.ts'
@@ -107,6 +109,23 @@ export class GroupAdmin {
     const deadline = { atUnixMs: Date.now() + refusalTimeoutMs }
     const { Decide } = refusalsDefinition()
     return (await this.#clientOf(at).call(Decide, { attempt, isRefused }, deadline)).isRefused
+  }
+
+  /** The members whose disks have left the group since the entry at which this one has halted. */
+  async departed(at: HostPort, index: number): Promise<MemberId[]> {
+    const deadline = { atUnixMs: Date.now() + refusalTimeoutMs }
+    const { GetDeparted } = refusalsDefinition()
+    return (await this.#clientOf(at).call(GetDeparted, { index }, deadline)).members.map(memberId)
+  }
+
+  /** Resolves when the member has stored those of `blocks` that are news to it. */
+  exchangeBlocks(
+    at: HostPort,
+    blocks: readonly Block[],
+  ): Promise<KnownBlocks & { readonly types: readonly string[] }> {
+    const deadline = { atUnixMs: Date.now() + refusalTimeoutMs }
+    const { ExchangeBlocks } = refusalsDefinition()
+    return this.#clientOf(at).call(ExchangeBlocks, { blocks: [...blocks] }, deadline)
   }
 
   close(): void {

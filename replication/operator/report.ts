@@ -144,6 +144,7 @@ const reportSchema = z.object({
   /** While the member fetches or installs the state of another one. */
   stateTransfer: optional(stateTransfer),
   halt: optional(haltSchema),
+  blocked: optional(z.array(z.string())),
   promises: optional(z.array(reportedPromiseSchema)),
 })
 

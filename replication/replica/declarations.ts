@@ -185,6 +185,7 @@ export type Dispatch<Command> = {
   prefetch(commands: readonly Command[], tables: TableSession): Promise<void>
   apply(command: Command, tables: TableSession, groupTimeMs: number): Promise<Outcome<unknown>>
   mayRefuse(command: Command): boolean
+  readonly refusableTypes: readonly string[]
   /** Refuses commands that some replicas do not know yet. */
   readonly gate: readonly Translation<Command>[]
 }
@@ -222,6 +223,7 @@ export function dispatchTo<Command extends { readonly type: string }>(
       const { mustApply = false } = byType.get(command.type) ?? { mustApply: true }
       return !(typeof mustApply === 'function' ? mustApply(command as never) : mustApply)
     },
+    refusableTypes: [...byType.values()].flatMap((one) => (one.mustApply === true ? [] : one.type)),
     // Still older replicas are never in one group with this one.
     gate: [...versions]
       .filter((from) => from >= oldestRolling)

@@ -132,7 +132,7 @@ async function drive<Body extends { readonly type: string }, M>(
   const link = linkOver(protocol.transport)
   const recorder = new Recorder(protocol.gistOf ?? (() => []))
   const halting = await openHalting({ ...opened, addressOf: (id) => addressesOf(id)[0] })
-  const { gate } = halting
+  const { gate, blocking } = halting
   const { founders } = identity
   const groupVersion = (): number => stateMachine.versions().group
   const driver = await openDriver({
@@ -209,7 +209,7 @@ async function drive<Body extends { readonly type: string }, M>(
     requestLog,
   })
   return {
-    log: traces?.orderingWith(driver) ?? driver,
+    log: blocking.guard(traces?.orderingWith(driver) ?? driver),
     stateMachine,
     reads: database.reads,
     databaseWatch,
@@ -219,6 +219,7 @@ async function drive<Body extends { readonly type: string }, M>(
       ...transfer.progress(),
       ...databaseWatch.status(),
       ...gate.status(),
+      ...blocking.status(),
       checkPass: check.passStatus(),
     }),
     leader: () => driver.leader(),

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { DatabaseError } from 'pg'
 import { memberId } from '../../common/member.ts'
 import { ManualClock } from '../driver/manual-clock.fixture.ts'
 import type { DriverLimits } from '../driver/options.ts'
@@ -115,6 +116,18 @@ describe('SharedLog', () => {
       { value: 'C' },
     ])
     expect([seen, bugs, fatal]).toEqual([['a,b,c', 'a,c'], ['b'], []])
+  })
+
+  it('lets a command be repeated whose files are unusable, and waits if all need them', async () => {
+    const { log, clock, fatal, nextHeld } = await open()
+    const trouble = Object.assign(new DatabaseError('no access', 0, 'error'), { code: '42501' })
+    const results = ['a', 'b'].map((command) => log.submit(command, clock.deadlineIn(1_000)))
+    const settled = Promise.allSettled(results)
+    ;(await nextHeld())?.fail(new ApplyFailure(0, trouble))
+    ;(await nextHeld())?.fail(trouble)
+    ;(await nextHeld())?.commit(1)
+    expect(await settled).toMatchObject([{ reason: { code: 'UNAVAILABLE' } }, { value: 'B' }])
+    expect(fatal).toEqual([])
   })
 
   it('reports a commit that does not end, and still lets reads pass', async () => {

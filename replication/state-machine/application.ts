@@ -100,6 +100,8 @@ export interface Application<Body extends { readonly type: string }> {
   apply(body: Body, tables: TableSession, groupTimeMs: number): Promise<Outcome<unknown>>
   /** Whether the operator may refuse this command if `apply` fails at it. Default: none. */
   mayRefuse?(body: Body): boolean
+  /** The types of which `mayRefuse` allows at least some commands. The operator may block them. */
+  readonly refusableTypes?: readonly string[]
   /**
    * Called when group time reaches a new second, to expire data. Must be deterministic, too. If it
    * resolves with `more`, it is called again, a few times at most.

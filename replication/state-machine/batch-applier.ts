@@ -284,7 +284,11 @@ export class BatchApplier<Body extends { readonly type: string }> {
   }
 }
 
-function replayOf(stored: ResultRow, { fingerprint }: RequestContext): AppliedResult {
+/** The answer to a request whose id has a stored result. */
+export function replayOf(
+  stored: Pick<ResultRow, 'fingerprint' | 'outcome'>,
+  { fingerprint }: RequestContext,
+): AppliedResult {
   const areKnown = fingerprint !== '' && stored.fingerprint !== ''
   if (areKnown && fingerprint !== stored.fingerprint) {
     return { outcome: refuse('IDEMPOTENCY_MISMATCH'), replayed: false }
@@ -292,6 +296,6 @@ function replayOf(stored: ResultRow, { fingerprint }: RequestContext): AppliedRe
   return { outcome: stored.outcome, replayed: true }
 }
 
-function idsOf({ requestId, formerRequestId }: RequestContext): string[] {
+export function idsOf({ requestId, formerRequestId }: RequestContext): string[] {
   return formerRequestId === undefined ? [requestId] : [requestId, formerRequestId]
 }

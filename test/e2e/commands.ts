@@ -62,10 +62,12 @@ type PromptName = keyof typeof prompts
 export type Name =
   | PromptName
   | (typeof officeCommands)[number]
+  | 'block'
   | 'kill'
   | 'members'
   | 'refuse'
   | 'restart'
+  | 'unblock'
   | 'wipe'
 
 export const isOfficeCommand = (name: string): name is Name =>

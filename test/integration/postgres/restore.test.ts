@@ -99,6 +99,17 @@ it('shows nothing until all rows are there, and then all of them, once', async (
   expect(await stored()).toHaveLength(2)
 })
 
+it('stores no outcome if only this replica cannot write, because the others go on', async () => {
+  await store('accounts', 0, rows)
+  await client.query(`
+    CREATE FUNCTION state.fail() RETURNS trigger LANGUAGE plpgsql
+      AS 'BEGIN RAISE insufficient_privilege; END';
+    CREATE TRIGGER protected BEFORE INSERT ON state.accounts EXECUTE FUNCTION state.fail()`)
+  await expect(restore('first', { accounts: 2, counters: 0 })).rejects.toMatchObject({
+    code: '42501',
+  })
+})
+
 it('refuses rows that do not fit, and goes on', async () => {
   await store('accounts', 0, [['five', '0', '[]', 'Ada']])
   const refused = await restore('first', { accounts: 1, counters: 0 })
