@@ -11,6 +11,7 @@ import { portProblems } from '../start/ports.ts'
 import { describeProcess } from '../status/format-status.ts'
 import { haltedGroups } from '../status/halts.ts'
 import { groupsWithoutMajority, salvageAdvice } from '../status/lost-majority.ts'
+import { otherGroups } from '../status/other-group.ts'
 import { type ProcessStatus, readStatus, statusExitCode } from '../status/status.ts'
 import { situationOf, warningsIn, withWarnings } from '../status/warnings.ts'
 import { checkConnections } from './connections.ts'
@@ -41,6 +42,9 @@ export async function checkCluster(
       error(group, 'too few members answer with their data', `start the others. ${salvageAdvice}`),
     ),
     ...haltedGroups(status).map(({ group, found, advice }) => error(group, found, advice)),
+    ...(await otherGroups(status, cluster)).map(({ group, found, advice }) =>
+      error(group, found, advice),
+    ),
     ...withInvalidRules(status).map((name) => warning(name, invalidRulesNote, howToCheckRules)),
     ...warningsIn(withWarnings(status, situationOf(cluster))).map(({ kind, found, advice }) =>
       warning(kind, found, advice),

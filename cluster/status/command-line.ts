@@ -21,6 +21,7 @@ export function addStatusCommand(program: Command): void {
     .action(async ({ dataDir, output, watch, wait }) => {
       const { nothingWorks, readStatus, statusExitCode } = await import('./status.ts')
       const { formatStatus } = await import('./format-status.ts')
+      const { withOtherGroups } = await import('./other-group.ts')
       const { printResult } = await import('./print.ts')
       const { untilWhole } = await import('./problems.ts')
       const { withPurchases } = await import('./purchases.ts')
@@ -35,7 +36,7 @@ export function addStatusCommand(program: Command): void {
       const seen = watch ? undefined : waited?.status
       const look = async (width: number | undefined) => {
         const processes = await withPurchases(seen ?? (await read()), cluster)
-        const warned = withWarnings(processes, situationOf(cluster))
+        const warned = await withOtherGroups(withWarnings(processes, situationOf(cluster)), cluster)
         const status = withStaleSettings(warned, staleSettings(cluster.directory))
         const text = output === 'json' ? JSON.stringify(status) : formatStatus(status, width)
         return { text, exitCode: statusExitCode(status) | incomplete }

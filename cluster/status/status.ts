@@ -23,7 +23,7 @@ import { readGroup, type ReplicaRole } from './group-status.ts'
 import { lastFatalError } from './last-error.ts'
 
 export type Warning = {
-  readonly kind: 'backup' | 'certificate' | 'disk' | 'settings'
+  readonly kind: 'backup' | 'certificate' | 'disk' | 'identity' | 'settings'
   readonly found: string
   readonly advice: string
 }
