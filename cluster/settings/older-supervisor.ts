@@ -9,9 +9,9 @@ import { isPackage } from '../../platform/assets.ts'
 import { otherName } from '../../platform/former-names.ts'
 import { readValues } from '../../platform/settings/env-file.ts'
 import { variableNames } from '../../platform/settings/names.ts'
-import { secretDigest } from '../../replication/replica/data-settings.ts'
 import type { ClusterDirectory, ProcessRecord } from '../directory.ts'
 import { argumentsOf, surroundingsOf } from '../processes/running.ts'
+import { digestIfKnown } from '../secrets/digest.ts'
 import { fixedVariables } from './obstacles.ts'
 import { reads } from './readers.ts'
 import { differences } from './record.ts'
@@ -47,8 +47,9 @@ export function settingsUnderOlder(part: ClusterDirectory, own: ProcessRecord): 
     const inShell = [name, otherName(name) ?? name].some((one) => one in supervisor.environment)
     if (inShell || !reads(own.group, name) || name === 'DATA_DIR') return false
     const value = now[name]?.trim()
+    // The process has only its part of it.
     if (name === 'CLUSTER_SECRET') {
-      return !!value && (record.secretDigest ?? secretDigest(value)) !== secretDigest(value)
+      return !!value && !!record.secretDigest && record.secretDigest !== digestIfKnown(value)
     }
     // The groups change their members themselves, and flags override the other addresses.
     if (name.includes('_DBS') || (hasFlags && addressVariables.includes(name))) return false

@@ -4,11 +4,11 @@ import { stopOrphanIn } from '../../platform/postgres/embedded/embedded-server.t
 import { processIdentity } from '../../platform/postgres/processes.ts'
 import { withoutCredentials } from '../../platform/secrets/hide.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
-import { secretDigest } from '../../replication/replica/data-settings.ts'
 import { type Cluster, givenTo } from '../cluster.ts'
 import type { ClusterDirectory, ProcessRecord } from '../directory.ts'
 import { checkOutsideDatabases } from '../doctor/outside-databases.ts'
 import type { PlannedProcess } from '../plan.ts'
+import { digestIfKnown } from '../secrets/digest.ts'
 import { isOpenToAll, settingsWithSecrets } from '../secrets/settings-file.ts'
 import type { SettingsKeeper } from '../settings/keeper.ts'
 import { noteOfFile } from '../settings/variables.ts'
@@ -42,7 +42,8 @@ export function recordIn(
       ...noteOfFile(givenTo(cluster())),
       PAYMENT_URL: withoutCredentials(config.paymentUrl),
     }
-    const data = { environment, secretDigest: secretDigest(config.clusterSecret) }
+    const secretDigest = digestIfKnown(config.clusterSecret)
+    const data = { environment, ...(secretDigest && { secretDigest }) }
     directory.writeRecord({ ...supervisor, ...data, processes })
   }
 }

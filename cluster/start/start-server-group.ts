@@ -25,6 +25,7 @@ import { databaseProblems } from './database-problems.ts'
 import { onThisMachine, portProblems } from './ports.ts'
 import { waitUntilReady } from '../processes/readiness.ts'
 import { keptBy, runUntilStopped } from './run.ts'
+import { secretProblems } from '../secrets/digest.ts'
 import { SettingsKeeper } from '../settings/keeper.ts'
 import { runningSupervisor } from '../processes/running.ts'
 
@@ -67,6 +68,7 @@ export async function startServerGroup(cluster: Cluster, group: Group): Promise<
   const ofCurrency = await currencyProblem(cluster, { mayOpenData: group === 'products' })
   const problems = [
     ...engineProblems(cluster),
+    ...secretProblems(cluster),
     ...(ofCurrency === undefined ? [] : [ofCurrency]),
     ...(group === 'buyers' ? rulesProblems(cluster) : []),
     ...(group === 'products' ? bucketProblems(cluster) : []),
