@@ -1,0 +1,89 @@
+/** No command may count on a member that has halted alone. */
+import { join } from 'node:path'
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { existingCluster } from '../../../cluster/cluster.ts'
+import { connectToCustomers, connectToProducts } from '../../../cluster/members/group.ts'
+import { memberId } from '../../../common/member.ts'
+import { eventually } from '../../../platform/until.ts'
+import { differences } from '../../../torture/cluster/databases.ts'
+import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import { command } from '../../e2e/commands.ts'
+import { kill } from '../../e2e/outages.ts'
+import {
+  correct,
+  groups,
+  refused,
+  statusIn,
+  untilHalted,
+  withBugInLast,
+  writePoison,
+} from './halted-member.ts'
+
+let cluster: TestCluster
+
+beforeAll(async () => {
+  cluster = await startCluster(withBugInLast)
+  await writePoison(cluster)
+  for (const group of groups) await untilHalted(cluster, group)
+})
+afterAll(() => cluster?.remove())
+
+it.each(groups)('%s itself refuses, when it is asked without the command', async (group) => {
+  const whole = existingCluster(cluster.directory.path)
+  const connection = (group === 'customers' ? connectToCustomers : connectToProducts)(whole)
+  onTestFinished(connection.close)
+  const removal = { kind: 'remove', id: memberId(1) } as const
+  // A forming view is refused with another message.
+  await eventually(() =>
+    expect(
+      connection.operator.administer(removal, { atUnixMs: Date.now() + 60_000 }),
+    ).rejects.toThrow('member 2 has halted'),
+  )
+})
+
+it.each(groups)('no healthy member of %s is removed or wiped', async (group) => {
+  expect(await command(cluster, 'members', group, 'remove', '1')).toMatchObject(refused)
+  expect(await command(cluster, 'wipe', `${group}-1`)).toMatchObject(refused)
+  // A halt is not stored, so the restarted member looks well for a moment.
+  kill(cluster, `${group}-2`)
+  cluster.directory.release(`${group}-2`)
+  expect(await command(cluster, 'members', group, 'remove', '0')).toMatchObject({ status: 1 })
+  await untilHalted(cluster, group)
+})
+
+it.each(groups)('no healthy member of %s is restarted in a roll', async (group) => {
+  const { pid } = cluster.process(`${group}-0`)
+  const roll = await command(cluster, 'restart', '--rolling', `${group}-0`, '--timeout', '1')
+  expect(roll).toMatchObject({ status: 1, stderr: expect.stringContaining('2: it has halted') })
+  expect(cluster.process(`${group}-0`).pid).toBe(pid)
+})
+
+it('a backup is read from the members that have gone on', async () => {
+  const path = join(cluster.directory.path, 'backup.gz')
+  const run = await cluster.agoraMeanwhile(['backup', path])
+  expect(run.status, run.stderr).toBe(0)
+})
+
+it('a products member that halts after a wipe gets its vote only with a corrected build', async () => {
+  const members = (...words: string[]) => command(cluster, 'members', 'products', ...words)
+  const roleOfLast = async () => (await statusIn(cluster, 'products'))[2]?.role
+  expect(await members('transfer-leadership', '--to', '0')).toMatchObject({ status: 0 })
+  expect(await members('transfer-leadership', '--to', '2')).toMatchObject(refused)
+  expect(await command(cluster, 'wipe', 'products-2')).toMatchObject({ status: 0 })
+  // The log is so short that the member applies it from its start.
+  expect((await members('replace', '2')).stderr).toContain('Not finished: member 2 has halted')
+  expect(await roleOfLast()).toBe('joining')
+
+  correct(cluster.directory.path, 'products-2')
+  const roll = await command(cluster, 'restart', '--rolling', 'products-2', '--timeout', '180')
+  expect(roll.status, roll.stderr).toBe(0)
+  await eventually(async () => expect(await roleOfLast()).toBe('voter'))
+  expect(await differences(cluster, 'products')).toEqual([])
+})
+
+it('a customers member that has halted can be removed', async () => {
+  const run = await command(cluster, 'members', 'customers', 'remove', '2', '--purge')
+  expect(run.status, run.stderr).toBe(0)
+  await writePoison(cluster)
+  expect(await differences(cluster, 'customers')).toEqual([])
+})
