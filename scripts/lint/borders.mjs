@@ -16,6 +16,7 @@ const pureCore = [
   'replication/protocol',
   'replication/replicated-log',
   'replication/refused-change',
+  'replication/halted-voters',
 ]
 /** What those need who start and operate the marketplace. */
 const marketplace = [

@@ -1,5 +1,5 @@
 /**
- * Which members apply the log. Acknowledgements do not tell, because a halted member goes on storing
+ * Which members apply the log. Acknowledgements do not tell, because a halted member still stores
  * entries. So it reports its halt to all others, who ask it again once the reports stop. The leader
  * also asks a joining member before it gives it a vote.
  *
@@ -61,8 +61,8 @@ export function receiveApplyReport(raft: Raft, sender: Sender, report: ApplyRepo
 }
 
 /**
- * Whether a joining member has applied the log up to the configuration in force, and has not halted.
- * Until then, this asks it.
+ * Whether a joining member has applied the log up to the configuration in force, and has not
+ * halted. Until then, this asks it.
  */
 export function hasAppliedItsSeat(raft: Raft, progress: Progress): boolean {
   const { member, disk, applyAsks } = progress

@@ -64,7 +64,7 @@ it('a backup is read from the members that have gone on', async () => {
   expect(run.status, run.stderr).toBe(0)
 })
 
-it('a products member that halts after a wipe gets its vote only with a corrected build', async () => {
+it('a products member that halts after a wipe gets no vote until it goes on', async () => {
   const members = (...words: string[]) => command(cluster, 'members', 'products', ...words)
   const roleOfLast = async () => (await statusIn(cluster, 'products'))[2]?.role
   expect(await members('transfer-leadership', '--to', '0')).toMatchObject({ status: 0 })
