@@ -18,6 +18,7 @@ import {
   blockSchema,
   exchangeEveryMs,
   isInForce,
+  type KnownBlocks,
   storeBlock,
   storedBlocks,
 } from './blocks.ts'
@@ -73,6 +74,12 @@ export async function openBlocking<Body extends { readonly type: string }, M>(
         if (whyOutside() === undefined) blocks.keepUp().catch(warn)
       }
       stops.add(pollClock.every(exchangeEveryMs, keepUp).cancel)
+      const askFirst = async (): Promise<void> => {
+        await blocks.exchange().catch(warn)
+        if (!blocks.mayHaveMissed()) return
+        const message = 'This replica has not heard yet from a majority which commands are blocked'
+        throw new AppError('UNAVAILABLE', { message })
+      }
       const pass: Log<Body>['submit'] = (command, deadline) =>
         blocks.isBlocked(command.body.type)
           ? turnAway(command, deadline, log, options)
@@ -81,10 +88,7 @@ export async function openBlocking<Body extends { readonly type: string }, M>(
         submit(command, deadline) {
           if (!options.mayRefuse(command)) return log.submit(command, deadline)
           if (!blocks.mayHaveMissed() || !log.status().writable) return pass(command, deadline)
-          return blocks
-            .exchange()
-            .catch(warn)
-            .then(() => pass(command, deadline))
+          return askFirst().then(() => pass(command, deadline))
         },
         barrier: (deadline) => log.barrier(deadline),
         administer: (action, deadline) => log.administer(action, deadline),
@@ -114,11 +118,18 @@ async function openBlocks<Body extends { readonly type: string }, M>({
     tellOthers: (own, onAnswer, wantsAll) =>
       askOthers(async (client, deadline) => {
         const { ExchangeBlocks } = refusalsDefinition()
-        await onAnswer(await client.call(ExchangeBlocks, { blocks: [...own] }, deadline))
+        const call = client.call(ExchangeBlocks, { blocks: [...own] }, deadline)
+        await onAnswer(await call.catch(unlessOlderRelease))
       }, wantsAll),
     barrierAgeMs: () => lastBarrier.ageMs(),
     nowMs: () => systemClock.nowMs(),
   })
+}
+
+/** A member of an older release has no blocks, which is an answer, too. */
+function unlessOlderRelease(error: unknown): KnownBlocks {
+  if (!(error instanceof AppError) || error.details.awaitsUpgrade !== true) throw error
+  return { blocks: [], build: 'an older release' }
 }
 
 /** The error says that nothing has happened. So a repeat of an earlier request gets its result. */

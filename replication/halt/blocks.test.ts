@@ -97,6 +97,16 @@ describe('a block', () => {
     expect(mayHaveMissed()).toBe(false)
   })
 
+  it('is not asked for any more after 10 s by a member that reaches only its leader', async () => {
+    const { members, cutOff, time, keepUp } = groupOf('aaa')
+    cutOff.add(2)
+    await keepUp()
+    expect(members[2]?.mayHaveMissed()).toBe(true)
+    time.nowMs = 10_000
+    await keepUp()
+    expect(members[2]?.mayHaveMissed()).toBe(false)
+  })
+
   it('ends when no member that answers runs a faulty build, and stays ended', async () => {
     const group = groupOf('aaa')
     await group.set(true)

@@ -38,6 +38,9 @@ export type BlocksOptions = {
 
 export const exchangeEveryMs = 2_000
 
+/** A member may reach its leader and nobody else. Then it must not refuse writes for ever. */
+const giveUpAfterMs = 10_000
+
 export const isInForce = ({ builds }: Block): boolean => builds.length > 0
 
 /** Of two with the same revision, all replicas choose the same, and one in force wins. */
@@ -54,6 +57,8 @@ export class Blocks {
   #exchange: Promise<void> | undefined
   #mayHaveMissed = true
   #heardMajorityAtMs = -Infinity
+  /** Since then it is in touch, but no majority answers. */
+  #unheardSinceMs: number | undefined
 
   constructor(options: BlocksOptions) {
     this.#options = options
@@ -127,8 +132,10 @@ export class Blocks {
         ended.map(({ type, revision }) => ({ type, revision: revision + 1, builds: [] })),
       )
     }
-    // A member that reaches only its leader must not make every write wait.
-    if (hasMajority || wasInTouch) this.#mayHaveMissed = false
+    const isUnheard = !hasMajority && wasInTouch
+    this.#unheardSinceMs = isUnheard ? (this.#unheardSinceMs ?? beganAtMs) : undefined
+    const givesUp = nowMs() - (this.#unheardSinceMs ?? Infinity) >= giveUpAfterMs
+    if (hasMajority || givesUp) this.#mayHaveMissed = false
   }
 
   #isInTouch(): boolean {

@@ -91,7 +91,7 @@ export async function openHalting<Body extends { readonly type: string }, M>(
       const askNow = () => inquiry.askNow()
       stops.add(retryHalted({ gate, log, askNow }, pollClock, logger).cancel)
       showHalt(metrics, () => gate.halt)
-      return refusalsService(replica, createRequestLog(logger))
+      return refusalsService(replica, plan.group, createRequestLog(logger))
     },
   }
 }

@@ -7,6 +7,7 @@ import type { RequestLog } from '../../platform/observability/request-log.ts'
 import type { RpcService } from '../../platform/rpc/authorization.ts'
 import { loadService } from '../../platform/rpc/proto.ts'
 import { unary } from '../../platform/rpc/unary.ts'
+import type { Role } from '../../platform/secrets/cluster-secret.ts'
 import { parseRequest } from '../replica/requests.ts'
 import type { ReplicatedLog } from '../replicated-log.ts'
 import type { Command } from '../state-machine/application.ts'
@@ -41,7 +42,11 @@ export function refusalsDefinition(): RefusalsDefinition {
   return loadService('replication/halt/halt.proto', 'agora.halt.v1.Refusals')
 }
 
-export function refusalsService(replica: Refusing & Inquiries, requestLog: RequestLog): RpcService {
+export function refusalsService(
+  replica: Refusing & Inquiries,
+  group: Role,
+  requestLog: RequestLog,
+): RpcService {
   const implementation: RefusalsHandlers = {
     Prepare: unary(
       async (message) => ({
@@ -62,7 +67,8 @@ export function refusalsService(replica: Refusing & Inquiries, requestLog: Reque
     }),
     ExchangeBlocks: unary((message) => replica.exchangeBlocks(message), { requestLog }),
   }
-  return { definition: refusalsDefinition(), implementation, callers: [] }
+  const callersOf = { ExchangeBlocks: [group] }
+  return { definition: refusalsDefinition(), implementation, callers: [], callersOf }
 }
 
 /** Resolves with false if this replica has applied the entry already. */
