@@ -7,7 +7,7 @@ import { type Column, formatTable } from '../../platform/terminal/table.ts'
 import { nameOf } from '../../replication/halt/halt.ts'
 import { notMemberReason, type ReplicaStatus } from '../../replication/replica/status.ts'
 import { serviceOf } from '../plan.ts'
-import { haltedGroups, haltNote } from './halts.ts'
+import { blockNotes, haltedGroups, haltNote } from './halts.ts'
 import { groupsWithoutMajority, tooFewMembers } from './lost-majority.ts'
 import { describePasses } from './passes.ts'
 import type { ProcessStatus } from './status.ts'
@@ -49,6 +49,7 @@ export function formatStatus(processes: readonly ProcessStatus[], width = Infini
     ...new Set(processes.flatMap(describeWaiting)),
     ...groupsWithoutMajority(processes).map(tooFewMembers),
     ...haltedGroups(processes).map(haltNote),
+    ...blockNotes(processes),
     ...warningsIn(processes).map(
       ({ found, advice }) => `${styled('stdout', 'yellow', 'warning')}: ${found}\n  → ${advice}`,
     ),
