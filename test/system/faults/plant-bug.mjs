@@ -15,7 +15,9 @@ function planted(code) {
 // This file stands for a corrected build, which a replica gets at its next start.
 if (group !== undefined && !fs.existsSync(`${process.env.DATA_DIR}/corrected-${name}`)) {
   globalThis.plantedBug = ({ type }, outcome) => {
-    if (JSON.stringify(outcome).includes(`Poison ${type}`)) throw new Error('a planted bug')
+    if (!JSON.stringify(outcome).includes(`Poison ${type}`)) return outcome
+    // This file stands for a cause that only some replicas have, or that passes.
+    if (!fs.existsSync(`${process.env.DATA_DIR}/spared-${name}`)) throw new Error('a planted bug')
     return outcome
   }
   // Other clusters keep the compiled code of the program as it is.
