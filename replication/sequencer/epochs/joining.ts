@@ -27,7 +27,9 @@ export function receiveCandidate(node: Node, seat: Seat, { disk, upTo }: Candida
   const { config, seats, self, state } = node
   if (state.kind !== 'operational') return
   sendCurrentView(node, state.viewState, seat.id)
-  const { stableUpTo, view } = state.viewState
+  const { highestSeen, stableUpTo, view } = state.viewState
+  // Entries that this group has never ordered are those of another.
+  if (upTo > highestSeen) return
   const isClose = stableUpTo - upTo <= 4 * config.joinLagMaxEntries
   const hasCaughtUp = isClose && upTo >= view.firstGlobal - 1
   if (!hasCaughtUp || view.members[0]?.id !== self) return
