@@ -6,6 +6,7 @@ import { Command, InvalidArgumentError, Option } from 'commander'
 import { whole } from '../../bench/command-line.ts'
 import { seededRandom } from '../../common/random.ts'
 import type { ProtocolCore } from '../../replication/protocol.ts'
+import { type IdentityBug, identifiedCoreWith, identityBugs } from './identity/bugs.ts'
 import { describeFailure, totalsOf } from './report.ts'
 import { drawOptions, type SimulationOptions } from './options.ts'
 import { runSimulation } from './simulation.ts'
@@ -83,7 +84,10 @@ async function planted<M, Core extends ProtocolCore<M>>(
   const { bug } = flags
   if (bug === undefined || environmentBug !== undefined) return protocol
   if (protocol.bugs.includes(bug)) return protocol.withBug(bug)
-  const known = [...protocol.bugs, ...environmentBugs].join(', ')
+  if (bug in identityBugs && protocol.identifiedCore !== undefined) {
+    return { ...protocol, identifiedCore: await identifiedCoreWith(bug as IdentityBug) }
+  }
+  const known = [...protocol.bugs, ...Object.keys(identityBugs), ...environmentBugs].join(', ')
   return command.error(`error: there is no bug ${bug} to plant; choose one of ${known}`)
 }
 

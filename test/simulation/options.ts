@@ -39,6 +39,10 @@ export type SimulationOptions = {
   readonly administerEveryMs: number
   /** Mean time until a member halts alone, for up to six times as long. 0: never. */
   readonly haltEveryMs: number
+  /** False: the group gets no identity, as with a member that is not upgraded. */
+  readonly isIdentified: boolean
+  /** Mean time until a member or a spare runs on a disk of another group. 0: never. */
+  readonly strangerEveryMs: number
   /** The share of partitions that only cut single links in one direction. */
   readonly oneWayShare: number
   /** The longest duration of a partition, a crash or a pause. */
@@ -107,6 +111,8 @@ export function drawOptions(random: Random, limits: DrawLimits): SimulationOptio
     restartEveryMs: coin(0.3) ? random.integer(1_000, 6_000) : 0,
     administerEveryMs: administers || wipeShare > 0 ? random.integer(200, 2_500) : 0,
     haltEveryMs: administers && operations % 3 === 0 ? Math.ceil(safetyMs / 8) : 0,
+    isIdentified: operations % 4 !== 0,
+    strangerEveryMs: operations % 2 === 1 ? Math.ceil(safetyMs / 6) : 0,
     oneWayShare: pick(0, 0.5, 1),
     faultMaxMs: pick(300, 1_500, 4_000),
     crashAllShare: pick(0, 0.1, 0.4),

@@ -11,8 +11,10 @@ import { EventQueue } from './event-queue.ts'
 import { CheckFailed, require } from './failure.ts'
 import { Faults } from './faults.ts'
 import { Halts } from './halts.ts'
+import { identified } from './identity/identified.ts'
+import { Strangers } from './identity/strangers.ts'
 import { Ledger } from './ledger.ts'
-import { SimulatedMember } from './member/member.ts'
+import { type MemberEnvironment, SimulatedMember } from './member/member.ts'
 import { SimulatedNetwork } from './network.ts'
 import { Operator } from './operator.ts'
 import { drawOptions, type SimulationOptions } from './options.ts'
@@ -49,6 +51,7 @@ class Simulation<M, Core extends ProtocolCore<M>> implements World<Core> {
   readonly #faults: Faults
   readonly #operator: Operator
   readonly #halts: Halts<Core>
+  readonly #strangers: Strangers<M, Core>
   readonly #checks: readonly SimulationCheck<M, Core>[]
   readonly #trace: ((line: string) => void) | undefined
   #check = 'exception'
@@ -60,11 +63,16 @@ class Simulation<M, Core extends ProtocolCore<M>> implements World<Core> {
   #recoveryMs: number | undefined
 
   constructor(run: RunSimulation<M, Core>) {
-    const { protocol, seed, overrides, trace } = run
+    const { seed, overrides, trace } = run
     const random = seededRandom(seed)
-    const drawn = { ...drawOptions(random, protocol), ...overrides }
-    const options = protocol.limitOptions?.(drawn) ?? drawn
-    this.#run = run
+    const drawn = { ...drawOptions(random, run.protocol), ...overrides }
+    const options = run.protocol.limitOptions?.(drawn) ?? drawn
+    // A bug around the protocol is looked for without identities, like one in its core.
+    const protocol =
+      options.isIdentified && run.protocol.identifiedCore && !run.environmentBug
+        ? identified(run.protocol, (id) => this.#strangers.captured(id))
+        : run.protocol
+    this.#run = { ...run, protocol }
     this.options = options
     this.#trace = trace && ((line) => trace(`${this.nowMs.toFixed(3).padStart(10)} ${line}`))
     // Each part has its own random numbers, so that a change of one part does not change the
@@ -75,11 +83,12 @@ class Simulation<M, Core extends ProtocolCore<M>> implements World<Core> {
     this.#queue = queue
     this.#ledger = new Ledger(protocol)
     const memberRandom = stream()
-    this.members = Array.from({ length: options.members + options.spares }, (_, id) =>
-      this.#createMember(memberId(id), memberRandom),
+    this.members = Array.from(
+      { length: options.members + options.spares },
+      (_, id) => new SimulatedMember(memberId(id), this.#environmentOf(memberId(id), memberRandom)),
     )
     const deliver = (from: MemberId, to: MemberId, bytes: Uint8Array): void =>
-      this.members[to]?.receive(from, bytes)
+      this.#strangers.receiverAt(to, bytes)?.receive(from, bytes)
     const network = new SimulatedNetwork({ ...shared, random: stream(), deliver })
     this.#network = network
     const { members } = this
@@ -107,6 +116,15 @@ class Simulation<M, Core extends ProtocolCore<M>> implements World<Core> {
       world: this,
       membership: protocol.membership,
     })
+    this.#strangers = new Strangers({
+      ...shared,
+      random: stream(),
+      network,
+      members,
+      protocol: run.protocol,
+      environmentOf: (id, random) => this.#environmentOf(id, random),
+      simulate: runSimulation,
+    })
     this.#checks = [...protocol.createChecks(), this.#halts]
   }
 
@@ -122,6 +140,7 @@ class Simulation<M, Core extends ProtocolCore<M>> implements World<Core> {
       this.#workload.start()
       this.#operator.start()
       this.#halts.start()
+      this.#strangers.start()
       this.#runUntil(this.options.safetyMs, () => false)
       this.#heal()
     } catch (error) {
@@ -142,6 +161,7 @@ class Simulation<M, Core extends ProtocolCore<M>> implements World<Core> {
     const healedAtMs = this.nowMs
     this.#operator.windUp()
     this.#halts.heal()
+    this.#strangers.end()
     const healed = this.#faults.heal(liveness.needs)
     this.#workload.windUp(healed)
     const caughtUp = (): boolean =>
@@ -196,12 +216,12 @@ class Simulation<M, Core extends ProtocolCore<M>> implements World<Core> {
     }
   }
 
-  #createMember(id: MemberId, random: Random): SimulatedMember<M, Core> {
+  #environmentOf(id: MemberId, random: Random): MemberEnvironment<M, Core> {
     const { protocol, environmentBug } = this.#run
     const { options } = this
     const between = (min: number, max: number): number => min + random.next() * (max - min)
     const diskFactor = options.slowDiskMember === id ? 10 : 1
-    return new SimulatedMember<M, Core>(id, {
+    return {
       protocol,
       configured: () => this.#configured(id),
       random,
@@ -221,7 +241,7 @@ class Simulation<M, Core extends ProtocolCore<M>> implements World<Core> {
       },
       stepped: (step) => this.#stepped(step),
       trace: this.#trace,
-    })
+    }
   }
 
   /**
@@ -241,7 +261,7 @@ class Simulation<M, Core extends ProtocolCore<M>> implements World<Core> {
   }
 
   #readState(reader: MemberId, source: MemberId): readonly AppliedEntry[] | undefined {
-    const member = this.members[source]
+    const member = this.#strangers.at(source) ?? this.members[source]
     const reachable =
       source !== reader &&
       member?.state === 'running' &&
@@ -315,6 +335,7 @@ class Simulation<M, Core extends ProtocolCore<M>> implements World<Core> {
       actionsRefused: this.#operator.actionsRefused,
       pauses: this.#faults.pauses,
       halts: this.#halts.count,
+      strangers: this.#strangers.count,
       partitions: this.#faults.partitions,
       appliedIndexMax: this.#ledger.order.length,
       recoveryMs: this.#recoveryMs === undefined ? undefined : Math.round(this.#recoveryMs),

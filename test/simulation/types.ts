@@ -2,6 +2,7 @@
 import type { Member } from '../../common/host-port.ts'
 import type { MemberId } from '../../common/member.ts'
 import type { Random } from '../../common/random.ts'
+import type { IdentifiedCore } from '../../replication/identity/identified-core.ts'
 import type {
   Delivered,
   DurableState,
@@ -32,6 +33,8 @@ export type SimulatedProtocol<M, Core extends ProtocolCore<M> = ProtocolCore<M>>
   readonly deliversEachProposalOnce: boolean
   /** Without this, the simulator neither changes the members nor makes them lose their disks. */
   readonly membership?: SimulatedMembership<Core>
+  /** Gives the group an identity. Without it, the core runs alone, and meets no other group. */
+  readonly identifiedCore?: typeof IdentifiedCore
   /** Adapts the drawn options to what the protocol supports. */
   readonly limitOptions?: (drawn: SimulationOptions) => SimulationOptions
   /** Bugs that can be planted in the core, to prove that the checks find them. */
@@ -223,6 +226,7 @@ export type SimulationStatistics = {
   readonly actionsRefused: number
   readonly pauses: number
   readonly halts: number
+  readonly strangers: number
   readonly partitions: number
   readonly appliedIndexMax: number
   /** How long it took from the last fault until all pending operations had finished. */

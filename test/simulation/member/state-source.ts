@@ -6,6 +6,7 @@ import type { MemberId } from '../../../common/member.ts'
 import type { Random } from '../../../common/random.ts'
 import type { FetchSnapshot } from '../../../replication/protocol.ts'
 import type { LogIndex, Position } from '../../../replication/replicated-log.ts'
+import { identityOn } from '../identity/identified.ts'
 import type { Life } from './life.ts'
 import type { AppliedEntry } from '../types.ts'
 
@@ -94,10 +95,11 @@ export class StateSource {
     life.later(random.next() * retryMaxMs, () => this.#try(wanted))
   }
 
-  #firstThatHasIt({ from, atLeast }: FetchSnapshot): readonly AppliedEntry[] | undefined {
+  #firstThatHasIt({ from, atLeast, identity }: FetchSnapshot): readonly AppliedEntry[] | undefined {
     for (const source of from) {
       const applied = this.#parts.read(source)
-      if (applied !== undefined && applied.length >= atLeast) return applied.slice()
+      if (applied === undefined || applied.length < atLeast) continue
+      if (identityOn(applied.at(-1)?.context)?.identity === identity) return applied.slice()
     }
     return undefined
   }

@@ -1,5 +1,6 @@
 /** Raft for the simulator. */
 import type { Random } from '../../../common/random.ts'
+import { IdentifiedCore } from '../../../replication/identity/identified-core.ts'
 import { raftCodec } from '../../../replication/raft/codec.ts'
 import { RaftCore } from '../../../replication/raft/core.ts'
 import type { RaftOptions } from '../../../replication/raft/options.ts'
@@ -28,7 +29,7 @@ function drawLimits(random: Random): Partial<RaftOptions> {
   }
 }
 
-export const raftProtocol = protocolOf(RaftCore)
+export const raftProtocol = { ...protocolOf(RaftCore), identifiedCore: IdentifiedCore }
 
 function protocolOf(Core: typeof RaftCore): SimulatedProtocol<RaftMessage, RaftCore> {
   return {

@@ -1,4 +1,5 @@
 /** The rotating sequencer as the simulator runs it. */
+import { IdentifiedCore } from '../../../replication/identity/identified-core.ts'
 import { clusterIdOf } from '../../../replication/sequencer/config.ts'
 import { SequencerCore } from '../../../replication/sequencer/core.ts'
 import { sequencerCodec } from '../../../replication/sequencer/wire/codec.ts'
@@ -12,7 +13,7 @@ import { sequencerMembership } from './membership.ts'
 const tickMs = 5
 const cluster = clusterIdOf('simulation')
 
-export const sequencerProtocol = protocolOf(SequencerCore)
+export const sequencerProtocol = { ...protocolOf(SequencerCore), identifiedCore: IdentifiedCore }
 
 function protocolOf(
   Core: typeof SequencerCore,
