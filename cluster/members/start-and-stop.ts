@@ -11,6 +11,7 @@ import { say } from '../../roles/cli/output.ts'
 import { formatMembers } from '../member-changes.ts'
 import { membersVariable } from '../plan.ts'
 import { runningSupervisor } from '../processes/running.ts'
+import { lastFatalError } from '../status/last-error.ts'
 import type { ChangeableGroup } from './changeable.ts'
 import {
   canRunHere,
@@ -25,7 +26,7 @@ import {
 } from './member-process.ts'
 import { waitFor } from '../../platform/postgres/processes.ts'
 
-const answerTimeoutMs = 30_000
+const answerTimeoutMs = 60_000
 
 /** Changes nothing. Resolves with what makes the member run, or with the reason why it cannot. */
 export async function prepareStart(
@@ -52,11 +53,6 @@ export async function prepareStart(
   const wasOutsider = answers.some(({ report }) =>
     report?.protocolDetails.outsiders.some(({ id }) => id === member.id),
   )
-  let answer: MemberAnswer | undefined
-  const isAnswering = async (): Promise<boolean> => {
-    answer = (await operator.askAll()).find((one) => isSameAddress(one, member))
-    return answer?.report !== undefined || answer?.isStranger === true
-  }
   const start = async (): Promise<StartResult> => {
     const name = processName(local, member.id)
     const hasData = existsSync(join(local.cluster.directory.path, name))
@@ -64,16 +60,37 @@ export async function prepareStart(
     if (result.kind !== 'started') return result
     say(`Started ${name}. Its log: ${local.cluster.directory.logPath(name)}`)
     // Until the new process asks, the leader would give the seat to the disk of the former one.
-    if (wasOutsider || hasData) {
-      await waitFor(isAnswering, { timeoutMs: answerTimeoutMs, pollMs: 200 })
-    }
-    const reason = unfit(answer)
+    if (!wasOutsider && !hasData) return result
+    const first = await firstAnswer(local, operator, member)
+    const reason = typeof first === 'string' ? `${name} does not start: ${first}` : unfit(first)
     if (reason === undefined) return result
     await result.undo()
     say(`${name} was stopped again.`)
     return { kind: 'failed', reason }
   }
   return (await whyCannotStart(local, member)) ?? start
+}
+
+/** Of a process that has just been started. A text is the error with which it has ended. */
+async function firstAnswer(
+  local: LocalGroup,
+  operator: ChangeableGroup['operator'],
+  member: Member,
+): Promise<MemberAnswer | string | undefined> {
+  const { directory } = local.cluster
+  const name = processName(local, member.id)
+  const restarts = (): number => directory.findProcess(name)?.restarts ?? 0
+  const restartsBefore = restarts()
+  let first: MemberAnswer | string | undefined
+  const isKnown = async (): Promise<boolean> => {
+    const answer = (await operator.askAll()).find((one) => isSameAddress(one, member))
+    if (answer?.report !== undefined || answer?.isStranger) first = answer
+    else if (restarts() > restartsBefore)
+      first = lastFatalError(directory.logPath(name), Date.now())
+    return first !== undefined
+  }
+  await waitFor(isKnown, { timeoutMs: answerTimeoutMs, pollMs: 200 })
+  return first
 }
 
 /**
