@@ -1,22 +1,31 @@
 import { describe, expect, it } from 'vitest'
+import { memberId } from '../../common/member.ts'
+import type { GroupIdentity } from '../protocol.ts'
 import { Belonging } from './belonging.ts'
+import type { Stamp, Standing, StoredIdentity } from './stamp.ts'
 
-const [ours, theirs] = [0xa1, 0xb2]
-const stamp = (identity, standing = 'sealed', isWorking = true) => ({
+const [ours, theirs] = [0xa1 as GroupIdentity, 0xb2 as GroupIdentity]
+const stamp = (identity: GroupIdentity, standing: Standing = 'sealed', isWorking = true) => ({
   identity,
   standing,
   isWorking,
 })
 
-function member({ stored = undefined, isEmpty = false } = {}) {
+function member({ stored, isEmpty = false }: { stored?: StoredIdentity; isEmpty?: boolean } = {}) {
   const disk = { isEmpty, forgotten: 0, nowMs: 0 }
   const core = { isEmpty: () => disk.isEmpty, forgetOthers: () => (disk.forgotten += 1) }
-  const belonging = new Belonging({ core, stored, peers: [1, 2], nowMs: () => disk.nowMs })
-  const pass = (ms) => {
+  const belonging = new Belonging({
+    core,
+    stored,
+    peers: [1, 2].map(memberId),
+    nowMs: () => disk.nowMs,
+  })
+  const pass = (ms: number) => {
     disk.nowMs += ms
     belonging.tick(() => true)
   }
-  const hears = (from, heard) => belonging.admits(from, heard, false)
+  const hears = (from: number, heard: Stamp | undefined) =>
+    belonging.admits(memberId(from), heard, false)
   return { disk, belonging, pass, hears }
 }
 
@@ -33,10 +42,10 @@ describe('a disk with an identity', () => {
     hears(1, stamp(ours, 'stored'))
     hears(2, stamp(ours, 'learnt'))
     pass(10)
-    expect(belonging.kept.isSealed).toBe(false)
+    expect(belonging.kept?.isSealed).toBe(false)
     hears(2, stamp(ours, 'stored'))
     pass(10)
-    expect([belonging.kept.isSealed, hears(2, undefined)]).toEqual([true, false])
+    expect([belonging.kept?.isSealed, hears(2, undefined)]).toEqual([true, false])
   })
 
   it('does not seal on the word of a disk that may have been lost since', () => {
@@ -45,7 +54,7 @@ describe('a disk with an identity', () => {
     pass(3_000)
     hears(2, stamp(ours, 'stored'))
     pass(10)
-    expect(belonging.kept.isSealed).toBe(false)
+    expect(belonging.kept?.isSealed).toBe(false)
   })
 
   it('keeps the first one of the log', () => {
@@ -60,9 +69,9 @@ describe('a used disk without an identity', () => {
   it('takes one only from a recorded member, and only until it is sealed', () => {
     const { belonging, hears } = member()
     expect([hears(1, stamp(theirs)), hears(5, stamp(theirs, 'stored'))]).toEqual([false, false])
-    expect(belonging.admits(1, stamp(theirs, 'stored'), true)).toBe(false)
+    expect(belonging.admits(memberId(1), stamp(theirs, 'stored'), true)).toBe(false)
     expect([hears(1, undefined), belonging.kept]).toEqual([true, undefined])
-    expect([hears(1, stamp(ours, 'stored')), belonging.kept.identity]).toEqual([true, ours])
+    expect([hears(1, stamp(ours, 'stored')), belonging.kept?.identity]).toEqual([true, ours])
   })
 })
 
@@ -75,11 +84,11 @@ describe('an empty disk', () => {
     expect(belonging.kept).toEqual({ identity: ours, isSealed: true })
   })
 
-  it('waits a moment for a group that works', () => {
-    const { hears, pass } = member({ isEmpty: true })
-    expect(hears(1, stamp(theirs, 'sealed', false))).toBe(false)
-    pass(1_000)
-    expect(hears(1, stamp(theirs, 'sealed', false))).toBe(true)
+  it('leaves a lone stranger for a group that works, and forgets what it was told', () => {
+    const { disk, hears } = member({ isEmpty: true })
+    const lone = stamp(theirs, 'sealed', false)
+    expect([hears(1, lone), hears(2, stamp(ours)), hears(1, lone)]).toEqual([true, true, false])
+    expect(disk.forgotten).toBe(2)
   })
 
   it('passes no identity on to a new group', () => {

@@ -7,9 +7,9 @@ import type { GroupIdentity, ProtocolCore } from '../protocol.ts'
 import type { Stamp, Standing, StoredIdentity } from './stamp.ts'
 
 export type IdentifiableCore<M> = ProtocolCore<M> & {
-  /** Whether the disk holds nothing of any group: no entry, vote, promise or configuration. */
+  /** Whether the disk holds nothing that a group counts on: no entry, vote or promise. */
   isEmpty(): boolean
-  /** An empty disk has found its group. What others have told it until now must not count. */
+  /** An empty disk turns to another group, or to none. What others have told it until now must not count. */
   forgetOthers?(): void
 }
 
@@ -22,8 +22,7 @@ type BelongingOptions = {
   readonly nowMs: () => number
 }
 
-/** For so long, an empty disk waits for a working group before it follows a member of another. */
-const choosingMs = 1_000
+/** A guest leaves a group that has been silent for so long. */
 const guestForMs = 5_000
 /** An older stamp may be that of a disk which has been lost since. */
 const storedForMs = 2_000
@@ -35,9 +34,8 @@ export class Belonging {
   #own: { readonly identity: GroupIdentity; readonly standing: Standing } | undefined
   /** When each member last showed that it has stored the identity. */
   readonly #storedAtMs = new Map<MemberId, number>()
-  #firstOfferAtMs: number | undefined
-  /** Of a guest: the latest word from a member of its group. */
-  #host = { heardAtMs: 0, isSealed: false }
+  /** Of a guest: when it last heard its group at all, and when at work. */
+  #host = { heardAtMs: 0, workedAtMs: 0, isSealed: false }
 
   constructor(options: BelongingOptions) {
     const { stored, peers } = options
@@ -65,19 +63,19 @@ export class Belonging {
   /** Whether the core may hear what came with this stamp. `isNotice`: it came alone. */
   admits(from: MemberId, stamp: Stamp | undefined, isNotice: boolean): boolean {
     const { own } = this
-    if (own === undefined) return stamp === undefined || this.#adopts(from, stamp, isNotice)
+    if (own?.standing === 'guest') return stamp !== undefined && this.#visits(stamp)
+    if (own === undefined) {
+      if (stamp === undefined) return true
+      return this.#options.core.isEmpty()
+        ? this.#visits(stamp)
+        : this.#returns(from, stamp, isNotice)
+    }
     if (stamp === undefined) {
       this.#storedAtMs.delete(from)
       // Rule 4: a recorded member may have missed the entry.
-      return own.standing !== 'guest' && own.standing !== 'sealed' && this.peers.includes(from)
+      return own.standing !== 'sealed' && this.peers.includes(from)
     }
     if (stamp.identity !== own.identity) return false
-    if (own.standing === 'guest') {
-      if (stamp.standing === 'guest') return false
-      const isSealed = this.#host.isSealed || stamp.standing === 'sealed'
-      this.#host = { heardAtMs: this.#options.nowMs(), isSealed }
-      return true
-    }
     if (stamp.standing === 'sealed') this.#become('sealed')
     else if (stamp.standing === 'stored') this.#storedAtMs.set(from, this.#options.nowMs())
     else this.#storedAtMs.delete(from)
@@ -102,7 +100,7 @@ export class Belonging {
     const nowMs = this.#options.nowMs()
     if (standing === 'guest' && nowMs - this.#host.heardAtMs > guestForMs) {
       this.#own = undefined
-      this.#firstOfferAtMs = undefined
+      this.#options.core.forgetOthers?.()
     }
     if (standing !== 'stored') return
     const hasStored = (id: MemberId): boolean =>
@@ -110,21 +108,28 @@ export class Belonging {
     if (this.peers.every(hasStored) && isUpToDate()) this.#become('sealed')
   }
 
-  #adopts(from: MemberId, { identity, standing, isWorking }: Stamp, isNotice: boolean): boolean {
-    const { core, nowMs } = this.#options
+  /** Rule 4, as the used disk without an identity sees it. */
+  #returns(from: MemberId, { identity, standing }: Stamp, isNotice: boolean): boolean {
+    const isOpen = standing === 'learnt' || standing === 'stored'
+    const isRecorded = isOpen && !isNotice && this.peers.includes(from)
+    if (isRecorded) this.learn(identity)
+    return isRecorded
+  }
+
+  /** Rule 3: an empty disk follows one group at a time, and prefers one that works. */
+  #visits({ identity, standing, isWorking }: Stamp): boolean {
     if (standing === 'guest') return false
-    if (!core.isEmpty()) {
-      // Rule 4, as the disk without an identity sees it.
-      const isRecorded = standing !== 'sealed' && !isNotice && this.peers.includes(from)
-      if (isRecorded) this.learn(identity)
-      return isRecorded
+    const nowMs = this.#options.nowMs()
+    if (this.#own?.identity !== identity) {
+      const isBetter = isWorking && nowMs - this.#host.workedAtMs > guestForMs
+      if (this.#own !== undefined && !isBetter) return false
+      this.#options.core.forgetOthers?.()
+      this.#own = { identity, standing: 'guest' }
+      this.#host = { heardAtMs: nowMs, workedAtMs: -Infinity, isSealed: false }
     }
-    // Rule 3.
-    this.#firstOfferAtMs ??= nowMs()
-    if (!isWorking && nowMs() - this.#firstOfferAtMs < choosingMs) return false
-    core.forgetOthers?.()
-    this.#own = { identity, standing: 'guest' }
-    this.#host = { heardAtMs: nowMs(), isSealed: standing === 'sealed' }
+    this.#host.heardAtMs = nowMs
+    if (isWorking) this.#host.workedAtMs = nowMs
+    if (standing === 'sealed') this.#host.isSealed = true
     return true
   }
 

@@ -1,20 +1,19 @@
 import { expect, it } from 'vitest'
+import type { MemberAnswer } from '../operator/report.ts'
 import { groupAmong, withoutStrangers } from './reports.ts'
 
-const answer = (identity, { isSealed = identity !== undefined, ...more } = {}) => ({
-  host: 'db',
-  port: 1,
-  problem: '',
-  report: { appliedIndex: 9, writable: true, protocolDetails: { identity, isSealed }, ...more },
-})
-const strangersAmong = (answers, pinned = undefined) =>
+function answer(identity?: string, more = {}) {
+  const { isSealed, ...said } = { isSealed: !!identity, appliedIndex: 9, writable: true, ...more }
+  return { report: { ...said, protocolDetails: { identity, isSealed } } } as MemberAnswer
+}
+const strangersAmong = (answers: MemberAnswer[], pinned?: string) =>
   withoutStrangers(answers, groupAmong(answers, pinned)).map(({ isStranger }) => !!isStranger)
 
 it('means the pinned group, however large another is', () => {
   const answers = [answer('a'), answer('b'), answer('b')]
   expect(strangersAmong(answers)).toEqual([true, false, false])
   expect(strangersAmong(answers, 'a')).toEqual([false, true, true])
-  expect(groupAmong(answers, 'c').hasAnswered).toBe(false)
+  expect(groupAmong(answers, 'c')?.hasAnswered).toBe(false)
 })
 
 it('means the group that takes writes if none is pinned', () => {

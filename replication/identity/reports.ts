@@ -63,16 +63,15 @@ export function strangerAdvice(name: string): string {
   )
 }
 
-/** The answers that a member's core may learn from, those of working groups first. */
+/** The answers that a member's core may learn from. An empty disk chooses its group first. */
 export function believedBy(
   core: { believes(from: MemberId, stamp: Stamp | undefined): boolean },
   answers: readonly MemberAnswer[],
 ): MemberAnswer[] {
-  const rank = ({ report }: MemberAnswer): number => (report?.writable ? 0 : 1)
-  const stamped = ({ report }: MemberAnswer): number => (report?.protocolDetails.identity ? 0 : 1)
-  return answers
-    .toSorted((a, b) => stamped(a) - stamped(b) || rank(a) - rank(b))
-    .filter(({ report }) => report !== undefined && core.believes(report.self, stampOf(report)))
+  const isBelieved = ({ report }: MemberAnswer): boolean =>
+    report !== undefined && core.believes(report.self, stampOf(report))
+  for (const answer of answers) isBelieved(answer)
+  return answers.filter(isBelieved)
 }
 
 function stampOf({ protocolDetails, writable }: MemberReport): Stamp | undefined {

@@ -1,11 +1,16 @@
 import { expect, it } from 'vitest'
 import { ByteWriter, CodecError } from '../../common/bytes.ts'
+import type { GroupIdentity } from '../protocol.ts'
 import { clusterIdOf } from '../sequencer/config.ts'
 import { identityIn, identityMax, stampedCodec, withIdentity, withoutIdentity } from './stamp.ts'
 
-const codec = stampedCodec({ encode: (bytes) => bytes, decode: (bytes) => bytes })
+const codec = stampedCodec<Uint8Array>({ encode: (bytes) => bytes, decode: (bytes) => bytes })
 const body = Uint8Array.of(2, 7)
-const stamp = { identity: identityMax, standing: 'sealed', isWorking: true }
+const stamp = {
+  identity: identityMax as GroupIdentity,
+  standing: 'sealed',
+  isWorking: true,
+} as const
 
 it('leaves the message of a group without an identity as 0.4.0 reads it', () => {
   expect(codec.encode({ stamp: undefined, body })).toEqual(body)
@@ -24,7 +29,7 @@ it('carries a stamp with a message, or alone', () => {
 })
 
 it('stores an identity in front of other bytes, and refuses a newer format', () => {
-  const kept = { identity: 0x1234_5678_9abc, isSealed: false }
+  const kept = { identity: 0x1234_5678_9abc as GroupIdentity, isSealed: false }
   const stored = withIdentity(kept, body)
   expect([identityIn(stored), withoutIdentity(stored)]).toEqual([kept, body])
   expect([identityIn(body), withoutIdentity(body)]).toEqual([undefined, body])

@@ -40,7 +40,7 @@ import type { GroupAction } from '../replicated-log.ts'
 import type { SequencerOptions } from './config.ts'
 import type { Configuration, Seat } from './configuration.ts'
 import { administer } from './epochs/changes.ts'
-import { learnAddress, learnConfiguration } from './epochs/epoch.ts'
+import { forgetConfiguration, learnAddress, learnConfiguration } from './epochs/epoch.ts'
 import { isEmptyDisk } from './log/disk-format.ts'
 import { isChange } from './log/change.ts'
 import { nextTrim } from './log/trim.ts'
@@ -137,6 +137,7 @@ export class SequencerCore implements ProtocolCore<SequencerMessage> {
   }
 
   forgetOthers(): void {
+    forgetConfiguration(this.#node)
     forgetAnswers(this.#node)
   }
 
@@ -221,7 +222,7 @@ export class SequencerCore implements ProtocolCore<SequencerMessage> {
   isEmpty(): boolean {
     const { fetchedSnapshot, hardState, installingSnapshot, log } = this.#node
     const hasLog = log.orderedUpTo > noneGlobal || (fetchedSnapshot ?? installingSnapshot)
-    return !hasLog && hardState.configuration.epoch === 0 && isEmptyDisk(hardState)
+    return !hasLog && isEmptyDisk(hardState)
   }
 
   activity(): Activity {

@@ -1,6 +1,13 @@
 /** How a member enters a later epoch, and tells those that are in an earlier one. */
 import type { MemberId } from '../../../common/member.ts'
-import { type Configuration, sameAddress, type Seat, seatOf, votersOf } from '../configuration.ts'
+import {
+  type Configuration,
+  firstConfiguration,
+  sameAddress,
+  type Seat,
+  seatOf,
+  votersOf,
+} from '../configuration.ts'
 import { isEmptyDisk } from '../log/disk-format.ts'
 import { updateHardState } from '../membership/transitions.ts'
 import type { Node } from '../node.ts'
@@ -25,6 +32,18 @@ export function learnConfiguration(node: Node, configuration: Configuration): bo
   }
   node.returnToGather(`epoch ${configuration.epoch} has the voters ${node.voters.join(', ')}`)
   return true
+}
+
+/** An empty disk goes back to its list, because it may have learnt the epoch of another group. */
+export function forgetConfiguration(node: Node): void {
+  if (node.hardState.configuration.epoch === 0) return
+  updateHardState(node, { configuration: firstConfiguration(node.listed) })
+  node.found = []
+  node.isForeign = false
+  refreshSeating(node)
+  node.joinTable.beginEpoch(node.voters)
+  node.outbox.clear()
+  if (node.state.kind !== 'starting') node.returnToGather('this empty disk looks for its group')
 }
 
 /** The disk of this seat answers at another address, and nothing answers for it at its own. */

@@ -14,8 +14,8 @@ export const identityBugs = {
   ],
   /** A used disk without an identity passes for a member that has missed the entry, for ever. */
   neverRefuseOlderDisks: [
-    { file: 'belonging.ts', find: " && own.standing !== 'sealed'", replace: '' },
-    { file: 'belonging.ts', find: "standing !== 'sealed' && !isNotice && ", replace: '' },
+    { file: 'belonging.ts', find: "own.standing !== 'sealed' && ", replace: '' },
+    { file: 'belonging.ts', find: 'isOpen && !isNotice && ', replace: '' },
   ],
 } as const satisfies Readonly<Record<string, readonly SourceEdit[]>>
 

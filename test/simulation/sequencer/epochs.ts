@@ -8,7 +8,11 @@ import {
   withSeat,
 } from '../../../replication/sequencer/configuration.ts'
 import type { SequencerCore } from '../../../replication/sequencer/core.ts'
-import { decodeContext, decodeEntry } from '../../../replication/sequencer/log/disk-format.ts'
+import {
+  decodeContext,
+  decodeEntry,
+  isEmptyDisk,
+} from '../../../replication/sequencer/log/disk-format.ts'
 import { incarnationIn, type View, viewIdText } from '../../../replication/sequencer/view.ts'
 import type { SequencerMessage } from '../../../replication/sequencer/wire/message.ts'
 import { require } from '../failure.ts'
@@ -72,7 +76,8 @@ export function oneConfiguration(): Check {
     },
     afterStep(world, { member }) {
       const node = world.members[member]?.core?.node
-      if (node === undefined) return
+      // An empty disk may have heard a stranger. It must forget that before it takes any data.
+      if (node === undefined || (node.log.orderedUpTo < 0 && isEmptyDisk(node.hardState))) return
       compare(world, member, node.hardState.configuration)
       if (node.change !== undefined) epochsOf(world).possible.add(node.change.configuration)
     },
