@@ -141,8 +141,8 @@ function refusalOfOlder(targets: readonly Target[]): string | undefined {
     const own = running.find(({ name }) => name === process.name) ?? running[0]
     const stuck = own === undefined ? [] : settingsUnderOlder(part, own).stuck
     if (stuck.length === 0) continue
-    return `.env has changed ${stuck.join(', ')}, but ${commandOf(part)} still runs an older Agora, \
-which cannot apply that.
+    const older = `${commandOf(part)} still runs an older Agora, which cannot apply that`
+    return `.env has changed ${stuck.join(', ')}, but ${older}.
 Take the change back, or stop it and start it again.`
   }
   return undefined

@@ -1,5 +1,6 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import type { Environment } from '../../platform/config-reader.ts'
+import { firstPort } from '../../platform/testing/ports.ts'
 import { temporaryFolder } from '../../platform/testing/temporary-folder.ts'
 import { type Cluster, givenTo, joinedCluster, newCluster, withSettings } from '../cluster.ts'
 import { type Group, groups } from '../plan.ts'
@@ -63,12 +64,13 @@ describe('under start-server-group', () => {
   })
 
   it('a new password for the database must work, and another database is refused', async () => {
-    stub({ PRODUCTS_ENGINE: 'postgres', DATABASE_URL: 'postgres://agora:one@127.0.0.1:1/agora' })
+    const host = `127.0.0.1:${firstPort}`
+    stub({ PRODUCTS_ENGINE: 'postgres', DATABASE_URL: `postgres://agora:one@${host}/agora` })
     const cluster = joinedCluster(temporaryFolder())
-    const password = { DATABASE_URL: 'postgres://agora:two@127.0.0.1:1/agora' }
+    const password = { DATABASE_URL: `postgres://agora:two@${host}/agora` }
     expect(await obstacles(cluster, password, 'sellers')).toBe('')
     expect(await obstacles(cluster, password, 'products')).toContain('DATABASE_URL does not work')
-    const database = { DATABASE_URL: 'postgres://agora:one@127.0.0.1:1/other' }
+    const database = { DATABASE_URL: `postgres://agora:one@${host}/other` }
     expect(await obstacles(cluster, database, 'products')).toContain('DATABASE_URL cannot change')
   })
 

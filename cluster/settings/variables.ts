@@ -1,4 +1,4 @@
-/** The variables that a start records in its data directory, for other commands and later starts. */
+/** The variables that a start records, for other commands and later starts. */
 import { groupNumbers, productDbsVariable, SLOTS } from '../../common/product-groups.ts'
 import { shellEnvironment } from '../../platform/config.ts'
 import type { Environment } from '../../platform/config-reader.ts'

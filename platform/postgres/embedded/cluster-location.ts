@@ -99,8 +99,8 @@ export async function approachTo(cluster: string, user: ServerUser): Promise<App
   if (closed.length === 0) return { cwd: '/', path: cluster }
   if (await exists(workingDirectory)) return { cwd: cluster, path: workingDirectory }
   throw new Error(
-    `PostgreSQL does not run as root, and its user cannot enter ${dirname(cluster)}. Start Agora as ` +
-      `another user, or let that one through: chmod o+x ${closed.map(shellWord).join(' ')}`,
+    `PostgreSQL does not run as root, and its user cannot enter ${dirname(cluster)}. Start ` +
+      `Agora as another user, or run: chmod o+x ${closed.map(shellWord).join(' ')}`,
   )
 }
 

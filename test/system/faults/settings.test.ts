@@ -6,12 +6,13 @@ import { basename, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { ClusterDirectory } from '../../../cluster/directory.ts'
 import type { Finding } from '../../../cluster/doctor/finding.ts'
+import { localAddresses } from '../../../cluster/plan.ts'
 import { surroundingsOf } from '../../../cluster/processes/running.ts'
 import type { ProcessStatus } from '../../../cluster/status/status.ts'
 import { packageRoot } from '../../../platform/assets.ts'
 import { listenLocally } from '../../../platform/testing/listen.ts'
 import { linux, needs } from '../../../platform/testing/needs.ts'
-import { firstPort, freePort } from '../../../platform/testing/ports.ts'
+import { firstPort } from '../../../platform/testing/ports.ts'
 import { folderForAll, temporaryFolder } from '../../../platform/testing/temporary-folder.ts'
 import { eventually, until } from '../../../platform/until.ts'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
@@ -219,8 +220,8 @@ it(
   async () => {
     const release = buildRelease(latestRelease.commit)
     const directory = new ClusterDirectory(temporaryFolder(), 'payment')
-    const PAYMENT_URL = `https://127.0.0.1:${await freePort()}/payment`
-    const shell = { DATA_DIR: directory.path, PAYMENT_URL }
+    const shape = { sellers: 1, buyers: 1, customers: 1, products: 1, basePort: firstPort }
+    const shell = { DATA_DIR: directory.path, ...localAddresses(shape) }
     const agora = (...words: string[]): Promise<Run> => run(packageRoot, shell, words)
     writeEnv(release.folder, { PAYMENT_SEED: '2' })
     const group = run(release.folder, shell, ['start-server-group', 'payment'])
