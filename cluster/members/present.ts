@@ -72,10 +72,7 @@ function pinWorkingGroup(machine: GroupOnMachine, answers: readonly MemberAnswer
   const own = { ...machine, pinned: undefined, known: knownMembers(machine) }
   const identities = answers.flatMap(({ report, ...from }) => {
     if (!report?.writable) return []
-    const { identity, configuration: seats = [] } = report.protocolDetails as {
-      identity?: string
-      configuration?: Member[]
-    }
+    const { identity, configuration: seats = [] } = report.protocolDetails
     return isOfOtherGroup({ identity, from, seats }, own) ? [] : [identity]
   })
   const [identity, another] = new Set(identities)
