@@ -11,7 +11,8 @@ import { formatList } from '../format.ts'
 import { serviceOf } from '../plan.ts'
 import { haltedGroups, haltNote } from '../status/halts.ts'
 import { groupsWithoutMajority, tooFewMembers } from '../status/lost-majority.ts'
-import { type ProcessStatus, readStatus } from '../status/status.ts'
+import { otherGroupNotes } from '../status/other-group.ts'
+import { readStatus } from '../status/status.ts'
 
 /** Most starts are over by then, and looking slows them down. */
 const firstLookMs = 6_000
@@ -53,6 +54,14 @@ export function watchGroups(
       : connectToCustomers(cluster)
   const reportCustomers = problemReporter((reason) => void tell('customers', reason))
   const outside = new Map<string, string | undefined>()
+  const told = new Set<string>()
+  const tellOfOtherGroups = async (): Promise<void> => {
+    for (const [name, note] of await otherGroupNotes([], cluster)) {
+      if (!isStopped && !told.has(name)) say(note)
+      told.add(name)
+    }
+  }
+  let looks = 0
   const look = async (): Promise<void> => {
     const [customersState, productsStates] = await Promise.all([
       customers.look(),
@@ -71,6 +80,8 @@ export function watchGroups(
       for (const member of members) outside.set(`${name}-${member.id}`, member.outside)
       report(state)
     }
+    if (looks % looksBeforeReport === 0) void tellOfOtherGroups()
+    looks += 1
     timer = setTimeout(look, lookEveryMs)
   }
   let timer = setTimeout(look, Math.min(firstLookMs, timeoutMs / 3))
@@ -85,9 +96,9 @@ export function watchGroups(
 }
 
 /**
- * The survivors of a lost majority can be salvaged only while they run, and an entry is refused by
- * running replicas. So a start must not give up on them. Resolves when their groups work again, and
- * with false if there are none.
+ * Only running replicas can be salvaged after a lost majority, refuse an entry, or be adopted. So a
+ * start must not give up on them. Resolves when their groups work again, and with false if there are
+ * none.
  */
 export async function outwaitStuckGroups(
   cluster: Cluster,
@@ -97,7 +108,7 @@ export async function outwaitStuckGroups(
   let stuck = new Map<string, string>()
   // On a busy machine, a survivor may miss one look.
   for (let looks = 0; looks < 3 && stuck.size === 0; looks += 1) {
-    stuck = stuckGroups(await readStatus(cluster))
+    stuck = await stuckGroups(cluster)
   }
   if (stuck.size === 0) return false
   for (const note of stuck.values()) say(note)
@@ -113,10 +124,12 @@ export async function outwaitStuckGroups(
 }
 
 /** What the operator should know about each. */
-function stuckGroups(status: readonly ProcessStatus[]): Map<string, string> {
+async function stuckGroups(cluster: Cluster): Promise<Map<string, string>> {
+  const status = await readStatus(cluster)
   return new Map([
     ...groupsWithoutMajority(status).map((group) => [group, tooFewMembers(group)] as const),
     ...haltedGroups(status).map((halted) => [halted.group, haltNote(halted)] as const),
+    ...(await otherGroupNotes(status, cluster)),
   ])
 }
 

@@ -1,4 +1,4 @@
-/** Finds the groups in whose place only another group answers, for `status` and `doctor`. */
+/** Finds the groups in whose place only another group answers, for `status`, `doctor` and `up`. */
 import { knownMembers, pinnedIdentity } from '../../platform/rpc/members/known-members.ts'
 import {
   describeOtherGroup,
@@ -31,6 +31,15 @@ export async function otherGroups(
     return [{ group: group.name, ...describeOtherGroup(group.name, other, own.pinned) }]
   }
   return (await Promise.all(replicaGroups(config).map(check))).flat()
+}
+
+/** For `up`: a line for each such group, by its name. */
+export async function otherGroupNotes(
+  processes: readonly ProcessStatus[],
+  cluster: Pick<Cluster, 'config'>,
+): Promise<Map<string, string>> {
+  const others = await otherGroups(processes, cluster)
+  return new Map(others.map(({ group, found, advice }) => [group, `${found}\n  → ${advice}`]))
 }
 
 /** Adds a warning to the replicas of each such group. Call it after withWarnings(). */
