@@ -51,7 +51,7 @@ export async function withOtherGroups(
   return processes.map((process) => {
     const added = others
       .filter(({ group }) => group === serviceOf(process))
-      .map(({ found, advice }) => ({ kind: 'identity' as Warning['kind'], found, advice }))
+      .map(({ found, advice }): Warning => ({ kind: 'identity', found, advice }))
     return { ...process, warnings: [...added, ...(process.warnings ?? [])] }
   })
 }

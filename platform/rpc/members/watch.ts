@@ -79,7 +79,8 @@ class Follower {
   #identity: string | undefined
   /** A working replica of another group, if the latest search has met one. */
   #stranger: Told | undefined
-  #hasReportedStranger = false
+  /** The identities of those that the log has named since the own group last answered. */
+  readonly #reported = new Set<string | undefined>()
   #nextSearchAtMs = 0
   #stopWaiting: (() => void) | undefined
 
@@ -137,14 +138,14 @@ class Follower {
     return isOwn ? told : undefined
   }
 
-  /** Once, until the own group has answered again. */
   #reportStranger(told: Told | undefined): void {
-    if (told !== undefined) this.#hasReportedStranger = false
-    else if (this.#stranger !== undefined && !this.#hasReportedStranger) {
+    const stranger = this.#stranger
+    if (told !== undefined) this.#reported.clear()
+    else if (stranger !== undefined && !this.#reported.has(stranger.identity)) {
       const { groupName: group, logger } = this.#group
-      const { found, advice } = describeOtherGroup(group, this.#stranger, this.pin.identity)
+      const { found, advice } = describeOtherGroup(group, stranger, this.pin.identity)
       logger.error({ group }, `${found}: ${advice}`)
-      this.#hasReportedStranger = true
+      this.#reported.add(stranger.identity)
     }
     this.#stranger = undefined
   }
