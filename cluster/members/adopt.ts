@@ -1,4 +1,4 @@
-/** `./agora members GROUP adopt`: moves the servers and commands of this machine to another group. */
+/** `./agora members GROUP adopt`: moves this machine's servers and commands to another group. */
 import { messageOf } from '../../common/errors.ts'
 import type { Told } from '../../platform/rpc/members/ask.ts'
 import {

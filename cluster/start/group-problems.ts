@@ -97,8 +97,8 @@ export function watchGroups(
 
 /**
  * Only running replicas can be salvaged after a lost majority, refuse an entry, or be adopted. So a
- * start must not give up on them. Resolves when their groups work again, and with false if there are
- * none.
+ * start must not give up on them. Resolves when their groups work again, and with false if there
+ * are none.
  */
 export async function outwaitStuckGroups(
   cluster: Cluster,

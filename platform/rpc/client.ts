@@ -39,7 +39,7 @@ export class RpcClient {
   }
 }
 
-/** Like RpcClient, but only a replica of the pinned group runs its calls. Without a pin, any does. */
+/** Like RpcClient, but if there is a pin, only a replica of that group runs its calls. */
 export class PinnedClient {
   readonly #client: Client
   /** A replica of 0.4.0 would run a unary call, whatever its metadata says. */

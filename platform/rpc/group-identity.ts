@@ -14,8 +14,8 @@ export function metadataFor(identity: string | undefined): Metadata {
 }
 
 /**
- * Undefined: the caller names no identity, or the replica's own. That never changes once the replica
- * has one, so a stream is checked only when it is opened.
+ * Undefined: the caller names no identity, or the replica's own. That never changes once the
+ * replica has one, so a stream is checked only when it is opened.
  */
 export function identityRefusal(
   metadata: Metadata,
@@ -32,6 +32,6 @@ export function notOfGroup(pinned: string, found: string | undefined): AppError 
   const message =
     found === undefined
       ? `This replica has no data of the pinned group ${pinned}. See ./agora status`
-      : `This replica is of the group ${found}, not of the pinned one, ${pinned}. See ./agora status`
+      : `This replica is of the group ${found}, not of the pinned ${pinned}. See ./agora status`
   return new AppError('UNAVAILABLE', { message, definite: true })
 }

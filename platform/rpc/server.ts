@@ -131,7 +131,7 @@ function serviceName(definition: ServiceDefinition): string {
 
 /**
  * Refuses what the caller's role does not allow. All roles may ask for the health. Without a
- * certificate of the cluster nobody gets this far. Also refuses whatever is meant for another group.
+ * certificate of the cluster nobody gets this far. Also refuses calls for another group.
  */
 function authorize(
   mayCall: MayCall,

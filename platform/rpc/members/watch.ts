@@ -41,7 +41,7 @@ const HEAD_START_MS = 1_000
 /** The clients of a process share one for each group. */
 const followers = new Map<string, Follower>()
 
-/** Calls `onChange` when the seats are first known, and when they or the pin change. Never at once. */
+/** Calls `onChange` once the seats are known, and when they or the pin change. Never at once. */
 export function watchMembers(group: WatchedGroup, onChange: Listener): MemberWatch {
   const { groupName, dataDir, secret, configured } = group
   const key = JSON.stringify([groupName, dataDir, secret, configured.map(formatMember)])
