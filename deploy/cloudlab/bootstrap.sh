@@ -9,7 +9,7 @@
 #   bootstrap.sh stop                   stops what runs here; the data stays
 #
 # It runs as any user who may use sudo without a password. The project is the folder that this file
-# is in. What can be set:
+# is in. Under systemd, the services run confined, as the user agora-service. What can be set:
 #
 #   AGORA_HOME         folder for everything that is made here         /var/lib/agora
 #   AGORA_HOSTS        the hosts file (see hosts.example)              $AGORA_HOME/hosts
@@ -28,9 +28,14 @@
 #   environment        these settings, the same on all machines
 #   hosts.now          where the processes are while deploy.sh moves them, and after this machine
 #                      has left. It counts instead of their lines in the hosts file.
+#   hosts.next         the hosts file that deploy.sh applies in the turn of this machine
 #   data/              DATA_DIR. Without CloudLab, put the secret into data/cluster-secret first.
+#   service/           the home folder of agora-service
 #   GROUP.log          what ./agora start-server-group GROUP says
+# shellcheck source-path=SCRIPTDIR
 set -euo pipefail
+# The services must be able to read the programs, and must not be able to change them.
+umask 022
 
 project=$(readlink -f "$(dirname "$(readlink -f "$0")")/../..")
 home=$(readlink -m "${AGORA_HOME:-/var/lib/agora}")
@@ -43,11 +48,23 @@ export DATA_DIR=$home/data PATH=$home/node/bin:$PATH
 fail() { echo "$*" >&2 && exit 1; }
 has() { command -v "$1" >/dev/null; }
 as_root() { if [ "$(id -u)" = 0 ]; then "$@"; else sudo -n "$@"; fi; }
-ask() { node "$project/dist/deploy/cloudlab/main.js" "$@"; }
+main() { node "$project/dist/deploy/cloudlab/main.js" "$@"; }
+ask() { as_data_owner node "$project/dist/deploy/cloudlab/main.js" "$@"; }
+has_data() { as_data_owner test -e "$1"; }
 
-# Writes a text to a file that only this user can read. Nobody ever sees half of it.
+# shellcheck source=machine/user.sh
+. "$project/deploy/cloudlab/machine/user.sh"
+# shellcheck source=machine/services.sh
+. "$project/deploy/cloudlab/machine/services.sh"
+# shellcheck source=machine/deploy-steps.sh
+. "$project/deploy/cloudlab/machine/deploy-steps.sh"
+
+# Writes a text to a file that only this user can read: write FILE TEXT [COMMAND]. The command can
+# let others in. Nobody ever sees half of the file.
 write() {
+  rm -f "$1.new"
   (umask 077 && printf '%s\n' "$2" >"$1.new")
+  ${3:-true} "$1.new"
   # Otherwise a power cut could leave an empty file, even of the secret.
   sync "$1.new"
   mv "$1.new" "$1"
@@ -63,12 +80,13 @@ geni() {
   fail "CloudLab does not answer: geni-get $1"
 }
 
-# Installs Node.js in the version of node.sha256.
+# Installs Node.js in the version of node.sha256. With node:next, only the following steps use it.
 step_node() {
-  local machine archive name work
+  local machine archive name work link=$home/node${1:+.$1}
+  PATH=$link/bin:$PATH
   if [ -n "${AGORA_NODE:-}" ]; then
     [ -x "$AGORA_NODE/bin/node" ] || fail "AGORA_NODE: there is no $AGORA_NODE/bin/node."
-    ln -sfn "$AGORA_NODE" "$home/node"
+    ln -sfn "$AGORA_NODE" "$link"
     return
   fi
   machine=$(uname -m | sed 's/x86_64/x64/; s/aarch64/arm64/')
@@ -88,7 +106,7 @@ step_node() {
     mv "$work/$name" "$home/"
     rm -r "$work"
   fi
-  ln -sfn "$name" "$home/node"
+  ln -sfn "$name" "$link"
 }
 
 # Installs the packages of the project and builds it.
@@ -102,6 +120,9 @@ step_build() {
 
 step_project() {
   step_build
+  # The compiled code of another version would only take room.
+  [ "$project" -ef "$home/project" ] || ! is_handed_over ||
+    as_service rm -rf "$service_home/compiled"
   ln -sfn "$project" "$home/project"
 }
 
@@ -112,27 +133,35 @@ step_environment() {
     has geni-get || fail "There is no $hosts. See deploy/cloudlab/hosts.example."
     text=$(geni manifest)
     write "$home/manifest.xml" "$text"
-    text=$(ask hosts "$home/manifest.xml")
-    write "$hosts" "$text"
+    text=$(main hosts "$home/manifest.xml")
+    write "$hosts" "$text" share
   fi
   text=$(ask environment "$hosts" "$home/environment")
-  write "$home/environment" "$text"
+  write "$home/environment" "$text" share
   mkdir -p "$DATA_DIR"
-  if [ ! -s "$secret" ]; then
+  if ! as_data_owner test -s "$secret"; then
     has geni-get || fail "There is no $secret. All machines need the same: openssl rand -base64 32"
     # All machines of an experiment get the same private key, and no other experiment does.
     text=$(geni key)
-    write "$secret" "$(sha256sum <<<"$text" | cut -d ' ' -f 1)"
+    # shellcheck disable=SC2016
+    sha256sum <<<"$text" | cut -d ' ' -f 1 | as_data_owner sh -c \
+      'umask 077 && cat >"$0.new" && sync "$0.new" && mv "$0.new" "$0"' "$secret"
   fi
   write "$home/agora" "#!/bin/sh
-# Runs ./agora with the settings of this machine.
+# Runs ./agora with the settings of this machine, as the user who owns the data.
+if [ \"\$(stat -L -c %U '$DATA_DIR' 2>/dev/null)\" = $service_user ]; then
+  case \$(id -un) in
+    $service_user) export NODE_COMPILE_CACHE='$service_home/compiled' ;;
+    root) exec /sbin/runuser -u $service_user -- '$home/agora' \"\$@\" ;;
+    *) exec sudo -E -H -u $service_user '$home/agora' \"\$@\" ;;
+  esac
+fi
 [ -r '$home/environment' ] || exec sudo -H -u '$(id -un)' '$home/agora' \"\$@\"
 set -a
 . '$home/environment'
 DATA_DIR='$DATA_DIR'
 PATH='$home/node/bin':\$PATH
-exec '$home/project/agora' \"\$@\""
-  chmod 755 "$home/agora"
+exec '$home/project/agora' \"\$@\"" 'chmod 755'
 }
 
 # Starts the groups of this machine, or only one. Restarts those that run with something older.
@@ -142,15 +171,19 @@ step_services() {
   programs=$({
     readlink -f "$home/node"
     stat -c %Y "$project/dist/.built"
-    cat "$secret"
+    as_data_owner cat "$secret"
   } | sha256sum)
-  if has_systemd; then install_unit; fi
+  mkdir -p "$home/started"
+  # All groups must stop before their user can change, so that is not done for the sake of one.
+  if has_systemd && { [ -z "$1" ] || is_handed_over || ! runs_something; }; then confine; fi
   for group in $(known_groups); do
     if [ "${1:-$group}" = "$group" ] && ! grep -q "^$group " <<<"$groups"; then stop "$group"; fi
   done
   while read -r -u 3 group digest; do
     if [ -z "$group" ] || [ "${1:-$group}" != "$group" ]; then continue; fi
-    if [ "$group" = payment ] && [ -e "$ledger.leaving" ] && [ ! -e "$ledger" ]; then continue; fi
+    if [ "$group" = payment ] && has_data "$ledger.leaving" && ! has_data "$ledger"; then
+      continue
+    fi
     version=$project$'\n'"$programs $digest"
     if is_running "$group" && [ "$(cat "$home/started/$group")" = "$version" ]; then continue; fi
     stop "$group"
@@ -168,9 +201,6 @@ step_services() {
   done
 }
 
-# Fails if the version that runs is too old to be replaced one machine after the other.
-step_rolling() { ask rolling "$hosts"; }
-
 # Waits until the processes of this machine are ready. Most of them need other machines.
 step_ready() { ask ready "$hosts" "$1"; }
 
@@ -180,115 +210,7 @@ step_stop() {
   for group in $(known_groups); do stop "$group"; done
 }
 
-# The following are for the changes of deploy.sh. See change/steps.ts.
-step_writable() { ask writable "$hosts"; }
-step_answers() { ask answers "$hosts" "$1"; }
-step_votes() { ask votes "$hosts" "$1"; }
-step_without() { ask without "$hosts" "$1"; }
-
-# Stops a replica that has left this machine, but not the others of its group here.
-step_retire() {
-  local group=${1%%[-0-9]*} groups
-  groups=$(ask groups "$hosts")
-  if is_running "$group" && grep -q "^$group " <<<"$groups"; then
-    echo "retired $1" >>"$home/started/$group"
-    ask retire "$hosts" "$1"
-  else
-    stop "$group"
-  fi
-}
-
-# Stops the payment service. It does not start here again while the ledger has this other name.
-step_handover() {
-  stop payment
-  # If it was killed, its process may have outlived it.
-  ask retire "$hosts" payment
-  rm -f "$DATA_DIR/drills/payment"
-  [ ! -e "$ledger" ] || mv "$ledger" "$ledger.leaving"
-  sync -f "$ledger.leaving"
-}
-
-step_forget() { rm -f "$ledger.leaving"; }
-
-# Stops ./agora up for good. Its files have addresses on loopback.
-step_down() {
-  "$home/agora" down
-  rm -f "$DATA_DIR"/{members,known-members,cluster}.json
-}
-
-known_groups() {
-  mkdir -p "$home/started"
-  ls "$home/started"
-}
-
-has_systemd() { [ -d /run/systemd/system ] && [ "${AGORA_SYSTEMD:-yes}" != no ]; }
-
-install_unit() {
-  write "$home/agora@.service" "[Unit]
-Description=Agora: %i
-Wants=network-online.target
-After=network-online.target
-# The disk and the addresses of a machine may come late.
-StartLimitIntervalSec=0
-
-[Service]
-User=$(id -un)
-ExecStart=$home/agora start-server-group %i
-StandardOutput=append:$home/%i.log
-StandardError=inherit
-# Not after ./agora down, which may be deleting the data.
-Restart=on-failure
-RestartSec=2
-# The command stops its processes in order.
-KillMode=mixed
-LimitNOFILE=65536
-
-[Install]
-WantedBy=multi-user.target"
-  cmp -s "$home/agora@.service" /etc/systemd/system/agora@.service && return
-  as_root install -m 644 "$home/agora@.service" /etc/systemd/system/
-  as_root systemctl daemon-reload
-}
-
-start() {
-  : >"$home/$1.log"
-  if has_systemd; then
-    as_root systemctl enable --quiet --now "agora@$1"
-  else
-    setsid "$home/agora" start-server-group "$1" >>"$home/$1.log" 2>&1 </dev/null 9>&- &
-    identify $! >"$home/$1.pid"
-  fi
-}
-
-stop() {
-  local name
-  if has_systemd; then
-    as_root systemctl disable --quiet --now "agora@$1"
-  elif is_running "$1"; then
-    kill "$(cut -d ' ' -f 1 "$home/$1.pid")"
-    while is_running "$1"; do sleep 0.2; done
-  fi
-  [ -e "$home/started/$1" ] || return 0
-  sed -n 's/^retired //p' "$home/started/$1" | while read -r name; do rm -f "$DATA_DIR/drills/$name"; done
-  rm -f "$home/started/$1"
-}
-
-is_running() {
-  local process
-  if has_systemd; then
-    systemctl --quiet is-active "agora@$1"
-  else
-    process=$(cat "$home/$1.pid" 2>/dev/null) || return 1
-    [ "$(identify "${process% *}")" = "$process" ]
-  fi
-}
-
-# The id of a process and when it started, because the system reuses ids. Nothing if it has ended.
-identify() {
-  sed 's/.*) //' "/proc/$1/stat" 2>/dev/null | awk -v id="$1" '$1 != "Z" { print id, $20 }'
-}
-
-[ "${1:-}" != --help ] || { sed -n '2,/^set/{/^set/d;s/^# \?//;p}' "$0" && exit; }
+[ "${1:-}" != --help ] || { sed -n '2,/^set/{/^set/d;/^# shellcheck/d;s/^# \?//;p}' "$0" && exit; }
 [ $# -gt 0 ] || set -- node project environment services ready
 for step in "$@"; do
   [ "$(type -t "step_${step%%:*}")" = function ] || fail "There is no step $step. See bootstrap.sh --help."
@@ -310,12 +232,16 @@ fi
 cd "$home"
 # One at a time: somebody may call it while the machine boots.
 exec 9>lock
-# Building another version says nothing about the one that runs.
+# What prepares another version says nothing about the one that runs.
 state=state
-[ "$*" != 'node build' ] || state=build.state
+[ "$1" != node:next ] || state=next.state
 set +e
 (
   set -e
+  flock 9
+  [ ! -e handing-over ] || hand_over_data
+  # Somebody may have replaced it by hand.
+  if is_handed_over && [ -e "$hosts" ]; then share "$hosts"; fi
   for step in "$@"; do
     flock 9
     echo "== $(date -u +%FT%TZ) $step"
@@ -323,7 +249,7 @@ set +e
     echo "RUNNING: $step" >"$state"
     IFS=: read -r name word <<<"$step"
     # A wait outlives a deploy.sh that is interrupted, and must not hold up the next one.
-    case $name in ready | writable | answers | votes | without) flock -u 9 ;; esac
+    case $name in ready | writable | answers | votes | turn | back) flock -u 9 ;; esac
     "step_$name" "$word"
   done
 ) 2>&1 | tee -a bootstrap.log

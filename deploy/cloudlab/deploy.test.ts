@@ -1,16 +1,16 @@
 /**
  * What deploy.sh does on which machine, and in which order. Here the machines are folders, and
- * bootstrap.sh only notes its steps. torture runs the real one.
+ * bootstrap.sh only notes its steps. test/system/deploy/ runs the real one.
  */
 import { execFileSync, spawnSync } from 'node:child_process'
 import * as fs from 'node:fs'
 import { tmpdir } from 'node:os'
-import { dirname, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { linux, needs, program } from '../../platform/testing/needs.ts'
 
 /**
- * `status-codes` has the exit codes of the next calls of `./agora status`. After those, it is 0.
+ * A machine fails the step that its file `fails` names, and its file `standing` has what it says.
  * `plans` has the steps of the next plans (see plan.test.ts for the real ones), a plan in each line.
  */
 const programs = {
@@ -22,21 +22,24 @@ const programs = {
     ! rm "$FOLDER/$1/fails-once" 2>/dev/null || exit 255
     [ "$2" != 'sudo -n sh -e' ] || exec < <(sed "s|/HOME|$FOLDER/$1|g")
     MACHINE=$1 exec sh -c "$(echo "$2" | sed "s|/HOME|$FOLDER/$1|g")"`,
-  'bin/agora': `
-    [ "$1" = status ] || { echo "$MACHINE agora $*" >>"$FOLDER/steps" && exit; }
-    awk '{ print $2, $1, "-", "ready" }' "$FOLDER/hosts"
-    [ "$*" != 'status -o json' ] || cat "$FOLDER/status.json" 2>/dev/null
-    code=$(head -n 1 "$FOLDER/status-codes") && sed -i 1d "$FOLDER/status-codes"
-    exit $((code))`,
+  'bin/agora': 'echo "$MACHINE agora $*" >>"$FOLDER/steps"',
   'project/deploy/cloudlab/bootstrap.sh': `
     echo "$MACHINE $*" >>"$FOLDER/steps"
-    [ "$1" != rolling ] || [ ! -e "$FOLDER/too-old" ] || exit 1
-    [ "$1" != handover ] || mv "$AGORA_HOME"/data/payment/ledger.jsonl{,.leaving} 2>/dev/null
-    [ "$1 $2" = 'node project' ] || exit 0
-    [ ! -e "$AGORA_HOME/offline" ] || exit 1
-    ln -sfn "$(readlink -f "$(dirname "$0")/../..")" "$AGORA_HOME/project"
-    cp "$FOLDER/bin/agora" "$AGORA_HOME"
-    mkdir -p "$AGORA_HOME/node/bin" && cp "$FOLDER/bin/planner" "$AGORA_HOME/node/bin/node"`,
+    cd "$AGORA_HOME"
+    for step in "$@"; do
+      step=$(cut -d : -f 1 <<<"$step")
+      ! grep -qsx "$step" fails || { echo "/HOME/hosts.wanted, line 1: no $step"; exit 1; }
+      case $step in
+        build) mkdir -p node.next/bin && cp "$FOLDER/bin/planner" node.next/bin/node ;;
+        check) rm hosts.wanted ;;
+        standing) cat standing 2>/dev/null || echo standing working ;;
+        handover) [ ! -e data/payment/ledger.jsonl ] || mv data/payment/ledger.jsonl{,.leaving} ;;
+        switch)
+          [ ! -e hosts.next ] || mv hosts.next hosts
+          ln -sfn "$(readlink -f "$(dirname "$0")/../..")" project
+          cp "$FOLDER/bin/agora" . ;;
+      esac
+    done`,
   'bin/planner': `
     cat >"$FOLDER/survey"
     head -n 1 "$FOLDER/plans" | tr ';' '\\n' && sed -i 1d "$FOLDER/plans"
@@ -45,7 +48,8 @@ const programs = {
         "$FOLDER/$file" | tr -d '\\r'
     done`,
 }
-const scripts = ['adopt.sh', 'deploy.sh', 'machines.sh', 'change/survey.sh', 'change/change.sh']
+const sourced = ['survey', 'change', 'roll'].map((name) => `change/${name}.sh`)
+const scripts = ['adopt.sh', 'deploy.sh', 'machines.sh', ...sourced]
 const hosts = 'a buyer-0\nb customers-0\nc products-0\n'
 
 let folder = ''
@@ -77,7 +81,7 @@ function run(script: string, words: readonly string[], env = {}) {
     },
   )
   const steps = read('steps')
-  return { status, stdout, stderr, steps, inTurn: steps.match(/^\w+(?= services$)/gm) ?? [] }
+  return { status, stdout, stderr, steps, inTurn: steps.match(/^\w+(?= switch services$)/gm) ?? [] }
 }
 
 const refused = (why: string) => ({ status: 1, stderr: expect.stringContaining(why), steps: '' })
@@ -99,8 +103,7 @@ describe('deploy.sh, on a marketplace that it has set up', needs(linux, program(
     for (const name of ['plans', 'former']) write(name, '')
     commit()
     write('hosts', hosts)
-    write('status-codes', '15\n15\n15\n')
-    expect(deploy()).toMatchObject({ status: 0, inTurn: [] })
+    expect(deploy().status).toBe(0)
     copy('machines', 'as set up')
   })
   beforeEach(() => {
@@ -109,38 +112,63 @@ describe('deploy.sh, on a marketplace that it has set up', needs(linux, program(
   })
   afterAll(() => fs.rmSync(top, { recursive: true }))
 
-  it('upgrades replicas first, also during an election, and removes the old version', () => {
+  it('upgrades replicas first, and removes the old version', () => {
     commit()
-    write('status-codes', '1\n')
     expect(deploy()).toMatchObject({ status: 0, inTurn: ['b', 'c', 'a'] })
     expect(fs.readdirSync(at('a/versions'))).toHaveLength(1)
     expect(fs.existsSync(at('a/project/deploy'))).toBe(true)
   })
 
-  it('restarts no further machine while something does not work', () => {
-    write('status-codes', '0\n0\n0\n16\n')
-    expect(deploy()).toMatchObject({ status: 1, inTurn: ['b'] })
-  })
-
-  it('restarts nothing if what runs is too old, until it was stopped', () => {
-    write('too-old', '')
-    expect(deploy()).toMatchObject({ status: 1, steps: expect.not.stringContaining('services') })
-    write('status-codes', '15\n15\n15\n')
-    expect(deploy()).toMatchObject({ status: 0, steps: expect.stringContaining('services ready') })
-  })
-
-  it('restarts nothing if it cannot find out what works', () => {
-    write('bin/agora', '#!/bin/sh\nexit 1\n')
-    expect(deploy()).toMatchObject({ status: 1, steps: expect.not.stringContaining('services') })
-  })
-
-  it('keeps the old version where the new one cannot be built', () => {
-    const before = fs.realpathSync(at('b/project'))
+  /** Those that have the new settings, and those that have the new version. */
+  const changed = (before: string): string[] => [
+    [...'abc'].filter((name) => read(`${name}/hosts`).includes('LOG_LEVEL')).join(''),
+    [...'abc'].filter((name) => !fs.readlinkSync(at(`${name}/project`)).endsWith(before)).join(''),
+  ]
+  const change = (): string => {
     commit()
-    write('b/offline', '')
-    const stderr = expect.stringContaining('It failed on customers-0 (b).')
-    expect(deploy()).toMatchObject({ status: 1, stderr, inTurn: [] })
-    expect(fs.realpathSync(at('b/project'))).toBe(before)
+    write('hosts', `${hosts}LOG_LEVEL=debug\n`)
+    return basename(fs.readlinkSync(at('a/project')))
+  }
+
+  it.each(['build', 'check', 'admit'])('changes no machine if one fails its %s', (step) => {
+    const before = change()
+    write('c/fails', step)
+    const { status, stderr } = deploy()
+    expect([status, ...changed(before)]).toEqual([1, '', ''])
+    expect(stderr).toContain(`products-0: ${at('hosts')}, line 1: no ${step}`)
+    expect(stderr).toContain('It failed on products-0 (c).')
+  })
+
+  it.each([
+    ['turn', 'b', 'was not restarted'],
+    ['back', 'bc', 'deploy the former'],
+  ])(
+    'leaves later machines alone if one fails its step %s, and goes back',
+    (step, reached, why) => {
+      const before = change()
+      write('c/fails', step)
+      expect(deploy()).toMatchObject({ status: 1, stderr: expect.stringContaining(why) })
+      expect(changed(before)).toEqual([reached, reached])
+      fs.rmSync(at('c/fails'))
+      write('hosts', hosts)
+      expect(deploy().status).toBe(0)
+      expect(changed(before)).toEqual(['', 'abc'])
+    },
+  )
+
+  it('begins with machines that run nothing, and then with broken ones', () => {
+    write('hosts', `${hosts}d seller-0\n`)
+    write('d/standing', 'standing idle')
+    write('a/standing', 'standing broken')
+    write('c/standing', 'standing blocked')
+    const { status, inTurn, steps } = deploy()
+    expect([status, ...inTurn]).toEqual([0, 'd', 'a', 'c', 'b'])
+    expect(steps.match(/^\w(?= node:next turn:)/gm)).toEqual(['a', 'c', 'b'])
+  })
+
+  it('restarts nothing if a machine does not say what works', () => {
+    write('b/standing', '')
+    expect(deploy()).toMatchObject({ status: 1, steps: expect.not.stringContaining('services') })
   })
 
   it('gives a new machine the secret of the others, and lets no other user read it', () => {
@@ -166,15 +194,8 @@ describe('deploy.sh, on a marketplace that it has set up', needs(linux, program(
     expect(read('c/hosts')).toBe(`\r\n\n\n\n\n\n${bucket}${hosts}`)
   })
 
-  it('upgrades all products groups before the servers, in turn even while one is down', () => {
+  it('upgrades all products groups before the servers', () => {
     write('hosts', `${hosts}d products2-0\n`)
-    const writable = { 'customers-0': true, 'products-0': false, 'products2-0': true }
-    const status = Object.entries(writable).map(([name, writable]) => ({
-      name,
-      replication: { writable },
-    }))
-    write('status.json', JSON.stringify(status))
-    write('status-codes', '1\n1\n1\n')
     expect(deploy()).toMatchObject({ status: 0, inTurn: ['b', 'c', 'd', 'a'] })
   })
 
@@ -197,7 +218,9 @@ describe('deploy.sh, on a marketplace that it has set up', needs(linux, program(
     write('plans', 'step one;step two;gone 10.0.0.9\n')
     const stdout = expect.stringMatching(/1\. one\n +2\. two\n10.0.0.9 is not reached/)
     const planned = run('deploy.sh', ['plan'], { AGORA_LOST: 'dead' })
-    expect(planned).toMatchObject({ status: 0, stdout, steps: 'a node build\n' })
+    expect(planned).toMatchObject({ status: 0, stdout })
+    const checked = [...'abc'].map((name) => `${name} node:next build check`)
+    expect(planned.steps.trim().split('\n').sort()).toEqual(checked)
     expect(read('survey')).toMatch(/^machine b b\nidentity .*\nfile customers-0\/postgres$/m)
     expect(read('survey')).toMatch(/^machine 10.0.0.9 dead\n\ngiven-up\n/m)
     expect(fs.existsSync(at('d'))).toBe(false)
@@ -228,12 +251,9 @@ describe('deploy.sh, on a marketplace that it has set up', needs(linux, program(
     write('plans', urgent.repeat(2) + other.repeat(2))
     const { status, steps } = deploy()
     expect(status).toBe(0)
-    expect(steps.match(/^.*(agora .*|without.*|b services)$/gm)?.slice(0, 6)).toEqual([
+    expect(steps.match(/^.*(agora .*|turn.*)$/gm)?.slice(0, 5)).toEqual([
       'b agora urgent',
-      'c without:seller-1,payment',
-      'b services',
-      'c without:seller-1,payment',
-      'c without:seller-1,payment',
+      ...[...'bca'].map((name) => `${name} node:next turn:seller-1,payment`),
       'b agora other',
     ])
   })

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { temporaryFolder } from '../../platform/testing/temporary-folder.ts'
-import { environmentFile } from './environment.ts'
+import { environmentFile, pathsIn } from './environment.ts'
 
 const example = readFileSync(new URL('hosts.example', import.meta.url), 'utf8')
 const made = (line: string, present = ''): string =>
@@ -29,4 +29,18 @@ it('refuses screening rules that are not valid, on a machine that has them', () 
   const rule = '{ name: mine, when: account.cards > 20, then: allow, ifUnknown: skip }'
   writeFileSync(rules, `rules: [${rule}]`)
   expect(() => made(`SCREENING_RULES=${rules}`)).toThrow('account.cards is never > 20')
+})
+
+it('sets what a start would otherwise take from the last one, so that lines can go', () => {
+  const lines = made('').split('\n')
+  const unset = ['MARKETPLACE_NAME', 'CONSORTIUM', 'ADMIN_PORTALS'].map((name) => `${name}=''`)
+  const defaults = ["CURRENCY='USD'", "PRODUCTS_ENGINE='replicas'"]
+  expect(lines).toEqual(expect.arrayContaining([...defaults, ...unset]))
+  expect(made('CURRENCY=EUR').match(/^CURRENCY=.*/gm)).toEqual(["CURRENCY='EUR'"])
+})
+
+it('finds the files that the services must be able to read', () => {
+  const DATABASE_URL = 'postgres://db/agora?sslrootcert=/etc/ca.pem&sslmode=verify-full'
+  const settings = { TLS_KEY: '/my keys/key.pem', DATABASE_URL, SHOP_URLS: 'https://shop.example/' }
+  expect(pathsIn(settings)).toEqual(['/my keys/key.pem', '/etc/ca.pem'])
 })

@@ -14,6 +14,8 @@ import { say } from '../../roles/cli/output.ts'
 import { clusterSettings } from './cluster-settings.ts'
 import { parseHosts } from './hosts-file.ts'
 
+const anySecret = 'not known here, and not needed'
+
 /**
  * From the text of a hosts file, for a shell. `present` is what the machine has so far, or empty.
  * Throws UsageError or ConfigError.
@@ -24,7 +26,7 @@ export function environmentFile(text: string, path: string, present: string): st
   for (const warning of file.warnings) say(warning)
   refuseChangedSecrets(text, path, present)
   try {
-    const config = configOf(settings, 'not known here, and not needed')
+    const config = configOf(settings, anySecret)
     for (const warning of loadConfig(tracesConfig, settings).traceWarnings) say(warning)
     // Only the machines of buyer servers need to have it.
     if (existsSync(config.screeningRules)) readRules(config.screeningRules, config)
@@ -33,9 +35,33 @@ export function environmentFile(text: string, path: string, present: string): st
     if (!(error instanceof ConfigError)) throw error
     throw new ConfigError(error.problems, (variable) => file.origins.get(variable))
   }
-  return Object.entries(settings)
+  return Object.entries({ ...unsetVariables(settings), ...settings })
     .map(([name, value]) => shellLine(name, value))
     .join('')
+}
+
+/**
+ * A start takes these from the last one unless they are set. Then a line that is removed from the
+ * hosts file would go on counting.
+ */
+function unsetVariables(settings: Readonly<Record<string, string>>): Record<string, string> {
+  const { currency, engines } = configOf(settings, anySecret)
+  return {
+    CURRENCY: currency,
+    CUSTOMERS_ENGINE: engines.customers,
+    PRODUCTS_ENGINE: engines.products,
+    MARKETPLACE_NAME: '',
+    ...(settings.PARTNERS === undefined && { CONSORTIUM: '' }),
+    ADMIN_PORTALS: '',
+    ORDER_PORTALS: '',
+  }
+}
+
+/** The absolute paths in the settings, also those in the parameters of a URL or of NODE_OPTIONS. */
+export function pathsIn(settings: Readonly<Record<string, string>>): string[] {
+  return Object.values(settings).flatMap((value) =>
+    value.startsWith('/') ? value : (value.match(/(?<=[= ])\/[^&\s]+/g) ?? []),
+  )
 }
 
 export function configOf(settings: Record<string, string>, secret: string): ClusterConfig {

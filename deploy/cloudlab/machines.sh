@@ -69,6 +69,12 @@ on() {
 # Runs a command in $home, as the user who owns it: as_owner LOGIN COMMAND
 as_owner() { on "$1" "sudo -n -u \$(stat -c %U $home) sh -c 'cd $home && $2'"; }
 
+# The same as the user who owns the data. With systemd, that is the user of the services.
+as_data_owner() { on "$1" "sudo -n -u \$(stat -L -c %U $home/data) sh -c 'cd $home && $2'"; }
+
+# The same as root, who can read the files of both.
+as_root() { on "$1" "sudo -n sh -c 'cd $home && $2'"; }
+
 # Runs a command of these scripts for all machines at the same time. It gets the login and the
 # processes of the machine as further arguments. Fails if it fails for any, and names those.
 on_all() {
@@ -80,4 +86,11 @@ on_all() {
   done <<<"$machines"
   for n in "${!pids[@]}"; do wait "${pids[n]}" || failed+=", ${names[n]}"; done
   [ -z "$failed" ] || { echo "It failed on ${failed#, }. The lines above say why." >&2 && return 1; }
+}
+
+# The same for some lines of $machines, if there are any: on_some LINES COMMAND
+on_some() {
+  local machines=$1
+  shift
+  [ -z "$machines" ] || on_all "$@"
 }

@@ -89,8 +89,7 @@ function commandsOf(step: Step, { machines, situation, wanted, portOf }: Plan): 
   switch (step.kind) {
     case 'open': {
       const down = reached.flatMap(({ host, up }) => (up ? at(host, 'bootstrap', 'down') : []))
-      // If only one products group is down, people may still be buying.
-      return [...(down.length > 0 ? down : ['roll']), 'open']
+      return [...down, 'open']
     }
     case 'add':
     case 'move':

@@ -1,12 +1,10 @@
 /** What bootstrap.sh does on one machine for a step of a plan. Each throws UsageError. */
-import type { Cluster } from '../../../cluster/cluster.ts'
 import type { ClusterConfig } from '../../../cluster/config.ts'
 import type { ClusterDirectory } from '../../../cluster/directory.ts'
 import { planCluster } from '../../../cluster/plan.ts'
 import { probe } from '../../../cluster/processes/readiness.ts'
 import { isRunning, runningProcesses, terminate } from '../../../cluster/processes/running.ts'
-import { untilWhole, whatRemains } from '../../../cluster/status/problems.ts'
-import { readStatus } from '../../../cluster/status/status.ts'
+import { whatRemains } from '../../../cluster/status/problems.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import { hasVote, takesWrites } from './look.ts'
 
@@ -27,16 +25,6 @@ export function untilAnswers(config: ClusterConfig, name: string): Promise<strin
 
 export function untilVotes(config: ClusterConfig, name: string): Promise<string> {
   return until(() => hasVote(config, name), [name, 'it has not caught up'], catchUpTimeoutMs)
-}
-
-/** As `./agora status --wait`, but not for the `absent` processes. */
-export async function untilOthersWork(
-  cluster: Cluster,
-  absent: readonly string[],
-): Promise<string> {
-  const look = async () => (await readStatus(cluster)).filter(({ name }) => !absent.includes(name))
-  if ((await untilWhole(look, startTimeoutMs)).isWhole) return ''
-  throw new UsageError(`Not only ${absent.join(', ')} is down. See status.sh.`)
 }
 
 /** Stops one process, and keeps its supervisor from starting it again. */

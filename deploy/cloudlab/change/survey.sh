@@ -32,7 +32,7 @@ look_at() {
   local is_there found placed
   is_there=$(on "$2" "[ ! -d $home ] || echo yes" </dev/null) || return 0
   [ -n "$is_there" ] || { echo "identity new $1" && return; }
-  found=$(as_owner "$2" sh <<<"$inventory") || return 0
+  found=$(as_root "$2" sh <<<"$inventory") || return 0
   placed=$(as_owner "$2" "cat hosts.now 2>/dev/null || [ ! -e hosts ] || cat hosts" </dev/null |
     { read_processes 2>/dev/null || true; } | sed 's/^/placed /') || return 0
   printf '%s\n' "$found" "$placed"
