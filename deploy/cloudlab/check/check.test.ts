@@ -1,4 +1,5 @@
 /** One machine with all processes. Ports that only listen stand in for those that run. */
+import { execFileSync } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:net'
@@ -9,7 +10,6 @@ import { linux, needs, program } from '../../../platform/testing/needs.ts'
 import { firstPort } from '../../../platform/testing/ports.ts'
 import { temporaryFolder } from '../../../platform/testing/temporary-folder.ts'
 import { secretDigest } from '../../../replication/replica/data-settings.ts'
-import { makeCertificates } from '../../../test/certificates.ts'
 import { parseHosts } from '../hosts-file.ts'
 import { checkMachine } from './check.ts'
 import { unrollable } from './rolling.ts'
@@ -107,9 +107,15 @@ describe('the check of a hosts file', needs(linux), () => {
   })
 
   it('refuses a certificate for another address', needs(program('openssl')), async () => {
-    const { caPath, certPath, keyPath } = makeCertificates(temporaryFolder())
-    const tls = `TLS_CA=${caPath} TLS_CERT=${certPath} TLS_KEY=${keyPath}`
-    expect(await problems(tls)).toContain('make TLS_CERT for this address')
+    const withCertificateFor = (ip: string): Promise<string> => {
+      const cwd = temporaryFolder()
+      const key = '-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout key'
+      const words = `req -x509 ${key} -subj /CN=agora -addext subjectAltName=IP:${ip} -out cert`
+      execFileSync('openssl', words.split(' '), { cwd, stdio: 'pipe' })
+      return problems(`TLS_CA=${cwd}/cert TLS_CERT=${cwd}/cert TLS_KEY=${cwd}/key`)
+    }
+    expect(await withCertificateFor(address)).toBe('')
+    expect(await withCertificateFor('10.0.0.1')).toContain('make TLS_CERT for this address')
   })
 
   const bucket = (name: string): string =>
