@@ -149,10 +149,14 @@ describe('deploy.sh, on hosts with ssh and systemd', lacks, () => {
     const ended = await trade.ended
     succeeds(ended)
     const verdict: Verdict = JSON.parse(ended.said.trim().split('\n').at(-1) ?? '')
-    const { bought, slowestMs } = verdict
-    expect(verdict).toMatchObject({ ordered: bought, unitsGone: bought.length, refused: [] })
+    const { bought, refused, slowestMs } = verdict
+    expect(verdict).toMatchObject({ ordered: bought, unitsGone: bought.length })
+    // The mock payment service runs only once. While its host restarts, a purchase may be given up.
+    // The buyer is told so, and the audit shows that nothing was paid.
+    expect(refused.filter((code) => code !== 'PURCHASE_ABANDONED')).toEqual([])
     await agora(3, 'audit')
-    console.log(`${bought.length} purchases; the slowest call took ${Math.round(slowestMs)} ms.`)
+    const counts = `${bought.length} purchases were made, and ${refused.length} given up.`
+    console.log(`${counts} The slowest call took ${Math.round(slowestMs)} ms.`)
   })
 
   it('changes the secret on purpose, after a stop', async () => {
