@@ -24,6 +24,13 @@ async function obstacles(first: Cluster, change: Environment, only?: Group): Pro
 const stripe = { STRIPE_SECRET_KEY: 'rk_test_12345678', STRIPE_MARKETPLACE: 'shop.example' }
 
 describe('under up', () => {
+  it('a restart is refused with another bucket', async () => {
+    stub({ PICTURES_S3_URL: 'http://127.0.0.1:1/pictures', DATA_DIR: temporaryFolder() })
+    const change = { PICTURES_S3_URL: 'http://127.0.0.1:1/others' }
+    const found = await obstacles(newCluster(undefined, {}), change)
+    expect(found).toContain('PICTURES_S3_URL cannot change while')
+  })
+
   it.each([
     [{ CURRENCY: 'EUR' }, 'CURRENCY cannot change: the data'],
     [{ PRODUCTS_ENGINE: 'postgres' }, 'PRODUCTS_ENGINE cannot change: the data'],

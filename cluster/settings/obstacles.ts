@@ -93,6 +93,7 @@ export async function obstaclesTo(
   const meanwhile = [
     ...changed.map(([name, { because }]) => notMeanwhile([name], because)),
     ...movedDirectory(first, next),
+    ...(runs('products') ? movedBucket(latest, next) : []),
     ...(await movedProcesses(first, next, only)),
   ]
   if (meanwhile.length > 0) {
@@ -111,6 +112,11 @@ export async function obstaclesTo(
 
 function notMeanwhile(variables: readonly string[], because: string): string {
   return `${variables.join(', ')} cannot change while Agora runs: ${because}.`
+}
+
+function movedBucket(...both: readonly [Cluster, Cluster]): string[] {
+  const [was, is] = both.map((cluster) => givenTo(cluster).PICTURES_S3_URL?.trim())
+  return was && was !== is ? [notMeanwhile(['PICTURES_S3_URL'], 'it has the pictures')] : []
 }
 
 /** If the variable did not name the directory at the start, `--data-dir` did. */
