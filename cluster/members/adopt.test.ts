@@ -45,6 +45,13 @@ it('changes nothing unless it is clear which group is meant', async (context) =>
   expect(await adopt()).toMatchObject({ code: 7, pinned: own })
 })
 
+it('does not leave a group that only lacks a majority', async (context) => {
+  const { first, adopt } = await twoGroups(context)
+  first.hasMajority = false
+  const said = expect.stringContaining(`The group ${own} is not gone`)
+  expect(await adopt(other)).toEqual({ code: 5, said, pinned: own })
+})
+
 it('moves to the group that is named, and says how to go back', async (context) => {
   const { second, machine, adopt } = await twoGroups(context)
   const said = expect.stringContaining(`To go back: ./agora members products adopt ${own}`)

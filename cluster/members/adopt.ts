@@ -1,12 +1,13 @@
 /** `./agora members GROUP adopt`: moves this machine's servers and commands to another group. */
 import { messageOf } from '../../common/errors.ts'
+import { formatHostPort } from '../../common/host-port.ts'
 import type { Told } from '../../platform/rpc/members/ask.ts'
 import {
   type GroupOnMachine,
   pinnedIdentity,
   rememberMembers,
 } from '../../platform/rpc/members/known-members.ts'
-import { nameGroup, workingGroups } from '../../platform/rpc/members/other-group.ts'
+import { answeringGroups, nameGroup } from '../../platform/rpc/members/other-group.ts'
 import { movePin, pinPath } from '../../platform/rpc/members/pin.ts'
 import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { say } from '../../roles/cli/output.ts'
@@ -18,7 +19,8 @@ export async function adoptGroup(
   { kind, name }: Pick<ReplicaGroup, 'kind' | 'name'>,
   wanted: string | undefined,
 ): Promise<ExitCode> {
-  const working = await workingGroups(machine, kind)
+  const answering = await answeringGroups(machine, kind)
+  const working = answering.filter(({ state }) => state !== 'DOUBTFUL')
   const list = working.map((told) => `\n  ${nameGroup(told)}`).join('')
   const [chosen, second] = working.filter(({ identity }) => (wanted ?? identity) === identity)
   if (working.length === 0) {
@@ -36,6 +38,16 @@ export async function adoptGroup(
     say(`Several ${name} groups answer, so nothing was changed:${list}`)
     say(`Name the right one: ./agora members ${name} adopt IDENTITY`)
     return exitCodes.error
+  }
+  const pinned = pinnedIdentity(machine)
+  const left = answering.find(({ identity, state }) => identity === pinned && state === 'DOUBTFUL')
+  if (pinned !== undefined && left !== undefined) {
+    say(
+      `The group ${pinned} is not gone: a member answers at ${formatHostPort(left.from)}, and only ` +
+        'lacks a majority. Nothing was changed. If that member has your latest data, start the ' +
+        'others, or salvage it. If it is from before a restore, stop it, and repeat this command.',
+    )
+    return exitCodes.conflict
   }
   return moveTo(chosen, machine)
 }

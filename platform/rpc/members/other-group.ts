@@ -38,8 +38,8 @@ export function describeOtherGroup(
       `only another ${groupName} group answers: ${nameGroup(other)}. ` +
       `This machine calls only ${own}`,
     advice:
-      'start the members of that one. If it is gone for good, as after a restore, run this on ' +
-      `each machine: ${command}`,
+      `start the members of ${own}. Only if that group is gone for good, as after a restore, ` +
+      `run this on each machine: ${command}`,
   }
 }
 
@@ -48,25 +48,30 @@ export function nameGroup({ identity, seats, from }: Told): string {
   return `${identity ?? 'one without an identity'} at ${where}`
 }
 
-/**
- * One report of each group with a majority that this machine can find, whatever it has pinned.
- * `kind`: `customers` or `products`. Never rejects.
- */
+/** One report of each group with a majority. */
 export async function workingGroups(group: GroupOnMachine, kind: string): Promise<Told[]> {
+  return (await answeringGroups(group, kind)).filter(({ state }) => state !== 'DOUBTFUL')
+}
+
+/**
+ * One report of each group that this machine can find, whatever it has pinned. It is `DOUBTFUL` only
+ * if that group has no majority. `kind`: `customers` or `products`. Never rejects.
+ */
+export async function answeringGroups(group: GroupOnMachine, kind: string): Promise<Told[]> {
   const asker = new MemberAsker({ ...group, group: kind })
   const asked = new Set<string>()
-  const working = new Map<string | undefined, Told>()
+  const found = new Map<string | undefined, Told>()
   const ask = async (address: HostPort): Promise<void> => {
     if (asked.has(formatHostPort(address))) return
     asked.add(formatHostPort(address))
     const told = await asker.ask(address)
     if (typeof told === 'string') return
+    if (told.state !== 'DOUBTFUL' || !found.has(told.identity)) found.set(told.identity, told)
     if (told.state === 'DOUBTFUL') await Promise.all(told.seats.map(ask))
-    else working.set(told.identity, told)
   }
   await Promise.all(membersToAsk(group).map(ask))
   asker.close()
-  return [...working.values()]
+  return [...found.values()]
 }
 
 function isAmong(address: HostPort, list: readonly HostPort[]): boolean {
