@@ -34,7 +34,7 @@ export class Belonging {
   #own: { readonly identity: GroupIdentity; readonly standing: Standing } | undefined
   /** When each member last showed that it has stored the identity. */
   readonly #storedAtMs = new Map<MemberId, number>()
-  /** Of a guest: when it last heard its group at all, and when at work. */
+  /** When a guest last heard its group, and when that group last had a majority. */
   #host = { heardAtMs: 0, workedAtMs: 0, isSealed: false }
 
   constructor(options: BelongingOptions) {
@@ -63,12 +63,12 @@ export class Belonging {
   /** Whether the core may hear what came with this stamp. `isNotice`: it came alone. */
   admits(from: MemberId, stamp: Stamp | undefined, isNotice: boolean): boolean {
     const { own } = this
-    if (own?.standing === 'guest') return stamp !== undefined && this.#visits(stamp)
+    if (own?.standing === 'guest') return stamp !== undefined && this.#admitsAsGuest(stamp)
     if (own === undefined) {
       if (stamp === undefined) return true
       return this.#options.core.isEmpty()
-        ? this.#visits(stamp)
-        : this.#returns(from, stamp, isNotice)
+        ? this.#admitsAsGuest(stamp)
+        : this.#admitsAsOlderDisk(from, stamp, isNotice)
     }
     if (stamp === undefined) {
       this.#storedAtMs.delete(from)
@@ -109,7 +109,7 @@ export class Belonging {
   }
 
   /** Rule 4, as the used disk without an identity sees it. */
-  #returns(from: MemberId, { identity, standing }: Stamp, isNotice: boolean): boolean {
+  #admitsAsOlderDisk(from: MemberId, { identity, standing }: Stamp, isNotice: boolean): boolean {
     const isOpen = standing === 'learnt' || standing === 'stored'
     const isRecorded = isOpen && !isNotice && this.peers.includes(from)
     if (isRecorded) this.learn(identity)
@@ -117,7 +117,7 @@ export class Belonging {
   }
 
   /** Rule 3: an empty disk follows one group at a time, and prefers one that works. */
-  #visits({ identity, standing, isWorking }: Stamp): boolean {
+  #admitsAsGuest({ identity, standing, isWorking }: Stamp): boolean {
     if (standing === 'guest') return false
     const nowMs = this.#options.nowMs()
     if (this.#own?.identity !== identity) {

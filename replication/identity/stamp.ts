@@ -8,7 +8,14 @@ import type { GroupIdentity, MessageCodec } from '../protocol.ts'
 
 export const identityMax = 2 ** 48 - 1
 
-/** What a stamp says about its disk and the identity. Later ones imply more. */
+/**
+ * How firmly the sender's disk belongs to the group:
+ *
+ *   guest   it is empty, and only follows that group
+ *   learnt  its process knows the identity, which the next write stores
+ *   stored  the identity is on the disk
+ *   sealed  it is on the disks of all members
+ */
 const standings = ['guest', 'learnt', 'stored', 'sealed'] as const
 export type Standing = (typeof standings)[number]
 
