@@ -10,6 +10,7 @@ import { waitFor } from '../../platform/postgres/processes.ts'
 import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { describeHalt } from '../../replication/halt/halt.ts'
 import { wayOut } from '../../replication/halted-voters.ts'
+import { isSameAddress } from '../../replication/operator/present-members.ts'
 import { belongsToGroup, memberOf } from '../../replication/operator/raft-status.ts'
 import { ownDatabaseUrl } from '../../replication/replica/config.ts'
 import type { Halt } from '../../replication/replicated-log.ts'
@@ -22,8 +23,8 @@ import {
   type GroupConnection,
   withConnection,
 } from '../members/group.ts'
-import { deleteReplicaData } from '../members/member-process.ts'
-import { rememberPresentMembers } from '../members/present.ts'
+import { deleteReplicaData, setReplicaDataAside } from '../members/member-process.ts'
+import { askGroup, rememberPresentMembers } from '../members/present.ts'
 import { checkSettingsFor, handSettingsTo } from '../settings/apply.ts'
 import { findRecorded, waitForRestart } from './control.ts'
 import { isRunning, type RecordedProcess, signalProcess, terminate } from '../processes/running.ts'
@@ -74,12 +75,15 @@ export async function wipe(
   const staysDown = directory.isHeldDown(name) && !restart
   const refusal = staysDown ? undefined : await handSettingsTo(found)
   if (refusal !== undefined) return refuse(refusal)
-  say(`Deleting all data of ${name} ...`)
+  const answers = await askGroup(cluster.config, replicas)
+  const isStranger = answers.some((one) => one.isStranger && isSameAddress(one, found.process))
+  say(`${isStranger ? 'Setting aside' : 'Deleting'} all data of ${name} ...`)
   if (!(await stopAndHoldDown(found))) {
     say(`${name} does not stop. Nothing was deleted. To start it again: ./agora restart ${name}`)
     return exitCodes.error
   }
-  await deleteReplicaData(cluster, name)
+  if (!isStranger) await deleteReplicaData(cluster, name)
+  else say(`It is of another group, so it is kept in ${await setReplicaDataAside(cluster, name)}.`)
   if (staysDown) {
     say(`Its disk is empty. It stays down. To start it: ./agora restart ${name}`)
     return exitCodes.ok

@@ -3,12 +3,16 @@
  * cluster does the work: it follows members.json in the data directory.
  */
 import { existsSync } from 'node:fs'
-import { rm } from 'node:fs/promises'
+import { rename, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { formatHostPort, type HostPort, type Member } from '../../common/host-port.ts'
 import type { MemberId } from '../../common/member.ts'
 import { ConfigError } from '../../platform/config-reader.ts'
-import { removePostgresData } from '../../platform/postgres/embedded/embedded-server.ts'
+import { claimMovedClusters } from '../../platform/postgres/embedded/cluster-location.ts'
+import {
+  removePostgresData,
+  stopOrphanIn,
+} from '../../platform/postgres/embedded/embedded-server.ts'
 import { waitFor } from '../../platform/postgres/processes.ts'
 import { type Cluster, withMembers } from '../cluster.ts'
 import { readMemberChanges, writeMemberChange } from '../member-changes.ts'
@@ -146,4 +150,14 @@ export async function deleteReplicaData({ directory }: Cluster, name: string): P
   const path = join(directory.path, name)
   await removePostgresData(path)
   await rm(path, { recursive: true, force: true })
+}
+
+/** Resolves with its new folder, which no command deletes. The process must have stopped. */
+export async function setReplicaDataAside({ directory }: Cluster, name: string): Promise<string> {
+  const path = join(directory.path, name)
+  const aside = `${path}.aside-${new Date().toISOString().slice(0, 19).replaceAll(':', '')}`
+  await stopOrphanIn(path)
+  await rename(path, aside)
+  await claimMovedClusters(aside)
+  return aside
 }

@@ -4,7 +4,6 @@ import { join } from 'node:path'
 import { formatHostPort, type Member } from '../../common/host-port.ts'
 import type { MemberId } from '../../common/member.ts'
 import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
-import { strangerAdvice } from '../../replication/identity/reports.ts'
 import { isSameAddress, presentSeats } from '../../replication/operator/present-members.ts'
 import type { MemberAnswer } from '../../replication/operator/report.ts'
 import { say } from '../../roles/cli/output.ts'
@@ -103,8 +102,9 @@ function whyUnfit(
   hasSeat: boolean | undefined,
 ): string | undefined {
   const { report, problem, isStranger } = answer ?? {}
-  // While the group is silent, this data may be that of its successor.
-  const advice = hasSeat === undefined ? 'See ./agora status' : strangerAdvice(name)
+  const advice =
+    `That data is unchanged. While ${name} is stopped, move its folder out of its data directory, ` +
+    'and then repeat this command.'
   if (isStranger) return `${name} cannot join: ${problem}. ${advice}`
   const isUnproven = report?.appliedIndex && report.protocolDetails.identity === undefined
   if (!isUnproven || hasSeat !== false) return undefined

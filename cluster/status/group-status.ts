@@ -77,8 +77,7 @@ function unlessStranger<Status extends Replica>(
   const [answer] = withoutStrangers([answerOf(asked)], group)
   if (answer?.isStranger !== true) return asked
   const { member, status } = asked
-  // While the pinned group is silent, the stranger may be its successor, and the only copy.
-  const advice = group?.hasAnswered ? `. ${strangerAdvice(status.name)}` : ''
+  const advice = group?.isWorking ? `. ${strangerAdvice(status.name)}` : ''
   const reason = `${answer.problem}${advice}`
   const probe = { ...status.probe, ready: false, reason }
   return { member, status: { ...status, probe, replication: undefined } }

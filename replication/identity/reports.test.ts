@@ -13,7 +13,7 @@ it('means the pinned group, however large another is', () => {
   const answers = [answer('a'), answer('b'), answer('b')]
   expect(strangersAmong(answers)).toEqual([true, false, false])
   expect(strangersAmong(answers, 'a')).toEqual([false, true, true])
-  expect(groupAmong(answers, 'c')?.hasAnswered).toBe(false)
+  expect(groupAmong([answer('a', { writable: false }), answer('b')], 'a')?.isWorking).toBe(false)
 })
 
 it('means the group that takes writes if none is pinned', () => {

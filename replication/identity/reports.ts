@@ -7,8 +7,8 @@ export type KnownGroup = {
   /** Undefined: the group has none yet. */
   readonly identity: string | undefined
   readonly isSealed: boolean
-  /** Whether any of its members has. */
-  readonly hasAnswered: boolean
+  /** Whether any of its members takes writes. */
+  readonly isWorking: boolean
 }
 
 /**
@@ -29,7 +29,7 @@ export function groupAmong(
   if (pinned === undefined && largest === undefined) return undefined
   const identity = pinned ?? largest?.[0]?.protocolDetails.identity
   const isSealed = of(identity).some(({ protocolDetails }) => protocolDetails.isSealed)
-  return { identity, isSealed, hasAnswered: of(identity).length > 0 }
+  return { identity, isSealed, isWorking: writable(of(identity)) > 0 }
 }
 
 /** A stranger's report is left out, so that it counts for nothing. Its problem says why. */
@@ -56,10 +56,11 @@ function whyStranger(report: MemberReport, group: KnownGroup): string | undefine
   return `its data is of another group (${own}${wanted})`
 }
 
+/** Only for a group that works. Otherwise the stranger may be its successor, and the only copy. */
 export function strangerAdvice(name: string): string {
   return (
-    'That data may be from before a restore, or of another marketplace, and nothing has changed ' +
-    `it. Copy it if you need it. Then start ${name} with an empty disk: ./agora wipe ${name}`
+    'That data may be from before a restore, or of another marketplace. To set it aside, and ' +
+    `start with an empty disk: ./agora wipe ${name}`
   )
 }
 

@@ -3,7 +3,7 @@
  * They have later views and terms than the restored groups, and must change nothing there.
  */
 import { randomBytes } from 'node:crypto'
-import { mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
@@ -139,6 +139,8 @@ it.each(groups)('in the place of a member of %s, it is left as it is', async (gr
   expect(await stranger()).toMatchObject({ appliedIndex, writable: false, protocolDetails })
 
   await succeeds('wipe', name)
+  const kept = readdirSync(cluster.directory.path).find((one) => one.startsWith(`${name}.aside-`))
+  expect(existsSync(join(folderOf(String(kept)), 'postgres', 'PG_VERSION'))).toBe(true)
   if (group === 'products') await succeeds('members', group, 'replace', '1')
   await eventually(async () => expect((await stranger())?.writable).toBe(true))
   await expectNewerWrites()
