@@ -10,7 +10,7 @@ import type { Cluster } from '../cluster.ts'
 import { madeWith } from '../made-with.ts'
 import { membersVariable, replicaGroups } from '../plan.ts'
 
-const beginAnew = 'To delete the data and begin anew: ./agora down --purge'
+const beginAnew = 'To delete all accounts, items and orders, and begin anew: ./agora down --purge'
 
 /**
  * With another engine, a group would begin empty. New accounts would then get the ids of old ones,
