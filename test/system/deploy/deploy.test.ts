@@ -117,7 +117,10 @@ describe('deploy.sh, on hosts with ssh and systemd', lacks, () => {
     )
     expect({ code, said }).toEqual({ code: 1, said: expect.stringContaining('deploy the former') })
     const after = await site.onAll(fingerprint)
-    expect(after.filter((one, host) => one !== before[host]), said).toHaveLength(1)
+    expect(
+      after.filter((one, host) => one !== before[host]),
+      said,
+    ).toHaveLength(1)
 
     succeeds(await deploy())
     expect(await site.onAll(`sudo grep -c NODE_OPTIONS ${home}/environment || true`)).toEqual([
