@@ -140,7 +140,7 @@ describe('deploy.sh, on a marketplace that it has set up', needs(linux, program(
   })
 
   it.each([
-    ['turn', 'b', 'was not restarted'],
+    ['turn', 'b', 'again.\nNo further machine was changed. To take back'],
     ['back', 'bc', 'deploy the former'],
   ])(
     'leaves later machines alone if one fails its step %s, and goes back',

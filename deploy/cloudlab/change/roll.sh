@@ -29,6 +29,7 @@ take_turn() {
   said=$(on "$2" "$bootstrap node:next turn:$(absent)" 2>&1) ||
     fail "$(grep -Ev '^(== |FAILED: )' <<<"$said")
 Something does not work, so $3 was not restarted. Solve this, and run deploy.sh again.
+$(way_back)
 To restart it all the same: ssh $2 $bootstrap switch services"
   label switch "$2" "$3" || fail "$(way_back)"
   # What was broken may need machines that have not had their turn.
