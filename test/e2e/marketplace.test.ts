@@ -1,5 +1,6 @@
 /** A marketplace as `npm start` makes it loses its Raft leader. rules/full-size.test.ts has more. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { eventually } from '../../platform/until.ts'
 import { startCluster, type TestCluster } from '../../torture/cluster/temporary-cluster.ts'
 import { differences } from '../../torture/cluster/databases.ts'
 import { expectNoDifferences } from './audit.ts'
@@ -35,9 +36,12 @@ it('status shows that all 19 processes are ready', () => {
 it('kill -9 of the Raft leader only delays calls, and nothing is lost [E4, L12]', async () => {
   workload = await startWorkload(cluster.report, traders)
   await moreWork(workload)
-  await memberWithRole(cluster, 'leader')
-  const killed = await findLeader(existingCluster(cluster.directory.path))
-  expect(killed).toBe(await memberWithRole(cluster, 'leader'))
+  let killed: unknown
+  // On a busy machine, the lead may change between two looks.
+  await eventually(async () => {
+    killed = await findLeader(existingCluster(cluster.directory.path))
+    expect(killed).toBe(await memberWithRole(cluster, 'leader'))
+  })
   cluster.signal(String(killed), 'SIGKILL')
   // The supervisor starts it again.
   await untilReady(cluster, String(killed))
