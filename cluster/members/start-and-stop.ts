@@ -5,7 +5,11 @@ import { formatHostPort, type Member } from '../../common/host-port.ts'
 import type { MemberId } from '../../common/member.ts'
 import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { isSameAddress, presentSeats } from '../../replication/operator/present-members.ts'
-import type { MemberAnswer } from '../../replication/operator/report.ts'
+import {
+  leaderAmong,
+  type MemberAnswer,
+  type MemberReport,
+} from '../../replication/operator/report.ts'
 import { say } from '../../roles/cli/output.ts'
 import { formatMembers } from '../member-changes.ts'
 import { membersVariable } from '../plan.ts'
@@ -70,7 +74,7 @@ export async function prepareStart(
   return (await whyCannotStart(local, member)) ?? start
 }
 
-/** Of a process that has just been started. A text is the error with which it has ended. */
+/** Waits for a process that has just been started. A text is the error with which it has ended. */
 async function firstAnswer(
   local: LocalGroup,
   operator: ChangeableGroup['operator'],
@@ -82,14 +86,22 @@ async function firstAnswer(
   const restartsBefore = restarts()
   let first: MemberAnswer | string | undefined
   const isKnown = async (): Promise<boolean> => {
-    const answer = (await operator.askAll()).find((one) => isSameAddress(one, member))
-    if (answer?.report !== undefined || answer?.isStranger) first = answer
+    const answers = await operator.askAll()
+    const answer = answers.find((one) => isSameAddress(one, member))
+    if (answer?.isStranger || (answer?.report && !isMistaken(answer.report, answers)))
+      first = answer
     else if (restarts() > restartsBefore)
       first = lastFatalError(directory.logPath(name), Date.now())
     return first !== undefined
   }
   await waitFor(isKnown, { timeoutMs: answerTimeoutMs, pollMs: 200 })
   return first
+}
+
+/** Whether Raft's leader still takes an earlier disk for that of this member. */
+function isMistaken(own: MemberReport, answers: readonly MemberAnswer[]): boolean {
+  const outsiders = leaderAmong(answers)?.report?.protocolDetails.outsiders ?? []
+  return outsiders.some(({ id, disk }) => id === own.self && disk !== own.protocolDetails.disk)
 }
 
 /**

@@ -40,7 +40,7 @@ const raftDetails = {
   configuration: optional(z.array(seat)),
   configurationIndex: count,
   configurationCommitted: flag,
-  outsiders: list(z.object({ id })),
+  outsiders: list(z.object({ id, disk: count })),
   /** Why the reporting member is not part of the group. */
   outside: text,
   transferring: optional(z.union([id, z.boolean()])),
