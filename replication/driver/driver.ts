@@ -22,6 +22,7 @@ import {
 import { Pace } from './pace.ts'
 import { PendingRequests, type RequestKind } from './pending-requests.ts'
 import { SnapshotInstaller } from './snapshot-installer.ts'
+import { groupStatus } from './status.ts'
 import { CoreTimer, waitMsUntil } from './timers.ts'
 
 /** Whether the other members have taken over this member's duties, such as the leadership. */
@@ -162,23 +163,9 @@ export class Driver<C, R, M> implements ReplicatedLog<C, R> {
   }
 
   status(): GroupStatus {
-    const { protocol, self, tickMs } = this.#options
-    const { members, protocolDetails } = this.#core.status()
+    const { appliedIndex } = this.#pending
     const reason = this.#unavailableReason()
-    return {
-      protocol,
-      self,
-      writable: reason === undefined,
-      ...(reason === undefined ? {} : { reason }),
-      appliedIndex: this.#pending.appliedIndex,
-      members: members.map(({ id, lastHeardTicksAgo, details }) => ({
-        id,
-        lastHeardMsAgo:
-          id === self || lastHeardTicksAgo === undefined ? undefined : lastHeardTicksAgo * tickMs,
-        details,
-      })),
-      protocolDetails,
-    }
+    return groupStatus(this.#core.status(), { ...this.#options, appliedIndex, reason })
   }
 
   leader(): MemberId | undefined {

@@ -2,9 +2,7 @@
  * A simulated replica. It does what replication/driver/driver.ts does with a core, in the same
  * order, but in simulated time. It can be crashed, stopped, restarted and paused.
  */
-import type { Member } from '../../../common/host-port.ts'
 import type { MemberId } from '../../../common/member.ts'
-import type { Random } from '../../../common/random.ts'
 import type {
   BarrierId,
   Completed,
@@ -18,41 +16,13 @@ import type { GroupAction, LogIndex } from '../../../replication/replicated-log.
 import { Applying } from './applying.ts'
 import { type ActionCaller, type Caller, Callers } from './callers.ts'
 import { SimulatedDisk } from './disk.ts'
-import type { EventQueue } from '../event-queue.ts'
+import type { MemberEnvironment } from './environment.ts'
 import { describe, require } from '../failure.ts'
 import { Life } from './life.ts'
 import { Peers } from './peers.ts'
-import { type ReadState, StateSource } from './state-source.ts'
-import type {
-  AppliedEntry,
-  EnvironmentBug,
-  MemberView,
-  ReceivedMessage,
-  SentMessage,
-  SimulatedProtocol,
-  Step,
-} from '../types.ts'
+import { StateSource } from './state-source.ts'
+import type { AppliedEntry, MemberView, Step } from '../types.ts'
 import { Writing } from './writing.ts'
-
-export type MemberEnvironment<M, Core extends ProtocolCore<M>> = {
-  readonly protocol: SimulatedProtocol<M, Core>
-  /** The configured members, if this member starts now. */
-  readonly configured: () => readonly Member[]
-  readonly random: Random
-  readonly queue: EventQueue
-  readonly environmentBug: EnvironmentBug | undefined
-  readonly clockSpeed: number
-  readonly diskMs: () => number
-  readonly applyMs: () => number
-  readonly fetchMs: () => number
-  readonly fetchFails: () => boolean
-  readonly readState: ReadState
-  readonly send: (sent: SentMessage<M>, receivers: readonly MemberId[]) => void
-  readonly received: (received: ReceivedMessage<M>) => void
-  readonly deliver: (member: MemberView<Core>, delivered: Delivered) => AppliedEntry
-  readonly stepped: (step: Step) => void
-  readonly trace: ((line: string) => void) | undefined
-}
 
 /** How long a process that is told to stop waits for others to take over. */
 const leaveMaxMs = 1_000
