@@ -148,11 +148,15 @@ step_environment() {
       'umask 077 && cat >"$0.new" && sync "$0.new" && mv "$0.new" "$0"' "$secret"
   fi
   write "$home/agora" "#!/bin/sh
-# Runs ./agora with the settings of this machine, as the user who owns the data.
+# Runs ./agora with the settings of this machine, as the user who owns the data. Commands that use
+# files or logins of the operator run as the operator.
+unset as_operator
 if [ \"\$(stat -L -c %U '$DATA_DIR' 2>/dev/null)\" = $service_user ]; then
-  case \$(id -un) in
-    $service_user) export NODE_COMPILE_CACHE='$service_home/compiled' ;;
-    root) exec /sbin/runuser -u $service_user -- '$home/agora' \"\$@\" ;;
+  case \$(id -un):\${1:-} in
+    $service_user:*) export NODE_COMPILE_CACHE='$service_home/compiled' ;;
+    *:backup | *:restore | *:balances | *:payouts | *:operators | *:screening | *:settings) as_operator=yes ;;
+    *:buyer | *:seller | *:till | *:portal | *:partner | *:start-clients) as_operator=yes ;;
+    root:*) exec /sbin/runuser -u $service_user -- '$home/agora' \"\$@\" ;;
     *) exec sudo -E -H -u $service_user '$home/agora' \"\$@\" ;;
   esac
 fi
@@ -161,7 +165,9 @@ set -a
 . '$home/environment'
 DATA_DIR='$DATA_DIR'
 PATH='$home/node/bin':\$PATH
-exec '$home/project/agora' \"\$@\"" 'chmod 755'
+set -- '$home/project/agora' \"\$@\"
+[ -z \"\${as_operator:-}\" ] || set -- '$home/project/deploy/cloudlab/machine/as-operator.sh' $service_user \"\$@\"
+exec \"\$@\"" 'chmod 755'
 }
 
 # Starts the groups of this machine, or only one. Restarts those that run with something older.

@@ -99,9 +99,5 @@ hand_over_data() {
     as_root sync -f "$folder"
   done < <(data_folders)
   share "$home/environment"
-  # Commands write their backups here. With the sticky bit, they cannot replace a file of ours.
-  as_root chgrp "$service_user" "$home"
-  as_root chmod g=rwx,+t "$home"
-  as_root find "$home" -maxdepth 1 -type f -name '*.gz' -exec chown "$service_user:" {} +
   rm -f "$home/agora@.service" "$home/handing-over"
 }

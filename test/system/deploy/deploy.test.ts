@@ -172,8 +172,11 @@ describe('deploy.sh, on hosts with ssh and systemd', lacks, () => {
   })
 
   it('restores a backup as the guide says', async () => {
-    const backup = `${home}/monday.gz`
-    await agora(3, `backup ${backup}`)
+    // A job that was written for 0.4.0 names a private folder, and then reads the file.
+    const backup = `/home/${operator}/private/monday.gz`
+    await site.on(3, `mkdir -m 700 /home/${operator}/private`)
+    await agora(3, `backup ${backup} && gzip -t ${backup}`)
+    await site.on(3, `sudo test -e ${home}/data/keep-secret`)
     succeeds(await site.run('new', 'deploy.sh stop'))
     await site.onAll(`${home}/agora down --purge`)
     succeeds(await deploy())
