@@ -154,11 +154,9 @@ describe('deploy.sh, on hosts with ssh and systemd', lacks, () => {
     const verdict: Verdict = JSON.parse(ended.said.trim().split('\n').at(-1) ?? '')
     const { bought, refused, slowestMs } = verdict
     expect(verdict).toMatchObject({ ordered: bought, unitsGone: bought.length })
-    // The mock payment service runs only once. While its host restarts, a purchase may be given up.
-    // The buyer is told so, and the audit shows that nothing was paid.
-    expect(refused.filter((code) => code !== 'PURCHASE_ABANDONED')).toEqual([])
+    expect(refused).toEqual([])
     await agora(3, 'audit')
-    const counts = `${bought.length} purchases were made, and ${refused.length} given up.`
+    const counts = `${bought.length} purchases were made.`
     console.log(`${counts} The slowest call took ${Math.round(slowestMs)} ms.`)
   })
 
