@@ -47,6 +47,7 @@ export DATA_DIR=$home/data PATH=$home/node/bin:$PATH
 
 fail() { echo "$*" >&2 && exit 1; }
 has() { command -v "$1" >/dev/null; }
+has_systemd() { [ -d /run/systemd/system ] && [ "${AGORA_SYSTEMD:-yes}" != no ]; }
 as_root() { if [ "$(id -u)" = 0 ]; then "$@"; else sudo -n "$@"; fi; }
 main() { node "$project/dist/deploy/cloudlab/main.js" "$@"; }
 ask() { as_data_owner node "$project/dist/deploy/cloudlab/main.js" "$@"; }

@@ -10,8 +10,6 @@ known_groups() {
   done
 }
 
-has_systemd() { [ -d /run/systemd/system ] && [ "${AGORA_SYSTEMD:-yes}" != no ]; }
-
 # The lines of a unit that leave a service nothing but the network, its data and its home folder.
 # None of them may mount /proc anew, as ProtectKernelTunables does: in a container, a service would
 # then see another boot id than the commands, and they would not recognise its processes.
