@@ -55,7 +55,7 @@ it('the README links to the index, and that to every page of the manual', () => 
   expect(manual.filter((page) => !index.includes(`](${page.slice('docs/'.length)})`))).toEqual([])
 })
 
-it('the manual stays short enough to be read', () => {
+it('the guides stay short enough to be read', () => {
   const wordsIn = (some: readonly string[]): number =>
     some.map(textOf).join('\n').trim().split(/\s+/).length
   const guides = pages.filter((page) =>
@@ -64,7 +64,6 @@ it('the manual stays short enough to be read', () => {
   expect(guides).toContain('docs/operating/backup.md')
   expect(guides.filter((page) => wordsIn([page]) > 750)).toEqual([])
   expect(wordsIn(guides)).toBeLessThanOrEqual(20_000)
-  expect(wordsIn(pages.filter((page) => !isDecision(page)))).toBeLessThanOrEqual(50_000)
 })
 
 describe.each(pages)('%s', (page) => {
