@@ -11,6 +11,7 @@ import { drive, isClaimLost } from './drive.ts'
 import { type Looking, lookLast } from './hosted/updates.ts'
 import { rememberPostponed } from './hosted/postponed.ts'
 import type { PaymentWatch } from './hosted/watch.ts'
+import { awaitingLateCharges } from './late-charges.ts'
 import type {
   ListedRefund,
   Ports,
@@ -155,9 +156,10 @@ type Work = {
 
 function workWith(options: RecoveryOptions) {
   const unlessPostponed = rememberPostponed(options.ports.clock)
+  const ports = { ...options.ports, payments: awaitingLateCharges(options.ports) }
   const ofPurchase = (purchase: Purchase): Work => ({
     purchaseId: purchase.id,
-    drive: (deadline) => recover(purchase, options, deadline),
+    drive: (deadline) => recover(purchase, { ...options, ports }, deadline),
   })
   const ofRefund = (refund: Refund): Work => ({
     purchaseId: refund.purchaseId,

@@ -1,7 +1,8 @@
 /**
  * How long the parts of a purchase may take. Together they keep the promise that a purchase whose
  * server died is settled within 30 s (rule P12): 13 s until it counts as stalled, or 18 s in a rush,
- * 5 s by which group time may lag, 2.5 s until the next round of recovery, and the work itself.
+ * 5 s by which group time may lag, 2.5 s until the next round of recovery, 3 s for a late charge,
+ * and the work itself.
  */
 
 /**
@@ -22,6 +23,11 @@ export const RUSH_GRACE_MS = 5_000
 export const RECOVERY_INTERVAL_MS = 2_500
 /** How long recovery works on one purchase: less than a claim lasts. */
 export const RECOVERY_WORK_MS = 7_500
+/**
+ * How long recovery waits for a request to repeat its charge. Usually that covers the pause between
+ * two attempts (retry.ts). If recovery has seen the service fail, it also covers one that hangs.
+ */
+export const LATE_CHARGE_WITHIN_MS = { usual: 2_000, afterFailure: 5_500 } as const
 /** A request joins the queue after waiting this long for a turn. Sooner is not worth the cost. */
 export const JOIN_AFTER_MS = 2_000
 /** One that could not even join by then is refused. */

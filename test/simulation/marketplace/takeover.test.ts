@@ -13,6 +13,19 @@ async function play(cart: Partial<Cart>, untilMs = 30_000): Promise<Run> {
   return result
 }
 
+describe('a request that waits for the payment service', () => {
+  it('completes its purchase, although recovery has claimed it meanwhile [P13]', async () => {
+    const claims = new Set<string>()
+    for (let untilMs = 10_000; untilMs < 25_000; untilMs += 500) {
+      const outages = [{ service: 'payments', fromMs: 0, toMs: untilMs }] as const
+      const result = await run({ ...calm, outages, carts: [{ ...calmCart, requests: [first] }] })
+      expect(result, `back after ${untilMs} ms`).toMatchObject({ problems: [], paid: [20] })
+      for (const claim of result.claims) claims.add(claim)
+    }
+    expect([...claims].join()).toContain('recovery')
+  })
+})
+
 describe('a repeated request', () => {
   it('completes the purchase within 1.5 s, wherever the first server has died [P4]', async () => {
     for (const diesAfter of steps(14)) {

@@ -8,6 +8,7 @@ import { readFileSync } from 'node:fs'
 import process from 'node:process'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { createBuyerClient } from '../../../buyer/api.ts'
+import { AppError } from '../../../common/errors.ts'
 import { allPages } from '../../../common/pages.ts'
 import { goodCard, lamp, signUp } from '../../../demo/people.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
@@ -47,7 +48,12 @@ async function buyAs(username: string): Promise<void> {
   for (; !isOver; await sleep(pauseMs)) {
     await history.require('clear a cart', (key) => buyer.clearCart(key))
     const cart = await history.require('add to a cart', (key) => buyer.addToCart(item.id, 1, key))
-    const { outcome } = await history.call('buy', (key) => buyer.buy(cart, goodCard, key))
+    const { outcome } = await history.call('buy', async (key) => {
+      // Servers store no card, so a purchase outlasts a long outage only by repeats (rule P4).
+      const purchase = await buyer.startPurchase(cart, goodCard, key)
+      if (purchase.state !== 'completed') throw new AppError('DEADLINE_EXCEEDED')
+      return purchase
+    })
     if (outcome.ok) bought.push(outcome.value.id)
     else refused.push(outcome.code)
     process.stdout.write(outcome.ok ? 'bought\n' : `refused: ${outcome.code}\n`)
