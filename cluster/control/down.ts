@@ -10,6 +10,7 @@ import { sendSignal, waitFor } from '../../platform/postgres/processes.ts'
 import { AlreadyRunning } from '../../platform/postgres/replica-lock.ts'
 import { pinFilePattern } from '../../platform/rpc/members/pin.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
+import { haltNotePath } from '../../replication/halt/note.ts'
 import { say } from '../../roles/cli/output.ts'
 import type { ClusterDirectory } from '../directory.ts'
 import { groupName } from '../plan.ts'
@@ -139,6 +140,7 @@ async function deleteData(directory: ClusterDirectory): Promise<void> {
     for (const transfer of ['incoming', 'outgoing']) {
       rmSync(join(replica, transfer), { recursive: true, force: true })
     }
+    rmSync(haltNotePath(path, name), { force: true })
     removeIfEmpty(replica)
   }
   deletePins()

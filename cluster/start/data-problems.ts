@@ -9,6 +9,7 @@ import {
 import type { Cluster } from '../cluster.ts'
 import { madeWith } from '../made-with.ts'
 import { membersVariable, replicaGroups } from '../plan.ts'
+import { haltProblems } from '../secrets/halted.ts'
 
 const beginAnew = 'To delete all accounts, items and orders, and begin anew: ./agora down --purge'
 
@@ -33,6 +34,8 @@ export function dataProblems(cluster: Cluster): string[] {
   const { config, directory } = cluster
   const ofEngines = engineProblems(cluster)
   if (ofEngines.length > 0) return ofEngines
+  const ofHalt = haltProblems(cluster)
+  if (ofHalt.length > 0) return ofHalt
   const made = madeWith(directory)
   if (made === undefined) return []
   const data = `The data in ${directory.path}`

@@ -26,6 +26,7 @@ import { onThisMachine, portProblems } from './ports.ts'
 import { waitUntilReady } from '../processes/readiness.ts'
 import { keptBy, runUntilStopped } from './run.ts'
 import { secretProblems } from '../secrets/digest.ts'
+import { haltProblems } from '../secrets/halted.ts'
 import { SettingsKeeper } from '../settings/keeper.ts'
 import { runningSupervisor } from '../processes/running.ts'
 
@@ -69,6 +70,7 @@ export async function startServerGroup(cluster: Cluster, group: Group): Promise<
   const problems = [
     ...engineProblems(cluster),
     ...secretProblems(cluster),
+    ...haltProblems(cluster),
     ...(ofCurrency === undefined ? [] : [ofCurrency]),
     ...(group === 'buyers' ? rulesProblems(cluster) : []),
     ...(group === 'products' ? bucketProblems(cluster) : []),

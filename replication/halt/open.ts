@@ -9,10 +9,11 @@ import type { RpcService } from '../../platform/rpc/authorization.ts'
 import { pollClock, systemClock } from '../driver/timers.ts'
 import { withoutIdentity } from '../identity/stamp.ts'
 import type { Delivered } from '../protocol.ts'
+import { secretDigest } from '../replica/data-settings.ts'
 import type { ReplicaDatabase } from '../replica/database.ts'
 import type { EngineOptions } from '../replica/engine.ts'
 import { identityIn } from '../replica/members.ts'
-import { groupNameOf } from '../replica/plan.ts'
+import { groupNameOf, replicaName } from '../replica/plan.ts'
 import { votersIn } from '../replica/status.ts'
 import type { GroupStatus, Halt } from '../replicated-log.ts'
 import type { Command } from '../state-machine/application.ts'
@@ -21,10 +22,11 @@ import { type Blocking, openBlocking } from './blocking.ts'
 import { departedIn, storedMeta } from './departed.ts'
 import { Gate } from './gate.ts'
 import { adviceOn, describeHalt, nameOf, type Promised } from './halt.ts'
+import { HaltNote, haltNotePath } from './note.ts'
 import { askingOthers, type Others } from './others.ts'
 import { Inquiry, storedPromises, storePromise } from './promises.ts'
 import { type Refusing, refusalsService } from './service.ts'
-import { type Retrying, retryHalted, withdrawAbandoned } from './watch.ts'
+import { lookEveryMs, type Retrying, retryHalted, withdrawAbandoned } from './watch.ts'
 
 type Running = Refusing['log'] & Retrying['log'] & { backlog(): readonly Delivered[] }
 
@@ -60,12 +62,14 @@ export async function openHalting<Body extends { readonly type: string }, M>(
     !isGroupCommand(command) && plan.application.mayRefuse?.(command.body as Body) === true
   const status = () => running?.status()
   const blocking = await openBlocking({ ...options, askOthers, mayRefuse, status })
+  const note = new HaltNote(haltNotePath(plan.config.dataDir, replicaName(plan)), logger)
   const gate = new Gate<Command<Body | GroupBody>>({
     group,
     promises: await storedPromises(database.probes),
     mayRefuse,
     askOthers: () => inquiry.ask(),
     onHalt(halt, err) {
+      note.write({ index: halt.index, secretDigest: secretDigest(plan.config.clusterSecret) })
       // After a restart no barrier passes. But its last clock command in these rows was one.
       const reading = database.stateMachine.readings().get(plan.self.id)
       if (reading !== undefined) lastBarrier.passedBeforeStart(reading.unixMs + reading.aheadMs)
@@ -90,6 +94,9 @@ export async function openHalting<Body extends { readonly type: string }, M>(
       stops.add(withdrawAbandoned(replica, pollClock, logger).cancel)
       const askNow = () => inquiry.askNow()
       stops.add(retryHalted({ gate, log, askNow }, pollClock, logger).cancel)
+      const tidyNote = (): void => note.removeIfPassed(() => log.status().appliedIndex)
+      stops.add(pollClock.every(lookEveryMs, tidyNote).cancel)
+      stops.add(tidyNote)
       showHalt(metrics, () => gate.halt)
       return refusalsService(replica, plan.group, createRequestLog(logger))
     },

@@ -5,7 +5,7 @@ import type { Gate } from './gate.ts'
 import type { Promised } from './halt.ts'
 import { decide, type Refusing } from './service.ts'
 
-const lookEveryMs = 5_000
+export const lookEveryMs = 5_000
 
 export type Retrying = {
   readonly gate: Pick<Gate<never>, 'halt' | 'keep' | 'mayRetry'>

@@ -6,9 +6,11 @@ import { createServer } from 'node:net'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import { ClusterDirectory } from '../../../cluster/directory.ts'
+import { silent } from '../../../platform/testing/log.ts'
 import { linux, needs, program } from '../../../platform/testing/needs.ts'
 import { firstPort } from '../../../platform/testing/ports.ts'
 import { temporaryFolder } from '../../../platform/testing/temporary-folder.ts'
+import { HaltNote, haltNotePath } from '../../../replication/halt/note.ts'
 import { secretDigest } from '../../../replication/replica/data-settings.ts'
 import { parseHosts } from '../hosts-file.ts'
 import { checkMachine } from './check.ts'
@@ -78,6 +80,18 @@ describe('the check of a hosts file', needs(linux), () => {
       problems: [],
       warnings: [expect.stringContaining('remove that line')],
     })
+  })
+
+  it('refuses a new secret until a replica has passed the entry at which it halted', async () => {
+    record({})
+    const note = () => new HaltNote(haltNotePath(directory.path, 'products-0'), silent)
+    const meant = `${newSecret} CLUSTER_SECRET_CHANGED=yes`
+    note().write({ index: 7, secretDigest: secretDigest(directory.secret()) })
+    note().removeIfPassed(() => 6)
+    expect(await problems(meant)).toContain('products-0 had halted')
+    expect(await problems('CLUSTER_SECRET_CHANGED=yes')).toBe('')
+    note().removeIfPassed(() => 7)
+    expect(await problems(meant)).toBe('')
   })
 
   it('ignores the record of a replica that has refused to start, or has left', async () => {

@@ -4,6 +4,7 @@ import { madeWith } from '../../../cluster/made-with.ts'
 import { isDatabaseGroup } from '../../../cluster/plan.ts'
 import { refusalOf } from '../../../cluster/processes/readiness.ts'
 import { runningParts } from '../../../cluster/processes/running.ts'
+import { haltProblems } from '../../../cluster/secrets/halted.ts'
 import { reportedSettings } from '../../../cluster/start/currency.ts'
 import { engineProblems } from '../../../cluster/start/data-problems.ts'
 import { lastFatalError } from '../../../cluster/status/last-error.ts'
@@ -51,7 +52,9 @@ function secretProblems({ wanted }: Change, accepted: readonly ClusterRecord[]):
         `for that, or none if it had none. ${changeSecret}`,
     ]
   }
-  if (!runningParts(wanted.directory).some((part) => differs(part.readRecord()))) return []
+  if (!runningParts(wanted.directory).some((part) => differs(part.readRecord()))) {
+    return haltProblems(wanted)
+  }
   return [
     'CLUSTER_SECRET cannot change while processes run with the old one, because they would not ' +
       'recognise the others. Run deploy.sh HOSTS stop, and deploy again.',

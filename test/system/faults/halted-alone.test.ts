@@ -1,9 +1,11 @@
 /** No command may count on a member that has halted alone. */
+import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { existingCluster } from '../../../cluster/cluster.ts'
 import { connectToCustomers, connectToProducts } from '../../../cluster/members/group.ts'
 import { memberId } from '../../../common/member.ts'
+import { assetPath } from '../../../platform/assets.ts'
 import { eventually } from '../../../platform/until.ts'
 import { differences } from '../../../torture/cluster/databases.ts'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
@@ -79,6 +81,19 @@ it('a products member that halts after a wipe gets no vote until it goes on', as
   expect(roll.status, roll.stderr).toBe(0)
   await eventually(async () => expect(await roleOfLast()).toBe('voter'))
   expect(await differences(cluster, 'products')).toEqual([])
+})
+
+it('the secret cannot change while a member has halted, also after a stop', async () => {
+  await cluster.stop()
+  const secret = { CLUSTER_SECRET: 'a-secret-that-is-new', CLUSTER_SECRET_CHANGED: 'yes' }
+  const env = { ...process.env, ...secret, DATA_DIR: cluster.directory.path }
+  const argv = [assetPath('dist/launcher/main.js'), 'up']
+  const up = spawnSync(process.execPath, argv, { env, encoding: 'utf8', timeout: 180_000 })
+  // The message leaves out products-2, which has gone on.
+  expect(up.stderr).toContain('because customers-2 had halted')
+  expect(up.status).toBe(1)
+  await cluster.start()
+  await untilHalted(cluster, 'customers')
 })
 
 it('a customers member that has halted can be removed', async () => {
