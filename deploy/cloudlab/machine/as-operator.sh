@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Runs a command that uses the operator's files or logins as the operator, although DATA_DIR belongs
-# to the user of the services. The command gets a copy of the secret and of the machine's pins.
+# to the user of the services. The command gets a copy of the secret, and of what the machine knows
+# about its groups and the decimals of its currency.
 #
 #   as-operator.sh SERVICE-USER COMMAND…
 set -eu
@@ -14,7 +15,7 @@ as_service() {
 copy=$(mktemp -d)
 trap 'rm -rf "$copy"' EXIT
 for path in $(cd / && as_service find "$data/" -maxdepth 1 -type f -regextype posix-extended \
-  -regex '.*/(cluster-secret|keep-secret|(known-members|pinned-[a-z0-9]+)\.json)' -printf '%f\n'); do
+  -regex '.*/(cluster-secret|keep-secret|(currency|(known-)?members|pinned-[a-z0-9]+)\.json)' -printf '%f\n'); do
   (umask 077 && cd / && as_service cat "$data/$path" >"$copy/$path")
 done
 
@@ -27,6 +28,7 @@ DATA_DIR=$copy "$@" || code=$?
 for path in "$copy"/keep-secret "$copy"/pinned-*.json; do
   [ -e "$path" ] || continue
   # shellcheck disable=SC2016
-  (cd / && as_service sh -c '[ -e "$0" ] || { set -C && cat >"$0"; }' "$data/${path##*/}" <"$path")
+  (cd / && as_service sh -c '[ -e "$0" ] || { umask 077 && set -C && cat >"$0"; }' \
+    "$data/${path##*/}" <"$path")
 done
 exit "$code"
