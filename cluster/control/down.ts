@@ -111,7 +111,7 @@ const processName = '((customers|products\\d*|seller|buyer|(admin|order)-portal)
 const clusterFile = new RegExp(
   `^((open-)?logs/${processName}\\.log(\\.\\d)?|drills/${processName}|payment/ledger\\.jsonl|` +
     'running-settings/[\\w.-]+\\.(json|request|answer)|' +
-    '(currency|(known-)?members|trial)\\.json|' +
+    '(currency|(known-)?members|trial)\\.json|has-database-(customers|products\\d*)|' +
     'cluster(-(customers|products|payment|sellers|buyers|partners))?\\.json|(cluster|keep)-secret)$',
 )
 

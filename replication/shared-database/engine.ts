@@ -25,6 +25,7 @@ import { SharingMembers } from './members.ts'
 import { Reconnecting } from './reconnecting.ts'
 import { finishRestore } from './restored.ts'
 import { SharedStateMachine } from './state-machine.ts'
+import { noteUsed, refuseIfUsed, usedNotePath } from './used.ts'
 
 type Connected<Body extends { readonly type: string }> = Connection<
   Command<Body | GroupBody>,
@@ -54,6 +55,7 @@ export async function openSharedDatabase<Body extends { readonly type: string },
     onFatal,
   })
   stops.add(() => database.close())
+  noteUsed(usedNotePath(plan.config.dataDir, groupNameOf(plan)), logger)
   const { registry: metrics, ...measured } = createReplicaMetrics(name)
   const applied = () => database.latest.stateMachine.applied
   const log = new SharedLog({
@@ -139,7 +141,12 @@ async function connect<Body extends { readonly type: string }, M>(
     signal,
     former,
     prepare: async (client, isAlone) => {
-      if (former !== undefined) await requireTables(client)
+      if (await isEmpty(client)) {
+        // A group that began empty again would give the ids of old accounts and items to new ones.
+        if (former !== undefined)
+          throw new Error('the database is empty: stop Agora, and restore it')
+        refuseIfUsed(usedNotePath(config.dataDir, group))
+      }
       if (await isUpToDate(client)) {
         // It has only lost its connection.
         if (former !== undefined) return true
@@ -166,10 +173,9 @@ async function connect<Body extends { readonly type: string }, M>(
   }
 }
 
-/** A group that began empty again would give the ids of old accounts and items to new ones. */
-async function requireTables(client: Client): Promise<void> {
+async function isEmpty(client: Client): Promise<boolean> {
   const { rows } = await client.query(`SELECT to_regnamespace('state') AS found`)
-  if (rows[0].found === null) throw new Error('the database is empty: stop Agora, and restore it')
+  return rows[0].found === null
 }
 
 function requireUrl({ databaseUrl }: ReplicaConfig): string {

@@ -56,7 +56,13 @@ describe('an ordinary role', () => {
     }
     for (const group of ['customers', 'products'] as const) {
       const three = await startThree(group, settings)
-      await three.write(2).finally(() => three.remove())
+      try {
+        await three.write(2)
+        await three.stop(0)
+        await three.start(0)
+      } finally {
+        await three.remove()
+      }
     }
     const counts = `SELECT (SELECT count(*)::int FROM customers_state.accounts) AS accounts,
       (SELECT count(*)::int FROM products_state.items) AS items, to_regnamespace('state') AS plain`

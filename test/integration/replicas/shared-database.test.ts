@@ -124,6 +124,9 @@ it('do not begin empty when their database is dropped', async () => {
   await eventually(async () => expect(await reason()).toContain('does not exist'))
   await admin.query('CREATE DATABASE lost_customers')
   await eventually(async () => expect(await reason()).toContain('the database is empty'))
+  // A new process meets the same after a typo in the name of the database.
+  await three.stop(0)
+  await expect(three.start(0)).rejects.toThrow('but this group has had data')
   await admin.end()
 })
 
