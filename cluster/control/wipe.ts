@@ -10,6 +10,7 @@ import { waitFor } from '../../platform/postgres/processes.ts'
 import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { describeHalt } from '../../replication/halt/halt.ts'
 import { wayOut } from '../../replication/halted-voters.ts'
+import { groupAmong } from '../../replication/identity/reports.ts'
 import { isSameAddress } from '../../replication/operator/present-members.ts'
 import { belongsToGroup, memberOf } from '../../replication/operator/raft-status.ts'
 import { ownDatabaseUrl } from '../../replication/replica/config.ts'
@@ -24,10 +25,11 @@ import {
   withConnection,
 } from '../members/group.ts'
 import { deleteReplicaData, setReplicaDataAside } from '../members/member-process.ts'
-import { askGroup, rememberPresentMembers } from '../members/present.ts'
+import { askGroup, pinnedOn, rememberPresentMembers } from '../members/present.ts'
 import { checkSettingsFor, handSettingsTo } from '../settings/apply.ts'
 import { findRecorded, waitForRestart } from './control.ts'
 import { isRunning, type RecordedProcess, signalProcess, terminate } from '../processes/running.ts'
+import { holdsOtherGroup } from './stopped-disk.ts'
 import { whyStillNeeded, whyCustomersNeed, whyProductsNeed } from './wipe-check.ts'
 
 const killAfterMs = 10_000
@@ -76,12 +78,15 @@ export async function wipe(
   const refusal = staysDown ? undefined : await handSettingsTo(found)
   if (refusal !== undefined) return refuse(refusal)
   const answers = await askGroup(cluster.config, replicas)
-  const isStranger = answers.some((one) => one.isStranger && isSameAddress(one, found.process))
-  say(`${isStranger ? 'Setting aside' : 'Deleting'} all data of ${name} ...`)
   if (!(await stopAndHoldDown(found))) {
     say(`${name} does not stop. Nothing was deleted. To start it again: ./agora restart ${name}`)
     return exitCodes.error
   }
+  const own = answers.find((one) => isSameAddress(one, found.process))
+  const known = groupAmong(answers, pinnedOn(cluster.config, replicas))
+  const isStranger =
+    own?.isStranger || (own?.report === undefined && (await holdsOtherGroup(cluster, name, known)))
+  say(`${isStranger ? 'Setting aside' : 'Deleting'} all data of ${name} ...`)
   if (!isStranger) await deleteReplicaData(cluster, name)
   else say(`It is of another group, so it is kept in ${await setReplicaDataAside(cluster, name)}.`)
   if (staysDown) {

@@ -138,11 +138,21 @@ it.each(groups)('in the place of a member of %s, it is left as it is', async (gr
   const protocolDetails = { identity: former[group] }
   expect(await stranger()).toMatchObject({ appliedIndex, writable: false, protocolDetails })
 
+  // One replica says itself whose data it has. That of the other is found on its disk.
+  if (group === 'products') await succeeds('kill', name)
   await succeeds('wipe', name)
+  if (group === 'products') await succeeds('restart', name)
   const kept = readdirSync(cluster.directory.path).find((one) => one.startsWith(`${name}.aside-`))
   expect(existsSync(join(folderOf(String(kept)), 'postgres', 'PG_VERSION'))).toBe(true)
   if (group === 'products') await succeeds('members', group, 'replace', '1')
   await eventually(async () => expect((await stranger())?.writable).toBe(true))
   await expectNewerWrites()
   expect(await differences(cluster, group)).toEqual([])
+})
+
+it("a stopped member's own data is deleted, and not set aside", async () => {
+  await succeeds('kill', 'products-0')
+  await succeeds('wipe', 'products-0')
+  const names = readdirSync(cluster.directory.path)
+  expect(names.filter((one) => one.startsWith('products-0'))).toEqual([])
 })
