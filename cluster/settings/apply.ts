@@ -4,7 +4,7 @@
  */
 import { shellEnvironment } from '../../platform/config.ts'
 import type { Environment } from '../../platform/config-reader.ts'
-import { readValues } from '../../platform/settings/env-file.ts'
+import { describeProblem, readValues, settingsProblems } from '../../platform/settings/env-file.ts'
 import { variableNames } from '../../platform/settings/names.ts'
 import { say } from '../../roles/cli/output.ts'
 import type { ClusterDirectory, ProcessRecord } from '../directory.ts'
@@ -75,14 +75,20 @@ async function checkPart(
   const record = first && readSettingsRecord(first.part)
   if (first === undefined || record === undefined) return refusalOfOlder(targets)
   for (const note of withoutEffect(first.part, record, targets)) tell(note)
-  if (!targets.some((target) => mayChange(record, target))) return undefined
+  if (!targets.some((target) => mayChange(record, target))) {
+    // A line that is written wrongly changes no value, but was meant to.
+    for (const problem of settingsProblems(readValues(record.file), record.file)) {
+      if (problem.kind !== 'note') tell(describeProblem(problem))
+    }
+    return undefined
+  }
   const refusal = await askSupervisor(first.part, record, undefined, tell)
   const changes = [...new Set(targets.flatMap(changesFor))].sort()
   if (refusal === undefined && changes.length > 0) tell(`Changed in .env: ${changes.join(', ')}`)
   return refusal
 }
 
-/** If not, the supervisor is not asked, so that a restart also works on a full disk. */
+/** The supervisor is asked only if this is true, so that other restarts work on a full disk. */
 function mayChange(record: SettingsRecord, { process: { name } }: Target): boolean {
   const values = readValues(record.file)
   const holders = [record.latest, record.processes[name] ?? record.latest]

@@ -43,6 +43,7 @@ describe('under up', () => {
     [{ BUYER_SERVERS: '127.0.0.1:4999' }, 'BUYER_SERVERS cannot change while'],
     [{ ADMIN_PORTALS: '127.0.0.1:4990' }, 'ADMIN_PORTALS cannot change while'],
     [{ PRODUCT_DBS: '0-127.0.0.1:6180' }, './agora members does that'],
+    [{ NODE_OPTIONS: '--max-old-space=512' }, 'does not start with these NODE_OPTIONS'],
     [{ DATA_DIR: '/elsewhere' }, 'DATA_DIR cannot change while'],
     [{ PICTURES_S3_URL: 'http://127.0.0.1:1/pictures' }, 'PICTURES_S3_ACCESS_KEY'],
   ])('a restart is refused with %o', async (change, reason) => {
@@ -50,6 +51,12 @@ describe('under up', () => {
     const found = await obstacles(newCluster(undefined, {}), change)
     expect(found).toContain(reason)
     expect(found).not.toContain('another secret')
+  })
+
+  it('no stop is advised for fewer products groups, because a start refuses them, too', async () => {
+    stub({ PRODUCT_GROUPS: '2', DATA_DIR: temporaryFolder() })
+    const found = await obstacles(newCluster(undefined, {}), { PRODUCT_GROUPS: '1' })
+    expect(found).toMatch(/PRODUCT_GROUPS cannot shrink.*Take that change back\.$/s)
   })
 
   it('accepts lines that spell out what is in use, or that a flag overrides', async () => {

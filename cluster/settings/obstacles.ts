@@ -8,6 +8,7 @@ import { type Cluster, givenTo, stopAndStart, withSettings } from '../cluster.ts
 import type { ClusterConfig } from '../config.ts'
 import { type Group, isDatabaseGroup, planCluster } from '../plan.ts'
 import { databaseProblems } from '../start/database-problems.ts'
+import { nodeProblems } from '../start/node-options.ts'
 import { onThisMachine } from '../start/ports.ts'
 import { rulesProblems } from '../start/rules-file.ts'
 import { bucketProblems } from '../start/settings-check.ts'
@@ -88,6 +89,9 @@ export async function obstaclesTo(
     ...(before !== undefined && after !== undefined && before !== after
       ? ['STRIPE_MARKETPLACE cannot change: the earlier payments are marked with it.']
       : []),
+    ...(next.config.productGroups.length < first.config.productGroups.length
+      ? ['PRODUCT_GROUPS cannot shrink: each group has items of its own.']
+      : []),
   ]
   if (permanent.length > 0) return [...permanent, 'Take that change back.']
   const meanwhile = [
@@ -101,7 +105,9 @@ export async function obstaclesTo(
   }
   const hasNewLogin = latest.config.databaseUrl !== next.config.databaseUrl
   const usesDatabase = only === undefined || isDatabaseGroup(only)
+  const { NODE_OPTIONS } = givenTo(next)
   return [
+    ...(NODE_OPTIONS === givenTo(latest).NODE_OPTIONS ? [] : await nodeProblems(NODE_OPTIONS)),
     ...(runs('buyers') ? rulesProblems(next) : []),
     ...(runs('products') ? bucketProblems(next) : []),
     ...(hasNewLogin && usesDatabase

@@ -2,14 +2,13 @@
  * Finds out on one machine whether it could run with a new hosts file, before any machine gets it.
  * It makes the checks of a start, and compares the file with the data and with what runs.
  */
-import { spawnSync } from 'node:child_process'
-import process from 'node:process'
 import { rollingObstacle } from '../../../cluster/control/rolling-obstacle.ts'
 import type { ClusterDirectory } from '../../../cluster/directory.ts'
 import { type Group, isDatabaseGroup } from '../../../cluster/plan.ts'
 import { runningParts } from '../../../cluster/processes/running.ts'
 import { currencyProblem } from '../../../cluster/start/currency.ts'
 import { databaseProblems } from '../../../cluster/start/database-problems.ts'
+import { nodeProblems } from '../../../cluster/start/node-options.ts'
 import { portProblems } from '../../../cluster/start/ports.ts'
 import { rulesProblems } from '../../../cluster/start/rules-file.ts'
 import { bucketProblems } from '../../../cluster/start/settings-check.ts'
@@ -20,7 +19,7 @@ import type { HostsFile } from '../hosts-file.ts'
 import { certificateProblems } from './certificate.ts'
 import { proxyWarnings } from './proxies.ts'
 import { removalWarnings, unrollable } from './rolling.ts'
-import { type Change, type Setup, setupOf } from './setup.ts'
+import { type Change, setupOf } from './setup.ts'
 import { storedProblems } from './stored.ts'
 
 export type Verdict = { readonly problems: string[]; readonly warnings: string[] }
@@ -67,7 +66,7 @@ async function startProblems({ wanted }: Change): Promise<string[]> {
   const isShared = ownDatabaseUrl(config) !== undefined && replicas.length > 1
   return [
     ...(ofCurrency === undefined ? [] : [ofCurrency]),
-    ...nodeProblems(wanted),
+    ...(await nodeProblems(wanted.environment.NODE_OPTIONS, '/')),
     ...(has('buyers') ? rulesProblems(wanted) : []),
     ...(has('products') ? bucketProblems(wanted) : []),
     ...(isShared ? [sharedDatabase] : replicas.length > 0 ? await databaseProblems(config) : []),
@@ -80,12 +79,6 @@ async function startProblems({ wanted }: Change): Promise<string[]> {
 const sharedDatabase =
   'DATABASE_URL is set, but this machine has several replicas, and each needs its own database. ' +
   'Remove the line, or set CUSTOMERS_ENGINE or PRODUCTS_ENGINE to postgres.'
-
-function nodeProblems({ environment: { NODE_OPTIONS } }: Setup): string[] {
-  if (!NODE_OPTIONS) return []
-  const { status } = spawnSync(process.execPath, ['-e', ''], { cwd: '/', env: { NODE_OPTIONS } })
-  return status === 0 ? [] : ['Node.js does not start with these NODE_OPTIONS. Correct them.']
-}
 
 async function rollProblems(change: Change): Promise<string[]> {
   const reasons = await unrollable(change)

@@ -192,6 +192,12 @@ describe('under up', needs(linux), () => {
     expect((await agora('status')).out).not.toContain('.env')
   })
 
+  it('a restart names a line that is no assignment', async () => {
+    writeFileSync(join(home, '.env'), 'COMMISSION_PERCENT 5\n', { flag: 'a' })
+    expect(await succeed('restart', 'seller-0')).toContain('write COMMISSION_PERCENT=value')
+    set({})
+  })
+
   it('a new secret works after a change of members, a wipe and a kill', async () => {
     const buyer = await newBuyer(cluster.report)
     await succeed('wipe', 'products-2')
