@@ -35,3 +35,15 @@ it('a replica that has halted waits for no other halted one, before or after its
   expect([...problems(all).keys()]).toEqual(['products-0'])
   expect(problems(status('products-1', 'products-2')).size).toBe(0)
 })
+
+it('a broken process that needs no majority waits for no other, and a working one does', () => {
+  const brokenFrom = (first: number): ProcessStatus[] =>
+    status().map((one, place) => ({ ...one, probe: { ...one.probe, ready: place < first } }))
+  const alone = () =>
+    problemsAround({ name: 'products-0', group: 'products' }, { worksAlone: true })
+  const problems = alone()
+  expect([...problems(brokenFrom(0)).keys()]).toEqual(['products-0'])
+  expect(problems(brokenFrom(1)).size).toBe(0)
+  expect(alone()(brokenFrom(1)).size).toBe(2)
+  expect(around('products-0')(brokenFrom(0)).size).toBe(3)
+})

@@ -7,7 +7,7 @@ import { rememberCurrency } from '../../platform/currency-config.ts'
 import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { say } from '../../roles/cli/output.ts'
 import { type Cluster, stopAndStart } from '../cluster.ts'
-import { groupCalled, groups, serviceOf } from '../plan.ts'
+import { groupCalled, groups, isDatabaseGroup, serviceOf } from '../plan.ts'
 import { checkSettingsFor, handSettingsTo } from '../settings/apply.ts'
 import { currencyProblem } from '../start/currency.ts'
 import { groupProblems, whatRemains } from '../status/problems.ts'
@@ -113,7 +113,8 @@ async function restart(
 ): Promise<string | undefined> {
   const { part, process } = target
   const { name, group } = process
-  const problemsIn = problemsAround(process)
+  const worksAlone = !isDatabaseGroup(group) || cluster.config.engines[group] === 'postgres'
+  const problemsIn = problemsAround(process, { worksAlone })
   const problemsNow = async (): Promise<Map<string, string>> =>
     problemsIn(await readStatus(cluster, group))
 
