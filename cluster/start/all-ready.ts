@@ -33,7 +33,7 @@ export async function allReady(
       signal: anySignal(waiting.signal, crashes.ended),
       blockedBy: ({ name }) => {
         const outside = groups.reasonOutside(name)
-        if (outside === undefined) return crashes.tolerated.get(name)
+        if (outside === undefined) return groups.loneHalt(name) ?? crashes.tolerated.get(name)
         return `${name} runs, but does not belong to its group. ${outside}`
       },
       onReady: ({ name }, ready, total) => {

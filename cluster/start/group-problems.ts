@@ -5,6 +5,9 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { MemberId } from '../../common/member.ts'
 import { groupNumbers, productGroupName } from '../../common/product-groups.ts'
+import { describeHalt } from '../../replication/halt/halt.ts'
+import { wayOut } from '../../replication/halted-voters.ts'
+import type { Halt } from '../../replication/replicated-log.ts'
 import { aboutProducts, type Cluster } from '../cluster.ts'
 import { connectToCustomers, connectToProducts, connectToSharing } from '../members/group.ts'
 import { formatList } from '../format.ts'
@@ -24,6 +27,8 @@ const looksBeforeReport = 5
 export type GroupWatch = {
   /** Why this replica does not belong to its group, and what to do; undefined if it does. */
   reasonOutside(name: string): string | undefined
+  /** Says so if this replica has halted, while its group goes on without it. */
+  loneHalt(name: string): string | undefined
   stop(): void
 }
 
@@ -54,6 +59,7 @@ export function watchGroups(
       : connectToCustomers(cluster)
   const reportCustomers = problemReporter((reason) => void tell('customers', reason))
   const outside = new Map<string, string | undefined>()
+  let halts = new Map<string, string>()
   const told = new Set<string>()
   const tellOfOtherGroups = async (): Promise<void> => {
     for (const [name, note] of await otherGroupNotes([], cluster)) {
@@ -68,6 +74,9 @@ export function watchGroups(
       Promise.all(products.map(async (group) => ({ ...group, state: await group.look() }))),
     ])
     if (isStopped) return
+    halts = new Map(
+      [{ name: 'customers', state: customersState }, ...productsStates].flatMap(loneHalts),
+    )
     outside.clear()
     reportCustomers(customersState)
     if (customersState.protocol === 'sequencer' && customersState.views.length > 0) {
@@ -87,12 +96,26 @@ export function watchGroups(
   let timer = setTimeout(look, Math.min(firstLookMs, timeoutMs / 3))
   return {
     reasonOutside: (name) => outside.get(name),
+    loneHalt: (name) => halts.get(name),
     stop: () => {
       isStopped = true
       clearTimeout(timer)
       for (const one of [...products, customers]) one.close()
     },
   }
+}
+
+function loneHalts(group: {
+  readonly name: string
+  readonly state: GroupState
+}): [string, string][] {
+  if (!group.state.writable) return []
+  return group.state.members.flatMap(({ id, halt }) => {
+    const name = `${group.name}-${id}`
+    return halt?.error === undefined
+      ? []
+      : [[name, `${name} has ${describeHalt(halt)}.\n${wayOut}`]]
+  })
 }
 
 /**
@@ -136,7 +159,11 @@ async function stuckGroups(cluster: Cluster): Promise<Map<string, string>> {
 type GroupState = {
   readonly writable: boolean
   readonly reason: string
-  readonly members: readonly { readonly id: MemberId; readonly problem: string }[]
+  readonly members: readonly {
+    readonly id: MemberId
+    readonly problem: string
+    readonly halt?: Halt | undefined
+  }[]
 }
 
 /**

@@ -92,7 +92,11 @@ it('the secret cannot change while a member has halted, also after a stop', asyn
   // The message leaves out products-2, which has gone on.
   expect(up.stderr).toContain('because customers-2 had halted')
   expect(up.status).toBe(1)
+})
+
+it('a start names a member that has halted alone, and opens without it', async () => {
   await cluster.start()
+  expect(cluster.said()).toContain('customers-2 has halted at position')
   await untilHalted(cluster, 'customers')
 })
 
