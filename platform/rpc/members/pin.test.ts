@@ -1,9 +1,18 @@
-import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import {
+  chownSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { memberId } from '../../../common/member.ts'
 import { NewerData } from '../../../common/newer-data.ts'
 import { silent } from '../../testing/log.ts'
+import { needs, root } from '../../testing/needs.ts'
 import { temporaryFolder } from '../../testing/temporary-folder.ts'
 import { pinnedIdentity } from './known-members.ts'
 import { movePin, Pin, type PinnedGroup, pinPath } from './pin.ts'
@@ -36,7 +45,7 @@ it('follows the operator, but no process that has found the file deleted', () =>
   expect(running.offer(one)).toBe(true)
   running.refresh()
   expect([running.identity, running.adoptedMembers]).toEqual([other, [member]])
-  expect(statSync(pinPath(group)).mode & 0o777).toBe(0o644)
+  expect(statSync(pinPath(group)).mode & 0o777).toBe(0o600)
 })
 
 it('pins the identity that an adopted group gets later', () => {
@@ -72,4 +81,12 @@ it('leaves the file of a later release as it is', () => {
   expect(new Pin(group, silent).offer(one)).toBe(true)
   expect(() => movePin(group, one, [])).toThrow(NewerData)
   expect(readFileSync(pinPath(group), 'utf8')).toBe('{"version":2}')
+})
+
+it('root gives the file to the user of the servers', needs(root), () => {
+  const group = newGroup()
+  mkdirSync(join(group.dataDir, 'logs'))
+  chownSync(join(group.dataDir, 'logs'), 65_534, 65_534)
+  movePin(group, one, [member])
+  expect(statSync(pinPath(group)).uid).toBe(65_534)
 })

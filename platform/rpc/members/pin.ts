@@ -4,7 +4,7 @@
  *
  * It is no part of known-members.json, which any process rewrites, also one of an older release.
  */
-import { chmodSync, linkSync, mkdirSync, renameSync, rmSync } from 'node:fs'
+import { lchownSync, linkSync, mkdirSync, renameSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Logger } from 'pino'
 import { z } from 'zod'
@@ -148,8 +148,9 @@ function write(group: PinnedGroup, pin: Stored, place: (from: string, to: string
   const draft = `${path}.${process.pid}`
   try {
     writeFileAtomically(draft, `${JSON.stringify(pin, undefined, 2)}\n`)
-    // It is no secret, and the servers must be able to read what root has written.
-    chmodSync(draft, 0o644)
+    // The servers must be able to read what root has written. Their user owns the logs.
+    const logs = statSync(join(group.dataDir, 'logs'), { throwIfNoEntry: false })
+    if (logs?.uid && statSync(draft).uid === 0) lchownSync(draft, logs.uid, -1)
     place(draft, path)
   } finally {
     rmSync(draft, { force: true })

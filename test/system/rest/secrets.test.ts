@@ -212,14 +212,24 @@ describe('a call to a replica', withOpenssl, () => {
       ])
       expect(await allowedTo('buyers')).not.toContain('/agora.products.v1.Consortium/Revoke')
       expect(await servicesFor(other)).toEqual(['Calls', 'Group', service].sort())
-      const ofMembers = ['Calls', 'Group', ...ofProducts('Peers'), 'StateTransfer', service].sort()
+      const ofMembers = [
+        'Calls',
+        'Group',
+        ...ofProducts('Peers'),
+        'Refusals',
+        'StateTransfer',
+        service,
+      ].sort()
       expect(await servicesFor(group)).toEqual(ofMembers)
+      const ofRefusals = (await allowedTo(group)).filter((path) => path.includes('.Refusals/'))
+      expect(ofRefusals).toEqual([expect.stringMatching(/ExchangeBlocks$/)])
+      const streams = ['Calls/Open', 'Calls/OpenPinned']
       const methodsFor = async (role: 'monitoring' | 'payment') =>
         (await allowedTo(role)).map((path) => path.split('.').at(-1))
       const getStatus = `${service}/GetStatus`
-      expect(await methodsFor('payment')).toEqual([getStatus, 'Calls/Open'])
+      expect(await methodsFor('payment')).toEqual([getStatus, ...streams])
       const counts = group === 'customers' ? ['Customers/CountOpenPurchases'] : []
-      const watching = [...counts, getStatus, 'Recordings/Read', 'Calls/Open']
+      const watching = [...counts, getStatus, 'Recordings/Read', ...streams]
       expect(await methodsFor('monitoring')).toEqual(watching)
       for (const role of ['sellers', 'buyers'] as const) {
         expect((await allowedTo(role)).join()).not.toMatch(/SetTier|DecideReview|BrowsePurchases/)
