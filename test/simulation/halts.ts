@@ -43,6 +43,7 @@ type Halt = {
   readonly victim: Victim
   /** It had no seat when it broke, so it cannot have applied its admission. */
   wasOutside: boolean
+  readonly appliedAtBegin: number | undefined
   /** How often each process has heard the halted process, at most once in `hearingMs`. */
   readonly heard: Map<string, { readonly times: number; readonly atMs: number }>
 }
@@ -90,7 +91,12 @@ export class Halts<Core> implements SimulationCheck<unknown, Core> {
     if (victim === undefined || group === undefined) return
     trace?.(`member ${victim.id} will halt`)
     this.count += 1
-    this.#halt = { victim, wasOutside: !group.seated.includes(victim.id), heard: new Map() }
+    this.#halt = {
+      victim,
+      wasOutside: !group.seated.includes(victim.id),
+      appliedAtBegin: world.members[victim.id]?.applied.length,
+      heard: new Map(),
+    }
     victim.applying.setBroken(true)
   }
 
@@ -117,8 +123,8 @@ export class Halts<Core> implements SimulationCheck<unknown, Core> {
     const halt = this.#halt
     if (halt?.victim.id === member && (kind === 'crash' || kind === 'installed')) {
       halt.heard.clear()
-      // A snapshot may include its admission.
-      halt.wasOutside &&= kind !== 'installed'
+      // A snapshot may include its admission, also one whose transaction has outlived a crash.
+      halt.wasOutside &&= world.members[member]?.applied.length === halt.appliedAtBegin
     }
     const core = world.members[member]?.core
     const change = core && this.#parts.membership?.changeBy(core)

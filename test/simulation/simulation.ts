@@ -71,7 +71,7 @@ class Simulation<M, Core extends ProtocolCore<M>> implements World<Core> {
     // A bug around the protocol is looked for without identities, like one in its core.
     const protocol =
       options.isIdentified && run.protocol.identifiedCore && !run.environmentBug
-        ? identified(run.protocol, (id) => this.#strangers.captured(id))
+        ? identified(run.protocol, (id) => this.#strangers.empty(id))
         : run.protocol
     this.#run = { ...run, protocol }
     this.options = options

@@ -56,6 +56,7 @@ export class Strangers<M, Core extends ProtocolCore<M>> {
   end(): void {
     this.#isOver = true
     this.#leave()
+    this.#emptyRefusedDisks()
   }
 
   /** The stranger at this member's address, if there is one. */
@@ -79,18 +80,36 @@ export class Strangers<M, Core extends ProtocolCore<M>> {
     return isSealed || isEmpty ? member : undefined
   }
 
-  /** An empty disk has followed the stranger. The operator wipes it again, which loses nothing. */
-  captured(id: MemberId): void {
+  /** The operator wipes a disk that the group does not count on, such as a stranger's guest. */
+  empty(id: MemberId): void {
     const { members, queue } = this.#parts
     const member = members[id]
     member?.crash({ wipe: true })
     queue.after(50, () => member?.state === 'crashed' && member.start())
   }
 
+  /**
+   * A member that was removed before it learnt the identity is refused when it is added again,
+   * because a newcomer must begin empty (rule 4). The operator does what the refusal says.
+   */
+  #emptyRefusedDisks(): void {
+    const { members, queue } = this.#parts
+    queue.after(5_000, () => {
+      for (const { id, core } of this.#isSealed() ? members : []) {
+        const { identity, isEmpty, outside } = core?.status().protocolDetails ?? {}
+        if (identity === null && !isEmpty && outside) this.empty(id)
+      }
+      this.#emptyRefusedDisks()
+    })
+  }
+
+  #isSealed(): boolean {
+    return this.#parts.members.some(({ disk }) => identityOn(disk.meta)?.isSealed)
+  }
+
   #arrive(): void {
     const { members, options, queue, random, trace } = this.#parts
-    const isSealed = members.some(({ disk }) => identityOn(disk.meta)?.isSealed)
-    if (this.#present !== undefined || !isSealed) return
+    if (this.#present !== undefined || !this.#isSealed()) return
     // Later ids are spares, which the operator adds.
     const id = Math.max(...[0, 1].map(() => random.integer(0, members.length - 1))) as MemberId
     const found = formerDisks(this.#parts, random.integer(0, 3))[id]
