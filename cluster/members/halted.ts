@@ -94,7 +94,8 @@ export async function haltObstacleTo(
   const isDecided = (now: GroupStatus): boolean => {
     const ofHalts = whyHaltsNeed(id, needed, now)
     why = ofHalts ?? whyLagsNeed(id, needed, { first, now })
-    return why === ofHalts
+    // A halt is final, but a member that lags may still catch up.
+    return ofHalts !== undefined || why === undefined
   }
   if (!isDecided(first)) await waitFor(async () => isDecided(await look()), wait)
   return why

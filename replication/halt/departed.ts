@@ -61,7 +61,8 @@ function votersAmong(seats: readonly Seat[]): Seat[] {
 
 /**
  * A wiped member of the sequencer keeps its seat, but a majority fences its earlier incarnations.
- * Its disk was lost in time only if the log up to the entry has a request from after the fence.
+ * If the log up to the entry has a request from after the fence, the former disk was gone by then,
+ * and cannot have applied the entry.
  */
 function rebuiltSince(entry: Context, meta: Uint8Array | undefined): MemberId[] {
   const { order } = decodeContext(entry)
