@@ -17,7 +17,8 @@ export function methodPaths(group: 'customers' | 'products'): string[] {
   )
   const streams = group === 'products' ? ['/agora.raft.v1.Peers/Stream'] : []
   const reflection = '/grpc.reflection.v1.ServerReflection/ServerReflectionInfo'
-  return [...new Set([...paths, ...streams, callsDefinition().Open.path, reflection])]
+  const { Open, OpenPinned } = callsDefinition()
+  return [...new Set([...paths, ...streams, Open.path, OpenPinned.path, reflection])]
 }
 
 function hasPath(value: unknown): value is { readonly path: string } {
