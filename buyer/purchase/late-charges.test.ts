@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { awaitingLateCharges } from './late-charges.ts'
 import type { Ports } from './ports.ts'
 
@@ -19,4 +19,26 @@ it('waits once for all unknown payments, also across claims, and never for a kno
   expect(await ask('second')).toEqual({ status: 'UNKNOWN' })
   nowMs += 60_000
   await expect(ask('third')).rejects.toMatchObject({ code: 'UNAVAILABLE' })
+})
+
+it('waits again after a second outage, but not after one failed call', async () => {
+  let nowMs = 0
+  const getPayment = vi.fn(async () => ({ status: 'UNKNOWN' }))
+  const ports = { payments: { getPayment }, clock: { steadyMs: () => nowMs } }
+  const payments = awaitingLateCharges(ports as unknown as Ports)
+  const askAfter = async (failures: number): Promise<string> => {
+    const ask = () => payments.getPayment('p', { atUnixMs: Infinity })
+    for (let left = failures; left > 0; left -= 1) {
+      getPayment.mockRejectedValueOnce(new Error('down'))
+      await expect(ask()).rejects.toThrow('down')
+      nowMs += 6_000
+    }
+    return await ask().then(
+      ({ status }) => status,
+      ({ code }) => code,
+    )
+  }
+  expect(await askAfter(0)).toBe('UNAVAILABLE')
+  expect(await askAfter(1)).toBe('UNKNOWN')
+  expect(await askAfter(2)).toBe('UNAVAILABLE')
 })

@@ -8,32 +8,41 @@ import type { Payments, Ports } from './ports.ts'
 import { LATE_CHARGE_WITHIN_MS } from './timing.ts'
 
 /**
- * After so long without an answer, the service may have been away. This spans several claims.
- * Otherwise a slow service could make the wait begin anew under each of them.
+ * After so long without an answer, the service may have been away. It is longer than the pause
+ * between two tries to recover a purchase, so that the second try does not wait again.
  */
 const IN_TOUCH_MS = 30_000
+/** Calls that fail for so long show an outage. A slow service fails only at a try's deadline. */
+const OUTAGE_MS = 1_000
 
 /**
- * Until then, `getPayment` throws a retryable error instead of that answer. All purchases share the
- * wait, so a backlog is not worked off more slowly.
+ * During the wait, `getPayment` throws a retryable error instead of answering UNKNOWN. All purchases
+ * share the wait, so a backlog is not worked off more slowly.
  */
 export function awaitingLateCharges({ payments, clock }: Ports): Payments {
   let answeredAtMs = -Infinity
   let believedFromMs = 0
-  let hasFailed = false
+  /** The failures since the last answer. */
+  let failed: { readonly firstMs: number; readonly lastMs: number } | undefined
+  const noteAnswer = (nowMs: number): void => {
+    const recent = failed && nowMs - failed.lastMs <= IN_TOUCH_MS ? failed : undefined
+    const wasOut = recent !== undefined && recent.lastMs - recent.firstMs >= OUTAGE_MS
+    if (wasOut || nowMs - answeredAtMs > IN_TOUCH_MS) {
+      believedFromMs = nowMs + LATE_CHARGE_WITHIN_MS[recent ? 'afterFailure' : 'usual']
+    }
+    answeredAtMs = nowMs
+    failed = undefined
+  }
   return {
     ...payments,
     async getPayment(reference, deadline) {
       const found = await payments.getPayment(reference, deadline).catch((error: unknown) => {
-        hasFailed = true
+        const lastMs = clock.steadyMs()
+        failed = { firstMs: failed?.firstMs ?? lastMs, lastMs }
         throw error
       })
       const nowMs = clock.steadyMs()
-      if (nowMs - answeredAtMs > IN_TOUCH_MS) {
-        believedFromMs = nowMs + LATE_CHARGE_WITHIN_MS[hasFailed ? 'afterFailure' : 'usual']
-      }
-      answeredAtMs = nowMs
-      hasFailed = false
+      noteAnswer(nowMs)
       if (found.status !== 'UNKNOWN' || nowMs >= believedFromMs) return found
       throw new AppError('UNAVAILABLE', {
         message: "The buyer's request may still charge the card",

@@ -25,7 +25,8 @@ export const RECOVERY_INTERVAL_MS = 2_500
 export const RECOVERY_WORK_MS = 7_500
 /**
  * How long recovery waits for a request to repeat its charge. Usually that covers the pause between
- * two attempts (retry.ts). If recovery has seen the service fail, it also covers one that hangs.
+ * two attempts (retry.ts). After an outage, an attempt may have to time out first. The 30 s of
+ * rule P12 then count from the service's return, when the purchase has stalled already.
  */
 export const LATE_CHARGE_WITHIN_MS = { usual: 2_000, afterFailure: 5_500 } as const
 /** A request joins the queue after waiting this long for a turn. Sooner is not worth the cost. */
