@@ -6,7 +6,7 @@ import type { KnownGroup } from '../../replication/identity/reports.ts'
 import { identityIn, identityText } from '../../replication/identity/stamp.ts'
 import type { Cluster } from '../cluster.ts'
 
-/** Resolves with false if the data is missing, or so damaged that it does not open. */
+/** Resolves with false if the data is missing, or does not open. A wipe is the remedy for that. */
 export async function holdsOtherGroup(
   { directory }: Cluster,
   name: string,
