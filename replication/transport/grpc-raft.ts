@@ -11,6 +11,7 @@ import { asDisk, asIncarnation, type RaftMessage } from '../raft/types.ts'
 import { raftGist } from '../recording/gist.ts'
 import type { RaftConfig } from '../replica/config.ts'
 import type { Protocol, ReplicaContext } from '../replica/plan.ts'
+import { askForIdentity } from './ask-for-identity.ts'
 import { GrpcPeers } from './grpc/peers.ts'
 
 /** Two ticks per heartbeat and twelve per minimum election timeout, with the default settings. */
@@ -24,6 +25,7 @@ export async function openRaft(
 ): Promise<Protocol<Stamped<RaftMessage>>> {
   const random = seededRandom(randomInt(0x1_0000_0000))
   let core: RaftCore | undefined
+  let asking: { stop(): void } | undefined
   const transport = new GrpcPeers({
     self: self.id,
     members,
@@ -48,11 +50,27 @@ export async function openRaft(
   }
   return {
     ...stampedMessages(raftCodec, raftGist),
-    transport,
+    transport: {
+      send: (to, message) => transport.send(to, message),
+      broadcast: (message) => transport.broadcast(message),
+      setPeers: (peers) => transport.setPeers(peers),
+      onMessage: (receive) => transport.onMessage(receive),
+      close: () => {
+        asking?.stop()
+        return transport.close()
+      },
+    },
     tickMs,
     heartbeats: { everyMs: raft.heartbeatMs, timeoutMs: raft.electionMinMs },
-    createCore: (durable, data) =>
-      withGroupIdentity({ self: self.id, members, durable, tickMs, createCore }, data),
+    createCore: (durable, data) => {
+      const identified = withGroupIdentity<RaftMessage, RaftCore>(
+        { self: self.id, members, durable, tickMs, createCore },
+        data,
+      )
+      const others = members.filter(({ id }) => id !== self.id)
+      asking = askForIdentity(identified, { group, secret: config.clusterSecret, members: others })
+      return identified
+    },
     peerServices: [transport.service],
   }
 }

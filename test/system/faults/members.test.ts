@@ -1,14 +1,20 @@
 /** Members of the products group change, pause and lose their disks while clients work. */
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { existingCluster } from '../../../cluster/cluster.ts'
 import { connectToProducts, withConnection } from '../../../cluster/members/group.ts'
+import { parseHostPort } from '../../../common/host-port.ts'
+import { memberId } from '../../../common/member.ts'
 import type {
   RaftGroupStatus,
   RaftMemberStatus,
 } from '../../../replication/operator/raft-status.ts'
+import { assetPath } from '../../../platform/assets.ts'
 import { firstPort } from '../../../platform/testing/ports.ts'
+import { temporaryFolder } from '../../../platform/testing/temporary-folder.ts'
 import { eventually, seldom, until } from '../../../platform/until.ts'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { differences } from '../../../torture/cluster/databases.ts'
@@ -145,4 +151,34 @@ it('impossible changes are refused, with a reason and an exit code', async () =>
   expect(server).toMatchObject({ status: 1, stderr: expect.stringContaining('has no database') })
   const wrong = await cluster.agoraMeanwhile(['members', 'products', 'add', 'five'])
   expect(wrong).toMatchObject({ status: 2, stderr: expect.stringContaining('id-host:port') })
+})
+
+it('a member moves to an empty disk on another machine, while the former one runs', async () => {
+  const address = `127.0.0.1:${firstPort + 1_510}`
+  const { environment } = existingCluster(cluster.directory.path)
+  const PRODUCT_DBS = environment.PRODUCT_DBS?.replace(addedAddress, address)
+  const env = { ...process.env, ...environment, PRODUCT_DBS, DATA_DIR: temporaryFolder() }
+  const replica = spawn(process.execPath, [assetPath('dist/db-products/main.js'), '--id', '3'], {
+    env,
+  })
+  const ended = once(replica, 'exit')
+  onTestFinished(async () => {
+    replica.kill()
+    await ended
+  })
+  let log = ''
+  for (const output of [replica.stdout, replica.stderr])
+    output.on('data', (text) => {
+      log += text
+    })
+  await until(() => log.includes('this replica has started'))
+
+  const move = { kind: 'replace', id: memberId(3), address: parseHostPort(address) } as const
+  await change('transfer-leadership', '--to', String(idsIn(await view())[0]))
+  const connection = connectToProducts(existingCluster(cluster.directory.path))
+  onTestFinished(connection.close)
+  // The command would move the process that `up` runs. The leader refuses until it hears the disk.
+  const ask = () => connection.operator.administer(move, { atUnixMs: Date.now() + 60_000 })
+  await expect.poll(() => ask().catch(String), { interval: 200 }).toBeUndefined()
+  await until(() => log.includes('this replica is serving'))
 })
