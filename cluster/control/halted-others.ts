@@ -14,7 +14,7 @@ export function hasHalted({ replication }: ProcessStatus): boolean {
  * Halted members count as missing, because the next build may halt the target, too. But a target
  * that has halted or is down takes nothing away, and the halted ones wait for this very restart.
  *
- * `worksAlone` is for servers and the engine `postgres`, which need no majority. If such a target
+ * `worksAlone` is for the engine `postgres`, whose processes need no majority. If such a target
  * serves nobody, it waits for no other process, because all may need the same new setting.
  */
 export function problemsAround(

@@ -113,7 +113,7 @@ async function restart(
 ): Promise<string | undefined> {
   const { part, process } = target
   const { name, group } = process
-  const worksAlone = !isDatabaseGroup(group) || cluster.config.engines[group] === 'postgres'
+  const worksAlone = isDatabaseGroup(group) && cluster.config.engines[group] === 'postgres'
   const problemsIn = problemsAround(process, { worksAlone })
   const problemsNow = async (): Promise<Map<string, string>> =>
     problemsIn(await readStatus(cluster, group))
