@@ -6,8 +6,8 @@ import type { KnownGroup } from '../../replication/identity/reports.ts'
 import { identityIn, identityText } from '../../replication/identity/stamp.ts'
 import type { Cluster } from '../cluster.ts'
 
-/** Resolves with false if the data is missing, or does not open. A wipe is the remedy for that. */
-export async function holdsOtherGroup(
+/** Also resolves with true if the data does not open, because the cause may be only a full disk. */
+export async function mayHoldOtherGroup(
   { directory }: Cluster,
   name: string,
   group: KnownGroup | undefined,
@@ -15,14 +15,14 @@ export async function holdsOtherGroup(
   const dataDir = join(directory.path, name)
   if (!group?.isSealed || !existsSync(join(dataDir, 'postgres', 'PG_VERSION'))) return false
   const postgres = await startPostgres({ dataDir, runtimeName: name }).catch(() => undefined)
-  if (postgres === undefined) return false
+  if (postgres === undefined) return true
   try {
     const client = await postgres.connect('identity')
     const { rows } = await client.query('SELECT applied, context FROM replica.position')
     const stored = identityIn(rows[0].context ?? undefined)
     return rows[0].applied > 0 && (stored && identityText(stored.identity)) !== group.identity
   } catch {
-    return false
+    return true
   } finally {
     await postgres.stop()
   }

@@ -29,7 +29,7 @@ import { askGroup, pinnedOn, rememberPresentMembers } from '../members/present.t
 import { checkSettingsFor, handSettingsTo } from '../settings/apply.ts'
 import { findRecorded, waitForRestart } from './control.ts'
 import { isRunning, type RecordedProcess, signalProcess, terminate } from '../processes/running.ts'
-import { holdsOtherGroup } from './stopped-disk.ts'
+import { mayHoldOtherGroup } from './stopped-disk.ts'
 import { whyStillNeeded, whyCustomersNeed, whyProductsNeed } from './wipe-check.ts'
 
 const killAfterMs = 10_000
@@ -84,11 +84,13 @@ export async function wipe(
   }
   const own = answers.find((one) => isSameAddress(one, found.process))
   const known = groupAmong(answers, pinnedOn(cluster.config, replicas))
-  const isStranger =
-    own?.isStranger || (own?.report === undefined && (await holdsOtherGroup(cluster, name, known)))
-  say(`${isStranger ? 'Setting aside' : 'Deleting'} all data of ${name} ...`)
-  if (!isStranger) await deleteReplicaData(cluster, name)
-  else say(`It is of another group, so it is kept in ${await setReplicaDataAside(cluster, name)}.`)
+  const isKept =
+    own?.isStranger ||
+    (own?.report === undefined && (await mayHoldOtherGroup(cluster, name, known)))
+  say(`${isKept ? 'Setting aside' : 'Deleting'} all data of ${name} ...`)
+  if (!isKept) await deleteReplicaData(cluster, name)
+  else
+    say(`It may be of another group, so it is kept in ${await setReplicaDataAside(cluster, name)}.`)
   if (staysDown) {
     say(`Its disk is empty. It stays down. To start it: ./agora restart ${name}`)
     return exitCodes.ok

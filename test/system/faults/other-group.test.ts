@@ -11,6 +11,7 @@ import { existingCluster } from '../../../cluster/cluster.ts'
 import { deleteReplicaData } from '../../../cluster/members/member-process.ts'
 import { memberId } from '../../../common/member.ts'
 import { lamp } from '../../../demo/people.ts'
+import { stopPostgresIn } from '../../../platform/postgres/embedded/embedded-server.ts'
 import { firstPort } from '../../../platform/testing/ports.ts'
 import { eventually, until } from '../../../platform/until.ts'
 import type { GroupAdmin } from '../../../replication/operator/client.ts'
@@ -155,4 +156,13 @@ it("a stopped member's own data is deleted, and not set aside", async () => {
   await succeeds('wipe', 'products-0')
   const names = readdirSync(cluster.directory.path)
   expect(names.filter((one) => one.startsWith('products-0'))).toEqual([])
+})
+
+it('data that does not open is set aside, because nobody knows whose it is', async () => {
+  await succeeds('kill', 'customers-0')
+  await eventually(async () => void (await stopPostgresIn(folderOf('customers-0'))))
+  writeFileSync(join(folderOf('customers-0'), 'postgres/global/pg_control'), 'damaged')
+  await succeeds('wipe', 'customers-0')
+  const names = readdirSync(cluster.directory.path).filter((one) => one.startsWith('customers-0'))
+  expect(names).toEqual([expect.stringContaining('.aside-')])
 })
