@@ -122,6 +122,36 @@ describe('a failure', () => {
     expect(await send()).toEqual({ kind, problem: expect.stringContaining(reply) })
   })
 
+  const unavailable = '550-Requested action not taken: mailbox unavailable'
+  const explanation = '550 For explanation visit https://postmaster.example/sender?c=temporary'
+  it.each<[string, string[]]>([
+    ['deferred', [unavailable, '550 Failure sending mail. Try again later']],
+    ['deferred', [unavailable, '550-Failure sending mail. Try again', '550 later']],
+    ['deferred', [unavailable, '550-Temporary lookup failure', explanation]],
+    ['deferred', [unavailable, '550 4.3.0 Lookup failed']],
+    ['deferred', ['550 Mailbox unavailable, please retry later']],
+    ['deferred', ['550-5.2.1 Too much mail. Please resend it at a', '550 5.2.1 later time.']],
+    ['doubtful', [unavailable, '550 Sender address is not allowed.']],
+    ['doubtful', [unavailable, '550-Reject due to policy restrictions.', explanation]],
+    ['doubtful', ['450-Mailbox unavailable', '450 Mail send limit exceeded.']],
+    [
+      'doubtful',
+      ['550-Verification failed', '550-Unrouteable address', '550 Sender verify failed'],
+    ],
+    ['doubtful', ['550-Callout failed', '550 5.1.8 The other server dislikes the sender']],
+    ['refused', ['550 Requested action not taken: mailbox unavailable']],
+    ['refused', [unavailable, explanation]],
+    ['refused', [unavailable, '550 invalid DNS MX or A/AAAA resource record']],
+    ['refused', [unavailable, '550 User is unknown. Do not try again later.']],
+    ['refused', ['550-Delivery failed', '550 5.1.1 Nobody has this address']],
+    ['refused', ['550-5.1.1 No such account. Check the address and', '550 5.1.1 try again.']],
+  ])('counts as %s if the whole reply to the recipient is %j [Z3]', async (kind, lines) => {
+    const { mailbox, send } = await connect()
+    const reply = lines.join('\n')
+    mailbox.answer = (step) => (step === 'recipient' ? reply : undefined)
+    expect(await send()).toEqual({ kind, problem: expect.stringContaining(reply) })
+  })
+
   it.each<[SmtpStep, string]>([
     ['greeting', 'trouble'],
     ['sender', 'trouble'],

@@ -15,7 +15,7 @@ export type ReceivedMail = KeptMail & {
 
 export type SmtpStep = 'greeting' | 'sender' | 'recipient' | 'message'
 
-/** A code refuses, also with its words, and undefined accepts. */
+/** A code refuses, also with its words on one or several lines, and undefined accepts. */
 type Reply = number | string | undefined
 
 export const unknownUser = '550 5.1.1 User unknown'
@@ -45,8 +45,11 @@ export async function openMailbox(options: SMTPServerOptions = {}): Promise<Mail
   const refusal = async (step: SmtpStep, to = ''): Promise<Error | null> => {
     const reply = await mailbox.answer(step, to)
     if (reply === undefined) return null
-    const line = typeof reply === 'string' ? reply : `${reply} <${to}>: not wanted at the ${step}`
-    return Object.assign(new Error(line.slice(4)), { responseCode: Number(line.slice(0, 3)) })
+    const text = typeof reply === 'string' ? reply : `${reply} <${to}>: not wanted at the ${step}`
+    const lines = text.split('\n').map((line) => line.slice(4))
+    // smtp-server writes a message that is an array as a reply of several lines.
+    const message = lines.length > 1 ? lines : lines[0]
+    return Object.assign(new Error(), { message, responseCode: Number(text.slice(0, 3)) })
   }
   const all: SMTPServerOptions = {
     closeTimeout: 1,
