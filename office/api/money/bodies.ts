@@ -137,7 +137,13 @@ export const runMade = z.object({
   missing,
 })
 
-const sepaObstacle = z.enum(['no_iban', 'outside_sepa', 'name_not_latin', 'too_large'])
+const sepaObstacle = z.enum([
+  'no_iban',
+  'outside_sepa',
+  'outside_eea',
+  'name_not_latin',
+  'too_large',
+])
 
 const restOfSepa = z.object({
   name: z.string().meta({ examples: ['payouts-R7K2M9XQ4T-rest.csv'] }),

@@ -72,7 +72,7 @@ const ownAccount = z.strictObject({
 
 export const fetching = z.strictObject({
   sepa: ownAccount.optional().meta({
-    description: 'For a SEPA file instead of CSV: the account that pays. Only in EUR.',
+    description: 'For a SEPA file instead of CSV: the account that pays. Only in EUR and the EEA.',
   }),
   lastFetch: id.optional().meta({
     description: 'To fetch it again: the serial of the newest of its `fetches`.',

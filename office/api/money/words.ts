@@ -30,6 +30,8 @@ export const warningTexts: Readonly<Record<BankWarningBody['why'], string>> = {
 export const sepaObstacleTexts: Readonly<Record<SepaObstacle, string>> = {
   no_iban: 'The account has no IBAN that SEPA takes.',
   outside_sepa: 'The account is in a country outside SEPA.',
+  outside_eea:
+    'The account is outside the EEA, so the bank needs your postal address, which the file lacks.',
   name_not_latin: 'The name of the holder is not in Latin letters.',
   too_large: 'The amount is more than SEPA allows.',
 }

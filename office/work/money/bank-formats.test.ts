@@ -30,9 +30,9 @@ async function readBack(text: string, total: number) {
 it('a SEPA file names both accounts, and only the BICs that fit them', () => {
   const { text } = filesOf([
     payout(1, 1, { holder: '<Zoë>', bankCode: 'ABNANL2A' }),
-    payout(2, 1_005, { number: 'GB29NWBK60161331926819', bankCode: '601613' }),
+    payout(2, 1_005, { number: 'IE29AIBK93115212345678', bankCode: '931152' }),
     payout(3, 123_450, { bankCode: 'COBADEFF' }),
-    payout(4, 29, { number: 'ME25505000012345678951', bankCode: 'XX' }),
+    payout(4, 29, { number: 'NO9386011117947', bankCode: 'XX' }),
   ])
   expect(text).toContain('xmlns="urn:iso:std:iso:20022:tech:xsd:pain.001.001.09"')
   expect(textsOf(text, 'Nm').slice(1, 3)).toEqual(['Muller + Sohne', 'Zoe'])
@@ -72,6 +72,53 @@ it('each payout is in exactly one of the two files, and both are read back [M11]
   expect(rest?.reasons.map(({ why }) => why).join(' ')).toBe(
     'no_iban no_iban outside_sepa name_not_latin too_large',
   )
+})
+
+const french = 'FR1420041010050500013M02606'
+
+it.each([
+  ['CH9300762011623852957', 'UBSWCHZH', 'outside_eea'],
+  ['GB29NWBK60161331926819', '601613', 'outside_eea'],
+  ['GB29NWBK60161331926819', 'RBOSJESH', 'outside_eea'],
+  ['GI75NWBK000000007099453', '', 'outside_eea'],
+  ['MC5811222000010123456789030', '', 'outside_eea'],
+  ['SM86U0322509800000000270100', '', 'outside_eea'],
+  ['VA59001123000012345678', '', 'outside_eea'],
+  ['AD1200012030200359100100', '', 'outside_eea'],
+  ['AL47212110090000000235698741', '', 'outside_eea'],
+  ['MD24AG000225100013104168', '', 'outside_eea'],
+  ['ME25505000012345678951', '', 'outside_eea'],
+  ['MK07250120000058984', '', 'outside_eea'],
+  ['RS35260005601001611379', '', 'outside_eea'],
+  [french, 'BDSPPMPM', 'outside_eea'],
+  [french, 'BPOLPFTP', 'outside_sepa'],
+])('a payout to %s with the code "%s" is only in the CSV [M11]', async (number, bankCode, why) => {
+  const { text, rest } = filesOf([payout(1, 100), payout(2, 200, { number, bankCode })])
+  expect(await readBack(text, 100)).toEqual([[`${run.id}-1`, 100]])
+  expect(await readBack(rest?.text ?? '', 200)).toEqual([[`${run.id}-2`, 200]])
+  expect(rest?.reasons).toEqual([{ payoutId: `${run.id}-2`, why }])
+})
+
+it.each([
+  ['IS140159260076545510730339', ''],
+  ['LI21088100002324013AA', ''],
+  ['NO9386011117947', ''],
+  [french, ''],
+  [french, 'AGRIMQMX'],
+])('a payout to %s with the code "%s" stays in the EEA, and in the file', (number, bankCode) => {
+  expect(filesOf([payout(1, 100, { number, bankCode })])).toMatchObject({ payouts: 1, rest: null })
+})
+
+it('a run without a payout for SEPA is refused with the reasons', () => {
+  const swiss = payout(1, 100, { number: 'CH9300762011623852957' })
+  expect(() => filesOf([swiss])).toThrow(/outside the EEA.*Fetch the CSV file/)
+})
+
+it.each([
+  ['CH9300762011623852957', ''],
+  [french, 'BDSPPMPM'],
+])('the account %s %s cannot pay, because each transfer would need an address', (iban, bic) => {
+  expect(() => debtorOf(call, { ...own, iban, bic })).toThrow(/outside the EEA.*Fetch the CSV file/)
 })
 
 it('a SEPA file is read back after an editor has saved it, but not if it is damaged', async () => {

@@ -7,7 +7,7 @@ import type { Payout__Output, PayoutRun__Output } from '../../../db-products/api
 import { invalid } from '../../../platform/http/route.ts'
 import type { BankFileBody } from '../../api/money/bodies.ts'
 import type { OwnAccount } from '../../api/money/requests.ts'
-import { SEPA_CURRENCY } from '../../api/money/words.ts'
+import { SEPA_CURRENCY, sepaObstacleTexts } from '../../api/money/words.ts'
 import type { OfficeCall } from '../office.ts'
 import { accountObstacle, sepaObstacle, sepaText, type Transfer } from './sepa.ts'
 import { moneyAt } from './sums.ts'
@@ -26,6 +26,12 @@ export function debtorOf(call: OfficeCall, own: OwnAccount | undefined): BankAcc
   const debtor = { holder: own.holder, number: own.iban, bankCode: own.bic }
   const obstacle = accountObstacle(debtor)
   if (obstacle === undefined) return debtor
+  if (obstacle === 'outside_eea') {
+    throw refusal(
+      'The account that pays is outside the EEA, so each transfer needs your postal address, ' +
+        'which the SEPA file lacks. Fetch the CSV file, or pay from an account in the EEA.',
+    )
+  }
   throw invalid([
     obstacle === 'name_not_latin'
       ? { path: 'sepa.holder', message: 'must be in Latin letters' }
@@ -44,13 +50,16 @@ export function bankFilesOf(
   const name = `payouts-${run.id}`
   if (debtor === undefined) return { ...csvFile(call, `${name}.csv`, all), rest: null }
   const transfers = all.filter((one) => sepaObstacle(one) === undefined)
-  if (transfers.length === 0) {
-    throw refusal(`SEPA can pay none of the open payouts of run ${run.id}. Fetch the CSV file.`)
-  }
   const others = all.flatMap((one) => {
     const why = sepaObstacle(one)
     return why === undefined ? [] : [{ ...one, why }]
   })
+  if (transfers.length === 0) {
+    const causes = [...new Set(others.map(({ why }) => sepaObstacleTexts[why]))].join(' ')
+    throw refusal(
+      `SEPA can pay none of the open payouts of run ${run.id}. ${causes} Fetch the CSV file.`,
+    )
+  }
   const reasons = others.map(({ id, why }) => ({ payoutId: id, why }))
   return {
     name: `${name}.xml`,

@@ -212,6 +212,8 @@ describe('a SEPA file', () => {
     bank.number = 'NL91ABNA0417164300'
     const mistyped = { sepa: { ...sepa, iban: 'DF89370400440532013000' } }
     await expect(fetchBankFile(newCall(), id, mistyped)).rejects.toThrow('not a valid IBAN')
+    const swiss = { sepa: { ...sepa, iban: 'CH9300762011623852957' } }
+    await expect(fetchBankFile(newCall(), id, swiss)).rejects.toThrow('outside the EEA')
     const file = await fetchBankFile(newCall(), id, { sepa })
     expect(file).toMatchObject({ name: `payouts-${id}.xml`, payouts: 4, rest: null })
     await expect(fetchBankFile(newCall(), id)).rejects.toThrow('was fetched')

@@ -13,6 +13,23 @@ const AMOUNT_MAX = 99_999_999_999
 /** They have joined since 2024, and ibantools does not list them. */
 const newerMembers = ['AL', 'MD', 'ME', 'MK', 'RS']
 
+/**
+ * The European Economic Area. If either bank is outside it, a transfer must have the payer's postal
+ * address (attribute AT-P005 of the EPC's rulebook), and these files have no addresses.
+ */
+const eeaMembers: readonly string[] = [
+  ...'AT BE BG CY CZ DE DK EE ES FI FR GR HR HU IE IT LT LU LV MT NL PL PT RO SE SI SK'.split(' '),
+  ...'IS LI NO'.split(' '),
+]
+
+/** Banks in these territories have French IBANs, so only a BIC shows where they are. */
+const frenchTerritories: Readonly<Record<string, SepaObstacle>> = {
+  PM: 'outside_eea',
+  NC: 'outside_sepa',
+  PF: 'outside_sepa',
+  WF: 'outside_sepa',
+}
+
 /** The letters that Unicode does not split into a plain one and an accent. */
 const spellings: Readonly<Record<string, string>> = {
   ß: 'ss',
@@ -53,13 +70,20 @@ export function sepaName(name: string): string | undefined {
     .trimEnd()
 }
 
-/** Why no SEPA file can name this account. Older releases have stored IBANs with typos. */
-export function accountObstacle({ holder, number }: BankAccount): SepaObstacle | undefined {
-  // A Swiss QR-IBAN takes only payments with the reference of a bill.
-  if (!isValidIBAN(number, { allowQRIBAN: false })) return 'no_iban'
+/** Jersey, Guernsey and the Isle of Man have British IBANs, so they count as outside the EEA. */
+function countryObstacle({ number, bankCode }: BankAccount): SepaObstacle | undefined {
   const country = number.slice(0, 2)
-  if (!isSEPACountry(country) && !newerMembers.includes(country)) return 'outside_sepa'
-  return sepaName(holder) === undefined ? 'name_not_latin' : undefined
+  if (country === 'FR' && isValidBIC(bankCode)) return frenchTerritories[bankCode.slice(4, 6)]
+  if (eeaMembers.includes(country)) return undefined
+  return isSEPACountry(country) || newerMembers.includes(country) ? 'outside_eea' : 'outside_sepa'
+}
+
+/** Why no SEPA file can name this account. Older releases have stored IBANs with typos. */
+export function accountObstacle(account: BankAccount): SepaObstacle | undefined {
+  // A Swiss QR-IBAN takes only payments with the reference of a bill.
+  if (!isValidIBAN(account.number, { allowQRIBAN: false })) return 'no_iban'
+  const isLatin = sepaName(account.holder) !== undefined
+  return countryObstacle(account) ?? (isLatin ? undefined : 'name_not_latin')
 }
 
 export function sepaObstacle({ bank, amount }: Transfer): SepaObstacle | undefined {

@@ -46,7 +46,7 @@ function addRunCommands(parent: Command): void {
   )
   addOfficeCommand(parent, 'file <run>', "write a run's open payouts to a file for the bank")
     .argument('[file]', 'default: payouts-RUN.csv or .xml; - is standard output')
-    .option('--sepa <iban>', 'write a SEPA file (pain.001.001.09) that pays from this account')
+    .option('--sepa <iban>', 'write a SEPA file (pain.001.001.09) that pays from this EEA account')
     .option('--holder <name>', 'with --sepa: whose account it is')
     .option('--bic <bic>', 'with --sepa: its BIC, if your bank asks for it')
     .option(
