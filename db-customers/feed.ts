@@ -54,7 +54,7 @@ function showPurchase(purchase: PurchaseRow) {
 /** Undefined without any, as older versions show it. */
 function postageIn(postage: readonly Postage[] | null | undefined, { currency }: Money) {
   const amount = sumOfPostage(postage ?? [])
-  return amount > 0 ? { amount, currency } : undefined
+  return amount === 0 ? undefined : { amount, currency }
 }
 
 function showRefund(refund: RefundRow) {
@@ -71,6 +71,10 @@ function showRefund(refund: RefundRow) {
     restock,
     kind: refund.decision?.kind,
     adjustment: adjustment ? { amount: adjustment, currency: total.currency } : undefined,
+    amounts: refund.decision?.amounts?.map(({ itemId, amount }) => ({
+      itemId,
+      amount: { amount, currency: total.currency },
+    })),
     isPaidElsewhere: refund.decision?.isPaidElsewhere,
     reason: refund.reason ?? undefined,
     failure: refund.failure ?? undefined,

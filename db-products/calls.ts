@@ -32,11 +32,7 @@ import { managedItemQueries } from './office/items.ts'
 import { managedOrderQueries } from './office/orders.ts'
 import { orderCalls } from './orders/calls.ts'
 import { correctionCalls } from './orders/corrections.ts'
-import { disputeCalls } from './orders/disputes.ts'
 import { orderQueries } from './orders/queries.ts'
-import { refundingCalls } from './orders/refund-calls.ts'
-import { orderRefundCalls } from './orders/refunds.ts'
-import { returnCalls } from './orders/returns.ts'
 import { bucketCalls } from './pictures/bucket-calls.ts'
 import { pictureCalls } from './pictures/calls.ts'
 import { bookmarkCalls } from './portals/bookmarks.ts'
@@ -45,10 +41,13 @@ import { partCalls } from './portals/parts.ts'
 import { orderCalls as portalOrderCalls } from './portals/orders.ts'
 import { productCalls } from './portals/products.ts'
 import { revisionCalls } from './portals/revisions.ts'
+import { refundingCalls } from './refunds/calls.ts'
+import { countingCalls } from './refunds/count.ts'
+import { disputeCalls } from './refunds/disputes.ts'
+import { returnCalls } from './refunds/returns.ts'
 import { reservationCalls } from './reservations/calls.ts'
 import { saleQueries } from './sales/queries.ts'
 import { rankingQueries } from './sales/rankings.ts'
-import { refundCalls } from './sales/refunds.ts'
 import { searchCalls } from './search/calls.ts'
 import { sellerCalls } from './sellers/calls.ts'
 import { sellingQueries } from './sellers/selling.ts'
@@ -75,7 +74,6 @@ export const productsCalls = {
   ...reservationCalls,
   ...saleQueries,
   ...rankingQueries,
-  ...refundCalls,
   ...shippingCalls,
   ...setupCalls,
   ...orderCalls,
@@ -83,7 +81,7 @@ export const productsCalls = {
   ...correctionCalls,
   ...refundingCalls,
   ...disputeCalls,
-  ...orderRefundCalls,
+  ...countingCalls,
   ...orderQueries,
   ...sharedOrderCalls,
   ...copyCalls,

@@ -207,7 +207,8 @@ CREATE TABLE IF NOT EXISTS state.seller_orders (
   remarks         jsonb,
   disputes        jsonb,
   ready_at_ms     bigint,
-  reminded_at_ms  bigint
+  reminded_at_ms  bigint,
+  repayments      jsonb
 );
 CREATE INDEX IF NOT EXISTS seller_orders_by_seller
   ON state.seller_orders (seller_id, placed_at_ms, id);
@@ -490,7 +491,8 @@ CREATE TABLE IF NOT EXISTS state.order_books (
   booked         jsonb NOT NULL,
   held           jsonb,
   tax_rates      jsonb,
-  taxes_left     jsonb
+  taxes_left     jsonb,
+  credited_amounts jsonb
 ) WITH (fillfactor = 80);
 
 CREATE TABLE IF NOT EXISTS state.releases (
@@ -511,6 +513,8 @@ CREATE TABLE IF NOT EXISTS state.credit_notes (
   tax          bigint NOT NULL,
   adjustment   bigint,
   taxes        jsonb,
+  amounts      jsonb,
+  is_reversal  boolean,
   PRIMARY KEY (order_id, entry_id)
 );
 

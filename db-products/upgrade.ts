@@ -1,6 +1,7 @@
 import { type DetailName, detailNames, detailRules, type Details } from '../common/item-details.ts'
 import { isPlain } from '../common/orders/refunds.ts'
 import { takesBack } from '../common/stores.ts'
+import { withoutAmounts } from '../platform/rpc/refund-decision.ts'
 import type { Migration, Translation } from '../replication/state-machine/application.ts'
 import type { ProductsCommand } from './calls.ts'
 import { fitsVersion9 } from './items/new-item.ts'
@@ -202,6 +203,16 @@ export const migrations: readonly Migration[] = [
     // Sellers can go on holiday.
     sql: 'ALTER TABLE state.sellers ADD COLUMN holiday jsonb',
   },
+  {
+    to: 22,
+    // Amounts belong to lines, a late win reverses credit notes, and orders keep failed refunds.
+    sql: `
+      ALTER TABLE IF EXISTS state.seller_orders ADD COLUMN repayments jsonb;
+      ALTER TABLE IF EXISTS state.order_books ADD COLUMN credited_amounts jsonb;
+      ALTER TABLE IF EXISTS state.credit_notes
+        ADD COLUMN amounts jsonb,
+        ADD COLUMN is_reversal boolean`,
+  },
 ]
 
 export const translations: readonly Translation<ProductsCommand>[] = [
@@ -222,6 +233,7 @@ export const translations: readonly Translation<ProductsCommand>[] = [
   { from: 17, back: (one) => (one.type === 'markPayout' ? { ...one, lastFetch: undefined } : one) },
   { from: 19, back: withoutDrafts },
   { from: 19, back: withoutRelativeEdits },
+  { from: 22, back: withoutLineAmounts },
   // A detail needs no entry of its own: its rule says since when it exists.
   ...detailNames.map((name) => ({
     from: detailRules[name].since,
@@ -335,6 +347,27 @@ function withoutRelativeEdits(command: ProductsCommand): ProductsCommand | undef
   const edits = type === 'editItems' ? command.edits : type === 'editItem' ? [command.edit] : []
   const isNew = edits.some(({ ifPrice, count }) => (ifPrice ?? count?.change) !== undefined)
   return isNew ? undefined : command
+}
+
+/** A payment and the news of a bank cannot wait for the upgrade. What people have typed does. */
+function withoutLineAmounts(command: ProductsCommand): ProductsCommand | undefined {
+  switch (command.type) {
+    case 'refundOrder':
+      return command.amounts ? undefined : command
+    case 'repeatRefunds':
+      return command.reference ? undefined : command
+    case 'countRefund': {
+      const { decision } = command
+      if (decision?.kind === 'reversal') return undefined
+      return decision?.amounts ? { ...command, decision: withoutAmounts(decision) } : command
+    }
+    case 'closeOrderRefund':
+      return command.failure ? { ...command, failure: undefined } : command
+    case 'noteDispute':
+      return { ...command, seenAtUnixMs: undefined, charged: undefined }
+    default:
+      return command
+  }
 }
 
 function inVersion9(command: ProductsCommand): ProductsCommand | undefined {

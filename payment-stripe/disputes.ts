@@ -11,9 +11,11 @@ import { expanded } from './sessions.ts'
 export type SeenDispute = {
   readonly id: string
   readonly purchaseId: string
-  /** `won` also stands for an inquiry that has ended without a dispute. */
+  /** `lost`: the buyer has the money. `won`: it has ended, and the marketplace has the money. */
   readonly state: 'open' | 'won' | 'lost'
   readonly amount: Money
+  /** Stripe had this state at that time or later. A dispute that has ended can change again. */
+  readonly seenAtUnixMs: number
 }
 
 /** A dispute takes up to three months. */
@@ -27,11 +29,27 @@ export const disputeEvents = [
   'charge.dispute.funds_reinstated',
 ] as const
 
-const endedWell: readonly string[] = ['won', 'warning_closed', 'prevented']
+export function stateOfDispute(dispute: Stripe.Dispute): SeenDispute['state'] {
+  switch (dispute.status) {
+    case 'won':
+    case 'warning_closed':
+      return 'won'
+    case 'lost':
+      return 'lost'
+    case 'prevented':
+      return hasRepaidBuyer(dispute) ? 'lost' : 'won'
+    default:
+      return 'open'
+  }
+}
 
-export function stateOfDispute({ status }: Stripe.Dispute): SeenDispute['state'] {
-  if (endedWell.includes(status)) return 'won'
-  return status === 'lost' ? 'lost' : 'open'
+/**
+ * Stripe prevents a chargeback in two ways. A `resolution` refunds the buyer, whereas a `block` turns
+ * the complaint down (docs.stripe.com/radar/rules/disputes). For any other kind, the balance tells.
+ */
+function hasRepaidBuyer({ payment_method_details, balance_transactions }: Stripe.Dispute): boolean {
+  const moved = (balance_transactions ?? []).reduce((sum, { amount }) => sum + amount, 0)
+  return payment_method_details?.card?.case_type === 'resolution' || moved < 0
 }
 
 export function disputesSince(api: Api, sinceUnixMs: number): AsyncIterable<Stripe.Dispute> {
@@ -45,12 +63,13 @@ export function disputesSince(api: Api, sinceUnixMs: number): AsyncIterable<Stri
 
 export async function listDisputes(api: Api): Promise<SeenDispute[]> {
   const seen: SeenDispute[] = []
-  for await (const dispute of disputesSince(api, api.nowUnixMs() - LOOKS_BACK_MS)) {
+  const seenAtUnixMs = Math.floor(api.nowUnixMs())
+  for await (const dispute of disputesSince(api, seenAtUnixMs - LOOKS_BACK_MS)) {
     const intent = expanded(dispute.payment_intent)
     const purchaseId = intent && purchaseOf(intent, api.settings)
     if (purchaseId === undefined) continue
     const amount = fromStripe(dispute.amount, dispute.currency, api.settings)
-    seen.push({ id: dispute.id, purchaseId, state: stateOfDispute(dispute), amount })
+    seen.push({ id: dispute.id, purchaseId, state: stateOfDispute(dispute), amount, seenAtUnixMs })
   }
   return seen
 }

@@ -173,6 +173,9 @@ function outcomeOf(kind: Kind, subject: Subject): string {
     case 'refund-repeated':
       return 'was made twice by Stripe. The buyer has got too much.'
     case 'dispute':
+      if (subject.status === 'prevented' && stateOfDispute(subject as Stripe.Dispute) === 'lost') {
+        return 'was resolved by a refund to the buyer. Decide at its orders who bears it.'
+      }
       return disputeTexts[stateOfDispute(subject as Stripe.Dispute)]
   }
 }

@@ -17,6 +17,7 @@ import {
   purchaseId,
   rating,
   refund,
+  reversals,
   soldBy,
   time,
 } from '../../roles/api/bodies.ts'
@@ -222,6 +223,7 @@ export const purchase = z
       .meta({ examples: [null] }),
     transitions: z.array(z.object({ state, at: time })),
     refunds: z.array(refund).meta({ description: 'The latest 20, oldest first.' }),
+    reversals,
     boughtTogether: z
       .array(z.object({ itemId, name: z.string().meta({ examples: ['Red sock'] }) }))
       .meta({

@@ -99,10 +99,7 @@ export function refundDisagreement(
     return "The payment service has another amount on record. Ask the marketplace's operator."
   }
   if (checkout) {
-    return (
-      'Stripe has declined it. The payment may be disputed, or refunded at Stripe. The ' +
-      "marketplace's operator sees that with: ./agora payment-problems"
-    )
+    return 'Stripe has declined it. The payment may be disputed, or refunded at Stripe already.'
   }
   return payment.charged.refunded === undefined
     ? 'The payment service has declined it, and gives no reason.'

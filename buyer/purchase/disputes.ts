@@ -1,11 +1,13 @@
 /**
- * Tells the orders of the disputes at Stripe (db-products/orders/disputes.ts). The buyer servers
+ * Tells the orders of the disputes at Stripe (db-products/refunds/disputes.ts). The buyer servers
  * do that in turns, and the office does it before each run of payouts.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Deadline, unlessUpgrading } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { shareOf } from '../../common/ledger/rates.ts'
+import { BANK_REASON } from '../../common/orders/refunds.ts'
+import type { Refund__Output } from '../../db-customers/api.ts'
 import type { Order__Output } from '../../db-products/api.ts'
 import type { SeenDispute } from '../../payment-stripe/disputes.ts'
 import { type Groups, unkeyedContext } from '../../roles/server/groups.ts'
@@ -14,11 +16,12 @@ import { amountsOf } from '../../roles/server/order-bodies.ts'
 /** A purchase has at most as many lines, and so as many orders. */
 const ORDERS_MAX = 100
 
+/** False: an order must first finish its refunds, so the caller has to tell it again later. */
 export async function noteDispute(
-  { id: disputeId, purchaseId, state, amount }: SeenDispute,
+  { id: disputeId, purchaseId, state, amount, seenAtUnixMs }: SeenDispute,
   { customers, products }: Pick<Groups, 'customers' | 'products'>,
   deadline: Deadline,
-): Promise<void> {
+): Promise<boolean> {
   const { purchase } = await customers
     .getPurchase({ context: {}, purchaseId }, { deadline })
     .catch((error: unknown) => {
@@ -26,7 +29,7 @@ export async function noteDispute(
         return { purchase: null }
       throw error
     })
-  if (purchase === null || purchase.state === 'FAILED') return
+  if (purchase === null || purchase.state === 'FAILED') return true
   if (purchase.state !== 'COMPLETED') {
     throw new AppError('UNAVAILABLE', {
       message: `The disputed purchase ${purchaseId} is under way`,
@@ -35,16 +38,33 @@ export async function noteDispute(
   const wanted = { context: {}, buyerId: purchase.buyerId, purchaseId, limit: ORDERS_MAX }
   const { orders } = await products.listBuyerOrders(wanted, { deadline })
   const known = (order: Order__Output) => order.disputes.find(({ id }) => id === disputeId)
-  const behind = orders.filter((order) =>
-    state === 'open'
-      ? !known(order)
-      : (known(order)?.state ?? (state === 'lost' && 'open')) === 'open',
-  )
+  const behind = orders.filter((order) => isNews(state, known(order)?.state))
   const shared = orders.reduce((sum, order) => sum + (known(order)?.amount ?? 0), 0)
+  let isDone = true
   for (const [{ id: orderId }, share] of sharesOf(amount.amount - shared, behind)) {
-    const noted = { context: unkeyedContext(), orderId, disputeId, state, amount: share }
-    await products.noteDispute(noted, { deadline: unlessUpgrading(deadline) })
+    const news = { orderId, disputeId, state, amount: share, seenAtUnixMs }
+    const noted = { context: unkeyedContext(), ...news, charged: chargedIn(purchase, orderId) }
+    await products.noteDispute(noted, { deadline: unlessUpgrading(deadline) }).catch((error) => {
+      if (!(error instanceof AppError && error.code === 'NOT_REFUNDABLE')) throw error
+      isDone = false
+    })
   }
+  return isDone
+}
+
+/** An order that has never heard of a dispute is like one whose dispute is won. */
+function isNews(state: SeenDispute['state'], known = 'won'): boolean {
+  // While a lost dispute is appealed, the buyer keeps the money.
+  return known === 'lost' || known === 'settled' ? state === 'won' : state !== known
+}
+
+/** What a release before 0.5.0 has charged to the seller. Only the refund's record says that. */
+function chargedIn({ refunds }: { readonly refunds: Refund__Output[] }, orderId: number): number {
+  const charges = refunds.filter(
+    ({ decision, reason }) =>
+      decision?.orderId === orderId && decision.kind === 'amount' && reason === BANK_REASON,
+  )
+  return charges.reduce((sum, { total }) => sum + (total?.amount ?? 0), 0)
 }
 
 /** In proportion to what the buyer has not got back of each order, and no more than that. */
@@ -116,7 +136,7 @@ export async function watchDisputes({
     for (const dispute of disputes ?? []) {
       const name = `${dispute.id} ${dispute.state}`
       if (noted.has(name) || signal.aborted) continue
-      await noteDispute(dispute, groups, inTime()).then(() => noted.add(name), report)
+      if (await noteDispute(dispute, groups, inTime()).catch(report)) noted.add(name)
     }
   }
 }

@@ -63,12 +63,12 @@ export function refundsAt({
       }
       return (await Promise.all(groups.map(listIn))).flat()
     },
-    async closeDueRefund({ id: refundId, storeOrder: id, decision }, deadline) {
+    async closeDueRefund({ id: refundId, storeOrder: id, decision, failure = '' }, deadline) {
       if (id === undefined) {
         const context = contextOf('close refund', refundId)
         const { orderId = 0 } = decision ?? parseOrderRefundId(refundId) ?? {}
         await at(groupOfNumber(orderId)).closeOrderRefund(
-          { context, refundId, orderId },
+          { context, refundId, orderId, failure },
           { deadline },
         )
       } else {

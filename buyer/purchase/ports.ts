@@ -258,7 +258,10 @@ export type Reservations = {
   /** Any of them, if there are more. It may name some that are closed by now. */
   listDueRefunds(limit: number, deadline: Deadline): Promise<readonly ListedRefund[]>
   /** It has ended, so its order need not list it any more. */
-  closeDueRefund(due: ListedRefund, deadline: Deadline): Promise<void>
+  closeDueRefund(
+    due: ListedRefund & Partial<Pick<Refund, 'failure'>>,
+    deadline: Deadline,
+  ): Promise<void>
 }
 
 /** The payment service. The purchase's id is the payment's reference. */

@@ -69,11 +69,13 @@ export async function refundOrder(
   const refund = await open(due, ports, deadline)
   if (refund === 'too early' || refund === 'at provider') return false
   if (refund) await driveRefund(refund, ports, deadline)
-  // A server of 0.3.0 completes an amount without telling its order.
-  if (refund?.state === 'completed' && refund.decision?.kind === 'amount') {
+  // A server of 0.3.0 completes an amount without telling its order, and a restore can make an order
+  // list a reversal again.
+  if (refund?.state === 'completed' && refund.lines.length === 0 && refund.decision) {
     await withRetry((attempt) => count(refund, ports, attempt), ports, deadline)
   }
-  await withRetry((attempt) => ports.reservations.closeDueRefund(due, attempt), ports, deadline)
+  const ended = { ...due, failure: refund?.failure ?? '' }
+  await withRetry((attempt) => ports.reservations.closeDueRefund(ended, attempt), ports, deadline)
   return true
 }
 
@@ -97,7 +99,7 @@ async function repay(refund: Refund, ports: Ports, attempt: Deadline): Promise<R
       `${describeMoney(purchase.total)}, and the payment service has: ${describePayment(payment)}`,
   )
   // First, so that whoever sees the failure and tries again finds these units owed.
-  if (refund.decision) await ports.reservations.closeDueRefund(refund, attempt)
+  if (refund.decision) await ports.reservations.closeDueRefund({ ...refund, failure }, attempt)
   return { to: 'failed', failure }
 }
 

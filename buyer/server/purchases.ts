@@ -8,7 +8,7 @@ import type { Idempotency } from '../../platform/http/idempotency.ts'
 import { beginWaiting, delayMsOf } from '../../platform/http/limits.ts'
 import type { ReplyOf } from '../../platform/http/operation.ts'
 import { clientAddressOf } from '../../platform/http/rate-limit.ts'
-import { pageBody, refundBodies, timeOf } from '../../roles/server/wire.ts'
+import { pageBody, refundLists, timeOf } from '../../roles/server/wire.ts'
 import { beginWrite, keyOf } from '../../roles/server/writes.ts'
 import type * as bodies from '../api/bodies.ts'
 import * as operations from '../api/operations/purchases.ts'
@@ -161,7 +161,7 @@ export function purchaseBody(purchase: Purchase): bodies.PurchaseBody {
     authorizationId: authorizationId ?? null,
     failure: failure ?? null,
     transitions: transitions.map(({ state, atMs }) => ({ state, at: timeOf(atMs) })),
-    refunds: refundBodies(purchase.refunds),
+    ...refundLists(purchase.refunds),
     boughtTogether: [...purchase.boughtTogether],
   }
 }

@@ -47,6 +47,7 @@ export const BEFORE_CONFIRMATION_MS = 3_600_000
  * | claim        | both   | the order   | number, text: its stage, by           |
  * | reminder     | seller | the order   | number: of the return, if it is one  |
  * | repayment    | seller | the order   | text: what the operator has refunded  |
+ * | unrefunded   | buyer  | the order   | text: the total of the failed refund  |
  * | dispute      | seller | the order   | text: its state, by: who bears it     |
  * | tracking     | buyer  | the order   | number: of the shipment               |
  * | ready        | buyer  | the order   |                                       |
@@ -68,6 +69,7 @@ export type MailKind =
   | 'claim'
   | 'reminder'
   | 'repayment'
+  | 'unrefunded'
   | 'dispute'
   | 'tracking'
   | 'ready'

@@ -21,12 +21,7 @@ export type ReturnState = (typeof returnStates)[number]
 
 /**
  * A return in more detail. It is `requested` for programs and partners while it is open, and
- * `declined` once it is withdrawn.
- *
- *     requested ─▶ accepted ─▶ refunded      accepted: the seller waits for the goods
- *         └───────────┴──────▶ declined ─▶ appealed ─▶ refunded or declined, by the operator
- *
- * The buyer can withdraw it while it is open.
+ * `declined` once it is withdrawn. db-products/refunds/rules.ts has the table of transitions.
  */
 export const returnStages = [...returnStates, 'accepted', 'appealed', 'withdrawn'] as const
 export type ReturnStage = (typeof returnStages)[number]
@@ -34,6 +29,9 @@ export type ReturnStage = (typeof returnStages)[number]
 /** `settled`: it is lost, and it is decided who bears that. */
 export const disputeStates = ['open', 'won', 'lost', 'settled'] as const
 export const disputeBearers = ['seller', 'marketplace'] as const
+
+/** `recorded`: the operator has paid a failed refund in another way. */
+export const repaymentOutcomes = ['failed', 'recorded'] as const
 
 /** Why an order waits for the operator: its shipment, a return, a failed refund, a lost dispute. */
 export const orderTroubles = ['late', 'claim', 'refund', 'dispute'] as const
@@ -57,6 +55,7 @@ export const orderLimits = {
   disputes: 10,
   /** The latest ones are kept. */
   remarks: 20,
+  repayments: 10,
   /** Refunds of one order that have not ended yet. */
   dueRefunds: 100,
   /** Orders that one request looks up, or ships. */
@@ -65,6 +64,7 @@ export const orderLimits = {
   carrier: 60,
   trackingNumber: 100,
   reason: 500,
+  reference: 140,
   note: 500,
 } as const
 

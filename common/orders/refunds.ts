@@ -2,9 +2,10 @@
 
 /**
  * `cancellation`: units that have not left. `return`: units that the buyer has. `units`: some of
- * each, or those of a refund that has failed. `amount`: no units.
+ * each, or those of a refund that has failed. `amount`: no units. `reversal`: the buyer's bank has
+ * taken back what it had paid for refunds, so its amounts are negative.
  */
-export const refundKinds = ['cancellation', 'return', 'units', 'amount'] as const
+export const refundKinds = ['cancellation', 'return', 'units', 'amount', 'reversal'] as const
 export type RefundKind = (typeof refundKinds)[number]
 
 /** Which units of an order a refund means. */
@@ -24,17 +25,15 @@ export const noRebate: Rebate = { postage: 0, adjustment: 0 }
 export const isNoRebate = ({ postage, adjustment }: Rebate): boolean =>
   postage === 0 && adjustment === 0
 
-/** With `sign` −1, it subtracts. */
-export function addRebates(to: Rebate, added: Rebate | undefined, sign: 1 | -1 = 1): Rebate {
-  const { postage, adjustment } = added ?? noRebate
-  return { postage: to.postage + sign * postage, adjustment: to.adjustment + sign * adjustment }
-}
+export type ItemAmount = { readonly itemId: string; readonly amount: number }
 
 /** What an order has decided about a refund. The customers group keeps it with the refund. */
 export type RefundDecision = {
   readonly orderId: number
   readonly kind: RefundKind
   readonly rebate?: Rebate | undefined
+  /** What it takes from each line. With the postage, that is its total. Missing before 0.5.0. */
+  readonly amounts?: readonly ItemAmount[] | undefined
   /** The buyer has this money already, such as from a dispute. So it is only recorded. */
   readonly isPaidElsewhere?: true | undefined
 }
@@ -51,6 +50,18 @@ export function isPlain(
 
 /** The reason of a return's refund. Refunds of 0.3.0 have no kind, and are known by it. */
 export const RETURN_REASON = 'The seller has accepted a return.'
+
+/** The reason of the refunds that a lost dispute causes. */
+export const BANK_REASON = "The buyer's bank has taken the payment back."
+
+/**
+ * The ids of a reversal, and of the refund that follows it. They depend only on the dispute, so an
+ * order that a restore has set back cannot pay a second time.
+ */
+export const lateWinId = (dispute: readonly number[], step: 'back' | 'again'): string =>
+  `won-${dispute.join('-')}-${step}`
+
+export const isLateWinId = (id: string): boolean => id.startsWith('won-')
 
 /** `number`: 1, 2, 3, … for each order. No other refund has such an id. */
 export const orderRefundId = (orderId: number, number: number): string =>

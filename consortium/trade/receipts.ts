@@ -32,7 +32,14 @@ export async function receiptAt(
       throw new AppError('PARTNER_UNAVAILABLE', { message, cause })
     })
   if (reply.issued === null) throw none(`${partner} has no receipt for this order.`)
-  return reply.issued
+  // An order that partners share refunds no amounts, and its disputes are the buying side's.
+  const { receipt, creditNotes, ...issued } = reply.issued
+  return {
+    ...issued,
+    receipt: { ...receipt, adjustments: [] },
+    creditNotes: creditNotes.map((note) => ({ ...note, adjustments: [] })),
+    reversals: [],
+  }
 }
 
 type PartnerCall = {

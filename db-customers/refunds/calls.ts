@@ -9,7 +9,7 @@ import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { unitsIn } from '../../common/money.ts'
 import { refundDecision } from '../../platform/rpc/refund-decision.ts'
 import { noRebate } from '../../common/orders/refunds.ts'
-import { sumOfPostage } from '../../common/orders/shipping.ts'
+import { type Postage, sumOfPostage } from '../../common/orders/shipping.ts'
 import { refundTransitions } from '../../common/purchase-states.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { onlyOperator } from '../../replication/replica/declarations.ts'
@@ -117,10 +117,9 @@ async function openRefund(
   if (!requested.ok) return requested
   const lines = requested.value
   const { postage: part, adjustment } = body.decision?.rebate ?? noRebate
-  const postage = postageLeft(purchase, isForAll(body) ? 'all' : (body.postageOf ?? [])).flatMap(
-    (left) => (part > left.amount ? [] : { ...left, amount: part || left.amount }),
-  )
-  if (lines.length + postage.length === 0 && adjustment <= 0) {
+  const postage = postageToRefund(body, purchase)
+  const isReversal = body.decision?.kind === 'reversal'
+  if (lines.length + postage.length === 0 && adjustment <= 0 && !isReversal) {
     const message = `All of purchase ${purchaseId} is refunded already`
     return refuse('NOT_REFUNDABLE', { message })
   }
@@ -135,7 +134,9 @@ async function openRefund(
     (sum, { itemId, price }) => sum + (price?.amount ?? 0) * unitsOf(itemId, lines),
     sumOfPostage(postage) + adjustment,
   )
-  if (amount < 0) return refuse('NOT_REFUNDABLE', { message: 'Its total would be negative' })
+  if (amount < 0 && !isReversal) {
+    return refuse('NOT_REFUNDABLE', { message: 'Its total would be negative' })
+  }
   const refund: RefundRow = {
     id,
     serial: await nextNumber('refund', tables),
@@ -166,6 +167,16 @@ function isForAll({
   decision,
 }: Pick<NewRefund, 'lines' | 'postageOf' | 'decision'>): boolean {
   return lines.length === 0 && postageOf === undefined && decision === undefined
+}
+
+/** A reversal has a negative part, which leaves more of the postage to be refunded. */
+function postageToRefund(body: NewRefund, purchase: PurchaseRow): Postage[] {
+  const { postageOf = [], decision } = body
+  const part = decision?.rebate?.postage ?? 0
+  if (part < 0) return postageOf.map((sender) => ({ sender, amount: part }))
+  return postageLeft(purchase, isForAll(body) ? 'all' : postageOf).flatMap((left) =>
+    part > left.amount ? [] : { ...left, amount: part || left.amount },
+  )
 }
 
 function linesToRefund(

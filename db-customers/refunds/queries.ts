@@ -2,6 +2,7 @@
 import { z } from 'zod'
 import { AppError } from '../../common/errors.ts'
 import { isRequestedRefundId } from '../../common/orders/refunds.ts'
+import { sumOfPostage } from '../../common/orders/shipping.ts'
 import { findRows, selectRows } from '../../platform/postgres/tables/committed-rows.ts'
 import { integer } from '../../replication/replica/requests.ts'
 import { query } from '../declare.ts'
@@ -43,6 +44,10 @@ function together(id: string, parts: readonly RefundRow[]): RefundRow | undefine
   if (least === undefined || parts.length === 1) return least
   const decided = parts.flatMap(({ decision }) => decision ?? [])
   const adjustment = decided.reduce((sum, { rebate }) => sum + (rebate?.adjustment ?? 0), 0)
+  const isByLine = parts.every(
+    ({ decision, total, postage }) =>
+      decision?.amounts || total.amount === sumOfPostage(postage ?? []),
+  )
   return {
     ...least,
     id,
@@ -53,6 +58,11 @@ function together(id: string, parts: readonly RefundRow[]): RefundRow | undefine
     decision:
       decided.length === 0
         ? null
-        : { orderId: 0, kind: 'units', ...(adjustment && { rebate: { postage: 0, adjustment } }) },
+        : {
+            orderId: 0,
+            kind: 'units',
+            ...(adjustment && { rebate: { postage: 0, adjustment } }),
+            ...(isByLine && { amounts: decided.flatMap(({ amounts = [] }) => amounts) }),
+          },
   }
 }

@@ -10,12 +10,12 @@ import { parseOrderRefundId } from '../../common/orders/refunds.ts'
 import { senderOf } from '../../common/orders/shipping.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { items } from '../items/tables.ts'
-import { ordersOfPurchase, type Repaid } from '../orders/refunds.ts'
-import { withRefund } from '../orders/due-refunds.ts'
-import { postageLeft } from '../orders/money.ts'
-import { knownKind, putOrder, senderOfOrder } from '../orders/rows.ts'
+import { ordersOfPurchase, putOrder } from '../orders/rows.ts'
 import type { SellerOrderRow, Units } from '../orders/tables.ts'
-import { atMost, minus } from '../orders/units.ts'
+import { atMost, minus, senderOfOrder } from '../orders/units.ts'
+import type { Repaid } from '../refunds/messages.ts'
+import { postageLeft } from '../refunds/rules.ts'
+import { rulesOf } from '../refunds/versions.ts'
 import { type TradeLine, type TradeParcel, type TradeRow, trades } from './tables.ts'
 import { buyingKey, deliveredOf, postageOwed, putTrade, tradeAt } from './trades.ts'
 
@@ -88,13 +88,10 @@ async function oweInCopies(
     const withPostage =
       copy.postage > 0 &&
       postage.some(({ sellerId }) => senderOf(sellerId, partner) === copy.origin?.sender)
-    const labels = {
+    const owing = (await rulesOf(tables)).withRefund(copy, {
+      kind: lines.length > 0 ? 'units' : 'amount',
       isRestocked: false,
       reason,
-      ...(await knownKind(lines.length > 0 ? 'units' : 'amount', tables)),
-    }
-    const owing = withRefund(copy, {
-      ...labels,
       lines,
       postage: withPostage ? postageLeft(copy) : 0,
     })

@@ -8,7 +8,7 @@ import { command, query } from '../declare.ts'
 import * as field from '../fields.ts'
 import type { GetOpenBusinessRequest, OpenBusiness__Output } from '../gen/index.ts'
 import type { ProductGroup } from '../groups/route.ts'
-import { IS_DISPUTED } from '../orders/claims.ts'
+import { IS_DISPUTED } from '../orders/tables.ts'
 import { eraseWords, rowCursor } from './erase.ts'
 import { tracesOf } from './traces.ts'
 

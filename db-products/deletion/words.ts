@@ -18,7 +18,7 @@ type Worded = Pick<
   SellerOrderRow,
   'cancel_request' | 'cancellation' | 'returns' | 'sharing' | 'pickup' | 'shipments'
 > &
-  Partial<Pick<SellerOrderRow, 'remarks'>>
+  Partial<Pick<SellerOrderRow, 'remarks' | 'repayments'>>
 
 /** The words of both sides go, because each may name the other. */
 export function withoutWords<Order extends Worded>(order: Order, deleted: AccountRole): Order {
@@ -40,6 +40,11 @@ export function withoutWords<Order extends Worded>(order: Order, deleted: Accoun
       ...(one.verdict && { verdict: ERASED }),
     })),
     ...(order.remarks && { remarks: order.remarks.map((one) => ({ ...one, text: ERASED })) }),
+    ...(order.repayments && {
+      repayments: order.repayments.map((one) =>
+        one.outcome === 'recorded' ? { ...one, text: ERASED } : one,
+      ),
+    }),
     sharing:
       sharing?.side === 'buying'
         ? {

@@ -3,7 +3,7 @@ import type { ReadSource } from '../../platform/postgres/tables/committed-rows.t
 import { largeWeight } from '../../replication/replica/costly-writes.ts'
 import { orderCalls } from '../orders/calls.ts'
 import { correctionCalls } from '../orders/corrections.ts'
-import { refundingCalls } from '../orders/refund-calls.ts'
+import { refundingCalls } from '../refunds/calls.ts'
 import { pictureCalls } from '../pictures/calls.ts'
 import { creationCalls } from './create.ts'
 import { editCalls } from './edit.ts'

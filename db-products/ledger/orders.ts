@@ -5,18 +5,18 @@
 import { isDeepStrictEqual } from 'node:util'
 import { addAmounts, allOf, type SomeAmounts } from '../../common/ledger/entries.ts'
 import type { LegalDetails } from '../../common/ledger/payouts.ts'
-import { parseRate, shareOf, taxIn, WHOLE_PPM } from '../../common/ledger/rates.ts'
+import { parseRate, shareOf, WHOLE_PPM } from '../../common/ledger/rates.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { counters, lastNumber } from '../../replication/state-machine/counters.ts'
-import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { itemAt } from '../items/tables.ts'
-import { heldOf } from '../orders/claims.ts'
-import { decisionsSinceVersion, type SellerOrderRow } from '../orders/tables.ts'
+import type { SellerOrderRow } from '../orders/tables.ts'
+import { amountsBy, byLine } from '../refunds/amounts.ts'
+import { rulesOf } from '../refunds/versions.ts'
 import type { SaleRow } from '../sales/tables.ts'
 import { book, findPayee, itemsNote, showInLedger } from './book.ts'
 import { drawDocumentNumber } from './restored.ts'
 import { creditNotes, type OrderBooksRow, orderBooks, releases } from './tables.ts'
-import { taxesAtSale, taxesBetween, taxesLeft, taxOfParts } from './taxes.ts'
+import { type CreditedTaxes, taxesAtSale } from './taxes.ts'
 import { type SaleTerms, worthOf } from './worth.ts'
 
 type OwnOrder = SellerOrderRow & { readonly seller_id: number }
@@ -44,6 +44,7 @@ export async function openBooks(
     credited: lines.map(() => 0),
     booked,
     held: null,
+    credited_amounts: null,
   })
   const note = itemsNote(lines)
   await book({ seller_id, kind: 'sale', order_id, reference, note, change: booked }, tables)
@@ -83,22 +84,17 @@ export async function bookChanges(
   await beginHoldingTimes(order, before, tables)
   const released =
     before.hold_ms === 0 ? shipments : Math.max(before.released, ended?.shipment ?? 0)
-  const claimed = heldOf(order)
-  const held = claimed && (await isGroupAt(decisionsSinceVersion, tables)) ? claimed : null
-  const moved = { ...before, shipments, released, held }
+  const { heldOf, creditTaxes } = await rulesOf(tables)
+  const credited_amounts = order.rebates?.refunded.lines ?? null
+  const moved = { ...before, shipments, released, held: heldOf(order), credited_amounts }
   const booked = worthOf(order, moved)
   const change = addAmounts(booked, before.booked, -1)
   const isChanged = Object.keys(change).length > 0
-  const isMoved = shipments !== before.shipments || released !== before.released
-  if (!isChanged && !isMoved && isDeepStrictEqual(held, before.held)) return
-  const credited = order.lines.map(({ refunded }) => refunded)
-  const isRefund = Boolean(change.goods || change.postage)
-  const { tax_rates: rates } = before
-  const taxes_left =
-    isRefund && rates ? taxesLeft({ lines: order.lines, rates }, allOf(booked)) : before.taxes_left
-  const after = { ...moved, credited, booked, taxes_left }
-  tables.put(orderBooks, after)
-  if (isRefund) await bookRefund(order, { before, after, change }, tables)
+  if (!isChanged && isDeepStrictEqual(moved, before)) return
+  const after = { ...moved, credited: order.lines.map(({ refunded }) => refunded), booked }
+  const taxes = change.goods || change.postage ? creditTaxes({ order, before, after }) : undefined
+  tables.put(orderBooks, taxes ? { ...after, taxes_left: taxes.left } : after)
+  if (taxes) await bookRefund(order, { before, after, change, taxes }, tables)
   else if (isChanged) {
     const kind = allOf(change).available > 0 ? 'release' : 'hold'
     const about = { order_id: order.id, reference: before.receipt_number }
@@ -126,25 +122,28 @@ type Refunded = {
   readonly before: OrderBooksRow
   readonly after: OrderBooksRow
   readonly change: SomeAmounts
+  readonly taxes: CreditedTaxes
 }
+
+const REVERSAL_NOTE = 'A lost dispute was won after all'
 
 async function bookRefund(
   { id: order_id, seller_id, lines: all }: OwnOrder,
-  { before, after, change }: Refunded,
+  { before, after, change, taxes }: Refunded,
   tables: TableSession,
 ): Promise<void> {
   const lines = all
     .map((line, place) => ({ ...line, quantity: line.refunded - (before.credited[place] ?? 0) }))
     .filter(({ quantity }) => quantity > 0)
   const number = await drawDocumentNumber('credit note', { id: order_id, seller_id }, tables)
-  const note = itemsNote(lines)
+  const [now, earlier] = [byLine(after.credited_amounts), byLine(before.credited_amounts)]
+  const amounts = amountsBy(all, (line) => now(line) - earlier(line))
+  const isReversal = allOf(change).goods + allOf(change).postage > 0
+  const note = isReversal ? REVERSAL_NOTE : itemsNote(lines)
   const entry = await book(
     { seller_id, kind: 'refund', order_id, reference: number, note, change },
     tables,
   )
-  const taxes = before.taxes_left && taxesBetween(before.taxes_left, after.taxes_left ?? [])
-  const taxOf = ({ goods = 0, postage = 0 }: SomeAmounts): number =>
-    taxIn(goods + postage, before.issuer?.taxPpm ?? 0)
   const adjustment = lines.reduce(
     (rest, one) => rest - one.price * one.quantity,
     -(change.goods ?? 0),
@@ -156,10 +155,11 @@ async function bookRefund(
     issued_at_ms: entry.at_ms,
     lines: lines.map(({ serial, quantity }) => ({ serial, quantity })),
     postage: allOf(before.booked).postage - allOf(after.booked).postage,
-    // As a difference, so that all credit notes together have the tax of the receipt.
-    tax: taxes ? taxOfParts(taxes) : taxOf(before.booked) - taxOf(after.booked),
+    tax: taxes.tax,
     adjustment: adjustment || null,
-    taxes,
+    taxes: taxes.parts,
+    amounts: amounts.length > 0 ? amounts : null,
+    is_reversal: isReversal || null,
   })
 }
 

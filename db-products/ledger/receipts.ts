@@ -8,6 +8,7 @@ import {
   type LegalDetails,
 } from '../../common/ledger/payouts.ts'
 import { taxIn } from '../../common/ledger/rates.ts'
+import { orderLimits } from '../../common/orders/orders.ts'
 import { reservationIdOf } from '../../common/trades.ts'
 import { type ReadSource, selectRows } from '../../platform/postgres/tables/committed-rows.ts'
 import { integer } from '../../replication/replica/requests.ts'
@@ -21,16 +22,21 @@ import type {
   ReceiptLine__Output,
 } from '../gen/index.ts'
 import { isOwn, noOrder, ownOrder } from '../orders/access.ts'
-import { ordersOfPurchaseSql } from '../orders/refunds.ts'
+import { ordersOfPurchaseSql } from '../orders/rows.ts'
 import { type SellerOrderRow, sellerOrders } from '../orders/tables.ts'
 import { countOf } from '../orders/units.ts'
+import { byLine } from '../refunds/amounts.ts'
 import { rowsIn } from '../shipping/calls.ts'
 import { type CreditNoteRow, orderBooks } from './tables.ts'
 import { taxesAtSale, taxOfParts } from './taxes.ts'
 
 const creditNotesSql = `
-  SELECT * FROM state.credit_notes WHERE order_id = $1
+  SELECT * FROM state.credit_notes WHERE order_id = $1 AND is_reversal IS NULL
   ORDER BY entry_id OFFSET $2 LIMIT ${CREDIT_NOTES_SHOWN_MAX + 1}`
+
+const reversalsSql = `
+  SELECT * FROM state.credit_notes WHERE order_id = $1 AND is_reversal
+  ORDER BY entry_id LIMIT ${orderLimits.disputes}`
 
 /** A gRPC message has at most 4 MiB, and so has the JSON that a partner takes. */
 const creditNotesBytesMax = 3_900_000
@@ -38,9 +44,12 @@ const creditNotesBytesMax = 3_900_000
 const lineBytesMax = 22
 const taxPartBytesMax = 28
 
-const bytesInMessage = ({ lines, taxes }: Document__Output): number =>
+const bytesInMessage = ({ lines, adjustments, taxes }: Document__Output): number =>
   taxes.length * taxPartBytesMax +
-  lines.reduce((sum, { name }) => sum + Buffer.byteLength(name) + lineBytesMax, 0)
+  [...lines, ...adjustments].reduce(
+    (sum, { name }) => sum + Buffer.byteLength(name) + lineBytesMax,
+    0,
+  )
 /** Decoding the message adds this to each line that has a rate. */
 const rateMarkBytes = ',"_taxPpm":"taxPpm"'.length
 const bytesInJson = (note: Document__Output): number =>
@@ -101,14 +110,18 @@ async function issuedFor(
   const { receipt_number: number, issuer, tax_rates: rates } = books
   const taxes = rates && taxesAtSale({ lines, rates }, postage)
   const tax = taxes ? taxOfParts(taxes) : taxIn(totalOf(lines, postage), issuer?.taxPpm ?? 0)
-  const sale = { number, issued_at_ms, lines, postage, tax, taxes, adjustment: null }
+  const sale = { number, issued_at_ms, lines, postage, tax, taxes, adjustment: null, amounts: null }
   const notes = await selectRows<CreditNoteRow>(source.pool, 'credit notes', creditNotesSql, [
     id,
     skipNotes,
   ])
+  const reversed = order.disputes?.some(({ reversals }) => reversals)
+    ? await selectRows<CreditNoteRow>(source.pool, 'reversals', reversalsSql, [id])
+    : []
+  const reversals = reversed.map((row) => documentOf(row, order, rates))
   // Each may repeat the names of all lines.
   const creditNotes: Document__Output[] = []
-  let bytes = 0
+  let bytes = reversals.reduce((sum, one) => sum + bytesOf(one), 0)
   for (const row of notes.slice(0, CREDIT_NOTES_SHOWN_MAX)) {
     const note = documentOf(row, order, rates)
     bytes += bytesOf(note)
@@ -119,6 +132,7 @@ async function issuedFor(
     issuer: legalMessage(issuer),
     receipt: documentOf(sale, order, rates),
     creditNotes,
+    reversals,
     ...(creditNotes.length < notes.length && { hasMoreNotes: true }),
   }
 }
@@ -132,21 +146,22 @@ function documentOf(
     tax,
     taxes,
     adjustment,
-  }: Omit<CreditNoteRow, 'order_id' | 'entry_id'>,
+    amounts,
+  }: Omit<CreditNoteRow, 'order_id' | 'entry_id' | 'is_reversal'>,
   order: SellerOrderRow,
   rates: readonly number[] | null,
 ): Document__Output {
-  const lines = order.lines
-    .map(({ serial, name, price }, place) => {
-      const taxPpm = rates?.[place]
-      return {
-        name,
-        price,
-        quantity: countOf(serial, units),
-        ...(taxPpm !== undefined && { taxPpm }),
-      }
-    })
+  const named = order.lines.map(({ serial, name, price }, place) => {
+    const taxPpm = rates?.[place]
+    return { serial, price, about: { name, ...(taxPpm !== undefined && { taxPpm }) } }
+  })
+  const lines = named
+    .map(({ serial, price, about }) => ({ ...about, price, quantity: countOf(serial, units) }))
     .filter(({ quantity }) => quantity > 0)
+  const amountOf = byLine(amounts)
+  const adjustments = named
+    .map((line) => ({ ...line.about, amount: amountOf(line) }))
+    .filter(({ amount }) => amount !== 0)
   const total = totalOf(lines, postage) + (adjustment ?? 0)
   return {
     number,
@@ -156,6 +171,7 @@ function documentOf(
     total,
     tax,
     taxes: [...(taxes ?? [])],
+    adjustments,
     ...(adjustment && { adjustment }),
   }
 }

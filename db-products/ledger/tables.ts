@@ -8,8 +8,8 @@ import {
   type RowOf,
   text,
 } from '../../platform/postgres/tables/tables.ts'
-import type { Held } from '../orders/claims.ts'
-import type { Units } from '../orders/tables.ts'
+import type { LineAmount, Units } from '../orders/tables.ts'
+import type { Held } from '../refunds/rules.ts'
 
 /** Older replicas have none of these tables. */
 export const ledgerSinceVersion = 14
@@ -92,10 +92,12 @@ export const orderBooks = defineTable({
     booked: jsonb<SomeAmounts>(),
     /** What a return or a dispute keeps from being paid out. */
     held: nullable(jsonb<Held>()),
-    /** For each line, as at the sale. This and the next are null unless the rates differ. */
+    /** For each line, as at the sale. Null unless the rates differ. */
     tax_rates: nullable(jsonb<readonly number[]>()),
-    /** The receipt less its credit notes, for each rate. */
+    /** The receipt less its credit notes, for each rate. Null: it follows from `booked`. */
     taxes_left: nullable(jsonb<readonly TaxPart[]>()),
+    /** What credit notes have of the lines besides units. Null: nothing. */
+    credited_amounts: nullable(jsonb<readonly LineAmount[]>()),
   },
 })
 
@@ -127,6 +129,10 @@ export const creditNotes = defineTable({
     adjustment: nullable('bigint'),
     /** Null: the order has one rate. */
     taxes: nullable(jsonb<readonly TaxPart[]>()),
+    /** The adjustment by line. Null: there is none, or the note is from before 0.5.0. */
+    amounts: nullable(jsonb<readonly LineAmount[]>()),
+    /** It takes back earlier notes, so its amounts are negative. Null: it does not. */
+    is_reversal: nullable('boolean'),
   },
   isReadOnce: true,
 })

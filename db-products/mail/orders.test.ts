@@ -4,9 +4,9 @@ import { groupVersionTable } from '../../replication/state-machine/state-tables.
 import { buyer, line, putUp, reserve, resetWith, run, seller, tables } from '../calls.fixture.ts'
 import type { ItemReference } from '../fields.ts'
 import { restoreOrders, restoredOrdersSql } from '../orders/cancel.ts'
-import { ordersOfPurchaseSql } from '../orders/refunds.ts'
+import { ordersOfPurchaseSql } from '../orders/rows.ts'
 import { sellerOrders } from '../orders/tables.ts'
-import { salesOfPurchaseSql } from '../sales/refunds.ts'
+import { salesOfPurchaseSql } from '../sales/restock.ts'
 import { sales } from '../sales/tables.ts'
 
 let item: ItemReference

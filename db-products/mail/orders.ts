@@ -8,9 +8,8 @@ import type { AccountRole } from '../../common/office/standing.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { writeMail } from '../../replication/mail/rows.ts'
 import { groupTimeTable, isGroupAt } from '../../replication/state-machine/state-tables.ts'
-import { stageOf } from '../orders/claims.ts'
-import { leftOf } from '../orders/money.ts'
 import { decisionsSinceVersion, type Return, type SellerOrderRow } from '../orders/tables.ts'
+import { leftOf, stageOf } from '../refunds/rules.ts'
 
 type Cause = Omit<MailCause, 'about'>
 
@@ -45,7 +44,9 @@ export async function mailChanges(
   }
   const changed = after.returns.flatMap((one, place) => {
     const was = before.returns[place]
-    return was && stageOf(was) !== stageOf(one) ? { one, number: place + 1 } : []
+    // The operator can add to an amount that has ended a return, or refund its units after all.
+    const isOverruled = was?.state === 'refunded' && was.amount !== one.amount
+    return was && (stageOf(was) !== stageOf(one) || isOverruled) ? { one, number: place + 1 } : []
   })
   if (changed.length > 0 && (await isGroupAt(decisionsSinceVersion, tables))) {
     for (const { one, number } of changed) {
@@ -65,8 +66,8 @@ export async function mailChanges(
 function affectedBy(one: Return): AccountRole[] {
   if (one.stage === 'withdrawn' || one.stage === 'appealed') return ['seller']
   if (one.byOperator) return ['seller', 'buyer']
-  // The refund has a mail of its own.
-  return one.state === 'refunded' && one.answer === '' ? [] : ['buyer']
+  // The refund has a mail of its own, which does not say that an amount can be appealed.
+  return one.state === 'refunded' && one.answer === '' && !one.amounts ? [] : ['buyer']
 }
 
 /** Tells the seller, unless mailChanges() has said all. The buyer gets the mail of the refund. */

@@ -1,7 +1,7 @@
 /** The orders that wait for the operator, as conditions in SQL. schema.sql has their indexes. */
 import { type OrderTrouble, patienceMs } from '../../common/orders/orders.ts'
 import type { Rebate } from '../../common/orders/refunds.ts'
-import { IS_DISPUTED } from '../orders/claims.ts'
+import { IS_DISPUTED } from '../orders/tables.ts'
 
 const ago = (ms: number): string => `(SELECT unix_ms - ${ms} FROM state.group_time)`
 

@@ -8,7 +8,8 @@ import { onlyOperator } from '../../replication/replica/declarations.ts'
 import { integer } from '../../replication/replica/requests.ts'
 import * as field from '../fields.ts'
 import { serialNumber } from '../stores/access.ts'
-import { type SellerOrderRow, sellerOrders, type Units } from './tables.ts'
+import { readOrder } from './rows.ts'
+import type { SellerOrderRow, Units } from './tables.ts'
 import { countOf } from './units.ts'
 
 export const sellersOrder = z.object({ orderId: serialNumber, sellerId: field.sellerId })
@@ -58,7 +59,7 @@ export async function findOrder(
   named: OwnOrder,
   tables: TableSession,
 ): Promise<Outcome<SellerOrderRow>> {
-  const order = await tables.get(sellerOrders, { id: named.orderId })
+  const order = await readOrder(named.orderId, tables)
   return isOwn(order, named) ? succeed(order) : refuse('ORDER_NOT_FOUND', noOrder(named.orderId))
 }
 
@@ -68,7 +69,7 @@ export async function findDecidersOrder(
   tables: TableSession,
 ): Promise<Outcome<SellerOrderRow>> {
   if (sellerId !== undefined) return await findOrder({ orderId: id, sellerId }, tables)
-  const order = await tables.get(sellerOrders, { id })
+  const order = await readOrder(id, tables)
   return order ? succeed(order) : refuse('ORDER_NOT_FOUND', { message: `There is no order ${id}` })
 }
 

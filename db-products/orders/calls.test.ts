@@ -19,11 +19,10 @@ import {
   tables,
 } from '../calls.fixture.ts'
 import type { ItemReference } from '../fields.ts'
-import { salesOfPurchaseSql } from '../sales/refunds.ts'
+import { salesOfPurchaseSql } from '../sales/restock.ts'
 import { sales } from '../sales/tables.ts'
 import { orderCalls } from './calls.ts'
-import { ordersOfPurchaseSql } from './refunds.ts'
-import { orderAt } from './rows.ts'
+import { orderAt, ordersOfPurchaseSql } from './rows.ts'
 import { sellerOrders } from './tables.ts'
 
 const UNITS = 200

@@ -7,6 +7,7 @@ import { unlessEmpty } from '../../replication/replica/requests.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { mailChanges } from '../mail/orders.ts'
+import { tooManyRefunds } from '../refunds/due.ts'
 import {
   choose,
   findOrder,
@@ -20,12 +21,11 @@ import {
   wantedLines,
 } from './access.ts'
 import { askOwner, cancelForBuyer, cancelNow } from './cancel.ts'
-import { tooManyRefunds } from './due-refunds.ts'
 import { orderReply, type OrderView, viewOf } from './messages.ts'
 import { type Placed, sendable, sendUnits, unitsIn, withParts, writeOffProblem } from './parts.ts'
-import { notePickupChanged, openOf, putOrder, withShipment } from './rows.ts'
+import { notePickupChanged, putOrder, withShipment } from './rows.ts'
 import type { SellerOrderRow, Units } from './tables.ts'
-import { minus } from './units.ts'
+import { minus, openOf } from './units.ts'
 import { estimateOrder } from './weights.ts'
 
 const shipment = sellersOrder.extend({ lines: wantedLines, ...tracking })

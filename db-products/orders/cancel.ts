@@ -6,7 +6,7 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { updateStore } from '../stores/units.ts'
 import { freeUnits, type Placed, unitsIn, withParts } from './parts.ts'
-import { noteCancellation, openOf, orderAt, putOrder, withRequest } from './rows.ts'
+import { noteCancellation, orderAt, putOrder, withRequest } from './rows.ts'
 import {
   type CancelRequest,
   type ReplicaSync,
@@ -14,7 +14,7 @@ import {
   sellerOrders,
   type Units,
 } from './tables.ts'
-import { atMost, minus, plus, unitsBy } from './units.ts'
+import { atMost, minus, openOf, plus, unitsBy } from './units.ts'
 
 type Cancelling = CancelRequest & {
   readonly by: 'buyer' | 'seller'

@@ -8,9 +8,9 @@ import { mailAbout } from '../mail/orders.ts'
 import { findOrder, numberInOrder, sellersOrder, tracking, unlessOfHouse } from './access.ts'
 import { orderReply, type OrderView, viewOf } from './messages.ts'
 import { unitsIn, withParts } from './parts.ts'
-import { openOf, putOrder } from './rows.ts'
+import { putOrder } from './rows.ts'
 import { decisionsSinceVersion, type SellerOrderRow } from './tables.ts'
-import { minus } from './units.ts'
+import { minus, openOf } from './units.ts'
 import { estimateOrder } from './weights.ts'
 
 const correction = sellersOrder.extend({ number: numberInOrder, ...tracking })

@@ -1,27 +1,43 @@
 /** Orders as commands return them, and as messages of products.proto. */
-import { assert } from '../../common/assert.ts'
 import { type Outcome, succeed } from '../../common/errors.ts'
 import { itemId } from '../../common/ids.ts'
-import { decisionMessage } from '../../platform/rpc/refund-decision.ts'
+import { sumOf } from '../../common/ledger/shares.ts'
+import type { Rebate } from '../../common/orders/refunds.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { columnsOf } from '../../replication/state-machine/results.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import type { Context } from '../declare.ts'
 import type {
-  DueRefund__Output,
   Order__Output,
   OrderReply__Output,
   OrderReturn__Output,
   OrderUnits__Output,
 } from '../gen/index.ts'
+import { byLine, sumOfAmounts } from '../refunds/amounts.ts'
+import { appealableIn } from '../refunds/claims.ts'
+import { withEarlierSpread } from '../refunds/older/earlier-amounts.ts'
+import {
+  debtIn,
+  debtOf,
+  isOdd,
+  isOpen,
+  leftOfLines,
+  stageOf,
+  standingOf,
+  totalOf,
+  worthOfClaim,
+} from '../refunds/rules.ts'
 import type { StoreOrderRow } from '../stores/tables.ts'
 import { storeAt } from '../stores/units.ts'
-import { isOdd, stageOf } from './claims.ts'
-import { debtOf, totalOf } from './money.ts'
 import { withParts } from './parts.ts'
-import { senderOfOrder } from './rows.ts'
-import { decisionsSinceVersion, type Return, type SellerOrderRow, type Units } from './tables.ts'
-import { plus } from './units.ts'
+import {
+  byLineSinceVersion,
+  decisionsSinceVersion,
+  type Return,
+  type SellerOrderRow,
+  type Units,
+} from './tables.ts'
+import { plus, senderOfOrder, unitsMessage } from './units.ts'
 
 const shownColumns = [
   'id',
@@ -52,15 +68,17 @@ export type ShownPart = Pick<StoreOrderRow, 'id' | 'state' | 'store_id'> & {
 /** Older replicas store results without these. */
 const laterColumns = ['postage_rate', 'rebates', 'remarks', 'disputes', 'ready_at_ms'] as const
 
+/** The totals of an order's refunds that have failed, and of those that are under way. */
+type Owed = { readonly owed: number; readonly refunding: number }
+
 export type OrderView = Pick<SellerOrderRow, (typeof shownColumns)[number]> &
-  Partial<Pick<SellerOrderRow, (typeof laterColumns)[number]>> & {
+  Partial<Pick<SellerOrderRow, (typeof laterColumns)[number] | 'repayments'> & Owed> & {
     readonly parts: readonly ShownPart[]
-    /** The total of its refunds that have failed. */
-    readonly owed?: number
   }
 
-export function withOwed<Order extends SellerOrderRow>(order: Order): Order & { owed: number } {
-  return { ...order, owed: Math.max(0, totalOf(order, debtOf(order))) }
+export function withOwed<Order extends SellerOrderRow>(order: Order): Order & Owed {
+  const refunding = sumOf(order.refunds.map((due) => Math.max(0, totalOf(order, debtIn(due)))))
+  return { ...order, owed: Math.max(0, totalOf(order, debtOf(order))), refunding }
 }
 
 export async function viewOf(
@@ -77,7 +95,10 @@ export async function viewOf(
   }
   const view = { ...columnsOf(order, shownColumns), parts }
   if (!(await isGroupAt(decisionsSinceVersion, tables))) return succeed(view)
-  return succeed({ ...view, ...columnsOf(withOwed(order), [...laterColumns, 'owed']) })
+  const owing = withOwed(order)
+  const decided = { ...view, ...columnsOf(owing, [...laterColumns, 'owed']) }
+  if (!(await isGroupAt(byLineSinceVersion, tables))) return succeed(decided)
+  return succeed({ ...decided, ...columnsOf(owing, ['repayments', 'refunding']) })
 }
 
 export function orderReply(
@@ -88,18 +109,9 @@ export function orderReply(
   return { order: orderMessage(order, currency), replayed }
 }
 
-export function unitsMessage(
-  order: Pick<SellerOrderRow, 'lines'>,
-  units: readonly Units[],
-): OrderUnits__Output[] {
-  return units.map(({ serial, quantity }) => {
-    const line = order.lines.find((one) => one.serial === serial)
-    assert(line !== undefined, 'an order names only units of its lines')
-    return { itemId: itemId(line.category, serial), quantity }
-  })
-}
-
-export function orderMessage(order: OrderView, currency: string): Order__Output {
+export function orderMessage(view: OrderView, currency: string): Order__Output {
+  const order = withEarlierSpread(view)
+  const left = byLine(leftOfLines(order))
   const named = (units: readonly Units[]): OrderUnits__Output[] => unitsMessage(order, units)
   return {
     id: order.id,
@@ -111,6 +123,7 @@ export function orderMessage(order: OrderView, currency: string): Order__Output 
       ...line,
       itemId: itemId(category, serial),
       price: { amount: price, currency },
+      refundable: Math.max(0, left({ serial })),
     })),
     postage: { amount: order.postage, currency },
     isPostageRefunded: order.postage_state === 'refunded',
@@ -135,19 +148,27 @@ export function orderMessage(order: OrderView, currency: string): Order__Output 
     placedAtMs: order.placed_at_ms,
     isPostageOwed: order.postage_state === 'owed',
     postageRate: order.postage_rate ?? null,
-    granted: order.rebates?.granted ?? null,
-    refunded: order.rebates?.refunded ?? null,
+    granted: rebateMessage(order.rebates?.granted),
+    refunded: rebateMessage(order.rebates?.refunded),
     owed: order.owed ?? 0,
+    refunding: order.refunding ?? 0,
+    repayments: [...(order.repayments ?? [])],
     remarks: [...(order.remarks ?? [])],
-    disputes: (order.disputes ?? []).map((one) => ({ ...one, borneBy: one.borneBy ?? '' })),
+    disputes: (order.disputes ?? []).map(({ id, state, amount, setOff, borneBy = '' }) => {
+      return { id, state, amount, setOff, borneBy }
+    }),
     isHeldForPartner: order.sharing?.side === 'selling' && isOdd(order.sharing.holds),
     readyAtMs: order.ready_at_ms ?? 0,
     sender: senderOfOrder(order),
   }
 }
 
+const rebateMessage = (rebate: Rebate | undefined): Rebate | null =>
+  rebate ? { postage: rebate.postage, adjustment: rebate.adjustment } : null
+
 function returnMessage(one: Return, order: OrderView): OrderReturn__Output {
   const { state, reason, answer, atMs, instructions = '', appeal = '', verdict = '' } = one
+  const hasEnded = !isOpen(one) && ['refunded', 'withdrawn'].includes(standingOf(order, one))
   return {
     state,
     stage: stageOf(one),
@@ -160,6 +181,9 @@ function returnMessage(one: Return, order: OrderView): OrderReturn__Output {
     verdict,
     byOperator: one.byOperator ?? false,
     amount: one.amount ?? 0,
+    refundable: hasEnded ? 0 : sumOfAmounts(worthOfClaim(order, one)),
+    // Only the owner of an order decides its claims.
+    mayAppeal: order.origin === null && appealableIn(order, one).length > 0,
     atMs,
   }
 }
@@ -177,21 +201,5 @@ function partsOf({ id, parts, sharing }: OrderView) {
   if (sharing?.side !== 'buying') return parts
   return sharing.parts.map(({ storeName, ...part }) => {
     return { ...part, id, store_id: null, store_name: storeName }
-  })
-}
-
-export function dueRefundsOf(order: SellerOrderRow): DueRefund__Output[] {
-  return order.refunds.map(({ id, lines, withPostage, isRestocked, reason, ...more }) => {
-    const { kind, rebate, isPaidElsewhere, sellerId = 0 } = more
-    return {
-      id,
-      purchaseId: order.purchase_id,
-      lines: unitsMessage(order, lines),
-      postageOf: withPostage || rebate?.postage ? [senderOfOrder(order)] : [],
-      restock: isRestocked,
-      reason,
-      sellerId,
-      decision: kind ? decisionMessage({ orderId: order.id, kind, rebate, isPaidElsewhere }) : null,
-    }
   })
 }

@@ -19,9 +19,8 @@ import {
 import { split, unitsOf } from '../stores/routing.ts'
 import { type Setback, type StoreOrderRow, storeOrders } from '../stores/tables.ts'
 import { addToItem, updateShelf, warehouseOf } from '../stores/units.ts'
-import { openOf } from './rows.ts'
 import type { SellerOrderRow, Units } from './tables.ts'
-import { atMost, countOf, minus, plus } from './units.ts'
+import { atMost, countOf, minus, openOf, plus } from './units.ts'
 
 export type Placed = { readonly order: SellerOrderRow; readonly parts: readonly StoreOrderRow[] }
 

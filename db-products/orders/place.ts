@@ -160,5 +160,6 @@ async function newOrder(
     disputes: null,
     ready_at_ms: null,
     reminded_at_ms: null,
+    repayments: null,
   }
 }

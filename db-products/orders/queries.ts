@@ -12,14 +12,15 @@ import { query } from '../declare.ts'
 import * as field from '../fields.ts'
 import type { FindOrdersRequest, Order__Output, OrderList__Output } from '../gen/index.ts'
 import type { ProductGroup } from '../groups/route.ts'
+import { payableOf } from '../refunds/due.ts'
+import { dueMessage } from '../refunds/messages.ts'
 import { addressId } from '../shipping/fields.ts'
 import { serialNumber } from '../stores/access.ts'
 import { jsonList, showOrder } from '../stores/messages.ts'
 import { IS_OPEN, type StoreOrderRow } from '../stores/tables.ts'
 import { isOwn, noOrder, ownOrder } from './access.ts'
-import { IS_DISPUTED } from './claims.ts'
-import { dueRefundsOf, orderMessage, orderReply, type OrderView, withOwed } from './messages.ts'
-import type { SellerOrderRow } from './tables.ts'
+import { orderMessage, orderReply, type OrderView, withOwed } from './messages.ts'
+import { IS_DISPUTED, type SellerOrderRow } from './tables.ts'
 
 export const listed = z.object({
   state: z.enum([...orderStates, '']),
@@ -98,7 +99,7 @@ export const orderQueries = {
     async answer({ limit, takesDecisions }, { pool }) {
       const [found] = await selectRows<Due>(pool, 'orders to refund', dueSql, [limit])
       const refunds = (found?.orders ?? [])
-        .flatMap(dueRefundsOf)
+        .flatMap((order) => payableOf(order).map((due) => dueMessage(order, due)))
         // A server of 0.3.0 would pay another amount for the others, or could not close them.
         .filter(
           ({ id, decision }) => takesDecisions || (isPlain(decision) && parseOrderRefundId(id)),
@@ -111,10 +112,15 @@ export const orderQueries = {
 
 type Due = { readonly parts: StoreOrderRow[] | null; readonly orders: SellerOrderRow[] | null }
 
-/** At most: each shipment, return and refund may name all lines, and there are names and words. */
-const orderBytes = `40 * jsonb_array_length(lines) * (25 + jsonb_array_length(shipments)
-  + 2 * jsonb_array_length(returns) + jsonb_array_length(refunds))
-  + 10000 * jsonb_array_length(returns) + 2000 * coalesce(jsonb_array_length(remarks), 0)`
+/**
+ * At most: each shipment, return, refund and dispute may name all lines, with units and amounts, and
+ * there are names and words.
+ */
+const orderBytes = `40 * jsonb_array_length(lines) * (28 + jsonb_array_length(shipments)
+  + 3 * jsonb_array_length(returns) + 2 * jsonb_array_length(refunds)
+  + 2 * coalesce(jsonb_array_length(disputes), 0))
+  + 10000 * jsonb_array_length(returns) + 2000 * coalesce(jsonb_array_length(remarks), 0)
+  + 1000 * coalesce(jsonb_array_length(repayments), 0)`
 
 /** Picked by chance, because the oldest may be those that Stripe cannot refund now. */
 function someOf(from: string, bytes: string): string {

@@ -5,8 +5,8 @@ import { counters, lastNumber } from '../../replication/state-machine/counters.t
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { bookChanges } from '../ledger/orders.ts'
 import { mailAbout } from '../mail/orders.ts'
+import { stageOf } from '../refunds/rules.ts'
 import { Step } from '../step.ts'
-import { stageOf } from './claims.ts'
 import { orderAt } from './rows.ts'
 import { decisionsSinceVersion, type SellerOrderRow, sellerOrders } from './tables.ts'
 

@@ -4,33 +4,50 @@
  */
 import { assert } from '../../common/assert.ts'
 import { itemId } from '../../common/ids.ts'
-import { type LineUnits, openUnits, stateOf } from '../../common/orders/orders.ts'
-import type { RefundKind } from '../../common/orders/refunds.ts'
-import { senderOf } from '../../common/orders/shipping.ts'
+import { openUnits, stateOf } from '../../common/orders/orders.ts'
 import { partnerOfReservation } from '../../common/trades.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { cancelUnits } from '../consortium/trades.ts'
 import { bookChanges, showIfEarlier } from '../ledger/orders.ts'
 import { mailChanges } from '../mail/orders.ts'
+import { inCurrentForm, rulesOf } from '../refunds/versions.ts'
 import { countInSale } from '../sales/restock.ts'
 import { updateStore } from '../stores/units.ts'
-import { withRefund } from './due-refunds.ts'
 import {
   type Cancellation,
-  decisionsSinceVersion,
-  type OrderRefund,
   type SellerOrderRow,
   sellerOrders,
   type Shipment,
   type Units,
 } from './tables.ts'
-import { atMost, countOf, minus, unitsBy } from './units.ts'
+import { atMost, counting, countOf, minus, openOf } from './units.ts'
+
+export async function readOrder(
+  id: number,
+  tables: TableSession,
+): Promise<SellerOrderRow | undefined> {
+  const order = await tables.get(sellerOrders, { id })
+  return order && (await inCurrentForm(order, tables))
+}
 
 export async function orderAt(id: number, tables: TableSession): Promise<SellerOrderRow> {
-  const order = await tables.get(sellerOrders, { id })
+  const order = await readOrder(id, tables)
   assert(order !== undefined, 'orders are never deleted')
   return order
+}
+
+export const ordersOfPurchaseSql =
+  'SELECT * FROM state.seller_orders WHERE purchase_id = $1 ORDER BY id'
+
+export async function ordersOfPurchase(
+  id: string,
+  tables: TableSession,
+): Promise<SellerOrderRow[]> {
+  const orders: SellerOrderRow[] = []
+  for (const row of (await tables.select(ordersOfPurchaseSql, [id])).rows) {
+    orders.push(await inCurrentForm(row as SellerOrderRow, tables))
+  }
+  return orders
 }
 
 /** Works out the columns that follow from others, and the seller's ledger. Returns the new row. */
@@ -102,13 +119,10 @@ export async function putOwing(
     return await putOrder(order, tables)
   }
   const units = refunds.flatMap(({ lines }) => lines)
-  const lines = order.lines.map(({ category, serial, sale }) => {
-    return { itemId: itemId(category, serial), sale, quantity: countOf(serial, units) }
+  await countInSales(order, units, tables)
+  const lines = order.lines.map(({ category, serial }) => {
+    return { itemId: itemId(category, serial), quantity: countOf(serial, units) }
   })
-  for (const { sale, quantity } of lines) {
-    if (sale === null || quantity === 0) continue
-    await showIfEarlier({ ...(await countInSale(sale, quantity, tables)), quantity }, order, tables)
-  }
   const hasPostage = refunds.some(({ withPostage }) => withPostage)
   const postageOf = hasPostage ? [order.seller_id ?? 0] : []
   await cancelUnits(purchase_id, { lines, postageOf }, tables)
@@ -119,30 +133,17 @@ export async function putOwing(
   )
 }
 
-export const senderOfOrder = ({
-  origin,
-  seller_id,
-}: Pick<SellerOrderRow, 'origin' | 'seller_id'>): string =>
-  origin?.sender ?? senderOf(seller_id ?? 0)
-
-export const openOf = ({ lines }: SellerOrderRow): Units[] => unitsBy(lines, openUnits)
-
-/** The units that the buyer has, and has paid for. */
-export const keptOf = ({ lines }: SellerOrderRow): Units[] =>
-  unitsBy(lines, ({ shipped, returned }) => shipped - returned)
-
-type Count = Exclude<keyof LineUnits, 'quantity'> | 'refunded'
-
-export function counting(
+/** These units are refunded, so they no longer count as sold. The sales of a copy are a partner's. */
+export async function countInSales(
   order: SellerOrderRow,
-  as: Count,
   units: readonly Units[],
-): SellerOrderRow {
-  const lines = order.lines.map((line) => ({
-    ...line,
-    [as]: line[as] + countOf(line.serial, units),
-  }))
-  return { ...order, lines }
+  tables: TableSession,
+): Promise<void> {
+  for (const { serial, sale } of order.lines) {
+    const quantity = countOf(serial, units)
+    if (sale === null || quantity === 0) continue
+    await showIfEarlier({ ...(await countInSale(sale, quantity, tables)), quantity }, order, tables)
+  }
 }
 
 /** The buyer can only wait for units that are still open. */
@@ -177,14 +178,6 @@ export function withCancellation(
   return { ...withRequest(cancelled, stillWanted), cancellation: { state: 'done', by, reason } }
 }
 
-/** Older replicas list a refund without its kind. */
-export async function knownKind(
-  kind: RefundKind,
-  tables: TableSession,
-): Promise<Pick<OrderRefund, 'kind'>> {
-  return (await isGroupAt(decisionsSinceVersion, tables)) ? { kind } : {}
-}
-
 /** For units that have left their parts. */
 export async function noteCancellation(
   order: SellerOrderRow,
@@ -193,8 +186,8 @@ export async function noteCancellation(
 ): Promise<SellerOrderRow> {
   const { lines, by } = cancelled
   const reason = by === 'marketplace' ? cancelled.reason : `The ${by} has cancelled this order.`
-  const refund = { lines, reason, isRestocked, ...(await knownKind('cancellation', tables)) }
+  const refund = { lines, reason, isRestocked, kind: 'cancellation' } as const
   const changed = withCancellation(order, cancelled)
   await mailChanges(order, changed, tables)
-  return await putOwing(withRefund(changed, refund), tables)
+  return await putOwing((await rulesOf(tables)).withRefund(changed, refund), tables)
 }

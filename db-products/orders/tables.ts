@@ -5,6 +5,7 @@ import type {
   disputeStates,
   LineUnits,
   OrderState,
+  repaymentOutcomes,
   ReturnStage,
   ReturnState,
 } from '../../common/orders/orders.ts'
@@ -22,7 +23,24 @@ import type { PickupPlace } from '../shipping/tables.ts'
 /** Older replicas neither decide the refunds of sales at their orders, nor hold money for claims. */
 export const decisionsSinceVersion = 16
 
+/** Older replicas grant an amount for a whole order, and let any amount end a claim. */
+export const byLineSinceVersion = 22
+
 export type Units = { readonly serial: number; readonly quantity: number }
+
+/** Minor units that belong to the line of this item. */
+export type LineAmount = { readonly serial: number; readonly amount: number }
+
+/** `lines` add up to the adjustment, unless a release before 0.5.0 has granted some of it. */
+export type LineRebate = Rebate & { readonly lines?: readonly LineAmount[] }
+
+export type Rebates = {
+  /** The sums of those that were decided, and of those that the buyer has got. */
+  readonly granted: LineRebate
+  readonly refunded: LineRebate
+  /** The share of each line in what a release before 0.5.0 has granted. It only caps refunds. */
+  readonly earlier?: readonly LineAmount[]
+}
 
 export type OrderLine = LineUnits & {
   readonly serial: number
@@ -80,8 +98,10 @@ export type Return = {
   readonly verdict?: string
   /** The operator has ended it. */
   readonly byOperator?: true
-  /** It has ended with this refund, and the buyer has kept the units. */
+  /** It has got so much, and the buyer has kept the units. */
   readonly amount?: number
+  /** The same for each of its lines. */
+  readonly amounts?: readonly LineAmount[]
   readonly isReminded?: true
 }
 
@@ -101,6 +121,21 @@ export type Dispute = {
   /** So much of that has paid for refunds. */
   readonly setOff: number
   readonly borneBy?: (typeof disputeBearers)[number] | undefined
+  /** `setOff` by line, and the part of it that the operator has charged to the seller. */
+  readonly paid?: LineRebate
+  readonly charged?: LineRebate
+  /** When the provider had this state, by the clock of the server that has asked. */
+  readonly seenAtUnixMs?: number
+  /** How often the bank has taken back money that had paid for refunds. */
+  readonly reversals?: number
+}
+
+/** What has become of money that the order owes. `text`: why it has failed, or the reference. */
+export type Repayment = {
+  readonly outcome: (typeof repaymentOutcomes)[number]
+  readonly amount: number
+  readonly text: string
+  readonly atMs: number
 }
 
 /** The buyer must get this money back. A buyer server opens it in the customers group. */
@@ -114,7 +149,7 @@ export type OrderRefund = {
   readonly reason: string
   /** Missing before version 16. common/orders/refunds.ts explains this and the next two. */
   readonly kind?: RefundKind | undefined
-  readonly rebate?: Rebate
+  readonly rebate?: LineRebate
   readonly isPaidElsewhere?: true
   /** Only for the refund of a sale, which its seller follows by its id. */
   readonly sellerId?: number | undefined
@@ -212,15 +247,20 @@ export const sellerOrders = defineTable({
     placed_at_ms: 'bigint',
     /** Null if cancelling some units does not lower its postage. */
     postage_rate: nullable(jsonb<PostageRate>()),
-    /** The sums of those that were decided, and of those that the buyer has got. Null: none. */
-    rebates: nullable(jsonb<Readonly<Record<'granted' | 'refunded', Rebate>>>()),
+    /** Null: none. */
+    rebates: nullable(jsonb<Rebates>()),
     remarks: nullable(jsonb<readonly Remark[]>()),
     disputes: nullable(jsonb<readonly Dispute[]>()),
     /** When the seller has brought its units to the place of pickup. */
     ready_at_ms: nullable('bigint'),
     /** When the seller was reminded to ship it. */
     reminded_at_ms: nullable('bigint'),
+    /** The latest ones, oldest first. Null: no refund has failed. */
+    repayments: nullable(jsonb<readonly Repayment[]>()),
   },
 })
 
 export type SellerOrderRow = RowOf<typeof sellerOrders>
+
+/** isDisputed() of refunds/rules.ts in SQL, for the orders of our own buyers. */
+export const IS_DISPUTED = `(disputes @> '[{"state": "open"}]' OR disputes @> '[{"state": "lost"}]')`

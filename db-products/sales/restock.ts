@@ -13,6 +13,13 @@ export async function saleAt(sale_serial: number, tables: TableSession): Promise
   return sale
 }
 
+export const salesOfPurchaseSql =
+  'SELECT * FROM state.sales WHERE purchase_id = $1 ORDER BY sale_serial'
+
+export async function salesOfPurchase(id: string, tables: TableSession): Promise<SaleRow[]> {
+  return (await tables.select(salesOfPurchaseSql, [id])).rows as SaleRow[]
+}
+
 /** The units no longer count as sold. Returns the new row. */
 export async function countInSale(
   serial: number,

@@ -40,10 +40,13 @@ export async function claimMail(occasion: Occasion): Promise<Content | undefined
     by === 'operator' ? claim.verdict : stage === 'accepted' ? claim.instructions : claim.answer
   const what = `${role === 'buyer' ? 'your' : 'the'} return of order ${order.id}`
   const actor = stage === 'withdrawn' || stage === 'appealed' ? 'The buyer' : decider
-  const verb = stage === 'appealed' ? 'asked the marketplace to decide' : stage
+  const isPart = stage === 'refunded' && (claim.refundable?.amount ?? 0) > 0
+  const done = isPart ? 'refunded a part of' : stage
+  const verb = stage === 'appealed' ? 'asked the marketplace to decide' : done
+  const heading = isPart ? 'Return partly refunded' : headings[stage]
   return {
-    subject: `${headings[stage]}: ${summaryOf(lines)} (order ${order.id})`,
-    heading: headings[stage],
+    subject: `${heading}: ${summaryOf(lines)} (order ${order.id})`,
+    heading,
     blocks: [
       says(`${actor} has ${verb} ${what}.`),
       { kind: 'rows', rows: lines.map(unitsRow) },
@@ -58,9 +61,11 @@ export async function claimMail(occasion: Occasion): Promise<Content | undefined
   }
 }
 
+const toAppeal = 'If you disagree, you can ask the marketplace to decide, on your order page.'
+
 function nextForBuyer(
   stage: ReturnStage,
-  { amount }: Return,
+  { amount, mayAppeal }: Return,
   { soldBy }: OrderBody,
   occasion: Occasion,
 ): string {
@@ -69,16 +74,16 @@ function nextForBuyer(
     const what = amount
       ? `${amountText(amount, occasion)} back, and keep the items`
       : 'your money back'
-    return `You get ${what}. We will confirm the refund in a separate email.`
+    const refund = `You get ${what}. We will confirm the refund in a separate email.`
+    return mayAppeal ? `${refund} ${toAppeal}` : refund
   }
   if (occasion.mail.by === 'operator') return 'This decision is final.'
-  return soldBy
-    ? "If you disagree, ask the marketplace's operator."
-    : 'If you disagree, you can ask the marketplace to decide, on your order page.'
+  return soldBy ? "If you disagree, ask the marketplace's operator." : toAppeal
 }
 
 function nextForSeller(stage: ReturnStage, { amount }: Return, occasion: Occasion): string {
-  if (stage === 'appealed') return 'Its money is held until then. You can still refund it yourself.'
+  if (stage === 'appealed')
+    return 'Its money is held until then. You can still refund all of it yourself.'
   if (stage !== 'refunded') return 'Its money is no longer held.'
   const what = amount
     ? `The buyer gets ${amountText(amount, occasion)}, and keeps the items. That`
@@ -126,6 +131,27 @@ export async function repaymentMail(occasion: Occasion): Promise<Content> {
       says('That comes out of your balance, and has a credit note.'),
     ],
     link: atDesk(order),
+  }
+}
+
+/** It is left out if the money has reached the buyer meanwhile. */
+export async function unrefundedMail(occasion: Occasion): Promise<Content | undefined> {
+  const order = await orderOf(occasion)
+  if (!order.owed && !order.refunding) return undefined
+  const total = amountText({ ...order.total, amount: Number(occasion.mail.text) }, occasion)
+  const failure = order.repayments?.findLast(({ outcome }) => outcome === 'failed')
+  return {
+    subject: `Your refund of ${total} is delayed (order ${order.id})`,
+    heading: 'Your refund is delayed',
+    blocks: [
+      says(`We could not pay you ${total} for order ${order.id}: ${summaryOf(order.lines)}.`),
+      ...quotes('Reason', failure?.reason ?? ''),
+      says(
+        "We still owe you this money. The marketplace's operator will try again, or pay you in " +
+          'another way. You need not do anything.',
+      ),
+    ],
+    link: inShop(order),
   }
 }
 

@@ -5,9 +5,10 @@ import { isOutage } from '../../common/errors.ts'
 import { groupBy } from '../../common/group-by.ts'
 import { pickupCode } from '../../common/orders/orders.ts'
 import { sumOfPostage } from '../../common/orders/shipping.ts'
-import type { Purchase__Output } from '../../db-customers/api.ts'
+import type { Purchase__Output, Refund__Output } from '../../db-customers/api.ts'
 import type { Order__Output } from '../../db-products/api.ts'
 import { adjustmentText } from '../../roles/api/order-money.ts'
+import { countOf } from '../../roles/api/order-progress.ts'
 import { moneyOf } from '../../roles/server/wire.ts'
 import {
   amountText,
@@ -126,6 +127,22 @@ function pickupsOf({ id, delivery }: Purchase__Output, orders: readonly Order__O
   ]
 }
 
+/** What a refund has besides the price of its units. One from before 0.5.0 names no line. */
+function adjustmentsIn(
+  { decision, lines }: Refund__Output,
+  bought: Purchase__Output['lines'],
+): { readonly name?: string; readonly amount: number }[] {
+  const { amounts = [], rebate } = decision ?? {}
+  const all =
+    amounts.length === 0
+      ? [{ amount: rebate?.adjustment ?? 0 }]
+      : bought.map(({ itemId, name, price }) => {
+          const taken = amounts.find((one) => one.itemId === itemId)?.amount ?? 0
+          return { name, amount: taken - countOf(itemId, lines) * moneyOf(price).amount }
+        })
+  return all.filter(({ amount }) => amount !== 0)
+}
+
 export async function refundMail(occasion: Occasion): Promise<Content> {
   const { groups, mail, deadline } = occasion
   const wanted = { context: {}, refundId: mail.about }
@@ -140,18 +157,16 @@ export async function refundMail(occasion: Occasion): Promise<Content> {
   )
   const money = moneyOf(refund.total)
   const total = amountText(money, occasion)
-  const adjustment = refund.decision?.rebate?.adjustment ?? 0
+  const recorded = orders
+    .flatMap(({ repayments }) => repayments)
+    .findLast(({ outcome, amount }) => outcome === 'recorded' && amount === money.amount)
   const rows: Row[] = [
     ...linesFor(refund.lines, purchase.lines).map((line) => pricedRow(line, occasion)),
     ...postageRows({ ...money, amount: sumOfPostage(refund.postage) }, occasion),
-    ...(adjustment === 0
-      ? []
-      : [
-          {
-            label: adjustmentText(adjustment),
-            value: amountText({ ...money, amount: adjustment }, occasion),
-          },
-        ]),
+    ...adjustmentsIn(refund, purchase.lines).map(({ name, amount }) => ({
+      label: adjustmentText(amount, name && isolated(name)),
+      value: amountText({ ...money, amount }, occasion),
+    })),
     { label: 'Refunded', value: total, isTotal: true },
   ]
   return {
@@ -165,6 +180,7 @@ export async function refundMail(occasion: Occasion): Promise<Content> {
       ),
       { kind: 'rows', rows },
       ...quotes('Reason', refund.reason),
+      ...quotes('Payment reference', (refund.decision?.isPaidElsewhere && recorded?.text) || ''),
     ],
     link: { label: 'View your order', path: purchasePath(purchase.id) },
   }

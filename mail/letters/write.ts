@@ -5,7 +5,7 @@ import { SETTINGS_READ_MS } from '../../roles/server/settings.ts'
 import type { Addressed, Letter } from '../sender/ports.ts'
 import { confirmMail, hiddenMail, resetMail, standingMail } from './accounts.ts'
 import { isolated, oneLine, says, type Sources, type Writer } from './content.ts'
-import { claimMail, disputeMail, reminderMail, repaymentMail } from './decisions.ts'
+import { claimMail, disputeMail, reminderMail, repaymentMail, unrefundedMail } from './decisions.ts'
 import { asHtml, asText, type Page } from './layout.ts'
 import { noticeMail } from './notices.ts'
 import {
@@ -38,6 +38,7 @@ const writers: Readonly<Record<MailKind, Writer>> = {
   claim: claimMail,
   reminder: reminderMail,
   repayment: repaymentMail,
+  unrefunded: unrefundedMail,
   dispute: disputeMail,
   tracking: trackingMail,
   ready: readyMail,

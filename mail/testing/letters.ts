@@ -63,6 +63,8 @@ function sourcesOf({ itemNames = ['Desk Lamp', 'Linen Shade'], name, ...scene }:
     isPostageRefunded: false,
     isRestored: false,
     isUntracked: false,
+    refunding: 0,
+    repayments: [],
     shipments: [{ ...parcel, lines: one, storeId: 0, storeName: '', former: [] }],
     returns: [
       {

@@ -125,6 +125,7 @@ export const purchase = z
     failure: z.object({ code: z.string(), message: z.string() }).nullable(),
     screening: screening.nullable().meta({ description: 'Null: no rule has fired.' }),
     refunds: z.array(shared.refund).meta({ description: 'The latest 20, oldest first.' }),
+    reversals: shared.reversals,
     steps: z.array(z.object({ state: purchaseState, at: time })),
     createdAt: time,
   })

@@ -29,11 +29,19 @@ export const verdict = z
   })
   .refine(...refundsOnlyIfRefunded)
 
-export const repayment = z.strictObject({
-  isPaidElsewhere: flag.default(false).meta({
-    description: 'The buyer has got the money in another way. So it is only recorded.',
-  }),
-})
+export const repayment = z
+  .strictObject({
+    isPaidElsewhere: flag.default(false).meta({
+      description: 'The buyer has got the money in another way. So it is only recorded.',
+    }),
+    reference: optionalFormText(orderLimits.reference, 'Bank transfer 2027-0142').meta({
+      description: 'Of that other payment. The buyer and the seller see it.',
+    }),
+  })
+  .refine(({ isPaidElsewhere, reference }) => isPaidElsewhere || reference === '', {
+    path: ['reference'],
+    error: 'needs isPaidElsewhere',
+  })
 
 export const dispute = z.strictObject({
   borneBy: z.enum(disputeBearers, { error: 'must be seller or marketplace' }),
@@ -43,5 +51,5 @@ type Verdict = z.output<typeof verdict>
 
 export type OrderRefundRequest = Partial<z.output<typeof orderRefund>>
 export type VerdictRequest = Pick<Verdict, 'state'> & Partial<Verdict>
-export type RepaymentRequest = z.input<typeof repayment>
+export type RepaymentRequest = Partial<z.output<typeof repayment>>
 export type DisputeRequest = z.input<typeof dispute>

@@ -3,6 +3,7 @@ import { formatMoney } from '../../common/money.ts'
 import type { OrderReply__Output } from '../../db-products/api.ts'
 import type { WriteContext } from '../../roles/server/groups.ts'
 import { orderIn } from '../../roles/server/order-bodies.ts'
+import { refundOrder as sendRefund } from '../../roles/server/refunds.ts'
 import type { ManagedOrderBody } from '../api/bodies.ts'
 import * as requests from '../api/order-requests.ts'
 import { type Entry, finishing, withAuditLog } from './audit-log.ts'
@@ -39,17 +40,21 @@ export function refundOrder(
     open = [],
     postage = 0,
     amount = 0,
+    amounts = [],
     ...fields
   } = checked(requests.orderRefund, request)
   const units = [...shipped, ...open].map(({ itemId, quantity }) => `${itemId}=${quantity}`)
+  const ofLines = amounts.reduce((sum, one) => sum + one.amount, 0)
+  const named = amounts.length > 1 ? `${amounts.length} lines` : amounts[0]?.itemId
   const note = [
     ...(units.length > 5 ? [`${units.length} lines`] : units),
     ...(postage > 0 ? [`${amountText(call, postage)} of postage`] : []),
     ...(amount > 0 ? [amountText(call, amount)] : []),
+    ...(ofLines > 0 ? [`${amountText(call, ofLines)} of ${named}`] : []),
   ].join(', ')
   return decide(call, { orderId, action: 'refund order', note }, (write) => {
-    const refund = { ...write, shipped, open, postage, amount, ...fields }
-    return call.office.products.refundOrder(refund, call.withDeadline())
+    const refund = { ...write, shipped, open, postage, amount, amounts, ...fields }
+    return sendRefund(call.office.products, refund, call.withDeadline())
   })
 }
 
@@ -79,10 +84,11 @@ export function repeatRefunds(
   orderId: number,
   request: requests.RepaymentRequest = {},
 ): Promise<ManagedOrderBody> {
-  const { isPaidElsewhere } = checked(requests.repayment, request)
+  const { isPaidElsewhere, reference } = checked(requests.repayment, request)
   const action = isPaidElsewhere ? 'record refund as paid' : 'try refund again'
+  const send = call.office.products[reference ? 'recordRepayment' : 'repeatRefunds']
   return decide(call, { orderId, action }, (write) =>
-    call.office.products.repeatRefunds({ ...write, isPaidElsewhere }, call.withDeadline()),
+    send({ ...write, isPaidElsewhere, reference }, call.withDeadline()),
   )
 }
 

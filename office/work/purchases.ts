@@ -5,7 +5,7 @@ import { factTypes, gatherFacts, type Subject } from '../../buyer/screening/fact
 import { postageLeftIn, sumOfPostage } from '../../common/orders/shipping.ts'
 import type { PageBody } from '../../roles/api/bodies.ts'
 import { PAGE_LIMIT_MAX } from '../../roles/api/fields.ts'
-import { refundBodies, timeOf } from '../../roles/server/wire.ts'
+import { refundLists, timeOf } from '../../roles/server/wire.ts'
 import type { ManagedPurchaseBody, PurchaseDetailBody } from '../api/bodies.ts'
 import * as requests from '../api/requests.ts'
 import { buyerOf, lookUpNames, type NameOf, sellerOf } from './names.ts'
@@ -65,7 +65,7 @@ function bodyOf(purchase: Purchase, nameOf: NameOf): ManagedPurchaseBody {
     refundable: { ...total, amount: state === 'completed' ? Math.max(0, left) : 0 },
     payBy: state === 'unpaid' ? timeOf(purchase.claimExpiresAtMs) : null,
     screening: screeningOf(purchase),
-    refunds: refundBodies(purchase.refunds),
+    ...refundLists(purchase.refunds),
     steps: transitions.map((step) => ({ state: step.state, at: timeOf(step.atMs) })),
     createdAt: timeOf(transitions[0]?.atMs ?? 0),
   }

@@ -3,27 +3,42 @@ import { z } from 'zod'
 import { AMOUNT_MAX } from '../../common/money.ts'
 import {
   isNoRebate,
+  type ItemAmount,
   type Rebate,
   type RefundDecision,
   refundKinds,
 } from '../../common/orders/refunds.ts'
 
-const rebate = z.object({
-  postage: z.int().min(0).max(AMOUNT_MAX),
-  adjustment: z.int().min(-AMOUNT_MAX).max(AMOUNT_MAX),
-})
+const signed = z.int().min(-AMOUNT_MAX).max(AMOUNT_MAX)
+
+const rebate = z.object({ postage: signed, adjustment: signed })
+
+/** A cart has at most so many lines. */
+const LINES_MAX = 100
+
+const itemAmount = z.object({ itemId: z.string().regex(/^\d{1,16}-\d{1,16}$/), amount: signed })
 
 export const refundDecision = z
   .object({
     orderId: z.int().min(1),
     kind: z.enum(refundKinds),
     rebate: rebate.nullish(),
+    amounts: z.array(itemAmount).max(LINES_MAX).optional(),
     isPaidElsewhere: z.boolean().optional(),
   })
+  .refine(({ kind, rebate }) => kind === 'reversal' || (rebate?.postage ?? 0) >= 0, {
+    path: ['rebate', 'postage'],
+    error: 'must not be negative',
+  })
+  .refine(({ kind, isPaidElsewhere }) => kind !== 'reversal' || isPaidElsewhere, {
+    path: ['isPaidElsewhere'],
+    error: 'is required for a reversal',
+  })
   .transform(
-    ({ rebate, isPaidElsewhere, ...named }): RefundDecision => ({
+    ({ rebate, amounts = [], isPaidElsewhere, ...named }): RefundDecision => ({
       ...named,
       ...(rebate && !isNoRebate(rebate) && { rebate }),
+      ...(amounts.length > 0 && { amounts }),
       ...(isPaidElsewhere && { isPaidElsewhere }),
     }),
   )
@@ -32,10 +47,16 @@ export type DecisionMessage = {
   readonly orderId: number
   readonly kind: string
   readonly rebate: Rebate | null
+  readonly amounts: ItemAmount[]
   readonly isPaidElsewhere: boolean
 }
 
 export function decisionMessage(decision: RefundDecision): DecisionMessage {
-  const { orderId, kind, rebate = null, isPaidElsewhere = false } = decision
-  return { orderId, kind, rebate, isPaidElsewhere }
+  const { orderId, kind, rebate = null, amounts = [], isPaidElsewhere = false } = decision
+  return { orderId, kind, rebate, amounts: [...amounts], isPaidElsewhere }
+}
+
+/** For replicas before data version 22. The order has these amounts, too, so no money is lost. */
+export function withoutAmounts({ amounts: _, ...decision }: RefundDecision): RefundDecision {
+  return decision
 }

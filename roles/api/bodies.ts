@@ -255,6 +255,14 @@ export const refund = z
     lines: z.array(z.object({ itemId, quantity: count })),
     postage: money.optional().meta({ description: 'Only if the total includes postage.' }),
     adjustment: adjustment.optional(),
+    amounts: z
+      .array(z.object({ itemId, amount: money }))
+      .optional()
+      .meta({
+        description:
+          'What it takes from each line. With the postage, that is the total. Refunds from before ' +
+          '0.5.0 lack it.',
+      }),
     total: money,
     orderId: fromOne.optional().meta({ description: 'The order that has decided it.' }),
     kind: z
@@ -263,7 +271,7 @@ export const refund = z
       .meta({
         description:
           '`cancellation`: units that had not left. `return`: shipped units. `units`: both, or ' +
-          'those of a refund that has failed. `amount`: no units.',
+          'those of a refund that has failed. `amount`: no units. `reversal`: see `reversals`.',
       }),
     isPaidElsewhere: z.literal(true).optional().meta({
       description: 'The buyer has got the money in another way, such as from a dispute.',
@@ -286,6 +294,15 @@ export const refund = z
     createdAt: time,
   })
   .meta({ id: 'Refund' })
+
+export const reversals = z
+  .array(refund)
+  .optional()
+  .meta({
+    description:
+      "Only if the buyer's bank has taken back money with which a lost dispute had paid refunds. " +
+      'Subtract these from the `refunds`.',
+  })
 
 export function page<Entry extends z.ZodType>(entry: Entry) {
   return z.object({

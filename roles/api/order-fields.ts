@@ -100,8 +100,23 @@ export function refundOfOrder<Money extends z.ZodType>(money: Money) {
     .strictObject({
       shipped: orderUnits.meta({ description: 'They answer the returns that ask for them.' }),
       open: orderUnits.meta({ description: 'They are cancelled, which may lower the postage.' }),
-      postage: money.optional().meta({ description: 'So much of the postage.' }),
-      amount: money.optional().meta({ description: 'Without units, such as for a scratch.' }),
+      postage: money.optional().meta({
+        description: 'So much of the postage. It counts towards what cancelled units lower it by.',
+      }),
+      amount: money.optional().meta({
+        description:
+          'Without units, for the whole order. It is spread over what is left of the lines, and ' +
+          'only its excess is taken from the postage.',
+      }),
+      amounts: z
+        .array(z.strictObject({ itemId: field.itemId, amount: money }), { error: 'must be a list' })
+        .min(1, { error: 'must not be empty. Leave it out for no amounts' })
+        .max(LINES_MAX, { error: `must have at most ${LINES_MAX} entries` })
+        .refine((all) => new Set(all.map(({ itemId }) => itemId)).size === all.length, {
+          error: 'must name each item once',
+        })
+        .optional()
+        .meta({ description: 'Without units, for single lines, such as for a scratch.' }),
       restock,
       remark: optionalFormText(orderLimits.reason, 'For the scratch.').meta({
         description: 'Why. The order shows it to the buyer and the seller.',
@@ -118,16 +133,18 @@ export function refundOfOrder<Money extends z.ZodType>(money: Money) {
     )
 }
 
-const refundParts: readonly string[] = ['shipped', 'open', 'postage', 'amount']
+const refundParts: readonly string[] = ['shipped', 'open', 'postage', 'amount', 'amounts']
 
 /** The fields of a return's refund. */
 export function refundOfReturn<Money extends z.ZodType>(money: Money) {
   return {
     restock,
     withPostage: flag.optional().meta({ description: 'Refund the postage, too.' }),
-    amount: money
-      .optional()
-      .meta({ description: 'Instead of the price. The buyer keeps the units.' }),
+    amount: money.optional().meta({
+      description:
+        "Instead of the price, and at most the return's `refundable`. The buyer keeps the units, " +
+        "so it excludes `restock`. A seller's smaller amount can be appealed, and ends no appeal.",
+    }),
   }
 }
 

@@ -1,4 +1,4 @@
-/** What a refund of an order would come to, in minor units. It follows db-products/orders/money.ts. */
+/** What a refund of an order would come to, in minor units. It follows db-products/refunds/rules.ts. */
 import { countOf } from './order-progress.ts'
 import type { OrderBody, OrderUnits } from './orders.ts'
 import type { DocumentBody, OrderReceiptBody, TaxPartBody } from './receipts.ts'
@@ -24,9 +24,9 @@ export function postageFreedBy(order: OrderBody, cancelled: OrderUnits): number 
   return Math.max(0, postageLeftOf(order) - needed)
 }
 
-/** What a credit note or a mail calls an adjustment. */
-export const adjustmentText = (amount: number): string =>
-  amount > 0 ? 'Price reduction' : 'Less other refunds'
+/** What a credit note or a mail calls an adjustment. `name` is that of its line, if it has one. */
+export const adjustmentText = (amount: number, name?: string): string =>
+  `${amount > 0 ? 'Price reduction' : 'Less other refunds'}${name ? `: ${name}` : ''}`
 
 /** Whether a receipt and its credit notes must say which rate each line has. */
 export const hasSeveralRates = ({ taxes = [] }: OrderReceiptBody): boolean => taxes.length > 1

@@ -59,6 +59,7 @@ export function claimedIn(order: OrderBody, { lines, answered = [] }: OrderRetur
 }
 
 export function mayAppeal(order: OrderBody, claim: OrderReturn): boolean {
+  if (claim.mayAppeal !== undefined) return claim.mayAppeal
   return stageOf(claim) === 'declined' && !claim.byOperator && claimedIn(order, claim).length > 0
 }
 

@@ -7,6 +7,7 @@ import {
   disputeBearers,
   disputeStates,
   orderStates,
+  repaymentOutcomes,
   returnStages,
   returnStates,
 } from '../../common/orders/orders.ts'
@@ -64,6 +65,9 @@ const orderLine = z
     shipped: fromZero,
     cancelled: fromZero,
     returned: fromZero.meta({ description: 'Shipped units that are refunded.' }),
+    refundable: money.optional().meta({
+      description: 'What no refund has yet of this line. Servers before 0.5.0 lack it.',
+    }),
   })
   .meta({ id: 'OrderLine' })
 
@@ -119,7 +123,8 @@ const orderReturn = z
       .meta({
         description:
           'Only where it says more than `state`. `accepted`: the seller waits for the goods. ' +
-          '`appealed`: the seller has declined it, and the operator is asked. `withdrawn`: by the buyer.',
+          '`appealed`: the seller has declined it or paid only a part, and the operator is asked. ' +
+          '`withdrawn`: by the buyer.',
       }),
     lines: units,
     answered: units
@@ -132,6 +137,12 @@ const orderReturn = z
     verdict: text('The photo shows the crack.').optional().meta({ description: "The operator's." }),
     byOperator: z.literal(true).optional().meta({ description: 'The operator has ended it.' }),
     amount: money.optional().meta({ description: 'The buyer has got this, and kept the units.' }),
+    refundable: money.optional().meta({
+      description: 'What it can still get, without postage. Servers before 0.5.0 lack it.',
+    }),
+    mayAppeal: z.boolean().optional().meta({
+      description: 'Whether the buyer can appeal it now. Servers before 0.5.0 lack it.',
+    }),
     requestedAt: time,
   })
   .meta({ id: 'Return' })
@@ -139,6 +150,24 @@ const orderReturn = z
 const remark = z
   .object({ by: z.enum(['seller', 'operator']), text: text('For the scratch.'), at: time })
   .meta({ id: 'Remark' })
+
+const repayment = z
+  .object({
+    outcome: z.enum(repaymentOutcomes).meta({
+      description:
+        '`failed`: the payment service has declined a refund. `recorded`: the operator has paid ' +
+        'it in another way.',
+    }),
+    amount: money,
+    reason: text('The payment service has no record of the payment.')
+      .optional()
+      .meta({ description: 'Only if it has `failed`.' }),
+    reference: text('Bank transfer 2027-0142')
+      .optional()
+      .meta({ description: 'Only if it is `recorded`.' }),
+    at: time,
+  })
+  .meta({ id: 'Repayment' })
 
 const dispute = z
   .object({
@@ -182,6 +211,12 @@ export const order = z
       description: 'What no refund has yet, and the postage in that. Servers of 0.3.0 lack it.',
     }),
     owed: money.optional().meta({ description: 'Only if refunds have failed: their total.' }),
+    refunding: money
+      .optional()
+      .meta({ description: 'Only if refunds are under way: their total.' }),
+    repayments: z.array(repayment).optional().meta({
+      description: 'The latest 10 failures of refunds, and payments in another way. Oldest first.',
+    }),
     postageRate: z.object({ first: money, further: money }).optional().meta({
       description: 'Only if the postage falls when some of the units are cancelled.',
     }),

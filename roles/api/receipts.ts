@@ -39,12 +39,18 @@ const document = z.object({
   ),
   postage: money,
   adjustment: adjustment.optional(),
+  adjustments: z
+    .array(z.object({ name: text('Red shoe'), amount: adjustment, taxPercent: percent.optional() }))
+    .optional()
+    .meta({ description: 'The adjustment by line. Credit notes from before 0.5.0 lack it.' }),
   total: money.meta({ description: 'Of the lines, the postage and the adjustment.' }),
   tax: money.meta({ description: 'What the total includes, at all rates.' }),
   taxes: z.array(taxPart).optional().meta({
     description: 'The total and the tax by rate, lowest first. Missing if there is no issuer.',
   }),
 })
+
+const creditNote = document.meta({ id: 'CreditNote' })
 
 export const receipt = document
   .extend({
@@ -61,9 +67,17 @@ export const receipt = document
     buyer: address.optional().meta({
       description: 'The name and address of the delivery. Missing for a pickup, and once erased.',
     }),
-    creditNotes: z.array(document.meta({ id: 'CreditNote' })).meta({
+    creditNotes: z.array(creditNote).meta({
       description: 'One for each refund, oldest first. Their amounts are positive.',
     }),
+    reversals: z
+      .array(creditNote)
+      .optional()
+      .meta({
+        description:
+          'Only if a lost dispute was won after all. Each cancels so much of the credit notes, and ' +
+          'has a number of their series. Their amounts are positive, too.',
+      }),
     hasMoreNotes: z.literal(true).optional().meta({
       description: 'Not all credit notes fit into this answer. Ask for the rest with `skipNotes`.',
     }),

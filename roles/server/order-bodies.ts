@@ -68,12 +68,7 @@ export function orderBody(order: Order__Output, recipient: Recipient | undefined
     ...(order.isUntracked && { isUntracked: true }),
     ...(boughtAt && { boughtAt }),
     state: order.state as OrderBody['state'],
-    lines: order.lines.map(({ sku, price, refunded: _, ...line }) => ({
-      ...line,
-      ...(sku && { sku }),
-      price: moneyOf(price),
-      open: openUnits(line),
-    })),
+    lines: order.lines.map((line) => lineBody(line, order)),
     ...amountsOf(order),
     ...troublesOf(order),
     ...(order.readyAtMs > 0 && { readyAt: timeOf(order.readyAtMs) }),
@@ -105,6 +100,20 @@ const moneyIn = (order: Order__Output, amount: number): Money => ({
   amount,
 })
 
+function lineBody(
+  line: Order__Output['lines'][number],
+  order: Order__Output,
+): OrderBody['lines'][number] {
+  const { itemId, name, sku, quantity, shipped, cancelled, returned, refundable } = line
+  return {
+    ...{ itemId, name, quantity, shipped, cancelled, returned },
+    ...(sku && { sku }),
+    price: moneyOf(line.price),
+    open: openUnits(line),
+    ...(refundable !== undefined && { refundable: moneyIn(order, refundable) }),
+  }
+}
+
 type Amounts = Pick<OrderBody, 'postage' | 'total' | 'refunded' | 'refundable' | 'postageRate'>
 
 export function amountsOf(order: Order__Output): Amounts {
@@ -132,7 +141,16 @@ export function amountsOf(order: Order__Output): Amounts {
 type Dispute = NonNullable<OrderBody['disputes']>[number]
 type Remark = NonNullable<OrderBody['remarks']>[number]
 
-function troublesOf(order: Order__Output): Pick<OrderBody, 'owed' | 'remarks' | 'disputes'> {
+type Repayment = NonNullable<OrderBody['repayments']>[number]
+type Troubles = Pick<OrderBody, 'owed' | 'refunding' | 'repayments' | 'remarks' | 'disputes'>
+
+function troublesOf(order: Order__Output): Troubles {
+  const repayments = order.repayments.map(({ outcome, amount, text, atMs }) => ({
+    outcome: outcome as Repayment['outcome'],
+    amount: moneyIn(order, amount),
+    ...(outcome === 'failed' ? { reason: text } : { reference: text }),
+    at: timeOf(atMs),
+  }))
   const remarks = order.remarks.map(({ by, text, atMs }) => {
     return { by: by as Remark['by'], text, at: timeOf(atMs) }
   })
@@ -147,6 +165,8 @@ function troublesOf(order: Order__Output): Pick<OrderBody, 'owed' | 'remarks' | 
   if (order.isHeldForPartner) disputes.push({ state: 'open' })
   return {
     ...(order.owed > 0 && { owed: moneyIn(order, order.owed) }),
+    ...(order.refunding > 0 && { refunding: moneyIn(order, order.refunding) }),
+    ...(repayments.length > 0 && { repayments }),
     ...(remarks.length > 0 && { remarks }),
     ...(disputes.length > 0 && { disputes }),
   }
@@ -173,6 +193,8 @@ function returnBody(
     ...(verdict && { verdict }),
     ...(byOperator && { byOperator }),
     ...(one.amount > 0 && { amount: moneyIn(order, one.amount) }),
+    ...(one.refundable !== undefined && { refundable: moneyIn(order, one.refundable) }),
+    ...(one.mayAppeal !== undefined && { mayAppeal: one.mayAppeal }),
     requestedAt: timeOf(one.atMs),
   }
 }

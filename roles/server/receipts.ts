@@ -40,7 +40,7 @@ export async function readReceipt(
   const { skipNotes } = named
   const issued = atPartner ? await receiptAt?.({ ...atPartner, skipNotes }) : found.issued
   if (!issued?.receipt) throw new AppError('RECEIPT_NOT_FOUND')
-  const { issuer, receipt, creditNotes } = issued
+  const { issuer, receipt, creditNotes, reversals } = issued
   const partner = atPartner && { soldBy: atPartner.partner }
   // The receipt has no copy of the address, so that one erasure is enough.
   const recipient = (await readRecipients(customers, [addressId], deadline)).get(addressId)
@@ -64,6 +64,7 @@ export async function readReceipt(
     ...(recipient && { buyer: addressIn(recipient) }),
     ...bodyOf(receipt),
     creditNotes: creditNotes.map(bodyOf),
+    ...(reversals.length > 0 && { reversals: reversals.map(bodyOf) }),
     ...(issued.hasMoreNotes && { hasMoreNotes: true }),
   }
 }
@@ -74,7 +75,8 @@ function documentBody(
   usualPpm: number | undefined,
   currency: string,
 ): DocumentBody {
-  const money = (amount: number) => ({ amount, currency })
+  // Only a reversal has a negative total. It is listed apart, with the signs turned.
+  const money = (amount: number) => ({ amount: document.total < 0 ? 0 - amount : amount, currency })
   const partsAt = (taxPpm: number) =>
     document.taxes.length > 0 ? document.taxes : [{ ...document, taxPpm }]
   return {
@@ -88,6 +90,13 @@ function documentBody(
     })),
     postage: money(document.postage),
     ...(document.adjustment && { adjustment: money(document.adjustment) }),
+    ...(document.adjustments.length > 0 && {
+      adjustments: document.adjustments.map(({ name, amount, taxPpm = usualPpm }) => ({
+        name,
+        amount: money(amount),
+        ...(taxPpm !== undefined && { taxPercent: percentOf(taxPpm) }),
+      })),
+    }),
     total: money(document.total),
     tax: money(document.tax),
     ...(usualPpm !== undefined && {

@@ -4,14 +4,20 @@
  */
 import { type Deadline, unlessUpgrading } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
+import type { Money } from '../../common/money.ts'
 import { isPlain } from '../../common/orders/refunds.ts'
 import type {
   OpenRefundRequest,
   Refund__Output,
   RefundReply__Output,
 } from '../../db-customers/api.ts'
-import type { DueRefund__Output, RefundSalesRequest } from '../../db-products/api.ts'
-import type { Customers, Groups, WriteContext } from './groups.ts'
+import type {
+  DueRefund__Output,
+  OrderReply__Output,
+  RefundOrderRequest,
+  RefundSalesRequest,
+} from '../../db-products/api.ts'
+import type { Customers, Groups, Products, WriteContext } from './groups.ts'
 
 export async function findRefund(
   customers: Pick<Customers, 'getRefund'>,
@@ -81,4 +87,34 @@ export async function refundAtOrder(
     const message = `Order ${wanted.orderId} has the refund, and shows how it goes on. (${cause.message})`
     throw new AppError('UNAVAILABLE', { message, definite: false, cause })
   }
+}
+
+/** Replicas before data version 22 would drop `amounts`, so these go through a call of their own. */
+export function refundOrder(
+  products: Pick<Products, 'refundOrder' | 'refundLines'>,
+  request: RefundOrderRequest,
+  options: { readonly deadline: Deadline },
+): Promise<OrderReply__Output> {
+  return products[request.amounts?.length ? 'refundLines' : 'refundOrder'](request, options)
+}
+
+/** The fields of a seller's request, as the products group takes them. */
+export function inMinorUnits<Fields extends SellersAmounts>({
+  postage,
+  amount,
+  amounts = [],
+  ...fields
+}: Fields): Omit<Fields, keyof SellersAmounts> & Pick<RefundOrderRequest, keyof SellersAmounts> {
+  return {
+    ...fields,
+    postage: postage?.amount ?? 0,
+    amount: amount?.amount ?? 0,
+    amounts: amounts.map((one) => ({ itemId: one.itemId, amount: one.amount.amount })),
+  }
+}
+
+type SellersAmounts = {
+  readonly postage?: Money | undefined
+  readonly amount?: Money | undefined
+  readonly amounts?: readonly { readonly itemId: string; readonly amount: Money }[] | undefined
 }

@@ -137,11 +137,23 @@ export function ratingBody({ sellerId, up, down, itemsSold }: SellerRating__Outp
 
 type Refund = { readonly [Field in keyof Refund__Output]: Readonly<Refund__Output[Field]> }
 
+/** The fields of a purchase. Reversals are listed apart, because no `Money` is negative. */
+export function refundLists(all: readonly Refund[]): {
+  refunds: RefundBody[]
+  reversals?: RefundBody[]
+} {
+  const reversals = all.filter(isReversal).map(refundBody)
+  const refunds = refundBodies(all.filter((one) => !isReversal(one)))
+  return { refunds, ...(reversals.length > 0 && { reversals }) }
+}
+
+const isReversal = ({ kind }: Refund): boolean => kind === 'reversal'
+
 /**
  * The operator's refund of a purchase has a part for each order. It is listed as one, with the id
  * that its request has answered. If only some parts have failed, each is listed.
  */
-export function refundBodies(refunds: readonly Refund[]): RefundBody[] {
+function refundBodies(refunds: readonly Refund[]): RefundBody[] {
   const requestOf = ({ id }: RefundBody): string =>
     /^(r[\w-]{22})-\d+(?:-[pam]\d+)*$/.exec(id)?.[1] ?? id
   return [...groupBy(refunds.map(refundBody), requestOf)].flatMap(([id, parts]) => {
@@ -153,7 +165,18 @@ export function refundBodies(refunds: readonly Refund[]): RefundBody[] {
 function together(id: string, parts: readonly RefundBody[]): RefundBody {
   const [least] = refundStates.flatMap((wanted) => parts.filter(({ state }) => state === wanted))
   assert(least !== undefined, 'a refund has a state')
-  const { postage: _, adjustment: __, orderId: ___, isPaidElsewhere, ...common } = least
+  const {
+    postage: _,
+    adjustment: __,
+    orderId: ___,
+    amounts: ____,
+    isPaidElsewhere,
+    ...common
+  } = least
+  const amounts = parts.flatMap((part) => part.amounts ?? [])
+  const isByLine = parts.every(
+    (part) => part.amounts || part.total.amount === (part.postage?.amount ?? 0),
+  )
   const sumOf = (name: 'postage' | 'adjustment' | 'total'): Money => ({
     ...least.total,
     amount: parts.reduce((sum, part) => sum + (part[name]?.amount ?? 0), 0),
@@ -165,6 +188,7 @@ function together(id: string, parts: readonly RefundBody[]): RefundBody {
     lines: parts.flatMap(({ lines }) => lines),
     ...(postage.amount > 0 && { postage }),
     ...(adjustment.amount !== 0 && { adjustment }),
+    ...(isByLine && amounts.length > 0 && { amounts }),
     total: sumOf('total'),
     kind: 'units',
     ...(isPaidElsewhere && parts.every((part) => part.isPaidElsewhere) && { isPaidElsewhere }),
@@ -174,17 +198,24 @@ function together(id: string, parts: readonly RefundBody[]): RefundBody {
 
 export function refundBody(refund: Refund | null): RefundBody {
   assert(refund !== null, 'a reply about a refund contains it')
-  const total = moneyOf(refund.total)
+  const { amount: total, currency } = moneyOf(refund.total)
+  const money = (amount: number): Money => ({
+    amount: isReversal(refund) ? 0 - amount : amount,
+    currency,
+  })
   const postage = sumOfPostage(refund.postage)
-  const { orderId, rebate, isPaidElsewhere } = refund.decision ?? {}
+  const { orderId, rebate, amounts = [], isPaidElsewhere } = refund.decision ?? {}
   return {
     id: refund.id,
     purchaseId: refund.purchaseId,
     state: refund.state as RefundState,
     lines: [...refund.lines],
-    ...(postage > 0 && { postage: { ...total, amount: postage } }),
-    ...(rebate?.adjustment && { adjustment: { ...total, amount: rebate.adjustment } }),
-    total,
+    ...(postage !== 0 && { postage: money(postage) }),
+    ...(rebate?.adjustment && { adjustment: money(rebate.adjustment) }),
+    ...(amounts.length > 0 && {
+      amounts: amounts.map(({ itemId, amount }) => ({ itemId, amount: money(amount) })),
+    }),
+    total: money(total),
     ...(orderId && { orderId }),
     ...(refund.kind && { kind: refund.kind as RefundKind }),
     ...(isPaidElsewhere && { isPaidElsewhere }),

@@ -12,6 +12,7 @@ import {
   replyWithOrder,
   replyWithOrders,
 } from '../../roles/server/orders.ts'
+import { inMinorUnits, refundOrder } from '../../roles/server/refunds.ts'
 import { beginWrite } from '../../roles/server/writes.ts'
 import * as operations from '../api/operations/orders.ts'
 import { answerReturn } from './returns.ts'
@@ -77,10 +78,9 @@ export function addSellerOrders(api: Api, options: SellerOptions): void {
   })
 
   api.operation(operations.refundOrder(currency), (call) => {
-    const { shipped = [], open = [], postage, amount, ...fields } = call.body
-    const money = { postage: postage?.amount ?? 0, amount: amount?.amount ?? 0 }
+    const { shipped = [], open = [], ...fields } = inMinorUnits(call.body)
     return change(call, (write, by) =>
-      products.refundOrder({ ...write, shipped, open, ...money, ...fields }, by),
+      refundOrder(products, { ...write, shipped, open, ...fields }, by),
     )
   })
 

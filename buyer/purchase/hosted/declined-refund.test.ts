@@ -7,6 +7,6 @@ it('a declined refund points to disputes only if the purchase was paid at Stripe
   const charged = { amount: total, last4: '4242' }
   const payment = { status: 'APPROVED', authorizationId: 'a1', charged } as const
   const hosted = { total, checkout: { id: 'cs_1' } } as Purchase
-  expect(refundDisagreement(payment, hosted)).toMatch(/disputed.*payment-problems/)
+  expect(refundDisagreement(payment, hosted)).toMatch(/disputed, or refunded at Stripe/)
   expect(refundDisagreement(payment, { total } as Purchase)).toContain('gives no reason')
 })

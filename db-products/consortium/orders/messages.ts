@@ -2,7 +2,7 @@
 import { itemId } from '../../../common/ids.ts'
 import { unitsIn } from '../../../common/money.ts'
 import type { OrderNews__Output, OrderUnits__Output, OrderWishes__Output } from '../../gen/index.ts'
-import { cancellationMessage, type OrderView, unitsMessage } from '../../orders/messages.ts'
+import { cancellationMessage, type OrderView } from '../../orders/messages.ts'
 import type {
   ReplicaSync,
   OrderLine,
@@ -10,7 +10,7 @@ import type {
   OwnerSync,
   Units,
 } from '../../orders/tables.ts'
-import { countOf, unitsBy } from '../../orders/units.ts'
+import { countOf, unitsBy, unitsMessage } from '../../orders/units.ts'
 import { ENTRIES_MAX, SHIPMENTS_MAX } from './shapes.ts'
 
 type Lines = Pick<SellerOrderRow, 'lines'>

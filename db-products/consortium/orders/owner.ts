@@ -8,11 +8,11 @@ import type { TakenWishes__Output } from '../../gen/index.ts'
 import { cancelForBuyer } from '../../orders/cancel.ts'
 import { viewOf } from '../../orders/messages.ts'
 import { withParts } from '../../orders/parts.ts'
-import { ordersOfPurchase } from '../../orders/refunds.ts'
-import { addReturn, isSellerGone, returnable, sellerIsGone } from '../../orders/returns.ts'
-import { openOf, orderAt, putOrder } from '../../orders/rows.ts'
+import { orderAt, ordersOfPurchase, putOrder } from '../../orders/rows.ts'
 import { type Return, type SellerOrderRow, sellerOrders } from '../../orders/tables.ts'
-import { atMost, minus, plus, unitsBy } from '../../orders/units.ts'
+import { atMost, minus, openOf, plus, unitsBy } from '../../orders/units.ts'
+import { addReturn, isSellerGone, sellerIsGone } from '../../refunds/returns.ts'
+import { rulesOf } from '../../refunds/versions.ts'
 import { Step } from '../../step.ts'
 import { serialNumber } from '../../stores/access.ts'
 import { count, ofTrade } from '../fields.ts'
@@ -124,7 +124,7 @@ async function takeReturn(
   if (number !== order.returns.length + 1) return
   const wanted = unitsNamed(order, named)
   const isGone = await isSellerGone(order, tables)
-  const lines = isGone ? [] : atMost(wanted, returnable(order))
+  const lines = isGone ? [] : atMost(wanted, (await rulesOf(tables)).returnable(order))
   const decision: Pick<Return, 'state' | 'lines' | 'answer'> =
     lines.length > 0
       ? { state: 'requested', lines, answer: '' }

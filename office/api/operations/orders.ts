@@ -27,6 +27,8 @@ export const repeatRefunds = define({
   path: '/v1/orders/{id}/repayment',
   id: 'repeatRefunds',
   summary: 'Pay what an order still owes, because a refund has failed',
+  description:
+    'The order has `refunding` until the outcome is known. If it fails again, it has `owed`.',
   body: requests.repayment,
 })
 
@@ -44,7 +46,8 @@ export const decideReturn = define({
   method: 'patch',
   path: '/v1/orders/{id}/returns/{number}',
   id: 'decideReturn',
-  summary: 'Refund or decline a return that is open, or refund one that was declined',
+  summary:
+    'Refund or decline a return that is open, or refund one that was declined or paid in part',
   params: requests.returnKey,
   body: requests.verdict,
   answer: order,

@@ -20,6 +20,7 @@ import { readReceipt } from '../../../roles/server/receipts.ts'
 import type { Shipper } from '../../../seller/cli/orders.ts'
 import { withDeadline } from '../../../cluster/office/calls.ts'
 import { price } from '../../../roles/api/fields.ts'
+import { inMinorUnits, refundOrder } from '../../../roles/server/refunds.ts'
 import { answerReturn } from '../../../seller/server/returns.ts'
 import type { Connection } from '../connection.ts'
 
@@ -126,16 +127,10 @@ function shipperAt({ customers, products, call }: Connection): Shipper {
       )
     },
     async refundOrder(id, body) {
-      const {
-        shipped = [],
-        open = [],
-        postage,
-        amount,
-        ...fields
-      } = checked(refundOfOrder(price(call().office.config.currency)), body)
-      const money = { postage: postage?.amount ?? 0, amount: amount?.amount ?? 0 }
+      const wanted = checked(refundOfOrder(price(call().office.config.currency)), body)
+      const { shipped = [], open = [], ...fields } = inMinorUnits(wanted)
       return await change('refund order', id, (write) =>
-        products.refundOrder({ ...write, shipped, open, ...money, ...fields }, withDeadline()),
+        refundOrder(products, { ...write, shipped, open, ...fields }, withDeadline()),
       )
     },
     repeatRefunds: (id) =>

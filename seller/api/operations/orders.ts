@@ -136,7 +136,7 @@ export function refundOrder(currency: string) {
     path: '/v1/orders/{id}/refunds',
     id: 'refundOrder',
     summary: 'Refund units of an order, postage, or an amount',
-    description: "The money follows within seconds. It is at most the order's `refundable`.",
+    description: 'The money follows within seconds. No line gives more than its `refundable`.',
     params: orderParams,
     body: refundOfOrder(field.price(currency)),
     replies: changed,
@@ -150,6 +150,8 @@ export const repeatRefunds = defineOperation({
   path: '/v1/orders/{id}/repayment',
   id: 'repeatRefunds',
   summary: 'Try again to pay what an order has `owed`, because a refund has failed',
+  description:
+    'The order has `refunding` until the outcome is known. If it fails again, it has `owed`.',
   params: orderParams,
   replies: changed,
   problems: ['ORDER_NOT_FOUND', 'NOT_REFUNDABLE', 'IDEMPOTENCY_MISMATCH'],

@@ -52,12 +52,11 @@ export function creditedFor({ id, lines }: SellerOrderRow, tables: Owners): numb
   return goods + sumOf(notes, ({ postage, adjustment }) => postage + (adjustment ?? 0))
 }
 
-/** M17: a receipt less its credit notes is what the buyer still pays, with the tax in that. */
+/** M17: the credit notes have what the buyer has got back, with the tax in that. */
 function* checkCreditNotes(tables: Owners): Generator<string> {
   for (const { order_id: id, issuer } of tables.all(orderBooks)) {
     const order = tables.all(sellerOrders).find((one) => one.id === id) as SellerOrderRow
     const { lines, postage, postage_state, rebates } = order
-    const total = postage + sumOf(lines, ({ price, quantity }) => price * quantity)
     const refunded =
       (postage_state === 'refunded' ? postage : (rebates?.refunded.postage ?? 0)) +
       (rebates?.refunded.adjustment ?? 0) +
@@ -68,7 +67,7 @@ function* checkCreditNotes(tables: Owners): Generator<string> {
     const ppm = issuer?.taxPpm ?? 0
     const taxIn = (amount: number): number => portion(amount, ppm, 1_000_000 + ppm)
     const tax = sumOf(tables.all(creditNotes), (note) => (note.order_id === id ? note.tax : 0))
-    const wanted = taxIn(total) - taxIn(total - refunded)
+    const wanted = taxIn(refunded)
     if (tax !== wanted)
       yield `M17: the credit notes of order ${id} have ${tax} of tax, not ${wanted}`
   }

@@ -1,83 +1,86 @@
 /**
  * A buyer has disputed the payment at their bank. While that is open, the order's money is held. If
  * it is lost, the bank has paid the buyer: nothing more is shipped, refunds are set against that
- * money (due-refunds.ts), and the operator decides who bears the rest.
+ * money (due.ts), and the operator decides who bears the rest.
  */
 import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { AMOUNT_MAX } from '../../common/money.ts'
-import { disputeBearers, orderLimits } from '../../common/orders/orders.ts'
+import { disputeBearers } from '../../common/orders/orders.ts'
+import { BANK_REASON as reason } from '../../common/orders/refunds.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { onlyOperator } from '../../replication/replica/declarations.ts'
-import { integer } from '../../replication/replica/requests.ts'
+import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import { command } from '../declare.ts'
 import { mailAbout } from '../mail/orders.ts'
+import { findDecidersOrder } from '../orders/access.ts'
+import { askOwner } from '../orders/cancel.ts'
+import { orderReply, type OrderView, viewOf } from '../orders/messages.ts'
+import { freeUnits, withParts } from '../orders/parts.ts'
+import { noteCancellation, putOwing } from '../orders/rows.ts'
+import { decisionsSinceVersion, type SellerOrderRow } from '../orders/tables.ts'
+import { minus, openOf } from '../orders/units.ts'
 import { serialNumber } from '../stores/access.ts'
-import { findDecidersOrder } from './access.ts'
-import { askOwner } from './cancel.ts'
-import { holdsFor } from './claims.ts'
-import { takenByBank, withDebtDue, withRefund } from './due-refunds.ts'
-import { orderReply, type OrderView, viewOf } from './messages.ts'
-import { leftOf } from './money.ts'
-import { freeUnits, withParts } from './parts.ts'
-import { noteCancellation, openOf, putOwing } from './rows.ts'
-import { decisionsSinceVersion, type Dispute, type SellerOrderRow } from './tables.ts'
-import { minus } from './units.ts'
+import { chargeForSeller, holdsFor, settling } from './bank.ts'
+import { withDebtDue } from './decide.ts'
+import { leftOf } from './rules.ts'
+import { rulesOf } from './versions.ts'
 
+/** bank.ts explains the fields. */
 const seen = z.object({
   orderId: serialNumber,
   disputeId: z.string().regex(/^\w{1,255}$/),
   state: z.enum(['open', 'won', 'lost']),
-  /** This order's share of it. */
   amount: integer(0, AMOUNT_MAX),
+  seenAtUnixMs: unlessEmpty(integer(0, Number.MAX_SAFE_INTEGER)),
+  charged: unlessEmpty(integer(0, AMOUNT_MAX)),
 })
 
 const decision = z.object({ orderId: serialNumber, borneBy: z.enum(disputeBearers) })
 
+const declared = {
+  since: decisionsSinceVersion,
+  route: 'order',
+  refusals: ['ORDER_NOT_FOUND', 'NOT_REFUNDABLE'],
+} as const
+
 export const disputeCalls = {
-  /** Only an open dispute changes, so late and repeated calls do no harm. */
+  /** Late and repeated calls do no harm. NOT_REFUNDABLE: call again when its refunds have ended. */
   noteDispute: command('noteDispute', {
-    since: decisionsSinceVersion,
+    ...declared,
     mustApply: true,
     callers: ['buyers'],
-    route: 'order',
-    refusals: ['ORDER_NOT_FOUND'],
     shape: seen,
     apply: noteDispute,
     reply: () => ({}),
   }),
 
   decideDispute: command('decideDispute', {
-    since: decisionsSinceVersion,
+    ...declared,
     callers: onlyOperator,
-    route: 'order',
-    refusals: ['ORDER_NOT_FOUND', 'NOT_REFUNDABLE'],
     shape: decision,
     apply: decideDispute,
     reply: orderReply,
   }),
 }
 
-const reason = "The buyer's bank has taken the payment back."
+const no = (message: string): Outcome<never> => refuse('NOT_REFUNDABLE', { message })
 
 async function noteDispute(
-  { orderId, disputeId: id, state, amount }: z.output<typeof seen>,
+  { orderId, ...news }: z.output<typeof seen>,
   tables: TableSession,
 ): Promise<Outcome<object>> {
   const found = await findDecidersOrder({ orderId }, tables)
   if (!found.ok) return found
-  const all = found.value.disputes ?? []
-  const known = all.find((one) => one.id === id)
-  const isNews = known ? known.state === 'open' && state !== 'open' : state !== 'won'
-  if (!isNews || (!known && all.length >= orderLimits.disputes)) return succeed({})
-  const dispute: Dispute = { id, state, amount: state === 'lost' ? amount : 0, setOff: 0 }
-  const disputes = known ? all.with(all.indexOf(known), dispute) : [...all, dispute]
-  const noted = { ...found.value, disputes }
-  const order = state === 'lost' ? await stop(withDebtDue(noted), tables) : noted
+  const rules = await rulesOf(tables)
+  const noted = rules.withNews(found.value, news)
+  if (noted === 'no news') return succeed({})
+  if (noted === 'too early') return no(`Refunds of order ${orderId} are under way.`)
+  const isLost = news.state === 'lost'
+  const order = isLost ? await stop(withDebtDue(noted, rules), tables) : noted
   // If all of it was cancelled, there is nothing left to bear.
-  const isOver = state === 'lost' && leftOf(order) === 0
-  await putTelling(isOver ? settling(order, 'seller') : order, tables)
-  await mailAbout(order, { seller: { kind: 'dispute', text: state } }, tables)
+  await putTelling(isLost && leftOf(order) === 0 ? settling(order, 'seller') : order, tables)
+  await mailAbout(order, { seller: { kind: 'dispute', text: news.state } }, tables)
   return succeed({})
 }
 
@@ -97,13 +100,6 @@ async function stop(order: SellerOrderRow, tables: TableSession): Promise<Seller
   return await noteCancellation(order, { lines, by: 'marketplace', reason, isRestocked }, tables)
 }
 
-function settling(order: SellerOrderRow, borneBy: Dispute['borneBy']): SellerOrderRow {
-  const disputes = (order.disputes ?? []).map((one) =>
-    one.state === 'lost' ? { ...one, state: 'settled' as const, borneBy } : one,
-  )
-  return { ...order, disputes }
-}
-
 /** The owner of a copy has the seller's money. So it must hear when to hold that, and when not. */
 function putTelling(order: SellerOrderRow, tables: TableSession): Promise<SellerOrderRow> {
   if (order.sharing?.side !== 'buying') return putOwing(order, tables)
@@ -115,7 +111,6 @@ async function decideDispute(
   { orderId, borneBy }: z.output<typeof decision>,
   tables: TableSession,
 ): Promise<Outcome<OrderView>> {
-  const no = (message: string): Outcome<never> => refuse('NOT_REFUNDABLE', { message })
   const found = await findDecidersOrder({ orderId }, tables)
   if (!found.ok) return found
   const order = found.value
@@ -128,10 +123,10 @@ async function decideDispute(
         'dispute pays for that. Then let the marketplace bear the rest.',
     )
   }
-  const paid = withDebtDue(order)
-  const amount = borneBy === 'seller' ? Math.min(takenByBank(paid), leftOf(paid)) : 0
-  const refund = { kind: 'amount', isRestocked: false, reason, lines: [], postage: 0 } as const
-  const decided = settling(withRefund(paid, { ...refund, amount: Math.max(0, amount) }), borneBy)
+  const rules = await rulesOf(tables)
+  const paid = withDebtDue(order, rules)
+  const charged = borneBy === 'seller' ? rules.withRefund(paid, chargeForSeller(paid)) : paid
+  const decided = settling(charged, borneBy, paid)
   await mailAbout(decided, { seller: { kind: 'dispute', text: 'settled', by: borneBy } }, tables)
   return await viewOf(await putTelling(decided, tables), tables)
 }

@@ -2,40 +2,42 @@
  * Works out what was meant by a refund that is paid, although its order does not know of it. A server
  * of 0.3.0 or a partner has made it, or a restore has lost the decision.
  */
-import { answeringReturns } from './claims.ts'
-import { withRefund } from './due-refunds.ts'
-import { counting, keptOf, openOf, withCancellation } from './rows.ts'
-import type { Return, SellerOrderRow, Units } from './tables.ts'
-import { atMost, minus, unitsBy } from './units.ts'
+import { withCancellation } from '../../orders/rows.ts'
+import type { Return, SellerOrderRow, Units } from '../../orders/tables.ts'
+import { atMost, counting, keptOf, minus, openOf, unitsBy } from '../../orders/units.ts'
+import { answeringClaims } from '../claims.ts'
+import type { Rules } from '../versions.ts'
 
 /** A copy shows the refunds of which its owner has told nothing yet, or never will. */
 export function followingRefunds(copy: SellerOrderRow): SellerOrderRow {
   const ahead = unitsBy(copy.lines, (line) => line.refunded - line.cancelled - line.returned)
-  return following(copy, ahead)
+  return ending(copy, ahead)
 }
 
-/** The refund of a sale is for shipped units first. Nobody needs to ship the others. */
+const reason = 'It was refunded before it was delivered.'
+
+/** Such a refund is for shipped units first. Nobody needs to ship the others. */
+function ending(order: SellerOrderRow, repaid: readonly Units[]): SellerOrderRow {
+  const back = atMost(repaid, keptOf(order))
+  const returned = withoutMootReturns(counting(order, 'returned', back))
+  const lines = atMost(minus(repaid, back), openOf(order))
+  if (lines.length === 0) return returned
+  return withCancellation(returned, { lines, by: 'marketplace', reason })
+}
+
+/** For the refund of a sale that its order has not decided. */
 export function following(
   order: SellerOrderRow,
   repaid: readonly Units[],
-  isUpgraded = false,
+  { rules, answersClaims }: { readonly rules: Rules; readonly answersClaims: boolean },
 ): SellerOrderRow {
   const back = atMost(repaid, keptOf(order))
-  const answered = isUpgraded ? answeringReturns(order, back, 'operator') : order
-  const returned = withoutMootReturns(counting(answered, 'returned', back))
-  const lines = atMost(minus(repaid, back), openOf(order))
-  if (lines.length === 0) return returned
-  const reason = 'It was refunded before it was delivered.'
-  const cancelled = withCancellation(returned, { lines, by: 'marketplace', reason })
+  const answered = answersClaims ? answeringClaims(order, back, 'operator').order : order
+  const ended = ending(answered, repaid)
+  const hasCancelled = atMost(minus(repaid, back), openOf(order)).length > 0
   // A restored order may have been shipped since, and then its postage is spent.
-  // Only its owner gives up the postage of a copy.
-  if (order.is_restored || order.origin) return cancelled
-  return withRefund(cancelled, {
-    lines: [],
-    isRestocked: false,
-    reason,
-    ...(isUpgraded && { kind: 'amount' }),
-  })
+  if (!hasCancelled || order.is_restored) return ended
+  return rules.withRefund(ended, { lines: [], isRestocked: false, reason, kind: 'amount' })
 }
 
 const refunded = ({ stage: _, ...one }: Return): Return => ({ ...one, state: 'refunded' })
@@ -65,6 +67,6 @@ export function catchingUp(
   const returned = counting({ ...order, returns }, 'returned', back)
   const lines = atMost(minus(repaid, back), openOf(order))
   if (lines.length === 0) return returned
-  const reason = 'It was refunded after the backup from which this order comes.'
-  return withCancellation(returned, { lines, by: 'marketplace', reason })
+  const lost = 'It was refunded after the backup from which this order comes.'
+  return withCancellation(returned, { lines, by: 'marketplace', reason: lost })
 }

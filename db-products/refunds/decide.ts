@@ -8,18 +8,16 @@ import type { RefundKind, UnitSource } from '../../common/orders/refunds.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { refundInTrade } from '../consortium/repaying.ts'
 import { mailChanges, mailRefundByOperator } from '../mail/orders.ts'
+import { type Fate, freeUnits, withParts, writeOffProblem } from '../orders/parts.ts'
+import { putOwing, withCancellation } from '../orders/rows.ts'
+import type { LineAmount, Remark, SellerOrderRow, Units } from '../orders/tables.ts'
+import { atMost, counting, countOf, keptOf, minus, openOf, plus } from '../orders/units.ts'
 import { restock } from '../sales/restock.ts'
 import { reasons } from '../stores/messages.ts'
-import { answeringReturns } from './claims.ts'
-import { type RefundLabels, tooManyRefunds, withRefund } from './due-refunds.ts'
-import { type Debt, debtOf, leftOf, noDebt, postageLeft, priceOf } from './money.ts'
-import { type Fate, freeUnits, withParts, writeOffProblem } from './parts.ts'
-import { counting, keptOf, openOf, putOwing, withCancellation } from './rows.ts'
-import type { Remark, SellerOrderRow, Units } from './tables.ts'
-import { atMost, countOf, minus, plus } from './units.ts'
-
-/** Who has decided. */
-export type Decider = 'seller' | 'operator'
+import { answeringClaims } from './claims.ts'
+import { type RefundLabels, tooManyRefunds } from './due.ts'
+import { type Debt, debtFor, debtOf, type Decider, postageLeft, type Wanted } from './rules.ts'
+import { type Rules, rulesOf } from './versions.ts'
 
 export type RefundPlan = Pick<RefundLabels, 'id' | 'reason' | 'sellerId'> & {
   readonly by: Decider
@@ -28,7 +26,9 @@ export type RefundPlan = Pick<RefundLabels, 'id' | 'reason' | 'sellerId'> & {
   readonly open: readonly Units[]
   readonly fate: Fate
   readonly postage: number
+  /** For the whole order, and for single lines. */
   readonly amount: number
+  readonly amounts?: readonly LineAmount[]
   readonly debt: Debt
 }
 
@@ -43,17 +43,12 @@ export function placeUnits(
   lines: readonly Units[],
   from: UnitSource | undefined,
 ): Pick<RefundPlan, 'shipped' | 'open' | 'debt'> | string {
-  const failed = debtOf(order)
-  const owed = atMost(lines, failed.lines)
-  const [kept, left] = [from === 'open' ? [] : keptOf(order), minus(lines, owed)]
+  const debt = debtFor(order, lines, false)
+  const [kept, left] = [from === 'open' ? [] : keptOf(order), minus(lines, debt.lines)]
   const shipped = atMost(left, kept)
   const open = minus(left, shipped)
   const [lacking] = minus(open, from === 'shipped' ? [] : openOf(order))
-  if (lacking === undefined) {
-    // If the refund that has failed was capped, so is this one.
-    const adjustment = Math.max(Math.min(0, failed.rebate.adjustment), -priceOf(order, owed))
-    return { shipped, open, debt: { ...noDebt, lines: owed, rebate: { postage: 0, adjustment } } }
-  }
+  if (lacking === undefined) return { shipped, open, debt }
   const most = countOf(lacking.serial, lines) - lacking.quantity
   const units = `${from ? `${from} ` : ''}units of this sale`
   if (most > 0) return `Only ${most} of the ${units} can be refunded`
@@ -75,56 +70,57 @@ export async function decideRefund(
   const { shipped, open, fate, by } = plan
   const tooMany = tooManyRefunds(order)
   if (tooMany) return refuse('NOT_REFUNDABLE', tooMany)
+  const rules = await rulesOf(tables)
+  const { order: moved, wanted } = withUnitsMoved(order, plan)
   const placed = await withParts(order, tables)
   const problem =
-    moneyProblem(order, plan) ??
+    moneyProblem(moved, wanted, rules) ??
     (fate === 'write off' ? await writeOffProblem(placed, open, tables) : undefined)
   if (problem !== undefined) return no(problem)
   if (order.origin) {
-    const refusal = await refundInTrade(
-      order,
-      { lines: plus(shipped, open), postage: plan.postage },
-      tables,
-    )
+    const refusal = await refundInTrade(order, wanted, tables)
     if (refusal !== undefined) return no(refusal)
   } else {
     await freeUnits(placed, { units: open, why: 'refunded', fate }, tables)
     if (fate === 'restock') await putBack(counting(order, 'cancelled', open), shipped, tables)
   }
-  const decided = withRefunds(withUnitsMoved(order, plan), plan)
+  const decided = withRefunds(moved, { ...plan, wanted }, rules)
   await mailChanges(order, decided, tables)
   if (by === 'operator') await mailRefundByOperator(order, decided, tables)
   return succeed(await putOwing(decided, tables))
 }
 
+/** For an order that counts the units of this refund as cancelled or returned already. */
 export function moneyProblem(
   order: SellerOrderRow,
-  plan: Pick<RefundPlan, 'shipped' | 'open' | 'postage' | 'amount'>,
+  wanted: Wanted,
+  rules: Rules,
 ): string | undefined {
-  const { postage, amount } = plan
+  const { postage, amount, amounts } = wanted
   const partner = order.origin?.partner ?? order.sharing?.partner
   if (postage > postageLeft(order)) return `Order ${order.id} has less postage left than that.`
-  if (partner !== undefined && (amount > 0 || (postage > 0 && postage < order.postage))) {
+  const hasAmount = amount > 0 || amounts.some((one) => one.amount > 0)
+  if (partner !== undefined && (hasAmount || (postage > 0 && postage < order.postage))) {
     return `Order ${order.id} is shared with ${partner}. Only its units and its whole postage can be refunded.`
   }
-  const worth = priceOf(order, [...plan.shipped, ...plan.open]) + postage
-  if (amount > 0 && worth + amount > leftOf(order)) {
-    return `That is more than is left of order ${order.id}.`
-  }
-  return undefined
+  return rules.amountProblem(order, wanted)
 }
 
-function withUnitsMoved(order: SellerOrderRow, plan: RefundPlan): SellerOrderRow {
-  const { shipped, open: lines, by } = plan
+function withUnitsMoved(
+  order: SellerOrderRow,
+  { shipped, open, by, postage, amount, amounts = [] }: RefundPlan,
+): { readonly order: SellerOrderRow; readonly wanted: Wanted } {
   // Only its owner answers the returns of a copy.
-  const answered = order.origin ? order : answeringReturns(order, shipped, by)
-  const returned = counting(answered, 'returned', shipped)
-  if (lines.length === 0) return returned
+  const answered = order.origin ? { order, amounts: [] } : answeringClaims(order, shipped, by)
+  const returned = counting(answered.order, 'returned', shipped)
+  const lines = plus(shipped, open)
+  const wanted = { lines, postage, amount, amounts: [...amounts, ...answered.amounts] }
+  if (open.length === 0) return { order: returned, wanted }
   const said =
     by === 'seller'
       ? { by, reason: '' }
       : ({ by: 'marketplace', reason: reasons.refunded } as const)
-  return withCancellation(returned, { ...said, lines })
+  return { order: withCancellation(returned, { ...said, lines: open }), wanted }
 }
 
 function kindOf({ shipped, open, debt }: RefundPlan): RefundKind {
@@ -133,15 +129,34 @@ function kindOf({ shipped, open, debt }: RefundPlan): RefundKind {
   return open.length > 0 ? 'cancellation' : 'amount'
 }
 
-function withRefunds(order: SellerOrderRow, plan: RefundPlan): SellerOrderRow {
-  const { id, sellerId, reason, shipped, open, postage, amount, debt } = plan
-  const lines = plus(shipped, open)
+function withRefunds(
+  order: SellerOrderRow,
+  plan: RefundPlan & { readonly wanted: Wanted },
+  { withRefund }: Rules,
+): SellerOrderRow {
+  const { id, sellerId, reason, open, wanted, debt } = plan
   const labels = { id, sellerId, reason, kind: kindOf(plan), isRestocked: plan.fate === 'restock' }
-  const asked = withRefund(order, { ...labels, lines, postage, amount, debt })
+  const asked = withRefund(order, { ...labels, ...wanted, debt })
   // A restored order may have been shipped since, and only its owner lowers the postage of a copy.
   if (open.length === 0 || order.is_restored || order.origin) return asked
   const following = { kind: 'amount', isRestocked: false, reason: reasons.refunded } as const
   return withRefund(asked, { ...following, lines: [] })
+}
+
+/** Tries again what has failed. */
+export function withDebtDue(
+  order: SellerOrderRow,
+  { withDue }: Rules,
+  isPaidElsewhere = false,
+): SellerOrderRow {
+  const debt = debtOf(order)
+  const labels: RefundLabels = {
+    kind: debt.lines.length > 0 ? 'units' : 'amount',
+    isRestocked: false,
+    reason: 'An earlier refund of this has failed.',
+    ...(isPaidElsewhere && { isPaidElsewhere }),
+  }
+  return withDue(order, labels, debt)
 }
 
 /** Shipped units are for sale again. */

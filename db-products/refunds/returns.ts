@@ -1,7 +1,4 @@
-/**
- * Returns: the buyer asks for one, and the seller or the operator ends it. common/orders/orders.ts
- * has its stages.
- */
+/** The commands with which a buyer makes a claim, and the seller or the operator answers it. */
 import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { AMOUNT_MAX } from '../../common/money.ts'
@@ -9,7 +6,6 @@ import { orderLimits, returnStages } from '../../common/orders/orders.ts'
 import { RETURN_REASON } from '../../common/orders/refunds.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer } from '../../replication/replica/requests.ts'
-import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { mailChanges } from '../mail/orders.ts'
@@ -27,15 +23,14 @@ import {
   unlessOfHouse,
   untracked,
   wantedLines,
-} from './access.ts'
-import { claimedIn, claimedOf, refusedForGood, stageOf, withNewReturn } from './claims.ts'
-import { type Decider, moneyProblem, putBack } from './decide-refund.ts'
-import { withRefund } from './due-refunds.ts'
-import { orderReply, type OrderView, viewOf } from './messages.ts'
-import { postageLeft } from './money.ts'
-import { counting, keptOf, knownKind, putOrder, putOwing } from './rows.ts'
-import { decisionsSinceVersion, type Return, type SellerOrderRow, type Units } from './tables.ts'
-import { atMost, minus } from './units.ts'
+} from '../orders/access.ts'
+import { orderReply, type OrderView, viewOf } from '../orders/messages.ts'
+import { putOrder, putOwing } from '../orders/rows.ts'
+import { decisionsSinceVersion, type Return, type SellerOrderRow } from '../orders/tables.ts'
+import type { Claim } from './claims.ts'
+import { moneyProblem, putBack } from './decide.ts'
+import { unclaimed } from './rules.ts'
+import { rulesOf } from './versions.ts'
 
 const request = buyersOrder.extend({ lines: wantedLines, reason: field.text(orderLimits.reason) })
 
@@ -114,12 +109,6 @@ export const returnCalls = {
 
 const no = (message: string): Outcome<never> => refuse('NOT_RETURNABLE', { message })
 
-/** What the buyer has, and has not asked to return yet. */
-const unclaimed = (order: SellerOrderRow): Units[] => minus(keptOf(order), claimedOf(order))
-
-export const returnable = (order: SellerOrderRow): Units[] =>
-  minus(unclaimed(order), refusedForGood(order))
-
 /** Nobody would answer a request. */
 export async function isSellerGone(order: SellerOrderRow, tables: TableSession): Promise<boolean> {
   return order.seller_id !== null && (await stateOfSeller(order.seller_id, tables)) === 'closed'
@@ -137,7 +126,7 @@ async function requestReturn(
   const order = found.value
   if (order.origin && !order.sharing) return no(untracked(order.origin.partner, 'returns'))
   if (await isSellerGone(order, tables)) return no(sellerIsGone)
-  const units = returnable(order)
+  const units = (await rulesOf(tables)).returnable(order)
   if (order.shipments.length === 0) return no(`Nothing of order ${order.id} has been shipped.`)
   if (units.length === 0 && unclaimed(order).length > 0) {
     return no("The marketplace's operator has declined the return of these units.")
@@ -159,13 +148,10 @@ export async function addReturn(
   added: Return,
   tables: TableSession,
 ): Promise<SellerOrderRow> {
-  const isUpgraded = await isGroupAt(decisionsSinceVersion, tables)
-  const updated = await putOrder(withNewReturn(order, added, isUpgraded), tables)
+  const updated = await putOrder((await rulesOf(tables)).withNewClaim(order, added), tables)
   await mailChanges(order, updated, tables)
   return updated
 }
-
-type Claim = { readonly order: SellerOrderRow; readonly claim: Return; readonly number: number }
 
 function claimIn(found: Outcome<SellerOrderRow>, number: number): Outcome<Claim> {
   if (!found.ok) return found
@@ -180,82 +166,33 @@ function claimIn(found: Outcome<SellerOrderRow>, number: number): Outcome<Claim>
   )
 }
 
-function withClaim({ order, number }: Claim, claim: Return): SellerOrderRow {
-  return { ...order, returns: order.returns.with(number - 1, claim) }
-}
-
 async function putChanged(before: SellerOrderRow, order: SellerOrderRow, tables: TableSession) {
   await mailChanges(before, order, tables)
   return await viewOf(await putOwing(order, tables), tables)
 }
 
-/** Why it cannot go on to this stage. Undefined: it can. */
-function answerProblem(claim: Return, to: Answer['stage'], by: Decider): string | undefined {
-  const from = stageOf(claim)
-  if (from === 'appealed' && by === 'seller' && to !== 'refunded') {
-    return "The buyer has asked the marketplace's operator. You can still refund it."
-  }
-  const isOverruled = by === 'operator' && from === 'declined' && to === 'refunded'
-  const isOpen = claim.state === 'requested' && from !== to
-  return isOpen || isOverruled ? undefined : `This return is already ${from}.`
-}
-
-type Answer = z.output<typeof answer>
-
 async function answerReturn(
-  answer: Answer,
+  { number, sellerId, orderId, ...fields }: z.output<typeof answer>,
   tables: TableSession,
-  groupTimeMs: number,
+  atMs: number,
 ): Promise<Outcome<OrderView>> {
-  const { stage, words, sellerId } = answer
-  const found = claimIn(await findDecidersOrder(answer, tables), answer.number)
+  const found = claimIn(await findDecidersOrder({ orderId, sellerId }, tables), number)
   if (!found.ok) return found
-  const { order, claim } = found.value
+  const rules = await rulesOf(tables)
   const by = sellerId === undefined ? 'operator' : 'seller'
-  const problem = answerProblem(claim, stage, by)
+  const answered = rules.answerClaim(found.value, { ...fields, by, atMs })
+  if (typeof answered === 'string') return no(answered)
+  const [{ order: before }, { order, refund }] = [found.value, answered]
+  if (refund === undefined) return await putChanged(before, order, tables)
+  const problem = moneyProblem(order, refund, rules)
   if (problem !== undefined) return no(problem)
-  if (stage === 'accepted') {
-    if (by === 'operator') return no('Only the seller can say where the goods are to go.')
-    const accepted = { ...claim, stage, instructions: words, acceptedAtMs: groupTimeMs }
-    return await putChanged(order, withClaim(found.value, accepted), tables)
-  }
-  const { stage: _, ...open } = claim
-  const said =
-    by === 'operator'
-      ? { verdict: words, byOperator: true as const }
-      : { answer: words || claim.answer }
-  const ended: Return = { ...open, ...said, state: stage }
-  if (stage === 'declined') return await putChanged(order, withClaim(found.value, ended), tables)
-  return await refundReturn(found.value, { ...answer, ended, by }, tables)
-}
-
-async function refundReturn(
-  found: Claim,
-  { ended, by, restock, withPostage, amount }: Answer & { ended: Return; by: Decider },
-  tables: TableSession,
-): Promise<Outcome<OrderView>> {
-  const { order, claim } = found
-  // Other refunds or returns may have some of its units by now.
-  const free = claim.state === 'requested' ? keptOf(order) : unclaimed(order)
-  const lines = amount > 0 ? [] : atMost(claimedIn(claim), free)
-  const postage = withPostage ? postageLeft(order) : 0
-  if (claim.state === 'declined' && lines.length + postage + amount === 0) {
-    return no('Its units are refunded, or in another return.')
-  }
-  const problem = moneyProblem(order, { shipped: lines, open: [], postage, amount })
-  if (problem !== undefined) return no(problem)
-  if (restock) await putBack(order, lines, tables)
-  const decided = counting(
-    withClaim(found, { ...ended, ...(amount > 0 && { amount }) }),
-    'returned',
-    lines,
-  )
+  if (fields.restock) await putBack(before, refund.lines, tables)
   const labels = {
-    isRestocked: restock && amount === 0,
+    kind: refund.lines.length > 0 ? 'return' : 'amount',
+    isRestocked: fields.restock && fields.amount === 0,
     reason: by === 'seller' ? RETURN_REASON : 'The marketplace has accepted a return.',
-    ...(await knownKind(lines.length > 0 ? 'return' : 'amount', tables)),
-  }
-  return await putChanged(order, withRefund(decided, { ...labels, lines, postage, amount }), tables)
+  } as const
+  return await putChanged(before, rules.withRefund(order, { ...labels, ...refund }), tables)
 }
 
 async function changeReturn(
@@ -264,18 +201,7 @@ async function changeReturn(
 ): Promise<Outcome<OrderView>> {
   const found = claimIn(await findOrder(named, tables), number)
   if (!found.ok) return found
-  const { order, claim } = found.value
-  const from = stageOf(claim)
-  if (claim.byOperator) return no("The marketplace's operator has decided this return.")
-  if (stage === 'withdrawn') {
-    if (claim.state !== 'requested') return no(`This return is already ${from}.`)
-    const withdrawn: Return = { ...claim, state: 'declined', stage }
-    return await putChanged(order, withClaim(found.value, withdrawn), tables)
-  }
-  if (from !== 'declined') return no(`This return is ${from}, and not declined.`)
-  const lines = atMost(claimedIn(claim), returnable(order))
-  if (lines.length === 0) return no('Its units are refunded, or in another return.')
-  const answered = minus(claim.lines, lines)
-  const appealed: Return = { ...claim, state: 'requested', stage, appeal: words, answered }
-  return await putChanged(order, withClaim(found.value, appealed), tables)
+  const changed = (await rulesOf(tables)).changeClaim(found.value, { stage, words })
+  if (typeof changed === 'string') return no(changed)
+  return await putChanged(found.value.order, changed, tables)
 }

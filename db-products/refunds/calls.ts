@@ -1,7 +1,9 @@
 /** The commands with which a seller or the operator refunds an order. */
 import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
+import { itemId } from '../../common/ids.ts'
 import { AMOUNT_MAX } from '../../common/money.ts'
+import { orderLimits } from '../../common/orders/orders.ts'
 import { unitSources } from '../../common/orders/refunds.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { onlyOperator } from '../../replication/replica/declarations.ts'
@@ -16,18 +18,30 @@ import {
   reason,
   unlessByOperator,
   wantedLines,
-} from './access.ts'
-import { askOwner } from './cancel.ts'
-import { decideRefund, fateOf, placeUnits, type RefundPlan, withRemark } from './decide-refund.ts'
-import { tooManyRefunds, withDebtDue } from './due-refunds.ts'
-import { dueRefundsOf, orderReply, type OrderView, viewOf } from './messages.ts'
-import { debtOf, isNoDebt, noDebt, postageLeft, totalOf } from './money.ts'
-import { keptOf, openOf, putOwing } from './rows.ts'
-import { decisionsSinceVersion, type SellerOrderRow, type Units } from './tables.ts'
-import { atMost } from './units.ts'
-import { estimateOrder } from './weights.ts'
+} from '../orders/access.ts'
+import { askOwner } from '../orders/cancel.ts'
+import { orderReply, type OrderView, viewOf } from '../orders/messages.ts'
+import { putOwing } from '../orders/rows.ts'
+import { decisionsSinceVersion, type SellerOrderRow, type Units } from '../orders/tables.ts'
+import { atMost, keptOf, openOf } from '../orders/units.ts'
+import { estimateOrder } from '../orders/weights.ts'
+import {
+  decideRefund,
+  fateOf,
+  placeUnits,
+  type RefundPlan,
+  withDebtDue,
+  withRemark,
+} from './decide.ts'
+import { tooManyRefunds, withRepayment } from './due.ts'
+import { debtFor, debtOf, isNoDebt, noDebt, postageLeft, totalOf } from './rules.ts'
+import { rulesOf } from './versions.ts'
 
 const money = integer(0, AMOUNT_MAX)
+
+const lineAmounts = z
+  .array(z.object({ itemId: field.itemReference, amount: integer(1, AMOUNT_MAX) }))
+  .max(field.LINES_MAX)
 
 const ofOrder = decidersOrder
   .extend({
@@ -35,12 +49,14 @@ const ofOrder = decidersOrder
     open: wantedLines,
     postage: money,
     amount: money,
+    amounts: unlessEmpty(lineAmounts),
     restock: z.boolean(),
     remark: reason,
   })
-  .refine((all) => all.shipped.length + all.open.length + all.postage + all.amount > 0, {
-    error: 'must name units, postage or an amount',
-  })
+  .refine(
+    (all) => all.amounts || all.shipped.length + all.open.length + all.postage + all.amount > 0,
+    { error: 'must name units, postage or an amount' },
+  )
 
 /** Without lines and postage: all that is left. */
 const ofSales = decidersOrder.extend({
@@ -51,7 +67,15 @@ const ofSales = decidersOrder.extend({
   restock: z.boolean(),
 })
 
-const ofDebt = decidersOrder.extend({ isPaidElsewhere: z.boolean() })
+const ofDebt = decidersOrder
+  .extend({
+    isPaidElsewhere: z.boolean(),
+    reference: unlessEmpty(field.text(orderLimits.reference)),
+  })
+  .refine(({ isPaidElsewhere, reference }) => isPaidElsewhere || reference === undefined, {
+    path: ['reference'],
+    error: 'is only for a refund that was paid elsewhere',
+  })
 
 const declared = {
   since: decisionsSinceVersion,
@@ -64,15 +88,30 @@ const declared = {
 /** The whole order is stored, however little is refunded. */
 const costlyFor = ({ sellerId }: z.output<typeof decidersOrder>): number => sellerId ?? 0
 
+const refunding = command('refundOrder', {
+  ...declared,
+  shape: ofOrder,
+  costlyFor,
+  weigh: estimateOrder,
+  apply: refundOrder,
+  reply: orderReply,
+})
+
+const repeating = command('repeatRefunds', {
+  ...declared,
+  callersWith: (named) => (named.isPaidElsewhere ? onlyOperator : unlessByOperator(named)),
+  shape: ofDebt,
+  costlyFor,
+  weigh: estimateOrder,
+  apply: repeatRefunds,
+  reply: orderReply,
+})
+
 export const refundingCalls = {
-  refundOrder: command('refundOrder', {
-    ...declared,
-    shape: ofOrder,
-    costlyFor,
-    weigh: estimateOrder,
-    apply: refundOrder,
-    reply: orderReply,
-  }),
+  refundOrder: refunding,
+  refundLines: refunding,
+  repeatRefunds: repeating,
+  recordRepayment: repeating,
 
   /** For the refund of a sale or a purchase, whose caller names it, and answers with it. */
   refundSales: command('refundSales', {
@@ -82,16 +121,6 @@ export const refundingCalls = {
     weigh: estimateOrder,
     apply: refundSales,
     reply: ({ refund }, replayed) => ({ refund, replayed }),
-  }),
-
-  repeatRefunds: command('repeatRefunds', {
-    ...declared,
-    callersWith: (named) => (named.isPaidElsewhere ? onlyOperator : unlessByOperator(named)),
-    shape: ofDebt,
-    costlyFor,
-    weigh: estimateOrder,
-    apply: repeatRefunds,
-    reply: orderReply,
   }),
 }
 
@@ -114,7 +143,14 @@ async function refundable(
 }
 
 async function refundOrder(
-  { restock, remark: text, postage, amount, ...named }: z.output<typeof ofOrder>,
+  {
+    restock,
+    remark: text,
+    postage,
+    amount,
+    amounts: onItems = [],
+    ...named
+  }: z.output<typeof ofOrder>,
   tables: TableSession,
   atMs: number,
 ): Promise<Outcome<OrderView>> {
@@ -127,18 +163,24 @@ async function refundOrder(
   const open = among(named.open, openOf(order), 'cancelled')
   if (typeof shipped === 'string') return no(shipped)
   if (typeof open === 'string') return no(open)
+  const items = order.lines.map(({ category, serial }) => itemId(category, serial))
+  const stranger = onItems
+    .map((one) => itemId(one.itemId.category, one.itemId.serial))
+    .find((id) => !items.includes(id))
+  if (stranger !== undefined) return no(`Order ${order.id} has no item ${stranger}.`)
+  const amounts = onItems.map((one) => ({ serial: one.itemId.serial, amount: one.amount }))
   const by = named.sellerId === undefined ? 'operator' : 'seller'
   const remarked = withRemark(order, { by, text, atMs })
   const { sharing } = order
   if (sharing?.side === 'buying' && open.length > 0) {
-    if (shipped.length + postage + amount > 0) {
+    if (shipped.length + amounts.length + postage + amount > 0) {
       return no(`${sharing.partner} must agree about open units. Refund the rest separately.`)
     }
     const asked = await askOwner({ ...remarked, sharing }, { lines: open, reason: '' }, tables)
     return await viewOf(asked, tables)
   }
   const fate = restock ? 'restock' : 'write off'
-  const plan = { by, shipped, open, fate, postage, amount, debt: noDebt } as const
+  const plan = { by, shipped, open, fate, postage, amount, amounts, debt: noDebt } as const
   const decided = await decideRefund(remarked, { ...plan, reason: reasonOf[by] }, tables)
   return decided.ok ? await viewOf(decided.value, tables) : decided
 }
@@ -151,8 +193,11 @@ async function refundSales(
   if (!found.ok) return found
   const order = found.value
   const isItsOwn = (due: { readonly id: string }): boolean => `${due.id}-`.startsWith(`${id}-`)
-  const answer = (now: SellerOrderRow) =>
-    succeed({ refund: dueRefundsOf(now).find(isItsOwn) ?? null })
+  const { dueMessage } = await rulesOf(tables)
+  const answer = (now: SellerOrderRow) => {
+    const due = now.refunds.find(isItsOwn)
+    return succeed({ refund: due ? dueMessage(now, due) : null })
+  }
   // The stored result of the first request is kept for a day only.
   if (order.refunds.some(isItsOwn)) return answer(order)
   const parts = partsOf(order, wanted)
@@ -172,13 +217,12 @@ function partsOf(
   order: SellerOrderRow,
   { lines, from, withPostage }: Pick<z.output<typeof ofSales>, 'lines' | 'from' | 'withPostage'>,
 ): Pick<RefundPlan, 'shipped' | 'open' | 'postage' | 'debt'> | string {
-  const failed = debtOf(order)
   if (lines.length === 0 && !withPostage) {
     return {
       shipped: keptOf(order),
       open: openOf(order),
       postage: postageLeft(order),
-      debt: failed,
+      debt: debtOf(order),
     }
   }
   const named = lines.map(({ itemId: { serial }, quantity }) => ({ serial, quantity }))
@@ -189,30 +233,28 @@ function partsOf(
     return `${order.origin.partner} must agree about open units. Cancel them at order ${order.id}.`
   }
   if (!withPostage) return { ...units, postage: 0 }
-  const uncapped = {
-    ...failed,
-    lines: units.debt.lines,
-    rebate: { ...failed.rebate, adjustment: 0 },
-  }
-  const cut = Math.min(Math.max(0, -failed.rebate.adjustment), totalOf(order, uncapped))
-  const rebate = { ...failed.rebate, adjustment: 0 - cut }
-  const debt = { ...uncapped, rebate }
+  const debt = debtFor(order, named, true)
   const postage = postageLeft(order)
-  const isLeft = postage > 0 || debt.withPostage || rebate.postage > 0
+  const isLeft = postage > 0 || debt.withPostage || debt.rebate.postage > 0
   return isLeft
     ? { ...units, postage, debt }
     : `The postage of order ${order.id} is refunded already`
 }
 
 async function repeatRefunds(
-  { isPaidElsewhere, ...named }: z.output<typeof ofDebt>,
+  { isPaidElsewhere, reference: text, ...named }: z.output<typeof ofDebt>,
   tables: TableSession,
+  atMs: number,
 ): Promise<Outcome<OrderView>> {
   const found = await findDecidersOrder(named, tables)
   if (!found.ok) return found
   const order = found.value
-  if (isNoDebt(debtOf(order))) return no(`No refund of order ${order.id} has failed.`)
+  const debt = debtOf(order)
+  if (isNoDebt(debt)) return no(`No refund of order ${order.id} has failed.`)
   const tooMany = tooManyRefunds(order)
   if (tooMany) return refuse('NOT_REFUNDABLE', tooMany)
-  return await viewOf(await putOwing(withDebtDue(order, isPaidElsewhere), tables), tables)
+  const amount = totalOf(order, debt)
+  const noted = text ? withRepayment(order, { outcome: 'recorded', amount, text, atMs }) : order
+  const due = withDebtDue(noted, await rulesOf(tables), isPaidElsewhere)
+  return await viewOf(await putOwing(due, tables), tables)
 }

@@ -1,0 +1,114 @@
+/**
+ * The two ends of a refund that is due. Either the buyer has the money, and the order, its sales and
+ * the ledger count it. Or the payment service has declined it, and the order goes on owing it.
+ */
+import { z } from 'zod'
+import { type Outcome, succeed } from '../../common/errors.ts'
+import { orderLimits } from '../../common/orders/orders.ts'
+import { parseOrderRefundId } from '../../common/orders/refunds.ts'
+import { DAY_MS } from '../../common/time.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { refundDecision } from '../../platform/rpc/refund-decision.ts'
+import { unlessEmpty } from '../../replication/replica/requests.ts'
+import { command } from '../declare.ts'
+import * as field from '../fields.ts'
+import { mailAbout } from '../mail/orders.ts'
+import { countInSales, putOrder, putOwing, readOrder } from '../orders/rows.ts'
+import { refunds } from '../sales/tables.ts'
+import { sender } from '../shipping/fields.ts'
+import { serialNumber } from '../stores/access.ts'
+import { without, withRepaid, withRepayment } from './due.ts'
+import { countUnexpected } from './recovery/count.ts'
+import { debtIn, totalOf } from './rules.ts'
+import { rulesOf } from './versions.ts'
+
+const refund = z.object({
+  refundId: field.purchaseId,
+  purchaseId: field.purchaseId,
+  lines: z
+    .array(z.object({ itemId: field.itemReference, quantity: field.lineQuantity }))
+    .max(field.LINES_MAX)
+    .refine((lines) => new Set(lines.map(({ itemId }) => itemId.serial)).size === lines.length, {
+      error: 'must name each item once',
+    }),
+  restock: z.boolean(),
+  postageOf: unlessEmpty(z.array(sender).max(field.LINES_MAX)),
+  isReturn: unlessEmpty(z.boolean()),
+  decision: unlessEmpty(refundDecision),
+})
+
+/** `tellsPartners`: not while a replica lacks that. */
+type Refund = z.output<typeof refund> & { readonly tellsPartners?: true | undefined }
+
+const ended = z.object({
+  refundId: field.purchaseId,
+  orderId: unlessEmpty(serialNumber),
+  /** Why the payment service has declined it. */
+  failure: unlessEmpty(field.text(orderLimits.reason)),
+})
+
+const declared = { mustApply: true, callers: ['buyers'], route: 'chosen' } as const
+
+export const countingCalls = {
+  /** Idempotent by refund id. NOT_REFUNDABLE if these units were not sold. */
+  countRefund: command('countRefund', {
+    ...declared,
+    since: 7,
+    refusals: ['NOT_REFUNDABLE'],
+    shape: refund.transform((fields): Refund => ({ ...fields, tellsPartners: true })),
+    prefetch: ({ refundId }, keys) => keys.add(refunds, { refund_id: refundId }),
+    apply: countRefund,
+    reply: () => ({}),
+  }),
+
+  /** This refund has ended. If it was counted, or closed before, nothing changes. */
+  closeOrderRefund: command('closeOrderRefund', {
+    ...declared,
+    since: 12,
+    shape: ended,
+    apply: closeRefund,
+    reply: () => ({}),
+  }),
+}
+
+const orderIdOf = (refundId: string): number => parseOrderRefundId(refundId)?.orderId ?? 0
+
+async function countRefund(paid: Refund, tables: TableSession): Promise<Outcome<object>> {
+  const { refundId, postageOf = [], decision } = paid
+  if (await tables.get(refunds, { refund_id: refundId })) return succeed({})
+  const lines = paid.lines.map(({ itemId: { serial }, quantity }) => ({ serial, quantity }))
+  const repaid = { ...paid, lines, postageOf }
+  const order = await readOrder(decision?.orderId ?? orderIdOf(refundId), tables)
+  const due = order && (await rulesOf(tables)).dueFor(order, repaid)
+  if (!order || !due) return await countUnexpected(repaid, tables)
+  await countInSales(await putOwing(withRepaid(order, due), tables), lines, tables)
+  tables.put(refunds, { refund_id: refundId })
+  return succeed({})
+}
+
+/** A seller who tries again and again cannot flood the buyer with mails. */
+const FAILURES_MAILED_A_DAY = 2
+
+async function closeRefund(
+  { refundId, orderId = orderIdOf(refundId), failure: text }: z.output<typeof ended>,
+  tables: TableSession,
+  atMs: number,
+): Promise<Outcome<object>> {
+  const order = await readOrder(orderId, tables)
+  if (order === undefined) return succeed({})
+  const due = order.refunds.find(({ id }) => id === refundId)
+  const closed = without(refundId, order)
+  if (due === undefined || text === undefined) {
+    await putOrder(closed, tables)
+    return succeed({})
+  }
+  const amount = totalOf(order, debtIn(due))
+  await putOrder(withRepayment(closed, { outcome: 'failed', amount, text, atMs }), tables)
+  const recent = (order.repayments ?? []).filter(
+    (one) => one.outcome === 'failed' && one.atMs > atMs - DAY_MS,
+  )
+  if (recent.length < FAILURES_MAILED_A_DAY) {
+    await mailAbout(order, { buyer: { kind: 'unrefunded', text: String(amount) } }, tables)
+  }
+  return succeed({})
+}

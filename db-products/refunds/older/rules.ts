@@ -1,0 +1,118 @@
+/**
+ * How 0.4.0 and 0.3.0 decide, for the entries of a log before its group's upgrade. Nothing here may
+ * change, not even a sentence: replicas of those releases must get the same rows and results.
+ */
+import { orderLimits } from '../../../common/orders/orders.ts'
+import type { DueRefund__Output } from '../../gen/index.ts'
+import type { Dispute, SellerOrderRow } from '../../orders/tables.ts'
+import { priceOf } from '../amounts.ts'
+import {
+  granting,
+  listing,
+  type NewRefund,
+  type RefundLabels,
+  restOfSetOff,
+  together,
+} from '../due.ts'
+import {
+  type Debt,
+  excessPostage,
+  leftOf,
+  noDebt,
+  takenByBank,
+  totalOf,
+  type Wanted,
+} from '../rules.ts'
+import type { News } from '../bank.ts'
+import type { Rules } from '../versions.ts'
+import { answerClaim, changeClaim, returnable } from './claims.ts'
+import { creditTaxes } from './taxes.ts'
+
+/** An amount belongs to the whole order, and a dispute that has ended stays as it is. */
+export function rulesOf040(current: Rules): Rules {
+  return {
+    ...current,
+    withRefund,
+    withDue,
+    amountProblem,
+    dueMessage: (order, due) => withoutAmounts(current.dueMessage(order, due)),
+    // ../recovery/ counts every refund as these releases do.
+    dueFor: () => undefined,
+    returnable,
+    answerClaim,
+    changeClaim,
+    withNews,
+    creditTaxes,
+  }
+}
+
+/** Refunds have no kind, and claims neither hold money nor replace each other. */
+export function rulesOf030(later: Rules): Rules {
+  return {
+    ...later,
+    withRefund: (order, { kind: _, ...refund }) => later.withRefund(order, refund),
+    withNewClaim: (order, added) => ({ ...order, returns: [...order.returns, added] }),
+    heldOf: () => null,
+  }
+}
+
+/** Its total is capped at what is left of the order. */
+function withRefund(order: SellerOrderRow, refund: NewRefund): SellerOrderRow {
+  const { postage = excessPostage(order), amount = 0, amounts: _, ...more } = refund
+  const { lines, debt = noDebt, ...labels } = more
+  const withPostage = postage > 0 && postage === order.postage
+  const debtWith = (adjustment: number): Debt => ({
+    lines,
+    withPostage,
+    rebate: { postage: withPostage ? 0 : postage, adjustment },
+  })
+  const excess = Math.max(0, -leftOf(granting(order, debtWith(amount))))
+  const capped = debtWith(amount - Math.min(excess, priceOf(order, lines) + postage + amount))
+  return withDue(granting(order, capped), labels, together(capped, debt))
+}
+
+function withDue(order: SellerOrderRow, labels: RefundLabels, debt: Debt): SellerOrderRow {
+  const total = totalOf(order, debt)
+  const setOff = labels.isPaidElsewhere ? 0 : Math.min(total, takenByBank(order))
+  if (setOff <= 0) return listing(order, labels, debt)
+  const rest = total - setOff
+  const paid = listing(
+    settingOff(order, setOff),
+    { ...labels, isPaidElsewhere: true },
+    { ...debt, rebate: { ...debt.rebate, adjustment: debt.rebate.adjustment - rest } },
+  )
+  return listing(paid, restOfSetOff, { ...noDebt, rebate: { postage: 0, adjustment: rest } })
+}
+
+function settingOff(order: SellerOrderRow, amount: number): SellerOrderRow {
+  let left = amount
+  const disputes = (order.disputes ?? []).map((dispute) => {
+    const more = Math.min(left, dispute.amount - dispute.setOff)
+    left -= more
+    return { ...dispute, setOff: dispute.setOff + more }
+  })
+  return { ...order, disputes }
+}
+
+function amountProblem(order: SellerOrderRow, { postage, amount }: Wanted): string | undefined {
+  if (amount === 0 || postage + amount <= leftOf(order)) return undefined
+  return `That is more than is left of order ${order.id}.`
+}
+
+function withoutAmounts({ decision, ...due }: DueRefund__Output): DueRefund__Output {
+  if (decision === null) return { ...due, decision }
+  const { amounts: _, ...older } = decision
+  return { ...due, decision: older as typeof decision }
+}
+
+function withNews(
+  order: SellerOrderRow,
+  { disputeId: id, state, amount }: News,
+): SellerOrderRow | 'no news' {
+  const all = order.disputes ?? []
+  const known = all.find((one) => one.id === id)
+  const isNews = known ? known.state === 'open' && state !== 'open' : state !== 'won'
+  if (!isNews || (!known && all.length >= orderLimits.disputes)) return 'no news'
+  const dispute: Dispute = { id, state, amount: state === 'lost' ? amount : 0, setOff: 0 }
+  return { ...order, disputes: known ? all.with(all.indexOf(known), dispute) : [...all, dispute] }
+}

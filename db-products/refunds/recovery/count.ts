@@ -1,0 +1,192 @@
+/**
+ * Counts a refund that no order has listed as it was paid. A restore has lost its decision, its sale
+ * has no order, or a partner or a server of 0.3.0 has made it. Before the upgrade to 0.5.0, every
+ * refund is counted here, so what this writes then must not change.
+ */
+import { type Outcome, refuse, succeed } from '../../../common/errors.ts'
+import {
+  isLateWinId,
+  noRebate,
+  orderRefundId,
+  parseOrderRefundId,
+} from '../../../common/orders/refunds.ts'
+import type { TableSession } from '../../../platform/postgres/tables/tables.ts'
+import { isGroupAt } from '../../../replication/state-machine/state-tables.ts'
+import { countInTrades } from '../../consortium/repaying.ts'
+import { itemAt, items } from '../../items/tables.ts'
+import { showIfEarlier } from '../../ledger/orders.ts'
+import { mailChanges } from '../../mail/orders.ts'
+import { ordersOfPurchase, putOwing } from '../../orders/rows.ts'
+import {
+  byLineSinceVersion,
+  decisionsSinceVersion,
+  type SellerOrderRow,
+  type Units,
+} from '../../orders/tables.ts'
+import {
+  atMost,
+  counting,
+  countOf,
+  minus,
+  openOf,
+  plus,
+  senderOfOrder,
+} from '../../orders/units.ts'
+import { countInSale, restock, salesOfPurchase } from '../../sales/restock.ts'
+import { refunds, type SaleRow } from '../../sales/tables.ts'
+import { RefundedParts } from '../../stores/refunded.ts'
+import { isEmpty } from '../amounts.ts'
+import { without, withRebate } from '../due.ts'
+import type { Repaid } from '../messages.ts'
+import { debtOf, grantedOf, owedOf } from '../rules.ts'
+import { type Rules, rulesOf } from '../versions.ts'
+import { rebateByLine, withLostRebate } from './amounts.ts'
+import { catchingUp, following, followingRefunds } from './units.ts'
+
+type Unexpected = Repaid & { readonly restock: boolean; readonly tellsPartners?: true | undefined }
+
+export async function countUnexpected(
+  repaid: Unexpected,
+  tables: TableSession,
+): Promise<Outcome<object>> {
+  const { refundId, purchaseId, lines } = repaid
+  const sold = await salesOfPurchase(purchaseId, tables)
+  for (const { serial, quantity } of lines) {
+    const sale = sold.find((one) => one.serial === serial)
+    // The sale of a partner's item is the partner's to count.
+    if (!sale && (await tables.get(items, { serial }))?.origin) continue
+    if (sale === undefined || sale.refunded + quantity > sale.quantity) {
+      return refuse('NOT_REFUNDABLE', { message: `Purchase ${purchaseId} lacks these units` })
+    }
+  }
+  if (await awaitsLateWin(repaid, tables)) return succeed({})
+  const orders = await countUnits(repaid, { sold, isRestocked: repaid.restock }, tables)
+  const moved = orders.flatMap((one) => one.moved)
+  if (repaid.tellsPartners) await countInTrades({ ...repaid, lines: minus(lines, moved) }, tables)
+  tables.put(refunds, { refund_id: refundId })
+  return succeed({})
+}
+
+/** The order will hear of the late win again, and then list this refund under the same id. */
+async function awaitsLateWin(repaid: Repaid, tables: TableSession): Promise<boolean> {
+  if (!isLateWinId(repaid.refundId)) return false
+  const orders = await ordersOfPurchase(repaid.purchaseId, tables)
+  const order = orders.find(({ id }) => id === repaid.decision?.orderId)
+  return order?.disputes?.some(({ setOff }) => setOff > 0) ?? false
+}
+
+/** `moved`: the units that the order had cancelled or taken back for this refund already. */
+type Counted = { readonly order: SellerOrderRow; readonly moved: readonly Units[] }
+
+/** `sold`: the sales of its purchase, which have these units. */
+export async function countUnits(
+  repaid: Repaid,
+  { sold, isRestocked }: { readonly sold: readonly SaleRow[]; readonly isRestocked: boolean },
+  tables: TableSession,
+): Promise<Counted[]> {
+  const orders = await countInOrders(repaid, tables)
+  const parts = new RefundedParts(tables)
+  for (const { serial, quantity } of repaid.lines) {
+    const found = sold.find((one) => one.serial === serial)
+    if (found === undefined) continue
+    const sale = await countInSale(found.sale_serial, quantity, tables)
+    const { order, moved = [] } = orders.find((one) => one.order.seller_id === sale.seller_id) ?? {}
+    await showIfEarlier({ ...sale, quantity }, order, tables)
+    const units = quantity - countOf(serial, moved)
+    if (units === 0) continue
+    const open = order && countOf(serial, openOf(order))
+    await moveUnits(sale, { units, open, isRestocked, parts }, tables)
+  }
+  parts.store()
+  return orders
+}
+
+/** `open`: the units of the sale that its order has yet to ship. Undefined without an order. */
+type Refunded = {
+  readonly units: number
+  readonly open: number | undefined
+  readonly isRestocked: boolean
+  readonly parts: RefundedParts
+}
+
+async function moveUnits(
+  sale: SaleRow,
+  { units, open, isRestocked, parts }: Refunded,
+  tables: TableSession,
+): Promise<void> {
+  const { stores } = await itemAt(sale.serial, tables)
+  const owed = open ?? sale.quantity - sale.refunded
+  const { backOnSale = 0, stillOpen = 0 } = stores ? await parts.drop(sale, owed) : {}
+  const counts = { units: units - backOnSale, stillOpen: open ?? stillOpen }
+  if (isRestocked) await restock(sale.sale_serial, counts, tables)
+}
+
+/** What the group's data version knows. */
+type Knowledge = {
+  readonly rules: Rules
+  readonly hasDecisions: boolean
+  readonly isByLine: boolean
+}
+
+/** Counts a refund in the orders of its purchase. Returns them all, as they are then. */
+async function countInOrders(repaid: Repaid, tables: TableSession): Promise<Counted[]> {
+  const counted: Counted[] = []
+  const knowledge = {
+    rules: await rulesOf(tables),
+    hasDecisions: await isGroupAt(decisionsSinceVersion, tables),
+    isByLine: await isGroupAt(byLineSinceVersion, tables),
+  }
+  for (const before of await ordersOfPurchase(repaid.purchaseId, tables)) {
+    const { order, moved } = countedIn(before, repaid, knowledge)
+    // After a restore, this may only catch up with what everybody knows.
+    if (!before.is_restored) await mailChanges(before, order, tables)
+    counted.push({ order: order === before ? order : await putOwing(order, tables), moved })
+  }
+  return counted
+}
+
+/** Older servers do not name the postage of a refund. Owed postage is in the order's last one. */
+function owesPostageIn(order: SellerOrderRow, refundId: string): boolean {
+  return order.postage_state === 'owed' && refundId === orderRefundId(order.id, order.refund_count)
+}
+
+function countedIn(order: SellerOrderRow, repaid: Repaid, knowledge: Knowledge): Counted {
+  const { refundId, decision } = repaid
+  const due = knowledge.hasDecisions ? order.refunds.find(({ id }) => id === refundId) : undefined
+  const lines = atMost(repaid.lines, order.lines)
+  const isItsOwn = decision?.orderId === order.id
+  const told = (isItsOwn ? decision.rebate : due?.rebate) ?? noRebate
+  const amounts = isItsOwn ? decision.amounts : undefined
+  const rebate = knowledge.isByLine ? rebateByLine(order, { lines, told, amounts, due }) : told
+  const hasPostage =
+    repaid.postageOf.includes(senderOfOrder(order)) ||
+    (due ? due.withPostage : !decision && owesPostageIn(order, refundId))
+  if (lines.length === 0 && !hasPostage && isEmpty({ ...rebate, postage: 0 })) {
+    return { order, moved: [] }
+  }
+
+  const made = parseOrderRefundId(refundId)
+  const moved = atMost(lines, made ? owedOf(order) : plus(debtOf(order).lines, due?.lines ?? []))
+  // After a restore, the order may not know its own refund. It must not use that id again.
+  const refund_count = Math.max(order.refund_count, made?.orderId === order.id ? made.number : 0)
+  const known = due ? without(refundId, order) : withLostRebate(order, rebate, decision?.kind)
+  const paid = counting(withRebate(known, 'refunded', rebate), 'refunded', lines)
+  const postage_state = postageStateOf(paid, hasPostage && rebate.postage === 0)
+  const counted = { ...paid, postage_state, refund_count }
+
+  const rest = minus(lines, moved)
+  if (order.origin) return { order: followingRefunds(counted), moved }
+  if (!made && decision?.kind !== 'cancellation') {
+    const { rules, hasDecisions: answersClaims } = knowledge
+    return { order: following(counted, rest, { rules, answersClaims }), moved }
+  }
+  const isReturn = decision ? decision.kind === 'return' : repaid.isReturn === true
+  return { order: catchingUp(counted, rest, isReturn), moved }
+}
+
+function postageStateOf(order: SellerOrderRow, isWhole: boolean): SellerOrderRow['postage_state'] {
+  const isAll = (part = 0): boolean => part > 0 && part >= order.postage
+  if (isWhole || isAll(order.rebates?.refunded.postage)) return 'refunded'
+  const isOwed = order.postage_state === 'paid' && isAll(grantedOf(order).postage)
+  return isOwed ? 'owed' : order.postage_state
+}

@@ -1,0 +1,61 @@
+/**
+ * Picks the rules by which a group decides. Until its upgrade, it must write exactly the rows and
+ * results of the release that its other replicas may still run. older/ has what differs there.
+ */
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
+import { creditTaxes } from '../ledger/taxes.ts'
+import { byLineSinceVersion, decisionsSinceVersion, type SellerOrderRow } from '../orders/tables.ts'
+import { withNews } from './bank.ts'
+import { answerClaim, changeClaim, withNewClaim } from './claims.ts'
+import { withDue, withRefund } from './due.ts'
+import { dueFor, dueMessage } from './messages.ts'
+import { withEarlierSpread } from './older/earlier-amounts.ts'
+import { rulesOf030, rulesOf040 } from './older/rules.ts'
+import { amountProblem, heldOf, returnable } from './rules.ts'
+
+/** The functions in which releases differ. */
+export type Rules = {
+  readonly withRefund: typeof withRefund
+  readonly withDue: typeof withDue
+  readonly amountProblem: typeof amountProblem
+  readonly dueMessage: typeof dueMessage
+  readonly dueFor: typeof dueFor
+  readonly returnable: typeof returnable
+  readonly withNewClaim: typeof withNewClaim
+  readonly answerClaim: typeof answerClaim
+  readonly changeClaim: typeof changeClaim
+  readonly withNews: typeof withNews
+  readonly heldOf: typeof heldOf
+  readonly creditTaxes: typeof creditTaxes
+}
+
+const current: Rules = {
+  withRefund,
+  withDue,
+  amountProblem,
+  dueMessage,
+  dueFor,
+  returnable,
+  withNewClaim,
+  answerClaim,
+  changeClaim,
+  withNews,
+  heldOf,
+  creditTaxes,
+}
+
+export async function rulesOf(tables: Pick<TableSession, 'get'>): Promise<Rules> {
+  if (await isGroupAt(byLineSinceVersion, tables)) return current
+  const older = rulesOf040(current)
+  return (await isGroupAt(decisionsSinceVersion, tables)) ? older : rulesOf030(older)
+}
+
+/** Every command reads its orders through this, so the rules never meet an amount without lines. */
+export async function inCurrentForm(
+  order: SellerOrderRow,
+  tables: Pick<TableSession, 'get'>,
+): Promise<SellerOrderRow> {
+  const spread = withEarlierSpread(order)
+  return spread !== order && (await isGroupAt(byLineSinceVersion, tables)) ? spread : order
+}
