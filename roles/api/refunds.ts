@@ -4,6 +4,7 @@ import { isRefundOpen } from '../../common/purchase-states.ts'
 import { ApiProblem } from './api-problem.ts'
 import type { RefundBody } from './bodies.ts'
 import { sleep } from './client-runtime.ts'
+import type { OrderBody } from './orders.ts'
 
 /** A buyer server finds a refund within 2.5 s. */
 const PATIENCE_MS = 15_000
@@ -28,6 +29,32 @@ export async function followRefund(
   const outcome = refund.kind ? 'and its order still owes this money' : 'and has changed nothing'
   const detail = `The refund has failed, ${outcome}. ${refundFailure(refund)}`
   throw new ApiProblem(409, { code: 'NOT_REFUNDABLE', detail, refundId: refund.id })
+}
+
+type Refunding = Pick<OrderBody, 'owed' | 'refunding' | 'repayments'>
+
+/**
+ * Resolves with the order once none of its refunds is under way, or as it was last seen. If it then
+ * has `owed`, a refund has failed. If it still has `refunding`, the outcome is not known yet.
+ */
+export async function followRefundsOf<Order extends Refunding>(
+  decided: Order,
+  getOrder: () => Promise<Order>,
+): Promise<Order> {
+  let order = decided
+  for (const untilMs = Date.now() + PATIENCE_MS; order.refunding; ) {
+    await sleep(POLL_MS)
+    const now = Date.now() < untilMs && (await getOrder().catch(() => undefined))
+    if (!now) return order
+    order = now
+  }
+  return order
+}
+
+/** Why the order has `owed`. Releases before 0.5.0 have recorded no reason there. */
+export function reasonOfDebt({ repayments }: Refunding): string {
+  const failure = repayments?.findLast(({ outcome }) => outcome === 'failed')?.reason
+  return refundFailure({ failure })
 }
 
 /** Of a refund that has failed. Older versions have recorded no reason. */
