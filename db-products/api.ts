@@ -47,6 +47,7 @@ export { OBJECTS_AT_ONCE } from './pictures/bucket-calls.ts'
 export { getWholeUpdate } from './stores/whole-update.ts'
 export { legalDetails } from './ledger/payees.ts'
 export { worthOf } from './ledger/worth.ts'
+export { withClaimSpread } from './refunds/older/earlier-amounts.ts'
 
 export const productsProto = 'db-products/products.proto'
 

@@ -18,6 +18,8 @@ import { subjectsOf } from './subjects.ts'
 export type AuditReport = {
   /** `id`: the same in each audit that finds it. */
   readonly differences: readonly (Difference & { readonly id: string })[]
+  /** What an earlier release has overpaid. They are like differences, but nothing is to be done. */
+  readonly notes: AuditReport['differences']
   /** How many purchases, payments, items and so on were checked. */
   readonly covered: Readonly<Record<string, number>>
   /** The terms of the money equation, in minor units. `unexplained` is 0 without differences. */
@@ -73,6 +75,7 @@ export async function audit(
   const sums = { ownShare: ownShareIn(terms), unexplained: unexplainedIn(terms) }
   return {
     differences: [...findings.differences].map(([id, difference]) => ({ id, ...difference })),
+    notes: [...findings.notes].map(([id, note]) => ({ id, ...note })),
     covered,
     money: { currency: sources.currency, ...terms, ...sums },
     replicas: Object.fromEntries(groups.map(({ name, copies }) => [name, copies])),

@@ -28,6 +28,8 @@ type PurchaseKind =
   | 'order-address'
   | 'order-refunded'
   | 'order-unrefunded'
+  | 'order-unpaid'
+  | 'line-overpaid'
   | 'order-books'
   | 'money-sum'
   | 'store-order'

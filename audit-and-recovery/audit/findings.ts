@@ -35,6 +35,7 @@ const markOf = (difference: Difference): string =>
 export class Findings {
   /** By their identity. */
   readonly differences = new Map<string, Difference>()
+  readonly notes = new Map<string, Difference>()
   readonly covered: Record<string, number> = { purchases: 0, payments: 0, refunds: 0, items: 0 }
   readonly statements = new Set<string>()
   /** Of the money equation. */
@@ -99,7 +100,8 @@ export class Findings {
     return performance.now() < this.#patientUntilMs
   }
 
-  #count({ counts, statements = [] }: Look): void {
+  #count({ counts, statements = [], notes = [] }: Look): void {
+    for (const note of notes) this.notes.set(identityOf(note), note)
     for (const [name, count] of Object.entries(counts)) {
       this.covered[name] = (this.covered[name] ?? 0) + count
     }

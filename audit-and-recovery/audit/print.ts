@@ -69,7 +69,7 @@ function equationLines(money: AuditReport['money'], decimals: number | undefined
 }
 
 function textOf(report: AuditReport, decimals: number | undefined): string {
-  const { differences, covered, money, replicas, skipped } = report
+  const { differences, notes, covered, money, replicas, skipped } = report
   const things = Object.entries(covered).flatMap(([name, count]) =>
     count > 0 ? counted(count, name) : [],
   )
@@ -85,7 +85,8 @@ function textOf(report: AuditReport, decimals: number | undefined): string {
       : `${counted(differences.length, 'differences')}. See docs/operating/audit.md for what to do.`
   return [
     ...differences.map(({ sentence }) => oneLine(sentence)),
-    ...(differences.length > 0 ? [''] : []),
+    ...notes.map(({ sentence }) => `Note: ${oneLine(sentence)}`),
+    ...(differences.length + notes.length > 0 ? [''] : []),
     ...equationLines(money, decimals),
     '',
     `Checked ${things.join(', ') || 'an empty marketplace'}.`,

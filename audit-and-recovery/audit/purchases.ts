@@ -4,6 +4,7 @@ import type { CustomersRecords } from '../../db-customers/api.ts'
 import { pageKeysMax } from '../../replication/audit/service.ts'
 import { type GroupBooks, ordersIn, type PurchaseBooks } from './checks/books.ts'
 import { checkoutsAreRecorded } from './checks/checkouts.ts'
+import { overpaidByEarlierReleases } from './checks/lines.ts'
 import { checkPurchase } from './checks/purchase.ts'
 import { neededAddresses } from './checks/seller-orders.ts'
 import { differencesIn, type Version, versionsIn } from './copies.ts'
@@ -42,11 +43,15 @@ export function purchases(sources: Sources): Subject {
       const looks: Look[] = []
       for (const [place, id] of ids.entries()) {
         const versions = all[place] ?? []
-        const [[usual]] = versions as [[Version<Recorded>]]
+        const [[usual], ...groups] = versions as [[Version<Recorded>], ...[Version<GroupBooks>][]]
+        const wonDisputes = await wonAmong(
+          groups.map(([one]) => one.record),
+          sources,
+        )
         const { purchase } = usual.record
         const paid = await paymentOf({ id, purchase, payment: payments[place] ?? null }, sources)
         const unread = { key: id, differences: [], counts: { unread: 1 } }
-        looks.push(paid ? lookAt({ id, ...shared, ...paid }, versions) : unread)
+        looks.push(paid ? lookAt({ id, ...shared, ...paid, wonDisputes }, versions) : unread)
       }
       return looks
     },
@@ -64,6 +69,14 @@ async function paymentOf(
   return { payment, otherCheckouts: await stripe.othersOf(id) }
 }
 
+/** Stripe is asked only if a dispute has paid for a refund, which few ever do. */
+async function wonAmong(groups: readonly GroupBooks[], { stripe }: Sources): Promise<string[]> {
+  const used = ordersIn({ groups }).flatMap(({ disputes }) => disputes ?? [])
+  const ids = used.flatMap(({ id, setOff }) => (setOff > 0 ? id : []))
+  const won = ids.length > 0 ? await stripe?.wonDisputes() : undefined
+  return ids.filter((id) => won?.has(id))
+}
+
 function lookAt(
   given: Omit<PurchaseBooks, keyof Recorded | 'groups'>,
   versions: readonly (readonly [Version<unknown>, ...Version<unknown>[]])[],
@@ -77,7 +90,8 @@ function lookAt(
   const differences = differencesIn(versions, check, { noun: 'purchase', subject: given.id })
   const books = booksOf(versions.map(([one]) => one.record))
   const terms = !isMalformed(differences) && isSettled(books) ? termsOfPurchase(books) : undefined
-  return { key: given.id, differences, terms, books, ...covered(books) }
+  const notes = isMalformed(differences) ? [] : [...overpaidByEarlierReleases(books)]
+  return { key: given.id, differences, notes, terms, books, ...covered(books) }
 }
 
 /** Each once. Stripe's list comes first, because it cannot be asked for many ids at once. */

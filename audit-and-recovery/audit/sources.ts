@@ -21,6 +21,8 @@ export type Sources = {
 export type Look = {
   readonly key: string
   readonly differences: readonly Difference[]
+  /** What was wrong once, and needs nothing now. */
+  readonly notes?: readonly Difference[]
   readonly counts: Readonly<Record<string, number>>
   /** Each as the name of the partner and the month, with a space between them. */
   readonly statements?: readonly string[]

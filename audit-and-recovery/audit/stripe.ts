@@ -8,7 +8,7 @@ import type { ListedPayment, StripeRecords } from '../../payment-stripe/records.
 import { leftOf, type PurchaseBooks, type StripeCheckout } from './checks/books.ts'
 import type { Difference } from './difference.ts'
 
-type Records = Pick<StripeRecords, 'page' | 'payment' | 'problems'>
+type Records = Pick<StripeRecords, 'page' | 'payment' | 'problems' | 'listDisputes'>
 
 /** Resolves with the id of the checkout that each of these purchases has recorded, if any. */
 type RecordedOf = (purchaseIds: readonly string[]) => Promise<readonly (string | undefined)[]>
@@ -23,6 +23,7 @@ export class AuditedStripe {
   #listed = new Map<string, AuditedPayment | null>()
   /** By purchase: the checkouts that it has not recorded, unless they are voided. */
   readonly #unrecorded = new Map<string, string[]>()
+  #won: ReadonlySet<string> | undefined
 
   constructor(records: Records) {
     this.#records = records
@@ -67,6 +68,14 @@ export class AuditedStripe {
   /** For a purchase with a card. It may have had a checkout in a time that a restore has lost. */
   async othersOf(reference: string): Promise<StripeCheckout[]> {
     return (await this.#ask(() => this.#readUnrecorded(reference, undefined))) ?? []
+  }
+
+  /** Their ids. It reads them once. */
+  async wonDisputes(): Promise<ReadonlySet<string>> {
+    if (this.#won !== undefined) return this.#won
+    const all = (await this.#ask(() => this.#records.listDisputes())) ?? []
+    this.#won = new Set(all.flatMap(({ id, state }) => (state === 'won' ? id : [])))
+    return this.#won
   }
 
   /** Refunds and disputes that the operator has not dismissed. */

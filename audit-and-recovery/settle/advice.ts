@@ -1,5 +1,5 @@
 /** What the operator can do about the differences that are left after settling. */
-import { parseOrderRefundId } from '../../common/orders/refunds.ts'
+import { isLateWinId, parseOrderRefundId } from '../../common/orders/refunds.ts'
 import { leftOf, type PurchaseBooks } from '../audit/checks/books.ts'
 import type { Difference } from '../audit/difference.ts'
 import { goodsText, isAnywhere } from './steps.ts'
@@ -14,6 +14,8 @@ const repeatAdvice =
 const stripeAdvice =
   "Look the purchase up in Stripe's Dashboard. If it is missing, STRIPE_SECRET_KEY or " +
   'STRIPE_MARKETPLACE may not be those with which it was paid.'
+const lateWinAdvice =
+  'If a lost dispute was won after all, a buyer server corrects the order within 15 minutes.'
 const partnerAdvice = 'Agree on it with the partner: ./agora consortium statement'
 
 const isOfPartner = (kind: Difference['kind']): boolean =>
@@ -58,6 +60,8 @@ function adviceFor({ kind, part = '' }: Difference, books: PurchaseBooks): strin
         `Some of ${goodsText(purchase.lines)} are lost, sold out or a partner's. Ask the seller ` +
         `to add the units. If nobody can deliver them: ${refund}. Either way, then run ./agora settle`
       )
+    case 'order-unpaid':
+      return lateWinAdvice
     case 'refund-failed':
       return 'Try it again, or pay the buyer in another way and record that: ./agora decide retry-refund'
     case 'payment-state':
@@ -71,6 +75,7 @@ function adviceFor({ kind, part = '' }: Difference, books: PurchaseBooks): strin
     case 'repayment-without-refund':
     case 'sale-refunded':
     case 'refunded-postage':
+      if (isLateWinId(part)) return lateWinAdvice
       if (parseOrderRefundId(part)) return repeatAdvice
       return 'The record of a refund is lost. Tell the seller, so that it is not refunded twice.'
     default:

@@ -2,6 +2,7 @@
 import type { Purchase } from '../../buyer/purchase/ports.ts'
 import { openUnits } from '../../common/orders/orders.ts'
 import {
+  isLateWinId,
   isNoRebate,
   orderRefundId,
   parseOrderRefundId,
@@ -62,6 +63,8 @@ export function explainRepayment(
   const { reference: id, amount } = repayment
   const due = explainByDue(id, books)
   if (due !== undefined) return due
+  // Its order lists it again when it hears of the late win, and the amount is not that of units.
+  if (isLateWinId(id)) return undefined
   const rebate = rebateInId(id)
   if (!isNoRebate(rebate)) return explainRebate({ ...repayment, rebate }, purchase, books)
   if (parseOrderRefundId(id)) return explainByOrder(repayment, purchase, books)

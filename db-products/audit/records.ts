@@ -3,7 +3,7 @@ import type { Amounts, SomeAmounts } from '../../common/ledger/entries.ts'
 import type { TradeRow } from '../consortium/tables.ts'
 import type { ItemRow } from '../items/tables.ts'
 import type { EntryRow, OrderBooksRow, PartnerPaymentRow } from '../ledger/tables.ts'
-import type { SellerOrderRow, Shipment } from '../orders/tables.ts'
+import type { Return, SellerOrderRow, Shipment } from '../orders/tables.ts'
 import type { OrderRow, RevisionRow } from '../portals/tables.ts'
 import type { ReservationRow } from '../reservations/tables.ts'
 import type { SaleRow } from '../sales/tables.ts'
@@ -47,6 +47,9 @@ type Audited<Row, Table extends keyof typeof audited> = Pick<
 export type AuditedOrder = Audited<SellerOrderRow, 'sellerOrders'> &
   Partial<Pick<SellerOrderRow, 'rebates'>> & {
     readonly shipments: readonly Pick<Shipment, 'lines'>[]
+    /** These two from data version 22 on. Of the returns, it has only those with an amount. */
+    readonly disputes?: SellerOrderRow['disputes']
+    readonly returns?: readonly Pick<Return, 'lines' | 'amount' | 'amounts'>[] | null
   }
 
 type SellerCounts = { readonly items_sold: number; readonly items: number }

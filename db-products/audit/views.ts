@@ -3,11 +3,15 @@
  * compared, so a field that the older one lacks must be null or empty for the rows that both have.
  */
 import { allRows, oneRow, sumOf, type View } from '../../replication/audit/views.ts'
+import { byLineSinceVersion } from '../orders/tables.ts'
 import { entries, ledgers, partnerPayments } from './ledger.ts'
 import { audited, type ProductsRecords } from './records.ts'
 
 const serialOfLine = "(line ->> 'serial')::bigint"
 const unitsOfLine = "(line ->> 'quantity')::bigint"
+
+/** Older replicas do not show what depends on this, and the audit compares their records, too. */
+const isByLine = `(SELECT version >= ${byLineSinceVersion} FROM state.group_version)`
 
 const reservations: View = {
   keyType: 'text',
@@ -40,7 +44,11 @@ const reservations: View = {
       `SELECT ${audited.sellerOrders}, rebates, ARRAY(
          SELECT jsonb_build_object('lines', shipment -> 'lines')
          FROM jsonb_array_elements(shipments) shipment
-       ) AS shipments
+       ) AS shipments, CASE WHEN ${isByLine} THEN disputes END AS disputes, (
+         SELECT jsonb_agg(jsonb_strip_nulls(jsonb_build_object(
+           'lines', claim -> 'lines', 'amount', claim -> 'amount', 'amounts', claim -> 'amounts')))
+         FROM jsonb_array_elements(returns) claim WHERE claim ? 'amount' AND ${isByLine}
+       ) AS returns
        FROM state.seller_orders WHERE purchase_id = asked.key ORDER BY id`,
     ),
     orderBooks: allRows(

@@ -245,9 +245,18 @@ export class StripeAccount {
     return this.#payments.dispute(this.payment(checkoutId)).id
   }
 
+  /** A lost one can be closed again as won, which Stripe calls a late win. */
   closeDispute(id: string, status: 'won' | 'lost'): void {
     const { object } = this.#payments.find('dispute', id)
-    this.#emit('charge.dispute.closed', Object.assign(object, { status }))
+    const type = object.status === 'lost' ? 'funds_reinstated' : 'closed'
+    this.#emit(`charge.dispute.${type}`, Object.assign(object, { status }))
+  }
+
+  /** A `resolution` refunds the buyer, and a `block` turns the complaint down. */
+  preventDispute(id: string, case_type: 'resolution' | 'block'): void {
+    const { object } = this.#payments.find('dispute', id)
+    const details = { payment_method_details: { type: 'card', card: { case_type } } }
+    this.#emit('charge.dispute.closed', Object.assign(object, { status: 'prevented', ...details }))
   }
 
   /** Those since the last call, oldest first. They are signed now. */

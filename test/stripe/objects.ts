@@ -37,6 +37,7 @@ export type Refund = Some<
 
 export type Dispute = Some<Stripe.Dispute, 'amount' | 'payment_intent' | 'reason' | 'status'> & {
   evidence_details: Pick<Stripe.Dispute.EvidenceDetails, 'due_by'>
+  payment_method_details?: { card: { case_type: string } }
 }
 
 export type StripeObject = Session | Intent | Charge | Refund | Dispute

@@ -196,7 +196,7 @@ export class Payments {
   refund(payment: Payment, { amount: wanted, metadata }: Stripe.RefundCreateParams): Refund {
     const { intent, charge, disputes } = payment
     if (intent?.status !== 'succeeded' || !charge) throw invalid('Nothing was captured.')
-    if (disputes.some(({ status }) => status !== 'won')) {
+    if (disputes.some((one) => one.status !== 'won' && !isBlocked(one))) {
       throw invalid('The charge is disputed.', 'charge_disputed')
     }
     const left = intent.amount_received - charge.amount_refunded
@@ -271,6 +271,9 @@ export class Payments {
     return this.#add(dispute, payment)
   }
 }
+
+const isBlocked = ({ payment_method_details }: Dispute): boolean =>
+  payment_method_details?.card.case_type === 'block'
 
 /** The PaymentIntent of a Checkout Session can be captured or cancelled only in this state. */
 function held({ intent }: Payment): Intent {

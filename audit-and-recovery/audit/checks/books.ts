@@ -2,7 +2,7 @@
 import { itemId } from '../../../common/ids.ts'
 import { formatMoney, type Money } from '../../../common/money.ts'
 import { senderOf } from '../../../common/orders/shipping.ts'
-import type { CustomersRecords } from '../../../db-customers/api.ts'
+import type { AuditedRefund, CustomersRecords } from '../../../db-customers/api.ts'
 import type { ProductsRecords } from '../../../db-products/api.ts'
 import type { AuditedPayment } from '../../../payment-soap/ledger-pages.ts'
 import { sum, units } from '../difference.ts'
@@ -32,6 +32,8 @@ export type PurchaseBooks = CustomersRecords['purchases'] & {
   readonly groups: readonly GroupBooks[]
   /** The ids of those that its open orders name, and the customers group lacks. */
   readonly lostAddresses?: readonly string[]
+  /** Those of its orders' lost disputes that Stripe calls won. */
+  readonly wonDisputes?: readonly string[]
   /** The time of the customers group. */
   readonly nowMs: number
   readonly currency: string
@@ -54,6 +56,22 @@ export function movesMoney(refund: {
 /** What the buyer has got back of an order's postage. */
 export const postageRepaidIn = ({ postage, postage_state, rebates }: Order): number =>
   postage_state === 'refunded' ? postage : (rebates?.refunded.postage ?? 0)
+
+/**
+ * The least and the most that an order can have counted of these refunds. It counts one just before
+ * that is completed, and the amounts of a reversal are negative.
+ */
+export function countedBetween<Refund extends Pick<AuditedRefund, 'state'>>(
+  refunds: readonly Refund[],
+  amountOf: (refund: Refund) => number,
+): { readonly least: number; readonly most: number } {
+  const having = (limit: (...amounts: number[]) => number): number =>
+    sum(refunds, (refund) => {
+      if (refund.state === 'repaid') return limit(0, amountOf(refund))
+      return refund.state === 'completed' ? amountOf(refund) : 0
+    })
+  return { least: having(Math.min), most: having(Math.max) }
+}
 
 export function ordersIn({ groups }: Pick<PurchaseBooks, 'groups'>): Order[] {
   return groups.flatMap(({ sellerOrders = [] }) => sellerOrders)

@@ -3,6 +3,7 @@ import type { RefundState } from '../../../common/purchase-states.ts'
 import { type Postage, senderOf, sumOfPostage } from '../../../common/orders/shipping.ts'
 import type { Differences } from '../difference.ts'
 import {
+  countedBetween,
   type GroupBooks,
   ordersIn,
   postageRepaidIn,
@@ -88,11 +89,12 @@ export function* postageGoesBackOnce(books: PurchaseBooks): Differences {
     }
   }
   for (const order of ordersIn(books).filter(({ origin }) => origin === null)) {
-    // An order counts a refund just before the refund is completed.
     const counted = postageRepaidIn(order)
     const inRefunds = amountOf(senderIn(order), postageIn('completed'))
-    const most = amountOf(senderIn(order), postageIn('repaid', 'completed'))
-    if (inRefunds <= counted && counted <= most) continue
+    const ofOrder = ({ postage }: (typeof refunds)[number]) =>
+      amountOf(senderIn(order), postage ?? [])
+    const { least, most } = countedBetween(refunds, ofOrder)
+    if (least <= counted && counted <= most) continue
     yield {
       kind: 'refunded-postage',
       subject: id,

@@ -1,6 +1,7 @@
 /** All checks of what is recorded under the id of a purchase. A new one is a line in this list. */
 import type { Difference, Differences } from '../difference.ts'
 import type { PurchaseBooks } from './books.ts'
+import { linesRepayTheirCost, refundedHasReachedBuyer } from './lines.ts'
 import { booksFitOrders, purchaseIsExplained } from './money.ts'
 import {
   amountsFitRefunds,
@@ -43,6 +44,8 @@ const checks: readonly ((books: PurchaseBooks) => Differences)[] = [
   openOrdersHaveAddresses,
   ordersAreRefunded,
   amountsFitRefunds,
+  linesRepayTheirCost,
+  refundedHasReachedBuyer,
   refundedUnitsHaveEnded,
   noRefundStaysDue,
   postageFitsReservations,

@@ -5,6 +5,7 @@ import { emailRules } from '../account/email.ts'
 import { browsingRules } from '../browsing.ts'
 import { claimRules } from '../checkout/claims.ts'
 import { addressRules, deliveryRules } from '../checkout/deliveries.ts'
+import { lineRules } from '../checkout/lines.ts'
 import type { Market } from '../checkout/market.ts'
 import { orderRefundRules } from '../checkout/order-refunds.ts'
 import { shipmentRules } from '../checkout/shipments.ts'
@@ -57,6 +58,7 @@ describe.concurrent('after a purchase', () => {
   describe('many shipments', () => shipmentRules(here))
   describe('the refunds of an order', () => orderRefundRules(here))
   describe('claims', () => claimRules(here))
+  describe('the money of lines', () => lineRules(here))
   describe('a balance', () => ledgerTests(() => town))
 })
 describe('a payout', () => payoutTests(() => town))

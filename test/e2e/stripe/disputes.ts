@@ -5,6 +5,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { password, usd } from '../../../demo/people.ts'
 import { createOfficeClient, type OfficeClient } from '../../../office/api/client.ts'
 import { eventually } from '../../../platform/until.ts'
+import type { OrderReceiptBody } from '../../../roles/api/receipts.ts'
 import { inUs, newShop, newShopper } from '../checkout/shopping.ts'
 import { command } from '../commands.ts'
 import { figuresOf, iban } from '../money/books.ts'
@@ -50,6 +51,15 @@ export function disputeRules(market: () => StripeMarket): void {
       shopper,
       id,
       close: (outcome: 'won' | 'lost') => account.closeDispute(disputeId, outcome),
+      prevent: (how: 'resolution' | 'block') => account.preventDispute(disputeId, how),
+      /** Resolves with the order once no refund of it is under way. */
+      async settled() {
+        await eventually(async () =>
+          expect((await shop.client.getOrder(id)).refunding).toBeUndefined(),
+        )
+        return await shop.client.getOrder(id)
+      },
+      purchaseId: purchase.id,
       paidOut: async () => (await shop.client.balance()).inTransit.amount,
       refundedAtStripe: () => bookedAt(market(), purchase).refunded,
     }
@@ -100,9 +110,83 @@ export function disputeRules(market: () => StripeMarket): void {
     },
   )
 
+  it('pays a refund that comes after a late win [R10]', async () => {
+    const { shop, id, close, refundedAtStripe } = await disputed(2)
+    close('lost')
+    await run()
+    close('won')
+    await run()
+    await shop.client.refundOrder(id, { shipped: shop.units(1).lines })
+    await eventually(async () =>
+      expect((await shop.client.getOrder(id)).refunded).toEqual(usd(2_000)),
+    )
+    expect(refundedAtStripe()).toBe(2_000)
+  })
+
+  it('pays the buyer and the seller what a late win has taken from them [R10, E8]', async () => {
+    const { shop, shopper, id, purchaseId, close, settled, refundedAtStripe } = await disputed(1)
+    close('lost')
+    await run()
+    await office.decideDispute(id, { borneBy: 'seller' })
+    expect((await settled()).refunded).toEqual(usd(4_000))
+    close('won')
+    await run()
+    expect(await settled()).toMatchObject({ refunded: usd(2_000), disputes: [{ state: 'won' }] })
+    expect(refundedAtStripe()).toBe(2_000)
+    expect(await shop.client.balance()).toMatchObject({ goods: usd(2_000), pending: usd(0) })
+    expect(await shopper.client.getPurchase(purchaseId)).toMatchObject({
+      refunds: [{ total: usd(2_000) }, { total: usd(2_000) }, { total: usd(2_000) }],
+      reversals: [{ total: usd(4_000), isPaidElsewhere: true }],
+    })
+    expect((await shop.send<OrderReceiptBody>(`GET /v1/orders/${id}/receipt`)).body).toMatchObject({
+      creditNotes: [{ total: usd(2_000) }, { total: usd(2_000) }, { total: usd(2_000) }],
+      reversals: [{ total: usd(4_000) }],
+    })
+  })
+
+  it.each([
+    ['resolution', 'lost', 0],
+    ['block', 'won', 3_600],
+  ] as const)('counts one that a %s has prevented as %s [Y19]', async (how, state, paid) => {
+    const { shop, prevent, paidOut } = await disputed(2)
+    await run()
+    prevent(how)
+    await run()
+    expect(await paidOut()).toBe(paid)
+    expect(await shop.orders()).toMatchObject([{ disputes: [{ state }] }])
+  })
+
+  it('says why a refund and its retry have failed, and records a reference [R6]', async () => {
+    const { shop, shopper, id, close } = await disputed(2)
+    const failure = {
+      outcome: 'failed',
+      amount: usd(300),
+      reason: expect.stringMatching(/disputed/),
+    }
+    const untilFailed = (times: number) =>
+      eventually(async () => {
+        const { owed, repayments } = await shopper.client.getOrder(id)
+        expect([owed, repayments]).toMatchObject([usd(300), Array(times).fill(failure)])
+      })
+    await shop.client.refundOrder(id, { amount: usd(300) })
+    await untilFailed(1)
+    expect(await office.repeatRefunds(id, {})).toMatchObject({ refunding: usd(300) })
+    await untilFailed(2)
+    close('won')
+    const reference = 'Transfer 2027-0142'
+    expect(await codeOf(office.repeatRefunds(id, { reference }))).toBe('INVALID_ARGUMENT')
+    await office.repeatRefunds(id, { isPaidElsewhere: true, reference })
+    await eventually(async () =>
+      expect(await shopper.client.getOrder(id)).toMatchObject({
+        refunded: usd(300),
+        repayments: [failure, failure, { outcome: 'recorded', reference }],
+      }),
+    )
+  })
+
   it('leaves nothing for the audit to find, once the lost ones are dismissed [E7]', async () => {
     const { items } = await office.listPaymentProblems()
-    expect(items.map(({ kind }) => kind)).toEqual(['dispute', 'dispute', 'dispute'])
+    expect(items.map(({ kind }) => kind)).toEqual(Array(4).fill('dispute'))
     for (const { id } of items) await office.dismissPaymentProblem(id, {})
     const { status, stdout } = await market().agoraMeanwhile(['audit'])
     expect(status, stdout).toBe(0)

@@ -14,6 +14,12 @@ const oneCancelled = `${orderLine({ cancelled: 1 })};
   UPDATE shelves SET promised = promised - 1, online = online + 1;
   UPDATE items SET stores = jsonb_set(stores, '{online}', to_jsonb((stores ->> 'online')::int + 1))
     WHERE serial = 7`
+function withAmount(...amounts: [granted: number, refunded: number]): string {
+  const [granted, refunded] = amounts.map((amount) => {
+    return { postage: 0, adjustment: amount, lines: [{ serial: 7, amount }] }
+  })
+  return `UPDATE seller_orders SET rebates = '${JSON.stringify({ granted, refunded })}'`
+}
 const sold = `store-order ${fromStore} 4-7`
 const ofOrder = `${fromStore} 1`
 
@@ -92,6 +98,16 @@ const all: readonly (readonly [planted: InBoth, ...differences: string[]])[] = [
     },
     `refund-failed ${ofOrder} 4-7`,
     sold,
+  ],
+  [
+    { products: withAmount(99_999, 0) },
+    `order-unrefunded ${ofOrder} amount`,
+    `line-overpaid ${ofOrder} 4-7`,
+  ],
+  [
+    { products: withAmount(1, 1) },
+    `order-unrefunded ${ofOrder} amount`,
+    `order-unpaid ${ofOrder} amount`,
   ],
   [{ customers: 'DELETE FROM addresses' }, `order-address ${ofOrder}`],
   [{ products: plusOne('seller_orders', 'postage') }, `postage ${fromStore} 1 order`],

@@ -1,5 +1,5 @@
 /** The audit of the stored data of version 10, as if one of its purchases had been paid at Stripe. */
-import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest'
+import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest'
 import { usd } from '../../../demo/people.ts'
 import { AuditedStripe } from '../../../audit-and-recovery/audit/stripe.ts'
 import type { Payments } from '../../../payment-soap/payments.ts'
@@ -7,8 +7,10 @@ import type { StripeOptions } from '../../../payment-stripe/api.ts'
 import { createStripeClient } from '../../../payment-stripe/client.ts'
 import { openStripeRecords } from '../../../payment-stripe/records.ts'
 import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
+import { stateVersion } from '../../../replication/state-machine/versions.ts'
 import { settingsOf, StripeAccount } from '../../stripe/account.ts'
 import { emptiedDatabase, scratchPostgres } from '../postgres/postgres-fixture.ts'
+import { withOrder } from './order-plants.ts'
 import { named } from './plants.ts'
 import { auditOf, type Databases, loadLedger, loadMarket } from './stored-market.ts'
 
@@ -122,6 +124,24 @@ it('names refunds made at Stripe and disputes, until they are dismissed [E7]', a
   expect((await audit()).ids).toEqual([])
   account.closeDispute(dispute, 'lost')
   expect((await audit()).ids).toEqual([`stripe-dispute ${id} ${dispute}`])
+})
+
+it('names an order that counts on the money of a dispute that is won after all [E8]', async () => {
+  const dispute = account.dispute(checkoutId)
+  const disputes = JSON.stringify([{ id: dispute, state: 'lost', amount: total, setOff: 100 }])
+  const planted = {
+    customers: withOrder.customers,
+    products: `${withOrder.products}; UPDATE seller_orders SET disputes = '${disputes}';
+      UPDATE group_version SET version = ${stateVersion}`,
+  }
+  for (const group of ['customers', 'products'] as const) {
+    await databases[group].query(`BEGIN; SET LOCAL search_path = state; ${planted[group]}`)
+    onTestFinished(async () => void (await databases[group].query('ROLLBACK')))
+  }
+  account.closeDispute(dispute, 'lost')
+  expect((await audit()).ids).toEqual([`stripe-dispute ${id} ${dispute}`])
+  account.closeDispute(dispute, 'won')
+  expect((await audit()).ids).toEqual([`order-unpaid ${id} 1 ${dispute}`])
 })
 
 it('names a refund that is pending, and then has failed [E7]', async () => {

@@ -7,9 +7,9 @@ const nothing = { late: 0, claim: 0, refund: 0, dispute: 0 }
 const legal = { name: 'Mugs Ltd', addressLines: ['1 Kiln Lane'], taxId: '', taxPpm: 190_000 }
 
 /** Two units at 20.00, with 5.00 of postage and a commission of a tenth. */
-async function withOrder(group: Group) {
+async function withOrder(group: Group, sale: Parameters<Group['sell']>[0] = {}) {
   const { apply, calls, client } = group
-  const order = await group.sell({ quantity: 2, price: 2_000, postage: 500 })
+  const order = await group.sell({ quantity: 2, price: 2_000, postage: 500, ...sale })
   const { orderId } = order.own
   const due = async () =>
     (await calls.listOrdersToRefund({ limit: 9, takesDecisions: true })).refunds
@@ -47,8 +47,8 @@ async function withOrder(group: Group) {
         ...{ orderId, shipped: [], open: [], postage: 0, amount: 0, restock: false, remark: '' },
         ...more,
       }),
-    dispute: (state: string) =>
-      calls.noteDispute({ orderId, disputeId: 'dp_1', state, amount: 4_500 }),
+    dispute: (state: string, seenAtUnixMs = 0) =>
+      calls.noteDispute({ orderId, disputeId: 'dp_1', state, amount: 4_500, seenAtUnixMs }),
     /** As a buyer server does when the buyer has the money. */
     async payDue(): Promise<void> {
       for (const { id: refundId, lines, postageOf, decision } of await due()) {
@@ -141,12 +141,12 @@ export function claimTests(open: (options?: object) => Promise<Group>): void {
     const { orderId } = order
     await order.decide({ amount: 4_200 })
     await order.payDue()
-    await order.decide({ open: order.named(2), postage: 500 })
+    await order.decide({ open: order.named(2), postage: 300 })
     const [{ id: refundId = '' } = {}] = await order.due()
     await group.calls.closeOrderRefund({ refundId, orderId })
     const parts = { lines: order.named(2), from: '', withPostage: true, restock: false }
     const { refund } = await group.calls.refundSales({ orderId, refundId: 'r1', ...parts })
-    expect(refund).toMatchObject({ decision: { rebate: { adjustment: -4_200 } } })
+    expect(refund).toMatchObject({ decision: { rebate: { adjustment: -4_000, postage: 300 } } })
   })
 
   it('commission, tax and the credit note follow an amount, which caps later refunds [J14, M17]', async () => {
@@ -166,8 +166,8 @@ export function claimTests(open: (options?: object) => Promise<Group>): void {
     expect(await order.receipt()).toMatchObject({
       receipt: { total: 4_500, tax: 718 },
       creditNotes: [
-        { lines: [], adjustment: 300, total: 300, tax: 47 },
-        { postage: 500, adjustment: -300, total: 4_200, tax: 671 },
+        { lines: [], adjustment: 300, total: 300, tax: 48 },
+        { postage: 500, adjustment: -300, total: 4_200, tax: 670 },
       ],
     })
     expect(Object.values((await group.totals()) ?? {}).filter(Boolean)).toEqual([])
@@ -187,6 +187,58 @@ export function claimTests(open: (options?: object) => Promise<Group>): void {
     await order.payDue()
     expect(await order.waiting()).toEqual(nothing)
     expect(await group.totals()).toMatchObject({ available: 3_630, pending: 0 })
+  })
+
+  it('a failed refund keeps its reason, and the buyer gets two mails a day at most [R6]', async () => {
+    const group = await open()
+    const order = await withOrder(group)
+    const { orderId } = order
+    await order.decide({ amount: 300 })
+    for (const failure of ['First.', 'Second.', 'Third.']) {
+      const [{ id: refundId = '' } = {}] = await order.due()
+      for (const _ of [1, 2]) await group.calls.closeOrderRefund({ refundId, orderId, failure })
+      await group.calls.repeatRefunds({ orderId, isPaidElsewhere: false })
+    }
+    const { order: shown } = await group.calls.getOrder(order.own)
+    expect(shown?.repayments.map(({ text }) => text)).toEqual(['First.', 'Second.', 'Third.'])
+    expect(await order.mails('unrefunded')).toEqual(['buyer', 'buyer'])
+  })
+
+  it('an amount from before the upgrade caps its line, and its credit note stays [R7]', async () => {
+    const group = await open({ version: 20 })
+    const others = [{ name: 'Lamp', price: 2_000, quantity: 1, details: {} }]
+    const order = await withOrder(group, { quantity: 1, others })
+    await order.ship()
+    await order.claim(1)
+    await order.answer('refunded', { sellerId: 7, amount: 1_500 })
+    await order.payDue()
+    await group.upgrade()
+    await order.change('appealed')
+    await order.answer('refunded', {})
+    await order.payDue()
+    expect((await order.receipt())?.creditNotes).toMatchObject([{ total: 1_500 }, { total: 500 }])
+    expect(await group.totals()).toMatchObject({ goods: 2_000, commission: 200 })
+  })
+
+  it('a late win waits for refunds, and news that is older changes nothing [R10]', async () => {
+    const group = await open()
+    const order = await withOrder(group)
+    await order.dispute('lost', 2)
+    await expect(order.dispute('won', 3)).rejects.toMatchObject({ code: 'NOT_REFUNDABLE' })
+    await order.payDue()
+    await order.dispute('won', 1)
+    expect(await order.due()).toEqual([])
+    await order.dispute('won', 3)
+    await order.dispute('lost', 2)
+    const reversal = { kind: 'reversal', rebate: { postage: -500, adjustment: -4_000 } }
+    expect(await order.due()).toMatchObject([{ decision: reversal }])
+    await order.payDue()
+    const again = { isPaidElsewhere: false, rebate: { postage: 500, adjustment: 4_000 } }
+    expect(await order.due()).toMatchObject([{ decision: again }])
+    expect(await group.totals()).toMatchObject({ available: 0, pending: 4_100 })
+    await order.payDue()
+    expect(Object.values((await group.totals()) ?? {}).filter(Boolean)).toEqual([])
+    expect(await order.waiting()).toEqual(nothing)
   })
 
   it('a dispute holds all the money of its order until it is won [J16]', async () => {

@@ -15,7 +15,7 @@ import {
 import { parseRequest } from '../../../replication/replica/requests.ts'
 import { upgradeCommand } from '../../../replication/state-machine/group-commands.ts'
 import { SqlStateMachine } from '../../../replication/state-machine/sql-state-machine.ts'
-import { stateVersion } from '../../../replication/state-machine/versions.ts'
+import { inGroupVersion, stateVersion } from '../../../replication/state-machine/versions.ts'
 import { emptiedDatabase } from '../postgres/postgres-fixture.ts'
 import { clock, command, ordered } from '../postgres/state-machine-fixture.ts'
 import { loadOldData } from '../upgrade/old-data.ts'
@@ -30,15 +30,21 @@ type Calls = {
 }
 export type Group = Awaited<ReturnType<typeof openGroup>>
 
+type Options = Partial<Record<'number' | 'version' | 'stored', number>> & {
+  /** Gets each batch of the log. */
+  applied?: (batch: unknown, position: unknown) => Promise<unknown> | undefined
+}
+
 /** `stored`: it has the stored data of that version, and is only for queries. */
 export async function openGroup(
   postgres: Postgres,
-  { number = 1, version = stateVersion, stored = 0 } = {},
+  { number = 1, version = stateVersion, stored = 0, applied }: Options = {},
 ) {
   const client = await emptiedDatabase(postgres, `ledger${number}`)
   onTestFinished(() => client.end())
   if (stored) await loadOldData(client, 'products', stored)
-  const machine = await SqlStateMachine.open(client, productsApplication('USD', number))
+  const application = productsApplication('USD', number)
+  const machine = await SqlStateMachine.open(client, application)
   const terms = { commissionPpm: 100_000, holdMs: HOLD_MS }
   const context = { currency: 'USD', terms, groupTimeMs: () => nowMs } as never
   const source = { pool: client, rows: noCommittedRows } as never
@@ -47,7 +53,9 @@ export async function openGroup(
   async function applyAll(commands: readonly unknown[]) {
     const batch = ordered(index + 1, commands)
     index += commands.length
-    return await machine.apply(batch as never, { index, context: undefined } as never)
+    const position = { index, context: undefined }
+    await applied?.(batch, position)
+    return await machine.apply(batch as never, position as never)
   }
   /** Applies commands as they stand in the log. Resolves with the value of the last. */
   async function apply(...bodies: readonly object[]) {
@@ -60,9 +68,11 @@ export async function openGroup(
   }
   const shaped = (call: AnyCommand | AnyQuery, request: object) =>
     parseRequest(shapeOf(call, context), request) as never
+  const translated = (body: never) =>
+    inGroupVersion({ body } as never, machine.versions().group, application).body
   const calling = (call: AnyCommand | AnyQuery) => async (request: object) =>
     'apply' in call
-      ? call.reply(await apply(shaped(call, request)), false, context)
+      ? call.reply(await apply(translated(shaped(call, request))), false, context)
       : await call.answer(shaped(call, request), source, context)
   /** Like a client of the group, but a request must have all its fields. */
   const calls = Object.fromEntries(

@@ -7,6 +7,7 @@ import { scratchPostgres } from '../postgres/postgres-fixture.ts'
 import { claimTests } from './claims.ts'
 import { HOLD_MS, openGroup } from './group.ts'
 import { payoutTests } from './payouts.ts'
+import { releaseTests } from './release.ts'
 import { taxTests } from './taxes.ts'
 
 const postgres = scratchPostgres()
@@ -14,6 +15,7 @@ const legal = { name: 'Mugs Ltd', addressLines: ['1 Kiln Lane'], taxId: '', taxP
 
 describe('payouts', () => payoutTests((options) => openGroup(postgres(), options)))
 describe('claims', () => claimTests((options) => openGroup(postgres(), options)))
+describe('beside the latest release', () => releaseTests(postgres))
 describe('tax rates', () => taxTests((options) => openGroup(postgres(), options)))
 
 it('each shipment is pending for the holding time, and the first brings the postage [M5, M7]', async () => {

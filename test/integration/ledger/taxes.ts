@@ -66,15 +66,15 @@ export function taxTests(open: Open): void {
       creditNotes: [
         { total: 1_070, tax: 70, taxes: [at(7, 1_070, 70)] },
         { total: 100, tax: 10, taxes: [at(7, 64, 4), at(19, 36, 6)] },
-        { total: 300, tax: 34, taxes: [at(7, 150, 10), at(19, 150, 24)] },
-        { total: 2_360, tax: 266, taxes: [at(7, 1_177, 77), at(19, 1_183, 189)] },
+        { total: 300, tax: 34, taxes: [at(7, 142, 9), at(19, 158, 25)] },
+        { total: 2_360, tax: 266, taxes: [at(7, 1_185, 78), at(19, 1_175, 188)] },
       ],
     })
   })
 
   it("a partner's receipt arrives with its rates, and one of 0.3.0 without any [M17]", async () => {
     const issued = await (await booksAndMug(await open())).receipt()
-    expect(receiptAnswer.parse({ issued }).issued?.receipt).toEqual(issued?.receipt)
+    expect(receiptAnswer.parse({ issued }).issued?.receipt).toEqual({ ...issued?.receipt, adjustments: undefined })
     const older = { ...issued, receipt: { ...issued?.receipt, taxes: undefined } }
     expect(receiptAnswer.parse({ issued: older }).issued?.receipt.taxes).toEqual([])
   })

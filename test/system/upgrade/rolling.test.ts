@@ -8,13 +8,13 @@ import { needs } from '../../../platform/testing/needs.ts'
 import { latestRelease } from '../../releases.ts'
 import type { Installation } from './installation.ts'
 import { keepRefunding, placeOrder } from './older/orders.ts'
-import { beginClaim, beginShop } from './older/side-by-side.ts'
+import { beginAmounts, beginClaim, beginShop } from './older/side-by-side.ts'
 import { history } from './release.ts'
 import { rollingTests } from './rolling.ts'
 
 async function upgrade({ cluster, restart, expectUpgrade }: Installation): Promise<void> {
   const order = await placeOrder(cluster, { lowersPostage: true })
-  const trials = [await beginClaim(cluster), await beginShop(cluster)]
+  const trials = [await beginClaim(cluster), await beginShop(cluster), await beginAmounts(cluster)]
   const expectRefundsEndedOnce = await keepRefunding(cluster)
   await expectUpgrade(async () => {
     // Out of turn, as after a crash: a process returns with the new version.
