@@ -102,12 +102,11 @@ const recovery = startRecovery({
 })
 void eraseDeletedAccounts(shop, turn, stopping.signal)
 if (providers.hosted) {
-  const { listDisputes } = providers.hosted
   const onError = (error: unknown): void =>
-    logger.warn({ err: error }, 'the orders may not know of a dispute at Stripe')
-  const { capturedAtUnixMs } = providers
+    logger.warn({ err: error }, 'the orders may not know of a dispute or a failed refund at Stripe')
+  const { hosted: stripe, capturedAtUnixMs } = providers
   const { signal } = stopping
-  void watchDisputes({ listDisputes, groups, turn, capturedAtUnixMs, signal, onError })
+  void watchDisputes({ stripe, groups, turn, capturedAtUnixMs, signal, onError })
 }
 const mailer = await startMail(shop, {
   config,

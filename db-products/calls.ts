@@ -41,6 +41,7 @@ import { partCalls } from './portals/parts.ts'
 import { orderCalls as portalOrderCalls } from './portals/orders.ts'
 import { productCalls } from './portals/products.ts'
 import { revisionCalls } from './portals/revisions.ts'
+import { bounceCalls } from './refunds/bounces.ts'
 import { refundingCalls } from './refunds/calls.ts'
 import { countingCalls } from './refunds/count.ts'
 import { disputeCalls } from './refunds/disputes.ts'
@@ -82,6 +83,7 @@ export const productsCalls = {
   ...refundingCalls,
   ...disputeCalls,
   ...countingCalls,
+  ...bounceCalls,
   ...orderQueries,
   ...sharedOrderCalls,
   ...copyCalls,

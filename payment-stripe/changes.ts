@@ -10,6 +10,8 @@ import { type Api, pageAfter, StripeFailure } from './api.ts'
 const TRUSTED_MS = DAY_MS
 
 export class Changes {
+  /** The events of the last answer, newest first. Unlike `read`, it has them after a start, too. */
+  latest: readonly Stripe.Event[] = []
   readonly #types: Stripe.Event.Type[]
   /** The ids in the last answer. Events of one second have no order, so one id is no cursor. */
   #known: ReadonlySet<string> = new Set()
@@ -30,6 +32,7 @@ export class Changes {
       throw error
     })
     if (listed === undefined) return undefined
+    this.latest = listed
     const fresh = listed.filter(({ id }) => !this.#known.has(id))
     this.#known = new Set(listed.map(({ id }) => id))
     if (isTrusted) return fresh

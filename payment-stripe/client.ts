@@ -9,7 +9,9 @@ import { formatMoney, type Money } from '../common/money.ts'
 import type { RefundRequest, RefundResult } from '../payment-soap/client.ts'
 import { amountProblem, toStripe } from './amounts.ts'
 import { type Api, connect, isRefusal, type StripeOptions, unavailable } from './api.ts'
-import { followDisputes, type SeenDispute } from './disputes.ts'
+import { type BouncedRefund, bounceEvent, followBounces } from './bounces.ts'
+import { Changes } from './changes.ts'
+import { disputeEvents, followDisputes, type SeenDispute } from './disputes.ts'
 import { keys } from './metadata.ts'
 import { giveAllBack, refund } from './refunds.ts'
 import {
@@ -75,12 +77,15 @@ export type HostedPaymentClient = {
   ): Promise<RefundResult>
   /** Those of the last year. While none changes, it takes one request. */
   listDisputes(deadline?: Deadline): Promise<SeenDispute[]>
+  /** Those that the last `listDisputes` has heard of. One request for events serves both. */
+  listBounces(deadline?: Deadline): Promise<BouncedRefund[]>
   close(): void
 }
 
 export function createStripeClient(options: StripeOptions): HostedPaymentClient {
   const { until, close } = connect(options)
-  const listDisputes = followDisputes()
+  const changes = new Changes([...disputeEvents, bounceEvent])
+  const [listDisputes, listBounces] = [followDisputes(changes), followBounces()]
   return {
     amountProblem: (total, parts) => amountProblem(total, parts, options),
     openCheckout: (request, deadline) => open(until(deadline), request),
@@ -96,6 +101,7 @@ export function createStripeClient(options: StripeOptions): HostedPaymentClient 
       return await refund(api, intent, { reference, amount })
     },
     listDisputes: (deadline) => listDisputes(until(deadline)),
+    listBounces: (deadline) => listBounces(until(deadline), changes.latest),
     close,
   }
 }

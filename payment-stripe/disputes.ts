@@ -4,7 +4,7 @@ import type { Money } from '../common/money.ts'
 import { DAY_MS } from '../common/time.ts'
 import { fromStripe } from './amounts.ts'
 import { type Api, createdSince, everyOf } from './api.ts'
-import { Changes } from './changes.ts'
+import type { Changes } from './changes.ts'
 import { purchaseOf } from './metadata.ts'
 import { expanded } from './sessions.ts'
 
@@ -74,9 +74,8 @@ export async function listDisputes(api: Api): Promise<SeenDispute[]> {
   return seen
 }
 
-/** Like `listDisputes`, but it reads the list again only after an event about a dispute. */
-export function followDisputes(): (api: Api) => Promise<SeenDispute[]> {
-  const changes = new Changes(disputeEvents)
+/** Like `listDisputes`, but it reads the list again only after an event. */
+export function followDisputes(changes: Changes): (api: Api) => Promise<SeenDispute[]> {
   let seen: SeenDispute[] | undefined
   return async (api) => {
     if ((await changes.read(api))?.length !== 0) seen = undefined

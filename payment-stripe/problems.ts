@@ -180,6 +180,13 @@ function outcomeOf(kind: Kind, subject: Subject): string {
   }
 }
 
+/** Undefined unless it is a refund that has failed, whether or not the operator has dealt with it. */
+export async function findFailedRefund(api: Api, id: string): Promise<StripeProblem | undefined> {
+  const { subject, paid } = await findSubject(api, id)
+  const isFailed = subject.object === 'refund' && hasFailed(subject)
+  return isFailed ? described(api, 'refund-failed', subject, paid) : undefined
+}
+
 async function findSubject(api: Api, id: string): Promise<{ subject: Subject; paid: Paid }> {
   const params = { expand: ['payment_intent'] }
   const read = (): Promise<Subject> =>

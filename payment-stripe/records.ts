@@ -3,6 +3,7 @@ import type { Deadline } from '../common/deadline.ts'
 import type { AuditedPayment } from '../payment-soap/ledger-pages.ts'
 import { fromStripe } from './amounts.ts'
 import { type Api, connect, pageAfter, type StripeOptions } from './api.ts'
+import { type BouncedRefund, findBounce } from './bounces.ts'
 import { listDisputes, type SeenDispute } from './disputes.ts'
 import { purchaseOf, VOID_REFERENCE } from './metadata.ts'
 import { ProblemWatch } from './problem-watch.ts'
@@ -49,6 +50,8 @@ export type StripeRecords = {
   payAgain(id: string, deadline?: Deadline): Promise<boolean>
   /** The operator has dealt with this problem. It is listed again only if its status changes. */
   dismiss(id: string, deadline?: Deadline): Promise<void>
+  /** `id` is the problem's. Undefined: that is no failed refund of Agora's. */
+  findBounce(id: string, deadline?: Deadline): Promise<BouncedRefund | undefined>
   /** Those of the last year. Money is paid out after it, so it relies on no event. */
   listDisputes(deadline?: Deadline): Promise<SeenDispute[]>
   close(): void
@@ -70,6 +73,7 @@ export function openStripeRecords(options: StripeOptions): StripeRecords {
     watchProblems: (looksBackMs) => new ProblemWatch(until, looksBackMs),
     payAgain: (id, deadline) => payAgain(until(deadline), id),
     dismiss: (id, deadline) => dismiss(until(deadline), id),
+    findBounce: (id, deadline) => findBounce(until(deadline), id),
     listDisputes: (deadline) => listDisputes(until(deadline)),
     close,
   }

@@ -12,6 +12,8 @@ import type { Order__Output } from '../../db-products/api.ts'
 import type { SeenDispute } from '../../payment-stripe/disputes.ts'
 import { type Groups, unkeyedContext } from '../../roles/server/groups.ts'
 import { amountsOf } from '../../roles/server/order-bodies.ts'
+import { noteBounce } from './bounces.ts'
+import type { HostedPayments } from './ports.ts'
 
 /** A purchase has at most as many lines, and so as many orders. */
 const ORDERS_MAX = 100
@@ -86,7 +88,7 @@ function sharesOf(amount: number, orders: readonly Order__Output[]): [Order__Out
 type Turn = { readonly index: number; readonly count: number }
 
 type Watching = {
-  readonly listDisputes: (deadline: Deadline) => Promise<SeenDispute[]>
+  readonly stripe: Pick<HostedPayments, 'listDisputes' | 'listBounces'>
   readonly groups: Pick<Groups, 'customers' | 'products'>
   readonly turn: Turn
   /** When this server has last captured a payment. */
@@ -111,9 +113,9 @@ export function isLookDue(nowUnixMs: number, turn: Turn, capturedAtUnixMs: numbe
   return isItsTurn || nowUnixMs - capturedAtUnixMs < AFTER_PAYMENT_MS
 }
 
-/** Runs until `signal` is aborted. Never rejects. */
+/** It also tells orders of bounced refunds. Runs until `signal` is aborted. Never rejects. */
 export async function watchDisputes({
-  listDisputes,
+  stripe,
   groups,
   turn,
   capturedAtUnixMs,
@@ -127,7 +129,9 @@ export async function watchDisputes({
     // A timer can fire a moment before the whole minute.
     const pauseMs = Math.ceil((Date.now() + 1_000) / MINUTE_MS) * MINUTE_MS - Date.now()
     const disputes = await sleep(pauseMs, undefined, { signal })
-      .then(() => (isLookDue(Date.now(), turn, capturedAtUnixMs()) ? listDisputes(inTime()) : []))
+      .then(() =>
+        isLookDue(Date.now(), turn, capturedAtUnixMs()) ? stripe.listDisputes(inTime()) : [],
+      )
       .catch(report)
     if (Date.now() - sinceMs > REMEMBERED_MS) {
       noted.clear()
@@ -137,6 +141,11 @@ export async function watchDisputes({
       const name = `${dispute.id} ${dispute.state}`
       if (noted.has(name) || signal.aborted) continue
       if (await noteDispute(dispute, groups, inTime()).catch(report)) noted.add(name)
+    }
+    for (const bounce of (await stripe.listBounces(inTime()).catch(report)) ?? []) {
+      if (noted.has(bounce.id) || signal.aborted) continue
+      const noting = noteBounce(bounce, groups, { deadline: inTime() })
+      await noting.then(() => noted.add(bounce.id), report)
     }
   }
 }

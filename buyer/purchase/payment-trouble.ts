@@ -69,6 +69,7 @@ export function watchHosted(
     payments: {
       amountProblem: hosted.amountProblem,
       listDisputes: hosted.listDisputes,
+      listBounces: hosted.listBounces,
       openCheckout: (...call) => watch(hosted.openCheckout(...call)),
       capturePayment: (...call) => watch(hosted.capturePayment(...call)),
       refundPayment: (...call) => watch(hosted.refundPayment(...call)),

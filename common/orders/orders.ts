@@ -30,8 +30,11 @@ export type ReturnStage = (typeof returnStages)[number]
 export const disputeStates = ['open', 'won', 'lost', 'settled'] as const
 export const disputeBearers = ['seller', 'marketplace'] as const
 
-/** `recorded`: the operator has paid a failed refund in another way. */
-export const repaymentOutcomes = ['failed', 'recorded'] as const
+/**
+ * `failed`: the payment service has declined a refund. `bounced`: it has accepted one, which has then
+ * come back. `repeated`: that was sent again. `recorded`: the operator has paid in another way.
+ */
+export const repaymentOutcomes = ['failed', 'bounced', 'repeated', 'recorded'] as const
 
 /** Why an order waits for the operator: its shipment, a return, a failed refund, a lost dispute. */
 export const orderTroubles = ['late', 'claim', 'refund', 'dispute'] as const

@@ -42,7 +42,7 @@ export function withoutWords<Order extends Worded>(order: Order, deleted: Accoun
     ...(order.remarks && { remarks: order.remarks.map((one) => ({ ...one, text: ERASED })) }),
     ...(order.repayments && {
       repayments: order.repayments.map((one) =>
-        one.outcome === 'recorded' ? { ...one, text: ERASED } : one,
+        one.outcome === 'recorded' ? { ...one, text: erased(one.text) } : one,
       ),
     }),
     sharing:

@@ -5,6 +5,7 @@
 import { HOUSE_SELLER, itemId } from '../../common/ids.ts'
 import type { MailCause } from '../../common/office/mail.ts'
 import type { AccountRole } from '../../common/office/standing.ts'
+import { DAY_MS } from '../../common/time.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { writeMail } from '../../replication/mail/rows.ts'
 import { groupTimeTable, isGroupAt } from '../../replication/state-machine/state-tables.ts'
@@ -83,6 +84,19 @@ export async function mailRefundByOperator(
   const total = leftOf(before) - leftOf(after)
   if (isCancellation || hasAnswered || total <= 0) return
   await mailAbout(after, { seller: { kind: 'repayment', text: String(total) } }, tables)
+}
+
+/** A seller who tries again and again cannot flood the buyer with mails. */
+const FAILURES_MAILED_A_DAY = 2
+
+/** Tells the buyer of the refund that has just failed or bounced, which is the last repayment. */
+export async function mailFailure(order: SellerOrderRow, tables: TableSession): Promise<void> {
+  const { amount = 0, atMs = 0 } = order.repayments?.at(-1) ?? {}
+  const recent = (order.repayments ?? []).filter(
+    (one) => ['failed', 'bounced'].includes(one.outcome) && one.atMs > atMs - DAY_MS,
+  )
+  if (recent.length > FAILURES_MAILED_A_DAY) return
+  await mailAbout(order, { buyer: { kind: 'unrefunded', text: String(amount) } }, tables)
 }
 
 export function mailAbout(

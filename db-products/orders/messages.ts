@@ -17,6 +17,7 @@ import { byLine, sumOfAmounts } from '../refunds/amounts.ts'
 import { appealableIn } from '../refunds/claims.ts'
 import { withEarlierSpread } from '../refunds/older/earlier-amounts.ts'
 import {
+  bouncedIn,
   debtIn,
   debtOf,
   isOdd,
@@ -152,7 +153,8 @@ export function orderMessage(view: OrderView, currency: string): Order__Output {
     refunded: rebateMessage(order.rebates?.refunded),
     owed: order.owed ?? 0,
     refunding: order.refunding ?? 0,
-    repayments: [...(order.repayments ?? [])],
+    repayments: (order.repayments ?? []).map(({ bounceId: _, ...one }) => one),
+    bounced: bouncedIn(order.repayments ?? []),
     remarks: [...(order.remarks ?? [])],
     disputes: (order.disputes ?? []).map(({ id, state, amount, setOff, borneBy = '' }) => {
       return { id, state, amount, setOff, borneBy }

@@ -136,6 +136,8 @@ export type Repayment = {
   readonly amount: number
   readonly text: string
   readonly atMs: number
+  /** The provider's id of the refund that has bounced, if this is about one. */
+  readonly bounceId?: string
 }
 
 /** The buyer must get this money back. A buyer server opens it in the customers group. */

@@ -6,13 +6,12 @@ import { z } from 'zod'
 import { type Outcome, succeed } from '../../common/errors.ts'
 import { orderLimits } from '../../common/orders/orders.ts'
 import { parseOrderRefundId } from '../../common/orders/refunds.ts'
-import { DAY_MS } from '../../common/time.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { refundDecision } from '../../platform/rpc/refund-decision.ts'
 import { unlessEmpty } from '../../replication/replica/requests.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
-import { mailAbout } from '../mail/orders.ts'
+import { mailFailure } from '../mail/orders.ts'
 import { countInSales, putOrder, putOwing, readOrder } from '../orders/rows.ts'
 import { refunds } from '../sales/tables.ts'
 import { sender } from '../shipping/fields.ts'
@@ -86,9 +85,6 @@ async function countRefund(paid: Refund, tables: TableSession): Promise<Outcome<
   return succeed({})
 }
 
-/** A seller who tries again and again cannot flood the buyer with mails. */
-const FAILURES_MAILED_A_DAY = 2
-
 async function closeRefund(
   { refundId, orderId = orderIdOf(refundId), failure: text }: z.output<typeof ended>,
   tables: TableSession,
@@ -103,12 +99,7 @@ async function closeRefund(
     return succeed({})
   }
   const amount = totalOf(order, debtIn(due))
-  await putOrder(withRepayment(closed, { outcome: 'failed', amount, text, atMs }), tables)
-  const recent = (order.repayments ?? []).filter(
-    (one) => one.outcome === 'failed' && one.atMs > atMs - DAY_MS,
-  )
-  if (recent.length < FAILURES_MAILED_A_DAY) {
-    await mailAbout(order, { buyer: { kind: 'unrefunded', text: String(amount) } }, tables)
-  }
+  const failed = withRepayment(closed, { outcome: 'failed', amount, text, atMs })
+  await mailFailure(await putOrder(failed, tables), tables)
   return succeed({})
 }

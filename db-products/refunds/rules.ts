@@ -1,5 +1,5 @@
 /**
- * The rules of refunds and claims (J13 to J16, J20): who may do what to a claim, what is left of
+ * The rules of refunds and claims (J13 to J16, and R7 to R10): who may do what to a claim, what is left of
  * each line, what a refund takes from it, and what an order owes. All functions are pure, and all
  * amounts are minor units.
  */
@@ -11,6 +11,7 @@ import type {
   LineAmount,
   LineRebate,
   OrderRefund,
+  Repayment,
   Return,
   SellerOrderRow,
   Units,
@@ -275,6 +276,12 @@ export function debtFor(order: SellerOrderRow, units: readonly Units[], hasPosta
   const part = { lines, withPostage: hasPostage && failed.withPostage, rebate }
   const cut = Math.min(Math.max(0, -unspreadIn(failed.rebate)), totalOf(order, part))
   return { ...part, rebate: { ...rebate, adjustment: rebate.adjustment - cut } }
+}
+
+/** What has come back of refunds that it has counted, and the operator has yet to pay again. */
+export function bouncedIn(repayments: readonly Repayment[]): number {
+  const latest = new Map(repayments.map((one) => [one.bounceId, one]))
+  return sumOf([...latest.values()].map((one) => (one.outcome === 'bounced' ? one.amount : 0)))
 }
 
 /** What the buyer's bank has taken back, and no refund has been set against yet. */

@@ -11,44 +11,24 @@ import { answerClaim, changeClaim, withNewClaim } from './claims.ts'
 import { withDue, withRefund } from './due.ts'
 import { dueFor, dueMessage } from './messages.ts'
 import { withEarlierSpread } from './older/earlier-amounts.ts'
-import { rulesOf030, rulesOf040 } from './older/rules.ts'
+import { differentIn030, differentIn040 } from './older/rules.ts'
 import { amountProblem, heldOf, returnable } from './rules.ts'
 
 /** The functions in which releases differ. */
-export type Rules = {
-  readonly withRefund: typeof withRefund
-  readonly withDue: typeof withDue
-  readonly amountProblem: typeof amountProblem
-  readonly dueMessage: typeof dueMessage
-  readonly dueFor: typeof dueFor
-  readonly returnable: typeof returnable
-  readonly withNewClaim: typeof withNewClaim
-  readonly answerClaim: typeof answerClaim
-  readonly changeClaim: typeof changeClaim
-  readonly withNews: typeof withNews
-  readonly heldOf: typeof heldOf
-  readonly creditTaxes: typeof creditTaxes
+const current = {
+  ...{ withRefund, withDue, amountProblem, dueMessage, dueFor },
+  ...{ returnable, withNewClaim, answerClaim, changeClaim },
+  ...{ withNews, heldOf, creditTaxes },
 }
 
-const current: Rules = {
-  withRefund,
-  withDue,
-  amountProblem,
-  dueMessage,
-  dueFor,
-  returnable,
-  withNewClaim,
-  answerClaim,
-  changeClaim,
-  withNews,
-  heldOf,
-  creditTaxes,
-}
+export type Rules = Readonly<typeof current>
+
+const of040: Rules = { ...current, ...differentIn040 }
+const of030: Rules = { ...current, ...differentIn030 }
 
 export async function rulesOf(tables: Pick<TableSession, 'get'>): Promise<Rules> {
   if (await isGroupAt(byLineSinceVersion, tables)) return current
-  const older = rulesOf040(current)
-  return (await isGroupAt(decisionsSinceVersion, tables)) ? older : rulesOf030(older)
+  return (await isGroupAt(decisionsSinceVersion, tables)) ? of040 : of030
 }
 
 /** Every command reads its orders through this, so the rules never meet an amount without lines. */

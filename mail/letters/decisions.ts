@@ -137,9 +137,9 @@ export async function repaymentMail(occasion: Occasion): Promise<Content> {
 /** It is left out if the money has reached the buyer meanwhile. */
 export async function unrefundedMail(occasion: Occasion): Promise<Content | undefined> {
   const order = await orderOf(occasion)
-  if (!order.owed && !order.refunding) return undefined
+  if (!order.owed && !order.refunding && !order.bounced) return undefined
   const total = amountText({ ...order.total, amount: Number(occasion.mail.text) }, occasion)
-  const failure = order.repayments?.findLast(({ outcome }) => outcome === 'failed')
+  const failure = order.repayments?.findLast(({ reason }) => reason !== undefined)
   return {
     subject: `Your refund of ${total} is delayed (order ${order.id})`,
     heading: 'Your refund is delayed',

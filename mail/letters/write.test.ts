@@ -40,6 +40,24 @@ You get this email because your buyer account at Lamp Market has this address.
 `)
 })
 
+it('a failed refund says why, unless it has been paid since [R6]', async () => {
+  const repayments = [{ outcome: 'failed', amount: 300, text: 'It is disputed.', atMs: 0 }]
+  const mail = { kind: 'unrefunded', text: '300' }
+  const { subject, text } = await letterOf(mail, { order: { owed: 300, repayments } })
+  expect(subject).toBe('Your refund of 3.00 USD is delayed (order 12)')
+  expect(text).toMatch(/It is disputed\.[\s\S]*We still owe you this money/)
+  await expect(letterOf(mail, { order: { repayments } })).rejects.toThrow('It is dropped')
+})
+
+it('a partial answer to a return tells the buyer how to appeal [J15]', async () => {
+  const words = { reason: '', answer: '', instructions: '', appeal: '', verdict: '' }
+  const lines = [{ itemId: '4-0', quantity: 1 }]
+  const claim = { state: 'refunded', stage: '', lines, answered: [], byOperator: false, atMs: 0 }
+  const returns = [{ ...claim, ...words, amount: 1, refundable: 4_489, mayAppeal: true }]
+  const { text } = await letterOf({ kind: 'claim', text: 'refunded' }, { order: { returns } })
+  expect(text).toMatch(/refunded a part of your return[\s\S]*0\.01 USD[\s\S]*ask the marketplace/)
+})
+
 it('in an outage of products, a confirmation goes without its numbers unless it has a pickup', async () => {
   const ordersFailWith = new AppError('UNAVAILABLE', { details: { outage: true } })
   const { subject } = await letterOf(samples.purchase, { ordersFailWith })

@@ -64,6 +64,7 @@ function sourcesOf({ itemNames = ['Desk Lamp', 'Linen Shade'], name, ...scene }:
     isRestored: false,
     isUntracked: false,
     refunding: 0,
+    bounced: 0,
     repayments: [],
     shipments: [{ ...parcel, lines: one, storeId: 0, storeName: '', former: [] }],
     returns: [

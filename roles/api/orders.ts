@@ -155,13 +155,14 @@ const repayment = z
   .object({
     outcome: z.enum(repaymentOutcomes).meta({
       description:
-        '`failed`: the payment service has declined a refund. `recorded`: the operator has paid ' +
-        'it in another way.',
+        '`failed`: the payment service has declined a refund. `bounced`: it has accepted one, ' +
+        'which has then come back. `repeated`: that was sent again. `recorded`: the operator has ' +
+        'paid in another way.',
     }),
     amount: money,
     reason: text('The payment service has no record of the payment.')
       .optional()
-      .meta({ description: 'Only if it has `failed`.' }),
+      .meta({ description: 'Only if it has `failed` or `bounced`.' }),
     reference: text('Bank transfer 2027-0142')
       .optional()
       .meta({ description: 'Only if it is `recorded`.' }),
@@ -214,8 +215,12 @@ export const order = z
     refunding: money
       .optional()
       .meta({ description: 'Only if refunds are under way: their total.' }),
+    bounced: money.optional().meta({
+      description:
+        'Only if refunds have come back from the card: what the operator has yet to pay.',
+    }),
     repayments: z.array(repayment).optional().meta({
-      description: 'The latest 10 failures of refunds, and payments in another way. Oldest first.',
+      description: 'What has become of refunds that have gone wrong. The latest 10, oldest first.',
     }),
     postageRate: z.object({ first: money, further: money }).optional().meta({
       description: 'Only if the postage falls when some of the units are cancelled.',

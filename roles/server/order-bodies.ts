@@ -126,10 +126,11 @@ export function amountsOf(order: Order__Output): Amounts {
   const postageBack = isPostageRefunded ? postage : refunded.postage
   const postageLeft = isPostageRefunded || isPostageOwed ? 0 : postage - granted.postage
   const goodsLeft = priceOf(({ quantity, cancelled, returned }) => quantity - cancelled - returned)
+  const counted = priceOf((line) => line.refunded) + postageBack + refunded.adjustment
   return {
     postage: money(postage),
     total: money(priceOf((line) => line.quantity) + postage),
-    refunded: money(priceOf((line) => line.refunded) + postageBack + refunded.adjustment),
+    refunded: money(Math.max(0, counted - order.bounced)),
     refundable: {
       total: money(Math.max(0, goodsLeft + postageLeft - granted.adjustment)),
       postage: money(postageLeft),
@@ -142,13 +143,16 @@ type Dispute = NonNullable<OrderBody['disputes']>[number]
 type Remark = NonNullable<OrderBody['remarks']>[number]
 
 type Repayment = NonNullable<OrderBody['repayments']>[number]
-type Troubles = Pick<OrderBody, 'owed' | 'refunding' | 'repayments' | 'remarks' | 'disputes'>
+type Troubles = Pick<
+  OrderBody,
+  'owed' | 'refunding' | 'bounced' | 'repayments' | 'remarks' | 'disputes'
+>
 
 function troublesOf(order: Order__Output): Troubles {
   const repayments = order.repayments.map(({ outcome, amount, text, atMs }) => ({
     outcome: outcome as Repayment['outcome'],
     amount: moneyIn(order, amount),
-    ...(outcome === 'failed' ? { reason: text } : { reference: text }),
+    ...(text && (outcome === 'recorded' ? { reference: text } : { reason: text })),
     at: timeOf(atMs),
   }))
   const remarks = order.remarks.map(({ by, text, atMs }) => {
@@ -166,6 +170,7 @@ function troublesOf(order: Order__Output): Troubles {
   return {
     ...(order.owed > 0 && { owed: moneyIn(order, order.owed) }),
     ...(order.refunding > 0 && { refunding: moneyIn(order, order.refunding) }),
+    ...(order.bounced > 0 && { bounced: moneyIn(order, order.bounced) }),
     ...(repayments.length > 0 && { repayments }),
     ...(remarks.length > 0 && { remarks }),
     ...(disputes.length > 0 && { disputes }),

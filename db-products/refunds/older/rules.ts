@@ -4,8 +4,9 @@
  */
 import { orderLimits } from '../../../common/orders/orders.ts'
 import type { DueRefund__Output } from '../../gen/index.ts'
-import type { Dispute, SellerOrderRow } from '../../orders/tables.ts'
+import type { Dispute, OrderRefund, Return, SellerOrderRow } from '../../orders/tables.ts'
 import { priceOf } from '../amounts.ts'
+import type { News } from '../bank.ts'
 import {
   granting,
   listing,
@@ -14,6 +15,7 @@ import {
   restOfSetOff,
   together,
 } from '../due.ts'
+import { dueMessage } from '../messages.ts'
 import {
   type Debt,
   excessPostage,
@@ -23,37 +25,35 @@ import {
   totalOf,
   type Wanted,
 } from '../rules.ts'
-import type { News } from '../bank.ts'
-import type { Rules } from '../versions.ts'
 import { answerClaim, changeClaim, returnable } from './claims.ts'
 import { creditTaxes } from './taxes.ts'
 
 /** An amount belongs to the whole order, and a dispute that has ended stays as it is. */
-export function rulesOf040(current: Rules): Rules {
-  return {
-    ...current,
-    withRefund,
-    withDue,
-    amountProblem,
-    dueMessage: (order, due) => withoutAmounts(current.dueMessage(order, due)),
-    // ../recovery/ counts every refund as these releases do.
-    dueFor: () => undefined,
-    returnable,
-    answerClaim,
-    changeClaim,
-    withNews,
-    creditTaxes,
-  }
+export const differentIn040 = {
+  withRefund,
+  withDue,
+  amountProblem,
+  dueMessage: (order: SellerOrderRow, due: OrderRefund): DueRefund__Output =>
+    withoutAmounts(dueMessage(order, due)),
+  // ../recovery/ counts every refund as these releases do.
+  dueFor: (): undefined => undefined,
+  returnable,
+  answerClaim,
+  changeClaim,
+  withNews,
+  creditTaxes,
 }
 
-/** Refunds have no kind, and claims neither hold money nor replace each other. */
-export function rulesOf030(later: Rules): Rules {
-  return {
-    ...later,
-    withRefund: (order, { kind: _, ...refund }) => later.withRefund(order, refund),
-    withNewClaim: (order, added) => ({ ...order, returns: [...order.returns, added] }),
-    heldOf: () => null,
-  }
+/** Besides, refunds have no kind, and claims neither hold money nor replace each other. */
+export const differentIn030 = {
+  ...differentIn040,
+  withRefund: (order: SellerOrderRow, { kind: _, ...refund }: NewRefund): SellerOrderRow =>
+    withRefund(order, refund),
+  withNewClaim: (order: SellerOrderRow, added: Return): SellerOrderRow => ({
+    ...order,
+    returns: [...order.returns, added],
+  }),
+  heldOf: (): null => null,
 }
 
 /** Its total is capped at what is left of the order. */

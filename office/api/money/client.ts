@@ -9,7 +9,7 @@ import type * as balances from '../operations/balances.ts'
 import type * as lock from '../operations/lock.ts'
 import type * as payouts from '../operations/payouts.ts'
 import type * as problems from '../operations/problems.ts'
-import type { CursorQuery, NoteRequest } from '../requests.ts'
+import type { CursorQuery } from '../requests.ts'
 import type * as bodies from './bodies.ts'
 import type * as requests from './requests.ts'
 
@@ -129,7 +129,7 @@ export function providerMethods(api: ApiClient) {
     /** It is listed again only if its status changes. */
     dismissPaymentProblem: (
       id: string,
-      body?: NoteRequest,
+      body?: requests.DismissalRequest,
       options?: WriteOptions,
     ): Promise<void> =>
       call('POST /v1/payment-problems/{id}/dismiss', {

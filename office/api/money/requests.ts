@@ -9,12 +9,13 @@ import {
   runIdPattern,
 } from '../../../common/ledger/payouts.ts'
 import { AMOUNT_MAX } from '../../../common/money.ts'
+import { orderLimits } from '../../../common/orders/orders.ts'
 import type { JsonFields, QueryFields } from '../../../platform/http/operation.ts'
 import * as field from '../../../roles/api/fields.ts'
-import { formText } from '../../../roles/api/order-fields.ts'
+import { formText, optionalFormText } from '../../../roles/api/order-fields.ts'
 import { bicOrNone, iban } from '../../../seller/api/bank-numbers.ts'
 import { month, percent } from '../../../seller/api/money-fields.ts'
-import { asNumber, flag, id, page } from '../requests.ts'
+import { asNumber, flag, id, page, withNote } from '../requests.ts'
 
 const amount = field.integer(1, AMOUNT_MAX).meta({ description: 'In minor units.' })
 const reference = formText([1, NOTE_LENGTH_MAX], 'Transfer 2026-0412')
@@ -39,6 +40,12 @@ export const runKey = z.strictObject({ id: runId })
 export const payoutKey = z.strictObject({ id: payoutId })
 export const problemKey = z.strictObject({
   id: z.string().regex(/^\w{1,150}$/, { error: 'must be an id of Stripe, such as re_1Nv0' }),
+})
+
+export const dismissal = withNote.extend({
+  reference: optionalFormText(orderLimits.reference, 'Bank transfer 2027-0142').meta({
+    description: 'For a failed refund: that of the other payment. The buyer and the seller see it.',
+  }),
 })
 
 export const commission = z.strictObject({ percent })
@@ -134,3 +141,4 @@ export type CancellingRequest = z.input<typeof cancelling>
 export type LostPayoutRequest = z.input<typeof lostPayout>
 export type LostFileRequest = z.input<typeof lostFile>
 export type PartnerPaymentRequest = z.input<typeof partnerPayment>
+export type DismissalRequest = Partial<z.output<typeof dismissal>>

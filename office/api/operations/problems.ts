@@ -1,8 +1,7 @@
 /** The office's operations for refunds and disputes at Stripe. */
 import { paymentProblems } from '../money/bodies.ts'
-import { problemKey } from '../money/requests.ts'
+import { dismissal, problemKey } from '../money/requests.ts'
 import { PROBLEM_DAYS } from '../money/words.ts'
-import { withNote } from '../requests.ts'
 import { operationsOf } from './define.ts'
 
 const define = operationsOf('Problems at Stripe')
@@ -31,7 +30,8 @@ export const dismissPaymentProblem = define({
   path: '/v1/payment-problems/{id}/dismiss',
   id: 'dismissPaymentProblem',
   summary: 'Take a problem off the list, until its status changes',
+  description: 'The order of a failed refund then says that it was paid in another way.',
   params: problemKey,
-  body: withNote,
+  body: dismissal,
   problems: ['REFUND_NOT_FOUND', 'PAYMENT_UNAVAILABLE'],
 })

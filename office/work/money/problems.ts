@@ -1,5 +1,6 @@
 /** Refunds and disputes at Stripe that need the operator. Only Stripe has them, so it is asked. */
 import { setTimeout as sleep } from 'node:timers/promises'
+import { noteBounce, type Remedy as Ending } from '../../../buyer/purchase/bounces.ts'
 import { noteDispute } from '../../../buyer/purchase/disputes.ts'
 import { AppError, messageOf } from '../../../common/errors.ts'
 import { DAY_MS } from '../../../common/time.ts'
@@ -11,7 +12,6 @@ import { timeOf } from '../../../roles/server/wire.ts'
 import type { PaymentProblemBody, PaymentProblemsBody } from '../../api/money/bodies.ts'
 import * as requests from '../../api/money/requests.ts'
 import { PROBLEM_DAYS } from '../../api/money/words.ts'
-import { type NoteRequest, withNote } from '../../api/requests.ts'
 import { checked, type Office, type OfficeCall, unlessNotUpgraded } from '../office.ts'
 import { withAuditLog } from '../audit-log.ts'
 
@@ -134,13 +134,15 @@ async function list(
 type Remedy<Result> = {
   readonly action: string
   readonly note: string
+  /** What the order says, if the problem is a failed refund. */
+  readonly ending: Ending
   readonly work: (stripe: StripeRecords, id: string) => Promise<Result>
 }
 
 async function remedy<Result>(
   call: OfficeCall,
   given: string,
-  { action, note, work }: Remedy<Result>,
+  { action, note, ending, work }: Remedy<Result>,
 ): Promise<Result> {
   const { id } = checked(requests.problemKey, { id: given })
   const { office } = call
@@ -149,7 +151,13 @@ async function remedy<Result>(
     throw new AppError('REFUND_NOT_FOUND', { message: 'This marketplace does not use Stripe.' })
   }
   const entry = { action, subject: `Stripe ${id}`, note }
-  const result = await withAuditLog(call, entry, () => work(stripe, id))
+  const result = await withAuditLog(call, entry, async () => {
+    const done = await work(stripe, id)
+    const bounce = await stripe.findBounce(id, inTime())
+    const told = { ...call.withDeadline(), remedy: ending }
+    if (bounce) await noteBounce(bounce, office, told).catch(unlessNotUpgraded)
+    return done
+  })
   const watched = watchedBy(office, stripe)
   watched.watch.recheck(id)
   watched.askedAtMs = -Infinity
@@ -161,6 +169,7 @@ export function payRefundAgain(call: OfficeCall, id: string): Promise<boolean> {
   return remedy(call, id, {
     action: 'pay refund again',
     note: '',
+    ending: { outcome: 'repeated', text: '' },
     work: (stripe, id) => stripe.payAgain(id, inTime()),
   })
 }
@@ -169,12 +178,13 @@ export function payRefundAgain(call: OfficeCall, id: string): Promise<boolean> {
 export async function dismissPaymentProblem(
   call: OfficeCall,
   id: string,
-  request: NoteRequest = {},
+  request: requests.DismissalRequest = {},
 ): Promise<void> {
-  const { note } = checked(withNote, request)
+  const { note, reference } = checked(requests.dismissal, request)
   await remedy(call, id, {
     action: 'dismiss payment problem',
     note,
+    ending: { outcome: 'recorded', text: reference },
     work: (stripe, id) => stripe.dismiss(id, inTime()),
   })
 }

@@ -75,6 +75,12 @@ export function keyRules(cluster: () => TestCluster): void {
       ['products', 'shipOrder', ofHouse, [seller, buyer]],
       ['products', 'cancelOrder', ofHouse, [seller, buyer]],
       ['products', 'decideReturn', ofHouse, [seller, buyer]],
+      [
+        'products',
+        'noteBounce',
+        { ...ofHouse, bounceId: 'b', outcome: 'recorded' },
+        [seller, buyer],
+      ],
     ] as const
     for (const [group, name, fields, servers] of calls) {
       for (const call of servers) expect(await call(group, name, fields)).toBe('FORBIDDEN')

@@ -60,6 +60,12 @@ export function disputeRules(market: () => StripeMarket): void {
         return await shop.client.getOrder(id)
       },
       purchaseId: purchase.id,
+      /** Lets its first refund fail, and returns Stripe's id of that. */
+      bounce(): string {
+        const [{ id = '' } = {}] = account.payment(purchase.checkoutId).refunds
+        account.endRefund(id, 'failed')
+        return id
+      },
       paidOut: async () => (await shop.client.balance()).inTransit.amount,
       refundedAtStripe: () => bookedAt(market(), purchase).refunded,
     }
@@ -182,6 +188,25 @@ export function disputeRules(market: () => StripeMarket): void {
         repayments: [failure, failure, { outcome: 'recorded', reference }],
       }),
     )
+  })
+
+  it('an order does not call a refund paid that has come back from the card [R6]', async () => {
+    const { shop, shopper, id, close, settled, bounce } = await disputed(2)
+    close('won')
+    await shop.client.refundOrder(id, { amount: usd(300) })
+    await settled()
+    const [amount, reference] = [usd(300), 'Transfer 2027-0143']
+    const bounced = { outcome: 'bounced', amount, reason: expect.stringMatching(/canceled card/) }
+    const problemId = bounce()
+    await eventually(async () => {
+      const order = await shopper.client.getOrder(id)
+      expect(order).toMatchObject({ refunded: usd(0), bounced: amount, repayments: [bounced] })
+    })
+    await office.dismissPaymentProblem(problemId, { reference })
+    expect(await shopper.client.getOrder(id)).toMatchObject({
+      refunded: amount,
+      repayments: [bounced, { outcome: 'recorded', reference }],
+    })
   })
 
   it('leaves nothing for the audit to find, once the lost ones are dismissed [E7]', async () => {

@@ -17,7 +17,7 @@ import { emptiedDatabase } from '../postgres/postgres-fixture.ts'
 import { type Group, openGroup } from './group.ts'
 
 const ORDERS = 40
-const STEPS = 14
+const STEPS = 20
 const legal = { name: 'Mugs Ltd', addressLines: ['1 Kiln Lane'], taxId: '', taxPpm: 190_000 }
 
 /** Without the columns that are null, because the release lacks some. */
@@ -72,8 +72,9 @@ async function orderIn(group: Group, seed: number) {
     }
     if (due.length > 0 && !fails) await pay()
   }
+  let looks = 0
   const dispute = async (state: string, amount = 0) => {
-    const news = { state, amount, seenAtUnixMs: group.nowMs(), charged: money.charged }
+    const news = { state, amount, seenAtUnixMs: ++looks, charged: money.charged }
     await calls.noteDispute({ orderId, disputeId: 'dp_1', ...news })
   }
   const answer = () => {
@@ -92,7 +93,7 @@ async function orderIn(group: Group, seed: number) {
   const ship = (lines = units()) =>
     calls.shipOrder({ ...own, lines, carrier: '', trackingNumber: '' })
   const steps = [
-    ...[claim, claim, answer, answer, answer, ship, () => pay(), () => pay(true)],
+    ...[claim, claim, answer, answer, () => claim().then(answer), ship],
     () => calls.cancelOrder({ ...buyer, lines: units(), reason: '' }),
     () =>
       calls.changeReturn({
@@ -113,7 +114,10 @@ async function orderIn(group: Group, seed: number) {
 
   return {
     async play(count: number): Promise<void> {
-      for (let step = 0; step < count; step += 1) await one(...steps)().catch(unlessRefused)
+      for (let step = 0; step < count; step += 1) {
+        await one(...steps)().catch(unlessRefused)
+        if (random.next() < 0.6) await pay(random.next() < 0.3)
+      }
     },
     /** The dispute is won, and the operator refunds all that is left. */
     async expectEnd(): Promise<void> {

@@ -74,7 +74,10 @@ export function taxTests(open: Open): void {
 
   it("a partner's receipt arrives with its rates, and one of 0.3.0 without any [M17]", async () => {
     const issued = await (await booksAndMug(await open())).receipt()
-    expect(receiptAnswer.parse({ issued }).issued?.receipt).toEqual({ ...issued?.receipt, adjustments: undefined })
+    expect(receiptAnswer.parse({ issued }).issued?.receipt).toEqual({
+      ...issued?.receipt,
+      adjustments: undefined,
+    })
     const older = { ...issued, receipt: { ...issued?.receipt, taxes: undefined } }
     expect(receiptAnswer.parse({ issued: older }).issued?.receipt.taxes).toEqual([])
   })

@@ -99,6 +99,7 @@ export const troubleStory = story({
   commands: [
     ...['markReady', 'correctShipment', 'answerReturn', 'changeReturn', 'refundOrder'],
     ...['refundSales', 'repeatRefunds', 'noteDispute', 'decideDispute', 'shipOnce'],
+    'noteBounce',
   ] as const,
   async run(group) {
     await longestOrder(group)
@@ -115,8 +116,16 @@ export const troubleStory = story({
     await group.check('large', 'changeReturn', { ...claim, buyerId, stage: 'appealed' })
     await group.check('large', 'answerReturn', { ...claim, stage: 'refunded', restock: true })
     await group.alter("UPDATE state.seller_orders SET refunds = refunds #- '{0}' #- '{0}' #- '{0}'")
-    const all = { shipped: lines, open: lines, postage: 0, amount: 1, restock: true, remark: words }
-    await group.check('large', 'refundOrder', { ...ofSeller, ...all })
+    const amounts = lines.map(({ itemId }) => ({ itemId, amount: 1 }))
+    const all = {
+      shipped: lines,
+      open: lines,
+      postage: 0,
+      amount: LINES,
+      restock: true,
+      remark: words,
+    }
+    await group.check('large', 'refundOrder', { ...ofSeller, ...all, amounts })
     await group.check('large', 'refundSales', {
       ...plain,
       orderId,
@@ -130,6 +139,10 @@ export const troubleStory = story({
     const lost = { orderId, disputeId: 'd'.repeat(255), state: 'lost', amount: price }
     await group.check('large', 'noteDispute', lost)
     await group.check('large', 'decideDispute', { orderId, borneBy: 'seller' })
+    await group.alter("UPDATE state.seller_orders SET refunds = '[]'")
+    await group.check('large', 'noteDispute', { ...lost, state: 'won', seenAtUnixMs: 1 })
+    const bounce = { bounceId: lost.disputeId, outcome: 'bounced', amount: price, text: words }
+    await group.check('large', 'noteBounce', { orderId, ...bounce })
     await group.alter(`UPDATE state.seller_orders SET state = 'open', lines =
       (SELECT jsonb_agg(line || '{"quantity": 2000}') FROM jsonb_array_elements(lines) AS line)`)
     const number = orderLimits.shipments + storeLimits.parts
