@@ -12,7 +12,7 @@ import { type Fate, freeUnits, withParts, writeOffProblem } from '../orders/part
 import { putOwing, withCancellation } from '../orders/rows.ts'
 import type { LineAmount, Remark, SellerOrderRow, Units } from '../orders/tables.ts'
 import { atMost, counting, countOf, keptOf, minus, openOf, plus } from '../orders/units.ts'
-import { restock } from '../sales/restock.ts'
+import { restock, saleAt } from '../sales/restock.ts'
 import { reasons } from '../stores/messages.ts'
 import { answeringClaims } from './claims.ts'
 import { type RefundLabels, tooManyRefunds } from './due.ts'
@@ -81,6 +81,7 @@ export async function decideRefund(
     const refusal = await refundInTrade(order, wanted, tables)
     if (refusal !== undefined) return no(refusal)
   } else {
+    if (fate === 'restock' && rules.restocksOwedUnits) await putOwedBack(order, plan.debt, tables)
     await freeUnits(placed, { units: open, why: 'refunded', fate }, tables)
     if (fate === 'restock') await putBack(counting(order, 'cancelled', open), shipped, tables)
   }
@@ -168,6 +169,19 @@ export async function putBack(
   for (const line of lines) {
     const counts = { units: countOf(line.serial, units), stillOpen: openUnits(line) }
     if (line.sale !== null) await restock(line.sale, counts, tables)
+  }
+}
+
+/**
+ * The refund that has failed may have restocked its units. The sale does not say which of its units
+ * are back, so these count as back if any are.
+ */
+async function putOwedBack(order: SellerOrderRow, debt: Debt, tables: TableSession): Promise<void> {
+  for (const { serial, sale } of order.lines) {
+    const owed = countOf(serial, debt.lines)
+    if (sale === null || owed === 0) continue
+    const { returned } = await saleAt(sale, tables)
+    await putBack(order, [{ serial, quantity: owed - returned }], tables)
   }
 }
 

@@ -132,7 +132,7 @@ export const without = (refundId: string, order: SellerOrderRow): SellerOrderRow
 export function withRepaid(order: SellerOrderRow, due: OrderRefund): SellerOrderRow {
   const { lines, withPostage, rebate } = debtIn(due)
   const paid = counting(withRebate(without(due.id, order), 'refunded', rebate), 'refunded', lines)
-  const isLastPart = rebate.postage > 0 && paid.rebates?.refunded.postage === order.postage
+  const isLastPart = rebate.postage !== 0 && paid.rebates?.refunded.postage === order.postage
   return withPostage || isLastPart ? { ...paid, postage_state: 'refunded' } : paid
 }
 

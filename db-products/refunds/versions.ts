@@ -14,11 +14,12 @@ import { withEarlierSpread } from './older/earlier-amounts.ts'
 import { differentIn030, differentIn040 } from './older/rules.ts'
 import { amountProblem, heldOf, returnable } from './rules.ts'
 
-/** The functions in which releases differ. */
+/** All in which releases differ. */
 const current = {
   ...{ withRefund, withDue, amountProblem, dueMessage, dueFor },
   ...{ returnable, withNewClaim, answerClaim, changeClaim },
   ...{ withNews, heldOf, creditTaxes },
+  restocksOwedUnits: true,
 }
 
 export type Rules = Readonly<typeof current>

@@ -42,6 +42,7 @@ export const differentIn040 = {
   changeClaim,
   withNews,
   creditTaxes,
+  restocksOwedUnits: false,
 }
 
 /** Besides, refunds have no kind, and claims neither hold money nor replace each other. */

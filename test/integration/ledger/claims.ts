@@ -204,6 +204,23 @@ export function claimTests(open: (options?: object) => Promise<Group>): void {
     expect(await order.mails('unrefunded')).toEqual(['buyer', 'buyer'])
   })
 
+  it.each([false, true])(
+    'a unit whose refund has failed is restocked once, if that refund has restock %s [R1]',
+    async (restock) => {
+      const group = await open()
+      const order = await withOrder(group)
+      const { orderId } = order
+      await order.ship()
+      await order.decide({ shipped: order.named(1), restock })
+      const [{ id: refundId = '' } = {}] = await order.due()
+      await group.calls.closeOrderRefund({ refundId, orderId })
+      const again = { lines: order.named(1), from: '', withPostage: false, restock: true }
+      await group.calls.refundSales({ orderId, refundId: 'r1', ...again })
+      const { rows } = await group.client.query('SELECT quantity FROM state.items')
+      expect(rows).toEqual([{ quantity: 1 }])
+    },
+  )
+
   it('an amount from before the upgrade caps its line, and its credit note stays [R7]', async () => {
     const group = await open({ version: 20 })
     const others = [{ name: 'Lamp', price: 2_000, quantity: 1, details: {} }]

@@ -140,9 +140,9 @@ export const troubleStory = story({
     await group.check('large', 'noteDispute', lost)
     await group.check('large', 'decideDispute', { orderId, borneBy: 'seller' })
     await group.alter("UPDATE state.seller_orders SET refunds = '[]'")
-    await group.check('large', 'noteDispute', { ...lost, state: 'won', seenAtUnixMs: 1 })
+    await group.check('medium', 'noteDispute', { ...lost, state: 'won', seenAtUnixMs: 1 })
     const bounce = { bounceId: lost.disputeId, outcome: 'bounced', amount: price, text: words }
-    await group.check('large', 'noteBounce', { orderId, ...bounce })
+    await group.check('medium', 'noteBounce', { orderId, ...bounce })
     await group.alter(`UPDATE state.seller_orders SET state = 'open', lines =
       (SELECT jsonb_agg(line || '{"quantity": 2000}') FROM jsonb_array_elements(lines) AS line)`)
     const number = orderLimits.shipments + storeLimits.parts

@@ -7,6 +7,7 @@ import { adviceOn } from '../../../../audit-and-recovery/settle/advice.ts'
 import { explainRepayment } from '../../../../audit-and-recovery/settle/lost-refunds.ts'
 import { settlePurchase } from '../../../../audit-and-recovery/settle/purchase.ts'
 import { termsOf } from '../../../../audit-and-recovery/settle/terms.ts'
+import { refunds as countedRefunds } from '../../../../db-products/sales/tables.ts'
 import { MemoryTables } from '../../../../replication/state-machine/memory-tables.fixture.ts'
 import { addressId, deadline, id, type Parts } from './parts.ts'
 import { type Act, act, tell } from './stories.ts'
@@ -87,6 +88,31 @@ it.each([false, true])(
     ])
   },
 )
+
+it('a late win is paid once, whichever moments the groups go back to [R10]', async () => {
+  const parts = await tell({ groups: [1], postage, acts: ['dispute lost', 'dispute won'] })
+  const [ofCustomers = [], ofProducts = []] = parts.moments
+  const once = ['won-1-0-0-again 230']
+  let tried = 0
+  for (const [first, customers] of ofCustomers.entries()) {
+    for (const [second, products] of ofProducts.entries()) {
+      for (const goBack of [customers, products, parts.moments[3]?.at(-1)]) goBack?.()
+      const books = parts.books()
+      // A backup never has an order that has counted a refund which its purchase lacks.
+      const known = books.refunds.filter(({ state }) => state !== 'pending').length
+      const [order] = ordersIn(books)
+      const counted = parts.products[0]?.tables.all(countedRefunds).length ?? 0
+      if (books.purchase?.state !== 'completed' || !order?.disputes || counted > known) continue
+      await settle(parts)
+      await parts.recover()
+      await act(parts, 'dispute won')
+      const found = [repaid(parts), differencesIn(parts), ordersIn(parts.books())[0]?.postage_state]
+      expect(found, `moments ${first} and ${second}`).toEqual([once, [], 'refunded'])
+      tried += 1
+    }
+  }
+  expect(tried).toBeGreaterThan(20)
+})
 
 it('a refund that is due waits for a customers group that is not filled yet [R3]', async () => {
   const parts = await tell({ groups: [1], postage, acts: ['cancel'] })

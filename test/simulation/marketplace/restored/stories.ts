@@ -26,7 +26,9 @@ export type Story = {
 }
 
 /** Each is for one unit, but `cancel the rest` and `refund the sale`. An amount is a unit's price. */
-export type Act = 'ship' | 'cancel' | 'cancel the rest' | 'return' | 'refund the sale' | 'an amount'
+export type Act =
+  | ('ship' | 'cancel' | 'cancel the rest' | 'return' | 'refund the sale' | 'an amount')
+  | `dispute ${'lost' | 'won'}`
 
 /** The first group has the units from this moment on. Before, it lacks them or the item. */
 export const stocked = 2
@@ -83,6 +85,13 @@ export async function act(parts: Parts, what: Act): Promise<void> {
     await group.decideReturn({ ...about(), sellerId: 1, number, refund: true }, withDeadline())
   } else if (what === 'an amount') {
     await group.refundOrder({ ...about(), sellerId: 1, amount: 100 }, withDeadline())
+  } else if (what === 'dispute lost' || what === 'dispute won') {
+    const [state, seenAtUnixMs] = what === 'dispute lost' ? ['lost', 1] : ['won', 2]
+    const amount = parts.books().payment?.amount ?? 0
+    const news = { disputeId: 'dp_1', state, amount, seenAtUnixMs }
+    await group.noteDispute({ ...about(), ...news }, withDeadline())
+    // The refund that follows a reversal is listed only when that has ended.
+    await parts.recover()
   } else if (what === 'refund the sale') {
     const all = { refundId: 'r', sellerId: 1, lines: [{ itemId: idOf(1), quantity: 2 }] }
     await customers.openRefund({ context: newWrite(), purchaseId: id, ...all }, withDeadline())
