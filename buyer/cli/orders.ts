@@ -41,6 +41,8 @@ const list: OrderList = {
   ],
   usual: [{}],
   none: 'You have no orders yet.',
+  appealText: ({ typed }, orderId, { number }) =>
+    `to appeal: ${typed(`orders appeal ${orderId} ${number} --reason TEXT`)}`,
 }
 
 export function addOrdersCommand(program: Command, context: () => CliContext<BuyerClient>): void {
@@ -94,7 +96,9 @@ function addReturnChanges(orders: Command, run: WithOrders<BuyerClient>): void {
     'withdraw a return that is open',
   )
   add('appeal', 'appealed', "The marketplace's operator will decide. The order will show how.")
-    .description("ask the marketplace's operator about a return that the seller has declined")
+    .description(
+      "ask the marketplace's operator about a return that is declined or paid only in part",
+    )
     .requiredOption('--reason <text>', 'why you disagree; the seller sees it, too')
 }
 

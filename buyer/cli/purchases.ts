@@ -28,6 +28,7 @@ import {
   sayProblems,
 } from './cart.ts'
 import { withDelivery } from './delivery-questions.ts'
+import { refundedText, refundLines } from './refunds.ts'
 import { buyWithProgress, waitingFor } from './waiting.ts'
 
 type Context = CliContext<BuyerClient>
@@ -63,17 +64,6 @@ export const printPurchases: PrintPage<PurchaseBody> = (context, page, whenEmpty
   const hasPostage = page.items.some(({ postage }) => postage?.amount > 0)
   const columns = hasPostage ? purchaseColumns.with(3, postageColumn) : purchaseColumns
   pagePrinter(columns)(context, page, whenEmpty)
-}
-
-function refundedText(
-  { lines, refunds = [], total }: PurchaseBody,
-  decimals: number | undefined,
-): string {
-  const goods = lines.reduce((sum, { price, refunded }) => sum + price.amount * refunded, 0)
-  const amount = refunds
-    .filter(({ state }) => state !== 'failed')
-    .reduce((sum, one) => sum + (one.postage?.amount ?? 0) + (one.adjustment?.amount ?? 0), goods)
-  return amount > 0 ? formatMoney({ ...total, amount }, decimals) : ''
 }
 
 const cardFileHelp = 'JSON {name, number, expiration, securityCode}; - is standard input'
@@ -237,16 +227,9 @@ function describePurchase(purchase: PurchaseBody, decimals: number | undefined):
       `${quantity} × ${itemId}${name === null ? '' : ` ${name}`} at ${formatMoney(price, decimals)}` +
       (soldBy ? `, sold by ${soldBy}` : ''),
   )
-  const refunds = purchase.refunds.flatMap(
-    ({ createdAt, total, lines, postage, state, reason, failure }) => {
-      const goods = lines.map(({ quantity, itemId }) => `${quantity} × ${itemId}`)
-      const units = [
-        ...goods,
-        ...(postage ? [`${formatMoney(postage, decimals)} of postage`] : []),
-      ].join(', ')
-      const what = `${shownTime(createdAt)} ${formatMoney(total, decimals)} for ${units}: ${state}`
-      return [what, reason, failure].filter((text) => text !== undefined)
-    },
+  const refunds = purchase.refunds.flatMap((one) => refundLines(purchase, one, decimals))
+  const reversals = (purchase.reversals ?? []).flatMap((one) =>
+    refundLines(purchase, one, decimals),
   )
   return describeFields({
     purchase: purchase.id,
@@ -255,7 +238,8 @@ function describePurchase(purchase: PurchaseBody, decimals: number | undefined):
     lines,
     ...(purchase.postage?.amount > 0 && { postage: formatMoney(purchase.postage, decimals) }),
     total: formatMoney(purchase.total, decimals),
-    ...(refunds.length === 0 ? {} : { refunds }),
+    ...(refunds.length > 0 && { refunds }),
+    ...(reversals.length > 0 && { 'refunds taken back': reversals }),
     ...(purchase.payment && { 'pay at': purchase.payment.url }),
     ...(purchase.card.last4 !== '' && { card: cardText(purchase) }),
     steps: purchase.transitions.map(({ state, at }) => `${shownTime(at)} ${state}`),

@@ -4,7 +4,7 @@ import { type OrderState, orderStates } from '../../../common/orders/orders.ts'
 import { wrap } from '../../../platform/terminal/fit.ts'
 import { oneLine } from '../../../platform/terminal/style.ts'
 import type { OrderQuery, orderMethods } from '../../api/order-client.ts'
-import { openOf, takenFromStores } from '../../api/order-progress.ts'
+import { openOf, type OrderReturn, takenFromStores } from '../../api/order-progress.ts'
 import type { OrderBody, OrderUnits } from '../../api/orders.ts'
 import { asTyped, type CliContext } from '../context.ts'
 import { ifInDoubt, UsageError } from '../failures.ts'
@@ -89,6 +89,8 @@ export type OrderList = {
   /** Said if that is nothing. */
   readonly none: string
   readonly sayMore?: (context: OrderContext, orders: readonly OrderBody[]) => void
+  /** What `show` says below a return that can be appealed. */
+  readonly appealText?: (context: OrderContext, orderId: number, claim: OrderReturn) => string
 }
 
 type ListFlags = Partial<Record<OrderState | 'all' | 'returns', true>> & {
@@ -121,7 +123,8 @@ export function addListAndShow(orders: Command, run: WithOrders, list: OrderList
       run(async (context) => {
         const order = await context.client.getOrder(id)
         context.seen?.add('order', String(id))
-        printResult(context, order, describeOrder(order, context.currencyDecimals))
+        const appealText = list.appealText?.bind(undefined, context, id)
+        printResult(context, order, describeOrder(order, context.currencyDecimals, appealText))
       }),
     )
   orders

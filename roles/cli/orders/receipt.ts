@@ -1,4 +1,4 @@
-/** The receipt of an order and its credit notes, as text to print. */
+/** The receipt of an order, its credit notes and their reversals, as text to print. */
 import { formatMoney, type Money } from '../../../common/money.ts'
 import { addressLines } from '../../../common/orders/address.ts'
 import { oneLine, styled } from '../../../platform/terminal/style.ts'
@@ -36,7 +36,7 @@ const taxColumns: readonly ShownColumn<TaxPartBody>[] = [
 ]
 
 export function describeReceipt(receipt: OrderReceiptBody, decimals: number | undefined): string {
-  const { issuer, sellerName, buyer, number, orderId, creditNotes } = receipt
+  const { issuer, sellerName, buyer, number, orderId, creditNotes, reversals = [] } = receipt
   const taxId = issuer?.taxId ? [`Tax id ${issuer.taxId}`] : []
   const from = issuer ? [issuer.name, ...issuer.addressLines, ...taxId] : [sellerName]
   const to = buyer ? ['', 'Sold to', ...addressLines(buyer)] : []
@@ -57,18 +57,34 @@ export function describeReceipt(receipt: OrderReceiptBody, decimals: number | un
       ...(taxes.length > 0 ? ['', tax] : []),
     ].join('\n')
   }
+  const cancels = `receipt ${number}. It cancels this much of the credit notes.`
+  const later = [
+    ...creditNotes.map((note) => ({ note, title: 'Credit note', about: `receipt ${number}` })),
+    ...reversals.map((note) => ({ note, title: 'Reversal', about: cancels })),
+  ].sort((one, other) => Date.parse(one.note.issuedAt) - Date.parse(other.note.issuedAt))
   return [
     sheet('Receipt', `order ${orderId}`, receipt),
-    ...creditNotes.map((note) => sheet('Credit note', `receipt ${number}`, note)),
+    ...later.map(({ title, about, note }) => sheet(title, about, note)),
   ].join('\n\n\n')
 }
 
-function rowsOf({ lines, postage, adjustment, total }: DocumentBody): Row[] {
+function rowsOf(document: DocumentBody): Row[] {
+  const { lines, postage, total } = document
   const goods = lines.map(({ name, ...line }) => {
     const amount = { ...line.price, amount: line.quantity * line.price.amount }
     return { what: name, ...line, amount }
   })
   const shipping = postage.amount > 0 ? [{ what: 'Postage', amount: postage }] : []
-  const others = adjustment ? [{ what: adjustmentText(adjustment.amount), amount: adjustment }] : []
-  return [...goods, ...shipping, ...others, { what: 'Total', amount: total }]
+  return [...goods, ...shipping, ...adjustmentRows(document), { what: 'Total', amount: total }]
+}
+
+/** What belongs to no line has a row of its own, so that the rows add up to the total. */
+function adjustmentRows({ adjustment, adjustments = [], total }: DocumentBody): Row[] {
+  const ofLines = adjustments.map(({ name, ...row }) => ({
+    ...row,
+    what: adjustmentText(row.amount.amount, name),
+  }))
+  const rest = ofLines.reduce((left, { amount }) => left - amount.amount, adjustment?.amount ?? 0)
+  if (rest === 0) return ofLines
+  return [...ofLines, { what: adjustmentText(rest), amount: { ...total, amount: rest } }]
 }

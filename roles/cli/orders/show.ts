@@ -3,11 +3,14 @@ import { formatMoney } from '../../../common/money.ts'
 import { addressLines } from '../../../common/orders/address.ts'
 import { OTHER_COUNTRIES } from '../../../common/orders/shipping.ts'
 import { wrap } from '../../../platform/terminal/fit.ts'
+import { worthOf } from '../../api/order-money.ts'
 import {
+  mayAppeal,
   type OrderReturn,
   progressText,
   requestTexts,
   shipmentText,
+  stageOf,
   stageText,
   toPack,
 } from '../../api/order-progress.ts'
@@ -72,12 +75,21 @@ export function deliveryLines({ delivery, pickup, pickupCode, address }: OrderBo
   return [delivery === 'none' ? 'no address' : 'address erased']
 }
 
-export function describeOrder(order: OrderBody, decimals: number | undefined): string {
+/** `appealText` is shown below each return that the buyer can appeal. */
+export function describeOrder(
+  order: OrderBody,
+  decimals: number | undefined,
+  appealText: (claim: OrderReturn) => string = () => 'the buyer can appeal',
+): string {
   const { contact, shippingMethod, sellerName, refunded, cancellation } = order
   const parcels = parcelsOf(order).map(
     ({ lines, where, note }) => `${unitsText(order, lines)}: ${where}${note ? ` (${note})` : ''}`,
   )
-  const returns = order.returns.flatMap((one) => returnLines(order, one))
+  const returns = order.returns.flatMap((one) => [
+    ...returnLines(order, one, decimals),
+    ...(mayAppeal(order, one) ? [appealText(one)] : []),
+  ])
+  const repayments = (order.repayments ?? []).map((one) => repaymentText(one, decimals))
   const remarks = (order.remarks ?? []).map(({ by, text }) => `the ${by}: ${text}`)
   return describeFields({
     order: String(order.id),
@@ -93,7 +105,9 @@ export function describeOrder(order: OrderBody, decimals: number | undefined): s
     postage: formatMoney(order.postage, decimals),
     total: formatMoney(order.total, decimals),
     ...(refunded.amount > 0 && { refunded: formatMoney(refunded, decimals) }),
+    ...(order.refunding && { 'being refunded': formatMoney(order.refunding, decimals) }),
     ...(order.owed && { 'still owed': formatMoney(order.owed, decimals) }),
+    ...(repayments.length > 0 && { repayments }),
     ...(remarks.length > 0 && { remarks }),
     ...(parcels.length > 0 && { parcels }),
     ...(cancellation && { cancellation: cancellationLines(order, cancellation) }),
@@ -103,21 +117,52 @@ export function describeOrder(order: OrderBody, decimals: number | undefined): s
   })
 }
 
-function returnLines(order: OrderBody, claim: OrderReturn): string[] {
-  const { reason, instructions, answer, appeal, verdict } = claim
-  const words = Object.entries({ reason, instructions, answer, appeal, verdict })
+function repaymentText(
+  { outcome, amount, reason, reference, at }: NonNullable<OrderBody['repayments']>[number],
+  decimals: number | undefined,
+): string {
+  const what = outcome === 'failed' ? 'failed' : 'paid in another way'
+  const words = reason ?? reference
+  return `${shownTime(at)} ${formatMoney(amount, decimals)} ${what}${words ? `: ${words}` : ''}`
+}
+
+/** Servers before 0.5.0 do not say what a return can still get. */
+function isPartlyPaid(order: OrderBody, { amount, refundable, lines }: OrderReturn): boolean {
+  if (amount === undefined) return false
+  return refundable ? refundable.amount > 0 : amount.amount < worthOf(order, lines)
+}
+
+function returnLines(order: OrderBody, claim: OrderReturn, decimals: number | undefined): string[] {
+  const { reason, instructions, answer, appeal, verdict, amount, refundable } = claim
+  const isReduced = stageOf(claim) === 'refunded' && isPartlyPaid(order, claim)
+  const stage = isReduced
+    ? `partly refunded${claim.byOperator ? ' by the marketplace' : ''}`
+    : stageText(claim)
+  const mayGetMore = isReduced || claim.state === 'requested' || mayAppeal(order, claim)
+  const words = Object.entries({
+    reason,
+    instructions,
+    answer,
+    appeal,
+    verdict,
+    'refunded without taking the units back': amount && formatMoney(amount, decimals),
+    'still refundable': mayGetMore && refundable && formatMoney(refundable, decimals),
+  })
   return [
-    `${claim.number}. ${unitsText(order, claim.lines)}: ${stageText(claim)}`,
+    `${claim.number}. ${unitsText(order, claim.lines)}: ${stage}`,
     ...words.flatMap(([name, text]) => (text ? `${name}: ${text}` : [])),
   ]
 }
 
 function lineText(line: OrderBody['lines'][number], decimals: number | undefined): string {
-  const { quantity, itemId, name, sku, price, cancelled, returned } = line
+  const { quantity, itemId, name, sku, price, cancelled, returned, refundable } = line
+  const isReduced =
+    refundable && refundable.amount < price.amount * (quantity - cancelled - returned)
   return [
     `${quantity} × ${itemId} ${name}${sku ? ` (${sku})` : ''} at ${formatMoney(price, decimals)}`,
     ...(cancelled > 0 ? [`${cancelled} cancelled`] : []),
     ...(returned > 0 ? [`${returned} returned`] : []),
+    ...(isReduced ? [`${formatMoney(refundable, decimals)} still refundable`] : []),
   ].join(', ')
 }
 
