@@ -239,7 +239,7 @@ function describePurchase(purchase: PurchaseBody, decimals: number | undefined):
     ...(purchase.postage?.amount > 0 && { postage: formatMoney(purchase.postage, decimals) }),
     total: formatMoney(purchase.total, decimals),
     ...(refunds.length > 0 && { refunds }),
-    ...(reversals.length > 0 && { 'refunds taken back': reversals }),
+    ...(reversals.length > 0 && { reversals }),
     ...(purchase.payment && { 'pay at': purchase.payment.url }),
     ...(purchase.card.last4 !== '' && { card: cardText(purchase) }),
     steps: purchase.transitions.map(({ state, at }) => `${shownTime(at)} ${state}`),
