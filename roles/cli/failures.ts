@@ -19,6 +19,13 @@ export class Interrupted extends Error {
   override readonly name = 'Interrupted'
 }
 
+/** A refund has failed, and the command has printed its result. That stays its only JSON. */
+export class FailedRefund extends ApiProblem {
+  constructor(detail: string) {
+    super(409, { code: 'NOT_REFUNDABLE', detail })
+  }
+}
+
 /** Adds `advice` if no server has said yes or no. Repeating the command would be a new request. */
 export function ifInDoubt(error: unknown, advice: string): unknown {
   if (!(error instanceof ApiProblem) || error.status < 500) return error
@@ -56,7 +63,7 @@ export function reportFailure(error: unknown, context: ReportContext): ExitCode 
 }
 
 function reportProblem(problem: ApiProblem, context: ReportContext): ExitCode {
-  if (context.json) printResult(context, problem.body, '')
+  if (context.json && !(problem instanceof FailedRefund)) printResult(context, problem.body, '')
   say(`${styled('stderr', 'red', problem.code)}: ${problem.detail}`)
   for (const { path, message } of problem.errors) {
     // The detail often contains the message already.

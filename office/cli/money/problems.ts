@@ -2,6 +2,7 @@
 import type { PaymentProblemBody } from '../../api/money/bodies.ts'
 import { PROBLEM_DAYS, problemTexts } from '../../api/money/words.ts'
 import * as work from '../../work/money/problems.ts'
+import { FailedRefund } from '../../../roles/cli/failures.ts'
 import { describeFields, printResult, say, shownTime } from '../../../roles/cli/output.ts'
 import type { Connection } from '../connection.ts'
 import { moneyText } from './terms.ts'
@@ -37,10 +38,36 @@ function problemText(connection: Connection, problem: PaymentProblemBody): strin
   })
 }
 
+/** Stripe can fail a refund days after it has accepted it, so no outcome says that it is paid. */
 export async function payAgain(connection: Connection, id: string): Promise<void> {
-  const text = (await work.payRefundAgain(connection.call(), id))
-    ? `Stripe pays refund ${id} again. If that fails, it is listed again.`
-    : `Refund ${id} has had its second try already, so nothing more is paid.`
+  // The lists only tell the outcome, so their failure must not fail the command.
+  const listed = (): Promise<readonly PaymentProblemBody[]> =>
+    work.awaitPaymentProblems(connection.call()).then(
+      ({ items }) => items,
+      () => [],
+    )
+  const before = await listed()
+  if (!(await work.payRefundAgain(connection.call(), id))) {
+    const text =
+      `Refund ${id} has had its second try already, so nothing more is paid. ` +
+      'If that is pending or has failed, it is listed: ./agora payment-problems'
+    return printResult(connection, { id }, text)
+  }
+  const first = before.find((one) => one.id === id)
+  const second = (await listed()).find(
+    (one) =>
+      one.purchaseId === first?.purchaseId &&
+      one.amount.amount === first.amount.amount &&
+      !before.some((known) => known.id === one.id),
+  )
+  if (second?.kind === 'refund_failed') {
+    if (connection.json) printResult(connection, { id }, '')
+    throw new FailedRefund(second.advice)
+  }
+  const text =
+    second?.kind === 'refund_pending'
+      ? `The buyer is not paid yet. ${second.advice}`
+      : `Stripe has begun a second refund for ${id}. If that fails, it is listed: ./agora payment-problems`
   printResult(connection, { id }, text)
 }
 

@@ -4,17 +4,18 @@ import { usd } from '../../../demo/people.ts'
 import type { OfficeClient } from '../../../office/api/client.ts'
 import type { ServedOffice } from '../../../office/server/serve.ts'
 import { createStripeClient, type HostedPaymentClient } from '../../../payment-stripe/client.ts'
+import { testCards } from '../../../payment-stripe/test-cards.ts'
 import { send } from '../../rest/http.ts'
 import { settingsOf } from '../../stripe/account.ts'
 import { type StandIn, startStandIn } from '../../stripe/stand-in.ts'
 import { codeOf } from '../rules/asking.ts'
-import { commandsOf } from './commands.ts'
+import { commandsOf, refused } from './commands.ts'
 import { clientOf, type OfficeMarket } from './fixture.ts'
 
 const newDeadline = () => ({ atUnixMs: Date.now() + 60_000 })
 
 export function problemRules(market: () => OfficeMarket): void {
-  const { said } = commandsOf(market)
+  const { run, said } = commandsOf(market)
   let standIn: StandIn
   let stripe: HostedPaymentClient
   let served: ServedOffice
@@ -33,11 +34,11 @@ export function problemRules(market: () => OfficeMarket): void {
     await Promise.all([served?.close(0), standIn?.close()])
   })
 
-  async function paid(reference: string): Promise<string> {
+  async function paid(reference: string, card?: string): Promise<string> {
     const urls = { successUrl: standIn.url, cancelUrl: standIn.url }
     const wanted = { reference, amount: usd(2_000), description: 'A lamp', limitSeconds: 900 }
     const { checkoutId } = await stripe.openCheckout({ ...wanted, ...urls }, newDeadline())
-    standIn.account.pay(checkoutId)
+    standIn.account.pay(checkoutId, card)
     await stripe.capturePayment({ reference, checkoutId, amount: wanted.amount }, newDeadline())
     return checkoutId
   }
@@ -69,7 +70,7 @@ export function problemRules(market: () => OfficeMarket): void {
     for (const [name, value] of Object.entries(standIn.variables)) vi.stubEnv(name, value)
     expect(await said('payment-problems')).toContain(`./agora payment-problems pay-again ${id}`)
     const payAgain = () => said('payment-problems', 'pay-again', id)
-    expect(await payAgain()).toContain('Stripe pays')
+    expect(await payAgain()).toContain('The buyer is not paid yet.')
     expect(await payAgain()).toContain('nothing more is paid')
     await office.payRefundAgain(id)
     expect(account.books().find((one) => one.checkoutId === checkoutId)?.refunds).toHaveLength(2)
@@ -80,5 +81,18 @@ export function problemRules(market: () => OfficeMarket): void {
     expect(await kinds()).toEqual(['pDisputed dispute'])
     expect((await office.listActions()).items[0]).toMatchObject({ note: 'Adjusted.' })
     expect(await market().first.listPaymentProblems()).toEqual({ provider: 'mock', items: [] })
+  })
+
+  it('pay-again fails if the second refund fails, too [Y18]', async () => {
+    for (const [name, value] of Object.entries(standIn.variables)) vi.stubEnv(name, value)
+    const checkoutId = await paid('pFailing', testCards.failingRefunds)
+    const refund = { reference: 'rTwo', paymentReference: 'pFailing', amount: usd(500) }
+    await stripe.refundPayment({ ...refund, checkoutId }, newDeadline())
+    const { items } = await office.listPaymentProblems()
+    const id = items.find(({ purchaseId }) => purchaseId === 'pFailing')?.id ?? ''
+    expect(await run('payment-problems', 'pay-again', id)).toMatchObject({
+      ...refused(5, 'has failed at Stripe again'),
+      stdout: '',
+    })
   })
 }
