@@ -68,9 +68,9 @@ export function addOrdersCommand(program: Command, context: () => CliContext<Buy
     .description('ask the seller to take back units that were shipped')
     .requiredOption('--reason <text>', 'why; the seller sees it')
     .action((id: number, units: OrderUnits, { reason }) =>
-      run((context) => {
+      run(async (context) => {
         const change = context.client.requestReturn(id, { lines: namedUnits(units), reason })
-        return changeOrder(context, { id, change }, (order) => {
+        await changeOrder(context, { id, change }, (order) => {
           const units = unitsText(order, order.returns.at(-1)?.lines ?? [])
           return `You have asked to return ${units}. Order ${id} will show the seller's answer.`
         })

@@ -24,7 +24,8 @@ import { namedUnits, unitsOf, unitsOperand } from '../../roles/cli/orders/units.
 import { figure, moneyColumn, printResult, say, shownTime } from '../../roles/cli/output.ts'
 import { examples, wholeNumber } from '../../roles/cli/program.ts'
 import type { SellerClient } from '../api.ts'
-import { addOrderRefunds, addReturnAnswers, type Refunder } from './order-refunds.ts'
+import { addRefund, addRetry, type Refunder } from './order-refunds.ts'
+import { addReturnAnswers } from './return-answers.ts'
 
 export type Shipper = Refunder &
   Pick<SellerClient, 'shipOrder' | 'correctShipment'> & {
@@ -32,7 +33,17 @@ export type Shipper = Refunder &
     me(): Promise<{ readonly name: string }>
   }
 
-export function addOrdersCommand(program: Command, run: WithOrders<Shipper>): Command {
+const refundExamples: readonly string[] = [
+  "orders refund 12 --amount 3 --reason 'For the wait.'",
+  "orders refund 12 --amount 2-1=3 --reason 'For the scratch.'",
+]
+
+/** `hidesRefund`: the operator has `./agora refund`, and keeps `orders refund` only for scripts. */
+export function addOrdersCommand(
+  program: Command,
+  run: WithOrders<Shipper>,
+  { hidesRefund = false }: { readonly hidesRefund?: boolean } = {},
+): Command {
   const orders = program
     .command('orders')
     .description('list what you have to ship, ship or cancel it, and answer returns')
@@ -44,7 +55,7 @@ export function addOrdersCommand(program: Command, run: WithOrders<Shipper>): Co
         'orders ship 12 --carrier USPS --tracking 94001000',
         'orders ship 12 2-1=1',
         'orders refund-return 12 --restock',
-        "orders refund 12 --amount 3 --reason 'For the scratch.'",
+        ...(hidesRefund ? [] : refundExamples),
       ),
     )
   addListAndShow(orders, run, list)
@@ -53,7 +64,8 @@ export function addOrdersCommand(program: Command, run: WithOrders<Shipper>): Co
   addCancel(orders, run, 'seller')
   addTrack(orders, run)
   addReturnAnswers(orders, run)
-  addOrderRefunds(orders, run)
+  addRefund(orders, run, { hidden: hidesRefund })
+  addRetry(orders, run)
   return orders
 }
 
@@ -190,13 +202,13 @@ export function addReady(orders: Command, run: WithOrders<SellerClient>): void {
     .argument(...orderOperand)
     .description('tell the buyer that you have brought a pickup to its store')
     .action((id: number) =>
-      run((context) =>
-        changeOrder(
+      run(async (context) => {
+        await changeOrder(
           context,
           { id, change: context.client.markReady(id) },
           ({ pickup }) => `Order ${id} is ready at ${pickup?.name}.`,
-        ),
-      ),
+        )
+      }),
     )
 }
 

@@ -1,13 +1,13 @@
 /** The operator's commands about purchases: `screening`, `orders`, `decide`, `refund` and `tier`. */
-import { Argument, type Command, InvalidArgumentError } from 'commander'
+import { Argument, type Command } from 'commander'
 import { dataDirOption } from '../../../cluster/flags.ts'
 import { tiers } from '../../../common/fair-queue.ts'
-import { parseItemId } from '../../../common/ids.ts'
 import { disputeBearers } from '../../../common/orders/orders.ts'
-import { unitSourceOption } from '../../../roles/cli/orders/unit-source.ts'
+import type { WithOrders } from '../../../roles/cli/orders/commands.ts'
 import { wholeNumber } from '../../../roles/cli/program.ts'
-import { addOrdersCommand } from '../../../seller/cli/orders.ts'
-import { addOfficeCommand as add, runConnected, collect, type OfficeFlags } from '../flags.ts'
+import { addOrdersCommand, type Shipper } from '../../../seller/cli/orders.ts'
+import { addOfficeCommand as add, runConnected, type OfficeFlags } from '../flags.ts'
+import { addRefundCommand } from './refund-command.ts'
 
 export function addPurchaseCommands(program: Command): void {
   const screening = program
@@ -52,46 +52,20 @@ export function addPurchaseCommands(program: Command): void {
 
   addHouseOrders(program)
   addDecisions(program)
-  addRefund(program)
+  addRefundCommand(program)
   add(program, 'tier <username>', "show or set a buyer's tier in the queue of purchases")
     .addArgument(new Argument('[tier]').choices(tiers))
     .action((username: string, tier: string | undefined, flags) =>
       runConnected(flags, async (connection) =>
-        (await buyers()).tier(connection, { username, tier }),
+        (await import('./tier.ts')).tier(connection, { username, tier }),
       ),
     )
-}
-
-function parseLine(text: string): { readonly itemId: string; readonly quantity: number } {
-  const [, itemId = '', units = ''] = /^(.*)=(.*)$/.exec(text) ?? []
-  if (parseItemId(itemId) !== undefined) return { itemId, quantity: wholeNumber(1)(units) }
-  throw new InvalidArgumentError('Expected an item and its units, as in 2-1=3.')
-}
-
-function addRefund(program: Command): void {
-  add(program, 'refund <purchase>', 'give the buyer back all that is left of a purchase, or a part')
-    .option('--line <item=units>', 'only these, as in 2-1=3; may be repeated', collect(parseLine))
-    .option(
-      '--postage <seller>',
-      'only the postage of this seller, as in 7 or nord/3; may be repeated',
-      collect(String),
-    )
-    .addOption(unitSourceOption())
-    .option('--restock', 'put the units back on sale')
-    .option('--note <text>', 'why; only for the record')
-    .addHelpText('after', '\nTo see what is left: ./agora find PURCHASE')
-    .action((purchaseId: string, { line, from, postage, restock = false, note, ...flags }) => {
-      const wanted = { lines: line, from, postageOf: postage, restock, note }
-      return runConnected(flags, async (connection) =>
-        (await buyers()).refund(connection, purchaseId, wanted),
-      )
-    })
 }
 
 function addDecisions(program: Command): void {
   const decide = program
     .command('decide')
-    .description('decide about any order: returns, amounts, failed refunds and lost disputes')
+    .description('decide about any order: returns, failed refunds and lost disputes')
   const about = (name: string, description: string): Command =>
     add(decide, name, description).argument('<order>', 'its number', wholeNumber(1))
   add(decide, 'list', 'list the orders that wait for you')
@@ -110,12 +84,25 @@ function addDecisions(program: Command): void {
           (await decisions()).decideReturn(to, { id, number }, typed),
         )
       })
-  verdictOn('refund-return', 'refunded', 'refund a return, even one that is declined')
+  verdictOn(
+    'refund-return',
+    'refunded',
+    'refund a return, even one that is declined or paid in part',
+  )
     .option('--restock', 'put the units back on sale')
     .option('--postage', 'refund the postage, too')
-    .option('--amount <amount>', 'refund this instead of the price; the buyer keeps the units')
+    .option(
+      '--amount <amount>',
+      'refund this instead of the price. The buyer keeps the units, so --restock is refused',
+    )
   verdictOn('decline-return', 'declined', 'decline a return for good')
-  about('refund', 'refund an amount, or a part of the postage; for units: ./agora refund')
+  // `./agora refund` does this, too. It stays for the scripts that use it.
+  decide
+    .command('refund', { hidden: true })
+    .description('refund an amount, or a part of the postage; for units: ./agora refund')
+    .argument('<order>', 'its number', wholeNumber(1))
+    .addOption(dataDirOption())
+    .option('--json', 'print the result as JSON')
     .option('--amount <amount>', 'without units, such as for a scratch')
     .option('--postage <amount>', 'so much of the postage')
     .option('--reason <text>', 'why; the buyer and the seller see it')
@@ -124,10 +111,13 @@ function addDecisions(program: Command): void {
         (await decisions()).refund(to, id, { amount, postage, remark }),
       ),
     )
-  about('retry-refund', 'try again to pay a refund that has failed')
+  about('retry-refund', 'try again to pay a refund that has failed, and wait for the outcome')
     .option('--paid-elsewhere', 'only record it: the buyer has got the money in another way')
-    .action((id: number, { paidElsewhere = false, ...flags }) =>
-      runConnected(flags, async (to) => (await decisions()).retry(to, id, paidElsewhere)),
+    .option('--reference <text>', 'of that other payment; the buyer and the seller see it')
+    .action((id: number, { paidElsewhere: isPaidElsewhere = false, reference, ...flags }) =>
+      runConnected(flags, async (to) =>
+        (await decisions()).retry(to, id, { isPaidElsewhere, reference }),
+      ),
     )
   about('dispute', 'say who bears a lost dispute')
     .addArgument(new Argument('<bearer>').choices(disputeBearers))
@@ -138,11 +128,11 @@ function addDecisions(program: Command): void {
 
 function addHouseOrders(program: Command): void {
   let flags: OfficeFlags = {}
-  const orders = addOrdersCommand(program, (work) =>
+  const run: WithOrders<Shipper> = (work) =>
     runConnected(flags, async (connection) =>
       work((await import('./house-orders.ts')).houseOrders(connection)),
-    ),
-  )
+    )
+  const orders = addOrdersCommand(program, run, { hidesRefund: true })
     .description("ship or cancel orders of the marketplace's own items, and answer their returns")
     .hook('preAction', (_, command) => {
       flags = command.opts()
@@ -154,4 +144,3 @@ function addHouseOrders(program: Command): void {
 
 const reviews = () => import('./reviews.ts')
 const decisions = () => import('./decisions.ts')
-const buyers = () => import('./buyers.ts')

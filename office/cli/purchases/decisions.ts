@@ -1,6 +1,8 @@
 /** `./agora decide`: the orders that wait for the operator, and the decisions about any order. */
 import { orderTroubles } from '../../../common/orders/orders.ts'
+import { UsageError } from '../../../roles/cli/failures.ts'
 import { typedMoney } from '../../../roles/cli/items.ts'
+import { followRetry, sayWhereOutcomeIs } from '../../../roles/cli/orders/refund-outcome.ts'
 import { describeOrder } from '../../../roles/cli/orders/show.ts'
 import { printResult, say } from '../../../roles/cli/output.ts'
 import type { ManagedOrderBody } from '../../api/bodies.ts'
@@ -41,6 +43,8 @@ function amountIn({ call }: Connection, text: string | undefined): number | unde
   return text === undefined ? undefined : typedMoney(text, call().office.config).amount
 }
 
+export const showCommand = (id: number): string => `./agora decide show ${id}`
+
 export function show(connection: Connection, id: number): Promise<void> {
   return print(connection, getOrder(connection.call(), id))
 }
@@ -48,27 +52,42 @@ export function show(connection: Connection, id: number): Promise<void> {
 type Typed<Request, Amounts extends string> = Omit<Request, Amounts> &
   Record<Amounts, string | undefined>
 
-export function decideReturn(
+export async function decideReturn(
   connection: Connection,
   key: { readonly id: number; readonly number: number },
   typed: Typed<requests.VerdictRequest, 'amount'>,
 ): Promise<void> {
   const verdict = { ...typed, amount: amountIn(connection, typed.amount) }
-  return print(connection, decisions.decideReturn(connection.call(), key, verdict))
+  await print(connection, decisions.decideReturn(connection.call(), key, verdict))
+  if (typed.state === 'refunded') sayWhereOutcomeIs(connection, showCommand(key.id))
 }
 
-export function refund(
+export async function refund(
   connection: Connection,
   id: number,
   typed: Typed<requests.OrderRefundRequest, 'amount' | 'postage'>,
 ): Promise<void> {
   const [amount, postage] = [typed.amount, typed.postage].map((text) => amountIn(connection, text))
   const wanted = { ...typed, amount, postage }
-  return print(connection, decisions.refundOrder(connection.call(), id, wanted))
+  await print(connection, decisions.refundOrder(connection.call(), id, wanted))
+  sayWhereOutcomeIs(connection, showCommand(id))
 }
 
-export function retry(connection: Connection, id: number, isPaidElsewhere: boolean): Promise<void> {
-  return print(connection, decisions.repeatRefunds(connection.call(), id, { isPaidElsewhere }))
+export async function retry(
+  connection: Connection,
+  id: number,
+  request: requests.RepaymentRequest,
+): Promise<void> {
+  const { isPaidElsewhere, reference } = request
+  if (reference !== undefined && !isPaidElsewhere) {
+    throw new UsageError('--reference needs --paid-elsewhere.')
+  }
+  await followRetry(connection, {
+    decided: await decisions.repeatRefunds(connection.call(), id, request),
+    getOrder: () => getOrder(connection.call(), id),
+    show: showCommand(id),
+    isPaidElsewhere,
+  })
 }
 
 export function dispute(

@@ -13,6 +13,7 @@ import { printResult, printTable, type ShownColumn, say, shownTime } from '../ou
 import { wholeNumber } from '../program.ts'
 import type { SeenIds } from '../seen-ids.ts'
 import { describeReceipt } from './receipt.ts'
+import { sayWhereOutcomeIs } from './refund-outcome.ts'
 import { describeOrder, stateText, unitsText } from './show.ts'
 import { namedUnits, unitsOf, unitsOperand } from './units.ts'
 
@@ -160,19 +161,33 @@ async function printList(context: OrderContext, list: OrderList, flags: ListFlag
   if (lists.some(({ length }) => length > limit)) say(`For more: --limit ${5 * limit}`)
 }
 
+type Change = { readonly id: number; readonly change: Promise<OrderBody> }
+
+/** Resolves with the changed order. If the change is in doubt, its error says how to check. */
+export async function changedOrder(
+  context: OrderContext,
+  { id, change }: Change,
+): Promise<OrderBody> {
+  const order = await change.catch((error: unknown) => {
+    throw ifInDoubt(error, `It may have been done. Check first: ${showCommand(context, id)}`)
+  })
+  context.seen?.add('order', String(id))
+  return order
+}
+
 /** Prints the order that `change` resolves with, or for people what `summary` says about it. */
 export async function changeOrder(
   context: OrderContext,
-  { id, change }: { readonly id: number; readonly change: Promise<OrderBody> },
+  change: Change,
   summary: (order: OrderBody) => string,
-): Promise<void> {
-  const order = await change.catch((error: unknown) => {
-    const advice = `It may have been done. Check first: ${context.typed(`orders show ${id}`)}`
-    throw ifInDoubt(error, advice)
-  })
-  context.seen?.add('order', String(id))
+): Promise<OrderBody> {
+  const order = await changedOrder(context, change)
   printResult(context, order, oneLine(summary(order)))
+  return order
 }
+
+export const showCommand = ({ typed }: OrderContext, id: number): string =>
+  typed(`orders show ${id}`)
 
 /** Empty if nothing is. */
 export function stillOpenText(order: OrderBody): string {
@@ -181,11 +196,13 @@ export function stillOpenText(order: OrderBody): string {
 }
 
 export function addCancel(orders: Command, run: WithOrders, role: 'seller' | 'buyer'): void {
+  const isRequest = ({ cancellation }: OrderBody): boolean =>
+    role === 'buyer' && cancellation?.state === 'requested'
   const summary = (order: OrderBody): string => {
     const { id, state, cancellation } = order
-    if (role === 'buyer' && cancellation?.state === 'requested') {
+    if (isRequest(order)) {
       return (
-        `You have asked to cancel ${unitsText(order, cancellation.lines ?? [])}. These units may ` +
+        `You have asked to cancel ${unitsText(order, cancellation?.lines ?? [])}. These units may ` +
         `have left, so ${order.soldBy ?? 'a store or the seller'} must agree. Order ${id} will show the answer.`
       )
     }
@@ -207,7 +224,8 @@ export function addCancel(orders: Command, run: WithOrders, role: 'seller' | 'bu
         reason,
         ...(restock === false && { restock }),
       })
-      await changeOrder(context, { id, change }, summary)
+      const order = await changeOrder(context, { id, change }, summary)
+      if (!isRequest(order)) sayWhereOutcomeIs(context, showCommand(context, id))
     }),
   )
 }

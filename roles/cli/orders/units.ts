@@ -29,13 +29,15 @@ export function unitsOperand(role: Role, otherwise: string): Argument {
 export const namedUnits = (units: OrderUnits | undefined): OrderUnits | undefined =>
   units?.length ? units : undefined
 
-/** With item ids in place of SKUs. An id wins over a SKU that looks like it. Undefined: none. */
-export function unitsOf({ id, lines }: OrderBody, typed: OrderUnits): OrderUnits | undefined {
-  return namedUnits(typed)?.map(({ itemId: name, quantity }) => {
-    const line =
-      lines.find(({ itemId }) => itemId === name) ?? lines.find(({ sku }) => sku === name)
-    if (line) return { itemId: line.itemId, quantity }
-    const known = lines.map(({ itemId, sku }) => (sku ? `${itemId} (${sku})` : itemId))
-    throw new UsageError(`Order ${id} has no item or SKU ${name}. It has ${known.join(', ')}.`)
-  })
+/** An id wins over a SKU that looks like it. Throws UsageError if the order has neither. */
+export function itemIdIn({ id, lines }: OrderBody, name: string): string {
+  const line = lines.find(({ itemId }) => itemId === name) ?? lines.find(({ sku }) => sku === name)
+  if (line) return line.itemId
+  const known = lines.map(({ itemId, sku }) => (sku ? `${itemId} (${sku})` : itemId))
+  throw new UsageError(`Order ${id} has no item or SKU ${name}. It has ${known.join(', ')}.`)
+}
+
+/** With item ids in place of SKUs. Undefined: none. */
+export function unitsOf(order: OrderBody, typed: OrderUnits): OrderUnits | undefined {
+  return namedUnits(typed)?.map((one) => ({ ...one, itemId: itemIdIn(order, one.itemId) }))
 }

@@ -4,7 +4,8 @@ import { AppError } from '../../../common/errors.ts'
 import { usd } from '../../../demo/people.ts'
 import { commandLineCall, type OfficeCall } from '../../../office/work/office.ts'
 import { decideReview } from '../../../office/work/purchases.ts'
-import { refund, tier } from '../../../office/cli/purchases/buyers.ts'
+import { refundPurchase } from '../../../office/cli/purchases/refunds.ts'
+import { tier } from '../../../office/cli/purchases/tier.ts'
 import { newWrite, withDeadline } from '../../../cluster/office/calls.ts'
 import { type Connection, withConnection } from '../../../office/cli/connection.ts'
 import type { Customers } from '../../../roles/server/groups.ts'
@@ -50,7 +51,9 @@ export function lapseRules(market: () => OfficeMarket): void {
       },
     }
     const lines = [{ itemId: shop.itemId, quantity: 1 }]
-    const refunded = await run(replaced, (connection) => refund(connection, purchaseId, { lines }))
+    const refunded = await run(replaced, (connection) =>
+      refundPurchase(connection, purchaseId, { lines }),
+    )
     const [opened] = (await first.getPurchase(purchaseId)).purchase.refunds
     expect(refunded).toEqual({ status: 0, stdout: expect.stringContaining(`${opened?.id}`) })
 
@@ -75,7 +78,7 @@ export function lapseRules(market: () => OfficeMarket): void {
     const tooOld = new AppError('UNAVAILABLE', { details: { awaitsUpgrade: true } })
     const { status } = await run({ beginAction: () => Promise.reject(tooOld) }, (connection) => {
       const config = { ...connection.cluster.config, paymentUrl: market().offices[0].url }
-      return refund(
+      return refundPurchase(
         { ...connection, cluster: { ...connection.cluster, config } },
         `p${'0'.repeat(22)}`,
         {},

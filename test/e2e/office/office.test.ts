@@ -11,6 +11,7 @@ import { orderCommandRules, orderDecisionRules } from './orders.ts'
 import { payoutRules } from './payouts.ts'
 import { problemRules } from './problems.ts'
 import { purchaseRules, reviewRules } from './purchases.ts'
+import { failedRefundRules, refundCommandRules } from './refunds.ts'
 import { restoreRules } from './restored.ts'
 import { partnerRules, settingsRules } from './settings.ts'
 import { totpRules } from './totp.ts'
@@ -36,6 +37,7 @@ describe('reviews', () => reviewRules(here))
 describe('settings', () => settingsRules(here))
 describe('commands', () => commandRules(here))
 describe('the commands for orders', () => orderCommandRules(here))
+describe('the commands for refunds', () => refundCommandRules(here))
 describe('balances', () => balanceRules(here))
 describe('payouts', () => payoutRules(here))
 describe('problems at Stripe', () => problemRules(here))
@@ -52,3 +54,4 @@ describe('after a restore', () =>
     await market.remove()
     market = await openOfficeMarket(backup)
   }))
+describe('failed refunds', () => failedRefundRules(here))

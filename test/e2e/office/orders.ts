@@ -94,7 +94,7 @@ export function orderCommandRules(market: () => OfficeMarket): void {
     expect(await sell('refund', '--shipped', `${shop.itemId}=2`)).toContain('refund of 37.00 USD')
     await untilRepaid(repaid, 8_800)
     expect(await said('buyer', 'orders', 'show', id)).toContain('the seller: A scratch.')
-    expect(await said('buyer', 'orders', 'receipt', id)).toMatch(/Price reduction +3\.00/)
+    expect(await said('buyer', 'orders', 'receipt', id)).toMatch(/Price reduction: .+ 3\.00/)
     expect(await said('buyer', 'purchases')).toMatch(/88\.00 USD.* 88\.00 USD/)
     expect(await run('seller', 'orders', 'retry-refund', id)).toMatchObject(
       refused(5, 'has failed'),
@@ -115,8 +115,28 @@ export function orderCommandRules(market: () => OfficeMarket): void {
     await as('seller', 'decline-return')
     await as('buyer', 'appeal', '--reason', 'It came so.')
     expect(await as('seller', 'show')).toMatch(/withdrawn.*with the marketplace.*It came so/s)
-    expect(await as('seller', 'refund-return', '--amount', '3', '--postage')).toContain('keeps')
+    expect(await as('seller', 'refund-return', '--amount', '3', '--postage')).toMatch(
+      /keeps.*refund of 8\.00 USD.*the appeal stays open/,
+    )
     await untilRepaid(order.repaid, 800)
+    expect(await as('seller', 'refund-return')).toContain('The refund of 17.00 USD follows.')
+    await untilRepaid(order.repaid, 2_500)
+  })
+
+  it('a return that is paid in part says so, and is appealed without its number [J15, R9]', async () => {
+    const order = await claimed(market())
+    const id = String(order.id)
+    await logIn(order)
+    const part = ['seller', 'orders', 'refund-return', id, '--amount', '3'] as const
+    expect(await run(...part, '--restock')).toMatchObject(refused(5, 'cannot be restocked'))
+    expect(await said(...part)).toContain('the buyer can appeal')
+    await order.ask()
+    expect(await said('buyer', 'orders', 'show', id)).toMatch(
+      /partly refunded.*back: 3\.00 USD\n +still refundable: 17\.00 USD\n.*orders appeal \d+ 1 /s,
+    )
+    const { returns } = await json('buyer', 'orders', 'appeal', id, '--reason', 'Too little.')
+    expect(returns).toMatchObject([{ stage: 'appealed' }, { state: 'requested' }])
+    await untilRepaid(order.repaid, 300)
   })
 
   it('a note reaches the packing slip, and a pickup is marked as ready [J18]', async () => {

@@ -1,21 +1,48 @@
-/** `./agora refund` and `./agora tier`. */
+/** `./agora refund`, for an order and for a purchase. */
 import { AppError } from '../../../common/errors.ts'
+import { formatMoney } from '../../../common/money.ts'
+import { oneLine } from '../../../platform/terminal/style.ts'
 import * as requests from '../../api/requests.ts'
-import { accountNamed } from '../../work/accounts.ts'
 import { checked } from '../../work/office.ts'
 import { getPurchase, readPurchase } from '../../work/purchases.ts'
 import { withAuditLog } from '../../work/audit-log.ts'
+import * as decisions from '../../work/order-decisions.ts'
+import { getOrder } from '../../work/orders.ts'
 import * as refunds from '../../work/refunds.ts'
-import { changeTier } from '../../work/standing.ts'
 import { followRefund, refundText } from '../../../roles/api/refunds.ts'
-import { printResult } from '../../../roles/cli/output.ts'
-import { withDeadline } from '../../../cluster/office/calls.ts'
+import { printResult, say } from '../../../roles/cli/output.ts'
 import { hasBothKinds } from '../../../roles/api/order-progress.ts'
 import { askUnitSource } from '../../../roles/cli/orders/unit-source.ts'
+import type { RefundBody } from '../../../roles/api/bodies.ts'
+import { UsageError } from '../../../roles/cli/failures.ts'
+import { typedMoney } from '../../../roles/cli/items.ts'
+import { type RefundFlags, refundRequest } from '../../../roles/cli/orders/refund-flags.ts'
+import { refundSummary, sayWhereOutcomeIs } from '../../../roles/cli/orders/refund-outcome.ts'
 import type { Connection } from '../connection.ts'
+import { showCommand } from './decisions.ts'
+
+export async function refundOrder(
+  connection: Connection,
+  id: number,
+  flags: RefundFlags,
+): Promise<void> {
+  const before = await getOrder(connection.call(), id)
+  const { soldBy } = before
+  if (soldBy && flags.restock) {
+    throw new UsageError(`Order ${id} is sold by ${soldBy}, so --restock cannot reach its items.`)
+  }
+  const request = refundRequest(before, flags, (text) => typedMoney(text, connection).amount)
+  const after = await decisions.refundOrder(connection.call(), id, request)
+  const text =
+    soldBy && flags.open && after.cancellation?.state === 'requested'
+      ? `${soldBy} is asked to cancel these units. They are refunded if it agrees.`
+      : refundSummary({ before, after }, connection.currencyDecimals)
+  printResult(connection, after, oneLine(text))
+  sayWhereOutcomeIs(connection, showCommand(id))
+}
 
 /** Repeating a refund of all is harmless: then nothing is left. */
-export async function refund(
+export async function refundPurchase(
   connection: Connection,
   purchaseId: string,
   given: requests.RefundRequest,
@@ -34,7 +61,20 @@ export async function refund(
   const ended = await followRefund(opened, (id) => refunds.getRefund(connection.call(), id))
   // If the command failed now, the operator would repeat it, and refund more units.
   const note = await partnersNote(connection, purchaseId, ended.lines).catch(() => '')
-  printResult(connection, ended, refundText(ended, connection.currencyDecimals) + note)
+  const decimals = connection.currencyDecimals
+  printResult(connection, ended, refundText(ended, decimals) + sharesNote(ended, decimals) + note)
+  // Releases have accepted this combination, so scripts may use it.
+  if (given.restock && given.postageOf && !given.lines) {
+    say('No units were named, so none are restocked.')
+  }
+}
+
+/** Empty if the total says it all. */
+function sharesNote({ amounts = [] }: RefundBody, decimals: number | undefined): string {
+  if (amounts.length < 2) return ''
+  return amounts
+    .map(({ itemId, amount }) => `\n  ${formatMoney(amount, decimals)} of ${itemId}`)
+    .join('')
 }
 
 /** `--restock` does not reach the items of partners. */
@@ -77,21 +117,4 @@ async function refundIfLost(
     throw error instanceof AppError && error.details.awaitsUpgrade === true ? refusal : error
   })
   printResult(connection, { purchaseId, steps }, `${purchaseId}: ${steps.join('; ')}.`)
-}
-
-/** Without a tier, it shows the present one. It uses only calls that the groups of 0.2.0 know. */
-export async function tier(
-  connection: Connection,
-  { username, tier }: { readonly username: string; readonly tier: string | undefined },
-): Promise<void> {
-  const { id } = await accountNamed(connection.call(), { role: 'buyer', username })
-  const { account } = await (tier
-    ? changeTier(connection.call(), id, { tier })
-    : connection.customers.getAccount({ context: {}, role: 'BUYER', id }, withDeadline()))
-  const result = { id, username: account?.username, tier: tier ?? account?.tier }
-  printResult(
-    connection,
-    result,
-    `${result.username} is ${tier ? 'now ' : ''}a ${result.tier} buyer.`,
-  )
 }

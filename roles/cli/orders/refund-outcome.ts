@@ -1,0 +1,73 @@
+/** What commands say about the refund of an order: what it comes to, and how it has ended. */
+import { formatMoney } from '../../../common/money.ts'
+import { oneLine } from '../../../platform/terminal/style.ts'
+import { leftOf } from '../../api/order-money.ts'
+import { stageOf, waitingReturns } from '../../api/order-progress.ts'
+import type { OrderBody } from '../../api/orders.ts'
+import { followRefundsOf, reasonOfDebt } from '../../api/refunds.ts'
+import { FailedRefund } from '../failures.ts'
+import { printResult, say } from '../output.ts'
+
+type Printing = { readonly json: boolean; readonly currencyDecimals: number | undefined }
+
+/** An order before and after the decision of a refund. */
+export type Decided = { readonly before: OrderBody; readonly after: OrderBody }
+
+/** The server caps and adds amounts, so the total is read from the order and not from the flags. */
+export function followsText({ before, after }: Decided, decimals: number | undefined): string {
+  // Servers of 0.3.0 do not say what is left.
+  if (after.refundable === undefined) return 'The refund follows.'
+  const amount = leftOf(before) - leftOf(after)
+  if (amount <= 0) return 'Earlier refunds have paid for that, so no money follows.'
+  return `The refund of ${formatMoney({ ...after.total, amount }, decimals)} follows.`
+}
+
+export function refundSummary(decided: Decided, decimals: number | undefined): string {
+  const { after } = decided
+  const left = formatMoney({ ...after.total, amount: leftOf(after) }, decimals)
+  const waiting = waitingReturns(after).map((one) =>
+    stageOf(one) === 'appealed'
+      ? `The appeal of return ${one.number} stays open.`
+      : `Return ${one.number} still waits for an answer.`,
+  )
+  const leftText = `${left} is left of order ${after.id}.`
+  return [followsText(decided, decimals), leftText, ...waiting].join(' ')
+}
+
+/** A first refund is paid after its command has ended. `show` is the command that shows the order. */
+export function sayWhereOutcomeIs({ json }: Pick<Printing, 'json'>, show: string): void {
+  if (!json) say(`To see whether it is paid: ${show}`)
+}
+
+type Retry<Order> = {
+  /** The answer to the request. */
+  readonly decided: Order
+  readonly getOrder: () => Promise<Order>
+  /** The command that shows the order. */
+  readonly show: string
+  readonly isPaidElsewhere?: boolean | undefined
+}
+
+/** Waits for a refund that is tried again, and prints how it ends. Throws FailedRefund. */
+export async function followRetry<Order extends OrderBody>(
+  context: Printing,
+  { decided, getOrder, show, isPaidElsewhere = false }: Retry<Order>,
+): Promise<void> {
+  const order = await followRefundsOf(decided, getOrder)
+  const { id, owed } = order
+  if (owed) {
+    if (context.json) printResult(context, order, '')
+    const debt = `order ${id} still owes ${formatMoney(owed, context.currencyDecimals)}`
+    throw new FailedRefund(
+      oneLine(`The refund has failed again, and ${debt}. ${reasonOfDebt(order)}`),
+    )
+  }
+  // Servers before 0.5.0 never send `refunding`, so its absence alone does not prove a payment.
+  if (order.refunding || decided.refunding === undefined) {
+    const what = isPaidElsewhere ? 'The payment is being recorded' : 'The refund is still under way'
+    return printResult(context, order, `${what}. To see the outcome: ${show}`)
+  }
+  const total = formatMoney(decided.refunding, context.currencyDecimals)
+  const what = isPaidElsewhere ? `Recorded ${total} as paid in another way` : `Refunded ${total}`
+  printResult(context, order, `${what}. Order ${id} owes nothing more.`)
+}
