@@ -10,6 +10,14 @@ const address = [
 ]
 const legal = ['--name', 'Miller Ltd', '--address', '1 Quay', '--tax-id', 'T1', '--tax-percent', 20]
 
+/** Otherwise it would depend on the timing whether later results have `refunding`. */
+async function untilRefunded({ shell, buyer }: Scene, id: number): Promise<void> {
+  await shell.until(
+    () => buyer('orders show', id),
+    ({ refunding }) => !refunding,
+  )
+}
+
 export async function orders(scene: Scene, lamp: string): Promise<void> {
   const { agora, seller, buyer } = scene
   for (const issuer of [seller, agora]) {
@@ -53,8 +61,10 @@ async function lifeOfOrder(scene: Scene, sender: Run, itemId: string): Promise<v
   await buyer('orders return', id, one, ...reason)
   await sender('orders decline-return', id, '--answer', 'It is used.')
   await buyer('orders cancel', id, one, ...reason)
+  await untilRefunded(scene, id)
   await buyer('orders return', id, one, ...reason)
   await sender('orders refund-return', id, '--restock', '--answer', 'Sorry.')
+  await untilRefunded(scene, id)
   for (const role of [scene.seller, buyer]) await role('orders')
   await sender('orders cancel', id, ...reason)
   await shell.until(
@@ -62,6 +72,7 @@ async function lifeOfOrder(scene: Scene, sender: Run, itemId: string): Promise<v
     ({ lines, refunds }) =>
       lines[0].refunded === 3 && refunds.every(({ state }: Output) => state === 'completed'),
   )
+  await untilRefunded(scene, id)
   for (const role of [sender, buyer]) {
     await role('orders list', '--all')
     await role('orders show', id)
@@ -87,11 +98,13 @@ async function claims(scene: Scene, sender: Run, itemId: string): Promise<void> 
   await sender('orders decline-return', id)
   await buyer('orders appeal', id, ...reason)
   await sender('orders refund', id, '--shipped', `${itemId}=1`, '--amount', 1, ...reason)
+  await untilRefunded(scene, id)
   await agora('decide list')
   await agora('decide show', id)
   await agora('decide decline-return', id, 2, '--verdict', 'It is used.')
   await agora('decide refund-return', id, 2, '--amount', '0.50', '--postage')
   await agora('decide refund', id, '--amount', '0.10', ...reason)
+  await agora('refund', id, '--amount', `${itemId}=0.10`, ...reason)
   await shell.until(
     () => buyer('orders show', id),
     ({ total, refunded, refundable }) => refunded.amount + refundable.total.amount === total.amount,
@@ -124,6 +137,6 @@ export async function failedRefunds(scene: Scene, cluster: TestCluster): Promise
     await sender('orders retry-refund', id)
     await untilOwed()
     await agora('decide list')
-    await agora('decide retry-refund', id, '--paid-elsewhere')
+    await agora('decide retry-refund', id, '--paid-elsewhere', '--reference', 'Transfer 42')
   }
 }
