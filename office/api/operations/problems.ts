@@ -21,6 +21,7 @@ export const payRefundAgain = define({
   path: '/v1/payment-problems/{id}/pay-again',
   id: 'payRefundAgain',
   summary: 'Pay a refund again that has failed',
+  description: 'This only begins the refund. If it fails, too, it is listed as another problem.',
   params: problemKey,
   problems: ['REFUND_NOT_FOUND', 'NOT_REFUNDABLE', 'PAYMENT_UNAVAILABLE'],
 })

@@ -137,9 +137,13 @@ function addProblemCommands(parent: Command): void {
   )
   addOfficeCommand(parent, 'dismiss <id>', 'take one off the list, until its status changes')
     .option('--note <text>', 'what you have done; only for the record', '')
-    .action((id: string, flags) =>
+    .option(
+      '--reference <text>',
+      'for a failed refund: that of your own payment; the buyer sees it',
+    )
+    .action((id: string, { note, reference, ...flags }) =>
       runConnected(flags, async (connection) =>
-        (await problems()).dismiss(connection, id, flags.note),
+        (await problems()).dismiss(connection, id, { note, reference }),
       ),
     )
 }

@@ -1,5 +1,6 @@
 /** The commands of `./agora payment-problems`. */
 import type { PaymentProblemBody } from '../../api/money/bodies.ts'
+import type { DismissalRequest } from '../../api/money/requests.ts'
 import { PROBLEM_DAYS, problemTexts } from '../../api/money/words.ts'
 import * as work from '../../work/money/problems.ts'
 import { FailedRefund } from '../../../roles/cli/failures.ts'
@@ -71,7 +72,11 @@ export async function payAgain(connection: Connection, id: string): Promise<void
   printResult(connection, { id }, text)
 }
 
-export async function dismiss(connection: Connection, id: string, note: string): Promise<void> {
-  await work.dismissPaymentProblem(connection.call(), id, { note })
+export async function dismiss(
+  connection: Connection,
+  id: string,
+  request: DismissalRequest,
+): Promise<void> {
+  await work.dismissPaymentProblem(connection.call(), id, request)
   printResult(connection, { id }, `${id} is off the list, until its status changes.`)
 }

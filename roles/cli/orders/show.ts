@@ -107,6 +107,7 @@ export function describeOrder(
     ...(refunded.amount > 0 && { refunded: formatMoney(refunded, decimals) }),
     ...(order.refunding && { 'being refunded': formatMoney(order.refunding, decimals) }),
     ...(order.owed && { 'still owed': formatMoney(order.owed, decimals) }),
+    ...(order.bounced && { 'to be paid again': formatMoney(order.bounced, decimals) }),
     ...(repayments.length > 0 && { repayments }),
     ...(remarks.length > 0 && { remarks }),
     ...(parcels.length > 0 && { parcels }),
@@ -117,11 +118,18 @@ export function describeOrder(
   })
 }
 
+const outcomeWords = {
+  failed: 'failed',
+  bounced: 'has come back',
+  repeated: 'sent again',
+  recorded: 'paid in another way',
+} as const
+
 function repaymentText(
   { outcome, amount, reason, reference, at }: NonNullable<OrderBody['repayments']>[number],
   decimals: number | undefined,
 ): string {
-  const what = outcome === 'failed' ? 'failed' : 'paid in another way'
+  const what = outcomeWords[outcome]
   const words = reason ?? reference
   return `${shownTime(at)} ${formatMoney(amount, decimals)} ${what}${words ? `: ${words}` : ''}`
 }
