@@ -1,5 +1,12 @@
 /** What a refund of an order would come to, in minor units. It follows db-products/refunds/rules.ts. */
-import { countOf } from './order-progress.ts'
+import { divide, sumOf } from '../../common/ledger/shares.ts'
+import {
+  claimedIn,
+  countOf,
+  type OrderLine,
+  type OrderReturn,
+  waitingReturns,
+} from './order-progress.ts'
 import type { OrderBody, OrderUnits } from './orders.ts'
 import type { DocumentBody, OrderReceiptBody, TaxPartBody } from './receipts.ts'
 
@@ -44,3 +51,56 @@ export function shownTaxes(
 
 /** Amounts that have gone back may leave less than this. */
 export const capped = (order: OrderBody, amount: number): number => Math.min(amount, leftOf(order))
+
+/** Units of an order. A refund of `shipped` ones answers the returns that ask for them. */
+export type RefundedUnits = { readonly shipped?: OrderUnits; readonly open?: OrderUnits }
+
+/** How much less than their price is left for the units that are neither cancelled nor returned. */
+export const reductionOf = ({ price, open, shipped, returned, refundable }: OrderLine): number =>
+  refundable ? price.amount * (open + shipped - returned) - refundable.amount : 0
+
+/**
+ * A return tells only the sum of what it has got. This spreads it by price, as the server does
+ * unless other amounts had already lowered one of its lines.
+ */
+function shareOfLine(order: OrderBody, claim: OrderReturn, line: OrderLine): number {
+  const prices = order.lines.map(({ itemId, price }) => price.amount * countOf(itemId, claim.lines))
+  return divide(claim.amount?.amount ?? 0, prices)[order.lines.indexOf(line)] ?? 0
+}
+
+/** What open returns have already got for so many shipped units of this line (R9). */
+function paidToReturns(order: OrderBody, line: OrderLine, quantity: number): number {
+  let [left, paid] = [quantity, 0]
+  for (const claim of waitingReturns(order)) {
+    const claimed = countOf(line.itemId, claimedIn(order, claim))
+    const taken = Math.min(claimed, left)
+    const got = Math.min(shareOfLine(order, claim, line), reductionOf(line))
+    if (taken > 0) paid += Math.max(0, got - line.price.amount * (claimed - taken))
+    left -= taken
+  }
+  return paid
+}
+
+/** Units get their price, but at most what is left of their line (R7). */
+export function takenFromLine(
+  order: OrderBody,
+  line: OrderLine,
+  { shipped = [], open = [] }: RefundedUnits,
+): number {
+  const price = line.price.amount * countOf(line.itemId, [...shipped, ...open])
+  if (line.refundable === undefined) return price
+  const paid = paidToReturns(order, line, countOf(line.itemId, shipped))
+  return Math.max(0, Math.min(price - paid, line.refundable.amount))
+}
+
+/** What a refund pays for these units, without postage. Pass its whole total through capped(). */
+export const refundForUnits = (order: OrderBody, units: RefundedUnits): number =>
+  sumOf(order.lines.map((line) => takenFromLine(order, line, units)))
+
+/** What a full refund of this return pays, without postage. */
+export const leftOfReturn = (order: OrderBody, claim: OrderReturn): number =>
+  claim.refundable?.amount ?? worthOf(order, claimedIn(order, claim))
+
+/** False for the orders of servers before 0.5.0, which take neither `amounts` nor a `reference`. */
+export const hasMoneyByLine = ({ lines }: OrderBody): boolean =>
+  lines.every(({ refundable }) => refundable !== undefined)

@@ -63,6 +63,10 @@ export function mayAppeal(order: OrderBody, claim: OrderReturn): boolean {
   return stageOf(claim) === 'declined' && !claim.byOperator && claimedIn(order, claim).length > 0
 }
 
+/** It was answered with an amount, and could have got more. Servers before 0.5.0 do not tell. */
+export const isPartlyRefunded = (claim: OrderReturn): boolean =>
+  stageOf(claim) === 'refunded' && claim.amount !== undefined && (claim.refundable?.amount ?? 0) > 0
+
 /** What the three have said about a return, in the order in which they have. */
 export function wordsAbout(
   claim: OrderReturn,
@@ -79,7 +83,7 @@ export function wordsAbout(
 
 /** `declined by the marketplace` */
 export function stageText(claim: OrderReturn): string {
-  const stage = stageOf(claim)
+  const stage = isPartlyRefunded(claim) ? 'partly refunded' : stageOf(claim)
   if (stage === 'appealed') return 'with the marketplace'
   return claim.byOperator ? `${stage} by the marketplace` : stage
 }
