@@ -36,13 +36,14 @@ export function LedgerEntry({ entry }: { readonly entry: LedgerEntryBody }) {
   const reference = kind === 'earlier_refund' ? '' : entry.reference
   const move = moves[kind]
   const isGain = move === undefined && amount.amount > 0
+  const isReversal = kind === 'refund' && isGain
   const isMoved = move !== undefined && move !== 'only shown'
   const parts = partsText(entry)
   return (
     <li class="ledger-entry">
       <div class="stack tight">
         <p>
-          <strong>{capitalized(entryWords[kind])}</strong>
+          <strong>{isReversal ? 'Refund reversed' : capitalized(entryWords[kind])}</strong>
           {note && ': '}
           <bdi>{note}</bdi>
         </p>

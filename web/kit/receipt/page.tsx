@@ -1,11 +1,13 @@
 /** The page that prints the receipt of an order, in the shop, at the desk and in the office. */
 import { Printer, ReceiptText } from 'lucide-preact'
 import type { ComponentChildren } from 'preact'
+import { sumOf } from '../../../common/ledger/shares.ts'
 import { ApiProblem, isTooOld } from '../../../roles/api/api-problem.ts'
-import type { OrderReceiptBody } from '../../../roles/api/receipts.ts'
+import type { DocumentBody, OrderReceiptBody } from '../../../roles/api/receipts.ts'
 import { Button, Empty, Notice } from '../components.tsx'
 import { Heading, NotFound } from '../frame.tsx'
 import { Loaded, type Loading, useLoad } from '../loading.tsx'
+import { moneyText } from '../market.ts'
 import { counted, hasCode } from '../words.ts'
 import { Sheets } from './sheets.tsx'
 
@@ -46,16 +48,19 @@ function OfOrder({ id, load, back, withoutIssuer }: Props) {
             the time of the sale. {withoutIssuer}
           </Notice>
         )}
-        {receipt && receipt.creditNotes.length > 0 && (
-          <p class="muted">
-            It is followed by {counted(receipt.creditNotes.length, 'credit note')} for what was
-            refunded.
-          </p>
-        )}
+        {receipt && receipt.creditNotes.length > 0 && <p class="muted">{sequelText(receipt)}</p>}
       </div>
       {receipt && <Sheets receipt={receipt} />}
     </>
   )
+}
+
+function sequelText({ creditNotes, reversals = [] }: OrderReceiptBody): string {
+  const notes = `It is followed by ${counted(creditNotes.length, 'credit note')} for what was refunded`
+  if (reversals.length === 0) return `${notes}.`
+  const sum = (all: readonly DocumentBody[]): number => sumOf(all.map(({ total }) => total.amount))
+  const net = moneyText({ amount: sum(creditNotes) - sum(reversals) })
+  return `${notes}, and ${counted(reversals.length, 'reversal')} for what the buyer’s bank has taken back after a dispute. That leaves ${net} refunded.`
 }
 
 function Missing({ loading }: { readonly loading: Loading<OrderReceiptBody> }) {

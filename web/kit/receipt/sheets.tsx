@@ -1,10 +1,11 @@
-/** A receipt and its credit notes as they are printed, each on a sheet of its own. */
+/** A receipt, its credit notes and their reversals as they are printed, each on its own sheet. */
+import { sumOf } from '../../../common/ledger/shares.ts'
 import { type Address, addressLines } from '../../../common/orders/address.ts'
 import { adjustmentText, hasSeveralRates, shownTaxes } from '../../../roles/api/order-money.ts'
 import type { DocumentBody, OrderReceiptBody, TaxPartBody } from '../../../roles/api/receipts.ts'
 import { brand } from '../brand/brand.tsx'
 import { moneyText } from '../market.ts'
-import { percentText } from '../words.ts'
+import { isolated, percentText } from '../words.ts'
 import '../paper.css'
 import './receipt.css'
 
@@ -13,26 +14,51 @@ const date = new Intl.DateTimeFormat(undefined, { dateStyle: 'long', timeZone: '
 
 type Props = { readonly receipt: OrderReceiptBody }
 
+const kinds = {
+  receipt: { title: 'Receipt', totalName: 'Total', verb: 'Paid', nameOf: adjustmentText },
+  creditNote: {
+    title: 'Credit note',
+    totalName: 'Total refunded',
+    verb: 'Refunded',
+    nameOf: adjustmentText,
+  },
+  reversal: {
+    title: 'Credit note reversal',
+    totalName: 'Total reversed',
+    verb: 'Issued',
+    nameOf: (_: number, name?: string): string => `Refund reversed${name ? `: ${name}` : ''}`,
+  },
+}
+
+type Kind = keyof typeof kinds
+type DocumentProps = { readonly document: DocumentBody; readonly kind: Kind }
+
 export function Sheets({ receipt }: Props) {
+  const { creditNotes, reversals = [] } = receipt
+  const later: DocumentProps[] = [
+    ...creditNotes.map((document) => ({ document, kind: 'creditNote' as const })),
+    ...reversals.map((document) => ({ document, kind: 'reversal' as const })),
+  ]
+  // Both kinds are numbered in one series.
+  later.sort((a, b) => a.document.number.localeCompare(b.document.number, 'en', { numeric: true }))
   return (
     <div class="receipts">
-      <Sheet receipt={receipt} />
-      {receipt.creditNotes.map((note) => (
-        <Sheet key={note.number} receipt={receipt} creditNote={note} />
+      <Sheet receipt={receipt} document={receipt} kind="receipt" />
+      {later.map((one) => (
+        <Sheet key={one.document.number} receipt={receipt} {...one} />
       ))}
     </div>
   )
 }
 
-function Sheet({ receipt, creditNote }: Props & { readonly creditNote?: DocumentBody }) {
-  const document = creditNote ?? receipt
-  const title = creditNote ? 'Credit note' : 'Receipt'
+function Sheet({ receipt, document, kind }: Props & DocumentProps) {
+  const { title, verb } = kinds[kind]
   const taxes = shownTaxes(receipt, document)
   const isByRate = hasSeveralRates(receipt)
   const facts = [
     ['Number', document.number],
     ['Date', `${date.format(new Date(document.issuedAt))} (UTC)`],
-    ...(creditNote ? [['For receipt', receipt.number]] : []),
+    ...(kind === 'receipt' ? [] : [['For receipt', receipt.number]]),
     ['Order', String(receipt.orderId)],
   ]
   return (
@@ -52,19 +78,13 @@ function Sheet({ receipt, creditNote }: Props & { readonly creditNote?: Document
         </div>
       </div>
       {receipt.buyer && <Buyer address={receipt.buyer} />}
-      <Lines
-        of={`${title.toLowerCase()} ${document.number}`}
-        document={document}
-        isByRate={isByRate}
-      />
-      <Sums
-        document={document}
-        totalName={creditNote ? 'Total refunded' : 'Total'}
-        taxPercent={isByRate ? undefined : taxes[0]?.taxPercent}
-      />
+      <Lines {...{ document, kind, isByRate }} />
+      <Sums {...{ document, kind }} taxPercent={isByRate ? undefined : taxes[0]?.taxPercent} />
       {isByRate && <Taxes taxes={taxes} />}
       <p>
-        {creditNote ? 'Refunded' : 'Paid'} through <bdi>{brand.value.name}</bdi>
+        {kind === 'reversal' &&
+          'The buyer’s bank has taken back what it had paid for a dispute. This cancels the same amount of the earlier credit notes. '}
+        {verb} through <bdi>{brand.value.name}</bdi>
         {receipt.soldBy && (
           <>
             , for a seller of <bdi>{receipt.soldBy}</bdi>
@@ -109,20 +129,23 @@ function Buyer({ address }: { readonly address: Address }) {
   )
 }
 
-type DocumentProps = { readonly document: DocumentBody }
-type LinesProps = DocumentProps & { readonly of: string; readonly isByRate: boolean }
+type LinesProps = DocumentProps & { readonly isByRate: boolean }
 
 /** The head of the table is repeated on each sheet, so it names the document. */
-function Lines({ of, document: { lines }, isByRate }: LinesProps) {
-  if (lines.length === 0) return null
+function Lines({ document: { number, lines, adjustments = [] }, kind, isByRate }: LinesProps) {
+  const { title, nameOf } = kinds[kind]
+  const hasUnits = lines.length > 0
+  if (!hasUnits && adjustments.length === 0) return null
   return (
     <table>
       <thead>
         <tr>
-          <th>Items of {of}</th>
+          <th>
+            Items of {title.toLowerCase()} {number}
+          </th>
           {isByRate && <th class="figure">Tax</th>}
-          <th class="figure">Quantity</th>
-          <th class="figure">Price</th>
+          {hasUnits && <th class="figure">Quantity</th>}
+          {hasUnits && <th class="figure">Price</th>}
           <th class="figure">Amount</th>
         </tr>
       </thead>
@@ -136,6 +159,14 @@ function Lines({ of, document: { lines }, isByRate }: LinesProps) {
             <td class="figure">{quantity.toLocaleString()}</td>
             <td class="figure">{moneyText(price)}</td>
             <td class="figure">{moneyText({ amount: quantity * price.amount })}</td>
+          </tr>
+        ))}
+        {adjustments.map(({ name, amount, taxPercent = 0 }, place) => (
+          <tr key={`adjustment ${place}`}>
+            <td>{nameOf(amount.amount, isolated(name))}</td>
+            {isByRate && <td class="figure">{percentText(taxPercent)}</td>}
+            {hasUnits && <td colSpan={2} />}
+            <td class="figure">{moneyText(amount)}</td>
           </tr>
         ))}
       </tbody>
@@ -169,17 +200,19 @@ function Taxes({ taxes }: { readonly taxes: readonly TaxPartBody[] }) {
 }
 
 type SumsProps = DocumentProps & {
-  readonly totalName: string
   /** If the order has one rate. */
   readonly taxPercent: number | undefined
 }
 
 function Sums({
-  document: { lines, postage, adjustment, total, tax },
-  totalName,
+  document: { lines, postage, adjustment, adjustments = [], total, tax },
+  kind,
   taxPercent = 0,
 }: SumsProps) {
-  const goods = total.amount - postage.amount - (adjustment?.amount ?? 0)
+  const { totalName, nameOf } = kinds[kind]
+  // The table has the adjustments that belong to a line.
+  const unnamed = (adjustment?.amount ?? 0) - sumOf(adjustments.map(({ amount }) => amount.amount))
+  const goods = total.amount - postage.amount - unnamed
   const sum = (name: string, amount: number) => (
     <div class={name === totalName ? 'grand' : undefined}>
       <dt>{name}</dt>
@@ -188,9 +221,9 @@ function Sums({
   )
   return (
     <dl class="receipt-sums">
-      {lines.length > 0 && goods !== total.amount && sum('Subtotal', goods)}
+      {lines.length + adjustments.length > 0 && goods !== total.amount && sum('Subtotal', goods)}
       {postage.amount > 0 && sum('Shipping', postage.amount)}
-      {adjustment && sum(adjustmentText(adjustment.amount), adjustment.amount)}
+      {unnamed !== 0 && sum(nameOf(unnamed), unnamed)}
       {sum(totalName, total.amount)}
       {taxPercent > 0 && sum(`Includes tax at ${percentText(taxPercent)}`, tax.amount)}
       {taxPercent > 0 && sum('Without tax', total.amount - tax.amount)}

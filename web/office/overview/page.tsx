@@ -61,7 +61,8 @@ function Sales({ days, total, timeZone }: OverviewBody) {
     Refunded: moneyText(total.refunded),
     Purchases: total.purchases.toLocaleString(),
   }
-  const busy = days.filter(({ purchases, refunded }) => purchases > 0 || refunded.amount > 0)
+  // A day's refunds are negative if a dispute that is won after all has reversed earlier ones.
+  const busy = days.filter(({ purchases, refunded }) => purchases > 0 || refunded.amount !== 0)
   return (
     <>
       <dl class="totals">
@@ -115,7 +116,7 @@ function SalesChart({ days }: Pick<OverviewBody, 'days'>) {
   const reading = (place: number): string => {
     const { amount, purchases, refunded } = days[place] as (typeof days)[number]
     const paid = `${moneyText(amount)} in ${counted(purchases, 'purchase')}`
-    return refunded.amount > 0 ? `${paid}, ${moneyText(refunded)} refunded` : paid
+    return refunded.amount !== 0 ? `${paid}, ${moneyText(refunded)} refunded` : paid
   }
   return (
     <Loaded from={chart}>
