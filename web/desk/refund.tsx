@@ -1,17 +1,16 @@
 /** The dialog in which a seller refunds units of a sale. */
 import { useRef, useState } from 'preact/hooks'
 import type { UnitSource } from '../../common/orders/refunds.ts'
-import { capped } from '../../roles/api/order-money.ts'
 import { hasBothKinds } from '../../roles/api/order-progress.ts'
 import type { SaleBody } from '../../seller/api.ts'
-import { followRefund } from '../../roles/api/refunds.ts'
 import { newKey } from '../kit/client-runtime.ts'
 import { Button, Choice, Dialog, Field, Form, Notice } from '../kit/components.tsx'
-import { postageFollowing } from '../kit/following-postage.ts'
-import { toast, toastProblem } from '../kit/frame.tsx'
 import { useAction, useLoad } from '../kit/loading.tsx'
 import { moneyText } from '../kit/market.ts'
-import { FollowingPostage, SourceChoice } from '../kit/refund-fields.tsx'
+import { EarlierRefunds } from '../kit/refunds/fields.tsx'
+import { reportSaleRefund } from '../kit/refunds/outcome.ts'
+import { FollowingPostage, SourceChoice } from '../kit/refunds/sale-fields.tsx'
+import { previewOfSales } from '../kit/refunds/sale-preview.ts'
 import { isolated, isUndecided, problemText } from '../kit/words.ts'
 import { canHaveOrder } from './orders/order-page.tsx'
 import { updates, seller, session } from './seller.ts'
@@ -22,6 +21,10 @@ const fates = [
   ['restock', 'Restock them'],
   ['gone', 'Do not restock them'],
 ] as const
+
+function reloadSales(): void {
+  updates.sales.value += 1
+}
 
 export function RefundDialog({ sale, onClose }: Props) {
   const left = sale.quantity - sale.refunded
@@ -40,9 +43,15 @@ export function RefundDialog({ sale, onClose }: Props) {
   const mustAsk = isValid && order !== undefined && hasBothKinds(order, itemId, quantity)
   const isReady =
     isValid && (orders.value ?? orders.error) !== undefined && (!mustAsk || from !== '')
-  const postage =
-    order && isReady ? postageFollowing(order, [{ itemId, quantity }], mustAsk ? from : '') : 0
-  const price = sale.price.amount * quantity + postage
+  const price = sale.price.amount * quantity
+  const { goods, postage } =
+    order && isReady
+      ? previewOfSales(order, {
+          units: [{ itemId, quantity }],
+          unrefunded: [{ itemId, quantity: left }],
+          from: mustAsk ? from : '',
+        })
+      : { goods: price, postage: 0 }
   // One for the whole dialog, so that trying again after no answer cannot refund twice.
   const idempotencyKey = useRef(newKey())
   const { isBusy, error, run } = useAction((error) => {
@@ -57,11 +66,10 @@ export function RefundDialog({ sale, onClose }: Props) {
       }
       const write = { idempotencyKey: idempotencyKey.current }
       const opened = await session.call(() => seller.refund(sale.id, request, write))
-      const ended = await followRefund(opened, seller.getRefund).catch(toastProblem)
-      const how = ended?.state === 'completed' ? 'went' : 'is on its way'
-      const rest = postage > 0 ? ' The shipping refund follows.' : ''
-      if (ended) toast(`${moneyText(ended.total)} ${how} back to the buyer.${rest}`)
-      updates.sales.value += 1
+      const { getRefund, getOrder } = seller
+      const following = order && postage > 0 ? [order] : []
+      void reportSaleRefund(opened, { getRefund, getOrder, following }).then(reloadSales)
+      reloadSales()
       onClose()
     })
   const isFixed = isBusy || isUndecided(error)
@@ -85,11 +93,11 @@ export function RefundDialog({ sale, onClose }: Props) {
           onChange={(chosen) => isFixed || setFate(chosen)}
         />
         <small class="muted">Items that have not shipped are cancelled in their order.</small>
+        {isReady && <EarlierRefunds amount={price - goods} />}
         <FollowingPostage amount={postage} />
         {error !== undefined && <Notice tone="bad">{problemText(error)}</Notice>}
         <Button type="submit" look="primary" isBusy={isBusy} isOff={!isReady}>
-          Refund{' '}
-          {isValid && moneyText({ amount: order && !order.owed ? capped(order, price) : price })}
+          Refund {isReady && moneyText({ amount: goods + postage })}
         </Button>
       </Form>
     </Dialog>

@@ -161,7 +161,12 @@ export function NotFound() {
   )
 }
 
-type Toast = { readonly id: number; readonly tone: Tone; readonly text: string }
+type Toast = {
+  readonly id: number
+  readonly tone: Tone
+  readonly text: string
+  readonly subject: string
+}
 
 const toasts = signal<readonly Toast[]>([])
 const shownMs = 5_000
@@ -171,11 +176,17 @@ const dismiss = (id: number): void => {
   toasts.value = toasts.value.filter((one) => one.id !== id)
 }
 
-/** Says what has just happened. Bad news stays three times as long. */
-export function toast(text: string, tone: Tone = 'good'): void {
+/**
+ * Says what has just happened, in place of an earlier message with the same `subject`. Bad news
+ * stays three times as long.
+ */
+export function toast(text: string, tone: Tone = 'good', subject: string = text): void {
   lastId += 1
   const id = lastId
-  toasts.value = [...toasts.value.filter((one) => one.text !== text).slice(-2), { id, tone, text }]
+  toasts.value = [
+    ...toasts.value.filter((one) => one.subject !== subject).slice(-2),
+    { id, tone, text, subject },
+  ]
   setTimeout(() => dismiss(id), tone === 'bad' ? 3 * shownMs : shownMs)
 }
 

@@ -1,7 +1,6 @@
 /** The parts of an order that the shop and the desk show alike: its address, state and units. */
 import { addressLines } from '../../common/orders/address.ts'
 import { countryCodes, countryName } from '../../common/orders/countries.ts'
-import type { RefundBody } from '../../roles/api/bodies.ts'
 import { progressText, requestTexts } from '../../roles/api/order-progress.ts'
 import type { AddressBody, OrderBody, OrderUnits } from '../../roles/api/orders.ts'
 import { Badge } from './components.tsx'
@@ -45,24 +44,12 @@ export function OrderBadges({ order }: { readonly order: OrderBody }) {
 /** The lines of an order or of a purchase. */
 export type NamedLines = readonly { readonly itemId: string; readonly name: string | null }[]
 
+export const nameIn = (lines: NamedLines, id: string): string =>
+  isolated(lines.find(({ itemId }) => itemId === id)?.name ?? id)
+
 /** `2 × Shirt`, for each item. */
 export function unitsTexts(lines: NamedLines, units: OrderUnits): string[] {
-  const nameOf = (id: string): string => lines.find(({ itemId }) => itemId === id)?.name ?? id
-  return units.map(({ itemId, quantity }) => `${quantity} × ${isolated(nameOf(itemId))}`)
-}
-
-/** What a refund is for: `2 × Shirt and the postage`. */
-export function refundedText(
-  lines: NamedLines,
-  { postage, adjustment, ...refund }: RefundBody,
-): string {
-  const change = adjustment?.amount ?? 0
-  const parts = [
-    ...unitsTexts(lines, refund.lines),
-    ...(postage ? ['shipping'] : []),
-    ...(change > 0 ? ['a price reduction'] : []),
-  ]
-  return listed(parts) + (change < 0 ? ', less other refunds' : '')
+  return units.map(({ itemId, quantity }) => `${quantity} × ${nameIn(lines, itemId)}`)
 }
 
 /** `2 × Shirt and 1 × Cap`. */

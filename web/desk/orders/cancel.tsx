@@ -1,14 +1,20 @@
 /** The dialog in which a seller cancels open units. It says what the buyer gets back. */
 import { useState } from 'preact/hooks'
 import { orderLimits } from '../../../common/orders/orders.ts'
-import { capped, postageFreedBy, postageLeftOf, worthOf } from '../../../roles/api/order-money.ts'
+import {
+  capped,
+  postageFreedBy,
+  postageLeftOf,
+  refundForUnits,
+  worthOf,
+} from '../../../roles/api/order-money.ts'
 import { openOf, takenFromStores } from '../../../roles/api/order-progress.ts'
 import { Button, Field, Form, Notice } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { unitsText } from '../../kit/orders.tsx'
 import { seller } from '../seller.ts'
 import { UnitFields, useChosenUnits } from '../../kit/chosen-units.tsx'
-import { Check } from '../../kit/refund-fields.tsx'
+import { Check, EarlierRefunds } from '../../kit/refunds/fields.tsx'
 import { DecisionDialog, DecisionProblem, type DecisionProps, useDecision } from './decision.tsx'
 
 export function CancelDialog(props: DecisionProps) {
@@ -19,13 +25,15 @@ export function CancelDialog(props: DecisionProps) {
   const lines = chosen.units
   const [restock, setRestock] = useState(true)
   const postage = postageFreedBy(order, lines)
-  const total = moneyText({ amount: capped(order, worthOf(order, lines) + postage) })
+  const goods = refundForUnits(order, { open: lines })
+  const amount = capped(order, goods + postage)
+  const total = moneyText({ amount })
   const accepted = takenFromStores(order, lines)
   const cancel = (reason: string) =>
     decision.send(
       (options) =>
         seller.cancelOrder(order.id, { lines, reason, ...(!restock && { restock }) }, options),
-      `${total} for order ${order.id} is on its way back to the buyer.`,
+      { total: amount },
     )
   const title = `Cancel order ${order.id}?`
   return (
@@ -57,6 +65,7 @@ export function CancelDialog(props: DecisionProps) {
             This order is from a backup. Make sure that it has not been shipped since.
           </Notice>
         )}
+        <EarlierRefunds amount={worthOf(order, lines) - goods} />
         {lines.length > 0 && (
           <p>
             The buyer gets <strong>{total}</strong> back

@@ -6,6 +6,8 @@ import type { OrderBody } from '../../../roles/api/orders.ts'
 import { Badge, Button, Notice } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { OrderBadges, unitsText } from '../../kit/orders.tsx'
+import { RefundNotices } from '../../kit/refunds/notices.tsx'
+import { returnMoneyText } from '../../kit/refunds/words.ts'
 import { timeText } from '../../kit/words.ts'
 import { CancelDialog } from './cancel.tsx'
 import { ReadyDialog, TrackingDialog } from './corrections.tsx'
@@ -139,11 +141,7 @@ function Requests({ order, onTask }: Props) {
           Press “Hand over” when the buyer collects it.
         </p>
       )}
-      {order.owed && (
-        <Notice tone="bad" action={button('Try again', 'repeat')}>
-          A refund has failed. The buyer is owed {moneyText(order.owed)}.
-        </Notice>
-      )}
+      <RefundNotices order={order} action={button('Try again', 'repeat')} />
       {order.disputes?.some(({ state }) => state === 'open' || state === 'lost') && (
         <Notice tone="warning">
           The buyer has disputed the payment at their bank. Its money is held until that is decided.
@@ -166,10 +164,11 @@ function Requests({ order, onTask }: Props) {
           {request.stage === 'accepted' && <p>Refund it when the items are back.</p>}
           {request.stage === 'appealed' && (
             <p>
-              You have declined it. The buyer disagrees, and the marketplace will decide.{' '}
-              <Words text={request.appeal ?? null} />
+              The buyer has appealed: <Words text={request.appeal ?? null} /> The marketplace will
+              decide, unless you refund it in full.
             </p>
           )}
+          {request.amount && <p>{returnMoneyText(request)}</p>}
         </Notice>
       ))}
     </>

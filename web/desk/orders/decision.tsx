@@ -7,9 +7,10 @@ import { newKey } from '../../kit/client-runtime.ts'
 import { Button, Dialog, Notice } from '../../kit/components.tsx'
 import { toast } from '../../kit/frame.tsx'
 import { useAction } from '../../kit/loading.tsx'
+import { type OrderRefund, reportOrderRefund } from '../../kit/refunds/outcome.ts'
 import { hasCode, isUndecided, problemText } from '../../kit/words.ts'
 import { seller, session } from '../seller.ts'
-import { noteOrder } from './inbox.ts'
+import { noteChanges, noteOrder } from './inbox.ts'
 import { changeText } from './words.ts'
 
 export type DecisionProps = { readonly seen: OrderBody; readonly onClose: () => void }
@@ -22,7 +23,11 @@ export type Decision = {
   readonly isBusy: boolean
   /** The write may have taken effect, so the form must send the same again. */
   readonly isFixed: boolean
-  send(write: (options: WriteOptions) => Promise<OrderBody>, whenDone: string): Promise<void>
+  /** `whenDone` is a message, or the refund whose outcome is to be reported. */
+  send(
+    write: (options: WriteOptions) => Promise<OrderBody>,
+    whenDone: string | OrderRefund,
+  ): Promise<void>
   close(): void
 }
 
@@ -45,14 +50,20 @@ export function useDecision({ seen, onClose }: DecisionProps): Decision {
       // After no answer, the change may be this very write.
       if (unansweredKey.current === undefined && (await hasChanged())) return
       const idempotencyKey = unansweredKey.current ?? newKey()
+      let decided: OrderBody
       try {
-        noteOrder(await session.require(() => write({ idempotencyKey })))
+        decided = await session.require(() => write({ idempotencyKey }))
       } catch (error) {
         unansweredKey.current = isUndecided(error) ? idempotencyKey : undefined
         if (hasCode(error, 'ORDER_NOT_OPEN') && (await hasChanged())) return
         throw error
       }
-      toast(whenDone)
+      noteOrder(decided)
+      if (typeof whenDone === 'string') toast(whenDone)
+      else
+        void reportOrderRefund(decided, { ...whenDone, getOrder: seller.getOrder }).then(
+          noteChanges,
+        )
       onClose()
     })
 

@@ -11,6 +11,7 @@ import type { OrderBody } from '../../../roles/api/orders.ts'
 import { Badge, Button } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { Address, unitsText } from '../../kit/orders.tsx'
+import { lineMoneyText, repaymentEvents, returnMoneyText } from '../../kit/refunds/words.ts'
 import { capitalized, isolated, timeText } from '../../kit/words.ts'
 import { cancellerTexts, partText } from './words.ts'
 
@@ -72,6 +73,7 @@ export function Lines({ order }: Props) {
       {order.lines.map((line) => {
         const { itemId, name, sku, quantity, open, price } = line
         const units = countOf(itemId, own)
+        const left = lineMoneyText(line)
         return (
           <li key={itemId} class={order.state === 'open' && units === 0 ? 'muted' : ''}>
             <strong class="figure">{units || open || quantity} ×</strong>
@@ -80,6 +82,7 @@ export function Lines({ order }: Props) {
               <div class="row">
                 <small class="muted">
                   {sku ? `SKU ${isolated(sku)}` : `Item ${itemId}`} · {moneyText(price)}
+                  {left && ` · ${left}`}
                 </small>
                 <Whereabouts order={order} line={line} isPacked={units > 0} />
               </div>
@@ -176,10 +179,12 @@ export function History({
       {returns.map((claim) => (
         <li key={`return ${claim.number}`} class="stack tight">
           <strong>Return {stageText(claim)}</strong>
-          <span>
-            {unitsText(order, claim.lines)}
-            {claim.amount && `. The buyer has kept that, and got ${moneyText(claim.amount)}.`}
-          </span>
+          <span>{unitsText(order, claim.lines)}</span>
+          {claim.amount && (
+            <span>
+              {returnMoneyText(claim)} {claim.mayAppeal && 'The buyer can still appeal.'}
+            </span>
+          )}
           {wordsAbout(claim).map(({ by, text }, place) => (
             <span key={place}>
               {speakers[by]}: <Words text={text} />
@@ -192,6 +197,13 @@ export function History({
         <li key={`remark ${place}`} class="stack tight">
           <strong>{speakers[by]} refunded a part</strong>
           <Words text={text} />
+          <small class="muted">{timeText(at)}</small>
+        </li>
+      ))}
+      {repaymentEvents(order).map(({ title, text, at }, place) => (
+        <li key={`repayment ${place}`} class="stack tight">
+          <strong>{title}</strong>
+          {text}
           <small class="muted">{timeText(at)}</small>
         </li>
       ))}

@@ -4,7 +4,7 @@ import { claimedIn, type OrderReturn } from '../../../roles/api/order-progress.t
 import { Button, Field, Form } from '../../kit/components.tsx'
 import { moneyText, settings } from '../../kit/market.ts'
 import { unitsText } from '../../kit/orders.tsx'
-import { useReturnRefund } from '../../kit/refund-fields.tsx'
+import { useReturnRefund } from '../../kit/refunds/return-fields.tsx'
 import { seller } from '../seller.ts'
 import { DecisionDialog, DecisionProblem, type DecisionProps, useDecision } from './decision.tsx'
 import { Words } from './facts.tsx'
@@ -22,11 +22,21 @@ const hints = {
   declined: 'Optional. The buyer sees it, and can ask the marketplace to decide.',
 }
 
-export function ReturnDialog({ request, state, ...props }: DecisionProps & ReturnAnswer) {
+const afterPart = {
+  usually: 'If you refund only a part, the buyer can appeal to the marketplace for the rest.',
+  appealed:
+    'If you refund only a part, the buyer gets it now, but the appeal stays open. The marketplace then decides about the rest.',
+}
+
+export function ReturnDialog({ request: seen, state, ...props }: DecisionProps & ReturnAnswer) {
   const decision = useDecision(props)
   const { order, isBusy, isFixed } = decision
+  const request = order.returns.find(({ number }) => number === seen.number) ?? seen
   const isRefund = state === 'refunded'
-  const { chosen, fields } = useReturnRefund(order, request, isFixed)
+  const { chosen, fields } = useReturnRefund(order, request, {
+    isFixed,
+    afterPart: afterPart[request.stage === 'appealed' ? 'appealed' : 'usually'],
+  })
   const { total: amountInAll = 0, amount, ...refund } = chosen ?? {}
   const total = moneyText({ amount: amountInAll })
   const money = amount && { amount: { amount, currency: settings.currency } }
@@ -40,9 +50,7 @@ export function ReturnDialog({ request, state, ...props }: DecisionProps & Retur
           { state, answer, ...(isRefund && { ...refund, ...money }) },
           options,
         ),
-      isRefund
-        ? `${total} for order ${order.id} is on its way back to the buyer.`
-        : `The return of order ${order.id} is ${state}.`,
+      isRefund ? { total: amountInAll } : `The return of order ${order.id} is ${state}.`,
     )
 
   const isOff = isRefund && chosen === undefined

@@ -10,8 +10,11 @@ import { useAction } from '../../kit/loading.tsx'
 import { fieldProblem, isUndecided, problemText } from '../../kit/words.ts'
 import { act, reloadViews } from '../views.ts'
 
-/** `text` gets a field of the form by its name. Resolves with a sentence about the outcome. */
-type Work = (text: (name: string) => string) => Promise<string>
+/**
+ * `text` gets a field of the form by its name. Resolves with a sentence about the outcome, or with
+ * undefined if the work reports that itself.
+ */
+type Work = (text: (name: string) => string) => Promise<string | undefined>
 
 export type Closing = { readonly onClose: () => void }
 
@@ -30,7 +33,8 @@ export function useWork(work: Work, onDone?: () => void) {
   const { isBusy, error, run } = useAction((error) => isShown.current || toastProblem(error))
   const submit = (text: (name: string) => string = () => '') =>
     run(async () => {
-      toast(await act(() => work(text)))
+      const outcome = await act(() => work(text))
+      if (outcome !== undefined) toast(outcome)
       if (isShown.current) onDone?.()
     })
   return { isBusy, error, submit }

@@ -9,11 +9,13 @@ import { claimedIn, type OrderReturn, stageOf } from '../../../roles/api/order-p
 import { Field, Notice } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { unitsText } from '../../kit/orders.tsx'
-import { useOrderRefund, useReturnRefund } from '../../kit/refund-fields.tsx'
+import { useOrderRefund } from '../../kit/refunds/order-fields.tsx'
+import { useReturnRefund } from '../../kit/refunds/return-fields.tsx'
 import { office } from '../office.ts'
 import { ActionDialog, type Closing, Opener } from '../parts/action.tsx'
 import { Unanswered } from '../parts/fields.tsx'
 import { isUnanswered, useOnce } from '../parts/once.ts'
+import { followOrder } from './outcome.ts'
 
 type Props = { readonly order: ManagedOrderBody }
 
@@ -44,16 +46,17 @@ function ReasonField({ name }: { readonly name: string }) {
 function RefundDialog({ order, onClose }: Props & Closing) {
   const { earlier, send } = useOnce<OrderRefundRequest & { total: number }>(subjectOf(order))
   const { chosen, fields } = useOrderRefund(order, false)
-  const total = moneyText({ amount: (earlier ?? chosen)?.total ?? 0 })
-  const work = async (text: (name: string) => string): Promise<string> => {
+  const amount = (earlier ?? chosen)?.total ?? 0
+  const total = moneyText({ amount })
+  const work = async (text: (name: string) => string): Promise<string | undefined> => {
     const wanted = { total: 0, ...chosen, remark: text('remark') }
-    await send(wanted, ({ total: _, ...request }, options) =>
+    const decided = await send(wanted, ({ total: _, ...request }, options) =>
       office.refundOrder(order.id, request, options),
     )
     const isAsked = order.soldBy && (earlier ?? chosen)?.open
     return isAsked
       ? `${order.soldBy} is asked to cancel these items.`
-      : `${total} is on its way back to the buyer.`
+      : followOrder(decided, { total: amount })
   }
   return (
     <ActionDialog
@@ -80,17 +83,23 @@ type ReturnProps = Props & { readonly claim: OrderReturn }
 /** The buttons below a return. */
 export function DecideReturn({ order, claim }: ReturnProps) {
   const isOpen = claim.state === 'requested'
-  const mayRefund = isOpen || (stageOf(claim) === 'declined' && claimedIn(order, claim).length > 0)
+  const hasRest = claim.refundable
+    ? claim.refundable.amount > 0
+    : stageOf(claim) === 'declined' && claimedIn(order, claim).length > 0
   if (order.soldBy)
     return isOpen ? (
       <small>Only {order.soldBy} can answer it. You can refund its items.</small>
     ) : null
   return (
     <div class="row entry-actions">
-      <Opener text="Refund the return" look={isOpen ? 'primary' : 'plain'} isOffered={mayRefund}>
+      <Opener
+        text={claim.amount ? 'Refund the rest' : 'Refund the return'}
+        look={isOpen ? 'primary' : 'plain'}
+        isOffered={isOpen || hasRest}
+      >
         {(closing) => <VerdictDialog order={order} claim={claim} state="refunded" {...closing} />}
       </Opener>
-      <Opener text="Decline the return" isOffered={isOpen}>
+      <Opener text={claim.amount ? 'Decline the rest' : 'Decline the return'} isOffered={isOpen}>
         {(closing) => <VerdictDialog order={order} claim={claim} state="declined" {...closing} />}
       </Opener>
     </div>
@@ -104,13 +113,19 @@ function VerdictDialog({
   onClose,
 }: ReturnProps & Closing & { readonly state: 'refunded' | 'declined' }) {
   const isRefund = state === 'refunded'
-  const { chosen, fields } = useReturnRefund(order, claim, false)
+  const { chosen, fields } = useReturnRefund(order, claim, {
+    afterPart:
+      'A part ends the return, too. The buyer cannot appeal it, or return these items again.',
+  })
   const { total: amount = 0, ...refund } = chosen ?? {}
   const total = moneyText({ amount })
-  const work = async (text: (name: string) => string): Promise<string> => {
+  const kept = claim.amount
+    ? `The buyer keeps the ${moneyText(claim.amount)} already refunded, and gets no more.`
+    : 'The seller keeps the money.'
+  const work = async (text: (name: string) => string): Promise<string | undefined> => {
     const verdict = { state, verdict: text('verdict'), ...(isRefund && refund) }
-    await office.decideReturn({ orderId: order.id, number: claim.number }, verdict)
-    return isRefund ? `${total} is on its way back to the buyer.` : 'The return is declined.'
+    const decided = await office.decideReturn({ orderId: order.id, number: claim.number }, verdict)
+    return isRefund ? followOrder(decided, { total: amount }) : 'The return is declined.'
   }
   return (
     <ActionDialog
@@ -123,8 +138,8 @@ function VerdictDialog({
     >
       <p>
         {unitsText(order, claimedIn(order, claim))}.{' '}
-        {isRefund ? 'The seller covers the refund.' : 'The seller keeps the money.'} The buyer and
-        the seller are told by email.
+        {isRefund ? 'The seller covers the refund.' : kept} The buyer and the seller are told by
+        email.
       </p>
       {isRefund && fields}
       <ReasonField name="verdict" />
@@ -153,35 +168,6 @@ function Confirmed({ text, work, outcome, children }: ConfirmedProps) {
         </ActionDialog>
       )}
     </Opener>
-  )
-}
-
-export function FailedRefund({ order: { id, owed } }: Props) {
-  if (owed === undefined) return null
-  const action = (
-    <span class="row">
-      <Confirmed
-        text="Try again"
-        work={() => office.repeatRefunds(id)}
-        outcome="The refund is tried again."
-      >
-        The payment service is asked once more for {moneyText(owed)}. The purchase says why it has
-        declined.
-      </Confirmed>
-      <Confirmed
-        text="Record as paid"
-        work={() => office.repeatRefunds(id, { isPaidElsewhere: true })}
-        outcome="The refund is recorded."
-      >
-        Only if the buyer has got {moneyText(owed)} in another way. No money moves. It comes out of
-        the seller’s balance, like any refund.
-      </Confirmed>
-    </span>
-  )
-  return (
-    <Notice tone="bad" action={action}>
-      A refund has failed. The buyer is owed {moneyText(owed)}.
-    </Notice>
   )
 }
 

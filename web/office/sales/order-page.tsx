@@ -8,18 +8,22 @@ import { Heading } from '../../kit/frame.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { Address, OrderBadges, unitsText } from '../../kit/orders.tsx'
 import { ReceiptPage } from '../../kit/receipt/page.tsx'
+import { lineMoneyText, repaymentEvents, returnMoneyText } from '../../kit/refunds/words.ts'
 import { capitalized, isolated, listed, timeText } from '../../kit/words.ts'
 import { office } from '../office.ts'
 import { Card, Detail, Entry, Facts, TallEntry, Words } from '../parts/layout.tsx'
 import { ItemLink, Party, PurchaseLink, Seller } from '../parts/links.tsx'
 import { asOperator } from '../session.ts'
 import { useRefresh, useView } from '../views.ts'
-import { DecideReturn, Disputes, FailedRefund, RefundOrder } from './order-decisions.tsx'
+import { Refunding } from './failed-refund.tsx'
+import { DecideReturn, Disputes, RefundOrder } from './order-decisions.tsx'
 
 type Props = { readonly order: ManagedOrderBody }
 
 function isRefunding(order: ManagedOrderBody): boolean {
-  const { total, refunded, owed } = order
+  const { total, refunded, owed, refunding } = order
+  if (refunding) return true
+  // Servers before 0.5.0 do not tell, but the amounts add up only when nothing is under way.
   return refunded.amount + (owed?.amount ?? 0) + leftOf(order) < total.amount
 }
 
@@ -56,7 +60,7 @@ function Order({ order }: Props) {
           <RefundOrder order={order} />
         </div>
       </Heading>
-      <FailedRefund order={order} />
+      <Refunding order={order} />
       <Disputes order={order} />
       <div class="with-side">
         <div class="stack wide">
@@ -100,7 +104,9 @@ function Lines({ order }: Props) {
           <Entry
             key={line.itemId}
             title={<ItemLink id={line.itemId} name={line.name} />}
-            about={`${line.quantity} × ${moneyText(line.price)}`}
+            about={[`${line.quantity} × ${moneyText(line.price)}`, lineMoneyText(line)]
+              .filter(Boolean)
+              .join(' · ')}
             end={places.map(
               (place) =>
                 line[place] > 0 && (
@@ -193,8 +199,8 @@ function History({ order }: Props) {
           <TallEntry key={`return ${claim.number}`} title={`Return ${stageText(claim)}`}>
             <small class="muted">
               {timeText(claim.requestedAt)} · {unitsText(order, claim.lines)}
-              {claim.amount && ` · kept, for ${moneyText(claim.amount)}`}
             </small>
+            {claim.amount && <span>{returnMoneyText(claim)}</span>}
             {wordsAbout(claim).map(({ by, text }, place) => (
               <span key={place}>
                 {speakers[by]}: <Words text={text} />
@@ -206,6 +212,11 @@ function History({ order }: Props) {
         {order.remarks?.map(({ by, text, at }, place) => (
           <Entry key={`remark ${place}`} title={`Refund by the ${by}`} about={timeText(at)}>
             <Words text={text} />
+          </Entry>
+        ))}
+        {repaymentEvents(order).map(({ title, text, at }, place) => (
+          <Entry key={`repayment ${place}`} title={title} about={timeText(at)}>
+            {text}
           </Entry>
         ))}
       </ul>

@@ -6,7 +6,7 @@ import { refundFailure } from '../../../roles/api/refunds.ts'
 import { Badge, Notice } from '../../kit/components.tsx'
 import { Heading } from '../../kit/frame.tsx'
 import { moneyText } from '../../kit/market.ts'
-import { refundedText } from '../../kit/orders.tsx'
+import { refundedText, sharesText, withReversals } from '../../kit/refunds/words.ts'
 import { capitalized, sentence, timeText } from '../../kit/words.ts'
 import { office, site } from '../office.ts'
 import { Card, Detail, Entry, Facts, ListCard, Missing, Words, whole } from '../parts/layout.tsx'
@@ -38,8 +38,13 @@ export function PurchasePage({ id }: { readonly id: string }) {
 }
 
 function Purchase({ purchase, orders, facts, missing }: PurchaseDetailBody) {
-  const { id, state, buyer, total, refundable, cardLast4, failure, screening, refunds, steps } =
-    purchase
+  const { id, state, buyer, total, refundable, cardLast4, failure, screening, steps } = purchase
+  const refunds = withReversals(purchase)
+  const pending = purchase.refunds.filter((one) => one.state === 'pending')
+  const refunded = pending.reduce(
+    (sum, one) => sum - one.total.amount,
+    total.amount - refundable.amount,
+  )
   return (
     <>
       <Heading title={`Purchase of ${moneyText(total)}`}>
@@ -90,6 +95,7 @@ function Purchase({ purchase, orders, facts, missing }: PurchaseDetailBody) {
                 Buyer: <Party account={buyer} />,
                 Card: cardLast4 && `Ending in ${cardLast4}`,
                 Total: moneyText(total),
+                Refunded: state === 'completed' && refunded > 0 && moneyText({ amount: refunded }),
                 Refundable: state === 'completed' && moneyText(refundable),
                 'Payment reference': <code class="id">{id}</code>,
               }}
@@ -167,21 +173,33 @@ const refundBadges = {
   failed: <Badge tone="bad">Failed</Badge>,
 }
 
+const badgeOf = ({ state, isPaidElsewhere }: RefundBody) =>
+  isPaidElsewhere && state === 'completed' ? (
+    <Badge>Paid in another way</Badge>
+  ) : (
+    refundBadges[state]
+  )
+
 function refundRow({ lines }: ManagedPurchaseBody, refund: RefundBody) {
   const { id, state, total, restock, reason, createdAt } = refund
+  const isReversal = refund.kind === 'reversal'
+  const shares = sharesText(lines, refund)
   return (
     <Entry
       key={id}
-      title={capitalized(refundedText(lines, refund))}
+      title={isReversal ? 'Dispute won after all' : capitalized(refundedText(lines, refund))}
       about={`${timeText(createdAt)}${restock && state === 'completed' && refund.lines.length > 0 ? ' · back on sale' : ''}`}
       end={
         <>
-          {refundBadges[state]}
-          <strong class="figure">{moneyText(total)}</strong>
+          {isReversal ? <Badge>Refund reversed</Badge> : badgeOf(refund)}
+          <strong class="figure">
+            {moneyText({ amount: isReversal ? -total.amount : total.amount })}
+          </strong>
         </>
       }
     >
       {state === 'failed' ? refundFailure(refund) : reason && <bdi>{reason}</bdi>}
+      {shares && <small class="muted">{shares}</small>}
     </Entry>
   )
 }

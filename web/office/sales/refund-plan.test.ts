@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import type { OrderBody } from '../../../roles/api/orders.ts'
 import { allOf, planOf } from './refund-plan.ts'
 
 const usd = (amount: number) => ({ amount, currency: 'USD' })
@@ -16,9 +17,18 @@ const paid = {
   orders: [],
 }
 
+function orderWith(line: object): OrderBody {
+  const counts = { quantity: 3, cancelled: 1, returned: 0 }
+  const lines = [{ itemId: '1-1', price: usd(1_000), ...counts, ...line }]
+  const refundable = { total: usd(2_490), postage: usd(490) }
+  return { sellerId: 7, lines, refundable, returns: [] } as unknown as OrderBody
+}
+
 it('names all that is left, and nothing that is refunded already', () => {
   expect(planOf(paid, allOf(paid))).toEqual({
     amount: 2_490,
+    deducted: 0,
+    following: [],
     request: { lines: [{ itemId: '1-1', quantity: 2 }], postageOf: ['7'] },
   })
 })
@@ -26,6 +36,8 @@ it('names all that is left, and nothing that is refunded already', () => {
 it('can refund the postage alone', () => {
   expect(planOf(paid, { units: {}, postageOf: ['7'] })).toEqual({
     amount: 490,
+    deducted: 0,
+    following: [],
     request: { postageOf: ['7'] },
   })
 })
@@ -35,11 +47,15 @@ it.each([
   { what: 'some units', units: '1', shipped: 0, amount: 1_000 },
   { what: 'all units after one has left', units: '2', shipped: 1, amount: 2_000 },
 ])('counts the postage only if nothing will leave: $what', ({ units, shipped, amount }) => {
-  const orders = [
-    { sellerId: 7, lines: [{ itemId: '1-1', open: 2 - shipped, shipped, returned: 0 }] },
-  ]
+  const orders = [orderWith({ open: 2 - shipped, shipped })]
   const chosen = { units: { '1-1': units }, postageOf: [] }
   expect(planOf({ ...paid, orders }, chosen)?.amount).toBe(amount)
+})
+
+it('pays no more for units than is left of their line [R7]', () => {
+  const orders = [orderWith({ open: 0, shipped: 2, refundable: usd(1_700) })]
+  const plan = planOf({ ...paid, orders }, { units: { '1-1': '2' }, postageOf: [] })
+  expect(plan).toMatchObject({ amount: 1_700, deducted: 300 })
 })
 
 it('makes no empty request, which would refund everything', () => {

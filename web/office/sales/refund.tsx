@@ -1,22 +1,22 @@
 /** The dialog in which an operator refunds all or part of a purchase. */
 import { Undo2 } from 'lucide-preact'
 import { useState } from 'preact/hooks'
+import { sumOf } from '../../../common/ledger/shares.ts'
 import type { UnitSource } from '../../../common/orders/refunds.ts'
-import { senderOf } from '../../../common/orders/shipping.ts'
 import type { ManagedOrderBody, ManagedPurchaseBody } from '../../../office/api/bodies.ts'
 import type { RefundRequest } from '../../../office/api/requests.ts'
 import { hasBothKinds } from '../../../roles/api/order-progress.ts'
-import { followRefund } from '../../../roles/api/refunds.ts'
 import { Choice } from '../../kit/components.tsx'
-import { postageFollowing } from '../../kit/following-postage.ts'
 import { moneyText } from '../../kit/market.ts'
-import { FollowingPostage, SourceChoice } from '../../kit/refund-fields.tsx'
+import { EarlierRefunds } from '../../kit/refunds/fields.tsx'
+import { FollowingPostage, SourceChoice } from '../../kit/refunds/sale-fields.tsx'
 import { isolated } from '../../kit/words.ts'
 import { office } from '../office.ts'
 import { ActionDialog, type Closing, Opener } from '../parts/action.tsx'
 import { Unanswered } from '../parts/fields.tsx'
 import { nameOf } from '../parts/links.tsx'
 import { isUnanswered, useOnce } from '../parts/once.ts'
+import { followPurchase } from './outcome.ts'
 import {
   allOf,
   postageDue,
@@ -57,22 +57,18 @@ function RefundDialog({ purchase, onClose }: Props & Closing) {
   const [part, setPart] = useState<Chosen>({ units: {}, postageOf: [] })
   const [restock, setRestock] = useState(false)
   const chosen = extent === 'all' ? allOf(purchase) : part
-  const plan = planOf(purchase, chosen)
   const [from, setFrom] = useState('')
   const mustAsk =
-    plan?.request.lines?.some(({ itemId, quantity }) =>
+    planOf(purchase, chosen)?.request.lines?.some(({ itemId, quantity }) =>
       purchase.orders.some((order) => hasBothKinds(order, itemId, quantity)),
     ) ?? false
-  const { lines = [], postageOf = [] } = plan?.request ?? {}
-  const following = purchase.orders
-    .filter(({ sellerId }) => !postageOf.includes(senderOf(sellerId)))
-    .reduce((sum, order) => sum + postageFollowing(order, lines, mustAsk ? from : ''), 0)
-  const amount = Math.min((plan?.amount ?? 0) + following, purchase.refundable.amount)
+  const plan = planOf(purchase, chosen, mustAsk ? from : '')
+  const { amount = 0, deducted = 0, following = [] } = plan ?? {}
   const choose = (changed: Chosen): void => {
     setPart(changed)
     setExtent('part')
   }
-  const work = async (text: (name: string) => string): Promise<string> => {
+  const work = async (text: (name: string) => string): Promise<undefined> => {
     const planned = {
       request: {
         ...plan?.request,
@@ -82,12 +78,10 @@ function RefundDialog({ purchase, onClose }: Props & Closing) {
       },
       amount,
     }
-    const { state, total } = await send(planned, async ({ request }, options) =>
-      followRefund(await office.refund(purchase.id, request, options), office.getRefund),
+    const opened = await send(planned, ({ request }, options) =>
+      office.refund(purchase.id, request, options),
     )
-    const how = state === 'pending' ? 'is on its way' : 'went'
-    const rest = !earlier && following > 0 ? ' The shipping refund follows.' : ''
-    return `${moneyText(total)} ${how} back to the buyer.${rest}`
+    return followPurchase(opened, earlier ? [] : following.map(({ order }) => order))
   }
   return (
     <ActionDialog
@@ -106,7 +100,8 @@ function RefundDialog({ purchase, onClose }: Props & Closing) {
             <Units {...{ purchase, chosen, choose }} />
             {mustAsk && <SourceChoice from={from} onChange={setFrom} />}
             <Postage {...{ purchase, chosen, choose }} />
-            <FollowingPostage amount={following} />
+            <EarlierRefunds amount={deducted} />
+            <FollowingPostage amount={sumOf(following.map(({ postage }) => postage))} />
             <label class="tick">
               <input
                 type="checkbox"

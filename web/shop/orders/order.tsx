@@ -17,18 +17,19 @@ import { Button } from '../../kit/components.tsx'
 import { toast } from '../../kit/frame.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { OrderBadges, unitsText } from '../../kit/orders.tsx'
+import { repaymentEvents } from '../../kit/refunds/words.ts'
 import { isolated, timeText } from '../../kit/words.ts'
 import { inOneLine } from '../delivery/addresses.tsx'
 import { Line } from '../items.tsx'
-import { isAbout, type Refund, Refunds } from './refunds.tsx'
+import { isAbout, Owed, type Refund, Refunds } from './refunds.tsx'
 import { RequestDialog, type RequestKind } from './request.tsx'
-import { ReturnActions } from './return-actions.tsx'
+import { ReturnActions, ReturnMoney } from './return-actions.tsx'
 import { Vote } from './vote.tsx'
 import { cancellable, returnable, type Whereabouts, whereaboutsOf } from './whereabouts.ts'
 
 type Props = { readonly order: OrderBody }
 
-/** `refunds`: those of its purchase. */
+/** `refunds`: those of its purchase, with the reversals. */
 export function Order({
   order,
   refunds,
@@ -39,6 +40,11 @@ export function Order({
   const mayCancel = cancellable(order).length > 0
   const mayReturn = returnable(order).length > 0
   const ownRefunds = refunds.filter((refund) => isAbout(refund, order))
+  const repayments = repaymentEvents(order).map(
+    ({ title, text, at }): Whereabouts => ({ kind: 'return', title, units: [], notes: [text], at }),
+  )
+  // The timeline has the failures, and the order says whether their money is still owed.
+  const shownRefunds = ownRefunds.filter(({ state }) => state !== 'failed' || !order.repayments)
   return (
     <section class="order stack" aria-label={`Order ${id}`}>
       <div class="row spread">
@@ -55,7 +61,7 @@ export function Order({
         )}
       </div>
       <ul class="whereabouts">
-        {whereaboutsOf(order, ownRefunds).map((entry, place) => (
+        {[...whereaboutsOf(order, ownRefunds), ...repayments].map((entry, place) => (
           <Entry key={place} entry={entry} order={order} onChange={onChange} />
         ))}
         {order.state !== 'cancelled' && !order.isUntracked && <Destination order={order} />}
@@ -75,7 +81,8 @@ export function Order({
           Shipping <strong class="figure">{moneyText(postage)}</strong>
         </p>
       )}
-      <Refunds refunds={ownRefunds} lines={lines} />
+      <Refunds refunds={shownRefunds} lines={lines} />
+      <Owed order={order} />
       {!order.isUntracked && (
         <div class="row">
           {mayCancel && <Button onClick={() => setDialog('cancel')}>Cancel items</Button>}
@@ -121,6 +128,7 @@ function Entry({
           </small>
         ))}
         {trackingNumber && <TrackingNumber text={trackingNumber} />}
+        {claim && <ReturnMoney claim={claim} />}
         {claim && <ReturnActions order={order} claim={claim} onChange={onChange} />}
       </div>
     </li>

@@ -1,11 +1,13 @@
 /** A purchase with its orders. Those of older releases, and failed ones, only have their lines. */
 import type { PurchaseBody } from '../../../buyer/api.ts'
+import { sumOf } from '../../../common/ledger/shares.ts'
 import { isOpen } from '../../../common/purchase-states.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import { brand } from '../../kit/brand/brand.tsx'
 import { Badge } from '../../kit/components.tsx'
 import type { Loading } from '../../kit/loading.tsx'
 import { moneyText } from '../../kit/market.ts'
+import { withReversals } from '../../kit/refunds/words.ts'
 import { failureText, timeText } from '../../kit/words.ts'
 import { Line } from '../items.tsx'
 import { UnpaidNote } from '../paying/unpaid.tsx'
@@ -24,7 +26,8 @@ type CardProps = Props & {
 }
 
 export function PurchaseCard({ purchase, orders, onChange, isAlone }: CardProps) {
-  const { id, state, lines, postage, total, card, failure, transitions, refunds } = purchase
+  const { id, state, lines, postage, total, card, failure, transitions } = purchase
+  const refunds = withReversals(purchase)
   const isBought = state === 'completed'
   const own = (orders.value ?? [])
     .filter(({ purchaseId }) => isBought && purchaseId === id)
@@ -91,8 +94,15 @@ const unpaidEnds: Readonly<Record<string, { badge: string; heading: string; text
 /** The words for a purchase that has ended without a payment. Nothing has gone wrong then. */
 export const unpaidEndOf = ({ failure }: PurchaseBody) => unpaidEnds[failure?.code ?? '']
 
+/** In minor units, less what the buyer's bank has taken back. */
+function refundedOf({ refunds, reversals = [] }: PurchaseBody): number {
+  const sum = (all: PurchaseBody['refunds']): number =>
+    sumOf(all.map(({ state, total }) => (state === 'failed' ? 0 : total.amount)))
+  return sum(refunds) - sum(reversals)
+}
+
 function StateBadge({ purchase }: Props) {
-  const { state, payment, lines, refunds } = purchase
+  const { state, payment, lines, total, refunds } = purchase
   const end = unpaidEndOf(purchase)
   if (end !== undefined) return <Badge>{end.badge}</Badge>
   if (payment !== undefined) return <Badge tone="warning">Waiting for payment</Badge>
@@ -101,7 +111,10 @@ function StateBadge({ purchase }: Props) {
   if (state === 'review') return <Badge tone="warning">In review</Badge>
   if (isOpen(state)) return <Badge tone="warning">Processing</Badge>
   if (refunds.some((refund) => refund.state === 'pending')) return <Badge>Refund pending</Badge>
-  if (lines.every(({ quantity, refunded }) => refunded === quantity)) return <Badge>Refunded</Badge>
-  if (lines.some(({ refunded }) => refunded > 0)) return <Badge>Partially refunded</Badge>
+  const amount = refundedOf(purchase)
+  if (amount >= total.amount || lines.every(({ quantity, refunded }) => refunded === quantity))
+    return <Badge>Refunded</Badge>
+  if (amount > 0 || lines.some(({ refunded }) => refunded > 0))
+    return <Badge>Partially refunded</Badge>
   return <Badge tone="good">Paid</Badge>
 }

@@ -1,10 +1,11 @@
 /** The money that has gone back to the buyer, or is on its way. */
 import type { PurchaseBody } from '../../../buyer/api.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
-import { refundFailure } from '../../../roles/api/refunds.ts'
+import { reasonOfDebt, refundFailure } from '../../../roles/api/refunds.ts'
 import { Notice } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
-import { type NamedLines, refundedText } from '../../kit/orders.tsx'
+import type { NamedLines } from '../../kit/orders.tsx'
+import { refundedText, sharesText } from '../../kit/refunds/words.ts'
 import { timeText } from '../../kit/words.ts'
 
 export type Refund = PurchaseBody['refunds'][number]
@@ -32,14 +33,40 @@ type Props = {
 export function Refunds({ refunds, lines, withReasons }: Props) {
   return refunds.map((refund) => {
     const { id, state, total, createdAt, reason } = refund
+    const time = <small class="figure">{timeText(createdAt)}</small>
+    if (refund.kind === 'reversal') {
+      return (
+        <Notice key={id} tone="plain">
+          Your bank has taken back {moneyText(total)} that it had paid you for a dispute, so this
+          amount no longer counts as refunded. {time}
+        </Notice>
+      )
+    }
     const { tone, verb } = refundWords[state]
+    const shares = sharesText(lines, refund)
     return (
       <Notice key={id} tone={tone}>
         {moneyText(total)} {verb} to {refund.isPaidElsewhere ? 'you' : 'your card'}, for{' '}
         {refundedText(lines, refund)}. {withReasons && reason}{' '}
         {state === 'failed' && refundFailure(refund)}{' '}
-        <small class="figure">{timeText(createdAt)}</small>
+        {shares && (
+          <p>
+            <small>{shares}</small>
+          </p>
+        )}
+        {time}
       </Notice>
     )
   })
+}
+
+/** Orders of servers before 0.5.0 have no `repayments`. Their failed refunds give the reason. */
+export function Owed({ order }: { readonly order: OrderBody }) {
+  if (!order.owed || !order.repayments) return null
+  return (
+    <Notice tone="warning">
+      A refund has failed, and you are still owed {moneyText(order.owed)}. {reasonOfDebt(order)} The
+      seller and the marketplace see this, too, and can try again.
+    </Notice>
+  )
 }

@@ -1,10 +1,13 @@
 /** The dialog in which a buyer cancels units of an order, or asks to return some. */
 import { useRef, useState } from 'preact/hooks'
+import { leftOf } from '../../../roles/api/order-money.ts'
 import type { OrderBody, OrderUnits } from '../../../roles/api/orders.ts'
 import { newKey } from '../../kit/client-runtime.ts'
 import { Button, Dialog, Field, Form, Notice } from '../../kit/components.tsx'
 import { toast } from '../../kit/frame.tsx'
 import { useAction } from '../../kit/loading.tsx'
+import { moneyText } from '../../kit/market.ts'
+import { reportOrderRefund } from '../../kit/refunds/outcome.ts'
 import {
   counted,
   fieldProblem,
@@ -28,14 +31,15 @@ const kinds = {
     outcome: ({ cancellation }: OrderBody) =>
       cancellation?.state === 'requested'
         ? 'Cancellation requested. Your order will show the answer.'
-        : 'It is cancelled. Your money is on its way back.',
+        : 'It is cancelled.',
   },
   return: {
     title: 'Return from order',
     offer: returnable,
     send: buyer.requestReturn,
     label: 'Reason',
-    terms: 'The seller answers here. If it declines, you can ask the marketplace to decide.',
+    terms:
+      'The seller answers here. If it declines or refunds only a part, you can ask the marketplace to decide.',
     verb: 'Request return',
     outcome: () => 'The seller has your request.',
   },
@@ -49,6 +53,12 @@ type Props = {
   /** The order has changed, or may have. */
   readonly onChange: () => void
   readonly onClose: () => void
+}
+
+async function reportRefund(before: OrderBody, decided: OrderBody): Promise<void> {
+  const total = leftOf(before) - leftOf(decided)
+  const success = `${moneyText({ amount: total })} for order ${decided.id} is refunded.`
+  if (total > 0) await reportOrderRefund(decided, { total, success, getOrder: buyer.getOrder })
 }
 
 export function RequestDialog({ kind, order, onChange, onClose }: Props) {
@@ -67,7 +77,9 @@ export function RequestDialog({ kind, order, onChange, onClose }: Props) {
     run(async () => {
       const body = { lines, reason: text('reason') }
       const sent = session.require(() => send(order.id, body, { idempotencyKey: key.current }))
-      toast(outcome(await sent.finally(onChange)))
+      const decided = await sent.finally(onChange)
+      toast(outcome(decided))
+      if (kind === 'cancel') void reportRefund(order, decided).then(onChange)
       onClose()
     })
   const problem = hasCode(error, 'IDEMPOTENCY_MISMATCH')

@@ -1,4 +1,4 @@
-/** What a buyer can do about a return: withdraw it, or ask the operator once it is declined. */
+/** What a return has got, and what the buyer can do: withdraw it, or appeal the seller's answer. */
 import { useRef, useState } from 'preact/hooks'
 import { orderLimits } from '../../../common/orders/orders.ts'
 import { mayAppeal, type OrderReturn } from '../../../roles/api/order-progress.ts'
@@ -7,6 +7,7 @@ import { newKey } from '../../kit/client-runtime.ts'
 import { Button, Dialog, Field, Form, Notice } from '../../kit/components.tsx'
 import { toast } from '../../kit/frame.tsx'
 import { useAction } from '../../kit/loading.tsx'
+import { moneyText } from '../../kit/market.ts'
 import { fieldProblem, formProblem, isUndecided } from '../../kit/words.ts'
 import { buyer, session } from '../buyer.ts'
 
@@ -14,11 +15,14 @@ const stages = {
   withdrawn: {
     verb: 'Withdraw the return',
     about: 'You keep the items, and get no refund.',
+    afterPart: 'You keep the items and what is refunded so far, and get no more.',
     outcome: 'The return is withdrawn.',
   },
   appealed: {
     verb: 'Ask the marketplace',
     about: 'The marketplace reads what you and the seller have said. Its decision is final.',
+    afterPart:
+      'You keep what is refunded so far. The marketplace reads what you and the seller have said, and decides about the rest. Its decision is final.',
     outcome: 'The marketplace has your request.',
   },
 }
@@ -28,6 +32,17 @@ type Props = {
   readonly claim: OrderReturn
   /** The order has changed, or may have. */
   readonly onChange: () => void
+}
+
+export function ReturnMoney({ claim: { amount, refundable, state } }: Pick<Props, 'claim'>) {
+  if (amount === undefined) return null
+  const whole = refundable?.amount && moneyText({ amount: amount.amount + refundable.amount })
+  return (
+    <small class="muted">
+      Your refund{state === 'requested' && ' so far'}: {moneyText(amount)}
+      {whole ? ` of ${whole}` : ''}. {state !== 'requested' && 'You keep the items.'}
+    </small>
+  )
 }
 
 export function ReturnActions(props: Props) {
@@ -49,7 +64,7 @@ export function ReturnActions(props: Props) {
 type DialogProps = Props & { readonly stage: keyof typeof stages; readonly onClose: () => void }
 
 function ChangeDialog({ order, claim, stage, onChange, onClose }: DialogProps) {
-  const { verb, about, outcome } = stages[stage]
+  const { verb, about, afterPart, outcome } = stages[stage]
   const key = useRef(newKey())
   const { isBusy, error, run } = useAction((error) => {
     if (!isUndecided(error)) key.current = newKey()
@@ -68,7 +83,7 @@ function ChangeDialog({ order, claim, stage, onChange, onClose }: DialogProps) {
   return (
     <Dialog title={`${verb}?`} onClose={onClose}>
       <Form onSubmit={submit}>
-        <p>{about}</p>
+        <p>{claim.amount ? afterPart : about}</p>
         {stage === 'appealed' && (
           <Field
             label="Why you disagree"

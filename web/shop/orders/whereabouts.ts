@@ -2,6 +2,7 @@
 import { unitsIn } from '../../../common/money.ts'
 import {
   claimedIn,
+  isPartlyRefunded,
   keptOf,
   type OrderReturn,
   openOf,
@@ -29,10 +30,14 @@ export type Whereabouts = {
 export const cancellable = (order: OrderBody): OrderUnits =>
   openOf(order, order.cancellation?.lines)
 
+/** What the operator has declined or paid in part cannot be claimed again (J15). */
 export function returnable(order: OrderBody): OrderUnits {
+  const ruled = order.returns.filter(
+    (one) => one.byOperator && (stageOf(one) === 'declined' || isPartlyRefunded(one)),
+  )
   return keptOf(
     order,
-    waitingReturns(order).flatMap((one) => claimedIn(order, one)),
+    [...waitingReturns(order), ...ruled].flatMap((one) => claimedIn(order, one)),
   )
 }
 
@@ -120,8 +125,8 @@ const returnTitles = {
 }
 
 function ofReturn(claim: OrderReturn): Whereabouts {
-  const title = returnTitles[stageOf(claim)] + (claim.byOperator ? ' by the marketplace' : '')
+  const stage = isPartlyRefunded(claim) ? 'Return partly refunded' : returnTitles[stageOf(claim)]
+  const title = stage + (claim.byOperator ? ' by the marketplace' : '')
   const notes = wordsAbout(claim).flatMap(({ by, text }) => quoted(speakers[by], text))
-  if (claim.amount) notes.push('You keep the items.')
   return { kind: 'return', title, units: claim.lines, notes, claim }
 }

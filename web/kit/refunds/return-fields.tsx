@@ -1,0 +1,69 @@
+/** The fields in which a seller or the operator chooses what a return gets. */
+import { useState } from 'preact/hooks'
+import { capped, leftOf, leftOfReturn, postageLeftOf } from '../../../roles/api/order-money.ts'
+import type { OrderReturn } from '../../../roles/api/order-progress.ts'
+import type { OrderBody } from '../../../roles/api/orders.ts'
+import { Choice, Notice } from '../components.tsx'
+import { moneyText } from '../market.ts'
+import { Check, type Fields, isShared, TypedField, useTyped } from './fields.tsx'
+import { returnMoneyText } from './words.ts'
+
+type ReturnRefund = {
+  readonly restock: boolean
+  readonly withPostage?: true
+  readonly amount?: number
+}
+
+type Options = {
+  readonly isFixed?: boolean
+  /** Says what follows if the return gets only a part. */
+  readonly afterPart: string
+}
+
+export function useReturnRefund(
+  order: OrderBody,
+  claim: OrderReturn,
+  { isFixed = false, afterPart }: Options,
+): Fields<ReturnRefund> {
+  const [extent, setExtent] = useState('price')
+  const [restock, setRestock] = useState(false)
+  const [withPostage, setWithPostage] = useState(false)
+  const postage = withPostage ? postageLeftOf(order) : 0
+  const left = claim.refundable?.amount
+  const typed = useTyped(Math.max(0, Math.min(leftOf(order) - postage, left ?? Infinity)))
+  const isPrice = extent === 'price'
+  const goods = isPrice ? leftOfReturn(order, claim) : typed.amount || undefined
+  const isPart = !isPrice && left !== undefined && (goods ?? 0) < left
+  const extents = [
+    ['price', claim.amount ? 'The rest' : 'The price'],
+    ['amount', 'An amount'],
+  ] as const
+  const fields = (
+    <fieldset class="stack bare" aria-label="What to refund" disabled={isFixed}>
+      {claim.amount && <p>{returnMoneyText(claim)}</p>}
+      {!isShared(order) && (
+        <Choice label="How much" value={extent} options={extents} onChange={setExtent} />
+      )}
+      {isPrice ? (
+        <Check label="Restock items" isOn={restock} onChange={setRestock} />
+      ) : (
+        <TypedField label="Amount" typed={typed} hint="The buyer keeps the items." />
+      )}
+      {isPart && <Notice tone="plain">{afterPart}</Notice>}
+      {postageLeftOf(order) > 0 && (
+        <Check
+          label={`Also refund ${moneyText({ amount: postageLeftOf(order) })} for shipping`}
+          isOn={withPostage}
+          onChange={setWithPostage}
+        />
+      )}
+    </fieldset>
+  )
+  if (goods === undefined) return { chosen: undefined, fields }
+  const request = {
+    restock: isPrice && restock,
+    ...(withPostage && { withPostage }),
+    ...(!isPrice && { amount: goods }),
+  }
+  return { chosen: { ...request, total: capped(order, goods + postage) }, fields }
+}

@@ -1,0 +1,72 @@
+/** What all three sites say about refunds, and about the money of lines and returns. */
+import { BANK_REASON } from '../../../common/orders/refunds.ts'
+import type { RefundBody } from '../../../roles/api/bodies.ts'
+import { reductionOf } from '../../../roles/api/order-money.ts'
+import type { OrderLine, OrderReturn } from '../../../roles/api/order-progress.ts'
+import type { OrderBody } from '../../../roles/api/orders.ts'
+import { moneyText } from '../market.ts'
+import { type NamedLines, nameIn, unitsTexts } from '../orders.tsx'
+import { isolated, listed } from '../words.ts'
+
+/** What a refund is for: `2 × Shirt and shipping`. */
+export function refundedText(
+  lines: NamedLines,
+  { postage, adjustment, ...refund }: RefundBody,
+): string {
+  const change = adjustment?.amount ?? 0
+  const parts = [
+    ...unitsTexts(lines, refund.lines),
+    ...(postage ? ['shipping'] : []),
+    ...(change > 0
+      ? [refund.reason === BANK_REASON ? 'a payment dispute' : 'a price reduction']
+      : []),
+  ]
+  return listed(parts) + (change < 0 ? ', less other refunds' : '')
+}
+
+/** `Shirt: $3.00 · Shipping: $5.00`. Empty if that would only repeat the units and the total. */
+export function sharesText(lines: NamedLines, refund: RefundBody): string {
+  const { amounts = [], postage } = refund
+  const shares = [
+    ...amounts.map(({ itemId, amount }) => `${nameIn(lines, itemId)}: ${moneyText(amount)}`),
+    ...(postage ? [`Shipping: ${moneyText(postage)}`] : []),
+  ]
+  const isObvious = shares.length === 1 && (refund.lines.length > 0 || lines.length === 1)
+  return amounts.length === 0 || isObvious ? '' : shares.join(' · ')
+}
+
+/** The refunds and reversals of a purchase in one list, oldest first. */
+export function withReversals(purchase: {
+  readonly refunds: readonly RefundBody[]
+  readonly reversals?: readonly RefundBody[] | undefined
+}): RefundBody[] {
+  const { refunds, reversals = [] } = purchase
+  return [...refunds, ...reversals].sort((a, b) => a.createdAt.localeCompare(b.createdAt))
+}
+
+/** Empty unless amounts have left less of the line than the price of its units. */
+export const lineMoneyText = (line: OrderLine): string =>
+  line.refundable && reductionOf(line) > 0 ? `${moneyText(line.refundable)} left to refund` : ''
+
+/** For the seller and the operator. Empty unless the return was answered with an amount. */
+export function returnMoneyText({ amount, refundable }: OrderReturn): string {
+  if (amount === undefined) return ''
+  return refundable?.amount
+    ? `${moneyText(amount)} refunded so far, ${moneyText(refundable)} left.`
+    : `${moneyText(amount)} refunded. The buyer keeps the items.`
+}
+
+type Event = { readonly title: string; readonly text: string; readonly at: string }
+
+/** The failures of an order's refunds, and the payments in another way, for its timeline. */
+export function repaymentEvents({ repayments = [] }: OrderBody): Event[] {
+  return repayments.map(({ outcome, amount, reason = '', reference = '', at }) =>
+    outcome === 'failed'
+      ? { title: `Refund of ${moneyText(amount)} failed`, text: reason, at }
+      : {
+          title: `Refund of ${moneyText(amount)} paid in another way`,
+          text: `Reference: ${isolated(reference)}`,
+          at,
+        },
+  )
+}
