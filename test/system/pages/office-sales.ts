@@ -96,8 +96,7 @@ export function salesTests(visit: () => Visit): void {
     await page.getByLabel(/Quantity of/).fill('2')
     await see(page, 'as nothing will be shipped')
     await confirm(page, 'Refund $25.00')
-    // The dialog does not wait long for a refund to end.
-    await see(page, /\$25.00 (went|is on its way) back/)
+    await see(page, /\$25.00 (went back|is still under way)/)
     await expect.poll(() => page.getByText('Refund sent').count()).toBe(2)
   })
 

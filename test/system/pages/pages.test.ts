@@ -17,6 +17,7 @@ import { guestCartTests } from './guest-cart.ts'
 import { holidayTests } from './holiday.ts'
 import { ownShopTests } from './own-shop.ts'
 import { importTests } from './import.ts'
+import { lineRefundTests } from './line-refunds.ts'
 import { listingTests } from './listings.ts'
 import { loadingTests } from './loading.ts'
 import { officeTests } from './office.ts'
@@ -56,6 +57,7 @@ describe('in a browser', needs(browser), () => {
   describe("the operator's decisions", () => operatedTests(visit))
   describe('money at the desk', () => deskMoneyTests(visit))
   describe('claims', () => claimTests(visit, () => mailbox))
+  describe('refunds by line', () => lineRefundTests(visit))
   describe('many items at the desk', () => deskItemTests(visit))
   describe('a first load', () => loadingTests(visit))
   describe('when servers fail', () => failoverTests(visit))

@@ -23,6 +23,7 @@ import {
   username,
 } from './office-steps.ts'
 import { giveAddress, newUsername, withCart } from './shopping.ts'
+import { troubledRefundTests } from './troubled-refunds.ts'
 
 const hasWayBack = "caches.match('/purchases', { ignoreVary: true }).then(Boolean)"
 
@@ -255,6 +256,8 @@ describe('in a browser, with Stripe', needs(browser), () => {
     await page.getByText('A dispute is lost').waitFor({ state: 'detached' })
     await expect.poll(() => seller.getOrder(orderId)).toMatchObject({ refunded: usd(4_200) })
   })
+
+  describe('troubled refunds', () => troubledRefundTests(visit, () => stripe))
 
   // It replaces the cluster, so it must be the last.
   it('after a restore, the operator enters the lost payouts, and unlocks [M13]', async () => {
