@@ -126,6 +126,8 @@ export function troubledRefundTests(visit: () => Visit, stripe: () => StandIn): 
     await seeLater(shop, 'Your bank has taken back $42.00')
     await see(shop, '$36.00 went back to you, for a payment dispute.')
     await seeLater(shop, 'Partially refunded')
+    await seeLater(shop, '$6.00 went back to your card')
+    expect(await shop.innerText('main')).toMatch(/taken back \$42.00.*back to your card/s)
     await look(shop, 'late-win-shop')
     await follow(shop, 'Receipt')
     await see(shop, 'That leaves $6.00 refunded.')

@@ -41,7 +41,8 @@ export function withReversals(purchase: {
   readonly reversals?: readonly RefundBody[] | undefined
 }): RefundBody[] {
   const { refunds, reversals = [] } = purchase
-  return [...refunds, ...reversals].sort((a, b) => a.createdAt.localeCompare(b.createdAt))
+  // A reversal may have the same time as the refund that follows it, and must stay before that.
+  return [...reversals, ...refunds].sort((a, b) => a.createdAt.localeCompare(b.createdAt))
 }
 
 /** Empty unless amounts have left less of the line than the price of its units. */
