@@ -36,7 +36,8 @@ export async function overview(
     return {
       purchases: sum('purchases'),
       amount: { amount: sum('amount'), currency },
-      refunded: { amount: sum('refunded'), currency },
+      // A late win takes back refunds that may be of an earlier day.
+      refunded: { amount: Math.max(0, sum('refunded')), currency },
     }
   }
   return {

@@ -87,6 +87,27 @@ export function troubledRefundTests(visit: () => Visit, stripe: () => StandIn): 
     await seeLater(desk, '$12.00')
   })
 
+  it('a refund that comes back from the card is shown until the operator has paid it [R6]', async () => {
+    const { id, purchase, seller, shop } = await sell()
+    await seller.refundOrder(id, { amount: usd(900) })
+    await expect.poll(() => seller.getOrder(id)).toMatchObject({ refunded: usd(900) })
+    const { account } = stripe()
+    account.endRefund(account.payment(purchase.checkoutId).refunds[0]?.id ?? '', 'failed')
+    await expect.poll(() => seller.getOrder(id)).toMatchObject({ bounced: usd(900) })
+    await seeLater(shop, 'you are still owed $9.00')
+    await look(shop, 'bounced-shop')
+
+    const office = await openOffice(visit(), `/orders/${id}`)
+    await see(office, 'has come back from the buyer’s card')
+    await office.getByRole('link', { name: 'View payment problems' }).click()
+    const problem = office.getByRole('listitem').filter({ hasText: '$9.00' })
+    await problem.getByRole('button', { name: 'Dismiss' }).click()
+    await office.getByLabel('Reference').fill('Transfer 143')
+    await look(office, 'bounced-office')
+    await confirm(office, 'Dismiss')
+    await seeLater(shop, /Reference: .Transfer 143/)
+  })
+
   it('the operator records a failed refund with a reference, and is warned of a dispute [R6]', async () => {
     const { id, purchase, seller, desk, shop } = await sell()
     refuseRefunds(declined)

@@ -7,16 +7,22 @@ import { moneyText } from '../market.ts'
 
 type Props = {
   readonly order: OrderBody
-  /** Both belong to the notice of a failure. */
+  /** For a refund that has failed. The children also go with one that has come back. */
   readonly action: ComponentChildren
   readonly children?: ComponentChildren
 }
 
 export function RefundNotices({ order, action, children }: Props) {
-  const { refunding, owed } = order
+  const { refunding, owed, bounced } = order
   return (
     <>
       {refunding && <Notice tone="plain">A refund of {moneyText(refunding)} is under way.</Notice>}
+      {bounced && (
+        <Notice tone="warning">
+          A refund of {moneyText(bounced)} has come back from the buyer’s card. The marketplace has
+          the money, and pays it again. The seller’s balance stays as it is. {children}
+        </Notice>
+      )}
       {owed && (
         <Notice tone="bad" action={action}>
           A refund has failed. The buyer is owed {moneyText(owed)}.

@@ -59,15 +59,18 @@ export function returnMoneyText({ amount, refundable }: OrderReturn): string {
 
 type Event = { readonly title: string; readonly text: string; readonly at: string }
 
-/** The failures of an order's refunds, and the payments in another way, for its timeline. */
+const outcomeWords = {
+  failed: 'failed',
+  bounced: 'came back',
+  repeated: 'sent again',
+  recorded: 'paid in another way',
+} as const
+
+/** What has become of the refunds of an order that have gone wrong, for its timeline. */
 export function repaymentEvents({ repayments = [] }: OrderBody): Event[] {
-  return repayments.map(({ outcome, amount, reason = '', reference = '', at }) =>
-    outcome === 'failed'
-      ? { title: `Refund of ${moneyText(amount)} failed`, text: reason, at }
-      : {
-          title: `Refund of ${moneyText(amount)} paid in another way`,
-          text: `Reference: ${isolated(reference)}`,
-          at,
-        },
-  )
+  return repayments.map(({ outcome, amount, reason = '', reference, at }) => ({
+    title: `Refund of ${moneyText(amount)} ${outcomeWords[outcome]}`,
+    text: reference ? `Reference: ${isolated(reference)}` : reason,
+    at,
+  }))
 }

@@ -77,21 +77,25 @@ function RecordDialog({ order, onClose }: Props & Closing) {
               second time. If you have not paid yet, wait for the bank’s decision. <ProblemsLink />
             </Notice>
           )}
-          {takesReference && (
-            <Field
-              label="Reference"
-              name="reference"
-              required
-              pattern=".*\S.*"
-              dir="auto"
-              autocomplete="off"
-              maxLength={orderLimits.reference}
-              hint="Such as the number of the bank transfer. The buyer and the seller see it."
-              problem={fieldProblem(error, 'reference')}
-            />
-          )}
+          {takesReference && <ReferenceField error={error} />}
         </>
       )}
     </ActionDialog>
+  )
+}
+
+export function ReferenceField({ error }: { readonly error: unknown }) {
+  return (
+    <Field
+      label="Reference"
+      name="reference"
+      required
+      pattern=".*\S.*"
+      dir="auto"
+      autocomplete="off"
+      maxLength={orderLimits.reference}
+      hint="Such as the number of the bank transfer. The buyer and the seller see it."
+      problem={fieldProblem(error, 'reference')}
+    />
   )
 }

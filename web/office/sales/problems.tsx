@@ -10,6 +10,7 @@ import { office } from '../office.ts'
 import { ActionDialog, Opener } from '../parts/action.tsx'
 import { List, ListCard, Outside, TallEntry, Words, whole } from '../parts/layout.tsx'
 import { useView } from '../views.ts'
+import { ReferenceField } from './failed-refund.tsx'
 
 const refundsUnread = (
   <Notice tone="warning">
@@ -135,7 +136,8 @@ function PayAgain({ problem: { id, amount } }: Props) {
   )
 }
 
-function Dismiss({ problem: { id } }: Props) {
+function Dismiss({ problem: { id, kind } }: Props) {
+  const isOwed = kind === 'refund_failed'
   return (
     <Opener text="Dismiss" icon={Check}>
       {(closing) => (
@@ -144,15 +146,22 @@ function Dismiss({ problem: { id } }: Props) {
           title="Have you dealt with it?"
           verb="Dismiss"
           takesNote
+          fields={['reference']}
           work={async (text) => {
-            await office.dismissPaymentProblem(id, { note: text('note') })
+            const paid = isOwed && { reference: text('reference') }
+            await office.dismissPaymentProblem(id, { note: text('note'), ...paid })
             return 'The problem is dismissed.'
           }}
         >
-          <p>
-            It shows up again only if its status changes. Nothing changes at Stripe, or in any
-            balance.
-          </p>
+          {({ error }) => (
+            <>
+              <p>
+                It shows up again only if its status changes. Nothing changes at Stripe, or in any
+                balance. {isOwed && 'Its order will say that the buyer was paid in another way.'}
+              </p>
+              {isOwed && <ReferenceField error={error} />}
+            </>
+          )}
         </ActionDialog>
       )}
     </Opener>

@@ -62,6 +62,14 @@ export function Refunds({ refunds, lines, withReasons }: Props) {
 
 /** Orders of servers before 0.5.0 have no `repayments`. Their failed refunds give the reason. */
 export function Owed({ order }: { readonly order: OrderBody }) {
+  if (order.bounced && !order.owed) {
+    return (
+      <Notice tone="warning">
+        A refund could not be paid to your card, and you are still owed {moneyText(order.bounced)}.
+        The marketplace will pay it again.
+      </Notice>
+    )
+  }
   if (!order.owed || !order.repayments) return null
   return (
     <Notice tone="warning">
