@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { purchaseStates } from '../../../common/purchase-states.ts'
 import { storeOrderStates } from '../../../common/stores.ts'
-import { verbs } from '../../simulation/marketplace/claims/model.ts'
+import { verbs } from '../../simulation/marketplace/claims/model/deeds.ts'
 import { run as runStory } from '../../simulation/marketplace/claims/run.ts'
 import { stories } from '../../simulation/marketplace/claims/story.ts'
 import { moneyScenarios } from '../../simulation/marketplace/money/scenario.ts'
@@ -62,7 +62,20 @@ it('the books keep the rules in 60 runs, in which payouts end in every way', asy
   )
 })
 
-it('the buyer of one order pays what the model says in 150 runs, which have every deed', async () => {
-  const reached = await expectRulesKept(stories, runStory, { seed: 2, numRuns: 150 })
-  expect(reached).toEqual(expect.arrayContaining([...verbs]))
+it('neither the seller nor the buyer of an order gains by tricks in 2,000 runs', async () => {
+  const runs = { seed: 2, numRuns: 2_000, endOnFailure: true }
+  expect(await expectRulesKept(stories, runStory, runs)).toEqual(
+    expect.arrayContaining([
+      ...verbs,
+      ...['the buyer appeals a partial answer', 'the seller cannot decline an appeal'],
+      ...['an appeal survives a cent', 'an appeal lacks only a cent'],
+      'the seller ends an appeal by paying all',
+      ...['the buyer claims a line that has been paid for', 'the buyer has asked the bank, too'],
+      'the bank and the payment service repay just the total',
+      ...['a refund fails', 'a dispute pays a failed refund', 'a dispute pays a part of a refund'],
+      ...['a late win', 'a late win after a charge', 'a late win must wait for a refund'],
+      ...['a deed must wait for a reversal', 'a dispute is lost again'],
+      ...['a note has several rates', 'all is refunded', 'a server dies after the decision'],
+    ]),
+  )
 })

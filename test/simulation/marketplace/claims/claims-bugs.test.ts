@@ -8,7 +8,10 @@ import { stories } from './story.ts'
 it.each(Object.entries(claimBugs))('the property test finds the bug: %s', async (name, bug) => {
   await expectBugFound(name, {
     scenarios: stories,
-    withBug: (story) => run(story, bug),
+    async withBug(story) {
+      const { problems } = await run(story, bug)
+      return { problems: problems.filter((problem) => bug.foundAs?.test(problem) ?? true) }
+    },
     withoutBug: run,
   })
 })

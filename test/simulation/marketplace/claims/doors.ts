@@ -4,18 +4,22 @@ import type { Deadline } from '../../../../common/deadline.ts'
 import type { OfficeCall } from '../../../../office/work/office.ts'
 import { refundInParts } from '../../../../office/work/refund-parts.ts'
 import type { Groups } from '../../../../roles/server/groups.ts'
+import { refundOrder } from '../../../../roles/server/refunds.ts'
 import { refundSale } from '../../../../seller/server/sale-refund.ts'
 import { idOf } from '../watch.ts'
-import type { Deed } from './model.ts'
+import type { Deed } from './model/deeds.ts'
 
-export const ids = { purchaseId: 'p-1', orderId: 1, sellerId: 1, buyerId: 1, itemId: idOf(1) }
+export const ids = { purchaseId: 'p-1', orderId: 1, sellerId: 1, buyerId: 1 }
+
+/** Lines count from 0. */
+export const itemOf = (line: number): string => idOf(line + 1)
 
 export type Doors = Pick<Groups, 'customers' | 'products'>
 export type Door = (deed: Deed, key: string, groups: Doors, deadline: Deadline) => Promise<unknown>
 
 export const send: Door = async (deed, key, groups, deadline) => {
   const { verb, units, money, claim: number, from, restock, withPostage } = deed
-  const { purchaseId, orderId, sellerId, buyerId, itemId } = ids
+  const { purchaseId, orderId, sellerId, buyerId } = ids
   const { products, customers } = groups
   const contextFor = (step: string) => {
     return {
@@ -31,10 +35,24 @@ export const send: Door = async (deed, key, groups, deadline) => {
       ? { sellerId }
       : { buyerId }
   const write = { context: contextFor('order'), orderId, ...who }
-  const lines = [{ itemId, quantity: units }]
+  const lines = units.flatMap((quantity, n) =>
+    quantity > 0 ? { itemId: itemOf(n), quantity } : [],
+  )
+  const amounts = deed.amounts.flatMap((amount, n) =>
+    amount > 0 ? { itemId: itemOf(n), amount } : [],
+  )
   const [by, refundId] = [{ deadline }, `r${key.padEnd(22, '_')}`]
-  const answer = (stage: string) =>
-    products.answerReturn({ ...write, number, stage, words: 'So.', restock, withPostage }, by)
+  const answer = (stage: string, amount = 0) =>
+    products.answerReturn(
+      { ...write, number, stage, words: 'So.', restock, withPostage, amount },
+      by,
+    )
+  const dispute = {
+    context: write.context,
+    orderId,
+    disputeId: 'dp_1',
+    seenAtUnixMs: deed.seenAtMs,
+  }
   switch (verb) {
     case 'seller ships':
       return await products.shipOrder({ ...write, lines }, by)
@@ -57,8 +75,37 @@ export const send: Door = async (deed, key, groups, deadline) => {
     case 'seller grants':
     case 'operator grants':
       return await answer('refunded')
+    case 'seller offers':
+    case 'operator offers':
+      return await answer('refunded', money)
     case 'seller refunds an amount':
+    case 'operator refunds an amount':
       return await products.refundOrder({ ...write, amount: money }, by)
+    case 'seller refunds lines':
+    case 'operator refunds lines':
+      return await refundOrder(products, { ...write, amounts }, by)
+    case 'seller refunds a mix': {
+      const mix = { [from ?? 'shipped']: lines, amounts, amount: money, restock }
+      return await refundOrder(products, { ...write, ...mix }, by)
+    }
+    case 'seller retries':
+    case 'operator retries':
+      return await products.repeatRefunds(write, by)
+    case 'operator records':
+      return await products.recordRepayment(
+        { ...write, isPaidElsewhere: true, reference: 'T-1' },
+        by,
+      )
+    case 'bank disputes':
+      return await products.noteDispute({ ...dispute, state: 'open' }, by)
+    case 'bank takes back':
+      return await products.noteDispute({ ...dispute, state: 'lost', amount: money }, by)
+    case 'bank gives back':
+      return await products.noteDispute({ ...dispute, state: 'won' }, by)
+    case 'operator charges the seller':
+      return await products.decideDispute({ ...write, borneBy: 'seller' }, by)
+    case 'operator bears the loss':
+      return await products.decideDispute({ ...write, borneBy: 'marketplace' }, by)
     case 'operator refunds postage':
       return await products.refundOrder({ ...write, postage: money }, by)
     case 'seller refunds a sale': {

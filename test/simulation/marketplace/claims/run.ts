@@ -1,76 +1,71 @@
-/** Plays a story. The model hears each deed when it reaches the order. */
+/** Plays a story on a market whose servers die. referee.ts judges it. */
 import { startRecovery } from '../../../../buyer/purchase/recovery.ts'
 import { Turns } from '../../../../buyer/purchase/turns.ts'
 import { AppError, isRetryable } from '../../../../common/errors.ts'
-import { allOf } from '../../../../common/ledger/entries.ts'
-import { isRefundOpen } from '../../../../common/purchase-states.ts'
 import { seededRandom } from '../../../../common/random.ts'
-import { refunds } from '../../../../db-customers/refunds/tables.ts'
-import { items } from '../../../../db-products/items/tables.ts'
-import { balances } from '../../../../db-products/ledger/tables.ts'
-import { sellerOrders } from '../../../../db-products/orders/tables.ts'
 import type { PlantedBug } from '../bugs.ts'
-import { sumOf } from '../money/expected.ts'
 import { type Faults, LATEST_MS, ModelServer } from '../network.ts'
 import { VirtualTime } from '../virtual-time.ts'
 import { type Door, type Doors, send } from './doors.ts'
-import { buy, createMarket, type Market } from './market.ts'
-import { Model } from './model.ts'
-import type { Step, Story } from './story.ts'
+import { buy, createMarket, isSettled, type Market } from './market.ts'
+import type { Deed, Verb } from './model/deeds.ts'
+import { sum } from './model/sums.ts'
+import { Referee } from './referee.ts'
+import { deedOf, plainStep, type Step } from './steps.ts'
+import type { Story } from './story.ts'
 
 export type Bug = PlantedBug & { readonly door?: Door }
 
 const FAULTS_MS = 20_000
 const GIVE_UP_MS = 10_000
 
-export const plainStep = {
-  ...{ units: 1, money: 0, claim: 1, from: undefined, restock: false, withPostage: false },
-  ...{ afterMs: 500, diesAfter: Infinity, isRepeated: true },
-}
-
 export async function run(story: Story, bug?: Bug) {
   const random = seededRandom(story.seed)
   const time = new VirtualTime(random)
   const network = { time, random, faults: { mishapRate: 0, outages: [], untilMs: 0 } as Faults }
-  const model = new Model(story.sale)
-  const problems: string[] = []
-  const reached = new Set<string>()
-  const expect = (holds: boolean, problem: string) => holds || problems.push(problem)
+  const referee = new Referee(story.sale)
+  const { model, done, problems } = referee
   const complain = (problem: unknown): void => void problems.push(String(problem))
-  const done = new Set<Step>()
-  let arriving: Step | undefined
+  const asked = new Set<string>()
+  let declines = story.declines
+  let arriving: Deed | undefined
+  let [begun, ended] = [0, 0]
 
-  const market = createMarket(network, {
+  const market: Market = createMarket(network, {
     bug,
     complain,
-    applied({ ok }, { type }) {
-      const step = /^(countRefund|closeOrderRefund)$/.test(type) ? undefined : arriving
-      if (step) {
-        expect(!done.has(step), `"${step.verb}" is done twice`)
-        expect(model.hear(step) === ok, `"${step.verb}" is ${ok ? 'done' : 'refused'}, wrongly`)
-        if (ok) done.add(step)
-        if (ok) reached.add(step.verb)
-      }
-      const { available } = totalsOf(market)
-      expect(available <= model.payable, `J16: ${available} can be paid out after ${type}`)
+    commissionPpm: story.sale.commissionPpm,
+    isRefundGood(reference) {
+      if (!asked.has(reference) && declines[asked.size]) referee.declined.add(reference)
+      asked.add(reference)
+      return !referee.declined.has(reference)
     },
+    applied: (outcome, body) => referee.applied(market, { body, outcome, deed: arriving }),
+    recorded: () => referee.recorded(market),
   })
 
   async function perform(step: Step, key: string): Promise<void> {
+    // Two reports of the bank never have the same time.
+    const deed = deedOf(step, model, time.nowMs() * 100 + begun)
     for (let diesAfter = step.diesAfter; ; diesAfter = Infinity) {
       const server = new ModelServer(key, time, diesAfter)
       const groups = market.reachedFrom(server, () => {
-        arriving = step
+        arriving = deed
       }) as unknown as Doors
-      const sent = (bug?.door ?? send)(step, key, groups, { atUnixMs: time.nowMs() + GIVE_UP_MS })
+      const sent = (bug?.door ?? send)(deed, key, groups, { atUnixMs: time.nowMs() + GIVE_UP_MS })
       const answer = await Promise.race([
         sent.then(() => 'done', told),
         new Promise((resolve) => time.after(GIVE_UP_MS, () => resolve('unknown'))),
       ])
-      if (!server.isAlive && done.has(step)) reached.add('a server dies after the decision')
+      if (!server.isAlive && done.has(deed)) referee.reach('a server dies after the decision')
       // With nothing left, the operator is refused although the order has taken the command.
-      const isTrue = done.has(step) === (answer === 'done') || step.verb === 'operator refunds all'
-      expect(answer === 'unknown' || isTrue, `"${step.verb}" is called ${answer}, wrongly`)
+      const isTrue = done.has(deed) === (answer === 'done') || deed.verb === 'operator refunds all'
+      referee.expect(answer === 'unknown' || isTrue, `"${deed.verb}" is called ${answer}, wrongly`)
+      // The server that watches disputes tells the order again, with a new request.
+      if (answer === 'refused' && deed.verb === 'bank gives back' && problems.length === 0) {
+        await server.sleep(2_000)
+        return await perform({ ...step, diesAfter: Infinity }, `${key}x`)
+      }
       if (answer !== 'unknown' || !step.isRepeated) return
     }
   }
@@ -82,21 +77,35 @@ export async function run(story: Story, bug?: Bug) {
       : 'unknown'
   }
 
-  async function until(isReached: () => boolean, what: string): Promise<void> {
-    for (let round = 0; round < 90 && !isReached(); round += 1) {
-      time.after(1_000, () => undefined)
-      await time.run(time.nowMs() + 1_000)
-    }
-    expect(isReached(), what)
+  async function pass(durationMs: number): Promise<void> {
+    time.after(durationMs, () => undefined)
+    await time.run(time.nowMs() + durationMs)
   }
 
-  async function playAll(steps: readonly Step[], name: string): Promise<void> {
-    let [atMs, ended] = [0, 0]
-    for (const [place, step] of steps.entries()) {
-      atMs += step.afterMs
-      time.after(atMs, () => void perform(step, `${name}${place}`).then(() => ended++, complain))
+  async function until(isReached: () => boolean, what: string): Promise<void> {
+    for (let round = 0; round < 90 && !isReached(); round += 1) await pass(1_000)
+    referee.expect(isReached(), what)
+  }
+
+  async function untilQuiet(): Promise<void> {
+    await until(() => ended === begun, 'a request is never answered')
+    await until(() => isSettled(market), 'R3: a refund never ends')
+  }
+
+  async function playAll(steps: readonly Step[]): Promise<void> {
+    for (const step of steps) {
+      if (step.waits) await untilQuiet()
+      await pass(step.afterMs)
+      void perform(step, `deed${begun++}`).then(() => ended++, complain)
     }
-    await until(() => ended === steps.length, 'a request is never answered')
+    await untilQuiet()
+  }
+
+  function pay(server: ModelServer): void {
+    const report = (_: string, error: unknown) => void told(error)
+    const own = { ports: market.portsFrom(server), claimedBy: server.name, report }
+    const turns = new Turns({ ...own, atOnce: 1, queueMax: 1 })
+    startRecovery({ ...own, turns, onError: complain })
   }
 
   void buy(market, story.sale, new ModelServer('buyer', time)).catch(complain)
@@ -107,39 +116,24 @@ export async function run(story: Story, bug?: Bug) {
   const lastPayerMs = story.payersDieAfter.length > 0 ? 8_000 : 0
   time.after(lastPayerMs, () => pay(new ModelServer('last payer', time)))
 
-  function pay(server: ModelServer): void {
-    const report = (_: string, error: unknown) => void told(error)
-    const own = { ports: market.portsFrom(server), claimedBy: server.name, report }
-    const turns = new Turns({ ...own, atOnce: 1, queueMax: 1 })
-    startRecovery({ ...own, turns, onError: complain })
-  }
-
-  await playAll(story.steps, 'deed')
+  await playAll(story.steps)
   if (story.mishapRate > 0) await time.run(Math.max(time.nowMs(), FAULTS_MS) + LATEST_MS)
-  // The rest is shipped and what is claimed is declined, so all that the buyer pays is the seller's.
-  const last = model.openClaims.map(
-    (claim): Step => ({ ...plainStep, verb: 'operator declines', claim }),
-  )
-  if (model.open > 0) last.push({ ...plainStep, verb: 'seller ships', units: model.open })
-  await playAll(last, 'last')
-  await until(() => isSettled(market), 'R3: a refund never ends')
-
-  const { payments, products } = market
-  const repaid = sumOf(payments.repaid, ({ amount }) => amount.amount)
-  const pays = sumOf([...payments.ledger.values()], ({ amount }) => amount) - repaid
-  const { available, pending } = totalsOf(market)
-  const stock = products.tables.all(items)[0]?.quantity
-  expect(pays === model.pays, `the buyer pays ${pays}, not ${model.pays}`)
-  expect(available === pays && pending === 0, `the seller gets ${available}, and later ${pending}`)
-  expect(stock === model.stock, `${stock} units are for sale again, not ${model.stock}`)
-  return { problems, reached: [...reached] }
+  await untilQuiet()
+  declines = []
+  await playAll(lastSteps(referee))
+  const ending = await referee.judge(market)
+  return { problems, reached: referee.reached, ending }
 }
 
-const totalsOf = ({ products }: Market) => allOf(products.tables.all(balances)[0]?.totals)
-
-function isSettled({ customers, products }: Market): boolean {
-  return (
-    products.tables.all(sellerOrders).every(({ is_due }) => !is_due) &&
-    customers.tables.all(refunds).every(({ state }) => !isRefundOpen(state))
-  )
+/** These end all that is open, so that whatever the buyer has not got back is the seller's. */
+function lastSteps({ model: { goods, claims, repayments } }: Referee): Step[] {
+  const when = (isNeeded: boolean, verb: Verb, more: Partial<Step> = {}): Step[] =>
+    isNeeded ? [{ ...plainStep, verb, ...more }] : []
+  return [
+    ...claims.openNumbers.flatMap((claim) => when(true, 'operator declines', { claim })),
+    ...when(sum(goods.open) > 0, 'seller ships', { units: goods.open }),
+    ...when(repayments.dispute === 'open', 'bank gives back'),
+    ...when(repayments.dispute === 'lost', 'operator bears the loss'),
+    ...when(repayments.isOwing, 'operator retries'),
+  ]
 }

@@ -1,16 +1,8 @@
 /** What happens to one order, as a value that fast-check can shrink. */
 import fc from 'fast-check'
-import { alive } from '../scenario.ts'
-import { type Deed, type Sale, verbs } from './model.ts'
-
-export type Step = Deed & {
-  /** After the step before it has begun. With 0 they race. */
-  readonly afterMs: number
-  /** Of the server that gets the request. */
-  readonly diesAfter: number
-  /** Without an answer, it is sent again with the same key. */
-  readonly isRepeated: boolean
-}
+import { fickleBank, greedyBuyer, inTurn, type Steps, stingySeller } from './adversaries.ts'
+import { type Sale, verbs } from './model/deeds.ts'
+import { type Step, stepAmong, sure } from './steps.ts'
 
 export type Story = {
   readonly seed: number
@@ -18,50 +10,74 @@ export type Story = {
   readonly steps: readonly Step[]
   readonly mishapRate: number
   readonly paymentsAreDownMs: number
+  /** Whether the payment service declines the first refund that it gets, the second, and so on. */
+  readonly declines: readonly boolean[]
   /** The buyer servers that pay the refunds. Another one lives on. */
   readonly payersDieAfter: readonly number[]
 }
 
 const oneOf = fc.constantFrom
 
-const stepAmong = (some: readonly Deed['verb'][]): fc.Arbitrary<Step> =>
-  fc.record({
-    verb: oneOf(...some),
-    units: oneOf(1, 1, 1, 2, 3),
-    money: oneOf(100, 300, 300, 500, 2_000, 5_900),
-    claim: oneOf(1, 1, 1, 2),
-    from: oneOf(undefined, undefined, 'shipped', 'open'),
-    restock: fc.boolean(),
-    withPostage: oneOf(false, false, true),
-    afterMs: oneOf(0, 0, 100, 100, 1_500),
-    diesAfter: oneOf(alive, alive, alive, 2, 4, 5, 6, 7, 8),
-    isRepeated: oneOf(true, true, false),
-  })
-
-const sure = (verb: Deed['verb']) =>
-  stepAmong([verb]).map((step) => ({ ...step, claim: 1, afterMs: 100, diesAfter: alive }))
-
 /** Few random steps would get as far as an appeal. */
-const opening = fc
-  .tuple(fc.nat({ max: 4 }), sure('seller ships'), sure('seller declines'))
-  .map(([length, ships, declines]): Step[] => {
-    const claims = { ...ships, verb: 'buyer claims' as const }
-    const appeals = { ...declines, verb: 'buyer appeals' as const }
-    return [{ ...ships, units: ships.units + 1 }, claims, declines, appeals].slice(0, length)
+const opening: Steps = fc
+  .tuple(
+    fc.nat({ max: 4 }),
+    inTurn(
+      sure('seller ships'),
+      sure('buyer claims'),
+      sure(['seller declines', 'seller offers']),
+      sure('buyer appeals'),
+    ),
+  )
+  .map(([length, steps]) => steps.slice(0, length))
+
+const atRandom = (minLength: number, maxLength: number): Steps =>
+  fc.array(stepAmong(verbs), { minLength, maxLength, size: 'max' })
+
+/** The first of these refunds fails, if the story declines any. */
+const debts: Steps = inTurn(
+  sure('seller ships'),
+  sure(['seller refunds a sale', 'seller refunds a mix', 'buyer cancels', 'seller refunds lines']),
+  sure(
+    [
+      'seller retries',
+      'operator retries',
+      'operator records',
+      'seller refunds a sale',
+      'bank takes back',
+    ],
+    { waits: true },
+  ),
+)
+
+const line = fc.record({
+  quantity: oneOf(1, 1, 2, 3, 4),
+  price: oneOf(2_000, 2_000, 333, 1_999, 4_550, 7),
+  taxPpm: oneOf(190_000, 190_000, 70_000, 70_000, 0),
+})
+
+const storiesOf = (steps: Steps): fc.Arbitrary<Story> =>
+  fc.record({
+    seed: fc.nat(),
+    sale: fc.record({
+      lines: fc.array(line, { minLength: 2, maxLength: 3 }),
+      first: oneOf(0, 500, 500),
+      further: oneOf(0, 0, 400),
+      commissionPpm: oneOf(0, 100_000, 125_000, 333_333),
+    }),
+    steps,
+    mishapRate: oneOf(0, 0, 0, 0.1, 0.25),
+    paymentsAreDownMs: oneOf(0, 0, 0, 15_000),
+    declines: fc.array(oneOf(true, true, false), { maxLength: 4 }),
+    payersDieAfter: fc.array(fc.integer({ min: 1, max: 60 }), { maxLength: 2 }),
   })
 
-export const stories: fc.Arbitrary<Story> = fc.record({
-  seed: fc.nat(),
-  sale: fc.record({
-    quantity: fc.integer({ min: 4, max: 6 }),
-    price: oneOf(2_000, 333),
-    first: oneOf(0, 500, 500),
-    further: oneOf(0, 400, 400),
-  }),
-  steps: fc
-    .tuple(opening, fc.array(stepAmong(verbs), { minLength: 3, maxLength: 9 }))
-    .map((lists) => lists.flat()),
-  mishapRate: oneOf(0, 0, 0.1, 0.25),
-  paymentsAreDownMs: oneOf(0, 0, 15_000),
-  payersDieAfter: fc.array(fc.integer({ min: 1, max: 60 }), { maxLength: 2 }),
-})
+export const stories: fc.Arbitrary<Story> = storiesOf(
+  fc.oneof(
+    { weight: 3, arbitrary: inTurn(opening, atRandom(3, 12)) },
+    inTurn(debts, atRandom(1, 5)),
+    inTurn(stingySeller, atRandom(0, 2)),
+    inTurn(greedyBuyer, atRandom(0, 2)),
+    inTurn(fickleBank, atRandom(0, 2)),
+  ),
+)
