@@ -212,7 +212,9 @@ export function priceRefund(order: Paid, { lines, amount, ...wanted }: Wanted): 
 /** Why the amounts of this refund do not fit. Undefined: they do. */
 export function amountProblem(order: SellerOrderRow, wanted: Wanted): string | undefined {
   const [left, named] = [byLine(leftOfLines(order)), byLine(wanted.amounts)]
-  const line = order.lines.find((one) => named(one) > Math.max(0, left(one)))
+  // `named` may include a claim's deduction, which must not hide an amount that does not fit.
+  const asked = byLine(wanted.amounts.filter(({ amount }) => amount > 0))
+  const line = order.lines.find((one) => asked(one) > 0 && named(one) > left(one))
   if (line) return `That is more than is left of ${line.name}.`
   const totalWith = (more: Partial<Wanted>): number =>
     totalOf(order, priceRefund(order, { ...wanted, ...more }))

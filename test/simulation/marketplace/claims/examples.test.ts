@@ -43,6 +43,16 @@ it('a line that is settled, claimed again and refunded gets only its price [R7]'
   expect(received).toMatchObject({ byLine: [2_000, 0], service: 2_000 })
 })
 
+it("an amount that does not fit is refused, also beside a claim's units [R7]", async () => {
+  const { received } = await play([
+    ...mugIsClaimed,
+    step('seller offers', { money: 500 }),
+    step('buyer appeals'),
+    step('seller refunds a mix', { amounts: [250] }),
+  ])
+  expect(received.byLine).toEqual([500, 0])
+})
+
 it('an amount for a claim is credited at the rate of its line [M17]', async () => {
   const { notes } = await play([...mugIsClaimed, step('seller offers', { money: 1_000 })])
   expect(notes).toMatchObject([{ taxes: [{ taxPpm: 190_000, total: 1_000, tax: 160 }] }])
