@@ -9,7 +9,7 @@ import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { isOpen, isRefundOpen } from '../../common/purchase-states.ts'
 import { describeMoney, describePayment, refundDisagreement } from './disagreements.ts'
-import type { DueRefund, ListedRefund, Ports, Refund, RefundStep } from './ports.ts'
+import type { DueRefund, ListedRefund, Ports, Purchase, Refund, RefundStep } from './ports.ts'
 import { paymentsOf } from './providers.ts'
 import { withRetry } from './retry.ts'
 
@@ -32,16 +32,39 @@ export async function openRefundOf(
   return (await open(units, ports, deadline)) !== 'too early'
 }
 
+/**
+ * An order hears of a failure first, and may try again at once. Until the customers group has heard
+ * of it too, the failed refund keeps its units and postage, and the new one would be refused for good.
+ */
+function awaitsFailure(due: DueRefund, { lines, postage, refunds }: Purchase): boolean {
+  const orderId = due.decision?.orderId
+  if (orderId === undefined || refunds.some(({ id }) => id === due.id)) return false
+  const isPending = refunds.some(
+    (one) => one.state === 'pending' && one.decision?.orderId === orderId,
+  )
+  const lacksUnits = due.lines.some(({ itemId, quantity }) =>
+    lines.some((line) => line.itemId === itemId && line.refunded + quantity > line.quantity),
+  )
+  const part = due.decision?.rebate?.postage ?? 0
+  const lacksPostage = postage.some(
+    ({ sender, amount, isRefunded, refunded = 0 }) =>
+      due.postageOf?.includes(sender) && (isRefunded || refunded + (part || amount) > amount),
+  )
+  return isPending && (lacksUnits || lacksPostage)
+}
+
 async function open(units: DueRefund, ports: Ports, deadline: Deadline) {
   const { records } = ports
   const retry = <T>(call: (attempt: Deadline) => Promise<T>) => withRetry(call, ports, deadline)
   try {
     // Units are sold one step before their purchase is completed.
-    const { state, refunds } = await retry((attempt) => records.get(units.purchaseId, attempt))
+    const purchase = await retry((attempt) => records.get(units.purchaseId, attempt))
+    const { state, refunds } = purchase
     if (isOpen(state)) return 'too early'
     const known = refunds.find(({ id, checkoutId }) => id === units.id && checkoutId)
     // Recovery has a list for these. Waiting for their provider here would hold up other orders.
     if (known) return known.state === 'pending' ? 'at provider' : known
+    if (awaitsFailure(units, purchase)) return 'too early'
     return await retry((attempt) => records.openRefund(units, attempt))
   } catch (error) {
     if (!(error instanceof AppError)) throw error

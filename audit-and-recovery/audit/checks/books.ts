@@ -11,6 +11,16 @@ export type GroupBooks = ProductsRecords['reservations']
 
 export type Order = NonNullable<GroupBooks['sellerOrders']>[number]
 
+/**
+ * An order hears of a failure before the customers group does, and may try again at once. So a
+ * pending refund that its order no longer lists has failed, too.
+ */
+export const hasFailed = (
+  { id, state }: { readonly id: string; readonly state: string },
+  order: Order,
+): boolean =>
+  state === 'failed' || (state === 'pending' && !order.refunds.some((due) => due.id === id))
+
 /** Four times what the servers need to finish the work of one that has died. */
 export const stuckAfterMs = 120_000
 

@@ -4,6 +4,7 @@ import type { AuditedRefund } from '../../../db-customers/api.ts'
 import { withClaimSpread } from '../../../db-products/api.ts'
 import { type Difference, type Differences, sum } from '../difference.ts'
 import {
+  hasFailed,
   countedBetween,
   type Order,
   ordersIn,
@@ -43,7 +44,7 @@ function overpaid(order: Order, line: Line, repaid: number, books: PurchaseBooks
 /** The order and the records of its refunds each tell this, and neither may be too high. */
 export function* linesRepayTheirCost(books: PurchaseBooks): Differences {
   for (const order of ordersIn(books)) {
-    const refunds = refundsOf(order, books).filter(({ state }) => state !== 'failed')
+    const refunds = refundsOf(order, books).filter((one) => !hasFailed(one, order))
     const { granted, earlier } = order.rebates ?? {}
     for (const line of order.lines.map(withItemId)) {
       const { price, quantity, cancelled, returned } = line

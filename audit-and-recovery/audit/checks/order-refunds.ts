@@ -2,6 +2,7 @@
 import { type PaidPostage, postageLeftIn, sumOfPostage } from '../../../common/orders/shipping.ts'
 import { type Differences, sum, units } from '../difference.ts'
 import {
+  hasFailed,
   type Line,
   type Order,
   ordersIn,
@@ -52,11 +53,11 @@ export function* amountsFitRefunds(books: PurchaseBooks): Differences {
   if (purchase?.state !== 'completed') return
   for (const order of ordersIn(books)) {
     const own = refunds.filter(({ decision }) => decision?.orderId === order.id)
-    const failed = own.find(({ state, decision }) => state === 'failed' && decision?.rebate)
+    const failed = own.find((one) => hasFailed(one, order) && one.decision?.rebate)
     const granted = order.rebates?.granted.adjustment ?? 0
     const inRefunds = sum(
       [
-        ...own.flatMap(({ state, decision }) => (state === 'failed' ? [] : (decision ?? []))),
+        ...own.flatMap((one) => (hasFailed(one, order) ? [] : (one.decision ?? []))),
         ...dueOf(order, books),
       ],
       ({ rebate }) => rebate?.adjustment ?? 0,

@@ -76,3 +76,19 @@ it('the postage counts as refunded only when its own refund is paid [J10]', asyn
     await play(steps, { seed, sale: { ...sale, first: 500 }, paymentsAreDownMs: 5_000 })
   }
 })
+
+it('the audit counts a refund once if it is retried before its failure is recorded [R6]', async () => {
+  const refund = step('seller refunds lines', { amounts: [1_500] })
+  const steps = [refund, step('seller retries', { afterMs: 5_000 })]
+  // The server dies after it has told the order of the failure, and before it tells the customers.
+  for (const points of [15, 16, 17, 18]) {
+    await play(steps, { declines: [true], payersDieAfter: [points] })
+  }
+})
+
+it('a repayment that is recorded before the failure of its refund is not lost [R6]', async () => {
+  const steps = [step('buyer cancels'), step('operator records', { afterMs: 5_000 })]
+  for (const points of [15, 16, 17, 18]) {
+    await play(steps, { declines: [true], payersDieAfter: [points] })
+  }
+})
