@@ -122,7 +122,9 @@ const withoutAmount = ({ amount: _, amounts: __, ...claim }: Return): Return => 
 function deductionFor(order: Paid, claim: Return, units: readonly Units[]): LineAmount[] {
   const [got, reduced] = [byLine(claim.amounts), reductionsOf(order)]
   const others = byLine(pricesOf(order, minus(unitsOfClaim(order, claim), units)))
-  return amountsBy(units, (line) => Math.min(0, others(line) - Math.min(got(line), reduced(line))))
+  const price = byLine(pricesOf(order, units))
+  const paid = (line: Units): number => Math.min(got(line), reduced(line)) - others(line)
+  return amountsBy(units, (line) => -Math.max(0, Math.min(paid(line), price(line))))
 }
 
 /** The units that an appeal of this claim would be about. None: it cannot be appealed. */

@@ -16,9 +16,10 @@ import { countInSales, putOrder, putOwing, readOrder } from '../orders/rows.ts'
 import { refunds } from '../sales/tables.ts'
 import { sender } from '../shipping/fields.ts'
 import { serialNumber } from '../stores/access.ts'
+import { withDebtDue } from './decide.ts'
 import { without, withRepaid, withRepayment } from './due.ts'
 import { countUnexpected } from './recovery/count.ts'
-import { debtIn, totalOf } from './rules.ts'
+import { debtIn, takenByBank, totalOf } from './rules.ts'
 import { rulesOf } from './versions.ts'
 
 const refund = z.object({
@@ -100,6 +101,10 @@ async function closeRefund(
   }
   const amount = totalOf(order, debtIn(due))
   const failed = withRepayment(closed, { outcome: 'failed', amount, text, atMs })
-  await mailFailure(await putOrder(failed, tables), tables)
+  const rules = await rulesOf(tables)
+  // A dispute that was lost meanwhile pays first, so that nobody pays this by hand, too.
+  if (rules.setsOffFailures && takenByBank(order) > 0) {
+    await putOrder(withDebtDue(failed, rules), tables)
+  } else await mailFailure(await putOrder(failed, tables), tables)
   return succeed({})
 }

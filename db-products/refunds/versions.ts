@@ -20,6 +20,7 @@ const current = {
   ...{ returnable, withNewClaim, answerClaim, changeClaim },
   ...{ withNews, heldOf, creditTaxes },
   restocksOwedUnits: true,
+  setsOffFailures: true,
 }
 
 export type Rules = Readonly<typeof current>

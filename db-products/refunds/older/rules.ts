@@ -43,6 +43,7 @@ export const differentIn040 = {
   withNews,
   creditTaxes,
   restocksOwedUnits: false,
+  setsOffFailures: false,
 }
 
 /** Besides, refunds have no kind, and claims neither hold money nor replace each other. */

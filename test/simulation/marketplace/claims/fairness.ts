@@ -76,20 +76,14 @@ export class Fairness {
     }
     if (after.returns.length > this.#claims.length) this.#opened(after)
     if (sum(paid) > 0 && bankHas(before) > 0) this.reached.add('the buyer has asked the bank, too')
-    this.#watchBank(deed, before, after)
+    this.#watchBank(before, after)
   }
 
-  /**
-   * No order can prevent two things: that the bank takes back money that is already on its way to
-   * the buyer, and that the operator pays by hand what the bank has paid.
-   */
-  #watchBank({ verb }: Deed, before: Order, after: Order): void {
+  /** No order can prevent that the bank takes back money that is already on its way to the buyer. */
+  #watchBank(before: Order, after: Order): void {
     const isLost = bankHas(after) > bankHas(before)
     const takesTooMuch = isLost && bankHas(after) > totalLeftIn(before) + before.owed
-    const hasUnused = before.disputes.some(({ amount, setOff }) => amount > setOff)
-    const paysAgain = verb === 'operator records' && after.owed < before.owed && hasUnused
-    if (takesTooMuch || paysAgain) this.#isOverpaidOutside = true
-    if (paysAgain) this.reached.add('the operator pays what the bank has paid')
+    if (takesTooMuch) this.#isOverpaidOutside = true
     if (bankHas(after) === 0) this.#isOverpaidOutside = false
   }
 

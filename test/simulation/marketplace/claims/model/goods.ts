@@ -1,6 +1,6 @@
 /** Where the units of the order are, and what is left to refund of its lines and its postage. */
 import type { Refund, Sale } from './deeds.ts'
-import { least, minus, type PerLine, plus, spread, sum, times } from './sums.ts'
+import { beyond, least, minus, type PerLine, plus, spread, sum, times } from './sums.ts'
 
 export class Goods {
   readonly sale: Sale
@@ -64,6 +64,11 @@ export class Goods {
     this.uncancelled -= sum(units)
     if (restock) this.stock = plus(this.stock, units)
     return this.take({ units, money: least(this.priceOf(units), this.left) })
+  }
+
+  /** J13: units whose refund has failed are for sale again, unless as many are back already. */
+  restockOwed(units: PerLine): void {
+    this.stock = plus(this.stock, beyond(units, this.stock))
   }
 
   /** J10: after a cancellation, the postage falls to that of the rest. */

@@ -93,12 +93,14 @@ export class Model {
       case 'seller refunds a sale':
       case 'operator refunds a sale': {
         const owed = repayments.owedOf(units)
+        if (restock) goods.restockOwed(owed.units)
         const rest = minus(units, owed.units)
         const shipped = { shipped: rest, open: none, any: least(rest, goods.kept) }[from ?? 'any']
         const refund = this.#units(shipped, minus(rest, shipped), restock)
         return refund && together(refund, repayments.cover(owed))
       }
       case 'operator refunds all': {
+        if (restock) goods.restockOwed(repayments.owed.units)
         const refund = this.#units(goods.kept, goods.open, restock) as Refund
         return [refund, goods.take({ postage: goods.postage }), repayments.cover()].reduce(together)
       }

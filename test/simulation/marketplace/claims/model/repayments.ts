@@ -120,6 +120,7 @@ export class Repayments {
     this.owed = together(this.owed, due.refund)
     this.paidBy.service -= totalOf(due.refund)
     this.events.add('a refund fails')
+    if (this.#unused > 0) this.pay(this.cover())
   }
 
   /** False: the bank's news must be refused for now. News that is out of date changes nothing. */
