@@ -17,23 +17,25 @@ export type BouncedRefund = {
 export const bounceEvent = 'refund.failed'
 
 /**
- * The result finds those among the latest events that the operator has not dealt with. It reads the
- * refunds of a payment once for each event, so a look without a new one takes no request.
+ * The result finds those among the latest events that the operator has not dealt with, and that are
+ * not in `told`. Only these take a request: the operator may have dealt with one since the last look.
  */
 export function followBounces(): (
   api: Api,
   events: readonly Stripe.Event[],
+  told: ReadonlySet<string>,
 ) => Promise<BouncedRefund[]> {
-  let known = new Map<string, BouncedRefund[]>()
-  return async (api, events) => {
-    const now = new Map<string, BouncedRefund[]>()
+  let ended = new Set<string>()
+  return async (api, events, told) => {
+    ended = new Set(events.flatMap(({ id }) => (ended.has(id) ? id : [])))
+    const open: BouncedRefund[] = []
     for (const { id, type, data } of events) {
-      if (type !== bounceEvent) continue
-      const found = known.get(id) ?? (await bouncesOf(api, data.object))
-      for (const map of [known, now]) map.set(id, found)
+      if (type !== bounceEvent || ended.has(id) || told.has(data.object.id)) continue
+      const found = await bouncesOf(api, data.object)
+      if (found.length === 0) ended.add(id)
+      open.push(...found)
     }
-    known = now
-    return [...now.values()].flat()
+    return open
   }
 }
 

@@ -78,7 +78,7 @@ export type HostedPaymentClient = {
   /** Those of the last year. While none changes, it takes one request. */
   listDisputes(deadline?: Deadline): Promise<SeenDispute[]>
   /** Those that the last `listDisputes` has heard of. One request for events serves both. */
-  listBounces(deadline?: Deadline): Promise<BouncedRefund[]>
+  listBounces(told: ReadonlySet<string>, deadline?: Deadline): Promise<BouncedRefund[]>
   close(): void
 }
 
@@ -101,7 +101,7 @@ export function createStripeClient(options: StripeOptions): HostedPaymentClient 
       return await refund(api, intent, { reference, amount })
     },
     listDisputes: (deadline) => listDisputes(until(deadline)),
-    listBounces: (deadline) => listBounces(until(deadline), changes.latest),
+    listBounces: (told, deadline) => listBounces(until(deadline), changes.latest, told),
     close,
   }
 }

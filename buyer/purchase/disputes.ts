@@ -142,8 +142,8 @@ export async function watchDisputes({
       if (noted.has(name) || signal.aborted) continue
       if (await noteDispute(dispute, groups, inTime()).catch(report)) noted.add(name)
     }
-    for (const bounce of (await stripe.listBounces(inTime()).catch(report)) ?? []) {
-      if (noted.has(bounce.id) || signal.aborted) continue
+    for (const bounce of (await stripe.listBounces(noted, inTime()).catch(report)) ?? []) {
+      if (signal.aborted) continue
       const noting = noteBounce(bounce, groups, { deadline: inTime() })
       await noting.then(() => noted.add(bounce.id), report)
     }

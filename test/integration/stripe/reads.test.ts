@@ -100,6 +100,21 @@ describe('the office', () => {
     expect(await kinds()).toEqual([])
   })
 
+  it('does not let a buyer server tell of a failed refund that was paid again [R6]', async () => {
+    const { account, captured, refund, booked, records, options, readsOf } = await openOffice()
+    const server = createStripeClient(options)
+    const checkout = await captured()
+    await refund(checkout, 'r1', 100)
+    const id = booked(checkout).refunds[0]?.id ?? ''
+    await server.listDisputes()
+    account.endRefund(id, 'failed')
+    await server.listDisputes()
+    expect(await server.listBounces(new Set())).toMatchObject([{ id }])
+    expect(await readsOf(() => server.listBounces(new Set([id])))).toEqual([])
+    await records.payAgain(id)
+    expect(await server.listBounces(new Set())).toEqual([])
+  })
+
   it('learns what another process has dismissed, and that a dispute has changed [Y18]', async () => {
     const { account, captured, dispute, records, kinds } = await openOffice()
     expect(await kinds()).toEqual([])

@@ -96,7 +96,7 @@ export class ModelStripe implements Takings {
     return {
       amountProblem: client.amountProblem,
       listDisputes: (by) => client.listDisputes(ahead(by)),
-      listBounces: (by) => client.listBounces(ahead(by)),
+      listBounces: (told, by) => client.listBounces(told, ahead(by)),
       openCheckout: (request, by) => client.openCheckout(request, ahead(by)),
       getPayment: (request, by) => client.getPayment(request, ahead(by)),
       capturePayment: (request, by) => client.capturePayment(request, ahead(by)),
