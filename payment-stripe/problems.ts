@@ -165,7 +165,7 @@ function outcomeOf(kind: Kind, subject: Subject): string {
       return 'is pending at Stripe. If it stays so, check the balance of the Stripe account.'
     case 'refund-failed':
       if (subject.metadata?.[keys.replaces] !== undefined) {
-        return 'has failed at Stripe again. Pay the buyer in another way, and dismiss it.'
+        return 'has failed at Stripe again. Pay the buyer in another way, and dismiss it with a reference.'
       }
       return 'has failed at Stripe, so the buyer is still owed the money. Have it paid again.'
     case 'refund-foreign':

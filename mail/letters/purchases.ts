@@ -171,7 +171,7 @@ export async function refundMail(occasion: Occasion): Promise<Content> {
   ]
   return {
     subject: `Your refund of ${total}${numbersOf(orders, IN_SUBJECT_MAX)}`,
-    heading: 'Your refund is on its way',
+    heading: `Your refund is ${refund.decision?.isPaidElsewhere ? 'recorded' : 'on its way'}`,
     blocks: [
       says(
         refund.decision?.isPaidElsewhere

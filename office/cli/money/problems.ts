@@ -34,8 +34,11 @@ function problemText(connection: Connection, problem: PaymentProblemBody): strin
     since: shownTime(problem.at),
     ...(dueAt && { 'answer by': shownTime(dueAt) }),
     'what to do': problem.advice,
-    ...(kind === 'refund_failed' && { 'to pay again': command('pay-again') }),
     ...(kind !== 'refund_pending' && { 'to dismiss': command('dismiss') }),
+    ...(kind === 'refund_failed' && {
+      'to pay again': command('pay-again'),
+      'to dismiss': `${command('dismiss')} --reference TEXT`,
+    }),
   })
 }
 

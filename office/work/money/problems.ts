@@ -134,8 +134,8 @@ async function list(
 type Remedy<Result> = {
   readonly action: string
   readonly note: string
-  /** What the order says, if the problem is a failed refund. */
-  readonly ending: Ending
+  /** What the order says, if the problem is a failed refund. Undefined: it is still to be paid. */
+  readonly ending: Ending | undefined
   readonly work: (stripe: StripeRecords, id: string) => Promise<Result>
 }
 
@@ -154,7 +154,7 @@ async function remedy<Result>(
   const result = await withAuditLog(call, entry, async () => {
     const done = await work(stripe, id)
     const bounce = await stripe.findBounce(id, inTime())
-    const told = { ...call.withDeadline(), remedy: ending }
+    const told = { ...call.withDeadline(), ...(ending && { remedy: ending }) }
     if (bounce) await noteBounce(bounce, office, told).catch(unlessNotUpgraded)
     return done
   })
@@ -184,7 +184,7 @@ export async function dismissPaymentProblem(
   await remedy(call, id, {
     action: 'dismiss payment problem',
     note,
-    ending: { outcome: 'recorded', text: reference },
+    ending: reference ? { outcome: 'recorded', text: reference } : undefined,
     work: (stripe, id) => stripe.dismiss(id, inTime()),
   })
 }
