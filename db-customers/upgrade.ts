@@ -3,7 +3,7 @@
  * "Changing what is stored" in CONTRIBUTING.md.
  */
 import { isPlain } from '../common/orders/refunds.ts'
-import { withoutAmounts } from '../platform/rpc/refund-decision.ts'
+import { withEarlierDecision } from '../platform/rpc/refund-decision.ts'
 import type { Migration, Translation } from '../replication/state-machine/application.ts'
 import type { CustomersCommand } from './calls.ts'
 
@@ -186,10 +186,8 @@ export const translations: readonly Translation<CustomersCommand>[] = [
     from: 22,
     // A refund says what it takes from each line, and may be a reversal.
     back(command) {
-      if (command.type !== 'openRefund' || !command.decision) return command
-      const { decision } = command
-      if (decision.kind === 'reversal') return undefined
-      return decision.amounts ? { ...command, decision: withoutAmounts(decision) } : command
+      if (command.type !== 'openRefund') return command
+      return command.decision?.kind === 'reversal' ? undefined : withEarlierDecision(command)
     },
   },
 ]

@@ -1,7 +1,7 @@
 import { type DetailName, detailNames, detailRules, type Details } from '../common/item-details.ts'
 import { isPlain } from '../common/orders/refunds.ts'
 import { takesBack } from '../common/stores.ts'
-import { withoutAmounts } from '../platform/rpc/refund-decision.ts'
+import { withEarlierDecision } from '../platform/rpc/refund-decision.ts'
 import type { Migration, Translation } from '../replication/state-machine/application.ts'
 import type { ProductsCommand } from './calls.ts'
 import { fitsVersion9 } from './items/new-item.ts'
@@ -356,11 +356,8 @@ function withoutLineAmounts(command: ProductsCommand): ProductsCommand | undefin
       return command.amounts ? undefined : command
     case 'repeatRefunds':
       return command.reference ? undefined : command
-    case 'countRefund': {
-      const { decision } = command
-      if (decision?.kind === 'reversal') return undefined
-      return decision?.amounts ? { ...command, decision: withoutAmounts(decision) } : command
-    }
+    case 'countRefund':
+      return command.decision?.kind === 'reversal' ? undefined : withEarlierDecision(command)
     case 'closeOrderRefund':
       return command.failure ? { ...command, failure: undefined } : command
     case 'noteDispute':

@@ -36,6 +36,9 @@ export type RefundDecision = {
   readonly amounts?: readonly ItemAmount[] | undefined
   /** The buyer has this money already, such as from a dispute. So it is only recorded. */
   readonly isPaidElsewhere?: true | undefined
+  /** The dispute that has paid it, and whether its seller was charged for that. A restore needs both. */
+  readonly disputeId?: string | undefined
+  readonly isCharge?: true | undefined
 }
 
 /** Whether servers and replicas of 0.3.0 would refund the same without the decision. */

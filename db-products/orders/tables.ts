@@ -153,6 +153,8 @@ export type OrderRefund = {
   readonly kind?: RefundKind | undefined
   readonly rebate?: LineRebate
   readonly isPaidElsewhere?: true
+  /** The lost dispute that has paid it. */
+  readonly disputeId?: string
   /** Only for the refund of a sale, which its seller follows by its id. */
   readonly sellerId?: number | undefined
 }

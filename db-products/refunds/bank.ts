@@ -32,10 +32,16 @@ export function withNews(
     const isNews = state !== 'won' && all.length < orderLimits.disputes
     return isNews ? { ...order, disputes: [...all, now] } : 'no news'
   }
-  const isLater = known.state === 'open' || seenAtUnixMs > (known.seenAtUnixMs ?? 0)
+  const age = (known.seenAtUnixMs ?? 0) - seenAtUnixMs
+  const isLater = age < 0 || (known.state === 'open' && (age === 0 || seenAtUnixMs === 0))
   if (!isLater || !disputeTransitions[known.state].includes(state)) return 'no news'
   const place = all.indexOf(known)
   const hasPaid = known.setOff > 0
+  // Only after a restore has an open dispute paid for refunds. `amount` is what it has besides.
+  if (hasPaid && state === 'lost') {
+    const lost = { ...known, ...now, amount: known.amount + amount, setOff: known.setOff }
+    return { ...order, disputes: all.with(place, lost) }
+  }
   const reversals = (known.reversals ?? 0) + Number(hasPaid)
   const disputes = all.with(place, { ...now, ...(reversals > 0 && { reversals }) })
   if (!hasPaid) return { ...order, disputes }

@@ -34,10 +34,13 @@ import {
   withRemark,
 } from './decide.ts'
 import { tooManyRefunds, withRepayment } from './due.ts'
-import { debtFor, debtOf, isNoDebt, noDebt, postageLeft, totalOf } from './rules.ts'
+import { bouncedIn, debtFor, debtOf, isNoDebt, noDebt, postageLeft, totalOf } from './rules.ts'
 import { rulesOf } from './versions.ts'
 
 const money = integer(0, AMOUNT_MAX)
+
+const bounced = ({ id }: SellerOrderRow): string =>
+  `A refund of order ${id} has come back to Stripe. The operator finds it among the payment problems.`
 
 const lineAmounts = z
   .array(z.object({ itemId: field.itemReference, amount: integer(1, AMOUNT_MAX) }))
@@ -108,6 +111,7 @@ const repeating = command('repeatRefunds', {
 })
 
 export const refundingCalls = {
+  // The second name of each pair has fields that a replica of 0.4.0 would ignore. It lacks that name.
   refundOrder: refunding,
   refundLines: refunding,
   repeatRefunds: repeating,
@@ -250,11 +254,16 @@ async function repeatRefunds(
   if (!found.ok) return found
   const order = found.value
   const debt = debtOf(order)
-  if (isNoDebt(debt)) return no(`No refund of order ${order.id} has failed.`)
+  if (isNoDebt(debt)) {
+    const hasBounced = bouncedIn(order.repayments ?? []) > 0
+    return no(hasBounced ? bounced(order) : `No refund of order ${order.id} has failed.`)
+  }
   const tooMany = tooManyRefunds(order)
   if (tooMany) return refuse('NOT_REFUNDABLE', tooMany)
   const amount = totalOf(order, debt)
-  const noted = text ? withRepayment(order, { outcome: 'recorded', amount, text, atMs }) : order
-  const due = withDebtDue(noted, await rulesOf(tables), isPaidElsewhere)
+  const rules = await rulesOf(tables)
+  const recorded = { outcome: 'recorded', amount, text: text ?? '', atMs } as const
+  const noted = isPaidElsewhere && rules.notesRepayments ? withRepayment(order, recorded) : order
+  const due = withDebtDue(noted, rules, isPaidElsewhere)
   return await viewOf(await putOwing(due, tables), tables)
 }

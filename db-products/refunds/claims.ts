@@ -10,6 +10,7 @@ import {
   claimTransitions,
   type Decider,
   isOpen,
+  leftOfKept,
   type Paid,
   postageLeft,
   reductionsOf,
@@ -53,6 +54,7 @@ export const withClaim = ({ order, number }: Claim, claim: Return): SellerOrderR
 const refusals = {
   appealed: "The buyer has asked the marketplace's operator. You can still refund it.",
   ruled: "The marketplace's operator has decided this return.",
+  reduced: 'This return is already answered with an amount. To pay more, refund the order.',
   notOperator: 'Only the seller can say where the goods are to go.',
   keptUnits: 'With an amount, the buyer keeps the units. So they cannot be restocked.',
   noUnits: 'Its units are refunded, or in another return.',
@@ -62,9 +64,10 @@ function refusalOf(act: Act, from: Standing, claim: Return): string {
   if (act === 'operator accepts') return refusals.notOperator
   if (from === 'appealed' && act.startsWith('seller')) return refusals.appealed
   if (claim.byOperator && act.startsWith('buyer')) return refusals.ruled
-  if (from === 'reduced') return 'This return is already answered with an amount.'
+  if (from === 'reduced') return refusals.reduced
   const stage = stageOf(claim)
-  return act === 'buyer appeals'
+  if (act === 'buyer appeals' && stage === 'refunded' && claim.amount) return refusals.noUnits
+  return act === 'buyer appeals' && stage !== 'appealed'
     ? `This return is ${stage}, and not declined.`
     : `This return is already ${stage}.`
 }
@@ -109,14 +112,15 @@ export function answerClaim(found: Claim, answer: Answer): Answered | string {
   }
   const lines = unitsOfClaim(order, claim)
   if (!isOpen(claim) && lines.length + postage === 0) return refusals.noUnits
+  const amounts = withinKept(order, lines, deductionFor(order, claim, lines))
   return {
     order: counting(withClaim(found, withoutAmount(answered)), 'returned', lines),
-    refund: { lines, postage, amount: 0, amounts: deductionFor(order, claim, lines) },
+    refund: { lines, postage, amount: 0, amounts },
   }
 }
 
 /** `amount` says that the buyer has kept the units, so it goes once they are refunded. */
-const withoutAmount = ({ amount: _, amounts: __, ...claim }: Return): Return => claim
+export const withoutAmount = ({ amount: _, amounts: __, ...claim }: Return): Return => claim
 
 /** A refund of these units of a claim pays their price, less what the claim has got for them. */
 function deductionFor(order: Paid, claim: Return, units: readonly Units[]): LineAmount[] {
@@ -125,6 +129,16 @@ function deductionFor(order: Paid, claim: Return, units: readonly Units[]): Line
   const price = byLine(pricesOf(order, units))
   const paid = (line: Units): number => Math.min(got(line), reduced(line)) - others(line)
   return amountsBy(units, (line) => -Math.max(0, Math.min(paid(line), price(line))))
+}
+
+/** Deducts more if the shipped units that stay cannot bear what other claims have got. */
+function withinKept(
+  order: Paid,
+  units: readonly Units[],
+  deducted: readonly LineAmount[],
+): LineAmount[] {
+  const [own, price, most] = [byLine(deducted), byLine(pricesOf(order, units)), leftOfKept(order)]
+  return amountsBy(units, (line) => Math.min(own(line), most(line) - price(line)))
 }
 
 /** The units that an appeal of this claim would be about. None: it cannot be appealed. */
@@ -191,5 +205,6 @@ export function answeringClaims(
     const { stage: _, answered: __, ...rest } = withoutAmount(one)
     return { ...rest, state: 'refunded', ...(by === 'operator' && { byOperator: true }) }
   })
-  return { order: { ...order, returns: replacingRefused(returns, left, () => true) }, amounts }
+  const answered = { ...order, returns: replacingRefused(returns, left, () => true) }
+  return { order: answered, amounts: withinKept(order, refunded, amounts) }
 }

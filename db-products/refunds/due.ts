@@ -5,7 +5,13 @@
 import { fill, sumOf } from '../../common/ledger/shares.ts'
 import { orderLimits } from '../../common/orders/orders.ts'
 import { noRebate, orderRefundId, withRebateInId } from '../../common/orders/refunds.ts'
-import type { LineRebate, OrderRefund, Repayment, SellerOrderRow } from '../orders/tables.ts'
+import type {
+  Dispute,
+  LineRebate,
+  OrderRefund,
+  Repayment,
+  SellerOrderRow,
+} from '../orders/tables.ts'
 import { counting, plus } from '../orders/units.ts'
 import { addRebates, amountsBy, isEmpty, rebateOf } from './amounts.ts'
 import {
@@ -79,21 +85,33 @@ export function withDue(order: SellerOrderRow, labels: RefundLabels, debt: Debt)
   if (!disputes || !dispute || labels.isPaidElsewhere || total <= 0) {
     return listing(order, labels, debt)
   }
-  const setOff = Math.min(total, dispute.amount - dispute.setOff)
-  const rest = partOf(order, debt, total - setOff)
+  const uncovered = partOf(order, debt, Math.max(0, total - (dispute.amount - dispute.setOff)))
   // A postage that two refunds share is counted in parts.
-  const whole = rebateOf([], debt.withPostage && rest.postage > 0 ? order.postage : 0)
-  const paid = {
+  const postage = rebateOf([], debt.withPostage && uncovered.postage > 0 ? order.postage : 0)
+  const covered = {
     lines: debt.lines,
-    withPostage: debt.withPostage && whole.postage === 0,
-    rebate: addRebates(addRebates(debt.rebate, whole), rest, -1),
+    withPostage: debt.withPostage && postage.postage === 0,
+    rebate: addRebates(addRebates(debt.rebate, postage), uncovered, -1),
   }
-  const taken = rebateOf(takenFromLines(order, paid), postageIn(order, paid))
-  const used = { setOff: dispute.setOff + setOff, paid: addRebates(taken, dispute.paid) }
-  const noted = disputes.with(disputes.indexOf(dispute), { ...dispute, ...used })
-  const granted = withRebate({ ...order, disputes: noted }, 'granted', whole)
-  const listed = listing(granted, { ...labels, isPaidElsewhere: true }, paid)
-  return withDue(listed, restOfSetOff, { ...noDebt, rebate: rest })
+  const noted = disputes.with(disputes.indexOf(dispute), paying(order, dispute, covered))
+  const granted = withRebate({ ...order, disputes: noted }, 'granted', postage)
+  const listed = listing(
+    granted,
+    { ...labels, isPaidElsewhere: true, disputeId: dispute.id },
+    covered,
+  )
+  return withDue(listed, restOfSetOff, { ...noDebt, rebate: uncovered })
+}
+
+/** Notes in a dispute that it has paid for this refund. */
+export function paying(
+  order: SellerOrderRow,
+  dispute: Dispute,
+  debt: Debt,
+): Dispute & { readonly paid: LineRebate } {
+  const taken = rebateOf(takenFromLines(order, debt), postageIn(order, debt))
+  const setOff = dispute.setOff + totalOf(order, debt)
+  return { ...dispute, setOff, paid: addRebates(taken, dispute.paid) }
 }
 
 /** So much of a debt, without its units: first of its lines, and then of its postage. */

@@ -7,10 +7,10 @@
 import { lateWinId, noRebate } from '../../common/orders/refunds.ts'
 import type { Dispute, LineRebate, OrderRefund, SellerOrderRow } from '../orders/tables.ts'
 import { addRebates, amountsBy, rebateOf } from './amounts.ts'
-import { granting, withRebate } from './due.ts'
-import { noDebt, reductionsOf } from './rules.ts'
+import { granting, restOfSetOff, withDue, withRebate } from './due.ts'
+import { noDebt, reductionsOf, takenByBank } from './rules.ts'
 
-/** No refund of the order is due. `place` is that of the dispute in the order. */
+/** The caller must wait until no refund of the order is due. `place` is that of the dispute in the order. */
 export function withReversal(
   order: SellerOrderRow,
   dispute: Dispute,
@@ -31,8 +31,11 @@ export function withReversal(
   }
   const reason = "The buyer's bank had paid this refund, and has taken it back."
   const again: OrderRefund = { ...common, id: id('again'), kind: 'amount', rebate: owed, reason }
-  const refunds = owed.adjustment + owed.postage > 0 ? [reversal, again] : [reversal]
-  return { ...granting(withoutGrant(order, paid), { ...noDebt, rebate: owed }), refunds }
+  const debt = { ...noDebt, rebate: owed }
+  const reversed = { ...granting(withoutGrant(order, paid), debt), refunds: [reversal] }
+  // Another lost dispute pays first.
+  if (takenByBank(order) > 0) return withDue(reversed, { ...restOfSetOff, reason }, debt)
+  return owed.adjustment + owed.postage > 0 ? { ...reversed, refunds: [reversal, again] } : reversed
 }
 
 /**

@@ -1,6 +1,6 @@
 /** The refunds of an order as buyer servers get them, and as they report them when they are paid. */
 import { itemId } from '../../common/ids.ts'
-import type { RefundDecision } from '../../common/orders/refunds.ts'
+import { BANK_REASON, type RefundDecision } from '../../common/orders/refunds.ts'
 import { decisionMessage } from '../../platform/rpc/refund-decision.ts'
 import type { DueRefund__Output } from '../gen/index.ts'
 import type { OrderRefund, SellerOrderRow, Units } from '../orders/tables.ts'
@@ -9,7 +9,7 @@ import { byLine, unspreadIn } from './amounts.ts'
 import { debtIn, owedOf, postageIn, takenFromLines } from './rules.ts'
 
 export function dueMessage(order: SellerOrderRow, due: OrderRefund): DueRefund__Output {
-  const { id, kind, reason, isPaidElsewhere, sellerId = 0 } = due
+  const { id, kind, reason, isPaidElsewhere, disputeId, sellerId = 0 } = due
   const debt = debtIn(due)
   const { postage, adjustment } = debt.rebate
   const taken = byLine(unspreadIn(debt.rebate) === 0 ? takenFromLines(order, debt) : [])
@@ -17,6 +17,9 @@ export function dueMessage(order: SellerOrderRow, due: OrderRefund): DueRefund__
     .map((line) => ({ itemId: itemId(line.category, line.serial), amount: taken(line) }))
     .filter(({ amount }) => amount !== 0)
   const rebate = postage === 0 && adjustment === 0 ? undefined : { postage, adjustment }
+  const isCharge =
+    (disputeId !== undefined && kind === 'amount' && reason === BANK_REASON) || undefined
+  const paid = { isPaidElsewhere, disputeId, isCharge }
   return {
     id,
     purchaseId: order.purchase_id,
@@ -25,9 +28,7 @@ export function dueMessage(order: SellerOrderRow, due: OrderRefund): DueRefund__
     restock: due.isRestocked,
     reason,
     sellerId,
-    decision: kind
-      ? decisionMessage({ orderId: order.id, kind, rebate, amounts, isPaidElsewhere })
-      : null,
+    decision: kind ? decisionMessage({ orderId: order.id, kind, rebate, amounts, ...paid }) : null,
   }
 }
 

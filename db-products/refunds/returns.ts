@@ -29,7 +29,7 @@ import { putOrder, putOwing } from '../orders/rows.ts'
 import { decisionsSinceVersion, type Return, type SellerOrderRow } from '../orders/tables.ts'
 import type { Claim } from './claims.ts'
 import { moneyProblem, putBack } from './decide.ts'
-import { unclaimed } from './rules.ts'
+import { stageOf, unclaimed } from './rules.ts'
 import { rulesOf } from './versions.ts'
 
 const request = buyersOrder.extend({ lines: wantedLines, reason: field.text(orderLimits.reason) })
@@ -129,7 +129,9 @@ async function requestReturn(
   const units = (await rulesOf(tables)).returnable(order)
   if (order.shipments.length === 0) return no(`Nothing of order ${order.id} has been shipped.`)
   if (units.length === 0 && unclaimed(order).length > 0) {
-    return no("The marketplace's operator has declined the return of these units.")
+    const isDeclined = order.returns.some((one) => one.byOperator && stageOf(one) === 'declined')
+    const verb = isDeclined ? 'declined' : 'decided'
+    return no(`The marketplace's operator has ${verb} the return of these units.`)
   }
   if (units.length === 0)
     return no(`All of order ${order.id} is refunded, or waits for the seller.`)

@@ -116,9 +116,9 @@ export const unitsOfClaim = (order: Paid, claim: Return): Units[] =>
 export function worthOfClaim(order: Paid, claim: Return): LineAmount[] {
   const price = byLine(pricesOf(order, unitsOfClaim(order, claim)))
   const [got, reduced] = [byLine(claim.amounts), reductionsOf(order)]
-  const left = byLine(leftOfLines(order))
+  const most = leftOfKept(order)
   return amountsBy(order.lines, (line) =>
-    Math.max(0, Math.min(left(line), price(line) - Math.min(got(line), reduced(line)))),
+    Math.max(0, Math.min(most(line), price(line) - Math.min(got(line), reduced(line)))),
   )
 }
 
@@ -155,6 +155,14 @@ const unendedOf = ({ lines }: Paid): Units[] =>
 export function leftOfLines(order: Paid): LineAmount[] {
   const [price, reduced] = [byLine(pricesOf(order, unendedOf(order))), reductionsOf(order)]
   return amountsBy(order.lines, (line) => price(line) - reduced(line))
+}
+
+/** What shipped units can still get. The amount of a claim never moves to units that have not left. */
+export function leftOfKept(order: Paid): ReturnType<typeof byLine> {
+  const [price, left] = [byLine(pricesOf(order, keptOf(order))), byLine(leftOfLines(order))]
+  const [got, reduced] = [byLine(...order.returns.map((one) => one.amounts)), reductionsOf(order)]
+  return (line) =>
+    Math.max(0, Math.min(left(line), price(line) - Math.min(got(line), reduced(line))))
 }
 
 export const postageLeft = (order: Paid): number =>
@@ -253,7 +261,7 @@ export const isReversing = ({ refunds }: SellerOrderRow): boolean => refunds[0]?
 export const owedOf = ({ lines }: Paid): Units[] =>
   unitsBy(lines, ({ cancelled, returned, refunded }) => cancelled + returned - refunded)
 
-/** What it owes, although no refund of that is under way: that refund has failed. */
+/** What an order owes, although no refund of that is under way: that refund has failed. */
 export function debtOf(order: SellerOrderRow): Debt {
   const { refunds, rebates, postage_state } = order
   const underWay = refunds.flatMap(({ lines }) => lines)
@@ -280,7 +288,7 @@ export function debtFor(order: SellerOrderRow, units: readonly Units[], hasPosta
   return { ...part, rebate: { ...rebate, adjustment: rebate.adjustment - cut } }
 }
 
-/** What has come back of refunds that it has counted, and the operator has yet to pay again. */
+/** What has come back of refunds that an order has counted, and the operator has yet to pay again. */
 export function bouncedIn(repayments: readonly Repayment[]): number {
   const latest = new Map(repayments.map((one) => [one.bounceId, one]))
   return sumOf([...latest.values()].map((one) => (one.outcome === 'bounced' ? one.amount : 0)))

@@ -14,13 +14,14 @@ import { withEarlierSpread } from './older/earlier-amounts.ts'
 import { differentIn030, differentIn040 } from './older/rules.ts'
 import { amountProblem, heldOf, returnable } from './rules.ts'
 
-/** All in which releases differ. */
+/** The rules in which releases differ, as they are today. */
 const current = {
   ...{ withRefund, withDue, amountProblem, dueMessage, dueFor },
   ...{ returnable, withNewClaim, answerClaim, changeClaim },
   ...{ withNews, heldOf, creditTaxes },
   restocksOwedUnits: true,
   setsOffFailures: true,
+  notesRepayments: true,
 }
 
 export type Rules = Readonly<typeof current>
@@ -33,7 +34,7 @@ export async function rulesOf(tables: Pick<TableSession, 'get'>): Promise<Rules>
   return (await isGroupAt(decisionsSinceVersion, tables)) ? of040 : of030
 }
 
-/** Every command reads its orders through this, so the rules never meet an amount without lines. */
+/** Spreads the amounts of earlier releases, so that the rules never meet an amount without lines. */
 export async function inCurrentForm(
   order: SellerOrderRow,
   tables: Pick<TableSession, 'get'>,

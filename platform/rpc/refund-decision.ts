@@ -25,6 +25,11 @@ export const refundDecision = z
     rebate: rebate.nullish(),
     amounts: z.array(itemAmount).max(LINES_MAX).optional(),
     isPaidElsewhere: z.boolean().optional(),
+    disputeId: z
+      .string()
+      .regex(/^\w{0,255}$/)
+      .optional(),
+    isCharge: z.boolean().optional(),
   })
   .refine(({ kind, rebate }) => kind === 'reversal' || (rebate?.postage ?? 0) >= 0, {
     path: ['rebate', 'postage'],
@@ -35,11 +40,13 @@ export const refundDecision = z
     error: 'is required for a reversal',
   })
   .transform(
-    ({ rebate, amounts = [], isPaidElsewhere, ...named }): RefundDecision => ({
+    ({ rebate, amounts = [], isPaidElsewhere, disputeId, isCharge, ...named }): RefundDecision => ({
       ...named,
       ...(rebate && !isNoRebate(rebate) && { rebate }),
       ...(amounts.length > 0 && { amounts }),
       ...(isPaidElsewhere && { isPaidElsewhere }),
+      ...(disputeId && { disputeId }),
+      ...(isCharge && { isCharge }),
     }),
   )
 
@@ -49,14 +56,21 @@ export type DecisionMessage = {
   readonly rebate: Rebate | null
   readonly amounts: ItemAmount[]
   readonly isPaidElsewhere: boolean
+  readonly disputeId: string
+  readonly isCharge: boolean
 }
 
 export function decisionMessage(decision: RefundDecision): DecisionMessage {
   const { orderId, kind, rebate = null, amounts = [], isPaidElsewhere = false } = decision
-  return { orderId, kind, rebate, amounts: [...amounts], isPaidElsewhere }
+  const { disputeId = '', isCharge = false } = decision
+  return { orderId, kind, rebate, amounts: [...amounts], isPaidElsewhere, disputeId, isCharge }
 }
 
-/** For replicas before data version 22. The order has these amounts, too, so no money is lost. */
-export function withoutAmounts({ amounts: _, ...decision }: RefundDecision): RefundDecision {
-  return decision
+/** For replicas before data version 22. The order knows the rest, too, so no money is lost. */
+export function withEarlierDecision<
+  Command extends { readonly decision?: RefundDecision | undefined },
+>(command: Command): Command {
+  if (!command.decision?.amounts && !command.decision?.disputeId) return command
+  const { amounts: _, disputeId: __, isCharge: ___, ...decision } = command.decision
+  return { ...command, decision }
 }

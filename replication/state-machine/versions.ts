@@ -20,7 +20,7 @@ export const stateVersion = 22
  * names the new one. Replace it without raising the version only if no stored byte changes, as when
  * a type is renamed.
  */
-export const stateShape = '6385aad5724a2b6a'
+export const stateShape = '03e79b51dad6a1b5'
 
 /** The oldest version whose replicas work in one group with those of this one. */
 export const oldestRolling = 9

@@ -34,7 +34,7 @@ export const changeReturn = defineOperation({
   path: '/v1/orders/{id}/returns/{number}',
   id: 'changeReturn',
   tag: 'Orders',
-  summary: "Withdraw an open return, or ask the marketplace's operator about a declined one",
+  summary: 'Withdraw an open return, or appeal one that is declined or paid in part',
   session: true,
   idempotent: true,
   params: orderParams.extend({ number: field.returnNumber }),

@@ -1,6 +1,7 @@
 /**
  * How 0.4.0 and 0.3.0 decide, for the entries of a log before its group's upgrade. Nothing here may
- * change, not even a sentence: replicas of those releases must get the same rows and results.
+ * change, not even a sentence: replicas of those releases must get the same rows and results. They
+ * also use code outside older/, so test/integration/ledger/release.ts compares with 0.4.0 itself.
  */
 import { orderLimits } from '../../../common/orders/orders.ts'
 import type { DueRefund__Output } from '../../gen/index.ts'
@@ -44,6 +45,7 @@ export const differentIn040 = {
   creditTaxes,
   restocksOwedUnits: false,
   setsOffFailures: false,
+  notesRepayments: false,
 }
 
 /** Besides, refunds have no kind, and claims neither hold money nor replace each other. */
@@ -103,7 +105,7 @@ function amountProblem(order: SellerOrderRow, { postage, amount }: Wanted): stri
 
 function withoutAmounts({ decision, ...due }: DueRefund__Output): DueRefund__Output {
   if (decision === null) return { ...due, decision }
-  const { amounts: _, ...older } = decision
+  const { amounts: _, disputeId: __, isCharge: ___, ...older } = decision
   return { ...due, decision: older as typeof decision }
 }
 

@@ -41,6 +41,7 @@ import type { Repaid } from '../messages.ts'
 import { debtOf, grantedOf, owedOf } from '../rules.ts'
 import { type Rules, rulesOf } from '../versions.ts'
 import { rebateByLine, withLostRebate } from './amounts.ts'
+import { hasCountedLateWin, withLostSetOff } from './disputes.ts'
 import { catchingUp, following, followingRefunds } from './units.ts'
 
 type Unexpected = Repaid & { readonly restock: boolean; readonly tellsPartners?: true | undefined }
@@ -137,7 +138,10 @@ async function countInOrders(repaid: Repaid, tables: TableSession): Promise<Coun
     isByLine: await isGroupAt(byLineSinceVersion, tables),
   }
   for (const before of await ordersOfPurchase(repaid.purchaseId, tables)) {
-    const { order, moved } = countedIn(before, repaid, knowledge)
+    const { disputeId } = repaid.decision ?? {}
+    const isSetOff =
+      disputeId !== undefined && !(await hasCountedLateWin(before, disputeId, tables))
+    const { order, moved } = countedIn(before, { ...repaid, isSetOff }, knowledge)
     // After a restore, this may only catch up with what everybody knows.
     if (!before.is_restored) await mailChanges(before, order, tables)
     counted.push({ order: order === before ? order : await putOwing(order, tables), moved })
@@ -150,7 +154,11 @@ function owesPostageIn(order: SellerOrderRow, refundId: string): boolean {
   return order.postage_state === 'owed' && refundId === orderRefundId(order.id, order.refund_count)
 }
 
-function countedIn(order: SellerOrderRow, repaid: Repaid, knowledge: Knowledge): Counted {
+function countedIn(
+  order: SellerOrderRow,
+  repaid: Repaid & { readonly isSetOff: boolean },
+  knowledge: Knowledge,
+): Counted {
   const { refundId, decision } = repaid
   const due = knowledge.hasDecisions ? order.refunds.find(({ id }) => id === refundId) : undefined
   const lines = atMost(repaid.lines, order.lines)
@@ -169,9 +177,14 @@ function countedIn(order: SellerOrderRow, repaid: Repaid, knowledge: Knowledge):
   const moved = atMost(lines, made ? owedOf(order) : plus(debtOf(order).lines, due?.lines ?? []))
   // After a restore, the order may not know its own refund. It must not use that id again.
   const refund_count = Math.max(order.refund_count, made?.orderId === order.id ? made.number : 0)
-  const known = due ? without(refundId, order) : withLostRebate(order, rebate, decision?.kind)
+  const withPostage = hasPostage && rebate.postage === 0
+  const isLostSetOff = isItsOwn && repaid.isSetOff && !due
+  const noted = isLostSetOff
+    ? withLostSetOff(order, { lines, withPostage, rebate }, decision)
+    : order
+  const known = due ? without(refundId, order) : withLostRebate(noted, rebate, decision?.kind)
   const paid = counting(withRebate(known, 'refunded', rebate), 'refunded', lines)
-  const postage_state = postageStateOf(paid, hasPostage && rebate.postage === 0)
+  const postage_state = postageStateOf(paid, withPostage)
   const counted = { ...paid, postage_state, refund_count }
 
   const rest = minus(lines, moved)

@@ -5,7 +5,7 @@
 import { withCancellation } from '../../orders/rows.ts'
 import type { Return, SellerOrderRow, Units } from '../../orders/tables.ts'
 import { atMost, counting, keptOf, minus, openOf, unitsBy } from '../../orders/units.ts'
-import { answeringClaims } from '../claims.ts'
+import { answeringClaims, withoutAmount } from '../claims.ts'
 import type { Rules } from '../versions.ts'
 
 /** A copy shows the refunds of which its owner has told nothing yet, or never will. */
@@ -40,7 +40,10 @@ export function following(
   return rules.withRefund(ended, { lines: [], isRestocked: false, reason, kind: 'amount' })
 }
 
-const refunded = ({ stage: _, ...one }: Return): Return => ({ ...one, state: 'refunded' })
+const refunded = ({ stage: _, ...one }: Return): Return => ({
+  ...withoutAmount(one),
+  state: 'refunded',
+})
 
 /** A return needs no answer once all its units are refunded. A copy hears that from its owner. */
 function withoutMootReturns(order: SellerOrderRow): SellerOrderRow {

@@ -202,6 +202,9 @@ export function disputeRules(market: () => StripeMarket): void {
       const order = await shopper.client.getOrder(id)
       expect(order).toMatchObject({ refunded: usd(0), bounced: amount, repayments: [bounced] })
     })
+    await expect(office.repeatRefunds(id, {})).rejects.toThrow('has come back to Stripe')
+    await office.dismissPaymentProblem(problemId, {})
+    expect(await shopper.client.getOrder(id)).toMatchObject({ refunded: usd(0), bounced: amount })
     await office.dismissPaymentProblem(problemId, { reference })
     expect(await shopper.client.getOrder(id)).toMatchObject({
       refunded: amount,

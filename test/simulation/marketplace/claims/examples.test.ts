@@ -43,6 +43,22 @@ it('a line that is settled, claimed again and refunded gets only its price [R7]'
   expect(received).toMatchObject({ byLine: [2_000, 0], service: 2_000 })
 })
 
+it('the amount of a claim does not move to a unit that has not left [R9]', async () => {
+  const settled = [
+    step('seller ships', { units: [1, 1] }),
+    step('buyer claims'),
+    step('seller offers', { money: 1_500 }),
+  ]
+  const twoMugs = { sale: { ...sale, lines: [{ ...mug, quantity: 2 }, book] } }
+  for (const again of [
+    [step('buyer claims'), step('seller grants', { claim: 2 })],
+    [step('seller refunds a sale', { from: 'shipped' })],
+  ]) {
+    const { received } = await play([...settled, ...again], twoMugs)
+    expect(received.byLine).toEqual([2_000, 0])
+  }
+})
+
 it("an amount that does not fit is refused, also beside a claim's units [R7]", async () => {
   const { received } = await play([
     ...mugIsClaimed,

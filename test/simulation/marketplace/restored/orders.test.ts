@@ -102,9 +102,10 @@ it('a late win is paid once, whichever moments the groups go back to [R10]', asy
       const known = books.refunds.filter(({ state }) => state !== 'pending').length
       const [order] = ordersIn(books)
       const counted = parts.products[0]?.tables.all(countedRefunds).length ?? 0
-      if (books.purchase?.state !== 'completed' || !order?.disputes || counted > known) continue
+      if (books.purchase?.state !== 'completed' || !order || counted > known) continue
       await settle(parts)
       await parts.recover()
+      if (books.refunds.length === 0 && !order.disputes) continue
       await act(parts, 'dispute won')
       const found = [repaid(parts), differencesIn(parts), ordersIn(parts.books())[0]?.postage_state]
       expect(found, `moments ${first} and ${second}`).toEqual([once, [], 'refunded'])
@@ -112,6 +113,25 @@ it('a late win is paid once, whichever moments the groups go back to [R10]', asy
     }
   }
   expect(tried).toBeGreaterThan(20)
+})
+
+it('a dispute does not pay again for a refund that a restore has lost [J16]', async () => {
+  const acts = ['ship', 'ship', 'dispute of a unit lost', 'return'] as const
+  const parts = await tell({ groups: [1], postage, acts })
+  parts.goBack(1, (books) => Boolean(ordersIn(books)[0]?.disputes))
+  await settle(parts)
+  await act(parts, 'return')
+  expect([repaid(parts), differencesIn(parts)]).toEqual([['order-1-2 100'], []])
+})
+
+it('an appeal that was paid since the backup has nothing left to appeal [R9]', async () => {
+  const acts = ['ship', 'ship', 'appeal a part', 'pay the appeal'] as const
+  const parts = await tell({ groups: [1], postage, acts })
+  parts.goBack(1, (books) => JSON.stringify(ordersIn(books)).includes('appealed'))
+  await settle(parts)
+  const [claim] = ordersIn(parts.books())[0]?.returns ?? []
+  expect([claim, differencesIn(parts)]).toMatchObject([{ state: 'refunded' }, []])
+  expect(claim).not.toHaveProperty('amount')
 })
 
 it('a refund that is due waits for a customers group that is not filled yet [R3]', async () => {

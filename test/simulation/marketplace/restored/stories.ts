@@ -28,7 +28,8 @@ export type Story = {
 /** Each is for one unit, but `cancel the rest` and `refund the sale`. An amount is a unit's price. */
 export type Act =
   | ('ship' | 'cancel' | 'cancel the rest' | 'return' | 'refund the sale' | 'an amount')
-  | `dispute ${'lost' | 'won'}`
+  | `dispute ${'lost' | 'won' | 'of a unit lost'}`
+  | ('appeal a part' | 'pay the appeal')
 
 /** The first group has the units from this moment on. Before, it lacks them or the item. */
 export const stocked = 2
@@ -85,9 +86,18 @@ export async function act(parts: Parts, what: Act): Promise<void> {
     await group.decideReturn({ ...about(), sellerId: 1, number, refund: true }, withDeadline())
   } else if (what === 'an amount') {
     await group.refundOrder({ ...about(), sellerId: 1, amount: 100 }, withDeadline())
-  } else if (what === 'dispute lost' || what === 'dispute won') {
-    const [state, seenAtUnixMs] = what === 'dispute lost' ? ['lost', 1] : ['won', 2]
-    const amount = parts.books().payment?.amount ?? 0
+  } else if (what === 'appeal a part') {
+    const claim = { buyerId: 1, number: 1, words: 'Red' }
+    await group.requestReturn({ ...about(), buyerId: 1, lines, reason: 'Red' }, withDeadline())
+    const part = { sellerId: 1, number: 1, stage: 'refunded', amount: 30 }
+    await group.answerReturn({ ...about(), ...part }, withDeadline())
+    await parts.recover()
+    await group.changeReturn({ ...about(), ...claim, stage: 'appealed' }, withDeadline())
+  } else if (what === 'pay the appeal') {
+    await group.decideReturn({ ...about(), sellerId: 1, number: 1, refund: true }, withDeadline())
+  } else if (what.startsWith('dispute')) {
+    const [state, seenAtUnixMs] = what === 'dispute won' ? ['won', 2] : ['lost', 1]
+    const amount = what === 'dispute of a unit lost' ? 100 : (parts.books().payment?.amount ?? 0)
     const news = { disputeId: 'dp_1', state, amount, seenAtUnixMs }
     await group.noteDispute({ ...about(), ...news }, withDeadline())
     // The refund that follows a reversal is listed only when that has ended.

@@ -5,7 +5,13 @@ import { beyond, fits, least, minus, type PerLine, plus, spread, sum, together }
 
 /** `answered`: declined, or answered with an amount. `ruled`: the same by the operator. */
 type Stage = 'requested' | 'accepted' | 'appealed' | 'answered' | 'ruled' | 'closed'
-type Claim = { units: PerLine; got: PerLine; stage: Stage; endsWithAmount?: boolean }
+type Claim = {
+  units: PerLine
+  got: PerLine
+  stage: Stage
+  endsWithAmount?: boolean
+  isRefunded?: boolean
+}
 
 const isOpen = ({ stage }: Claim): boolean => ['requested', 'accepted', 'appealed'].includes(stage)
 const isAnswered = ({ stage }: Claim): boolean => stage === 'answered' || stage === 'ruled'
@@ -59,7 +65,15 @@ export class Claims {
 
   #worth({ got }: Claim, units: PerLine): PerLine {
     const goods = this.#goods
-    return least(goods.left, beyond(goods.priceOf(units), least(got, goods.reductions)))
+    return least(this.#leftOfKept, beyond(goods.priceOf(units), least(got, goods.reductions)))
+  }
+
+  /** R9: what returns have got stays with the units that are shipped. */
+  get #leftOfKept(): PerLine {
+    const goods = this.#goods
+    const holding = this.#all.filter(({ isRefunded }) => !isRefunded)
+    const got = holding.reduce((all, claim) => plus(all, claim.got), goods.none)
+    return least(goods.left, beyond(goods.priceOf(goods.kept), least(got, goods.reductions)))
   }
 
   /** An amount counts as a full refund for as long as the claim can get nothing more. */
@@ -93,17 +107,22 @@ export class Claims {
   /** A refund of shipped units answers the open claims, oldest first, and then declined ones. */
   takeBack(units: PerLine, restock: boolean): Refund {
     const goods = this.#goods
+    const most = this.#leftOfKept
     let [rest, refund] = [units, goods.nothing]
     for (const claim of this.#all.filter(isOpen)) {
       const taken = least(rest, claim.units)
-      const atMost = least(goods.priceOf(taken), this.#worth(claim, claim.units))
+      const atMost = least(
+        least(goods.priceOf(taken), minus(most, refund.money)),
+        this.#worth(claim, claim.units),
+      )
       refund = together(refund, goods.takeBack(taken, atMost, restock))
       rest = minus(rest, taken)
       claim.units = minus(claim.units, taken)
-      if (sum(claim.units) === 0) claim.stage = 'closed'
+      if (sum(claim.units) === 0) Object.assign(claim, { stage: 'closed', isRefunded: true })
     }
     this.#takeOver(rest, isDeclined)
-    return together(refund, goods.takeBack(rest, goods.priceOf(rest), restock))
+    const atMost = least(goods.priceOf(rest), minus(most, refund.money))
+    return together(refund, goods.takeBack(rest, atMost, restock))
   }
 
   /** Returns the refund that the deed causes, or undefined if it must be refused. */
@@ -142,7 +161,7 @@ export class Claims {
     const postage = withPostage ? goods.postage : 0
     if (verb.endsWith('grants')) {
       if (sum(units) + postage === 0) return undefined
-      claim.stage = 'closed'
+      Object.assign(claim, { stage: 'closed', isRefunded: true })
       return together(goods.takeBack(units, worth, restock), goods.take({ postage }))
     }
     if (money > sum(worth) || restock) return undefined

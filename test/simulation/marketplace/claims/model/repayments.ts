@@ -126,7 +126,7 @@ export class Repayments {
   /** False: the bank's news must be refused for now. News that is out of date changes nothing. */
   hearBank({ verb, money, seenAtMs }: Deed): boolean {
     const { dispute } = this
-    const isOutOfDate = dispute !== 'open' && seenAtMs <= this.#seenAtMs
+    const isOutOfDate = dispute === 'open' ? seenAtMs < this.#seenAtMs : seenAtMs <= this.#seenAtMs
     if (isOutOfDate || !newsAfter[dispute].includes(verb)) return true
     if (verb === 'bank takes back') this.#lose(money)
     else if (verb === 'bank disputes') this.dispute = 'open'
