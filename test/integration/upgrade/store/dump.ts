@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import type { Client } from 'pg'
 import { assert } from '../../../../common/assert.ts'
 import { type Postgres, startPostgres } from '../../../../platform/postgres/postgres.ts'
+import { identityIn } from '../../../../replication/identity/stamp.ts'
 import type { StoredEntry } from '../../../../replication/protocol.ts'
 import { decodeEntry as decodeRaftEntry } from '../../../../replication/raft/log/entry.ts'
 import { isChange } from '../../../../replication/sequencer/log/change.ts'
@@ -100,9 +101,9 @@ async function dumpLog(postgres: Postgres, group: Group, appliedIndex: number): 
   const { entries } = await log.load().finally(() => log.close())
   assert(entries[0]?.index === 1, 'the log was not trimmed yet')
   const linesOf = (entry: StoredEntry): string[] =>
-    payloadsOf(entry, group).map(
-      (payload) => `{"index":${entry.index},"command":${Buffer.from(payload).toString()}}\n`,
-    )
+    payloadsOf(entry, group)
+      .filter((payload) => identityIn(payload) === undefined)
+      .map((payload) => `{"index":${entry.index},"command":${Buffer.from(payload).toString()}}\n`)
   return entries
     .filter(({ index }) => index <= appliedIndex)
     .flatMap(linesOf)
