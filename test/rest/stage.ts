@@ -216,7 +216,12 @@ function replyTo(
     entries: [],
     payouts: [],
     ...(isOrderAtPartner && { atPartner: { partner: 'nord' } }),
-    issued: { issuer: null, receipt: { issuedAtMs: 0, lines: [] }, creditNotes: [] },
+    issued: {
+      issuer: null,
+      receipt: { issuedAtMs: 0, lines: [], adjustments: [] },
+      creditNotes: [],
+      reversals: [],
+    },
     orders: [],
     order: {
       purchaseId: 'p1',
@@ -229,6 +234,8 @@ function replyTo(
       shipments: [],
       returns: [],
       remarks: [],
+      repayments: [],
+      bounced: 0,
       disputes: [],
       placedAtMs: 0,
     },
