@@ -37,7 +37,7 @@ export function withNews(
   if (!isLater || !disputeTransitions[known.state].includes(state)) return 'no news'
   const place = all.indexOf(known)
   const hasPaid = known.setOff > 0
-  // Only after a restore has an open dispute paid for refunds. `amount` is what it has besides.
+  // After a restore, an open dispute may have paid for refunds. Then `amount` is the unused rest.
   if (hasPaid && state === 'lost') {
     const lost = { ...known, ...now, amount: known.amount + amount, setOff: known.setOff }
     return { ...order, disputes: all.with(place, lost) }

@@ -111,7 +111,7 @@ const repeating = command('repeatRefunds', {
 })
 
 export const refundingCalls = {
-  // The second name of each pair has fields that a replica of 0.4.0 would ignore. It lacks that name.
+  // Requests with newer fields use the second name, so 0.4.0 refuses them instead of ignoring those.
   refundOrder: refunding,
   refundLines: refunding,
   repeatRefunds: repeating,

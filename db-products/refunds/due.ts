@@ -4,7 +4,12 @@
  */
 import { fill, sumOf } from '../../common/ledger/shares.ts'
 import { orderLimits } from '../../common/orders/orders.ts'
-import { noRebate, orderRefundId, withRebateInId } from '../../common/orders/refunds.ts'
+import {
+  isLateWinId,
+  noRebate,
+  orderRefundId,
+  withRebateInId,
+} from '../../common/orders/refunds.ts'
 import type {
   Dispute,
   LineRebate,
@@ -100,7 +105,9 @@ export function withDue(order: SellerOrderRow, labels: RefundLabels, debt: Debt)
     { ...labels, isPaidElsewhere: true, disputeId: dispute.id },
     covered,
   )
-  return withDue(listed, restOfSetOff, { ...noDebt, rebate: uncovered })
+  // A restored order hears of a late win again, and must then list the same ids.
+  const id = labels.id && isLateWinId(labels.id) ? `${labels.id}-rest` : undefined
+  return withDue(listed, { ...restOfSetOff, id }, { ...noDebt, rebate: uncovered })
 }
 
 /** Notes in a dispute that it has paid for this refund. */

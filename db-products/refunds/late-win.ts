@@ -10,7 +10,7 @@ import { addRebates, amountsBy, rebateOf } from './amounts.ts'
 import { granting, restOfSetOff, withDue, withRebate } from './due.ts'
 import { noDebt, reductionsOf, takenByBank } from './rules.ts'
 
-/** The caller must wait until no refund of the order is due. `place` is that of the dispute in the order. */
+/** No refund of the order may be due. `place` is the index of the dispute in the order. */
 export function withReversal(
   order: SellerOrderRow,
   dispute: Dispute,
@@ -34,7 +34,8 @@ export function withReversal(
   const debt = { ...noDebt, rebate: owed }
   const reversed = { ...granting(withoutGrant(order, paid), debt), refunds: [reversal] }
   // Another lost dispute pays first.
-  if (takenByBank(order) > 0) return withDue(reversed, { ...restOfSetOff, reason }, debt)
+  if (takenByBank(order) > 0)
+    return withDue(reversed, { ...restOfSetOff, id: again.id, reason }, debt)
   return owed.adjustment + owed.postage > 0 ? { ...reversed, refunds: [reversal, again] } : reversed
 }
 

@@ -7,6 +7,7 @@ import { adviceOn } from '../../../../audit-and-recovery/settle/advice.ts'
 import { explainRepayment } from '../../../../audit-and-recovery/settle/lost-refunds.ts'
 import { settlePurchase } from '../../../../audit-and-recovery/settle/purchase.ts'
 import { termsOf } from '../../../../audit-and-recovery/settle/terms.ts'
+import { newWrite } from '../../../../cluster/office/calls.ts'
 import { refunds as countedRefunds } from '../../../../db-products/sales/tables.ts'
 import { MemoryTables } from '../../../../replication/state-machine/memory-tables.fixture.ts'
 import { addressId, deadline, id, type Parts } from './parts.ts'
@@ -122,6 +123,41 @@ it('a dispute does not pay again for a refund that a restore has lost [J16]', as
   await settle(parts)
   await act(parts, 'return')
   expect([repaid(parts), differencesIn(parts)]).toEqual([['order-1-2 100'], []])
+})
+
+function tellBank(parts: Parts, news: object) {
+  const orderId = ordersIn(parts.books())[0]?.id
+  return parts.steps.products[0]?.noteDispute(
+    { context: newWrite(), orderId, ...news },
+    { deadline },
+  )
+}
+
+it('news that is older than an open dispute does not end it [R10]', async () => {
+  const parts = await tell({ groups: [1], postage, acts: ['ship'] })
+  await tellBank(parts, { disputeId: 'dp_1', state: 'open', seenAtUnixMs: 30 })
+  await tellBank(parts, { disputeId: 'dp_1', state: 'won', seenAtUnixMs: 20 })
+  expect(ordersIn(parts.books())).toMatchObject([{ disputes: [{ state: 'open' }] }])
+})
+
+it('a second lost dispute pays first for a late win, and once after a restore [R10]', async () => {
+  const acts = [
+    'ship',
+    'ship',
+    'dispute of a unit lost',
+    'return',
+    'another dispute',
+    'dispute won',
+  ] as const
+  const parts = await tell({ groups: [1], postage, acts })
+  const paid = repaid(parts)
+  expect(paid).toEqual([expect.stringMatching(/ 60$/)])
+  parts.goBack(1, (books) => ordersIn(books)[0]?.disputes?.length === 2)
+  await settle(parts)
+  await act(parts, 'dispute won')
+  await parts.recover()
+  expect([repaid(parts), differencesIn(parts)]).toEqual([paid, []])
+  expect(ordersIn(parts.books())[0]?.disputes).toMatchObject([{ setOff: 0 }, { setOff: 40 }])
 })
 
 it('an appeal that was paid since the backup has nothing left to appeal [R9]', async () => {

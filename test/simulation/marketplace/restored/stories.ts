@@ -29,7 +29,7 @@ export type Story = {
 export type Act =
   | ('ship' | 'cancel' | 'cancel the rest' | 'return' | 'refund the sale' | 'an amount')
   | `dispute ${'lost' | 'won' | 'of a unit lost'}`
-  | ('appeal a part' | 'pay the appeal')
+  | ('appeal a part' | 'pay the appeal' | 'another dispute')
 
 /** The first group has the units from this moment on. Before, it lacks them or the item. */
 export const stocked = 2
@@ -95,6 +95,9 @@ export async function act(parts: Parts, what: Act): Promise<void> {
     await group.changeReturn({ ...about(), ...claim, stage: 'appealed' }, withDeadline())
   } else if (what === 'pay the appeal') {
     await group.decideReturn({ ...about(), sellerId: 1, number: 1, refund: true }, withDeadline())
+  } else if (what === 'another dispute') {
+    const news = { disputeId: 'dp_2', state: 'lost', amount: 40, seenAtUnixMs: 1 }
+    await group.noteDispute({ ...about(), ...news }, withDeadline())
   } else if (what.startsWith('dispute')) {
     const [state, seenAtUnixMs] = what === 'dispute won' ? ['won', 2] : ['lost', 1]
     const amount = what === 'dispute of a unit lost' ? 100 : (parts.books().payment?.amount ?? 0)
