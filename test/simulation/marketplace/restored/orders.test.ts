@@ -126,7 +126,7 @@ it('a dispute does not pay again for a refund that a restore has lost [J16]', as
 })
 
 function tellBank(parts: Parts, news: object) {
-  const orderId = ordersIn(parts.books())[0]?.id
+  const orderId = ordersIn(parts.books())[0]?.id ?? 0
   return parts.steps.products[0]?.noteDispute(
     { context: newWrite(), orderId, ...news },
     { deadline },
