@@ -6,6 +6,7 @@
 import { randomUUID } from 'node:crypto'
 import type { RequestDeadline } from '../../common/deadline.ts'
 import { AppError, isRetryable } from '../../common/errors.ts'
+import { groupBy } from '../../common/group-by.ts'
 import { shuffled } from '../../common/random.ts'
 import { drive, isClaimLost } from './drive.ts'
 import { type Looking, lookLast } from './hosted/updates.ts'
@@ -21,6 +22,7 @@ import type {
   ReportProblem,
 } from './ports.ts'
 import { driveRefund, refundOrder } from './refund.ts'
+import { isPostponed } from './retry.ts'
 import {
   HOPELESS_WORK_MS,
   RECOVERY_INTERVAL_MS,
@@ -151,6 +153,11 @@ const not =
 /** `drive` resolves with false if it is too early for this. */
 type Work = {
   readonly purchaseId: string
+  /**
+   * The refunds of an order take turns, as it has decided them. A later one may deduct an earlier
+   * one, so mails and credit notes make sense only in that sequence.
+   */
+  readonly orderId?: number | undefined
   drive(deadline: RequestDeadline): Promise<unknown>
 }
 
@@ -168,6 +175,7 @@ function workWith(options: RecoveryOptions) {
   })
   const ofOrder = (due: ListedRefund): Work => ({
     purchaseId: due.purchaseId,
+    orderId: due.decision?.orderId,
     drive: (deadline) => refundOrder(due, options.ports, deadline),
   })
   return { ofPurchase, ofRefund, ofOrder }
@@ -175,29 +183,39 @@ function workWith(options: RecoveryOptions) {
 
 /** Resolves with how many of them were attended to without an error. */
 async function workOff(all: readonly Work[], options: RecoveryOptions) {
+  const sequences = [...groupBy(all, (work) => work.orderId ?? work).values()]
   // Shuffled, so that servers that list at the same time do not compete for the same ones.
-  const waiting = shuffled(all, options.ports.random)
+  const waiting = shuffled(sequences, options.ports.random)
   let done = 0
   const worker = async (): Promise<void> => {
     for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
-      if (await attend(next, options)) done += 1
+      for (const work of next) {
+        const outcome = await attend(work, options)
+        if (outcome === 'done') done += 1
+        // The rest of the sequence needs the same services, and a later round lists it again.
+        if (outcome === 'unreachable') break
+      }
     }
   }
   await Promise.all(Array.from({ length: Math.min(CONCURRENCY, all.length) }, worker))
   return done
 }
 
-/** False if it has failed, or has to wait. */
-async function attend(work: Work, { ports, report }: RecoveryOptions): Promise<boolean> {
+/** It is `left` if it has to wait, or has failed for a reason of its own. */
+async function attend(
+  work: Work,
+  { ports, report }: RecoveryOptions,
+): Promise<'done' | 'left' | 'unreachable'> {
   // There is no HTTP request. An id of its own still connects the log lines of all processes.
   const requestId = randomUUID()
   try {
     const deadline = { atUnixMs: ports.clock.nowMs() + RECOVERY_WORK_MS, requestId }
-    return (await work.drive(deadline)) !== false
+    return (await work.drive(deadline)) === false ? 'left' : 'done'
   } catch (error) {
     // Bugs are reported like any other error: one broken record must not hold up the others.
     if (!isClaimLost(error)) report(work.purchaseId, error, requestId)
-    return false
+    const mayPass = error instanceof AppError && isRetryable(error)
+    return mayPass && !isPostponed(error) ? 'unreachable' : 'left'
   }
 }
 

@@ -2,8 +2,9 @@
 import { expect, it, vi } from 'vitest'
 import type { Ports, Refund } from '../../../buyer/purchase/ports.ts'
 import { startRecovery } from '../../../buyer/purchase/recovery.ts'
-import { RECOVERY_INTERVAL_MS } from '../../../buyer/purchase/timing.ts'
+import { RECOVERY_INTERVAL_MS, RECOVERY_WORK_MS } from '../../../buyer/purchase/timing.ts'
 import type { Turns } from '../../../buyer/purchase/turns.ts'
+import { AppError } from '../../../common/errors.ts'
 import { noneQueued } from '../../../common/fair-queue.ts'
 import { seededRandom } from '../../../common/random.ts'
 import { ModelServer } from './network.ts'
@@ -60,4 +61,74 @@ it.each([
   })
   await time.run(RECOVERY_INTERVAL_MS + 1)
   expect(listStalled.mock.lastCall?.[0]).toMatchObject({ idleMs })
+})
+
+/** Three refunds each are due at the orders 1 and 2. `trouble` may throw when one is opened. */
+async function payDueRefunds(seed: number, trouble: (id: string) => void = () => undefined) {
+  const random = seededRandom(seed)
+  const time = new VirtualTime(random)
+  const clock = new ModelServer('buyer-0', time)
+  const due = new Set(['1a', '1b', '1c', '2a', '2b', '2c'])
+  const steps: string[] = []
+  const step = async (text: string) => {
+    await clock.sleep(random.integer(1, 50))
+    steps.push(text)
+  }
+  const records = {
+    listStalled: async () => ({ purchases: [], refunds: [], queued: noneQueued }),
+    get: async () => ({ state: 'completed', lines: [], postage: [], refunds: [] }),
+    async openRefund({ id }: Refund) {
+      trouble(id)
+      await step(`${id} opened`)
+      return { id, state: 'repaid' }
+    },
+    async advanceRefund({ id }: Refund) {
+      await step(`${id} completed`)
+      return { id, state: 'completed' }
+    },
+  }
+  const reservations = {
+    listDueRefunds: async () =>
+      [...due].map((id) => ({ id, lines: [], decision: { orderId: Number(id[0]) } })),
+    countRefund: async () => undefined,
+    closeDueRefund: async ({ id }: Refund) => void due.delete(id),
+  }
+  startRecovery({
+    ports: { clock, random, records, reservations } as unknown as Ports,
+    turns: {} as Turns,
+    claimedBy: 'me',
+    report: () => undefined,
+    onError: (error) => expect.fail(String(error)),
+  })
+  await time.run(3 * (RECOVERY_INTERVAL_MS + RECOVERY_WORK_MS))
+  return { steps, due: [...due] }
+}
+
+it.each([1, 2, 3, 4, 5])(
+  'pays the refunds of an order as they were decided, seed %i',
+  async (seed) => {
+    const { steps } = await payDueRefunds(seed)
+    for (const order of '12') {
+      expect(steps.filter((step) => step.startsWith(order))).toEqual(
+        [...'abc'].flatMap((one) => [`${order}${one} opened`, `${order}${one} completed`]),
+      )
+    }
+  },
+)
+
+it.each([
+  ['is broken', new TypeError('a bug')],
+  ['the provider has put off', new AppError('UNAVAILABLE', { details: { isPostponed: true } })],
+])('a refund that %s does not hold up the later ones of its order', async (_, error) => {
+  const { due } = await payDueRefunds(1, (id) => {
+    if (id === '1a') throw error
+  })
+  expect(due).toEqual(['1a'])
+})
+
+it('a refund that waits for a service is not overtaken, and holds up no other order', async () => {
+  const { due } = await payDueRefunds(1, (id) => {
+    if (id === '1a') throw new AppError('UNAVAILABLE')
+  })
+  expect(due).toEqual(['1a', '1b', '1c'])
 })
