@@ -132,10 +132,19 @@ export async function failedRefunds(scene: Scene, cluster: TestCluster): Promise
         ({ owed }) => owed,
       )
     await voidByHand(cluster, purchase.id)
-    await sender('orders cancel', id)
-    await untilOwed()
-    await sender('orders retry-refund', id)
-    await untilOwed()
+    // An order has `refunding` only until the payment service has answered.
+    cluster.signal('payment', 'SIGSTOP')
+    try {
+      await sender('orders cancel', id)
+      for (const role of [sender, buyer]) await role('orders list', '--all')
+    } finally {
+      cluster.signal('payment', 'SIGCONT')
+    }
+    // On a busy machine, the command may stop waiting before the refund has failed again.
+    await shell.until(
+      () => untilOwed().then(() => sender('orders retry-refund', id)),
+      ({ owed }) => owed,
+    )
     await agora('decide list')
     await agora('decide retry-refund', id, '--paid-elsewhere', '--reference', 'Transfer 42')
   }
