@@ -76,7 +76,7 @@ async function open(units: DueRefund, ports: Ports, deadline: Deadline) {
       units.purchaseId,
       `A lost purchase cannot be delivered. To repay it: ${advice}`,
     )
-    return undefined
+    return 'lost'
   }
 }
 
@@ -91,16 +91,24 @@ export async function refundOrder(
 ): Promise<boolean> {
   const refund = await open(due, ports, deadline)
   if (refund === 'too early' || refund === 'at provider') return false
-  if (refund) await driveRefund(refund, ports, deadline)
+  const close = async (failure = ''): Promise<true> => {
+    const ended = { ...due, failure }
+    await withRetry((attempt) => ports.reservations.closeDueRefund(ended, attempt), ports, deadline)
+    return true
+  }
+  if (refund === undefined) return await close()
+  if (refund === 'lost') return await close(lostPurchase)
+  await driveRefund(refund, ports, deadline)
   // A server of 0.3.0 completes an amount without telling its order, and a restore can make an order
   // list a reversal again.
-  if (refund?.state === 'completed' && refund.lines.length === 0 && refund.decision) {
+  if (refund.state === 'completed' && refund.lines.length === 0 && refund.decision) {
     await withRetry((attempt) => count(refund, ports, attempt), ports, deadline)
   }
-  const ended = { ...due, failure: refund?.failure ?? '' }
-  await withRetry((attempt) => ports.reservations.closeDueRefund(ended, attempt), ports, deadline)
-  return true
+  return await close(refund.failure)
 }
+
+const lostPurchase =
+  'The marketplace has lost its record of this purchase. Only its operator can repay it.'
 
 const otherRefund =
   "The payment service has already refunded another amount for it. Ask the marketplace's operator."

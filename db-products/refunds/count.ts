@@ -43,7 +43,7 @@ type Refund = z.output<typeof refund> & { readonly tellsPartners?: true | undefi
 const ended = z.object({
   refundId: field.purchaseId,
   orderId: unlessEmpty(serialNumber),
-  /** Why the payment service has declined it. */
+  /** Why it was not paid. */
   failure: unlessEmpty(field.text(orderLimits.reason)),
 })
 
@@ -103,7 +103,7 @@ async function closeRefund(
   const failed = withRepayment(closed, { outcome: 'failed', amount, text, atMs })
   const rules = await rulesOf(tables)
   // A dispute that was lost meanwhile pays first, so that nobody pays this by hand, too.
-  if (rules.setsOffFailures && takenByBank(order) > 0) {
+  if (rules.setsOffFailures && !due.isPaidElsewhere && takenByBank(order) > 0) {
     await putOrder(withDebtDue(failed, rules), tables)
   } else await mailFailure(await putOrder(failed, tables), tables)
   return succeed({})

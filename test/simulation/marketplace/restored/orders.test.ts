@@ -7,7 +7,9 @@ import { adviceOn } from '../../../../audit-and-recovery/settle/advice.ts'
 import { explainRepayment } from '../../../../audit-and-recovery/settle/lost-refunds.ts'
 import { settlePurchase } from '../../../../audit-and-recovery/settle/purchase.ts'
 import { termsOf } from '../../../../audit-and-recovery/settle/terms.ts'
+import { refundOrder } from '../../../../buyer/purchase/refund.ts'
 import { newWrite } from '../../../../cluster/office/calls.ts'
+import { AppError } from '../../../../common/errors.ts'
 import { refunds as countedRefunds } from '../../../../db-products/sales/tables.ts'
 import { MemoryTables } from '../../../../replication/state-machine/memory-tables.fixture.ts'
 import { addressId, deadline, id, type Parts } from './parts.ts'
@@ -179,6 +181,34 @@ it('a refund that is due waits for a customers group that is not filled yet [R3]
   parts.goBack(0, ({ purchase }) => purchase?.state === 'completed')
   await parts.recover()
   expect([repaid(parts), differencesIn(parts)]).toEqual([['order-1-1 100'], []])
+})
+
+/** One round of a buyer server that does not find the purchase. */
+async function recoverWithoutPurchase(parts: Parts): Promise<void> {
+  const get = () => Promise.reject(new AppError('PURCHASE_NOT_FOUND'))
+  const ports = { ...parts.ports, records: { ...parts.ports.records, get } }
+  for (const due of await ports.reservations.listDueRefunds(10, deadline)) {
+    await refundOrder(due, ports, deadline)
+  }
+}
+
+it('the order of a lost purchase says why its refund is still owed [R6]', async () => {
+  const parts = await tell({ groups: [1], postage, acts: ['cancel'] })
+  parts.goBack(3, ({ payment }) => payment?.status === 'APPROVED')
+  parts.goBack(1, (books) => ordersIn(books)[0]?.refunds.length === 1)
+  await recoverWithoutPurchase(parts)
+  expect(ordersIn(parts.books())[0]).toMatchObject({
+    refunds: [],
+    repayments: [{ outcome: 'failed', amount: 100, text: expect.stringMatching(/has lost/) }],
+  })
+})
+
+it('a dispute does not pay twice for the refund of a lost purchase [J16]', async () => {
+  const acts = ['ship', 'ship', 'dispute lost', 'an amount'] as const
+  const parts = await tell({ groups: [1], postage, acts })
+  parts.goBack(1, (books) => ordersIn(books)[0]?.refunds.length === 1)
+  await recoverWithoutPurchase(parts)
+  expect(ordersIn(parts.books())).toMatchObject([{ refunds: [], disputes: [{ setOff: 100 }] }])
 })
 
 it('a cancellation that is repeated before settling is not paid again', async () => {
