@@ -45,6 +45,7 @@ export function Order({
   )
   // The timeline has the failures, and the order says whether their money is still owed.
   const shownRefunds = ownRefunds.filter(({ state }) => state !== 'failed' || !order.repayments)
+  const hasBounce = order.repayments?.some(({ outcome }) => outcome === 'bounced')
   return (
     <section class="order stack" aria-label={`Order ${id}`}>
       <div class="row spread">
@@ -81,7 +82,7 @@ export function Order({
           Shipping <strong class="figure">{moneyText(postage)}</strong>
         </p>
       )}
-      <Refunds refunds={shownRefunds} lines={lines} />
+      <Refunds refunds={shownRefunds} lines={lines} hasBounce={hasBounce} />
       <Owed order={order} />
       {!order.isUntracked && (
         <div class="row">

@@ -49,7 +49,7 @@ export function PurchaseCard({ purchase, orders, onChange, isAlone }: CardProps)
           </small>
         </div>
         <div class="row">
-          <StateBadge purchase={purchase} />
+          <StateBadge purchase={purchase} isOwed={own.some(({ bounced }) => bounced)} />
           <strong class="figure">{moneyText(total)}</strong>
         </div>
       </div>
@@ -101,7 +101,8 @@ function refundedOf({ refunds, reversals = [] }: PurchaseBody): number {
   return sum(refunds) - sum(reversals)
 }
 
-function StateBadge({ purchase }: Props) {
+/** `isOwed`: a refund that the purchase calls completed has come back from the card. */
+function StateBadge({ purchase, isOwed }: Props & { readonly isOwed: boolean }) {
   const { state, payment, lines, total, refunds } = purchase
   const end = unpaidEndOf(purchase)
   if (end !== undefined) return <Badge>{end.badge}</Badge>
@@ -110,7 +111,8 @@ function StateBadge({ purchase }: Props) {
   if (state === 'queued') return <Badge tone="warning">In the queue</Badge>
   if (state === 'review') return <Badge tone="warning">In review</Badge>
   if (isOpen(state)) return <Badge tone="warning">Processing</Badge>
-  if (refunds.some((refund) => refund.state === 'pending')) return <Badge>Refund pending</Badge>
+  if (isOwed || refunds.some((refund) => refund.state === 'pending'))
+    return <Badge>Refund pending</Badge>
   const amount = refundedOf(purchase)
   if (amount >= total.amount || lines.every(({ quantity, refunded }) => refunded === quantity))
     return <Badge>Refunded</Badge>

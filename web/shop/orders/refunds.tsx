@@ -21,6 +21,7 @@ const refundWords = {
   repaid: { tone: 'good', verb: 'went back' },
   completed: { tone: 'good', verb: 'went back' },
   failed: { tone: 'warning', verb: 'could not be refunded' },
+  sent: { tone: 'plain', verb: 'was sent' },
 } as const
 
 type Props = {
@@ -28,9 +29,11 @@ type Props = {
   readonly lines: NamedLines
   /** An order gives the reasons itself. */
   readonly withReasons?: boolean
+  /** One of them has come back from the card. The order does not say which. */
+  readonly hasBounce?: boolean | undefined
 }
 
-export function Refunds({ refunds, lines, withReasons }: Props) {
+export function Refunds({ refunds, lines, withReasons, hasBounce }: Props) {
   return refunds.map((refund) => {
     const { id, state, total, createdAt, reason } = refund
     const time = <small class="figure">{timeText(createdAt)}</small>
@@ -42,7 +45,8 @@ export function Refunds({ refunds, lines, withReasons }: Props) {
         </Notice>
       )
     }
-    const { tone, verb } = refundWords[state]
+    const isInDoubt = hasBounce && refundWords[state].tone === 'good' && !refund.isPaidElsewhere
+    const { tone, verb } = refundWords[isInDoubt ? 'sent' : state]
     const shares = sharesText(lines, refund)
     return (
       <Notice key={id} tone={tone}>
@@ -62,19 +66,21 @@ export function Refunds({ refunds, lines, withReasons }: Props) {
 
 /** Orders of servers before 0.5.0 have no `repayments`. Their failed refunds give the reason. */
 export function Owed({ order }: { readonly order: OrderBody }) {
-  if (order.bounced && !order.owed) {
-    return (
-      <Notice tone="warning">
-        A refund could not be paid to your card, and you are still owed {moneyText(order.bounced)}.
-        The marketplace will pay it again.
-      </Notice>
-    )
-  }
-  if (!order.owed || !order.repayments) return null
+  const { bounced, owed, repayments } = order
   return (
-    <Notice tone="warning">
-      A refund has failed, and you are still owed {moneyText(order.owed)}. {reasonOfDebt(order)} The
-      seller and the marketplace see this, too, and can try again.
-    </Notice>
+    <>
+      {bounced && (
+        <Notice tone="warning">
+          A refund could not be paid to your card, and you are still owed {moneyText(bounced)} for
+          it. The marketplace will pay it again.
+        </Notice>
+      )}
+      {owed && repayments && (
+        <Notice tone="warning">
+          A refund has failed, and you are still owed {moneyText(owed)}. {reasonOfDebt(order)} The
+          seller and the marketplace see this, too, and can try again.
+        </Notice>
+      )}
+    </>
   )
 }
