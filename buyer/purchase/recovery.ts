@@ -201,7 +201,10 @@ async function workOff(all: readonly Work[], options: RecoveryOptions) {
   return done
 }
 
-/** It is `left` if it has to wait, or has failed for a reason of its own. */
+/**
+ * Resolves with `unreachable` if a service that the work needs has not answered, and with `left` if
+ * only this work has to wait, or has failed.
+ */
 async function attend(
   work: Work,
   { ports, report }: RecoveryOptions,

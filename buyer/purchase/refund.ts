@@ -97,7 +97,8 @@ export async function refundOrder(
     return true
   }
   if (refund === undefined) return await close()
-  if (refund === 'lost') return await close(lostPurchase)
+  // If the money has moved in another way, nothing has failed that the buyer should hear of.
+  if (refund === 'lost') return await close(due.decision?.isPaidElsewhere ? '' : lostPurchase)
   await driveRefund(refund, ports, deadline)
   // A server of 0.3.0 completes an amount without telling its order, and a restore can make an order
   // list a reversal again.
@@ -107,8 +108,7 @@ export async function refundOrder(
   return await close(refund.failure)
 }
 
-const lostPurchase =
-  'The marketplace has lost its record of this purchase. Only its operator can repay it.'
+const lostPurchase = 'The marketplace has lost its record of this purchase. Ask its operator.'
 
 const otherRefund =
   "The payment service has already refunded another amount for it. Ask the marketplace's operator."

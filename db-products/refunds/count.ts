@@ -103,7 +103,7 @@ async function closeRefund(
   const failed = withRepayment(closed, { outcome: 'failed', amount, text, atMs })
   const rules = await rulesOf(tables)
   // A dispute that was lost meanwhile pays first, so that nobody pays this by hand, too.
-  if (rules.setsOffFailures && !due.isPaidElsewhere && takenByBank(order) > 0) {
+  if (rules.setsOffFailures && takenByBank(order) > 0) {
     await putOrder(withDebtDue(failed, rules), tables)
   } else await mailFailure(await putOrder(failed, tables), tables)
   return succeed({})

@@ -203,13 +203,18 @@ it('the order of a lost purchase says why its refund is still owed [R6]', async 
   })
 })
 
-it('a dispute does not pay twice for the refund of a lost purchase [J16]', async () => {
-  const acts = ['ship', 'ship', 'dispute lost', 'an amount'] as const
-  const parts = await tell({ groups: [1], postage, acts })
-  parts.goBack(1, (books) => ordersIn(books)[0]?.refunds.length === 1)
-  await recoverWithoutPurchase(parts)
-  expect(ordersIn(parts.books())).toMatchObject([{ refunds: [], disputes: [{ setOff: 100 }] }])
-})
+it.each(['amount', 'reversal'])(
+  "a lost purchase does not fail the %s that the buyer's bank has moved [J16]",
+  async (kind) => {
+    const acts = ['ship', 'ship', 'dispute lost', 'an amount', 'dispute won'] as const
+    const parts = await tell({ groups: [1], postage, acts })
+    const books = parts.goBack(1, (one) => ordersIn(one)[0]?.refunds[0]?.kind === kind)
+    await recoverWithoutPurchase(parts)
+    const [order] = ordersIn(parts.books())
+    expect(order?.refunds.map((due) => due.kind)).not.toContain(kind)
+    expect([order?.repayments ?? [], order?.disputes]).toEqual([[], ordersIn(books)[0]?.disputes])
+  },
+)
 
 it('a cancellation that is repeated before settling is not paid again', async () => {
   const parts = await restored(['cancel'], { isRecordLost: true })
