@@ -212,7 +212,8 @@ it.each(['amount', 'reversal'])(
     await recoverWithoutPurchase(parts)
     const [order] = ordersIn(parts.books())
     expect(order?.refunds.map((due) => due.kind)).not.toContain(kind)
-    expect([order?.repayments ?? [], order?.disputes]).toEqual([[], ordersIn(books)[0]?.disputes])
+    expect(order).not.toHaveProperty('repayments.0')
+    expect(order?.disputes).toEqual(ordersIn(books)[0]?.disputes)
   },
 )
 
