@@ -101,7 +101,12 @@ export default defineConfig({
       // Always from the sources: it hashes the text of functions, which each compiler writes its way.
       { ...project('formats', 2, { include: ['test/formats/*.test.ts'] }), plugins: [] },
       // The main rules on one shared cluster, and a cluster of full size.
-      project('e2e', 5, { include: ['test/e2e/*.test.ts'] }),
+      // They run alone, because on a slow machine, other files would make calls miss their deadlines.
+      project('e2e', 5, {
+        include: ['test/e2e/*.test.ts'],
+        maxWorkers: 1,
+        sequence: { groupOrder: 1 },
+      }),
       // All else that needs a PostgreSQL, a cluster or another program.
       project('system', 30, {
         include: [
