@@ -5,7 +5,6 @@ import type { Dispute, SellerOrderRow } from '../orders/tables.ts'
 import { addRebates, isEmpty } from './amounts.ts'
 import type { NewRefund } from './due.ts'
 import { withReversal } from './late-win.ts'
-import { withEarlierCharge } from './older/earlier-amounts.ts'
 import { disputeTransitions, isDisputed, isOdd, leftOf, takenByBank } from './rules.ts'
 
 export type News = {
@@ -22,7 +21,7 @@ export type News = {
 /** `no news`: the order knows that, or something later. `too early`: refunds must end first. */
 export function withNews(
   order: SellerOrderRow,
-  { disputeId: id, state, amount, seenAtUnixMs = 0, charged = 0 }: News,
+  { disputeId: id, state, amount, seenAtUnixMs = 0 }: News,
 ): SellerOrderRow | 'no news' | 'too early' {
   const all = order.disputes ?? []
   const known = all.find((one) => one.id === id)
@@ -46,7 +45,7 @@ export function withNews(
   const disputes = all.with(place, { ...now, ...(reversals > 0 && { reversals }) })
   if (!hasPaid) return { ...order, disputes }
   if (order.refunds.length > 0) return 'too early'
-  return withReversal({ ...order, disputes }, withEarlierCharge(order, known, charged), place)
+  return withReversal({ ...order, disputes }, known, place)
 }
 
 /** The refund with which the seller bears what the bank has taken, and no other refund has used. */

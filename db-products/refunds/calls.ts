@@ -33,7 +33,7 @@ import {
   withDebtDue,
   withRemark,
 } from './decide.ts'
-import { tooManyRefunds, withRepayment } from './due.ts'
+import { tooManyRefunds } from './due.ts'
 import { bouncedIn, debtFor, debtOf, isNoDebt, noDebt, postageLeft, totalOf } from './rules.ts'
 import { rulesOf } from './versions.ts'
 
@@ -263,7 +263,7 @@ async function repeatRefunds(
   const amount = totalOf(order, debt)
   const rules = await rulesOf(tables)
   const recorded = { outcome: 'recorded', amount, text: text ?? '', atMs } as const
-  const noted = isPaidElsewhere && rules.notesRepayments ? withRepayment(order, recorded) : order
+  const noted = isPaidElsewhere ? rules.withRecordedPayment(order, recorded) : order
   const due = withDebtDue(noted, rules, isPaidElsewhere)
   return await viewOf(await putOwing(due, tables), tables)
 }

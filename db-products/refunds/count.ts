@@ -19,7 +19,7 @@ import { serialNumber } from '../stores/access.ts'
 import { withDebtDue } from './decide.ts'
 import { without, withRepaid, withRepayment } from './due.ts'
 import { countUnexpected } from './recovery/count.ts'
-import { debtIn, takenByBank, totalOf } from './rules.ts'
+import { debtIn, totalOf } from './rules.ts'
 import { rulesOf } from './versions.ts'
 
 const refund = z.object({
@@ -103,7 +103,7 @@ async function closeRefund(
   const failed = withRepayment(closed, { outcome: 'failed', amount, text, atMs })
   const rules = await rulesOf(tables)
   // A dispute that was lost meanwhile pays first, so that nobody pays this by hand, too.
-  if (rules.setsOffFailures && takenByBank(order) > 0) {
+  if (rules.coverForFailure(order) > 0) {
     await putOrder(withDebtDue(failed, rules), tables)
   } else await mailFailure(await putOrder(failed, tables), tables)
   return succeed({})

@@ -81,7 +81,7 @@ export async function decideRefund(
     const refusal = await refundInTrade(order, wanted, tables)
     if (refusal !== undefined) return no(refusal)
   } else {
-    if (fate === 'restock' && rules.restocksOwedUnits) await putOwedBack(order, plan.debt, tables)
+    if (fate === 'restock') await putOwedBack(order, rules.restockableIn(plan.debt), tables)
     await freeUnits(placed, { units: open, why: 'refunded', fate }, tables)
     if (fate === 'restock') await putBack(counting(order, 'cancelled', open), shipped, tables)
   }
@@ -176,9 +176,13 @@ export async function putBack(
  * The refund that has failed may have restocked its units. The sale does not say which of its units
  * are back, so these count as back if any are.
  */
-async function putOwedBack(order: SellerOrderRow, debt: Debt, tables: TableSession): Promise<void> {
+async function putOwedBack(
+  order: SellerOrderRow,
+  units: readonly Units[],
+  tables: TableSession,
+): Promise<void> {
   for (const { serial, sale } of order.lines) {
-    const owed = countOf(serial, debt.lines)
+    const owed = countOf(serial, units)
     if (sale === null || owed === 0) continue
     const { returned } = await saleAt(sale, tables)
     await putBack(order, [{ serial, quantity: owed - returned }], tables)

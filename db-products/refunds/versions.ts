@@ -5,23 +5,33 @@
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { creditTaxes } from '../ledger/taxes.ts'
-import { byLineSinceVersion, decisionsSinceVersion, type SellerOrderRow } from '../orders/tables.ts'
-import { withNews } from './bank.ts'
+import {
+  byLineSinceVersion,
+  decisionsSinceVersion,
+  type SellerOrderRow,
+  type Units,
+} from '../orders/tables.ts'
+import { type News, withNews } from './bank.ts'
 import { answerClaim, changeClaim, withNewClaim } from './claims.ts'
-import { withDue, withRefund } from './due.ts'
+import { withDue, withRefund, withRepayment } from './due.ts'
 import { dueFor, dueMessage } from './messages.ts'
-import { withEarlierSpread } from './older/earlier-amounts.ts'
+import { withEarlierCharge, withEarlierSpread } from './older/earlier-amounts.ts'
 import { differentIn030, differentIn040 } from './older/rules.ts'
-import { amountProblem, heldOf, returnable } from './rules.ts'
+import { amountProblem, type Debt, heldOf, returnable, takenByBank } from './rules.ts'
 
 /** The rules in which releases differ, as they are today. */
 const current = {
   ...{ withRefund, withDue, amountProblem, dueMessage, dueFor },
   ...{ returnable, withNewClaim, answerClaim, changeClaim },
-  ...{ withNews, heldOf, creditTaxes },
-  restocksOwedUnits: true,
-  setsOffFailures: true,
-  notesRepayments: true,
+  ...{ heldOf, creditTaxes },
+  withNews: (order: SellerOrderRow, news: News): ReturnType<typeof withNews> =>
+    withNews(withEarlierCharge(order, news), news),
+  /** The units of a failed refund that a new one can put back on sale. */
+  restockableIn: (debt: Debt): readonly Units[] => debt.lines,
+  /** The money with which lost disputes can pay for a refund that has failed. */
+  coverForFailure: takenByBank,
+  /** Notes that the operator has paid in another way. */
+  withRecordedPayment: withRepayment,
 }
 
 export type Rules = Readonly<typeof current>

@@ -8,6 +8,7 @@ import { divide, fill } from '../../../common/ledger/shares.ts'
 import { noRebate } from '../../../common/orders/refunds.ts'
 import type { Dispute, LineRebate, Return, SellerOrderRow } from '../../orders/tables.ts'
 import { addRebates, amountsBy, byLine, pricesOf, rebateOf, unspreadIn } from '../amounts.ts'
+import type { News } from '../bank.ts'
 import { grantedOf, leftOfLines, type Paid } from '../rules.ts'
 
 const lacksLines = ({ amount, amounts }: Return): boolean => amount !== undefined && !amounts
@@ -43,8 +44,19 @@ export function withEarlierSpread<Order extends Paid>(order: Order): Order {
   return { ...order, returns, rebates: { ...rebates, earlier } }
 }
 
-/** Those releases did not note in a dispute what its seller was charged, so the caller tells. */
-export function withEarlierCharge(order: SellerOrderRow, dispute: Dispute, told: number): Dispute {
+/** Those releases did not note in a dispute what its seller was charged, so the news tells. */
+export function withEarlierCharge(
+  order: SellerOrderRow,
+  { disputeId, charged = 0 }: News,
+): SellerOrderRow {
+  if (!order.disputes) return order
+  const disputes = order.disputes.map((one) =>
+    one.id === disputeId ? charging(order, one, charged) : one,
+  )
+  return { ...order, disputes }
+}
+
+function charging(order: SellerOrderRow, dispute: Dispute, told: number): Dispute {
   const adjustment = Math.min(told, dispute.setOff, unspreadIn(grantedOf(order)))
   if (dispute.charged || dispute.borneBy !== 'seller' || adjustment <= 0) return dispute
   const earlier = order.rebates?.earlier ?? []

@@ -5,7 +5,7 @@
  */
 import { orderLimits } from '../../../common/orders/orders.ts'
 import type { DueRefund__Output } from '../../gen/index.ts'
-import type { Dispute, OrderRefund, Return, SellerOrderRow } from '../../orders/tables.ts'
+import type { Dispute, OrderRefund, Return, SellerOrderRow, Units } from '../../orders/tables.ts'
 import { priceOf } from '../amounts.ts'
 import type { News } from '../bank.ts'
 import {
@@ -43,9 +43,9 @@ export const differentIn040 = {
   changeClaim,
   withNews,
   creditTaxes,
-  restocksOwedUnits: false,
-  setsOffFailures: false,
-  notesRepayments: false,
+  restockableIn: (): readonly Units[] => [],
+  coverForFailure: (): number => 0,
+  withRecordedPayment: (order: SellerOrderRow): SellerOrderRow => order,
 }
 
 /** Besides, refunds have no kind, and claims neither hold money nor replace each other. */
