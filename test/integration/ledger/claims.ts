@@ -258,6 +258,26 @@ export function claimTests(open: (options?: object) => Promise<Group>): void {
     expect(await order.waiting()).toEqual(nothing)
   })
 
+  it('a late win gives the seller back what was charged before the upgrade [R10]', async () => {
+    const group = await open({ version: 20 })
+    const order = await withOrder(group)
+    const { orderId } = order
+    await order.ship()
+    await order.dispute('lost')
+    await order.decide({ amount: 300 })
+    await group.calls.decideDispute({ orderId, borneBy: 'seller' })
+    await order.payDue()
+    expect(await group.totals()).toMatchObject({ available: 0, pending: 0 })
+    await group.upgrade()
+    const won = { state: 'won', amount: 0, seenAtUnixMs: 1, charged: 4_200 }
+    await group.calls.noteDispute({ orderId, disputeId: 'dp_1', ...won })
+    await order.payDue()
+    const again = { isPaidElsewhere: false, rebate: { postage: 0, adjustment: 300 } }
+    expect(await order.due()).toMatchObject([{ decision: again }])
+    await order.payDue()
+    expect(await group.totals()).toMatchObject({ goods: 3_700, postage: 500, commission: 370 })
+  })
+
   it('a dispute holds all the money of its order until it is won [J16]', async () => {
     const group = await open()
     const order = await withOrder(group)
