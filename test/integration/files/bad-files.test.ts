@@ -156,11 +156,14 @@ const fileNames: Partial<Record<Reader, string>> = {
   trial: 'trial.json',
 }
 
-function read(files: readonly (readonly [Reader, string])[], input: number | 'ignore'): Reading[] {
+function read(
+  files: readonly (readonly [Reader, string])[],
+  { input = 'ignore', heapMiB = HEAP_MIB }: { input?: number | 'ignore'; heapMiB?: number } = {},
+): Reading[] {
   const script = assetPath('dist/test/integration/files/readers.js')
   const { stdout, stderr } = spawnSync(
     process.execPath,
-    ['--expose-gc', `--max-old-space-size=${HEAP_MIB}`, script, JSON.stringify(files)],
+    ['--expose-gc', `--max-old-space-size=${heapMiB}`, script, JSON.stringify(files)],
     { encoding: 'utf8', stdio: [input, 'pipe', 'pipe'], timeout: 240_000 },
   )
   const lines = stdout.split('\n').filter(Boolean)
@@ -168,7 +171,7 @@ function read(files: readonly (readonly [Reader, string])[], input: number | 'ig
   return lines.map((line) => JSON.parse(line))
 }
 
-let readings: readonly Reading[]
+const readings = new Map<Reader, Reading[]>()
 
 beforeAll(() => {
   const files = cases.map(([reader, , make], place) => {
@@ -177,17 +180,17 @@ beforeAll(() => {
     make(path)
     return [reader, path] as const
   })
-  const letters = join(folder, 'letters')
-  writeFileSync(letters, 'x'.repeat(3e6))
-  const input = openSync(letters, 'r')
-  readings = read([...files, ['script', '-']], input)
-  closeSync(input)
+  // Each reader has a process of its own, because a process keeps much of the memory that it frees.
+  for (const reader of new Set(cases.map(([one]) => one))) {
+    readings.set(reader, read(files.filter(([one]) => one === reader)))
+  }
 })
 
 it.each(cases.map(([reader, what, , expected], place) => ({ reader, what, expected, place })))(
   '$reader: $what',
-  ({ expected, place }) => {
-    const { said, peakMiB } = readings[place] ?? expect.unreachable()
+  ({ reader, expected, place }) => {
+    const turn = cases.slice(0, place).filter(([one]) => one === reader).length
+    const { said, peakMiB } = readings.get(reader)?.[turn] ?? expect.unreachable()
     expect(said).toMatch(expected)
     expect(said.length).toBeLessThan(300)
     expect(said, 'commands print other errors with their stack').toMatch(
@@ -198,10 +201,23 @@ it.each(cases.map(([reader, what, , expected], place) => ({ reader, what, expect
 )
 
 it('a line of a script on standard input has a limit', () => {
-  expect(readings.at(-1)?.said).toMatch(
-    /A line of standard input is larger than the limit of 1 MiB/,
-  )
+  const letters = join(folder, 'letters')
+  writeFileSync(letters, 'x'.repeat(3e6))
+  const input = openSync(letters, 'r')
+  const [reading] = read([['script', '-']], { input })
+  closeSync(input)
+  expect(reading?.said).toMatch(/A line of standard input is larger than the limit of 1 MiB/)
 })
+
+it.each(['catalogue', 'payouts'] as const)(
+  '%s: a row of four million cells is refused in a heap that cannot hold them',
+  (reader) => {
+    const path = join(folder, `wide-${reader}`)
+    writeFileSync(path, `name,price,id,amount,currency\n${','.repeat(4e6)}\n`)
+    const [reading] = read([[reader, path]], { heapMiB: 80 })
+    expect(reading?.said).toMatch(/Line 2 has more than 16384 cells/)
+  },
+)
 
 it('a pipe is read to its end if somebody writes to it', async () => {
   const path = join(folder, 'pipe')
