@@ -30,16 +30,43 @@ beforeAll(async () => {
 })
 afterAll(() => cluster?.remove())
 
+type Operator = ReturnType<typeof connectToProducts>['operator']
+
+const soon = () => ({ atUnixMs: Date.now() + 60_000 })
+
+/** The others learn of a halt up to a heartbeat later than the halted member shows it. */
+const untilOthersKnow = {
+  /** Every datagram of member 2 tells of its halt. */
+  async customers() {
+    const haltedByMs = performance.now()
+    await eventually(async () => {
+      const sinceMs = performance.now() - haltedByMs
+      for (const { replication } of (await statusIn(cluster, 'customers')).slice(0, 2)) {
+        expect(replication?.members.find(({ id }) => id === 2)?.lastHeardMsAgo).toBeLessThan(
+          sinceMs,
+        )
+      }
+    })
+  },
+  /** A leader that knows keeps the lead. Unlike a removal, a transfer can be taken back. */
+  products: (operator: Operator) =>
+    eventually(async () => {
+      const lead = (id: number) =>
+        operator.administer({ kind: 'transfer', to: memberId(id) }, soon())
+      await lead(0)
+      await expect(lead(2)).rejects.toThrow('member 2 has halted')
+    }),
+}
+
 it.each(groups)('%s itself refuses, when it is asked without the command', async (group) => {
   const whole = existingCluster(cluster.directory.path)
   const connection = (group === 'customers' ? connectToCustomers : connectToProducts)(whole)
   onTestFinished(connection.close)
+  await untilOthersKnow[group](connection.operator)
   const removal = { kind: 'remove', id: memberId(1) } as const
   // A forming view is refused with another message.
   await eventually(() =>
-    expect(
-      connection.operator.administer(removal, { atUnixMs: Date.now() + 60_000 }),
-    ).rejects.toThrow('member 2 has halted'),
+    expect(connection.operator.administer(removal, soon())).rejects.toThrow('member 2 has halted'),
   )
 })
 
