@@ -2,7 +2,6 @@
  * The audit at the end of a torture run. `./agora audit` checks that the marketplace agrees with
  * itself. The other checks compare it with what its clients have done and were told.
  */
-import { setTimeout as sleep } from 'node:timers/promises'
 import type { BuyerClient, PurchaseBody } from '../../buyer/api.ts'
 import { unitsIn } from '../../common/money.ts'
 import { differences } from '../cluster/databases.ts'
@@ -14,7 +13,7 @@ import type { Login } from '../../demo/people.ts'
 import type { OrderBody } from '../../roles/api/orders.ts'
 import type { SellerClient } from '../../seller/api.ts'
 import { closeTheDay } from '../clients/tills.ts'
-import { readRows, type TortureCluster, teamsOf } from '../cluster/cluster.ts'
+import { readEachReplica, readRows, type TortureCluster, teamsOf } from '../cluster/cluster.ts'
 import {
   amountOf,
   answersAgree,
@@ -28,10 +27,10 @@ import { type Check, counted, explained } from './check.ts'
 import { auditConsortium } from './consortium.ts'
 import { answersStay, fairPostage, moneyAddsUp, oneWinsEachRace } from './orders.ts'
 import { keptOf, nobodyIsPaidTwice, readLedgers, sellersHaveEarned } from './payouts.ts'
+import { type ReadCopies, untilSettled } from './settled.ts'
 import { putUpIsCounted, putUpSql, readOrders, writesAreThere } from './stock.ts'
 import { auditStores } from './stores.ts'
 
-const pollMs = 200
 /** A waiting order is looked at once a minute. */
 const ordersWithinMs = 90_000
 
@@ -47,9 +46,10 @@ export async function audit(
   { market, deliveries, trade, consortium, payouts }: Everybody,
   { calmSinceUnixMs, settleWithinMs, calls }: AuditOptions,
 ): Promise<{ checks: Check[]; figures: Record<string, number> }> {
-  const late = await untilSettled(cluster, settleWithinMs)
+  const read: ReadCopies = (group, sql) => readEachReplica(cluster, group, sql)
+  const late = await untilSettled(read, settleWithinMs)
   await closeTheDay(market.stores, ordersWithinMs + settleWithinMs)
-  late.push(...(await untilSettled(cluster, settleWithinMs)))
+  late.push(...(await untilSettled(read, settleWithinMs)))
 
   const purchases: PurchaseBody[] = []
   for (const { login, client } of market.shoppers) {
@@ -169,27 +169,6 @@ async function ordersOf(seller: SellerClient): Promise<OrderBody[]> {
   return await allPages(await seller.listOrders({ limit: 100 }), (next) =>
     seller.nextPage<OrderBody>(next),
   )
-}
-
-/** P12. It reads the database, because a request of a client could help a purchase along. */
-async function untilSettled(cluster: TortureCluster, settleWithinMs: number): Promise<string[]> {
-  for (const giveUpAtMs = performance.now() + settleWithinMs; ; await sleep(pollMs)) {
-    const open = await readOpen(cluster).catch(() => ['the database cannot be read'])
-    if (open.length > 0 && performance.now() < giveUpAtMs) continue
-    return open.map((one) => `after ${settleWithinMs} ms, ${one}`)
-  }
-}
-
-/** Orders list a refund until it has ended. The refund of a sale may make one due as it ends. */
-async function readOpen(cluster: TortureCluster): Promise<string[]> {
-  const open = (table: string) =>
-    `SELECT id, state FROM state.${table} WHERE state NOT IN ('completed', 'failed')`
-  const orders = `SELECT id, state FROM state.store_orders WHERE state = 'refunding'
-    UNION SELECT id, 'due to be refunded' FROM state.seller_orders WHERE is_due`
-  return [
-    ...(await readRows(cluster, 'customers', `${open('purchases')} UNION ${open('refunds')}`)),
-    ...(await readRows(cluster, 'products', orders)),
-  ].map(({ id, state }) => `${id} is ${state}`)
 }
 
 /** Undefined if the groups share one PostgreSQL. */

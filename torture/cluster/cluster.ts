@@ -133,3 +133,15 @@ export async function readRows(
   }
   return (await Promise.all(teamsOf(cluster, group).map(ask))).flatMap(({ rows }) => rows)
 }
+
+/** The rows of all replicas together. Only the one that has acknowledged a write surely has it. */
+export async function readEachReplica(
+  cluster: TortureCluster,
+  group: DatabaseGroup,
+  sql: string,
+): Promise<readonly QueryResultRow[]> {
+  const { shared, report } = cluster
+  if (shared !== undefined) return shared.read(group, sql)
+  const ask = (name: string) => withDatabase(report.dataDir, name, (client) => client.query(sql))
+  return (await Promise.all(namesIn(cluster, group).map(ask))).flatMap(({ rows }) => rows)
+}

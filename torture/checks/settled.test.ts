@@ -1,0 +1,29 @@
+import { expect, it } from 'vitest'
+import { untilSettled } from './settled.ts'
+
+/** Which group shows the open refund at each reading. Both of its two replicas do. */
+function showing(...groups: string[]) {
+  return async (group: string) => {
+    const row = { id: 'r1', state: 'open' }
+    return groups.shift() === group ? [row, row] : []
+  }
+}
+
+it.each([
+  ['customers', 'customers', 'customers'],
+  ['customers', 'products', 'customers'],
+  ['products', 'products', 'products'],
+  ['products', 'customers', 'customers'],
+])('sees a refund once that is at %s, then at %s, then at %s', async (...groups) => {
+  expect(await untilSettled(showing(...groups), 0)).toEqual(['after 0 ms, r1 is open'])
+})
+
+it('ends when the refund has ended', async () => {
+  expect(await untilSettled(showing('products', 'products'), 60_000)).toEqual([])
+})
+
+it('does not take a database that cannot be read for an empty one', async () => {
+  expect(await untilSettled(() => Promise.reject(new Error('down')), 0)).toEqual([
+    'after 0 ms, the database cannot be read',
+  ])
+})
