@@ -22,7 +22,8 @@ import { reviewMoreSellers } from './setup/review.ts'
 import { postpone, routeDueOrders } from './stores/orders.ts'
 import { restoreStores } from './stores/restored.ts'
 import { notifyMoreTills } from './stores/unsynced.ts'
-import { migrations, translations } from './upgrade.ts'
+import { translations } from './translations.ts'
+import { migrations } from './upgrade.ts'
 
 const commands = dispatchTo<ProductsCommand>(...services)
 const { apply } = commands
