@@ -13,7 +13,7 @@ import type { Login } from '../../demo/people.ts'
 import type { OrderBody } from '../../roles/api/orders.ts'
 import type { SellerClient } from '../../seller/api.ts'
 import { closeTheDay } from '../clients/tills.ts'
-import { readEachReplica, readRows, type TortureCluster, teamsOf } from '../cluster/cluster.ts'
+import { readRows, type TortureCluster, teamsOf } from '../cluster/cluster.ts'
 import {
   amountOf,
   answersAgree,
@@ -27,7 +27,7 @@ import { type Check, counted, explained } from './check.ts'
 import { auditConsortium } from './consortium.ts'
 import { answersStay, fairPostage, moneyAddsUp, oneWinsEachRace } from './orders.ts'
 import { keptOf, nobodyIsPaidTwice, readLedgers, sellersHaveEarned } from './payouts.ts'
-import { type ReadCopies, untilSettled } from './settled.ts'
+import { type ReadReplicas, untilSettled } from './settled.ts'
 import { putUpIsCounted, putUpSql, readOrders, writesAreThere } from './stock.ts'
 import { auditStores } from './stores.ts'
 
@@ -46,7 +46,7 @@ export async function audit(
   { market, deliveries, trade, consortium, payouts }: Everybody,
   { calmSinceUnixMs, settleWithinMs, calls }: AuditOptions,
 ): Promise<{ checks: Check[]; figures: Record<string, number> }> {
-  const read: ReadCopies = (group, sql) => readEachReplica(cluster, group, sql)
+  const read: ReadReplicas = (group, sql) => readRows(cluster, group, sql, 'all')
   const late = await untilSettled(read, settleWithinMs)
   await closeTheDay(market.stores, ordersWithinMs + settleWithinMs)
   late.push(...(await untilSettled(read, settleWithinMs)))

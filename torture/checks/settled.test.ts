@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { untilSettled } from './settled.ts'
 
-/** Which group shows the open refund at each reading. Both of its two replicas do. */
+/** Takes the group that has the open refund at each read. Two of its replicas return the row. */
 function showing(...groups: string[]) {
   return async (group: string) => {
     const row = { id: 'r1', state: 'open' }
@@ -14,7 +14,7 @@ it.each([
   ['customers', 'products', 'customers'],
   ['products', 'products', 'products'],
   ['products', 'customers', 'customers'],
-])('sees a refund once that is at %s, then at %s, then at %s', async (...groups) => {
+])('reports a refund once as it moves from %s to %s to %s', async (...groups) => {
   expect(await untilSettled(showing(...groups), 0)).toEqual(['after 0 ms, r1 is open'])
 })
 

@@ -4,7 +4,7 @@ import type { QueryResultRow } from 'pg'
 import type { DatabaseGroup } from '../../cluster/plan.ts'
 
 /** Resolves with the rows of all replicas, because a single one may lag by a second. */
-export type ReadCopies = (group: DatabaseGroup, sql: string) => Promise<readonly QueryResultRow[]>
+export type ReadReplicas = (group: DatabaseGroup, sql: string) => Promise<readonly QueryResultRow[]>
 
 const pollMs = 200
 
@@ -18,7 +18,7 @@ const openSql: Readonly<Record<DatabaseGroup, string>> = {
 }
 
 /** P12. It reads the databases, because a request of a client could help a purchase along. */
-export async function untilSettled(read: ReadCopies, settleWithinMs: number): Promise<string[]> {
+export async function untilSettled(read: ReadReplicas, settleWithinMs: number): Promise<string[]> {
   for (const giveUpAtMs = performance.now() + settleWithinMs; ; await sleep(pollMs)) {
     const open = await readOpen(read).catch(() => ['the database cannot be read'])
     if (open.length > 0 && performance.now() < giveUpAtMs) continue
@@ -27,10 +27,10 @@ export async function untilSettled(read: ReadCopies, settleWithinMs: number): Pr
 }
 
 /**
- * The groups are read in the sequence in which work moves between them. The refund of a sale may
- * make one due as it ends, and an order stops listing a due one before its record is completed.
+ * Reads the groups in the order in which a refund moves between them. When the refund of a sale
+ * ends, another may become due. An order drops a due refund before its record is completed.
  */
-async function readOpen(read: ReadCopies): Promise<string[]> {
+async function readOpen(read: ReadReplicas): Promise<string[]> {
   const open = new Set<string>()
   for (const group of ['customers', 'products', 'customers'] as const) {
     for (const { id, state } of await read(group, openSql[group])) open.add(`${id} is ${state}`)

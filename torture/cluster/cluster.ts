@@ -119,29 +119,21 @@ export function teamsOf({ processes }: TortureCluster, group: DatabaseGroup): st
   return [...new Set(processes().flatMap((one) => (one.group === group ? serviceOf(one) : [])))]
 }
 
-/** Asks the database of each group of this kind, or of its first replica. */
+/**
+ * Asks the database of each group of this kind. A replica may lack the latest writes, so `all` asks
+ * every replica, and returns their rows together.
+ */
 export async function readRows(
   cluster: TortureCluster,
   group: DatabaseGroup,
   sql: string,
+  replicas: 'first' | 'all' = 'first',
 ): Promise<readonly QueryResultRow[]> {
   const { shared, report } = cluster
   if (shared !== undefined) return shared.read(group, sql)
-  const ask = (team: string) => {
-    const first = cluster.processes().find((one) => serviceOf(one) === team)
-    return withDatabase(report.dataDir, first?.name ?? '', (client) => client.query(sql))
-  }
-  return (await Promise.all(teamsOf(cluster, group).map(ask))).flatMap(({ rows }) => rows)
-}
-
-/** The rows of all replicas together. Only the one that has acknowledged a write surely has it. */
-export async function readEachReplica(
-  cluster: TortureCluster,
-  group: DatabaseGroup,
-  sql: string,
-): Promise<readonly QueryResultRow[]> {
-  const { shared, report } = cluster
-  if (shared !== undefined) return shared.read(group, sql)
+  const firstOf = (team: string): string =>
+    cluster.processes().find((one) => serviceOf(one) === team)?.name ?? ''
+  const names = replicas === 'all' ? namesIn(cluster, group) : teamsOf(cluster, group).map(firstOf)
   const ask = (name: string) => withDatabase(report.dataDir, name, (client) => client.query(sql))
-  return (await Promise.all(namesIn(cluster, group).map(ask))).flatMap(({ rows }) => rows)
+  return (await Promise.all(names.map(ask))).flatMap(({ rows }) => rows)
 }
