@@ -44,7 +44,7 @@ export function withEarlierSpread<Order extends Paid>(order: Order): Order {
   return { ...order, returns, rebates: { ...rebates, earlier } }
 }
 
-/** Those releases did not note in a dispute what its seller was charged, so the news tells. */
+/** Those releases did not record what a dispute has cost the seller, so the caller passes it. */
 export function withEarlierCharge(
   order: SellerOrderRow,
   { disputeId, charged = 0 }: News,

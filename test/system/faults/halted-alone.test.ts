@@ -48,7 +48,7 @@ const untilOthersKnow = {
       }
     })
   },
-  /** A leader that knows keeps the lead. Unlike a removal, a transfer can be taken back. */
+  /** A leader that knows of the halt refuses to hand over to member 2. A transfer can be undone. */
   products: (operator: Operator) =>
     eventually(async () => {
       const lead = (id: number) =>

@@ -63,7 +63,7 @@ async function* rowsOf(
     // Otherwise the parser builds an error for each, which is slow.
     skip_empty_lines: true,
     max_record_size: ROW_BYTES_MAX,
-    // The rest of a row that is too wide stays in one cell, because millions would fill the memory.
+    // Splitting stops just past the limit, because millions of cells would fill the memory.
     ignore_last_delimiters: CELLS_MAX + 1,
     on_record: (cells: string[], { empty_lines }) => {
       const row = counted.take(cells, empty_lines)
