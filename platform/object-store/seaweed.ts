@@ -10,6 +10,8 @@ import { until } from '../until.ts'
 export type Seaweed = {
   /** The variables for a marketplace that keeps its pictures there. */
   readonly settings: Readonly<Record<`PICTURES_S3_${'URL' | 'ACCESS_KEY' | 'SECRET_KEY'}`, string>>
+  /** Keys for `settings` that may only read and list. */
+  readonly readOnlyKeys: { readonly accessKey: string; readonly secretKey: string }
   readonly client: S3mini
   /** Makes it hang, with its connections open, or go on. */
   signal(signal: 'SIGSTOP' | 'SIGCONT'): void
@@ -20,10 +22,13 @@ const services = ['master', 'volume', 'filer', 's3']
 
 /** Resolves when it stores objects. It uses eight ports from `firstPort` on. */
 export async function startSeaweed(folder: string, firstPort: number): Promise<Seaweed> {
-  const [accessKey, secretKey] = [randomBytes(8).toString('hex'), randomBytes(16).toString('hex')]
-  const identity = { name: 'agora', credentials: [{ accessKey, secretKey }], actions: ['Admin'] }
+  const [{ accessKey, secretKey }, readOnlyKeys] = [newKeys(), newKeys()]
+  const identities = [
+    { name: 'agora', credentials: [{ accessKey, secretKey }], actions: ['Admin'] },
+    { name: 'reader', credentials: [readOnlyKeys], actions: ['Read', 'List'] },
+  ]
   mkdirSync(folder, { recursive: true })
-  writeFileSync(join(folder, 's3.json'), JSON.stringify({ identities: [identity] }))
+  writeFileSync(join(folder, 's3.json'), JSON.stringify({ identities }))
   const weed = spawn('weed', argumentsFor(folder, firstPort), {
     cwd: folder,
     env: { PATH: process.env.PATH, HOME: folder },
@@ -57,7 +62,11 @@ export async function startSeaweed(folder: string, firstPort: number): Promise<S
     PICTURES_S3_ACCESS_KEY: accessKey,
     PICTURES_S3_SECRET_KEY: secretKey,
   }
-  return { settings, client, signal: (signal) => void weed.kill(signal), stop }
+  return { settings, readOnlyKeys, client, signal: (signal) => void weed.kill(signal), stop }
+}
+
+function newKeys(): Seaweed['readOnlyKeys'] {
+  return { accessKey: randomBytes(8).toString('hex'), secretKey: randomBytes(16).toString('hex') }
 }
 
 function argumentsFor(folder: string, firstPort: number): string[] {
