@@ -18,6 +18,7 @@ import { ConfigError, type Environment } from '../platform/config-reader.ts'
 import { exitCodes } from '../platform/terminal/exit-codes.ts'
 import { readJson, RefusedFile } from '../platform/text-file.ts'
 import { UsageError } from '../roles/cli/failures.ts'
+import { withoutBackups } from './backups/config.ts'
 import { type ClusterConfig, clusterConfig } from './config.ts'
 import { type ClusterDirectory, ownDirectory, openDirectory } from './directory.ts'
 import { madeWith, shapeOfSharing } from './made-with.ts'
@@ -106,7 +107,7 @@ const withoutBucketKeys = { PICTURES_S3_ACCESS_KEY: '', PICTURES_S3_SECRET_KEY: 
 /**
  * The environment for the processes of a group, with their part of the secret. Only buyer servers
  * send mail and call Stripe, so only they get the secrets for that. Likewise, only products replicas
- * call the object store.
+ * call the bucket of pictures, and no group makes backups.
  */
 export function environmentOf(
   { environment, config }: Cluster,
@@ -116,6 +117,7 @@ export function environmentOf(
   return {
     ...environment,
     CLUSTER_SECRET,
+    ...withoutBackups,
     ...(group !== 'buyers' && { ...withoutMail, ...withoutStripe }),
     ...(group !== 'products' && withoutBucketKeys),
   }

@@ -10,6 +10,8 @@ import { portalsConfig } from '../portals/config.ts'
 import type { ProcessConfig } from '../platform/config.ts'
 import type { ConfigReader } from '../platform/config-reader.ts'
 import { sellerConfig } from '../seller/config.ts'
+import { backupsConfig } from './backups/config.ts'
+import { noticesConfig } from './notices/config.ts'
 
 export type ClusterConfig = ProcessConfig & ReturnType<typeof clusterConfig>
 
@@ -22,5 +24,7 @@ export function clusterConfig(read: ConfigReader) {
     ...officeConfig(read),
     ...customersReplicaConfig(read),
     ...productsReplicaConfig(read),
+    ...backupsConfig(read),
+    ...noticesConfig(read),
   }
 }

@@ -37,16 +37,17 @@ import { exitCodes } from '../platform/terminal/exit-codes.ts'
 import { write } from '../platform/terminal/style.ts'
 import { addPromptCommands, addSeedCommand, addStartClientsCommand } from './clients.ts'
 import { addCompletionCommand } from './completion/command-line.ts'
+import { duties } from './duties.ts'
 import { addTestPrograms } from './hand-over.ts'
 import { describeVersion } from './version.ts'
 
 /** By heading, in the order of the help. */
 const commands: Readonly<Record<string, readonly ((program: Command) => void)[]>> = {
-  'Start and stop:': [addUpCommand, addSeedCommand, addDownCommand],
+  'Start and stop:': [(program) => addUpCommand(program, duties), addSeedCommand, addDownCommand],
   'Buy and sell:': [addPromptCommands, addStartClientsCommand],
   'Watch the cluster:': [addStatusCommand, addDoctorCommand, addLogsCommand, addMonitoringCommands],
   'Run the marketplace:': [
-    addOfficeCommands,
+    (program) => addOfficeCommands(program, duties),
     addModerationCommands,
     addPurchaseCommands,
     addSettingsCommands,
@@ -66,7 +67,7 @@ const commands: Readonly<Record<string, readonly ((program: Command) => void)[]>
     addMembersCommands,
     addRefuseCommand,
     addCompareCommand,
-    addStartServerGroupCommand,
+    (program) => addStartServerGroupCommand(program, duties),
     addSecretCommands,
   ],
   'Test failures and measure:': [addFaultCommands, addTestPrograms],

@@ -2,6 +2,7 @@
 import { type Command, InvalidArgumentError, Option, type OptionValues } from 'commander'
 import { SLOTS } from '../../common/product-groups.ts'
 import { joinedCluster, newCluster } from '../cluster.ts'
+import type { Duty } from '../duties.ts'
 import { addClusterCommand, groupChoices, parseCount, parseGroup } from '../flags.ts'
 import { type Group, serversOf } from '../plan.ts'
 import { trialNames } from '../consortium/trial-folders.ts'
@@ -20,7 +21,7 @@ const from = (min: number, max: number) => (text: string) => {
   throw new InvalidArgumentError(`Expected ${min} to ${max}.`)
 }
 
-export function addUpCommand(program: Command): void {
+export function addUpCommand(program: Command, duties: readonly Duty[]): void {
   addClusterCommand(program, 'up', 'start a whole cluster on this machine, and run it until Ctrl-C')
     .option('--customers <n>', 'replicas of the customers group: 1, 3, 5 or 7', parseGroupSize)
     .option('--products <n>', 'replicas of the products group: 1, 3, 5 or 7', parseGroupSize)
@@ -49,12 +50,12 @@ export function addUpCommand(program: Command): void {
     .option('--ready-file <file>', 'when everything is ready, write the same JSON to a file')
     .option('--ready-timeout <seconds>', 'how long to wait until it is ready', parseCount, 120)
     .action(async (flags) => {
-      process.exitCode = await runUp(flags)
+      process.exitCode = await runUp(flags, duties)
     })
 }
 
 /** Resolves with the exit code once everything has stopped again. */
-async function runUp(flags: OptionValues): Promise<number> {
+async function runUp(flags: OptionValues, duties: readonly Duty[]): Promise<number> {
   const { customers, products, productGroups, sellers, buyers, basePort, dataDir } = flags
   const wanted = flags.portals ?? flags.partners
   const portals = wanted === true ? 2 : wanted
@@ -85,11 +86,12 @@ async function runUp(flags: OptionValues): Promise<number> {
   const { up } = await import('./up.ts')
   return await up(cluster, {
     ...options,
+    duties,
     ...(flags.seed && { beforeReady: addDemoItems }),
   })
 }
 
-export function addStartServerGroupCommand(program: Command): void {
+export function addStartServerGroupCommand(program: Command, duties: readonly Duty[]): void {
   addClusterCommand(
     program,
     'start-server-group',
@@ -98,6 +100,6 @@ export function addStartServerGroupCommand(program: Command): void {
     .argument('<group>', groupChoices, parseGroup)
     .action(async (group: Group, { dataDir }) => {
       const { startServerGroup } = await import('./start-server-group.ts')
-      process.exitCode = await startServerGroup(joinedCluster(dataDir), group)
+      process.exitCode = await startServerGroup(joinedCluster(dataDir), group, duties)
     })
 }

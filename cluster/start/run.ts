@@ -22,6 +22,8 @@ export type RunOptions = SupervisorOptions & {
    * Waits until the processes are ready. If it resolves with false or rejects, all are stopped.
    */
   readonly getReady: (supervisor: Supervisor, stopping: AbortSignal) => Promise<boolean>
+  /** Runs once they are ready, and has ended before they stop. It must not reject. */
+  readonly meanwhile?: (stopping: AbortSignal) => Promise<void>
 }
 
 /** Tells other commands which processes run. `cluster` may change while they do. */
@@ -93,7 +95,7 @@ export async function runUntilStopped(options: RunOptions): Promise<number> {
   try {
     supervisor.start(plans, options.deferred)
     const isReady = await Promise.race([getReady(supervisor, stopping.signal), stopped])
-    if (isReady) await stopped
+    if (isReady) await Promise.all([stopped, options.meanwhile?.(stopping.signal)])
     return isReady ? exitCodes.ok : exitCodes.error
   } finally {
     stopping.abort()

@@ -11,6 +11,7 @@ import { bucketProblems, settingsAllowStart } from './settings-check.ts'
 import { rulesProblems } from './rules-file.ts'
 import { type Cluster, refuseSharedDatabase } from '../cluster.ts'
 import type { ClusterDirectory } from '../directory.ts'
+import { type Duty, runDuties } from '../duties.ts'
 import {
   type Group,
   groupName,
@@ -54,7 +55,11 @@ function usesDatabaseUrl({ config }: Cluster, group: Group): boolean {
 }
 
 /** Resolves with the exit code once the user has stopped it. */
-export async function startServerGroup(cluster: Cluster, group: Group): Promise<number> {
+export async function startServerGroup(
+  cluster: Cluster,
+  group: Group,
+  duties: readonly Duty[] = [],
+): Promise<number> {
   const { directory } = cluster
   if (!settingsAllowStart(directory, isDatabaseGroup(group))) return exitCodes.usage
   const processes = planCluster(cluster.config).filter((plan) => plan.group === group)
@@ -89,6 +94,7 @@ export async function startServerGroup(cluster: Cluster, group: Group): Promise<
     plans,
     say,
     ...keptBy(keeper, own),
+    meanwhile: (signal) => runDuties(duties, () => keeper.cluster, signal),
     getReady: async (_, signal) => {
       for (const plan of plans) {
         const { name } = plan

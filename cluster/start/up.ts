@@ -15,6 +15,7 @@ import { bucketProblems, settingsAllowStart } from './settings-check.ts'
 import { rulesProblems } from './rules-file.ts'
 import type { Cluster } from '../cluster.ts'
 import type { ProcessRecord } from '../directory.ts'
+import { type Duty, runDuties } from '../duties.ts'
 import { type PlannedProcess, planCluster, portalAddresses, serverUrls } from '../plan.ts'
 import { followMemberChanges } from '../members/follow-changes.ts'
 import { stopLeftovers } from '../control/down.ts'
@@ -58,6 +59,7 @@ export type UpOptions = {
   readonly readyTimeoutMs: number
   /** Called when all processes are ready, before the user is told. */
   readonly beforeReady?: () => Promise<void>
+  readonly duties?: readonly Duty[]
 }
 
 /** Resolves with the exit code once everything has stopped again. */
@@ -83,6 +85,7 @@ export async function up(cluster: Cluster, options: UpOptions): Promise<number> 
     deferred: plans.filter(needsReplicas),
     say,
     ...keptBy(keeper, directory),
+    meanwhile: (signal) => runDuties(options.duties ?? [], () => keeper.cluster, signal),
     getReady: async (supervisor, signal) => {
       say(`Starting ${plans.length} processes. Data and logs: ${directory.path}`)
       // While the processes start, this one has nothing else to do.

@@ -21,12 +21,9 @@ export function addStatusCommand(program: Command): void {
     .action(async ({ dataDir, output, watch, wait }) => {
       const { nothingWorks, readStatus, statusExitCode } = await import('./status.ts')
       const { formatStatus } = await import('./format-status.ts')
-      const { withOtherGroups } = await import('./other-group.ts')
       const { printResult } = await import('./print.ts')
       const { untilWhole } = await import('./problems.ts')
-      const { withPurchases } = await import('./purchases.ts')
-      const { situationOf, withStaleSettings, withWarnings } = await import('./warnings.ts')
-      const { staleSettings } = await import('../settings/stale.ts')
+      const { warnedStatus } = await import('./warned.ts')
       // Also if there is no cluster.
       process.exitCode = nothingWorks
       const cluster = existingCluster(dataDir)
@@ -35,9 +32,7 @@ export function addStatusCommand(program: Command): void {
       const incomplete = waited?.isWhole === false ? 16 : 0
       const seen = watch ? undefined : waited?.status
       const look = async (width: number | undefined) => {
-        const processes = await withPurchases(seen ?? (await read()), cluster)
-        const warned = await withOtherGroups(withWarnings(processes, situationOf(cluster)), cluster)
-        const status = withStaleSettings(warned, staleSettings(cluster.directory))
+        const status = await warnedStatus(cluster, seen)
         const text = output === 'json' ? JSON.stringify(status) : formatStatus(status, width)
         return { text, exitCode: statusExitCode(status) | incomplete }
       }

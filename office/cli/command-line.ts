@@ -1,5 +1,6 @@
 /** The commands and flags of `./agora office`, its views, `record`, `operators` and `mail`. */
 import { type Command, InvalidArgumentError, Option } from 'commander'
+import type { Duty } from '../../cluster/duties.ts'
 import { addClusterCommand, parseAddress } from '../../cluster/flags.ts'
 import { wholeNumber } from '../../roles/cli/program.ts'
 import { addOfficeCommand, addListCommand, runConnected, roleArgument } from './flags.ts'
@@ -13,7 +14,7 @@ function parseUrl(text: string): string {
   throw new InvalidArgumentError('Expected a URL such as http://10.0.0.1:9465.')
 }
 
-export function addOfficeCommands(program: Command): void {
+export function addOfficeCommands(program: Command, duties: readonly Duty[] = []): void {
   addClusterCommand(program, 'office', "serve the operators' site until Ctrl-C; up does that, too")
     .option('--index <n>', 'listen at this place of OFFICE_SERVERS, from 0', wholeNumber(0))
     .addOption(
@@ -27,7 +28,7 @@ export function addOfficeCommands(program: Command): void {
       parseUrl,
     )
     .addHelpText('after', '\nIt needs the whole CLUSTER_SECRET. See docs/operating/office.md.')
-    .action(async (flags) => (await import('./serve.ts')).office(flags))
+    .action(async (flags) => (await import('./serve.ts')).office(flags, duties))
 
   addOfficeCommand(program, 'overview', 'show what waits for a decision, and the sales per day')
     .addOption(

@@ -1,6 +1,7 @@
 /** `./agora office` and `./agora consortium page`: serve the office until the user stops it. */
 import { once } from 'node:events'
 import { type Cluster, operatorCluster } from '../../cluster/cluster.ts'
+import { type Duty, runDuties } from '../../cluster/duties.ts'
 import { mayLackOperators } from '../../cluster/office/calls.ts'
 import { type OfficeStart, startOffice } from '../../cluster/office/start.ts'
 import { serveLocalClusterPage } from '../../cluster/page/server.ts'
@@ -17,12 +18,24 @@ type Flags = {
   readonly clusterPage?: string
 }
 
-export async function office({ dataDir, index, listen, clusterPage }: Flags): Promise<void> {
+export async function office(flags: Flags, duties: readonly Duty[]): Promise<void> {
+  const { dataDir, index, listen, clusterPage } = flags
   const cluster = operatorCluster(dataDir)
   const { officeServers, logLevel } = cluster.config
   const address = listen ?? (await addressAmong(officeServers, index))
   const logger = createLogger({ name: 'office', level: logLevel })
-  await serveUntilStopped(cluster, { address, clusterPage, logger }, (url) => `The office: ${url}`)
+  const stopping = new AbortController()
+  const working = runDuties(duties, () => cluster, stopping.signal)
+  try {
+    await serveUntilStopped(
+      cluster,
+      { address, clusterPage, logger },
+      (url) => `The office: ${url}`,
+    )
+  } finally {
+    stopping.abort()
+    await working
+  }
 }
 
 export async function consortiumPage({ dataDir }: Pick<Flags, 'dataDir'>): Promise<void> {

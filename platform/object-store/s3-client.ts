@@ -10,26 +10,35 @@ export type BucketConfig = {
   readonly secretKey: string
 }
 
-const ANSWER_MAX_BYTES = 2 ** 20
+type Limits = {
+  readonly answerMaxBytes?: number
+  /** A request fails if no byte moves for so long. Default: no limit. */
+  readonly silenceMaxMs?: number
+}
 
 /** The clients share their connections. `signal` ends all requests of one. */
-export function s3Clients(config: BucketConfig): (signal: AbortSignal) => S3mini {
+export function s3Clients(
+  config: BucketConfig,
+  { answerMaxBytes = 2 ** 20, silenceMaxMs = 0 }: Limits = {},
+): (signal: AbortSignal) => S3mini {
   const { url: endpoint, region, accessKey: accessKeyId, secretKey: secretAccessKey } = config
   const { http } = createHttpClient({ anyStatus: true })
   return (signal) => {
     const send: typeof fetch = async (url, { method = 'GET', headers, body } = {}) => {
-      const { data, status } = await http.request<Buffer>({
+      const answer = await http.request<Buffer>({
         url: String(url),
         method,
         headers: headers as Record<string, string>,
         data: body || undefined,
         signal,
         responseType: 'arraybuffer',
-        maxContentLength: ANSWER_MAX_BYTES,
+        maxContentLength: answerMaxBytes,
+        timeout: silenceMaxMs,
       })
+      const { data, status } = answer
       // s3mini finds the code of an error only under exactly this type, without a charset.
-      const type = { 'content-type': 'application/xml' }
-      return new Response(data.length === 0 ? null : data, { status, headers: type })
+      const kept = { 'content-type': 'application/xml', etag: answer.headers.etag ?? '' }
+      return new Response(data.length === 0 ? null : data, { status, headers: kept })
     }
     return new S3mini({ endpoint, region, accessKeyId, secretAccessKey, fetch: send })
   }

@@ -12,7 +12,7 @@ import { nearest, permanentVariables, variableNames } from './names.ts'
 import { misspelt, placeOf, problemsIn, type SettingsProblem } from './problems.ts'
 
 const pathVariables =
-  /^(DATA_DIR|TLS_(CA|CERT|KEY)|SCREENING_RULES|OTEL_EXPORTER_OTLP_\w*(CERTIFICATE|CLIENT_KEY))$/
+  /^((DATA|BACKUP)_DIR|TLS_(CA|CERT|KEY)|SCREENING_RULES|OTEL_EXPORTER_OTLP_\w*(CERTIFICATE|CLIENT_KEY))$/
 
 /** A supervisor sets this variable for its processes: they have all settings, and read no file. */
 export const completeMark = 'AGORA_SETTINGS_COMPLETE'

@@ -1,0 +1,162 @@
+/**
+ * Keeps backups in an S3-compatible bucket. They go there in parts and come back in ranges, so they
+ * may have any size, and a failed request costs only its part.
+ */
+import { createHash } from 'node:crypto'
+import type { S3mini } from 's3mini'
+import { AppError, messageOf } from '../../../common/errors.ts'
+import { pause } from '../../../platform/abort.ts'
+import { type BucketConfig, s3Clients } from '../../../platform/object-store/s3-client.ts'
+import { type Chunks, hashing, sha256Of } from '../checksums.ts'
+import type { StoredFile } from './names.ts'
+import type { BackupStore } from './store.ts'
+
+export type BucketStoreOptions = {
+  readonly signal?: AbortSignal | undefined
+  /** The wait before a request is repeated. It doubles each time. */
+  readonly retryMs?: number
+}
+
+/** S3 wants at least 5 MiB in each part but the last. */
+const PART_BYTES = 5 * 2 ** 20
+/** S3 allows 10,000. The rest is for a size that was guessed too low. */
+const PARTS_MAX = 9_000
+/** Whoever wants only the manifest of a backup need not wait for more. */
+const FIRST_RANGE_BYTES = 2 ** 18
+const SILENCE_MAX_MS = 60_000
+const ATTEMPTS = 4
+/** A slow upload of another machine may still be under way until then. */
+const ABANDONED_AFTER_MS = 24 * 3_600_000
+
+/** By the code of the store's error. */
+const reasons: Readonly<Record<string, string>> = {
+  NoSuchBucket: 'it does not exist. Create it, or correct BACKUP_S3_URL',
+  InvalidAccessKeyId: 'the store does not know BACKUP_S3_ACCESS_KEY',
+  SignatureDoesNotMatch: 'BACKUP_S3_SECRET_KEY or BACKUP_S3_REGION is wrong',
+  AuthorizationHeaderMalformed: 'BACKUP_S3_REGION is wrong',
+  PermanentRedirect: 'it is in another region than BACKUP_S3_URL says',
+  RequestTimeTooSkewed: "this machine's clock is wrong",
+  AccessDenied: 'access is denied. The keys must list, get, put and delete objects',
+}
+
+export function openBucketStore(config: BucketConfig, options: BucketStoreOptions): BackupStore {
+  const { signal = new AbortController().signal, retryMs = 500 } = options
+  const limits = { answerMaxBytes: 2 * PART_BYTES, silenceMaxMs: SILENCE_MAX_MS }
+  const s3 = s3Clients(config, limits)(signal)
+  const place = `the bucket ${config.url}`
+  const failure = (reason: string, cause?: unknown): AppError =>
+    new AppError('UNAVAILABLE', { message: `Cannot use ${place}: ${reason}`, cause })
+
+  /** Repeats a request that may work the next time. */
+  async function call<Result>(request: () => Promise<Result>): Promise<Result> {
+    for (let attempt = 1; ; attempt += 1) {
+      try {
+        return await request()
+      } catch (error) {
+        const { status = 500, serviceCode } = Object(error)
+        const isPassing = status >= 500 || status === 429 || serviceCode === 'RequestTimeout'
+        if (!isPassing || attempt === ATTEMPTS || signal.aborted) {
+          throw failure(reasons[serviceCode] ?? messageOf(error).slice(0, 200), error)
+        }
+      }
+      await pause(retryMs * 2 ** (attempt - 1), signal)
+    }
+  }
+
+  async function list(): Promise<StoredFile[]> {
+    const found = await call(() => s3.listObjects('/', 'agora-'))
+    // Some stores list a missing bucket as an empty one.
+    if (found === null || (found.length === 0 && !(await call(() => s3.bucketExists())))) {
+      throw failure(String(reasons.NoSuchBucket))
+    }
+    return found.map(({ Key: name, Size: sizeBytes }) => ({ name, sizeBytes }))
+  }
+
+  async function* read(name: string): AsyncGenerator<Uint8Array> {
+    for (let from = 0, length = FIRST_RANGE_BYTES; ; from += length, length = PART_BYTES) {
+      const range = await call(() => readRange(s3, name, from, length))
+      yield range
+      if (range.length !== length) return
+    }
+  }
+
+  async function write(name: string, chunks: Chunks, aboutBytes: number): Promise<void> {
+    const hash = createHash('sha256')
+    const partBytes = Math.max(PART_BYTES, Math.ceil(aboutBytes / PARTS_MAX))
+    const etag = await upload(name, inParts(hashing(hash, chunks), partBytes))
+    if ((await call(() => s3.getEtag(name))) === etag) return
+    // Stores that encrypt with keys of their own have other ETags.
+    if ((await sha256Of(read(name))) === hash.digest('hex')) return
+    await call(() => s3.deleteObject(name)).catch(() => undefined)
+    throw failure(`${name} has other bytes there than were sent`)
+  }
+
+  /** Resolves with the ETag that S3 gives to these parts: the MD5 of their MD5s, and their count. */
+  async function upload(name: string, contents: Chunks): Promise<string> {
+    const id = await call(() => s3.getMultipartUploadId(name))
+    try {
+      const parts: { partNumber: number; etag: string }[] = []
+      const ofAll = createHash('md5')
+      for await (const content of contents) {
+        const md5 = createHash('md5').update(content).digest()
+        // A bucket with an object lock takes no part without it.
+        const headers = { 'content-md5': md5.toString('base64') } as never
+        const number = parts.length + 1
+        parts.push(
+          await call(() => s3.uploadPart(name, id, content, number, {}, undefined, headers)),
+        )
+        ofAll.update(md5)
+      }
+      await call(() => s3.completeMultipartUpload(name, id, parts))
+      return `${ofAll.digest('hex')}-${parts.length}`
+    } catch (error) {
+      // If this fails too, removeUnfinished() frees the parts later.
+      await s3.abortMultipartUpload(name, id).catch(() => undefined)
+      throw error
+    }
+  }
+
+  const removeUnfinished: BackupStore['removeUnfinished'] = async (isOurs) => {
+    const listed = await call(() => s3.listMultipartUploads('/', '', 'GET', { prefix: 'agora-' }))
+    const { Upload = [] } = Object(Object(listed).ListMultipartUploadsResult ?? listed)
+    for (const { Key, UploadId, Initiated } of [Upload].flat()) {
+      if (isOurs(Key) && Date.now() - Date.parse(Initiated) > ABANDONED_AFTER_MS) {
+        await call(() => s3.abortMultipartUpload(Key, UploadId))
+      }
+    }
+  }
+
+  const remove = async (name: string): Promise<void> =>
+    void (await call(() => s3.deleteObject(name)))
+  return { place, list, read, write, remove, removeUnfinished }
+}
+
+/** Shorter than `length` at the end of the object. */
+async function readRange(s3: S3mini, name: string, from: number, length: number) {
+  try {
+    const response = await s3.getObjectRaw(name, false, from, from + length)
+    return new Uint8Array(await response.arrayBuffer())
+  } catch (error) {
+    if (Object(error).status === 416) return new Uint8Array()
+    throw error
+  }
+}
+
+/** All parts share one buffer, so each is valid only until the next is asked for. */
+async function* inParts(chunks: Chunks, partBytes: number): AsyncGenerator<Uint8Array> {
+  const part = Buffer.allocUnsafe(partBytes)
+  let filled = 0
+  for await (const chunk of chunks) {
+    for (let at = 0; at < chunk.length; ) {
+      if (filled === partBytes) {
+        yield part
+        filled = 0
+      }
+      const piece = chunk.subarray(at, at + partBytes - filled)
+      part.set(piece, filled)
+      filled += piece.length
+      at += piece.length
+    }
+  }
+  yield part.subarray(0, filled)
+}

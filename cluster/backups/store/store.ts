@@ -1,0 +1,20 @@
+/** Where backups are kept: a bucket or a folder. names.ts finds the backups among its files. */
+import type { Chunks } from '../checksums.ts'
+import type { StoredFile } from './names.ts'
+
+/** All methods reject with an AppError whose message names the place, and says what is wrong. */
+export type BackupStore = {
+  /** For messages: `the bucket …` or `the folder …`. */
+  readonly place: string
+  /** The files whose names begin with `agora-`. */
+  list(): Promise<StoredFile[]>
+  read(name: string): Chunks
+  /**
+   * The file gets its name only when it is whole, and the stored checksum is then compared. An error
+   * of `chunks` is passed on as it is. `aboutBytes` may be off by a few percent.
+   */
+  write(name: string, chunks: Chunks, aboutBytes: number): Promise<void>
+  remove(name: string): Promise<void>
+  /** Frees what interrupted writes of such files have left long ago. */
+  removeUnfinished(isOurs: (name: string) => boolean): Promise<void>
+}

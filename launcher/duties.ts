@@ -1,0 +1,5 @@
+/** What the long-running commands do in the background. See cluster/duties.ts. */
+import type { Duty } from '../cluster/duties.ts'
+
+/** Each loads its code only when it runs. */
+export const duties: readonly Duty[] = []
