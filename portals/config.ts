@@ -6,7 +6,7 @@ import { type ProcessConfig, secretConfig } from '../platform/config.ts'
 import { currencyConfig } from '../platform/currency-config.ts'
 import type { ConfigReader } from '../platform/config-reader.ts'
 import { nameInUse } from '../platform/former-names.ts'
-import { readCategoryNames } from '../roles/config.ts'
+import { defaultSettings } from '../roles/config.ts'
 
 export type PortalKind = 'admin' | 'order'
 export type PortalsConfig = ProcessConfig & ReturnType<typeof portalsConfig>
@@ -20,7 +20,7 @@ export function portalsConfig(read: ConfigReader) {
     ...currencyConfig(read),
     ...customersGroupConfig(read),
     ...productsGroupConfig(read),
-    categoryNames: readCategoryNames(read),
+    ...defaultSettings(read),
     portals: { admin: portals(read, 'admin'), order: portals(read, 'order') },
     /** For the portals and their brokers. */
     portalKeys: keys(read, nameInUse(read, 'PORTAL_KEYS')),

@@ -1,6 +1,8 @@
 /** The variables of the REST servers, for sellers and for buyers. */
 import { isIP } from 'node:net'
 import { DEFAULT_CATEGORY } from '../common/listings.ts'
+import { DEFAULT_SHOP_NAME, settingLimits } from '../common/office/settings.ts'
+import { isPlainText } from '../common/unicode.ts'
 import { customersGroupConfig } from '../db-customers/config.ts'
 import { productsGroupConfig } from '../db-products/config.ts'
 import { type ProcessConfig, secretConfig } from '../platform/config.ts'
@@ -41,7 +43,7 @@ export function shopConfig(read: ConfigReader) {
     corsOrigins: readOrigins(read),
     /** How browsers reach the servers, if not by the addresses on which these listen. */
     siteUrls: { buyer: readSiteUrls(read, 'SHOP_URLS'), seller: readSiteUrls(read, 'DESK_URLS') },
-    categoryNames: readCategoryNames(read),
+    ...defaultSettings(read),
     /** What hashing a password costs. */
     argon2: {
       memoryKib: read.integer('ARGON2_MEMORY_KIB', 19_456, [8, 1_048_576]),
@@ -70,10 +72,19 @@ function readSiteUrls(read: ConfigReader, variable: string): string[] {
   })
 }
 
+/** These count until the operator sets others in the office. */
+export function defaultSettings(read: ConfigReader) {
+  const shopName = read.optional('SHOP_NAME') ?? DEFAULT_SHOP_NAME
+  if ([...shopName].length > settingLimits.name || !isPlainText(shopName)) {
+    read.refuse('SHOP_NAME', `one line of at most ${settingLimits.name} characters`)
+  }
+  return { shopName, categoryNames: readCategoryNames(read) }
+}
+
 /** Those of the demo items. */
 const usualCategories = '1=Books,2=Clothing,3=Kitchen,4=Electronics,5=Garden,6=Vintage,7=Everyday'
 
-export function readCategoryNames(read: ConfigReader): Record<number, string> {
+function readCategoryNames(read: ConfigReader): Record<number, string> {
   const names: Record<number, string> = { [DEFAULT_CATEGORY]: 'Other' }
   for (const entry of (read.optional('CATEGORY_NAMES') ?? usualCategories).split(',')) {
     const [, number, name] = /^\s*(\d\d?)\s*=\s*(\S.*)$/.exec(entry) ?? []

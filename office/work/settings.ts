@@ -1,6 +1,6 @@
 /** The marketplace's name, colour, logo, front page, categories and legal pages. */
 import { AppError } from '../../common/errors.ts'
-import { DEFAULT_SHOP_NAME, settingLimits } from '../../common/office/settings.ts'
+import { settingLimits } from '../../common/office/settings.ts'
 import type { Settings__Output } from '../../db-customers/api.ts'
 import type { WriteContext } from '../../roles/server/groups.ts'
 import { frontPageOf, logoPath } from '../../roles/server/settings.ts'
@@ -18,7 +18,7 @@ function settingsBody({ office }: OfficeCall, settings: Settings__Output): Setti
     return { id: Number(id), name }
   })
   return {
-    name: name || DEFAULT_SHOP_NAME,
+    name: name || office.config.shopName,
     colour: colour || null,
     logo: logoHash ? logoPath(logoHash) : null,
     categories: categories.length > 0 ? categories : configured,

@@ -6,7 +6,7 @@ import { createSettings } from './settings.ts'
 
 const categoryNames = { 0: 'Other', 1: 'Books' }
 const front = { headline: 'Good things from independent shops', text: '', sellWithUs: true }
-const defaults = { name: 'Agora', pages: [], categoryNames, front }
+const defaults = { name: 'Bazaar', pages: [], categoryNames, front }
 const unset: Settings__Output = {
   name: '',
   colour: '',
@@ -22,7 +22,7 @@ function cache() {
   const getSettings = vi.fn<Customers['getSettings']>().mockResolvedValue(unset)
   const { current, areKnown } = createSettings(
     { getSettings },
-    { categoryNames },
+    { shopName: 'Bazaar', categoryNames },
     () => clock.nowMs,
   )
   return { clock, getSettings, current, areKnown }
@@ -58,7 +58,7 @@ it('they are read only on demand, and once in two seconds', async () => {
   await Promise.all([current(), current()])
   getSettings.mockResolvedValue({ ...unset, name: 'Souk' })
   clock.nowMs = 1_999
-  expect((await current()).name).toBe('Agora')
+  expect((await current()).name).toBe('Bazaar')
   clock.nowMs = 2_000
   expect((await current()).name).toBe('Souk')
   expect(getSettings).toHaveBeenCalledTimes(2)

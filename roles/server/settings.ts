@@ -6,11 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { type Deadline, unlessOutage, unlessUpgrading } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { DEFAULT_CATEGORY } from '../../common/listings.ts'
-import {
-  DEFAULT_HEADLINE,
-  DEFAULT_SHOP_NAME,
-  type FrontPage,
-} from '../../common/office/settings.ts'
+import { DEFAULT_HEADLINE, type FrontPage } from '../../common/office/settings.ts'
 import type { Settings__Output } from '../../db-customers/api.ts'
 import type { MarketplaceBody } from '../api/marketplace-bodies.ts'
 import type { ShopConfig } from '../config.ts'
@@ -53,11 +49,11 @@ export const logoPath = (hash: string): string => `/logos/${hash}`
 
 export function createSettings(
   customers: Pick<Customers, 'getSettings'>,
-  config: Pick<ShopConfig, 'categoryNames'>,
+  config: Pick<ShopConfig, 'shopName' | 'categoryNames'>,
   steadyMs: () => number = () => performance.now(),
 ): KeptSettings {
   let known: CurrentSettings = {
-    name: DEFAULT_SHOP_NAME,
+    name: config.shopName,
     pages: [],
     categoryNames: config.categoryNames,
     front: frontPageOf(null),
@@ -115,11 +111,11 @@ export function frontPageOf(page: Settings__Output['frontPage']): FrontPage {
 
 function withDefaults(
   { name, colour, logoHash, pages, categories, frontPage }: Settings__Output,
-  config: Pick<ShopConfig, 'categoryNames'>,
+  config: Pick<ShopConfig, 'shopName' | 'categoryNames'>,
 ): CurrentSettings {
   const named = Object.fromEntries(categories.map(({ id, name }) => [id, name]))
   return {
-    name: name || DEFAULT_SHOP_NAME,
+    name: name || config.shopName,
     ...(colour && { colour }),
     ...(logoHash && { logo: logoPath(logoHash) }),
     pages: pages.map(({ slug, title }) => ({ slug, title })),
