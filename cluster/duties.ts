@@ -40,11 +40,13 @@ export async function runDuties(
       await pause(RESTART_AFTER_MS, signal)
     }
   }
+  if (signal.aborted) return
   await Promise.all(duties.map(keepDoing))
+  rmSync(lockIn(directory.path), { force: true })
 }
 
 /** Whether a process on this machine does the duties. */
-export function isOnDuty(dataDir: string): boolean {
+function isOnDuty(dataDir: string): boolean {
   const holder = readOrEmpty(lockIn(dataDir))
   return holder !== '' && holder === processIdentity(Number.parseInt(holder, 10))
 }

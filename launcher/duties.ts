@@ -2,4 +2,7 @@
 import type { Duty } from '../cluster/duties.ts'
 
 /** Each loads its code only when it runs. */
-export const duties: readonly Duty[] = []
+export const duties: readonly Duty[] = [
+  async (...given) =>
+    (await import('../audit-and-recovery/backup/automatic/duty.ts')).makeBackups(...given),
+]

@@ -18,6 +18,7 @@ import { addMonitoringCommands } from '../cluster/monitoring/command-line.ts'
 import { addSecretCommands } from '../cluster/secrets/command-line.ts'
 import { addStartServerGroupCommand, addUpCommand } from '../cluster/start/command-line.ts'
 import { addStatusCommand } from '../cluster/status/command-line.ts'
+import { addBackupKeyCommand } from '../audit-and-recovery/backup/automatic/command-line.ts'
 import { addAuditCommand } from '../audit-and-recovery/audit/command-line.ts'
 import {
   addAfterRestoreCommand,
@@ -59,6 +60,7 @@ const commands: Readonly<Record<string, readonly ((program: Command) => void)[]>
     addFeedCommand,
     addAuditCommand,
     addBackupCommands,
+    addBackupKeyCommand,
     addAfterRestoreCommand,
     addSettleCommand,
   ],

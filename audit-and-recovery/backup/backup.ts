@@ -6,6 +6,7 @@ import { AppError, errorTable } from '../../common/errors.ts'
 import { progress } from '../../platform/terminal/progress.ts'
 import { isHalt } from '../../replication/halt/halt.ts'
 import { say } from '../../roles/cli/output.ts'
+import { isOnDataDisk } from '../../cluster/backups/marketplace.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
 import { reportedSettings } from '../../cluster/start/currency.ts'
 import { salvageAdvice } from '../../cluster/status/lost-majority.ts'
@@ -19,11 +20,19 @@ import { takeSnapshots } from './snapshots.ts'
 
 const haltedAdvice = 'To copy the data as it is before that entry: ./agora backup --salvage FILE'
 
-/** Throws UsageError, AppError, or the error of the file system. Then there is no file. */
-export async function backup(cluster: Cluster, path: string): Promise<void> {
+/**
+ * Throws UsageError, AppError, or the error of the file system. Then there is no file.
+ * `isCopiedElsewhere`: the operator sees to it that the file leaves this disk.
+ */
+export async function backup(
+  cluster: Cluster,
+  path: string,
+  { isCopiedElsewhere = false } = {},
+): Promise<void> {
   const startedAtMs = performance.now()
   const written = await intoFile(path, (writer) => copyAll(cluster, writer))
-  for (const problem of await recordBackup(cluster, written)) say(problem)
+  const isWithData = !isCopiedElsewhere && isOnDataDisk(cluster, path)
+  for (const problem of await recordBackup(cluster, written, { isWithData })) say(problem)
   for (const problem of await checkRoomForNext(path, written.sizeBytes)) say(problem)
   // Whoever started it from cron wants to hear of problems only.
   if (!process.stderr.isTTY) return
@@ -32,6 +41,7 @@ export async function backup(cluster: Cluster, path: string): Promise<void> {
   const size = `${(sizeBytes / 1e6).toFixed(1)} MB`
   say(`${path}: ${summaryOf(totals)}; ${size} in ${seconds} s.`)
   say(`Writes waited for ${Math.round(pausedMs)} ms.`)
+  if (isWithData) say('The file is on the same disk as the data, so copy it to another machine.')
 }
 
 /** Leaves no file if `fill` rejects, or somebody stops this process. */
@@ -55,7 +65,7 @@ export async function intoFile<Result>(
 }
 
 /** Resolves with how long writes have waited. */
-async function copyAll(cluster: Cluster, writer: BackupWriter): Promise<number> {
+export async function copyAll(cluster: Cluster, writer: BackupWriter): Promise<number> {
   const groups = callAllGroups(cluster)
   const ledger = new PaymentLedger(cluster)
   const opened: { close(): void }[] = [...groups, ledger]
@@ -64,14 +74,17 @@ async function copyAll(cluster: Cluster, writer: BackupWriter): Promise<number> 
     // Those of the data: the settings here may be a mere default.
     const reported = await reportedSettings(cluster.config)
     const { currencyDecimals } = reported.find((made) => made.currencyDecimals !== undefined) ?? {}
-    const snapshots = await takeSnapshots({ groups, ledger })
+    const snapshots = await takeSnapshots({
+      groups,
+      ledger: { open: (timeoutMs) => ledger.openOnDisk(writer.scratchPath(), timeoutMs) },
+    })
     const takenAt = new Date().toISOString()
     const copies = snapshots.groups.map((snapshot) => new GroupCopy(cluster, snapshot))
     opened.push(...copies)
     await allReady(copies)
     const secretMark = secretMarkOf(cluster)
     await writeGroups(writer, copies, { takenAt, currency, currencyDecimals, secretMark })
-    for (const payments of inBatches(await snapshots.payments)) await writer.write({ payments })
+    for await (const payments of inBatches(snapshots.payments)) await writer.write({ payments })
     return snapshots.pausedMs
   } catch (error) {
     if (!(error instanceof AppError && errorTable[error.code].retry === 'elsewhere')) throw error
@@ -116,7 +129,7 @@ export function summaryOf(totals: Totals): string {
 }
 
 /** Runs `clean` when somebody stops this process. Call the returned function when it is done. */
-function onStop(clean: () => Promise<void>): () => void {
+export function onStop(clean: () => Promise<void>): () => void {
   const stop = (signal: NodeJS.Signals): void => {
     void clean().finally(() => process.exit(128 + constants.signals[signal]))
   }

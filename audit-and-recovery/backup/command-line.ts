@@ -14,7 +14,14 @@ Exit codes: 0 done, 1 failed, 2 refused, 7 a group or the payment service does n
 
 export function addBackupCommands(program: Command): void {
   addClusterCommand(program, 'backup', 'copy the whole marketplace into a file while it is used')
-    .argument('<file>', 'a new file; the usual ending is .gz')
+    .argument('[file]', 'a new file, not encrypted; the usual ending is .gz')
+    .addOption(
+      new Option('--now', 'instead: store an automatic backup at once').conflicts([
+        'salvage',
+        'copiedElsewhere',
+      ]),
+    )
+    .option('--copied-elsewhere', 'your own job takes the file off this disk, so status counts it')
     .option(
       '--salvage',
       'if a group has halted, or lost a majority of its disks: copy what is left',
@@ -23,9 +30,13 @@ export function addBackupCommands(program: Command): void {
     .option('--json', 'with --salvage: print the report as JSON')
     .addHelpText(
       'after',
-      `\nWithout --salvage, it says nothing when it succeeds, unless a person is watching.${exitCodesHelp}`,
+      `\nWith a file and without --salvage, it says nothing when it succeeds, unless a person is watching.${exitCodesHelp}`,
     )
-    .action(async (file: string, { dataDir, salvage: isSalvage, fillFrom, json = false }) => {
+    .action(async (file: string | undefined, flags) => {
+      const { dataDir, now, copiedElsewhere, salvage: isSalvage, fillFrom, json = false } = flags
+      if ((file === undefined) !== (now === true)) {
+        throw new UsageError('Give either a new file, or --now for the store of automatic backups.')
+      }
       if (!isSalvage && (json || fillFrom !== undefined)) {
         throw new UsageError(`${json ? '--json' : '--fill-from'} needs --salvage.`)
       }
@@ -34,11 +45,13 @@ export function addBackupCommands(program: Command): void {
       const { salvage } = await import('./salvage/salvage.ts')
       const cluster = clusterWithReplicas(dataDir)
       keepSecret(cluster.directory)
-      process.exitCode = await exitCodeOf(async () =>
-        isSalvage
-          ? salvage(cluster, file, { fillFrom, json })
-          : backup(await withPresentMembers(cluster), file),
-      )
+      process.exitCode = await exitCodeOf(async () => {
+        if (file === undefined) return (await import('./automatic/commands.ts')).backUpNow(cluster)
+        if (isSalvage) return salvage(cluster, file, { fillFrom, json })
+        return backup(await withPresentMembers(cluster), file, {
+          isCopiedElsewhere: copiedElsewhere,
+        })
+      })
     })
   addClusterCommand(program, 'restore', 'fill a new, running marketplace from a backup')
     .argument('<file>', 'what ./agora backup has written')

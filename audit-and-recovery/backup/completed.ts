@@ -5,7 +5,7 @@ import { formatSize } from '../../cluster/format.ts'
 import { withOffice } from '../../cluster/office/calls.ts'
 import { spaceMargin } from '../../cluster/status/warnings.ts'
 import { AppError } from '../../common/errors.ts'
-import { backupAction } from '../../db-customers/api.ts'
+import { automaticOperator, backupAction } from '../../db-customers/api.ts'
 import { withAuditLog } from '../../office/work/audit-log.ts'
 import { commandLineCall } from '../../office/work/office.ts'
 import { freeBytes } from '../../platform/postgres/disk-space.ts'
@@ -13,15 +13,27 @@ import type { Totals } from './file.ts'
 
 type Written = { readonly totals: Totals; readonly sizeBytes: number }
 
+type Circumstances = {
+  readonly isAutomatic?: boolean
+  /** It is on the disk of the data, so `status` and the alert must not count it. */
+  readonly isWithData: boolean
+}
+
 /** Resolves with a sentence for the operator if the group has not taken the entry. */
-export async function recordBackup(cluster: Cluster, written: Written): Promise<string[]> {
+export async function recordBackup(
+  cluster: Cluster,
+  written: Written,
+  { isAutomatic = false, isWithData }: Circumstances,
+): Promise<string[]> {
   // An entry would count as data, and a restore needs a marketplace that has none.
   if (written.totals['customers.counters'] === undefined) return []
   const note = formatSize(written.sizeBytes)
-  const entry = { action: backupAction, subject: 'marketplace', note, worksBeforeUpgrade: true }
+  const action = isWithData ? 'back up to the same disk' : backupAction
+  const operator = isAutomatic ? automaticOperator : ''
+  const entry = { action, subject: 'marketplace', note, worksBeforeUpgrade: true }
   try {
     await withOffice(cluster, (office) =>
-      withAuditLog(commandLineCall(office), entry, async () => {}),
+      withAuditLog({ ...commandLineCall(office), operator }, entry, async () => {}),
     )
     return []
   } catch (error) {

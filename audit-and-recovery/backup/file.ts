@@ -2,6 +2,7 @@
  * The file of a backup: lines of JSON, compressed with gzip, which also detects damage. First a
  * header, then rows and payments in any order, at the end how many there are.
  */
+import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
 import { type FileHandle, open, rename, rm, stat } from 'node:fs/promises'
@@ -76,6 +77,11 @@ export class BackupWriter {
     if (!existsSync(dirname(path))) throw new UsageError(`There is no folder ${dirname(path)}.`)
     const draft = `${path}.${process.pid}.new`
     return new BackupWriter(path, draft, await open(draft, 'wx', 0o600))
+  }
+
+  /** A new name beside the file, for data on its way into it. */
+  scratchPath(): string {
+    return `${this.#draft}.${randomUUID()}`
   }
 
   /** How many are written so far, payments included. */

@@ -1,4 +1,5 @@
 /** Reads the ledger of the payment service, and fills an empty one. */
+import { type FileHandle, open, rm } from 'node:fs/promises'
 import { json } from 'node:stream/consumers'
 import type { Readable } from 'node:stream'
 import { AppError, messageOf } from '../../common/errors.ts'
@@ -7,16 +8,19 @@ import { paymentTls } from '../../payment-soap/config.ts'
 import { ledgerPath, type ListedPayment } from '../../payment-soap/ledger-copy.ts'
 import { createHttpClient, type HttpClient } from '../../platform/http/client.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
+import { innerObjects } from './json-objects.ts'
 
 const timeoutMs = 10_000
 /** Payments and their refunds. */
 const batchMax = 200
 
 /** For a line of a backup, and for a request when they are restored. */
-export function* inBatches(payments: readonly ListedPayment[]): Generator<ListedPayment[]> {
+export async function* inBatches(
+  payments: Iterable<ListedPayment> | AsyncIterable<ListedPayment>,
+): AsyncGenerator<ListedPayment[]> {
   const batch: ListedPayment[] = []
   let size = 0
-  for (const payment of payments) {
+  for await (const payment of payments) {
     batch.push(payment)
     size += 1 + (payment.refunds?.length ?? 0)
     if (size < batchMax) continue
@@ -30,6 +34,7 @@ export class PaymentLedger {
   readonly #client: HttpClient
   readonly #url: string
   readonly #headers: Readonly<Record<string, string>>
+  readonly #files: FileHandle[] = []
 
   constructor({ config }: Cluster) {
     const { payment, paymentUrl, tls } = config
@@ -42,13 +47,43 @@ export class PaymentLedger {
   async open(
     timeout = timeoutMs,
   ): Promise<{ readonly payments: Promise<readonly ListedPayment[]> }> {
-    const options = { headers: this.#headers, responseType: 'stream', timeout } as const
-    const { data } = await this.#asked(this.#client.http.get<Readable>(this.#url, options))
-    const read = json(data) as Promise<{ readonly payments: readonly ListedPayment[] }>
+    const read = json(await this.#fetch(timeout)) as Promise<{
+      readonly payments: readonly ListedPayment[]
+    }>
     const payments = this.#asked(read).then((ledger) => ledger.payments)
     // Whoever takes another snapshot instead does not wait for it.
     payments.catch(() => undefined)
     return { payments }
+  }
+
+  /**
+   * Like open(), but the payments wait on the disk instead of in memory, until they are read or this
+   * is closed. The file loses its name `path` at once, so it ends with the process.
+   */
+  async openOnDisk(
+    path: string,
+    timeout: number,
+  ): Promise<{ readonly payments: AsyncIterable<ListedPayment> }> {
+    const answer = await this.#fetch(timeout)
+    const save = async (): Promise<FileHandle> => {
+      const file = await open(path, 'wx+', 0o600)
+      this.#files.push(file)
+      await rm(path)
+      for (const chunks = answer[Symbol.asyncIterator](); ; ) {
+        const { done, value } = await this.#asked(chunks.next())
+        if (done) return file
+        await file.appendFile(value)
+      }
+    }
+    // The reading below meets the error, too.
+    answer.on('error', () => undefined)
+    const saved = save()
+    saved.catch(() => undefined)
+    async function* payments(): AsyncGenerator<ListedPayment> {
+      const chunks = (await saved).createReadStream({ start: 0, autoClose: false })
+      yield* innerObjects(chunks) as AsyncIterable<ListedPayment>
+    }
+    return { payments: payments() }
   }
 
   /** Repeating it is harmless. Rejects with an AppError. */
@@ -59,6 +94,12 @@ export class PaymentLedger {
 
   close(): void {
     this.#client.close()
+    for (const file of this.#files) file.close().catch(() => undefined)
+  }
+
+  async #fetch(timeout: number): Promise<Readable> {
+    const options = { headers: this.#headers, responseType: 'stream', timeout } as const
+    return (await this.#asked(this.#client.http.get<Readable>(this.#url, options))).data
   }
 
   async #asked<T>(answer: Promise<T>): Promise<T> {

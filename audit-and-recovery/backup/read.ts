@@ -49,8 +49,11 @@ const endShape = z.strictObject({ totals: z.record(z.string(), count) })
 /** The message goes on from "line 7". */
 class Damage extends Error {}
 
-/** Throws NewerData, or UsageError if the file is no backup, or not complete. */
-export async function* readBackup(path: string): AsyncGenerator<Line> {
+/**
+ * Throws NewerData, or UsageError if the file is no backup, or not complete. `isOwn`: this process
+ * has just written it from a ledger, which cannot repeat a payment. Looking for that takes memory.
+ */
+export async function* readBackup(path: string, { isOwn = false } = {}): AsyncGenerator<Line> {
   const file = statSync(path, { throwIfNoEntry: false })
   if (!file?.isFile()) throw new UsageError(`There is no file ${path}.`)
   const unpacked = pipeline(createReadStream(path), createGunzip(), () => undefined)
@@ -60,7 +63,7 @@ export async function* readBackup(path: string): AsyncGenerator<Line> {
     for await (const text of linesOf(unpacked, LINE_MAX_MIB * 2 ** 20)) {
       if (body === undefined) {
         const header = headerIn(text, path)
-        body = new Body(header, file.size + ALLOWANCE_BYTES)
+        body = new Body(header, file.size + ALLOWANCE_BYTES, isOwn ? undefined : new Set())
         yield header
       } else yield body.check(text)
       number += 1
@@ -105,11 +108,12 @@ class Body {
   /** How many columns each table has. */
   readonly #widths = new Map<string, number>()
   readonly #counted = new Map<string, number>()
-  readonly #references = new Set<string>()
+  readonly #references: Set<string> | undefined
   #rowsLeft: number
   #paymentBytesLeft: number
 
-  constructor({ tables }: Header, sizeBytes: number) {
+  constructor({ tables }: Header, sizeBytes: number, references: Set<string> | undefined) {
+    this.#references = references
     for (const [group, shapes = []] of Object.entries(tables)) {
       for (const one of shapes) this.#widths.set(`${group}.${one.name}`, one.columns.length)
     }
@@ -147,8 +151,8 @@ class Body {
     for (const payment of payments) {
       const { data } = listedPayment.safeParse(payment)
       if (data === undefined) throw new Damage('has something that is no payment')
-      if (this.#references.has(data.reference)) throw new Damage('repeats a payment')
-      this.#references.add(data.reference)
+      if (this.#references?.has(data.reference)) throw new Damage('repeats a payment')
+      this.#references?.add(data.reference)
     }
   }
 

@@ -220,7 +220,7 @@ async function fillLedger(
         'and nothing was changed. Start it with an empty ledger, or keep its own: --keep-payments',
     )
   }
-  for (const some of inBatches(payments)) await ledger.add(some)
+  for await (const some of inBatches(payments)) await ledger.add(some)
 }
 
 async function sendRows(

@@ -15,7 +15,6 @@ import type { ListedPayment } from '../../payment-soap/ledger-copy.ts'
 import { isHalt } from '../../replication/halt/halt.ts'
 import type { BegunExport } from '../../replication/transfer/exports.ts'
 import type { GroupCalls } from './group-calls.ts'
-import type { PaymentLedger } from './payments.ts'
 
 /** An export that this member is making. */
 export type GroupSnapshot = BegunExport & Chosen
@@ -24,14 +23,14 @@ type Chosen = { readonly of: GroupCalls; readonly member: Member; readonly state
 
 export type Snapshots = {
   readonly groups: readonly GroupSnapshot[]
-  readonly payments: Promise<readonly ListedPayment[]>
+  readonly payments: AsyncIterable<ListedPayment>
   readonly pausedMs: number
 }
 
 type Sources = {
   /** Customers first. */
   readonly groups: readonly GroupCalls[]
-  readonly ledger: PaymentLedger
+  readonly ledger: { open(timeoutMs: number): Promise<Pick<Snapshots, 'payments'>> }
 }
 
 /** Each replica counts this from when it stops, which is later than when we ask for the pause. */
@@ -104,7 +103,7 @@ async function haveSameVersions(chosen: readonly Chosen[]): Promise<boolean> {
 /** Returns a sentence if the snapshots may not fit. */
 async function tryOnce(
   [customers, ...products]: readonly Chosen[],
-  ledger: PaymentLedger,
+  ledger: Sources['ledger'],
 ): Promise<Snapshots | string> {
   assert(customers !== undefined, 'there is a customers group')
   const pause = { id: randomUUID(), forMs: pauseMaxMs }

@@ -110,6 +110,7 @@ const processName = '((customers|products\\d*|seller|buyer|(admin|order)-portal)
 /** What a cluster writes, beside its databases. The same folders may have files of others. */
 const clusterFile = new RegExp(
   `^((open-)?logs/${processName}\\.log(\\.\\d)?|drills/${processName}|payment/ledger\\.jsonl|` +
+    'automatic-backups/(state\\.json|\\d+\\.gz.*)|duties\\.lock|' +
     'running-settings/[\\w.-]+\\.(json|request|answer)|' +
     '(currency|(known-)?members|trial)\\.json|has-database-(customers|products\\d*)|' +
     'cluster(-(customers|products|payment|sellers|buyers|partners))?\\.json|(cluster|keep)-secret)$',
@@ -145,7 +146,15 @@ async function deleteData(directory: ClusterDirectory): Promise<void> {
   }
   deletePins()
   // The last ones show that there was a cluster, in case this is interrupted.
-  for (const folder of ['payment', 'logs', 'drills', 'running-settings', 'open-logs', '']) {
+  for (const folder of [
+    'payment',
+    'logs',
+    'drills',
+    'running-settings',
+    'automatic-backups',
+    'open-logs',
+    '',
+  ]) {
     for (const name of namesIn(join(path, folder))) {
       const file = posix.join(folder, name)
       if (clusterFile.test(file) && !kept.includes(file)) rmSync(join(path, file))

@@ -8,6 +8,7 @@ import { isDatabaseGroup, planCluster } from '../plan.ts'
 import { currencyProblem } from '../start/currency.ts'
 import { onThisMachine } from '../start/ports.ts'
 import { checkSettings } from '../start/settings-check.ts'
+import { checkBackups } from './backups.ts'
 import { checkCertificates } from './certificates.ts'
 import { checkCluster } from './cluster.ts'
 import { checkDataDirectory, checkSecrets } from './data-directory.ts'
@@ -43,6 +44,7 @@ export async function checkAll(cluster: Cluster): Promise<Finding[]> {
     ...(await checkSharedDatabase(config)),
     await checkCertificates(config.tls, { isNeeded: !isOnOneMachine(cluster) }),
     ...(hasBuyers ? [...(await checkMail(config)), ...(await checkStripe(config))] : []),
+    ...(await checkBackups(cluster)),
     ...(await checkCluster(cluster, local)),
   ]
   return withRunningSettings(findings, cluster)

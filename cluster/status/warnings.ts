@@ -7,8 +7,10 @@ import { parseHostPort } from '../../common/host-port.ts'
 import type { CertificateExpiry } from '../../platform/observability/certificates.ts'
 import { backupAgeMs, type DiskStatus } from '../../replication/replica/watch/details.ts'
 import { reserveBytes } from '../../replication/transfer/export-files.ts'
+import { overdueAfterMs } from '../backups/schedule.ts'
+import { type BackupsState, readBackupsState } from '../backups/state.ts'
 import { type Cluster, isOnOneMachine } from '../cluster.ts'
-import { formatSize } from '../format.ts'
+import { formatDuration, formatSize } from '../format.ts'
 import { serviceOf } from '../plan.ts'
 import { describeStale, type VariablesByProcess } from '../settings/stale.ts'
 import type { ProcessStatus, Warning } from './status.ts'
@@ -16,7 +18,12 @@ import type { ProcessStatus, Warning } from './status.ts'
 /** With the processes that it is about. */
 type Found = Warning & { readonly about: readonly ProcessStatus[] }
 
-type Situation = { readonly isDemo: boolean; readonly nowMs: number }
+type Situation = {
+  readonly isDemo: boolean
+  readonly nowMs: number
+  /** Only if this machine takes backups by itself. */
+  readonly backups?: BackupsState | undefined
+}
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
@@ -29,7 +36,8 @@ export const spaceMargin = 1.25
 /** Nobody else can reach it, and it takes no money. */
 export function situationOf({ config }: Pick<Cluster, 'config'>): Situation {
   const isPublic = !isOnOneMachine({ config }) || config.siteUrls.buyer.length > 0
-  return { isDemo: !isPublic && config.paymentProvider === 'mock', nowMs: Date.now() }
+  const isDemo = !isPublic && config.paymentProvider === 'mock'
+  return { isDemo, nowMs: Date.now(), backups: readBackupsState(config.dataDir) }
 }
 
 /** A warning about several processes is the same for each of them. */
@@ -39,6 +47,7 @@ export function withWarnings(
 ): ProcessStatus[] {
   const members = processes.filter(({ role }) => role !== 'removed')
   const all = [
+    ...ofAutomaticBackups(members, situation),
     ...ofBackup(members, situation),
     ...ofCertificates(members, situation),
     ...ofDisks(members),
@@ -76,7 +85,29 @@ export function warningsIn(processes: readonly ProcessStatus[]): Warning[] {
   return [...new Map(all.map((warning) => [warning.found, warning])).values()]
 }
 
-function ofBackup(processes: readonly ProcessStatus[], { isDemo, nowMs }: Situation): Found[] {
+function ofAutomaticBackups(processes: readonly ProcessStatus[], { backups }: Situation): Found[] {
+  if (backups === undefined) return []
+  const { configuredMs, intervalMs, tookMs, isOnDataDisk, problem } = backups
+  const about = processes.filter(({ group }) => group === 'customers')
+  const all: Found[] = []
+  const add = (found: string, advice: string) => all.push({ kind: 'backup', found, advice, about })
+  if (problem !== undefined)
+    add(problem, 'Agora tries again by itself. To try at once: ./agora backup --now')
+  if (isOnDataDisk) {
+    add('BACKUP_DIR is on the same disk as the data', 'use another disk, a share, or a bucket')
+  }
+  if (intervalMs > configuredMs) {
+    const [took, now, wanted] = [tookMs, intervalMs, configuredMs].map(formatDuration)
+    add(
+      `a backup takes ${took}, so one is taken every ${now} instead of every ${wanted}`,
+      'keep the pictures in a bucket, use a nearer store, or raise BACKUP_INTERVAL_MINUTES',
+    )
+  }
+  return all
+}
+
+function ofBackup(processes: readonly ProcessStatus[], situation: Situation): Found[] {
+  const { isDemo, nowMs, backups } = situation
   const about = processes.filter(({ replication }) => replication?.backup)
   // The others may not have applied the last backup yet.
   const [newest] = about
@@ -85,12 +116,14 @@ function ofBackup(processes: readonly ProcessStatus[], { isDemo, nowMs }: Situat
   const backup = newest?.backup
   if (backup === undefined || (isDemo && backup.lastAtMs === null)) return []
   const ageMs = backupAgeMs(backup, nowMs)
-  if (ageMs <= backupAgeMaxMs) return []
+  if (ageMs <= (backups ? overdueAfterMs(backups.intervalMs) : backupAgeMaxMs)) return []
   const found =
     backup.lastAtMs === null
       ? `no backup is recorded, and the first account is ${formatAge(ageMs)} old`
       : `the last backup is ${formatAge(ageMs)} old`
-  const advice = 'run ./agora backup FILE, now and every night: docs/operating/backup.md'
+  const advice = backups
+    ? 'run ./agora backup --now, which says what is wrong'
+    : 'set up automatic backups; a file on the disk of the data does not count: docs/operating/backup.md'
   return [{ kind: 'backup', found, advice, about }]
 }
 
@@ -171,7 +204,7 @@ function sum(values: readonly number[]): number {
   return values.reduce((total, one) => total + one, 0)
 }
 
-function formatAge(ageMs: number): string {
+export function formatAge(ageMs: number): string {
   const hours = Math.floor(ageMs / hourMs)
   if (hours >= 48) return `${Math.floor(hours / 24)} days`
   return hours < 2 ? `${Math.floor(ageMs / 60_000)} min` : `${hours} hours`

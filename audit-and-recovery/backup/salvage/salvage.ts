@@ -47,7 +47,7 @@ export async function salvage(
     const groups = await copyGroups(cluster, earlier, writer)
     // Last, so that it has the payment of every purchase in the groups.
     const { payments, ...ledger } = await readPayments(cluster, earlier)
-    for (const some of inBatches(payments)) await writer.write({ payments: some })
+    for await (const some of inBatches(payments)) await writer.write({ payments: some })
     return { file: path, groups, payments: ledger }
   })
   printResult({ json }, result, formatSalvage(result, summaryOf(totals)))
