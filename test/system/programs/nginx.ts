@@ -4,6 +4,7 @@ import { once } from 'node:events'
 import { chmodSync, readFileSync, writeFileSync } from 'node:fs'
 import { Agent } from 'node:https'
 import { join } from 'node:path'
+import { gunzipSync } from 'node:zlib'
 import axios, { type AxiosInstance } from 'axios'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { createBuyerClient } from '../../../buyer/api.ts'
@@ -41,6 +42,7 @@ function writeConfiguration(): string {
       return new URL(servers[(machine - 1) % servers.length] ?? '').host
     })
     .replace('listen 443', `listen 127.0.0.1:${port}`)
+    .replace('listen 80', `listen 127.0.0.1:${port + 1}`)
     .replaceAll('desk.example', 'localhost')
     .replace('/var/cache/nginx-agora', join(folder, 'cache'))
     .replace('/etc/ssl/agora.pem', certPath)
@@ -106,6 +108,44 @@ export function nginxTests(here: () => TestCluster): void {
     await expect(plain.get('/metrics')).rejects.toMatchObject({ status: 404 })
   })
 
+  it('sends whoever comes without TLS to the same address with it', async () => {
+    const { status, headers } = await plain.get(`http://127.0.0.1:${port + 1}/items/0-1?a=b`, {
+      headers: { Host: 'shop.example' },
+      maxRedirects: 0,
+      validateStatus: null,
+    })
+    expect([status, headers.location]).toEqual([308, 'https://shop.example/items/0-1?a=b'])
+  })
+
+  it('compresses only for clients that accept it, also from its cache', async () => {
+    const description = 'A lamp of brass. '.repeat(50).trim()
+    const { item } = await seller.createItem({ ...lamp, description })
+    const path = `/v1/items/${item.id}`
+    const hits = () => attemptsOf(`GET ${path}`).filter((one) => one === '-').length
+    const get = (coding: string) =>
+      plain.get(path, {
+        headers: { 'Cache-Control': 'max-stale=60', 'Accept-Encoding': coding },
+        decompress: false,
+        responseType: 'arraybuffer',
+      })
+    await until(async () => {
+      const before = hits()
+      const [packed, unpacked] = [await get('gzip'), await get('identity')]
+      expect(packed.headers.vary).toContain('Accept-Encoding')
+      expect(JSON.parse(String(gunzipSync(packed.data)))).toMatchObject({ description })
+      expect(JSON.parse(String(unpacked.data))).toMatchObject({ description })
+      return hits() >= before + 2
+    }, 'both come from the cache')
+  })
+
+  it('takes back the ETag of a compressed item', async () => {
+    const { item } = await seller.createItem({ ...lamp, description: 'Brass'.repeat(200) })
+    const headers = { Authorization: `Bearer ${seller.token}` }
+    const { etag } = (await plain.get(`${desk}/v1/items/${item.id}`, { headers })).headers
+    expect(etag).toBe('W/"1"')
+    await seller.changePrice(item.id, usd(3), { ifMatch: etag })
+  })
+
   it('keeps public answers only for those who ask, and none is older than its Age', async () => {
     const { item } = await seller.createItem({ ...lamp, price: usd(1) })
     const get = (headers: object) => plain.get(`/v1/items/${item.id}`, { headers })
@@ -151,11 +191,12 @@ export function nginxTests(here: () => TestCluster): void {
       expect(attemptsOf('POST /v1/purchases')).toEqual(['202'])
     })
 
-    it('a stream of events outlasts its silence', async () => {
+    it('a stream of events is not compressed, and outlasts its silence', async () => {
       const quiet = createSellerClient({ servers: [desk], ca })
       await signUp(quiet, uniqueName('s'))
       const headers = { Authorization: `Bearer ${quiet.token}`, Accept: 'text/event-stream' }
-      const { data } = await plain.get(`${desk}/v1/changes`, { headers, responseType: 'stream' })
+      const options = { headers, responseType: 'stream', decompress: false } as const
+      const { data } = await plain.get(`${desk}/v1/changes`, options)
       let events = ''
       for await (const chunk of data) {
         events += chunk
