@@ -11,6 +11,7 @@ import {
   addRestartCommand,
 } from '../cluster/control/command-line.ts'
 import { addDoctorCommand } from '../cluster/doctor/command-line.ts'
+import { addInitCommand } from '../cluster/init/command-line.ts'
 import { addMembersCommands } from '../cluster/members/command-line.ts'
 import { addCompareCommand } from '../cluster/compare/command-line.ts'
 import { addRefuseCommand } from '../cluster/refuse/command-line.ts'
@@ -44,7 +45,12 @@ import { describeVersion } from './version.ts'
 
 /** By heading, in the order of the help. */
 const commands: Readonly<Record<string, readonly ((program: Command) => void)[]>> = {
-  'Start and stop:': [(program) => addUpCommand(program, duties), addSeedCommand, addDownCommand],
+  'Start and stop:': [
+    addInitCommand,
+    (program) => addUpCommand(program, duties),
+    addSeedCommand,
+    addDownCommand,
+  ],
   'Buy and sell:': [addPromptCommands, addStartClientsCommand],
   'Watch the cluster:': [addStatusCommand, addDoctorCommand, addLogsCommand, addMonitoringCommands],
   'Run the marketplace:': [

@@ -24,8 +24,8 @@ export type Proxy = {
  * Whether this Caddy can send a body a second time. Older ones cannot be told so: 2.6.2, which
  * Debian has, refuses a file with that option.
  */
-export function resendsBodies(caddy = 'caddy'): boolean {
-  const { stdout } = spawnSync(caddy, ['version'], { encoding: 'utf8' })
+export function resendsBodies(): boolean {
+  const { stdout } = spawnSync('caddy', ['version'], { encoding: 'utf8' })
   const [, major = 0, minor = 0] = /(\d+)\.(\d+)\./.exec(stdout ?? '')?.map(Number) ?? []
   return major > 2 || (major === 2 && minor >= 11)
 }

@@ -30,7 +30,7 @@ export type ServiceFile = {
   readonly commands: readonly string[]
 }
 
-export const keyFileName = 'agora-backup.key'
+export const fileNames = { unit: 'agora.service', caddyfile: 'Caddyfile', key: 'agora-backup.key' }
 
 export const isHostName = (text: string): boolean =>
   /^[a-z\d]([a-z\d-]*[a-z\d])?(\.[a-z\d]([a-z\d-]*[a-z\d])?)*(:\d+)?$/.test(text)
@@ -47,7 +47,7 @@ export function serviceFiles(installation: Installation): ServiceFile[] {
   const { settings, sellers, buyers, folder = dirname(settingsPath) } = installation
   const read = new ConfigReader(settings)
   const pathOf = (text: string): string => resolve(folder, expandHome(text))
-  const [unit, caddyfile] = [join(folder, 'agora.service'), join(folder, 'Caddyfile')]
+  const [unit, caddyfile] = [join(folder, fileNames.unit), join(folder, fileNames.caddyfile)]
   const backupDir = read.optional('BACKUP_DIR')
   const service = {
     user: userInfo(),
@@ -58,7 +58,7 @@ export function serviceFiles(installation: Installation): ServiceFile[] {
     dataDir: pathOf(read.optional('DATA_DIR') ?? '.agora'),
     backupDir: backupDir && pathOf(backupDir),
     // Through the user's own systemd in /run/user, a process could start one that is not confined.
-    hidden: [join(folder, keyFileName), join(homedir(), '.ssh'), '/run/user'],
+    hidden: [join(folder, fileNames.key), join(homedir(), '.ssh'), '/run/user'],
   }
   const proxy = {
     shop: { hosts: hostsIn(read, 'SHOP_URLS'), servers: buyers },
