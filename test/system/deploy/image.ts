@@ -11,7 +11,7 @@ const run = promisify(execFile)
 
 const packages =
   'systemd,systemd-sysv,dbus,libpam-systemd,openssh-server,sudo,iproute2,procps,curl,' +
-  'libatomic1,xz-utils,ca-certificates'
+  'libatomic1,xz-utils,ca-certificates,git,caddy'
 
 const programs = {
   mmdebstrap: 'mmdebstrap',
