@@ -144,11 +144,12 @@ export const pictureCalls = {
   getPicture: query({
     callers: ['sellers', 'buyers'],
     route: getFromAnyGroup,
-    shape: z.object({ hash: field.pictureHash, context: client }),
-    async answer({ hash, context }, source, { pictures }) {
-      return {
-        picture: await pictures.find(hash, context ?? { address: '', accountId: 0 }, source),
-      }
+    shape: z.object({ hash: field.pictureHash, withoutBytes: z.boolean(), context: client }),
+    async answer({ hash, withoutBytes, context }, source, { pictures }) {
+      const asker = context ?? { address: '', accountId: 0 }
+      if (!withoutBytes) return { picture: await pictures.find(hash, asker, source) }
+      const type = await pictures.findType(hash, asker, source)
+      return { picture: type && { type, bytes: Buffer.alloc(0) } }
     },
   }),
 }

@@ -15,6 +15,10 @@ export const bucketSinceVersion = 18
 
 export type ObjectName = { readonly hash: string; readonly generation: string }
 
+/** `groupName`: such as `products2`. */
+export const objectKey = (groupName: string, { hash, generation }: ObjectName): string =>
+  `${groupName}/${hash}.${generation}`
+
 export const generationPattern = /^[0-9a-f]{16}-[1-9]\d{0,14}$/
 
 /** In place of a generation: no object was written. `refuseIfEnded` always refuses it. */

@@ -263,8 +263,30 @@ describe('a read', () => {
     expect(await shown('lamp')).toBeUndefined()
   })
 
+  it('downloads a picture once, and shows it only while an item has it', async () => {
+    const item = await offer('lamp')
+    const read = vi.spyOn(bucket, 'read')
+    const views = await Promise.all(Array.from({ length: 100 }, () => shown('lamp')))
+    expect(new Set([...views, await shown('lamp')])).toEqual(new Set(['lamp']))
+    expect(read).toHaveBeenCalledOnce()
+    await remove(item)
+    expect(await shown('lamp')).toBeUndefined()
+  })
+
+  it('without the bytes needs no bucket', async () => {
+    const item = await offer('lamp')
+    store = storeOver(undefined)
+    const request = { hash: sha256('lamp'), withoutBytes: true, context: null }
+    const find = async () =>
+      (await pictureCalls.getPicture.answer(request, source, context())).picture
+    expect(await find()).toMatchObject({ type: 'image/png' })
+    await remove(item)
+    expect(await find()).toBeNull()
+  })
+
   it('that waits for the store holds up no read of the rows', async () => {
-    await offer('slow')
+    const slow = Array.from({ length: 20 }, (_, number) => `slow ${number}`)
+    for (const text of slow) await offer(text)
     version = 17
     await offer('lamp')
     let answer = (): void => undefined
@@ -272,7 +294,7 @@ describe('a read', () => {
       answer = () => resolve(undefined)
     })
     const read = vi.spyOn(bucket, 'read').mockReturnValue(answered)
-    const waiting = Array.from({ length: 20 }, () => shown('slow'))
+    const waiting = slow.map(shown)
     await expect.poll(() => read.mock.calls.length).toBe(20)
     expect(read).toHaveBeenCalledWith(expect.anything(), expect.anything(), { isUrgent: true })
     expect(await shown('lamp')).toBe('lamp')

@@ -14,6 +14,7 @@ import type { ServiceContext } from '../../replication/replica/plan.ts'
 import { contextOfCommand, resultOf } from '../../replication/replica/requests.ts'
 import type { AppliedResult, RequestContext } from '../../replication/state-machine/application.ts'
 import type { OwnItem } from '../items/rows.ts'
+import { type Download, Downloads } from './downloads.ts'
 import { seemsAcceptable } from './forecast.ts'
 import {
   bucketSinceVersion,
@@ -21,6 +22,7 @@ import {
   NO_OBJECT,
   type ObjectName,
   type Opening,
+  objectKey,
 } from './generations.ts'
 import { pictureObjects, pictures } from './tables.ts'
 import { type NewPicture, sizeOfUpload, type Uploader } from './uses.ts'
@@ -61,6 +63,7 @@ export class PictureStore {
   readonly #options: Options
   /** Apart from `costlyReads`, so that a slow store holds up no search. */
   readonly #bucketReads = new CostlyCalls({ runningMax: 32, waitMaxMs: 500 })
+  readonly #downloads = new Downloads()
   /** It may have ended. The next upload finds that out. */
   #generation: string | undefined
 
@@ -79,8 +82,8 @@ export class PictureStore {
     )
   }
 
-  keyOf({ hash, generation }: ObjectName): string {
-    return `${this.prefix}${hash}.${generation}`
+  keyOf(name: ObjectName): string {
+    return objectKey(this.#options.groupName, name)
   }
 
   /** Undefined for a key that Agora has not made. */
@@ -146,28 +149,36 @@ export class PictureStore {
     return this.#generation
   }
 
-  /** Null if no item has it, or if the bucket has lost it. */
-  async find(hash: string, client: Client, source: ReadSource): Promise<Picture | null> {
-    // The queues have their own limits.
-    const deadline = { atUnixMs: Number.POSITIVE_INFINITY }
-    const row = await this.#options.costlyReads.run(client, deadline, async () => {
+  /** Without its bytes, so it never calls the bucket. Null if no item has it. */
+  async findType(hash: string, client: Client, source: ReadSource): Promise<PictureType | null> {
+    return (await this.#findRow(hash, client, source))?.type ?? null
+  }
+
+  #findRow(hash: string, client: Client, source: ReadSource) {
+    return this.#options.costlyReads.run(client, noDeadline, async () => {
       // A picture that is being moved leaves the first table for the second.
       const [inRows] = await findRows(source, pictures, [{ hash }])
       return inRows ?? (await findRows(source, pictureObjects, [{ hash }]))[0]
     })
+  }
+
+  /** Null if no item has it, or if the bucket has lost it. */
+  async find(hash: string, client: Client, source: ReadSource): Promise<Picture | null> {
+    const row = await this.#findRow(hash, client, source)
     if (row === undefined || 'bytes' in row) return row ?? null
-    const bytes = await this.#warning(deadline, () =>
-      this.#bucketReads
-        .run(client, deadline, () => this.read(row, { isUrgent: true }))
-        .catch(asStoreError),
-    )
+    const key = this.keyOf(row)
+    const download = () => this.#downloads.get(key, () => this.read(row, { isUrgent: true }))
+    // Only a new download needs a turn, so nobody waits for the turn of another client.
+    const inTurn = () => this.#bucketReads.run(client, noDeadline, download).catch(asStoreError)
+    const bytes = await this.#warning(noDeadline, async () => this.#downloads.find(key) ?? inTurn())
     if (typeof bytes !== 'string') return { type: row.type, bytes }
     const text = `a picture is ${bytes} in the bucket: run ./agora items check-pictures`
-    this.#replica.requestLog.warnings.warn(`picture ${bytes}`, { key: this.keyOf(row) }, text)
+    this.#replica.requestLog.warnings.warn(`picture ${bytes}`, { key }, text)
     return null
   }
 
-  async read(name: ObjectName, urgency?: Urgency): Promise<Buffer | 'missing' | 'damaged'> {
+  /** From the bucket itself, never from the cache. */
+  async read(name: ObjectName, urgency?: Urgency): Promise<Download> {
     const bytes = await this.bucket.read(this.keyOf(name), PICTURE_MAX_BYTES, urgency)
     if (bytes === undefined) return 'missing'
     return sha256(bytes) === name.hash ? bytes : 'damaged'
@@ -186,6 +197,9 @@ export class PictureStore {
     }
   }
 }
+
+/** The queues have their own limits. */
+const noDeadline = { atUnixMs: Number.POSITIVE_INFINITY }
 
 function following(request: RequestContext): RequestContext {
   return { ...request, requestId: `again/${sha256(request.requestId)}`, formerRequestId: undefined }

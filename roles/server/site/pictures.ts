@@ -17,7 +17,7 @@ import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
 import { invalid, route } from '../../../platform/http/route.ts'
 import type { Products } from '../groups.ts'
 import type { Picture } from './make-thumbnail.ts'
-import { Thumbnails } from './thumbnails.ts'
+import { type ThumbnailRequest, Thumbnails } from './thumbnails.ts'
 
 export const pictureHeaders = {
   'Cache-Control': cachedForEver,
@@ -33,17 +33,26 @@ export function servePictures(app: Express, products: Pick<Products, 'getPicture
     picturePath(':hash'),
     route({ params }, async ({ request, response, params: { hash }, deadline }) => {
       const address = clientAddressOf(request)
-      const find = async (local: boolean) =>
-        (await products.getPicture({ context: { local, address }, hash }, { deadline })).picture
-      await sendPicture(request, response, async () => {
+      async function find(withoutBytes: boolean): Promise<Picture> {
+        const ask = async (local: boolean) => {
+          const wanted = { context: { local, address }, hash, withoutBytes }
+          return (await products.getPicture(wanted, { deadline })).picture
+        }
         // A picture never changes. So a replica that has it need not ask its group.
-        const picture = isPictureHash(hash) ? ((await find(true)) ?? (await find(false))) : null
+        const picture = isPictureHash(hash) ? ((await ask(true)) ?? (await ask(false))) : null
         if (picture !== null) return picture
         throw new AppError('ROUTE_NOT_FOUND', { message: 'No item has this picture' })
-      })
+      }
+      const confirm = () => find(true).catch(unlessOfBucket)
+      await sendPicture(request, response, () => find(false), confirm)
       return {}
     }),
   )
+}
+
+/** An older replica calls the bucket anyway, but only after it has found that an item has it. */
+function unlessOfBucket(error: unknown): void {
+  if (!(error instanceof AppError && error.details.pictureStore === true)) throw error
 }
 
 /** One for each server, so that its own pictures and those of partners share the bounds. */
@@ -53,7 +62,8 @@ const thumbnailsOfApps = new WeakMap<object, Thumbnails>()
 export async function sendPicture(
   request: Request,
   response: Response,
-  findOriginal: () => Promise<Picture>,
+  findOriginal: ThumbnailRequest['findOriginal'],
+  confirm: ThumbnailRequest['confirm'] = findOriginal,
 ): Promise<void> {
   const side = sideAskedFor(request)
   const thumbnails = thumbnailsOfApps.get(request.app) ?? new Thumbnails()
@@ -67,6 +77,7 @@ export async function sendPicture(
           side,
           address: clientAddressOf(request),
           findOriginal,
+          confirm,
           onWait: () => beginWaiting(response),
         })
   response.set(pictureHeaders)

@@ -24,8 +24,9 @@ function open({ maxBytes = 10_000_000, makingMs = MAKING_MS } = {}) {
     counts.found += 1
     return original
   }
+  const finding = { findOriginal, confirm: async () => undefined }
   const ask = async (name: string, others: Partial<ThumbnailRequest> = {}): Promise<string> => {
-    const request = { name, side: 200, address: 'a', findOriginal, onWait() {}, ...others } as const
+    const request = { name, side: 200, address: 'a', ...finding, onWait() {}, ...others } as const
     const answer = await thumbnails.get(request).catch((error: AppError) => error.code)
     if (typeof answer === 'string') return answer
     expect(answer.picture.type).toBe((answer.isSubstitute ? original : small).type)
@@ -43,6 +44,7 @@ function open({ maxBytes = 10_000_000, makingMs = MAKING_MS } = {}) {
 
 const failing = (code: 'ROUTE_NOT_FOUND' | 'UNAVAILABLE') => ({
   findOriginal: () => Promise.reject(new AppError(code)),
+  confirm: () => Promise.reject(new AppError(code)),
 })
 
 it('makes each thumbnail once, and one at a time', async () => {
@@ -69,7 +71,7 @@ it('looks for the picture again after a minute, and keeps no failure', async () 
   vi.advanceTimersByTime(60_000)
   expect(await get('x', failing('ROUTE_NOT_FOUND'))).toBe('ROUTE_NOT_FOUND')
   expect(await get('x')).toBe('thumbnail')
-  expect(counts).toMatchObject({ found: 2, made: 1 })
+  expect(counts).toMatchObject({ found: 1, made: 1 })
 })
 
 it('a crawler that fills the queue gets whole pictures, and others still get their turn', async () => {

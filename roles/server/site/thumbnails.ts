@@ -30,6 +30,8 @@ export type ThumbnailRequest = {
   readonly address: string
   /** Rejects if the picture is gone or cannot be reached. */
   findOriginal(): Promise<Picture>
+  /** Rejects if the picture is gone, or if that is unknown. It need not reach the bytes. */
+  confirm(): Promise<unknown>
   /** From now on the request only waits for its turn. */
   onWait(): void
 }
@@ -51,22 +53,26 @@ export class Thumbnails {
     this.#entries = new LruMap(maxBytes, ({ picture }) => picture.bytes.length + ENTRY_BYTES)
   }
 
-  /** Rejects as `findOriginal` does, and remembers nothing of that. */
+  /** Rejects as `findOriginal` and `confirm` do, and remembers nothing of that. */
   async get(request: ThumbnailRequest): Promise<Thumbnail> {
     const { name, side, address } = request
     const key = `${name} ${side}`
     const beganAtMs = performance.now()
     const kept = this.#entries.get(key)
-    if (kept !== undefined && beganAtMs - kept.foundAtMs < FRESH_MS) {
-      return { picture: kept.picture, isSubstitute: false }
-    }
-    const original = await request.findOriginal()
     const keep = (picture: Picture | undefined): Picture | undefined => {
       if (picture !== undefined) this.#entries.set(key, { picture, foundAtMs: beganAtMs })
       return picture
     }
-    let picture = keep(kept?.picture)
-    if (picture === undefined && this.#limiter.take(address, beganAtMs).waitMs === 0) {
+    if (kept !== undefined) {
+      if (beganAtMs - kept.foundAtMs >= FRESH_MS) {
+        await request.confirm()
+        keep(kept.picture)
+      }
+      return { picture: kept.picture, isSubstitute: false }
+    }
+    const original = await request.findOriginal()
+    let picture: Picture | undefined
+    if (this.#limiter.take(address, beganAtMs).waitMs === 0) {
       request.onWait()
       // Somebody earlier in the queue may have asked for the same one.
       const make = async () =>
