@@ -11,6 +11,7 @@ import { productsApplication } from './application.ts'
 import type { ProductsCommand } from './calls.ts'
 import type { ProductsReplicaConfig } from './config.ts'
 import { consortiumProto } from './consortium/books.ts'
+import { watchBucket } from './pictures/watch.ts'
 import { productsService } from './service.ts'
 
 /**
@@ -42,8 +43,11 @@ export function productsReplica(
     prices: { config, exampleSql: examplePriceSql },
     application: productsApplication(currency, number),
     openProtocol: (seat) => openRaft(group, seat, config),
-    service: (parts) =>
-      productsService(parts, { currency, terms: config.saleTerms, bucket }, number),
+    service(parts) {
+      const details = watchBucket(parts, productGroupName(number), config.pictureBucket)
+      const options = { currency, terms: config.saleTerms, bucket }
+      return productsService({ ...parts, details }, options, number)
+    },
     readSettings,
     protoFiles: [productsProto, portalsGroupProto, consortiumProto],
   }

@@ -16,6 +16,7 @@ import { type ProcessStatus, readStatus, statusExitCode } from '../status/status
 import { situationOf, warningsIn, withWarnings } from '../status/warnings.ts'
 import { checkConnections } from './connections.ts'
 import { error, type Finding, ok, warning } from './finding.ts'
+import { checkPictureBucket } from './pictures.ts'
 
 const clockToleranceMs = 1_000
 
@@ -33,10 +34,13 @@ export async function checkCluster(
   const rules = (hasBuyers ? rulesProblems(cluster) : []).map((problem) =>
     error('screening', problem, 'fix the file, or unset SCREENING_RULES'),
   )
-  if (running.size === 0) return [...ports, ...rules, ok('cluster', 'not started')]
+  const hasProducts = local.some(({ group }) => group === 'products')
+  const pictures = await checkPictureBucket(cluster.config, status, { hasProducts })
+  if (running.size === 0) return [...ports, ...rules, ...pictures, ok('cluster', 'not started')]
   return [
     ...ports,
     ...rules,
+    ...pictures,
     ...checkProcesses(status),
     ...groupsWithoutMajority(status).map((group) =>
       error(group, 'too few members answer with their data', `start the others. ${salvageAdvice}`),
@@ -46,9 +50,9 @@ export async function checkCluster(
       error(group, found, advice),
     ),
     ...withInvalidRules(status).map((name) => warning(name, invalidRulesNote, howToCheckRules)),
-    ...warningsIn(withWarnings(status, situationOf(cluster))).map(({ kind, found, advice }) =>
-      warning(kind, found, advice),
-    ),
+    ...warningsIn(withWarnings(status, situationOf(cluster)))
+      .filter(({ kind }) => kind !== 'pictures')
+      .map(({ kind, found, advice }) => warning(kind, found, advice)),
     ...(await checkConnections(await withPresentMembers(cluster), status)),
     ...checkClocks(status),
     ...(await checkPartners(cluster)),

@@ -9,6 +9,7 @@ import { type Finding, warning } from './finding.ts'
 const variablesOf: Readonly<Record<string, RegExp>> = {
   Stripe: /^(STRIPE_\w+|PAYMENT_PROVIDER)$/,
   mail: /^(SMTP_URL|MAIL_FROM)$/,
+  pictures: /^PICTURES_S3_/,
   currency: /^CURRENCY/,
   TLS: /^TLS_/,
   secret: /^CLUSTER_SECRET$/,

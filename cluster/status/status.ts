@@ -3,6 +3,7 @@ import type { Tier } from '../../common/fair-queue.ts'
 import { formatHostPort } from '../../common/host-port.ts'
 import { createCustomersClient } from '../../db-customers/api.ts'
 import { createProductsClient } from '../../db-products/api.ts'
+import { untilChecked } from '../../platform/object-store/check.ts'
 import { createLogger } from '../../platform/observability/log.ts'
 import { isSameAddress } from '../../replication/operator/present-members.ts'
 import type { ReplicaStatus, StatusReply } from '../../replication/replica/status.ts'
@@ -23,7 +24,7 @@ import { readGroup, type ReplicaRole } from './group-status.ts'
 import { lastFatalError } from './last-error.ts'
 
 export type Warning = {
-  readonly kind: 'backup' | 'certificate' | 'disk' | 'identity' | 'settings'
+  readonly kind: 'backup' | 'certificate' | 'disk' | 'identity' | 'pictures' | 'settings'
   readonly found: string
   readonly advice: string
 }
@@ -117,9 +118,12 @@ export async function readReplication(
 ): Promise<Pick<ProcessStatus, 'replication' | 'clockAheadMs'>> {
   if (!isDatabaseGroup(plan.group)) return { replication: undefined }
   try {
-    const askedAtMs = Date.now()
-    const { json } = await askReplica(plan, { metrics: false, timeoutMs: statusTimeoutMs })
-    const replication = JSON.parse(json) as ReplicaStatus
+    let askedAtMs = 0
+    const replication = await untilChecked(async () => {
+      askedAtMs = Date.now()
+      const { json } = await askReplica(plan, { metrics: false, timeoutMs: statusTimeoutMs })
+      return JSON.parse(json) as ReplicaStatus
+    })
     const { clockUnixMs } = replication
     if (clockUnixMs === undefined) return { replication }
     // It has read its clock somewhere between the question and the answer.

@@ -118,3 +118,13 @@ describe('disks', () => {
     expect(found([replica('products-0', { ...disk(17, 10, 20), stateExports })])).toEqual([])
   })
 })
+
+it('a bucket that fails is named once, and with its replicas unless it fails for all', () => {
+  const bucket = { fault: { found: 'it is wrong', advice: 'correct it' } }
+  const failing = [replica('products-0', { bucket }), replica('products-1', { bucket })]
+  expect(found(failing, true)).toEqual(['pictures fail: it is wrong'])
+  expect(found([...failing, replica('products-2', { bucket: {} })])).toEqual([
+    'pictures fail at products-0, products-1: it is wrong',
+  ])
+  expect(found([replica('products-0', {}), replica('products-1', { bucket: {} })])).toEqual([])
+})

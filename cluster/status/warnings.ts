@@ -1,5 +1,5 @@
 /**
- * Warns of what will go wrong unless somebody acts: backups, certificates and disks.
+ * Warns of what will go wrong unless somebody acts: backups, certificates, disks and pictures.
  * deploy/monitoring/alerts.yml has the same rules.
  */
 import { groupBy } from '../../common/group-by.ts'
@@ -13,6 +13,7 @@ import { type Cluster, isOnOneMachine } from '../cluster.ts'
 import { formatDuration, formatSize } from '../format.ts'
 import { serviceOf } from '../plan.ts'
 import { describeStale, type VariablesByProcess } from '../settings/stale.ts'
+import { bucketWarnings } from './pictures.ts'
 import type { ProcessStatus, Warning } from './status.ts'
 
 /** With the processes that it is about. */
@@ -51,6 +52,7 @@ export function withWarnings(
     ...ofBackup(members, situation),
     ...ofCertificates(members, situation),
     ...ofDisks(members),
+    ...bucketWarnings(members),
   ]
   return processes.map((process) => ({
     ...process,

@@ -171,6 +171,16 @@ groups:
             {{ $value | humanizeDuration }} left. Renew it, and restart Agora on that machine.
           help: docs/operating/monitoring.md#warnings
 
+      - alert: AgoraBucketFails
+        expr: max by (group) (agora_replica_bucket_failing) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: >-
+            A replica of the {{ $labels.group }} group cannot use the bucket of pictures.
+            ./agora status says why.
+          help: docs/operating/pictures.md#when-the-bucket-fails
+
       - alert: AgoraRowsDiffer
         expr: max by (group) (agora_replica_check_differing_members) > 0
         labels: { severity: critical }

@@ -4,6 +4,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { errorOf } from '../testing/errors.ts'
 import { listenLocally } from '../testing/listen.ts'
 import { openBucket } from './bucket.ts'
+import { refusing } from './store.fixture.ts'
 
 async function bucketAt(listener: RequestListener, timeoutMs = 60_000) {
   const server = createServer(listener)
@@ -11,13 +12,6 @@ async function bucketAt(listener: RequestListener, timeoutMs = 60_000) {
   onTestFinished(() => void server.close().closeAllConnections())
   return openBucket({ url, region: 'here', accessKey: 'me', secretKey: 'made-up' }, timeoutMs)
 }
-
-const refusing =
-  (status: number, code: string): RequestListener =>
-  (_request, response) =>
-    response
-      .writeHead(status, { 'content-type': 'text/xml; charset=utf-8' })
-      .end(`<Error><Code>${code}</Code></Error>`)
 
 it('tells a missing object from a missing bucket and from wrong keys', async () => {
   expect(await (await bucketAt(refusing(404, 'NoSuchKey'))).read('a', 10)).toBeUndefined()

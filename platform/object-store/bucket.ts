@@ -106,7 +106,12 @@ export function openBucket(config: BucketConfig, timeoutMs = STORE_TIMEOUT_MS): 
   }
 }
 
-async function readStart(s3: S3mini, key: string, bytesMax: number): Promise<Buffer | undefined> {
+/** Undefined: the bucket has no such object. Rejects with the errors of s3mini. */
+export async function readStart(
+  s3: S3mini,
+  key: string,
+  bytesMax: number,
+): Promise<Buffer | undefined> {
   try {
     const response = await s3.getObjectRaw(key, false, 0, bytesMax)
     return Buffer.from(await response.arrayBuffer()).subarray(0, bytesMax)

@@ -1,4 +1,5 @@
 /** Finds out whether deleting an object frees its space. In a bucket with versioning, it does not. */
+import type { S3mini } from 's3mini'
 import type { BucketConfig } from './s3-client.ts'
 
 type Options = {
@@ -21,8 +22,12 @@ export async function keepsOldVersions(
   { prefix = '', timeoutMs = 5_000 }: Options = {},
 ): Promise<boolean | undefined> {
   const { s3Clients } = await import('./s3-client.ts')
+  return await askVersioning(s3Clients(config)(AbortSignal.timeout(timeoutMs)), prefix)
+}
+
+/** The same, for a caller that has a client. */
+export async function askVersioning(s3: S3mini, prefix: string): Promise<boolean | undefined> {
   try {
-    const s3 = s3Clients(config)(AbortSignal.timeout(timeoutMs))
     // s3mini has no call for the lifecycle, and takes a missing bucket for one without versioning.
     const versioning = await s3.getObject('/', { versioning: '' })
     if (versioning === null) return undefined

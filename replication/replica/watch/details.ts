@@ -5,6 +5,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Pool } from 'pg'
 import type { Member } from '../../../common/host-port.ts'
+import type { BucketStatus } from '../../../platform/object-store/check.ts'
 import {
   type CertificateExpiry,
   type CertificateFiles,
@@ -36,6 +37,8 @@ export type StatusDetails = {
   readonly disk?: DiskStatus
   readonly backup?: BackupStatus
   readonly certificates?: readonly CertificateExpiry[]
+  /** Of the pictures. A products replica adds it. */
+  readonly bucket?: BucketStatus
 }
 
 export type ReadBackupStatus = (pool: Pick<Pool, 'query'>) => Promise<BackupStatus>
@@ -56,7 +59,7 @@ export type DetailsOptions = {
 
 const sizeKeepMs = 5 * 60_000
 /** Well below the 2 s for which `./agora status` waits. */
-const waitMaxMs = 700
+export const detailsWaitMaxMs = 700
 
 /** Adds the gauges, and returns how to get the same for the status. That never rejects. */
 export function watchDetails(options: DetailsOptions): () => Promise<StatusDetails> {
@@ -137,7 +140,7 @@ function latest<T>(read: () => Promise<T>, keepMs: number): () => Promise<T | un
         .finally(() => {
           reading = undefined
         })
-      reading = Promise.race([ended, sleep(waitMaxMs, undefined, { ref: false })])
+      reading = Promise.race([ended, sleep(detailsWaitMaxMs, undefined, { ref: false })])
     }
     await reading
     return value

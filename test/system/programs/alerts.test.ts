@@ -56,6 +56,7 @@ function disk(process: string, machine: string, ...[free, exported, transfer]: n
 const backupAge = (process: string, hours: number): Metrics => ({
   [`agora_replica_backup_age_seconds{${of(process, 'customers')}}`]: constant(hours * 3_600),
 })
+const bucketFailing = `agora_replica_bucket_failing{${of('products-0', 'products')}}`
 const expiry = 'agora_certificate_expiry_timestamp_seconds{setting="TLS_CA"}'
 
 /**
@@ -166,6 +167,8 @@ const situations: [name: string, metrics: Metrics, firing: string[], isSlow?: tr
     { [expiry]: constant(29 * 86_400) },
     ['warning AgoraCertificateExpires'],
   ],
+  ['the bucket fails', { [bucketFailing]: constant(1) }, ['warning AgoraBucketFails']],
+  ['the bucket was away for a moment', { [bucketFailing]: '0+0x29 1+0x6 0+0x3' }, []],
   [
     'a replica has diverged',
     { [`agora_replica_check_differing_members${replica}`]: constant(1) },
