@@ -1,20 +1,23 @@
-/** Replaces the stored pictures that have metadata with clean ones, under their new hashes. */
+/** Replaces the pictures of items that have metadata with clean ones, under their new hashes. */
 import { AppError } from '../../common/errors.ts'
 import { LruMap } from '../../common/lru-map.ts'
 import { stripMetadata } from '../../common/metadata/strip.ts'
 import { picturePath } from '../../common/pictures.ts'
 import type { Item__Output } from '../../db-products/api.ts'
-import { logoPath } from '../../roles/server/settings.ts'
 import { type Begun, withAuditLog } from './audit-log.ts'
 import type { OfficeCall } from './office.ts'
-import { setLogo } from './settings.ts'
+import { patiently } from './slow-bucket.ts'
 
-/** A picture that has metadata. `itemId`: one item of its listing, or null for the logo. */
-export type UncleanPicture = { readonly itemId: string | null; readonly path: string }
+/** A picture that has metadata. `itemId`: one item of its listing. */
+export type UncleanPicture = { readonly path: string } & (
+  | { readonly kind: 'item'; readonly itemId: string }
+  | { readonly kind: 'logo' | 'frontPage'; readonly itemId: null }
+  | { readonly kind: 'shop'; readonly itemId: null; readonly sellerId: number }
+)
 
-type Options = { readonly isDryRun: boolean }
+export type Options = { readonly isDryRun: boolean }
 type Use = { readonly itemId: string; readonly hash: string }
-type Picture = { readonly type: string; readonly bytes: Buffer }
+export type Picture = { readonly type: string; readonly bytes: Buffer }
 /** By hash: whether the picture has metadata. */
 type Verdicts = LruMap<string, boolean>
 
@@ -33,7 +36,7 @@ export async function cleanPictures(
     const entry = { action: 'clean pictures', subject: 'items', note: `${uses.length} found` }
     uses = await withAuditLog(call, entry, (begun) => replaceAll(call, begun, uses, verdicts))
   }
-  return uses.map(({ itemId, hash }) => ({ itemId, path: picturePath(hash) }))
+  return uses.map(({ itemId, hash }) => ({ kind: 'item', itemId, path: picturePath(hash) }))
 }
 
 /** Ends when a search through all items finds nothing more. */
@@ -55,7 +58,9 @@ async function replaceAll(
       const picture = stored && stripped(stored)
       if (!picture) continue
       const request = { ...use, picture, context: context(`replace ${round} ${place}`) }
-      const { isReplaced } = await products.replacePicture(request, call.withDeadline())
+      const { isReplaced } = await patiently(() =>
+        products.replacePicture(request, call.withDeadline()),
+      )
       if (isReplaced) replaced.push(use)
     }
     uses = await findUses(call, verdicts)
@@ -97,25 +102,12 @@ async function hasMetadata(call: OfficeCall, hash: string, verdicts: Verdicts): 
 
 /** Null if no item has it any more. */
 async function readPicture(call: OfficeCall, hash: string): Promise<Picture | null> {
-  return (await call.office.products.getPicture({ context: {}, hash }, call.withDeadline())).picture
+  const read = () => call.office.products.getPicture({ context: {}, hash }, call.withDeadline())
+  return (await patiently(read)).picture
 }
 
 /** Undefined if it has no metadata. */
-function stripped({ type, bytes }: Picture): Picture | undefined {
+export function stripped({ type, bytes }: Picture): Picture | undefined {
   const clean = stripMetadata(bytes)
   return clean === bytes ? undefined : { type, bytes: Buffer.from(clean) }
-}
-
-/** Like cleanPictures(), for the marketplace's logo. */
-export async function cleanLogo(
-  call: OfficeCall,
-  { isDryRun }: Options,
-): Promise<UncleanPicture[]> {
-  const { customers } = call.office
-  const { logoHash: hash } = await customers.getSettings({ context: {} }, call.withDeadline())
-  if (hash === '') return []
-  const clean = stripped(await customers.getLogo({ context: {}, hash }, call.withDeadline()))
-  if (clean === undefined) return []
-  if (!isDryRun) await setLogo(call, clean.bytes.toString('base64'))
-  return [{ itemId: null, path: logoPath(hash) }]
 }

@@ -3,7 +3,8 @@ import { formatMoney } from '../../../common/money.ts'
 import type { ItemsChangedBody } from '../../api/bodies.ts'
 import { dismissReports, hideItem, unhideItem } from '../../work/hiding.ts'
 import { getItem, listItems, listReports } from '../../work/items.ts'
-import { cleanLogo, cleanPictures } from '../../work/pictures.ts'
+import { cleanPictures, type UncleanPicture } from '../../work/pictures.ts'
+import { cleanPicturesOfPages } from '../../work/pictures-of-pages.ts'
 import { describeFields, printResult, shownTime } from '../../../roles/cli/output.ts'
 import type { ListFlags } from '../flags.ts'
 import { hiddenText, itemColumns, reportColumns, sellerText } from '../columns.ts'
@@ -61,15 +62,28 @@ export async function clean(
 ): Promise<void> {
   const pictures = [
     ...(await cleanPictures(connection.call(), { isDryRun })),
-    ...(await cleanLogo(connection.call(), { isDryRun })),
+    ...(await cleanPicturesOfPages(connection.call(), { isDryRun })),
   ]
-  const lines = pictures.map(({ itemId, path }) => `${path}  ${itemId ?? 'the logo'}`)
+  const lines = pictures.map((picture) => `${picture.path}  ${placeOf(picture)}`)
   const count = `${pictures.length} ${pictures.length === 1 ? 'picture' : 'pictures'}`
   const summary = isDryRun
     ? `Would replace ${count}. Nothing was changed.`
     : `Replaced ${count}. If you have a CDN or a caching proxy, purge these paths there.`
   const text = pictures.length === 0 ? 'No picture has metadata.' : [...lines, summary].join('\n')
   printResult(connection, { isDryRun, pictures }, text)
+}
+
+function placeOf(picture: UncleanPicture): string {
+  switch (picture.kind) {
+    case 'item':
+      return picture.itemId
+    case 'logo':
+      return 'the logo'
+    case 'frontPage':
+      return 'the front page'
+    case 'shop':
+      return `the shop of seller ${picture.sellerId}`
+  }
 }
 
 export async function show(connection: Connection, id: string): Promise<void> {
