@@ -2,37 +2,16 @@
 import { randomUUID } from 'node:crypto'
 import { AppError } from '../../common/errors.ts'
 import { picturePath } from '../../common/pictures.ts'
-import { type LostPicture__Output, OBJECTS_AT_ONCE } from '../../db-products/api.ts'
-import { STORE_TIMEOUT_MS } from '../../platform/object-store/bucket.ts'
+import type { LostPicture__Output } from '../../db-products/api.ts'
+import { type BucketStatus, untilChecked } from '../../platform/object-store/check.ts'
 import type { ProductGroup } from '../../roles/server/groups.ts'
 import { withAuditLog } from './audit-log.ts'
 import type { OfficeCall } from './office.ts'
 import { ownItems } from './pictures.ts'
-
-type Step = { readonly context: object; readonly cursor: string; readonly limit: number }
+import { inSteps, type Step } from './slow-bucket.ts'
 
 /** All of these commands can be repeated. */
 const newWrite = () => ({ requestId: randomUUID(), fingerprint: '', keepForADay: false })
-
-/**
- * Over a slow line, a step does not end in time, and the replica then allows one call at a time. So
- * this lets the step's calls end, goes on with one object, and doubles up to half of what has failed.
- */
-async function inSteps(take: (step: Step) => Promise<string>): Promise<void> {
-  let limitMax = OBJECTS_AT_ONCE
-  for (let cursor = '', limit = limitMax; ; ) {
-    try {
-      cursor = await take({ context: {}, cursor, limit })
-      if (cursor === '') return
-      limit = Math.min(2 * limit, limitMax)
-    } catch (error) {
-      if (!(error instanceof AppError && error.details.pictureStore) || limit === 1) throw error
-      limitMax = Math.ceil(limit / 2)
-      limit = 1
-      await new Promise((end) => setTimeout(end, STORE_TIMEOUT_MS))
-    }
-  }
-}
 
 /** `damaged`: the paths of pictures that stay in the rows, because they have wrong bytes there. */
 export type Moved = { pictures: number; sizeBytes: number; readonly damaged: string[] }
@@ -154,6 +133,22 @@ async function pruneGroup(
     const request = { context: newWrite(), unusedSinceMs }
     isDone = (await group.forgetPictures(request, call.withDeadline())).isDone
   }
+}
+
+/**
+ * Whether deleted objects still take space, because the bucket keeps their old versions. The
+ * replicas have the keys to ask. Null if they may not, or are too old to tell.
+ */
+export async function bucketKeepsOldVersions(call: OfficeCall): Promise<boolean | null> {
+  const answers = await Promise.all(
+    call.office.productGroups.map(async (group) => {
+      const ask = async (): Promise<{ readonly bucket?: BucketStatus }> =>
+        JSON.parse((await group.getStatus({ details: true }, call.withDeadline())).json)
+      return (await untilChecked(ask)).bucket?.keepsOldVersions
+    }),
+  )
+  if (answers.includes(true)) return true
+  return answers.includes(undefined) ? null : false
 }
 
 /** A line for each lost picture, and what to do. */

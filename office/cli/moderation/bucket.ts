@@ -1,7 +1,14 @@
 /** The commands of `./agora items` for pictures in a bucket. */
+import { expireOldVersions } from '../../../platform/object-store/versioning.ts'
 import { progress } from '../../../platform/terminal/progress.ts'
 import { printResult } from '../../../roles/cli/output.ts'
-import { checkPictures, describeLost, movePictures, prunePictures } from '../../work/bucket.ts'
+import {
+  bucketKeepsOldVersions,
+  checkPictures,
+  describeLost,
+  movePictures,
+  prunePictures,
+} from '../../work/bucket.ts'
 import type { Connection } from '../connection.ts'
 
 const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`
@@ -35,16 +42,26 @@ export async function check(
   return checked.lost.length === 0
 }
 
+const remedy = `To free it, ${expireOldVersions}.`
+
 type PruneFlags = { readonly days: number; readonly dryRun?: boolean; readonly takeOver?: boolean }
 
 export async function prune(connection: Connection, flags: PruneFlags): Promise<void> {
   const { days: unusedDays, dryRun: isDryRun = false, takeOver: takesOver = false } = flags
+  const keepsOldVersions = await bucketKeepsOldVersions(connection.call())
   const done = progress.begin(() => 'Looking for unused pictures')
   const pruning = { unusedDays, isDryRun, takesOver }
   const pruned = await prunePictures(connection.call(), pruning).finally(done)
   const { deleted, deletedBytes, inherited, foreign } = pruned
   const objects = `${counted(deleted, 'object')} (${megabytes(deletedBytes)})`
   const lines = [isDryRun ? `Would delete ${objects}. Nothing was changed.` : `Deleted ${objects}.`]
+  if (keepsOldVersions) {
+    lines.push(`The bucket keeps old versions, so pruning frees no space. ${remedy}`)
+  } else if (keepsOldVersions === null && deleted > 0) {
+    lines.push(
+      `If the bucket keeps old versions, which it does not tell, this frees no space. ${remedy}`,
+    )
+  }
   if (inherited > 0) {
     lines.push(
       `Left ${counted(inherited, 'unused object')} from before a restore. If the marketplace that ` +
@@ -52,5 +69,5 @@ export async function prune(connection: Connection, flags: PruneFlags): Promise<
     )
   }
   if (foreign > 0) lines.push(`Left ${counted(foreign, 'object')} of others.`)
-  printResult(connection, { isDryRun, ...pruned }, lines.join('\n'))
+  printResult(connection, { isDryRun, ...pruned, keepsOldVersions }, lines.join('\n'))
 }

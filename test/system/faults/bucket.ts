@@ -2,9 +2,14 @@
 import { createHash } from 'node:crypto'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { existingCluster } from '../../../cluster/cluster.ts'
+import { checkPictureBucket } from '../../../cluster/doctor/pictures.ts'
+import { warnedStatus } from '../../../cluster/status/warned.ts'
+import { warningsIn } from '../../../cluster/status/warnings.ts'
 import { pictureHashIn } from '../../../common/pictures.ts'
 import { OBJECTS_AT_ONCE } from '../../../db-products/api.ts'
 import { goodCard, lamp, usd } from '../../../demo/people.ts'
+import type { BucketConfig } from '../../../platform/object-store/s3-client.ts'
 import { type Seaweed, startSeaweed } from '../../../platform/object-store/seaweed.ts'
 import { needs, program } from '../../../platform/testing/needs.ts'
 import { firstPort } from '../../../platform/testing/ports.ts'
@@ -33,6 +38,19 @@ function aidsFor(cluster: () => TestCluster, bucket: Bucket) {
     keys,
     items,
     get,
+    /** Those of `./agora status` about pictures. */
+    warnings: async () =>
+      warningsIn(await warnedStatus(existingCluster(cluster().directory.path)))
+        .filter(({ kind }) => kind === 'pictures')
+        .map(({ found }) => found),
+    /** What `./agora doctor` finds before a start with these settings. */
+    async doctor(change: Partial<BucketConfig> = {}) {
+      const { PICTURES_S3_URL: url, PICTURES_S3_ACCESS_KEY: accessKey } = weed().settings
+      const secretKey = weed().settings.PICTURES_S3_SECRET_KEY
+      const pictureBucket = { url, region: 'us-east-1', accessKey, secretKey, ...change }
+      const findings = await checkPictureBucket({ pictureBucket }, [], { hasProducts: true })
+      return findings.map(({ level, found }) => `${level}: ${found}`).join()
+    },
     keyOf: async (name: string) => (await keys()).find((key) => key.includes(hashOf(name))) ?? '',
     json: async (...words: string[]) => JSON.parse((await items(...words, '--json')).stdout),
     shown: async (name: string) =>
@@ -42,8 +60,10 @@ function aidsFor(cluster: () => TestCluster, bucket: Bucket) {
 
 /** They leave the cluster without the settings of the bucket. */
 export function bucketTests(cluster: () => TestCluster, bucket: Bucket, folder: string): void {
-  const { weed, keys, items, get, keyOf, json, shown } = aidsFor(cluster, bucket)
+  const { weed, keys, items, get, warnings, doctor, keyOf, json, shown } = aidsFor(cluster, bucket)
   const older = Array.from({ length: OBJECTS_AT_ONCE + 2 }, (_, n) => `old ${n}.`)
+  /** Nobody views these three, so no replica has them in its cache. */
+  const [changed = '', missing = '', unseen = '', ...seen] = older
   /** By the name of its picture. */
   const itemIds = new Map<string, string>()
   let seller: SellerClient
@@ -82,8 +102,20 @@ export function bucketTests(cluster: () => TestCluster, bucket: Bucket, folder: 
       const moved = await json('move-pictures').finally(() => workload.stop())
       expect(moved).toEqual({ pictures: older.length, sizeBytes: 200 * older.length, damaged: [] })
       expect([workload.failures, await inRows()]).toEqual([[], 0])
-      for (const name of [...older, 'new']) expect(await shown(name)).toBe(png(name))
+      for (const name of [...seen, 'new']) expect(await shown(name)).toBe(png(name))
       expect((await items('move-pictures')).stdout).toContain('Moved 0 pictures')
+    })
+
+    it('doctor finds wrong settings, and leaves nothing in the store', async () => {
+      const before = await keys()
+      const url = `${weed().settings.PICTURES_S3_URL}-misspelt`
+      expect(await doctor()).toBe('ok: the bucket can be read and written')
+      expect(await doctor({ accessKey: 'wrong' })).toMatch(/^error: .* not know the access key/)
+      expect(await doctor({ secretKey: 'wrong' })).toMatch(/^error: .* refuses the secret key/)
+      expect(await doctor(weed().readOnlyKeys)).toMatch(/^error: the keys may not write/)
+      // A write would have created it for the second check.
+      for (const _ of [1, 2]) expect(await doctor({ url })).toMatch(/^error: .* does not exist/)
+      expect(await keys()).toEqual(before)
     })
 
     it('selling goes on while the store hangs, and an upload can be repeated', async () => {
@@ -101,7 +133,7 @@ export function bucketTests(cluster: () => TestCluster, bucket: Bucket, folder: 
         })
       weed().signal('SIGSTOP')
       try {
-        const reads = Promise.all(Array.from({ length: 60 }, () => get('new')))
+        const reads = Promise.all(Array.from({ length: 60 }, () => get(unseen)))
         const buyer = await newBuyer(report)
         await seller.changePrice(id, usd(700))
         expect((await buyer.search({ keywords: ['lamp'] })).items).not.toEqual([])
@@ -113,20 +145,27 @@ export function bucketTests(cluster: () => TestCluster, bucket: Bucket, folder: 
           retryable: true,
           detail,
         })
+        await eventually(async () => expect(`${await warnings()}`).toContain('cannot be reached'))
       } finally {
         weed().signal('SIGCONT')
       }
       await eventually(async () => expect((await upload()).ok).toBe(true))
       expect(await shown('second')).toBe(png('second'))
+      await eventually(async () => expect(await warnings()).toEqual([]))
     })
 
     it('only prune-pictures deletes objects, and only those that have long been unused', async () => {
       await offer('sold')
+      expect(await shown('sold')).toBe(png('sold'))
       await seller.removeItems([itemIds.get('sold') ?? ''])
       await weed().client.putObject('products/notes.txt', 'Not a picture.')
       const [before, key] = [await keys(), await keyOf('sold')]
       expect((await get('sold')).status).toBe(404)
-      expect(await json('prune-pictures')).toMatchObject({ deleted: 0, foreign: 1 })
+      expect(await json('prune-pictures')).toMatchObject({
+        deleted: 0,
+        foreign: 1,
+        keepsOldVersions: false,
+      })
       await eventually(async () => {
         const dry = await json('prune-pictures', '--days', '0', '--dry-run')
         expect(dry).toMatchObject({ deleted: 1, deletedBytes: 200 })
@@ -139,7 +178,6 @@ export function bucketTests(cluster: () => TestCluster, bucket: Bucket, folder: 
     })
 
     it('check-pictures finds a wrong byte and a missing object, and an upload repairs', async () => {
-      const [changed = '', missing = ''] = older
       const bytes = Buffer.from(png(changed), 'base64').fill(0, 100, 101)
       expect((await items('check-pictures')).status).toBe(0)
       await weed().client.putObject(await keyOf(changed), bytes)
@@ -159,12 +197,13 @@ export function bucketTests(cluster: () => TestCluster, bucket: Bucket, folder: 
       expect((await get('new')).status).toBe(503)
       const stderr = expect.stringContaining('has no PICTURES_S3_URL')
       expect(await items('check-pictures')).toMatchObject({ status: 7, stderr })
+      expect(`${await warnings()}`).toContain('PICTURES_S3_URL is not set')
     })
   })
 }
 
 export function restoredBucketTests(cluster: () => TestCluster, bucket: Bucket): void {
-  const { keys, json, shown } = aidsFor(cluster, bucket)
+  const { weed, keys, items, doctor, json, shown } = aidsFor(cluster, bucket)
 
   describe('its pictures in a bucket', needs(program('weed')), () => {
     it('are shown again, and the restore has named the missing one', async () => {
@@ -185,6 +224,15 @@ export function restoredBucketTests(cluster: () => TestCluster, bucket: Bucket):
         deleted: 2,
       })
       expect((await json('check-pictures')).lost).toHaveLength(1)
+    })
+
+    it('are not freed by pruning once the bucket has versioning, which is said', async () => {
+      await weed().client.setBucketVersioning('Enabled')
+      expect(await doctor()).toMatch(/^warning: the bucket keeps old versions/)
+      await eventually(async () => {
+        expect(await json('prune-pictures', '--dry-run')).toMatchObject({ keepsOldVersions: true })
+      })
+      expect((await items('prune-pictures')).stdout).toMatch(/frees no space.* lifecycle rule/)
     })
   })
 }
