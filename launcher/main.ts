@@ -8,14 +8,8 @@ import { allowClosedOutput, exitAfterOutput } from '../platform/terminal/output-
 import { RefusedFile } from '../platform/text-file.ts'
 import { UsageError } from '../roles/cli/failures.ts'
 import { say } from '../roles/cli/output.ts'
+import { runWithHelp } from './help.ts'
 import { createProgram } from './program.ts'
-
-/** `help buyer add` is `buyer add --help`: only the buyer's own program knows its commands. */
-function typedWords(): readonly string[] {
-  const [first, ...command] = process.argv.slice(2)
-  if (first === 'help' && command.length > 0) return [...command, '--help']
-  return process.argv.slice(2)
-}
 
 /** Returns the exit code. */
 function reportError(error: unknown): number {
@@ -40,7 +34,7 @@ function reportError(error: unknown): number {
 
 allowClosedOutput()
 try {
-  await createProgram().parseAsync(typedWords(), { from: 'user' })
+  await runWithHelp(createProgram(), process.argv.slice(2))
 } catch (error) {
   const exitCode = reportError(error)
   process.exitCode ??= exitCode

@@ -4,6 +4,7 @@
  */
 import { commands as buyer } from '../../buyer/cli.ts'
 import { type CommandNode, commandTree, withCommand } from '../../platform/terminal/command-tree.ts'
+import { findCommand } from '../../platform/terminal/complete-words.ts'
 import { commands as portal } from '../../portals/cli/run.ts'
 import { commands as seller } from '../../seller/cli.ts'
 import { commands as till } from '../../till/cli/run.ts'
@@ -11,5 +12,8 @@ import { createProgram } from '../program.ts'
 
 export function allCommands(): CommandNode {
   const outer = commandTree(createProgram(), { flagsPassDown: false })
-  return [seller(), buyer(), portal(), till()].reduce(withCommand, outer)
+  // commander makes the command `help`, and launcher/help.ts gives it this flag.
+  const all = { names: ['--all'], description: 'list every command', value: undefined }
+  const help = { ...findCommand(outer, ['help']), flags: [all] }
+  return [seller(), buyer(), portal(), till(), help].reduce(withCommand, outer)
 }
