@@ -34,3 +34,6 @@ export const ipv6: Lack = need(
   'IPv6',
   Object.values(networkInterfaces()).some((all) => all?.some(({ address }) => address === '::1')),
 )
+
+/** Linux binds any address of 127.0.0.0/8. macOS and the BSDs have only 127.0.0.1. */
+export const wholeLoopback: Lack = need('127.0.0.2 and so on', process.platform === 'linux')

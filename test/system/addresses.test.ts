@@ -7,7 +7,7 @@ import { startCluster, type TestCluster } from '../../torture/cluster/temporary-
 import { lamp } from '../../demo/people.ts'
 import { readLedger } from '../../torture/checks/ledger.ts'
 import { buyCart, newBuyer, newSeller } from '../e2e/people.ts'
-import { ipv6, needs } from '../../platform/testing/needs.ts'
+import { ipv6, needs, wholeLoopback } from '../../platform/testing/needs.ts'
 
 let cluster: TestCluster | undefined
 afterEach(async () => {
@@ -44,15 +44,16 @@ function addressesAt(hosts: readonly string[], products: number): Record<string,
 }
 
 describe('a cluster is ready, healthy and sells', () => {
-  it('with all kinds of addresses, and IPv6 for each protocol', needs(ipv6), () => {
+  it('with all kinds of addresses, and IPv6 for each protocol', needs(ipv6, wholeLoopback), () => {
     const servers = [hostname(), '::1', '::1']
     const customers = ['127.0.0.2', hostname(), '::1']
     const products = ['::1', 'localhost', hostname()]
     return sellsAt([...servers, ...customers, ...products], 3)
   })
 
-  // Only where IPv6 is missing, because the test above has host names, too.
-  if (ipv6 !== undefined) it('with host names', () => sellsAt(['localhost', hostname()]))
+  // Only where the test above is skipped, because it has host names, too.
+  if ((ipv6 ?? wholeLoopback) !== undefined)
+    it('with host names', () => sellsAt(['localhost', hostname()]))
 })
 
 async function sellsAt(hosts: readonly string[], products = 1): Promise<void> {

@@ -4,6 +4,7 @@ import { chmodSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, expect, it } from 'vitest'
+import { needs, wholeLoopback } from '../../platform/testing/needs.ts'
 import { firstPort } from '../../platform/testing/ports.ts'
 import { folderForAll } from '../../platform/testing/temporary-folder.ts'
 
@@ -41,36 +42,41 @@ afterAll(async () => {
   await bootstrap('stop')
 })
 
-it('says why it failed', async () => {
+it('says why it failed', needs(wholeLoopback), async () => {
   const failure = /^FAILED: environment: There is no .*hosts/
   expect(await bootstrap('environment')).toMatch(failure)
   expect(read('state')).toMatch(failure)
 })
 
-it('starts what the manifest names, and leaves it alone at the next boot', async () => {
-  const nodes = processes.map(
-    (name) => `<node client_id="${name}"><interface><ip address="${address}"/></interface></node>`,
-  )
-  answerGeniGet(`<rspec type="manifest">${nodes.join('')}</rspec>`)
-  expect(await bootstrap()).toBe('READY')
-  const pids = (): string[] =>
-    readdirSync(home()).flatMap((name) => (name.endsWith('.pid') ? [read(name)] : []))
-  const first = pids()
-  expect(first).toHaveLength(processes.length)
-  const words = ['status', '-o', 'json', '--wait', '240']
-  const status = await promisify(execFile)(join(home(), 'agora'), words)
-  expect(JSON.parse(status.stdout)).toHaveLength(processes.length)
+it(
+  'starts what the manifest names, and leaves it alone at the next boot',
+  needs(wholeLoopback),
+  async () => {
+    const nodes = processes.map(
+      (name) =>
+        `<node client_id="${name}"><interface><ip address="${address}"/></interface></node>`,
+    )
+    answerGeniGet(`<rspec type="manifest">${nodes.join('')}</rspec>`)
+    expect(await bootstrap()).toBe('READY')
+    const pids = (): string[] =>
+      readdirSync(home()).flatMap((name) => (name.endsWith('.pid') ? [read(name)] : []))
+    const first = pids()
+    expect(first).toHaveLength(processes.length)
+    const words = ['status', '-o', 'json', '--wait', '240']
+    const status = await promisify(execFile)(join(home(), 'agora'), words)
+    expect(JSON.parse(status.stdout)).toHaveLength(processes.length)
 
-  expect(await bootstrap()).toBe('READY')
-  expect(pids()).toEqual(first)
+    expect(await bootstrap()).toBe('READY')
+    expect(pids()).toEqual(first)
 
-  writeFileSync(join(home(), 'hosts'), `${read('hosts')}LOG_LEVEL=debug\n`)
-  expect(await bootstrap()).toBe('READY')
-  expect(pids()).toHaveLength(processes.length)
-  expect(pids().filter((pid) => first.includes(pid))).toEqual([])
+    writeFileSync(join(home(), 'hosts'), `${read('hosts')}LOG_LEVEL=debug\n`)
+    expect(await bootstrap()).toBe('READY')
+    expect(pids()).toHaveLength(processes.length)
+    expect(pids().filter((pid) => first.includes(pid))).toEqual([])
 
-  // It would begin an empty ledger.
-  expect(await bootstrap('handover', 'services')).toBe('DONE: services')
-  expect(readdirSync(join(home(), 'started'))).not.toContain('payment')
-  expect(readdirSync(join(home(), 'data/payment'))).toEqual(['ledger.jsonl.leaving'])
-})
+    // It would begin an empty ledger.
+    expect(await bootstrap('handover', 'services')).toBe('DONE: services')
+    expect(readdirSync(join(home(), 'started'))).not.toContain('payment')
+    expect(readdirSync(join(home(), 'data/payment'))).toEqual(['ledger.jsonl.leaving'])
+  },
+)

@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import { ClusterDirectory } from '../../../cluster/directory.ts'
 import { silent } from '../../../platform/testing/log.ts'
-import { linux, needs, program } from '../../../platform/testing/needs.ts'
+import { linux, needs, program, wholeLoopback } from '../../../platform/testing/needs.ts'
 import { firstPort } from '../../../platform/testing/ports.ts'
 import { temporaryFolder } from '../../../platform/testing/temporary-folder.ts'
 import { HaltNote, haltNotePath } from '../../../replication/halt/note.ts'
@@ -55,7 +55,7 @@ async function listen(...ports: number[]): Promise<void> {
   }
 }
 
-describe('the check of a hosts file', needs(linux), () => {
+describe('the check of a hosts file', needs(linux, wholeLoopback), () => {
   beforeEach(() => {
     directory = new ClusterDirectory(temporaryFolder())
     directory.secret()

@@ -2,6 +2,7 @@ import { request as httpRequest } from 'node:http'
 import { connect, type Socket } from 'node:net'
 import { text as allOf } from 'node:stream/consumers'
 import { afterEach, describe, expect, it, vi } from 'vitest'
+import { needs, wholeLoopback } from '../../testing/needs.ts'
 import { type HttpServer, type ListenOptions, listenHttp } from '../listen.ts'
 
 const cleanUp: (() => unknown)[] = []
@@ -52,19 +53,23 @@ function statusFor({ port }: HttpServer, localAddress: string): Promise<number |
 }
 
 describe('connections', () => {
-  it('of one address are limited, and those of others are not affected', async () => {
-    const { server, warnings } = await start({ connections: { perAddressMax: 2 } })
-    const kept = [open(server, '127.0.0.2'), open(server, '127.0.0.2')]
-    await expect.poll(() => statusFor(server, '127.0.0.2')).toBeUndefined()
-    expect(await statusFor(server, '127.0.0.2')).toBeUndefined()
-    expect(await statusFor(server, '127.0.0.3')).toBe(200)
-    expect(warnings).toEqual(['refuses connections from an address: too many are open'])
-    expect(kept.map(({ destroyed }) => destroyed)).toEqual([false, false])
-    kept[0]?.destroy()
-    await expect.poll(() => statusFor(server, '127.0.0.2')).toBe(200)
-  })
+  it(
+    'of one address are limited, and those of others are not affected',
+    needs(wholeLoopback),
+    async () => {
+      const { server, warnings } = await start({ connections: { perAddressMax: 2 } })
+      const kept = [open(server, '127.0.0.2'), open(server, '127.0.0.2')]
+      await expect.poll(() => statusFor(server, '127.0.0.2')).toBeUndefined()
+      expect(await statusFor(server, '127.0.0.2')).toBeUndefined()
+      expect(await statusFor(server, '127.0.0.3')).toBe(200)
+      expect(warnings).toEqual(['refuses connections from an address: too many are open'])
+      expect(kept.map(({ destroyed }) => destroyed)).toEqual([false, false])
+      kept[0]?.destroy()
+      await expect.poll(() => statusFor(server, '127.0.0.2')).toBe(200)
+    },
+  )
 
-  it('without a request make room for others of their address', async () => {
+  it('without a request make room for others of their address', needs(wholeLoopback), async () => {
     const { server, paths, warnings } = await start({ connections: { perAddressMax: 3 } })
     const [busy, ofOther] = [open(server, '127.0.0.2'), open(server, '127.0.0.3')]
     busy.write(get('/slow'))
@@ -82,14 +87,18 @@ describe('connections', () => {
     expect(warnings).toEqual([])
   })
 
-  it('of a proxy are not limited, because they belong to many clients', async () => {
-    const isProxy = (address: string) => address === '127.0.0.2'
-    const { server } = await start({ connections: { perAddressMax: 1, isProxy } })
-    for (let n = 0; n < 3; n += 1) open(server, '127.0.0.2').write(get('/slow'))
-    expect(await statusFor(server, '127.0.0.2')).toBe(200)
-  })
+  it(
+    'of a proxy are not limited, because they belong to many clients',
+    needs(wholeLoopback),
+    async () => {
+      const isProxy = (address: string) => address === '127.0.0.2'
+      const { server } = await start({ connections: { perAddressMax: 1, isProxy } })
+      for (let n = 0; n < 3; n += 1) open(server, '127.0.0.2').write(get('/slow'))
+      expect(await statusFor(server, '127.0.0.2')).toBe(200)
+    },
+  )
 
-  it('without a request make room when the server is full', async () => {
+  it('without a request make room when the server is full', needs(wholeLoopback), async () => {
     const { server, paths, warnings } = await start({ connections: { max: 4 } })
     for (let n = 0; n < 3; n += 1) open(server, `127.0.1.${n}`).write(get('/used'))
     await expect.poll(() => paths).toHaveLength(3)
@@ -99,7 +108,7 @@ describe('connections', () => {
     expect(warnings).toEqual([])
   })
 
-  it('are refused when as many are busy as the server may have', async () => {
+  it('are refused when as many are busy as the server may have', needs(wholeLoopback), async () => {
     const { server, paths, warnings } = await start({ connections: { max: 3 } })
     for (let n = 0; n < 3; n += 1) open(server, `127.0.1.${n}`).write(get('/slow'))
     await expect.poll(() => paths).toHaveLength(3)
@@ -107,16 +116,20 @@ describe('connections', () => {
     expect(warnings).toEqual(['refuses connections: too many are open'])
   })
 
-  it('of addresses that have most of them make room when the server is full', async () => {
-    const { server, paths } = await start({ connections: { max: 21 } })
-    const few = [open(server, '127.0.0.2'), open(server, '127.0.0.2')]
-    for (const socket of few) socket.write(get('/slow'))
-    await expect.poll(() => paths).toHaveLength(2)
-    for (let n = 0; n < 30; n += 1) open(server, `127.0.1.${n % 2}`).write(get('/slow'))
-    await expect.poll(() => paths.length).toBeGreaterThan(20)
-    for (let n = 0; n < 3; n += 1) expect(await statusFor(server, '127.0.0.3')).toBe(200)
-    expect(few.map(({ destroyed }) => destroyed)).toEqual([false, false])
-  })
+  it(
+    'of addresses that have most of them make room when the server is full',
+    needs(wholeLoopback),
+    async () => {
+      const { server, paths } = await start({ connections: { max: 21 } })
+      const few = [open(server, '127.0.0.2'), open(server, '127.0.0.2')]
+      for (const socket of few) socket.write(get('/slow'))
+      await expect.poll(() => paths).toHaveLength(2)
+      for (let n = 0; n < 30; n += 1) open(server, `127.0.1.${n % 2}`).write(get('/slow'))
+      await expect.poll(() => paths.length).toBeGreaterThan(20)
+      for (let n = 0; n < 3; n += 1) expect(await statusFor(server, '127.0.0.3')).toBe(200)
+      expect(few.map(({ destroyed }) => destroyed)).toEqual([false, false])
+    },
+  )
 
   it('close when the client does not read the response', async () => {
     let isClosed = false
@@ -199,6 +212,7 @@ describe('requests that a client sends at once', () => {
   ]
   it.each(floods)(
     'end the connections of the address if there are too many %s',
+    needs(wholeLoopback),
     async (_, sent) => {
       const { server, paths, warnings } = await start()
       const [calm, other] = [open(server, '127.0.0.2'), open(server, '127.0.0.3')]

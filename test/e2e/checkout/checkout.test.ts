@@ -1,5 +1,6 @@
 /** Screening, "bought together", the bookstore's checkout and erasure, on a small cluster. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { needs, wholeLoopback } from '../../../platform/testing/needs.ts'
 import { differences } from '../../../torture/cluster/databases.ts'
 import { dataRules } from '../account/data.ts'
 import { patientWith } from '../patience.ts'
@@ -29,10 +30,10 @@ afterAll(async () => {
 const here = (): Market => market
 
 describe('the data of an account', () => dataRules(here))
-describe('the usual rules', () => thiefRules(here))
-describe('POST /checkout', () => bookstoreRules(here))
+describe('the usual rules', needs(wholeLoopback), () => thiefRules(here))
+describe('POST /checkout', needs(wholeLoopback), () => bookstoreRules(here))
 // These mostly wait, so they run at the same time.
-describe.concurrent('POST /checkout', () => pendingOrderRules(here))
+describe.concurrent('POST /checkout', needs(wholeLoopback), () => pendingOrderRules(here))
 describe.concurrent('bought together', () => togetherRules(here))
 describe('refunds', () => interruptedRefundRules(here))
 describe('screening', () => screeningRules(here))

@@ -1,5 +1,6 @@
 /** Who gets into the office. */
 import { expect, it } from 'vitest'
+import { needs, wholeLoopback } from '../../../platform/testing/needs.ts'
 import { password } from '../../../demo/people.ts'
 import { newToken } from '../../../roles/server/sessions.ts'
 import { send } from '../../rest/http.ts'
@@ -122,25 +123,29 @@ export function accessRules(market: () => OfficeMarket): void {
     expect(await first.links()).toEqual({ clusterPage })
   })
 
-  it('failed logins tell no names, and are limited at all offices together', async () => {
-    let claimed = 0
-    const login = async (username: string, password: string, place = 0) => {
-      claimed += 1
-      const { status, text } = await send({
-        method: 'POST',
-        url: `${market().offices[place % 2]?.url}/v1/sessions`,
-        headers: { 'Content-Type': 'application/json', 'X-Forwarded-For': `192.0.2.${claimed}` },
-        body: JSON.stringify({ username, password }),
-        from: '127.0.0.2',
-      })
-      return [status, JSON.parse(text).detail]
-    }
-    expect(await login('nobody', password)).toEqual(await login(olga.username, 'wrong', 1))
-    const atOnce = Array.from({ length: failedLoginsMax }, () => login(olga.username, 'wrong'))
-    const statuses = (await Promise.all(atOnce)).map(([status]) => status)
-    expect(statuses.sort()).toEqual([401, 401, 429, 429])
-    expect((await login(olga.username, password, 1))[0]).toBe(429)
-  })
+  it(
+    'failed logins tell no names, and are limited at all offices together',
+    needs(wholeLoopback),
+    async () => {
+      let claimed = 0
+      const login = async (username: string, password: string, place = 0) => {
+        claimed += 1
+        const { status, text } = await send({
+          method: 'POST',
+          url: `${market().offices[place % 2]?.url}/v1/sessions`,
+          headers: { 'Content-Type': 'application/json', 'X-Forwarded-For': `192.0.2.${claimed}` },
+          body: JSON.stringify({ username, password }),
+          from: '127.0.0.2',
+        })
+        return [status, JSON.parse(text).detail]
+      }
+      expect(await login('nobody', password)).toEqual(await login(olga.username, 'wrong', 1))
+      const atOnce = Array.from({ length: failedLoginsMax }, () => login(olga.username, 'wrong'))
+      const statuses = (await Promise.all(atOnce)).map(([status]) => status)
+      expect(statuses.sort()).toEqual([401, 401, 429, 429])
+      expect((await login(olga.username, password, 1))[0]).toBe(429)
+    },
+  )
 
   it('operators add and remove each other, and change their own passwords [X9]', async () => {
     const { first, offices } = market()

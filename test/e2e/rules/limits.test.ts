@@ -5,6 +5,7 @@
 import { once } from 'node:events'
 import { type ClientRequest, request } from 'node:http'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { needs, wholeLoopback } from '../../../platform/testing/needs.ts'
 import { type BuyerClient, createBuyerClient } from '../../../buyer/api.ts'
 import type { AccountClient } from '../../../roles/api/account-client.ts'
 import { createSellerClient } from '../../../seller/api.ts'
@@ -173,7 +174,7 @@ it('a seller has at most ITEMS_MAX items [I11]', async () => {
   expect(await codeOf(putUp(seller))).toBe('QUANTITY_LIMIT')
 })
 
-describe('limits', () => {
+describe('limits', needs(wholeLoopback), () => {
   it('attempts to create accounts count even if they fail, and cost no write [L8]', async () => {
     const { sellers } = cluster.report
     const username = uniqueName('s')

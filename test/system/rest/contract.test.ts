@@ -3,6 +3,7 @@
  * problem code, with the documented headers and body, and no other.
  */
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
+import { needs, wholeLoopback } from '../../../platform/testing/needs.ts'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { accountContract } from './contract/accounts.ts'
 import { emailContract } from './contract/email.ts'
@@ -43,7 +44,7 @@ afterAll(async () => {
 
 const here = (): Market => market
 
-describe('the contract of', () => {
+describe('the contract of', needs(wholeLoopback), () => {
   beforeEach(() => market.logInAgain())
   describe('every operation', () => everyOperationContract(here))
   describe('accounts and sessions', () => accountContract(here))
@@ -97,14 +98,14 @@ const notHere = [
   'cancelOrder 409 QUANTITY_LIMIT',
 ]
 
-describe('the documents', () => {
+describe('the documents', needs(wholeLoopback), () => {
   it('promise no outcome that did not occur above', () => {
     const unseen = market.callers.flatMap(({ contract }) => contract.unseen())
     expect(unseen.sort()).toEqual(notHere.toSorted())
   })
 })
 
-describe('the log', () => {
+describe('the log', needs(wholeLoopback), () => {
   it('has a line for each failure of a server, with the id of the request', () => {
     const logs = readLogs(cluster)
     // No request is under way when a buyer server takes up the refund of an order.
