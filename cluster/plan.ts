@@ -59,6 +59,8 @@ export type PlannedProcess = {
   readonly group: Group
   readonly host: string
   readonly port: number
+  /** It listens at this address, too: LISTEN_ADDRESS. */
+  readonly alsoAt?: string | undefined
   readonly udpPort?: number
   /** Further TCP ports. */
   readonly morePorts?: readonly number[]
@@ -144,11 +146,10 @@ export function planReplica(
 function planServers(config: ClusterConfig, group: 'sellers' | 'buyers'): PlannedProcess[] {
   const servers = group === 'sellers' ? config.sellerServers : config.buyerServers
   const urls = serverUrls(config)[group]
-  return servers.map(({ host, port }, index) => ({
+  return servers.map((address, index) => ({
     name: `${group === 'sellers' ? 'seller' : 'buyer'}-${index}`,
     group,
-    host,
-    port,
+    ...address,
     argv: [programPath(group), '--index', String(index)],
     readyUrl: `${urls[index]}/readyz`,
     tls: config.tls,
@@ -186,6 +187,13 @@ export function serverUrls({ sellerServers, buyerServers, tls }: ClusterConfig):
   const scheme = tls === undefined ? 'http' : 'https'
   const url = (address: HostPort): string => `${scheme}://${formatHostPort(address)}`
   return { sellers: sellerServers.map(url), buyers: buyerServers.map(url) }
+}
+
+/** Where `./agora up` serves the cluster page and, unless OFFICE_SERVERS is set, the office. */
+export function siteAddresses({ paymentUrl }: ClusterConfig): Record<'page' | 'office', HostPort> {
+  const { port } = paymentAddress(paymentUrl)
+  const host = '127.0.0.1'
+  return { page: { host, port: port + 1 }, office: { host, port: port + 2 } }
 }
 
 /** What a client of the REST servers needs. */

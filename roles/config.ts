@@ -8,6 +8,8 @@ import { productsGroupConfig } from '../db-products/config.ts'
 import { type ProcessConfig, secretConfig } from '../platform/config.ts'
 import { currencyConfig } from '../platform/currency-config.ts'
 import type { ConfigReader } from '../platform/config-reader.ts'
+import type { ListenAddress } from '../platform/http/listen.ts'
+import { readListenAddress } from '../platform/http/listen-address.ts'
 
 export type ShopConfig = ProcessConfig & ReturnType<typeof shopConfig>
 
@@ -30,6 +32,7 @@ export function shopConfig(read: ConfigReader) {
       max: read.integer('CONNECTIONS_MAX', 10_000, [10, 1_000_000]),
       perAddressMax: read.integer('CONNECTIONS_PER_ADDRESS', 1_000, limit),
     },
+    listenAddress: readListenAddress(read),
     trustedProxies: trustedProxies(read),
     rateLimits: {
       accountsPerWindow: read.integer('RATE_LIMIT_ACCOUNTS', 5000, limit),
@@ -123,12 +126,17 @@ function trustedProxies(read: ConfigReader): readonly string[] {
   return proxies
 }
 
-export function sellerServers(read: ConfigReader): ReturnType<ConfigReader['servers']> {
+export function sellerServers(read: ConfigReader): ListenAddress[] {
   const fallback = '127.0.0.1:5000,127.0.0.1:5005,127.0.0.1:5010,127.0.0.1:5015'
-  return read.servers('SELLER_SERVERS', fallback)
+  return webServers(read, 'SELLER_SERVERS', fallback)
 }
 
-export function buyerServers(read: ConfigReader): ReturnType<ConfigReader['servers']> {
+export function buyerServers(read: ConfigReader): ListenAddress[] {
   const fallback = '127.0.0.1:5020,127.0.0.1:5025,127.0.0.1:5030,127.0.0.1:5035'
-  return read.servers('BUYER_SERVERS', fallback)
+  return webServers(read, 'BUYER_SERVERS', fallback)
+}
+
+function webServers(read: ConfigReader, variable: string, fallback: string): ListenAddress[] {
+  const alsoAt = readListenAddress(read)
+  return read.servers(variable, fallback).map((own) => (alsoAt ? { ...own, alsoAt } : own))
 }

@@ -3,21 +3,23 @@
  * `./agora up` runs it with buttons, `./agora cluster-page` without.
  */
 import { isIP } from 'node:net'
-import type { Express, RequestHandler } from 'express'
+import type { Express, Request, RequestHandler } from 'express'
 import { z } from 'zod'
 import { AppError } from '../../common/errors.ts'
-import { type HostPort, isLoopback } from '../../common/host-port.ts'
-import { paymentAddress } from '../../payment-soap/config.ts'
+import { isLoopback } from '../../common/host-port.ts'
+import { readCredentials } from '../../platform/config.ts'
 import { Warnings } from '../../platform/observability/warnings.ts'
 import { deriveKey, signText } from '../../platform/secrets/cluster-key.ts'
-import { listenHttp } from '../../platform/http/listen.ts'
+import { type ListenAddress, listenHttp } from '../../platform/http/listen.ts'
+import { hostReached, isOpen } from '../../platform/http/listen-address.ts'
 import { createPageApp, requireKey, servePages } from '../../platform/http/pages/pages.ts'
 import { route } from '../../platform/http/route.ts'
 import { createLogger } from '../../platform/observability/log.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
+import { originAt } from '../../roles/server/site/site.ts'
 import type { Cluster } from '../cluster.ts'
 import { followGroups } from '../monitoring/follow-groups.ts'
-import { type ReplicaGroup, replicaGroups, serverUrls } from '../plan.ts'
+import { type ReplicaGroup, replicaGroups, siteAddresses } from '../plan.ts'
 import { demoWrites } from './demo-writes.ts'
 import { actions, type ClusterPageSettings } from './events.ts'
 import { ClusterWatch } from './watch.ts'
@@ -41,9 +43,11 @@ const namesOf = (groups: readonly ReplicaGroup[]) => groups.map(({ name }) => na
 
 export async function serveClusterPage(
   cluster: Cluster,
-  { address, hasControls }: { readonly address: HostPort; readonly hasControls: boolean },
+  { address, hasControls }: { readonly address: ListenAddress; readonly hasControls: boolean },
 ): Promise<ClusterPage> {
   const { config } = cluster
+  // Otherwise the key would cross the network unencrypted.
+  const tls = isOpen(address.alsoAt) ? readCredentials(config.tls) : undefined
   const logger = createLogger({ name: 'cluster-page', level: 'warn' })
   const warnings = new Warnings(logger)
   // The page counts all members that it draws towards a majority.
@@ -52,14 +56,14 @@ export async function serveClusterPage(
   const watch = watchOnDemand(() => new ClusterWatch(cluster, followed.config, onError))
   const controls = hasControls ? createControls(cluster, watch.current) : undefined
   const groups = groupsOf(cluster)
-  const settings: ClusterPageSettings = {
+  const settingsFor = (request: Request): ClusterPageSettings => ({
     hasControls,
     groups: namesOf(groups),
     groupsWithoutProtocol: namesOf(
       groups.filter(({ kind }) => config.engines[kind] === 'postgres'),
     ),
-    shopUrl: config.siteUrls.buyer[0] ?? serverUrls(config).buyers[0] ?? '',
-  }
+    shopUrl: config.siteUrls.buyer[0] ?? firstShop(cluster, request),
+  })
   const app = createPageApp('cluster-page', logger, (routes) => {
     if (isLoopback(address.host)) routes.use(refuseOtherNames)
     const query = z.object({ id: z.string().default(''), from: z.coerce.number().default(0) })
@@ -68,9 +72,12 @@ export async function serveClusterPage(
       route({ query }, async (input) => ({ body: watch.current().update(input.query) })),
     )
     controls?.serve(routes)
-    servePages(routes, 'cluster', () => ({ settings, otherOrigins: [] }))
+    servePages(routes, 'cluster', (request) => ({
+      settings: settingsFor(request),
+      otherOrigins: [],
+    }))
   })
-  const server = await listenHttp(app, { ...address, logger }).catch((error) => {
+  const server = await listenHttp(app, { ...address, tls, logger }).catch((error) => {
     followed.close()
     throw error
   })
@@ -85,14 +92,26 @@ export async function serveClusterPage(
   }
 }
 
-/** Only for this machine. The marketplace does not need it, so any port will do if its own is taken. */
+function firstShop({ config }: Cluster, request: Request): string {
+  const [first] = config.buyerServers
+  if (first === undefined) return ''
+  const host = hostReached(config.listenAddress, request.host) ?? first.host
+  return originAt(config, { ...first, host })
+}
+
+/**
+ * On loopback. The marketplace does not need it, so any port will do if its own is taken. With
+ * `alsoAt` it listens there, too, and only at its own port, which a container may have published.
+ */
 export async function serveLocalClusterPage(
   cluster: Cluster,
-  { hasControls }: { readonly hasControls: boolean },
+  { hasControls, alsoAt }: { readonly hasControls: boolean; readonly alsoAt?: string | undefined },
 ): Promise<ClusterPage> {
-  const serveAt = (port: number): Promise<ClusterPage> =>
-    serveClusterPage(cluster, { address: { host: '127.0.0.1', port }, hasControls })
-  return await serveAt(paymentAddress(cluster.config.paymentUrl).port + 1).catch(() => serveAt(0))
+  const usual = siteAddresses(cluster.config).page
+  const serveAt = (address: ListenAddress): Promise<ClusterPage> =>
+    serveClusterPage(cluster, { address, hasControls })
+  if (alsoAt !== undefined) return await serveAt({ ...usual, alsoAt })
+  return await serveAt(usual).catch(() => serveAt({ ...usual, port: 0 }))
 }
 
 function watchOnDemand(begin: () => ClusterWatch) {

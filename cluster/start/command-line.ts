@@ -1,6 +1,7 @@
 /** The flags of `./agora up` and `./agora start-server-group`. */
 import { type Command, InvalidArgumentError, Option, type OptionValues } from 'commander'
 import { SLOTS } from '../../common/product-groups.ts'
+import { expectedListenAddress, parseListenAddress } from '../../platform/http/listen-address.ts'
 import { joinedCluster, newCluster } from '../cluster.ts'
 import type { Duty } from '../duties.ts'
 import { addClusterCommand, groupChoices, parseCount, parseGroup } from '../flags.ts'
@@ -14,6 +15,12 @@ function parsePortals(text: string): number {
 function parseGroupSize(text: string): number {
   if (!['1', '3', '5', '7'].includes(text)) throw new InvalidArgumentError('Expected 1, 3, 5 or 7.')
   return Number(text)
+}
+
+function parseListen(text: string): string {
+  const address = parseListenAddress(text)
+  if (address === undefined) throw new InvalidArgumentError(`Expected ${expectedListenAddress}.`)
+  return address
 }
 
 const from = (min: number, max: number) => (text: string) => {
@@ -44,6 +51,11 @@ export function addUpCommand(program: Command, duties: readonly Duty[]): void {
       from(2, trialNames.length),
     )
     .option('--base-port <port>', 'first port; one marketplace uses up to 1,210 more', parseCount)
+    .option(
+      '--listen <ip>',
+      'open the shop, the desk, the office and the cluster page at this address, too; 0.0.0.0 or :: for all',
+      parseListen,
+    )
     .option('--seed', 'add demo shops, items and orders')
     .option('--no-seed', 'with --consortium: leave them out')
     .option('--json', 'when everything is ready, print the addresses as JSON')
@@ -56,6 +68,8 @@ export function addUpCommand(program: Command, duties: readonly Duty[]): void {
 
 /** Resolves with the exit code once everything has stopped again. */
 async function runUp(flags: OptionValues, duties: readonly Duty[]): Promise<number> {
+  // As a variable of this run, it reaches every process and restart, but no later start.
+  if (flags.listen !== undefined) process.env.LISTEN_ADDRESS = flags.listen
   const { customers, products, productGroups, sellers, buyers, basePort, dataDir } = flags
   const wanted = flags.portals ?? flags.partners
   const portals = wanted === true ? 2 : wanted

@@ -3,13 +3,16 @@ import { lookup } from 'node:dns/promises'
 import { createServer } from 'node:net'
 import { networkInterfaces } from 'node:os'
 import { isLoopback } from '../../common/host-port.ts'
+import { hostsToBind } from '../../platform/http/listen.ts'
 import { Sockets } from '../../replication/transport/udp/sockets.ts'
 import type { PlannedProcess } from '../plan.ts'
 
 type Close = () => unknown
 
+type Listener = Pick<PlannedProcess, 'name' | 'host' | 'port' | 'alsoAt' | 'udpPort' | 'morePorts'>
+
 /** One sentence for each port that cannot be used. */
-export async function portProblems(plans: readonly PlannedProcess[]): Promise<string[]> {
+export async function portProblems(plans: readonly Listener[]): Promise<string[]> {
   const closes: Close[] = []
   const check = async (port: string, attempt: Promise<Close>): Promise<string[]> => {
     try {
@@ -21,9 +24,11 @@ export async function portProblems(plans: readonly PlannedProcess[]): Promise<st
       return [`${port} ${isUsed ? 'is used by another program' : `cannot be used: ${message}`}.`]
     }
   }
-  const checks = plans.flatMap(({ name, host, port, udpPort, morePorts = [] }) => [
-    ...[port, ...morePorts].map((one) =>
-      check(`TCP port ${one} on ${host}, for ${name},`, listen(host, one)),
+  const checks = plans.flatMap(({ name, host, port, alsoAt, udpPort, morePorts = [] }) => [
+    ...hostsToBind({ host, alsoAt }).flatMap((bound) =>
+      [port, ...morePorts].map((one) =>
+        check(`TCP port ${one} on ${bound}, for ${name},`, listen(bound, one)),
+      ),
     ),
     ...(udpPort === undefined
       ? []

@@ -20,7 +20,8 @@ export type Sites = {
 }
 
 export async function openSites(cluster: Cluster): Promise<Sites> {
-  const page = await serveLocalClusterPage(cluster, { hasControls: true })
+  const alsoAt = cluster.config.listenAddress
+  const page = await serveLocalClusterPage(cluster, { hasControls: true, alsoAt })
   const [office, lacksOperators, isInConsortium] = await Promise.all([
     officeOf(cluster, page.url),
     mayLackOperators(cluster),
@@ -54,11 +55,12 @@ export async function openSites(cluster: Cluster): Promise<Sites> {
 
 /** The marketplace does not need the office, so an address that cannot be used does not stop it. */
 async function officeOf(cluster: Cluster, clusterPage: string): Promise<ServedOffice> {
-  const [address] = cluster.config.officeServers
+  const { officeServers, listenAddress: alsoAt } = cluster.config
+  const [address] = officeServers
+  if (address === undefined) return await startOffice(cluster, { alsoAt, clusterPage })
   try {
     return await startOffice(cluster, { address, clusterPage })
   } catch (error) {
-    if (address === undefined) throw error
     say(`The office cannot use the first address of OFFICE_SERVERS. ${messageOf(error)}`)
     return await startOffice(cluster, { clusterPage })
   }

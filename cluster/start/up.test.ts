@@ -2,11 +2,13 @@ import { chmodSync, chownSync, existsSync, mkdirSync, writeFileSync } from 'node
 import { Server } from 'node:http'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { listenHttp } from '../../platform/http/listen.ts'
 import { firstPort } from '../../platform/testing/ports.ts'
 import { isAlive } from '../../platform/postgres/processes.ts'
 import { folderForEach } from '../../platform/testing/temporary-folder.ts'
 import { newCluster } from '../cluster.ts'
 import { ClusterDirectory } from '../directory.ts'
+import { siteAddresses } from '../plan.ts'
 import { runUntilStopped } from './run.ts'
 import { allReady } from './all-ready.ts'
 import { up } from './up.ts'
@@ -40,6 +42,29 @@ describe('up', () => {
     expect(await up(cluster, { json: false, readyFile: undefined, readyTimeoutMs: 1 })).toBe(1)
     expect(printed.mock.calls.join('')).toMatch(/PICTURES_S3_ACCESS_KEY.*\nNothing was started/)
     expect(cluster.directory.readRecord()).toBeUndefined()
+  })
+
+  it('starts nothing if it is to listen at the address of another machine', async () => {
+    const printed = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
+    vi.stubEnv('LISTEN_ADDRESS', '192.0.2.1')
+    const cluster = newCluster(folder, { basePort: 24_000 })
+    expect(await up(cluster, { json: false, readyFile: undefined, readyTimeoutMs: 1 })).toBe(1)
+    expect(printed.mock.calls.join('')).toMatch(
+      /192\.0\.2\.1, which is not an address of this machine.*127\.0\.0\.1.*\nNothing was started/,
+    )
+  })
+
+  it('starts nothing with LISTEN_ADDRESS if the port of the office is taken', async () => {
+    const printed = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
+    vi.stubEnv('LISTEN_ADDRESS', '127.0.0.1')
+    const cluster = newCluster(folder, { basePort: firstPort })
+    const other = await listenHttp(() => {}, siteAddresses(cluster.config).office)
+    const code = await up(cluster, { json: false, readyFile: undefined, readyTimeoutMs: 1 })
+    await other.close(0)
+    expect(code).toBe(1)
+    expect(printed.mock.calls.join('')).toContain(
+      `TCP port ${firstPort + 92} on 127.0.0.1, for the office, is used by another program.`,
+    )
   })
 
   // Only root can create the files of another user.

@@ -23,6 +23,7 @@ import { currencyProblem } from './currency.ts'
 import { dataProblems } from './data-problems.ts'
 import { databaseProblems } from './database-problems.ts'
 import { allReady } from './all-ready.ts'
+import { fixedSites, listenNote, listenProblems } from './listen.ts'
 import { portProblems } from './ports.ts'
 import { needsReplicas, startAfterReplicas } from './replicas-first.ts'
 import type { Sites } from './sites.ts'
@@ -143,6 +144,7 @@ async function startProblems(
   const unwritable = readyFile === undefined ? undefined : whyUnwritable(readyFile)
   if (unwritable !== undefined) return [`The ready file cannot be written: ${unwritable}`]
   const unfit = [...dataProblems(cluster), ...rulesProblems(cluster), ...bucketProblems(cluster)]
+  unfit.push(...(await listenProblems(cluster.config)))
   if (unfit.length === 0) unfit.push(...(await databaseProblems(cluster.config)))
   if (unfit.length > 0) return unfit
   const ofCurrency = await currencyProblem(cluster, { mayOpenData: true })
@@ -151,7 +153,7 @@ async function startProblems(
   const { stopped, elsewhere } = await stopLeftovers(directory)
   if (stopped.length > 0) say(`Stopped what an earlier run had left: ${stopped.join(', ')}`)
   if (elsewhere !== undefined) return [elsewhere]
-  const ports = await portProblems(plans)
+  const ports = await portProblems([...plans, ...fixedSites(cluster.config)])
   return ports.length === 0
     ? []
     : [...ports, 'Stop the programs that use them, or choose other ports with --base-port.']
@@ -214,7 +216,7 @@ Open in a browser:
   the shop         ${report.buyers[0]}
   seller's desk    ${report.sellers[0]}
   the office       ${report.office}${login}
-  cluster page     ${report.clusterPage}${consortium}
+  cluster page     ${report.clusterPage}${consortium}${listenNote(config)}
 
 Or try, in another terminal in this folder:${seed}
   ./agora buyer                 create an account, search and buy

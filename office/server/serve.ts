@@ -5,12 +5,12 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Express } from 'express'
 import { messageOf } from '../../common/errors.ts'
-import { formatHostPort, type HostPort, isLoopback } from '../../common/host-port.ts'
+import { formatHostPort, isLoopback } from '../../common/host-port.ts'
 import { settingLimits } from '../../common/office/settings.ts'
 import { readCredentials } from '../../platform/config.ts'
 import { createApi } from '../../platform/http/api.ts'
 import { createHttpApp, type HttpAppOptions } from '../../platform/http/app.ts'
-import { listenHttp } from '../../platform/http/listen.ts'
+import { type ListenAddress, listenHttp } from '../../platform/http/listen.ts'
 import type { Logger } from '../../platform/observability/log.ts'
 import { createMetrics } from '../../platform/observability/metrics.ts'
 import { createRequestLog } from '../../platform/observability/request-log.ts'
@@ -41,7 +41,7 @@ export type OfficeOptions = OwnPlace & {
   readonly config: OfficeConfig
   readonly logger: Logger
   /** One of `config.officeServers`, or else one on loopback. Port 0: any. */
-  readonly address: HostPort
+  readonly address: ListenAddress
   /** For an address on loopback that the certificate need not name. */
   readonly withoutTls?: boolean
   /** How long to wait if the port is in use. Default: 0. */

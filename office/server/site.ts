@@ -3,6 +3,7 @@ import type { Express, Request } from 'express'
 import { unlessOutage, unlessUpgrading } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { type HostPort, isLoopback } from '../../common/host-port.ts'
+import { hostReached } from '../../platform/http/listen-address.ts'
 import { type Page, servePages } from '../../platform/http/pages/pages.ts'
 import { createSettings } from '../../roles/server/settings.ts'
 import { serveLogo } from '../../roles/server/site/logo.ts'
@@ -66,6 +67,8 @@ async function mayHaveOperators(office: Office): Promise<boolean> {
 function siteAt(config: OfficeConfig, [first]: readonly HostPort[], request: Request) {
   const given = `http://${request.host}`
   if (first === undefined || !URL.canParse(given)) return null
+  const reached = hostReached(config.listenAddress, request.host)
+  if (reached !== undefined) return originAt(config, { ...first, host: reached })
   const host = new URL(given).hostname.replace(/^\[|\]$/g, '')
   const listensEverywhere = first.host === '0.0.0.0' || first.host === '::'
   if (listensEverywhere) return originAt(config, { host, port: first.port })

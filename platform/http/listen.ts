@@ -9,7 +9,7 @@ import {
   ServerResponse,
 } from 'node:http'
 import { createServer as createTlsServer } from 'node:https'
-import { type AddressInfo, Server as NetServer } from 'node:net'
+import { type AddressInfo, isIPv6, Server as NetServer } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { formatHostPort, type HostPort } from '../../common/host-port.ts'
 import type { Credentials } from '../secrets/cluster-key.ts'
@@ -20,6 +20,8 @@ export type ListenOptions = {
   readonly host: string
   /** 0: any free port. */
   readonly port: number
+  /** It listens at this IP address, too, with the same port. */
+  readonly alsoAt?: string | undefined
   /** Undefined: connections are not encrypted. */
   readonly tls?: Pick<Credentials, 'certificate' | 'key'> | undefined
   /** How long to wait if the port is in use. Default: 0. */
@@ -69,12 +71,23 @@ export type HttpServer = {
   close(graceMs?: number): Promise<void>
 }
 
+/** Where a server listens: the options that name its sockets. */
+export type ListenAddress = Pick<ListenOptions, 'host' | 'port' | 'alsoAt'>
+
+/** The hosts that need a socket each. `0.0.0.0` includes all of IPv4, and `::` includes both kinds. */
+export function hostsToBind({ host, alsoAt = host }: Omit<ListenAddress, 'port'>): string[] {
+  const includes = (wide: string, other: string): boolean =>
+    wide === other || wide === '::' || (wide === '0.0.0.0' && !isIPv6(other))
+  if (includes(alsoAt, host)) return [alsoAt]
+  return includes(host, alsoAt) ? [host] : [host, alsoAt]
+}
+
 /** Rejects, naming the address, when it is in use or not an address of this machine. */
 export async function listenHttp(
   app: RequestListener,
   options: ListenOptions,
 ): Promise<HttpServer> {
-  const { host, port, tls, portWaitMs = 0, requestTimeoutMs = REQUEST_TIMEOUT_MS } = options
+  const { host, tls, portWaitMs = 0, requestTimeoutMs = REQUEST_TIMEOUT_MS } = options
   const { responseTimeoutMs = RESPONSE_TIMEOUT_MS, logger = silent } = options
   const rules = {
     requestTimeout: requestTimeoutMs,
@@ -88,6 +101,7 @@ export async function listenHttp(
   }
   const connections = new Connections({ ...connectionDefaults, ...options.connections }, logger)
   const answering = new Set<ServerResponse>()
+  let isClosing = false
   const answer: RequestListener = (request, response) => {
     answering.add(response)
     const giveUp = setTimeout(() => mayTakeLong(response) || response.destroy(), responseTimeoutMs)
@@ -96,33 +110,39 @@ export async function listenHttp(
       clearTimeout(giveUp)
       answering.delete(response)
     })
-    if (!server.listening) closeAfter(response)
+    if (isClosing) closeAfter(response)
     // RFC 9112, section 3.2
     if (request.httpVersion === '1.1' && request.headers.host === undefined) {
       response.writeHead(400, { Connection: 'close' }).end()
     } else app(request, response)
   }
   const listener = connections.oneByOne(answer)
-  const server: Server =
-    tls === undefined
-      ? createServer(rules, listener)
-      : createTlsServer({ cert: tls.certificate, key: tls.key, ...rules }, listener)
-  // Expectations that nobody knows may be ignored. Node would answer without telling us.
-  server.on('checkExpectation', listener)
-  connections.limit(server)
-  await listen(server, { host, port }, performance.now() + portWaitMs)
-  const bound = (server.address() as AddressInfo).port
-  const scheme = tls === undefined ? 'http' : 'https'
+  const servers: Server[] = []
   const endOpenRequests = (): void => answering.forEach(closeAfter)
-  return {
-    port: bound,
-    url: `${scheme}://${formatHostPort({ host, port: bound })}`,
-    endOpenRequests,
-    close: (graceMs = 2_000) => {
-      endOpenRequests()
-      return close(server, graceMs)
-    },
+  const closeAll = async (graceMs = 2_000): Promise<void> => {
+    isClosing = true
+    endOpenRequests()
+    await Promise.all(servers.map((server) => close(server, graceMs)))
   }
+  const giveUpAtMs = performance.now() + portWaitMs
+  let { port } = options
+  for (const bound of hostsToBind(options)) {
+    const server: Server =
+      tls === undefined
+        ? createServer(rules, listener)
+        : createTlsServer({ cert: tls.certificate, key: tls.key, ...rules }, listener)
+    // Expectations that nobody knows may be ignored. Node would answer without telling us.
+    server.on('checkExpectation', listener)
+    connections.limit(server)
+    await listen(server, { host: bound, port }, giveUpAtMs).catch(async (error: unknown) => {
+      await closeAll(0)
+      throw error
+    })
+    servers.push(server)
+    port = (server.address() as AddressInfo).port
+  }
+  const url = `${tls === undefined ? 'http' : 'https'}://${formatHostPort({ host, port })}`
+  return { port, url, endOpenRequests, close: closeAll }
 }
 
 async function listen(server: Server, address: HostPort, giveUpAtMs: number): Promise<void> {
