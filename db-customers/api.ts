@@ -15,7 +15,7 @@ export type { AuditedPurchase, AuditedRefund, CustomersRecords } from './audit.t
 export { cartVersion } from './carts/version.ts'
 export { CART_LINES_MAX } from './fields.ts'
 export type * from './gen/index.ts'
-export { automaticOperator, backupAction } from './office/backups.ts'
+export { backupAction } from './office/backups.ts'
 export { CARDS_MAX } from './screening/activity.ts'
 export { SESSION_LEASE_MS } from './sessions/lease.ts'
 

@@ -12,7 +12,6 @@ import { accounts, isErased } from '../accounts/tables.ts'
 import { command, query } from '../declare.ts'
 import * as field from '../fields.ts'
 import type { Action__Output } from '../gen/index.ts'
-import { automaticOperator } from './backups.ts'
 import { type ActionRow, actions } from './tables.ts'
 
 const newAction = z.object({
@@ -39,9 +38,7 @@ function filterOf({ account, action, subjectStart }: z.output<typeof wantedActio
     const values = [action, subjectStart, `${subjectStart}\u{10ffff}`]
     return { name: 'actions on a subject', where, values }
   }
-  if (account === null) {
-    return { name: 'actions', where: 'operator <> $3', values: [automaticOperator] }
-  }
+  if (account === null) return { name: 'actions', where: 'true', values: [] }
   const values = [account.role, account.id]
   return { name: 'actions of an account', where: 'role = $3 AND account_id = $4', values }
 }

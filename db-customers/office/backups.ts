@@ -4,12 +4,6 @@ import type { BackupStatus, ReadBackupStatus } from '../../replication/replica/w
 /** It is recorded when the file is complete. */
 export const backupAction = 'back up'
 
-/**
- * In the place of an operator's name, for what Agora does by itself every hour. The list of what
- * operators have done leaves it out. No username has brackets.
- */
-export const automaticOperator = '(automatic)'
-
 const firstOf = (role: string): string =>
   `(SELECT created_at_ms FROM state.accounts WHERE role = '${role}' ORDER BY id LIMIT 1)`
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { AppError } from '../../common/errors.ts'
 import { silent } from '../../platform/testing/log.ts'
 import { commandLineCall, type Office } from './office.ts'
-import { finishing, withAuditLog } from './audit-log.ts'
+import { automaticOperator, finishing, listActions, withAuditLog } from './audit-log.ts'
 
 const entry = { action: 'hide item', subject: 'item 3-1' }
 const refusal = new AppError('ITEM_NOT_FOUND')
@@ -80,4 +80,28 @@ describe('an action', () => {
     await expect(run(tooOld, false)).rejects.toBe(tooOld)
     expect(await run(tooOld, true)).toBe('done')
   })
+})
+
+it('the list of actions pages past any number of automatic entries', async () => {
+  const byPeople = [3, 4, 500, 501, 990]
+  const rows = Array.from({ length: 1_000 }, (_, place) => {
+    const serial = 1_000 - place
+    const operator = byPeople.includes(serial) ? 'ann' : automaticOperator
+    return { serial, operator, atMs: 0, account: null }
+  })
+  const customers = {
+    async listActions({ cursor, limit }: { cursor: string; limit: number }) {
+      const below = rows.filter(({ serial }) => cursor === '' || serial < Number(cursor))
+      const nextCursor = below.length > limit ? String(below[limit - 1]?.serial) : ''
+      return { actions: below.slice(0, limit), nextCursor }
+    },
+  }
+  const call = commandLineCall({ customers, logger: silent } as unknown as Office)
+  const pages: number[][] = []
+  for (let cursor: string | null | undefined; cursor !== null; ) {
+    const page = await listActions(call, { limit: 2, ...(cursor && { cursor }) })
+    pages.push(page.items.map(({ serial }) => serial))
+    cursor = page.next && new URL(page.next, 'http://office').searchParams.get('cursor')
+  }
+  expect(pages).toEqual([[990, 501], [500, 4], [3]])
 })

@@ -32,9 +32,16 @@ export type Begun = {
   readonly serial: number
 }
 
+/**
+ * In the place of an operator's name, for what Agora does by itself every hour. The list of actions
+ * leaves these entries out, or they would bury the others. No username has brackets.
+ */
+export const automaticOperator = '(automatic)'
+
 /** How often a request can be refused and repeated, and still find the entry of its last try. */
 const ROUNDS_MAX = 10
 const END_TIMEOUT_MS = 2_000
+const ROWS_AT_ONCE = 100
 
 /**
  * Records the entry, does the work, and marks the entry as done. If the work is refused, the entry
@@ -138,11 +145,7 @@ export async function listActions(
   const query = checked(requests.actions, given)
   const { role, accountId: id, cursor = '', limit } = query
   const account = role && id ? keyMessage({ role, id }) : null
-  const request = { context: {}, account, cursor, limit }
-  const { actions, nextCursor } = await call.office.customers.listActions(
-    request,
-    call.withDeadline(),
-  )
+  const { actions, nextCursor } = await actionsOfPeople(call, { account, cursor, limit })
   const nameOf = await lookUpNames(
     call,
     actions.map((one) => keyIn(one.account)),
@@ -154,4 +157,30 @@ export async function listActions(
     account: nameOf(keyIn(account)),
   }))
   return pageOf(items, '/v1/actions', query, nextCursor)
+}
+
+type Wanted = {
+  readonly account: Action__Output['account']
+  readonly cursor: string
+  readonly limit: number
+}
+
+async function actionsOfPeople(
+  call: OfficeCall,
+  { account, cursor: first, limit }: Wanted,
+): Promise<{ readonly actions: readonly Action__Output[]; readonly nextCursor: string }> {
+  const found: Action__Output[] = []
+  for (let cursor = first; ; ) {
+    const request = { context: {}, account, cursor, limit: ROWS_AT_ONCE }
+    const { actions, nextCursor } = await call.office.customers.listActions(
+      request,
+      call.withDeadline(),
+    )
+    found.push(...actions.filter(({ operator }) => operator !== automaticOperator))
+    if (found.length > limit) {
+      return { actions: found.slice(0, limit), nextCursor: String(found[limit - 1]?.serial) }
+    }
+    if (nextCursor === '') return { actions: found, nextCursor }
+    cursor = nextCursor
+  }
 }
