@@ -19,6 +19,7 @@ delete process.env.NODE_EXTRA_CA_CERTS
 
 // They override a developer's .env, so that no test gets a real key.
 Object.assign(process.env, { PAYMENT_PROVIDER: 'mock', STRIPE_SECRET_KEY: '', PICTURES_S3_URL: '' })
+Object.assign(process.env, { BACKUP_S3_URL: '', BACKUP_DIR: '', OPERATOR_EMAIL: '' })
 
 // As ./agora does it: the processes that tests start compile less.
 process.env.NODE_COMPILE_CACHE ??= join(import.meta.dirname, 'dist', '.compiled')

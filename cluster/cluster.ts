@@ -319,7 +319,10 @@ function clusterFrom(
   const { given, settings, fromEnvironment } = source
   const environment: Record<string, string> = { ...settings, DATA_DIR: directory.path }
   // The key may be that of a real marketplace, whose open payments a trial's `settle` would cancel.
-  if (existsSync(directory.trialSettings)) Object.assign(environment, withoutStripe)
+  // A restore could also take a trial's backup for the newest.
+  if (existsSync(directory.trialSettings)) {
+    Object.assign(environment, withoutStripe, withoutBackups, { OPERATOR_EMAIL: '' })
+  }
   if (given.CONSORTIUM) environment.PARTNERS = given.CONSORTIUM
   for (const name of [...fromEnvironment, ...runningVariables]) {
     environment[name] = given[name] || (environment[name] ?? '')

@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os'
 import { basename, delimiter, dirname, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { groupNumbers, productGroupName } from '../../common/product-groups.ts'
+import { withoutBackups } from '../../cluster/backups/config.ts'
 import { ClusterDirectory } from '../../cluster/directory.ts'
 import { down } from '../../cluster/control/down.ts'
 import { type Cluster, existingCluster } from '../../cluster/cluster.ts'
@@ -100,6 +101,8 @@ export class NewCluster {
       PAYMENT_PROVIDER: 'mock',
       STRIPE_SECRET_KEY: '',
       PICTURES_S3_URL: '',
+      ...withoutBackups,
+      OPERATOR_EMAIL: '',
     }
     const given = { ...inherited, PATH, ...generousLimits, ...unused, ...unset, ...setup.settings }
     this.#setup = setup

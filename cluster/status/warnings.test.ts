@@ -2,6 +2,7 @@ import { stripVTControlCharacters } from 'node:util'
 import { describe, expect, it } from 'vitest'
 import { loadConfig } from '../../platform/config.ts'
 import type { ReplicaStatus } from '../../replication/replica/status.ts'
+import type { BackupsState } from '../backups/state.ts'
 import { clusterConfig } from '../config.ts'
 import { formatStatus } from './format-status.ts'
 import type { ProcessStatus } from './status.ts'
@@ -34,6 +35,32 @@ describe('backups', () => {
     expect(found([knowing(null)], true)).toEqual([])
     expect(found([knowing(null, hoursAgo(25))])).toEqual([])
     expect(found([knowing(null, null)])).toEqual([])
+  })
+
+  const hourly = {
+    configuredMs: 3_600_000,
+    intervalMs: 3_600_000,
+    tookMs: 900,
+    isOnDataDisk: false,
+  }
+  const whenAutomatic = (hours: number, state: Partial<BackupsState> = {}): string[] => {
+    const situation = { isDemo: false, nowMs, backups: { ...hourly, ...state } }
+    return warningsIn(withWarnings([knowing(hoursAgo(hours))], situation)).map((one) => one.found)
+  }
+
+  it('that are automatic are missed after two intervals', () => {
+    expect(whenAutomatic(2)).toEqual([])
+    expect(whenAutomatic(3)).toEqual(['the last backup is 3 hours old'])
+  })
+
+  it('say at once that they fail, are slow, or lie on the disk of the data', () => {
+    expect(whenAutomatic(0, { problem: 'No backup was taken.' })).toEqual(['No backup was taken.'])
+    expect(whenAutomatic(3, { tookMs: 1_800_000, intervalMs: 7_200_000 })).toEqual([
+      'a backup takes 30 min, so one is taken every 120 min instead of every 60 min',
+    ])
+    expect(whenAutomatic(0, { isOnDataDisk: true })).toEqual([
+      'BACKUP_DIR is on the same disk as the data',
+    ])
   })
 
   it('are known best by the replica that has applied most', () => {

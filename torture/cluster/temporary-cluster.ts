@@ -4,6 +4,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { withoutBackups } from '../../cluster/backups/config.ts'
 import { ClusterDirectory, type ProcessRecord } from '../../cluster/directory.ts'
 import { replicaFolders, stopLeftovers } from '../../cluster/control/down.ts'
 import type { ReadyReport } from '../../cluster/start/up.ts'
@@ -68,6 +69,8 @@ export async function startCluster(options: ClusterOptions = {}): Promise<TestCl
     PAYMENT_PROVIDER: 'mock',
     STRIPE_SECRET_KEY: '',
     PICTURES_S3_URL: '',
+    ...withoutBackups,
+    OPERATOR_EMAIL: '',
     ...options.environment,
     ...options.addresses,
   }

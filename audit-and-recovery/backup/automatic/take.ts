@@ -9,10 +9,9 @@ import { carriedBy } from '../../../cluster/backups/carried.ts'
 import type { BackupsConfig } from '../../../cluster/backups/config.ts'
 import { isOnDataDisk } from '../../../cluster/backups/marketplace.ts'
 import { workFolderIn } from '../../../cluster/backups/state.ts'
-import { isNoteOf } from '../../../cluster/backups/store/machines.ts'
 import { backupName, backupsAmong } from '../../../cluster/backups/store/names.ts'
 import type { BackupStore } from '../../../cluster/backups/store/store.ts'
-import { surplusBackups } from '../../../cluster/backups/store/thin.ts'
+import { isAbandoned, surplusBackups } from '../../../cluster/backups/store/thin.ts'
 import type { Cluster } from '../../../cluster/cluster.ts'
 import { withPresentMembers } from '../../../cluster/members/present.ts'
 import { assert } from '../../../common/assert.ts'
@@ -131,19 +130,17 @@ async function* untilAborted<Value>(
 
 /** Resolves with a sentence if the store refuses. */
 async function thinOut({ store, config, marketplace }: Job, takenAtMs: number): Promise<string[]> {
+  const latest = { marketplace, takenAtMs }
   try {
     const stored = backupsAmong(await store.list())
-    for (const { name } of surplusBackups(stored, { marketplace, takenAtMs }, config.keepDays)) {
+    for (const { name } of surplusBackups(stored, latest, config.keepDays)) {
       await store.remove(name)
     }
   } catch (error) {
     if (!(error instanceof AppError)) throw error
     return [`The backup is stored, but old ones were not deleted. ${error.message}`]
   }
-  const isOurs = (name: string): boolean =>
-    isNoteOf(marketplace, name) ||
-    backupsAmong([{ name, sizeBytes: 0 }])[0]?.marketplace === marketplace
   // This takes a permission that many keys lack, and most buckets clear such parts by themselves.
-  await store.removeUnfinished(isOurs).catch(() => undefined)
+  await store.removeUnfinished((name) => isAbandoned(name, latest)).catch(() => undefined)
   return []
 }

@@ -25,8 +25,6 @@ const PARTS_MAX = 9_000
 const FIRST_RANGE_BYTES = 2 ** 18
 const SILENCE_MAX_MS = 60_000
 const ATTEMPTS = 4
-/** A slow upload of another machine may still be under way until then. */
-const ABANDONED_AFTER_MS = 24 * 3_600_000
 
 /** By the code of the store's error. */
 const reasons: Readonly<Record<string, string>> = {
@@ -116,13 +114,11 @@ export function openBucketStore(config: BucketConfig, options: BucketStoreOption
     }
   }
 
-  const removeUnfinished: BackupStore['removeUnfinished'] = async (isOurs) => {
+  const removeUnfinished: BackupStore['removeUnfinished'] = async (isAbandoned) => {
     const listed = await call(() => s3.listMultipartUploads('/', '', 'GET', { prefix: 'agora-' }))
     const { Upload = [] } = Object(Object(listed).ListMultipartUploadsResult ?? listed)
-    for (const { Key, UploadId, Initiated } of [Upload].flat()) {
-      if (isOurs(Key) && Date.now() - Date.parse(Initiated) > ABANDONED_AFTER_MS) {
-        await call(() => s3.abortMultipartUpload(Key, UploadId))
-      }
+    for (const { Key, UploadId } of [Upload].flat()) {
+      if (isAbandoned(Key)) await call(() => s3.abortMultipartUpload(Key, UploadId))
     }
   }
 

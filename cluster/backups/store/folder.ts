@@ -9,8 +9,6 @@ import type { StoredFile } from './names.ts'
 import type { BackupStore } from './store.ts'
 
 const draftEnding = /\.\d+\.new$/
-/** A draft that has not grown for so long has no writer any more. */
-const ABANDONED_AFTER_MS = 3_600_000
 
 /** It never creates the folder: one that is missing may be a disk that is not mounted. */
 export function openFolderStore(folder: string): BackupStore {
@@ -25,13 +23,13 @@ export function openFolderStore(folder: string): BackupStore {
     throw failure(isMissing ? 'it does not exist' : messageOf(error), error)
   }
 
-  async function files(): Promise<(StoredFile & { readonly changedAtMs: number })[]> {
-    const found = []
+  async function files(): Promise<StoredFile[]> {
+    const found: StoredFile[] = []
     for (const name of await readdir(folder)) {
       if (!name.startsWith('agora-')) continue
       // Another machine may have deleted it meanwhile.
       const about = await stat(join(folder, name)).catch(() => undefined)
-      if (about?.isFile()) found.push({ name, sizeBytes: about.size, changedAtMs: about.mtimeMs })
+      if (about?.isFile()) found.push({ name, sizeBytes: about.size })
     }
     return found
   }
@@ -54,10 +52,9 @@ export function openFolderStore(folder: string): BackupStore {
     await handle.sync().finally(() => handle.close())
   }
 
-  const removeUnfinished: BackupStore['removeUnfinished'] = async (isOurs) => {
-    for (const { name, changedAtMs } of await files()) {
-      const isDraft = draftEnding.test(name) && isOurs(name.replace(draftEnding, ''))
-      if (isDraft && Date.now() - changedAtMs > ABANDONED_AFTER_MS) {
+  const removeUnfinished: BackupStore['removeUnfinished'] = async (isAbandoned) => {
+    for (const { name } of await files()) {
+      if (draftEnding.test(name) && isAbandoned(name.replace(draftEnding, ''))) {
         await rm(join(folder, name), { force: true })
       }
     }
@@ -65,8 +62,7 @@ export function openFolderStore(folder: string): BackupStore {
 
   return {
     place,
-    list: () =>
-      files().then((all) => all.map(({ name, sizeBytes }) => ({ name, sizeBytes })), explain),
+    list: () => files().catch(explain),
     async *read(name) {
       try {
         yield* createReadStream(join(folder, name))
@@ -76,6 +72,6 @@ export function openFolderStore(folder: string): BackupStore {
     },
     write: (...what) => write(...what).catch(explain),
     remove: (name) => rm(join(folder, name), { force: true }).catch(explain),
-    removeUnfinished: (isOurs) => removeUnfinished(isOurs).catch(explain),
+    removeUnfinished: (isAbandoned) => removeUnfinished(isAbandoned).catch(explain),
   }
 }

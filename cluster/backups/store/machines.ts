@@ -32,7 +32,7 @@ export function noteName(marketplace: string, dataDir: string): string {
   return `${prefixOf(marketplace)}${machine.slice(0, 12)}.json`
 }
 
-export function isNoteOf(marketplace: string, name: string): boolean {
+function isNoteOf(marketplace: string, name: string): boolean {
   return name.startsWith(prefixOf(marketplace)) && name.endsWith('.json')
 }
 

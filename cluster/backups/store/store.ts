@@ -15,6 +15,6 @@ export type BackupStore = {
    */
   write(name: string, chunks: Chunks, aboutBytes: number): Promise<void>
   remove(name: string): Promise<void>
-  /** Frees what interrupted writes of such files have left long ago. */
-  removeUnfinished(isOurs: (name: string) => boolean): Promise<void>
+  /** Frees what the unfinished writes of files with such names take. */
+  removeUnfinished(isAbandoned: (name: string) => boolean): Promise<void>
 }

@@ -59,7 +59,7 @@ let made = 0
 async function backUp(cluster: TestCluster): Promise<{ path: string; contents: BackupContents }> {
   made += 1
   const path = join(folder, `${made}.gz`)
-  const run = await cluster.agoraMeanwhile(['backup', path])
+  const run = await cluster.agoraMeanwhile(['backup', path, '--copied-elsewhere'])
   // It is quiet, because this is not a terminal.
   expect(run).toEqual({ status: 0, stdout: '', stderr: '' })
   return { path, contents: await contentsOf(path) }

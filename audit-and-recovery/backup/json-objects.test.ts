@@ -1,0 +1,30 @@
+import { Readable } from 'node:stream'
+import fc from 'fast-check'
+import { expect, it } from 'vitest'
+import { innerObjects } from './json-objects.ts'
+
+function read(text: string, chunkBytes: number): Promise<unknown[]> {
+  const bytes = Buffer.from(text)
+  const chunks = Array.from({ length: Math.ceil(bytes.length / chunkBytes) }, (_, place) =>
+    bytes.subarray(place * chunkBytes, (place + 1) * chunkBytes),
+  )
+  return Readable.from(innerObjects(Readable.from(chunks))).toArray()
+}
+
+it('gives what JSON.parse() gives, wherever the chunks end', async () => {
+  const text = fc.string({ unit: fc.constantFrom(...'{}[]"\\,a€😀') })
+  const payment = fc.record({ reference: text, refunds: fc.array(fc.record({ note: text })) })
+  await fc.assert(
+    fc.asyncProperty(fc.array(payment), fc.integer({ min: 1, max: 50 }), async (all, size) => {
+      const json = JSON.stringify({ payments: all })
+      expect(await read(json, size)).toEqual(JSON.parse(json).payments)
+    }),
+  )
+})
+
+it('refuses a document that is cut anywhere', async () => {
+  const json = JSON.stringify({ payments: [{ reference: 'a}' }, { refunds: [{}] }] })
+  for (let length = 0; length < json.length; length += 1) {
+    await expect(read(json.slice(0, length), 7)).rejects.toThrow(SyntaxError)
+  }
+})

@@ -1,0 +1,206 @@
+/** Backups that make themselves, into SeaweedFS, while people trade. */
+import { type ChildProcess, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { unseal } from '../../../cluster/backups/archive.ts'
+import { createKeyFile, type OperatorKey } from '../../../cluster/backups/keys.ts'
+import { readBackupsState } from '../../../cluster/backups/state.ts'
+import { openBucketStore } from '../../../cluster/backups/store/bucket.ts'
+import { backupName, backupsAmong } from '../../../cluster/backups/store/names.ts'
+import type { BackupStore } from '../../../cluster/backups/store/store.ts'
+import { surroundingsOf } from '../../../cluster/processes/running.ts'
+import { assetPath } from '../../../platform/assets.ts'
+import { type Seaweed, startSeaweed } from '../../../platform/object-store/seaweed.ts'
+import { needs, program } from '../../../platform/testing/needs.ts'
+import { firstPort, freePort } from '../../../platform/testing/ports.ts'
+import { folderForAll, temporaryFolder } from '../../../platform/testing/temporary-folder.ts'
+import { until } from '../../../platform/until.ts'
+import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import { startWorkload } from '../../e2e/workload.ts'
+import { contentsOf, halfPurchases } from './backups.ts'
+
+describe('automatic backups', needs(program('weed')), () => {
+  const folder = folderForAll()
+  let weed: Seaweed
+  let store: BackupStore
+  let key: OperatorKey
+  let settings: Record<string, string>
+  let cluster: TestCluster
+
+  const stored = async () => backupsAmong(await store.list())
+  const files = async () => (await store.list()).map(({ name }) => name)
+  async function untilNextBackup(): Promise<void> {
+    const sinceMs = Date.now()
+    await until(async () => ((await stored())[0]?.takenAtMs ?? 0) > sinceMs, 'a backup is stored')
+  }
+  async function status() {
+    const processes = JSON.parse((await cluster.agoraMeanwhile(['status', '-o', 'json'])).stdout)
+    const [{ warnings, replication }] = processes
+    const found: string[] = warnings.map((warning) => warning.found)
+    // On a slow machine, the short interval of this test is lengthened.
+    return {
+      warnings: found.filter((one) => !one.startsWith('a backup takes')),
+      ...replication.backup,
+    }
+  }
+  async function doctor(): Promise<string[]> {
+    const findings = JSON.parse((await cluster.agoraMeanwhile(['doctor', '--json'])).stdout)
+    return findings.flatMap(({ subject, level, found }) =>
+      subject === 'backups' ? `${level}: ${found}` : [],
+    )
+  }
+
+  beforeAll(async () => {
+    weed = await startSeaweed(join(folder, 'weed'), firstPort + 1_980)
+    key = await createKeyFile(join(folder, 'key'))
+    const { PICTURES_S3_URL: url, PICTURES_S3_ACCESS_KEY: accessKey } = weed.settings
+    const secretKey = weed.settings.PICTURES_S3_SECRET_KEY
+    store = openBucketStore({ url, region: 'us-east-1', accessKey, secretKey }, {})
+    settings = {
+      BACKUP_S3_URL: url,
+      BACKUP_S3_ACCESS_KEY: accessKey,
+      BACKUP_S3_SECRET_KEY: secretKey,
+      BACKUP_KEY: key.setting,
+      BACKUP_INTERVAL_MINUTES: '0.1',
+      BACKUP_KEEP_DAYS: '2',
+    }
+    cluster = await startCluster({
+      flags: ['--customers', '1', '--products', '1', '--sellers', '1', '--buyers', '1'],
+      environment: { ARGON2_MEMORY_KIB: '1024', COMMISSION_PERCENT: '7', ...settings },
+    })
+  })
+  afterAll(async () => {
+    await cluster?.remove()
+    await weed?.stop()
+  })
+
+  it('leave an empty marketplace alone, and keep their keys from the servers', async () => {
+    await until(() => readBackupsState(cluster.directory.path) !== undefined, 'it has looked')
+    expect(await stored()).toEqual([])
+    expect(await doctor()).toEqual([expect.stringMatching(/^ok: .* has no backup of this/)])
+    for (const { pid = 0 } of cluster.processes()) {
+      const environment = JSON.stringify(surroundingsOf(pid)?.environment ?? {})
+      expect(environment).not.toContain(key.setting)
+      expect(environment).not.toContain(settings.BACKUP_S3_SECRET_KEY)
+    }
+  })
+
+  it('are taken while people trade, and have the data, the secret and the settings', async () => {
+    const workload = await startWorkload(cluster.report, { sellers: 1, buyers: 4, restMs: 100 })
+    await until(() => workload.acknowledged >= 100, 'people trade')
+    await untilNextBackup()
+    await untilNextBackup()
+    await workload.stop()
+    expect(workload.failures).toEqual([])
+    const [{ name }] = await stored()
+    const path = join(folder, 'newest.gz')
+    const { carried, totals } = await unseal({ name, chunks: store.read(name) }, key, path)
+    const contents = await contentsOf(path)
+    expect(halfPurchases(contents)).toEqual([])
+    expect(contents.payments.length).toBeGreaterThan(0)
+    expect(totals.payments).toBe(contents.payments.length)
+    const CLUSTER_SECRET = cluster.directory.readSecret()
+    expect(carried.settings).toMatchObject({ CLUSTER_SECRET, COMMISSION_PERCENT: '7' })
+  })
+
+  it('count for status, and do not bury what operators have done', async () => {
+    expect(await status()).toMatchObject({ warnings: [], lastAtMs: expect.any(Number) })
+    expect(await doctor()).toEqual([
+      expect.stringMatching(/^ok: \d+ in the bucket .* is \d+ min old$/),
+    ])
+    const now = await cluster.agoraMeanwhile(['backup', '--now'])
+    expect(now).toMatchObject({ status: 0, stderr: expect.stringMatching(/^Stored agora-/) })
+    expect(await files()).toContain(now.stderr.split(' ')[1])
+    const { stdout } = await cluster.agoraMeanwhile(['record'])
+    expect(stdout.match(/back up/g)).toHaveLength(1)
+  })
+
+  it('are thinned out, but no file of others is deleted', async () => {
+    const [{ marketplace }] = await stored()
+    const daysAgo = (days: number) => new Date(Date.now() - days * 86_400_000).toISOString()
+    const old = Array.from({ length: 30 }, (_, day) => backupName(marketplace, daysAgo(day + 2)))
+    const others = [backupName('0'.repeat(12), daysAgo(90)), 'agora-monday.gz']
+    for (const name of [...old, ...others]) await weed.client.putObject(name, 'old')
+    const unfinished = backupName(marketplace, daysAgo(1))
+    await weed.client.getMultipartUploadId(unfinished)
+    const uploads = async () => JSON.stringify(await weed.client.listMultipartUploads())
+    expect(await uploads()).toContain(unfinished)
+    await until(async () => !(await uploads()).includes(unfinished), 'the upload is ended')
+    await until(async () => !(await files()).includes(old[25]), 'old backups are deleted')
+    await untilNextBackup()
+    expect(await files()).toEqual(expect.arrayContaining([old[0], ...others]))
+  })
+
+  it('go on from another machine when the first stops taking them', async () => {
+    await cluster.stop()
+    await cluster.start({ BACKUP_S3_URL: '' })
+    await until(() => readBackupsState(cluster.directory.path) === undefined, 'it takes none')
+    const dataDir = temporaryFolder()
+    for (const name of ['cluster.json', 'cluster-secret']) {
+      copyFileSync(join(cluster.directory.path, name), join(dataDir, name))
+    }
+    const listen = ['--listen', `127.0.0.1:${await freePort()}`]
+    const office: ChildProcess = spawn(
+      process.execPath,
+      [assetPath('dist/launcher/main.js'), 'office', '--data-dir', dataDir, ...listen],
+      { env: { ...process.env, ...settings }, stdio: 'ignore' },
+    )
+    onTestFinished(async () => {
+      office.kill()
+      await once(office, 'exit')
+    })
+    await untilNextBackup()
+    const notes = (await files()).filter((name) => name.startsWith('agora-machine-'))
+    expect(notes).toHaveLength(2)
+  })
+
+  it('say that the bucket does not exist, and go on when it does', async () => {
+    const url = settings.BACKUP_S3_URL.replace(/pictures$/, 'later')
+    await cluster.stop()
+    await cluster.start({ BACKUP_S3_URL: url })
+    const problem = `No backup was taken. Cannot use the bucket ${url}: it does not exist`
+    await until(() => cluster.said().includes(problem), 'it is said')
+    await until(async () => String((await status()).warnings).includes(problem), 'status warns')
+    const { S3mini } = await import('s3mini')
+    const { BACKUP_S3_ACCESS_KEY: accessKeyId, BACKUP_S3_SECRET_KEY: secretAccessKey } = settings
+    await new S3mini({
+      endpoint: url,
+      region: 'us-east-1',
+      accessKeyId,
+      secretAccessKey,
+    }).createBucket()
+    await until(() => cluster.said().includes('Backups work again.'), 'they work again')
+    await until(async () => (await status()).warnings.length === 0, 'the warning is gone')
+  })
+
+  it('do not keep Agora from stopping while the store hangs, and leave no plain copy', async () => {
+    await cluster.stop()
+    await cluster.start()
+    const work = join(cluster.directory.path, 'automatic-backups')
+    writeFileSync(join(work, '4194303.gz'), 'of a process that was killed')
+    await untilNextBackup()
+    weed.signal('SIGSTOP')
+    onTestFinished(() => weed.signal('SIGCONT'))
+    await cluster.stop()
+    expect(readdirSync(work)).toEqual(['state.json'])
+  })
+
+  it('do not count if they are on the disk of the data, and nor does a file there', async () => {
+    const sameDisk = join(cluster.directory.path, 'mine')
+    mkdirSync(sameDisk)
+    await cluster.start({ BACKUP_S3_URL: '', BACKUP_DIR: sameDisk })
+    const { lastAtMs } = await status()
+    const warns = async () =>
+      (await status()).warnings.includes('BACKUP_DIR is on the same disk as the data')
+    await until(warns, 'status warns')
+    const [name] = readdirSync(sameDisk).filter((one) => one.endsWith('.tar.age'))
+    expect(readFileSync(join(sameDisk, name), 'latin1')).toMatch(/^age-encryption.org\/v1\n/)
+    const byHand = (...words: string[]) => cluster.agoraMeanwhile(['backup', ...words])
+    expect(await byHand(join(sameDisk, '1.gz'))).toEqual({ status: 0, stdout: '', stderr: '' })
+    expect(await status()).toMatchObject({ lastAtMs })
+    await byHand(join(sameDisk, '2.gz'), '--copied-elsewhere')
+    await until(async () => (await status()).lastAtMs > lastAtMs, 'that one counts')
+  })
+})
