@@ -163,6 +163,12 @@ describe('a failure', () => {
     await expect.poll(async () => (await send()).kind).toBe(kind)
   })
 
+  it('by silence after the message says that the mail may have arrived', async () => {
+    const { mailbox, send } = await connect({}, {}, 1_000)
+    mailbox.answer = (step) => (step === 'message' ? never : undefined)
+    await expect.poll(send).toMatchObject({ kind: 'deferred', isUnanswered: true })
+  })
+
   it('is none if the sender cuts the connection', async () => {
     const { mailbox, send } = await connect()
     const cut = new AbortController()

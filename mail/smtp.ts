@@ -178,7 +178,8 @@ const inHeader = (text: string): string => text.replaceAll('=?', '= ?')
 function failureOf(error: SmtpError, to: string): Delivery {
   const { command, response = '', responseCode: code } = error
   if (code === undefined) {
-    return { kind: 'deferred', problem: `The mail server has not answered: ${error.message}` }
+    const problem = `The mail server has not answered: ${error.message}`
+    return { kind: 'deferred', problem, isUnanswered: true }
   }
   if (command === 'MAIL FROM') return troubleOf(error)
   return verdictOn({ command: command === 'RCPT TO' ? command : 'DATA', code, response, to })

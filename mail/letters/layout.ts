@@ -5,11 +5,16 @@
 import { unreachable } from '../../common/assert.ts'
 import { type Block, type Content, oneLine, type Row } from './content.ts'
 
+/** The accent of web/kit/style.css. */
+export const USUAL_COLOUR = '#0b6b5d'
+
+type Link = { readonly label: string; readonly url: string }
+
 export type Page = Omit<Content, 'link' | 'footer'> & {
   readonly market: string
   /** `#rrggbb` */
   readonly colour: string
-  readonly link: { readonly label: string; readonly url: string }
+  readonly link: Link | undefined
   readonly footer: string
 }
 
@@ -17,7 +22,7 @@ export function asText({ heading, blocks, link, footer, market }: Page): string 
   const paragraphs = [
     [heading],
     ...blocks.map(linesOf),
-    [`${link.label}:`, link.url],
+    ...(link ? [[`${link.label}:`, link.url]] : []),
     [market, footer],
   ]
   return `${paragraphs.map((lines) => lines.map(oneLine).join('\n')).join('\n\n')}\n`
@@ -49,9 +54,10 @@ const layout = 'role="presentation" cellpadding="0" cellspacing="0"'
 const escaped = (text: string): string =>
   oneLine(text).replace(/[&<>"']/g, (sign) => `&#${sign.charCodeAt(0)};`)
 
+const filledWith = (colour: string): string =>
+  `background:${escaped(colour)};color:${inkOn(colour)};font-weight:600`
+
 export function asHtml({ subject, market, colour, heading, blocks, link, footer }: Page): string {
-  const filled = `background:${escaped(colour)};color:${inkOn(colour)};font-weight:600`
-  const url = escaped(link.url)
   return `<!doctype html>
 <html lang="en">
 <head>
@@ -61,18 +67,23 @@ export function asHtml({ subject, market, colour, heading, blocks, link, footer 
 </head>
 <body style="margin:0;padding:24px 12px;background:${colours.page}">
 <table ${layout} align="center" width="100%" style="max-width:560px;table-layout:fixed;${font};font-size:16px;line-height:1.5;color:${colours.ink};overflow-wrap:anywhere">
-<tr><td style="padding:16px 24px;border-radius:10px 10px 0 0;font-size:18px;${filled}">${escaped(market)}</td></tr>
+<tr><td style="padding:16px 24px;border-radius:10px 10px 0 0;font-size:18px;${filledWith(colour)}">${escaped(market)}</td></tr>
 <tr><td style="padding:24px;background:#ffffff;border:1px solid ${colours.line};border-top:0;border-radius:0 0 10px 10px">
 <h1 style="margin:0 0 16px;font-size:22px;line-height:1.25">${escaped(heading)}</h1>
 ${blocks.map(htmlOf).join('\n')}
-<table ${layout} style="margin:24px 0 16px"><tr><td style="border-radius:8px;${filled}"><a href="${url}" style="display:inline-block;padding:12px 20px;color:${inkOn(colour)};text-decoration:none">${escaped(link.label)}</a></td></tr></table>
-<p style="margin:0;${small}">Or open <span style="word-break:break-all">${url}</span></p>
+${link ? buttonOf(link, colour) : ''}
 </td></tr>
 <tr><td style="padding:16px 24px;${small}">${escaped(footer)}</td></tr>
 </table>
 </body>
 </html>
 `
+}
+
+function buttonOf(link: Link, colour: string): string {
+  const url = escaped(link.url)
+  return `<table ${layout} style="margin:24px 0 16px"><tr><td style="border-radius:8px;${filledWith(colour)}"><a href="${url}" style="display:inline-block;padding:12px 20px;color:${inkOn(colour)};text-decoration:none">${escaped(link.label)}</a></td></tr></table>
+<p style="margin:0;${small}">Or open <span style="word-break:break-all">${url}</span></p>`
 }
 
 const titleOf = (title: string): string =>

@@ -6,7 +6,7 @@ import type { Addressed, Letter } from '../sender/ports.ts'
 import { confirmMail, hiddenMail, resetMail, standingMail } from './accounts.ts'
 import { isolated, oneLine, says, type Sources, type Writer } from './content.ts'
 import { claimMail, disputeMail, reminderMail, repaymentMail, unrefundedMail } from './decisions.ts'
-import { asHtml, asText, type Page } from './layout.ts'
+import { asHtml, asText, type Page, USUAL_COLOUR } from './layout.ts'
 import { noticeMail } from './notices.ts'
 import {
   cancellationMail,
@@ -19,9 +19,6 @@ import {
 import { bankMail, bounceMail, payoutMail } from './payouts.ts'
 import { purchaseMail, refundMail } from './purchases.ts'
 import { replyToFor } from './reply-to.ts'
-
-/** The accent of web/kit/style.css. */
-const USUAL_COLOUR = '#0b6b5d'
 
 const writers: Readonly<Record<MailKind, Writer>> = {
   confirm: confirmMail,

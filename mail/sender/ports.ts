@@ -26,8 +26,10 @@ export type Letter = Omit<KeptMail, 'problem' | 'cause'> & {
 /** `problem` may have an address in it. */
 export type Delivery =
   | { readonly kind: 'sent' }
-  /** Of this mail: for good, or for now. */
-  | { readonly kind: 'refused' | 'deferred'; readonly problem: string }
+  /** Of this mail, for good. */
+  | { readonly kind: 'refused'; readonly problem: string }
+  /** Of this mail, for now. `isUnanswered`: the mail server fell silent, and may have taken it. */
+  | { readonly kind: 'deferred'; readonly problem: string; readonly isUnanswered?: true }
   /** The mail server may be the cause, and so may this mail or its recipient. */
   | { readonly kind: 'doubtful'; readonly problem: string }
   /** With the mail server, so any other mail would fare the same. */
