@@ -5,4 +5,8 @@ import type { Duty } from '../cluster/duties.ts'
 export const duties: readonly Duty[] = [
   async (...given) =>
     (await import('../audit-and-recovery/backup/automatic/duty.ts')).makeBackups(...given),
+  async (cluster, signal) => {
+    if (cluster().config.operatorEmail === undefined) return
+    await (await import('../cluster/notices/duty.ts')).notifyOperator(cluster, signal)
+  },
 ]

@@ -7,6 +7,7 @@ import { commandRules } from './commands.ts'
 import { type OfficeMarket, openOfficeMarket } from './fixture.ts'
 import { lapseRules } from './lapses.ts'
 import { moderationRules, outageRules } from './moderation.ts'
+import { failedRefundNotices, noticeRules } from './notices.ts'
 import { orderCommandRules, orderDecisionRules } from './orders.ts'
 import { payoutRules } from './payouts.ts'
 import { problemRules } from './problems.ts'
@@ -34,6 +35,7 @@ describe.concurrent('purchases', () => purchaseRules(here))
 describe.concurrent('items and accounts', () => moderationRules(here))
 describe.concurrent('orders', () => orderDecisionRules(here))
 describe('reviews', () => reviewRules(here))
+describe('mail to the operator', () => noticeRules(here))
 describe('settings', () => settingsRules(here))
 describe('commands', () => commandRules(here))
 describe('the commands for orders', () => orderCommandRules(here))
@@ -55,3 +57,4 @@ describe('after a restore', () =>
     market = await openOfficeMarket(backup)
   }))
 describe('failed refunds', () => failedRefundRules(here))
+describe('mail to the operator about a refund', () => failedRefundNotices(here))
