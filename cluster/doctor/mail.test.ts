@@ -2,6 +2,7 @@ import type { SMTPServerOptions } from 'smtp-server'
 import { expect, it, onTestFinished } from 'vitest'
 import { openMailbox } from '../../mail/testing/mail-server.ts'
 import { loadConfig } from '../../platform/config.ts'
+import { secretFor } from '../../platform/secrets/cluster-secret.ts'
 import { clusterConfig } from '../config.ts'
 import type { Finding } from './finding.ts'
 import { checkMail } from './mail.ts'
@@ -48,4 +49,21 @@ it('says that the mail server does not answer, and what the links lack', async (
     { level: 'warning', found: expect.stringContaining('does not answer') },
     { level: 'warning', found: expect.stringContaining('Set DESK_URLS') },
   ])
+})
+
+it('says whether the operator can be mailed from this machine', async () => {
+  const mailbox = await openMailbox()
+  onTestFinished(mailbox.close)
+  const ofOperator = async (more: Record<string, string>): Promise<string> => {
+    const given = { ...settings, OPERATOR_EMAIL: 'ann@example.com', ...more }
+    const [, finding] = await checkMail(loadConfig(clusterConfig, given))
+    return `${finding?.level}: ${finding?.found}`
+  }
+  const SMTP_URL = mailbox.url
+  expect(await ofOperator({ SMTP_URL })).toMatch(/^ok: .*ann@example.com.*mail test/)
+  expect(await ofOperator({})).toMatch(/^warning: OPERATOR_EMAIL.*SMTP_URL is not set/)
+  const CLUSTER_SECRET = secretFor('buyers', settings.CLUSTER_SECRET)
+  expect(await ofOperator({ SMTP_URL, CLUSTER_SECRET })).toMatch(/^warning: .*only a part/)
+  mailbox.answer = () => 554
+  expect(await ofOperator({ SMTP_URL })).toMatch(/^warning: OPERATOR_EMAIL.*may fail/)
 })

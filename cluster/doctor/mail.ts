@@ -1,4 +1,4 @@
-/** Logs in at the mail server, as a buyer server does. It sends no mail. */
+/** Logs in at the mail server, and checks that the operator can be mailed. It sends no mail. */
 import { once } from 'node:events'
 import { isIP } from 'node:net'
 import { connect } from 'node:tls'
@@ -7,6 +7,7 @@ import { formatHostPort } from '../../common/host-port.ts'
 import { mailWarnings, type SmtpServer } from '../../mail/config.ts'
 import { Smtp } from '../../mail/smtp.ts'
 import { connectionProblem } from '../../platform/connection.ts'
+import { parsePart } from '../../platform/secrets/cluster-key.ts'
 import type { ClusterConfig } from '../config.ts'
 import { type Finding, ok, warning } from './finding.ts'
 
@@ -16,14 +17,37 @@ const page = 'see docs/operating/mail.md'
 /** Some servers delay their greeting by several seconds, to put off spammers. */
 const WAIT_MS = 10_000
 
-/** Only for a machine with a buyer server. People can buy without mail, so nothing is an error. */
+/**
+ * For a machine with a buyer server or OPERATOR_EMAIL. People can buy without mail, so nothing is
+ * an error.
+ */
 export async function checkMail(config: ClusterConfig, waitMs = WAIT_MS): Promise<Finding[]> {
   const { smtp } = config.mail
-  if (smtp === undefined) return [ok(subject, 'SMTP_URL is not set, so mails stay in the outbox')]
+  const server = smtp && (await checkServer(smtp, waitMs))
   return [
-    await checkServer(smtp, waitMs),
+    server ?? ok(subject, 'SMTP_URL is not set, so mails stay in the outbox'),
+    ...checkOperator(config, server),
     ...mailWarnings(config).map((text) => warning(subject, text.replace(/\.$/, ''), page)),
   ]
+}
+
+/** `server`: the finding about the mail server, if there is one. */
+function checkOperator(config: ClusterConfig, server: Finding | undefined): Finding[] {
+  const { operatorEmail: to, clusterSecret } = config
+  if (to === undefined) return []
+  const unsent = (why: string, advice: string): Finding[] => [
+    warning(subject, `OPERATOR_EMAIL is set, but no mail goes out from here: ${why}`, advice),
+  ]
+  if (server === undefined) return unsent('SMTP_URL is not set', `set it and MAIL_FROM; ${page}`)
+  if (parsePart(clusterSecret) !== undefined) {
+    const advice = 'set it on a machine that has the whole secret, and unset it here'
+    return unsent('this machine has only a part of CLUSTER_SECRET', advice)
+  }
+  if (server.level !== 'ok') {
+    const found = `OPERATOR_EMAIL is set, but mail to ${to} may fail for the same reason`
+    return [warning(subject, found, 'to try it: ./agora mail test')]
+  }
+  return [ok(subject, `the operator is told at ${to}; to try it: ./agora mail test`)]
 }
 
 async function checkServer(smtp: SmtpServer, waitMs: number): Promise<Finding> {

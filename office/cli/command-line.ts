@@ -53,7 +53,7 @@ export function addOfficeCommands(program: Command, duties: readonly Duty[] = []
 }
 
 export function addRecordCommands(program: Command): void {
-  addMailCommands(program.command('mail').description('show the mails that have not been sent'))
+  addMailCommands(program.command('mail').description('show unsent mails, or send a test mail'))
   addOperatorCommands(program.command('operators').description('say who may log in at the office'))
   addListCommand(program, 'record', 'show what operators have done, newest first')
     .addArgument(roleArgument('[role]'))
@@ -119,4 +119,7 @@ function addMailCommands(parent: Command): void {
   addOfficeCommand(parent, 'due', 'list the mails that have yet to be sent').action((flags) =>
     runConnected(flags, async (connection) => (await mail()).due(connection)),
   )
+  addOfficeCommand(parent, 'test', 'send a test mail to OPERATOR_EMAIL').action(async (flags) => {
+    process.exitCode = await (await import('./test-mail.ts')).sendTestMail(flags)
+  })
 }
