@@ -3,14 +3,21 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { S3mini } from 's3mini'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { unseal } from '../../../cluster/backups/archive.ts'
 import { createKeyFile, type OperatorKey } from '../../../cluster/backups/keys.ts'
 import { readBackupsState } from '../../../cluster/backups/state.ts'
 import { openBucketStore } from '../../../cluster/backups/store/bucket.ts'
-import { backupName, backupsAmong } from '../../../cluster/backups/store/names.ts'
+import {
+  backupName,
+  backupsAmong,
+  type StoredBackup,
+} from '../../../cluster/backups/store/names.ts'
 import type { BackupStore } from '../../../cluster/backups/store/store.ts'
+import type { Finding } from '../../../cluster/doctor/finding.ts'
 import { surroundingsOf } from '../../../cluster/processes/running.ts'
+import type { Warning } from '../../../cluster/status/status.ts'
 import { assetPath } from '../../../platform/assets.ts'
 import { type Seaweed, startSeaweed } from '../../../platform/object-store/seaweed.ts'
 import { needs, program } from '../../../platform/testing/needs.ts'
@@ -26,10 +33,12 @@ describe('automatic backups', needs(program('weed')), () => {
   let weed: Seaweed
   let store: BackupStore
   let key: OperatorKey
-  let settings: Record<string, string>
+  let settings: Record<string, string> &
+    Record<`BACKUP_S3_${'URL' | 'ACCESS_KEY' | 'SECRET_KEY'}`, string>
   let cluster: TestCluster
 
   const stored = async () => backupsAmong(await store.list())
+  const newest = async () => (await stored())[0] as StoredBackup
   const files = async () => (await store.list()).map(({ name }) => name)
   async function untilNextBackup(): Promise<void> {
     const sinceMs = Date.now()
@@ -38,7 +47,7 @@ describe('automatic backups', needs(program('weed')), () => {
   async function status() {
     const processes = JSON.parse((await cluster.agoraMeanwhile(['status', '-o', 'json'])).stdout)
     const [{ warnings, replication }] = processes
-    const found: string[] = warnings.map((warning) => warning.found)
+    const found: string[] = warnings.map((warning: Warning) => warning.found)
     // On a slow machine, the short interval of this test is lengthened.
     return {
       warnings: found.filter((one) => !one.startsWith('a backup takes')),
@@ -46,7 +55,9 @@ describe('automatic backups', needs(program('weed')), () => {
     }
   }
   async function doctor(): Promise<string[]> {
-    const findings = JSON.parse((await cluster.agoraMeanwhile(['doctor', '--json'])).stdout)
+    const findings: Finding[] = JSON.parse(
+      (await cluster.agoraMeanwhile(['doctor', '--json'])).stdout,
+    )
     return findings.flatMap(({ subject, level, found }) =>
       subject === 'backups' ? `${level}: ${found}` : [],
     )
@@ -94,7 +105,7 @@ describe('automatic backups', needs(program('weed')), () => {
     await untilNextBackup()
     await workload.stop()
     expect(workload.failures).toEqual([])
-    const [{ name }] = await stored()
+    const { name } = await newest()
     const path = join(folder, 'newest.gz')
     const { carried, totals } = await unseal({ name, chunks: store.read(name) }, key, path)
     const contents = await contentsOf(path)
@@ -118,7 +129,7 @@ describe('automatic backups', needs(program('weed')), () => {
   })
 
   it('are thinned out, but no file of others is deleted', async () => {
-    const [{ marketplace }] = await stored()
+    const { marketplace } = await newest()
     const daysAgo = (days: number) => new Date(Date.now() - days * 86_400_000).toISOString()
     const old = Array.from({ length: 30 }, (_, day) => backupName(marketplace, daysAgo(day + 2)))
     const others = [backupName('0'.repeat(12), daysAgo(90)), 'agora-monday.gz']
@@ -128,7 +139,7 @@ describe('automatic backups', needs(program('weed')), () => {
     const uploads = async () => JSON.stringify(await weed.client.listMultipartUploads())
     expect(await uploads()).toContain(unfinished)
     await until(async () => !(await uploads()).includes(unfinished), 'the upload is ended')
-    await until(async () => !(await files()).includes(old[25]), 'old backups are deleted')
+    await until(async () => !(await files()).includes(String(old[25])), 'old backups are deleted')
     await untilNextBackup()
     expect(await files()).toEqual(expect.arrayContaining([old[0], ...others]))
   })
@@ -163,7 +174,6 @@ describe('automatic backups', needs(program('weed')), () => {
     const problem = `No backup was taken. Cannot use the bucket ${url}: it does not exist`
     await until(() => cluster.said().includes(problem), 'it is said')
     await until(async () => String((await status()).warnings).includes(problem), 'status warns')
-    const { S3mini } = await import('s3mini')
     const { BACKUP_S3_ACCESS_KEY: accessKeyId, BACKUP_S3_SECRET_KEY: secretAccessKey } = settings
     await new S3mini({
       endpoint: url,
@@ -195,7 +205,7 @@ describe('automatic backups', needs(program('weed')), () => {
     const warns = async () =>
       (await status()).warnings.includes('BACKUP_DIR is on the same disk as the data')
     await until(warns, 'status warns')
-    const [name] = readdirSync(sameDisk).filter((one) => one.endsWith('.tar.age'))
+    const [name = ''] = readdirSync(sameDisk).filter((one) => one.endsWith('.tar.age'))
     expect(readFileSync(join(sameDisk, name), 'latin1')).toMatch(/^age-encryption.org\/v1\n/)
     const byHand = (...words: string[]) => cluster.agoraMeanwhile(['backup', ...words])
     expect(await byHand(join(sameDisk, '1.gz'))).toEqual({ status: 0, stdout: '', stderr: '' })
