@@ -82,6 +82,9 @@ it('names rows that differ, and what a server that is ready fails at', () => {
 
 it.each<[string, string, boolean]>([
   ['the last backup is 119 min old', 'the last backup is 3 days old', true],
+  ['No backup was taken. It timed out', 'No backup was taken. The bucket is gone', true],
+  ['No backup was taken. It timed out', 'the last backup is 3 days old', false],
+  ['a backup takes 99.5 s, so it is slow', 'a backup takes 4 min, so it is slow', true],
   [
     'the disk at 10.0.0.1 has 1.2 GiB free; a backup needs 2 GiB',
     'the disk at 10.0.0.1 has 900 MiB free; a backup needs 2 GiB, a state transfer needs 1 GiB',

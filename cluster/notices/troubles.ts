@@ -98,8 +98,8 @@ function ofNotes(processes: readonly ProcessStatus[]): Notice[] {
 /** A number with its unit or noun, as in `3 hours`. The digits of an address or a name are none. */
 const quantity = /(?<![\w.:-])\d+(?:[.,]\d+)? \p{L}+/gu
 
-/** A digest of a sentence without its quantities, and without the details after a colon. */
+/** A digest of the first clause, without its quantities. The details after it may change. */
 function gistOf(sentence: string): string {
-  const [statement = ''] = sentence.split(/[:;] /, 1)
+  const [statement = ''] = sentence.split(/[.:;] /, 1)
   return createHash('sha256').update(statement.replace(quantity, '')).digest('hex').slice(0, 8)
 }
