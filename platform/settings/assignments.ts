@@ -85,6 +85,13 @@ function parseValue(rest: string, dialect: Dialect): Omit<Assignment, 'line' | '
   return { value, quote, ...(!blank.test(text.slice(end + 1)) && { flaw: 'after quote' }) }
 }
 
+/** A line of `.env` that is read as this value. Undefined: it has quotes of all three kinds. */
+export function formatAssignment(name: string, value: string): string | undefined {
+  const quotes = /^[\w@%+=:,./-]*$/.test(value) ? [''] : ["'", '`', '"']
+  const isReadBack = (line: string): boolean => valuesOf(parseSettings(line, 'env'))[name] === value
+  return quotes.map((quote) => `${name}=${quote}${value}${quote}`).find(isReadBack)
+}
+
 /** The last assignment of a name counts. */
 export function valuesOf({ assignments }: SettingsText): Record<string, string> {
   return Object.fromEntries(assignments.map(({ name, value }) => [name, value]))

@@ -14,6 +14,11 @@ import { misspelt, placeOf, problemsIn, type SettingsProblem } from './problems.
 const pathVariables =
   /^((DATA|BACKUP)_DIR|TLS_(CA|CERT|KEY)|SCREENING_RULES|OTEL_EXPORTER_OTLP_\w*(CERTIFICATE|CLIENT_KEY))$/
 
+/** Whether the value of this variable is the path of a file. */
+export function namesFile(variable: string): boolean {
+  return pathVariables.test(variable) && !variable.endsWith('_DIR')
+}
+
 /** A supervisor sets this variable for its processes: they have all settings, and read no file. */
 export const completeMark = 'AGORA_SETTINGS_COMPLETE'
 
