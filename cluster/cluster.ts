@@ -41,6 +41,7 @@ import {
   replicaGroups,
 } from './plan.ts'
 import { runningSupervisor } from './processes/running.ts'
+import { environmentIn } from './settings/rehearsal.ts'
 import {
   addressVariables,
   engineVariables,
@@ -50,6 +51,7 @@ import {
   sharedVariables,
   valueIn,
 } from './settings/variables.ts'
+import { refuseUnfinishedRestore } from './start/unfinished-restore.ts'
 
 export type Cluster = {
   readonly directory: ClusterDirectory
@@ -74,6 +76,10 @@ type Source = {
 /** The environment from which the cluster was loaded, completed by `.env`. */
 export function givenTo({ source }: Cluster): Environment {
   return source?.given ?? processEnvironment()
+}
+
+function givenIn(directory: ClusterDirectory): Environment {
+  return environmentIn(directory, processEnvironment())
 }
 
 /** The products group that a command is about. */
@@ -129,8 +135,9 @@ export function environmentOf(
  * default shape. Throws UsageError.
  */
 export function newCluster(dataDir: string | undefined, shape: Partial<ClusterShape>): Cluster {
-  refuseSharedDatabase()
   const directory = openDirectory(dataDir)
+  refuseUnfinishedRestore(directory)
+  refuseSharedDatabase(givenIn(directory))
   const made = orExit(() => madeWith(directory))
   const addresses = orExit(() => changedAddresses(directory, completeShape(directory, shape)))
   const settings = { ...addresses, CURRENCY: made?.currency ?? '', ...trialSettings(directory) }
@@ -168,14 +175,14 @@ export function completeShape(
   shape: Partial<ClusterShape>,
 ): ClusterShape {
   // If it is not valid, the configuration says so.
-  const given = Number(processEnvironment().PRODUCT_GROUPS)
+  const given = Number(givenIn(directory).PRODUCT_GROUPS)
   const groups = groupNumbers(SLOTS).includes(given) ? { productGroups: given } : {}
   return { ...defaultShape, ...lastShape(directory), ...groups, ...shape }
 }
 
 /** Undefined: the directory has no data. */
 export function lastShape(directory: ClusterDirectory): Partial<ClusterShape> | undefined {
-  const isSharing = engineVariables.every((name) => processEnvironment()[name] === 'postgres')
+  const isSharing = engineVariables.every((name) => givenIn(directory)[name] === 'postgres')
   return orExit(() => (isSharing ? shapeOfSharing(directory) : madeWith(directory)?.shape))
 }
 
@@ -184,8 +191,7 @@ export function lastShape(directory: ClusterDirectory): Partial<ClusterShape> | 
  * the group's engine. Often DATABASE_URL is meant for another program, whose data must stay as it
  * is. Throws UsageError.
  */
-export function refuseSharedDatabase(): void {
-  const given = processEnvironment()
+export function refuseSharedDatabase(given: Environment = processEnvironment()): void {
   const engine = engineVariables.find((name) => given[name] === 'postgres')
   if (engine !== undefined && !given.DATABASE_URL) {
     throw new UsageError(`${engine} is postgres, but DATABASE_URL is not set. It must name that PostgreSQL, as in
@@ -200,6 +206,7 @@ export function refuseSharedDatabase(): void {
 /** For `start-server-group`: it begins or joins the cluster of this configuration. */
 export function joinedCluster(dataDir: string | undefined): Cluster {
   const directory = openDirectory(dataDir)
+  refuseUnfinishedRestore(directory)
   const secret = (): string => {
     const known = directory.readSecret()
     if (known !== undefined || isOnOneMachine(plannedCluster(dataDir))) return directory.secret()
@@ -235,6 +242,7 @@ export function existingCluster(dataDir: string | undefined): Cluster {
 /** For commands that change a group. A part of the secret does not allow it. */
 export function operatorCluster(dataDir: string | undefined): Cluster {
   const cluster = existingCluster(dataDir)
+  refuseUnfinishedRestore(cluster.directory)
   const part = parsePart(cluster.config.clusterSecret)
   if (part !== undefined) throw new PartialSecretError(part)
   return cluster
@@ -291,7 +299,7 @@ function loadCluster(
   settings: Readonly<Record<string, string>>,
   { fromEnvironment, secret }: LoadOptions,
 ): Cluster {
-  const source = { given: { ...processEnvironment() }, settings, fromEnvironment }
+  const source = { given: { ...givenIn(directory) }, settings, fromEnvironment }
   return orExit(() => clusterFrom(directory, source, secret, loadConfigOrExit))
 }
 
@@ -306,8 +314,19 @@ export function withSettings(cluster: Cluster, given: Environment): Cluster {
     const isByFlag = addressVariables.includes(name) && !source?.fromEnvironment.includes(name)
     if (valueIn(givenTo(cluster), name) && !isByFlag) settings[name] = ''
   }
-  const next = { given, settings, fromEnvironment: source?.fromEnvironment ?? [] }
+  const fromEnvironment = source?.fromEnvironment ?? []
+  const next = { given: environmentIn(directory, given), settings, fromEnvironment }
   return clusterFrom(directory, next, () => directory.readSecret() ?? '', loadConfig)
+}
+
+/** For a restore. Addresses in `given` come before those of `shape`. Throws ConfigError. */
+export function clusterWith(
+  directory: ClusterDirectory,
+  shape: ClusterShape,
+  given: Environment,
+): Cluster {
+  const source = { given, settings: localAddresses(shape), fromEnvironment: addressVariables }
+  return clusterFrom(directory, source, () => directory.secret(), loadConfig)
 }
 
 function clusterFrom(

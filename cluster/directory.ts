@@ -107,6 +107,10 @@ export class ClusterDirectory {
   readonly trialSettings: string
   /** A folder. See settings/record.ts. */
   readonly runningSettings: string
+  /** See start/unfinished-restore.ts. */
+  readonly restoreMark: string
+  /** See settings/rehearsal.ts. */
+  readonly rehearsalSettings: string
   readonly #record: string
   readonly #logs: string
   readonly #openLogs: string
@@ -119,6 +123,8 @@ export class ClusterDirectory {
     this.memberChanges = join(this.path, 'members.json')
     this.trialSettings = join(this.path, 'trial.json')
     this.runningSettings = join(this.path, 'running-settings')
+    this.restoreMark = join(this.runningSettings, 'restore.json')
+    this.rehearsalSettings = join(this.runningSettings, 'rehearsal.json')
     this.#record = join(this.path, group === undefined ? 'cluster.json' : `cluster-${group}.json`)
     this.#logs = join(this.path, 'logs')
     this.#openLogs = join(this.path, 'open-logs')
@@ -149,9 +155,10 @@ export class ClusterDirectory {
     return isRecorded || [this.#openLogs, this.#secret].some((path) => existsSync(path))
   }
 
-  /** For hints. The marketplaces of `up --consortium` have processes with the same names. */
+  /** For hints. A trial or a rehearsal runs beside a marketplace with the same names of processes. */
   get flag(): string {
-    return existsSync(this.trialSettings) ? ` --data-dir ${relative('', this.path)}` : ''
+    const isBeside = [this.trialSettings, this.rehearsalSettings].some((path) => existsSync(path))
+    return isBeside ? ` --data-dir ${relative('', this.path)}` : ''
   }
 
   logPath(name: string): string {
@@ -206,7 +213,8 @@ export class ClusterDirectory {
   /** If everybody can create files in the directory, another user may have written one of ours. */
   whyForeignFile(): string | undefined {
     const records = this.parts().map((part) => part.#record)
-    return [this.#secret, ...records, this.memberChanges, this.trialSettings].flatMap(
+    const settings = [this.trialSettings, this.restoreMark, this.rehearsalSettings]
+    return [this.#secret, ...records, this.memberChanges, ...settings].flatMap(
       (path) => whyForeign(path) ?? [],
     )[0]
   }
@@ -226,12 +234,11 @@ export class ClusterDirectory {
     return readText(this.#secret).trim()
   }
 
-  /** The same, but creates it on first use, readable by its owner only. */
-  secret(): string {
+  /** The same, but creates it on first use, readable by its owner only. Default: a random one. */
+  secret(secret: string = randomBytes(32).toString('base64url')): string {
     const known = this.readSecret()
     if (known !== undefined) return known
     this.create()
-    const secret = randomBytes(32).toString('base64url')
     const draft = `${this.#secret}.${process.pid}`
     try {
       // Without it, the replicas would refuse their data after a power cut.
