@@ -6,7 +6,7 @@ import { gapRule, gapSchema } from '../../replication/state-machine/gap.ts'
 import { say } from '../../roles/cli/output.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { type Cluster, operatorCluster } from '../../cluster/cluster.ts'
-import { addClusterCommand } from '../../cluster/flags.ts'
+import { addClusterCommand, parseCount } from '../../cluster/flags.ts'
 import { keepSecret } from '../../cluster/secrets/keep.ts'
 
 const exitCodesHelp = `
@@ -53,16 +53,47 @@ export function addBackupCommands(program: Command): void {
         })
       })
     })
-  addClusterCommand(program, 'restore', 'fill a new, running marketplace from a backup')
-    .argument('<file>', 'what ./agora backup has written')
+  addRestoreCommand(program)
+}
+
+const restoreHelp = `
+With --key, it needs no marketplace yet. Without a file, it takes the newest backup in the bucket or
+folder of the BACKUP_ variables. Without --key, it fills an empty marketplace that is running.
+If it is interrupted, repeat it. See docs/operating/backup.md.
+Exit codes: 0 done, 1 failed, 2 refused, 5 with --key: restored, but the audit finds differences,
+7 the bucket, a group or the payment service does not answer.`
+
+const needingKey = { list: '--list', rehearse: '--rehearse', yes: '--yes', basePort: '--base-port' }
+
+function addRestoreCommand(program: Command): void {
+  addClusterCommand(program, 'restore', 'bring a marketplace back from a backup')
+    .argument('[file]', 'a backup; with --key also the name of one in the bucket or folder')
+    .option('--key <keyfile>', 'the key file that opens your encrypted backups')
+    .addOption(new Option('--list', 'only list the backups').conflicts(['rehearse', 'yes']))
+    .option('--rehearse', 'try it in a folder of its own, and reach nobody outside')
+    .option('--yes', 'do not ask whether the old marketplace is stopped')
+    .option('--base-port <port>', 'use other ports than the old marketplace', parseCount)
     .option('--keep-payments', 'the payment service still has its ledger: leave it as it is')
     .option('--json', 'print what was settled, and what is left to you, as JSON')
     .addOption(gapOption())
-    .addHelpText(
-      'after',
-      `\nIt may have other numbers of replicas. If it is interrupted, repeat it.${exitCodesHelp}`,
-    )
-    .action(async (file: string, { dataDir, keepPayments = false, gap, json = false }) => {
+    .addHelpText('after', restoreHelp)
+    .action(async (file: string | undefined, flags) => {
+      if (flags.key !== undefined) {
+        const { restoreWithKey } = await import('../restore/command.ts')
+        let exitCode: number | undefined
+        const ofFailure = await exitCodeOf(async () => {
+          exitCode = await restoreWithKey(file, flags)
+        })
+        process.exitCode = exitCode ?? ofFailure
+        return
+      }
+      const [, flag] = Object.entries(needingKey).find(([name]) => name in flags) ?? []
+      if (flag !== undefined) throw new UsageError(`${flag} needs --key KEYFILE.`)
+      if (file === undefined)
+        throw new UsageError('Expected --key KEYFILE, or the file of a backup.')
+      const { isSealed } = await import('../../cluster/backups/archive.ts')
+      if (await isSealed(file)) throw new UsageError(`${file} is encrypted. Add --key KEYFILE.`)
+      const { dataDir, keepPayments = false, gap, json = false } = flags
       const { restore } = await import('./restore.ts')
       const { withPresentMembers } = await import('../../cluster/members/present.ts')
       const cluster = await withPresentMembers(clusterWithReplicas(dataDir))

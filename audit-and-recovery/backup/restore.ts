@@ -51,10 +51,18 @@ const rowsLimits = { timeoutMs: 20_000, patienceMs: 120_000 }
 /** All replicas write all rows, and index them. */
 const groupLimits = { timeoutMs: 3_600_000, patienceMs: 3_600_000 }
 
-type RestoreOptions = {
+export type RestoreOptions = {
   readonly keepPayments: boolean
   readonly gap?: number | undefined
   readonly json: boolean
+}
+
+export type Filled = {
+  readonly contents: Contents
+  /** How many ids are left out. */
+  readonly gap: number
+  /** All groups had this backup already. */
+  readonly wasRestored: boolean
 }
 
 /** Throws UsageError if the backup does not fit this marketplace, or AppError. */
@@ -63,8 +71,20 @@ export async function restore(
   path: string,
   options: RestoreOptions,
 ): Promise<void> {
-  const { contents, wasRestored } = await fillAll(cluster, path, options)
-  const mustSettle = mayDisagree(cluster, contents.header, options) || maySplitOrders(contents)
+  const startedAtMs = performance.now()
+  const { contents, gap, wasRestored } = await fillAll(cluster, path, options)
+  const { header } = contents
+  if (!wasRestored) compareSecrets(cluster, header)
+  // The report that follows would not say by itself that the restore has worked.
+  if (!wasRestored && (process.stderr.isTTY || mayDisagree(cluster, header, options))) {
+    const seconds = ((performance.now() - startedAtMs) / 1_000).toFixed(1)
+    say(`Restored from ${header.takenAt}: ${summaryOf(contents.totals)}; in ${seconds} s.`)
+    say(`New ids leave a gap of ${gap.toLocaleString('en')}.`)
+    if (contents.openOrders > 0) say(aboutOpenOrders(contents.openOrders))
+    say(aboutPayouts)
+    say(aboutVariables)
+  }
+  const mustSettle = needsSettling(cluster, contents, options)
   if (wasRestored && !mustSettle) {
     throw new UsageError(
       'This backup was restored here already, and nothing was changed. To undo what has happened ' +
@@ -75,6 +95,14 @@ export async function restore(
   if (mustSettle) await settle(cluster, options)
   else if (options.json) printResult(options, nothingSettled, '')
   await nameMissingPictures(cluster, contents.totals)
+}
+
+export function needsSettling(
+  cluster: Cluster,
+  contents: Contents,
+  options: RestoreOptions,
+): boolean {
+  return mayDisagree(cluster, contents.header, options) || maySplitOrders(contents)
 }
 
 /** Stripe is never restored, so it is like a ledger that is kept. */
@@ -94,12 +122,12 @@ function maySplitOrders({ header, totals }: Contents): boolean {
   return hasOrders && header.tables.products2 !== undefined
 }
 
-async function fillAll(
+/** Fills the groups that do not have this backup yet. Throws like restore(). */
+export async function fillAll(
   cluster: Cluster,
   path: string,
   options: RestoreOptions,
-): Promise<{ readonly contents: Contents; readonly wasRestored: boolean }> {
-  const startedAtMs = performance.now()
+): Promise<Filled> {
   let doing = `Reading ${path}`
   const done = progress.begin(() => doing)
   // The order in which they are filled.
@@ -110,7 +138,7 @@ async function fillAll(
     const header = await withDecimals(contents.header, path, cluster.config)
     const gap = options.gap ?? gapSince(momentOf(header))
     const empty = await groupsToFill(groups, header)
-    if (empty.length === 0) return { contents, wasRestored: true }
+    if (empty.length === 0) return { contents, gap, wasRestored: true }
     if (contents.isPaying && mayDisagree(cluster, header, options))
       await refuseBuyerServers(cluster)
     doing = 'Restoring the payments'
@@ -122,17 +150,7 @@ async function fillAll(
       doing = `Filling the ${group.group} group`
       await fill(group, contents, gap)
     }
-    compareSecrets(cluster, header)
-    // The report that follows would not say by itself that the restore has worked.
-    if (process.stderr.isTTY || mayDisagree(cluster, header, options)) {
-      const seconds = ((performance.now() - startedAtMs) / 1_000).toFixed(1)
-      say(`Restored from ${header.takenAt}: ${summaryOf(contents.totals)}; in ${seconds} s.`)
-      say(`New ids leave a gap of ${gap.toLocaleString('en')}.`)
-      if (contents.openOrders > 0) say(aboutOpenOrders(contents.openOrders))
-      say(aboutPayouts)
-      say(aboutVariables)
-    }
-    return { contents, wasRestored: false }
+    return { contents, gap, wasRestored: false }
   } finally {
     done()
     for (const one of [...groups, ledger]) one.close()
