@@ -71,7 +71,7 @@ StartLimitIntervalSec=0
 User=${user.username}
 WorkingDirectory=${literal(folder)}
 Environment=${quoted(`PATH=${path}`)}
-${outside} mkdir -p ${argument(dataDir)}
+${outside} mkdir -p -m 700 ${argument(dataDir)}
 ${service.isClone ? build : ''}ExecStart=/bin/sh ${argument(join(root, 'agora'))} up
 # Not after ./agora down, which may be deleting the data.
 Restart=on-failure
