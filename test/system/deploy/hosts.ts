@@ -42,12 +42,14 @@ done`
 export class Hosts {
   readonly folder = mkdtempSync(join(folderOnDisk(), 'agora-ssh-'))
   readonly addresses: readonly string[]
+  readonly operatorAddress: string
   readonly #namespaces: Namespaces
   readonly #running = new Map<number, ChildProcess>()
 
   constructor(count: number) {
     this.#namespaces = createNamespaces(basename(this.folder), count + 1)
     this.addresses = this.#namespaces.addresses.slice(0, count)
+    this.operatorAddress = this.#namespaces.addresses[count] ?? ''
   }
 
   /** Makes the image, and an ssh that has the operator's key. */
@@ -98,6 +100,12 @@ export class Hosts {
     const { bridge, ports } = this.#namespaces
     execFileSync('ip', ['-n', bridge, 'link', 'set', ports[host] ?? '', 'down'])
     await this.#switchOff(host)
+  }
+
+  /** As kill(), and its disk is gone, too. */
+  async destroy(host: number): Promise<void> {
+    await this.kill(host)
+    rmSync(join(this.folder, `disk-${host}`), { recursive: true })
   }
 
   /** Starts a program at the operator's place. */

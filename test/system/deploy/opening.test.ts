@@ -1,0 +1,251 @@
+/**
+ * Follows the manual on hosts with systemd and Caddy: from a clone to a purchase over HTTPS, and
+ * back from a destroyed disk. Each test goes on with what the one before has left.
+ */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
+import { assetPath } from '../../../platform/assets.ts'
+import { shellWord } from '../../../platform/postgres/processes.ts'
+import { linux, needs, program, root } from '../../../platform/testing/needs.ts'
+import { eventually, seldom, until } from '../../../platform/until.ts'
+import { commitWorkingTree } from '../package/folder.ts'
+import { Hosts, ran } from './hosts.ts'
+import { lent, missingForImage, operator } from './image.ts'
+import { Outside } from './outside.ts'
+import type { Books } from './shopping.ts'
+
+const lacks = needs(linux, root, missingForImage(), program('weed'), program('curl'))
+
+/** The commands in the code blocks of a guide, by block. */
+function commandsIn(guide: string): string[][] {
+  const text = readFileSync(assetPath(`docs/operating/${guide}`), 'utf8')
+  return [...text.matchAll(/^```sh\n(.*?)\n```/gms)].map(([, block = '']) =>
+    block.split('\n').map((line) => line.replace(/\s+# .*/, '')),
+  )
+}
+
+const [[init = '', ...install] = [], [addOperator = '', ...makeItYours] = []] =
+  commandsIn('opening.md')
+const installCommandsIn = (said: string) => said.match(/(?<=^ +)sudo .*?(?=\r?$)/gm)
+
+/** A user, whose folder tries the quoting of the unit. */
+type Place = { readonly host: number; readonly shell: string; readonly folder: string }
+const first: Place = { host: 0, shell: 'sh', folder: `/home/${operator}/100% mine` }
+/** Root, as on many rented machines. */
+const second: Place = { host: 1, shell: 'sudo -H sh', folder: '/root/agora' }
+
+const authority = '/var/lib/caddy/.local/share/caddy/pki/authorities/local/root.crt'
+const email = 'bea@example.com'
+
+describe('the guide to opening, on hosts with systemd and Caddy', lacks, () => {
+  let hosts: Hosts
+  let outside: Outside
+  let itemId: string
+  let keyFile: string
+  /** The purchases that were acknowledged before the last whole backup began. */
+  let backedUp: string[]
+  let hasFailed = false
+
+  const inShell = ({ shell }: Place, command: string): string =>
+    `${shell} -c ${shellWord(`PATH=${lent.node}/bin:$PATH; ${command}`)}`
+  const inFolder = (place: Place, command: string): string =>
+    inShell(place, `cd ${shellWord(place.folder)} && ${command}`)
+
+  async function on(host: number, command: string, input?: string): Promise<string> {
+    const { code, said } = await hosts.on(host, command, input)
+    expect(code, `${command}\n${said}`).toBe(0)
+    return said
+  }
+  const type = (place: Place, command: string, input?: string): Promise<string> =>
+    on(place.host, inFolder(place, command), input)
+
+  /** Types the command at a terminal, and each answer when its question appears. */
+  async function talk(place: Place, command: string, answers: Record<string, string>) {
+    const child = hosts.spawn([
+      'ssh',
+      '-tt',
+      `${hosts.addresses[place.host]}`,
+      inFolder(place, command),
+    ])
+    const open = Object.entries(answers)
+    let seen = ''
+    const ended = ran(child)
+    child.stdout?.on('data', (text: string) => {
+      seen += text
+      if (open[0] === undefined || !seen.includes(open[0][0])) return
+      seen = ''
+      child.stdin?.write(`${open.shift()?.[1]}\r`)
+    })
+    const { code, said } = await ended
+    expect([code, open], said).toEqual([0, []])
+    return said
+  }
+
+  async function bootWithClone(place: Place): Promise<void> {
+    await hosts.boot(place.host)
+    const unpack = 'sudo mkdir /srv/agora && sudo tar -xC /srv/agora --no-same-owner'
+    const copy = `tar -cC repository . | ssh ${hosts.addresses[place.host]} '${unpack}'`
+    expect(await hosts.run(['sh', '-c', copy])).toMatchObject({ code: 0 })
+    const clone = `sudo chown -R $(id -u) /srv/agora && git clone -q /srv/agora ${shellWord(place.folder)}`
+    await on(place.host, inShell(place, clone))
+  }
+
+  async function publish(place: Place): Promise<void> {
+    // No public authority may be asked.
+    expect(await type(place, 'cat Caddyfile')).toContain('tls internal')
+    for (const command of install) await type(place, command)
+    await eventually(async () => {
+      outside.leadTo(place.host, await on(place.host, `sudo cat ${authority}`))
+      for (const site of ['shop', 'desk']) await outside.curl(`https://${site}.example/livez`)
+    })
+  }
+
+  beforeAll(async () => {
+    hosts = new Hosts(2)
+    outside = new Outside(hosts)
+    commitWorkingTree(join(hosts.folder, 'repository'))
+    await Promise.all([hosts.prepare(), outside.start()])
+    await bootWithClone(first)
+  })
+  afterAll(async () => {
+    await outside?.stop()
+    await hosts?.remove()
+  })
+  beforeEach(({ skip, onTestFailed }) => {
+    skip(hasFailed, 'an earlier step has failed')
+    onTestFailed(() => {
+      hasFailed = true
+    })
+  })
+
+  it('six commands lead from a clone to a purchase over HTTPS, and its mail arrives', async () => {
+    expect([init, ...install].length).toBeLessThanOrEqual(6)
+    const said = await talk(first, `${init} --local-authority`, {
+      'Name of': "Ann's #1 Market",
+      Currency: 'EUR',
+      'of the shop': 'shop.example',
+      "sellers' desk": 'desk.example',
+      'Mail server': outside.smtpUrl,
+      Sender: '',
+      'Your own address': 'ann@example.com',
+      'Bucket URL': outside.bucket.BACKUP_S3_URL,
+      Region: '',
+      'Access key': outside.bucket.BACKUP_S3_ACCESS_KEY,
+      'Secret key': outside.bucket.BACKUP_S3_SECRET_KEY,
+    })
+    expect(installCommandsIn(said)).toEqual(install)
+    expect(said).not.toContain('warning:')
+    expect(said).not.toContain(outside.bucket.BACKUP_S3_SECRET_KEY)
+    await publish(first)
+
+    itemId = await outside.run('offer', 'EUR')
+    await outside.run('signUp', email)
+    const link = outside.mailbox.linkIn(await outside.mailbox.waitFor(email, 'Confirm'))
+    expect(link).toMatch(/^https:\/\/shop\.example\//)
+    await outside.run('confirm', /[\w.-]+$/.exec(link)?.[0] ?? '')
+    await outside.run('buy', itemId)
+    const { parsed } = await outside.mailbox.waitFor(email, /order|purchase/i)
+    expect(parsed.from).toEqual({ name: "Ann's #1 Market", address: 'shop@shop.example' })
+  })
+
+  it('only the two sites are public, and Caddy keeps what it had', async () => {
+    expect(await outside.curl('http://shop.example/a?b')).toMatch(
+      /^Location: https:\/\/shop\.example\/a\?b/m,
+    )
+    expect(await outside.curl('https://shop.example/metrics')).toMatch(/^HTTP\S+ 404/)
+    const open = await on(first.host, `ss -Hltn | awk '$4 !~ /^127\\./ { print $4 }'`)
+    expect(new Set(open.match(/\d+$/gm))).toEqual(new Set(['22', '80', '443']))
+    for (const command of install) await type(first, command)
+    const caddyfile = await on(first.host, 'cat /etc/caddy/Caddyfile')
+    expect(caddyfile).toContain('root * /usr/share/caddy')
+    expect(caddyfile.match(/^import .*/gm)).toEqual(['import agora.caddy'])
+  })
+
+  it("the service is confined, and the operator's commands work as typed", async () => {
+    const pid = (await on(first.host, 'systemctl show -p MainPID --value agora')).trim()
+    const status = await on(first.host, `cat /proc/${pid}/status`)
+    expect(status).toMatch(/CapBnd:\s+0+\n.*NoNewPrivs:\s+1\nSeccomp:\s+2/s)
+    const look = `cd ${shellWord(first.folder)}
+      for path in . .env agora .agora-live .. /etc; do [ ! -w $path ] || echo $path; done
+      [ ! -r agora-backup.key ] || echo key`
+    const asService = `sudo nsenter -m -t ${pid} /sbin/runuser -u ${operator} -- sh`
+    expect(await on(first.host, asService, look)).toBe('.agora-live\n')
+    keyFile = await type(first, 'cat agora-backup.key && rm agora-backup.key')
+
+    const password = 'a long password of hers'
+    await talk(first, addOperator, { assword: password, Repeat: password })
+    for (const command of makeItYours) await type(first, command)
+    expect(await type(first, './agora status --wait 300')).toMatch(/^buyer-1 +\S+ +\d+ +ready/m)
+    await type(first, './agora doctor')
+  })
+
+  it('it runs the new code after git pull and a reboot', async () => {
+    const change = `sed -i 's/Good things from/Fine things from/' common/office/settings.ts`
+    const commit = 'git -c user.name=test -c user.email=test@example.com commit -qam new'
+    await on(first.host, `cd /srv/agora && ${change} && ${commit}`)
+    await type(first, 'git pull -q')
+    await hosts.reboot(first.host)
+    const isNew = async () =>
+      (await outside.curl('https://shop.example/').catch(() => '')).includes('Fine things from')
+    await until(isNew, 'the shop has the new headline', seldom)
+    await outside.run('buy', itemId)
+  })
+
+  it('the host and its disk are destroyed under trade, during an upload', async () => {
+    const trade = outside.spawn('keepBuying', itemId)
+    const bought: string[] = []
+    trade.stdout?.on('data', (text) => bought.push(...String(text).trim().split('\n')))
+    const peopleBuy = async (): Promise<void> => {
+      const before = bought.length
+      await until(() => bought.length >= before + 5, 'people buy', seldom)
+    }
+    const stored = async () => (await outside.seaweed.client.listObjects('/', 'agora-'))?.length
+    await until(
+      async () => Boolean(await stored()),
+      'the service stores a backup by itself',
+      seldom,
+    )
+    await peopleBuy()
+    backedUp = [...bought]
+    await type(first, './agora backup --now')
+    await peopleBuy()
+
+    const whole = await stored()
+    const stalled = outside.stallUpload()
+    const backup = hosts.spawn([
+      'ssh',
+      `${hosts.addresses[0]}`,
+      inFolder(first, './agora backup --now'),
+    ])
+    await stalled
+    await peopleBuy()
+    await hosts.destroy(first.host)
+    for (const child of [trade, backup]) child.kill()
+    expect(await stored()).toBe(whole)
+  })
+
+  it('on a new host, one command brings back the last backup, and the shop sells', async () => {
+    await bootWithClone(second)
+    await type(second, 'cat >/root/agora-backup.key', keyFile)
+    const access = Object.entries(outside.bucket).map((pair) => pair.join('='))
+    const restore = `${access.join(' ')} ./agora restore --key /root/agora-backup.key`
+    const said = await talk(second, restore, { 'stopped for good?': 'y' })
+    expect(installCommandsIn(said)).toEqual(install)
+    await publish(second)
+
+    const books: Books = JSON.parse(await outside.run('books', itemId))
+    expect(books.purchases).toEqual(expect.arrayContaining(backedUp))
+    expect(books.unitsGone).toBe(books.purchases.length)
+    expect(await outside.curl('https://shop.example/v1/marketplace')).toMatch(
+      /"name":"Ann's #1 Market","colour":"#0b6e4f"/,
+    )
+    const mails = outside.mailbox.mails.length
+    expect(books.purchases).not.toContain(await outside.run('buy', itemId))
+    const isMailed = () => outside.mailbox.mails.slice(mails).some(({ to }) => to === email)
+    await until(isMailed, 'the buyer gets a mail')
+    expect(await type(second, './agora operators list')).toContain('ann')
+    for (const words of ['audit', 'backup --now', 'doctor']) await type(second, `./agora ${words}`)
+    await type(second, 'systemctl restart agora && ./agora status --wait 300')
+  })
+})
