@@ -93,7 +93,7 @@ it.each<[Partial<InitFlags>, string]>([
   [{ operatorEmail: 'ann@example.com' }, '--operator-email needs --smtp-url'],
   [{ backups: 's3://mine' }, '--backups: expected a URL that begins with https://'],
   [{ backups: 'http://127.0.0.1/mine' }, '--backup-secret-key is missing'],
-  [{ backups: '/dev/null/backups' }, '--backups: expected a folder that you can write to'],
+  [{ backups: '/dev/null/backups' }, 'Backups need a folder that you can write to'],
   [{ basePort: 65_000 }, 'With this --base-port'],
 ])('refuses %j, and writes nothing', async (flags, message) => {
   await expect(run(flags)).rejects.toThrow(message)

@@ -3,7 +3,6 @@ import { randomBytes } from 'node:crypto'
 import * as fs from 'node:fs'
 import { dirname, join } from 'node:path'
 import { AppError, messageOf } from '../../common/errors.ts'
-import { isPackage } from '../../platform/assets.ts'
 import { loadConfig, settingsAtStart } from '../../platform/config.ts'
 import { settingsPath } from '../../platform/settings/env-file.ts'
 import { write } from '../../platform/terminal/style.ts'
@@ -24,7 +23,6 @@ export type InitFlags = Answers & { readonly basePort: number; readonly localAut
 
 type NewFile = { readonly path: string; readonly text: string; readonly isSecret?: boolean }
 
-const agora = isPackage ? 'npx agora' : './agora'
 const bucketWaitMs = 15_000
 
 /** `folder` gets the files. Throws UsageError, or the error of the file system. */
@@ -56,25 +54,26 @@ export async function init(flags: InitFlags, folder = dirname(settingsPath)): Pr
   ])
   if (backups !== undefined) {
     say(`
-Move ${typed(keyFile.path)} OFF THIS MACHINE, and keep it in two places, with the way to the
-backups. Agora does not need it here. Without it, nobody can restore a backup.`)
+Move ${typed(keyFile.path)} OFF THIS MACHINE, and keep it in two places. Note with it where
+the backups are. Agora does not need it here, and without it nobody can restore a backup.`)
   }
   printCommands(service, warnings)
   say(`
 The shop then opens at ${settings.SHOP_URLS}, and the desk at ${settings.DESK_URLS}.
-To get into the office: ${agora} operators add NAME`)
+To get into the office: ./agora operators add NAME`)
 }
 
 /** For a marketplace that has its settings already. Throws like init(). */
 export function initFromEnv(): void {
   const folder = dirname(settingsPath)
   if (!isTaken(settingsPath)) {
-    throw new UsageError(`There is no ${settingsPath}. ${agora} init without flags writes one.`)
+    throw new UsageError(`There is no ${settingsPath}. ./agora init without flags writes one.`)
   }
   const { config } = plannedCluster(undefined)
-  const { sellerServers: sellers, buyerServers: buyers } = config
+  const { sellerServers: sellers, buyerServers: buyers, backups } = config
   const service = serviceFiles({ settings: settingsAtStart(), sellers, buyers })
   refuseTaken(service.map(({ path }) => path))
+  if (backups?.store.kind === 'folder') makeBackupFolder(backups.store.path)
   const warnings = serviceWarnings(folder)
   if (service.length === 1) {
     warnings.push('A Caddyfile needs SHOP_URLS and DESK_URLS with https://, and no TLS_CERT.')
@@ -89,7 +88,7 @@ function refuseTaken(paths: readonly string[]): void {
   const taken = paths.filter(isTaken)
   if (taken.length === 0) return
   const other = taken.some((path) => path.endsWith('.env'))
-    ? `\nFor only a unit and a Caddyfile that suit your .env: ${agora} init --from-env`
+    ? `\nFor only a unit and a Caddyfile that suit your .env: ./agora init --from-env`
     : ''
   throw new UsageError(
     `Nothing was written, because init overwrites nothing. First move away: ${taken.map(typed).join(' ')}${other}`,
@@ -107,7 +106,7 @@ function refuseOtherMarketplaces(folder: string): void {
   }
   // With the new .env, ./agora down would no longer find it.
   if (runningParts(openDirectory(join(folder, '.agora'))).length > 0) {
-    throw new UsageError(`Nothing was written, because the demo is running. Stop it: ${agora} down`)
+    throw new UsageError(`Nothing was written, because the demo is running. Stop it: ./agora down`)
   }
 }
 
@@ -118,7 +117,7 @@ function makeBackupFolder(path: string): void {
     fs.accessSync(path, fs.constants.W_OK)
   } catch (error) {
     throw new UsageError(
-      `--backups: expected a folder that you can write to (${messageOf(error)}).\nNothing was written.`,
+      `Backups need a folder that you can write to (${messageOf(error)}).\nNothing was written.`,
     )
   }
 }

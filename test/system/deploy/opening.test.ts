@@ -246,6 +246,14 @@ describe('the guide to opening, on hosts with systemd and Caddy', lacks, () => {
     await until(isMailed, 'the buyer gets a mail')
     expect(await type(second, './agora operators list')).toContain('ann')
     for (const words of ['audit', 'backup --now', 'doctor']) await type(second, `./agora ${words}`)
+  })
+
+  it('with a unit that is written again, the service stores backups in a folder', async () => {
+    await type(second, "sed -i '/^BACKUP_S3_/d' .env && echo 'BACKUP_DIR=/srv/my backups' >>.env")
+    await type(second, 'rm agora.service Caddyfile && ./agora init --from-env')
+    await publish(second)
     await type(second, 'systemctl restart agora && ./agora status --wait 300')
+    const isStored = async () => /^agora-.*\.age$/m.test(await type(second, "ls '/srv/my backups'"))
+    await until(isStored, 'the service stores a backup', seldom)
   })
 })
