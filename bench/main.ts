@@ -17,6 +17,7 @@ import { type MixName, mixes } from './marketplace/mixes.ts'
 import { besideHelp, besideOption } from './marketplace/setups.ts'
 import { measureInTurns } from './marketplace/turns.ts'
 import { consortiumBench } from './consortium/command.ts'
+import { backupBench } from './history/backup.ts'
 import { historyBench } from './history/command.ts'
 import { spaceBench } from './history/space.ts'
 import { ledgerBench } from './ledger/command.ts'
@@ -76,6 +77,7 @@ export async function runBench(words: readonly string[]): Promise<number> {
     .addCommand(spikeBench())
     .addCommand(overloadBench())
     .addCommand(historyBench())
+    .addCommand(backupBench())
     .addCommand(spaceBench())
     .addCommand(ordersBench())
     .addCommand(ledgerBench())
