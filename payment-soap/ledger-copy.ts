@@ -2,6 +2,7 @@
  * The ledger over HTTP, for operators and backups: every payment as in the WSDL, and all that
  * has happened to it.
  */
+import { pipeline } from 'node:stream/promises'
 import { setImmediate } from 'node:timers/promises'
 import type { RequestHandler } from 'express'
 import { z } from 'zod'
@@ -61,14 +62,19 @@ export function serveLedger(payments: Payments): RequestHandler {
   return async (_request, response) => {
     const all = await payments.all()
     response.type('json').flushHeaders()
-    response.write('{"payments":[')
-    for (let from = 0; from < all.length && !response.destroyed; from += PAYMENTS_AT_ONCE) {
-      const some = all.slice(from, from + PAYMENTS_AT_ONCE).map(listed)
-      response.write(`${from === 0 ? '' : ','}${JSON.stringify(some).slice(1, -1)}`)
-      await setImmediate()
-    }
-    response.end(']}')
+    // It fails only if the caller has left.
+    await pipeline(asJson(all), response).catch(() => undefined)
   }
+}
+
+async function* asJson(all: readonly Payment[]): AsyncGenerator<string> {
+  yield '{"payments":['
+  for (let from = 0; from < all.length; from += PAYMENTS_AT_ONCE) {
+    const some = all.slice(from, from + PAYMENTS_AT_ONCE).map(listed)
+    yield `${from === 0 ? '' : ','}${JSON.stringify(some).slice(1, -1)}`
+    await setImmediate()
+  }
+  yield ']}'
 }
 
 /** Takes payments in the same form, from a backup. */

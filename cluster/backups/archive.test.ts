@@ -70,6 +70,13 @@ describe('a sealed backup', () => {
     expect(isClosed).toBe(true)
   })
 
+  it('lets go of its file if an upload stops halfway', async () => {
+    const { key, path } = await sealed(5_000_000)
+    const chunks = seal(path, about, key.machineKey)
+    for (let count = 0; count < 10; count += 1) await chunks.next()
+    expect(await chunks.return(undefined)).toMatchObject({ done: true })
+  })
+
   it('refuses another key', async () => {
     const { bytes, out } = await sealed()
     const failure = await unseal(sourceOf(bytes), (await newKey()).key, out).catch((error) => error)

@@ -112,7 +112,7 @@ const clusterFile = new RegExp(
   `^((open-)?logs/${processName}\\.log(\\.\\d)?|drills/${processName}|payment/ledger\\.jsonl|` +
     'automatic-backups/(state\\.json|\\d+\\.gz.*)|duties\\.lock|' +
     'running-settings/[\\w.-]+\\.(json|request|answer)|' +
-    '(currency|(known-)?members|trial)\\.json|has-database-(customers|products\\d*)|' +
+    '(currency|(known-)?members|notices|trial)\\.json|has-database-(customers|products\\d*)|' +
     'cluster(-(customers|products|payment|sellers|buyers|partners))?\\.json|(cluster|keep)-secret)$',
 )
 

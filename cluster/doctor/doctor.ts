@@ -43,7 +43,8 @@ export async function checkAll(cluster: Cluster): Promise<Finding[]> {
     await checkCurrency(cluster),
     ...(await checkSharedDatabase(config)),
     await checkCertificates(config.tls, { isNeeded: !isOnOneMachine(cluster) }),
-    ...(hasBuyers ? [...(await checkMail(config)), ...(await checkStripe(config))] : []),
+    ...(hasBuyers || config.operatorEmail !== undefined ? await checkMail(config) : []),
+    ...(hasBuyers ? await checkStripe(config) : []),
     ...(await checkBackups(cluster)),
     ...(await checkCluster(cluster, local)),
   ]

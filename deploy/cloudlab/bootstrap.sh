@@ -155,7 +155,8 @@ unset as_operator
 if [ \"\$(stat -L -c %U '$DATA_DIR' 2>/dev/null)\" = $service_user ]; then
   case \$(id -un):\${1:-} in
     $service_user:*) export NODE_COMPILE_CACHE='$service_home/compiled' ;;
-    *:backup | *:restore | *:balances | *:payouts | *:operators | *:screening | *:settings) as_operator=yes ;;
+    *:backup | *:backup-key | *:restore | *:balances | *:payouts | *:operators) as_operator=yes ;;
+    *:screening | *:settings) as_operator=yes ;;
     *:buyer | *:seller | *:till | *:portal | *:partner | *:start-clients) as_operator=yes ;;
     root:*) exec /sbin/runuser -u $service_user -- '$home/agora' \"\$@\" ;;
     *) exec sudo -E -H -u $service_user '$home/agora' \"\$@\" ;;

@@ -6,6 +6,7 @@ import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { withoutBackups } from '../../cluster/backups/config.ts'
 import type { Namespaces } from '../../bench/namespaces.ts'
 import { type PlannedProcess, programs } from '../../cluster/plan.ts'
 import { assetPath } from '../../platform/assets.ts'
@@ -198,6 +199,8 @@ export class Machine {
     const { command, arguments: words } = namespaces.inside(index, `exec ${shell}`)
     const env = {
       ...processEnvironment(),
+      ...withoutBackups,
+      OPERATOR_EMAIL: '',
       ...settings,
       ...this.clock.environment,
       AGORA_HOME: home,

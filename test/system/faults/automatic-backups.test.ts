@@ -1,7 +1,16 @@
 /** Backups that make themselves, into SeaweedFS, while people trade. */
-import { type ChildProcess, spawn } from 'node:child_process'
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import {
+  copyFileSync,
+  createReadStream,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
 import { join } from 'node:path'
 import { S3mini } from 's3mini'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
@@ -20,12 +29,13 @@ import { surroundingsOf } from '../../../cluster/processes/running.ts'
 import type { Warning } from '../../../cluster/status/status.ts'
 import { assetPath } from '../../../platform/assets.ts'
 import { type Seaweed, startSeaweed } from '../../../platform/object-store/seaweed.ts'
-import { needs, program } from '../../../platform/testing/needs.ts'
+import { needs, program, root } from '../../../platform/testing/needs.ts'
 import { firstPort, freePort } from '../../../platform/testing/ports.ts'
 import { folderForAll, temporaryFolder } from '../../../platform/testing/temporary-folder.ts'
-import { until } from '../../../platform/until.ts'
+import { seldom, until } from '../../../platform/until.ts'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { startWorkload } from '../../e2e/workload.ts'
+import { mountSmallDisk, type SmallDisk } from '../../small-disk.ts'
 import { contentsOf, halfPurchases } from './backups.ts'
 
 describe('automatic backups', needs(program('weed')), () => {
@@ -213,4 +223,48 @@ describe('automatic backups', needs(program('weed')), () => {
     await byHand(join(sameDisk, '2.gz'), '--copied-elsewhere')
     await until(async () => (await status()).lastAtMs > lastAtMs, 'that one counts')
   })
+
+  it(
+    'say which disk is full, lose nothing, and go on when there is room',
+    needs(root),
+    async () => {
+      const [ofStore, ofWork] = [mountSmallDisk(), mountSmallDisk()] as [SmallDisk, SmallDisk]
+      const work = join(cluster.directory.path, 'automatic-backups')
+      await cluster.stop()
+      rmSync(work, { recursive: true })
+      symlinkSync(ofWork.path, work)
+      onTestFinished(async () => {
+        await cluster.stop()
+        for (const disk of [ofStore, ofWork]) disk.unmount()
+      })
+      await cluster.start({ BACKUP_S3_URL: '', BACKUP_DIR: ofStore.path })
+      const names = () => readdirSync(ofStore.path).filter((name) => name.endsWith('.tar.age'))
+      await until(() => names().length > 0, 'a backup is stored')
+      for (const [disk, problem] of [
+        [ofStore, `Cannot use the folder ${ofStore.path}: its disk is full`],
+        [ofWork, `The disk of ${cluster.directory.path} has no room for a backup on its way`],
+      ] as const) {
+        const before = names()
+        // A backup that is under way frees some room again.
+        await until(
+          () => {
+            spawnSync('sh', ['-c', 'cat /dev/zero >> ballast'], { cwd: disk.path })
+            return cluster.said().includes(problem)
+          },
+          problem,
+          seldom,
+        )
+        expect(names()).toEqual(expect.arrayContaining(before))
+        const { length } = names()
+        disk.free()
+        await until(() => names().length > length, 'a further backup is stored')
+      }
+      await cluster.stop()
+      for (const name of names()) {
+        const chunks = createReadStream(join(ofStore.path, name))
+        await unseal({ name, chunks }, key, join(folder, 'each.gz'))
+      }
+      expect(readdirSync(ofStore.path).filter((name) => name.endsWith('.new'))).toEqual([])
+    },
+  )
 })
