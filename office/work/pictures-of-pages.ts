@@ -9,23 +9,30 @@ import type { OfficeCall } from './office.ts'
 import { type Options, type Picture, stripped, type UncleanPicture } from './pictures.ts'
 import { changeFrontPage, setLogo } from './settings.ts'
 
-/** Resolves with what it has replaced, or would replace in a dry run. It can be repeated. */
+/**
+ * Resolves with what it has replaced, or would replace in a dry run. It can be repeated. Each of its
+ * three actions takes a `newCall()`, because a second one with the same key would count as a repeat.
+ */
 export async function cleanPicturesOfPages(
-  call: OfficeCall,
+  newCall: () => OfficeCall,
   options: Options,
 ): Promise<UncleanPicture[]> {
-  return [...(await cleanSettings(call, options)), ...(await cleanShopLogos(call, options))]
+  return [...(await cleanSettings(newCall, options)), ...(await cleanShopLogos(newCall(), options))]
 }
 
-async function cleanSettings(call: OfficeCall, { isDryRun }: Options): Promise<UncleanPicture[]> {
+async function cleanSettings(
+  newCall: () => OfficeCall,
+  { isDryRun }: Options,
+): Promise<UncleanPicture[]> {
+  const call = newCall()
   const { customers } = call.office
   const { logoHash, frontPage } = await customers.getSettings({ context: {} }, call.withDeadline())
   const places = [
-    { kind: 'logo', hash: logoHash, set: (base64: string) => setLogo(call, base64) },
+    { kind: 'logo', hash: logoHash, set: (base64: string) => setLogo(newCall(), base64) },
     {
       kind: 'frontPage',
       hash: frontPage?.pictureHash ?? '',
-      set: (picture: string) => changeFrontPage(call, { picture }),
+      set: (picture: string) => changeFrontPage(newCall(), { picture }),
     },
   ] as const
   const unclean: UncleanPicture[] = []

@@ -62,7 +62,7 @@ export async function clean(
 ): Promise<void> {
   const pictures = [
     ...(await cleanPictures(connection.call(), { isDryRun })),
-    ...(await cleanPicturesOfPages(connection.call(), { isDryRun })),
+    ...(await cleanPicturesOfPages(() => connection.call(), { isDryRun })),
   ]
   const lines = pictures.map((picture) => `${picture.path}  ${placeOf(picture)}`)
   const count = `${pictures.length} ${pictures.length === 1 ? 'picture' : 'pictures'}`

@@ -62,7 +62,7 @@ export function metadataRules(market: () => Market): void {
     await withOffice(operatorCluster(market().directory.path), async (office) => {
       const call = commandLineCall(office)
       await setLogo(call, base64)
-      await changeFrontPage(call, { picture: base64 })
+      await changeFrontPage(commandLineCall(office), { picture: base64 })
       const context = { requestId: name, fingerprint: '', keepForADay: false }
       await office.customers.setShopLogo({ context, sellerId, logo: shopLogo }, call.withDeadline())
     })
