@@ -44,9 +44,9 @@ export function addBackupCommands(program: Command): void {
       const { withPresentMembers } = await import('../../cluster/members/present.ts')
       const { salvage } = await import('./salvage/salvage.ts')
       const cluster = clusterWithReplicas(dataDir)
-      keepSecret(cluster.directory)
       process.exitCode = await exitCodeOf(async () => {
         if (file === undefined) return (await import('./automatic/commands.ts')).backUpNow(cluster)
+        keepSecret(cluster.directory)
         if (isSalvage) return salvage(cluster, file, { fillFrom, json })
         return backup(await withPresentMembers(cluster), file, {
           isCopiedElsewhere: copiedElsewhere,

@@ -27,7 +27,7 @@ type Flags = Size & Readonly<Record<'clients' | 'repeat' | 'basePort', number>>
 
 export function backupBench(): Command {
   const command = withSizeOptions(new Command('backup'))
-    .description('measure encrypted backups of two sizes while people buy (weed in PATH)')
+    .description('measure encrypted backups of two sizes while people buy (Linux; weed in PATH)')
     .option('--clients <n>', 'buyers', positive, 4)
     .option('--repeat <n>', 'backups of each marketplace', positive, 3)
     .addOption(basePortOption())
@@ -58,7 +58,11 @@ async function compare(flags: Flags, { signal, stops }: Scope): Promise<Report> 
   let failed = 0
   for (const share of [10, 1]) {
     const part = (count: number): number => Math.ceil(count / share)
-    const size = { items: part(flags.items), orders: part(flags.orders), photos: part(flags.photos) }
+    const size = {
+      items: part(flags.items),
+      orders: part(flags.orders),
+      photos: part(flags.photos),
+    }
     const runs = await inScope(signal, (scope) => measure({ ...flags, ...size }, store, scope))
     const all = (name: Exclude<keyof Run, 'size'>): number[] => runs.map((run) => run[name])
     peaks.push(median(all('peakBytes')))
@@ -67,7 +71,9 @@ async function compare(flags: Flags, { signal, stops }: Scope): Promise<Report> 
       `${size.items}, ${size.orders}, ${size.photos}`,
       runs[0]?.size ?? '',
       (median(all('tookMs')) / 1_000).toFixed(1),
-      all('peakBytes').map((bytes) => (bytes / 2 ** 20).toFixed(0)).join(', '),
+      all('peakBytes')
+        .map((bytes) => (bytes / 2 ** 20).toFixed(0))
+        .join(', '),
       String(sum(all('calls'))),
       String(sum(all('failed'))),
     ])
@@ -91,14 +97,15 @@ async function measure(flags: Flags, store: Environment, scope: Scope): Promise<
       taken = await backUp(target, store, signal)
     }
     const { toTheEnd } = await crowd.run({ warmUpMs: 3_000, measuredMs, signal })
-    runs.push({ ...taken, calls: toTheEnd.all.count, failed: toTheEnd.errorCount })
+    runs.push({ ...taken, calls: toTheEnd.all.calls, failed: toTheEnd.errorCount })
   }
   crowd.close()
   return runs
 }
 
-const printPeak =
-  "data:text/javascript,process.on('exit',()=>console.log(process.resourceUsage().maxRSS))"
+/** Not with resourceUsage(), which begins with the memory of the process that has started this one. */
+const printPeak = `data:text/javascript,import { readFileSync } from 'node:fs';
+  process.on('exit', () => console.log(readFileSync('/proc/self/status', 'utf8')))`
 
 /** `backup --now` does what `up` does in the background, and nothing else shares its memory. */
 async function backUp(
@@ -113,5 +120,6 @@ async function backUp(
     { env: { ...processEnvironment(), ...cluster.environment, ...store }, signal },
   )
   const size = /[\d.]+ [kMG]B/.exec(stderr)?.[0] ?? ''
-  return { peakBytes: 1_024 * Number(stdout), tookMs: performance.now() - startedAtMs, size }
+  const peakBytes = 1_024 * Number(/VmHWM:\s*(\d+)/.exec(stdout)?.[1])
+  return { peakBytes, tookMs: performance.now() - startedAtMs, size }
 }
