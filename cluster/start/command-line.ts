@@ -2,10 +2,12 @@
 import { type Command, InvalidArgumentError, Option, type OptionValues } from 'commander'
 import { SLOTS } from '../../common/product-groups.ts'
 import { expectedListenAddress, parseListenAddress } from '../../platform/http/listen-address.ts'
+import { UsageError } from '../../roles/cli/failures.ts'
 import { joinedCluster, newCluster } from '../cluster.ts'
 import type { Duty } from '../duties.ts'
 import { addClusterCommand, groupChoices, parseCount, parseGroup } from '../flags.ts'
 import { type Group, serversOf } from '../plan.ts'
+import { isRehearsal } from '../settings/rehearsal.ts'
 import { trialNames } from '../consortium/trial-folders.ts'
 
 function parsePortals(text: string): number {
@@ -91,6 +93,11 @@ async function runUp(flags: OptionValues, duties: readonly Duty[]): Promise<numb
     return await upTrial({ ...options, ...trial })
   }
   const cluster = newCluster(dataDir, shape)
+  if (flags.listen !== undefined && isRehearsal(cluster.directory)) {
+    throw new UsageError(
+      `${cluster.directory.path} has a rehearsed restore, which stays on loopback. Leave out --listen.`,
+    )
+  }
   // If it fails, the user is told. The marketplace runs all the same.
   const addDemoItems = async (): Promise<void> => {
     const { runSeed } = await import('../../demo/seed.ts')
