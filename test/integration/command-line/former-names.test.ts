@@ -7,7 +7,7 @@ const marketplace = { CLUSTER_SECRET: 'a secret for this test only', MARKETPLACE
 
 it('the help lists every command under a heading, by its present name', async () => {
   const { stdout } = await agora('help --all')
-  expect(stdout).toMatch(/^Start and stop:\n {2}up /m)
+  expect(stdout).toMatch(/^Start and stop:\n {2}init /m)
   expect(stdout).toMatch(/^ {2}portal .*^ {2}consortium /ms)
   expect(stdout).not.toMatch(/^Commands:|partner/m)
 })
