@@ -15,6 +15,7 @@ import {
 import { PartialSecretError, parsePart } from '../platform/secrets/cluster-key.ts'
 import { secretFor } from '../platform/secrets/cluster-secret.ts'
 import { ConfigError, type Environment } from '../platform/config-reader.ts'
+import { isOpen } from '../platform/http/listen-address.ts'
 import { exitCodes } from '../platform/terminal/exit-codes.ts'
 import { readJson, RefusedFile } from '../platform/text-file.ts'
 import { UsageError } from '../roles/cli/failures.ts'
@@ -144,11 +145,11 @@ export function newCluster(dataDir: string | undefined, shape: Partial<ClusterSh
   const { portals, productGroups, ...others } = shape
   const isPortals = (name: string): boolean => name.endsWith('_PORTALS')
   // Adding portals or groups moves nothing else.
-  const isOpen = (name: string): boolean =>
+  const isFree = (name: string): boolean =>
     name === 'PRODUCT_GROUPS'
       ? productGroups === undefined
       : Object.keys(others).length === 0 && !(isPortals(name) && portals !== undefined)
-  const fromEnvironment = addressVariables.filter(isOpen)
+  const fromEnvironment = addressVariables.filter(isFree)
   return loadCluster(directory, settings, { fromEnvironment, secret: () => directory.secret() })
 }
 
@@ -222,6 +223,11 @@ export function isOnOneMachine({ config }: Pick<Cluster, 'config'>): boolean {
   return planCluster(config).every(({ host }) => isLoopback(host))
 }
 
+/** Whether other machines can reach any of its processes. */
+export function isOnNetwork({ config }: Pick<Cluster, 'config'>): boolean {
+  return !isOnOneMachine({ config }) || isOpen(config.listenAddress)
+}
+
 /** How to restart all processes at once. It follows the word "run". */
 export function stopAndStart(cluster: Cluster): string {
   const down = `./agora down${cluster.directory.flag}`
@@ -251,7 +257,9 @@ export function operatorCluster(dataDir: string | undefined): Cluster {
 /** For `doctor`, which also works before the first start. */
 export function plannedCluster(dataDir: string | undefined): Cluster {
   const directory = openDirectory(dataDir)
-  return knownCluster(directory, () => directory.readSecret() ?? 'there is no secret yet')
+  const secret = (): string => directory.readSecret() ?? 'there is no secret yet'
+  const inherited = runningSupervisor(directory) === undefined ? sharedVariables : runningVariables
+  return knownCluster(directory, secret, { inherited })
 }
 
 type Inheritance = {

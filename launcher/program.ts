@@ -95,7 +95,7 @@ More about a command: ./agora help COMMAND, ./agora buyer help, ./agora seller h
 export function createProgram(): Command {
   const program = new Command('agora')
     .description('A marketplace that keeps selling when machines fail.')
-    .showHelpAfterError('(to see all commands: ./agora --help)')
+    .showHelpAfterError('(to see all commands: ./agora help --all)')
     .enablePositionalOptions()
     // Subcommands inherit the following.
     .configureOutput({

@@ -43,6 +43,7 @@ const leftBehind = [
   ...engineVariables,
   'CHROMIUM',
   'CLUSTER_SECRET_CHANGED',
+  'LISTEN_ADDRESS',
 ]
 
 /** Those that have a value and may go to another machine. Others could make Node run a program. */

@@ -2,7 +2,7 @@
  * `./agora doctor`: checks this machine and the cluster, and says how to solve the problems that it
  * finds. It does not change the cluster.
  */
-import { type Cluster, isOnOneMachine } from '../cluster.ts'
+import { type Cluster, isOnNetwork } from '../cluster.ts'
 import { ownDatabaseUrl } from '../../replication/replica/config.ts'
 import { isDatabaseGroup, planCluster } from '../plan.ts'
 import { currencyProblem } from '../start/currency.ts'
@@ -42,7 +42,7 @@ export async function checkAll(cluster: Cluster): Promise<Finding[]> {
     ...checkSecrets(cluster),
     await checkCurrency(cluster),
     ...(await checkSharedDatabase(config)),
-    await checkCertificates(config.tls, { isNeeded: !isOnOneMachine(cluster) }),
+    await checkCertificates(config.tls, { isNeeded: isOnNetwork(cluster) }),
     ...(hasBuyers || config.operatorEmail !== undefined ? await checkMail(config) : []),
     ...(hasBuyers ? await checkStripe(config) : []),
     ...(await checkBackups(cluster)),

@@ -40,6 +40,7 @@ describe('under up', () => {
     [{ PRODUCT_GROUPS: '2' }, 'PRODUCT_GROUPS cannot change while'],
     [{ DATABASE_URL: 'postgres://127.0.0.1:1/agora' }, 'DATABASE_URL cannot change while'],
     [{ OFFICE_SERVERS: '127.0.0.1:4999' }, 'OFFICE_SERVERS cannot change while'],
+    [{ LISTEN_ADDRESS: '::1' }, 'LISTEN_ADDRESS cannot change while'],
     [{ BUYER_SERVERS: '127.0.0.1:4999' }, 'BUYER_SERVERS cannot change while'],
     [{ ADMIN_PORTALS: '127.0.0.1:4990' }, 'ADMIN_PORTALS cannot change while'],
     [{ PRODUCT_DBS: '0-127.0.0.1:6180' }, './agora members does that'],

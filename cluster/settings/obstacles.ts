@@ -54,6 +54,10 @@ const fixed: Readonly<Record<string, Fixed>> = {
     of: ({ officeServers }) => officeServers,
     because: 'the office has its port',
   },
+  LISTEN_ADDRESS: {
+    of: ({ listenAddress }) => listenAddress,
+    because: 'the office and the cluster page have their ports there',
+  },
 }
 
 export const fixedVariables: readonly string[] = Object.keys(fixed)

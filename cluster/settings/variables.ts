@@ -22,8 +22,11 @@ export const engineVariables = ['CUSTOMERS_ENGINE', 'PRODUCTS_ENGINE'] as const
  */
 export const sharedVariables = [...engineVariables, 'CURRENCY', 'MARKETPLACE_NAME', 'PARTNERS']
 
-/** `./agora settings` changes the categories that the servers have. A new start may drop them. */
-export const runningVariables = [...sharedVariables, 'CATEGORY_NAMES']
+/**
+ * `./agora settings` changes the categories that the servers have, and `status` must know whether
+ * they are open to the network. A new start may drop both.
+ */
+export const runningVariables = [...sharedVariables, 'CATEGORY_NAMES', 'LISTEN_ADDRESS']
 
 /** A marketplace can give these up, so the record of an earlier start must not bring them back. */
 export const optionalVariables = ['MARKETPLACE_NAME', 'PARTNERS', 'ADMIN_PORTALS', 'ORDER_PORTALS']

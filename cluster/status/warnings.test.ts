@@ -75,6 +75,8 @@ describe('backups', () => {
     [{}, true],
     [{ SHOP_URLS: 'https://shop.example' }, false],
     [{ BUYER_SERVERS: '10.0.0.1:5000' }, false],
+    [{ LISTEN_ADDRESS: '0.0.0.0' }, false],
+    [{ LISTEN_ADDRESS: '::1' }, true],
   ])('a marketplace with %o is a demo: %s', (settings, isDemo) => {
     const config = loadConfig(clusterConfig, { CLUSTER_SECRET: 'x'.repeat(32), ...settings })
     expect(situationOf({ config })).toMatchObject({ isDemo })

@@ -9,7 +9,7 @@ import { backupAgeMs, type DiskStatus } from '../../replication/replica/watch/de
 import { reserveBytes } from '../../replication/transfer/export-files.ts'
 import { overdueAfterMs } from '../backups/schedule.ts'
 import { type BackupsState, readBackupsState } from '../backups/state.ts'
-import { type Cluster, isOnOneMachine } from '../cluster.ts'
+import { type Cluster, isOnNetwork } from '../cluster.ts'
 import { formatDuration, formatSize } from '../format.ts'
 import { serviceOf } from '../plan.ts'
 import { describeStale, type VariablesByProcess } from '../settings/stale.ts'
@@ -36,7 +36,7 @@ export const spaceMargin = 1.25
 
 /** Nobody else can reach it, and it takes no money. */
 export function situationOf({ config }: Pick<Cluster, 'config'>): Situation {
-  const isPublic = !isOnOneMachine({ config }) || config.siteUrls.buyer.length > 0
+  const isPublic = isOnNetwork({ config }) || config.siteUrls.buyer.length > 0
   const isDemo = !isPublic && config.paymentProvider === 'mock'
   return { isDemo, nowMs: Date.now(), backups: readBackupsState(config.dataDir) }
 }

@@ -2,6 +2,7 @@
  * Serves the office. It keeps no state, so any number can run. It may share its process with
  * `./agora up`, so it connects only when it is used, and never ends the process.
  */
+import { isIPv6 } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Express } from 'express'
 import { messageOf } from '../../common/errors.ts'
@@ -11,6 +12,7 @@ import { readCredentials } from '../../platform/config.ts'
 import { createApi } from '../../platform/http/api.ts'
 import { createHttpApp, type HttpAppOptions } from '../../platform/http/app.ts'
 import { type ListenAddress, listenHttp } from '../../platform/http/listen.ts'
+import { hostReached } from '../../platform/http/listen-address.ts'
 import type { Logger } from '../../platform/observability/log.ts'
 import { createMetrics } from '../../platform/observability/metrics.ts'
 import { createRequestLog } from '../../platform/observability/request-log.ts'
@@ -112,7 +114,7 @@ function bodyLimitBytesAt(path: string): number | undefined {
 }
 
 function createOfficeApp(office: Office, options: OfficeOptions): Express {
-  const { config, logger, clusterPage = () => undefined } = options
+  const { config, logger, address, clusterPage = () => undefined } = options
   const http: HttpAppOptions = {
     requestLog: createRequestLog(logger),
     metrics: createMetrics({ process: 'office', defaults: false }),
@@ -135,7 +137,14 @@ function createOfficeApp(office: Office, options: OfficeOptions): Express {
     const api = createApi(app, { title: 'Agora for operators', version: '1', description })
     const routes = routesOf(api, office)
     addOperatorRoutes(api, routes, office)
-    addOverviewRoutes(routes, clusterPage)
+    addOverviewRoutes(routes, ({ host }) => {
+      // The cluster page listens at the same further address.
+      const reached = hostReached(address.alsoAt, host) ?? '127.0.0.1'
+      return clusterPage()?.replace(
+        '//127.0.0.1:',
+        `//${isIPv6(reached) ? `[${reached}]` : reached}:`,
+      )
+    })
     addAccountRoutes(routes)
     addItemRoutes(routes)
     addPurchaseRoutes(routes)

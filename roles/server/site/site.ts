@@ -4,8 +4,10 @@
  * code.
  */
 import type { Express, Request } from 'express'
-import { formatHostPort, type HostPort } from '../../../common/host-port.ts'
+import { formatHostPort, type HostPort, isLoopback } from '../../../common/host-port.ts'
 import type { FoundPage } from '../../../common/site-paths.ts'
+import type { ListenAddress } from '../../../platform/http/listen.ts'
+import { hostReached, hostsOf } from '../../../platform/http/listen-address.ts'
 import type { Head } from '../../../platform/http/pages/head.ts'
 import { type Page, servePages } from '../../../platform/http/pages/pages.ts'
 import type { ShopConfig } from '../../config.ts'
@@ -97,13 +99,18 @@ export function originAt({ tls }: Pick<ShopConfig, 'tls'>, address: HostPort): s
   return new URL(`${tls === undefined ? 'http' : 'https'}://${formatHostPort(address)}`).origin
 }
 
-/** Those of the servers: a list for each spelling. */
+/** Those of the servers: a list for each spelling, and for each host of LISTEN_ADDRESS. */
 export function originLists(
   config: Pick<ShopConfig, 'tls'>,
-  servers: readonly HostPort[],
+  servers: readonly ListenAddress[],
 ): string[][] {
   const own = servers.map((address) => originAt(config, address))
-  return [own, own.map((origin) => origin.replace('//127.0.0.1:', '//localhost:'))]
+  // Servers at other hosts are on other machines.
+  const local = servers.filter(({ host }) => isLoopback(host))
+  const further = hostsOf(local[0]?.alsoAt).map((host) =>
+    local.map(({ port }) => originAt(config, { host, port })),
+  )
+  return [own, own.map((origin) => origin.replace('//127.0.0.1:', '//localhost:')), ...further]
 }
 
 /** The address of a server is of use only to a browser that has come by that of a server. */
@@ -114,10 +121,13 @@ function siteUrlFor(
   config: ShopConfig & SiteConfig,
 ): string | undefined {
   const [first] = config[`${role}Servers`] ?? []
+  const published = config.siteUrls[role][0]
+  if (published !== undefined || first === undefined) return published
+  const reached = isLoopback(first.host) ? hostReached(config.listenAddress, host) : undefined
   const isDirect = originLists(config, servers)
     .flat()
     .some((origin) => new URL(origin).host === host.toLowerCase())
-  return config.siteUrls[role][0] ?? (isDirect && first ? originAt(config, first) : undefined)
+  return isDirect ? originAt(config, { ...first, host: reached ?? first.host }) : undefined
 }
 
 function usualHead(role: 'seller' | 'buyer', name: string): Head {

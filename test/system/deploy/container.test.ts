@@ -126,6 +126,21 @@ describe('the container', needs(linux, root, missingForImage(), program('curl'))
     expect(await headersFor('http://shop.example')).not.toContain('Access-Control-Allow-Origin')
   })
 
+  it('has pages that name each other by its own address, for those who come by that', async () => {
+    const direct = (port: number): string => at(port, compose.address)
+    expect(await settingsAt(direct(shop))).toMatchObject({
+      otherServers: [direct(otherShop)],
+      deskUrl: direct(desk),
+    })
+    for (const port of [desk, office, clusterPage]) {
+      expect(await settingsAt(direct(port))).toMatchObject({ shopUrl: direct(shop) })
+    }
+  })
+
+  it('lets doctor see that its ports are open', async () => {
+    expect((await compose.exec('./agora doctor')).said).toContain('passwords are sent unencrypted')
+  })
+
   it('guards the office and the cluster page, and lets an operator use both', async () => {
     const status = (...words: string[]) => output(curl('-o/dev/null', '-w%{http_code}', ...words))
     await output(compose.exec('./agora operators add ann --password-file -', password))
@@ -135,6 +150,10 @@ describe('the container', needs(linux, root, missingForImage(), program('curl'))
     const links = await get(bearer(JSON.parse(session).token), `${at(office)}/v1/links`)
     const [page, key] = JSON.parse(links).clusterPage.split('/#key=')
     expect(page).toBe(at(clusterPage))
+    const direct = `${at(office, compose.address)}/v1/links`
+    expect(await get(bearer(JSON.parse(session).token), direct)).toContain(
+      at(clusterPage, compose.address),
+    )
     expect(await status('-HHost: shop.example', page)).toBe('403')
     const write = [...json({ group: 'customers' }), `${page}/v1/writes`]
     expect(await status(...write)).toBe('403')
@@ -171,5 +190,6 @@ describe('the container', needs(linux, root, missingForImage(), program('curl'))
     await compose.up(() => ['./agora', 'up'])
     await output(compose.checkHealth())
     expect(await openPorts()).toEqual([])
+    expect((await compose.exec('./agora doctor')).said).toContain('not needed on one machine')
   })
 })
