@@ -1,6 +1,6 @@
 /**
- * Writes the files that make a marketplace a public service, beside its `.env`: the systemd unit and
- * the Caddyfile. `init` and `restore` print the commands that install them.
+ * Writes the files that make a marketplace a public service, beside its `.env`: the systemd unit
+ * and the Caddyfile. `init` and `restore` print the commands that install them.
  */
 import { lstatSync, writeFileSync } from 'node:fs'
 import { homedir, userInfo } from 'node:os'

@@ -90,8 +90,9 @@ function refuseTaken(paths: readonly string[]): void {
   const other = taken.some((path) => path.endsWith('.env'))
     ? `\nFor only a unit and a Caddyfile that suit your .env: ./agora init --from-env`
     : ''
+  const names = taken.map(typed).join(' ')
   throw new UsageError(
-    `Nothing was written, because init overwrites nothing. First move away: ${taken.map(typed).join(' ')}${other}`,
+    `Nothing was written, because init overwrites nothing. First move away: ${names}${other}`,
   )
 }
 

@@ -55,7 +55,7 @@ export function unitText(service: Service): string {
   const ifPresent = (paths: readonly string[]) => paths.map((one) => quoted(`-${one}`)).join(' ')
   // With +, a command runs outside the confinement, but as root.
   const outside = `ExecStartPre=+setpriv --reuid=${user.uid} --regid=${user.gid} --init-groups`
-  const build = `# After git pull, this builds the new code. The service itself cannot change the code.
+  const build = `# After git pull, this builds the new code, which the service cannot do.
 ${outside} node ${argument(join(root, 'scripts/prepare.mjs'))}
 TimeoutStartSec=15min
 `

@@ -87,8 +87,8 @@ describe('the guide to opening, on hosts with systemd and Caddy', lacks, () => {
     const unpack = 'sudo mkdir /srv/agora && sudo tar -xC /srv/agora --no-same-owner'
     const copy = `tar -cC repository . | ssh ${hosts.addresses[place.host]} '${unpack}'`
     expect(await hosts.run(['sh', '-c', copy])).toMatchObject({ code: 0 })
-    const clone = `sudo chown -R $(id -u) /srv/agora && git clone -q /srv/agora ${shellWord(place.folder)}`
-    await on(place.host, inShell(place, clone))
+    const clone = `git clone -q /srv/agora ${shellWord(place.folder)}`
+    await on(place.host, inShell(place, `sudo chown -R $(id -u) /srv/agora && ${clone}`))
   }
 
   async function publish(place: Place): Promise<void> {
