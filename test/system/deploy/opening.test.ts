@@ -27,6 +27,10 @@ function commandsIn(guide: string): string[][] {
 
 const [[init = '', ...install] = [], [addOperator = '', ...makeItYours] = []] =
   commandsIn('opening.md')
+const restore =
+  commandsIn('backup.md')
+    .flat()
+    .find((command) => command.startsWith('./agora restore')) ?? ''
 const installCommandsIn = (said: string) => said.match(/(?<=^ +)sudo .*?(?=\r?$)/gm)
 
 /** A user, whose folder tries the quoting of the unit. */
@@ -227,11 +231,12 @@ describe('the guide to opening, on hosts with systemd and Caddy', lacks, () => {
 
   it('on a new host, one command brings back the last backup, and the shop sells', async () => {
     await bootWithClone(second)
-    await type(second, 'cat >/root/agora-backup.key', keyFile)
-    const access = Object.entries(outside.bucket).map((pair) => pair.join('='))
-    const restore = `${access.join(' ')} ./agora restore --key /root/agora-backup.key`
+    await type(second, 'cat >agora-backup.key', keyFile)
+    const access = Object.entries(outside.bucket).map(([name, value]) => `${name}=${value}\n`)
+    await type(second, 'cat >.env', access.join(''))
     const said = await talk(second, restore, { 'stopped for good?': 'y' })
     expect(installCommandsIn(said)).toEqual(install)
+    expect(await type(second, 'stat -c %a .env')).toMatch(/^6[04]0$/m)
     await publish(second)
 
     const books: Books = JSON.parse(await outside.run('books', itemId))
