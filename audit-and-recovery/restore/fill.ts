@@ -49,9 +49,8 @@ export function reportAudit(report: AuditReport): ExitCode {
   const underWay = new Set(report.differences.map(({ subject }) => subject)).size - disputed.size
   const { purchases, payments, items } = report.covered
   const found = differences.length === 0 ? 'no differences' : `differences: ${differences.length}`
-  say(
-    `\nThe audit has checked ${purchases} purchases, ${payments} payments and ${items} items, and found ${found}.`,
-  )
+  const checked = `${purchases} purchases, ${payments} payments and ${items} items`
+  say(`\nThe audit has checked ${checked}, and found ${found}.`)
   for (const line of [...differences.map(({ sentence }) => sentence), ...report.skipped]) {
     say(`  ${oneLine(line)}`)
   }

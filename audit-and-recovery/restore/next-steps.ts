@@ -3,10 +3,16 @@ import { existsSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import type { Carried } from '../../cluster/backups/carried.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
-import { typed, writeServiceFiles } from '../../cluster/init/files.ts'
+import {
+  type Installation,
+  serviceFiles,
+  typed,
+  writeServiceFiles,
+} from '../../cluster/init/files.ts'
 import { messageOf } from '../../common/errors.ts'
 import { settingsPath } from '../../platform/settings/env-file.ts'
 import { wrap } from '../../platform/terminal/fit.ts'
+import { readText } from '../../platform/text-file.ts'
 import { aboutOpenOrders, aboutPayouts } from '../backup/lost-time.ts'
 import type { Outcome } from './fill.ts'
 import type { Settings } from './settings.ts'
@@ -33,34 +39,43 @@ export function afterRestore(cluster: Cluster, settings: Settings, outcome: Outc
     ...wrap(text, TEXT_CELLS).map((line, row) => (row === 0 ? `${place + 1}. ` : '   ') + line),
     ...commands.map((command) => `     ${command}`),
   ])
-  return ['The marketplace is restored, and not running yet. What is left to do:', ...lines].join(
-    '\n',
-  )
+  return `The marketplace is restored, and not running yet. What is left to do:\n${lines.join('\n')}`
 }
 
 function startSteps({ config, directory }: Cluster, settings: Settings): Step[] {
   const named = resolve(dirname(settingsPath), settings.DATA_DIR || '.agora')
   if (named !== directory.path) {
-    const text = `${settingsPath} still names the data in ${named}. Set DATA_DIR=${directory.path} there, and then start it:`
+    const text =
+      `${settingsPath} still names the data in ${named}. ` +
+      `Set DATA_DIR=${directory.path} there, and then start it:`
     return [[text, './agora up']]
   }
   const sites = [...config.siteUrls.buyer, ...config.siteUrls.seller]
   const hosts = sites.filter((url) => url.startsWith('https:')).map((url) => new URL(url).hostname)
   if (hosts.length === 0) return [['Start it:', './agora up']]
-  const names: Step = [`Let ${[...new Set(hosts)].join(', ')} lead to this machine.`]
+  const installation = { settings, sellers: config.sellerServers, buyers: config.buyerServers }
+  return [
+    [`Let ${[...new Set(hosts)].join(', ')} lead to this machine.`],
+    ...serviceSteps(installation),
+  ]
+}
+
+/** The data is restored whatever goes wrong here, so it does not throw. */
+function serviceSteps(installation: Installation): Step[] {
   try {
-    const installation = { settings, sellers: config.sellerServers, buyers: config.buyerServers }
     const { kept, commands } = writeServiceFiles(installation)
+    const start: Step = ['Start it with ./agora up, or install it as a service:', ...commands]
+    const others = serviceFiles(installation)
+      .filter(({ path, text }) => kept.includes(path) && readText(path) !== text)
+      .map(({ path }) => typed(path))
+    if (others.length === 0) return [start]
     const check =
-      kept.length === 0
-        ? ''
-        : `Check that ${kept.map(typed).join(' and ')} suit .env: the restore has left them as they were. `
-    return [names, [`${check}Start it with ./agora up, or install it as a service:`, ...commands]]
+      `Check ${others.join(' and ')}, which the restore has left as it was, and which may not suit ` +
+      '.env. For new files, move the unit and the Caddyfile away, and run:'
+    return [[check, './agora init --from-env'], start]
   } catch (error) {
-    return [
-      names,
-      [`The files of the service were not written: ${messageOf(error)}. Start it:`, './agora up'],
-    ]
+    const text = `The files of the service were not written: ${messageOf(error)}. Start it:`
+    return [[text, './agora up']]
   }
 }
 

@@ -42,8 +42,9 @@ const leftBehind = [
   'DATABASE_URL',
   ...engineVariables,
   'CHROMIUM',
-  'CLUSTER_SECRET_CHANGED',
+  // What is closed in a container would be open to the network on another machine.
   'LISTEN_ADDRESS',
+  'CLUSTER_SECRET_CHANGED',
 ]
 
 /** Those that have a value and may go to another machine. Others could make Node run a program. */

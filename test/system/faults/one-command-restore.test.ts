@@ -24,6 +24,7 @@ import { type Manifest, seal, unseal } from '../../../cluster/backups/archive.ts
 import { createKeyFile, type OperatorKey } from '../../../cluster/backups/keys.ts'
 import { backupName } from '../../../cluster/backups/store/names.ts'
 import { ClusterDirectory } from '../../../cluster/directory.ts'
+import { madeWith } from '../../../cluster/made-with.ts'
 import { runningProcesses, surroundingsOf } from '../../../cluster/processes/running.ts'
 import type { ReadyReport } from '../../../cluster/start/up.ts'
 import { lamp } from '../../../demo/people.ts'
@@ -171,7 +172,10 @@ describe('./agora restore --key', { ...needs(linux), timeout: 600_000 }, () => {
 
     expect((await old.run([...restore, '--rehearse'])).said).toContain('has an earlier rehearsal')
     await old.succeed(['down', '--purge', ...flag])
-    expect(existsSync(copy.dataDir)).toBe(false)
+    expect([madeWith(directory), existsSync(directory.rehearsalSettings)]).toEqual([
+      undefined,
+      false,
+    ])
   })
 
   it('never touches a directory with data', async () => {
