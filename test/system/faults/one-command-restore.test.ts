@@ -222,13 +222,9 @@ describe('./agora restore --key', { ...needs(linux), timeout: 600_000 }, () => {
   })
 
   it('asks a person whether the old marketplace is stopped', needs(pseudoTerminal), async () => {
-    const machine = newMachine('asking', access)
-    const terminal = openTerminal([
-      ...machine.launcher,
-      ...restore,
-      '--data-dir',
-      join(machine.folder, '.agora'),
-    ])
+    const machine = newMachine('asking')
+    const words = [...machine.launcher, ...restore, '--data-dir', join(machine.folder, '.agora')]
+    const terminal = openTerminal(words, { environment: access })
     onTestFinished(terminal.close)
     expect(await terminal.see('stopped for good?')).toMatch(
       /It was taken at .*, and has \d+ accounts/,
