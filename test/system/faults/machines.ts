@@ -34,6 +34,8 @@ export class Machine {
   readonly envPath: string
   /** The words before those of a command. */
   readonly launcher: readonly string[]
+  /** What the last `up` has said so far. */
+  upSaid = (): string => ''
 
   constructor(folder: string, settings?: Settings) {
     this.folder = folder
@@ -92,6 +94,7 @@ export class Machine {
   /** `./agora down` stops it. */
   async up(flags: readonly string[] = [], shell?: Settings): Promise<ReadyReport> {
     const { child, out, said } = this.start(['up', '--json', ...flags], shell)
+    this.upSaid = said
     await until(() => out().endsWith('\n') || child.exitCode !== null, 'the marketplace is up')
     expect(child.exitCode, said()).toBeNull()
     return JSON.parse(out())

@@ -32,7 +32,7 @@ import { listenLocally } from '../../../platform/testing/listen.ts'
 import { linux, need, needs } from '../../../platform/testing/needs.ts'
 import { firstPort } from '../../../platform/testing/ports.ts'
 import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
-import { until } from '../../../platform/until.ts'
+import { eventually, until } from '../../../platform/until.ts'
 import { buyCart, newBuyer, newSeller } from '../../e2e/people.ts'
 import { moreWork, startWorkload } from '../../e2e/workload.ts'
 import { mountSmallDisk } from '../../small-disk.ts'
@@ -322,7 +322,7 @@ describe('./agora restore --key', { ...needs(linux), timeout: 600_000 }, () => {
     const buyer = createBuyerClient({ servers: report.buyers, token: bought.token })
     expect(await buyer.getPurchase(bought.id)).toMatchObject({ state: 'completed' })
     await buyOne(report, bought.itemId)
-    await until(() => newest() !== name, 'the restored marketplace has made a backup')
+    await eventually(() => expect(newest(), machine.upSaid()).not.toBe(name))
     await machine.succeed(['audit'])
     // The next restore takes a backup of the restored marketplace, not of the dead one.
     const next = await newMachine('next').run(restore, access)
