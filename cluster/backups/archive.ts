@@ -28,7 +28,7 @@ const MANIFEST_MAX_BYTES = 8 * 2 ** 20
 const SIGNATURE_BYTES = 64
 
 const anyManifest = z.object({ format: z.literal(format), version: z.int() })
-const manifestSchema = z.object({
+export const manifestSchema = z.object({
   /** As in the name of the file. See names.ts. */
   marketplace: z.string(),
   takenAt: z.iso.datetime(),

@@ -5,6 +5,7 @@ import { assert } from '../../common/assert.ts'
 import { detailNames } from '../../common/item-details.ts'
 import { memberId } from '../../common/member.ts'
 import { formatVersion as backupVersion } from '../../audit-and-recovery/backup/file.ts'
+import { manifestSchema, sealedVersion } from '../../cluster/backups/archive.ts'
 import { directoryVersion } from '../../cluster/directory.ts'
 import { customersCalls } from '../../db-customers/calls.ts'
 import * as products from '../../db-products/calls.ts'
@@ -77,6 +78,10 @@ export const formats: Readonly<Record<string, Format>> = {
       ...typesIn('audit-and-recovery/backup/file.ts'),
       ...typesIn('audit-and-recovery/backup/lines.ts', /^Row$/),
     ].sort(),
+  },
+  sealed: {
+    version: sealedVersion,
+    shape: [JSON.stringify(z.toJSONSchema(manifestSchema))],
   },
   ledger: { version: ledgerVersion, shape: typesIn('payment-soap/records.ts', /^Line|Record$/) },
   till: {
