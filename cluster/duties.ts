@@ -1,12 +1,12 @@
 /**
  * Work in the background that needs the whole secret, such as backups. Of the processes on a machine
- * that have it (`up`, `start-server-group` and `office`), one does the work, and the others wait to
- * take its place.
+ * that have it (`up`, `start-server-group` and `office`) and whose settings ask for a duty, one does
+ * it, and the others wait to take its place.
  */
 import { linkSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { messageOf } from '../common/errors.ts'
-import { pause } from '../platform/abort.ts'
+import { anySignal, pause } from '../platform/abort.ts'
 import { writeFileAtomically } from '../platform/atomic-file.ts'
 import { readOrEmpty } from '../platform/missing-files.ts'
 import { processIdentity } from '../platform/postgres/processes.ts'
@@ -14,13 +14,19 @@ import { parsePart } from '../platform/secrets/cluster-key.ts'
 import { say } from '../roles/cli/output.ts'
 import type { Cluster } from './cluster.ts'
 
-/** Runs until `signal` is aborted, and then ends at once. `cluster` gives the present settings. */
-export type Duty = (cluster: () => Cluster, signal: AbortSignal) => Promise<void>
+type DutyName = 'backups' | 'notices'
 
-const LOCK_POLL_MS = 5_000
+export type Duty = {
+  readonly name: DutyName
+  isWanted(cluster: Cluster): boolean
+  /** Runs until `signal` is aborted, and then ends at once. `cluster` gives the present settings. */
+  run(cluster: () => Cluster, signal: AbortSignal): Promise<void>
+}
+
+const POLL_MS = 2_000
 const RESTART_AFTER_MS = 60_000
 
-const lockIn = (dataDir: string): string => join(dataDir, 'duties.lock')
+const lockOf = (dataDir: string, name: DutyName): string => join(dataDir, `${name}.lock`)
 
 /** Resolves when `signal` is aborted and all duties have ended. Never rejects. */
 export async function runDuties(
@@ -29,34 +35,44 @@ export async function runDuties(
   signal: AbortSignal,
 ): Promise<void> {
   const { config, directory } = cluster()
-  if (duties.length === 0 || parsePart(config.clusterSecret) !== undefined) return
-  while (!signal.aborted && !takeLock(directory.path)) await pause(LOCK_POLL_MS, signal)
-  const keepDoing = async (duty: Duty): Promise<void> => {
-    while (!signal.aborted) {
-      // A bug in a duty must not close the marketplace.
-      await duty(cluster, signal).catch((error) => {
-        if (!signal.aborted) say(`Work in the background has failed: ${messageOf(error)}`)
-      })
-      await pause(RESTART_AFTER_MS, signal)
+  if (parsePart(config.clusterSecret) !== undefined) return
+  const takeTurns = async (duty: Duty): Promise<void> => {
+    for (; !signal.aborted; await pause(POLL_MS, signal)) {
+      if (!duty.isWanted(cluster()) || !takeLock(directory.path, duty.name)) continue
+      await doWhileWanted(duty, cluster, signal)
+      removeQuietly(lockOf(directory.path, duty.name))
     }
   }
-  if (signal.aborted) return
-  await Promise.all(duties.map(keepDoing))
-  rmSync(lockIn(directory.path), { force: true })
+  await Promise.all(duties.map(takeTurns))
 }
 
-/** Whether a process on this machine does the duties. */
-function isOnDuty(dataDir: string): boolean {
-  const holder = readOrEmpty(lockIn(dataDir))
+async function doWhileWanted(duty: Duty, cluster: () => Cluster, stop: AbortSignal): Promise<void> {
+  const unwanted = new AbortController()
+  const watch = setInterval(() => duty.isWanted(cluster()) || unwanted.abort(), POLL_MS)
+  const signal = anySignal(stop, unwanted.signal)
+  try {
+    await duty.run(cluster, signal)
+  } catch (error) {
+    // A bug in a duty must not close the marketplace.
+    if (!signal.aborted) say(`Work in the background has failed: ${messageOf(error)}`)
+    await pause(RESTART_AFTER_MS, signal)
+  } finally {
+    clearInterval(watch)
+  }
+}
+
+/** Whether a process on this machine does that duty. */
+export function isOnDuty(dataDir: string, name: DutyName): boolean {
+  const holder = readOrEmpty(lockOf(dataDir, name))
   return holder !== '' && holder === processIdentity(Number.parseInt(holder, 10))
 }
 
 /** The lock names its holder, and so ends with that process. */
-function takeLock(dataDir: string): boolean {
-  const lock = lockIn(dataDir)
+function takeLock(dataDir: string, name: DutyName): boolean {
+  const lock = lockOf(dataDir, name)
   const own = `${lock}.${process.pid}`
   try {
-    if (isOnDuty(dataDir)) return false
+    if (isOnDuty(dataDir, name)) return false
     rmSync(lock, { force: true })
     writeFileAtomically(own, processIdentity(process.pid) ?? '')
     // Unlike a rename, this fails if another process was faster.
@@ -66,6 +82,14 @@ function takeLock(dataDir: string): boolean {
     // A full disk must not keep the operator from hearing of it.
     return Object(error).code !== 'EEXIST'
   } finally {
-    rmSync(own, { force: true })
+    removeQuietly(own)
+  }
+}
+
+function removeQuietly(path: string): void {
+  try {
+    rmSync(path, { force: true })
+  } catch {
+    // The disk fails, and the duties are what tells the operator.
   }
 }

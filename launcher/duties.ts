@@ -3,10 +3,15 @@ import type { Duty } from '../cluster/duties.ts'
 
 /** Each loads its code only when it runs. */
 export const duties: readonly Duty[] = [
-  async (...given) =>
-    (await import('../audit-and-recovery/backup/automatic/duty.ts')).makeBackups(...given),
-  async (cluster, signal) => {
-    if (cluster().config.operatorEmail === undefined) return
-    await (await import('../cluster/notices/duty.ts')).notifyOperator(cluster, signal)
+  {
+    name: 'backups',
+    isWanted: ({ config }) => config.backups !== undefined,
+    run: async (...given) =>
+      (await import('../audit-and-recovery/backup/automatic/duty.ts')).makeBackups(...given),
+  },
+  {
+    name: 'notices',
+    isWanted: ({ config }) => config.operatorEmail !== undefined && config.mail.smtp !== undefined,
+    run: async (...given) => (await import('../cluster/notices/duty.ts')).notifyOperator(...given),
   },
 ]

@@ -31,7 +31,7 @@ export async function backup(
 ): Promise<void> {
   const startedAtMs = performance.now()
   const written = await intoFile(path, (writer) => copyAll(cluster, writer))
-  const isWithData = !isCopiedElsewhere && isOnDataDisk(cluster, path)
+  const isWithData = !isCopiedElsewhere && (await isOnDataDisk(cluster, path))
   for (const problem of await recordBackup(cluster, written, { isWithData })) say(problem)
   for (const problem of await checkRoomForNext(path, written.sizeBytes)) say(problem)
   // Whoever started it from cron wants to hear of problems only.

@@ -6,11 +6,14 @@ import { AppError, messageOf } from '../../common/errors.ts'
 import { API_KEY_HEADER } from '../../payment-soap/client.ts'
 import { paymentTls } from '../../payment-soap/config.ts'
 import { ledgerPath, type ListedPayment } from '../../payment-soap/ledger-copy.ts'
+import { unlessAborted } from '../../platform/abort.ts'
 import { createHttpClient, type HttpClient } from '../../platform/http/client.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
 import { innerObjects } from './json-objects.ts'
 
 const timeoutMs = 10_000
+/** The time-out of a request ends with the headers of its answer. */
+const silenceMaxMs = 60_000
 /** Payments and their refunds. */
 const batchMax = 200
 
@@ -70,7 +73,8 @@ export class PaymentLedger {
       this.#files.push(file)
       await rm(path)
       for (const chunks = answer[Symbol.asyncIterator](); ; ) {
-        const { done, value } = await this.#asked(chunks.next())
+        const next = unlessAborted(chunks.next(), AbortSignal.timeout(silenceMaxMs))
+        const { done, value } = await this.#asked(next)
         if (done) return file
         await file.appendFile(value)
       }

@@ -1,6 +1,6 @@
 /** What backups need to know about the marketplace that they are of. */
 import { createHash } from 'node:crypto'
-import { statSync } from 'node:fs'
+import { stat } from 'node:fs/promises'
 import { identityPattern } from '../../platform/rpc/members/pin.ts'
 import { reasonsKeyOf } from '../../platform/secrets/cluster-secret.ts'
 import { type Cluster, isOnOneMachine } from '../cluster.ts'
@@ -26,9 +26,12 @@ export function marketplaceIdOf(
 }
 
 /** Whether one dead disk would take both the marketplace and what is at this path. */
-export function isOnDataDisk(cluster: Cluster, path: string): boolean {
-  const [own, ofData] = [path, cluster.directory.path].map(
-    (one) => statSync(one, { throwIfNoEntry: false })?.dev,
-  )
-  return isOnOneMachine(cluster) && own !== undefined && own === ofData
+export async function isOnDataDisk(cluster: Cluster, path: string): Promise<boolean> {
+  if (!isOnOneMachine(cluster)) return false
+  try {
+    return (await stat(path)).dev === (await stat(cluster.directory.path)).dev
+  } catch {
+    // Whoever uses the path finds out what is wrong with it.
+    return false
+  }
 }

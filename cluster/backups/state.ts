@@ -2,12 +2,12 @@
  * What the process on duty knows about the automatic backups, for `status` on the same machine. That
  * command must be quick, so it does not ask the store.
  */
-import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { z } from 'zod'
 import { writeFileAtomically } from '../../platform/atomic-file.ts'
 import { makePrivateFolder } from '../../platform/private-folder.ts'
 import { readJson } from '../../platform/text-file.ts'
+import { isOnDuty } from '../duties.ts'
 
 const version = 1
 
@@ -31,6 +31,7 @@ const pathIn = (dataDir: string): string => join(workFolderIn(dataDir), 'state.j
 
 /** Undefined: this machine takes no backups, or a later version has written the file. */
 export function readBackupsState(dataDir: string): BackupsState | undefined {
+  if (!isOnDuty(dataDir, 'backups')) return undefined
   try {
     return stateSchema.extend({ version: z.literal(version) }).parse(readJson(pathIn(dataDir)))
   } catch {
@@ -39,13 +40,10 @@ export function readBackupsState(dataDir: string): BackupsState | undefined {
 }
 
 /** Never throws: on a full disk, `status` still warns of the disk, and of the backup's age. */
-export function saveBackupsState(dataDir: string, state: BackupsState | undefined): void {
+export function saveBackupsState(dataDir: string, state: BackupsState): void {
   try {
-    if (state === undefined) rmSync(pathIn(dataDir), { force: true })
-    else {
-      makePrivateFolder(workFolderIn(dataDir))
-      writeFileAtomically(pathIn(dataDir), `${JSON.stringify({ version, ...state })}\n`)
-    }
+    makePrivateFolder(workFolderIn(dataDir))
+    writeFileAtomically(pathIn(dataDir), `${JSON.stringify({ version, ...state })}\n`)
   } catch {
     // The next try writes it again.
   }

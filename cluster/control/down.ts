@@ -110,7 +110,7 @@ const processName = '((customers|products\\d*|seller|buyer|(admin|order)-portal)
 /** What a cluster writes, beside its databases. The same folders may have files of others. */
 const clusterFile = new RegExp(
   `^((open-)?logs/${processName}\\.log(\\.\\d)?|drills/${processName}|payment/ledger\\.jsonl|` +
-    'automatic-backups/(state\\.json|\\d+\\.gz.*)|duties\\.lock|' +
+    'automatic-backups/(state\\.json|\\d+\\.gz.*)|(backups|notices)\\.lock|' +
     'running-settings/[\\w.-]+\\.(json|request|answer)|' +
     '(currency|(known-)?members|notices|trial)\\.json|has-database-(customers|products\\d*)|' +
     'cluster(-(customers|products|payment|sellers|buyers|partners))?\\.json|(cluster|keep)-secret)$',

@@ -31,7 +31,7 @@ export function resendsBodies(): boolean {
 }
 
 /** More than any server accepts. */
-const bodyMax = '2MiB'
+const bodyMaxBytes = 2 * 2 ** 20
 
 type Wait = {
   readonly name: string
@@ -95,18 +95,23 @@ export function caddyfileText(proxy: Proxy): string {
 
 	# This reads the body into memory. It stays there until a server has asked for it with
 	# 100 Continue, so it is still whole for the next server if the first one is dead or hangs.
-	request_body {
-		max_size ${bodyMax}
-	}
+	# Outside a route, Caddy would read it before it applies the limit.
+	@large expression \`{http.request.header.Content-Length} != "" && int({http.request.header.Content-Length}) > ${bodyMaxBytes}\`
 	@body expression \`{http.request.body} != ""\`
-	vars @body agora_has_body yes
-	request_header @body Expect 100-continue
+	route {
+		respond @large 413
+		request_body {
+			max_size ${bodyMaxBytes}
+		}
+		vars @body agora_has_body yes
+		request_header @body Expect 100-continue
+	}
 }
 
 (agora_retries) {
 	lb_policy round_robin
 	lb_retries 8
-	lb_try_interval 250ms${proxy.resendsBodies ? `\n\trequest_buffers ${bodyMax}` : ''}
+	lb_try_interval 250ms${proxy.resendsBodies ? `\n\trequest_buffers ${bodyMaxBytes}` : ''}
 	# Without its length, a server could not tell what is left of a body from a whole one.
 	lb_retry_match {
 		header Content-Length *

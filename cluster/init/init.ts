@@ -124,7 +124,9 @@ function makeBackupFolder(path: string): void {
 }
 
 async function backupWarnings({ backups }: ClusterConfig, folder: string): Promise<string[]> {
-  if (backups === undefined) return ['No backups are made. See docs/operating/backup.md.']
+  if (backups === undefined) {
+    return ['No backups are made: see docs/operating/backup.md. Until then, keep a copy of .env.']
+  }
   const { store } = backups
   if (store.kind === 'folder') {
     const isSameDisk = fs.statSync(store.path).dev === fs.statSync(folder).dev

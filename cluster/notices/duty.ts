@@ -1,22 +1,25 @@
 /** The duty that mails the operator. It connects a Notifier to the cluster and the mail server. */
 import { uptime } from 'node:os'
 import { unlessOutage } from '../../common/deadline.ts'
+import { automaticOperator } from '../../office/work/audit-log.ts'
 import { commandLineCall, type Office, type OfficeCall } from '../../office/work/office.ts'
 import { watchWaiting } from '../../office/work/waiting.ts'
 import { pause, unlessAborted } from '../../platform/abort.ts'
 import { hideSecrets } from '../../platform/secrets/hide.ts'
 import { say } from '../../roles/cli/output.ts'
 import type { Cluster } from '../cluster.ts'
+import { isOnDuty } from '../duties.ts'
 import { withOffice } from '../office/calls.ts'
 import { warnedStatus } from '../status/warned.ts'
 import { digestLetter } from './letter.ts'
 import { readLoggedMails, takeTurn } from './logged-mails.ts'
 import { readSaved, writeSaved } from './memory-file.ts'
+import { type Kind, LASTING_LOOKS, type Sight, topics } from './notice.ts'
 import { Notifier, type Ports } from './notifier.ts'
 import { type Route, routeOf, senderOf } from './send.ts'
 import { troublesIn } from './troubles.ts'
 
-/** A Duty. With other settings, it begins again from what it has saved, or ends if it cannot mail. */
+/** Runs the duty `notices`. With other settings, it begins again from what it has saved. */
 export async function notifyOperator(cluster: () => Cluster, signal: AbortSignal): Promise<void> {
   while (!signal.aborted) {
     const present = cluster()
@@ -33,13 +36,38 @@ export async function notifyOperator(cluster: () => Cluster, signal: AbortSignal
   }
 }
 
+const FAILED_START_WAIT_MS = 30_000
+
+/**
+ * A service that cannot start is tried again for ever, and never gets to its duties. So each failed
+ * start counts as a look that has found that alone. The quiet hour holds as for any mail.
+ */
+export async function tellOfFailedStart(cluster: Cluster, why: string): Promise<void> {
+  const { config, directory } = cluster
+  const route = routeOf(config)
+  if (typeof route === 'string' || isOnDuty(directory.path, 'notices')) return
+  const signal = AbortSignal.timeout(FAILED_START_WAIT_MS)
+  const sight: Sight = {
+    notices: [{ kind: 'start', key: 'up', text: hideSecrets(`The shop is closed. ${why}`) }],
+    unread: Object.keys(topics) as Kind[],
+  }
+  await withOffice(cluster, async (office) => {
+    const usual = portsOf(cluster, { office, route, signal })
+    const ports = { ...usual, look: async () => sight, readLog: async () => undefined }
+    const place = { dataDir: directory.path, to: route.to }
+    const notifier = new Notifier(ports, readSaved(place, ports.uptimeMs()))
+    // Without the audit log, a notifier waits for so many looks.
+    for (let look = 0; look < LASTING_LOOKS; look += 1) await notifier.round()
+  })
+}
+
 type Parts = { readonly office: Office; readonly route: Route; readonly signal: AbortSignal }
 
 export function portsOf(cluster: Cluster, { office, route, signal }: Parts): Ports {
   const newCall = (): OfficeCall => {
     const call = commandLineCall(office)
     const withDeadline = () => ({ deadline: unlessOutage(call.withDeadline().deadline) })
-    return { ...call, withDeadline }
+    return { ...call, operator: automaticOperator, withDeadline }
   }
   const readWaiting = watchWaiting(newCall)
   const send = senderOf(route, office)

@@ -6,7 +6,7 @@ export const troubleKinds = ['group', 'process', 'note', 'warning', 'settings'] 
 
 export type TroubleKind = (typeof troubleKinds)[number]
 
-export type Kind = TroubleKind | WaitingKind
+export type Kind = 'start' | TroubleKind | WaitingKind
 
 export type Notice = {
   readonly kind: Kind
@@ -44,6 +44,11 @@ const ofOrders = { command: 'decide list', page: 'Sales' } as const
 
 /** The most urgent first. */
 export const topics: Readonly<Record<Kind, Topic>> = {
+  start: {
+    title: 'Agora does not start',
+    nouns: ['failed start', 'failed starts'],
+    command: 'doctor',
+  },
   group: { title: 'Databases', nouns: ['database problem', 'database problems'], ...ofStatus },
   process: { title: 'Processes', nouns: ['process down', 'processes down'], ...ofStatus },
   note: { title: 'Servers', nouns: ['server problem', 'server problems'], ...ofStatus },

@@ -72,6 +72,7 @@ export async function up(cluster: Cluster, options: UpOptions): Promise<number> 
   if (problems.length > 0) {
     for (const problem of problems) say(problem)
     say('Nothing was started.')
+    await reportFailedStart(cluster, problems.join(' '))
     return exitCodes.error
   }
   rememberCurrency(directory.path, cluster.config)
@@ -120,9 +121,27 @@ export async function up(cluster: Cluster, options: UpOptions): Promise<number> 
       return true
     },
   })
-  return await running.finally(() => {
+  const exitCode = await running.finally(() => {
     keeper.close()
     return sites?.close()
+  })
+  if (exitCode !== exitCodes.ok) {
+    await reportFailedStart(
+      cluster,
+      'A process does not get ready. The log of the service says why.',
+    )
+  }
+  return exitCode
+}
+
+/** Mails the operator, unless she is watching, or the marketplace runs already. */
+async function reportFailedStart(cluster: Cluster, why: string): Promise<void> {
+  const { config, directory } = cluster
+  const isKnown = process.stderr.isTTY || runningParts(directory).length > 0
+  if (config.operatorEmail === undefined || isKnown) return
+  const { tellOfFailedStart } = await import('../notices/duty.ts')
+  await tellOfFailedStart(cluster, why).catch((error) => {
+    say(`Mail to the operator: ${messageOf(error)}`)
   })
 }
 

@@ -1,6 +1,6 @@
 /**
  * Tells `./agora status` and the alerts whether this replica can use the bucket. Stores charge for
- * requests, so nothing is checked until somebody asks.
+ * requests, so it checks only when it is asked. For the operator's mail, that is once a minute.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { STORE_TIMEOUT_MS } from '../../platform/object-store/bucket.ts'

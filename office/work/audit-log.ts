@@ -42,6 +42,8 @@ export const automaticOperator = '(automatic)'
 const ROUNDS_MAX = 10
 const END_TIMEOUT_MS = 2_000
 const ROWS_AT_ONCE = 100
+/** For one page of the list. It covers half a year of hourly backups, and then ends early. */
+const CALLS_MAX = 50
 
 /**
  * Records the entry, does the work, and marks the entry as done. If the work is refused, the entry
@@ -170,7 +172,7 @@ async function actionsOfPeople(
   { account, cursor: first, limit }: Wanted,
 ): Promise<{ readonly actions: readonly Action__Output[]; readonly nextCursor: string }> {
   const found: Action__Output[] = []
-  for (let cursor = first; ; ) {
+  for (let cursor = first, calls = 1; ; calls += 1) {
     const request = { context: {}, account, cursor, limit: ROWS_AT_ONCE }
     const { actions, nextCursor } = await call.office.customers.listActions(
       request,
@@ -180,7 +182,7 @@ async function actionsOfPeople(
     if (found.length > limit) {
       return { actions: found.slice(0, limit), nextCursor: String(found[limit - 1]?.serial) }
     }
-    if (nextCursor === '') return { actions: found, nextCursor }
+    if (nextCursor === '' || calls === CALLS_MAX) return { actions: found, nextCursor }
     cursor = nextCursor
   }
 }

@@ -76,7 +76,7 @@ const sources: readonly Source[] = [
   { kinds: ['stripe'], read: readStripe, everyMs: HOUR_MS },
 ]
 
-/** The function that it returns reads what waits. A group that does not answer holds up no other. */
+/** Returns a reader of all that waits for the operator. A group that hangs holds up no other. */
 export function watchWaiting(
   newCall: () => OfficeCall,
   steadyMs: () => number = () => performance.now(),

@@ -29,11 +29,15 @@ export type CheckOptions = {
 /** `expectedKeys`: of a few objects that it should have. One of them is enough. */
 export type BucketCheck = (expectedKeys?: readonly string[]) => Promise<BucketVerdict>
 
+/** Stores charge most for writes, so one that has worked is not tried again for so long. */
+const WRITE_CHECK_EVERY_MS = 10 * 60_000
+
 /** The checks share their connections, and never reject. */
 export function bucketCheck(config: BucketConfig, options: CheckOptions): BucketCheck {
   const { variables, prefix, timeoutMs } = options
   const loading = import('./s3-client.ts').then(({ s3Clients }) => s3Clients(config))
   const key = `${prefix}access-check`
+  let written: { readonly verdict: BucketVerdict; readonly atMs: number } | undefined
   return async (expectedKeys = []) => {
     const clientFor = await loading
     async function faultOf(access: Access, work: (s3: S3mini) => Promise<unknown>) {
@@ -56,11 +60,17 @@ export function bucketCheck(config: BucketConfig, options: CheckOptions): Bucket
       const found = `the bucket ${config.url} lacks objects that were stored, such as ${expectedKeys[0]}`
       return { fault: { found, advice: `correct ${variables}_URL, or put the objects back` } }
     }
+    if (written && performance.now() - written.atMs < WRITE_CHECK_EVERY_MS) return written.verdict
     const [fault, keepsOldVersions] = await Promise.all([
       faultOf('write to', (s3) => tryWriting(s3, key)),
       askVersioning(clientFor(AbortSignal.timeout(timeoutMs)), prefix),
     ])
-    return { ...(fault && { fault }), ...(keepsOldVersions !== undefined && { keepsOldVersions }) }
+    const verdict = {
+      ...(fault && { fault }),
+      ...(keepsOldVersions !== undefined && { keepsOldVersions }),
+    }
+    written = fault || keepsOldVersions ? undefined : { verdict, atMs: performance.now() }
+    return verdict
   }
 }
 

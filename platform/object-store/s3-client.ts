@@ -10,16 +10,10 @@ export type BucketConfig = {
   readonly secretKey: string
 }
 
-type Limits = {
-  readonly answerMaxBytes?: number
-  /** A request fails if no byte moves for so long. Default: no limit. */
-  readonly silenceMaxMs?: number
-}
-
 /** The clients share their connections. `signal` ends all requests of one. */
 export function s3Clients(
   config: BucketConfig,
-  { answerMaxBytes = 2 ** 20, silenceMaxMs = 0 }: Limits = {},
+  { answerMaxBytes = 2 ** 20 } = {},
 ): (signal: AbortSignal) => S3mini {
   const { url: endpoint, region, accessKey: accessKeyId, secretKey: secretAccessKey } = config
   const { http } = createHttpClient({ anyStatus: true })
@@ -33,7 +27,6 @@ export function s3Clients(
         signal,
         responseType: 'arraybuffer',
         maxContentLength: answerMaxBytes,
-        timeout: silenceMaxMs,
       })
       const { data, status } = answer
       // s3mini finds the code of an error only under exactly this type, without a charset.

@@ -47,7 +47,7 @@ export async function backUpNow(cluster: Cluster): Promise<void> {
   say(`Stored ${name} in ${store.place}.`)
   say(`It has ${summaryOf(totals)}; ${formatSize(sizeBytes)} in ${formatDuration(tookMs)}.`)
   for (const problem of problems) say(problem)
-  if (isStoredWithData({ cluster, config })) {
+  if (await isStoredWithData({ cluster, config })) {
     say('That folder is on the same disk as the data, so a dead disk would take both.')
   }
 }

@@ -16,7 +16,7 @@ import { openStore } from '../../../cluster/backups/store/open.ts'
 import type { Cluster } from '../../../cluster/cluster.ts'
 import { readStatus } from '../../../cluster/status/status.ts'
 import { messageOf } from '../../../common/errors.ts'
-import { pause } from '../../../platform/abort.ts'
+import { pause, unlessAborted } from '../../../platform/abort.ts'
 import { hideSecrets } from '../../../platform/secrets/hide.ts'
 import { say } from '../../../roles/cli/output.ts'
 import { callAllGroups } from '../group-calls.ts'
@@ -32,84 +32,77 @@ type Round = Pick<Turn, 'intervalMs' | 'tookMs'> & {
   readonly problem?: string | undefined
 }
 
-/** A Duty. */
+type Setting = Omit<Job, 'marketplace'>
+
+/** Runs the duty `backups`. With other settings for them, it ends, and is then started again. */
 export async function makeBackups(current: () => Cluster, signal: AbortSignal): Promise<void> {
+  const { backups: config, dataDir } = current().config
+  if (config === undefined) return
+  const isCurrent = (): boolean =>
+    !signal.aborted && isDeepStrictEqual(current().config.backups, config)
+  const store = openStore(config.store, signal)
   const hesitation = randomInt(1_000) / 1_000
   let failures = 0
-  let told: string | undefined
-  let last: Round | undefined
-  while (!signal.aborted) {
-    const cluster = current()
-    const { backups: config, dataDir } = cluster.config
-    if (config === undefined) saveBackupsState(dataDir, undefined)
-    else {
-      try {
-        last = await doRound({ cluster, config, signal }, hesitation)
-        failures = 0
-      } catch (error) {
-        if (signal.aborted) return
-        failures += 1
-        const { intervalMs = config.intervalMs, tookMs = 0 } = last ?? {}
-        const problem = `No backup was taken. ${hideSecrets(messageOf(error))}`
-        last = { intervalMs, tookMs, problem, waitMs: retryAfterMs(failures, intervalMs) }
-      }
-      const { intervalMs, tookMs, problem } = last
-      if (problem !== told) say(problem ?? 'Backups work again.')
-      told = problem
-      const isOnDataDisk = isStoredWithData({ cluster, config })
-      const configuredMs = config.intervalMs
-      saveBackupsState(dataDir, { configuredMs, intervalMs, tookMs, isOnDataDisk, problem })
+  let last = notYet(config)
+  while (isCurrent()) {
+    const setting = { cluster: current(), config, store, signal }
+    const before = last
+    try {
+      // A share that hangs does not follow the signal, and must not keep Agora from stopping.
+      const round = await unlessAborted(doRound(setting, hesitation), signal)
+      if (round !== undefined) failures = 0
+      last = round ?? { ...before, waitMs: notYet(config).waitMs }
+    } catch (error) {
+      if (signal.aborted) return
+      failures += 1
+      const problem = `No backup was taken. ${hideSecrets(messageOf(error))}`
+      last = { ...before, problem, waitMs: retryAfterMs(failures, before.intervalMs) }
     }
-    await waitUnlessChanged(current, config, config && last?.waitMs, signal)
+    const { waitMs, ...state } = last
+    if (state.problem !== before.problem) say(state.problem ?? 'Backups work again.')
+    const isOnDataDisk = await unlessAborted(isStoredWithData(setting), signal)
+    saveBackupsState(dataDir, { ...state, configuredMs: config.intervalMs, isOnDataDisk })
+    const endAtMs = performance.now() + waitMs
+    while (isCurrent() && performance.now() < endAtMs) {
+      await pause(Math.min(POLL_MS, endAtMs - performance.now()), signal)
+    }
   }
 }
 
-/** Without `waitMs`, it waits until the settings of the backups change. */
-async function waitUnlessChanged(
-  current: () => Cluster,
-  config: BackupsConfig | undefined,
-  waitMs: number | undefined,
-  signal: AbortSignal,
-): Promise<void> {
-  const endAtMs = performance.now() + (waitMs ?? Number.POSITIVE_INFINITY)
-  const isSame = (): boolean => isDeepStrictEqual(current().config.backups, config)
-  while (!signal.aborted && performance.now() < endAtMs && isSame()) {
-    await pause(Math.min(POLL_MS, endAtMs - performance.now()), signal)
-  }
+function notYet({ intervalMs }: BackupsConfig): Round {
+  return { intervalMs, tookMs: 0, waitMs: Math.min(NOT_YET_MS, intervalMs) }
 }
 
-async function doRound(
-  given: Omit<Job, 'store' | 'marketplace'>,
-  hesitation: number,
-): Promise<Round> {
-  const { cluster, config, signal } = given
-  const store = openStore(config.store, signal)
+/** Undefined: the customers group takes no writes, so nothing is known but what was before. */
+async function doRound(setting: Setting, hesitation: number): Promise<Round | undefined> {
+  const { cluster, config, store } = setting
   // First, so that a wrong store shows before there is anything to lose.
   const files = await store.list()
-  const waitMs = Math.min(NOT_YET_MS, config.intervalMs)
-  const notYet = { intervalMs: config.intervalMs, tookMs: 0, waitMs }
   const customers = await readStatus(cluster, 'customers')
   const marketplace = marketplaceIdOf(cluster, customers)
-  if (marketplace === undefined) return notYet
+  if (marketplace === undefined) return undefined
   const name = noteName(marketplace, cluster.directory.path)
   const notes = await readNotes(store, files, marketplace)
   const backups = backupsAmong(files).filter((one) => one.marketplace === marketplace)
   const machine = { name, intervalMs: config.intervalMs, hesitation }
-  const turn = nextTurn({ backups, notes, nowMs: Date.now() }, machine)
+  const { dueAtMs, ...turn } = nextTurn({ backups, notes, nowMs: Date.now() }, machine)
   const own = notes.find((note) => note.name === name)
-  const isDue = turn.dueAtMs <= Date.now()
+  const isDue = dueAtMs <= Date.now()
   if (own === undefined || (!isDue && Math.abs(Date.now() - own.writtenAtMs) >= turn.intervalMs)) {
     await writeNote(store, name, own?.last)
   }
-  if (!isDue) return { ...turn, waitMs: Math.min(turn.dueAtMs - Date.now(), turn.intervalMs) }
+  if (!isDue) return { ...turn, waitMs: Math.min(dueAtMs - Date.now(), turn.intervalMs) }
   const hasAccounts = customers.some((one) => one.replication?.backup?.firstAccountAtMs)
   // Otherwise a start on a new machine, just before its restore, would make the newest backup.
-  if (backups.length === 0 && !hasAccounts && !(await hasGoods(cluster))) return notYet
-  const taken = await takeBackup({ ...given, store, marketplace }, { isAutomatic: true })
+  if (backups.length === 0 && !hasAccounts && !(await hasGoods(cluster))) return notYet(config)
+  const taken = await takeBackup({ ...setting, marketplace }, { isAutomatic: true })
   const { takenAtMs, tookMs, problems } = taken
-  await writeNote(store, name, { takenAtMs, tookMs })
+  const ofNote = await writeNote(store, name, { takenAtMs, tookMs }).then(
+    () => undefined,
+    (error) => `The backup is stored, but not the note of this machine. ${messageOf(error)}`,
+  )
   const intervalMs = intervalAfter(tookMs, config.intervalMs)
-  return { intervalMs, tookMs, problem: problems[0], waitMs: intervalMs - tookMs }
+  return { intervalMs, tookMs, problem: problems[0] ?? ofNote, waitMs: intervalMs - tookMs }
 }
 
 /** Businesses can fill a marketplace through the portals, without any account. */

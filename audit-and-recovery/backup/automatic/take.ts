@@ -42,11 +42,11 @@ export type Taken = {
   readonly problems: readonly string[]
 }
 
-export function isStoredWithData({
+export async function isStoredWithData({
   cluster,
   config: { store },
-}: Pick<Job, 'cluster' | 'config'>): boolean {
-  return store.kind === 'folder' && isOnDataDisk(cluster, store.path)
+}: Pick<Job, 'cluster' | 'config'>): Promise<boolean> {
+  return store.kind === 'folder' && (await isOnDataDisk(cluster, store.path))
 }
 
 /** Rejects with an AppError, a UsageError, or the error of the file system. */
@@ -66,7 +66,7 @@ export async function takeBackup(
     await store.write(name, untilAborted(seal(path, about, config.key), signal), sizeBytes)
     const takenAtMs = Date.parse(takenAt)
     const tookMs = Math.round(performance.now() - startedAtMs)
-    const isWithData = isStoredWithData(job)
+    const isWithData = await isStoredWithData(job)
     const problems = [
       ...(await recordBackup(cluster, { totals, sizeBytes }, { isAutomatic, isWithData })),
       ...(await thinOut(job, takenAtMs)),

@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto'
 import type { S3mini } from 's3mini'
 import { AppError, messageOf } from '../../../common/errors.ts'
-import { pause } from '../../../platform/abort.ts'
+import { anySignal, pause } from '../../../platform/abort.ts'
 import { type BucketConfig, s3Clients } from '../../../platform/object-store/s3-client.ts'
 import { type Chunks, hashing, sha256Of } from '../checksums.ts'
 import type { StoredFile } from './names.ts'
@@ -15,6 +15,7 @@ export type BucketStoreOptions = {
   readonly signal?: AbortSignal | undefined
   /** The wait before a request is repeated. It doubles each time. */
   readonly retryMs?: number
+  readonly limits?: typeof usualLimits
 }
 
 /** S3 wants at least 5 MiB in each part but the last. */
@@ -23,7 +24,8 @@ const PART_BYTES = 5 * 2 ** 20
 const PARTS_MAX = 9_000
 /** Whoever wants only the manifest of a backup need not wait for more. */
 const FIRST_RANGE_BYTES = 2 ** 18
-const SILENCE_MAX_MS = 60_000
+/** A request may take a minute, and as long as its bytes take at 80 kbit/s. */
+const usualLimits = { waitMs: 60_000, bytesPerSecond: 10_000 }
 const ATTEMPTS = 4
 
 /** By the code of the store's error. */
@@ -38,23 +40,30 @@ const reasons: Readonly<Record<string, string>> = {
 }
 
 export function openBucketStore(config: BucketConfig, options: BucketStoreOptions): BackupStore {
-  const { signal = new AbortController().signal, retryMs = 500 } = options
-  const limits = { answerMaxBytes: 2 * PART_BYTES, silenceMaxMs: SILENCE_MAX_MS }
-  const s3 = s3Clients(config, limits)(signal)
+  const { signal = new AbortController().signal, retryMs = 500, limits = usualLimits } = options
+  const clientFor = s3Clients(config, { answerMaxBytes: 2 * PART_BYTES })
   const place = `the bucket ${config.url}`
   const failure = (reason: string, cause?: unknown): AppError =>
     new AppError('UNAVAILABLE', { message: `Cannot use ${place}: ${reason}`, cause })
 
-  /** Repeats a request that may work the next time. */
-  async function call<Result>(request: () => Promise<Result>): Promise<Result> {
+  /** Repeats a request that may work the next time. `sizeBytes`: how much it sends or fetches. */
+  async function call<Result>(
+    request: (s3: S3mini) => Promise<Result>,
+    sizeBytes = 0,
+  ): Promise<Result> {
+    const limitMs = Math.round(limits.waitMs + (1_000 * sizeBytes) / limits.bytesPerSecond)
     for (let attempt = 1; ; attempt += 1) {
+      const ending = anySignal(signal, AbortSignal.timeout(limitMs))
       try {
-        return await request()
+        return await request(clientFor(ending))
       } catch (error) {
         const { status = 500, serviceCode } = Object(error)
         const isPassing = status >= 500 || status === 429 || serviceCode === 'RequestTimeout'
         if (!isPassing || attempt === ATTEMPTS || signal.aborted) {
-          throw failure(reasons[serviceCode] ?? messageOf(error).slice(0, 200), error)
+          const said = ending.aborted
+            ? 'it does not answer in time'
+            : messageOf(error).slice(0, 200)
+          throw failure(reasons[serviceCode] ?? said, error)
         }
       }
       await pause(retryMs * 2 ** (attempt - 1), signal)
@@ -62,9 +71,9 @@ export function openBucketStore(config: BucketConfig, options: BucketStoreOption
   }
 
   async function list(): Promise<StoredFile[]> {
-    const found = await call(() => s3.listObjects('/', 'agora-'))
+    const found = await call((s3) => s3.listObjects('/', 'agora-'))
     // Some stores list a missing bucket as an empty one.
-    if (found === null || (found.length === 0 && !(await call(() => s3.bucketExists())))) {
+    if (found === null || (found.length === 0 && !(await call((s3) => s3.bucketExists())))) {
       throw failure(String(reasons.NoSuchBucket))
     }
     return found.map(({ Key: name, Size: sizeBytes }) => ({ name, sizeBytes }))
@@ -72,7 +81,7 @@ export function openBucketStore(config: BucketConfig, options: BucketStoreOption
 
   async function* read(name: string): AsyncGenerator<Uint8Array> {
     for (let from = 0, length = FIRST_RANGE_BYTES; ; from += length, length = PART_BYTES) {
-      const range = await call(() => readRange(s3, name, from, length))
+      const range = await call((s3) => readRange(s3, name, from, length), length)
       yield range
       if (range.length !== length) return
     }
@@ -82,16 +91,16 @@ export function openBucketStore(config: BucketConfig, options: BucketStoreOption
     const hash = createHash('sha256')
     const partBytes = Math.max(PART_BYTES, Math.ceil(aboutBytes / PARTS_MAX))
     const etag = await upload(name, inParts(hashing(hash, chunks), partBytes))
-    if ((await call(() => s3.getEtag(name))) === etag) return
+    if ((await call((s3) => s3.getEtag(name))) === etag) return
     // Stores that encrypt with keys of their own have other ETags.
     if ((await sha256Of(read(name))) === hash.digest('hex')) return
-    await call(() => s3.deleteObject(name)).catch(() => undefined)
+    await call((s3) => s3.deleteObject(name)).catch(() => undefined)
     throw failure(`${name} has other bytes there than were sent`)
   }
 
   /** Resolves with the ETag that S3 gives to these parts: the MD5 of their MD5s, and their count. */
   async function upload(name: string, contents: Chunks): Promise<string> {
-    const id = await call(() => s3.getMultipartUploadId(name))
+    const id = await call((s3) => s3.getMultipartUploadId(name))
     try {
       const parts: { partNumber: number; etag: string }[] = []
       const ofAll = createHash('md5')
@@ -101,29 +110,33 @@ export function openBucketStore(config: BucketConfig, options: BucketStoreOption
         const headers = { 'content-md5': md5.toString('base64') } as never
         const number = parts.length + 1
         parts.push(
-          await call(() => s3.uploadPart(name, id, content, number, {}, undefined, headers)),
+          await call(
+            (s3) => s3.uploadPart(name, id, content, number, {}, undefined, headers),
+            content.length,
+          ),
         )
         ofAll.update(md5)
       }
-      await call(() => s3.completeMultipartUpload(name, id, parts))
+      // Some stores take minutes to join the parts of a large object.
+      await call((s3) => s3.completeMultipartUpload(name, id, parts), PART_BYTES)
       return `${ofAll.digest('hex')}-${parts.length}`
     } catch (error) {
       // If this fails too, removeUnfinished() frees the parts later.
-      await s3.abortMultipartUpload(name, id).catch(() => undefined)
+      await call((s3) => s3.abortMultipartUpload(name, id)).catch(() => undefined)
       throw error
     }
   }
 
   const removeUnfinished: BackupStore['removeUnfinished'] = async (isAbandoned) => {
-    const listed = await call(() => s3.listMultipartUploads('/', '', 'GET', { prefix: 'agora-' }))
+    const listed = await call((s3) => s3.listMultipartUploads('/', '', 'GET', { prefix: 'agora-' }))
     const { Upload = [] } = Object(Object(listed).ListMultipartUploadsResult ?? listed)
     for (const { Key, UploadId } of [Upload].flat()) {
-      if (isAbandoned(Key)) await call(() => s3.abortMultipartUpload(Key, UploadId))
+      if (isAbandoned(Key)) await call((s3) => s3.abortMultipartUpload(Key, UploadId))
     }
   }
 
   const remove = async (name: string): Promise<void> =>
-    void (await call(() => s3.deleteObject(name)))
+    void (await call((s3) => s3.deleteObject(name)))
   return { place, list, read, write, remove, removeUnfinished }
 }
 

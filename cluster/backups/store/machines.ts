@@ -36,7 +36,7 @@ function isNoteOf(marketplace: string, name: string): boolean {
   return name.startsWith(prefixOf(marketplace)) && name.endsWith('.json')
 }
 
-/** Without those that are damaged, or of a later version. Rejects like the store. */
+/** Without those that cannot be read, are damaged, or are of a later version. */
 export async function readNotes(
   store: BackupStore,
   files: readonly StoredFile[],
@@ -45,7 +45,8 @@ export async function readNotes(
   const notes: MachineNote[] = []
   for (const { name, sizeBytes } of files) {
     if (!isNoteOf(marketplace, name) || sizeBytes > NOTE_MAX_BYTES) continue
-    const { data } = noteSchema.safeParse(jsonIn((await buffer(store.read(name))).toString()))
+    const text = await buffer(store.read(name)).then(String, () => '')
+    const { data } = noteSchema.safeParse(jsonIn(text))
     if (data !== undefined) notes.push({ ...data, name })
   }
   return notes

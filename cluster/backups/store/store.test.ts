@@ -3,6 +3,7 @@ import { existsSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import { buffer } from 'node:stream/consumers'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
 import { temporaryFolder } from '../../../platform/testing/temporary-folder.ts'
 import { startFakeS3 } from '../testing/fake-s3.ts'
@@ -68,13 +69,14 @@ describe.each([
     expect(await buffer(store.read('agora-a'))).toHaveLength(10)
   })
 
-  it('has the notes of the machines of one marketplace, without damaged ones', async () => {
+  it('has the notes of the machines of one marketplace, without unusable ones', async () => {
     const { store } = await open()
     const last = { takenAtMs: 5, tookMs: 6 }
     await writeNote(store, noteName('ours', '/a'), last)
     await writeNote(store, noteName('theirs', '/a'), undefined)
     await put(store, noteName('ours', '/b'), Buffer.from('{"version":1,"host":'))
-    expect(await readNotes(store, await store.list(), 'ours')).toMatchObject([
+    const gone = { name: noteName('ours', '/c'), sizeBytes: 9 }
+    expect(await readNotes(store, [gone, ...(await store.list())], 'ours')).toMatchObject([
       { name: noteName('ours', '/a'), last },
     ])
   })
@@ -94,6 +96,17 @@ describe('a bucket', () => {
     await put(store, 'agora-a', bytes)
     expect(s3.calls).toEqual(['begin', 'part', 'part', 'part', 'part', 'complete', 'HEAD'])
     expect(s3.objects.get('agora-a')?.bytes.equals(bytes)).toBe(true)
+  })
+
+  it('may take longer for a part than for a question, but not for ever', async () => {
+    const s3 = await startFakeS3()
+    const open = (waitMs: number) =>
+      openBucketStore(s3.config, { retryMs: 0, limits: { waitMs, bytesPerSecond: 10 } })
+    s3.objects.set('agora-a', { bytes: randomBytes(10), etag: '' })
+    s3.delay = () => sleep(50)
+    expect(await buffer(open(1).read('agora-a'))).toHaveLength(10)
+    s3.delay = () => new Promise(() => undefined)
+    await expect(open(1).list()).rejects.toThrow('it does not answer in time')
   })
 
   it('whose checksum is of another kind is read back', async () => {

@@ -16,6 +16,8 @@ export type FakeS3 = {
   readonly calls: Call[]
   /** The status and the code with which a call is refused. */
   refusal: (call: Call) => readonly [number, string] | undefined
+  /** A call is answered when this resolves. */
+  delay: (call: Call) => Promise<unknown>
   /** Called when an object is complete. */
   onStored: (object: { bytes: Buffer; etag: string }) => void
 }
@@ -32,6 +34,7 @@ export async function startFakeS3(): Promise<FakeS3> {
     uploads: new Map(),
     calls: [],
     refusal: () => undefined,
+    delay: async () => undefined,
     onStored: () => undefined,
   }
   return s3
@@ -58,6 +61,7 @@ async function answer(
   const xml = (name: string, content: readonly string[]): unknown =>
     response.end(`<${name}>${content.join('')}</${name}>`)
   s3.calls.push(call)
+  await s3.delay(call)
   const refusal = s3.refusal(call)
   if (refusal !== undefined) return refuse(...refusal)
   const parts = s3.uploads.get(key) ?? []

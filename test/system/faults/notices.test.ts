@@ -1,8 +1,10 @@
 /** A real `up` mails the operator. The tests go on with one cluster, in order. */
 import { execFile } from 'node:child_process'
-import { cpSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs'
+import { once } from 'node:events'
+import { cpSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:net'
 import { basename, join } from 'node:path'
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { readSaved } from '../../../cluster/notices/memory-file.ts'
 import { type Mailbox, openMailbox } from '../../../mail/testing/mail-server.ts'
 import { packageRoot } from '../../../platform/assets.ts'
@@ -80,4 +82,18 @@ it('the mail is recorded on the machine, and leaves a marketplace without data e
   await expect.poll(() => saved().told, patience).toContain('process products-0')
   expect(saved().quietMs).toBeGreaterThan(0)
   expect((await agora('record')).said).toContain('Nothing is recorded yet.')
+})
+
+it('a start that fails is told, and once however often it is repeated', async () => {
+  await cluster.stop()
+  // This ends the quiet hour.
+  rmSync(join(cluster.directory.path, 'notices.json'))
+  const port = Number(new URL(String(cluster.report.buyers[0])).port)
+  const other = createServer()
+  await once(other.listen(port, '127.0.0.1'), 'listening')
+  onTestFinished(() => void other.close())
+  for (let start = 0; start < 3; start += 1) expect(await agora('up')).toMatchObject({ code: 1 })
+  expect(mailbox.mails.slice(2)).toMatchObject([
+    { to, subject: 'Agora: 1 failed start', text: expect.stringContaining(String(port)) },
+  ])
 })

@@ -106,8 +106,20 @@ describe("Caddy's tries", needs(program('caddy')), () => {
     expect(headers).not.toHaveProperty('traceparent')
   })
 
-  it('passes on no part of a body that is too large as if it were whole', async () => {
-    await post(Buffer.alloc(3 * 2 ** 20)).catch(() => undefined)
-    expect(wholeBodies().length).toBe(0)
+  it('refuses a body that is too large by its length', async () => {
+    const headers = { 'content-length': String(3 * 2 ** 20) }
+    expect(await post(Readable.from([body]), headers)).toBe(413)
+    expect(tries).toEqual([])
+  })
+
+  it('stops reading a body that does not end, and passes on no part as if it were whole', async () => {
+    let sentBytes = 0
+    function* endless() {
+      for (; sentBytes < 200e6; sentBytes += body.length) yield body
+    }
+    await post(Readable.from(endless())).catch(() => undefined)
+    // The buffers of the sockets hold some more than the limit.
+    expect(sentBytes).toBeLessThan(50e6)
+    expect(wholeBodies()).toEqual([])
   })
 })
