@@ -30,7 +30,7 @@ export function resendsBodies(): boolean {
   return major > 2 || (major === 2 && minor >= 11)
 }
 
-/** More than any server accepts. */
+/** More than any server accepts, so a body of unknown length that is cut here is refused there. */
 const bodyMaxBytes = 2 * 2 ** 20
 
 type Wait = {

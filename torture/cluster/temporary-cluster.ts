@@ -45,7 +45,7 @@ export type ClusterOptions = {
   readonly flags?: readonly string[]
   /** The address lists, as environment variables. Default: those of basePort and flags. */
   readonly addresses?: Readonly<Record<string, string>>
-  readonly environment?: Readonly<Record<string, string>>
+  readonly environment?: Readonly<Record<string, string | undefined>>
   /** The folder with the version that `up` runs. Default: this one. */
   readonly version?: string
   /** Fills the data directory before the first start. */

@@ -16,6 +16,8 @@ const to = 'ann@example.com'
 /** A minute until the next look, a minute that the trouble must last, and a slow machine. */
 const patience = { timeout: 480_000, interval: 500 }
 const home = folderForAll()
+/** Tests otherwise override it, so that they do not mail a developer. */
+const fromFile = { OPERATOR_EMAIL: undefined }
 
 let mailbox: Mailbox
 let cluster: TestCluster
@@ -23,7 +25,7 @@ let cluster: TestCluster
 /** Runs the ./agora that reads the `.env` of `home`. */
 function agora(...words: string[]): Promise<{ readonly code: number; readonly said: string }> {
   const argv = [join(home, 'dist/launcher/main.js'), ...words]
-  const env = { ...process.env, DATA_DIR: cluster.directory.path }
+  const env = { ...process.env, ...fromFile, DATA_DIR: cluster.directory.path }
   return new Promise((resolve) => {
     const child = execFile(process.execPath, argv, { env }, (_, out, said) =>
       resolve({ code: child.exitCode ?? -1, said: out + said }),
@@ -47,7 +49,7 @@ beforeAll(async () => {
   mailbox = await openMailbox()
   writeEnv('former@example.com')
   const flags = '--customers 1 --products 1 --sellers 1 --buyers 1'.split(' ')
-  cluster = await startCluster({ flags, version: home })
+  cluster = await startCluster({ flags, version: home, environment: fromFile })
 })
 afterAll(async () => {
   await Promise.all([cluster?.remove(), mailbox?.close()])
