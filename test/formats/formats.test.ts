@@ -23,7 +23,7 @@ const shapes: Readonly<Record<string, string>> = {
   'log 1': '3377696f8a180680',
   'backup 1': '894a8fc2fd6eabd2',
   'backup 2': '0eb4c550d4a220a2',
-  'sealed 1': 'HASH',
+  'sealed 1': '816971cb78720277',
   'ledger 2': '8e60ef44b5929f75',
   'till 2': '71471b1d74ff5c6f',
   'till 3': '6657785fcb26f8d1',

@@ -1,0 +1,31 @@
+/** A key file, its BACKUP_KEY and a sealed backup of version 1 stay valid in every later Agora. */
+import { createReadStream, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { gunzipSync } from 'node:zlib'
+import { expect, it } from 'vitest'
+import { unseal } from '../../cluster/backups/archive.ts'
+import { readKeyFile } from '../../cluster/backups/keys.ts'
+import { parseMachineKey } from '../../cluster/backups/machine-key.ts'
+import { assetPath } from '../../platform/assets.ts'
+import { temporaryFolder } from '../../platform/testing/temporary-folder.ts'
+
+const folder = assetPath('test/formats/sealed-1')
+const setting =
+  'age17ye3vgdrwce5zgy04ly0wzw4ufg8tudhzuk29lk5ajuv74f0f9kswx3m25.XASoeAB4eS0Avqm6Uk9PZ5u7G3Lp9ifFi71nVg5PAu4.144898dc'
+
+it('opens whole, and new backups get a signature that its key verifies', async () => {
+  const key = await readKeyFile(join(folder, 'made-up-key.txt'))
+  expect(parseMachineKey(setting)).toEqual(key.machineKey)
+  const path = join(temporaryFolder(), 'plain.gz')
+  const chunks = createReadStream(join(folder, 'backup.tar.age'))
+  expect(await unseal({ name: 'the sample', chunks }, key, path)).toMatchObject({
+    marketplace: '0123456789ab',
+    totals: { 'customers.accounts': 3 },
+    carried: {
+      settings: { CURRENCY: 'EUR' },
+      files: { SCREENING_RULES: 'rules: []\n' },
+      shape: { customers: 3, basePort: 5000 },
+    },
+  })
+  expect(String(gunzipSync(readFileSync(path)))).toBe('the plain backup\n')
+})
