@@ -93,6 +93,8 @@ function addRestoreCommand(program: Command): void {
         throw new UsageError('Expected --key KEYFILE, or the file of a backup.')
       const { isSealed } = await import('../../cluster/backups/archive.ts')
       if (await isSealed(file)) throw new UsageError(`${file} is encrypted. Add --key KEYFILE.`)
+      const { isKeyFile } = await import('../../cluster/backups/keys.ts')
+      if (isKeyFile(file)) throw new UsageError(`${file} is a key file. Put --key before it.`)
       const { dataDir, keepPayments = false, gap, json = false } = flags
       const { restore } = await import('./restore.ts')
       const { withPresentMembers } = await import('../../cluster/members/present.ts')

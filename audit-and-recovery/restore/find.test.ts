@@ -7,6 +7,7 @@ import { newKey, type OperatorKey } from '../../cluster/backups/keys.ts'
 import type { MachineKey } from '../../cluster/backups/machine-key.ts'
 import { openFolderStore } from '../../cluster/backups/store/folder.ts'
 import { backupName } from '../../cluster/backups/store/names.ts'
+import type { BackupStore } from '../../cluster/backups/store/store.ts'
 import { folderForEach } from '../../platform/testing/temporary-folder.ts'
 import { findNamed, findNewest } from './find.ts'
 
@@ -50,7 +51,7 @@ describe('the newest backup', () => {
   it('is found among those of other keys, and drafts', async () => {
     await put(1)
     const newest = await put(2)
-    await put(3, { marketplace: second, by: otherKey })
+    for (const hour of [0, 3]) await put(hour, { marketplace: second, by: otherKey })
     writeFileSync(join(folder, `${backupName(first, at(4))}.12.new`), 'half')
     expect(await chosen()).toBe(newest)
   })
@@ -64,6 +65,7 @@ describe('the newest backup', () => {
   it.each([
     ['is forged', () => put(2, { by: { ...otherKey, recipient: key.machineKey.recipient } })],
     ['was made for another key file', () => put(2, { by: otherKey })],
+    ['was made for another key file', () => put(2, { marketplace: second, by: otherKey })],
     [
       'is cut or damaged',
       async () => {
@@ -80,6 +82,16 @@ describe('the newest backup', () => {
     await addBad()
     await expect(chosen()).rejects.toThrow(new RegExp(`${reason}.*\n.*\n  ${good}  100 accounts`))
     expect((await findNamed(good, store, key)).manifest.takenAt).toBe(at(1))
+  })
+
+  it('is not kept back by an older one that the store refuses, but by a newer one', async () => {
+    const [older, newer] = [await put(1), await put(2, { marketplace: second })]
+    const refusing = (refused: string): BackupStore => ({
+      ...store,
+      read: (name) => store.read(name === refused ? 'archived' : name),
+    })
+    expect((await findNewest(refusing(older), key)).name).toBe(newer)
+    await expect(findNewest(refusing(newer), key)).rejects.toThrow(`${newer} cannot be read`)
   })
 
   it('is that of the marketplace that was restored from an earlier one', async () => {

@@ -14,6 +14,7 @@ import { DamagedBackup, WrongKey } from '../../cluster/backups/encrypted-tar.ts'
 import type { OperatorKey } from '../../cluster/backups/keys.ts'
 import { backupName, backupsAmong, type StoredBackup } from '../../cluster/backups/store/names.ts'
 import type { BackupStore } from '../../cluster/backups/store/store.ts'
+import { AppError } from '../../common/errors.ts'
 import { groupBy } from '../../common/group-by.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { summaryOf } from '../backup/backup.ts'
@@ -30,7 +31,7 @@ export type Found = {
 export type Examined = StoredBackup &
   (
     | { readonly found: Found; readonly problem?: undefined }
-    | { readonly found?: undefined; readonly problem: WrongKey | DamagedBackup }
+    | { readonly found?: undefined; readonly problem: WrongKey | DamagedBackup | AppError }
   )
 
 export function requireStore(store: BackupStore | undefined): BackupStore {
@@ -104,8 +105,14 @@ async function examineOne(
     if (backupName(marketplace, takenAt) === stored.name) return { ...stored, found }
     throw new DamagedBackup(`${stored.name} was renamed: it is a backup of ${takenAt}.`)
   } catch (problem) {
-    if (problem instanceof WrongKey || problem instanceof DamagedBackup)
+    // The store may refuse a single file, such as one that it has archived.
+    if (
+      problem instanceof WrongKey ||
+      problem instanceof DamagedBackup ||
+      problem instanceof AppError
+    ) {
       return { ...stored, problem }
+    }
     throw problem
   }
 }
@@ -116,12 +123,25 @@ export async function findNewest(store: BackupStore, key: OperatorKey): Promise<
   const candidates = examined.flatMap(({ found }) => found ?? [])
   const [newest, ...others] = candidates
   const skipped = examined.slice(0, newest ? examined.findIndex(({ found }) => found) : undefined)
+  const histories = groupBy(backupsAmong(await store.list()), ({ marketplace }) => marketplace)
+  const beganAtMs = (marketplace: string): number =>
+    histories.get(marketplace)?.at(-1)?.takenAtMs ?? 0
+  // One that began after the newest was taken may be its restored self, with a new key file.
+  const mayBeOurs = (marketplace: string): boolean =>
+    newest !== undefined &&
+    (marketplace === newest.manifest.marketplace ||
+      beganAtMs(marketplace) > Date.parse(newest.manifest.takenAt))
   const failed = skipped.find(
-    ({ problem, marketplace }) =>
-      problem instanceof DamagedBackup || marketplace === newest?.manifest.marketplace,
+    ({ problem, marketplace }) => !(problem instanceof WrongKey) || mayBeOurs(marketplace),
   )
-  if (failed !== undefined)
+  if (failed?.problem instanceof AppError) {
+    throw new UsageError(
+      `${failed.name} cannot be read. ${failed.problem.message}.\n${aboutEarlier(newest)}`,
+    )
+  }
+  if (failed !== undefined) {
     throw new UsageError(`${failed.problem?.message}\n${aboutEarlier(newest)}`)
+  }
   if (newest === undefined) {
     throw new UsageError(
       examined.length === 0
@@ -129,8 +149,7 @@ export async function findNewest(store: BackupStore, key: OperatorKey): Promise<
         : `The backups in ${store.place} were made for another key file. Give the one of their marketplace.`,
     )
   }
-  const histories = groupBy(backupsAmong(await store.list()), ({ marketplace }) => marketplace)
-  const sinceMs = histories.get(newest.manifest.marketplace)?.at(-1)?.takenAtMs ?? 0
+  const sinceMs = beganAtMs(newest.manifest.marketplace)
   if (others.every((other) => isSuccessor(newest.manifest, sinceMs, other.manifest))) return newest
   throw new UsageError(
     [

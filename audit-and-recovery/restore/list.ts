@@ -3,6 +3,7 @@ import { WrongKey } from '../../cluster/backups/encrypted-tar.ts'
 import type { OperatorKey } from '../../cluster/backups/keys.ts'
 import type { BackupStore } from '../../cluster/backups/store/store.ts'
 import { formatSize } from '../../cluster/format.ts'
+import { AppError } from '../../common/errors.ts'
 import { progress } from '../../platform/terminal/progress.ts'
 import { printResult } from '../../roles/cli/output.ts'
 import { summaryOf } from '../backup/backup.ts'
@@ -33,5 +34,6 @@ export async function listBackups(
 
 function contentsOf({ found, problem }: Examined): string {
   if (found !== undefined) return summaryOf(found.manifest.totals)
+  if (problem instanceof AppError) return 'cannot be read'
   return problem instanceof WrongKey ? 'for another key' : 'damaged or forged'
 }

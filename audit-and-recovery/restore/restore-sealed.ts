@@ -74,6 +74,8 @@ export async function restoreSealed(options: SealedOptions): Promise<number> {
   if (options.gap === undefined) gapSince(Date.parse(takenAt))
   const plan = await (options.rehearse ? planRehearsal : planRestore)(directory, carried, options)
   if (!options.rehearse && !options.isConfirmed && !isBegun) await confirmStopped()
+  // Somebody may have started a marketplace there while the question waited.
+  targetDirectory(options)
   // `down --purge` empties this folder, in case this process is killed and never repeated.
   const plain = join(workFolderIn(directory.path), '0.gz')
   try {

@@ -46,7 +46,8 @@ export function targetDirectory(options: TargetOptions): ClusterDirectory {
   const hasRealSecret = rehearse && directory.readSecret() !== undefined
   if (hasGroups || hasRealSecret) {
     throw new UsageError(
-      `${path} has the data of a marketplace, and nothing was changed. Name a new folder with --data-dir.`,
+      `${path} has the data of a marketplace, and nothing was changed. If you have restored it ` +
+        'already, start it. To restore beside it, name a new folder with --data-dir.',
     )
   }
   if (existsSync(join(path, 'payment', 'ledger.jsonl')) && !keepPayments) {

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { loadConfig } from '../../platform/config.ts'
 import { temporaryFolder } from '../../platform/testing/temporary-folder.ts'
 import { backupsConfig } from './config.ts'
-import { createKeyFile, newKey, readKeyFile } from './keys.ts'
+import { createKeyFile, isKeyFile, newKey, readKeyFile } from './keys.ts'
 import { parseMachineKey } from './machine-key.ts'
 
 describe('a key file', () => {
@@ -14,6 +14,7 @@ describe('a key file', () => {
     expect(statSync(path).mode & 0o777).toBe(0o600)
     await expect(createKeyFile(path)).rejects.toMatchObject({ code: 'EEXIST' })
     expect(await readKeyFile(path)).toEqual(key)
+    expect([path, `${path}2`, process.execPath].map(isKeyFile)).toEqual([true, false, false])
   })
 
   it('survives a password manager, Windows, and being typed from paper', async () => {

@@ -4,7 +4,7 @@
  * secret has changed.
  */
 import { hkdfSync } from 'node:crypto'
-import { existsSync, writeFileSync } from 'node:fs'
+import { existsSync, statSync, writeFileSync } from 'node:fs'
 import { generateX25519Identity, identityToRecipient } from 'age-encryption'
 import { readText } from '../../platform/text-file.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
@@ -35,6 +35,15 @@ export async function createKeyFile(path: string): Promise<OperatorKey> {
   const { key, text } = await newKey()
   writeFileSync(path, text, { flag: 'wx', mode: 0o600, flush: true })
   return key
+}
+
+/** For telling a mistake from a backup. It never throws. */
+export function isKeyFile(path: string): boolean {
+  try {
+    return statSync(path).isFile() && /AGE-SECRET-KEY-1/i.test(readText(path))
+  } catch {
+    return false
+  }
 }
 
 /** Throws UsageError, RefusedFile, or the error of the file system. */

@@ -40,7 +40,7 @@ export async function checkBackups(cluster: Cluster): Promise<Finding[]> {
     }
   } catch (cause) {
     if (!(cause instanceof AppError)) throw cause
-    return [error(subject, cause.message, 'correct that: docs/operating/backup.md#making-backups')]
+    return [error(subject, cause.message, 'see docs/operating/backup.md#making-backups')]
   }
   const bucket = config.store.kind === 'bucket' ? config.store.bucket : undefined
   if (bucket && (await keepsOldVersions(bucket, { prefix: 'agora-' }))) {

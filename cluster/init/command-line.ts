@@ -14,6 +14,7 @@ export function addInitCommand(program: Command): void {
   }
   command
     .option('--local-authority', "take certificates from Caddy's own authority, as for a trial")
+    .option('--shared-store', 'the bucket or folder may have backups of another marketplace')
     .option('--base-port <port>', 'first port of the processes', parseCount, defaultShape.basePort)
   const others = command.options.filter(({ envVar }) => envVar === undefined)
   command

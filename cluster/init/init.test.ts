@@ -7,6 +7,7 @@ import { problemsIn } from '../../platform/settings/problems.ts'
 import { listenLocally } from '../../platform/testing/listen.ts'
 import { temporaryFolder } from '../../platform/testing/temporary-folder.ts'
 import { readKeyFile } from '../backups/keys.ts'
+import { backupName } from '../backups/store/names.ts'
 import { type InitFlags, init } from './init.ts'
 
 const needed = { name: 'Souk', currency: 'eur', shop: 'https://Shop.example/', basePort: 5000 }
@@ -70,11 +71,20 @@ it('makes a key file for backups, which .env cannot replace', async () => {
   expect(said).toContain('is on the same disk as the data')
 })
 
+it('asks whether she means a restore if the store has backups', async () => {
+  const backups = temporaryFolder()
+  fs.writeFileSync(join(backups, backupName('0123456789ab', '2027-01-04T13:00:00.000Z')), '')
+  await expect(run({ backups })).rejects.toThrow('./agora restore --key')
+  expect(fs.readdirSync(folder)).toEqual([])
+  await run({ backups, sharedStore: true })
+  expect(fs.readdirSync(folder)).toContain('.env')
+})
+
 it('warns of a bucket that cannot be used', async () => {
   const store = createServer((_, response) => response.writeHead(404).end())
   const backups = `http://127.0.0.1:${await listenLocally(store)}/missing`
   await run({ backups, backupAccessKey: 'a', backupSecretKey: 'b' }).finally(() => store.close())
-  expect(said).toContain(`warning: Cannot use the bucket ${backups}: it does not exist`)
+  expect(said).toContain(`the bucket ${backups} does not exist`)
 })
 
 it.each<[Partial<InitFlags>, string]>([

@@ -9,6 +9,7 @@ import { write } from '../../platform/terminal/style.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { say } from '../../roles/cli/output.ts'
 import { newKey } from '../backups/keys.ts'
+import { backupsAmong } from '../backups/store/names.ts'
 import { openStore } from '../backups/store/open.ts'
 import { plannedCluster } from '../cluster.ts'
 import { type ClusterConfig, clusterConfig } from '../config.ts'
@@ -19,7 +20,11 @@ import { fileNames, isTaken, type ServiceFile, serviceFiles, typed } from './fil
 import type { Answers } from './questions.ts'
 import { liveDataDir, settingsOf, settingsText } from './settings.ts'
 
-export type InitFlags = Answers & { readonly basePort: number; readonly localAuthority?: boolean }
+export type InitFlags = Answers & {
+  readonly basePort: number
+  readonly localAuthority?: boolean
+  readonly sharedStore?: boolean
+}
 
 type NewFile = { readonly path: string; readonly text: string; readonly isSecret?: boolean }
 
@@ -44,6 +49,7 @@ export async function init(flags: InitFlags, folder = dirname(settingsPath)): Pr
   const { sellerServers: sellers, buyerServers: buyers, backups } = config
   const service = serviceFiles({ settings, sellers, buyers, folder })
   if (backups?.store.kind === 'folder') makeBackupFolder(backups.store.path)
+  if (!flags.sharedStore) await refuseUsedStore(config)
   const warnings = [...(await backupWarnings(config, folder)), ...serviceWarnings(folder)]
   if (config.mail.smtp === undefined) warnings.push('Without SMTP_URL, no mails are sent.')
   const keyFile = { path: at(fileNames.key), text: keyText, isSecret: true }
@@ -123,6 +129,17 @@ function makeBackupFolder(path: string): void {
   }
 }
 
+/** After a dead disk, a new marketplace and a second key file are the last thing she needs. */
+async function refuseUsedStore({ backups }: ClusterConfig): Promise<void> {
+  if (backups === undefined) return
+  const store = openStore(backups.store, AbortSignal.timeout(bucketWaitMs))
+  // backupWarnings() tells of a store that fails.
+  if (backupsAmong(await store.list().catch(() => [])).length === 0) return
+  throw new UsageError(`Nothing was written, because ${store.place} has backups of a marketplace.
+  To bring that one back:      ./agora restore --key KEYFILE, as in docs/operating/backup.md
+  To open a new one beside it: add --shared-store, and keep the two key files apart`)
+}
+
 async function backupWarnings({ backups }: ClusterConfig, folder: string): Promise<string[]> {
   if (backups === undefined) {
     return ['No backups are made: see docs/operating/backup.md. Until then, keep a copy of .env.']
@@ -138,7 +155,7 @@ async function backupWarnings({ backups }: ClusterConfig, folder: string): Promi
     return []
   } catch (error) {
     if (!(error instanceof AppError)) throw error
-    return [`${error.message}. No backup is stored until you have corrected that, or .env.`]
+    return [`${error.message}. Until then, no backup is stored. The settings are in .env.`]
   }
 }
 

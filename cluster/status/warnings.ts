@@ -94,7 +94,7 @@ function ofAutomaticBackups(processes: readonly ProcessStatus[], { backups }: Si
   const all: Found[] = []
   const add = (found: string, advice: string) => all.push({ kind: 'backup', found, advice, about })
   if (problem !== undefined)
-    add(problem, 'Agora tries again by itself. To try at once: ./agora backup --now')
+    add(problem, 'Agora tries again by itself. After a change of .env: ./agora restart --rolling')
   if (isOnDataDisk) {
     add('BACKUP_DIR is on the same disk as the data', 'use another disk, a share, or a bucket')
   }

@@ -90,14 +90,17 @@ async function tryWriting(s3: S3mini, key: string): Promise<void> {
   await s3.deleteObject(key).catch(() => undefined)
 }
 
-type Access = 'read and list' | 'write to'
+type Access = 'read and list' | 'write to' | 'use'
 type Attempt = BucketConfig & { readonly variables: string; readonly access: Access }
 
 /** Of a store's own words, only a name is repeated. The others may quote the access key. */
 const nameIn = (text: unknown): string | undefined => /^[\w.-]{1,64}$/.exec(`${text ?? ''}`)?.[0]
 
 /** The codes are those of S3's list of error responses. */
-function describeFailure(error: unknown, { url, region, variables, access }: Attempt): BucketFault {
+export function describeFailure(
+  error: unknown,
+  { url, region, variables, access }: Attempt,
+): BucketFault {
   const { status, serviceCode, body = '' } = Object(error)
   const store = `the object store at ${new URL(url).host}`
   if (typeof status !== 'number') {

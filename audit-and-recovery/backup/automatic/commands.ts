@@ -1,5 +1,5 @@
 /** `./agora backup --now` and `./agora backup-key`. */
-import { existsSync } from 'node:fs'
+import { existsSync, fstatSync } from 'node:fs'
 import { createKeyFile, readKeyFile } from '../../../cluster/backups/keys.ts'
 import { marketplaceIdOf } from '../../../cluster/backups/marketplace.ts'
 import { openStore } from '../../../cluster/backups/store/open.ts'
@@ -28,7 +28,7 @@ export async function backUpNow(cluster: Cluster): Promise<void> {
   const { signal } = stopping
   const store = openStore(config.store, signal)
   // A store that is wrong should not cost the marketplace a pause.
-  await store.list()
+  await store.list().finally(progress.begin(() => `Asking ${store.place}`))
   const marketplace = marketplaceIdOf(cluster, await readStatus(cluster, 'customers'))
   if (marketplace === undefined) {
     const message = `The customers group takes no writes. See ./agora status.\n${salvageAdvice}`
@@ -61,5 +61,8 @@ export async function printBackupKey(path: string): Promise<void> {
       `Wrote ${path}. Only this file opens the backups: keep it in two places away from this machine.`,
     )
   }
+  // The last line of a file to which this is appended may lack its end.
+  const output = fstatSync(process.stdout.fd)
+  if (output.isFile() && output.size > 0) write('stdout', '\n')
   write('stdout', `BACKUP_KEY=${setting}\n`)
 }

@@ -55,7 +55,7 @@ export async function makeBackups(current: () => Cluster, signal: AbortSignal): 
     } catch (error) {
       if (signal.aborted) return
       failures += 1
-      const problem = `No backup was taken. ${hideSecrets(messageOf(error))}`
+      const problem = `The last backup has failed. ${hideSecrets(messageOf(error))}`
       last = { ...before, problem, waitMs: retryAfterMs(failures, before.intervalMs) }
     }
     const { waitMs, ...state } = last

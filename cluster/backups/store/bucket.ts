@@ -4,8 +4,9 @@
  */
 import { createHash } from 'node:crypto'
 import type { S3mini } from 's3mini'
-import { AppError, messageOf } from '../../../common/errors.ts'
+import { AppError } from '../../../common/errors.ts'
 import { anySignal, pause } from '../../../platform/abort.ts'
+import { describeFailure } from '../../../platform/object-store/check.ts'
 import { type BucketConfig, s3Clients } from '../../../platform/object-store/s3-client.ts'
 import { type Chunks, hashing, sha256Of } from '../checksums.ts'
 import type { StoredFile } from './names.ts'
@@ -24,27 +25,25 @@ const PART_BYTES = 5 * 2 ** 20
 const PARTS_MAX = 9_000
 /** Whoever wants only the manifest of a backup need not wait for more. */
 const FIRST_RANGE_BYTES = 2 ** 18
-/** A request may take a minute, and as long as its bytes take at 80 kbit/s. */
-const usualLimits = { waitMs: 60_000, bytesPerSecond: 10_000 }
+/** A request may take 20 s, and as long as its bytes take at 80 kbit/s. */
+const usualLimits = { waitMs: 20_000, bytesPerSecond: 10_000 }
 const ATTEMPTS = 4
-
-/** By the code of the store's error. */
-const reasons: Readonly<Record<string, string>> = {
-  NoSuchBucket: 'it does not exist. Create it, or correct BACKUP_S3_URL',
-  InvalidAccessKeyId: 'the store does not know BACKUP_S3_ACCESS_KEY',
-  SignatureDoesNotMatch: 'BACKUP_S3_SECRET_KEY or BACKUP_S3_REGION is wrong',
-  AuthorizationHeaderMalformed: 'BACKUP_S3_REGION is wrong',
-  PermanentRedirect: 'it is in another region than BACKUP_S3_URL says',
-  RequestTimeTooSkewed: "this machine's clock is wrong",
-  AccessDenied: 'access is denied. The keys must list, get, put and delete objects',
-}
 
 export function openBucketStore(config: BucketConfig, options: BucketStoreOptions): BackupStore {
   const { signal = new AbortController().signal, retryMs = 500, limits = usualLimits } = options
   const clientFor = s3Clients(config, { answerMaxBytes: 2 * PART_BYTES })
   const place = `the bucket ${config.url}`
-  const failure = (reason: string, cause?: unknown): AppError =>
-    new AppError('UNAVAILABLE', { message: `Cannot use ${place}: ${reason}`, cause })
+  const failure = (cause: unknown): AppError => {
+    const { found, advice } = describeFailure(cause, {
+      ...config,
+      variables: 'BACKUP_S3',
+      access: 'use',
+    })
+    return new AppError('UNAVAILABLE', {
+      message: `Cannot use the store of backups: ${found}; ${advice}`,
+      cause,
+    })
+  }
 
   /** Repeats a request that may work the next time. `sizeBytes`: how much it sends or fetches. */
   async function call<Result>(
@@ -60,10 +59,7 @@ export function openBucketStore(config: BucketConfig, options: BucketStoreOption
         const { status = 500, serviceCode } = Object(error)
         const isPassing = status >= 500 || status === 429 || serviceCode === 'RequestTimeout'
         if (!isPassing || attempt === ATTEMPTS || signal.aborted) {
-          const said = ending.aborted
-            ? 'it does not answer in time'
-            : messageOf(error).slice(0, 200)
-          throw failure(reasons[serviceCode] ?? said, error)
+          throw failure(ending.aborted ? new Error('no answer in time') : error)
         }
       }
       await pause(retryMs * 2 ** (attempt - 1), signal)
@@ -74,7 +70,7 @@ export function openBucketStore(config: BucketConfig, options: BucketStoreOption
     const found = await call((s3) => s3.listObjects('/', 'agora-'))
     // Some stores list a missing bucket as an empty one.
     if (found === null || (found.length === 0 && !(await call((s3) => s3.bucketExists())))) {
-      throw failure(String(reasons.NoSuchBucket))
+      throw failure({ status: 404, serviceCode: 'NoSuchBucket' })
     }
     return found.map(({ Key: name, Size: sizeBytes }) => ({ name, sizeBytes }))
   }
@@ -95,7 +91,8 @@ export function openBucketStore(config: BucketConfig, options: BucketStoreOption
     // Stores that encrypt with keys of their own have other ETags.
     if ((await sha256Of(read(name))) === hash.digest('hex')) return
     await call((s3) => s3.deleteObject(name)).catch(() => undefined)
-    throw failure(`${name} has other bytes there than were sent`)
+    const message = `${name} has other bytes in ${place} than were sent`
+    throw new AppError('UNAVAILABLE', { message })
   }
 
   /** Resolves with the ETag that S3 gives to these parts: the MD5 of their MD5s, and their count. */

@@ -106,7 +106,7 @@ describe('a bucket', () => {
     s3.delay = () => sleep(50)
     expect(await buffer(open(1).read('agora-a'))).toHaveLength(10)
     s3.delay = () => new Promise(() => undefined)
-    await expect(open(1).list()).rejects.toThrow('it does not answer in time')
+    await expect(open(1).list()).rejects.toThrow('cannot be reached (no answer in time)')
   })
 
   it('whose checksum is of another kind is read back', async () => {
@@ -120,19 +120,21 @@ describe('a bucket', () => {
   it('keeps no file that it has damaged', async () => {
     const { s3, store } = await inBucket()
     s3.onStored = (object) => Object.assign(object, { etag: 'other', bytes: randomBytes(10) })
-    await expect(put(store, 'agora-a', randomBytes(10))).rejects.toThrow('has other bytes there')
+    await expect(put(store, 'agora-a', randomBytes(10))).rejects.toThrow(
+      'has other bytes in the bucket',
+    )
     expect(s3.objects.size).toBe(0)
   })
 
   it.each([
-    [404, 'NoSuchBucket', 'it does not exist'],
-    [403, 'InvalidAccessKeyId', 'the store does not know BACKUP_S3_ACCESS_KEY'],
-    [403, 'AccessDenied', 'access is denied'],
-    [400, 'AuthorizationHeaderMalformed', 'BACKUP_S3_REGION is wrong'],
-  ])('that answers %i %s is named with the cause', async (status, code, cause) => {
+    [404, 'NoSuchBucket', 'does not exist; create it, or correct BACKUP_S3_URL'],
+    [403, 'InvalidAccessKeyId', 'does not know the access key; correct BACKUP_S3_ACCESS_KEY'],
+    [403, 'AccessDenied', 'the keys may not use the bucket'],
+    [400, 'AuthorizationHeaderMalformed', 'set BACKUP_S3_REGION'],
+    [405, 'Unknown', 'answers with status 405; check the store, BACKUP_S3_URL and its keys'],
+  ])('that answers %i %s is named with the cause', async (status, code, message) => {
     const { s3, store } = await inBucket()
     s3.refusal = () => [status, code]
-    const message = `Cannot use the bucket ${s3.config.url}: ${cause}`
     await expect(store.list()).rejects.toThrow(message)
     await expect(put(store, 'agora-a', randomBytes(10))).rejects.toThrow(message)
     expect(s3.calls).toEqual(['list', 'begin'])

@@ -181,7 +181,7 @@ describe('automatic backups', needs(program('weed')), () => {
     const url = settings.BACKUP_S3_URL.replace(/pictures$/, 'later')
     await cluster.stop()
     await cluster.start({ BACKUP_S3_URL: url })
-    const problem = `No backup was taken. Cannot use the bucket ${url}: it does not exist`
+    const problem = `The last backup has failed. Cannot use the store of backups: the bucket ${url} does not exist`
     await until(() => cluster.said().includes(problem), 'it is said')
     await until(async () => String((await status()).warnings).includes(problem), 'status warns')
     const { BACKUP_S3_ACCESS_KEY: accessKeyId, BACKUP_S3_SECRET_KEY: secretAccessKey } = settings
