@@ -109,6 +109,11 @@ describe('./agora restore --key', { ...needs(linux), timeout: 600_000 }, () => {
     oldReport = await old.up(shape.split(' '), shell)
     const { item } = await (await newSeller(oldReport)).createItem({ ...lamp, quantity: 5 })
     bought = await buyOne(oldReport, item.id)
+    const identity = async (): Promise<unknown> => {
+      const [customers] = JSON.parse((await old.run(['status', '-o', 'json'])).out)
+      return customers.replication?.protocolDetails.identity
+    }
+    await until(async () => Boolean(await identity()), 'it has the id that names its backups')
     await old.succeed(['backup', '--now'])
     const workload = await startWorkload(oldReport, { sellers: 1, buyers: 2, restMs: 50 })
     await moreWork(workload)
