@@ -9,14 +9,23 @@ import { currencyConfig } from '../platform/currency-config.ts'
 import { ConfigError, ConfigReader, type Environment } from '../platform/config-reader.ts'
 import { nameInUse } from '../platform/former-names.ts'
 import { hidden, mayShow } from '../platform/secrets/hide.ts'
+import { expandHome } from '../platform/settings/env-file.ts'
 import { readText } from '../platform/text-file.ts'
 import type { Role, ServerAddresses } from '../roles/cli/context.ts'
 import { UsageError } from '../roles/cli/failures.ts'
 import type { ServerFlags } from '../roles/cli/run.ts'
-import { existingDirectory, openDirectory } from './directory.ts'
+import { ClusterDirectory, existingDirectory, openDirectory } from './directory.ts'
 import { defaultShape, localAddresses } from './plan.ts'
+import { environmentIn } from './settings/rehearsal.ts'
 
 const variables = { seller: 'SELLER_SERVERS', buyer: 'BUYER_SERVERS' } as const
+
+/** The addresses in `.env` are those of the real marketplace, and not of a rehearsed restore. */
+function environmentFor({ dataDir }: ServerFlags): Environment {
+  const given = processEnvironment()
+  const path = dataDir ?? given.DATA_DIR
+  return path ? environmentIn(new ClusterDirectory(expandHome(path)), given) : given
+}
 
 /**
  * The flags come first, then the environment, then what the cluster recorded in the data
@@ -24,7 +33,7 @@ const variables = { seller: 'SELLER_SERVERS', buyer: 'BUYER_SERVERS' } as const
  */
 export function findServers(role: Role, flags: ServerFlags): ServerAddresses {
   // With --server the marketplace may be another one than that of Agora's .env.
-  const environment = flags.server === undefined ? processEnvironment() : process.env
+  const environment = flags.server === undefined ? environmentFor(flags) : process.env
   const variable = variables[role]
   const given = flags.server ?? (environment[variable] || undefined)
   const caPath = flags.ca ?? (environment.TLS_CA || undefined)
@@ -50,7 +59,7 @@ export function findServers(role: Role, flags: ServerFlags): ServerAddresses {
 /** The buyer servers that belong to the seller servers of findServers(). Undefined: not known. */
 export function findItsBuyers(flags: ServerFlags): ServerAddresses | undefined {
   if (flags.server !== undefined) return undefined
-  const { SELLER_SERVERS, BUYER_SERVERS } = processEnvironment()
+  const { SELLER_SERVERS, BUYER_SERVERS } = environmentFor(flags)
   // With only one of them, the others would be those of this machine.
   return !SELLER_SERVERS === !BUYER_SERVERS ? findServers('buyer', flags) : undefined
 }
@@ -79,7 +88,7 @@ export function findDecimals(currency: string, flags: ServerFlags): number | und
  * In the same order as findServers(), but a cluster has no portals by default. Throws UsageError.
  */
 export function findPortals(flags: ServerFlags): PortalClientOptions {
-  const environment = flags.server === undefined ? processEnvironment() : process.env
+  const environment = flags.server === undefined ? environmentFor(flags) : process.env
   const listedIn = ({ ADMIN_PORTALS = '', ORDER_PORTALS = '' }: typeof environment): string =>
     `${ADMIN_PORTALS} ${ORDER_PORTALS}`.trim()
   const addresses =

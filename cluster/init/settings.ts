@@ -2,7 +2,7 @@
 import { resolve } from 'node:path'
 import { isPlainText } from '../../common/unicode.ts'
 import { ConfigReader } from '../../platform/config-reader.ts'
-import { parseSettings, valuesOf } from '../../platform/settings/assignments.ts'
+import { formatAssignment } from '../../platform/settings/assignments.ts'
 import { expandHome } from '../../platform/settings/env-file.ts'
 import { clusterConfig } from '../config.ts'
 import { localAddresses } from '../plan.ts'
@@ -75,19 +75,11 @@ export function settingsOf(answers: Answers, unasked: Unasked): Settings {
 /** Call it only if problemsOf() finds nothing. */
 export function settingsText(answers: Answers, unasked: Unasked): string {
   const parts = Object.entries(sections(answers, unasked)).flatMap(([comment, settings]) => {
-    const lines = filled(settings).map(([name, value]) => assignment(name, value))
+    const lines = filled(settings).map(([name, value]) => formatAssignment(name, value))
     return lines.length === 0 ? [] : [[`# ${comment}`, ...lines].join('\n')]
   })
   const head = '# Written by agora init. .env.example explains these and all other variables.'
   return `${[head, ...parts].join('\n\n')}\n`
-}
-
-/** The file has no escapes, so this looks for quotes that fit. Undefined: none do. */
-function assignment(name: string, value: string): string | undefined {
-  const quotes = /^[\w.,:/@+=-]*$/.test(value) ? [''] : ["'", '"', '`']
-  return quotes
-    .map((quote) => `${name}=${quote}${value}${quote}`)
-    .find((line) => valuesOf(parseSettings(line, 'env'))[name] === value)
 }
 
 /** By variable: what was expected instead. No message repeats a secret. */
@@ -96,7 +88,7 @@ export function problemsOf(settings: Settings): Map<string, string> {
   clusterConfig(read)
   for (const [name, value] of Object.entries(settings)) {
     if (!isPlainText(value)) read.refuse(name, 'one line of text')
-    else if (assignment(name, value) === undefined) read.refuse(name, 'fewer kinds of quotes')
+    else if (formatAssignment(name, value) === undefined) read.refuse(name, 'fewer kinds of quotes')
   }
   if (settings.SHOP_URLS === settings.DESK_URLS) {
     read.refuse('DESK_URLS', 'another host name than that of the shop')

@@ -8,7 +8,7 @@ import { IdentifiedCore, type IdentifiedCoreOptions } from './identified-core.ts
 import { identityMax, type Stamped, stampedCodec } from './stamp.ts'
 
 /** Members of an earlier data version cannot read a stamp. */
-const identitySinceVersion = 21
+export const identitySinceVersion = 21
 
 export function withGroupIdentity<M, Core extends IdentifiableCore<M>>(
   options: Omit<IdentifiedCoreOptions<Core>, 'drawn' | 'mayDraw'>,

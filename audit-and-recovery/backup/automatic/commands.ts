@@ -8,6 +8,7 @@ import { formatDuration, formatSize } from '../../../cluster/format.ts'
 import { salvageAdvice } from '../../../cluster/status/lost-majority.ts'
 import { readStatus } from '../../../cluster/status/status.ts'
 import { AppError } from '../../../common/errors.ts'
+import { waitFor } from '../../../platform/postgres/processes.ts'
 import { progress } from '../../../platform/terminal/progress.ts'
 import { write } from '../../../platform/terminal/style.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
@@ -29,7 +30,7 @@ export async function backUpNow(cluster: Cluster): Promise<void> {
   const store = openStore(config.store, signal)
   // A store that is wrong should not cost the marketplace a pause.
   await store.list().finally(progress.begin(() => `Asking ${store.place}`))
-  const marketplace = marketplaceIdOf(cluster, await readStatus(cluster, 'customers'))
+  const marketplace = await waitForId(cluster)
   if (marketplace === undefined) {
     const message = `The customers group takes no writes. See ./agora status.\n${salvageAdvice}`
     throw new AppError('UNAVAILABLE', { message })
@@ -50,6 +51,17 @@ export async function backUpNow(cluster: Cluster): Promise<void> {
   if (await isStoredWithData({ cluster, config })) {
     say('That folder is on the same disk as the data, so a dead disk would take both.')
   }
+}
+
+/** A group that has just started, or has lost a member, needs a moment. */
+async function waitForId(cluster: Cluster): Promise<string | undefined> {
+  let id: string | undefined
+  const isKnown = async (): Promise<boolean> => {
+    id = marketplaceIdOf(cluster, await readStatus(cluster, 'customers'))
+    return id !== undefined
+  }
+  await waitFor(isKnown, { timeoutMs: 20_000, pollMs: 500 })
+  return id
 }
 
 /** Only the line for `.env` goes to standard output. */

@@ -51,7 +51,7 @@ export function formatSalvage({ file, groups, payments }: SalvageReport, summary
     ...aboutLedger(payments),
     '',
     'Keep the old disks until you have restored this file into a new marketplace.',
-    'The steps are in docs/operating/backup.md#restoring',
+    'The steps are in docs/reference/restore.md#restoring-by-hand',
   ].join('\n')
 }
 

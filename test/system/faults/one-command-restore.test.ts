@@ -109,11 +109,6 @@ describe('./agora restore --key', { ...needs(linux), timeout: 600_000 }, () => {
     oldReport = await old.up(shape.split(' '), shell)
     const { item } = await (await newSeller(oldReport)).createItem({ ...lamp, quantity: 5 })
     bought = await buyOne(oldReport, item.id)
-    const identity = async (): Promise<unknown> => {
-      const [customers] = JSON.parse((await old.run(['status', '-o', 'json'])).out)
-      return customers.replication?.protocolDetails.identity
-    }
-    await until(async () => Boolean(await identity()), 'it has the id that names its backups')
     await old.succeed(['backup', '--now'])
     const workload = await startWorkload(oldReport, { sellers: 1, buyers: 2, restMs: 50 })
     await moreWork(workload)
@@ -166,6 +161,8 @@ describe('./agora restore --key', { ...needs(linux), timeout: 600_000 }, () => {
     const copy = await old.up([...flag, '--portals', '1'], { ...reaching, ...pictures })
     await buyOne(copy, bought.itemId)
     expect((await old.run(['backup', '--now', ...flag])).code).toBe(2)
+    // The addresses that are set here are those of the real marketplace.
+    await old.succeed(['buyer', ...flag, 'search', 'lamp'], { BUYER_SERVERS: host })
     const directory = new ClusterDirectory(copy.dataDir)
     for (const { pid } of copy.processes) {
       expect(JSON.stringify(surroundingsOf(pid)?.environment)).not.toContain(host)
