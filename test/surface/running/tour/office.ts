@@ -1,4 +1,10 @@
 /** What operators decide about items, accounts and the marketplace itself. */
+import { dirname } from 'node:path'
+import { buffer } from 'node:stream/consumers'
+import { seal } from '../../../../cluster/backups/archive.ts'
+import { createKeyFile } from '../../../../cluster/backups/keys.ts'
+import { backupName } from '../../../../cluster/backups/store/names.ts'
+import { openMailbox } from '../../../../mail/testing/mail-server.ts'
 import { picture, reason, type Scene } from './scene.ts'
 
 export async function settings({ shell, agora, seller, buyer, file }: Scene): Promise<void> {
@@ -54,4 +60,23 @@ export async function operators({ agora, password }: Scene): Promise<void> {
   await agora('operators remove', 'olga')
   await agora('mail resend', '--all')
   await agora('record')
+}
+
+/** These need settings that the marketplace of the tour does not have. */
+export async function duties({ shell, dataDir, file }: Scene): Promise<void> {
+  const mailbox = await openMailbox()
+  const mail = { ...mailbox.settings, OPERATOR_EMAIL: 'olga@example.com' }
+  await shell
+    .operator(
+      dataDir,
+      mail,
+    )('mail test')
+    .finally(() => mailbox.close())
+  const { machineKey } = await createKeyFile(file('backup.key'))
+  const [marketplace, takenAt] = ['0123456789ab', new Date().toISOString()]
+  const about = { marketplace, takenAt, totals: {}, carried: { settings: {} } }
+  const sealed = await buffer(seal(file('plain.gz', 'rows'), about, machineKey))
+  const BACKUP_DIR = dirname(file(backupName(marketplace, takenAt), sealed))
+  const words = ['restore', '--list', '--key', file('backup.key'), '--json']
+  await shell.run('restore --list', words, undefined, { BACKUP_DIR })
 }

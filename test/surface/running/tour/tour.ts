@@ -6,7 +6,7 @@
  */
 import { accounts, deletion, email } from './accounts.ts'
 import { money } from './money.ts'
-import { moderation, operators, settings } from './office.ts'
+import { duties, moderation, operators, settings } from './office.ts'
 import { orders, ownOrders } from './orders.ts'
 import { consortium, portals, stores } from './outlets.ts'
 import type { Scene } from './scene.ts'
@@ -32,6 +32,7 @@ export async function tour(scene: Scene, neighbour: Scene): Promise<void> {
   await settings(scene)
   await moderation(scene, lamp)
   await operators(scene)
+  await duties(scene)
   await shell.run('seller watch', ['seller', 'watch', '--json'], /Watching/)
   await shell.run('feed', ['feed'], /Watching/)
   for (const role of [seller, buyer]) await deletion(scene, role)
