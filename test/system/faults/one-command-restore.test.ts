@@ -148,6 +148,8 @@ describe('./agora restore --key', { ...needs(linux), timeout: 600_000 }, () => {
       const settings = { ...manifest.carried.settings, ...reaching }
       return { ...manifest, carried: { ...manifest.carried, settings } }
     })
+    const hasNote = (): boolean => readdirSync(store).some((name) => name.endsWith('.json'))
+    await until(hasNote, 'the real marketplace has written what it writes within the hour')
     const before = { env: old.readEnv(), files: filesIn(store) }
     const { said } = await old.succeed([...restore, '--rehearse', file], reaching)
     expect(said).toMatch(/The audit has checked [1-9]\d* purchases.* no differences/)
