@@ -40,6 +40,15 @@ it.each([
   expect(asked).toEqual(['GET /mine/a/access-check'])
 })
 
+it('does not repeat a write that has just worked, but all questions', async () => {
+  const { check, asked } = await checkOf(workingStore)
+  await check()
+  const first = asked.splice(0)
+  await check()
+  expect(first).toContain('PUT /mine/a/access-check')
+  expect(asked.toSorted()).toEqual(first.filter((one) => one.startsWith('GET')).sort())
+})
+
 it('tells of a store that hangs, and of one that is gone', async () => {
   const { check } = await checkOf(() => undefined, 50)
   expect(await check()).toEqual(fault('cannot be reached (no answer within 50 ms)', 'network'))

@@ -37,7 +37,7 @@ export function bucketCheck(config: BucketConfig, options: CheckOptions): Bucket
   const { variables, prefix, timeoutMs } = options
   const loading = import('./s3-client.ts').then(({ s3Clients }) => s3Clients(config))
   const key = `${prefix}access-check`
-  let written: { readonly verdict: BucketVerdict; readonly atMs: number } | undefined
+  let writtenAtMs = Number.NEGATIVE_INFINITY
   return async (expectedKeys = []) => {
     const clientFor = await loading
     async function faultOf(access: Access, work: (s3: S3mini) => Promise<unknown>) {
@@ -60,17 +60,16 @@ export function bucketCheck(config: BucketConfig, options: CheckOptions): Bucket
       const found = `the bucket ${config.url} lacks objects that were stored, such as ${expectedKeys[0]}`
       return { fault: { found, advice: `correct ${variables}_URL, or put the objects back` } }
     }
-    if (written && performance.now() - written.atMs < WRITE_CHECK_EVERY_MS) return written.verdict
+    const write = async (s3: S3mini): Promise<void> => {
+      if (performance.now() - writtenAtMs < WRITE_CHECK_EVERY_MS) return
+      await tryWriting(s3, key)
+      writtenAtMs = performance.now()
+    }
     const [fault, keepsOldVersions] = await Promise.all([
-      faultOf('write to', (s3) => tryWriting(s3, key)),
+      faultOf('write to', write),
       askVersioning(clientFor(AbortSignal.timeout(timeoutMs)), prefix),
     ])
-    const verdict = {
-      ...(fault && { fault }),
-      ...(keepsOldVersions !== undefined && { keepsOldVersions }),
-    }
-    written = fault || keepsOldVersions ? undefined : { verdict, atMs: performance.now() }
-    return verdict
+    return { ...(fault && { fault }), ...(keepsOldVersions !== undefined && { keepsOldVersions }) }
   }
 }
 
