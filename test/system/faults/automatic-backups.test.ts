@@ -98,7 +98,7 @@ describe('automatic backups', needs(program('weed')), () => {
   })
 
   it('leave an empty marketplace alone, and keep their keys from the servers', async () => {
-    await until(() => readBackupsState(cluster.directory.path) !== undefined, 'it has looked')
+    await until(async () => (await files()).length > 0, 'the machine has written its note')
     expect(await stored()).toEqual([])
     expect(await doctor()).toEqual([expect.stringMatching(/^ok: .* has no backup of this/)])
     for (const { pid = 0 } of cluster.processes()) {
