@@ -9,7 +9,8 @@ import { readNotes } from '../backups/store/machines.ts'
 import { backupsAmong, type StoredBackup } from '../backups/store/names.ts'
 import { openStore } from '../backups/store/open.ts'
 import type { BackupStore } from '../backups/store/store.ts'
-import { type Cluster, isOnOneMachine } from '../cluster.ts'
+import { type Cluster, isOnOneMachine, stopAndStart } from '../cluster.ts'
+import { isOnDuty } from '../duties.ts'
 import { formatList, formatSize } from '../format.ts'
 import { readStatus } from '../status/status.ts'
 import { formatAge } from '../status/warnings.ts'
@@ -37,6 +38,10 @@ export async function checkBackups(cluster: Cluster): Promise<Finding[]> {
       }
       findings.push(...describeStored(store.place, known, all))
       if (!isOnOneMachine(cluster)) findings.push(describeMachines(known, config.intervalMs))
+      else if (!isOnDuty(cluster.directory.path, 'backups')) {
+        const advice = `run ./agora restart --rolling. If Agora was started by 0.4.0, run ${stopAndStart(cluster)}`
+        findings.push(warning(subject, 'no running process takes them', advice))
+      }
     }
   } catch (cause) {
     if (!(cause instanceof AppError)) throw cause

@@ -32,7 +32,7 @@ import { type Seaweed, startSeaweed } from '../../../platform/object-store/seawe
 import { needs, program, root } from '../../../platform/testing/needs.ts'
 import { firstPort, freePort } from '../../../platform/testing/ports.ts'
 import { folderForAll, temporaryFolder } from '../../../platform/testing/temporary-folder.ts'
-import { seldom, until } from '../../../platform/until.ts'
+import { eventually, seldom, until } from '../../../platform/until.ts'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { startWorkload } from '../../e2e/workload.ts'
 import { mountSmallDisk, type SmallDisk } from '../../small-disk.ts'
@@ -158,6 +158,9 @@ describe('automatic backups', needs(program('weed')), () => {
     await cluster.stop()
     await cluster.start({ BACKUP_S3_URL: '' })
     await until(() => readBackupsState(cluster.directory.path) === undefined, 'it takes none')
+    await eventually(async () => {
+      expect(await doctor()).toContain('warning: no running process takes them')
+    })
     const dataDir = temporaryFolder()
     for (const name of ['cluster.json', 'cluster-secret']) {
       copyFileSync(join(cluster.directory.path, name), join(dataDir, name))
