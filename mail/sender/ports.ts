@@ -14,6 +14,8 @@ export type Addressed = {
   readonly group: string
   readonly mail: Mail
   readonly to: string
+  /** No link has confirmed `to`. It may be a stranger's, so the mail has no personal details. */
+  readonly isUnconfirmed?: true
   readonly username: string
 }
 
