@@ -116,6 +116,7 @@ CREATE TABLE IF NOT EXISTS state.notes (
   purchase_id text    COLLATE "C" NOT NULL,
   buyer_id    bigint  NOT NULL,
   text        text    COLLATE "C" NOT NULL,
+  details     jsonb,
   PRIMARY KEY (kept_with, place)
 );
 CREATE INDEX IF NOT EXISTS notes_by_purchase ON state.notes (purchase_id);

@@ -102,6 +102,11 @@ export const migrations: readonly Migration[] = [
     // The front page is the operator's.
     sql: 'ALTER TABLE IF EXISTS state.settings ADD COLUMN front_page jsonb',
   },
+  {
+    to: 23,
+    // A purchase can have an e-mail address, the name of who collects, and a note for each seller.
+    sql: 'ALTER TABLE IF EXISTS state.notes ADD COLUMN details jsonb',
+  },
 ]
 
 /** Only for new fields. A new command needs none: its `since` keeps it from older replicas. */
@@ -188,6 +193,15 @@ export const translations: readonly Translation<CustomersCommand>[] = [
     back(command) {
       if (command.type !== 'openRefund') return command
       return command.decision?.kind === 'reversal' ? undefined : withEarlierDecision(command)
+    },
+  },
+  {
+    from: 23,
+    // A purchase does not wait for the sake of a name or an e-mail address, but no note may be lost.
+    back(command) {
+      if (command.type !== 'openPurchase' && command.type !== 'openHostedPurchase') return command
+      if (command.details === undefined) return command
+      return command.details.notes.length > 0 ? undefined : { ...command, details: undefined }
     },
   },
 ]

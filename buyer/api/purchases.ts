@@ -1,6 +1,7 @@
 /** The methods of a buyer's client that buy the cart and show purchases. */
 import type { Card } from '../../common/card.ts'
 import { errorTable, isErrorCode } from '../../common/errors.ts'
+import type { SellerNote } from '../../common/orders/buyer-details.ts'
 import { isOpen } from '../../common/purchase-states.ts'
 import type { WriteOptions } from '../../roles/api/account-client.ts'
 import { ApiProblem, inDoubt, isPaused } from '../../roles/api/api-problem.ts'
@@ -21,12 +22,20 @@ const SETTLED_WITHIN_MS = 45_000
 const WAIT = { prefer: 'wait=10' }
 const POLL_MS = 300
 
-/** `inAdditionTo`: the ids of the cart's `otherPurchases`, if the buyer wants their items again. */
-type StartOptions = WriteOptions & {
-  readonly inAdditionTo?: readonly string[] | undefined
-  /** For the sellers. */
+/** What the buyer tells the sellers. */
+export type ForSellers = {
+  /** All of them read it. Each of `notes` is for one. */
   readonly note?: string | undefined
+  readonly notes?: readonly SellerNote[] | undefined
+  /** Where they can reach the buyer. */
+  readonly email?: string | undefined
+  /** Who collects the pickups. */
+  readonly collector?: string | undefined
 }
+
+/** `inAdditionTo`: the ids of the cart's `otherPurchases`, if the buyer wants their items again. */
+type StartOptions = WriteOptions &
+  ForSellers & { readonly inAdditionTo?: readonly string[] | undefined }
 type BuyOptions = StartOptions & {
   /** Called if the purchase has to wait in the queue. */
   readonly onQueued?: (purchase: PurchaseBody) => void
@@ -79,15 +88,20 @@ async function startPurchase(
   card: GivenCard,
   options: StartOptions = {},
 ): Promise<PurchaseBody> {
-  const { inAdditionTo = [], note } = options
+  const { inAdditionTo = [], note, notes = [], email, collector } = options
   return await typedCalls<typeof operations>(api).call('POST /v1/purchases', {
-    // Older servers refuse the field.
+    // Older servers refuse these fields.
     body: {
       card,
       cartVersion,
       ...(inAdditionTo.length > 0 && { inAdditionTo }),
       ...(note && { note }),
+      ...(notes.length > 0 && { notes }),
+      ...(email && { email }),
+      ...(collector && { collector }),
     },
+    // The buyer can do without the notes, and should not wait for an upgrade because of them.
+    ...(notes.length > 0 && { waitsForUpgrade: false }),
     attemptTimeoutMs: PURCHASE_TIMEOUT_MS,
     lineMs: LINE_WAIT_MAX_MS,
     idempotencyKey: options.idempotencyKey,

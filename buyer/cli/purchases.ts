@@ -75,8 +75,10 @@ export function addPurchaseCommands(program: Command, context: () => Context): v
     .option('--card-file <file>', cardFileHelp)
     .option('--again', 'also buy what another session is buying, or has bought, of the saved cart')
     .option('--note <text>', 'for the sellers, if the cart has a delivery')
+    .option('--email <address>', 'lets the sellers reach you; without it, they get no address')
+    .option('--collector <name>', 'who collects what you pick up')
     .addHelpText('after', examples('buy', 'buy --card-file card.json'))
-    .action(async ({ cardFile, again = false, note }) => {
+    .action(async ({ cardFile, again = false, note, email, collector }) => {
       if (context().inPrompt && cardFile === '-') {
         throw new UsageError('The prompt reads standard input, so the card must be in a file.')
       }
@@ -94,7 +96,8 @@ export function addPurchaseCommands(program: Command, context: () => Context): v
         )
       }
       const card = seen.paymentProvider ? undefined : await readCard(cardFile)
-      const order = { seen: await atShownPrices(context(), seen), card, inAdditionTo, note }
+      const forSellers = { note, email, collector }
+      const order = { seen: await atShownPrices(context(), seen), card, inAdditionTo, forSellers }
       const purchase = await buyWithProgress(context(), order)
       context().seen.add('purchase', purchase.id)
       const text = `Bought for ${totalText(purchase, context())}; purchase ${purchase.id}.`

@@ -10,6 +10,7 @@ import { asTyped, type CliContext } from '../../roles/cli/context.ts'
 import { ifInDoubt } from '../../roles/cli/failures.ts'
 import { say, shownTime } from '../../roles/cli/output.ts'
 import type { BuyerClient, PurchaseBody, SeenCart } from '../api.ts'
+import type { ForSellers } from '../api/purchases.ts'
 
 const FIRST_LOOK_MS = 1_000
 const POLL_MS = 1_000
@@ -19,13 +20,13 @@ type Order = {
   /** Undefined: the buyer gets a link, and pays there. */
   readonly card: Card | undefined
   readonly inAdditionTo: readonly string[] | undefined
-  readonly note?: string | undefined
+  readonly forSellers?: ForSellers
 }
 
 /** Throws what `buy` throws. */
 export async function buyWithProgress(
   context: CliContext<BuyerClient>,
-  { seen, card, inAdditionTo, note }: Order,
+  { seen, card, inAdditionTo, forSellers }: Order,
 ): Promise<PurchaseBody> {
   // The cart may change, so the prompt has to count its units again.
   context.unitsInCart = undefined
@@ -47,7 +48,7 @@ export async function buyWithProgress(
       onQueued: tell,
       onUnpaid: tell,
       inAdditionTo,
-      note,
+      ...forSellers,
     })
   } catch (error) {
     if (isPaused(error) && !mayTakeEffect(error)) throw error

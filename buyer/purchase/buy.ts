@@ -5,6 +5,7 @@ import type { Card } from '../../common/card.ts'
 import type { RequestDeadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import type { Tier } from '../../common/fair-queue.ts'
+import type { BuyerDetails } from '../../common/orders/buyer-details.ts'
 import { deriveKey, signText } from '../../platform/secrets/cluster-key.ts'
 import type { Idempotency } from '../../platform/http/idempotency.ts'
 import { beginWaiting, delayMsOf } from '../../platform/http/limits.ts'
@@ -47,8 +48,9 @@ export type Order = {
   readonly cartVersion: string | null
   /** Purchases of the same saved lines that the buyer knows of. */
   readonly inAdditionTo?: string[]
-  /** For the sellers. */
+  /** This and the next are for the sellers. */
   readonly note?: string
+  readonly details?: BuyerDetails | undefined
   /** Only asked if no turn is free. */
   readonly identify: () => Promise<{ readonly tier: Tier; readonly idempotency: Idempotency }>
   /** Finds the session, and calls `open` with it. After a wait, it has a later deadline. */
@@ -84,7 +86,7 @@ export function createBuy({ customers, checkout, config, serverName }: BuyOption
   const arrivals = new TaskQueue(ARRIVALS.atOnce, ARRIVALS.waiting)
 
   return async (order) => {
-    const { request, card, cartVersion, inAdditionTo = [], note = '' } = order
+    const { request, card, cartVersion, inAdditionTo = [], note = '', details } = order
     const timeoutMs = order.deadline.atUnixMs - Date.now()
     const fromNow = () => ({ ...order.deadline, atUnixMs: Date.now() + timeoutMs })
     const address = clientAddressOf(request)
@@ -105,7 +107,8 @@ export function createBuy({ customers, checkout, config, serverName }: BuyOption
           // A repeat gets the first answer even now.
           if (!(await findOpened(customers, idempotency, deadline))) throw error
         }
-        const opening = { tokenHash, cartVersion, inAdditionTo, note, paidWith, address, claimedBy }
+        const wanted = { cartVersion, inAdditionTo, note, details, paidWith }
+        const opening = { ...wanted, tokenHash, address, claimedBy }
         return await openOnce(customers, idempotency, opening, deadline)
       }, deadline)
     }
@@ -137,6 +140,7 @@ type Opening = {
   readonly cartVersion: Order['cartVersion']
   readonly inAdditionTo: string[]
   readonly note: string
+  readonly details: BuyerDetails | undefined
   readonly paidWith:
     | { readonly cardLast4: string; readonly cardTag: string }
     | ({ readonly provider: string; readonly shop: string } & BuyerConfig['unpaid'])
@@ -174,7 +178,7 @@ function namedForClients(error: unknown): unknown {
 async function openOnce(
   customers: Customers,
   idempotency: Idempotency,
-  { paidWith, ...opening }: Opening,
+  { paidWith, details, ...opening }: Opening,
   deadline: RequestDeadline,
 ): Promise<Opened> {
   const { tokenHash, cartVersion, claimedBy } = opening
@@ -184,14 +188,18 @@ async function openOnce(
     cartVersion: cartVersion ?? '',
     purchaseId,
     claimSeconds: CLAIM_SECONDS,
+    ...(details && { details: { ...details, notes: [...details.notes] } }),
   }
+  const hasNotes = details !== undefined && details.notes.length > 0
   const call = (context: WriteContext) => {
     if ('cardTag' in paidWith) {
-      return customers.openPurchase({ ...terms, ...paidWith, context }, { deadline })
+      const open = hasNotes ? 'openPurchaseWithNotes' : 'openPurchase'
+      return customers[open]({ ...terms, ...paidWith, context }, { deadline })
     }
     const { shop, ...page } = paidWith
     const returnUrl = `${shop}/purchases/${purchaseId}`
-    return customers.openHostedPurchase({ ...terms, ...page, returnUrl, context }, { deadline })
+    const open = hasNotes ? 'openHostedPurchaseWithNotes' : 'openHostedPurchase'
+    return customers[open]({ ...terms, ...page, returnUrl, context }, { deadline })
   }
   const write = async (context: WriteContext): Promise<Opened> => {
     const reply = await call(context).catch((error: unknown) =>

@@ -12,7 +12,7 @@ import {
   type Reader,
 } from '../../roles/server/accounts/download.ts'
 import type { AccountView } from '../../roles/server/accounts/operations.ts'
-import { orderBody, readRecipients, recipientFields } from '../../roles/server/order-bodies.ts'
+import { readOrderBodies, recipientFields } from '../../roles/server/order-bodies.ts'
 import { moneyOf, timeOf } from '../../roles/server/wire.ts'
 import { buyer, purchase } from '../api/bodies.ts'
 import { rememberedAddress } from '../api/delivery-bodies.ts'
@@ -101,9 +101,7 @@ async function orderBodies(
   { groups, sellerName }: BuyerOptions,
 ): Promise<OrderBody[]> {
   const { deadline } = withDeadline()
-  const ids = orders.map(({ addressId }) => addressId)
-  const recipients = await readRecipients(groups.customers, ids, deadline)
-  const bodies = orders.map((one) => orderBody(one, recipients.get(one.addressId)))
+  const bodies = await readOrderBodies(groups.customers, orders, deadline)
   return await Promise.all(
     bodies.map(async (body) => ({
       ...body,

@@ -33,6 +33,8 @@ function addBuy(api: Api, options: BuyerOptions): void {
   const isHosted = options.config.paymentProvider !== 'mock'
   api.operation(operations.buyCart({ isHosted }), async ({ request, response, body, deadline }) => {
     const { card, cartVersion = '', inAdditionTo = [], note = '' } = body
+    const { email = '', collector = '', notes = [] } = body
+    const details = email || collector || notes.length > 0 ? { email, collector, notes } : undefined
     let idempotency: Idempotency | undefined
     const onlyKey = (accountId: number): Idempotency => {
       idempotency ??= keyOf(request, accountId, options)
@@ -52,7 +54,7 @@ function addBuy(api: Api, options: BuyerOptions): void {
     }
     const order = { request, response, deadline, card, cartVersion, identify, inSession }
     try {
-      return replyTo(await buy({ ...order, inAdditionTo, note }), response)
+      return replyTo(await buy({ ...order, inAdditionTo, note, details }), response)
     } finally {
       // A request that leaves the line without a command still counts as activity in its session.
       const shortDeadline = { ...deadline, atUnixMs: Date.now() + ACTIVITY_WITHIN_MS }

@@ -2,6 +2,8 @@
 import { z } from 'zod'
 import { AMOUNT_MAX } from '../../common/money.ts'
 import { addressIn, type Recipient, recipientLimits } from '../../common/orders/address.ts'
+import { notesProblem } from '../../common/orders/buyer-details.ts'
+import { orderLimits } from '../../common/orders/orders.ts'
 import { senderPattern } from '../../common/orders/shipping.ts'
 import { integer } from '../../replication/replica/requests.ts'
 import * as field from '../fields.ts'
@@ -31,6 +33,22 @@ export const recipient = z
       ...(shippingMethod && { shippingMethod }),
     }),
   )
+
+const sellerNote = z.object({
+  sellerId: integer(0, Number.MAX_SAFE_INTEGER),
+  text: field.text(1, orderLimits.note),
+})
+
+export const buyerDetails = z.object({
+  email: field.email.or(z.literal('')),
+  collector: optional('name'),
+  notes: z
+    .array(sellerNote)
+    .max(field.CART_LINES_MAX)
+    .refine((notes) => notesProblem(notes) === undefined, {
+      error: 'must name each seller once, and not be too long together',
+    }),
+})
 
 export const sender = z.string().regex(senderPattern)
 export const postage = z.object({ sender, amount: integer(0, AMOUNT_MAX) })

@@ -1,5 +1,11 @@
 /** What a buyer writes to the sellers of a purchase. It may name people, so it goes with the address. */
-import { defineTable, type TableSession } from '../../platform/postgres/tables/tables.ts'
+import type { BuyerDetails } from '../../common/orders/buyer-details.ts'
+import {
+  defineTable,
+  jsonb,
+  nullable,
+  type TableSession,
+} from '../../platform/postgres/tables/tables.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import type { PurchaseRow } from '../purchases/tables.ts'
 import type { AddressRow } from './tables.ts'
@@ -18,22 +24,28 @@ export const notes = defineTable({
     place: 'integer',
     purchase_id: 'text',
     buyer_id: 'bigint',
+    /** For all sellers. Empty: there are only details. */
     text: 'text',
+    details: nullable(jsonb<BuyerDetails>()),
   },
   isReadOnce: true,
 })
 
+type Written = { readonly note?: string | undefined; readonly details?: BuyerDetails | undefined }
+
 export function keepNote(
-  text: string,
+  { note = '', details }: Written,
   { purchase, address }: { readonly purchase: PurchaseRow; readonly address: AddressRow | null },
   tables: TableSession,
 ): void {
-  const { id: purchase_id, buyer_id } = purchase
+  const { id: purchase_id, buyer_id, delivery } = purchase
+  const text = delivery ? note : ''
+  if (text === '' && details === undefined) return
   const key = {
     kept_with: address?.id ?? purchase_id,
     place: (address?.purchases ?? 0) % NOTES_MAX,
   }
-  tables.put(notes, { ...key, purchase_id, buyer_id, text })
+  tables.put(notes, { ...key, purchase_id, buyer_id, text, details: details ?? null })
 }
 
 export const eraseNotesSql = 'DELETE FROM state.notes WHERE kept_with = $1'
@@ -44,4 +56,4 @@ export async function eraseNotes(addressId: string, tables: TableSession): Promi
 }
 
 export const notesOfPurchasesSql =
-  'SELECT purchase_id AS "purchaseId", text FROM state.notes WHERE purchase_id = ANY ($1)'
+  'SELECT purchase_id AS "purchaseId", text, details FROM state.notes WHERE purchase_id = ANY ($1)'

@@ -12,6 +12,7 @@ import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import { counters, nextNumber } from '../../replication/state-machine/counters.ts'
 import type { RowKeys } from '../../replication/state-machine/prefetch.ts'
 import { refuseRestricted } from '../accounts/restriction.ts'
+import { buyerDetails } from '../addresses/fields.ts'
 import { keepNote } from '../addresses/notes.ts'
 import { addresses } from '../addresses/tables.ts'
 import { MARKS_MAX, markCopies, otherPurchases, refuseAgain } from '../carts/copies.ts'
@@ -41,6 +42,10 @@ const newPurchase = z.object({
   cardTag: unlessEmpty(field.cardTag),
   address: unlessEmpty(field.clientAddress),
   note: unlessEmpty(field.text(1, orderLimits.note)),
+  details: buyerDetails
+    .nullable()
+    .transform((given) => given ?? undefined)
+    .optional(),
   /** Other purchases of these lines that the buyer knows of. Missing before version 11. */
   inAdditionTo: z
     .array(field.purchaseId)
@@ -66,28 +71,33 @@ const refusals = [
   'CART_CHANGED',
 ] as const
 
-export const openCalls = {
-  openPurchase: command('openPurchase', {
-    since: 1,
-    callers: ['sellers', 'buyers'],
-    refusals,
-    shape: newPurchase,
-    prefetch,
-    prefetchFound,
-    apply: openPurchase,
-    reply: purchaseReply,
-  }),
+const withCard = command('openPurchase', {
+  since: 1,
+  callers: ['sellers', 'buyers'],
+  refusals,
+  shape: newPurchase,
+  prefetch,
+  prefetchFound,
+  apply: openPurchase,
+  reply: purchaseReply,
+})
 
-  openHostedPurchase: command('openHostedPurchase', {
-    since: 14,
-    callers: ['buyers'],
-    refusals: [...refusals, 'QUANTITY_LIMIT'],
-    shape: newHostedPurchase,
-    prefetch,
-    prefetchFound,
-    apply: openPurchase,
-    reply: purchaseReply,
-  }),
+const hosted = command('openHostedPurchase', {
+  since: 14,
+  callers: ['buyers'],
+  refusals: [...refusals, 'QUANTITY_LIMIT'],
+  shape: newHostedPurchase,
+  prefetch,
+  prefetchFound,
+  apply: openPurchase,
+  reply: purchaseReply,
+})
+
+export const openCalls = {
+  openPurchase: withCard,
+  openPurchaseWithNotes: withCard,
+  openHostedPurchase: hosted,
+  openHostedPurchaseWithNotes: hosted,
 }
 
 function prefetch(body: Opening, keys: RowKeys): void {
@@ -187,7 +197,7 @@ async function openPurchase(
   const purchase = { ...opened, facts: await countPurchase(opened, body, tables, groupTimeMs) }
   recordActivity(found.value, tables, groupTimeMs)
   tables.put(purchases, purchase)
-  if (body.note && delivery) keepNote(body.note, { purchase, address }, tables)
+  keepNote(body, { purchase, address }, tables)
   if (address) tables.put(addresses, { ...address, purchases: address.purchases + 1 })
   putCart({ ...cart.value, locked_by: purchaseId }, tables)
   if (inAdditionTo) await markCopies(purchaseId, { session: found.value, cart: cart.value }, tables)

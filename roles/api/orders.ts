@@ -230,6 +230,12 @@ export const order = z
     note: text('Please ring twice.').optional().meta({
       description: "The buyer's, until it is erased with the address.",
     }),
+    buyerEmail: text('ada@example.com').optional().meta({
+      description: 'The `email` of the purchase, until it is erased. Nobody has confirmed it.',
+    }),
+    collector: text('Ada Lovelace').optional().meta({
+      description: 'Only for `pickup`: who collects it, if the purchase says so.',
+    }),
     readyAt: time.optional().meta({ description: 'The seller has brought it to the `pickup`.' }),
     delivery: z.enum(['shipping', 'pickup', 'none']).meta({
       description: '`none`: the buyer has given no address, so the seller may want to cancel it.',

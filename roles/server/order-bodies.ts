@@ -7,6 +7,7 @@ import { addressIn, type Recipient } from '../../common/orders/address.ts'
 import { openUnits, pickupCode, type ReturnStage } from '../../common/orders/orders.ts'
 import { noRebate } from '../../common/orders/refunds.ts'
 import { partnerOfReservation } from '../../common/trades.ts'
+import type { Note__Output } from '../../db-customers/api.ts'
 import type { Order__Output, ShippingTerms__Output } from '../../db-products/api.ts'
 import type { OrderBody, ShippingTermsBody } from '../api/orders.ts'
 import type { Customers } from './groups.ts'
@@ -30,20 +31,33 @@ export async function readOrderBodies(
   orders: readonly Order__Output[],
   deadline: Deadline,
 ): Promise<OrderBody[]> {
-  const delivered = orders.filter(({ addressId, pickup }) => addressId !== '' || pickup !== null)
   const request = {
     context: {},
-    ids: [...new Set(delivered.flatMap(({ addressId }) => addressId || []))],
-    notesOf: [...new Set(delivered.flatMap(({ purchaseId }) => parsePurchaseId(purchaseId) ?? []))],
+    ids: [...new Set(orders.flatMap(({ addressId }) => addressId || []))],
+    notesOf: [...new Set(orders.flatMap(({ purchaseId }) => parsePurchaseId(purchaseId) ?? []))],
   }
   const { addresses = [], notes = [] } =
-    delivered.length === 0 ? {} : await customers.getAddresses(request, { deadline })
+    orders.length === 0 ? {} : await customers.getAddresses(request, { deadline })
   return orders.map((order) => {
     const recipient = addresses.find(({ id }) => id === order.addressId)?.recipient ?? undefined
     // A partner is not told of it.
     const note = order.soldBy ? undefined : notes.find((one) => one.purchaseId === order.purchaseId)
-    return { ...orderBody(order, recipient), ...(note && { note: note.text }) }
+    return { ...orderBody(order, recipient), ...(note && noteFields(order, note)) }
   })
+}
+
+/** Of what the buyer has written with a purchase, the part that is for the seller of this order. */
+function noteFields(
+  { sellerId, pickup }: Order__Output,
+  { text, details }: Note__Output,
+): Pick<OrderBody, 'note' | 'buyerEmail' | 'collector'> {
+  const own = details?.notes.find((one) => one.sellerId === sellerId)
+  const note = [text, own?.text].filter(Boolean).join(' ')
+  return {
+    ...(note && { note }),
+    ...(details?.email && { buyerEmail: details.email }),
+    ...(pickup && details?.collector && { collector: details.collector }),
+  }
 }
 
 /** The fields that orders, carts and remembered addresses have of a recipient. */

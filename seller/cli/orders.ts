@@ -70,8 +70,9 @@ export function addOrdersCommand(
 }
 
 function destinationText(order: OrderBody): string {
-  const { address, pickup, pickupCode } = order
-  if (pickup) return `pickup at ${pickup.name}, code ${pickupCode}`
+  const { address, pickup, pickupCode, collector } = order
+  const by = collector ? ` by ${collector}` : ''
+  if (pickup) return `pickup at ${pickup.name}${by}, code ${pickupCode}`
   if (address === null) return deliveryLines(order).join()
   const { name, city, region, country } = address
   return [name, city, country === UNKNOWN_COUNTRY ? region : countryName(country)].join(', ')

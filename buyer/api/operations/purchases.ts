@@ -1,8 +1,11 @@
 /** The REST operations for buying the cart, and for purchases. */
 import { z } from 'zod'
+import { recipientLimits } from '../../../common/orders/address.ts'
+import { ALL_NOTES_LENGTH_MAX, notesProblem } from '../../../common/orders/buyer-details.ts'
 import { orderLimits } from '../../../common/orders/orders.ts'
 import { defineOperation } from '../../../platform/http/operation.ts'
-import { page } from '../../../roles/api/bodies.ts'
+import { fromZero, page } from '../../../roles/api/bodies.ts'
+import { emailAddress } from '../../../roles/api/email-address.ts'
 import * as field from '../../../roles/api/fields.ts'
 import { formText } from '../../../roles/api/order-fields.ts'
 import * as bodies from '../bodies.ts'
@@ -45,6 +48,41 @@ const note = formText([0, orderLimits.note], 'Please ring twice.').optional().me
     "For this marketplace's sellers in the cart, if it has a delivery. It is erased with the address.",
 })
 
+/** A cart has at most so many sellers. */
+const NOTES_MAX = 100
+
+const notes = z
+  .array(
+    z.strictObject({
+      sellerId: fromZero.meta({ examples: [7] }),
+      text: formText([1, orderLimits.note], 'Sliced, please.'),
+    }),
+    { error: 'must be a list, each entry with a sellerId and a text' },
+  )
+  .max(NOTES_MAX, { error: `must have at most ${NOTES_MAX} entries` })
+  .superRefine((all, context) => {
+    const message = notesProblem(all)
+    if (message) context.addIssue({ code: 'custom', message })
+  })
+  .optional()
+  .meta({
+    description:
+      'Like `note`, but only the named seller reads each. Together they may have ' +
+      `${ALL_NOTES_LENGTH_MAX} characters.`,
+  })
+
+const email = emailAddress.optional().meta({
+  description:
+    "For this marketplace's sellers in the cart, to reach the buyer. Without it, they get no " +
+    'e-mail address. It is erased with the address, or with the account.',
+})
+
+const collector = formText([0, recipientLimits.name], 'Ada Lovelace').optional().meta({
+  description: 'Who collects, for the sellers of pickups. It is erased like `email`.',
+})
+
+const forSellers = { note, notes, email, collector }
+
 const location = { Location: 'The path of the purchase' }
 
 const hostedProblems = ['QUANTITY_LIMIT', 'PURCHASE_CANCELLED', 'PURCHASE_EXPIRED'] as const
@@ -52,7 +90,7 @@ const hostedProblems = ['QUANTITY_LIMIT', 'PURCHASE_CANCELLED', 'PURCHASE_EXPIRE
 /** `isHosted`: buyers pay on the provider's page. */
 export function buyCart({ isHosted }: { readonly isHosted: boolean }) {
   const card = isHosted ? noCard : paymentCard
-  const purchaseRequest = z.strictObject({ card, cartVersion, inAdditionTo, note })
+  const purchaseRequest = z.strictObject({ card, cartVersion, inAdditionTo, ...forSellers })
   return defineOperation({
     method: 'post',
     path: '/v1/purchases',

@@ -69,8 +69,10 @@ export function parcelsOf(order: OrderBody): Parcel[] {
   ]
 }
 
-export function deliveryLines({ delivery, pickup, pickupCode, address }: OrderBody): string[] {
-  if (pickup) return [`pickup at ${placeText(pickup)}`, `pickup code ${pickupCode}`]
+export function deliveryLines(order: OrderBody): string[] {
+  const { delivery, pickup, pickupCode, collector, address } = order
+  const by = collector ? [`by ${collector}`] : []
+  if (pickup) return [`pickup at ${placeText(pickup)}`, ...by, `pickup code ${pickupCode}`]
   if (address) return addressLines(address)
   return [delivery === 'none' ? 'no address' : 'address erased']
 }
@@ -99,6 +101,7 @@ export function describeOrder(
     'placed at': shownTime(order.placedAt),
     to: deliveryLines(order),
     ...(contact && { contact }),
+    ...(order.buyerEmail && { "buyer's email": order.buyerEmail }),
     ...(shippingMethod && { 'wished method': shippingMethod }),
     ...(order.note && { note: order.note }),
     lines: order.lines.map((line) => lineText(line, decimals)),

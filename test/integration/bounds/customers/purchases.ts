@@ -1,4 +1,5 @@
 /** Carts and purchases: lines × senders, lines × sessions, and a full queue. */
+import { ALL_NOTES_LENGTH_MAX } from '../../../../common/orders/buyer-details.ts'
 import { itemLimits } from '../../../../common/listings.ts'
 import { shippingLimits } from '../../../../common/orders/shipping.ts'
 import { addresses } from '../../../../db-customers/addresses/tables.ts'
@@ -49,6 +50,12 @@ export const newPurchase = (session: Session) => ({
   cardTag: letters(16),
   address: client.address,
 })
+
+const details = {
+  email: `${letters(64)}@${letters(60)}.example`,
+  collector: text(100),
+  notes: times(100, (sellerId) => ({ sellerId, text: text(ALL_NOTES_LENGTH_MAX / 100) })),
+}
 
 const hosted = { provider: letters(32), returnUrl: letters(4_096), limitSeconds: 600, unitsMax: 0 }
 
@@ -101,7 +108,7 @@ export const cartStory = story({
     }
     const other = await logIn(group, SESSIONS - MARKS_MAX - 2)
     await group.check('small', 'createSession', newSession())
-    await group.check('large', 'openPurchase', { ...newPurchase(session), inAdditionTo })
+    await group.check('large', 'openPurchase', { ...newPurchase(session), inAdditionTo, details })
     await group.check('small', 'clearCart', other)
 
     await group.check('small', 'eraseAddress', {
