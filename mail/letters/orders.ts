@@ -2,7 +2,7 @@
  * The mails about an order. A seller's mail has neither the buyer's name, address nor words: these
  * stay at the desk, where deleting the account erases them.
  */
-import { shipmentText, toPack } from '../../roles/api/order-progress.ts'
+import { neverCame, shipmentText, toPack } from '../../roles/api/order-progress.ts'
 import type { OrderBody } from '../../roles/api/orders.ts'
 import { orderBody, orderIn } from '../../roles/server/order-bodies.ts'
 import {
@@ -186,20 +186,36 @@ export async function cancellationMail(occasion: Occasion): Promise<Content> {
   }
 }
 
+const claimWords = {
+  return: {
+    subject: 'Return requested',
+    heading: 'A buyer requested a return',
+    wish: 'wants to return',
+    advice:
+      'At the desk you can read why, and accept, refund or decline it. Its money is held while the return is open.',
+  },
+  missing: {
+    subject: 'Not received',
+    heading: 'A buyer says that an order never came',
+    wish: 'has not received',
+    advice:
+      'At the desk you can refund them, or decline and say where they are. The money is held until you answer.',
+  },
+} as const
+
 export async function returnMail(occasion: Occasion): Promise<Content | undefined> {
   const order = await orderOf(occasion)
   const request = order.returns[occasion.mail.number - 1]
   if (request === undefined) return undefined
   const lines = linesFor(request.lines, order.lines)
+  const { subject, heading, wish, advice } = claimWords[neverCame(request) ? 'missing' : 'return']
   return {
-    subject: `Return requested: ${summaryOf(lines)} (order ${order.id})`,
-    heading: 'A buyer requested a return',
+    subject: `${subject}: ${summaryOf(lines)} (order ${order.id})`,
+    heading,
     blocks: [
-      says(`The buyer wants to return these items of order ${order.id}.`),
+      says(`The buyer ${wish} these items of order ${order.id}.`),
       { kind: 'rows', rows: lines.map((line) => pricedRow(line, occasion)) },
-      says(
-        'At the desk you can read why, and accept, refund or decline it. Its money is held while the return is open.',
-      ),
+      says(advice),
     ],
     link: atDesk(order),
   }

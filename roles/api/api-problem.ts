@@ -71,3 +71,9 @@ export const isPaused = (error: unknown): boolean =>
 /** The server or one of its groups does not know the request yet. */
 export const isTooOld = (error: unknown): boolean =>
   awaitsUpgrade(error) || (error instanceof ApiProblem && error.code === 'ROUTE_NOT_FOUND')
+
+/** The fields of a request that the server does not know, perhaps because it is older. */
+export const unknownFields = (error: unknown): string[] =>
+  error instanceof ApiProblem
+    ? error.errors.flatMap(({ path, message }) => (message === 'is not a known field' ? path : []))
+    : []

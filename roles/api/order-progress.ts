@@ -45,6 +45,11 @@ export const waitingReturns = ({ returns }: OrderBody): OrderBody['returns'] =>
 
 export type OrderReturn = OrderBody['returns'][number]
 
+/** A return whose reason begins like this is a claim for units that have not arrived. */
+export const NEVER_CAME = 'It never came.'
+
+export const neverCame = ({ reason }: OrderReturn): boolean => reason.startsWith(NEVER_CAME)
+
 export const stageOf = ({ state, stage }: OrderReturn): ReturnStage => stage ?? state
 
 /** The units that the buyer has, and has paid for. */

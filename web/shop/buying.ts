@@ -1,8 +1,15 @@
 /** Buys the cart. Until a purchase has got a yes or a no, each further try repeats it as it was. */
 import { signal } from '@preact/signals'
-import type { CartBody } from '../../buyer/api.ts'
+import type { CartBody, PurchaseBody } from '../../buyer/api.ts'
+import type { ForSellers } from '../../buyer/api/purchases.ts'
 import type { Card } from '../../common/card.ts'
-import { ApiProblem, isPaused, mayTakeEffect } from '../../roles/api/api-problem.ts'
+import {
+  ApiProblem,
+  awaitsUpgrade,
+  isPaused,
+  mayTakeEffect,
+  unknownFields,
+} from '../../roles/api/api-problem.ts'
 import { newKey } from '../kit/client-runtime.ts'
 import { isUndecided } from '../kit/words.ts'
 import { buyer, changeCart, loadCart, session } from './buyer.ts'
@@ -18,8 +25,10 @@ type Attempt = {
   /** Undefined: the buyer pays on the provider's page. */
   readonly card: Card | undefined
   readonly inAdditionTo: readonly string[]
-  readonly note: string
+  readonly forSellers: ForSellers
 }
+
+type Wishes = Pick<Attempt, 'inAdditionTo' | 'forSellers'>
 
 /** Outside of any page, because the buyer may look elsewhere and come back. */
 const unanswered = signal<Attempt | undefined>(undefined)
@@ -35,9 +44,9 @@ export function isUnanswered(cart?: CartBody): boolean {
 const isVerdict = (error: unknown): boolean =>
   error instanceof ApiProblem && [402, 409, 422].includes(error.status)
 
-/** During an outage, servers refuse a new purchase before they record anything. */
+/** During an outage or an upgrade, servers refuse a new purchase before they record anything. */
 const mayHaveBegun = (error: unknown): boolean =>
-  isPaused(error) ? mayTakeEffect(error) : isUndecided(error)
+  isPaused(error) || awaitsUpgrade(error) ? mayTakeEffect(error) : isUndecided(error)
 
 /**
  * Resolves with the id of the purchase, which may still be under way. `inAdditionTo`: the other
@@ -46,14 +55,14 @@ const mayHaveBegun = (error: unknown): boolean =>
 export async function buy(
   shown: CartBody,
   card: Card | undefined,
-  { inAdditionTo, note }: Pick<Attempt, 'inAdditionTo' | 'note'>,
+  wishes: Wishes,
 ): Promise<string> {
   const earlier = isUnanswered(shown) ? unanswered.value : undefined
-  const attempt = earlier ?? { ...(await prepare(shown)), card, inAdditionTo, note }
+  const attempt = earlier ?? { ...(await prepare(shown)), card, ...wishes }
   try {
     const { id } = await session.require(async () => {
       if (buyer.token !== attempt.token) await restoreDelivery(attempt.seen)
-      return await buyer.startPurchase(attempt.seen, attempt.card, attempt).finally(noteChange)
+      return await start(attempt).finally(noteChange)
     })
     unanswered.value = undefined
     return id
@@ -66,7 +75,18 @@ export async function buy(
   }
 }
 
-async function prepare(shown: CartBody): Promise<Omit<Attempt, 'card' | 'inAdditionTo' | 'note'>> {
+/** A server of 0.4.0 refuses a name and an e-mail address. The purchase does without them then. */
+async function start({ seen, card, forSellers, ...options }: Attempt): Promise<PurchaseBody> {
+  try {
+    return await buyer.startPurchase(seen, card, { ...options, ...forSellers })
+  } catch (error) {
+    const { email: _, collector: __, ...older } = forSellers
+    if (!unknownFields(error).some((path) => path === 'email' || path === 'collector')) throw error
+    return await buyer.startPurchase(seen, card, { ...options, ...older })
+  }
+}
+
+async function prepare(shown: CartBody): Promise<Omit<Attempt, 'card' | keyof Wishes>> {
   const { token } = buyer
   // A lower price is accepted first, so that it cannot rise again before the purchase (P16).
   const seen = shown.problems.length > 0 ? await changeCart(() => buyer.acceptPrices(shown)) : shown

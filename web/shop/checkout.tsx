@@ -3,14 +3,12 @@ import { LockKeyhole } from 'lucide-preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { useLocation } from 'preact-iso/router'
 import type { CartBody } from '../../buyer/api.ts'
-import { orderLimits } from '../../common/orders/orders.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
 import { isRestricted, WhyNot } from '../kit/account/standing.tsx'
-import { Button, Field, Form, Notice } from '../kit/components.tsx'
+import { Button, Form, Notice } from '../kit/components.tsx'
 import { toast } from '../kit/frame.tsx'
 import { LegalNote } from '../kit/legal/pages.tsx'
 import { useAction } from '../kit/loading.tsx'
-import { fieldProblem } from '../kit/words.ts'
 import { isAllPaused, useLasting, WhilePaused } from './banner.tsx'
 import { cart, session } from './buyer.ts'
 import { buy, isUnanswered } from './buying.ts'
@@ -21,6 +19,7 @@ import { Sellers } from './cart/sellers.tsx'
 import { takesDelivery } from './delivery/choice.ts'
 import { DeliveryStep } from './delivery/step.tsx'
 import { type Delivering, useDelivery } from './delivery/use-delivery.ts'
+import { ForShops, readForShops } from './for-shops.tsx'
 import { CardFields, testCardOf } from './paying/card-fields.tsx'
 import { justBegun } from './paying/unpaid.tsx'
 import { explain, isAboutCart, isMended } from './refusals.ts'
@@ -96,7 +95,7 @@ function Payment({ seen, delivering }: PaymentProps) {
       pressed.current = undefined
       const id = await buy(shown, isHosted ? undefined : card, {
         inAdditionTo: wantedAgain.value,
-        note: text('note'),
+        forSellers: readForShops(shown, text),
       })
       justBegun.value = id
       route(`/purchases/${id}`, true)
@@ -126,6 +125,7 @@ function Payment({ seen, delivering }: PaymentProps) {
     <section class="card stack" aria-label="Payment">
       <h2>Payment</h2>
       <Form onSubmit={pay}>
+        <ForShops seen={seen} error={error} isFixed={isBusy || isRepeat} />
         {isHosted ? (
           <p>
             You pay on Stripe’s page, and then come back here. Your items are reserved meanwhile,
@@ -133,18 +133,6 @@ function Payment({ seen, delivering }: PaymentProps) {
           </p>
         ) : (
           <CardFields card={card} error={error} onChange={setCard} />
-        )}
-        {seen.delivery && seen.sellers?.some(({ soldBy }) => !soldBy) && (
-          <Field
-            label="Note (optional)"
-            name="note"
-            dir="auto"
-            autocomplete="off"
-            maxLength={orderLimits.note}
-            readOnly={isBusy || isRepeat}
-            hint={noteHint(seen)}
-            problem={fieldProblem(error, 'note')}
-          />
         )}
         {problem && <Notice tone="bad">{problem}</Notice>}
         {isBlocked(seen) && !isBusy && !isRepeat && (
@@ -166,9 +154,4 @@ function Payment({ seen, delivering }: PaymentProps) {
 const noAnswer = {
   card: 'The marketplace has not answered, so we do not know yet whether you have bought this. It is safe to try again: you cannot be charged twice.',
   hosted: 'The marketplace has not answered. You have paid nothing, and can try again.',
-}
-
-function noteHint({ sellers = [] }: CartBody): string {
-  const but = sellers.some(({ soldBy }) => soldBy) ? ', except at other marketplaces' : ''
-  return `For whoever packs your order${but}. It is deleted with your address.`
 }

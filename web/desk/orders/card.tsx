@@ -1,7 +1,13 @@
 /** An order with all that a seller needs to pack it, and the buttons that decide about it. */
 import { Check, Printer, Truck } from 'lucide-preact'
 import type { ComponentChildren } from 'preact'
-import { claimedIn, shippable, toPack, waitingReturns } from '../../../roles/api/order-progress.ts'
+import {
+  claimedIn,
+  neverCame,
+  shippable,
+  toPack,
+  waitingReturns,
+} from '../../../roles/api/order-progress.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import { Badge, Button, Notice } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
@@ -153,14 +159,16 @@ function Requests({ order, onTask }: Props) {
           tone="warning"
           action={
             <span class="row">
-              {!request.stage && button('Accept', { request, state: 'accepted' })}
+              {!request.stage &&
+                !neverCame(request) &&
+                button('Accept', { request, state: 'accepted' })}
               {button('Refund', { request, state: 'refunded' })}
               {request.stage !== 'appealed' && button('Decline', { request, state: 'declined' })}
             </span>
           }
         >
-          The buyer wants to return {unitsText(order, claimedIn(order, request))}.{' '}
-          <Words text={request.reason} />
+          The buyer {neverCame(request) ? 'has not received' : 'wants to return'}{' '}
+          {unitsText(order, claimedIn(order, request))}. <Words text={request.reason} />
           {request.stage === 'accepted' && <p>Refund it when the items are back.</p>}
           {request.stage === 'appealed' && (
             <p>

@@ -35,9 +35,11 @@ export function orderColumns(onTask: OnTask): Column<OrderRow>[] {
   ]
 }
 
-export function recipientText({ address, pickup, delivery }: OrderBody): string {
+export function recipientText(order: OrderBody): string {
+  const { address, pickup, pickupCode, collector, delivery } = order
+  if (collector) return `${isolated(collector)}, pickup ${pickupCode}`
   if (address) return `${isolated(address.name)}, ${isolated(address.city)}, ${address.country}`
-  if (pickup) return `Pickup at ${isolated(pickup.name)}`
+  if (pickup) return `Pickup ${pickupCode} at ${isolated(pickup.name)}`
   return delivery === 'none' ? 'No address' : 'Address erased'
 }
 

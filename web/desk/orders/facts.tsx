@@ -10,6 +10,7 @@ import {
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import { Badge, Button } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
+import { OrderEmail } from '../../kit/order-email.tsx'
 import { Address, unitsText } from '../../kit/orders.tsx'
 import { lineMoneyText, repaymentEvents, returnMoneyText } from '../../kit/refunds/words.ts'
 import { capitalized, isolated, timeText } from '../../kit/words.ts'
@@ -18,11 +19,16 @@ import { cancellerTexts, partText } from './words.ts'
 type Props = { readonly order: OrderBody }
 
 export function Destination({ order }: Props) {
-  const { address, pickup, pickupCode, delivery, state } = order
+  const { address, pickup, pickupCode, collector, delivery, state } = order
   if (address !== null) return <Address address={address} />
   if (pickup !== null) {
     return (
       <div class="address">
+        {collector && (
+          <div>
+            <bdi>{collector}</bdi>
+          </div>
+        )}
         <div>
           Pickup at <bdi>{pickup.name}</bdi>
         </div>
@@ -43,9 +49,17 @@ export function Destination({ order }: Props) {
 }
 
 /** What the buyer has said for the carrier, and for the seller. */
-export function CarrierNotes({ order: { contact, shippingMethod, note } }: Props) {
+export function CarrierNotes({ order: { id, buyerEmail, contact, shippingMethod, note } }: Props) {
   return (
     <>
+      {buyerEmail && (
+        <small class="muted">
+          Email:{' '}
+          <OrderEmail to={buyerEmail} orderId={id}>
+            {buyerEmail}
+          </OrderEmail>
+        </small>
+      )}
       {contact && (
         <small class="muted">
           Contact: <bdi>{contact}</bdi>

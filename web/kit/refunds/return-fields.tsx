@@ -1,7 +1,7 @@
 /** The fields in which a seller or the operator chooses what a return gets. */
 import { useState } from 'preact/hooks'
 import { capped, leftOf, leftOfReturn, postageLeftOf } from '../../../roles/api/order-money.ts'
-import type { OrderReturn } from '../../../roles/api/order-progress.ts'
+import { neverCame, type OrderReturn } from '../../../roles/api/order-progress.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import { Choice, Notice } from '../components.tsx'
 import { moneyText } from '../market.ts'
@@ -47,7 +47,11 @@ export function useReturnRefund(
       {isPrice ? (
         <Check label="Restock items" isOn={restock} onChange={setRestock} />
       ) : (
-        <TypedField label="Amount" typed={typed} hint="The buyer keeps the items." />
+        <TypedField
+          label="Amount"
+          typed={typed}
+          hint={neverCame(claim) ? 'The buyer sends nothing back.' : 'The buyer keeps the items.'}
+        />
       )}
       {isPart && <Notice tone="plain">{afterPart}</Notice>}
       {postageLeftOf(order) > 0 && (

@@ -86,7 +86,13 @@ function Order({ order }: Props) {
           </Card>
           <Card title="Delivery">
             <Destination order={order} />
-            {order.note && <Facts of={{ Note: <Words text={order.note} /> }} />}
+            <Facts
+              of={{
+                'Collected by': order.collector && <bdi>{order.collector}</bdi>,
+                Email: order.buyerEmail,
+                Note: order.note && <Words text={order.note} />,
+              }}
+            />
           </Card>
         </div>
       </div>

@@ -21,6 +21,7 @@ import { repaymentEvents } from '../../kit/refunds/words.ts'
 import { isolated, timeText } from '../../kit/words.ts'
 import { inOneLine } from '../delivery/addresses.tsx'
 import { Line } from '../items.tsx'
+import { ContactShop } from './contact.tsx'
 import { isAbout, Owed, type Refund, Refunds } from './refunds.tsx'
 import { RequestDialog, type RequestKind } from './request.tsx'
 import { ReturnActions, ReturnMoney } from './return-actions.tsx'
@@ -66,7 +67,7 @@ export function Order({
           <Entry key={place} entry={entry} order={order} onChange={onChange} />
         ))}
         {order.state !== 'cancelled' && !order.isUntracked && <Destination order={order} />}
-        {order.state === 'open' && order.pickupCode && <PickupCode code={order.pickupCode} />}
+        {order.state === 'open' && order.pickupCode && <PickupCode order={order} />}
       </ul>
       <ul class="lines">
         {lines.map(({ itemId, name, quantity, shipped, cancelled, price }) => (
@@ -88,6 +89,8 @@ export function Order({
         <div class="row">
           {mayCancel && <Button onClick={() => setDialog('cancel')}>Cancel items</Button>}
           {mayReturn && <Button onClick={() => setDialog('return')}>Return items</Button>}
+          {mayReturn && <Button onClick={() => setDialog('missing')}>It never came</Button>}
+          {!order.soldBy && <ContactShop order={order} />}
           <a class="button quiet" href={`/orders/${id}/receipt`}>
             <ReceiptText size={18} /> Receipt
           </a>
@@ -158,13 +161,16 @@ function TrackingNumber({ text }: { readonly text: string }) {
   )
 }
 
-function PickupCode({ code }: { readonly code: string }) {
+function PickupCode({ order: { pickupCode, collector } }: Props) {
   return (
     <li class="with-icon">
       <Ticket size={20} />
       <div class="described">
-        <strong>Pickup code {code}</strong>
-        <small class="muted">Show it when you pick up your order.</small>
+        <strong>Pickup code {pickupCode}</strong>
+        <small class="muted">
+          Show it when you pick up your order
+          {collector && `, or give the name ${isolated(collector)}`}.
+        </small>
       </div>
     </li>
   )
@@ -177,6 +183,7 @@ function Destination({ order }: Props) {
       <small>
         {destinationText(order)}
         {order.note && <div>Your note: “{isolated(order.note)}”</div>}
+        {order.buyerEmail && <div>The shop can reach you at {isolated(order.buyerEmail)}.</div>}
       </small>
     </li>
   )

@@ -1,6 +1,8 @@
-/** The dialog in which a buyer cancels units of an order, or asks to return some. */
+/** The dialog in which a buyer cancels units of an order, asks to return some, or misses some. */
 import { useRef, useState } from 'preact/hooks'
+import { orderLimits } from '../../../common/orders/orders.ts'
 import { leftOf } from '../../../roles/api/order-money.ts'
+import { NEVER_CAME } from '../../../roles/api/order-progress.ts'
 import type { OrderBody, OrderUnits } from '../../../roles/api/orders.ts'
 import { newKey } from '../../kit/client-runtime.ts'
 import { Button, Dialog, Field, Form, Notice } from '../../kit/components.tsx'
@@ -43,6 +45,16 @@ const kinds = {
     verb: 'Request return',
     outcome: () => 'The seller has your request.',
   },
+  missing: {
+    title: 'Missing from order',
+    offer: returnable,
+    send: buyer.requestReturn,
+    label: 'Anything to add (optional)',
+    terms:
+      'You send nothing back. The seller answers here. If it declines or refunds only a part, you can ask the marketplace to decide.',
+    verb: 'Ask for a refund of',
+    outcome: () => 'The seller has your request.',
+  },
 }
 
 export type RequestKind = keyof typeof kinds
@@ -63,6 +75,7 @@ async function reportRefund(before: OrderBody, decided: OrderBody): Promise<void
 
 export function RequestDialog({ kind, order, onChange, onClose }: Props) {
   const { title, offer, send, label, terms, verb, outcome } = kinds[kind]
+  const opening = kind === 'missing' ? `${NEVER_CAME} ` : ''
   // As when it was opened. If the order changes meanwhile, the server says what no longer works.
   const [offered] = useState(() => offer(order))
   const [wanted, setWanted] = useState(offered)
@@ -75,7 +88,7 @@ export function RequestDialog({ kind, order, onChange, onClose }: Props) {
   })
   const submit = (text: (name: string) => string) =>
     run(async () => {
-      const body = { lines, reason: text('reason') }
+      const body = { lines, reason: opening + text('reason') }
       const sent = session.require(() => send(order.id, body, { idempotencyKey: key.current }))
       const decided = await sent.finally(onChange)
       toast(outcome(decided))
@@ -95,6 +108,7 @@ export function RequestDialog({ kind, order, onChange, onClose }: Props) {
           dir="auto"
           autocomplete="off"
           required={kind === 'return'}
+          maxLength={orderLimits.reason - opening.length}
           hint={terms}
           problem={fieldProblem(error, 'reason')}
         />

@@ -4,6 +4,7 @@ import {
   claimedIn,
   isPartlyRefunded,
   keptOf,
+  neverCame,
   type OrderReturn,
   openOf,
   stageOf,
@@ -126,7 +127,10 @@ const returnTitles = {
 
 function ofReturn(claim: OrderReturn): Whereabouts {
   const stage = isPartlyRefunded(claim) ? 'Return partly refunded' : returnTitles[stageOf(claim)]
-  const title = stage + (claim.byOperator ? ' by the marketplace' : '')
+  const named = neverCame(claim)
+    ? stage.replace('Return', 'Claim').replace('return', 'claim')
+    : stage
+  const title = named + (claim.byOperator ? ' by the marketplace' : '')
   const notes = wordsAbout(claim).flatMap(({ by, text }) => quoted(speakers[by], text))
   return { kind: 'return', title, units: claim.lines, notes, claim }
 }

@@ -1,0 +1,97 @@
+/** The checkout's fields for the shops: who collects, how to reach the buyer, and a note for each. */
+import { useState } from 'preact/hooks'
+import type { CartBody } from '../../buyer/api.ts'
+import type { CartSellerBody } from '../../buyer/api/delivery-bodies.ts'
+import type { ForSellers } from '../../buyer/api/purchases.ts'
+import { recipientLimits } from '../../common/orders/address.ts'
+import { orderLimits } from '../../common/orders/orders.ts'
+import { unknownFields } from '../../roles/api/api-problem.ts'
+import { Field, Notice } from '../kit/components.tsx'
+import { useLoad } from '../kit/loading.tsx'
+import { fieldProblem, isolated } from '../kit/words.ts'
+import { buyer, session } from './buyer.ts'
+
+type Props = { readonly seen: CartBody; readonly error: unknown; readonly isFixed: boolean }
+
+/** Other marketplaces get only the address. */
+const ownShops = ({ sellers = [] }: CartBody): CartSellerBody[] =>
+  sellers.filter(({ soldBy, sellerId }) => !soldBy && sellerId !== null)
+
+const noteName = ({ sellerId }: CartSellerBody): string => `note-${sellerId}`
+
+/** `text`: the fields of the form, by their names. */
+export function readForShops(seen: CartBody, text: (name: string) => string): ForSellers {
+  const shops = ownShops(seen)
+  const notes = shops
+    .map((shop) => ({ sellerId: shop.sellerId ?? 0, text: text(noteName(shop)).trim() }))
+    .filter((note) => note.text !== '')
+  return {
+    email: text('email').trim(),
+    collector: text('collector').trim(),
+    // Servers and replicas of 0.4.0 know only `note`, so it also works during an upgrade.
+    ...(shops.length === 1 ? { note: notes[0]?.text } : { notes }),
+  }
+}
+
+export function ForShops({ seen, error, isFixed }: Props) {
+  const shops = ownShops(seen)
+  if (!seen.delivery || shops.length === 0) return null
+  const notesProblem = unknownFields(error).length === 0 && fieldProblem(error, 'notes')
+  return (
+    <>
+      {shops.some(({ pickup }) => pickup) && (
+        <Field
+          label="Who collects it?"
+          name="collector"
+          dir="auto"
+          autocomplete="name"
+          required
+          pattern=".*\S.*"
+          maxLength={recipientLimits.name}
+          defaultValue={seen.delivery.address?.name ?? ''}
+          readOnly={isFixed}
+          hint="The name to ask for at the counter."
+          problem={fieldProblem(error, 'collector')}
+        />
+      )}
+      <SharedEmail seen={seen} error={error} isFixed={isFixed} />
+      {shops.map((shop) => (
+        <Field
+          key={shop.sellerId}
+          label={`Note ${seen.sellers.length > 1 ? `for ${isolated(shop.name)} ` : ''}(optional)`}
+          name={noteName(shop)}
+          dir="auto"
+          autocomplete="off"
+          maxLength={orderLimits.note}
+          readOnly={isFixed}
+          problem={fieldProblem(error, 'note')}
+        />
+      ))}
+      {notesProblem && <Notice tone="bad">Please check your notes. {notesProblem}</Notice>}
+    </>
+  )
+}
+
+/** It begins with the address of the account, which no shop gets in any other way. */
+function SharedEmail({ seen, error, isFixed }: Props) {
+  const own = useLoad('', () => session.call(() => buyer.email())).value
+  const [typed, setTyped] = useState<string>()
+  const [first, ...others] = ownShops(seen)
+  const who = others.length > 0 ? 'The shops get' : `${isolated(first?.name ?? '')} gets`
+  const deletedWith = seen.delivery?.addressId ? 'your address or your account' : 'your account'
+  return (
+    <Field
+      label="Email for questions (optional)"
+      name="email"
+      inputMode="email"
+      autocomplete="email"
+      autocapitalize="off"
+      spellcheck={false}
+      value={typed ?? own?.address ?? own?.pending ?? ''}
+      onInput={(event) => setTyped(event.currentTarget.value)}
+      readOnly={isFixed}
+      hint={`${who} it with this order, to reach you. Leave it empty to keep it to yourself. It is deleted with ${deletedWith}.`}
+      problem={fieldProblem(error, 'email')}
+    />
+  )
+}
