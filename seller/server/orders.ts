@@ -6,6 +6,7 @@ import type { Api } from '../../platform/http/api.ts'
 import type { Reply } from '../../platform/http/operation.ts'
 import type { OrderBody } from '../../roles/api/orders.ts'
 import type { WriteContext } from '../../roles/server/groups.ts'
+import { readOrderBodies } from '../../roles/server/order-bodies.ts'
 import {
   addOrders,
   filterFields,
@@ -13,8 +14,10 @@ import {
   replyWithOrders,
 } from '../../roles/server/orders.ts'
 import { inMinorUnits, refundOrder } from '../../roles/server/refunds.ts'
-import { beginWrite } from '../../roles/server/writes.ts'
+import { pageBody } from '../../roles/server/wire.ts'
+import { beginWrite, sessionOf } from '../../roles/server/writes.ts'
 import * as operations from '../api/operations/orders.ts'
+import { findByName } from './find-by-name.ts'
 import { answerReturn } from './returns.ts'
 import type { SellerOptions } from './options.ts'
 
@@ -26,7 +29,7 @@ type Call = {
 type Write = { readonly context: WriteContext; readonly orderId: number; readonly sellerId: number }
 
 export function addSellerOrders(api: Api, options: SellerOptions): void {
-  const { products } = options.groups
+  const { products, customers } = options.groups
   const { currency } = options.config
 
   async function change(
@@ -42,15 +45,25 @@ export function addSellerOrders(api: Api, options: SellerOptions): void {
     return await replyWithOrder(reply, options, deadline)
   }
 
-  api.operation(operations.findOrders, ({ request, query, deadline }) => {
+  api.operation(operations.findOrders, async ({ request, query, deadline }) => {
     const [oldestFirst, isPickup] = [query.sort === 'oldest', query.delivery === 'pickup']
     const orderIds = query.id ?? []
     const fields = { ...filterFields(query), oldestFirst, isPickup, orderIds }
     const isSearch = oldestFirst || isPickup || orderIds.length > 0
     const list = isSearch ? products.searchSellerOrders : products.listSellerOrders
-    return replyWithOrders({ request, deadline }, options, (sellerId) =>
-      list({ ...fields, sellerId }, { deadline }),
-    )
+    const { name } = query
+    if (name === undefined) {
+      return await replyWithOrders({ request, deadline }, options, (sellerId) =>
+        list({ ...fields, sellerId }, { deadline }),
+      )
+    }
+    const { account } = await sessionOf({ request, deadline }, options.sessions)
+    const found = await findByName(name, fields, async (page) => {
+      const wanted = { ...fields, ...page, sellerId: account.id }
+      const { orders, nextCursor } = await list(wanted, { deadline })
+      return { orders: await readOrderBodies(customers, orders, deadline), nextCursor }
+    })
+    return { body: pageBody(request, found.orders, found.nextCursor) }
   })
 
   addOrders(api, options)

@@ -1,6 +1,7 @@
 /** The REST operations for a seller's shipping terms, shipments, returns and refunds. */
 import { z } from 'zod'
 import { setupSteps } from '../../../common/office/settings.ts'
+import { recipientLimits } from '../../../common/orders/address.ts'
 import { countryProblem } from '../../../common/orders/countries.ts'
 import { orderLimits } from '../../../common/orders/orders.ts'
 import {
@@ -12,6 +13,7 @@ import { defineOperation } from '../../../platform/http/operation.ts'
 import * as field from '../../../roles/api/fields.ts'
 import { listOrders } from '../../../roles/api/operations/orders.ts'
 import {
+  formText,
   orderFilters,
   orderParams,
   orderUnits,
@@ -43,6 +45,13 @@ export const findOrders = defineOperation({
         .literal('pickup', { error: 'must be pickup' })
         .optional()
         .meta({ description: 'Only those that buyers collect. It needs `state=open`.' }),
+      name: formText([1, recipientLimits.name], 'ada')
+        .optional()
+        .meta({
+          description:
+            'Only those with this pickup code, or with these words in the name of their collector ' +
+            'or recipient. A page may be short or empty: only `next: null` marks the last.',
+        }),
       sort: z
         .enum(['newest', 'oldest'], { error: 'must be newest or oldest' })
         .optional()

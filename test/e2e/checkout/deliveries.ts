@@ -6,6 +6,7 @@ import { usd } from '../../../demo/people.ts'
 import { eventually } from '../../../platform/until.ts'
 import { dumpThroughSql } from '../dump.ts'
 import { uniqueName } from '../people.ts'
+import { buyerDetailRules } from './buyer-details.ts'
 import { type Market, paymentOf } from './market.ts'
 import { inUs, newShop, newShopper, ordered, placed, termsOf } from './shopping.ts'
 
@@ -147,13 +148,14 @@ export function addressRules(market: () => Market): void {
     }
   })
 
-  it('an address and a note are in one row each, and in none once erased [J7, J8, J18]', async () => {
+  it('an address and a note are in one row each, and in none once erased [J7, J8, J18, J24]', async () => {
     const mark = uniqueName('private')
     const address = { name: mark, line1: mark, line2: mark, city: mark, country: 'US' }
     const note = `Ring at ${mark}.`
-    const wanted = { units: 3, price: 1_000, terms: termsOf(500, 100), address, note }
+    const email = `${mark}@example.com`
+    const wanted = { units: 3, price: 1_000, terms: termsOf(500, 100), address, note, email }
     const { shop, shopper, path, repaid } = await ordered(market(), wanted)
-    expect(await shop.orders()).toMatchObject([{ note }])
+    expect(await shop.orders()).toMatchObject([{ note, buyerEmail: email }])
     const [{ id } = { id: '' }] = await shopper.client.addresses()
     const erase = () => shopper.send(`DELETE /v1/addresses/${id}`)
     await shop.send(`POST ${path}/shipments`, shop.units(2))
@@ -171,6 +173,8 @@ export function addressRules(market: () => Market): void {
     }
     await eventually(async () => expect(await placesOf(mark)).toEqual([]))
   })
+
+  buyerDetailRules(market, placesOf)
 
   /** The tables and the logs of processes that have this text. The feed and the results are tables. */
   async function placesOf(text: string): Promise<string[]> {

@@ -89,18 +89,19 @@ type Wanted = {
   readonly terms?: object
   readonly address?: object
   readonly note?: string
+  readonly email?: string
 }
 
 /** By default, a unit costs 20.00, and the postage nothing. */
 export async function ordered(
   market: TestCluster,
-  { units, price = 2_000, terms, address = inUs, note }: Wanted,
+  { units, price = 2_000, terms, address = inUs, note, email }: Wanted,
 ) {
   const [shop, shopper] = await Promise.all([newShop(market, terms, price), newShopper(market)])
   await shopper.add(shop, units)
   await shopper.deliverTo(address)
   const cart = await shopper.client.cart()
-  const { id: purchaseId } = await shopper.client.buy(cart, goodCard, { note })
+  const { id: purchaseId } = await shopper.client.buy(cart, goodCard, { note, email })
   const id = (await shop.orders())[0]?.id ?? 0
   const path = `/v1/orders/${id}`
   /** What the payment service has given back, and what the order says about that. */

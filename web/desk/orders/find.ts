@@ -1,5 +1,7 @@
 /** The lists of orders that the desk has, and how it loads more than a page of them. */
 import { orderLimits } from '../../../common/orders/orders.ts'
+import { unknownFields } from '../../../roles/api/api-problem.ts'
+import type { PageBody } from '../../../roles/api/bodies.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import type { SellerOrderQuery } from '../../../seller/api/orders.ts'
 import { seller } from '../seller.ts'
@@ -33,12 +35,33 @@ export type Sort = 'newest' | 'oldest'
 export const usualSort = (view: View): Sort =>
   view === 'open' || view === 'pickups' || view === 'returns' ? 'oldest' : 'newest'
 
-/** A search goes through all orders. Undefined: it is no order's number, so nothing matches. */
-export function queryOf(view: View, sort: Sort, search: string): SellerOrderQuery | undefined {
+/** A search goes through all orders: by their numbers, or else by a name or a pickup code. */
+export function queryOf(view: View, sort: Sort, search: string): SellerOrderQuery {
   if (search === '') return { ...filters[view], sort: sort === 'oldest' ? sort : undefined }
   const id = search.split(/order|[\s,#]/i).filter(Boolean)
   const areNumbers = id.length > 0 && id.every((one) => /^[1-9]\d{0,14}$/.test(one))
-  return areNumbers ? { id: id.map(Number), sort } : undefined
+  return areNumbers ? { id: id.map(Number), sort } : { name: search, sort }
+}
+
+/**
+ * The first page of a search begins with the open pickups that match, because their buyer may stand
+ * at the counter. That also finds those behind many newer orders, and codes that look like a number.
+ */
+export async function pageOf(
+  query: SellerOrderQuery,
+  search: string,
+): Promise<PageBody<OrderBody>> {
+  if (search === '') return await seller.listOrders(query)
+  const [page, pickups] = await Promise.all([seller.listOrders(query), openPickups(search)])
+  const others = page.items.filter(({ id }) => !pickups.some((one) => one.id === id))
+  return { ...page, items: [...(query.cursor ? [] : pickups), ...others] }
+}
+
+/** A server of 0.4.0 finds none. */
+function openPickups(name: string): Promise<OrderBody[]> {
+  return allThatMatch({ ...filters.pickups, name }, orderLimits.atOnce).catch((error: unknown) =>
+    unknownFields(error).includes('name') ? [] : Promise.reject(error),
+  )
 }
 
 /** The first that match: all of them, or else more than `most`. */

@@ -11,7 +11,7 @@ import { Heading, toast, toastProblem } from '../../kit/frame.tsx'
 import { Loaded, useAction, useLoad } from '../../kit/loading.tsx'
 import { BalanceLink, Obstacle, useBalance } from '../money/summary.tsx'
 import { LiveBadge } from '../overview.tsx'
-import { updates, seller, session } from '../seller.ts'
+import { updates, session } from '../seller.ts'
 import { Pager, SearchField, Toolbar } from '../table/controls.tsx'
 import { oneOf, usePlace } from '../table/place.ts'
 import { type Selection, SelectionBar, useSelection } from '../table/selection.tsx'
@@ -21,6 +21,7 @@ import { orderColumns, type OrderRow } from './columns.tsx'
 import {
   allThatMatch,
   ordersWith,
+  pageOf,
   queryOf,
   SLIPS_MAX,
   usualSort,
@@ -88,8 +89,8 @@ function Orders() {
   const query = queryOf(view, sort, search)
   const key = `${place.key} ${cursor}`
   const list = useLoad(`${key} ${updates.orders.value}`, async () => {
-    const load = () => seller.listOrders({ ...query, cursor, limit: PAGE_LIMIT })
-    return { key, view, ...(query ? await session.call(load) : { items: [], next: null }) }
+    const load = () => pageOf({ ...query, cursor, limit: PAGE_LIMIT }, search)
+    return { key, view, ...(await session.call(load)) }
   })
   useLayoutEffect(() => noteShown(list.value?.items ?? []), [list.value])
   const selection = useSelection<OrderRow>(place.key)
@@ -107,7 +108,7 @@ function Orders() {
         />
         <SearchField
           label="Search orders"
-          placeholder="Order number"
+          placeholder="Name, pickup code or number"
           value={values.q}
           maxLength={100}
           onSearch={(q) => place.change({ q })}
@@ -174,11 +175,11 @@ function Cards({ orders, onTask }: CardsProps) {
 
 type ActionsProps = {
   readonly selection: Selection<OrderRow>
-  readonly query: SellerOrderQuery | undefined
+  readonly query: SellerOrderQuery
   readonly hasMore: boolean
 }
 
-function Actions({ selection, query = {}, hasMore }: ActionsProps) {
+function Actions({ selection, query, hasMore }: ActionsProps) {
   const { route } = useLocation()
   const [toShip, setToShip] = useState<readonly OrderBody[]>()
   const { isBusy, run } = useAction(toastProblem)
