@@ -94,6 +94,42 @@ export function claimTests(visit: () => Visit, mailbox: () => Mailbox): void {
     expect((await seller.listItems()).items).toMatchObject([{ quantity: 9 }])
   })
 
+  it('buyer and shop can write to each other about a parcel that never came [J24, J25]', async () => {
+    const { desk, seller, mug } = await openDesk()
+    await seller.changeShop({ name: 'Clay Works', email: 'hello@clay.example' })
+    const other = await newSeller(visit().cluster.report)
+    const cup = await offer(other, { name: 'Tin Cup', price: usd(300) })
+    const { page: shop } = await withCart(visit(), [mug, cup])
+    await shop.clock.install()
+    await checkOut(shop)
+    await shop.getByLabel('Email for questions').fill('ada?x=1@example.com')
+    await shop.getByLabel(/Note for .Clay Works/).fill('Pad it well.')
+    await look(shop, 'checkout-two-shops')
+    await press(shop, /^Pay/)
+    await see(shop, /Your note: .*Pad it well/)
+    const linkOf = (page: Page, name: string) =>
+      page.getByRole('link', { name }).first().getAttribute('href')
+    const id = (await seller.listOrders()).items[0]?.id ?? 0
+    expect(await linkOf(shop, 'Email the shop')).toContain(
+      `mailto:hello@clay.example?subject=Order%20${id}%20`,
+    )
+    expect((await other.listOrders()).items[0]?.note).toBeUndefined()
+
+    await seller.shipOrder(id)
+    await seeLater(shop, 'It never came')
+    await press(shop, 'It never came')
+    await look(shop, 'never-came-dialog')
+    await confirm(shop, 'Ask for a refund of 1 item')
+    await see(shop, 'Claim requested')
+    await look(shop, 'never-came-shop')
+
+    await desk.goto(`${visit().cluster.report.sellers[0]}/orders/${id}`)
+    await see(desk, 'The buyer has not received')
+    expect(await desk.getByRole('button', { name: 'Accept' }).count()).toBe(0)
+    expect(await linkOf(desk, 'ada?x=1')).toMatch(/^mailto:ada%3Fx%3D1@example.com\?subject=/)
+    await look(desk, 'never-came-desk')
+  })
+
   it('a part of a return is appealed, and the operator pays more, and then the rest [J15, R9]', async () => {
     const { desk, seller, mug } = await openDesk()
     const { page: shop, buyer } = await withCart(visit(), [mug])
