@@ -50,6 +50,9 @@ export const NEVER_CAME = 'It never came.'
 
 export const neverCame = ({ reason }: OrderReturn): boolean => reason.startsWith(NEVER_CAME)
 
+/** What people call it: for units that never came, nothing is returned. */
+export const nameOfReturn = (claim: OrderReturn): string => (neverCame(claim) ? 'claim' : 'return')
+
 export const stageOf = ({ state, stage }: OrderReturn): ReturnStage => stage ?? state
 
 /** The units that the buyer has, and has paid for. */
@@ -116,7 +119,7 @@ export function progressText({ state, lines, delivery }: OrderBody): string {
 export function requestTexts(order: OrderBody): string[] {
   return [
     ...(order.cancellation?.state === 'requested' ? ['cancellation requested'] : []),
-    ...new Set(waitingReturns(order).map((one) => `return ${stageText(one)}`)),
+    ...new Set(waitingReturns(order).map((one) => `${nameOfReturn(one)} ${stageText(one)}`)),
     ...(order.owed ? ['refund failed'] : []),
     ...(order.disputes?.some(({ state }) => state === 'open') ? ['payment disputed'] : []),
     ...(order.disputes?.some(({ state }) => state === 'lost') ? ['dispute lost'] : []),

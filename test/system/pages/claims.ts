@@ -128,6 +128,9 @@ export function claimTests(visit: () => Visit, mailbox: () => Mailbox): void {
     expect(await desk.getByRole('button', { name: 'Accept' }).count()).toBe(0)
     expect(await linkOf(desk, 'ada?x=1')).toMatch(/^mailto:ada%3Fx%3D1@example.com\?subject=/)
     await look(desk, 'never-came-desk')
+    await press(desk, 'Refund')
+    await confirm(desk, 'Refund $25.00')
+    await seeLater(shop, 'Claim refunded')
   })
 
   it('a part of a return is appealed, and the operator pays more, and then the rest [J15, R9]', async () => {

@@ -1,6 +1,7 @@
 /** What an order says: where it goes, what is in it, and what has happened to it. */
 import {
   countOf,
+  nameOfReturn,
   type OrderLine,
   shipmentText,
   stageText,
@@ -192,7 +193,7 @@ export function History({
       )}
       {returns.map((claim) => (
         <li key={`return ${claim.number}`} class="stack tight">
-          <strong>Return {stageText(claim)}</strong>
+          <strong>{capitalized(`${nameOfReturn(claim)} ${stageText(claim)}`)}</strong>
           <span>{unitsText(order, claim.lines)}</span>
           {claim.amount && (
             <span>

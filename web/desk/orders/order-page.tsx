@@ -39,6 +39,7 @@ export function OrderPage({ id }: IdProps) {
               <a href={backTo('/')}>Back to orders</a>
             </Heading>
             <OrderCard order={order} onTask={setTask} title={null} />
+            {!order.boughtAt && <MissingContact />}
             <div class="with-side">
               <section class="card stack" aria-label="Timeline">
                 <h2>Timeline</h2>
@@ -53,6 +54,16 @@ export function OrderPage({ id }: IdProps) {
         )}
       </LiveOrder>
     </>
+  )
+}
+
+function MissingContact() {
+  const shop = useLoad('', () => session.call(() => seller.shop())).value
+  if (shop === undefined || shop.email) return null
+  return (
+    <p class="muted">
+      The buyer cannot email you. <a href="/shop">Add an email address to your shop.</a>
+    </p>
   )
 }
 

@@ -1,6 +1,6 @@
 /** The dialog in which a seller accepts, refunds or declines a return. */
 import { orderLimits } from '../../../common/orders/orders.ts'
-import { claimedIn, type OrderReturn } from '../../../roles/api/order-progress.ts'
+import { claimedIn, nameOfReturn, type OrderReturn } from '../../../roles/api/order-progress.ts'
 import { Button, Field, Form } from '../../kit/components.tsx'
 import { moneyText, settings } from '../../kit/market.ts'
 import { unitsText } from '../../kit/orders.tsx'
@@ -32,6 +32,7 @@ export function ReturnDialog({ request: seen, state, ...props }: DecisionProps &
   const decision = useDecision(props)
   const { order, isBusy, isFixed } = decision
   const request = order.returns.find(({ number }) => number === seen.number) ?? seen
+  const name = nameOfReturn(request)
   const isRefund = state === 'refunded'
   const { chosen, fields } = useReturnRefund(order, request, {
     isFixed,
@@ -50,13 +51,13 @@ export function ReturnDialog({ request: seen, state, ...props }: DecisionProps &
           { state, answer, ...(isRefund && { ...refund, ...money }) },
           options,
         ),
-      isRefund ? { total: amountInAll } : `The return of order ${order.id} is ${state}.`,
+      isRefund ? { total: amountInAll } : `The ${name} of order ${order.id} is ${state}.`,
     )
 
   const isOff = isRefund && chosen === undefined
   return (
     <DecisionDialog
-      title={`${verbs[state]} the return of order ${order.id}?`}
+      title={`${verbs[state]} the ${name} of order ${order.id}?`}
       decision={decision}
       isPossible
     >
@@ -81,7 +82,7 @@ export function ReturnDialog({ request: seen, state, ...props }: DecisionProps &
           isBusy={isBusy}
           isOff={isOff}
         >
-          {isRefund ? `Refund ${chosen ? total : ''}` : `${verbs[state]} the return`}
+          {isRefund ? `Refund ${chosen ? total : ''}` : `${verbs[state]} the ${name}`}
         </Button>
       </Form>
     </DecisionDialog>

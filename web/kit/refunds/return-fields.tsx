@@ -27,7 +27,10 @@ export function useReturnRefund(
 ): Fields<ReturnRefund> {
   const [extent, setExtent] = useState('price')
   const [restock, setRestock] = useState(false)
-  const [withPostage, setWithPostage] = useState(false)
+  // If nothing has arrived, the buyer has paid the shipping for nothing.
+  const isAllMissing =
+    neverCame(claim) && leftOfReturn(order, claim) + postageLeftOf(order) >= leftOf(order)
+  const [withPostage, setWithPostage] = useState(isAllMissing && postageLeftOf(order) > 0)
   const postage = withPostage ? postageLeftOf(order) : 0
   const left = claim.refundable?.amount
   const typed = useTyped(Math.max(0, Math.min(leftOf(order) - postage, left ?? Infinity)))

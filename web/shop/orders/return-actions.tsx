@@ -1,7 +1,7 @@
 /** What a return has got, and what the buyer can do: withdraw it, or appeal the seller's answer. */
 import { useRef, useState } from 'preact/hooks'
 import { orderLimits } from '../../../common/orders/orders.ts'
-import { mayAppeal, type OrderReturn } from '../../../roles/api/order-progress.ts'
+import { mayAppeal, neverCame, type OrderReturn } from '../../../roles/api/order-progress.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import { newKey } from '../../kit/client-runtime.ts'
 import { Button, Dialog, Field, Form, Notice } from '../../kit/components.tsx'
@@ -27,6 +27,19 @@ const stages = {
   },
 }
 
+const forMissingUnits: typeof stages = {
+  ...stages,
+  withdrawn: {
+    verb: 'Withdraw the claim',
+    about: 'Do this if it has arrived after all. You get no refund.',
+    afterPart: 'You keep what is refunded so far, and get no more.',
+    outcome: 'The claim is withdrawn.',
+  },
+}
+
+const stagesOf = (claim: OrderReturn): typeof stages =>
+  neverCame(claim) ? forMissingUnits : stages
+
 type Props = {
   readonly order: OrderBody
   readonly claim: OrderReturn
@@ -34,13 +47,15 @@ type Props = {
   readonly onChange: () => void
 }
 
-export function ReturnMoney({ claim: { amount, refundable, state } }: Pick<Props, 'claim'>) {
+export function ReturnMoney({ claim }: Pick<Props, 'claim'>) {
+  const { amount, refundable, state } = claim
   if (amount === undefined) return null
   const whole = refundable?.amount && moneyText({ amount: amount.amount + refundable.amount })
   return (
     <small class="muted">
       Your refund{state === 'requested' && ' so far'}: {moneyText(amount)}
-      {whole ? ` of ${whole}` : ''}. {state !== 'requested' && 'You keep the items.'}
+      {whole ? ` of ${whole}` : ''}.{' '}
+      {state !== 'requested' && !neverCame(claim) && 'You keep the items.'}
     </small>
   )
 }
@@ -53,7 +68,7 @@ export function ReturnActions(props: Props) {
     <>
       {offered && !order.soldBy && (
         <div class="row below">
-          <Button onClick={() => setStage(offered)}>{stages[offered].verb}</Button>
+          <Button onClick={() => setStage(offered)}>{stagesOf(claim)[offered].verb}</Button>
         </div>
       )}
       {stage && <ChangeDialog {...props} stage={stage} onClose={() => setStage(undefined)} />}
@@ -64,7 +79,7 @@ export function ReturnActions(props: Props) {
 type DialogProps = Props & { readonly stage: keyof typeof stages; readonly onClose: () => void }
 
 function ChangeDialog({ order, claim, stage, onChange, onClose }: DialogProps) {
-  const { verb, about, afterPart, outcome } = stages[stage]
+  const { verb, about, afterPart, outcome } = stagesOf(claim)[stage]
   const key = useRef(newKey())
   const { isBusy, error, run } = useAction((error) => {
     if (!isUndecided(error)) key.current = newKey()

@@ -4,7 +4,7 @@ import {
   claimedIn,
   isPartlyRefunded,
   keptOf,
-  neverCame,
+  nameOfReturn,
   type OrderReturn,
   openOf,
   stageOf,
@@ -116,21 +116,21 @@ function ofCancellations(order: OrderBody, refunds: readonly Refund[]): Whereabo
 
 const speakers = { buyer: 'You', seller: 'The seller', operator: 'The marketplace' }
 
-const returnTitles = {
-  requested: 'Return requested. The seller has yet to answer',
-  accepted: 'Return accepted. You get your refund when the items are back',
-  appealed: 'The marketplace will decide about your return',
-  refunded: 'Return refunded',
-  declined: 'Return declined',
-  withdrawn: 'Return withdrawn',
-}
+const returnTitles = (name: string) => ({
+  requested: `${name} requested. The seller has yet to answer`,
+  accepted: `${name} accepted. You get your refund when the items are back`,
+  appealed: `The marketplace will decide about your ${name}`,
+  refunded: `${name} refunded`,
+  declined: `${name} declined`,
+  withdrawn: `${name} withdrawn`,
+})
 
 function ofReturn(claim: OrderReturn): Whereabouts {
-  const stage = isPartlyRefunded(claim) ? 'Return partly refunded' : returnTitles[stageOf(claim)]
-  const named = neverCame(claim)
-    ? stage.replace('Return', 'Claim').replace('return', 'claim')
-    : stage
-  const title = named + (claim.byOperator ? ' by the marketplace' : '')
+  const name = nameOfReturn(claim)
+  const stage = isPartlyRefunded(claim)
+    ? `${name} partly refunded`
+    : returnTitles(name)[stageOf(claim)]
+  const title = capitalized(stage) + (claim.byOperator ? ' by the marketplace' : '')
   const notes = wordsAbout(claim).flatMap(({ by, text }) => quoted(speakers[by], text))
   return { kind: 'return', title, units: claim.lines, notes, claim }
 }
