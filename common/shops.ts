@@ -14,6 +14,13 @@ export const DISPATCH_DAYS_MAX = 90
 /** All former names are kept, for receipts and for the operator. */
 export const RENAMES_MAX = 50
 
+/** An entry of the audit log with this action takes a shop off the list of look-alikes. */
+export const acceptNameAction = 'accept name'
+
+/** The subject of such an entry. It counts the seller's names, so it ends with the next rename. */
+export const acceptedName = (sellerId: number, nameNumber: number, isLikeMarketplace: boolean) =>
+  `seller ${sellerId} name ${nameNumber}${isLikeMarketplace ? ' like the marketplace' : ''}`
+
 /** Of a search for a name. The rest is ignored. */
 export const SHOP_SEARCH_LENGTH_MAX = 200
 

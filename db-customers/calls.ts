@@ -30,6 +30,7 @@ import { sessionCalls } from './sessions/calls.ts'
 import { sessionQueries } from './sessions/queries.ts'
 import { settingsCalls } from './settings/calls.ts'
 import { shopCalls } from './shops/calls.ts'
+import { lookAlikeQueries } from './shops/look-alikes.ts'
 import { shopQueries } from './shops/queries.ts'
 
 export const customersCalls = {
@@ -57,6 +58,7 @@ export const customersCalls = {
   ...reportCalls,
   ...shopCalls,
   ...shopQueries,
+  ...lookAlikeQueries,
   ...settingsCalls,
   ...operatorCalls,
   ...totpCalls,

@@ -6,6 +6,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { IdSet } from '../../common/id-set.ts'
 import { type ReadSource, selectRows } from '../../platform/postgres/tables/committed-rows.ts'
+import { type Looks, looksOf } from './looks.ts'
 import { type Matcher, type Name, nameOf } from './names.ts'
 import { REVISION_COUNTER } from './tables.ts'
 
@@ -13,7 +14,17 @@ import { REVISION_COUNTER } from './tables.ts'
 const READ_AT_ONCE = 500
 const COMPARED_AT_ONCE = 10_000
 
-type Entry = Name & { readonly id: number; readonly hasPage: boolean }
+/** How a seller's present name looks, and since when the seller has it. */
+export type Naming = {
+  readonly id: number
+  /** None once the account is being deleted, because all erased accounts have the same name. */
+  readonly looks: Looks
+  readonly namedAtMs: number
+  /** 1 for the name of the sign-up. */
+  readonly nameNumber: number
+}
+
+type Entry = Name & Naming & { readonly hasPage: boolean }
 type Ranked = { readonly rank: number; readonly key: string; readonly id: number }
 
 export type Search = {
@@ -26,7 +37,13 @@ export type Search = {
 }
 
 type Position = { readonly id: number; readonly revision: number }
-type Found = Position & { readonly name: string; readonly has_page: boolean }
+type Found = Position & {
+  readonly name: string
+  readonly has_page: boolean
+  readonly is_deleted: boolean
+  readonly named_at_ms: number
+  readonly name_number: number
+}
 
 const counterSql = (name: string): string =>
   `coalesce((SELECT value FROM state.counters WHERE name = '${name}'), 0)`
@@ -35,22 +52,29 @@ const positionSql = `SELECT ${counterSql('seller')} AS id, ${counterSql(REVISION
 
 const firstIdSql = "(SELECT min(id) FROM state.accounts WHERE role = 'seller' AND id > $1)"
 
+const columnsSql = `
+  id, name, deletion IS NOT NULL AS is_deleted, coalesce(page <> '{}', false) AS has_page,
+  coalesce((former_names -> -1 ->> 'untilMs')::bigint, created_at_ms) AS named_at_ms,
+  coalesce(jsonb_array_length(former_names), 0) + 1 AS name_number`
+
 /**
  * With a LIMIT on ids and no statistics, PostgreSQL would sort all the rest each time. Without the
- * OFFSET, it may hash all shops each time.
+ * OFFSET, it may hash all shops or accounts each time.
  */
 const namesSql: Readonly<Record<keyof Position, string>> = {
   id: `
-    SELECT id, name, EXISTS (
-      SELECT FROM state.shops WHERE seller_id = id AND page <> '{}' OFFSET 0
-    ) AS has_page
-    FROM state.accounts
+    SELECT ${columnsSql}
+    FROM state.accounts LEFT JOIN LATERAL (
+      SELECT page, former_names FROM state.shops WHERE seller_id = id OFFSET 0
+    ) AS shop ON true
     WHERE role = 'seller' AND id >= ${firstIdSql} AND id < ${firstIdSql} + ${READ_AT_ONCE}
     ORDER BY id`,
   revision: `
-    SELECT seller_id AS id, revision, page <> '{}' AS has_page,
-      (SELECT name FROM state.accounts WHERE role = 'seller' AND id = seller_id) AS name
-    FROM state.shops WHERE revision > $1 ORDER BY revision LIMIT ${READ_AT_ONCE}`,
+    SELECT ${columnsSql}, revision
+    FROM state.shops, LATERAL (
+      SELECT * FROM state.accounts WHERE role = 'seller' AND id = seller_id OFFSET 0
+    ) AS seller
+    WHERE revision > $1 ORDER BY revision LIMIT ${READ_AT_ONCE}`,
 }
 
 export class NameIndex {
@@ -93,6 +117,20 @@ export class NameIndex {
     return this.#entries.has(id)
   }
 
+  namingOf(id: number): Naming | undefined {
+    return this.#entries.get(id)
+  }
+
+  /** Calls `visitor` with each seller, in any standing. */
+  async visit(visitor: (naming: Naming) => void): Promise<void> {
+    let visited = 0
+    for (const entry of this.#entries.values()) {
+      visited += 1
+      if (visited % COMPARED_AT_ONCE === 0) await nextTurn()
+      visitor(entry)
+    }
+  }
+
   /** The ids of the first matches, in any standing: the better ones first, and then by name. */
   async find({ matcher, selling, after, count }: Search): Promise<number[]> {
     const last = after === undefined ? undefined : this.#entries.get(after)
@@ -129,9 +167,11 @@ async function readNames(
 ): Promise<void> {
   for (let done = after; done < upTo; ) {
     const rows = await selectRows<Found>(pool, `shops: by ${column}`, namesSql[column], [done])
-    for (const { id, name, has_page: hasPage } of rows) {
+    for (const row of rows) {
+      const { id, name, has_page: hasPage, named_at_ms: namedAtMs, name_number: nameNumber } = row
       const { key, words } = nameOf(name)
-      entries.set(id, { id, key, words, hasPage })
+      const looks = row.is_deleted ? [] : looksOf(name)
+      entries.set(id, { id, key, words, hasPage, looks, namedAtMs, nameNumber })
     }
     done = rows.at(-1)?.[column] ?? upTo
   }

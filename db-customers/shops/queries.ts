@@ -63,7 +63,7 @@ export const shopQueries = {
   findShops: query({ callers: ['buyers'], shape: search, isCostly: true, answer: findShops }),
 }
 
-async function readShops(
+export async function readShops(
   { pool }: ReadSource,
   which: keyof typeof statements,
   ids: readonly number[],

@@ -16,7 +16,7 @@ const ofOperator = {
     recordFailedOperatorLogin createOperatorSession checkOperatorSession endOperatorSession
     getOverview findAccounts getManagedAccount setStanding noteStandingTold beginAction endAction
     listActions resendMail recoverAccount addOperatorTotp useOperatorCode removeOperatorTotp
-    requireSetup changeFrontPage`.split(/\s+/),
+    requireSetup changeFrontPage listLookAlikes`.split(/\s+/),
   products: `setItemHidden setSellerStanding getManagedItem listManagedItems getManagedOrder
     listManagedOrders bookSale listBalances getLedgerSums setCommission adjustBalance advanceRun
     listRuns listPayouts markPayout enterPayout unlockPayouts recordPartnerPayment

@@ -1,5 +1,5 @@
 /** Shops on a real PostgreSQL: their largest changes, their erasure, and a long directory. */
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { IdSet } from '../../../../common/id-set.ts'
 import { RENAMES_MAX, SHOP_LOGO_MAX_BYTES, shopTextLimits } from '../../../../common/shops.ts'
 import { NAME_LENGTH_MAX } from '../../../../common/unicode.ts'
@@ -12,6 +12,7 @@ import { noCommittedRows } from '../../../../platform/postgres/tables/committed-
 import { command } from '../../postgres/state-machine-fixture.ts'
 import { open, tablesWith } from '../erasure.ts'
 import { bytes, text, times } from '../values.ts'
+import { lookAlikeTests } from './look-alikes.ts'
 import { longestEmail, newAccount, story } from './people.ts'
 
 export const shopStory = story({
@@ -59,6 +60,8 @@ async function openDirectory(postgres: Postgres, names: readonly string[]) {
 }
 
 export function shopTests(postgres: () => Postgres): void {
+  describe('look-alikes', () => lookAlikeTests(postgres))
+
   test('the directory follows sign-ups, pages, renames and standings', async () => {
     const names = ['Zinc Works', 'Élan', 'Old Town Bakery', 'Bakers of Ely']
     const { must, client, selling, page, pages, find } = await openDirectory(postgres(), names)
