@@ -10,6 +10,8 @@ import type * as operations from './operations/shop.ts'
 /** What is left out stays. An empty text removes a field. */
 export type ShopChange = BodyOf<typeof operations.changeShop>
 
+export type NameCheckBody = operations.NameCheckBody
+
 export function shopMethods(api: ApiClient) {
   const { call } = typedCalls<typeof operations>(api)
   return {
@@ -19,6 +21,9 @@ export function shopMethods(api: ApiClient) {
       fields: ShopChange,
       options?: WriteOptions & { readonly waitsForUpgrade?: false },
     ): Promise<ShopBody> => call('PATCH /v1/shop', { body: fields, ...options }),
+    /** Whether it looks like the name of another shop, or of the marketplace. Default: your own. */
+    checkShopName: (name?: string): Promise<NameCheckBody> =>
+      call('GET /v1/shop/name-check', { query: { name } }),
     /** `base64`: JPEG, PNG or WebP of at most 64 KiB. It is sent without its metadata. */
     setShopLogo: (base64: string, options?: WriteOptions): Promise<ShopBody> =>
       call('PUT /v1/shop/logo', { body: { base64: stripBase64(base64) }, ...options }),

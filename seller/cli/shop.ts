@@ -6,7 +6,7 @@ import { readBytes } from '../../platform/text-file.ts'
 import type { ShopBody } from '../../roles/api/shops.ts'
 import { asTyped, type CliContext } from '../../roles/cli/context.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
-import { describeFields, printResult } from '../../roles/cli/output.ts'
+import { describeFields, printResult, say } from '../../roles/cli/output.ts'
 import { examples } from '../../roles/cli/program.ts'
 import { shopFields } from '../../roles/cli/shop.ts'
 import type { SellerClient, ShopChange } from '../api.ts'
@@ -28,7 +28,10 @@ export function addShopCommand(program: Command, context: () => Context): void {
   shop
     .command('show', { isDefault: true })
     .description('show it (the default)')
-    .action(async () => printShop(await context().client.shop(), context()))
+    .action(async () => {
+      printShop(await context().client.shop(), context())
+      await warnOfName(context())
+    })
   shop
     .command('set')
     .description("change some of it; all of it is public, and '' removes a field")
@@ -64,6 +67,16 @@ async function changeShop(flags: ShopChange, context: Context): Promise<void> {
     throw new UsageError(`Say what to change, as in: ${asTyped(context, 'shop set --name NAME')}`)
   }
   printShop(await context.client.changeShop(flags), context)
+  if (flags.name !== undefined) await warnOfName(context)
+}
+
+/** It is only advice, so a server that cannot give it does not fail the command. */
+async function warnOfName({ client, json }: Context): Promise<void> {
+  const check = json ? undefined : await client.checkShopName().catch(() => undefined)
+  if (!check?.marketplace && !check?.shop) return
+  const whose = check.marketplace === null ? 'another shop' : 'the marketplace'
+  const name = check.marketplace ?? check.shop?.name
+  say(`This name looks like that of ${whose}, ${name}. The marketplace reviews such names.`)
 }
 
 async function readLogo(file: string): Promise<string> {

@@ -3,9 +3,10 @@ import type { Deadline } from '../../common/deadline.ts'
 import { SHOP_LOGO_MAX_BYTES } from '../../common/shops.ts'
 import type { Api } from '../../platform/http/api.ts'
 import type { Reply } from '../../platform/http/operation.ts'
+import { clientAddressOf } from '../../platform/http/rate-limit.ts'
 import type { ShopBody } from '../../roles/api/shops.ts'
 import type { WriteContext } from '../../roles/server/groups.ts'
-import { bareShop, readWholeShop, shopBody } from '../../roles/server/shops.ts'
+import { bareShop, readWholeShop, shopBody, unlessTooOld } from '../../roles/server/shops.ts'
 import { given } from '../../roles/server/wire.ts'
 import { afterWrite, beginWrite, type Call, sessionOf } from '../../roles/server/writes.ts'
 import * as operations from '../api/operations/shop.ts'
@@ -42,6 +43,16 @@ export function addShop(api: Api, options: SellerOptions): void {
     return change(call, 'shop', (fields, by) =>
       customers.changeShop({ ...fields, ...given({ name }), page }, by),
     )
+  })
+  api.operation(operations.checkShopName, async (call) => {
+    const { id: sellerId } = (await sessionOf(call, options.sessions)).account
+    const { name: marketplaceName } = await options.settings.current()
+    const context = { address: clientAddressOf(call.request), accountId: sellerId }
+    const request = { context, sellerId, name: call.query.name ?? '', marketplaceName }
+    const found = await unlessTooOld(call.deadline, (by) => customers.checkShopName(request, by))
+    const marketplace = found?.isLikeMarketplace ? marketplaceName : null
+    const shop = found?.other ? { sellerId: found.other.sellerId, name: found.other.name } : null
+    return { body: { marketplace, shop } }
   })
   api.operation(operations.setShopLogo, (call) =>
     change(call, 'shop logo', (fields, by) => {

@@ -9,6 +9,7 @@ import {
 } from '../../../common/shops.ts'
 import { textProblem } from '../../../common/unicode.ts'
 import { defineOperation } from '../../../platform/http/operation.ts'
+import { orNull } from '../../../roles/api/bodies.ts'
 import { emailProblem, tidyEmail } from '../../../roles/api/email-address.ts'
 import * as field from '../../../roles/api/fields.ts'
 import { formText } from '../../../roles/api/order-fields.ts'
@@ -85,6 +86,35 @@ export const changeShop = defineOperation({
     'of your account.',
   body: change,
   problems: [...write.problems, 'QUANTITY_LIMIT'],
+})
+
+const nameCheck = z
+  .object({
+    marketplace: z.string().nullable().meta({
+      description: "The marketplace's name, if the name looks like it.",
+    }),
+    shop: orNull(z.object({ sellerId: shop.shape.sellerId, name: shop.shape.name })).meta({
+      description: 'Another shop whose name looks the same.',
+    }),
+  })
+  .meta({ id: 'NameCheck' })
+
+export type NameCheckBody = z.infer<typeof nameCheck>
+
+export const checkShopName = defineOperation({
+  ...ofShop,
+  method: 'get',
+  path: '/v1/shop/name-check',
+  id: 'checkShopName',
+  summary: "Find out whether a name looks like another shop's, or the marketplace's",
+  description:
+    'Such a name is not refused, but the operator reviews it. Without `name`, it checks your ' +
+    'present one. For that, only shops that have had theirs longer count, and nothing does once ' +
+    'the operator has accepted it.',
+  query: z.strictObject({ name: field.name.meta({ examples: ['Old Town Bakery'] }).optional() }),
+  replies: {
+    200: { description: 'What it looks like. Both are null if nothing', schema: nameCheck },
+  },
 })
 
 export const setShopLogo = defineOperation({

@@ -11,6 +11,7 @@ import { useLeaveWarning } from '../../kit/leave-warning.ts'
 import { useAction } from '../../kit/loading.tsx'
 import { fieldProblem, formProblem } from '../../kit/words.ts'
 import { seller, session } from '../seller.ts'
+import { NameWarning } from './name-warning.tsx'
 
 type Draft = Readonly<Record<keyof ShopChange, string>>
 
@@ -77,6 +78,7 @@ export function ShopForm({ shop }: { readonly shop: ShopBody }) {
           maxLength={NAME_LENGTH_MAX}
           {...field('name')}
         />
+        <NameWarning name={draft.name} />
         <TextArea label="About your shop" {...lines('text', 4)} />
         <div class="pair">
           <TextArea label="Location" hint="A town, or an address." {...lines('place', 2)} />
