@@ -115,10 +115,16 @@ export function usernameProblem(username: string): string | undefined {
   const [tooNew] = username.match(unassigned) ?? username.match(recent) ?? []
   if (tooNew !== undefined) return `must not contain ${nameOf(tooNew)}, which is too new in Unicode`
   if (username.includes('  ')) return 'must not have two spaces in a row'
+  const mixed = mixedScripts(username).join(' and ')
+  return mixed === '' ? undefined : `must not mix ${mixed} letters: they look alike`
+}
+
+/** Such as Latin and Cyrillic, if the text has letters of several scripts that look alike. */
+export function mixedScripts(text: string): string[] {
   // 𝛼 belongs to no script, but is a Greek letter in italics. µ is on the keyboards of Latin users.
-  const plain = normalized(username.replaceAll('µ', ''), 'NFKC')
+  const plain = normalized(text.replaceAll('µ', ''), 'NFKC')
   const used = lookAlikeScripts.filter((script) => usesScript(plain, script))
-  return used.length < 2 ? undefined : `must not mix ${used.join(' and ')} letters: they look alike`
+  return used.length < 2 ? [] : used
 }
 
 /**

@@ -70,6 +70,12 @@ export const topics: Readonly<Record<Kind, Topic>> = {
   appeal: { title: 'Appeals', nouns: ['appeal', 'appeals'], ...ofOrders },
   return: { title: 'Overdue returns', nouns: ['overdue return', 'overdue returns'], ...ofOrders },
   late: { title: 'Late orders', nouns: ['late order', 'late orders'], ...ofOrders },
+  name: {
+    title: 'Look-alike shop names',
+    nouns: ['look-alike name', 'look-alike names'],
+    command: 'accounts look-alikes',
+    page: 'Accounts',
+  },
   seller: {
     title: 'Sellers to approve',
     nouns: ['seller to approve', 'sellers to approve'],

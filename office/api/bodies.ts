@@ -60,6 +60,37 @@ export const account = accountName
   })
   .meta({ id: 'ManagedAccount' })
 
+const namedShop = z
+  .object({
+    account,
+    namedAt: time.meta({ description: 'Since when it has its present name.' }),
+    isRenamed: z.boolean().meta({ description: 'False: it has signed up with that name.' }),
+    mixedScripts: z.array(z.string()).meta({
+      description: 'Empty unless the name mixes scripts whose letters look alike.',
+      examples: [['Latin', 'Cyrillic']],
+    }),
+  })
+  .meta({ id: 'NamedShop' })
+
+export const lookAlike = z
+  .object({
+    shop: namedShop,
+    marketplace: z.string().nullable().meta({
+      description: "The marketplace's name, if that of the shop looks like it.",
+    }),
+    other: orNull(namedShop).meta({
+      description: 'Of the shops with such a name, the one that has had its present name longest.',
+    }),
+    isOtherFirst: z.boolean().meta({
+      description: 'False: it is not known which of the two shops had such a name first.',
+    }),
+  })
+  .meta({ id: 'LookAlike' })
+
+export const nameAccepted = z.object({
+  wasListed: z.boolean().meta({ description: 'False: there was nothing to accept.' }),
+})
+
 export const item = z
   .object({
     ...shared.item.shape,
@@ -183,6 +214,8 @@ export const reportsDismissed = z.object({ reportsClosed: fromZero })
 export type AccountNameBody = z.infer<typeof accountName>
 export type ActionBody = z.infer<typeof action>
 export type ManagedAccountBody = z.infer<typeof account>
+export type LookAlikeBody = z.infer<typeof lookAlike>
+export type NameAcceptedBody = z.infer<typeof nameAccepted>
 export type ManagedItemBody = z.infer<typeof item>
 export type ReportBody = z.infer<typeof report>
 export type ManagedPurchaseBody = z.infer<typeof purchase>

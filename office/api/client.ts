@@ -142,6 +142,16 @@ function accountMethods(api: ApiClient) {
       }),
     setTier: (buyerId: number, tier: Tier, options?: WriteOptions): Account =>
       call('PUT /v1/buyers/{id}/tier', { params: { id: buyerId }, body: { tier }, ...options }),
+    /** The shops whose names look like that of another shop, or of the marketplace. */
+    listLookAlikes: (query?: requests.CursorQuery): Promise<PageBody<bodies.LookAlikeBody>> =>
+      call('GET /v1/look-alikes', { query }),
+    /** ILLEGAL_TRANSITION if the shop is listed with another name than `body.name`. */
+    acceptName: (
+      sellerId: number,
+      body: requests.NameAcceptanceRequest,
+      options?: WriteOptions,
+    ): Promise<bodies.NameAcceptedBody> =>
+      call('POST /v1/look-alikes/{id}/accept', { params: { id: sellerId }, body, ...options }),
   }
 }
 

@@ -40,6 +40,7 @@ export const overview = z.object({
     }),
     reports: counted,
     unapprovedSellers: counted,
+    lookAlikes: counted,
     mailsGivenUp: counted,
     mailsStuck: fromZero.meta({
       description: 'Postponed, or due for minutes. It stops at 100 for each group.',

@@ -112,6 +112,13 @@ const wholeListing = flag.default(false).meta({ description: 'Also its other var
 /** Its owner sees a `reason`. Only operators see a `note`. */
 export const withReason = z.strictObject({ reason })
 export const withNote = z.strictObject({ note })
+export const nameAcceptance = z.strictObject({
+  name: z.string(field.notText).meta({
+    description: 'The name that you have seen, because the seller may change it at any time.',
+    examples: ['Corner Bakery'],
+  }),
+  note,
+})
 export const hiding = z.strictObject({ reason, wholeListing })
 export const unhiding = z.strictObject({ note, wholeListing })
 export const review = z.strictObject({ approve: flag, note })
@@ -257,6 +264,7 @@ export type TotpOnRequest = z.input<typeof totpOn>
 export type TotpOffRequest = z.input<typeof totpOff>
 export type ReasonRequest = z.input<typeof withReason>
 export type NoteRequest = z.input<typeof withNote>
+export type NameAcceptanceRequest = z.input<typeof nameAcceptance>
 export type HidingRequest = z.input<typeof hiding>
 export type UnhidingRequest = z.input<typeof unhiding>
 export type ReviewRequest = z.input<typeof review>

@@ -54,6 +54,7 @@ function waitingText({ waiting }: OverviewBody): string {
     ['failed refunds', waiting.failedRefunds, 'decide list'],
     ['lost disputes', waiting.lostDisputes, 'decide list'],
     ['reports about items', waiting.reports, 'items reports'],
+    ['look-alike shop names', waiting.lookAlikes, 'accounts look-alikes'],
     ['new sellers', waiting.unapprovedSellers, 'accounts waiting'],
     ['mails that are stuck', waiting.mailsStuck, 'mail due'],
     ['mails that were given up', waiting.mailsGivenUp, 'mail outbox'],

@@ -2,6 +2,7 @@
 import * as operations from '../api/operations/accounts.ts'
 import { listAccounts, recoverAccount } from '../work/accounts.ts'
 import { getAccount } from '../work/find.ts'
+import { acceptName, listLookAlikes } from '../work/look-alikes.ts'
 import * as work from '../work/standing.ts'
 import type { Routes } from './routes.ts'
 
@@ -22,4 +23,6 @@ export function addAccountRoutes(route: Routes): void {
     work.deleteAccount(call, params, body),
   )
   route(operations.setTier, (call, { params, body }) => work.setTier(call, params.id, body))
+  route(operations.listLookAlikes, (call, { query }) => listLookAlikes(call, query))
+  route(operations.acceptName, (call, { params, body }) => acceptName(call, params.id, body))
 }

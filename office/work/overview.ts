@@ -4,6 +4,7 @@ import type { SalesOfPeriod__Output } from '../../db-customers/api.ts'
 import type { OverviewBody } from '../api/marketplace-bodies.ts'
 import * as requests from '../api/requests.ts'
 import { lastDays } from './days.ts'
+import { readLookAlikes } from './look-alikes.ts'
 import { isStuck, readDueMails } from './mails.ts'
 import { waitingMoney } from './money/waiting.ts'
 import { checked, type OfficeCall, Parts, unlessNotUpgraded } from './office.ts'
@@ -17,7 +18,7 @@ export async function overview(
   const days = lastDays(count, timeZone, Date.now())
   const startsMs = days.map(({ startMs }) => startMs)
   const parts = new Parts(call)
-  const [{ sales, ...waiting }, { mails }, home, money, orders] = await Promise.all([
+  const [{ sales, ...waiting }, { mails }, home, money, orders, names] = await Promise.all([
     office.customers.getOverview({ context: {}, startsMs }, call.withDeadline()),
     readDueMails(call, parts),
     parts.read('Paused partners', (part) => office.home(part.withDeadline().deadline)),
@@ -28,6 +29,9 @@ export async function overview(
         .countWaitingOrders({ context: {} }, { deadline })
         .catch(unlessNotUpgraded)
     }),
+    parts.read('Look-alike names', (part) =>
+      readLookAlikes(part, { cursor: '', limit: 1 }).catch(unlessNotUpgraded),
+    ),
   ])
   const { currency } = office.config
   const salesOf = (some: readonly SalesOfPeriod__Output[]): OverviewBody['total'] => {
@@ -44,6 +48,7 @@ export async function overview(
     waiting: {
       ...waiting,
       ...money,
+      lookAlikes: names?.count ?? 0,
       lateOrders: orders?.late ?? 0,
       claims: orders?.claim ?? 0,
       failedRefunds: orders?.refund ?? 0,

@@ -11,6 +11,8 @@ const daysAgo = (days: number): number => Date.now() - days * DAY_MS
 function officeWith(orders: Record<string, object[]> = {}) {
   const customers = {
     findAccounts: answers({ accounts: [] }),
+    getSettings: answers({ name: 'Town' }),
+    listLookAlikes: answers({ lookAlikes: [] }),
     browsePurchases: answers({ purchases: [] }),
     listItemReports: answers({ reports: [] }),
     listMails: answers({ mails: [] }),
@@ -79,6 +81,25 @@ it('names runs, partners and mails, but no recipient [Z7]', async () => {
     'mail: To a buyer: shipment',
     'outbox: Mail q3ZkV7aB',
   ])
+})
+
+it('names the shops that look like another, and goes on while replicas are too old [X10, Z7]', async () => {
+  const { customers, read, texts } = officeWith({ late: [{ id: 8 }] })
+  const shop = (sellerId: number, name: string) => ({ sellerId, name, nameNumber: 2 })
+  const lookAlikes = [
+    { shop: shop(5, 'Town Support'), other: null, isLikeMarketplace: true },
+    { shop: shop(3, 'Mi11'), other: shop(4, 'Mill'), isLikeMarketplace: false },
+  ]
+  customers.listLookAlikes = answers({ lookAlikes })
+  expect(await texts()).toEqual([
+    'name: Town Support (seller 5) looks like the marketplace',
+    'name: Mi11 (seller 3) looks like Mill (seller 4)',
+    'late: Order 8',
+  ])
+  const tooOld = new AppError('UNAVAILABLE', { details: { awaitsUpgrade: true } })
+  customers.listLookAlikes.mockRejectedValue(tooOld)
+  expect(await read()).toMatchObject({ things: [{ kind: 'late' }] })
+  expect((await read()).unread).toContain('name')
 })
 
 it('reads at most five pages of a list, and adds up the ledger seldom', async () => {

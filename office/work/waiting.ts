@@ -6,9 +6,11 @@ import { AppError } from '../../common/errors.ts'
 import { formatMoney } from '../../common/money.ts'
 import { type OrderTrouble, patienceMs } from '../../common/orders/orders.ts'
 import { HOUR_MS } from '../../common/time.ts'
+import type { NamedShop__Output } from '../../db-customers/api.ts'
 import type { Order__Output } from '../../db-products/api.ts'
 import { isolated } from '../../mail/letters/content.ts'
 import { PAGE_LIMIT_MAX } from '../../roles/api/fields.ts'
+import { readLookAlikes } from './look-alikes.ts'
 import { isStuck, readDueMails } from './mails.ts'
 import { listPaymentProblems } from './money/problems.ts'
 import { moneyAt, readSums } from './money/sums.ts'
@@ -16,6 +18,7 @@ import { type OfficeCall, Parts } from './office.ts'
 
 export type WaitingKind =
   | 'seller'
+  | 'name'
   | 'review'
   | 'report'
   | 'appeal'
@@ -60,6 +63,7 @@ const GIVEN_UP_SHOWN_MS = 72 * HOUR_MS
 
 const sources: readonly Source[] = [
   { kinds: ['seller'], read: readSellers },
+  { kinds: ['name'], read: readNames },
   { kinds: ['review'], read: readReviews },
   { kinds: ['report'], read: readReports },
   { kinds: ['appeal', 'return'], read: ordersWith('claim', claimsOf) },
@@ -136,6 +140,22 @@ async function readSellers({ office, withDeadline }: OfficeCall): Promise<Readin
   const things = sellers.map(({ id, name, username }) =>
     thing('seller', id, `${isolated(name)} (${isolated(username)})`),
   )
+  return { things }
+}
+
+/** With the number of the name in its key, a shop that takes another such name is new. */
+async function readNames(call: OfficeCall): Promise<Reading> {
+  const pages = await pagesOf((page) => readLookAlikes(call, page))
+  const shopText = ({ name, sellerId }: NamedShop__Output): string =>
+    `${isolated(name)} (seller ${sellerId})`
+  const things = pages
+    .flatMap(({ lookAlikes }) => lookAlikes)
+    .flatMap(({ shop, other, isLikeMarketplace }) => {
+      if (shop === null) return []
+      const original = other === null || isLikeMarketplace ? 'the marketplace' : shopText(other)
+      const text = `${shopText(shop)} looks like ${original}`
+      return thing('name', `${shop.sellerId}.${shop.nameNumber}`, text)
+    })
   return { things }
 }
 

@@ -66,7 +66,9 @@ export function actionRow({
   account,
   isDone,
 }: ActionBody) {
-  const isAboutAccount = account !== null && subject === `${account.role} ${account.id}`
+  // A subject may go on after the account, as in `seller 7 name 2`.
+  const isAboutAccount =
+    account !== null && `${subject} `.startsWith(`${account.role} ${account.id} `)
   return (
     <Entry
       key={serial}

@@ -1,6 +1,6 @@
 /** The office's operations for the accounts of sellers and buyers. */
 import { page } from '../../../roles/api/bodies.ts'
-import { account, accountDetail } from '../bodies.ts'
+import { account, accountDetail, lookAlike, nameAccepted } from '../bodies.ts'
 import * as requests from '../requests.ts'
 import { operationsOf } from './define.ts'
 
@@ -84,4 +84,27 @@ export const setTier = define({
   body: requests.tier,
   answer: account,
   problems,
+})
+
+export const listLookAlikes = define({
+  method: 'get',
+  path: '/v1/look-alikes',
+  id: 'listLookAlikes',
+  summary: "List the shops whose names look like another shop's, or the marketplace's",
+  description:
+    'Of two shops, it lists the one that took its present name later. Accepted names, and ' +
+    'suspended and deleted sellers, are left out. The newest sellers come first.',
+  query: requests.page,
+  answer: page(lookAlike),
+})
+
+export const acceptName = define({
+  method: 'post',
+  path: '/v1/look-alikes/{id}/accept',
+  id: 'acceptName',
+  summary: 'Take the seller with this id off that list, for as long as the name stays the same',
+  params: requests.numbered,
+  body: requests.nameAcceptance,
+  answer: nameAccepted,
+  problems: [...problems, 'ILLEGAL_TRANSITION'],
 })

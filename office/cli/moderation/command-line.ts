@@ -14,6 +14,7 @@ import {
 const items = () => import('./items.ts')
 const bucket = () => import('./bucket.ts')
 const accounts = () => import('./accounts.ts')
+const lookAlikes = () => import('./look-alikes.ts')
 
 const forAuditLog = ['--reason <text>', 'why; only for the record'] as const
 const wholeListing = ['--whole-listing', 'also its other variants'] as const
@@ -133,6 +134,17 @@ function addAccountCommands(parent: Command): void {
     runConnected(flags, async (connection) => (await accounts()).waiting(connection, flags)),
   )
   add('approve', 'approve', 'let a new seller offer items').option(...forAuditLog)
+  addListCommand(parent, 'look-alikes', 'list the shops whose names look like another').action(
+    (flags) =>
+      runConnected(flags, async (connection) => (await lookAlikes()).list(connection, flags)),
+  )
+  addOfficeCommand(parent, 'accept-name <username>', 'take a seller off that list')
+    .option(...forAuditLog)
+    .action((username: string, flags) =>
+      runConnected(flags, async (connection) =>
+        (await lookAlikes()).accept(connection, username, flags),
+      ),
+    )
   addOfficeCommand(parent, 'find <text>', 'find accounts by username, e-mail address or id').action(
     (text: string, flags) =>
       runConnected(flags, async (connection) => (await accounts()).find(connection, text)),

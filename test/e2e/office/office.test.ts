@@ -6,6 +6,7 @@ import { balanceRules } from './balances.ts'
 import { commandRules } from './commands.ts'
 import { type OfficeMarket, openOfficeMarket } from './fixture.ts'
 import { lapseRules } from './lapses.ts'
+import { lookAlikeRules } from './look-alikes.ts'
 import { moderationRules, outageRules } from './moderation.ts'
 import { failedRefundNotices, noticeRules } from './notices.ts'
 import { orderCommandRules, orderDecisionRules } from './orders.ts'
@@ -36,6 +37,7 @@ describe.concurrent('items and accounts', () => moderationRules(here))
 describe.concurrent('orders', () => orderDecisionRules(here))
 describe('reviews', () => reviewRules(here))
 describe('mail to the operator', () => noticeRules(here))
+describe('look-alike names', () => lookAlikeRules(here))
 describe('settings', () => settingsRules(here))
 describe('commands', () => commandRules(here))
 describe('the commands for orders', () => orderCommandRules(here))

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 import type { Mailbox } from '../../e2e/mail/mailbox.ts'
 import { codesOf } from '../../e2e/office/authenticator.ts'
 import { follow, logIn, look, password, press, see, type Visit } from './browser.ts'
+import { lookAlikeTests } from './office-look-alikes.ts'
 import { moderationTests } from './office-moderation.ts'
 import { payoutTests } from './office-payouts.ts'
 import { salesTests } from './office-sales.ts'
@@ -139,6 +140,7 @@ export function officeTests(visit: () => Visit, mailbox: () => Mailbox): void {
   })
 
   describe('moderation', () => moderationTests(visit))
+  describe('names', () => lookAlikeTests(visit))
   describe('sales', () => salesTests(visit))
   describe('payouts', () => payoutTests(visit))
   describe('settings and mail', () => settingsTests(visit, mailbox))

@@ -5,9 +5,10 @@ import { Badge, Empty } from '../../kit/components.tsx'
 import { capitalized, timeText } from '../../kit/words.ts'
 import { office } from '../office.ts'
 import { countOf } from '../overview/waiting.tsx'
-import { Entry, List, Tabbed, Words } from '../parts/layout.tsx'
+import { Entry, List, type Tab, Tabbed, Words } from '../parts/layout.tsx'
 import { Party } from '../parts/links.tsx'
 import { Approve } from './actions.tsx'
+import { LookAlikes } from './look-alikes.tsx'
 
 const lists = [
   {
@@ -53,7 +54,7 @@ const lists = [
 ] as const
 
 export function AccountsPage() {
-  const tabs = lists.map(({ name, text, query, icon, title, hint }) => ({
+  const tabs: Tab[] = lists.map(({ name, text, query, icon, title, hint }) => ({
     name,
     text,
     count: name === 'waiting' ? countOf('unapprovedSellers') : 0,
@@ -69,7 +70,14 @@ export function AccountsPage() {
       />
     ),
   }))
-  return <Tabbed title="Accounts" tabs={tabs} />
+  const lookAlikes = {
+    name: 'look-alikes',
+    text: 'Look-alike names',
+    count: countOf('lookAlikes'),
+    content: <LookAlikes />,
+  }
+  const afterWaiting = tabs.findIndex(({ name }) => name === 'waiting') + 1
+  return <Tabbed title="Accounts" tabs={tabs.toSpliced(afterWaiting, 0, lookAlikes)} />
 }
 
 export function accountRow(account: ManagedAccountBody) {

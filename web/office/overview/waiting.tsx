@@ -16,6 +16,7 @@ import {
   ShieldQuestionMark,
   Undo2,
   UserRoundCheck,
+  VenetianMask,
 } from 'lucide-preact'
 import { useEffect } from 'preact/hooks'
 import type { OverviewBody } from '../../../office/api/marketplace-bodies.ts'
@@ -152,6 +153,14 @@ const tasksOf = (waiting: Waiting): Task[] => [
     href: '/items?show=reported',
   },
   {
+    count: waiting.lookAlikes,
+    thing: 'shop',
+    rest: 'with a look-alike name',
+    hint: 'Suspend the seller, or accept the name.',
+    icon: VenetianMask,
+    href: '/accounts?show=look-alikes',
+  },
+  {
     count: waiting.unapprovedSellers,
     thing: 'seller',
     rest: 'to approve',
@@ -192,7 +201,8 @@ export function WaitingCard({ waiting }: { readonly waiting: Waiting }) {
       {tasks.length === 0 ? (
         <p class="all-done muted">
           <CircleCheck size={22} /> Nothing. Late orders, returns, failed refunds, purchases to
-          review, payouts, reported products, new sellers and stuck email would show up here.
+          review, payouts, reported products, look-alike names, new sellers and stuck email would
+          show up here.
         </p>
       ) : (
         <ul class="tasks">
