@@ -16,6 +16,7 @@ import { AllSlipsPage, SlipPage } from './orders/slip-pages.tsx'
 import { SalesPage } from './sales.tsx'
 import { seller, session } from './seller.ts'
 import { ShippingPage } from './shipping/page.tsx'
+import { NameBanner } from './shop/name-warning.tsx'
 import { StoresPage } from './stores/stores.tsx'
 import './desk.css'
 import './item/item.css'
@@ -78,6 +79,7 @@ startSite({
   banner: (
     <>
       <StandingBanner session={session} />
+      <NameBanner />
       <HolidayBanner />
     </>
   ),

@@ -74,7 +74,11 @@ const pages = pagesOf('office', [
   {
     path: '/accounts',
     page: AccountsPage,
-    link: { text: 'Accounts', icon: Users, count: () => countOf('unapprovedSellers') },
+    link: {
+      text: 'Accounts',
+      icon: Users,
+      count: () => countOf('unapprovedSellers', 'lookAlikes'),
+    },
   },
   { path: '/sellers/:id', page: SellerPage },
   { path: '/buyers/:id', page: BuyerPage },
