@@ -1,7 +1,9 @@
 /** Every call of the customers group. The capabilities declare them (declare.ts). */
 import type { CommandOf } from '../replication/replica/declarations.ts'
 import { accountCalls } from './accounts/calls.ts'
+import { hiddenQueries } from './accounts/hidden.ts'
 import { passwordCalls } from './accounts/passwords.ts'
+import { signUpCalls } from './accounts/sign-up.ts'
 import { addressCalls } from './addresses/calls.ts'
 import { cartCalls } from './carts/calls.ts'
 import { savedCartQueries } from './carts/saved.ts'
@@ -9,6 +11,7 @@ import { workClaimCalls } from './claims.ts'
 import { deletionCalls } from './deletion/calls.ts'
 import { linkCalls } from './mail/links.ts'
 import { recoveryCalls } from './mail/recovery.ts'
+import { resetCalls } from './mail/resets.ts'
 import { sendingCalls } from './mail/sending.ts'
 import { managedAccountQueries } from './office/accounts.ts'
 import { actionCalls } from './office/actions.ts'
@@ -35,6 +38,8 @@ import { shopQueries } from './shops/queries.ts'
 
 export const customersCalls = {
   ...accountCalls,
+  ...signUpCalls,
+  ...hiddenQueries,
   ...passwordCalls,
   ...sessionCalls,
   ...sessionQueries,
@@ -53,6 +58,7 @@ export const customersCalls = {
   ...workClaimCalls,
   ...deletionCalls,
   ...linkCalls,
+  ...resetCalls,
   ...recoveryCalls,
   ...sendingCalls,
   ...reportCalls,

@@ -108,6 +108,9 @@ export const accountKey = z.object({ role, id: accountId })
 
 export const email = z.string().refine(isEmail, { error: 'must be an e-mail address' })
 
+/** A client's address, and how many attempts it has in a window. 0: any number. */
+export const clientLimit = z.object({ address: clientAddress, limit: attemptLimit, windowSeconds })
+
 const serialCursor = z
   .string()
   .regex(/^(|[1-9]\d{0,14})$/, { error: 'must be empty or a cursor from an earlier page' })

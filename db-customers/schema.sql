@@ -24,8 +24,11 @@ CREATE TABLE IF NOT EXISTS state.accounts (
   tier            text   COLLATE "C" NOT NULL,
   standing        jsonb,
   deletion        text   COLLATE "C",
+  hidden          jsonb,
   PRIMARY KEY (role, id)
 );
+CREATE INDEX IF NOT EXISTS accounts_by_password ON state.accounts (password_hash)
+  WHERE role = 'buyer';
 CREATE INDEX IF NOT EXISTS accounts_by_standing ON state.accounts (role, (standing ->> 'state'), id)
   WHERE standing IS NOT NULL;
 CREATE INDEX IF NOT EXISTS accounts_untold ON state.accounts (role, id)
@@ -71,6 +74,8 @@ CREATE TABLE IF NOT EXISTS state.attempts (
 );
 CREATE INDEX IF NOT EXISTS attempts_by_end
   ON state.attempts (window_ends_at_ms, kind, address, role, username_key);
+CREATE INDEX IF NOT EXISTS attempts_by_username
+  ON state.attempts (role, username_key, count, address) WHERE kind = 'login_failed_for_username';
 
 -- token_hash: the SHA-256 of the token, in hexadecimal. id: what the account's holder sees of it.
 CREATE TABLE IF NOT EXISTS state.sessions (
@@ -233,7 +238,7 @@ CREATE TABLE IF NOT EXISTS state.mails (
 );
 CREATE INDEX IF NOT EXISTS mails_due ON state.mails (due_at_ms, id);
 
--- mail/tables.ts explains this table and the next three.
+-- mail/tables.ts explains this table and the next four.
 CREATE TABLE IF NOT EXISTS state.emails (
   role       text   COLLATE "C" NOT NULL,
   account_id bigint NOT NULL,
@@ -243,6 +248,14 @@ CREATE TABLE IF NOT EXISTS state.emails (
   PRIMARY KEY (role, account_id)
 );
 CREATE INDEX IF NOT EXISTS emails_by_address ON state.emails (role, lower(address), account_id);
+
+CREATE TABLE IF NOT EXISTS state.sign_ups (
+  buyer_id   bigint  PRIMARY KEY,
+  address    text    COLLATE "C" NOT NULL,
+  has_bought boolean NOT NULL
+);
+CREATE INDEX IF NOT EXISTS sign_ups_by_address
+  ON state.sign_ups (lower(address), has_bought, buyer_id);
 
 CREATE TABLE IF NOT EXISTS state.former_emails (
   role          text    COLLATE "C" NOT NULL,

@@ -105,7 +105,10 @@ export const migrations: readonly Migration[] = [
   {
     to: 23,
     // A purchase can have an e-mail address, the name of who collects, and a note for each seller.
-    sql: 'ALTER TABLE IF EXISTS state.notes ADD COLUMN details jsonb',
+    // A reset through an unconfirmed address hides the personal details that were given before.
+    sql: `
+      ALTER TABLE IF EXISTS state.notes ADD COLUMN details jsonb;
+      ALTER TABLE state.accounts ADD COLUMN hidden jsonb`,
   },
 ]
 

@@ -16,6 +16,7 @@ import { type KeptCause, sealKeptMail } from './outbox.ts'
 import type { Addressed, Contact, Mail, MailGroup, Ports } from './sender/ports.ts'
 import { type Sender, startSender, type Turn } from './sender/sender.ts'
 import { CALL_TIMEOUT_MS } from './sender/timing.ts'
+import { writeWithCare } from './sender/unconfirmed.ts'
 import type { Smtp } from './smtp.ts'
 import { type MailWatch, watchMail } from './watch.ts'
 
@@ -50,7 +51,16 @@ export async function startMail(
         withDeadline(),
       )
     },
-    write: (addressed) => writeLetter(addressed, sources, withDeadline().deadline),
+    write(addressed) {
+      const { deadline } = withDeadline()
+      const write = (one: Addressed) => writeLetter(one, sources, deadline)
+      return writeWithCare(addressed, {
+        groups,
+        deadline,
+        digest: digestOf(addressed, config),
+        write,
+      })
+    },
     send:
       smtp &&
       ((addressed, letter, signal) => {
@@ -116,8 +126,9 @@ async function contactsFor(mails: readonly Mail[], customers: Customers): Promis
   const { contacts } = await customers.getContacts({ context: {}, accounts }, withDeadline())
   return contacts.flatMap(({ account, ...addresses }) => {
     if (account === null) return []
-    const { id, username } = account
-    return { ...addresses, role: account.role === 'SELLER' ? 'seller' : 'buyer', id, username }
+    const { id, username, hiddenUntilMs } = account
+    const role = account.role === 'SELLER' ? 'seller' : 'buyer'
+    return { ...addresses, role, id, username, ...(hiddenUntilMs > 0 && { hidesEarlier: true }) }
   })
 }
 
@@ -125,8 +136,11 @@ async function contactsFor(mails: readonly Mail[], customers: Customers): Promis
  * The same at every server. The time tells apart rows that have the same id after a restore. The
  * key tells marketplaces apart, and hides how many mails there are.
  */
-function idOf({ group, mail }: Addressed, config: Config): string {
+function digestOf({ group, mail }: Addressed, config: Config): string {
   const key = deriveKey(config.clusterSecret, 'fingerprint')
-  const digest = signText(key, `mail ${group} ${mail.id} ${mail.causedAtMs}`).slice(0, 27)
-  return `<${digest}@${config.mail.from.address.split('@')[1]}>`
+  return signText(key, `mail ${group} ${mail.id} ${mail.causedAtMs}`).slice(0, 27)
+}
+
+function idOf(addressed: Addressed, config: Config): string {
+  return `<${digestOf(addressed, config)}@${config.mail.from.address.split('@')[1]}>`
 }

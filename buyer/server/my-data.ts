@@ -11,8 +11,9 @@ import {
   pagesOf,
   type Reader,
 } from '../../roles/server/accounts/download.ts'
+import { HIDDEN_WORDS, readHidden } from '../../roles/server/accounts/hidden.ts'
 import type { AccountView } from '../../roles/server/accounts/operations.ts'
-import { readOrderBodies, recipientFields } from '../../roles/server/order-bodies.ts'
+import { readVisibleOrderBodies, recipientFields } from '../../roles/server/order-bodies.ts'
 import { moneyOf, timeOf } from '../../roles/server/wire.ts'
 import { buyer, purchase } from '../api/bodies.ts'
 import { rememberedAddress } from '../api/delivery-bodies.ts'
@@ -56,11 +57,14 @@ function partsInCustomers({ groups: { customers } }: BuyerOptions): Record<strin
     purchases: listPart(purchaseWithAddress, ({ account, withDeadline }) =>
       pagesOf(
         (page) => customers.listPurchases({ ...page, buyerId: account.id }, withDeadline()),
-        ({ purchases }) =>
-          purchases.map((one) => ({
-            ...purchaseBody(purchaseOf(one)),
-            clientAddress: one.facts?.address || null,
-          })),
+        async ({ purchases }) => {
+          const ids = purchases.map(({ id }) => id)
+          const hidden = await readHidden(customers, account, ids, withDeadline().deadline)
+          return purchases.map((one) => ({
+            ...purchaseBody(purchaseOf(one), hidden),
+            clientAddress: (!hidden.purchaseIds.has(one.id) && one.facts?.address) || null,
+          }))
+        },
       ),
     ),
     reports: listPart(report, ({ account, withDeadline }) =>
@@ -68,7 +72,12 @@ function partsInCustomers({ groups: { customers } }: BuyerOptions): Record<strin
         (page) => customers.listOwnItemReports({ ...page, buyerId: account.id }, withDeadline()),
         ({ reports }) =>
           reports.map(({ itemId, reason, reportedAtMs }) => {
-            return { itemId, reason, reportedAt: timeOf(reportedAtMs) }
+            const isHidden = reportedAtMs <= account.hiddenUntilMs
+            return {
+              itemId,
+              reason: isHidden ? HIDDEN_WORDS : reason,
+              reportedAt: timeOf(reportedAtMs),
+            }
           }),
       ),
     ),
@@ -97,11 +106,13 @@ function partsInProducts(options: BuyerOptions): Record<string, Part> {
 /** As GET /v1/orders shows them to the buyer. */
 async function orderBodies(
   orders: readonly Order__Output[],
-  { withDeadline }: Reader,
+  { account, withDeadline }: Reader,
   { groups, sellerName }: BuyerOptions,
 ): Promise<OrderBody[]> {
   const { deadline } = withDeadline()
-  const bodies = await readOrderBodies(groups.customers, orders, deadline)
+  const ids = orders.map(({ purchaseId }) => purchaseId)
+  const hidden = await readHidden(groups.customers, account, ids, deadline)
+  const bodies = await readVisibleOrderBodies(groups.customers, orders, hidden, deadline)
   return await Promise.all(
     bodies.map(async (body) => ({
       ...body,

@@ -42,7 +42,7 @@ function addReturn(api: Api, options: OrderOptions): void {
       )
       const fields = { context, orderId, buyerId, lines, reason }
       const reply = await options.groups.products.requestReturn(fields, { deadline })
-      return { ...(await replyWithOrder(reply, options, deadline)), status: 201 }
+      return { ...(await replyWithOrder(reply, options, { request, deadline })), status: 201 }
     },
   )
 }
@@ -58,7 +58,7 @@ function addReturnChange(api: Api, options: OrderOptions): void {
       )
       const fields = { context, orderId, buyerId, number, stage: body.stage, words: body.appeal }
       const reply = await options.groups.products.changeReturn(fields, { deadline })
-      return await replyWithOrder(reply, options, deadline)
+      return await replyWithOrder(reply, options, { request, deadline })
     },
   )
 }

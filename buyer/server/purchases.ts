@@ -8,8 +8,10 @@ import type { Idempotency } from '../../platform/http/idempotency.ts'
 import { beginWaiting, delayMsOf } from '../../platform/http/limits.ts'
 import type { ReplyOf } from '../../platform/http/operation.ts'
 import { clientAddressOf } from '../../platform/http/rate-limit.ts'
+import { type Hidden, nothingHidden } from '../../roles/server/accounts/hidden.ts'
+import { hiddenFrom } from '../../roles/server/orders.ts'
 import { pageBody, refundLists, timeOf } from '../../roles/server/wire.ts'
-import { beginWrite, keyOf } from '../../roles/server/writes.ts'
+import { afterWrite, beginWrite, keyOf } from '../../roles/server/writes.ts'
 import type * as bodies from '../api/bodies.ts'
 import * as operations from '../api/operations/purchases.ts'
 import type { Order } from '../purchase/buy.ts'
@@ -54,7 +56,11 @@ function addBuy(api: Api, options: BuyerOptions): void {
     }
     const order = { request, response, deadline, card, cartVersion, identify, inSession }
     try {
-      return replyTo(await buy({ ...order, inAdditionTo, note, details }), response)
+      const answer = await buy({ ...order, inAdditionTo, note, details })
+      const hidden = answer.isRepeat
+        ? await afterWrite(() => hiddenFrom({ request, deadline }, options, [answer.purchase.id]))
+        : nothingHidden
+      return replyTo(answer, hidden, response)
     } finally {
       // A request that leaves the line without a command still counts as activity in its session.
       const shortDeadline = { ...deadline, atUnixMs: Date.now() + ACTIVITY_WITHIN_MS }
@@ -66,6 +72,7 @@ function addBuy(api: Api, options: BuyerOptions): void {
 /** Built from the record alone, so that every repeat gets the same answer. */
 function replyTo(
   { purchase, isRepeat }: CheckoutAnswer,
+  hidden: Hidden,
   response: Response,
 ): ReplyOf<typeof operations.buyCart> {
   const { id, state, failure } = purchase
@@ -79,17 +86,20 @@ function replyTo(
     })
   }
   const headers = { Location: `/v1/purchases/${id}` }
-  return { status: isOpen(state) ? 202 : 201, body: purchaseBody(purchase), headers }
+  return { status: isOpen(state) ? 202 : 201, body: purchaseBody(purchase, hidden), headers }
 }
 
-function addHistory(api: Api, { groups, sessions }: BuyerOptions): void {
+function addHistory(api: Api, options: BuyerOptions): void {
+  const { groups, sessions } = options
   const { customers } = groups
   api.operation(operations.listPurchases, async ({ request, query, deadline }) => {
     const { limit, cursor = '' } = query
     const { purchases, nextCursor } = await sessions.checkAndRead(request, deadline, (buyerId) =>
       customers.listPurchases({ context: {}, buyerId, cursor, limit }, { deadline }),
     )
-    const bodies = purchases.map((purchase) => purchaseBody(purchaseOf(purchase)))
+    const ids = purchases.map(({ id }) => id)
+    const hidden = await hiddenFrom({ request, deadline }, options, ids)
+    const bodies = purchases.map((purchase) => purchaseBody(purchaseOf(purchase), hidden))
     return { body: pageBody(request, bodies, nextCursor) }
   })
 }
@@ -102,22 +112,25 @@ function preferredWaitMs(request: Request): number {
 /** For reading the purchase again after the wait. */
 const READ_WITHIN_MS = 2_000
 
-function addShowPurchase(api: Api, { groups, sessions, awaitOutcome }: BuyerOptions): void {
+function addShowPurchase(api: Api, options: BuyerOptions): void {
+  const { groups, sessions, awaitOutcome } = options
   api.operation(
     operations.showPurchase,
     async ({ request, response, params: { id }, deadline }) => {
       const read = async (buyerId: number, atUnixMs = deadline.atUnixMs) => {
         const request = { context: {}, purchaseId: id, buyerId }
-        const options = { deadline: { ...deadline, atUnixMs } }
-        return purchaseIn(await groups.customers.getPurchase(request, options))
+        const by = { deadline: { ...deadline, atUnixMs } }
+        return purchaseIn(await groups.customers.getPurchase(request, by))
       }
       const waitMs = preferredWaitMs(request)
       const untilMs = Date.now() + waitMs - delayMsOf(response)
       const purchase = await sessions.checkAndRead(request, deadline, read)
-      if (waitMs === 0 || !isOpen(purchase.state)) return { body: purchaseBody(purchase) }
+      const hidden = await hiddenFrom({ request, deadline }, options, [id])
+      if (waitMs === 0 || !isOpen(purchase.state)) return { body: purchaseBody(purchase, hidden) }
       beginWaiting(response)
       await awaitOutcome({ id, address: clientAddressOf(request), untilMs })
-      return { body: purchaseBody(await read(purchase.buyerId, Date.now() + READ_WITHIN_MS)) }
+      const later = await read(purchase.buyerId, Date.now() + READ_WITHIN_MS)
+      return { body: purchaseBody(later, hidden) }
     },
   )
 }
@@ -126,7 +139,8 @@ function addCancel(api: Api, options: BuyerOptions): void {
   api.operation(operations.cancelPurchase, async (call) => {
     const { accountId: buyerId, context } = await beginWrite(call, options, 'cancel')
     const wanted = { context, purchaseId: call.params.id, buyerId }
-    return { body: purchaseBody(await options.cancel(wanted, call.deadline)) }
+    const hidden = await hiddenFrom(call, options, [call.params.id])
+    return { body: purchaseBody(await options.cancel(wanted, call.deadline), hidden) }
   })
 }
 
@@ -140,7 +154,15 @@ export function postageOf({ lines, total }: Purchase): Purchase['total'] {
 }
 
 /** It leaves out the screening, which is for the operator. */
-export function purchaseBody(purchase: Purchase): bodies.PurchaseBody {
+export function purchaseBody(purchase: Purchase, hidden: Hidden): bodies.PurchaseBody {
+  const body = wholeBody(purchase)
+  if (!hidden.purchaseIds.has(purchase.id)) return body
+  // The provider's page shows what was typed there.
+  const { payment: _, ...rest } = body
+  return { ...rest, card: { last4: '' } }
+}
+
+function wholeBody(purchase: Purchase): bodies.PurchaseBody {
   const { id, state, lines, total, cardLast4, authorizationId, failure, transitions } = purchase
   const url = purchase.checkout?.url
   return {

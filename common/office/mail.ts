@@ -18,6 +18,18 @@ export function mailboxOf(address: string): string {
   return `${local.replace(/\+.*/, '').replaceAll('.', '')}@${domain}`
 }
 
+/** A buyer who signs up with an address gets a username that nobody has to know. */
+export const generatedUsername = (hex: string): string => `buyer-${hex.slice(0, 16)}`
+
+export const isGeneratedUsername = (username: string): boolean =>
+  /^buyer-[0-9a-f]{16}$/.test(username)
+
+/** The name of such a buyer, who has given none. */
+export const UNNAMED_BUYER = 'Customer'
+
+export const CONFIRMATION_NEEDS_PASSWORD =
+  'Confirming this address needs the password of the account that has signed up with it'
+
 export type LinkKind = 'confirm' | 'reset'
 
 /** What somebody with a stolen password would change. The mails of the kind `notice` tell it. */
@@ -77,6 +89,11 @@ export type MailKind =
   | 'bank'
   | 'payout'
   | 'bounce'
+
+const aboutAccount: readonly string[] = ['confirm', 'reset', 'notice', 'standing']
+
+/** For a buyer's mail. The others are about the account itself. */
+export const isAboutOrder = (kind: string): boolean => !aboutAccount.includes(kind)
 
 /** It has only what the sender could not look up later. */
 export type MailCause = {

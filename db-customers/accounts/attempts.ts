@@ -4,6 +4,7 @@
  * is no count per username alone: with it, anybody could lock the owner out. The caller checks the
  * limits.
  */
+import { createHash } from 'node:crypto'
 import { findRows, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { type AttemptRow, attempts, type Role } from './tables.ts'
@@ -12,6 +13,10 @@ export type AttemptKey = Pick<AttemptRow, 'kind' | 'address' | 'role' | 'usernam
 
 export function accountCreationKey(address: string): AttemptKey {
   return { kind: 'account_created', address, role: '', username_key: '' }
+}
+
+function failedAtAddress({ address }: { readonly address: string }): AttemptKey {
+  return { kind: 'login_failed_at_address', address, role: '', username_key: '' }
 }
 
 /** The counts that a failed login adds to, and that a login is checked against. */
@@ -23,9 +28,17 @@ export function failedLoginKeys(login: {
   const { role, usernameKey, address } = login
   if (address === '') return []
   return [
-    { kind: 'login_failed_at_address', address, role: '', username_key: '' },
+    failedAtAddress(login),
     { kind: 'login_failed_for_username', address, role, username_key: usernameKey },
   ]
+}
+
+/**
+ * Failed logins with an e-mail address are counted under this key, which is no username's and does
+ * not show the address.
+ */
+export function keyOfEmail(email: string): string {
+  return `E-${createHash('sha256').update(email.toLowerCase()).digest('hex')}`
 }
 
 /** Attempts in the current window; 0 when it has ended. */
@@ -44,6 +57,33 @@ export async function countAttempt(
   const windowEndsAtMs =
     row !== undefined && count > 1 ? row.window_ends_at_ms : groupTimeMs + windowSeconds * 1000
   tables.put(attempts, { ...key, count, window_ends_at_ms: windowEndsAtMs })
+}
+
+/** The clients with the most failures come first. The counts of the others end with their windows. */
+const failedLoginsSql = `
+  SELECT * FROM state.attempts
+  WHERE kind = 'login_failed_for_username' AND role = $1 AND username_key = $2
+  ORDER BY count DESC, address DESC LIMIT 50`
+
+/**
+ * Takes the failed logins under this key out of both counts. A client's other failures stay, or it
+ * could try passwords without end by resetting that of its own account.
+ */
+export async function forgetFailedLogins(
+  { role, usernameKey }: { readonly role: Role; readonly usernameKey: string },
+  tables: TableSession,
+): Promise<void> {
+  const { rows } = await tables.select(failedLoginsSql, [role, usernameKey])
+  const found = rows as AttemptRow[]
+  await tables.prefetch(attempts, found.map(failedAtAddress))
+  for (const row of found) {
+    tables.remove(attempts, row)
+    const all = await tables.get(attempts, failedAtAddress(row))
+    // A window that began later does not have all of these failures.
+    if (all === undefined || all.window_ends_at_ms > row.window_ends_at_ms) continue
+    if (all.count > row.count) tables.put(attempts, { ...all, count: all.count - row.count })
+    else tables.remove(attempts, all)
+  }
 }
 
 type Allowance = {

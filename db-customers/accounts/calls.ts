@@ -95,7 +95,7 @@ export const accountCalls = {
 }
 
 /** The limit counts accounts that were created. */
-async function createAccount(
+export async function createAccount(
   body: z.output<typeof newAccount>,
   tables: TableSession,
   groupTimeMs: number,
@@ -131,6 +131,7 @@ async function createAccount(
     tier: body.tier ?? 'standard',
     standing: needsApproval ? unapproved : null,
     deletion: null,
+    hidden: null,
   }
   tables.put(accounts, account)
   tables.put(usernames, { ...name, account_id: account.id })

@@ -23,6 +23,7 @@ export function accountMessage(account: AccountView): Account__Output {
     standing: account.standing?.state ?? 'active',
     standingReason: account.standing?.reason ?? '',
     deletion: account.deletion ?? '',
+    hiddenUntilMs: account.hidden?.untilMs ?? 0,
   }
 }
 

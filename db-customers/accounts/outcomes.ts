@@ -15,16 +15,17 @@ const accountColumns = [
   'created_at_ms',
 ] as const
 
-/** Without the last three if they are as usual. During an upgrade, all replicas must store the same. */
+/** Without the last four if they are as usual. During an upgrade, all replicas must store the same. */
 export type AccountView = Pick<AccountRow, (typeof accountColumns)[number]> &
-  Partial<Pick<AccountRow, 'tier' | 'standing' | 'deletion'>>
+  Partial<Pick<AccountRow, 'tier' | 'standing' | 'deletion' | 'hidden'>>
 
 export function accountView(account: AccountRow): AccountView {
-  const { tier, standing, deletion } = account
+  const { tier, standing, deletion, hidden } = account
   return {
     ...columnsOf(account, accountColumns),
     ...(tier !== 'standard' && { tier }),
     ...(standing && { standing }),
     ...(deletion && { deletion }),
+    ...(hidden && { hidden }),
   }
 }

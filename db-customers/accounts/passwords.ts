@@ -7,9 +7,9 @@ import { type ReadSource, selectRows } from '../../platform/postgres/tables/comm
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { command, type Context, query } from '../declare.ts'
 import * as field from '../fields.ts'
-import type { Credentials } from '../gen/index.ts'
+import type { Candidate, Credentials } from '../gen/index.ts'
 import { notify } from '../mail/notices.ts'
-import { accountsWithEmailSql } from '../mail/rows.ts'
+import { signedUpSql, signedUpWithHashSql } from '../mail/sign-ups.ts'
 import { recordActivity } from '../sessions/idle.ts'
 import type { SessionsEnded } from '../sessions/outcomes.ts'
 import { endsSessions } from '../sessions/lease.ts'
@@ -36,6 +36,8 @@ const passwordCheck = login.extend({
   requestId: field.ascii(0, REQUEST_ID_LENGTH_MAX),
   /** It names the account instead of `usernameKey`, which then only names the count of failures. */
   email: field.email.or(z.literal('')),
+  /** The password, salted with `email`. */
+  signUpHash: field.ascii(0, 512).default(''),
 })
 
 const newPassword = field.provenSession.extend({ passwordHash: field.passwordHash })
@@ -79,7 +81,14 @@ const byUsernameSql = `
   JOIN state.accounts ON accounts.role = usernames.role AND accounts.id = usernames.account_id
   WHERE usernames.role = $1 AND usernames.username_key = $2`
 
-const byEmailSql = `SELECT * FROM state.accounts WHERE role = $1 AND id IN (${accountsWithEmailSql})`
+/** A login costs a hash for each. */
+const HOLDERS_MAX = 8
+
+const byEmailSql = `
+  SELECT accounts.* FROM state.emails
+  JOIN state.accounts ON accounts.role = emails.role AND accounts.id = emails.account_id
+  WHERE emails.role = $1 AND lower(address) = lower($2 COLLATE "C")
+  ORDER BY account_id DESC LIMIT ${HOLDERS_MAX}`
 
 async function getCredentials(
   request: z.output<typeof passwordCheck>,
@@ -92,12 +101,36 @@ async function getCredentials(
     ? selectRows<AccountRow>(pool, 'credentials', byUsernameSql, [role, usernameKey])
     : selectRows<AccountRow>(pool, 'credentials by address', byEmailSql, [role, email]))
   const account = named.length === 1 ? named[0] : undefined
+  const signedUp = await findSignedUp(request, pool)
+  const candidates = {
+    holders: email === '' ? [] : named.map(candidate),
+    signedUp: signedUp ? candidate(signedUp) : null,
+  }
   const allowance = await findAllowance(source, failedLoginKeys(request), limit, groupTimeMs())
   // Last, because a change of password that is applied meanwhile also changes the account.
   const answered = requestId !== '' && (await isAnswered(pool, requestId))
-  if (!account) return { found: false, ...allowance, answered }
-  const { password_hash: passwordHash } = account
-  return { found: true, account: accountMessage(account), passwordHash, ...allowance, answered }
+  const found = account ? { found: true, ...candidate(account) } : { found: false }
+  return { ...found, ...candidates, ...allowance, answered }
+}
+
+function candidate(account: AccountRow): Candidate {
+  return { account: accountMessage(account), passwordHash: account.password_hash }
+}
+
+/** The cost and the salt of an encoded hash. */
+const recipeOf = (hash: string): string => hash.slice(0, hash.lastIndexOf('$'))
+
+/** If the operator has changed the cost or the secret, equal passwords no longer have equal hashes. */
+async function findSignedUp(
+  { email, signUpHash }: z.output<typeof passwordCheck>,
+  pool: Pool,
+): Promise<AccountRow | undefined> {
+  if (signUpHash === '') return undefined
+  const [[same], likely] = await Promise.all([
+    selectRows<AccountRow>(pool, 'sign-up by hash', signedUpWithHashSql, [email, signUpHash]),
+    selectRows<AccountRow>(pool, 'sign-ups', signedUpSql, [email]),
+  ])
+  return same ?? likely.find((one) => recipeOf(one.password_hash) !== recipeOf(signUpHash))
 }
 
 /** Refusals that do not answer a repeat (writeOnce in roles/server/groups.ts) do not count. */

@@ -25,6 +25,13 @@ export type Standing = {
   readonly lacksApproval?: true
 }
 
+/** The latest of what a buyer had entered when the password was reset through an unconfirmed address. */
+export type Hidden = {
+  readonly untilMs: number
+  readonly purchaseSerial: number
+  readonly addressPlace: number
+}
+
 export function isErased({ deletion }: Pick<AccountRow, 'deletion'>): boolean {
   return deletion === 'erasing' || deletion === 'done'
 }
@@ -46,6 +53,8 @@ export const accounts = defineTable({
     /** Null: it is active, and no operator has decided anything about it. */
     standing: nullable(jsonb<Standing>()),
     deletion: nullable(text<DeletionState>()),
+    /** Null: its holder sees all. */
+    hidden: nullable(jsonb<Hidden>()),
   },
 })
 
@@ -77,7 +86,7 @@ export const attempts = defineTable({
       | 'links_in_hour'
       | 'links_in_day'
     >(),
-    /** For links, a digest of the mailbox (mail/rows.ts). */
+    /** For mails, a digest of the mailbox (mail/rows.ts). */
     address: 'text',
     /** Empty, as username_key is, in counts per address. */
     role: text<Role | ''>(),

@@ -9,7 +9,7 @@ import * as field from '../fields.ts'
 import type { Address__Output, Note__Output } from '../gen/index.ts'
 import { addressId, recipient } from './fields.ts'
 import { eraseNotes, notesOfPurchasesSql } from './notes.ts'
-import { addressesOfBuyerSql, noAddress } from './rows.ts'
+import { noAddress, shownAddressesSql } from './rows.ts'
 import { type AddressRow, addresses, droppedAddresses } from './tables.ts'
 
 const ownAddress = z.object({ buyerId: field.accountId, addressId })
@@ -35,7 +35,7 @@ export const addressCalls = {
     callers: ['buyers'],
     shape: z.object({ buyerId: field.accountId }),
     async answer({ buyerId }, { pool }) {
-      const rows = await selectRows<AddressRow>(pool, 'addresses', addressesOfBuyerSql, [buyerId])
+      const rows = await selectRows<AddressRow>(pool, 'addresses', shownAddressesSql, [buyerId])
       return { addresses: rows.map(addressMessage), notes: [] }
     },
   }),

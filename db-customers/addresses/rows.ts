@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import type { Recipient } from '../../common/orders/address.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { accountAt } from '../accounts/tables.ts'
 import { type AddressRow, addresses } from './tables.ts'
 
 /** A buyer's list shows so many. Older ones stay for their orders. */
@@ -12,6 +13,12 @@ const UNUSED_MAX = 20
 
 export const addressesOfBuyerSql = `
   SELECT * FROM state.addresses WHERE buyer_id = $1 ORDER BY place DESC LIMIT ${LISTED_MAX}`
+
+/** Without those that a reset has hidden (accounts/hidden.ts). */
+export const shownAddressesSql = `
+  SELECT * FROM state.addresses WHERE buyer_id = $1 AND place > coalesce(
+    (SELECT (hidden ->> 'addressPlace')::bigint FROM state.accounts WHERE role = 'buyer' AND id = $1), 0
+  ) ORDER BY place DESC LIMIT ${LISTED_MAX}`
 
 export const noAddress = (id: string) => ({ message: `You have no address ${id}.` })
 
@@ -25,12 +32,15 @@ export async function chooseAddress(
   tables: TableSession,
 ): Promise<Outcome<AddressRow>> {
   const listed = (await tables.select(addressesOfBuyerSql, [buyer_id])).rows as AddressRow[]
+  const hiddenUpTo = (await accountAt('buyer', buyer_id, tables)).hidden?.addressPlace ?? 0
   const found =
-    listed.find((row) => isDeepStrictEqual(row.recipient, recipient)) ??
+    listed.find((row) => row.place > hiddenUpTo && isDeepStrictEqual(row.recipient, recipient)) ??
     (await tables.get(addresses, { id })) ??
     (recipient && { id, buyer_id, recipient, purchases: 0 })
-  if (found?.buyer_id !== buyer_id) return refuse('ADDRESS_NOT_FOUND', noAddress(id))
-  const chosen = { ...found, place: (listed[0]?.place ?? 0) + 1 }
+  if (found?.buyer_id !== buyer_id || ('place' in found && found.place <= hiddenUpTo)) {
+    return refuse('ADDRESS_NOT_FOUND', noAddress(id))
+  }
+  const chosen = { ...found, place: Math.max(listed[0]?.place ?? 0, hiddenUpTo) + 1 }
   tables.put(addresses, chosen)
   const unused = listed.filter((row) => row.purchases === 0 && row.id !== chosen.id)
   for (const row of unused.slice(UNUSED_MAX - 1)) tables.remove(addresses, { id: row.id })

@@ -10,7 +10,9 @@ import { type AccountRow, accounts, attempts, usernames } from '../accounts/tabl
 import { notes } from '../addresses/notes.ts'
 import { addresses } from '../addresses/tables.ts'
 import { savedCarts } from '../carts/tables.ts'
-import { emails, formerEmails, outbox } from '../mail/tables.ts'
+import { emailKey } from '../mail/rows.ts'
+import { signUpOf } from '../mail/sign-ups.ts'
+import { emails, formerEmails, outbox, signUps } from '../mail/tables.ts'
 import { actions } from '../office/tables.ts'
 import { purchases } from '../purchases/tables.ts'
 import { itemReports } from '../reports/tables.ts'
@@ -65,6 +67,8 @@ export async function eraseMore({ role, id }: AccountRow, tables: TableSession):
 /** The username is free afterwards. A long history needs eraseMore(), too. */
 export async function eraseRows(account: AccountRow, tables: TableSession): Promise<void> {
   const { role, id, username_key } = account
+  const signUp = await signUpOf(await tables.get(emails, emailKey(account)), tables)
+  if (signUp) tables.remove(signUps, signUp)
   await eraseMore(account, tables)
   if (role === 'buyer') tables.remove(activity, accountKey(id))
   else await eraseShop(id, tables)

@@ -6,7 +6,8 @@ import { type Addressee, noticesSinceVersion, writeMail } from '../../replicatio
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { type AttemptKey, countAttempt, currentCount } from '../accounts/attempts.ts'
 import { type AccountRow, attempts } from '../accounts/tables.ts'
-import { type EmailRow, emails, mailedBefore } from './tables.ts'
+import { mailedAddress, signUpOf } from './sign-ups.ts'
+import { type EmailRow, emails, mailedBefore, type SignUpRow, signUps } from './tables.ts'
 
 export const emailKey = ({ role, id }: Addressee): Pick<EmailRow, 'role' | 'account_id'> => ({
   role,
@@ -18,8 +19,8 @@ export const accountsWithEmailSql = `
   ORDER BY account_id LIMIT 3`
 
 /**
- * Does nothing unless the account has a confirmed address. Only a decision about the account can
- * wait for a pending one, because catch-up.ts could not look it up.
+ * Does nothing unless the account has an address that gets mails. Only a decision about the
+ * account can wait for a pending one, because catch-up.ts could not look it up.
  */
 export async function mailAccount(
   to: Addressee,
@@ -29,7 +30,9 @@ export async function mailAccount(
 ): Promise<void> {
   const email = await tables.get(emails, emailKey(to))
   const mayWait = cause.kind === 'standing' && (await isGroupAt(noticesSinceVersion, tables))
-  if (!(email?.address || (mayWait && email?.pending))) return
+  const signUp = await signUpOf(email, tables)
+  if (signUp && cause.kind === 'purchase') tables.put(signUps, { ...signUp, has_bought: true })
+  if (!(mailedAddress(email, signUp) || (mayWait && email?.pending))) return
   if (await tables.get(mailedBefore, { id: cause.about })) return
   await writeMail(to, cause, tables, groupTimeMs)
 }
@@ -41,8 +44,13 @@ const digestOf = (...parts: readonly unknown[]): string =>
  * A link works while it has this stamp, so no link has to be stored. Using it changes the stamp, and
  * so does a new password or address. Empty: no link of this kind works.
  */
-export function stampOf(kind: LinkKind, account: AccountRow, email: EmailRow | undefined): string {
-  const address = kind === 'confirm' ? email?.pending : email?.address
+export function stampOf(
+  kind: LinkKind,
+  account: AccountRow,
+  email: EmailRow | undefined,
+  signUp?: SignUpRow,
+): string {
+  const address = kind === 'confirm' ? email?.pending : mailedAddress(email, signUp)
   return address ? digestOf(kind, address, email?.revision, account.password_hash) : ''
 }
 
@@ -53,26 +61,36 @@ export type Limit = {
   readonly windowSeconds: number
 }
 
-/** However many accounts name a mailbox. The kinds count apart, so neither can block the other. */
-export function limitsOfMailbox(kind: LinkKind, address: string): Limit[] {
+/**
+ * Strangers can sign up with any spelling of a mailbox. So the resets of such accounts count apart,
+ * and cannot use up those of an account that is confirmed or has orders.
+ */
+type Counted = LinkKind | 'reset_unconfirmed' | 'reset_unconfirmed_bought' | 'order_unconfirmed'
+
+/** However many accounts name a mailbox. The kinds count apart, so none can block another. */
+export function limitsOfMailbox(kind: Counted, address: string): Limit[] {
+  const [hourly, daily] = kind === 'order_unconfirmed' ? [10, 20] : [3, 6]
   const key = { address: digestOf(mailboxOf(address)), role: '', username_key: kind } as const
   return [
-    { key: { ...key, kind: 'links_in_hour' }, max: 3, windowSeconds: 3_600 },
-    { key: { ...key, kind: 'links_in_day' }, max: 6, windowSeconds: 86_400 },
+    { key: { ...key, kind: 'links_in_hour' }, max: hourly, windowSeconds: 3_600 },
+    { key: { ...key, kind: 'links_in_day' }, max: daily, windowSeconds: 86_400 },
   ]
 }
 
 /**
  * Like takeAttempt(). But each hour has a link, which works for an hour. Otherwise a stranger could
- * use up those of the day, and so keep the owner from resetting the password.
+ * use up those of the day, and so keep the owner from resetting the password. An unconfirmed account
+ * without orders lacks that link, or a stranger could have it sent every hour.
  */
 export async function takeResetLink(
-  address: string,
+  { address, signUp }: { readonly address: string; readonly signUp: SignUpRow | undefined },
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<boolean> {
-  const limits = limitsOfMailbox('reset', address)
+  const unconfirmed = signUp?.has_bought ? 'reset_unconfirmed_bought' : 'reset_unconfirmed'
+  const limits = limitsOfMailbox(signUp ? unconfirmed : 'reset', address)
   if ((await takeAttempt(limits, tables, groupTimeMs)) === 0) return true
+  if (signUp && !signUp.has_bought) return false
   const firstOfHour = limits.slice(0, 1).map((limit) => ({ ...limit, max: 1 }))
   return (await takeAttempt(firstOfHour, tables, groupTimeMs)) === 0
 }

@@ -20,8 +20,9 @@ import { command, query } from '../declare.ts'
 import * as field from '../fields.ts'
 import type { Contact__Output, OutboxMail__Output } from '../gen/index.ts'
 import { formerKeys } from './notices.ts'
-import { emailKey, stampOf } from './rows.ts'
-import { emails, formerEmails, outbox, type OutboxRow } from './tables.ts'
+import { emailKey, limitsOfMailbox, stampOf, takeAttempt } from './rows.ts'
+import { signUpsSinceVersion } from './sign-ups.ts'
+import { emails, formerEmails, outbox, type OutboxRow, signUps } from './tables.ts'
 
 /** The outbox has only the latest mails. */
 const OUTBOX_MAX = 200
@@ -59,6 +60,20 @@ export const sendingCalls = {
     callers: ['sellers', 'buyers'],
     shape: z.object({ accounts: z.array(field.accountKey).max(500) }),
     answer: async (request, source) => ({ contacts: await findContacts(request.accounts, source) }),
+  }),
+
+  /** Both groups write mails about orders, so the sender has them counted here. */
+  countUnconfirmedMail: command('countUnconfirmedMail', {
+    since: signUpsSinceVersion,
+    callers: ['buyers'],
+    refusals: ['RATE_LIMITED'],
+    shape: z.object({ email: field.email }),
+    async apply({ email }, tables, groupTimeMs): Promise<Outcome<object>> {
+      const limits = limitsOfMailbox('order_unconfirmed', email)
+      const waitMs = await takeAttempt(limits, tables, groupTimeMs)
+      return waitMs > 0 ? refuse('RATE_LIMITED') : succeed({})
+    },
+    reply: (_, replayed) => ({ replayed }),
   }),
 
   /** A mail that is there already stays as it is. */
@@ -108,6 +123,9 @@ async function findContacts(
   const keys = found.map(({ role, account_id }) => ({ role, id: account_id }))
   const holders = await findRows(source, accounts, keys)
   const formerRows = await findRows(source, formerEmails, keys.flatMap(formerKeys))
+  const unconfirmed = found.filter(({ role, address }) => role === 'buyer' && address === null)
+  const signUpKeys = unconfirmed.map(({ account_id }) => ({ buyer_id: account_id }))
+  const signUpRows = await findRows(source, signUps, signUpKeys)
   const formerOf = groupBy(
     formerRows.filter((row) => row !== undefined),
     ({ role, account_id }) => `${role} ${account_id}`,
@@ -116,12 +134,14 @@ async function findContacts(
     const account = holders[place]
     const former = formerOf.get(`${email.role} ${email.account_id}`) ?? []
     if (account === undefined || !(email.address || email.pending || former.length > 0)) return []
+    const signUp = signUpRows[unconfirmed.indexOf(email)]
     return {
       account: accountMessage(account),
       email: email.address ?? '',
       pendingEmail: email.pending ?? '',
       confirmStamp: stampOf('confirm', account, email),
-      resetStamp: stampOf('reset', account, email),
+      resetStamp: stampOf('reset', account, email, signUp),
+      signUpEmail: signUp?.address ?? '',
       formerEmails: former.map(({ number, address }) => ({ number, address })),
     }
   })

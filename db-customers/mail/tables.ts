@@ -2,7 +2,7 @@
 import { defineTable, nullable, type RowOf, text } from '../../platform/postgres/tables/tables.ts'
 import type { Role } from '../accounts/tables.ts'
 
-/** Only these rows and the next have e-mail addresses. No stored result does. */
+/** Only these rows and those of the next two tables have e-mail addresses. No stored result does. */
 export const emails = defineTable({
   name: 'state.emails',
   key: ['role', 'account_id'],
@@ -19,6 +19,23 @@ export const emails = defineTable({
 })
 
 export type EmailRow = RowOf<typeof emails>
+
+/**
+ * The address that a buyer has signed up with, until the account confirms one. It is a login name.
+ * While it is the pending address, it also gets mails about orders, and resets the password.
+ */
+export const signUps = defineTable({
+  name: 'state.sign_ups',
+  key: ['buyer_id'],
+  columns: {
+    buyer_id: 'bigint',
+    address: 'text',
+    /** Anybody can sign up with an address. The accounts that have orders to lose come first. */
+    has_bought: 'boolean',
+  },
+})
+
+export type SignUpRow = RowOf<typeof signUps>
 
 /** Addresses that were replaced or removed. They get notices until sweep.ts removes them. */
 export const formerEmails = defineTable({

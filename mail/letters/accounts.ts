@@ -1,5 +1,5 @@
 /** The mails about an account: its links, its standing, and an item of its that was hidden. */
-import type { LinkKind } from '../../common/office/mail.ts'
+import { isGeneratedUsername, type LinkKind } from '../../common/office/mail.ts'
 import { linkLastsMs, linkPaths, linkToken } from '../../roles/server/accounts/link-tokens.ts'
 import { type Content, isolated, type Occasion, quotes, says, summaryOf } from './content.ts'
 
@@ -18,10 +18,14 @@ function lifetimeOf(kind: LinkKind): string {
   return `The link works once, for ${hours === 1 ? 'an hour' : `${hours} hours`}.`
 }
 
+/** In quotes, after a space. Empty for a generated one, which would mean nothing to its holder. */
+export const quotedUsername = (username: string): string =>
+  isGeneratedUsername(username) ? '' : ` “${isolated(username)}”`
+
 /** Anybody can have this sent to a stranger. So it has no word of theirs, not even a name. */
 export function confirmMail(occasion: Occasion): Content {
-  const { market, mail } = occasion
-  return {
+  const { market, mail, isUnconfirmed } = occasion
+  const usual = {
     subject: `Confirm your email address at ${market}`,
     heading: 'Confirm your email address',
     blocks: [
@@ -31,17 +35,39 @@ export function confirmMail(occasion: Occasion): Content {
     link: { label: 'Confirm email address', path: linkPath('confirm', occasion) },
     footer: 'If it was not you, ignore this email. The account cannot use your address then.',
   }
+  if (!isUnconfirmed) return usual
+  return {
+    ...usual,
+    blocks: [
+      ...usual.blocks,
+      says('You need the password of that account, unless you are logged in to it.'),
+    ],
+    footer: 'If it was not you, ignore this email. Nobody gets into an account of yours this way.',
+  }
 }
 
-export function resetMail(occasion: Occasion): Content {
-  const { market, mail, username } = occasion
-  const account = `your ${mail.role} account “${isolated(username)}”`
+/** One address may get the links of several accounts. */
+async function whichAccount({ mail, username, groups, deadline }: Occasion): Promise<string> {
+  if (!isGeneratedUsername(username)) return `your ${mail.role} account${quotedUsername(username)}`
+  const key = { context: {}, role: 'BUYER', id: mail.accountId } as const
+  const { account } = await groups.customers.getAccount(key, { deadline })
+  const [day, time] = new Date(account?.createdAtMs ?? 0).toISOString().split('T')
+  return `the account that was created with this address on ${day} at ${time?.slice(0, 5)} UTC`
+}
+
+const HIDES_DETAILS =
+  'This address was never confirmed. So the account keeps its orders, but no longer shows the addresses and other personal details that were entered before.'
+
+export async function resetMail(occasion: Occasion): Promise<Content> {
+  const { market, isUnconfirmed } = occasion
+  const account = await whichAccount(occasion)
   return {
     subject: `Reset your password at ${market}`,
     heading: 'Choose a new password',
     blocks: [
       says(`Someone asked to reset the password of ${account}.`),
       says(`${lifetimeOf('reset')} A new password logs you out on all devices.`),
+      ...(isUnconfirmed ? [says(HIDES_DETAILS)] : []),
     ],
     link: { label: 'Choose a new password', path: linkPath('reset', occasion) },
     footer: 'If it was not you, ignore this email. Your password stays as it is.',
@@ -62,7 +88,7 @@ export function standingMail({ market, mail, username }: Occasion): Content {
     subject: `Your account at ${market} ${state}`,
     heading: `Your account ${state}`,
     blocks: [
-      says(`Your account “${isolated(username)}” ${effect}`),
+      says(`Your account${quotedUsername(username)} ${effect}`),
       ...quotes('The marketplace says', mail.text),
     ],
     link: { label: 'View your account', path: '/account' },

@@ -2,7 +2,8 @@
  * Tells an account's addresses of a change that a thief might have made. No new address is named.
  */
 import { type AccountChange, FORMER_ADDRESS_DAYS } from '../../common/office/mail.ts'
-import { type Content, isolated, type Occasion, says } from './content.ts'
+import { quotedUsername } from './accounts.ts'
+import { type Content, type Occasion, says } from './content.ts'
 
 const words: Readonly<Record<AccountChange, readonly [heading: string, action: string]>> = {
   address_asked: ['A new email address was entered', 'entered a new email address for'],
@@ -15,7 +16,7 @@ const words: Readonly<Record<AccountChange, readonly [heading: string, action: s
 export function noticeMail({ market, mail, username }: Occasion): Content {
   if (!Object.hasOwn(words, mail.about)) throw new Error(`There is no change "${mail.about}"`)
   const [heading, action] = words[mail.about as AccountChange]
-  const account = `your ${mail.role} account “${isolated(username)}”`
+  const account = `your ${mail.role} account${quotedUsername(username)}`
   const told = {
     subject: `${heading} at ${market}`,
     heading,

@@ -1,5 +1,6 @@
 /** The mails of one group that the sender has listed, until the group knows what became of them. */
 import { groupBy } from '../../common/group-by.ts'
+import { isAboutOrder } from '../../common/office/mail.ts'
 import type {
   Addressed,
   Contact,
@@ -46,7 +47,13 @@ export class Backlog {
       const [contact] = byAccount.get(`${mail.role} ${mail.accountId}`) ?? []
       const to = contact && addressFor(mail, contact)
       this.#dispositions.set(mail.id, undefined)
-      if (to) return { group, mail, to, username: contact.username }
+      if (to) {
+        const { username, hidesEarlier, signUpEmail } = contact
+        const care = signUpEmail
+          ? { isUnconfirmed: true as const }
+          : hidesEarlier && { hidesEarlier }
+        return { group, mail, to, username, ...care }
+      }
       this.decide(mail, (contact && untilConfirmed(mail, contact)) ?? { kind: 'dropped' })
       return []
     })
@@ -82,8 +89,11 @@ export class Backlog {
 /** Empty: it is for nobody. Nobody gets a link that would not work. */
 function addressFor({ kind, about, number }: Mail, contact: Contact): string {
   if (kind === 'confirm') return about === contact.confirmStamp ? contact.pendingEmail : ''
-  if (kind === 'reset') return about === contact.resetStamp ? contact.email : ''
-  if (kind !== 'notice' || number === 0) return contact.email
+  const { email, pendingEmail, signUpEmail } = contact
+  const usable = email || (signUpEmail === pendingEmail ? signUpEmail : '')
+  if (kind === 'reset') return about === contact.resetStamp ? usable : ''
+  if (isAboutOrder(kind)) return usable
+  if (kind !== 'notice' || number === 0) return email
   return contact.formerEmails.find((one) => one.number === number)?.address ?? ''
 }
 

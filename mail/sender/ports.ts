@@ -16,6 +16,8 @@ export type Addressed = {
   readonly to: string
   /** No link has confirmed `to`. It may be a stranger's, so the mail has no personal details. */
   readonly isUnconfirmed?: true
+  /** The account hides the personal details of its earlier purchases from its holder. */
+  readonly hidesEarlier?: true
   readonly username: string
 }
 
@@ -61,10 +63,12 @@ export type MailGroup = {
   settle(settlement: Settlement): Promise<unknown>
 }
 
-export type Contact = Omit<Contact__Output, 'account'> & {
+export type Contact = Omit<Contact__Output, 'account' | 'signUpEmail'> & {
+  readonly signUpEmail?: string
   readonly role: AccountRole
   readonly id: number
   readonly username: string
+  readonly hidesEarlier?: true
 }
 
 /** For the log and the metrics. No text has an address or a link. */

@@ -18,6 +18,15 @@ export const email = z
         description: 'It replaces `address` once the link that was sent to it is used.',
         examples: ['ada@example.org'],
       }),
+    signedUpWith: z
+      .string()
+      .optional()
+      .meta({
+        description:
+          "A buyer's login name until an address is confirmed. While it is `pending`, it also " +
+          'gets mails about orders, without personal details, and resets the password.',
+        examples: ['ada@example.org'],
+      }),
   })
   .meta({ id: 'Email' })
 

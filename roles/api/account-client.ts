@@ -27,7 +27,9 @@ export const DOWNLOAD_MAX_MS = 15 * 60_000
 export type WriteOptions = { readonly idempotencyKey?: string | undefined }
 
 /** `name` is the username by default. */
-export type AccountRequest = BodyOf<typeof accounts.createAccount>
+export type AccountRequest = accounts.AccountRequest
+/** Only buyers can give an e-mail address instead of a username. */
+export type SignUpRequest = accounts.SignUpRequest
 /** With `stayLoggedIn`, the session ends after 30 idle days, and not after minutes. */
 export type SessionRequest = BodyOf<typeof accounts.logIn>
 export type EmailRequest = BodyOf<typeof email.setEmail>
@@ -61,7 +63,10 @@ export function createAccountClient<Account>(api: ApiClient) {
       return api.currencyDecimals
     },
     /** USERNAME_TAKEN, RATE_LIMITED. */
-    createAccount: (body: AccountRequest, options?: WriteOptions): Promise<Account> =>
+    createAccount: (
+      body: AccountRequest | SignUpRequest,
+      options?: WriteOptions,
+    ): Promise<Account> =>
       call('POST /v1/accounts', { ...slow, body, ...options }) as Promise<Account>,
     /** BAD_CREDENTIALS, RATE_LIMITED. */
     async login(request: SessionRequest): Promise<SessionBody> {
@@ -107,12 +112,15 @@ export function createAccountClient<Account>(api: ApiClient) {
     ): Promise<void> {
       await call('DELETE /v1/me/email', { ...slow, body, ...options })
     },
-    /** Needs no session. `token` follows `#token=` in the link. LINK_INVALID. */
+    /**
+     * `token` follows `#token=` in the link. Only a buyer who has signed up with an address needs a
+     * session or the password. LINK_INVALID, WRONG_PASSWORD, RATE_LIMITED.
+     */
     async confirmEmail(
       body: BodyOf<typeof email.confirmEmail>,
       options?: WriteOptions,
     ): Promise<void> {
-      await call('POST /v1/email-confirmations', { body, ...options })
+      await call('POST /v1/email-confirmations', { ...slow, body, ...options })
     },
     /** Needs no session. Also succeeds if there is no such account. RATE_LIMITED. */
     async askForPasswordReset(

@@ -10,6 +10,7 @@ import { partnerOfReservation } from '../../common/trades.ts'
 import type { Note__Output } from '../../db-customers/api.ts'
 import type { Order__Output, ShippingTerms__Output } from '../../db-products/api.ts'
 import type { OrderBody, ShippingTermsBody } from '../api/orders.ts'
+import { type Hidden, withoutWords } from './accounts/hidden.ts'
 import type { Customers } from './groups.ts'
 import { moneyOf, timeOf } from './wire.ts'
 
@@ -58,6 +59,20 @@ function noteFields(
     ...(details?.email && { buyerEmail: details.email }),
     ...(pickup && details?.collector && { collector: details.collector }),
   }
+}
+
+/** The same, but those of hidden purchases get nothing from the customers group. */
+export async function readVisibleOrderBodies(
+  customers: Pick<Customers, 'getAddresses'>,
+  orders: readonly Order__Output[],
+  hidden: Hidden,
+  deadline: Deadline,
+): Promise<OrderBody[]> {
+  const visible = orders.filter(({ purchaseId }) => !hidden.purchaseIds.has(purchaseId))
+  const bodies = await readOrderBodies(customers, visible, deadline)
+  return orders.map(
+    (order) => bodies[visible.indexOf(order)] ?? withoutWords(orderBody(order, undefined), hidden),
+  )
 }
 
 /** The fields that orders, carts and remembered addresses have of a recipient. */

@@ -9,7 +9,8 @@ import type { PageBody } from '../api/bodies.ts'
 import * as operations from '../api/operations/orders.ts'
 import type { orderFilters } from '../api/order-fields.ts'
 import type { OrderBody } from '../api/orders.ts'
-import { orderIn, readOrderBodies } from './order-bodies.ts'
+import { type Hidden, nothingHidden, readHidden } from './accounts/hidden.ts'
+import { orderIn, readVisibleOrderBodies } from './order-bodies.ts'
 import type { RoleOptions } from './process.ts'
 import { readReceipt, type ReceiptAtPartner, type ReceiptSources } from './receipts.ts'
 import { pageBody } from './wire.ts'
@@ -26,21 +27,36 @@ export type OrderOptions = RoleOptions & {
   readonly receiptAt?: ReceiptAtPartner
 }
 
+/** Which of these purchases the caller may see no personal details of. Sellers see them all. */
+export async function hiddenFrom(
+  call: Call,
+  { groups, sessions }: RoleOptions,
+  purchaseIds: readonly string[],
+): Promise<Hidden> {
+  if (sessions.role === 'SELLER') return nothingHidden
+  const { account } = await sessionOf(call, sessions)
+  return await readHidden(groups.customers, account, purchaseIds, call.deadline)
+}
+
 async function bodiesOf(
   orders: readonly Order__Output[],
-  { groups, adapt }: OrderOptions,
-  deadline: Deadline,
+  options: OrderOptions,
+  call: Call,
 ): Promise<OrderBody[]> {
-  const bodies = await readOrderBodies(groups.customers, orders, deadline)
+  const { groups, adapt } = options
+  const { deadline } = call
+  const purchaseIds = orders.map(({ purchaseId }) => purchaseId)
+  const hidden = await hiddenFrom(call, options, purchaseIds)
+  const bodies = await readVisibleOrderBodies(groups.customers, orders, hidden, deadline)
   return adapt ? await Promise.all(bodies.map((body) => adapt(body, deadline))) : bodies
 }
 
 async function bodyOf(
   reply: OrderReply__Output,
   options: OrderOptions,
-  deadline: Deadline,
+  call: Call,
 ): Promise<OrderBody> {
-  const [body] = await bodiesOf([orderIn(reply)], options, deadline)
+  const [body] = await bodiesOf([orderIn(reply)], options, call)
   assert(body !== undefined, 'each order has a body')
   return body
 }
@@ -49,9 +65,9 @@ async function bodyOf(
 export async function replyWithOrder(
   reply: OrderReply__Output,
   options: OrderOptions,
-  deadline: Deadline,
+  call: Call,
 ): Promise<Reply<OrderBody>> {
-  const body = await afterWrite(() => bodyOf(reply, options, deadline))
+  const body = await afterWrite(() => bodyOf(reply, options, call))
   return { body, replayed: reply.replayed }
 }
 
@@ -77,7 +93,8 @@ export async function replyWithOrders(
   list: (accountId: number) => Promise<OrderList__Output>,
 ): Promise<Reply<PageBody<OrderBody>>> {
   const { orders, nextCursor } = await options.sessions.checkAndRead(request, deadline, list)
-  return { body: pageBody(request, await bodiesOf(orders, options, deadline), nextCursor) }
+  const bodies = await bodiesOf(orders, options, { request, deadline })
+  return { body: pageBody(request, bodies, nextCursor) }
 }
 
 function addShow(api: Api, options: OrderOptions): void {
@@ -86,7 +103,7 @@ function addShow(api: Api, options: OrderOptions): void {
     const reply = await sessions.checkAndRead(request, deadline, (id) =>
       groups.products.getOrder({ context: {}, orderId, ...ownerOf(options, id) }, { deadline }),
     )
-    return { body: await bodyOf(reply, options, deadline) }
+    return { body: await bodyOf(reply, options, { request, deadline }) }
   })
 }
 
@@ -105,7 +122,10 @@ function addReceipt(api: Api, options: OrderOptions): void {
           (await options.sellerName?.(seller, deadline)) ?? account.name,
       }
       const named = { orderId, ...query, ...ownerOf(options, account.id) }
-      return { body: await readReceipt(sources, named, deadline) }
+      const receipt = await readReceipt(sources, named, deadline)
+      const hidden = await hiddenFrom({ request, deadline }, options, [receipt.purchaseId])
+      const { buyer: _, ...withoutBuyer } = receipt
+      return { body: hidden.purchaseIds.size > 0 ? withoutBuyer : receipt }
     },
   )
 }
@@ -122,7 +142,8 @@ function addCancellation(api: Api, options: OrderOptions): void {
       const call = writesOff ? 'writeOffOrder' : 'cancelOrder'
       const reply = await options.groups.products[call](wanted, { deadline })
       const isRequest = isBuyer && orderIn(reply).cancellation?.state === 'requested'
-      return { ...(await replyWithOrder(reply, options, deadline)), status: isRequest ? 202 : 200 }
+      const answer = await replyWithOrder(reply, options, { request, deadline })
+      return { ...answer, status: isRequest ? 202 : 200 }
     },
   )
 }

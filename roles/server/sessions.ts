@@ -76,6 +76,9 @@ const TOKENS_MAX = 20_000
 /** A session with so much time left lasts until the command after a glance. */
 const GLANCE_COVERS_MS = 120_000
 
+/** The check that a request has had, so that sessionOf() need not repeat it. */
+export const checkedSessions = new WeakMap<Request, Promise<Session>>()
+
 export function createSessions(
   customers: Customers,
   role: Role,
@@ -188,7 +191,9 @@ export function createSessions(
     glance: async (request, deadline) => await glance(hashIn(request), deadline),
     async checkAndRead(request, deadline, read) {
       const hash = hashIn(request)
-      return await readBeside(lookUp(hash, deadline), keyOf(hash), read)
+      const session = lookUp(hash, deadline)
+      checkedSessions.set(request, session)
+      return await readBeside(session, keyOf(hash), read)
     },
     async browse(request, deadline, read) {
       const hash = hashIn(request)
@@ -242,7 +247,7 @@ export function bearerToken(request: Pick<Request, 'headers'>): string {
   return token
 }
 
-function hasEnded(error: unknown): boolean {
+export function hasEnded(error: unknown): boolean {
   return error instanceof AppError && errorTable[error.code].http === 401
 }
 

@@ -8,7 +8,7 @@ import { AppError, errorTable } from '../../common/errors.ts'
 import { type Idempotency, idempotencyOf } from '../../platform/http/idempotency.ts'
 import { type WriteContext, writeContext, writeOnce } from './groups.ts'
 import type { RoleOptions } from './process.ts'
-import type { Session, Sessions } from './sessions.ts'
+import { checkedSessions, type Session, type Sessions } from './sessions.ts'
 
 /** The input of any operation will do. */
 export type Call = { readonly request: Request; readonly deadline: RequestDeadline }
@@ -22,12 +22,10 @@ export function keyOf(
   return idempotencyOf(request, { role: sessions.role, accountScope, secret: config.clusterSecret })
 }
 
-const checked = new WeakMap<Request, Promise<Session>>()
-
 /** Checks the session once for a request, however many ask for it. */
 export function sessionOf({ request, deadline }: Call, sessions: Sessions): Promise<Session> {
-  const session = checked.get(request) ?? sessions.check(request, deadline)
-  checked.set(request, session)
+  const session = checkedSessions.get(request) ?? sessions.check(request, deadline)
+  checkedSessions.set(request, session)
   return session
 }
 

@@ -61,6 +61,7 @@ export function account(fields: Partial<Account__Output> = {}): Account__Output 
     tier: 'standard',
     standing: 'active',
     standingReason: '',
+    hiddenUntilMs: 0,
     deletion: '',
     createdAtMs: 1_000,
     ...fields,
@@ -108,3 +109,6 @@ export function goodSession(holder: Account__Output = account()): Pick<Customers
     }),
   }
 }
+
+/** For the credentials of a username, which no other account answers to. */
+export const noOthers = { holders: [], signedUp: null }

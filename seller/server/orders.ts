@@ -42,7 +42,7 @@ export function addSellerOrders(api: Api, options: SellerOptions): void {
       'order',
     )
     const reply = await send({ context, orderId: params.id, sellerId }, { deadline })
-    return await replyWithOrder(reply, options, deadline)
+    return await replyWithOrder(reply, options, { request, deadline })
   }
 
   api.operation(operations.findOrders, async ({ request, query, deadline }) => {

@@ -59,9 +59,11 @@ export const confirmEmail = defineOperation({
   path: '/v1/email-confirmations',
   id: 'confirmEmail',
   summary: 'Confirm an e-mail address with the link that was sent to it',
-  body: z.strictObject({ token }),
+  description:
+    'A buyer who has signed up with an address must also send the password, or the token of a session.',
+  body: z.strictObject({ token, password: field.presentPassword.optional() }),
   replies: { 204: { description: 'Mails go to this address from now on' } },
-  problems: ['LINK_INVALID'],
+  problems: ['LINK_INVALID', 'WRONG_PASSWORD'],
 })
 
 const usernameOrEmail = z
@@ -80,7 +82,7 @@ export const askForPasswordReset = defineOperation({
   body: z.strictObject({ usernameOrEmail }),
   replies: {
     202: {
-      description: 'If there is such an account with a confirmed address, it gets a link',
+      description: 'If there is such an account with an address that gets mails, it gets a link',
     },
   },
   problems: ['IDEMPOTENCY_MISMATCH'],
@@ -91,6 +93,9 @@ export const resetPassword = defineOperation({
   path: '/v1/password-resets/complete',
   id: 'resetPassword',
   summary: 'Set a new password with the link that was sent. All sessions end',
+  description:
+    'It lifts the lock after wrong passwords. Through the unconfirmed address that a buyer has ' +
+    'signed up with, it confirms that address, and hides the personal details given before.',
   body: z.strictObject({ token, newPassword: field.password }),
   replies: { 204: { description: 'Log in with the new password' } },
   problems: ['LINK_INVALID'],

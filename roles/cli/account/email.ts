@@ -2,6 +2,7 @@
 import type { Command } from 'commander'
 import { readSecret } from '../../../platform/terminal/secrets.ts'
 import type { EmailBody } from '../../api/account-bodies.ts'
+import { ApiProblem } from '../../api/api-problem.ts'
 import { asTyped, type CliContext } from '../context.ts'
 import { UsageError } from '../failures.ts'
 import { printResult } from '../output.ts'
@@ -42,7 +43,14 @@ function addAddressCommands(program: Command, context: () => CliContext): void {
     .description('confirm your e-mail address; asks for the link in the mail')
     .option('--link-file <file>', linkFileHelp)
     .action(async ({ linkFile }) => {
-      await context().client.confirmEmail({ token: await readLinkToken(context(), linkFile) })
+      const token = await readLinkToken(context(), linkFile)
+      await context()
+        .client.confirmEmail({ token })
+        .catch((error: unknown) => {
+          if (!(error instanceof ApiProblem && error.code === 'WRONG_PASSWORD')) throw error
+          const login = asTyped(context(), 'login ADDRESS')
+          throw new UsageError(`Log in to the account that has signed up with it first: ${login}`)
+        })
       printResult(context(), { confirmed: true }, 'Confirmed your e-mail address.')
     })
 
@@ -58,7 +66,7 @@ function addAddressCommands(program: Command, context: () => CliContext): void {
 }
 
 function printEmail(context: CliContext, email: EmailBody): void {
-  const { address, pending } = email
+  const { address, pending, signedUpWith } = email
   const typed = (words: string): string => asTyped(context, words)
   const none = `You have no e-mail address, so you cannot reset a forgotten password.\nSet one: ${typed('set-email ADDRESS')}`
   const lines = [
@@ -67,6 +75,7 @@ function printEmail(context: CliContext, email: EmailBody): void {
       ? []
       : [
           `${pending} is not confirmed yet.`,
+          ...(signedUpWith ? [`Until then, log in with ${signedUpWith}.`] : []),
           `Open the link that is sent there, or paste it: ${typed('confirm-email')}`,
         ]),
   ]
@@ -81,7 +90,7 @@ function addResetCommands(program: Command, context: () => CliContext): void {
     .action(async (usernameOrEmail: string) => {
       await context().client.askForPasswordReset({ usernameOrEmail })
       const lines = [
-        'If that account has a confirmed e-mail address, a link is on its way.',
+        'If that account has an address for resets, a link is on its way.',
         `Within an hour, open it or paste it: ${asTyped(context(), 'reset-password')}`,
       ]
       printResult(context(), { asked: true }, lines.join('\n'))

@@ -2,7 +2,13 @@ import { expect, it } from 'vitest'
 import { AppError } from '../../../common/errors.ts'
 import { allOf, type SomeAmounts } from '../../../common/ledger/entries.ts'
 import type { Balance__Output } from '../../../db-products/api.ts'
-import { account, type FakeGroups, fakeGroups, goodSession } from '../../testing/fake-groups.ts'
+import {
+  account,
+  type FakeGroups,
+  fakeGroups,
+  goodSession,
+  noOthers,
+} from '../../testing/fake-groups.ts'
 import { accountServer, passwords } from '../../testing/role.ts'
 import type { Products } from '../groups.ts'
 
@@ -13,7 +19,7 @@ const balanceOf = (totals: SomeAmounts) => async () =>
   ({ totals: allOf(totals), bank: null }) as Balance__Output
 
 function groupsWith(products: Partial<Products>, answered = false): FakeGroups {
-  const known = { found: true, account: account(), passwordHash, answered }
+  const known = { found: true, account: account(), passwordHash, answered, ...noOthers }
   return fakeGroups(
     {
       ...goodSession(),

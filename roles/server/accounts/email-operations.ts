@@ -59,5 +59,9 @@ export async function readEmail(
   deadline: Deadline,
 ): Promise<bodies.EmailBody> {
   const contact = await readContact(accountId, options, deadline)
-  return { address: contact?.email || null, pending: contact?.pendingEmail || null }
+  return {
+    address: contact?.email || null,
+    pending: contact?.pendingEmail || null,
+    ...(contact?.signUpEmail && { signedUpWith: contact.signUpEmail }),
+  }
 }

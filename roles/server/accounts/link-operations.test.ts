@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest'
 import { formerUsernameKeys, usernameKey } from '../../../common/unicode.ts'
 import { shopConfig } from '../../config.ts'
-import { account, type FakeGroups, fakeGroups } from '../../testing/fake-groups.ts'
+import { account, type FakeGroups, fakeGroups, noOthers } from '../../testing/fake-groups.ts'
 import { accountServer, passwords, testConfig } from '../../testing/role.ts'
 import { badFields } from '../../testing/serve.ts'
 import { type Link, linkToken } from './link-tokens.ts'
@@ -14,10 +14,10 @@ function groupsWith({ answered = false, storedKey = '' } = {}): FakeGroups {
   const credentials = { account: null, passwordHash: '', attemptsLeft: 3, retryAfterMs: 0 }
   return fakeGroups({
     getContacts: async () => ({
-      contacts: [{ ...contact, account: account(), resetStamp: 'now' }],
+      contacts: [{ ...contact, account: account(), resetStamp: 'now', signUpEmail: '' }],
     }),
     getCredentials: async ({ usernameKey }) => {
-      return { ...credentials, found: usernameKey === storedKey, answered }
+      return { ...credentials, ...noOthers, found: usernameKey === storedKey, answered }
     },
     askForReset: async () => ({ replayed: false }),
     resetPassword: async () => ({ replayed: answered }),

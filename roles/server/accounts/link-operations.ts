@@ -6,36 +6,64 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Request } from 'express'
 import type { Deadline } from '../../../common/deadline.ts'
 import { AppError } from '../../../common/errors.ts'
-import { isEmail, type LinkKind } from '../../../common/office/mail.ts'
+import { CONFIRMATION_NEEDS_PASSWORD, isEmail, type LinkKind } from '../../../common/office/mail.ts'
 import { formerUsernameKeys, usernameKey } from '../../../common/unicode.ts'
+import type { Account__Output, Contact__Output } from '../../../db-customers/api.ts'
 import type { Api } from '../../../platform/http/api.ts'
 import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
 import * as field from '../../api/fields.ts'
 import { AttemptCounter } from '../attempt-limits.ts'
 import { type WriteContext, writeContext, writeOnce } from '../groups.ts'
 import type { RoleOptions } from '../process.ts'
+import { hasEnded } from '../sessions.ts'
 import { keyOf } from '../writes.ts'
 import { tidyEmail } from '../../api/email-address.ts'
 import * as operations from '../../api/operations/email.ts'
 import { clientLimitOf, readContact } from './email-operations.ts'
 import { type Link, linkIn } from './link-tokens.ts'
-import { isAnswered } from './password-check.ts'
+import { type AccountOptions, type Call, isAnswered } from './password-check.ts'
 
 /** The group does a little more for an account that exists. This time hides the difference. */
 const RESET_ANSWER_MIN_MS = 200
 
-export function addLinkOperations(api: Api, options: RoleOptions): void {
+export function addLinkOperations(api: Api, options: AccountOptions): void {
   addConfirmation(api, options)
   addAskForReset(api, options)
   addReset(api, options)
 }
 
-function addConfirmation(api: Api, options: RoleOptions): void {
-  api.operation(operations.confirmEmail, async ({ request, body, deadline }) => {
-    const { write } = await openLink('confirm', body.token, { request, deadline }, options)
-    const { replayed } = await options.groups.customers.confirmEmail(write, { deadline })
+function addConfirmation(api: Api, options: AccountOptions): void {
+  api.operation(operations.confirmEmail, async (call) => {
+    const { body, deadline } = call
+    const { write, works, contact } = await openLink('confirm', body.token, call, options)
+    const signedUp = works && contact?.signUpEmail ? contact.account : null
+    if (signedUp) await requireHolder(call, { account: signedUp, password: body.password }, options)
+    const confirmation = { ...write, isHolder: signedUp !== null }
+    const { replayed } = await options.groups.customers.confirmEmail(confirmation, { deadline })
     return { replayed }
   })
+}
+
+/** WRONG_PASSWORD unless the request has the account's password, or one of its sessions. */
+async function requireHolder(
+  call: Call,
+  {
+    account,
+    password,
+  }: { readonly account: Account__Output; readonly password?: string | undefined },
+  { sessions, checkPassword }: AccountOptions,
+): Promise<void> {
+  if (password !== undefined) {
+    if (await checkPassword(call, { username: account.username, isUsername: true, password }))
+      return
+    throw new AppError('WRONG_PASSWORD')
+  }
+  const session = await sessions.check(call.request, call.deadline).catch((error: unknown) => {
+    if (!hasEnded(error)) throw error
+  })
+  if (session?.account.id !== account.id) {
+    throw new AppError('WRONG_PASSWORD', { message: CONFIRMATION_NEEDS_PASSWORD })
+  }
 }
 
 function addAskForReset(api: Api, options: RoleOptions): void {
@@ -98,6 +126,7 @@ type OpenedLink = {
   readonly write: { readonly context: WriteContext; readonly link: Link }
   /** False: this request repeats one that has used the link. The write only fetches its outcome. */
   readonly works: boolean
+  readonly contact?: Contact__Output
 }
 
 /** LINK_INVALID. It only reads, so a token that does not work costs no hash and no write. */
@@ -113,7 +142,7 @@ async function openLink(
   const context = writeContext(keyOf(request, `${link.accountId} ${link.stamp}`, options), kind)
   const contact = await readContact(link.accountId, options, deadline)
   if (contact?.[`${kind}Stamp`] === link.stamp && Date.now() < link.expiresAtMs) {
-    return { write: { context, link }, works: true }
+    return { write: { context, link }, works: true, contact }
   }
   if (!(await isAnswered(context.requestId, options, deadline))) throw new AppError('LINK_INVALID')
   // As expired, so that the write changes nothing if the group has just forgotten the outcome.

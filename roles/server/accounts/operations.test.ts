@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest'
 import { AppError } from '../../../common/errors.ts'
-import { account, fakeGroups, goodSession } from '../../testing/fake-groups.ts'
+import { account, fakeGroups, goodSession, noOthers } from '../../testing/fake-groups.ts'
 import { accountServer, passwords } from '../../testing/role.ts'
 import { badFields } from '../../testing/serve.ts'
 
@@ -13,6 +13,7 @@ describe('accounts and sessions', () => {
     attemptsLeft: 3,
     retryAfterMs: 0,
     answered: false,
+    ...noOthers,
   })
   const nobody = {
     found: false,
@@ -21,6 +22,7 @@ describe('accounts and sessions', () => {
     attemptsLeft: 3,
     retryAfterMs: 0,
     answered: false,
+    ...noOthers,
   }
 
   /** Also counts the hashes that it computes. */

@@ -7,8 +7,8 @@ import { AppError } from '../../../common/errors.ts'
 import { usernameKey } from '../../../common/unicode.ts'
 import type { Account__Output } from '../../../db-customers/api.ts'
 import type { Api } from '../../../platform/http/api.ts'
-import type { BodyOf } from '../../../platform/http/operation.ts'
 import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
+import type { AccountRequest } from '../../api/account-client.ts'
 import type { AccountBody, SessionBody } from '../../api/bodies.ts'
 import * as operations from '../../api/operations/accounts.ts'
 import {
@@ -26,8 +26,10 @@ import { keyOf } from '../writes.ts'
 import { addDeletion } from './deletion.ts'
 import { addEmailOperations } from './email-operations.ts'
 import { addLinkOperations } from './link-operations.ts'
-import { type AccountOptions, type Checked, createPasswordCheck } from './password-check.ts'
+import type { Checked } from './logins.ts'
+import { type AccountOptions, createPasswordCheck } from './password-check.ts'
 import { addSessionOperations } from './session-operations.ts'
+import { signUp } from './sign-up.ts'
 
 /** How a role shows its accounts. */
 export type AccountView = {
@@ -53,10 +55,12 @@ export function addAccountOperations(
   // Twice as many as accounts, so that there is room for taken names and repeated requests.
   const attempts = new AttemptCounter(2 * accountsPerWindow, windowSeconds, tooManyAccounts)
   api.operation(
-    operations.createAccount(view.schema),
+    operations.createAccount(view.schema, { isBuyer: sessions.role === 'BUYER' }),
     async ({ request, response, body: wanted, deadline }) => {
       attempts.count(request)
-      const reply = await createAccount(request, response, wanted, deadline, options)
+      const reply = await ('email' in wanted
+        ? signUp({ request, response, deadline }, wanted, { ...options, checkPassword })
+        : createAccount(request, response, wanted, deadline, options))
       assert(reply.account !== null, 'the group returns the new account')
       return { status: 201, body: view.body(reply.account), replayed: reply.replayed }
     },
@@ -85,7 +89,7 @@ export function addAccountOperations(
   })
   addSessionOperations(api, { ...options, checkPassword })
   addEmailOperations(api, { ...options, checkPassword })
-  addLinkOperations(api, options)
+  addLinkOperations(api, { ...options, checkPassword })
   addDeletion(api, { ...options, checkPassword })
   return { checkPassword }
 }
@@ -96,7 +100,7 @@ const tooManyAccounts = 'Too many attempts to create accounts from this address'
 async function createAccount(
   request: Request,
   response: Response,
-  { username, password, name = username }: BodyOf<typeof operations.createAccount>,
+  { username, password, name = username }: AccountRequest,
   deadline: Deadline,
   options: RoleOptions,
 ) {

@@ -2,14 +2,11 @@
  * Checks passwords, for logins and for the writes that need one. Failures count towards the same
  * limits.
  */
-import { createHash } from 'node:crypto'
 import type { Request, Response } from 'express'
 import type { Deadline, RequestDeadline } from '../../../common/deadline.ts'
 import { AppError } from '../../../common/errors.ts'
 import { isEmail } from '../../../common/office/mail.ts'
-import { LOCKED_PASSWORD } from '../../../common/office/standing.ts'
-import { formerUsernameKeys, usernameKey } from '../../../common/unicode.ts'
-import type { Account__Output } from '../../../db-customers/api.ts'
+import { usernameKey } from '../../../common/unicode.ts'
 import type { Idempotency } from '../../../platform/http/idempotency.ts'
 import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
 import { tidyEmail } from '../../api/email-address.ts'
@@ -18,19 +15,18 @@ import { unkeyedContext, type WriteContext, writeOnce } from '../groups.ts'
 import type { RoleOptions } from '../process.ts'
 import type { Role } from '../sessions.ts'
 import { keyOf } from '../writes.ts'
+import { type Checked, findLogin } from './logins.ts'
 import { KeyedQueues } from './task-queue.ts'
 
 export type Attempt = {
   readonly username: string
   readonly password: string
+  /** It is the username of a known account, even if it looks like an e-mail address. */
+  readonly isUsername?: true
+  /** For a password that fits no account. It counts the attempt itself, before the next begins. */
+  readonly otherwise?: () => Promise<void>
   /** Of the write that the check is for. Once that is answered, nothing is checked. */
   readonly requestId?: string
-}
-
-export type Checked = {
-  readonly account: Account__Output
-  /** What the password was checked against. Empty: it was not checked. */
-  readonly checkedHash: string
 }
 
 export type Call = {
@@ -49,7 +45,8 @@ export function createPasswordCheck(options: RoleOptions): PasswordCheck {
   // passwords at once, before the first failure is counted.
   const queues = new KeyedQueues()
   return (call, attempt) => {
-    const key = JSON.stringify([usernameKey(attempt.username), clientAddressOf(call.request)])
+    const name = usernameKey(tidyEmail(attempt.username))
+    const key = JSON.stringify([name, clientAddressOf(call.request)])
     return queues.run(key, () => checkPassword(call, attempt, options))
   }
 }
@@ -57,49 +54,33 @@ export function createPasswordCheck(options: RoleOptions): PasswordCheck {
 /** Checks the limit before it hashes the password, and writes only after a failure. */
 async function checkPassword(
   { request, response, deadline }: Call,
-  { username, password, requestId = '' }: Attempt,
-  { groups: { customers }, sessions: { role }, passwords, config }: RoleOptions,
+  { username, password, isUsername, otherwise, requestId = '' }: Attempt,
+  options: RoleOptions,
 ): Promise<Checked | undefined> {
-  const { failedLoginsPerWindow: limit, windowSeconds } = config.rateLimits
-  const lookUp = async (key: string, email = '') => {
-    const attempt = { role, usernameKey: key, address: clientAddressOf(request) }
-    const fields = { ...attempt, email, limit, windowSeconds, requestId }
-    return { attempt, known: await customers.getCredentials(fields, { deadline }) }
-  }
-  let latest = await lookUp(usernameKey(username))
-  for (const key of formerUsernameKeys(username)) {
-    if (!latest.known.found) latest = await lookUp(key)
-  }
-  const email = tidyEmail(username)
-  if (!latest.known.found && isEmail(email)) latest = await lookUp(keyOfEmail(email), email)
-  const { attempt, known } = latest
-  const { account } = known
-  if (known.answered && account !== null) return { account, checkedHash: '' }
+  const { failedLoginsPerWindow: limit, windowSeconds } = options.config.rateLimits
+  const tidy = tidyEmail(username)
+  const email = !isUsername && isEmail(tidy) ? tidy : undefined
+  const address = clientAddressOf(request)
+  const login = await findLogin({ username, email, address, requestId }, options, deadline)
+  const { known } = login
+  if (known.answered && known.account !== null) return { account: known.account, checkedHash: '' }
   const show = (state: Attempts) =>
     showLimit(response, 'failed-logins', { ...state, limit, windowSeconds })
   if (known.retryAfterMs > 0) {
     show(known)
     throw tooMany('Too many failed logins', known.retryAfterMs)
   }
-  const hash =
-    known.found && known.passwordHash !== LOCKED_PASSWORD ? known.passwordHash : undefined
-  if ((await passwords.verify(hash, password, attempt.address)) && account !== null) {
-    show(known)
-    return { account, checkedHash: known.passwordHash }
+  const checked = await login.check(password)
+  if (otherwise) {
+    if (checked === undefined) await otherwise()
+    return checked
   }
-  show(afterAttempt(known))
-  if (limit > 0) {
-    const context = unkeyedContext()
-    await customers.recordFailedLogin({ ...attempt, context, windowSeconds }, { deadline })
+  show(checked ? known : afterAttempt(known))
+  if (checked === undefined && limit > 0) {
+    const failure = { ...login.attempt, context: unkeyedContext(), windowSeconds }
+    await options.groups.customers.recordFailedLogin(failure, { deadline })
   }
-  return undefined
-}
-
-/**
- * Its failures are counted under this key, which is no username's and does not show the address.
- */
-function keyOfEmail(email: string): string {
-  return `E-${createHash('sha256').update(email.toLowerCase()).digest('hex')}`
+  return checked
 }
 
 /** What a command needs to check that the holder of a session has just given the password. */
@@ -116,7 +97,7 @@ type ProvenWrite<Reply> = {
   readonly step: string
   /** Default: the key of the request, among those of the account. */
   readonly idempotency?: Idempotency
-  readonly write: (proof: Proof, accountId: number) => Promise<Reply>
+  readonly write: (proof: Proof, accountId: number, username: string) => Promise<Reply>
 }
 
 /** Checks the session and the password, and then writes. WRONG_PASSWORD, RATE_LIMITED. */
@@ -129,11 +110,12 @@ export async function writeWithPassword<Reply>(
   const { account, tokenHash } = await sessions.check(call.request, call.deadline)
   const idempotency = given ?? keyOf(call.request, account.id, options)
   const requestId = idempotency.requestIdFor(step)
-  const checked = await checkPassword(call, { username: account.username, password, requestId })
+  const attempt = { username: account.username, isUsername: true, password, requestId } as const
+  const checked = await checkPassword(call, attempt)
   if (checked === undefined) throw new AppError('WRONG_PASSWORD')
   const proof = { role: sessions.role, tokenHash, checkedHash: checked.checkedHash }
   const reply = await writeOnce(idempotency, step, (context) =>
-    write({ ...proof, context }, account.id),
+    write({ ...proof, context }, account.id, account.username),
   )
   return { ...reply, accountId: account.id }
 }

@@ -10,8 +10,11 @@ import { TaskQueue } from './task-queue.ts'
 const HASHES_AT_ONCE_MAX = 4
 
 export type Passwords = {
-  /** The encoded hash, with its salt and parameters. `address`: of the client that asks. */
-  hash(password: string, address: string): Promise<string>
+  /**
+   * The encoded hash, with its salt and parameters. `address`: of the client that asks.
+   * The salt is random by default.
+   */
+  hash(password: string, address: string, salt?: Uint8Array): Promise<string>
   /** False for an undefined hash (there is no such user), after the same time as for a real one. */
   verify(hash: string | undefined, password: string, address: string): Promise<boolean>
 }
@@ -26,7 +29,8 @@ export async function createPasswords(options: {
   const queue = new TaskQueue(Math.min(availableParallelism(), HASHES_AT_ONCE_MAX))
   const hashOfNobody = await hash(randomBytes(32).toString('base64url'), cost)
   return {
-    hash: (password, address) => queue.run(() => hash(password, cost), address),
+    hash: (password, address, salt) =>
+      queue.run(() => hash(password, { ...cost, ...(salt && { salt }) }), address),
     async verify(encoded, password, address) {
       const isRight = await queue.run(() => verify(encoded ?? hashOfNobody, password), address)
       return isRight && encoded !== undefined

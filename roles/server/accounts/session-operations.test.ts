@@ -1,6 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import { AppError } from '../../../common/errors.ts'
-import { account, type FakeGroups, fakeGroups, goodSession } from '../../testing/fake-groups.ts'
+import {
+  account,
+  type FakeGroups,
+  fakeGroups,
+  goodSession,
+  noOthers,
+} from '../../testing/fake-groups.ts'
 import { accountServer, passwords } from '../../testing/role.ts'
 import { badFields, TOKEN } from '../../testing/serve.ts'
 import type { Customers } from '../groups.ts'
@@ -11,7 +17,13 @@ const oldHash = await passwords.hash(request.currentPassword, '')
 
 describe('changing the password', () => {
   function accountWith(credentials: object = {}): FakeGroups {
-    const known = { found: true, account: account(), passwordHash: oldHash, answered: false }
+    const known = {
+      found: true,
+      account: account(),
+      passwordHash: oldHash,
+      answered: false,
+      ...noOthers,
+    }
     const customers: Partial<Customers> = {
       ...goodSession(),
       getCredentials: async () => ({ ...known, attemptsLeft: 3, retryAfterMs: 0, ...credentials }),
@@ -154,7 +166,7 @@ describe('a login', () => {
       getCredentials: async ({ usernameKey }) => {
         const found = usernameKey === '\ua7ceda'
         const known = { found, account: found ? account() : null, passwordHash: oldHash }
-        return { ...known, answered: false, attemptsLeft: 3, retryAfterMs: 0 }
+        return { ...known, ...noOthers, answered: false, attemptsLeft: 3, retryAfterMs: 0 }
       },
       createSession: goodSession().checkSession as never,
     })
@@ -164,7 +176,13 @@ describe('a login', () => {
   })
 
   it('tells the group where it comes from, as harmless text', async () => {
-    const credentials = { found: true, account: account(), passwordHash: oldHash, answered: false }
+    const credentials = {
+      found: true,
+      account: account(),
+      passwordHash: oldHash,
+      answered: false,
+      ...noOthers,
+    }
     const groups = fakeGroups({
       getCredentials: async () => ({ ...credentials, attemptsLeft: 3, retryAfterMs: 0 }),
       createSession: goodSession().checkSession as never,

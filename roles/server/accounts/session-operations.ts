@@ -1,10 +1,13 @@
 /** Changes the password, lists the sessions of an account, and ends them. */
+import { isGeneratedUsername } from '../../../common/office/mail.ts'
 import type { Api } from '../../../platform/http/api.ts'
 import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
 import * as operations from '../../api/operations/accounts.ts'
 import { bearerToken, tokenHash } from '../sessions.ts'
 import { listedSessionBody, pageBody } from '../wire.ts'
 import { writeInSession } from '../writes.ts'
+import { readContact } from './email-operations.ts'
+import { hashForSignUp } from './logins.ts'
 import { type AccountOptions, writeWithPassword } from './password-check.ts'
 
 export function addSessionOperations(api: Api, options: AccountOptions): void {
@@ -20,8 +23,15 @@ function addChangePassword(api: Api, options: AccountOptions): void {
     const { ended, replayed } = await writeWithPassword(call, options, {
       password: body.currentPassword,
       step: 'password',
-      async write(proof) {
-        const passwordHash = await passwords.hash(body.newPassword, clientAddressOf(request))
+      async write(proof, id, username) {
+        const address = clientAddressOf(request)
+        const contact = isGeneratedUsername(username)
+          ? await readContact(id, options, deadline)
+          : undefined
+        const email = contact?.signUpEmail
+        const passwordHash = await (email
+          ? hashForSignUp(body.newPassword, { email, address }, options)
+          : passwords.hash(body.newPassword, address))
         return await groups.customers.changePassword({ ...proof, passwordHash }, { deadline })
       },
     })

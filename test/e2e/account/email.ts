@@ -96,7 +96,7 @@ export function emailRules(cluster: () => TestCluster): void {
     },
   )
 
-  it('a confirmed address logs in, unless it is a username or has two accounts [A17]', async () => {
+  it('a confirmed address logs in, unless two accounts share it and the password [A17]', async () => {
     const email = `${uniqueName('A-rather-long-name-of-somebody')}@example.com`
     const idAfter = async (username: string, given = password) =>
       (await stranger().login({ username, password: given })).account.id
@@ -113,11 +113,21 @@ export function emailRules(cluster: () => TestCluster): void {
     expect(await codeOf(idAfter(email, 'a guess'))).toBe('BAD_CREDENTIALS')
     await confirm(await newBuyer(report()), email)
     expect(await codeOf(idAfter(email))).toBe('BAD_CREDENTIALS')
+  })
 
-    const short = `${uniqueName('b')}@a.example`
-    await confirm(first, short)
-    const namesake = await newBuyer(report(), short)
-    expect(await idAfter(short)).toBe((await namesake.me()).id)
+  it("a confirmed address wins over a stranger's username [A17]", async () => {
+    const owner = await newBuyer(report())
+    const email = `${uniqueName('b')}@a.example`
+    await owner.setEmail({ email, password })
+    await owner.confirmEmail({ token: await tokenSentTo(cluster(), email, 'Confirm') })
+    const idAfter = async (given: string) =>
+      (await stranger().login({ username: email, password: given })).account.id
+    const namesake = stranger()
+    const { id } = await namesake.createAccount({ username: email, password: newPassword })
+    expect(await idAfter(password)).toBe((await owner.me()).id)
+    expect((await namesake.login({ username: email, password: newPassword })).account.id).toBe(id)
+    await namesake.changePassword({ currentPassword: newPassword, newPassword: password })
+    expect(await idAfter(password)).toBe((await owner.me()).id)
   })
 
   it('a link resets the password once, and ends all sessions [A11]', async () => {

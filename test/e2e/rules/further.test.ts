@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { differences } from '../../../torture/cluster/databases.ts'
 import { emailRules } from '../account/email.ts'
+import { signUpRules } from '../account/sign-up.ts'
 import { browsingRules } from '../browsing.ts'
 import { claimRules } from '../checkout/claims.ts'
 import { addressRules, deliveryRules } from '../checkout/deliveries.ts'
@@ -51,6 +52,7 @@ describe('what is on the shelves', () => shelfRules(here))
 describe('finding things', () => findingRules(here))
 describe('the operator’s decisions', () => moderationRules(here))
 describe('an e-mail address', () => emailRules(here))
+describe('a sign-up with an address', () => signUpRules(here))
 // These mostly wait, so they run at the same time.
 describe.concurrent('after a purchase', () => {
   describe('deliveries', () => deliveryRules(here))

@@ -14,6 +14,7 @@ import { until } from '../../../platform/until.ts'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { withDatabase } from '../../../torture/cluster/databases.ts'
 import { decliningCard, goodCard, password, lamp } from '../../../demo/people.ts'
+import { newAddress, tokenSentTo } from '../account/addresses.ts'
 import { uniqueName } from '../people.ts'
 import { buyerAgain, codeOf, putUp } from './asking.ts'
 
@@ -241,6 +242,29 @@ describe('limits', needs(wholeLoopback), () => {
     }
     expect(await login(0, password, '127.0.0.3')).toMatchObject({ status: 201 })
     expect(await owner.me()).toMatchObject({ username })
+  })
+
+  it("a reset takes back the failed logins of its account, and no other's [A11, L3]", async () => {
+    const [server = ''] = cluster.report.buyers
+    const [email, from] = [newAddress(), '127.0.0.31']
+    const send = async (path: string, body: object) => (await post(server, path, body, from)).status
+    const login = (username: string, given: string) =>
+      send('/v1/sessions', { username, password: given })
+    expect(await send('/v1/accounts', { email, password })).toBe(201)
+    expect(await login('nobody', password)).toBe(401)
+    for (let n = 1; n < failedLoginsMax; n += 1) expect(await login(email, 'a guess')).toBe(401)
+    expect(await login(email, password)).toBe(429)
+    expect(await send('/v1/accounts', { email, password })).toBe(429)
+
+    expect(await send('/v1/password-resets', { usernameOrEmail: email })).toBe(202)
+    const reset = {
+      token: await tokenSentTo(cluster, email, 'Reset'),
+      newPassword: 'a new password',
+    }
+    expect(await send('/v1/password-resets/complete', reset)).toBe(204)
+    expect(await login(email, reset.newPassword)).toBe(201)
+    for (let n = 1; n < failedLoginsMax; n += 1) expect(await login('other', password)).toBe(401)
+    expect(await login('other', password)).toBe(429)
   })
 
   it('wrong passwords count as failed logins when the password is changed, too [A9, L3, L4]', async () => {

@@ -9,7 +9,7 @@ import { productsApplication } from '../../../db-products/application.ts'
 import { type ProductsCommand, services } from '../../../db-products/calls.ts'
 import type { Calls } from '../../../replication/replica/declarations.ts'
 import { scratchPostgres } from '../postgres/postgres-fixture.ts'
-import { accountStory, erasureStory } from './customers/accounts.ts'
+import { accountStory, signUpStory, erasureStory } from './customers/accounts.ts'
 import { officeStory } from './customers/office.ts'
 import { cartStory, purchaseStory } from './customers/purchases.ts'
 import { shopStory, shopTests } from './customers/shops.ts'
@@ -36,7 +36,15 @@ const ofProducts = [
   ...[spreadStory, splitStory, scatterStory, repricingStory, tillStory, setupStory],
   ...[portalStory, sellingStory, buyingStory, rosterStory, bucketStory, galleryStory],
 ]
-const ofCustomers = [accountStory, erasureStory, cartStory, purchaseStory, officeStory, shopStory]
+const ofCustomers = [
+  accountStory,
+  signUpStory,
+  erasureStory,
+  cartStory,
+  purchaseStory,
+  officeStory,
+  shopStory,
+]
 
 // The compiler names a command that no story has.
 type LeftOut<Type, Stories extends readonly Story<string>[]> = Exclude<

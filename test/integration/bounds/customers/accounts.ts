@@ -1,10 +1,17 @@
 /** Accounts: all their sessions, all that expires at one moment, and all rows of a deleted one. */
 import { expect } from 'vitest'
 import type { LinkKind } from '../../../../common/office/mail.ts'
-import { type AccountRow, attempts } from '../../../../db-customers/accounts/tables.ts'
+import { type AccountRow, accounts, attempts } from '../../../../db-customers/accounts/tables.ts'
+import { keyOfEmail } from '../../../../db-customers/accounts/attempts.ts'
 import { addresses } from '../../../../db-customers/addresses/tables.ts'
 import { stampOf } from '../../../../db-customers/mail/rows.ts'
-import { type EmailRow, outbox } from '../../../../db-customers/mail/tables.ts'
+import {
+  type EmailRow,
+  emails,
+  outbox,
+  type SignUpRow,
+  signUps,
+} from '../../../../db-customers/mail/tables.ts'
 import { actions } from '../../../../db-customers/office/tables.ts'
 import { purchases } from '../../../../db-customers/purchases/tables.ts'
 import { sessions } from '../../../../db-customers/sessions/tables.ts'
@@ -108,6 +115,36 @@ export const accountStory = story({
     )
     const left = 'SELECT FROM state.sessions UNION ALL SELECT FROM state.former_emails'
     await group.checkTime('medium', 700_000, left)
+  },
+})
+
+export const signUpStory = story({
+  name: 'an address that thousands have signed up with, and that many clients have failed with',
+  commands: ['signUp', 'countUnconfirmedMail'],
+  async run(group) {
+    const email = longestEmail()
+    const { username, usernameKey, name } = newAccount()
+    const wanted = { email, username, name, passwordHash, client }
+    await group.prepare('signUp', wanted)
+    const [holder] = await group.rows<AccountRow>('SELECT * FROM state.accounts')
+    const [pending] = await group.rows<EmailRow>('SELECT * FROM state.emails')
+    const [signUp] = await group.rows<SignUpRow>('SELECT * FROM state.sign_ups')
+    await group.copyRow(accounts, 3_000, { id: 'n + 10', password_hash: 'n::text' })
+    await group.copyRow(emails, 3_000, { account_id: 'n + 10' })
+    await group.copyRow(signUps, 3_000, { buyer_id: 'n + 10', has_bought: 'true' })
+    const second = { ...wanted, username: newAccount().username, passwordHash: letters(512) }
+    await group.check('small', 'signUp', second)
+    await group.check('small', 'countUnconfirmedMail', { email })
+    await group.check('small', 'askForReset', { role, usernameKey, email, client })
+
+    for (const key of [username, keyOfEmail(email)]) {
+      await group.prepare('recordFailedLogin', { role, usernameKey: key, ...client })
+    }
+    await group.copyRow(attempts, 1_000, { address: 'n::text' }, "kind LIKE 'login_failed%'")
+    await logIn(group, SESSIONS)
+    const stamp = stampOf('reset', holder as AccountRow, pending, signUp)
+    const link = { role, accountId: account.id, stamp, expiresAtMs: group.nowMs + 1 }
+    await group.check('medium', 'resetPassword', { link, passwordHash })
   },
 })
 

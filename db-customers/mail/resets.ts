@@ -1,0 +1,125 @@
+/** Sends the link that resets a forgotten password, and sets the new one. */
+import { z } from 'zod'
+import { type Outcome, succeed } from '../../common/errors.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { writeMail } from '../../replication/mail/rows.ts'
+import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
+import { forgetFailedLogins, keyOfEmail } from '../accounts/attempts.ts'
+import { withDetailsHidden } from '../accounts/hidden.ts'
+import { accountAt, accounts, usernames } from '../accounts/tables.ts'
+import { command } from '../declare.ts'
+import * as field from '../fields.ts'
+import { endsSessions } from '../sessions/lease.ts'
+import { removeSession, sessionsOfAccount } from '../sessions/rows.ts'
+import { followLink, limitsOfClient, link, tooMany } from './links.ts'
+import { notify } from './notices.ts'
+import { accountsWithEmailSql, emailKey, stampOf, takeAttempt, takeResetLink } from './rows.ts'
+import { mailedAddress, reachableSignUpsSql, signUpOf, signUpsSinceVersion } from './sign-ups.ts'
+import { type EmailRow, emails, type SignUpRow, signUps } from './tables.ts'
+
+/** Older replicas leave the counts of failed logins as they are. */
+const liftsLockSinceVersion = 23
+
+const forgotten = z.object({
+  role: field.role,
+  usernameKey: field.usernameKey.or(z.literal('')),
+  email: field.email.or(z.literal('')),
+  client: field.clientLimit,
+})
+
+const reset = z.object({ link, passwordHash: field.passwordHash })
+
+export const resetCalls = {
+  askForReset: command('askForReset', {
+    since: 13,
+    callers: ['sellers', 'buyers'],
+    refusals: ['RATE_LIMITED'],
+    shape: forgotten,
+    apply: askForReset,
+    reply: (_, replayed) => ({ replayed }),
+  }),
+
+  resetPassword: command('resetPassword', {
+    ...endsSessions,
+    since: 13,
+    callers: ['sellers', 'buyers'],
+    refusals: ['LINK_INVALID'],
+    shape: reset,
+    apply: resetPassword,
+    reply: (_, replayed) => ({ replayed }),
+  }),
+}
+
+/** Only the client's own limit shows in the outcome. So it does not tell who has an account. */
+async function askForReset(
+  body: z.output<typeof forgotten>,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<Outcome<object>> {
+  const waitMs = await takeAttempt(limitsOfClient(body.client), tables, groupTimeMs)
+  if (waitMs > 0) return tooMany(waitMs)
+  for (const id of await accountsNamed(body, tables)) {
+    const account = await accountAt(body.role, id, tables)
+    const email = await tables.get(emails, emailKey(account))
+    const signUp = await signUpOf(email, tables)
+    const address = mailedAddress(email, signUp)
+    if (!address || !(await takeResetLink({ address, signUp }, tables, groupTimeMs))) continue
+    const cause = { kind: 'reset', about: stampOf('reset', account, email, signUp) } as const
+    await writeMail(account, cause, tables, groupTimeMs)
+  }
+  return succeed({})
+}
+
+/** Those that have confirmed the address come first, so that no stranger's takes their link. */
+async function accountsNamed(
+  { role, usernameKey, email }: z.output<typeof forgotten>,
+  tables: TableSession,
+): Promise<number[]> {
+  const named = await tables.get(usernames, { role, username_key: usernameKey })
+  const { rows } = email ? await tables.select(accountsWithEmailSql, [role, email]) : { rows: [] }
+  const holders = (rows as Pick<EmailRow, 'account_id'>[]).map(({ account_id }) => account_id)
+  const others = role === 'buyer' && email ? await signedUp(email, holders, tables) : []
+  return [...new Set([...(named ? [named.account_id] : []), ...holders, ...others])]
+}
+
+/** Those with orders, so that none is lost. Otherwise the newest, unless the address has a holder. */
+async function signedUp(
+  address: string,
+  holders: readonly number[],
+  tables: TableSession,
+): Promise<number[]> {
+  if (!(await isGroupAt(signUpsSinceVersion, tables))) return []
+  const { rows } = await tables.select(reachableSignUpsSql, [address])
+  const found = rows as SignUpRow[]
+  const buyers = found.filter(({ has_bought }) => has_bought)
+  const chosen = buyers.length + holders.length > 0 ? buyers : found.slice(0, 1)
+  return chosen.map(({ buyer_id }) => buyer_id)
+}
+
+async function resetPassword(
+  body: z.output<typeof reset>,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<Outcome<object>> {
+  const found = await followLink('reset', body.link, tables, groupTimeMs)
+  if (!found.ok) return found
+  const { email, signUp } = found.value
+  let account = { ...found.value.account, password_hash: body.passwordHash }
+  for (const one of await sessionsOfAccount(email, tables)) removeSession(one, tables)
+  if (signUp) {
+    // Now the account's only holder reads that mailbox, which is what a confirmation shows.
+    tables.remove(signUps, signUp)
+    account = await withDetailsHidden(account, tables, groupTimeMs)
+  }
+  const address = mailedAddress(email, signUp)
+  tables.put(accounts, account)
+  // Whoever knew the old password may have asked for the pending address.
+  tables.put(emails, { ...email, address, pending: null })
+  if (address !== null && (await isGroupAt(liftsLockSinceVersion, tables))) {
+    for (const usernameKey of [account.username_key, keyOfEmail(address)]) {
+      await forgetFailedLogins({ role: account.role, usernameKey }, tables)
+    }
+  }
+  await notify(account, 'password', tables, groupTimeMs)
+  return succeed({})
+}

@@ -1,0 +1,46 @@
+/** Finds the buyers who have signed up with an address and not confirmed it (tables.ts). */
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
+import { type EmailRow, type SignUpRow, signUps } from './tables.ts'
+
+export const signUpsSinceVersion = 23
+
+const withAddressSql = `
+  FROM state.sign_ups JOIN state.accounts ON role = 'buyer' AND id = buyer_id
+  WHERE lower(address) = lower($1 COLLATE "C")`
+
+/** Their passwords are salted with the address. So one hash finds the account among any number. */
+export const signedUpWithHashSql = `
+  SELECT accounts.* ${withAddressSql} AND password_hash = $2 ORDER BY id LIMIT 1`
+
+/** The few that are most likely to be in use. */
+export const signedUpSql = `
+  SELECT accounts.* ${withAddressSql} ORDER BY has_bought DESC, buyer_id DESC LIMIT 3`
+
+/** The same, without those that have entered another address since. It looks at a bounded number. */
+export const reachableSignUpsSql = `
+  SELECT likely.* FROM (
+    SELECT * FROM state.sign_ups WHERE lower(address) = lower($1 COLLATE "C")
+    ORDER BY has_bought DESC, buyer_id DESC LIMIT 50
+  ) likely JOIN state.emails ON role = 'buyer' AND account_id = buyer_id AND pending = likely.address
+  ORDER BY has_bought DESC, buyer_id DESC LIMIT 3`
+
+export async function signUpOf(
+  email: EmailRow | undefined,
+  tables: TableSession,
+): Promise<SignUpRow | undefined> {
+  if (email?.role !== 'buyer' || email.address !== null || email.pending === null) return undefined
+  if (!(await isGroupAt(signUpsSinceVersion, tables))) return undefined
+  return await tables.get(signUps, { buyer_id: email.account_id })
+}
+
+/**
+ * Where the account's mails go. A buyer who enters another address says that the first was wrong, so
+ * it gets no more. Null: nowhere.
+ */
+export function mailedAddress(
+  email: EmailRow | undefined,
+  signUp: SignUpRow | undefined,
+): string | null {
+  return email?.address ?? (signUp && signUp.address === email?.pending ? signUp.address : null)
+}

@@ -1,0 +1,57 @@
+/**
+ * What a buyer no longer sees after a reset through an unconfirmed address, because the account may
+ * have passed to a stranger (db-customers/accounts/hidden.ts).
+ */
+import type { Deadline } from '../../../common/deadline.ts'
+import { parsePurchaseId } from '../../../common/ids.ts'
+import type { Account__Output } from '../../../db-customers/api.ts'
+import type { OrderBody } from '../../api/orders.ts'
+import type { Customers } from '../groups.ts'
+
+/** The ids of the purchases that were opened until `untilMs`, among those that were asked for. */
+export type Hidden = { readonly purchaseIds: ReadonlySet<string>; readonly untilMs: number }
+
+export const nothingHidden: Hidden = { purchaseIds: new Set(), untilMs: 0 }
+
+/** Stands for words that the buyer has written. */
+export const HIDDEN_WORDS = '(hidden)'
+
+/** For nearly all accounts, it needs no call. */
+export async function readHidden(
+  customers: Pick<Customers, 'listHiddenPurchases'>,
+  { hiddenUntilMs: untilMs }: Pick<Account__Output, 'hiddenUntilMs'>,
+  purchaseIds: readonly string[],
+  deadline: Deadline,
+): Promise<Hidden> {
+  if (!untilMs) return nothingHidden
+  const ids = [...new Set(purchaseIds.flatMap((id) => parsePurchaseId(id) ?? []))]
+  const found = await customers.listHiddenPurchases({ context: {}, ids }, { deadline })
+  return { purchaseIds: new Set(found.ids), untilMs }
+}
+
+/** Without what the buyer has written in it, and the answers, which may quote that or a name. */
+export function withoutWords(order: OrderBody, { untilMs }: Hidden): OrderBody {
+  const { cancellation, returns, remarks } = order
+  const isEarlier = (at: string): boolean => Date.parse(at) <= untilMs
+  const hide = (words: string | null): string | null => words && HIDDEN_WORDS
+  return {
+    ...order,
+    ...(cancellation?.by === 'buyer' && {
+      cancellation: { ...cancellation, reason: hide(cancellation.reason) },
+    }),
+    returns: returns.map((one) => {
+      if (!isEarlier(one.requestedAt)) return one
+      const { appeal, verdict, answer } = one
+      return {
+        ...one,
+        reason: HIDDEN_WORDS,
+        answer: hide(answer),
+        ...(appeal && { appeal: HIDDEN_WORDS }),
+        ...(verdict && { verdict: HIDDEN_WORDS }),
+      }
+    }),
+    ...(remarks && {
+      remarks: remarks.map((one) => (isEarlier(one.at) ? { ...one, text: HIDDEN_WORDS } : one)),
+    }),
+  }
+}
