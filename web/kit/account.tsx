@@ -5,7 +5,7 @@ import { LoginForm } from './account/login.tsx'
 import { Button, Dialog } from './components.tsx'
 import { Heading } from './frame.tsx'
 import { useAction } from './loading.tsx'
-import type { Session } from './session.ts'
+import { type Session, shownName } from './session.ts'
 import './account/account.css'
 
 type Props = { readonly session: Session }
@@ -14,6 +14,8 @@ type Props = { readonly session: Session }
 export function AccountMenu({ session }: Props) {
   const { isBusy, run } = useAction()
   const holder = session.holder.value
+  const account = session.account.value
+  const name = account ? shownName(account) : holder?.name
   const prompt = session.prompt.value
   return (
     <div class="account">
@@ -25,8 +27,8 @@ export function AccountMenu({ session }: Props) {
         <>
           <a class="button quiet to-account" href="/account" title="Your account">
             <UserRound size={18} />
-            <span class="unseen">Your account:</span>{' '}
-            <bdi class="holder">{(session.account.value ?? holder).name}</bdi>
+            <span class="unseen">{name ? 'Your account:' : 'Your'}</span>{' '}
+            <bdi class="holder">{name || 'Account'}</bdi>
           </a>
           <Button
             look="quiet"

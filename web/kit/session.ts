@@ -1,6 +1,11 @@
 /** Who is logged in. All windows of a browser share the session, and it outlasts a reload. */
 import { signal } from '@preact/signals'
-import type { AccountClient, AccountRequest } from '../../roles/api/account-client.ts'
+import { isGeneratedUsername, UNNAMED_BUYER } from '../../common/office/mail.ts'
+import type {
+  AccountClient,
+  AccountRequest,
+  SignUpRequest,
+} from '../../roles/api/account-client.ts'
 import { ApiProblem, isPaused } from '../../roles/api/api-problem.ts'
 import type { AccountBody } from '../../roles/api/bodies.ts'
 import { Cancelled } from './loading.tsx'
@@ -22,6 +27,10 @@ type LoginOptions = { readonly isNew: boolean; readonly stayLoggedIn: boolean }
 
 const isUnauthorized = (error: unknown): boolean =>
   error instanceof ApiProblem && error.status === 401
+
+/** A buyer who has signed up with an address has no name to show. */
+export const shownName = ({ username, name }: AccountBody): string =>
+  isGeneratedUsername(username) && name === UNNAMED_BUYER ? '' : name
 
 export class Session {
   readonly holder = signal<Holder | undefined>(undefined)
@@ -52,16 +61,20 @@ export class Session {
     this.#store.watch(() => this.#use(this.#store.read()))
   }
 
-  async logIn(request: AccountRequest, { isNew, stayLoggedIn }: LoginOptions): Promise<void> {
-    const { username, password } = request
-    // Not again, if only the login has failed.
+  async logIn(
+    request: AccountRequest | SignUpRequest,
+    { isNew, stayLoggedIn }: LoginOptions,
+  ): Promise<void> {
+    const { password } = request
+    const username = 'email' in request ? request.email : request.username
+    // Not again, if only the login has failed. A sign-up with an address can be repeated.
     if (isNew && username !== this.#created) await this.client.createAccount(request)
-    if (isNew) this.#created = username
+    if (isNew && 'username' in request) this.#created = username
     const begun = await this.client.login({ username, password, stayLoggedIn })
     const { token, account, idleTimeoutSeconds } = begun
     this.#created = undefined
     this.hasExpired.value = false
-    this.#keep({ token, id: account.id, name: account.name, idleTimeoutSeconds })
+    this.#keep({ token, id: account.id, name: shownName(account), idleTimeoutSeconds })
     this.account.value = account
   }
 

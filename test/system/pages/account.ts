@@ -7,7 +7,17 @@ import { until } from '../../../platform/until.ts'
 import { offer } from '../../e2e/checkout/market.ts'
 import { linkIn, type Mailbox } from '../../e2e/mail/mailbox.ts'
 import { newBuyer, newSeller } from '../../e2e/people.ts'
-import { createAccount, follow, logIn, look, password, press, see, type Visit } from './browser.ts'
+import {
+  createAccount,
+  emailOf,
+  follow,
+  logIn,
+  look,
+  password,
+  press,
+  see,
+  type Visit,
+} from './browser.ts'
 import { checkOut, newUsername, withCart } from './shopping.ts'
 
 /** In the dialog that is open. */
@@ -16,8 +26,8 @@ async function confirmWith(page: Page, given: string, button: string): Promise<v
   await press(page, button)
 }
 
-async function askForLink(page: Page, usernameOrEmail: string): Promise<void> {
-  await page.getByLabel('Username or email').fill(usernameOrEmail)
+async function askForLink(page: Page, email: string): Promise<void> {
+  await page.getByLabel('Email', { exact: true }).fill(email)
   await press(page, 'Send me a link')
   await see(page, 'an email is on its way')
 }
@@ -65,12 +75,13 @@ export function accountTests(visit: () => Visit, mailbox: () => Mailbox): void {
     await desk.unrouteAll({ behavior: 'ignoreErrors' })
   })
 
-  it('a buyer confirms an address, and resets the password by a mail [A10, A11]', async () => {
+  it('a buyer confirms an address, and resets the password by a mail [A10, A11, A20]', async () => {
     const username = newUsername()
-    const address = `${username}@example.com`
+    const address = emailOf(username)
     const page = await openShop('/account')
+    await look(page, 'account-login')
     await press(page, 'Sign up')
-    await page.getByLabel('Email').fill(address)
+    await look(page, 'account-sign-up')
     await createAccount(page, username)
     await see(page, 'Not confirmed yet')
     await look(page, 'account-pending')
@@ -82,6 +93,12 @@ export function accountTests(visit: () => Visit, mailbox: () => Mailbox): void {
     // So far, the page has done what the scanner of a mail provider would make it do.
     await page.reload()
     await see(page, 'Not confirmed yet')
+    await press(stranger, 'Confirm my address')
+    await stranger.getByLabel('Password').fill('a wrong one')
+    await look(stranger, 'account-confirming-password')
+    await press(stranger, 'Confirm my address')
+    await see(stranger, 'This is not its password.')
+    await stranger.getByLabel('Password').fill(password)
     await press(stranger, 'Confirm my address')
     await see(stranger, 'Your address is confirmed.')
     expect(stranger.url()).toMatch(/\/account\/confirm$/)
@@ -114,15 +131,26 @@ export function accountTests(visit: () => Visit, mailbox: () => Mailbox): void {
     await press(stranger, 'Set the password')
     await see(stranger, 'This link is used or has expired')
     await look(stranger, 'account-link-used')
-    await page.getByLabel('Username').fill(username)
+    await page.getByLabel('Email', { exact: true }).fill(address)
     await page.getByLabel('Password').fill(password)
     await press(page, 'Log in')
-    await see(page, /wrong/i)
+    await see(page, 'Wrong email or password.')
     await logIn(page, address, newPassword)
   })
 
-  it('keeps a new account whose address could not be set', async () => {
+  it('asks a new buyer to wait while the marketplace is upgraded', async () => {
     const page = await openShop('/account')
+    const json = { code: 'UNAVAILABLE', awaitsUpgrade: true, mayTakeEffect: false }
+    await page.route('**/v1/accounts', (route) => route.fulfill({ status: 503, json }))
+    await press(page, 'Sign up')
+    await page.getByLabel('Email', { exact: true }).fill(emailOf(newUsername()))
+    await page.getByLabel('Password').fill(password)
+    await press(page, 'Create account')
+    await see(page, 'The marketplace is being updated')
+  })
+
+  it('keeps a new seller whose address could not be set', async () => {
+    const page = await openDesk('/account')
     const json = { code: 'RATE_LIMITED', detail: 'Too many mails have been asked for' }
     const headers = { 'Retry-After': '3600' }
     await page.route('**/v1/me/email', (route) =>
@@ -169,7 +197,7 @@ export function accountTests(visit: () => Visit, mailbox: () => Mailbox): void {
     await see(page, 'You have not added an email address.')
   })
 
-  it('stays logged in only if asked to, and ends other logins [S12]', async () => {
+  it('keeps a buyer logged in unless told otherwise, and ends other logins [S12]', async () => {
     const { report } = visit().cluster
     const username = newUsername()
     const first = await newBuyer(report, username)
@@ -184,10 +212,10 @@ export function accountTests(visit: () => Visit, mailbox: () => Mailbox): void {
       await logIn(page, username)
       return (await (await answer).json()).idleTimeoutSeconds
     }
-    expect(await idleSecondsOfLogin()).toBe(300)
-    await press(page, 'Log out')
-    await page.getByLabel('Stay logged in').check()
     expect(await idleSecondsOfLogin()).toBe(30 * 86_400)
+    await press(page, 'Log out')
+    await page.getByLabel('Keep me logged in').uncheck()
+    expect(await idleSecondsOfLogin()).toBe(300)
 
     await see(page, 'This browser')
     await press(page, /^Log out .Agora client/)

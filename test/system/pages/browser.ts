@@ -103,18 +103,30 @@ export function follow(page: Page, name: string | RegExp): Promise<void> {
 
 export const password = 'correct horse battery'
 
-/** In the form that the page shows. */
+/** The address with which createAccount() signs up in the shop. */
+export const emailOf = (username: string): string => `${username}@example.com`
+
+const signedUpInShop = new Set<string>()
+
+/** In the form that the page shows. The shop asks for neither a username nor a name. */
 export async function createAccount(page: Page, username: string, name = ''): Promise<void> {
   await press(page, 'Sign up')
-  await page.getByLabel('Username').fill(username)
+  await page.getByRole('button', { name: 'Create account' }).waitFor()
+  if (await page.getByLabel('Display name').isVisible()) {
+    await page.getByLabel('Username').fill(username)
+    await page.getByLabel('Display name').fill(name)
+  } else {
+    await page.getByLabel('Email', { exact: true }).fill(emailOf(username))
+    signedUpInShop.add(username)
+  }
   await page.getByLabel('Password').fill(password)
-  await page.getByLabel('Display name').fill(name)
   await press(page, 'Create account')
   await page.getByRole('button', { name: 'Log out' }).waitFor()
 }
 
 export async function logIn(page: Page, username: string, given = password): Promise<void> {
-  await page.getByLabel('Username').fill(username)
+  const typed = signedUpInShop.has(username) ? emailOf(username) : username
+  await page.getByLabel(/^(Username|Email$)/).fill(typed)
   await page.getByLabel('Password').fill(given)
   await page.getByLabel('Password').press('Enter')
   await page.getByRole('button', { name: 'Log out' }).waitFor()

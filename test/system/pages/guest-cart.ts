@@ -66,7 +66,7 @@ export function guestCartTests(visit: () => Visit): void {
     for (const tab of [page, other]) {
       await tab.goto(at('/checkout'))
       await tab.getByRole('main').getByRole('button', { name: 'Log in' }).first().click()
-      await tab.getByLabel('Username').fill(username)
+      await tab.getByLabel('Email').fill(username)
       await tab.getByLabel('Password').fill(password)
       await tab.getByLabel('Password').press('Enter')
     }

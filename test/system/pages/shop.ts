@@ -6,6 +6,7 @@ import { newBuyer, newSeller } from '../../e2e/people.ts'
 import { putUp } from '../../e2e/rules/asking.ts'
 import {
   createAccount,
+  emailOf,
   follow,
   logIn,
   look,
@@ -71,7 +72,7 @@ export function shopTests(visit: () => Visit): void {
     await press(page, /^Pay \$/)
     await see(page, 'Order confirmed')
     const buyer = createBuyerClient({ servers: visit().cluster.report.buyers })
-    await buyer.login({ username, password })
+    await buyer.login({ username: emailOf(username), password })
     const lines = (await buyer.listOrders()).items.flatMap((order) => order.lines)
     expect(lines.map(({ name, quantity }) => `${quantity} ${name.split(',')[0]}`).sort()).toEqual([
       '1 Record Player',
@@ -142,8 +143,8 @@ export function shopTests(visit: () => Visit): void {
     await expect.poll(() => page.title()).toBe('Trail Shoe, red · Agora')
     await use('Add to cart')
     for (const name of ['Go to cart', 'Check out']) await use(name)
-    await tabTo('Username')
-    await keyboard.type(newUsername())
+    await tabTo('Email')
+    await keyboard.type(emailOf(newUsername()))
     await tabTo('Password')
     await keyboard.type(`${password}\n`)
     const address = { 'Full name': 'Ada', 'Street address': '12 Main Street', City: 'Banff' }
@@ -176,7 +177,7 @@ export function shopTests(visit: () => Visit): void {
       ids.push((await putUp(seller, { ...offer, price: usd(1_000), quantity: 3 })).id)
     const [risen = '', short = '', gone = '', fallen = ''] = ids
     const page = await windows.open(`${cluster.report.buyers[0]}/cart`)
-    await createAccount(page, newUsername(), 'نور الهدى')
+    await createAccount(page, newUsername())
     await see(page, 'Your cart is empty')
     await look(page, 'shop-cart-empty')
     await follow(page, 'Orders')
@@ -220,7 +221,7 @@ export function shopTests(visit: () => Visit): void {
     const page = await atCheckout(visit(), '2-2', username)
     await look(page, 'shop-checkout')
     const elsewhere = createBuyerClient({ servers: cluster.report.buyers })
-    await elsewhere.login({ username, password })
+    await elsewhere.login({ username: emailOf(username), password })
     await payDespite(page, () => elsewhere.endOtherSessions())
     await see(page, 'Your session has ended')
     await look(page, 'shop-login')
@@ -238,7 +239,7 @@ export function shopTests(visit: () => Visit): void {
     const savedUnits = async () => {
       // An account with too many sessions loses its idlest one, which is that of the page.
       if (elsewhere.token !== undefined) await elsewhere.logout()
-      await elsewhere.login({ username, password })
+      await elsewhere.login({ username: emailOf(username), password })
       return (await elsewhere.cart()).lines.map(({ quantity }) => quantity)
     }
     await follow(page, 'Edit cart')
@@ -262,7 +263,7 @@ export function shopTests(visit: () => Visit): void {
     await other.saveCart()
     const page = await atCheckout(visit(), '2-2', first)
     const elsewhere = createBuyerClient({ servers: report.buyers })
-    await elsewhere.login({ username: first, password })
+    await elsewhere.login({ username: emailOf(first), password })
     await payDespite(page, () => elsewhere.endOtherSessions())
     await see(page, 'Your session has ended')
     const sent: string[] = []

@@ -3,6 +3,7 @@ import { signal } from '@preact/signals'
 import { Mail } from 'lucide-preact'
 import type { ComponentChildren } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
+import { isGeneratedUsername } from '../../../common/office/mail.ts'
 import type { EmailBody } from '../../../roles/api/account-bodies.ts'
 import type { EmailRequest } from '../../../roles/api/account-client.ts'
 import { Badge, Button, Field } from '../components.tsx'
@@ -50,19 +51,35 @@ type Task = 'set' | 'repeat' | 'remove'
 export function EmailSection({ session }: Props) {
   const loading = useEmail(session)
   const [dialog, setDialog] = useState<{ readonly task: Task; readonly email: EmailBody }>()
+  // Without a username, the address is the only way to log in.
+  const mayRemove = !isGeneratedUsername(session.account.value?.username ?? '')
   return (
     <Section title="Email" note="For order updates, and to reset a forgotten password.">
       <Loaded from={loading}>
-        {(email) => <Addresses email={email} onTask={(task) => setDialog({ task, email })} />}
+        {(email) => (
+          <Addresses
+            email={email}
+            mayRemove={mayRemove}
+            onTask={(task) => setDialog({ task, email })}
+          />
+        )}
       </Loaded>
       {dialog && <TaskDialog session={session} {...dialog} onClose={() => setDialog(undefined)} />}
     </Section>
   )
 }
 
-type AddressesProps = { readonly email: EmailBody; readonly onTask: (task: Task) => void }
+type AddressesProps = {
+  readonly email: EmailBody
+  readonly mayRemove: boolean
+  readonly onTask: (task: Task) => void
+}
 
-function Addresses({ email: { address, pending }, onTask }: AddressesProps) {
+function Addresses({
+  email: { address, pending, signedUpWith },
+  mayRemove,
+  onTask,
+}: AddressesProps) {
   const hasAny = address !== null || pending !== null
   return (
     <>
@@ -79,6 +96,10 @@ function Addresses({ email: { address, pending }, onTask }: AddressesProps) {
           <small class="muted">
             Open the link that we have sent there. It works for a day.
             {address !== null && ' Until then, emails go to your confirmed address.'}
+            {signedUpWith === pending && ' Until then, our emails leave out your personal details.'}
+            {signedUpWith &&
+              signedUpWith !== pending &&
+              ` Until then, log in with ${signedUpWith}.`}
           </small>
         </div>
       )}
@@ -88,7 +109,7 @@ function Addresses({ email: { address, pending }, onTask }: AddressesProps) {
         <Button look={hasAny ? 'plain' : 'primary'} onClick={() => onTask('set')}>
           {hasAny ? 'Change address' : 'Add an address'}
         </Button>
-        {hasAny && <Button onClick={() => onTask('remove')}>Remove</Button>}
+        {hasAny && mayRemove && <Button onClick={() => onTask('remove')}>Remove</Button>}
       </div>
     </>
   )
@@ -148,6 +169,17 @@ function TaskDialog({ task, email: { address, pending }, ...dialog }: TaskProps)
 export function EmailHint({ session, children }: Props & { readonly children: ComponentChildren }) {
   const { value } = useEmail(session)
   if (value === undefined || value.address !== null) return null
+  if (value.signedUpWith === value.pending) {
+    return (
+      <p class="email-hint muted">
+        <Mail size={18} />
+        <span>
+          Emails about your orders go to <strong>{value.pending}</strong>. Mistyped?{' '}
+          <a href="/account">Change the address</a>
+        </span>
+      </p>
+    )
+  }
   return (
     <p class="email-hint muted">
       <Mail size={18} />

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact'
 import { useLayoutEffect, useState } from 'preact/hooks'
 import { newKey } from '../client-runtime.ts'
-import { Button, Form, Notice } from '../components.tsx'
+import { Button, Field, Form, Notice } from '../components.tsx'
 import { Heading } from '../frame.tsx'
 import { useAction } from '../loading.tsx'
 import type { Session } from '../session.ts'
@@ -68,11 +68,18 @@ export function ConfirmPage({ session }: Props) {
 function Confirm({ session, link }: Props & { readonly link: Link }) {
   const [isDone, setDone] = useState(false)
   const { isBusy, error, run } = useAction()
-  const confirm = () =>
+  const [needsPassword, setNeedsPassword] = useState(false)
+  const confirm = (text: (name: string) => string) =>
     run(async () => {
       const { token, idempotencyKey } = link
-      await session.browse(() => session.client.confirmEmail({ token }, { idempotencyKey }))
-      setDone(true)
+      const request = { token, ...(needsPassword && { password: text('password') }) }
+      try {
+        await session.browse(() => session.client.confirmEmail(request, { idempotencyKey }))
+        setDone(true)
+      } catch (error) {
+        if (needsPassword || !hasCode(error, 'WRONG_PASSWORD')) throw error
+        setNeedsPassword(true)
+      }
     })
   if (isDone) {
     return (
@@ -85,14 +92,27 @@ function Confirm({ session, link }: Props & { readonly link: Link }) {
     )
   }
   if (isUseless(error)) return <Unconfirmed why="This link is used or has expired." />
-  const problem = formProblem(error)
+  const isWrong = hasCode(error, 'WRONG_PASSWORD')
+  const problem = isWrong ? undefined : formProblem(error)
   return (
     <Form onSubmit={confirm}>
       <p>If you have entered this address for your account, confirm it. If not, close this page.</p>
+      {needsPassword && (
+        <Field
+          label="Password"
+          name="password"
+          type="password"
+          autocomplete="current-password"
+          required
+          hint="Enter the password that you signed up with, so that we know the account is yours."
+          problem={isWrong ? 'This is not its password.' : fieldProblem(error, 'password')}
+        />
+      )}
       {problem && <Notice tone="bad">{problem}</Notice>}
       <Button type="submit" look="primary" isBusy={isBusy}>
         Confirm my address
       </Button>
+      {needsPassword && <a href="/account/reset">Forgot your password?</a>}
     </Form>
   )
 }

@@ -1,13 +1,13 @@
 /** The form that logs in or creates an account, and the one for a forgotten password. */
 import { useEffect, useState } from 'preact/hooks'
 import { isEmail } from '../../../common/office/mail.ts'
-import { ApiProblem } from '../../../roles/api/api-problem.ts'
-import { Button, Choice, Field, Form, Notice, Tick } from '../components.tsx'
+import { ApiProblem, isTooOld } from '../../../roles/api/api-problem.ts'
+import { Button, Choice, Field, Form, Notice } from '../components.tsx'
 import { toast } from '../frame.tsx'
 import { LegalNote } from '../legal/pages.tsx'
 import { useAction } from '../loading.tsx'
 import type { Session } from '../session.ts'
-import { fieldProblem, formProblem, problemText } from '../words.ts'
+import { fieldProblem, formProblem, hasCode, problemText } from '../words.ts'
 import { setEmail } from './email.tsx'
 import { NEW_PASSWORD_HINT } from './parts.tsx'
 
@@ -33,9 +33,12 @@ export function LoginForm({ session, expectsNew }: Props & { readonly expectsNew
     )
   }
   const isNew = way === 'new'
-  const problem = formProblem(error)
+  const isShop = session.role === 'buyer'
+  const problem = isShop ? problemInShop(error) : formProblem(error)
+  const submit = (text: (name: string) => string) =>
+    run(() => (isShop && isNew ? signUp(session, text) : enter(session, text, isNew)))
   return (
-    <Form onSubmit={(text) => run(() => enter(session, text, isNew))}>
+    <Form onSubmit={submit}>
       {session.hasExpired.value && (
         <Notice tone="plain">
           {session.wasBeingDeleted
@@ -45,13 +48,13 @@ export function LoginForm({ session, expectsNew }: Props & { readonly expectsNew
       )}
       <Choice label="Account" value={way} options={ways} onChange={setWay} />
       <Field
-        label={isNew ? 'Username' : 'Username or email'}
+        {...(isShop ? emailField(isNew) : { label: isNew ? 'Username' : 'Username or email' })}
         name="username"
         autocomplete="username"
         autocapitalize="none"
         dir="auto"
         required
-        problem={fieldProblem(error, 'username')}
+        problem={fieldProblem(error, isShop && isNew ? 'email' : 'username')}
       />
       <Field
         label="Password"
@@ -62,8 +65,11 @@ export function LoginForm({ session, expectsNew }: Props & { readonly expectsNew
         hint={isNew ? NEW_PASSWORD_HINT : undefined}
         problem={fieldProblem(error, 'password')}
       />
-      {isNew && <NewcomerFields error={error} />}
-      <Tick label="Stay logged in" name="stay" />
+      {isNew && !isShop && <NewcomerFields error={error} />}
+      <label class="tick">
+        <input type="checkbox" name="stay" defaultChecked={isShop} />{' '}
+        {isShop ? 'Keep me logged in' : 'Stay logged in'}
+      </label>
       {isNew && <LegalNote before="you create an account" />}
       {problem && <Notice tone="bad">{problem}</Notice>}
       <Button type="submit" look="primary" isBusy={isBusy}>
@@ -76,6 +82,32 @@ export function LoginForm({ session, expectsNew }: Props & { readonly expectsNew
       )}
     </Form>
   )
+}
+
+/** Accounts that have a username can go on using it, so only a sign-up needs an address. */
+function emailField(isNew: boolean) {
+  const field = { label: 'Email', inputMode: 'email' } as const
+  return isNew
+    ? {
+        ...field,
+        type: 'email' as const,
+        hint: 'For your orders, and to log in. Check it for typos.',
+      }
+    : { ...field, hint: 'Or your username, if you have one.' }
+}
+
+function problemInShop(error: unknown): string | undefined {
+  if (hasCode(error, 'BAD_CREDENTIALS')) return 'Wrong email or password.'
+  // Servers up to 0.4.0 ask for a username.
+  if (isTooOld(error) || fieldProblem(error, 'username') === 'This is missing.') {
+    return 'The marketplace is being updated, and takes no new accounts for now. Your cart is kept. Please try again in a few minutes.'
+  }
+  return formProblem(error)
+}
+
+function signUp(session: Session, text: (name: string) => string): Promise<void> {
+  const account = { email: text('username').trim(), password: text('password') }
+  return session.logIn(account, { isNew: true, stayLoggedIn: text('stay') !== '' })
 }
 
 function NewcomerFields({ error }: { readonly error: unknown }) {
@@ -136,6 +168,7 @@ export function ForgottenForm({ session }: Props) {
       await session.browse(() => session.client.askForPasswordReset({ usernameOrEmail }))
       setAsked(true)
     })
+  const isShop = session.role === 'buyer'
   const problem = formProblem(error)
   if (isAsked) {
     return (
@@ -144,8 +177,11 @@ export function ForgottenForm({ session }: Props) {
         takesFocus
         action={<Button onClick={() => setAsked(false)}>Ask again</Button>}
       >
-        If that account has a confirmed email address, an email is on its way. Its link works once,
-        for an hour. If none arrives, check your spam folder.
+        {isShop
+          ? 'If an account has this address'
+          : 'If that account has a confirmed email address'}
+        , an email is on its way. Its link works once, for an hour. If none arrives, check your spam
+        folder.
       </Notice>
     )
   }
@@ -153,7 +189,7 @@ export function ForgottenForm({ session }: Props) {
     <Form onSubmit={ask}>
       <p>We will email you a link to reset your password.</p>
       <Field
-        label="Username or email"
+        {...(isShop ? emailField(false) : { label: 'Username or email' })}
         name="usernameOrEmail"
         autocomplete="username"
         autocapitalize="none"

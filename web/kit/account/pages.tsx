@@ -1,6 +1,7 @@
 /** The account page of buyers and sellers, and the two pages below it. */
 import type { ComponentChildren } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
+import { isGeneratedUsername } from '../../../common/office/mail.ts'
 import { NeedsAccount } from '../account.tsx'
 import { Heading, type SitePage } from '../frame.tsx'
 import type { Session } from '../session.ts'
@@ -47,13 +48,15 @@ function AccountPage({ session, orders, sections }: Props) {
       <div class="stack wide column">
         <div class="stack tight">
           <Heading title="Your account" />
-          <p class="muted">
+          <p class="muted" hidden={!session.holder.value?.name}>
             <bdi>{session.holder.value?.name}</bdi>
-            {account && account.username !== account.name && (
-              <>
-                , logged in as <bdi>{account.username}</bdi>
-              </>
-            )}
+            {account &&
+              account.username !== account.name &&
+              !isGeneratedUsername(account.username) && (
+                <>
+                  , logged in as <bdi>{account.username}</bdi>
+                </>
+              )}
           </p>
         </div>
         {account?.isBeingDeleted && <WaitingSection session={session} orders={orders} />}

@@ -1,5 +1,6 @@
 /** What the sections of the account page are made of. */
 import type { ComponentChildren } from 'preact'
+import { isGeneratedUsername } from '../../../common/office/mail.ts'
 import { Button, Dialog, Field, Form, Notice } from '../components.tsx'
 import { useAction } from '../loading.tsx'
 import type { Session } from '../session.ts'
@@ -56,6 +57,7 @@ export function PasswordDialog(props: PasswordDialogProps) {
       await work(text('password'), text)
       onClose()
     })
+  const username = session.account.value?.username ?? ''
   const isWrong = hasCode(error, 'WRONG_PASSWORD')
   const ofField = fieldProblem(error, 'password') ?? fieldProblem(error, 'currentPassword')
   const problem = isWrong ? undefined : formProblem(error)
@@ -73,7 +75,9 @@ export function PasswordDialog(props: PasswordDialogProps) {
         />
         {after?.(error)}
         {/* It tells a password manager which account this is. */}
-        <input hidden readOnly autocomplete="username" value={session.account.value?.username} />
+        {!isGeneratedUsername(username) && (
+          <input hidden readOnly autocomplete="username" value={username} />
+        )}
         {problem && (
           <Notice tone="bad">
             {problem} {remedy?.(error)}
