@@ -7,6 +7,7 @@ import { startMembership } from '../consortium/membership.ts'
 import { startMail } from '../mail/start.ts'
 import { loadConfigOrExit } from '../platform/config.ts'
 import { createRequestLog } from '../platform/observability/request-log.ts'
+import { readRecipients } from '../roles/server/order-bodies.ts'
 import { createShopApp, openShopProcess, serveShop } from '../roles/server/process.ts'
 import { buyerConfig, invalidRulesNote } from './config.ts'
 import { eraseDeletedAccounts } from './deletion/loop.ts'
@@ -19,6 +20,7 @@ import { createCancel } from './purchase/hosted/cancel.ts'
 import { createPaymentWatch } from './purchase/hosted/watch.ts'
 import { createOutcomes } from './purchase/outcomes.ts'
 import { reservations } from './purchase/owners.ts'
+import type { AddressOf } from './purchase/postcodes.ts'
 import { showStripeFailures, watchHosted, watchPayments } from './purchase/payment-trouble.ts'
 import type { Ports, ReportProblem } from './purchase/ports.ts'
 import { startRecovery } from './purchase/recovery.ts'
@@ -65,9 +67,11 @@ const consortium = startMembership(home, {
   openRefund: (refund, deadline) => openRefundOf(refund, ports, deadline),
   signal: stopping.signal,
 })
+const addressOf: AddressOf = async (id, deadline) =>
+  (await readRecipients(groups.customers, [id], deadline)).get(id)
 const ports: Ports = {
   records: purchaseRecords(groups.customers),
-  reservations: reservations(shop.productGroups, consortium, config.currencyDecimals),
+  reservations: reservations(shop.productGroups, consortium, config.currencyDecimals, addressOf),
   payments: watched.payments,
   hosted: hosted?.payments,
   screen: createScreen(() => screening.rules, { products: groups.products, clock }),

@@ -251,11 +251,13 @@ CREATE TABLE IF NOT EXISTS state.mails (
 );
 CREATE INDEX IF NOT EXISTS mails_due ON state.mails (due_at_ms, id);
 
--- zones: [{countries, first, further, freeFrom}]. pickup: [{storeId, where}].
+-- zones: [{countries, first, further, freeFrom}]. pickup: [{storeId, where, cancelsByRequest}].
+-- local_zones: [{country, postcodes, first, further, freeFrom}].
 CREATE TABLE IF NOT EXISTS state.shipping (
-  seller_id bigint PRIMARY KEY,
-  zones     jsonb NOT NULL,
-  pickup    jsonb NOT NULL
+  seller_id   bigint PRIMARY KEY,
+  zones       jsonb NOT NULL,
+  pickup      jsonb NOT NULL,
+  local_zones jsonb
 );
 
 -- The refunds that the sales count already. Never deleted, so that none is counted twice.

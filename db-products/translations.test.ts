@@ -112,3 +112,34 @@ it('an edit with ifPrice waits for version 19, which would otherwise ignore it',
   expect(() => inVersion(18, command)).toThrow('as soon as all replicas run the new version')
   expect(inVersion(19, command)).toMatchObject({ edits: [{ ifPrice: 900 }] })
 })
+
+it('version 22 takes terms and purchases as it knows them, and nothing local', () => {
+  const store = { storeId: 3, where: 'Quay' }
+  const old = { sellerId: 1, zones: [], pickup: [store] }
+  const terms = (more: object) =>
+    inVersion(22, parse(productsCalls.setShipping, { ...old, ...more }))
+  expect(
+    terms({ localZones: { zones: [] }, pickup: [{ ...store, name: '', cancelsByRequest: false }] }),
+  ).toEqual({ type: 'setShipping', ...old })
+  const town = { country: 'US', postcodes: ['803'], first: 0, further: 0 }
+  for (const local of [
+    { localZones: { zones: [town] } },
+    { pickup: [{ storeId: 0, name: 'Mill Lane', where: '' }] },
+    { pickup: [{ ...store, cancelsByRequest: true }] },
+  ]) {
+    expect(() => terms(local)).toThrow('all replicas run the new version')
+  }
+  const delivery = { addressId: 'a', country: 'US', pickup: [], postage: [] }
+  const purchase = {
+    type: 'reserve',
+    purchaseId: 'p',
+    buyerId: 1,
+    currency: 'USD',
+    lines: [],
+  } as const
+  const matched = { ...delivery, matches: { sellers: [] } }
+  expect(inVersion(22, { ...purchase, lines: [], delivery: matched })).toEqual({
+    ...purchase,
+    delivery,
+  })
+})

@@ -1,4 +1,5 @@
 /** Turns each command into one that a group of an older version can apply. */
+import { isDeepStrictEqual } from 'node:util'
 import { type DetailName, detailNames, detailRules, type Details } from '../common/item-details.ts'
 import { isPlain } from '../common/orders/refunds.ts'
 import { takesBack } from '../common/stores.ts'
@@ -26,6 +27,7 @@ export const translations: readonly Translation<ProductsCommand>[] = [
   { from: 19, back: withoutDrafts },
   { from: 19, back: withoutRelativeEdits },
   { from: 22, back: withoutLineAmounts },
+  { from: 23, back: withoutLocalTerms },
   // A detail needs no entry of its own: its rule says since when it exists.
   ...detailNames.map((name) => ({
     from: detailRules[name].since,
@@ -154,6 +156,28 @@ function withoutLineAmounts(command: ProductsCommand): ProductsCommand | undefin
       return command.failure ? { ...command, failure: undefined } : command
     case 'noteDispute':
       return { ...command, seenAtUnixMs: undefined, charged: undefined }
+    default:
+      return command
+  }
+}
+
+/** No seller has local zones yet, so a purchase loses nothing. What a seller has typed waits. */
+function withoutLocalTerms(command: ProductsCommand): ProductsCommand | undefined {
+  switch (command.type) {
+    case 'reserve':
+    case 'bookSale': {
+      const { delivery } = command
+      if (delivery?.matches === undefined) return command
+      return { ...command, delivery: { ...delivery, matches: undefined } }
+    }
+    case 'setShipping': {
+      const { localZones = [], pickup } = command
+      const isNew = pickup.some((one) => one.address !== undefined || one.cancelsByRequest)
+      if (isNew || localZones.length > 0) return undefined
+      const places = pickup.map(({ cancelsByRequest: _, ...place }) => place)
+      const isOld = isDeepStrictEqual(places, pickup) && command.localZones === undefined
+      return isOld ? command : { ...command, localZones: undefined, pickup: places }
+    }
     default:
       return command
   }

@@ -208,4 +208,9 @@ export const migrations: readonly Migration[] = [
         ADD COLUMN amounts jsonb,
         ADD COLUMN is_reversal boolean`,
   },
+  {
+    to: 23,
+    // Zones can be limited to postcodes.
+    sql: 'ALTER TABLE IF EXISTS state.shipping ADD COLUMN local_zones jsonb',
+  },
 ]

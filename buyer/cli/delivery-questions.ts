@@ -6,7 +6,7 @@ import { validateWith } from '../../platform/terminal/secrets.ts'
 import { oneLine } from '../../platform/terminal/style.ts'
 import { isTooOld } from '../../roles/api/api-problem.ts'
 import type { ShippingTermsBody } from '../../roles/api/orders.ts'
-import { placeText } from '../../roles/cli/orders/show.ts'
+import { allZones, placeText } from '../../roles/cli/orders/show.ts'
 import { say } from '../../roles/cli/output.ts'
 import type { BuyerClient, CartBody, DeliveryRequest } from '../api.ts'
 import { addressText } from './cart.ts'
@@ -47,7 +47,8 @@ export async function askForDelivery(
     termsOfSellers(client, cart),
   ])
   const pickup: number[] = []
-  for (const { name, zones, pickup: places } of sellers.filter((one) => one.pickup.length > 0)) {
+  for (const { name, ...terms } of sellers.filter((one) => one.pickup.length > 0)) {
+    const [zones, places] = [allZones(terms), terms.pickup]
     const store = await pick(`How do you want the goods of ${name}?`, [
       ...(zones.length > 0 ? [['Ship them', undefined] as const] : []),
       ...places.map((place) => [`Collect at ${placeText(place)}`, place.storeId] as const),

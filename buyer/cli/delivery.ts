@@ -7,7 +7,7 @@ import { oneLine, styled, terminalWidth } from '../../platform/terminal/style.ts
 import { formatTable } from '../../platform/terminal/table.ts'
 import { asTyped, type CliContext } from '../../roles/cli/context.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
-import { placeText, zoneColumns } from '../../roles/cli/orders/show.ts'
+import { allZones, placeText, zoneColumns } from '../../roles/cli/orders/show.ts'
 import { printResult, printTable, type ShownColumn, withDecimals } from '../../roles/cli/output.ts'
 import { examples, wholeNumber } from '../../roles/cli/program.ts'
 import type { BuyerClient, CartBody, RememberedAddressBody } from '../api.ts'
@@ -101,13 +101,14 @@ async function printTerms(context: Context, sellerId: number | undefined): Promi
       ? await termsOfSellers(client, await client.cart())
       : [{ sellerId, name: `Seller ${sellerId}`, ...(await client.sellerShipping(sellerId)) }]
   const columns = withDecimals(zoneColumns, context.currencyDecimals)
-  const texts = sellers.map(({ name, zones, pickup }) =>
-    [
+  const texts = sellers.map(({ name, ...terms }) => {
+    const [zones, { pickup }] = [allZones(terms), terms]
+    return [
       styled('stdout', 'bold', oneLine(name)),
       zones.length > 0 ? formatTable(zones, columns, { width: terminalWidth() }) : 'Pickup only.',
       ...pickup.map((place) => oneLine(`Pickup at ${placeText(place)}`)),
-    ].join('\n'),
-  )
+    ].join('\n')
+  })
   const none =
     'The cart has nothing of our own sellers. For the items of partners, choose an address: the ' +
     `cart then says who ships there. Or name a seller: ${asTyped(context, 'shipping SELLER')}`

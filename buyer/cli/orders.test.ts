@@ -122,7 +122,7 @@ describe('orders', () => {
       'GET /v1/orders': { items: [collected], next: null },
     })
     expect((await run('orders show 12')).said).toMatch(
-      /code K7QF.*(collected at Quay.*){2}shipped, tracking number 1 .*the seller brings it to Quay/s,
+      /code K7QF.*(collected at Quay.*){2}shipped, tracking number 1 .*not ready yet at Quay/s,
     )
     expect((await run('orders')).said).toContain('K7QF')
   })

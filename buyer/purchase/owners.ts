@@ -17,6 +17,7 @@ import type { ProductGroup } from '../../roles/server/groups.ts'
 import { moneyOf } from '../../roles/server/wire.ts'
 import { refundsAt } from './owners-refunds.ts'
 import type { Reservations, Reserved, ReserveRequest } from './ports.ts'
+import { type AddressOf, withPostcode } from './postcodes.ts'
 import { idempotentStep } from './services.ts'
 import { Silence } from './silence.ts'
 
@@ -33,6 +34,7 @@ export function reservations(
   groups: readonly ProductGroup[],
   partners = noPartners,
   currencyDecimals?: number,
+  addressOf?: AddressOf,
 ): Reservations {
   const at = (number: number): ProductGroup => {
     const group = groups[number - 1]
@@ -88,19 +90,24 @@ export function reservations(
     async reserve(query, deadline) {
       const { purchaseId, buyerId, lines, delivery } = query
       const call = delivery ? 'reserveForDelivery' : 'reserve'
-      const request = {
-        context: idempotentStep(call, purchaseId),
-        purchaseId,
-        buyerId,
-        delivery: delivery ? wantedDelivery(delivery) : null,
-      }
       let othersMayHold = groupsOf(lines).length > 1
+      const reserveAt = (group: ProductGroup, own: typeof lines) =>
+        withPostcode({ group, delivery, addressOf, deadline }, (matches) => {
+          // With other matches it is another request, and an earlier one may still arrive.
+          const matched = matches?.sellers.length ? [JSON.stringify(matches)] : []
+          othersMayHold ||= matched.length > 0
+          const request = {
+            context: idempotentStep(call, purchaseId, ...matched),
+            purchaseId,
+            buyerId,
+            delivery: delivery ? { ...wantedDelivery(delivery), matches } : null,
+            lines: [...own],
+          }
+          return group[call](request, { deadline })
+        })
       // The first refusal ends it. It does not wait for owners that are slow, or down.
       const reserved = await atEach(lines, async (group, own) => {
-        const reply = await silence.watch(
-          group,
-          group[call]({ ...request, lines: own }, { deadline }),
-        )
+        const reply = await silence.watch(group, reserveAt(group, own))
         othersMayHold = true
         return await heldByPartners(reply, query, partners)
       }).catch((error: unknown) => {

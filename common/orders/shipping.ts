@@ -9,13 +9,17 @@ export const shippingLimits = {
   zones: 50,
   /** Stores that a seller offers for pickup, and that one cart names. */
   pickup: 100,
-  /** Of the text that says where a store is. */
+  /** Of the text that says where a store is, or when a plain place is open. */
   whereLength: 200,
+  /** Of the address of a plain place. */
+  addressLength: 100,
+  localZones: 20,
+  /** The entries of all local zones together. */
+  postcodes: 500,
 } as const
 
 /** Amounts are minor units. */
-export type Zone = {
-  readonly countries: readonly string[]
+export type Rates = {
   /** For the first unit of an order, and for each further one. */
   readonly first: number
   readonly further: number
@@ -23,8 +27,13 @@ export type Zone = {
   readonly freeFrom?: number | undefined
 }
 
+export type Zone = Rates & { readonly countries: readonly string[] }
+
+/** It wins over the zone of its country. postcodes.ts explains the entries. */
+export type LocalZone = Rates & { readonly country: string; readonly postcodes: readonly string[] }
+
 /** What an order keeps of its zone. */
-export type PostageRate = Pick<Zone, 'first' | 'further'>
+export type PostageRate = Pick<Rates, 'first' | 'further'>
 
 /** Those of a seller without terms. */
 export const anywhereForFree: readonly Zone[] = [
@@ -41,7 +50,7 @@ export function zoneOf(zones: readonly Zone[], country: string): Zone | undefine
 
 /** Undefined: it would be more than any purchase may cost. */
 export function postageIn(
-  { first, further, freeFrom }: Zone,
+  { first, further, freeFrom }: Rates,
   goods: { readonly units: number; readonly total: number },
 ): number | undefined {
   if (freeFrom !== undefined && goods.total >= freeFrom) return 0
@@ -108,6 +117,7 @@ export type Delivery = {
 
 /**
  * Why a seller cannot deliver. `country`: no zone has it. `address`: there is none, and no pickup.
- * `store`: the chosen store offers no pickup, or lacks the units.
+ * `store`: the chosen store offers no pickup, or lacks the units. `postcode`: only local zones have
+ * the country, and none has the postcode. `pickupOnly`: the seller has no zones at all.
  */
-export type Obstacle = 'country' | 'address' | 'store'
+export type Obstacle = 'country' | 'address' | 'store' | 'postcode' | 'pickupOnly'

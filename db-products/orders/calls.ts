@@ -21,6 +21,7 @@ import {
   wantedLines,
 } from './access.ts'
 import { askOwner, cancelForBuyer, cancelNow } from './cancel.ts'
+import { askSeller, declineCancellation, declinedProblem } from './cancel-requests.ts'
 import { orderReply, type OrderView, viewOf } from './messages.ts'
 import { type Placed, sendable, sendUnits, unitsIn, withParts, writeOffProblem } from './parts.ts'
 import { notePickupChanged, putOrder, withShipment } from './rows.ts'
@@ -88,6 +89,7 @@ export const orderCalls = {
 
   cancelOrder: cancelling,
   writeOffOrder: cancelling,
+  declineCancellation,
 }
 
 const notOpen = ({ state }: SellerOrderRow, message: string): Outcome<never> =>
@@ -163,6 +165,7 @@ async function send(
 async function cancelOrder(
   { lines: wanted, reason, writesOff, ...named }: z.output<typeof cancellation>,
   tables: TableSession,
+  groupTimeMs: number,
 ): Promise<Outcome<OrderView>> {
   const found = await openOrder(named, tables)
   if (!found.ok) return found
@@ -179,8 +182,12 @@ async function cancelOrder(
   const placed = await withParts(order, tables)
   const problem = writesOff && (await writeOffProblem(placed, lines, tables))
   if (problem) return notOpen(order, problem)
-  const cancelled = await (named.buyerId === undefined
-    ? cancelNow(placed, { lines, reason, by: 'seller', isRestocked: !writesOff }, tables)
-    : cancelForBuyer(placed, { lines, reason }, tables))
-  return await viewOf(cancelled, tables)
+  if (named.buyerId === undefined) {
+    const bySeller = { lines, reason, by: 'seller', isRestocked: !writesOff } as const
+    return await viewOf(await cancelNow(placed, bySeller, tables), tables)
+  }
+  const declined = await declinedProblem(placed, lines, tables)
+  if (declined) return notOpen(order, declined)
+  const cancelled = await cancelForBuyer(placed, { lines, reason }, tables)
+  return await viewOf(await askSeller(cancelled, tables, groupTimeMs), tables)
 }

@@ -4,6 +4,7 @@
  */
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
+import { stateOfSeller } from '../office/hidden.ts'
 import { updateStore } from '../stores/units.ts'
 import { freeUnits, type Placed, unitsIn, withParts } from './parts.ts'
 import { noteCancellation, orderAt, putOrder, withRequest } from './rows.ts'
@@ -38,6 +39,21 @@ function surelyOpen(placed: Placed): Units[] {
   return placed.order.is_restored ? [] : minus(openOf(placed.order), unitsIn(placed, 'accepted'))
 }
 
+/** The units that only the seller may cancel (J21). A suspended seller has no such say. */
+export async function heldForSeller(placed: Placed, tables: TableSession): Promise<Units[]> {
+  const { pickup, seller_id, ready_at_ms } = placed.order
+  if (!pickup?.cancelsByRequest || seller_id === null) return []
+  if ((await stateOfSeller(seller_id, tables)) !== 'active') return []
+  if (ready_at_ms === null) return unitsIn(placed, 'accepted')
+  return minus(openOf(placed.order), unitsIn(placed, 'waiting', 'offered'))
+}
+
+/** What a buyer can cancel without anybody's answer. */
+async function freeToCancel(placed: Placed, tables: TableSession): Promise<Units[]> {
+  const unheld = minus(openOf(placed.order), await heldForSeller(placed, tables))
+  return atMost(surelyOpen(placed), unheld)
+}
+
 export const restoredOrdersSql =
   "SELECT * FROM state.seller_orders WHERE state = 'open' ORDER BY id"
 
@@ -54,13 +70,13 @@ export async function restoreOrders(tables: TableSession): Promise<void> {
   }
 }
 
-/** Cancels what has surely not left. The rest becomes a request. */
+/** Cancels what has surely not left, and is not held for the seller. The rest becomes a request. */
 export async function cancelForBuyer(
   placed: Placed,
   { lines: wanted, reason }: CancelRequest,
   tables: TableSession,
 ): Promise<SellerOrderRow> {
-  const lines = atMost(wanted, surelyOpen(placed))
+  const lines = atMost(wanted, await freeToCancel(placed, tables))
   const order = await cancelNow(placed, { lines, reason, by: 'buyer' }, tables)
   const requested = plus(placed.order.cancel_request?.lines ?? [], minus(wanted, lines))
   for (const { state, store_id } of requested.length > 0 ? placed.parts : []) {
@@ -90,6 +106,6 @@ export async function grantRequest(orderId: number, tables: TableSession): Promi
   const order = await orderAt(orderId, tables)
   if (order.cancel_request === null) return
   const placed = await withParts(order, tables)
-  const lines = atMost(order.cancel_request.lines, surelyOpen(placed))
+  const lines = atMost(order.cancel_request.lines, await freeToCancel(placed, tables))
   await cancelNow(placed, { ...order.cancel_request, lines, by: 'buyer' }, tables)
 }

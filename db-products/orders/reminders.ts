@@ -58,7 +58,8 @@ async function remind(order: SellerOrderRow, nowMs: number, tables: TableSession
   const isOld = (sinceMs: number): boolean => sinceMs <= nowMs - patienceMs.reminder
   let reminded = order
   const isUnready = order.state === 'open' && order.ready_at_ms === null
-  if (isUnready && order.reminded_at_ms === null && isOld(order.placed_at_ms)) {
+  const waitsSinceMs = order.cancel_request?.askedAtMs ?? (isUnready && order.placed_at_ms)
+  if (waitsSinceMs !== false && order.reminded_at_ms === null && isOld(waitsSinceMs)) {
     reminded = { ...order, reminded_at_ms: nowMs }
     await mailAbout(order, { seller: { kind: 'reminder' } }, tables)
   }

@@ -153,7 +153,8 @@ export function withRequest(
   reason = order.cancel_request?.reason ?? '',
 ): SellerOrderRow {
   const lines = atMost(wanted, openOf(order))
-  return { ...order, cancel_request: lines.length > 0 ? { lines, reason } : null }
+  const request = { ...order.cancel_request, lines, reason }
+  return { ...order, cancel_request: lines.length > 0 ? request : null }
 }
 
 export function withShipment(order: SellerOrderRow, shipment: Shipment): SellerOrderRow {

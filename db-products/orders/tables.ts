@@ -70,10 +70,19 @@ export type Shipment = Tracking & {
   readonly atMs: number
 }
 
-/** The buyer wants these units cancelled, but they may have left without this group knowing. */
-export type CancelRequest = { readonly lines: readonly Units[]; readonly reason: string }
+/**
+ * The buyer wants these units cancelled. They may have left without this group knowing, or they
+ * are ready at a place where orders are cancelled only by request.
+ */
+export type CancelRequest = {
+  readonly lines: readonly Units[]
+  readonly reason: string
+  /** Only in the second case. Then the seller answers it, and no till does. */
+  readonly askedAtMs?: number
+}
 
 export type Cancellation = {
+  /** `declined` by the seller: its answer to a request. By the buyer: the units had left. */
   readonly state: 'done' | 'declined'
   readonly by: Canceller
   readonly reason: string
@@ -257,7 +266,7 @@ export const sellerOrders = defineTable({
     disputes: nullable(jsonb<readonly Dispute[]>()),
     /** When the seller has brought its units to the place of pickup. */
     ready_at_ms: nullable('bigint'),
-    /** When the seller was reminded to ship it. */
+    /** When the seller was reminded to ship it, or to answer its `cancel_request`. */
     reminded_at_ms: nullable('bigint'),
     /** The latest ones, oldest first. Null: no refund has failed. */
     repayments: nullable(jsonb<readonly Repayment[]>()),

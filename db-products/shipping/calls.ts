@@ -1,18 +1,22 @@
 /** Sellers set their shipping terms, and buyers ask what a delivery would cost. */
 import { z } from 'zod'
 import type { Deadline } from '../../common/deadline.ts'
-import { type Outcome, refuse, succeed } from '../../common/errors.ts'
+import { type Outcome, succeed } from '../../common/errors.ts'
 import { itemId } from '../../common/ids.ts'
 import { isCountry } from '../../common/orders/countries.ts'
+import { areaProblem } from '../../common/orders/postcodes.ts'
 import {
   anywhereForFree,
+  type LocalZone,
   OTHER_COUNTRIES,
+  type Rates,
   repeatedCountry,
   shippingLimits,
   type Zone,
 } from '../../common/orders/shipping.ts'
 import { findRows, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { unlessEmpty } from '../../replication/replica/requests.ts'
 import { awaitsUpgrade } from '../../replication/state-machine/versions.ts'
 import { command, query } from '../declare.ts'
 import * as field from '../fields.ts'
@@ -27,20 +31,49 @@ import type { ProductGroup } from '../groups/route.ts'
 import { items } from '../items/tables.ts'
 import { asMarked, readMarkings } from '../office/hidden.ts'
 import { addToSetup } from '../setup/review.ts'
-import { noStore, serialNumber } from '../stores/access.ts'
-import { stores } from '../stores/tables.ts'
+import { serialNumber } from '../stores/access.ts'
 import { destination, postageAmount } from './fields.ts'
+import { areasHashOf } from './local-zones.ts'
+import { type OfferedPlace, offerPlaces, placesOf, type WantedPlace } from './places.ts'
 import { type Goods, quote, type Quote, type Rows } from './quote.ts'
-import { type PickupPlace, type PickupTerms, shipping } from './tables.ts'
+import { shipping } from './tables.ts'
+
+const rates = { first: postageAmount, further: postageAmount, freeFrom: postageAmount.optional() }
 
 const zone = z.object({
   countries: z
     .array(z.string().refine((code) => code === OTHER_COUNTRIES || isCountry(code)))
     .min(1),
-  first: postageAmount,
-  further: postageAmount,
-  freeFrom: postageAmount.optional(),
+  ...rates,
 })
+
+const localZone = z
+  .object({
+    country: z.string().refine(isCountry),
+    postcodes: z.array(z.string()).min(1),
+    ...rates,
+  })
+  .refine(({ country, postcodes }) => !postcodes.some((area) => areaProblem(area, country)), {
+    path: ['postcodes'],
+    error: 'must be postcodes, their beginnings, or ranges',
+  })
+
+const localZones = z
+  .array(localZone)
+  .max(shippingLimits.localZones)
+  .refine((zones) => zones.flatMap((one) => one.postcodes).length <= shippingLimits.postcodes, {
+    error: `must have at most ${shippingLimits.postcodes} postcodes`,
+  })
+
+const place = z
+  .object({
+    storeId: unlessEmpty(serialNumber),
+    where: field.textOrNone(shippingLimits.whereLength),
+    name: unlessEmpty(field.text(shippingLimits.addressLength)),
+    cancelsByRequest: z.boolean().optional(),
+  })
+  .refine(({ storeId, name }) => (storeId ?? name) !== undefined, 'must be a store or an address')
+  .transform(({ name, ...fields }): WantedPlace => ({ ...fields, ...(name && { address: name }) }))
 
 const newTerms = z.object({
   sellerId: field.accountId,
@@ -48,9 +81,9 @@ const newTerms = z.object({
     .array(zone)
     .max(shippingLimits.zones)
     .refine((zones) => repeatedCountry(zones) === undefined, 'must name each country once'),
-  pickup: z
-    .array(z.object({ storeId: serialNumber, where: field.textOrNone(shippingLimits.whereLength) }))
-    .max(shippingLimits.pickup),
+  pickup: z.array(place).max(shippingLimits.pickup),
+  /** Undefined: they stay as they are. */
+  localZones: unlessEmpty(z.object({ zones: localZones }).transform(({ zones }) => zones)),
 })
 
 const wanted = destination.extend({
@@ -60,18 +93,26 @@ const wanted = destination.extend({
   withoutHidden: z.boolean().optional(),
 })
 
-type Terms = { readonly zones: readonly Zone[]; readonly pickup: readonly PickupPlace[] }
+/** Older replicas store results without `localZones`. */
+type Terms = {
+  readonly zones: readonly Zone[]
+  readonly pickup: readonly OfferedPlace[]
+  readonly localZones?: readonly LocalZone[]
+}
+
+const settingTerms = command('setShipping', {
+  since: 12,
+  callers: ['sellers'],
+  route: 'seller',
+  refusals: ['STORE_NOT_FOUND', 'QUANTITY_LIMIT'],
+  shape: newTerms,
+  apply: setShipping,
+  reply: termsMessage,
+})
 
 export const shippingCalls = {
-  setShipping: command('setShipping', {
-    since: 12,
-    callers: ['sellers'],
-    route: 'seller',
-    refusals: ['STORE_NOT_FOUND'],
-    shape: newTerms,
-    apply: setShipping,
-    reply: termsMessage,
-  }),
+  setShipping: settingTerms,
+  setLocalTerms: settingTerms,
 
   getShipping: query({
     callers: ['sellers', 'buyers'],
@@ -80,8 +121,9 @@ export const shippingCalls = {
     async answer({ sellerId }, source) {
       const rows = rowsIn(source)
       const terms = await rows.get(shipping, { seller_id: sellerId })
-      const pickup = await placesOf(terms?.pickup ?? [], sellerId, rows)
-      return termsMessage({ zones: terms?.zones ?? anywhereForFree, pickup })
+      const pickup = await placesOf(terms?.pickup ?? [], rows)
+      const localZones = terms?.local_zones ?? []
+      return termsMessage({ zones: terms?.zones ?? anywhereForFree, localZones, pickup })
     },
   }),
 
@@ -129,41 +171,41 @@ export function rowsIn(source: ReadSource): Rows {
 }
 
 async function setShipping(
-  { sellerId, zones, pickup }: z.output<typeof newTerms>,
+  { sellerId, zones, pickup: wanted, localZones: given }: z.output<typeof newTerms>,
   tables: TableSession,
+  groupTimeMs: number,
 ): Promise<Outcome<Terms>> {
-  const places = await placesOf(pickup, sellerId, tables)
-  const unknown = pickup.find(({ storeId }) => !places.some((place) => place.storeId === storeId))
-  if (unknown) return refuse('STORE_NOT_FOUND', noStore(unknown.storeId))
+  const was = await tables.get(shipping, { seller_id: sellerId })
+  const offering = { sellerId, wanted, before: was?.pickup ?? [] }
+  const offered = await offerPlaces(offering, tables, groupTimeMs)
+  if (!offered.ok) return offered
+  const localZones = given ?? was?.local_zones ?? []
+  const local_zones = localZones.length > 0 ? localZones : null
   await addToSetup(sellerId, tables, () =>
-    tables.put(shipping, { seller_id: sellerId, zones, pickup }),
+    tables.put(shipping, { seller_id: sellerId, zones, pickup: offered.value, local_zones }),
   )
-  return succeed({ zones, pickup: places })
+  const pickup = await placesOf(offered.value, tables)
+  return succeed({ zones, pickup, ...(local_zones && { localZones }) })
 }
 
-/** It leaves out the stores of other sellers. */
-async function placesOf(
-  pickup: readonly PickupTerms[],
-  sellerId: number,
-  rows: Rows,
-): Promise<PickupPlace[]> {
-  const places: PickupPlace[] = []
-  for (const terms of pickup) {
-    const store = await rows.get(stores, { id: terms.storeId })
-    if (store?.seller_id === sellerId) places.push({ ...terms, name: store.name })
-  }
-  return places
-}
+const ratesMessage = ({ first, further, freeFrom }: Rates) => ({
+  first,
+  further,
+  ...(freeFrom !== undefined && { freeFrom }),
+})
 
-function termsMessage({ zones, pickup }: Terms, replayed = false): ShippingTerms__Output {
+function termsMessage(
+  { zones, pickup, localZones = [] }: Terms,
+  replayed = false,
+): ShippingTerms__Output {
   return {
-    zones: zones.map(({ countries, first, further, freeFrom }) => ({
-      countries: [...countries],
-      first,
-      further,
-      ...(freeFrom !== undefined && { freeFrom }),
-    })),
-    pickup: [...pickup],
+    zones: zones.map((zone) => ({ countries: [...zone.countries], ...ratesMessage(zone) })),
+    localZones: localZones.map(({ country, postcodes, ...zone }) => {
+      return { country, postcodes: [...postcodes], ...ratesMessage(zone) }
+    }),
+    areasHash: areasHashOf(localZones),
+    pickup: pickup.map(({ isPlain: _, ...place }) => place),
+    plainPlaces: pickup.flatMap(({ isPlain, storeId }) => (isPlain ? storeId : [])),
     replayed,
   }
 }
@@ -176,5 +218,6 @@ function quoteMessage({ sellerId, goods, postage, ...terms }: Quote): SellerQuot
     ...(terms.freeFrom !== undefined && { freeFrom: terms.freeFrom }),
     pickup: terms.pickup ?? null,
     obstacle: terms.obstacle ?? '',
+    lacksMatch: terms.lacksMatch ?? false,
   }
 }

@@ -2,8 +2,8 @@
 import { z } from 'zod'
 import { AMOUNT_MAX } from '../../common/money.ts'
 import { senderPattern, shippingLimits } from '../../common/orders/shipping.ts'
-import { integer } from '../../replication/replica/requests.ts'
-import { LINES_MAX } from '../fields.ts'
+import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
+import { LINES_MAX, sellerId } from '../fields.ts'
 import { serialNumber } from '../stores/access.ts'
 
 export const postageAmount = integer(0, AMOUNT_MAX)
@@ -11,9 +11,16 @@ export const sender = z.string().regex(senderPattern)
 /** Empty: none. */
 export const addressId = z.string().regex(/^[\w/-]{0,128}$/)
 
+const zoneMatch = z.object({
+  sellerId,
+  areasHash: z.string().regex(/^[\w-]{0,22}$/),
+  zone: integer(0, shippingLimits.localZones).optional(),
+})
+
 export const destination = z.object({
   country: z.string().regex(/^([A-Z]{2})?$/),
   pickup: z.array(serialNumber).max(shippingLimits.pickup),
+  matches: unlessEmpty(z.object({ sellers: z.array(zoneMatch).max(LINES_MAX) })),
 })
 
 export const wantedDelivery = destination.extend({

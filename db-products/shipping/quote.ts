@@ -5,6 +5,7 @@
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { groupBy } from '../../common/group-by.ts'
 import { unitsIn } from '../../common/money.ts'
+import { UNKNOWN_COUNTRY } from '../../common/orders/countries.ts'
 import {
   anywhereForFree,
   ceilingFor,
@@ -12,6 +13,7 @@ import {
   type Postage,
   type PostageRate,
   postageIn,
+  type Rates,
   senderOf,
   zoneOf,
 } from '../../common/orders/shipping.ts'
@@ -22,6 +24,7 @@ import { decisionsSinceVersion } from '../orders/tables.ts'
 import type { ReservedDelivery } from '../reservations/tables.ts'
 import { shelves, type StoreRow, stores } from '../stores/tables.ts'
 import { warehouseOf } from '../stores/units.ts'
+import { areasHashOf, type ZoneMatch } from './local-zones.ts'
 import { type PickupPlace, shipping, type ShippingRow } from './tables.ts'
 
 /** Commands and queries can both read like this. */
@@ -29,8 +32,13 @@ export type Rows = Pick<TableSession, 'get'>
 
 export type Goods = { readonly item: ItemRow; readonly quantity: number }
 
-/** `country` is empty without an address. */
-export type Destination = { readonly country: string; readonly pickup: readonly number[] }
+export type Destination = {
+  /** Empty without an address. */
+  readonly country: string
+  readonly pickup: readonly number[]
+  /** Undefined for partners and for servers before 0.5.0. They never compare postcodes. */
+  readonly matches?: { readonly sellers: readonly ZoneMatch[] } | undefined
+}
 
 type Terms = {
   readonly postage: number
@@ -39,6 +47,8 @@ type Terms = {
   readonly pickup?: PickupPlace
   /** With one, the seller does not deliver, and the other fields mean nothing. */
   readonly obstacle?: Obstacle
+  /** The caller must compare the postcode with the seller's current terms, and ask again. */
+  readonly lacksMatch?: true
 }
 
 export type Quote = Terms & { readonly sellerId: number; readonly goods: readonly Goods[] }
@@ -55,9 +65,7 @@ export async function quote(all: readonly Goods[], to: Destination, rows: Rows):
   for (const [sellerId, goods] of groupBy(own, ({ item }) => item.seller_id)) {
     const terms = await rows.get(shipping, { seller_id: sellerId })
     const store = chosen.find(({ seller_id }) => seller_id === sellerId)
-    const found = store
-      ? await collected(goods, { store, terms }, rows)
-      : shipped(goods, to.country, terms)
+    const found = store ? await collected(goods, { store, terms }, rows) : shipped(goods, to, terms)
     quotes.push({ sellerId, goods, ...found })
   }
   return quotes
@@ -65,15 +73,40 @@ export async function quote(all: readonly Goods[], to: Destination, rows: Rows):
 
 const hinderedBy = (obstacle: Obstacle): Terms => ({ postage: 0, obstacle })
 
-function shipped(goods: readonly Goods[], country: string, terms: ShippingRow | undefined): Terms {
+function shipped(goods: readonly Goods[], to: Destination, terms: ShippingRow | undefined): Terms {
+  const { country, matches } = to
+  const [zones, localZones] = [terms?.zones ?? anywhereForFree, terms?.local_zones ?? []]
+  // Other callers know only the first obstacles.
+  if (matches && zones.length + localZones.length === 0) return hinderedBy('pickupOnly')
   if (country === '') return hinderedBy('address')
-  const zone = zoneOf(terms?.zones ?? anywhereForFree, country)
+  const plain = zoneOf(zones, country)
+  const local = localZones.filter((zone) => [zone.country, UNKNOWN_COUNTRY].includes(country))
+  if (local.length === 0) return plain ? priced(goods, plain) : hinderedBy('country')
+
+  const areasHash = areasHashOf(localZones)
+  const match = matches?.sellers.find(
+    (one) => one.sellerId === terms?.seller_id && one.areasHash === areasHash,
+  )
+  const outside = hinderedBy(matches && country !== UNKNOWN_COUNTRY ? 'postcode' : 'country')
+  if (match?.zone !== undefined && country !== UNKNOWN_COUNTRY) {
+    const zone = local.find((one) => one === localZones[(match.zone ?? 0) - 1]) ?? plain
+    return zone ? priced(goods, zone) : outside
+  }
+  // It may be any postcode. So the seller must ship to all, and gets at least what it asks for each.
+  const anywhere = plain ? dearest([plain, ...local].map((zone) => priced(goods, zone))) : outside
+  return matches && !match ? { ...anywhere, lacksMatch: true } : anywhere
+}
+
+function priced(goods: readonly Goods[], rates: Rates): Terms {
   const total = goods.reduce((sum, { item, quantity }) => sum + item.price * quantity, 0)
-  const postage = zone && postageIn(zone, { units: unitsIn(goods), total })
-  if (zone === undefined || postage === undefined) return hinderedBy('country')
-  const { first, further, freeFrom } = zone
+  const postage = postageIn(rates, { units: unitsIn(goods), total })
+  if (postage === undefined) return hinderedBy('country')
+  const { first, further, freeFrom } = rates
   return { postage, freeFrom, ...(postage > first && { rate: { first, further } }) }
 }
+
+const dearest = (all: readonly Terms[]): Terms =>
+  all.find(({ obstacle }) => obstacle) ?? all.reduce((a, b) => (b.postage > a.postage ? b : a))
 
 /** The seller brings what the store lacks from the warehouse, but not from other stores. */
 async function collected(
@@ -104,11 +137,17 @@ export async function reserveDelivery(
 ): Promise<Outcome<ReservedDelivery>> {
   const quotes = await quote(goods, wanted, rows)
   const named = (one: Quote): string => one.goods[0]?.item.name ?? ''
+  const unmatched = quotes.filter(({ lacksMatch }) => lacksMatch)
+  if (unmatched[0]) {
+    const message = `The seller of ${named(unmatched[0])} is changing where it delivers. Please try again.`
+    const details = { unmatched: unmatched.map(({ sellerId }) => sellerId) }
+    return refuse('UNDELIVERABLE', { message, details })
+  }
   const hindered = quotes.find(({ obstacle }) => obstacle !== undefined)
   if (hindered) {
     const message =
       hindered.obstacle === 'store'
-        ? `${named(hindered)} cannot be collected at the chosen store.`
+        ? `${named(hindered)} cannot be collected at the chosen place.`
         : `The seller of ${named(hindered)} does not ship to the chosen address.`
     return refuse('UNDELIVERABLE', { message })
   }

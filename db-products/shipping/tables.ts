@@ -1,11 +1,16 @@
 /** The table of schema.sql for shipping terms. A seller without a row ships anywhere for free. */
-import type { Zone } from '../../common/orders/shipping.ts'
-import { defineTable, jsonb, type RowOf } from '../../platform/postgres/tables/tables.ts'
+import type { LocalZone, Zone } from '../../common/orders/shipping.ts'
+import { defineTable, jsonb, nullable, type RowOf } from '../../platform/postgres/tables/tables.ts'
 
-/** `where`: the seller's words for buyers, such as the street and the opening hours. */
-export type PickupTerms = { readonly storeId: number; readonly where: string }
+export type PickupTerms = {
+  readonly storeId: number
+  /** The seller's words for buyers, such as the street and the opening hours. */
+  readonly where: string
+  /** Once an order is ready here, its buyer can only ask the seller to cancel it. */
+  readonly cancelsByRequest?: true
+}
 
-/** With the name of the store. */
+/** With the name of the store. An order keeps it as it was at the purchase. */
 export type PickupPlace = PickupTerms & { readonly name: string }
 
 export const shipping = defineTable({
@@ -15,6 +20,8 @@ export const shipping = defineTable({
     seller_id: 'bigint',
     zones: jsonb<readonly Zone[]>(),
     pickup: jsonb<readonly PickupTerms[]>(),
+    /** Null: none. */
+    local_zones: nullable(jsonb<readonly LocalZone[]>()),
   },
 })
 

@@ -157,7 +157,8 @@ function showWhole(
   atStore: readonly StoreOrderRow[],
 ): Partial<TillOrder> {
   // After a restore, giving it up would grant nothing (orders/cancel.ts), and it would come back.
-  const wanted = state === 'accepted' && !whole.is_restored ? whole.cancel_request?.lines : []
+  const isForTill = !whole.is_restored && whole.cancel_request?.askedAtMs === undefined
+  const wanted = state === 'accepted' && isForTill ? whole.cancel_request?.lines : []
   const units = unitsIn(atMost(lines, wanted ?? []))
   const fromSeller = whole.pickup ? restOf(whole, atStore) : []
   return {

@@ -32,6 +32,7 @@ import {
 } from './messages.ts'
 import {
   IS_OPEN,
+  NO_TILL,
   type ReportRow,
   type ShelfRow,
   type StoreOrderRow,
@@ -208,7 +209,7 @@ function listStores(pool: Pool, sellerId: number) {
       SELECT FROM state.shelves
       WHERE store_id = store.id AND count_round < store.count_round AND own + online + promised > 0
     ) AS must_count
-    FROM state.stores AS store WHERE seller_id = $1 ORDER BY id`
+    FROM state.stores AS store WHERE seller_id = $1 AND key_hash <> '${NO_TILL}' ORDER BY id`
   return selectRows<StoreRow & { must_count: boolean }>(pool, 'stores', text, [sellerId])
 }
 

@@ -13,7 +13,7 @@ import { belongsTo, findItem, itemNotFound } from '../items/rows.ts'
 import { itemAt, type ItemRow, items } from '../items/tables.ts'
 import { keyHash, noStore, sellersStore } from './access.ts'
 import { jsonReply, showStock } from './messages.ts'
-import { type ShelfRow, shelves, type StoreRow, stores } from './tables.ts'
+import { NO_TILL, type ShelfRow, shelves, type StoreRow, stores } from './tables.ts'
 import {
   addToItem,
   giveBack,
@@ -92,6 +92,15 @@ async function openStore(
     const message = `A seller can have at most ${storeLimits.stores} stores`
     return refuse('QUANTITY_LIMIT', { message })
   }
+  return succeed({ id: await addStore(command, tables, groupTimeMs) })
+}
+
+/** Returns its id. The caller has counted it in `stores of` its seller. */
+export async function addStore(
+  command: z.output<typeof newStore>,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<number> {
   const id = await nextNumber('store', tables)
   tables.put(stores, {
     id,
@@ -109,7 +118,7 @@ async function openStore(
     shelves: 0,
     orders: [],
   })
-  return succeed({ id })
+  return id
 }
 
 async function findStore(
@@ -117,7 +126,7 @@ async function findStore(
   tables: TableSession,
 ): Promise<Outcome<StoreRow>> {
   const store = await tables.get(stores, { id })
-  if (store?.seller_id === sellerId) return succeed(store)
+  if (store?.seller_id === sellerId && store.key_hash !== NO_TILL) return succeed(store)
   return refuse('STORE_NOT_FOUND', noStore(id))
 }
 

@@ -13,6 +13,9 @@ import {
   text,
 } from '../../platform/postgres/tables/tables.ts'
 
+/** The `key_hash` of a plain place of pickup (shipping/places.ts). No key has it. */
+export const NO_TILL = 'none'
+
 export const stores = defineTable({
   name: 'state.stores',
   key: ['id'],

@@ -136,3 +136,15 @@ export function shipmentText(
   if (storeName) return `handed over by ${quoted(storeName)}`
   return carrier ? `shipped with ${quoted(carrier)}` : 'shipped'
 }
+
+/** The seller has to grant or decline what the buyer has asked to cancel (J21). */
+export const awaitsSeller = ({ cancellation, pickup }: OrderBody): boolean =>
+  cancellation?.state === 'requested' && pickup?.cancelsByRequest === true
+
+export const isDeclinedBySeller = ({ cancellation }: OrderBody): boolean =>
+  cancellation?.state === 'declined' && cancellation.by === 'seller'
+
+/** Whether some units are ready, at a place where the buyer can then only ask to cancel them. */
+export const cancelsByRequest = (order: OrderBody): boolean =>
+  order.pickup?.cancelsByRequest === true &&
+  (order.readyAt !== undefined || acceptedOf(order).length > 0)

@@ -35,20 +35,37 @@ export const contact = text('+1 303 555 0100').meta({
 })
 
 export const pickupPlace = z
-  .object({ storeId, name: text('Main Street'), where: text('12 Main Street, 9 to 5') })
+  .object({
+    storeId,
+    name: text('Main Street').meta({ description: 'Of the store. Without one, the address.' }),
+    where: text('12 Main Street, 9 to 5'),
+    cancelsByRequest: z.boolean().optional().meta({
+      description: 'Once an order is ready here, its buyer can only ask the seller to cancel it.',
+    }),
+  })
   .meta({ id: 'PickupPlace' })
+
+const rates = { first: money, further: money, freeFrom: money.optional() }
+const ofPlainPlace = { description: 'Only for a place that is no store.' }
 
 export const shippingTerms = z
   .object({
     zones: z.array(
       z.object({
         countries: z.array(text('US')).meta({ description: '`*` stands for all others.' }),
-        first: money,
-        further: money,
-        freeFrom: money.optional(),
+        ...rates,
       }),
     ),
-    pickup: z.array(pickupPlace),
+    localZones: z
+      .array(z.object({ country: text('US'), postcodes: z.array(text('803*')), ...rates }))
+      .optional()
+      .meta({ description: 'Only if there are any. Each wins over the zone of its country.' }),
+    pickup: z.array(
+      pickupPlace.extend({
+        address: text('12 Main Street').optional().meta(ofPlainPlace),
+        hours: text('Monday to Saturday, 7 to 12').optional().meta(ofPlainPlace),
+      }),
+    ),
   })
   .meta({ id: 'ShippingTerms' })
 
@@ -105,7 +122,7 @@ const cancellation = z
     state: z.enum(cancellationStates).meta({
       description:
         '`requested`: a till, a partner or the seller has yet to agree. `declined`: the units had ' +
-        'left already.',
+        'left already, or, `by` the seller, the order is ready and stays.',
     }),
     by: z.enum(cancellers),
     reason: text('I have ordered the wrong size.').nullable(),

@@ -69,6 +69,13 @@ export function sellerOrderMethods(api: ApiClient) {
     /** For a pickup. ORDER_NOT_FOUND, ILLEGAL_TRANSITION */
     markReady: (id: number, options?: WriteOptions): Promise<OrderBody> =>
       call('POST /v1/orders/{id}/ready', { params: { id }, ...options }),
+    /** To grant the request, cancel its units. ORDER_NOT_FOUND, ILLEGAL_TRANSITION */
+    declineCancellation: (
+      id: number,
+      body: BodyOf<typeof operations.declineCancellation> = {},
+      options?: WriteOptions,
+    ): Promise<OrderBody> =>
+      call('POST /v1/orders/{id}/cancellation/decline', { params: { id }, body, ...options }),
     /** ORDER_NOT_FOUND, NOT_REFUNDABLE */
     refundOrder: (
       id: number,

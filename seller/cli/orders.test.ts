@@ -42,7 +42,7 @@ describe('orders', () => {
     expect(said).toContain('to cancel 1 × Mug. The till agrees by itself')
     expect(said).not.toContain('orders cancel')
     expect(said).toContain('13: Quay has yet to accept 1 × Mug.\nOrder 13: No store has taken 1')
-    expect(said).toMatch(/K7QF.*Order 14: Bring 2 × Mug to Quay\./s)
+    expect(said).toMatch(/K7QF.*Order 14: Have 2 × Mug ready at Quay\./s)
   })
 
   it.each([
@@ -135,7 +135,7 @@ describe('orders', () => {
       'GET /v1/orders/12': { ...order, ...pickup },
       'GET /v1/me': { name: 'Ann' },
     })
-    expect((await run('orders slip 12 M1=1')).said).toContain('(store 3)\npickup code K7QF\n')
+    expect((await run('orders slip 12 M1=1')).said).toContain('(place 3)\npickup code K7QF\n')
   })
 })
 
@@ -165,7 +165,35 @@ describe('shipping', () => {
     expect(sent.at(-1)?.body).toEqual({ pickup: [], ...after })
   })
 
+  const town = { country: 'US', postcodes: ['80302', '804*'], first: usd(200), further: usd(0) }
+  const bakery = { storeId: 5, name: 'Mill', where: '7-12', address: 'Mill', hours: '7-12' }
+
   it.each([
+    [
+      'set US --postcodes 804,80501-80504 --first 3',
+      { localZones: [{ postcodes: ['80302'] }, { postcodes: ['804', '80501-80504'] }] },
+    ],
+    ['remove US --postcodes 804', { zones: [america], localZones: [{ postcodes: ['80302'] }] }],
+    ['remove US', { zones: [{ countries: ['CA'] }], localZones: [town] }],
+    ['pickup-only', { zones: [], localZones: [], pickup: [bakery] }],
+    ['pickup --address Mill --hours 8-1', { pickup: [{ storeId: 5, where: '8-1' }] }],
+    ['pickup --address Market', { pickup: [bakery, { address: 'Market' }] }],
+    ['pickup --cancel-by-request', { pickup: [{ where: '7-12', cancelsByRequest: true }] }],
+    ['pickup --remove', { localZones: [town], pickup: [] }],
+  ])('%s [J20, J22]', async (words, after) => {
+    const terms = { zones: [america], localZones: [town], pickup: [bakery] }
+    const { run, sent } = await seller({ 'GET /v1/shipping': terms, 'PUT /v1/shipping': terms })
+    const { said } = await run(`shipping ${words}`)
+    expect(sent.at(-1)?.body).toMatchObject(after)
+    expect(said).toContain('US: 80302, 804*')
+  })
+
+  it.each([
+    ['set US CA --postcodes 803 --first 5', 'exactly one country'],
+    ['set US --postcodes 8*3 --first 5', '8*3 must be a postcode'],
+    ['remove US --postcodes 803', 'None of your zones names 803'],
+    ['pickup-only', 'shipping pickup --address'],
+    ['pickup --hours 7-12', 'Give --address'],
     ['set README.md --first 5', "'*' in quotes"],
     ['remove FR', 'None of your zones names FR'],
     ['remove US CA', 'shipping reset'],

@@ -5,7 +5,13 @@ import { wrap } from '../../platform/terminal/fit.ts'
 import { oneLine } from '../../platform/terminal/style.ts'
 import { formatTable } from '../../platform/terminal/table.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
-import { claimedIn, shippable, toPack, waitingReturns } from '../../roles/api/order-progress.ts'
+import {
+  awaitsSeller,
+  claimedIn,
+  shippable,
+  toPack,
+  waitingReturns,
+} from '../../roles/api/order-progress.ts'
 import type { OrderBody, OrderUnits } from '../../roles/api/orders.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import {
@@ -107,13 +113,16 @@ function notesAbout(order: OrderBody, { typed }: OrderContext): string[] {
   const own = toPack(order)
   const toBring =
     pickup && own.length > 0 && !order.readyAt
-      ? [`Bring ${unitsText(order, own)} to ${pickup.name}.`]
+      ? [`Have ${unitsText(order, own)} ready at ${pickup.name}.`]
       : []
   // Without its units, the command would cancel all that is open.
   const operands = cancellation?.lines?.map(({ itemId, quantity }) => `${itemId}=${quantity}`) ?? []
-  const answer = isRestored
-    ? `If that has not left: ${typed(`orders cancel ${id} ${operands.join(' ')}`)}`
-    : 'The till agrees by itself when it is online, unless it has handed that over.'
+  const cancel = typed(`orders cancel ${id} ${operands.join(' ')}`)
+  const answer = awaitsSeller(order)
+    ? `To agree: ${cancel}. Otherwise: ${typed(`orders decline-cancel ${id}`)}`
+    : isRestored
+      ? `If that has not left: ${cancel}`
+      : 'The till agrees by itself when it is online, unless it has handed that over.'
   const requested = cancellation?.lines
     ? [`The buyer asks to cancel ${unitsText(order, cancellation.lines)}. ${answer}`]
     : []
@@ -196,18 +205,32 @@ function addTrack(orders: Command, run: WithOrders<Shipper>): void {
     )
 }
 
-/** Only for sellers: the marketplace has no stores. */
+/** The commands about pickups. Only for sellers: the marketplace offers none. */
 export function addReady(orders: Command, run: WithOrders<SellerClient>): void {
   orders
     .command('ready')
     .argument(...orderOperand)
-    .description('tell the buyer that you have brought a pickup to its store')
+    .description('tell the buyer that a pickup can be collected')
     .action((id: number) =>
       run(async (context) => {
         await changeOrder(
           context,
           { id, change: context.client.markReady(id) },
           ({ pickup }) => `Order ${id} is ready at ${pickup?.name}.`,
+        )
+      }),
+    )
+  orders
+    .command('decline-cancel')
+    .argument(...orderOperand)
+    .description("decline a buyer's request to cancel a pickup that is ready")
+    .option('--reason <text>', 'for the buyer')
+    .action((id: number, { reason }) =>
+      run(async (context) => {
+        await changeOrder(
+          context,
+          { id, change: context.client.declineCancellation(id, { reason }) },
+          () => `Declined. Order ${id} stays ready for pickup.`,
         )
       }),
     )

@@ -13,7 +13,8 @@ import {
   type Reader,
   valuePart,
 } from '../../roles/server/accounts/download.ts'
-import { orderBody, shippingBody } from '../../roles/server/order-bodies.ts'
+import { orderBody } from '../../roles/server/order-bodies.ts'
+import { shippingBody } from '../../roles/server/shipping-body.ts'
 import { readWholeShopBody } from '../../roles/server/shops.ts'
 import { accountBody, ratingBody } from '../../roles/server/wire.ts'
 import { catalogueItem, sale } from '../api/bodies.ts'

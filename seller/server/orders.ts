@@ -84,6 +84,10 @@ export function addSellerOrders(api: Api, options: SellerOptions): void {
 
   api.operation(operations.markReady, (call) => change(call, products.markReady))
 
+  api.operation(operations.declineCancellation, (call) =>
+    change(call, (write, by) => products.declineCancellation({ ...write, ...call.body }, by)),
+  )
+
   api.operation(operations.decideReturn(currency), (call) => {
     const { amount, ...fields } = call.body
     const decision = { ...fields, number: call.params.number, amount: amount?.amount ?? 0 }

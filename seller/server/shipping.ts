@@ -1,7 +1,8 @@
 /** Handles the operations for a seller's shipping terms, and says whether they are missing. */
+import type { Money } from '../../common/money.ts'
 import { setupSteps } from '../../common/office/settings.ts'
 import type { Api } from '../../platform/http/api.ts'
-import { shippingBody } from '../../roles/server/order-bodies.ts'
+import { shippingBody } from '../../roles/server/shipping-body.ts'
 import { beginWrite } from '../../roles/server/writes.ts'
 import * as operations from '../api/operations/orders.ts'
 import type { SellerOptions } from './options.ts'
@@ -26,17 +27,32 @@ export function addShipping(api: Api, options: SellerOptions): void {
       options,
       'shipping',
     )
-    const zones = body.zones.map(({ countries, first, further, freeFrom }) => ({
-      countries,
-      first: first.amount,
-      further: further.amount,
-      ...(freeFrom && { freeFrom: freeFrom.amount }),
+    const zones = body.zones.map((zone) => ({ countries: zone.countries, ...inMinorUnits(zone) }))
+    const local = body.localZones?.map(({ country, postcodes, ...zone }) => {
+      return { country, postcodes, ...inMinorUnits(zone) }
+    })
+    const pickup = body.pickup.map(({ storeId = 0, where, address, hours, cancelsByRequest }) => ({
+      storeId,
+      where: hours ?? where,
+      ...(address !== undefined && { name: address }),
+      ...(cancelsByRequest !== undefined && { cancelsByRequest }),
     }))
-    const pickup = body.pickup.map(({ storeId, where }) => ({ storeId, where }))
-    const terms = await groups.products.setShipping(
-      { context, sellerId, zones, pickup },
+    // An older replica would ignore these fields.
+    const isLocal = local?.length || pickup.some((one) => one.name || one.cancelsByRequest)
+    const terms = await groups.products[isLocal ? 'setLocalTerms' : 'setShipping'](
+      { context, sellerId, zones, pickup, localZones: local ? { zones: local } : null },
       { deadline },
     )
     return { body: shippingBody(terms, config.currency), replayed: terms.replayed }
   })
+}
+
+type Rates = { first: Money; further: Money; freeFrom?: Money | null | undefined }
+
+function inMinorUnits({ first, further, freeFrom }: Rates) {
+  return {
+    first: first.amount,
+    further: further.amount,
+    ...(freeFrom && { freeFrom: freeFrom.amount }),
+  }
 }

@@ -8,9 +8,10 @@ import { groupBy } from '../../../common/group-by.ts'
 import type { Recipient } from '../../../common/orders/address.ts'
 import { type Obstacle, senderOf } from '../../../common/orders/shipping.ts'
 import type { CartReply__Output, SeenPostage__Output } from '../../../db-customers/api.ts'
-import type { Item__Output } from '../../../db-products/api.ts'
+import type { DeliveryQuotes__Output, Item__Output, ZoneMatch } from '../../../db-products/api.ts'
 import type { PickupPlaceBody } from '../../../roles/api/orders.ts'
 import { readRecipients } from '../../../roles/server/order-bodies.ts'
+import { MATCHES_MAX, matchPostcode, withMatches } from '../../purchase/postcodes.ts'
 import type { BuyerOptions } from '../options.ts'
 
 export type Items = ReadonlyMap<string, Item__Output>
@@ -57,7 +58,8 @@ export async function readFacts(
   const recipient = recipients.get(addressId)
   const parcels = await parcelsOf(cart, items, options, deadline)
   if (cart.delivery === null) return { items, parcels, recipient }
-  const to = { country: recipient ? country : '', pickup, seen: cart.delivery.postage, items }
+  const seen = cart.delivery.postage
+  const to = { country: recipient ? country : '', recipient, pickup, seen, items }
   return { items, parcels: await withQuotes(parcels, to, options, deadline), recipient }
 }
 
@@ -101,21 +103,39 @@ function parcelsOf(
 
 type Destination = {
   readonly country: string
+  readonly recipient: Recipient | undefined
   readonly pickup: number[]
   readonly seen: readonly SeenPostage__Output[]
   readonly items: Items
 }
 
+/** It asks again with the zones of the postcode, if some of the sellers have local ones. */
+async function readQuotes(
+  lines: Parcel['lines'],
+  { country, pickup, recipient: address }: Destination,
+  { products }: BuyerOptions['groups'],
+  deadline: Deadline,
+): Promise<DeliveryQuotes__Output> {
+  let sellers: ZoneMatch[] = []
+  for (let round = 0; ; round += 1) {
+    const request = { context: {}, lines, country, pickup, matches: { sellers } }
+    const reply = await products.quoteDelivery(request, { deadline })
+    const sellerIds = reply.quotes.flatMap((one) => (one.lacksMatch ? one.sellerId : []))
+    if (sellerIds.length === 0 || round === MATCHES_MAX) return reply
+    sellers = withMatches(sellers, await matchPostcode(products, { sellerIds, address }, deadline))
+  }
+}
+
 async function withQuotes(
   parcels: readonly Parcel[],
-  { country, pickup, seen, items }: Destination,
+  to: Destination,
   { groups, quoteAt }: BuyerOptions,
   deadline: Deadline,
 ): Promise<Parcel[]> {
   const lines = parcels.flatMap((parcel) => parcel.lines)
-  const request = { context: {}, lines, country, pickup }
+  const { country, seen, items } = to
   const { quotes = [], unquoted = [] } =
-    lines.length > 0 ? await groups.products.quoteDelivery(request, { deadline }) : {}
+    lines.length > 0 ? await readQuotes(lines, to, groups, deadline) : {}
   const idsAtPartner = new Map(unquoted.map((one) => [one.itemId, one.idAtPartner]))
   const quoted = parcels.map(async (parcel): Promise<Parcel[]> => {
     if (parcel.soldBy) {

@@ -1,5 +1,6 @@
 /** The sellers of a cart as a buyer sees them: their lines, their postage, and what is in its way. */
 import { type Currency, formatMoney, type Money } from '../../../common/money.ts'
+import type { Address } from '../../../common/orders/address.ts'
 import { countryName } from '../../../common/orders/countries.ts'
 import { ceilingFor, type Obstacle } from '../../../common/orders/shipping.ts'
 import type { CartReply__Output } from '../../../db-customers/api.ts'
@@ -43,7 +44,7 @@ export function sellersBody(
 /** Each names the first item of its seller. */
 export function deliveryProblems(
   { delivery }: CartReply__Output,
-  { parcels }: CartFacts,
+  { parcels, recipient }: CartFacts,
   { currency, currencyDecimals }: Currency,
 ): CartProblem[] {
   if (delivery === null) return []
@@ -56,7 +57,10 @@ export function deliveryProblems(
       return { ...about, code: 'UNREACHABLE', message }
     }
     if (quote.obstacle) {
-      const message = obstacleMessage(quote.obstacle, parcel, delivery.country)
+      const message = obstacleMessage(quote.obstacle, parcel, {
+        ...recipient,
+        country: delivery.country,
+      })
       return { ...about, code: 'UNDELIVERABLE', message }
     }
     const seen = ceilingFor(sender, delivery.postage)
@@ -66,13 +70,24 @@ export function deliveryProblems(
   })
 }
 
-function obstacleMessage(obstacle: Obstacle, { name }: Parcel, country: string): string {
+function obstacleMessage(
+  obstacle: Obstacle,
+  { name }: Parcel,
+  { country, postalCode }: Pick<Address, 'country' | 'postalCode'>,
+): string {
   switch (obstacle) {
     case 'country':
       return `${name} does not ship to ${countryName(country)}.`
+    // Not the postcode itself: a bookstore's checkout and a log may keep the message.
+    case 'postcode':
+      return postalCode
+        ? `${name} does not deliver to your postcode.`
+        : `${name} delivers only to some postcodes. Add yours to the address.`
+    case 'pickupOnly':
+      return `${name} does not ship, and offers pickup only.`
     case 'address':
       return `${name} needs an address to ship to.`
     case 'store':
-      return `${name} cannot have all of this ready at the chosen store.`
+      return `${name} cannot have all of this ready at the chosen place.`
   }
 }

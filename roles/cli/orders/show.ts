@@ -23,8 +23,9 @@ export function unitsText({ lines }: OrderBody, units: OrderUnits): string {
   return units.map(({ itemId, quantity }) => `${quantity} × ${nameOf(itemId)}`).join('; ')
 }
 
-export function placeText({ storeId, name, where }: PickupPlaceBody): string {
-  return `${name} (store ${storeId})${where && `, ${where}`}`
+export function placeText({ storeId, name, where, cancelsByRequest }: PickupPlaceBody): string {
+  const terms = cancelsByRequest ? '; once ready, cancelled only by request' : ''
+  return `${name} (place ${storeId})${where && `, ${where}`}${terms}`
 }
 
 /** With what waits for a decision. */
@@ -52,7 +53,7 @@ export function parcelsOf(order: OrderBody): Parcel[] {
   if (order.isUntracked)
     return left.length > 0 ? [{ lines: left, where: `ask ${order.soldBy}` }] : []
   const notYet = order.pickup
-    ? `${order.readyAt ? 'ready at' : 'the seller brings it to'} ${order.pickup.name}`
+    ? `${order.readyAt ? 'ready at' : 'not ready yet at'} ${order.pickup.name}`
     : 'not shipped yet'
   return [
     ...order.shipments.map((one) => ({
@@ -184,18 +185,27 @@ function cancellationLines(
   const what = {
     requested: `requested by the ${by}: ${unitsText(order, lines)}`,
     done: `the latest was by the ${by}`,
-    declined: 'declined, because the units had left',
+    declined: by === 'seller' ? 'declined by the seller' : 'declined, because the units had left',
   }
   return [what[state], ...(reason === null ? [] : [`reason: ${reason}`])]
 }
 
-type Zone = ShippingTermsBody['zones'][number]
+type Zone = ShippingTermsBody['zones'][number] & { readonly postcodes?: readonly string[] }
+
+/** The rows for `zoneColumns`. */
+export function allZones({ zones, localZones = [] }: ShippingTermsBody): Zone[] {
+  return [
+    ...zones,
+    ...localZones.map(({ country, ...zone }) => ({ ...zone, countries: [country] })),
+  ]
+}
 
 export const zoneColumns: readonly ShownColumn<Zone>[] = [
   {
     title: 'countries',
-    value: ({ countries }) =>
-      countries.map((code) => (code === OTHER_COUNTRIES ? '* (all others)' : code)).join(' '),
+    value: ({ countries, postcodes }) =>
+      countries.map((code) => (code === OTHER_COUNTRIES ? '* (all others)' : code)).join(' ') +
+      (postcodes ? `: ${postcodes.join(', ')}` : ''),
     mayCut: true,
     fit: wrap,
   },

@@ -2,13 +2,7 @@
 import { z } from 'zod'
 import { setupSteps } from '../../../common/office/settings.ts'
 import { recipientLimits } from '../../../common/orders/address.ts'
-import { countryProblem } from '../../../common/orders/countries.ts'
 import { orderLimits } from '../../../common/orders/orders.ts'
-import {
-  OTHER_COUNTRIES,
-  repeatedCountry,
-  shippingLimits,
-} from '../../../common/orders/shipping.ts'
 import { defineOperation } from '../../../platform/http/operation.ts'
 import * as field from '../../../roles/api/fields.ts'
 import { listOrders } from '../../../roles/api/operations/orders.ts'
@@ -23,6 +17,7 @@ import {
   refundsOnlyIfRefunded,
 } from '../../../roles/api/order-fields.ts'
 import { order, shippingTerms } from '../../../roles/api/orders.ts'
+import { newTerms } from '../shipping-fields.ts'
 
 const write = { tag: 'Orders', session: true, idempotent: true } as const
 
@@ -106,9 +101,24 @@ export const markReady = defineOperation({
   method: 'post',
   path: '/v1/orders/{id}/ready',
   id: 'markReady',
-  summary: 'Say that you have brought the units of a pickup to its store',
+  summary: 'Say that the buyer can collect a pickup',
   description: 'The buyer gets a mail.',
   params: orderParams,
+  replies: changed,
+  problems: ['ORDER_NOT_FOUND', 'ILLEGAL_TRANSITION', 'IDEMPOTENCY_MISMATCH'],
+})
+
+export const declineCancellation = defineOperation({
+  ...write,
+  method: 'post',
+  path: '/v1/orders/{id}/cancellation/decline',
+  id: 'declineCancellation',
+  summary: "Decline a buyer's request to cancel a pickup that is ready",
+  description:
+    'Only if its `pickup` has `cancelsByRequest`. The buyer gets a mail, and cannot ask again. ' +
+    'To grant the request, cancel its units.',
+  params: orderParams,
+  body: z.strictObject({ reason: optionalFormText(orderLimits.reason, 'The cake is baked.') }),
   replies: changed,
   problems: ['ORDER_NOT_FOUND', 'ILLEGAL_TRANSITION', 'IDEMPOTENCY_MISMATCH'],
 })
@@ -203,69 +213,17 @@ export const showSetup = defineOperation({
   replies: { 200: { description: 'What is missing', schema: setup } },
 })
 
-const countries = z
-  .array(
-    z
-      .string({ error: 'must be a string' })
-      .overwrite((code) => code.trim().toUpperCase())
-      .refine(
-        ...field.without((code) => (code === OTHER_COUNTRIES ? undefined : countryProblem(code))),
-      )
-      .meta({ examples: ['US'] }),
-    { error: 'must be a list' },
-  )
-  .min(1, { error: 'must not be empty' })
-  .meta({ description: 'Codes of ISO 3166-1, or `*` for all that no other zone names.' })
-
-const list = <Entry extends z.ZodType>(entry: Entry, max: number) =>
-  z
-    .array(entry, { error: 'must be a list' })
-    .max(max, { error: `must have at most ${max} entries` })
-
-const pickup = z.strictObject({
-  storeId: field.integer(1, Number.MAX_SAFE_INTEGER).meta({ examples: [3] }),
-  where: optionalFormText(shippingLimits.whereLength, '12 Main Street, 9 to 5'),
-  name: z
-    .string()
-    .optional()
-    .meta({ description: 'Ignored, so that you can send back what you got.' }),
-})
-
-function newTerms(currency: string) {
-  const amount = field.price(currency, 0)
-  const zone = z.strictObject({
-    countries,
-    first: amount.meta({ description: 'The postage for the first unit of an order.' }),
-    further: amount.meta({ description: 'For each further unit.' }),
-    freeFrom: amount.nullish().meta({ description: 'Goods of this total are shipped for free.' }),
-  })
-  return z
-    .strictObject({
-      zones: list(zone, shippingLimits.zones).refine((zones) => !repeatedCountry(zones), {
-        error: ({ input }) => `name ${repeatedCountry(input as z.output<typeof zone>[])} twice`,
-      }),
-      pickup: list(pickup, shippingLimits.pickup)
-        .refine((all) => new Set(all.map(({ storeId }) => storeId)).size === all.length, {
-          error: 'must name each store once',
-        })
-        .default([])
-        .meta({ description: 'Your stores at which buyers can collect their orders, for free.' }),
-    })
-    .refine((terms) => terms.zones.length + terms.pickup.length > 0, {
-      path: ['zones'],
-      error: 'must not be empty without pickup. To ship anywhere, name the country *',
-    })
-}
-
 export function setShipping(currency: string) {
   return defineOperation({
     ...ofShipping,
     method: 'put',
     id: 'setShipping',
     summary: 'Replace your shipping terms',
-    description: 'Buyers who have seen a lower postage must accept the new one before they buy.',
+    description:
+      'Buyers who have seen a lower postage must accept the new one before they buy. Orders keep ' +
+      'the terms of their purchase.',
     idempotent: true,
     body: newTerms(currency),
-    problems: ['STORE_NOT_FOUND', 'IDEMPOTENCY_MISMATCH'],
+    problems: ['STORE_NOT_FOUND', 'QUANTITY_LIMIT', 'IDEMPOTENCY_MISMATCH'],
   })
 }

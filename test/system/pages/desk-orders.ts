@@ -6,6 +6,7 @@ import type { Address } from '../../../common/orders/address.ts'
 import { goodCard, lamp, usd } from '../../../demo/people.ts'
 import { buyCart, newBuyer, newSeller } from '../../e2e/people.ts'
 import { follow, logIn, look, press, see, seeLater, sheetsOf, type Visit } from './browser.ts'
+import { localTradeTests } from './local-trade.ts'
 import { newUsername } from './shopping.ts'
 
 const layla = { name: 'ليلى <b>حداد</b>', line1: '٧ شارع النيل', city: 'القاهرة', country: 'EG' }
@@ -29,6 +30,8 @@ const pressIn = (part: Locator, name: string): Promise<void> =>
   part.getByRole('button', { name, exact: true }).click()
 
 export function deskOrderTests(visit: () => Visit): void {
+  localTradeTests(visit)
+
   /** A smock costs $20, a beret $8. The postage is $5, and $1 for each further unit. */
   async function openDesk() {
     const { cluster, windows } = visit()

@@ -2,6 +2,7 @@
 import { Check, Printer, Truck } from 'lucide-preact'
 import type { ComponentChildren } from 'preact'
 import {
+  awaitsSeller,
   claimedIn,
   neverCame,
   shippable,
@@ -17,6 +18,7 @@ import { returnMoneyText } from '../../kit/refunds/words.ts'
 import { timeText } from '../../kit/words.ts'
 import { CancelDialog } from './cancel.tsx'
 import { ReadyDialog, TrackingDialog } from './corrections.tsx'
+import { DeclineDialog } from './decline.tsx'
 import { Destination, Lines, CarrierNotes, Words } from './facts.tsx'
 import { OrderRefundDialog, RepeatDialog } from './refund.tsx'
 import { type ReturnAnswer, ReturnDialog } from './return.tsx'
@@ -32,6 +34,7 @@ export type Task = {
 const dialogs = {
   ship: ShipDialog,
   cancel: CancelDialog,
+  decline: DeclineDialog,
   ready: ReadyDialog,
   refund: OrderRefundDialog,
   repeat: RepeatDialog,
@@ -124,6 +127,12 @@ function Requests({ order, onTask }: Props) {
   const button = (text: string, to: Task['to']) => (
     <Button onClick={() => onTask({ seen: order, to })}>{text}</Button>
   )
+  const answers = (isRestored || awaitsSeller(order)) && (
+    <span class="row">
+      {button('Agree', 'cancel')}
+      {awaitsSeller(order) && button('Decline', 'decline')}
+    </span>
+  )
   return (
     <>
       {isRestored && (
@@ -134,17 +143,17 @@ function Requests({ order, onTask }: Props) {
         </Notice>
       )}
       {cancellation?.lines && (
-        <Notice tone="warning" action={isRestored && button('Agree', 'cancel')}>
+        <Notice tone="warning" action={answers}>
           The buyer asks to cancel {unitsText(order, cancellation.lines)}.{' '}
           <Words text={cancellation.reason} />
-          {!isRestored && <p>The till agrees when it is online, unless it has handed that over.</p>}
+          {!answers && <p>The till agrees when it is online, unless it has handed that over.</p>}
         </Notice>
       )}
       {pickup && toPack(order).length > 0 && (
         <p class="muted">
-          {order.readyAt ? 'The buyer is told to collect' : 'Bring'}{' '}
-          {unitsText(order, toPack(order))} {order.readyAt ? 'at' : 'to'} <bdi>{pickup.name}</bdi>.
-          Press “Hand over” when the buyer collects it.
+          {order.readyAt ? 'The buyer is told to collect' : 'Have'}{' '}
+          {unitsText(order, toPack(order))} {order.readyAt ? 'at' : 'ready at'}{' '}
+          <bdi>{pickup.name}</bdi>. Press “Hand over” when the buyer collects it.
         </p>
       )}
       <RefundNotices order={order} action={button('Try again', 'repeat')} />

@@ -185,7 +185,7 @@ export function History({
         <li class="stack tight">
           <strong>
             {cancellation.state === 'declined'
-              ? 'The buyer wanted to cancel, but the items had shipped'
+              ? `The buyer wanted to cancel, but ${cancellation.by === 'seller' ? 'you have declined' : 'the items had shipped'}`
               : `${cancellerTexts[cancellation.by]} cancelled ${order.state === 'cancelled' ? 'all that was open' : 'a part'}`}
           </strong>
           <Words text={cancellation.reason} />

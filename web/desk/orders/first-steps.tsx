@@ -65,7 +65,7 @@ export function NothingToShip() {
                   </div>
                 )}
               </Step>
-              <Step isDone={hasTerms} title="Set up shipping">
+              <Step isDone={hasTerms} title="Set up shipping or pickup">
                 {!hasTerms && !setup.isRequired && (
                   <p class="muted">Until then, you ship anywhere for free.</p>
                 )}
@@ -73,6 +73,11 @@ export function NothingToShip() {
                   <a class={`button ${hasItems && !hasTerms ? 'primary' : ''}`} href="/shipping">
                     Set shipping rates
                   </a>
+                  {!hasTerms && (
+                    <a class="button" href="/shipping?only=pickup">
+                      Offer pickup only
+                    </a>
+                  )}
                 </div>
               </Step>
               <Step isDone={hasLegal} title="Add your legal details and tax rate">

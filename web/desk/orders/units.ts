@@ -1,6 +1,7 @@
 /** Which orders wait for their seller, and what has changed. */
 import {
   acceptedOf,
+  awaitsSeller,
   countOf,
   toPack,
   unitsBy,
@@ -10,7 +11,10 @@ import type { OrderBody, OrderUnits } from '../../../roles/api/orders.ts'
 
 /** A restored order counts even if stores have it: only its seller can say how it goes on. */
 export const needsSeller = (order: OrderBody): boolean =>
-  toPack(order).length > 0 || order.isRestored === true || waitingReturns(order).length > 0
+  toPack(order).length > 0 ||
+  order.isRestored === true ||
+  awaitsSeller(order) ||
+  waitingReturns(order).length > 0
 
 /** All that is to pack, named so that a repeat ships nothing, and a change is noticed. */
 export const nextShipment = (order: OrderBody) => ({

@@ -1,5 +1,11 @@
 /** Shipping terms as the form holds them, and as the server takes them. */
 import type { Money } from '../../../common/money.ts'
+import {
+  areaProblem,
+  areasIn,
+  repeatedArea,
+  tidyPostcode,
+} from '../../../common/orders/postcodes.ts'
 import type { ShippingTermsBody } from '../../../roles/api/orders.ts'
 import type { ShippingRequest } from '../../../seller/api/orders.ts'
 import { amountText, exampleAmount, settings } from '../../kit/market.ts'
@@ -10,24 +16,46 @@ export type AmountName = 'first' | 'further' | 'freeFrom'
 /** The amounts are as typed. */
 export type ZoneDraft = Readonly<Record<AmountName, string>> & {
   readonly countries: readonly string[]
+  /** As typed. Undefined unless the zone is limited to postcodes. Then it has one country. */
+  readonly postcodes?: string | undefined
+}
+
+/** With an address it is no store, and `where` has its hours. */
+export type PlaceDraft = {
+  readonly storeId?: number
+  readonly address?: string | undefined
+  readonly where: string
+  readonly cancelsByRequest?: boolean | undefined
 }
 
 export type Draft = {
+  /** The zones stay in the form, but are not saved. */
+  readonly isPickupOnly: boolean
   readonly zones: readonly ZoneDraft[]
-  readonly pickup: readonly { readonly storeId: number; readonly where: string }[]
+  readonly pickup: readonly PlaceDraft[]
 }
 
 export const newZone: ZoneDraft = { countries: [], first: '', further: amountText(0), freeFrom: '' }
+export const newPlace: PlaceDraft = { address: '', where: '' }
 
-export function draftOf({ zones, pickup }: ShippingTermsBody): Draft {
+type Rates = Omit<ShippingTermsBody['zones'][number], 'countries'>
+
+const typedRates = ({ first, further, freeFrom }: Rates) => ({
+  first: amountText(first.amount),
+  further: amountText(further.amount),
+  freeFrom: freeFrom ? amountText(freeFrom.amount) : '',
+})
+
+export function draftOf({ zones, localZones = [], pickup }: ShippingTermsBody): Draft {
   return {
-    zones: zones.map(({ countries, first, further, freeFrom }) => ({
-      countries,
-      first: amountText(first.amount),
-      further: amountText(further.amount),
-      freeFrom: freeFrom ? amountText(freeFrom.amount) : '',
-    })),
-    pickup: pickup.map(({ storeId, where }) => ({ storeId, where })),
+    isPickupOnly: zones.length + localZones.length === 0,
+    zones: [
+      ...zones.map((zone) => ({ countries: zone.countries, ...typedRates(zone) })),
+      ...localZones.map(({ country, postcodes, ...rates }) => {
+        return { countries: [country], postcodes: postcodes.join(', '), ...typedRates(rates) }
+      }),
+    ],
+    pickup: pickup.map(({ name: _, hours: __, ...place }) => place),
   }
 }
 
@@ -45,12 +73,74 @@ export function amountProblem(zone: ZoneDraft, name: AmountName): string | undef
     : `Enter it like ${exampleAmount(490)}, or 0.`
 }
 
-/** Undefined while something is wrong or missing. */
-export function zoneFrom(zone: ZoneDraft): ShippingRequest['zones'][number] | undefined {
-  const { countries } = zone
+/** Undefined while an amount is wrong or missing. */
+export function ratesFrom(zone: ZoneDraft): Rates | undefined {
   const [first, further, freeFrom] = [zone.first, zone.further, zone.freeFrom].map(postageFrom)
-  if (!first || !further || amountProblem(zone, 'freeFrom') || countries.length === 0) {
-    return undefined
+  if (!first || !further || amountProblem(zone, 'freeFrom')) return undefined
+  return { first, further, freeFrom }
+}
+
+export function postcodesProblem({ countries, postcodes }: ZoneDraft): string | undefined {
+  const [country] = countries
+  if (postcodes === undefined || country === undefined) return undefined
+  const areas = areasIn(postcodes)
+  if (areas.length === 0) return 'Enter at least one postcode.'
+  const [problem] = areas.flatMap((area) => {
+    const wrong = areaProblem(tidyPostcode(area, country), country)
+    return wrong ? `“${area}” ${wrong}.` : []
+  })
+  return problem
+}
+
+export function addressProblem(place: PlaceDraft, all: readonly PlaceDraft[]): string | undefined {
+  const address = place.address?.trim()
+  if (address === undefined) return undefined
+  if (address === '') return 'Enter the address at which buyers collect.'
+  const isFirst = all.find((one) => one.address?.trim() === address) === place
+  return isFirst ? undefined : 'You have this address already.'
+}
+
+const savedZones = ({ isPickupOnly, zones }: Draft): Draft['zones'] => (isPickupOnly ? [] : zones)
+
+export function problemOf(draft: Draft): string | undefined {
+  const [zones, { pickup }] = [savedZones(draft), draft]
+  if (zones.length + pickup.length === 0) {
+    return draft.isPickupOnly ? 'Add a pickup location.' : 'Add a zone, or offer pickup.'
   }
-  return { countries, first, further, freeFrom }
+  const place = zones.findIndex(
+    (zone) => zone.countries.length === 0 || !ratesFrom(zone) || postcodesProblem(zone),
+  )
+  if (place >= 0) return `Nothing is saved yet. Check zone ${place + 1}.`
+  const repeated = repeatedArea(localZonesOf(zones))
+  if (repeated) return `Nothing is saved yet. Two zones have the postcode ${repeated}.`
+  const lacksAddress = pickup.some((one) => addressProblem(one, pickup))
+  return lacksAddress ? 'Nothing is saved yet. Check the pickup address.' : undefined
+}
+
+function localZonesOf(zones: readonly ZoneDraft[]) {
+  return zones.flatMap((zone) => {
+    const [rates, [country]] = [ratesFrom(zone), zone.countries]
+    if (!rates || country === undefined || zone.postcodes === undefined) return []
+    const postcodes = areasIn(zone.postcodes).map((area) => tidyPostcode(area, country))
+    return { country, postcodes, ...rates }
+  })
+}
+
+/** For a draft without a problem. It has no field that a server before 0.5.0 need not know. */
+export function requestFrom(draft: Draft, saved: Draft): ShippingRequest {
+  const zones = savedZones(draft)
+  const hasLocal = [...zones, ...saved.zones].some(({ postcodes }) => postcodes !== undefined)
+  return {
+    zones: zones.flatMap((zone) => {
+      const rates = ratesFrom(zone)
+      return rates && zone.postcodes === undefined ? { countries: zone.countries, ...rates } : []
+    }),
+    ...(hasLocal && { localZones: localZonesOf(zones) }),
+    pickup: draft.pickup.map(({ where, ...place }) => {
+      const was = saved.pickup.find(({ storeId }) => storeId === place.storeId)
+      const cancelsByRequest = place.cancelsByRequest ?? (was?.cancelsByRequest ? false : undefined)
+      const words = place.address === undefined ? { where } : { hours: where }
+      return { ...place, ...words, cancelsByRequest }
+    }),
+  }
 }

@@ -1,18 +1,29 @@
-/** The seller's shipping terms: zones of countries with their postage, and pickup at stores. */
+/** The seller's shipping terms: zones with their postage, and where buyers can collect. */
 import { Plus } from 'lucide-preact'
 import { useState } from 'preact/hooks'
+import { useLocation } from 'preact-iso/router'
 import { OTHER_COUNTRIES, shippingLimits } from '../../../common/orders/shipping.ts'
 import type { StoreBody } from '../../../common/stores.ts'
 import type { ShippingTermsBody } from '../../../roles/api/orders.ts'
 import { restrictionOf, WhyNot } from '../../kit/account/standing.tsx'
-import { Button, Field, Form, Notice } from '../../kit/components.tsx'
+import { Button, Form, Notice } from '../../kit/components.tsx'
 import { Heading, toast } from '../../kit/frame.tsx'
 import { Loaded, useAction, useLoad } from '../../kit/loading.tsx'
 import { settings } from '../../kit/market.ts'
-import { fieldProblem, isolated, problemText } from '../../kit/words.ts'
+import { Check } from '../../kit/refunds/fields.tsx'
+import { fieldProblem, problemText } from '../../kit/words.ts'
 import { seller, session } from '../seller.ts'
 import { CountriesDialog } from './countries.tsx'
-import { type Draft, draftOf, newZone, type ZoneDraft, zoneFrom } from './draft.ts'
+import {
+  type Draft,
+  draftOf,
+  newPlace,
+  newZone,
+  problemOf,
+  requestFrom,
+  type ZoneDraft,
+} from './draft.ts'
+import { Pickup } from './pickup.tsx'
 import { Zone } from './zone.tsx'
 import './shipping.css'
 
@@ -25,44 +36,95 @@ export function ShippingPage() {
   )
   return (
     <div class="stack wide terms">
-      <Heading title="Shipping rates" />
+      <Heading title="Shipping and pickup" />
       <Loaded from={loaded}>{([terms, stores]) => <Terms terms={terms} stores={stores} />}</Loaded>
     </div>
   )
 }
 
-function problemOf({ zones, pickup }: Draft): string | undefined {
-  if (zones.length + pickup.length === 0) return 'Add a zone, or offer pickup at a store.'
-  const place = zones.findIndex((zone) => zoneFrom(zone) === undefined)
-  return place < 0 ? undefined : `Nothing is saved yet. Check zone ${place + 1}.`
-}
-
 type Props = { readonly terms: ShippingTermsBody; readonly stores: readonly StoreBody[] }
 
 function Terms({ terms, stores }: Props) {
+  const withoutShipping = (draft: Draft): Draft => {
+    const hasPlace = draft.pickup.length + stores.length > 0
+    return { ...draft, isPickupOnly: true, pickup: hasPlace ? draft.pickup : [newPlace] }
+  }
+  const { query } = useLocation()
   const [saved, setSaved] = useState(() => draftOf(terms))
-  const [draft, setDraft] = useState(saved)
+  const [draft, setDraft] = useState(query.only === 'pickup' ? withoutShipping(saved) : saved)
   const [hasTried, setHasTried] = useState(false)
-  /** The place of the zone whose countries are being chosen. */
-  const [choosing, setChoosing] = useState<number>()
   const { isBusy, error, run } = useAction()
-  const { zones, pickup } = draft
-  const setZones = (zones: readonly ZoneDraft[]) => setDraft({ ...draft, zones })
+  const { isPickupOnly } = draft
   const save = () =>
     run(async () => {
       setHasTried(true)
       if (problemOf(draft) !== undefined) return
-      const request = { zones: zones.flatMap((zone) => zoneFrom(zone) ?? []), pickup }
-      await session.require(() => seller.setShipping(request))
-      setSaved(draft)
+      const request = requestFrom(draft, saved)
+      // New places have got their ids.
+      const now = draftOf(await session.require(() => seller.setShipping(request)))
+      setSaved(now)
+      setDraft((latest) => (latest === draft ? now : latest))
       setHasTried(false)
-      toast('Your shipping rates are saved.')
+      toast(now.isPickupOnly ? 'Saved. You offer pickup only.' : 'Your shipping rates are saved.')
     })
+  const problem = (hasTried && problemOf(draft)) || (error !== undefined && problemText(error))
+  return (
+    <Form onSubmit={save}>
+      <Check
+        label="Pickup only: I do not ship"
+        isOn={isPickupOnly}
+        onChange={(isOn) =>
+          setDraft(isOn ? withoutShipping(draft) : { ...draft, isPickupOnly: false })
+        }
+      />
+      {!isPickupOnly && (
+        <Zones
+          zones={draft.zones}
+          setZones={(zones) => setDraft({ ...draft, zones })}
+          {...{ hasTried, error }}
+        />
+      )}
+      <Pickup
+        stores={stores}
+        pickup={draft.pickup}
+        showsProblems={hasTried}
+        refusalOf={(path) => fieldProblem(error, `pickup.${path}`)}
+        onChange={(pickup) => setDraft({ ...draft, pickup })}
+      />
+      {problem && <Notice tone="bad">{problem}</Notice>}
+      {isStopped() && <WhyNot session={session} action="change these rates" />}
+      <div class="row">
+        <Button type="submit" look="primary" isBusy={isBusy} isOff={isStopped()}>
+          {isPickupOnly ? 'Save' : 'Save rates'}
+        </Button>
+        {draft !== saved && <span class="muted">You have unsaved changes.</span>}
+      </div>
+    </Form>
+  )
+}
+
+type ZonesProps = Pick<CountriesProps, 'zones' | 'setZones'> & {
+  readonly hasTried: boolean
+  readonly error: unknown
+}
+
+const isPlain = ({ postcodes }: ZoneDraft): boolean => postcodes === undefined
+
+function Zones({ zones, setZones, hasTried, error }: ZonesProps) {
+  /** The place of the zone whose countries are being chosen. */
+  const [choosing, setChoosing] = useState<number>()
+  const [plain, local] = [zones.filter(isPlain), zones.filter((zone) => !isPlain(zone))]
+  const pathOf = (zone: ZoneDraft): string =>
+    isPlain(zone) ? `zones.${plain.indexOf(zone)}` : `localZones.${local.indexOf(zone)}`
   const addZone = () => {
     setZones([...zones, newZone])
     setChoosing(zones.length)
   }
-  const problem = (hasTried && problemOf(draft)) || (error !== undefined && problemText(error))
+  const addLocalZone = () => {
+    const named = zones.flatMap(({ countries }) => countries)
+    const countries = named.filter((code) => code !== OTHER_COUNTRIES).slice(0, 1)
+    setZones([...zones, { ...newZone, countries, postcodes: '' }])
+  }
   return (
     <>
       {choosing !== undefined && (
@@ -72,47 +134,40 @@ function Terms({ terms, stores }: Props) {
           onClose={() => setChoosing(undefined)}
         />
       )}
-      <Form onSubmit={save}>
-        <h2>Shipping zones and rates in {settings.currency}</h2>
-        {zones.map((zone, place) => (
-          <Zone
-            key={place}
-            zone={zone}
-            number={place + 1}
-            isAlone={zones.length === 1}
-            showsProblems={hasTried}
-            refusalOf={(name) => fieldProblem(error, `zones.${place}.${name}`)}
-            onChange={(changed) => setZones(zones.with(place, changed))}
-            onCountries={() => setChoosing(place)}
-            onRemove={() => setZones(zones.toSpliced(place, 1))}
-          />
-        ))}
-        <div class="row">
-          <Button icon={Plus} isOff={zones.length >= shippingLimits.zones} onClick={addZone}>
-            Add a zone
-          </Button>
-          <span class="muted">{elsewhereText(zones)}</span>
-        </div>
-        <Pickup
-          stores={stores}
-          pickup={pickup}
-          onChange={(pickup) => setDraft({ zones, pickup })}
+      <h2>Shipping zones and rates in {settings.currency}</h2>
+      {zones.map((zone, place) => (
+        <Zone
+          key={place}
+          zone={zone}
+          number={place + 1}
+          isAlone={plain.length === 1}
+          showsProblems={hasTried}
+          refusalOf={(name) => fieldProblem(error, `${pathOf(zone)}.${name}`)}
+          onChange={(changed) => setZones(zones.with(place, changed))}
+          onCountries={() => setChoosing(place)}
+          onRemove={() => setZones(zones.toSpliced(place, 1))}
         />
-        {problem && <Notice tone="bad">{problem}</Notice>}
-        {isStopped() && <WhyNot session={session} action="change these rates" />}
-        <div class="row">
-          <Button type="submit" look="primary" isBusy={isBusy} isOff={isStopped()}>
-            Save rates
-          </Button>
-          {draft !== saved && <span class="muted">You have unsaved changes.</span>}
-        </div>
-      </Form>
+      ))}
+      <div class="row">
+        <Button icon={Plus} isOff={plain.length >= shippingLimits.zones} onClick={addZone}>
+          Add a zone
+        </Button>
+        <Button
+          icon={Plus}
+          isOff={local.length >= shippingLimits.localZones}
+          onClick={addLocalZone}
+        >
+          Add local delivery
+        </Button>
+        <span class="muted">{elsewhereText(zones)}</span>
+      </div>
     </>
   )
 }
 
 function elsewhereText(zones: readonly ZoneDraft[]): string {
   if (zones.length === 0) return 'You do not ship at all.'
+  if (!zones.some(isPlain)) return 'You deliver only to these postcodes.'
   const hasOthers = zones.some(({ countries }) => countries.includes(OTHER_COUNTRIES))
   return hasOthers ? 'You ship to every country.' : 'You do not ship to other countries.'
 }
@@ -129,48 +184,12 @@ function Countries({ zones, place, setZones, onClose }: CountriesProps) {
   return (
     <CountriesDialog
       chosen={zone.countries}
-      taken={zones.toSpliced(place, 1).flatMap(({ countries }) => countries)}
+      taken={zones
+        .toSpliced(place, 1)
+        .filter(isPlain)
+        .flatMap(({ countries }) => countries)}
       onChange={(countries) => setZones(zones.with(place, { ...zone, countries }))}
       onClose={onClose}
     />
-  )
-}
-
-type PickupProps = Pick<Props, 'stores'> &
-  Pick<Draft, 'pickup'> & { readonly onChange: (pickup: Draft['pickup']) => void }
-
-function Pickup({ stores, pickup, onChange }: PickupProps) {
-  return (
-    <section class="stack pickup" aria-label="Pickup">
-      <h2>Pickup</h2>
-      <p class="muted">
-        Buyers can collect their orders for free at the stores that you tick.{' '}
-        {stores.length === 0 && <a href="/stores">Add a store first.</a>}
-      </p>
-      {stores.map(({ id: storeId, name }) => {
-        const place = pickup.findIndex((one) => one.storeId === storeId)
-        const toggled = place < 0 ? [...pickup, { storeId, where: '' }] : pickup.toSpliced(place, 1)
-        return (
-          <div key={storeId} class="card stack">
-            <label class="tick">
-              <input type="checkbox" checked={place >= 0} onChange={() => onChange(toggled)} />
-              <bdi>{name}</bdi>
-            </label>
-            {place >= 0 && (
-              <Field
-                label={`Address and hours of ${isolated(name)}`}
-                dir="auto"
-                maxLength={shippingLimits.whereLength}
-                value={pickup[place]?.where}
-                hint="Buyers see this, as in “12 Main Street, 9 to 5”."
-                onInput={({ currentTarget: { value: where } }) =>
-                  onChange(pickup.with(place, { storeId, where }))
-                }
-              />
-            )}
-          </div>
-        )
-      })}
-    </section>
   )
 }

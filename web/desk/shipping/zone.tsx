@@ -1,11 +1,18 @@
-/** One zone of the shipping terms: its countries and its postage. */
+/** One zone of the shipping terms: its countries or postcodes, and its postage. */
 import { Trash2 } from 'lucide-preact'
-import { postageIn } from '../../../common/orders/shipping.ts'
-import { Button } from '../../kit/components.tsx'
+import { OTHER_COUNTRIES, postageIn } from '../../../common/orders/shipping.ts'
+import { Button, Select, TextArea } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { MoneyField } from '../../kit/money-field.tsx'
+import { countryOptions } from '../../kit/orders.tsx'
 import { countriesText } from './countries.tsx'
-import { type AmountName, amountProblem, type ZoneDraft, zoneFrom } from './draft.ts'
+import {
+  type AmountName,
+  amountProblem,
+  postcodesProblem,
+  ratesFrom,
+  type ZoneDraft,
+} from './draft.ts'
 
 const labels: readonly (readonly [AmountName, string])[] = [
   ['first', 'First item'],
@@ -28,13 +35,15 @@ type Props = {
 export function Zone(props: Props) {
   const { zone, number, showsProblems, onChange } = props
   const countries = countriesText(zone.countries, props.isAlone)
+  const isLocal = zone.postcodes !== undefined
+  const hasOneCountry = zone.countries.length === 1 && zone.countries[0] !== OTHER_COUNTRIES
   return (
     <section class="card stack" aria-label={`Zone ${number}`}>
       <div class="zone-head">
         <h3 class={countries === '' && showsProblems ? 'bad-text' : ''}>
-          {countries || 'Choose the countries of this zone.'}
+          {isLocal ? 'Local delivery' : countries || 'Choose the countries of this zone.'}
         </h3>
-        <Button onClick={props.onCountries}>Countries</Button>
+        {!isLocal && <Button onClick={props.onCountries}>Countries</Button>}
         <Button
           look="quiet"
           icon={Trash2}
@@ -42,6 +51,7 @@ export function Zone(props: Props) {
           onClick={props.onRemove}
         />
       </div>
+      {isLocal && <Postcodes {...props} />}
       <div class="zone-amounts">
         {labels.map(([name, label]) => (
           <MoneyField
@@ -57,15 +67,45 @@ export function Zone(props: Props) {
         ))}
       </div>
       <small class="muted">{exampleOf(zone)}</small>
+      {hasOneCountry && !isLocal && (
+        <div class="row">
+          <Button onClick={() => onChange({ ...zone, postcodes: '' })}>Limit to postcodes</Button>
+        </div>
+      )}
     </section>
   )
 }
 
+function Postcodes({ zone, showsProblems, onChange }: Props) {
+  const [country = ''] = zone.countries
+  const example = country === 'GB' ? 'N1, N5 2, EC1A 1BB' : '80302, 804*, 80501-80504'
+  return (
+    <>
+      <Select
+        label="Country"
+        required
+        value={country}
+        options={[['', 'Choose a country'], ...countryOptions()]}
+        onChange={(code) => onChange({ ...zone, countries: code ? [code] : [] })}
+      />
+      <TextArea
+        label="Postcodes"
+        rows={2}
+        autocapitalize="characters"
+        value={zone.postcodes}
+        hint={`Whole postcodes or their beginnings, with commas between them: ${example}.`}
+        problem={showsProblems ? postcodesProblem(zone) : undefined}
+        onInput={(event) => onChange({ ...zone, postcodes: event.currentTarget.value })}
+      />
+    </>
+  )
+}
+
 function exampleOf(draft: ZoneDraft): string {
-  const zone = zoneFrom(draft)
+  const zone = ratesFrom(draft)
   if (zone === undefined) return 'An order pays shipping once, however many parcels it becomes.'
-  const { countries, first, further, freeFrom } = zone
-  const amounts = { countries, first: first.amount, further: further.amount }
+  const { first, further, freeFrom } = zone
+  const amounts = { first: first.amount, further: further.amount }
   const amount = postageIn(amounts, { units: 3, total: 0 })
   if (amount === undefined) return 'That is more than an order may cost.'
   if (amount === 0 || freeFrom?.amount === 0) return 'Shipping there is free.'

@@ -12,7 +12,7 @@ import { moneyText } from '../../kit/market.ts'
 import { counted } from '../../kit/words.ts'
 import { cart, loadCart, session, unitsInCart } from '../buyer.ts'
 import { isUnanswered } from '../buying.ts'
-import { chooseLastAddress, isDeliverable, takesDelivery } from '../delivery/choice.ts'
+import { isDeliverable, preselectDelivery, takesDelivery } from '../delivery/choice.ts'
 import { BoughtTogether } from '../items.tsx'
 import { GuestCart } from './guest-page.tsx'
 import { NotJoined } from './not-joined.tsx'
@@ -96,7 +96,7 @@ function LoadedCart({ children }: WithCartProps) {
   useEffect(() => void (purchaseId && route(`/purchases/${purchaseId}`, true)), [purchaseId, route])
   // If that fails, the checkout asks.
   useEffect(
-    () => void (loading.value && chooseLastAddress(loading.value).catch(() => undefined)),
+    () => void (loading.value && preselectDelivery(loading.value).catch(() => undefined)),
     [loading.value],
   )
   return (

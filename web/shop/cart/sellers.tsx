@@ -11,6 +11,7 @@ import { isolated } from '../../kit/words.ts'
 import { buyer, changeCart } from '../buyer.ts'
 import { ownSellerId, takesDelivery } from '../delivery/choice.ts'
 import { ShippingLine } from '../delivery/shipping.tsx'
+import { byRequestText } from '../delivery/terms.ts'
 import { acceptText, CartLine, withUnits } from './line.tsx'
 
 type Props = { readonly seen: CartBody; readonly canEdit?: boolean }
@@ -89,6 +90,7 @@ function Postage({ seen, seller }: SellerProps) {
     <div class="postage">
       <span>{pickup ? `Pickup at ${isolated(pickup.name)}` : `Shipping to ${country}`}</span>
       <strong class="figure">{amount === 0 ? 'Free' : moneyText({ amount })}</strong>
+      {pickup?.cancelsByRequest && <small class="muted">{byRequestText}</small>}
       {freeFrom && amount > 0 && lacking > 0 && (
         <small class="muted">
           Free shipping over {moneyText(freeFrom)}: add {moneyText({ amount: lacking })} from this

@@ -11,6 +11,7 @@ import { formProblem, isUndecided } from '../../kit/words.ts'
 import { deliveryProblem, TakeOut } from '../cart/sellers.tsx'
 import { AddressForm } from './address-form.tsx'
 import { AddressText, EraseButton, shortName } from './addresses.tsx'
+import { byRequestText } from './terms.ts'
 import type { Delivering } from './use-delivery.ts'
 
 type Props = { readonly seen: CartBody; readonly delivering: Delivering }
@@ -19,9 +20,10 @@ type Props = { readonly seen: CartBody; readonly delivering: Delivering }
 const addressesShown = 3
 
 export function DeliveryStep({ seen, delivering }: Props) {
-  const { isAllCollected, isSkipped, placesOf } = delivering
+  const { isAllCollected, isSkipped, placesOf, hasTerms } = delivering
   if (isSkipped)
     return <Notice tone="warning">You are ordering without an address. {withoutAddress}</Notice>
+  if (!hasTerms) return <p class="muted">Loading the delivery options …</p>
   const collectable = seen.sellers.filter((seller) => placesOf(seller).length > 0)
   return (
     <>
@@ -69,17 +71,20 @@ function Option({ group, isChosen, onChoose, children }: OptionProps) {
 
 type SellerProps = { readonly seller: CartSellerBody; readonly delivering: Delivering }
 
-function Pickup({ seller, delivering: { placesOf, storeOf, collect } }: SellerProps) {
+function Pickup({ seller, delivering: { placesOf, storeOf, ships, collect } }: SellerProps) {
   const option = useOptions(storeOf(seller), (storeId) => collect(seller, storeId))
   return (
     <fieldset class="options">
       <legend>
         From <bdi>{seller.name}</bdi>
+        {!ships(seller) && ': pickup only'}
       </legend>
-      <Option {...option(undefined)}>
-        <strong>Ship to my address</strong>
-      </Option>
-      {placesOf(seller).map(({ storeId, name, where }) => (
+      {ships(seller) && (
+        <Option {...option(undefined)}>
+          <strong>Ship to my address</strong>
+        </Option>
+      )}
+      {placesOf(seller).map(({ storeId, name, where, cancelsByRequest }) => (
         <Option key={storeId} {...option(storeId)}>
           <span class="described">
             <strong>
@@ -87,7 +92,8 @@ function Pickup({ seller, delivering: { placesOf, storeOf, collect } }: SellerPr
             </strong>{' '}
             <small class="muted">
               <bdi>{where}</bdi>
-            </small>
+            </small>{' '}
+            {cancelsByRequest && <small>{byRequestText}</small>}
           </span>
         </Option>
       ))}
@@ -178,16 +184,18 @@ function Remembered(
 }
 
 function Obstacle({ seen, seller, delivering }: Props & SellerProps) {
-  const { placesOf, storeOf, collect, write, written, addressId } = delivering
+  const { placesOf, storeOf, ships, collect, write, written, addressId } = delivering
   const problem = deliveryProblem(seen, seller)
   if (problem?.code !== 'UNDELIVERABLE') return null
   const chosen = storeOf(seller)
   // The form above already asks for the address that it lacks.
   if (chosen === undefined && addressId === undefined) return null
   const store = placesOf(seller).find(({ storeId }) => storeId !== chosen)
+  // Pickup is being chosen, or else it can be chosen above.
+  if (chosen === undefined && store && !ships(seller)) return null
   // A store that is chosen, but no longer offered, belongs to no seller.
   const isOffered = (id: number): boolean => seen.sellers.some((one) => storeOf(one) === id)
-  const mayShip = chosen !== undefined || !seen.delivery?.pickup.every(isOffered)
+  const mayShip = ships(seller) && (chosen !== undefined || !seen.delivery?.pickup.every(isOffered))
   return (
     <Notice tone="warning">
       <p>{problem.message}</p>
@@ -200,7 +208,7 @@ function Obstacle({ seen, seller, delivering }: Props & SellerProps) {
           </Button>
         )}
         {mayShip && <Button onClick={() => collect(seller)}>Ship to my address</Button>}
-        {chosen === undefined && written === undefined && (
+        {chosen === undefined && ships(seller) && written === undefined && (
           <Button onClick={() => write({})}>Use another address</Button>
         )}
         <TakeOut seller={seller} />

@@ -25,12 +25,28 @@ it.each([
   [[zone('*', 15), home], 'JP', 'Shipping to Japan: $15.'],
   [[home], 'JP', 'No shipping to Japan.'],
 ])('says terms %# in a line', (zones, country, said) => {
-  expect(termsText({ zones, pickup: [] }, country, text)).toBe(said)
+  expect(termsText({ zones, pickup: [] }, country ? { country } : null, text)).toBe(said)
 })
 
-it('names the store of a seller who does not ship', () => {
-  const pickup = [{ storeId: 3, name: 'Harbour', where: '' }]
+it('says where and when to collect from a seller who does not ship [J20]', () => {
+  const pickup = [{ storeId: 3, name: '12 Main Street', where: '7 to 12' }]
   expect(termsText({ zones: [], pickup }, undefined, text)).toBe(
-    'No shipping. Free pickup at \u2068Harbour\u2069.',
+    'Pickup only, at \u206812 Main Street\u2069 (\u20687 to 12\u2069).',
   )
+})
+
+const inTown = 'to 10115 and 102* in Germany: $2.'
+
+it.each([
+  [[], undefined, `Shipping ${inTown}`],
+  [[zone('DE', 5)], undefined, `Shipping to Germany: $5. Shipping ${inTown}`],
+  [[zone('DE', 5)], { country: 'DE', postalCode: '10245' }, 'Shipping to your postcode: $2.'],
+  [[zone('DE', 5)], { country: 'DE', postalCode: '80331' }, 'Shipping to Germany: $5.'],
+  [[], { country: 'DE', postalCode: '80331' }, `No delivery to your postcode. Shipping ${inTown}`],
+  [[], { country: 'FR', postalCode: '10115' }, 'No shipping to France.'],
+])('says terms %# with a local zone [J22]', (zones, home, said) => {
+  const localZones = [
+    { country: 'DE', postcodes: ['10115', '102*'], first: usd(2), further: usd(0) },
+  ]
+  expect(termsText({ zones, localZones, pickup: [] }, home, text)).toBe(said)
 })

@@ -2,10 +2,9 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { CartBody, DeliveryRequest } from '../../../buyer/api.ts'
 import type { CartSellerBody } from '../../../buyer/api/delivery-bodies.ts'
-import type { PickupPlaceBody } from '../../../roles/api/orders.ts'
 import { useAction } from '../../kit/loading.tsx'
 import { useAddresses } from './addresses.tsx'
-import { deliver, isDeliverable, ownSellerId, takesDelivery } from './choice.ts'
+import { deliver, isDeliverable, ownSellerId, pickupIn, takesDelivery } from './choice.ts'
 import { type Draft, keepDraft, keptDraft } from './draft.ts'
 import { useTerms } from './shipping.tsx'
 
@@ -15,7 +14,8 @@ export function useDelivery(seen: CartBody) {
   const { sellers = [], delivery } = seen
   const addresses = useAddresses()
   const action = useAction()
-  const { placesOf, storeOf } = usePickup(seen)
+  const terms = useTerms(sellers.flatMap((seller) => ownSellerId(seller) ?? []))
+  const { placesOf, storeOf, storesOf, ships, needsAddress } = pickupIn(seen, terms)
   /** Set while the buyer writes an address instead of taking a remembered one. */
   const [written, setWritten] = useState(keptDraft)
   const [isSkipped, setSkipped] = useState(false)
@@ -27,12 +27,11 @@ export function useDelivery(seen: CartBody) {
     [addressId, isListed],
   )
 
-  const storesOf = (some: readonly CartSellerBody[]) => some.flatMap((one) => storeOf(one) ?? [])
   const write = (draft: Draft | undefined): void => {
     keepDraft(undefined)
     setWritten(draft)
   }
-  const isAllCollected = sellers.every((seller) => storeOf(seller) !== undefined)
+  const isAllCollected = !sellers.some(needsAddress)
   const isWriting = written !== undefined && !isAllCollected
   return {
     addresses,
@@ -41,7 +40,10 @@ export function useDelivery(seen: CartBody) {
     write,
     placesOf,
     storeOf,
+    ships,
     isAllCollected,
+    /** Until then, nobody knows whether an address is needed. */
+    hasTerms: terms !== undefined,
     isBusy: action.isBusy,
     error: action.error,
     /** Only now may the card be asked for. */
@@ -61,15 +63,4 @@ export function useDelivery(seen: CartBody) {
       return action.run(() => deliver({ addressId, pickup }))
     },
   }
-}
-
-function usePickup({ sellers = [], delivery }: CartBody) {
-  const terms = useTerms(sellers.flatMap((seller) => ownSellerId(seller) ?? []))
-  const placesOf = (seller: CartSellerBody): readonly PickupPlaceBody[] =>
-    terms.get(ownSellerId(seller) ?? -1)?.pickup ?? (seller.pickup ? [seller.pickup] : [])
-  // The cart does not name a chosen store that lacks the units.
-  const storeOf = (seller: CartSellerBody): number | undefined =>
-    (seller.pickup ?? placesOf(seller).find(({ storeId }) => delivery?.pickup.includes(storeId)))
-      ?.storeId
-  return { placesOf, storeOf }
 }

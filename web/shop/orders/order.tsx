@@ -12,6 +12,7 @@ import {
 } from 'lucide-preact'
 import { useRef, useState } from 'preact/hooks'
 import { addressLines } from '../../../common/orders/address.ts'
+import { cancelsByRequest, isDeclinedBySeller } from '../../../roles/api/order-progress.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import { Button } from '../../kit/components.tsx'
 import { toast } from '../../kit/frame.tsx'
@@ -20,6 +21,7 @@ import { OrderBadges, unitsText } from '../../kit/orders.tsx'
 import { repaymentEvents } from '../../kit/refunds/words.ts'
 import { isolated, timeText } from '../../kit/words.ts'
 import { inOneLine } from '../delivery/addresses.tsx'
+import { byRequestText } from '../delivery/terms.ts'
 import { Line } from '../items.tsx'
 import { ContactShop } from './contact.tsx'
 import { isAbout, Owed, type Refund, Refunds } from './refunds.tsx'
@@ -38,7 +40,8 @@ export function Order({
 }: Props & { readonly refunds: readonly Refund[]; readonly onChange: () => void }) {
   const { id, sellerName, lines, postage } = order
   const [dialog, setDialog] = useState<RequestKind>()
-  const mayCancel = cancellable(order).length > 0
+  const mayCancel = cancellable(order).length > 0 && !isDeclinedBySeller(order)
+  const isAsking = cancelsByRequest(order)
   const mayReturn = returnable(order).length > 0
   const ownRefunds = refunds.filter((refund) => isAbout(refund, order))
   const repayments = repaymentEvents(order).map(
@@ -87,7 +90,11 @@ export function Order({
       <Owed order={order} />
       {!order.isUntracked && (
         <div class="row">
-          {mayCancel && <Button onClick={() => setDialog('cancel')}>Cancel items</Button>}
+          {mayCancel && (
+            <Button onClick={() => setDialog(isAsking ? 'ask' : 'cancel')}>
+              {isAsking ? 'Ask to cancel' : 'Cancel items'}
+            </Button>
+          )}
           {mayReturn && <Button onClick={() => setDialog('return')}>Return items</Button>}
           {mayReturn && <Button onClick={() => setDialog('missing')}>It never came</Button>}
           {!order.soldBy && <ContactShop order={order} />}
@@ -182,6 +189,7 @@ function Destination({ order }: Props) {
       <MapPin size={20} />
       <small>
         {destinationText(order)}
+        {order.state === 'open' && order.pickup?.cancelsByRequest && <div>{byRequestText}</div>}
         {order.note && <div>Your note: “{isolated(order.note)}”</div>}
         {order.buyerEmail && <div>The shop can reach you at {isolated(order.buyerEmail)}.</div>}
       </small>

@@ -22,18 +22,26 @@ import { buyer, session } from '../buyer.ts'
 import { Stepper } from '../stepper.tsx'
 import { cancellable, returnable } from './whereabouts.ts'
 
+const cancel = {
+  title: 'Cancel order',
+  offer: cancellable,
+  send: buyer.cancelOrder,
+  label: 'Reason (optional)',
+  terms: 'We refund these items, and any shipping cost that this saves.',
+  verb: 'Cancel',
+  outcome: ({ cancellation }: OrderBody) =>
+    cancellation?.state === 'requested'
+      ? 'Cancellation requested. Your order will show the answer.'
+      : 'It is cancelled.',
+}
+
 const kinds = {
-  cancel: {
-    title: 'Cancel order',
-    offer: cancellable,
-    send: buyer.cancelOrder,
-    label: 'Reason (optional)',
-    terms: 'We refund these items, and any shipping cost that this saves.',
-    verb: 'Cancel',
-    outcome: ({ cancellation }: OrderBody) =>
-      cancellation?.state === 'requested'
-        ? 'Cancellation requested. Your order will show the answer.'
-        : 'It is cancelled.',
+  cancel,
+  ask: {
+    ...cancel,
+    title: 'Ask to cancel order',
+    terms: 'It is ready, so the seller decides. If it agrees, we refund these items.',
+    verb: 'Ask to cancel',
   },
   return: {
     title: 'Return from order',
@@ -92,7 +100,7 @@ export function RequestDialog({ kind, order, onChange, onClose }: Props) {
       const sent = session.require(() => send(order.id, body, { idempotencyKey: key.current }))
       const decided = await sent.finally(onChange)
       toast(outcome(decided))
-      if (kind === 'cancel') void reportRefund(order, decided).then(onChange)
+      if (kind !== 'return') void reportRefund(order, decided).then(onChange)
       onClose()
     })
   const problem = hasCode(error, 'IDEMPOTENCY_MISMATCH')

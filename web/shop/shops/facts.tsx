@@ -3,7 +3,8 @@ import { Clock, type LucideIcon, Mail, MapPin, Package, Phone, Undo2 } from 'luc
 import type { ComponentChildren } from 'preact'
 import type { ShopBody } from '../../../roles/api/shops.ts'
 import { counted } from '../../kit/words.ts'
-import { PublicShippingLine } from '../delivery/shipping.tsx'
+import { Terms, usePublicTerms } from '../delivery/shipping.tsx'
+import { isPickupOnly } from '../delivery/terms.ts'
 
 type FactProps = { readonly icon: LucideIcon; readonly children: ComponentChildren }
 
@@ -56,14 +57,18 @@ type PoliciesProps = { readonly sellerId: number; readonly shop: ShopBody | null
 /** Shipping rates are known even without the shop. */
 export function Policies({ sellerId, shop }: PoliciesProps) {
   const days = shop?.dispatchDays
+  const terms = usePublicTerms(sellerId)
+  const verb = terms && isPickupOnly(terms) ? 'Ready' : 'Ships'
   return (
     <>
       {days !== undefined && (
         <Fact icon={Package}>
-          {days === 0 ? 'Ships the same day.' : `Ships within ${counted(days, 'business day')}.`}
+          {days === 0
+            ? `${verb} the same day.`
+            : `${verb} within ${counted(days, 'business day')}.`}
         </Fact>
       )}
-      <PublicShippingLine sellerId={sellerId} />
+      <Terms terms={terms} />
       {shop?.returnPolicy && (
         <Fact icon={Undo2}>
           Returns: <bdi>{shop.returnPolicy}</bdi>

@@ -99,13 +99,16 @@ export const troubleStory = story({
   commands: [
     ...['markReady', 'correctShipment', 'answerReturn', 'changeReturn', 'refundOrder'],
     ...['refundSales', 'repeatRefunds', 'noteDispute', 'decideDispute', 'shipOnce'],
-    'noteBounce',
+    ...['noteBounce', 'declineCancellation'],
   ] as const,
   async run(group) {
     await longestOrder(group)
     const [lines, ofSeller, words] = [linesOf(LINES), { orderId, sellerId }, reason()]
     await group.alter("UPDATE state.seller_orders SET refunds = refunds #- '{0}' #- '{0}' #- '{0}'")
     await group.check('large', 'markReady', ofSeller)
+    await group.alter(`UPDATE state.seller_orders
+      SET cancel_request = jsonb_build_object('lines', lines, 'reason', '', 'askedAtMs', 1)`)
+    await group.check('large', 'declineCancellation', { ...ofSeller, reason: words })
     await group.check('large', 'correctShipment', { ...ofSeller, number: 1, ...parcel() })
     await group.alter(`UPDATE state.seller_orders SET lines =
       (SELECT jsonb_agg(line || '{"shipped": 500}') FROM jsonb_array_elements(lines) AS line)`)

@@ -64,6 +64,27 @@ export const spreadStory = story({
       freeFrom: AMOUNT_MAX,
     }))
     await group.check('small', 'setShipping', { sellerId, zones, pickup: times(stores, placeOf) })
+    const localZones = times(shippingLimits.localZones, (zone) => ({
+      country: 'US',
+      postcodes: times(
+        shippingLimits.postcodes / shippingLimits.localZones,
+        (n) => `${zone} ${n}00`,
+      ),
+      first: price,
+      further: 0,
+    }))
+    const pickup = times(storeLimits.stores, (number) => {
+      return {
+        address: String(number).padEnd(shippingLimits.addressLength, 'x'),
+        where: placeOf(1).where,
+      }
+    })
+    await group.check('medium', 'setShipping', {
+      sellerId: sellerId + 1,
+      zones,
+      localZones,
+      pickup,
+    })
 
     const purchase = purchaseOf(LINES, 4 * stores)
     await group.prepare('reserve', purchase)

@@ -159,6 +159,7 @@ export async function openMarket(cluster: TestCluster) {
     decideReturn: () => ({ params: { ...noOrder, number: '1' }, body: { state: 'declined' } }),
     changeReturn: () => ({ params: { ...noOrder, number: '1' }, body: { stage: 'withdrawn' } }),
     correctShipment: () => ({ params: { ...noOrder, number: '1' }, body: { carrier: 'UPS' } }),
+    declineCancellation: () => ({ params: noOrder, body: {} }),
     markReady: () => ({ params: noOrder }),
     refundOrder: () => ({ params: noOrder, body: { amount: usd(300) } }),
     repeatRefunds: () => ({ params: noOrder }),

@@ -181,6 +181,53 @@ export function orderContract(market: () => Market): void {
     expect([status, body.readyAt]).toEqual([200, expect.any(String)])
   })
 
+  it('are collected at an address, where a ready one is cancelled only by request [J20, J21]', async () => {
+    const { sell, buy, pay, newest } = await meet(1)
+    const bakery = { address: '12 Main Street', hours: '7 to 12', cancelsByRequest: true }
+    const { body: terms } = await sell('setShipping', { body: { zones: [], pickup: [bakery] } })
+    expect((await sell('setShipping', { body: terms })).body).toEqual(terms)
+    await buy('setDelivery', { body: { pickup: [terms.pickup[0].storeId] } })
+    expect(await pay()).toBe('201')
+    const params = await newest()
+    await expectOutcomes([
+      [sell, 'markReady', { params }, '200'],
+      [sell, 'declineCancellation', { params, body: {} }, '409 ILLEGAL_TRANSITION'],
+      [buy, 'cancelOrder', { params }, '202'],
+      [sell, 'declineCancellation', { params, body: {} }, '200'],
+      [buy, 'cancelOrder', { params }, '409 ORDER_NOT_OPEN'],
+    ])
+    await sell('openStore', { body: { name: 'Quay' } })
+    const pickup = Array.from({ length: 100 }, (_, number) => ({ address: `Stall ${number}` }))
+    const tooMany = await sell('setShipping', { body: { zones: [], pickup } })
+    expect(outcomeOf(tooMany)).toBe('409 QUANTITY_LIMIT')
+  })
+
+  it('go to the postcodes of a local zone, at its postage [J22]', async () => {
+    const { sell, buy, pay, newest } = await meet(1)
+    const town = { country: 'gb', postcodes: ['n1', 'ec1a1bb'], first: usd(150), further: usd(0) }
+    const limit = async (postcodes: string[]) =>
+      await sell('setShipping', { body: { zones: [], localZones: [{ ...town, postcodes }] } })
+    const to = async (postalCode: string) =>
+      (await buy('setDelivery', { body: { address: { ...address, country: 'GB', postalCode } } }))
+        .body
+    expect((await limit(['N1 N5'])).body.errors).toMatchObject([
+      { path: 'localZones.0.postcodes.0' },
+    ])
+    expect((await limit(town.postcodes)).body.localZones).toMatchObject([
+      { country: 'GB', postcodes: ['N1', 'EC1A 1BB'] },
+    ])
+    expect((await to('N10 1AA')).problems).toMatchObject([
+      { code: 'UNDELIVERABLE', message: expect.stringContaining('not deliver to your postcode') },
+    ])
+    expect(await to('n19gu')).toMatchObject({ problems: [], postage: usd(150) })
+    await limit(['N5'])
+    expect(await pay()).toBe('409 UNDELIVERABLE')
+    await limit(['N5', 'N1 9'])
+    await to('n19gu')
+    expect(await pay()).toBe('201')
+    expect((await sell('showOrder', { params: await newest() })).body.postage).toEqual(usd(150))
+  })
+
   it('have at most 100 shipments of a part of their units', async () => {
     const { sell, pay, newest, one } = await meet(orderLimits.shipments + 2)
     await pay()
@@ -208,9 +255,13 @@ export function orderContract(market: () => Market): void {
       ...['showOrder', 'showReceipt', 'cancelOrder', 'shipOrder', 'decideReturn'].map(
         (id) => [sell, id, goodOptions(id), 'ORDER'] as const,
       ),
-      ...['correctShipment', 'markReady', 'refundOrder', 'repeatRefunds'].map(
-        (id) => [sell, id, goodOptions(id), 'ORDER'] as const,
-      ),
+      ...[
+        'correctShipment',
+        'markReady',
+        'declineCancellation',
+        'refundOrder',
+        'repeatRefunds',
+      ].map((id) => [sell, id, goodOptions(id), 'ORDER'] as const),
       ...['showOrder', 'showReceipt', 'cancelOrder', 'requestReturn', 'changeReturn'].map(
         (id) => [buy, id, goodOptions(id), 'ORDER'] as const,
       ),
@@ -236,6 +287,7 @@ export function orderContract(market: () => Market): void {
       [sell, 'decideReturn', { body: { state: 'refunded' } }],
       [sell, 'correctShipment', { body: { carrier: 'DHL' } }],
       [sell, 'markReady', tagged],
+      [sell, 'declineCancellation', other],
       [sell, 'refundOrder', { body: { amount: usd(301) } }],
       [sell, 'repeatRefunds', tagged],
       [buy, 'changeReturn', { body: { stage: 'appealed' } }],
