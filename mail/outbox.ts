@@ -14,6 +14,8 @@ export type KeptMail = {
   readonly text: string
   /** A whole document, with inline styles and no remote content. */
   readonly html: string
+  /** Of the postal address that belongs into its words. The buyer may erase that. */
+  readonly addressId?: string | undefined
   /** Why it was given up. */
   readonly problem?: string
   /** Of a mail that was given up, so that it can be written again. */

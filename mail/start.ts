@@ -10,8 +10,9 @@ import type { ShopConfig } from '../roles/config.ts'
 import { type Customers, unkeyedContext } from '../roles/server/groups.ts'
 import type { ShopProcess } from '../roles/server/process.ts'
 import { linkOrigins, type MailConfig, mailWarnings, type SmtpServer } from './config.ts'
+import { withAddress } from './letters/address.ts'
 import type { Sources } from './letters/content.ts'
-import { writeLetter } from './letters/write.ts'
+import { type WrittenLetter, writeLetter } from './letters/write.ts'
 import { type KeptCause, sealKeptMail } from './outbox.ts'
 import type { Addressed, Contact, Mail, MailGroup, Ports } from './sender/ports.ts'
 import { type Sender, startSender, type Turn } from './sender/sender.ts'
@@ -63,7 +64,8 @@ export async function startMail(
     },
     send:
       smtp &&
-      ((addressed, letter, signal) => {
+      ((addressed, { address, ...written }: WrittenLetter, signal) => {
+        const letter = withAddress(written, address)
         const stamp = {
           messageId: idOf(addressed, config),
           date: new Date(addressed.mail.causedAtMs),
@@ -71,9 +73,9 @@ export async function startMail(
         const fromName = from.name ?? letter.fromName
         return smtp.send({ ...letter, ...stamp, from: from.address, fromName }, signal)
       }),
-    keep(addressed, { to, subject, text, html, problem }) {
+    keep(addressed, { to, subject, text, html, addressId, problem }) {
       const givenUp = problem !== undefined && { problem, cause: causeOf(addressed.mail) }
-      const kept = { to, subject, text, html, ...givenUp }
+      const kept = { to, subject, text, html, addressId, ...givenUp }
       const mail = {
         messageId: idOf(addressed, config),
         account: accountOf(addressed.mail),

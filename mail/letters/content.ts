@@ -7,13 +7,21 @@ import type { Settings } from '../../roles/server/settings.ts'
 import type { Origins } from '../config.ts'
 import type { Addressed } from '../sender/ports.ts'
 
-export type Row = { readonly label: string; readonly value?: string; readonly isTotal?: true }
+export type Row = {
+  readonly label: string
+  readonly value?: string
+  /** Makes the value a link. No user may have chosen its host. */
+  readonly url?: string | undefined
+  readonly isTotal?: true
+}
 
 export type Block =
   | { readonly kind: 'text'; readonly text: string }
   /** Somebody's own words, set off so that nobody takes them for the marketplace's. */
   | { readonly kind: 'quote'; readonly title: string; readonly text: string }
   | { readonly kind: 'rows'; readonly title?: string; readonly rows: readonly Row[] }
+  /** Where an order goes. `withAddress` fills it in. A mail has at most one. */
+  | { readonly kind: 'address'; readonly title: string; readonly addressId: string }
 
 export type Content = {
   readonly subject: string

@@ -18,6 +18,9 @@ export type Page = Omit<Content, 'link' | 'footer'> & {
   readonly footer: string
 }
 
+/** Stands for the address in a mail that is stored, and after the address is erased. */
+export const NO_ADDRESS = '(The address of this order is not shown.)'
+
 export function asText({ heading, blocks, link, footer, market }: Page): string {
   const paragraphs = [
     [heading],
@@ -32,12 +35,15 @@ function linesOf(block: Block): string[] {
   switch (block.kind) {
     case 'text':
       return [block.text]
+    case 'address':
+      return [`${block.title}:`, NO_ADDRESS]
     case 'quote':
       return [`${block.title}:`, `> ${block.text}`]
     case 'rows': {
-      const rows = block.rows.map(
-        ({ label, value, isTotal }) => `${isTotal ? '' : '- '}${label}${value ? `: ${value}` : ''}`,
-      )
+      const rows = block.rows.flatMap(({ label, value, url, isTotal }) => [
+        `${isTotal ? '' : '- '}${label}${value ? `: ${value}` : ''}`,
+        ...(url ? [url] : []),
+      ])
       return block.title === undefined ? rows : [block.title, ...rows]
     }
     default:
@@ -89,10 +95,15 @@ function buttonOf(link: Link, colour: string): string {
 const titleOf = (title: string): string =>
   `<p style="margin:0 0 4px;font-weight:600;${small}">${escaped(title)}</p>`
 
+export const addressHtml = (lines: readonly string[]): string =>
+  `<p style="margin:0 0 16px">${lines.map(escaped).join('<br>')}</p>`
+
 function htmlOf(block: Block): string {
   switch (block.kind) {
     case 'text':
       return `<p style="margin:0 0 16px">${escaped(block.text)}</p>`
+    case 'address':
+      return `${titleOf(block.title)}${addressHtml([NO_ADDRESS])}`
     case 'quote': {
       const style = `margin:0 0 16px;padding:8px 12px;background:${colours.page};border-left:3px solid ${colours.line}`
       return `${titleOf(block.title)}<blockquote style="${style}">${escaped(block.text)}</blockquote>`
@@ -110,12 +121,13 @@ function htmlOf(block: Block): string {
 /** Up to this length, a value such as an amount stays on one line. */
 const UNBROKEN_MAX = 22
 
-function rowOf({ label, value = '', isTotal }: Row): string {
+function rowOf({ label, value = '', url, isTotal }: Row): string {
   const cell = `border-top:1px solid ${colours.line}${isTotal ? ';font-weight:700' : ''}`
   const wrap = value.length > UNBROKEN_MAX ? '' : ';white-space:nowrap'
+  const shown = url ? `<a href="${escaped(url)}">${escaped(value)}</a>` : escaped(value)
   return (
     `<tr valign="top"><td style="padding:8px 0;min-width:5em;${cell}">${escaped(label)}</td>` +
-    `<td align="right" style="padding:8px 0 8px 16px;${cell}${wrap}">${escaped(value)}</td></tr>`
+    `<td align="right" style="padding:8px 0 8px 16px;${cell}${wrap}">${shown}</td></tr>`
   )
 }
 

@@ -2,9 +2,11 @@
  * The mails about an order. A seller's mail has neither the buyer's name, address nor words: these
  * stay at the desk, where deleting the account erases them.
  */
+import { trackingUrl } from '../../common/orders/tracking.ts'
+import type { Order__Output } from '../../db-products/api.ts'
 import { neverCame, shipmentText, toPack } from '../../roles/api/order-progress.ts'
 import type { OrderBody } from '../../roles/api/orders.ts'
-import { orderBody, orderIn } from '../../roles/server/order-bodies.ts'
+import { orderBody, orderIn, readRecipients } from '../../roles/server/order-bodies.ts'
 import {
   amountText,
   type Block,
@@ -20,12 +22,24 @@ import {
   summaryOf,
   unitsRow,
 } from './content.ts'
-import { purchasePath } from './purchases.ts'
+import { pickupBlock, purchasePath } from './purchases.ts'
 
-export async function orderOf({ mail, groups, deadline }: Occasion): Promise<OrderBody> {
+async function readOrder({ mail, groups, deadline }: Occasion): Promise<Order__Output> {
   const owner = mail.role === 'seller' ? { sellerId: mail.accountId } : { buyerId: mail.accountId }
   const wanted = { context: {}, orderId: Number(mail.about), ...owner }
-  return orderBody(orderIn(await groups.products.getOrder(wanted, { deadline })), undefined)
+  return orderIn(await groups.products.getOrder(wanted, { deadline }))
+}
+
+export async function orderOf(occasion: Occasion): Promise<OrderBody> {
+  return orderBody(await readOrder(occasion), undefined)
+}
+
+/** With its address, whose country decides between the tracking pages of some carriers. */
+async function shippedOrderOf(occasion: Occasion): Promise<OrderBody> {
+  const { groups, deadline } = occasion
+  const order = await readOrder(occasion)
+  const recipients = await readRecipients(groups.customers, [order.addressId], deadline)
+  return orderBody(order, recipients.get(order.addressId))
 }
 
 export const atDesk = ({ id }: OrderBody): Content['link'] => ({
@@ -67,7 +81,7 @@ function deliveryText({ pickup, delivery, parts }: OrderBody): string {
 }
 
 export async function shipmentMail(occasion: Occasion): Promise<Content | undefined> {
-  const order = await orderOf(occasion)
+  const order = await shippedOrderOf(occasion)
   const shipment = order.shipments[occasion.mail.number - 1]
   // A partner's update can take a shipment back.
   if (shipment === undefined) return undefined
@@ -75,7 +89,7 @@ export async function shipmentMail(occasion: Occasion): Promise<Content | undefi
   const seller = isolated(await occasion.sellerName(order, occasion.deadline))
   const how = shipmentText(order, shipment, isolated)
   const verb = /^(collected|handed over)/.exec(how)?.[0] ?? 'shipped'
-  const tracking = trackingRows(shipment)
+  const tracking = trackingRows(order, shipment)
   const what = shareOf(order, lines, occasion.mail.number)
   const blocks: Block[] = [
     says(`${what} ${order.id} from ${seller} was ${how}.`),
@@ -90,28 +104,29 @@ export async function shipmentMail(occasion: Occasion): Promise<Content | undefi
   }
 }
 
-function trackingRows({ carrier, trackingNumber }: OrderBody['shipments'][number]): Row[] {
+function trackingRows({ address }: OrderBody, shipment: OrderBody['shipments'][number]): Row[] {
+  const { carrier, trackingNumber } = shipment
+  const url = trackingUrl(shipment, address?.country)
   return [
     ...(carrier ? [{ label: 'Carrier', value: isolated(carrier) }] : []),
-    ...(trackingNumber ? [{ label: 'Number', value: isolated(trackingNumber) }] : []),
+    ...(trackingNumber ? [{ label: 'Number', value: isolated(trackingNumber), url }] : []),
   ]
 }
 
 export async function trackingMail(occasion: Occasion): Promise<Content | undefined> {
-  const order = await orderOf(occasion)
+  const order = await shippedOrderOf(occasion)
   const shipment = order.shipments[occasion.mail.number - 1]
   if (shipment === undefined) return undefined
   const lines = linesFor(shipment.lines, order.lines)
-  const rows = trackingRows(shipment)
+  const rows = trackingRows(order, shipment)
+  const none = occasion.isUnconfirmed ? [] : [says('It has no tracking number.')]
   return {
     subject: `Tracking updated: ${summaryOf(lines)}`,
     heading: 'Your tracking details have changed',
     blocks: [
       says(`The seller has updated the tracking details for this parcel of order ${order.id}.`),
       { kind: 'rows', rows: lines.map(unitsRow) },
-      rows.length > 0
-        ? { kind: 'rows', title: 'Tracking', rows }
-        : says('It has no tracking number.'),
+      ...(rows.length > 0 ? [{ kind: 'rows', title: 'Tracking', rows } as const] : none),
     ],
     link: inShop(order),
   }
@@ -119,21 +134,16 @@ export async function trackingMail(occasion: Occasion): Promise<Content | undefi
 
 export async function readyMail(occasion: Occasion): Promise<Content | undefined> {
   const order = await orderOf(occasion)
-  const { pickup, pickupCode = '' } = order
+  const { pickup, purchaseId } = order
   const lines = linesFor(toPack(order), order.lines)
   if (pickup === null || lines.length === 0) return undefined
-  const place = [pickup.name, pickup.where].filter(Boolean).map(isolated).join(', ')
   return {
     subject: `Ready for pickup: ${summaryOf(lines)}`,
     heading: 'Your order is ready',
     blocks: [
       says(`You can collect these items of order ${order.id}.`),
       { kind: 'rows', rows: lines.map(unitsRow) },
-      {
-        kind: 'rows',
-        title: 'Pickup',
-        rows: [{ label: place }, { label: 'Your pickup code', value: pickupCode }],
-      },
+      pickupBlock([pickup], purchaseId, occasion),
     ],
     link: inShop(order),
   }

@@ -83,7 +83,8 @@ export async function purchaseMail(occasion: Occasion): Promise<Content> {
       says(`We have charged ${total} to ${cardOf(purchase)}.`),
       ...(await parcelsOf(purchase, orders, occasion)),
       { kind: 'rows', rows: [{ label: 'Total', value: total, isTotal: true }] },
-      ...pickupsOf(purchase, orders),
+      ...destinationOf(purchase, orders),
+      ...pickupsOf(purchase, orders, occasion),
     ],
     link: { label: 'View your order', path: purchasePath(purchase.id) },
   }
@@ -114,15 +115,47 @@ function parcelsOf(
   return Promise.all(blocks)
 }
 
-/** Only the orders know the stores by name. */
-function pickupsOf({ id, delivery }: Purchase__Output, orders: readonly Order__Output[]): Block[] {
-  if (!delivery?.pickup.length) return []
-  const stores = orders.flatMap(({ pickup }) =>
-    pickup ? { label: [pickup.name, pickup.where].filter(Boolean).map(isolated).join(', ') } : [],
+/** A cart may keep its address although everything is collected. */
+function destinationOf(
+  { lines, delivery }: Purchase__Output,
+  orders: readonly Order__Output[],
+): Block[] {
+  const isCollected = lines.every((line) =>
+    orders.some((one) => one.pickup && hasAnyOf(one, [line])),
   )
-  const code = { label: 'Your pickup code', value: pickupCode(id) }
+  if (!delivery?.addressId || isCollected) return []
+  return [{ kind: 'address', title: 'Shipping to', addressId: delivery.addressId }]
+}
+
+type Place = { readonly name: string; readonly where: string }
+
+/** Whoever has the code can collect the order, so an unconfirmed address does not get it. */
+export function pickupBlock(
+  places: readonly Place[],
+  purchaseId: string,
+  { isUnconfirmed }: Occasion,
+): Block {
+  const rows: Row[] = places.map(({ name, where }) => ({
+    label: [name, where].filter(Boolean).map(isolated).join(', '),
+  }))
+  const code = isUnconfirmed ? 'on your order page' : pickupCode(purchaseId)
+  return {
+    kind: 'rows',
+    title: 'Pickup',
+    rows: [...rows, { label: 'Your pickup code', value: code }],
+  }
+}
+
+/** Only the orders know the stores by name. */
+function pickupsOf(
+  { id, delivery }: Purchase__Output,
+  orders: readonly Order__Output[],
+  occasion: Occasion,
+): Block[] {
+  if (!delivery?.pickup.length) return []
+  const places = orders.flatMap(({ pickup }) => pickup ?? [])
   return [
-    { kind: 'rows', title: 'Pickup', rows: [...stores, code] },
+    pickupBlock(places, id, occasion),
     says('Your order page shows when it is ready for you.'),
   ]
 }

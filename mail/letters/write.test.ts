@@ -4,7 +4,7 @@ import { pickupCode } from '../../common/orders/orders.ts'
 import { seededRandom } from '../../common/random.ts'
 import { linkIn as linkInToken } from '../../roles/server/accounts/link-tokens.ts'
 import { openKeptMail, sealKeptMail } from '../outbox.ts'
-import { letterOf, samples, secret } from '../testing/letters.ts'
+import { letterOf, samples, secret, writtenLetterOf } from '../testing/letters.ts'
 import { linkIn } from '../testing/mail-server.ts'
 
 const pickup = { storeId: 3, name: 'Old Town', where: '5 Pearl Street' }
@@ -18,7 +18,7 @@ const byStore = {
 }
 const shipments = [{ ...byStore, lines: [{ itemId: '4-0', quantity: 2 }] }]
 
-it('a purchase lists what each seller gets, and the total', async () => {
+it('a purchase lists what each seller gets, the total, and where it goes [J7]', async () => {
   const { subject, text } = await letterOf(samples.purchase)
   expect(subject).toBe('Order confirmed: Desk Lamp and 1 more (order 12)')
   expect(text).toBe(`Thank you for your order
@@ -32,6 +32,12 @@ Sold by Sam’s Lights (order 12)
 
 Total: 184.60 USD
 
+Shipping to:
+  Ada Lovelace
+  12 Main Street
+  Boulder CO 80302
+  United States
+
 View your order:
 https://shop.example/purchases/p1
 
@@ -39,6 +45,32 @@ Lamp Market
 You get this email because your buyer account at Lamp Market has this address.
 `)
 })
+
+it('the words of a purchase get its address last, and only if it is shipped there [J7, J8]', async () => {
+  const { text, html, addressId } = await writtenLetterOf(samples.purchase, {})
+  expect(text + html).not.toMatch(/Lovelace|Main Street|Boulder|80302/)
+  expect(addressId).toBe('a')
+  const odd = await letterOf(samples.purchase, { address: { line1: '$& <b>' } })
+  expect(odd.html).toContain('Ada Lovelace<br>$&#38; &#60;b&#62;<br>Boulder')
+  expect(odd.text).toContain('\n  $& <b>\n')
+  const erased = await letterOf(samples.purchase, { address: null })
+  expect(erased.text).toContain('The address of this order is not shown.')
+  const collected = await letterOf(samples.purchase, { order: { pickup } })
+  expect(collected.text).not.toContain('Shipping to')
+})
+
+it.each(['shipment', 'tracking'] as const)(
+  'the mail %s links to the carrier [J27]',
+  async (kind) => {
+    const url = 'https://tools.usps.com/go/TrackConfirmAction?tLabels=94001000000000340434'
+    const letter = await letterOf(samples[kind])
+    expect(letter.text).toContain(`- Number: 9400 1000 0000 0034 0434\n${url}\n`)
+    expect(letter.html).toContain(`<a href="${url}">9400 1000 0000 0034 0434</a>`)
+    expect(linkIn(letter)).toBe('https://shop.example/purchases/p1')
+    const british = await letterOf(samples[kind], { name: 'DPD', address: { country: 'GB' } })
+    expect(british.text).toContain('https://track.dpd.co.uk/')
+  },
+)
 
 it('a failed refund says why, unless it has been paid since [R6]', async () => {
   const repayments = [{ outcome: 'failed', amount: 300, text: 'It is disputed.', atMs: 0 }]

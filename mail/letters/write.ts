@@ -1,6 +1,8 @@
 /** Turns the row of a mail into its words. A new kind of mail needs a line in `writers`. */
 import type { Deadline } from '../../common/deadline.ts'
 import type { MailKind } from '../../common/office/mail.ts'
+import type { Address } from '../../common/orders/address.ts'
+import { readRecipients } from '../../roles/server/order-bodies.ts'
 import { SETTINGS_READ_MS } from '../../roles/server/settings.ts'
 import type { Addressed, Letter } from '../sender/ports.ts'
 import { confirmMail, hiddenMail, resetMail, standingMail } from './accounts.ts'
@@ -19,6 +21,7 @@ import {
 import { bankMail, bounceMail, payoutMail } from './payouts.ts'
 import { purchaseMail, refundMail } from './purchases.ts'
 import { replyToFor } from './reply-to.ts'
+import { explained, forStranger } from './unconfirmed.ts'
 
 const writers: Readonly<Record<MailKind, Writer>> = {
   confirm: confirmMail,
@@ -44,21 +47,26 @@ const writers: Readonly<Record<MailKind, Writer>> = {
   bounce: bounceMail,
 }
 
+/** Its words lack the address that it is about. `withAddress` puts that in. */
+export type WrittenLetter = Letter & { readonly address?: Address | undefined }
+
 /** Rejects if a group does not answer, or lacks what the mail is about. */
 export async function writeLetter(
   addressed: Addressed,
   sources: Sources,
   deadline: Deadline,
-): Promise<Letter | undefined> {
-  const { mail, to } = addressed
+): Promise<WrittenLetter | undefined> {
+  const { mail, to, isUnconfirmed } = addressed
   if (!Object.hasOwn(writers, mail.kind)) throw new Error('This version does not know its kind')
   const { name, colour = USUAL_COLOUR } = await sources.settings.current(SETTINGS_READ_MS)
   const market = isolated(name)
   const write = writers[mail.kind as MailKind]
-  const occasion = { ...addressed, ...sources, market, deadline }
-  const content = await write(occasion)
-  if (content === undefined) return undefined
-  const replyTo = await replyToFor(occasion)
+  const whole = { ...addressed, ...sources, market, deadline }
+  const occasion = isUnconfirmed ? forStranger(whole) : whole
+  const written = await write(occasion)
+  if (written === undefined) return undefined
+  const content = isUnconfirmed ? explained(written, occasion) : written
+  const replyTo = isUnconfirmed ? undefined : await replyToFor(occasion)
   const replies = replyTo
     ? [says(`Questions? Reply to this email to reach ${isolated(replyTo.name)}.`)]
     : []
@@ -72,5 +80,9 @@ export async function writeLetter(
     link: { label: content.link.label, url: origin + content.link.path },
   }
   const subject = oneLine(content.subject)
-  return { to, fromName: market, replyTo, subject, text: asText(page), html: asHtml(page) }
+  const letter = { to, fromName: market, replyTo, subject, text: asText(page), html: asHtml(page) }
+  const addressId = content.blocks.find((block) => block.kind === 'address')?.addressId
+  if (addressId === undefined) return letter
+  const recipients = await readRecipients(occasion.groups.customers, [addressId], deadline)
+  return { ...letter, addressId, address: recipients.get(addressId) }
 }

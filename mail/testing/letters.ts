@@ -1,9 +1,11 @@
 /** Writes mails about one made-up purchase, whose parts a test can change. */
 import { AppError } from '../../common/errors.ts'
 import { HOUSE_SELLER } from '../../common/ids.ts'
+import type { Recipient } from '../../common/orders/address.ts'
 import type { Order__Output } from '../../db-products/api.ts'
+import { withAddress } from '../letters/address.ts'
 import type { Sources } from '../letters/content.ts'
-import { writeLetter } from '../letters/write.ts'
+import { type WrittenLetter, writeLetter } from '../letters/write.ts'
 import type { Letter, Mail } from '../sender/ports.ts'
 
 export const secret = 'sixteen characters'
@@ -13,6 +15,8 @@ export type Scene = {
   readonly itemNames?: readonly string[]
   /** Of the marketplace, the seller, the carrier and the account. */
   readonly name?: string
+  /** The name of the seller alone. */
+  readonly shop?: string
   readonly ordersFailWith?: Error
   readonly colour?: string
   /** The public contact of the seller's shop. */
@@ -20,9 +24,16 @@ export type Scene = {
   /** The last item is that of another seller. */
   readonly hasTwoSellers?: true
   readonly order?: Partial<Order__Output>
+  /** Where the purchase goes. Null: the address is erased. */
+  readonly address?: Partial<Recipient> | null
+  readonly isUnconfirmed?: true
+  /** Replaces all that only the buyer may read, and all free words about the order. */
+  readonly personal?: string
 }
 
 function sourcesOf({ itemNames = ['Desk Lamp', 'Linen Shade'], name, ...scene }: Scene): Sources {
+  const { personal } = scene
+  const said = personal ?? name
   const { soldBy = '', pickup = null } = scene.order ?? {}
   const sellerId = soldBy ? HOUSE_SELLER : 7
   const lines = itemNames.map((itemName, place) => ({
@@ -39,13 +50,17 @@ function sourcesOf({ itemNames = ['Desk Lamp', 'Linen Shade'], name, ...scene }:
     refunded: 0,
   }))
   const one = [{ itemId: '4-0', quantity: 1 }]
-  const parcel = { carrier: name ?? 'USPS', trackingNumber: '9400 1000 0000 0034 0434', atMs: 0 }
+  const parcel = {
+    carrier: said ?? 'USPS',
+    trackingNumber: personal ?? '9400 1000 0000 0034 0434',
+    atMs: 0,
+  }
   const words = {
-    reason: 'It flickers',
-    answer: name ?? 'It was whole when it left.',
-    instructions: name ?? 'Send it to 5 Pearl Street.',
-    appeal: 'It flickers all the same',
-    verdict: name ?? 'The photo shows it.',
+    reason: personal ?? 'It flickers',
+    answer: said ?? 'It was whole when it left.',
+    instructions: said ?? 'Send it to 5 Pearl Street.',
+    appeal: personal ?? 'It flickers all the same',
+    verdict: said ?? 'The photo shows it.',
   }
   const order: Order__Output = {
     id: 12,
@@ -96,11 +111,11 @@ function sourcesOf({ itemNames = ['Desk Lamp', 'Linen Shade'], name, ...scene }:
     id: 'p1',
     lines,
     postage,
-    cardLast4: '4242',
+    cardLast4: personal ?? '4242',
     total: usd(lines.length * 8_980 + 500),
-    delivery: { pickup: pickup ? [pickup.storeId] : [] },
+    delivery: { addressId: 'a', pickup: pickup ? [pickup.storeId] : [] },
   }
-  const refund = { purchaseId: 'p1', lines: one, postage, total: usd(4_990), reason: name ?? '' }
+  const refund = { purchaseId: 'p1', lines: one, postage, total: usd(4_990), reason: said ?? '' }
   const payout = {
     id: 'K7M2Q9XW4B-7',
     amount: 16_164,
@@ -108,8 +123,19 @@ function sourcesOf({ itemNames = ['Desk Lamp', 'Linen Shade'], name, ...scene }:
     reference: name ?? 'SEPA 4711',
     reason: name ?? 'The account is closed.',
   }
+  const recipient = {
+    name: said ?? 'Ada Lovelace',
+    line1: said ?? '12 Main Street',
+    ...{ city: 'Boulder', region: 'CO', postalCode: '80302', country: 'US' },
+    contact: personal ?? '555 0100',
+    ...scene.address,
+  }
   const groups = {
     customers: {
+      getAddresses: async () => ({
+        addresses: scene.address === null ? [] : [{ id: 'a', recipient }],
+        notes: [],
+      }),
       getPurchase: async () => ({ purchase }),
       getRefund: async () => ({ refund }),
       getShops: async () => ({
@@ -134,7 +160,7 @@ function sourcesOf({ itemNames = ['Desk Lamp', 'Linen Shade'], name, ...scene }:
   return {
     groups: groups as unknown as Sources['groups'],
     settings: { current: async () => ({ ...brand, pages: [], categoryNames: {}, front }) },
-    sellerName: async () => soldBy || (name ?? 'Sam’s Lights'),
+    sellerName: async () => soldBy || (scene.shop ?? name ?? 'Sam’s Lights'),
     config: { clusterSecret: secret, currency: 'USD', currencyDecimals: 2 },
     origins: { buyer: 'https://shop.example', seller: 'https://desk.example' },
   }
@@ -173,7 +199,13 @@ export const samples = {
   bounce: { kind: 'bounce', about: 'K7M2Q9XW4B-7', role: 'seller' },
 } as const satisfies Record<string, Partial<Mail>>
 
+/** As it is sent. */
 export async function letterOf(fields: Partial<Mail>, scene: Scene = {}): Promise<Letter> {
+  const { address, ...letter } = await writtenLetterOf(fields, scene)
+  return withAddress(letter, address)
+}
+
+export async function writtenLetterOf(fields: Partial<Mail>, scene: Scene): Promise<WrittenLetter> {
   const mail: Mail = {
     id: 1,
     role: 'buyer',
@@ -190,7 +222,14 @@ export async function letterOf(fields: Partial<Mail>, scene: Scene = {}): Promis
     text: '',
     ...fields,
   }
-  const addressed = { group: '', mail, to: 'ada@buyers.example', username: scene.name ?? 'ada' }
+  const { isUnconfirmed, personal, name = 'ada' } = scene
+  const addressed = {
+    group: '',
+    mail,
+    to: 'ada@buyers.example',
+    username: personal ?? name,
+    ...(isUnconfirmed && { isUnconfirmed }),
+  }
   const letter = await writeLetter(addressed, sourcesOf(scene), { atUnixMs: 0 })
   if (letter === undefined) throw new Error('It is dropped')
   return letter

@@ -94,9 +94,10 @@ it('without a mail server, the outbox tells both sides what happens to an order 
 
   const bought = await inOutbox(ada, `Order confirmed: Desk Lamp (order ${id})`)
   expect(bought.text).toContain('- 3 × Desk Lamp: 134.70 USD\n- Shipping: 5.00 USD')
+  expect(bought.text).toContain('Shipping to:\n  Ada Lovelace\n  12 Main Street\n  Boston')
   expect(linkIn(bought)).toBe(`https://shop.example/purchases/${purchaseId}`)
   const shipped = await inOutbox(ada, 'Part of your order was shipped')
-  expect(shipped.text).toMatch(/2 × Desk Lamp.*USPS.*00340434/s)
+  expect(shipped.text).toMatch(/2 × Desk Lamp.*USPS.*tLabels=00340434/s)
   expect((await inOutbox(ada, 'Cancelled')).text).toContain('You have cancelled part of order')
   expect((await inOutbox(ada, 'Your refund of 44.90 USD')).text).toContain('1 × Desk Lamp')
 
@@ -105,6 +106,20 @@ it('without a mail server, the outbox tells both sides what happens to an order 
     expect(linkIn(mail)).toBe(`${cluster.report.sellers[0]}/orders/${id}`)
     expect(mail.text + mail.html).not.toMatch(/\bada\b|Main Street|Boston|my mind|flickers/i)
   }
+})
+
+it('an erased address leaves the outbox [J8]', async () => {
+  const [other, email] = [await newBuyer(cluster.report), 'eve@buyers.example']
+  await confirm(other, email, inOutbox)
+  const { id } = await order('Reading Lamp', 1, other)
+  const { messageId, html } = await inOutbox(email, 'Order confirmed')
+  expect(html).toContain('12 Main Street')
+  await seller.shipOrder(id)
+  await Promise.all([inOutbox(email, 'was shipped'), inOutbox(sam, 'Reading Lamp')])
+  for (const { id: addressId } of await other.addresses()) await other.eraseAddress(addressId)
+  const kept = (await readOutbox(cluster)).find((mail) => mail.messageId === messageId)
+  expect(kept?.text).toContain('The address of this order is not shown.')
+  expect(JSON.stringify(kept)).not.toMatch(/Lovelace|Main Street|Boston/)
 })
 
 it('it also tells where to collect, and what the operator has decided [Z1]', async () => {
@@ -147,7 +162,8 @@ it('setting SMTP_URL sends what happens from then on, and nothing from before [Z
   await until(() => !runs(), 'it has stopped')
   await startMailing()
   await order('First by SMTP')
-  await Promise.all([ada, sam].map((to) => mailbox.waitFor(to, 'First by SMTP')))
+  const [bought] = await Promise.all([ada, sam].map((to) => mailbox.waitFor(to, 'First by SMTP')))
+  for (const part of [bought?.text, bought?.html]) expect(part).toContain('12 Main Street')
   expect(mailbox.mails).toHaveLength(2)
   expect(logged).toContain('Set DESK_URLS')
 })

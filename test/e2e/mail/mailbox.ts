@@ -6,6 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { existingCluster } from '../../../cluster/cluster.ts'
 import type { ClusterDirectory } from '../../../cluster/directory.ts'
 import { createCustomersClient } from '../../../db-customers/api.ts'
+import { withAddresses } from '../../../mail/letters/address.ts'
 import { type KeptMail, openKeptMail } from '../../../mail/outbox.ts'
 import { linkIn, nextMail } from '../../../mail/testing/mail-server.ts'
 import { silent } from '../../../platform/testing/log.ts'
@@ -34,8 +35,10 @@ export async function readOutbox({ directory }: Running): Promise<OutboxMail[]> 
     let cursor = ''
     do {
       const page = await customers.listOutbox({ context: {}, cursor, limit: 15 }, { deadline })
-      for (const { sealed, messageId, isGivenUp } of page.mails) {
-        const mail = openKeptMail(sealed, secret)
+      const opened = page.mails.map(({ sealed }) => openKeptMail(sealed, secret))
+      const shown = await withAddresses(opened, customers, deadline)
+      for (const [at, { messageId, isGivenUp }] of page.mails.entries()) {
+        const mail = shown[at]
         if (mail !== undefined) all.unshift({ ...mail, messageId, isGivenUp })
       }
       cursor = page.nextCursor
