@@ -1,6 +1,7 @@
 /** The parts of an order that the shop and the desk show alike: its address, state and units. */
 import { addressLines } from '../../common/orders/address.ts'
 import { countryCodes, countryName } from '../../common/orders/countries.ts'
+import { type Tracking, trackingUrl } from '../../common/orders/tracking.ts'
 import { progressText, requestTexts } from '../../roles/api/order-progress.ts'
 import type { AddressBody, OrderBody, OrderUnits } from '../../roles/api/orders.ts'
 import { Badge } from './components.tsx'
@@ -16,6 +17,20 @@ export function Address({ address }: { readonly address: AddressBody }) {
         </div>
       ))}
     </div>
+  )
+}
+
+type TrackingProps = { readonly parcel: Tracking; readonly order: Pick<OrderBody, 'address'> }
+
+/** A parcel's tracking number. It is a link if the carrier's page is known. */
+export function TrackingLink({ parcel, order }: TrackingProps) {
+  const href = trackingUrl(parcel, order.address?.country)
+  const number = <bdi>{parcel.trackingNumber}</bdi>
+  if (href === undefined) return number
+  return (
+    <a href={href} target="_blank" rel="noreferrer" title="Track this parcel">
+      {number}
+    </a>
   )
 }
 

@@ -12,7 +12,7 @@ import type { OrderBody } from '../../../roles/api/orders.ts'
 import { Badge, Button } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { OrderEmail } from '../../kit/order-email.tsx'
-import { Address, unitsText } from '../../kit/orders.tsx'
+import { Address, TrackingLink, unitsText } from '../../kit/orders.tsx'
 import { lineMoneyText, repaymentEvents, returnMoneyText } from '../../kit/refunds/words.ts'
 import { capitalized, isolated, timeText } from '../../kit/words.ts'
 import { cancellerTexts, partText } from './words.ts'
@@ -138,10 +138,16 @@ function Whereabouts({ order, line, isPacked }: LineProps) {
   )
 }
 
-export function parcelText(order: OrderBody, shipment: OrderBody['shipments'][number]): string {
+type Shipment = OrderBody['shipments'][number]
+
+function howSent(order: OrderBody, shipment: Shipment): string {
   // For the buyer a pickup is just collected, but the seller wants to know from whom.
   if (shipment.storeName) return `Handed over by ${isolated(shipment.storeName)}`
-  const how = capitalized(shipmentText(order, shipment, isolated))
+  return capitalized(shipmentText(order, shipment, isolated))
+}
+
+export function parcelText(order: OrderBody, shipment: Shipment): string {
+  const how = howSent(order, shipment)
   return shipment.trackingNumber ? `${how}, ${isolated(shipment.trackingNumber)}` : how
 }
 
@@ -161,7 +167,14 @@ export function History({
       </li>
       {shipments.map((shipment, place) => (
         <li key={`shipment ${place}`} class="stack tight">
-          <strong>{parcelText(order, shipment)}</strong>
+          <strong>
+            {howSent(order, shipment)}
+            {shipment.trackingNumber && (
+              <>
+                , <TrackingLink parcel={shipment} order={order} />
+              </>
+            )}
+          </strong>
           {unitsText(order, shipment.lines)}
           <small class="muted">
             {timeText(shipment.shippedAt)} ·{' '}

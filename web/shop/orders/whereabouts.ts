@@ -23,6 +23,7 @@ export type Whereabouts = {
   readonly units: OrderUnits
   /** Sentences, which may quote the buyer or the seller. */
   readonly notes?: readonly string[]
+  readonly carrier?: string | null
   readonly trackingNumber?: string | null
   readonly at?: string
   readonly claim?: OrderReturn
@@ -70,9 +71,9 @@ export function whereaboutsOf(order: OrderBody, refunds: readonly Refund[] = [])
 }
 
 function ofShipment(shipment: OrderBody['shipments'][number], order: OrderBody): Whereabouts {
-  const { lines: units, trackingNumber, shippedAt: at } = shipment
+  const { lines: units, carrier, trackingNumber, shippedAt: at } = shipment
   const title = capitalized(shipmentText(order, shipment, isolated))
-  return { kind: 'shipped', title, units, trackingNumber, at }
+  return { kind: 'shipped', title, units, carrier, trackingNumber, at }
 }
 
 function ofPart(part: OrderBody['parts'][number], { pickup }: OrderBody): Whereabouts {
