@@ -4,6 +4,7 @@
  */
 import { patienceMs, type ReturnStage } from '../../common/orders/orders.ts'
 import { DAY_MS } from '../../common/time.ts'
+import { nameOfReturn, neverCame } from '../../roles/api/order-progress.ts'
 import type { OrderBody } from '../../roles/api/orders.ts'
 import {
   amountText,
@@ -19,18 +20,18 @@ import { atDesk, inShop, orderOf } from './orders.ts'
 
 type Return = OrderBody['returns'][number]
 
-const headings: Readonly<Record<Exclude<ReturnStage, 'requested'>, string>> = {
-  accepted: 'Return accepted',
-  refunded: 'Return refunded',
-  declined: 'Return declined',
-  appealed: 'Return sent to the marketplace',
-  withdrawn: 'Return withdrawn',
+const outcomes: Readonly<Record<Exclude<ReturnStage, 'requested'>, string>> = {
+  accepted: 'accepted',
+  refunded: 'refunded',
+  declined: 'declined',
+  appealed: 'sent to the marketplace',
+  withdrawn: 'withdrawn',
 }
 
 /** `stage`: as it was when the mail was caused. The return may have gone on since. */
 export async function claimMail(occasion: Occasion): Promise<Content | undefined> {
   const { role, number, text, by } = occasion.mail
-  const stage = text as keyof typeof headings
+  const stage = text as keyof typeof outcomes
   const order = await orderOf(occasion)
   const claim = order.returns[number - 1]
   if (claim === undefined) return undefined
@@ -38,12 +39,12 @@ export async function claimMail(occasion: Occasion): Promise<Content | undefined
   const decider = by === 'operator' ? 'The marketplace' : 'The seller'
   const words =
     by === 'operator' ? claim.verdict : stage === 'accepted' ? claim.instructions : claim.answer
-  const what = `${role === 'buyer' ? 'your' : 'the'} return of order ${order.id}`
+  const what = `${role === 'buyer' ? 'your' : 'the'} ${nameOfReturn(claim)} of order ${order.id}`
   const actor = stage === 'withdrawn' || stage === 'appealed' ? 'The buyer' : decider
   const isPart = stage === 'refunded' && (claim.refundable?.amount ?? 0) > 0
   const done = isPart ? 'refunded a part of' : stage
   const verb = stage === 'appealed' ? 'asked the marketplace to decide' : done
-  const heading = isPart ? 'Return partly refunded' : headings[stage]
+  const heading = `${neverCame(claim) ? 'Claim' : 'Return'} ${isPart ? 'partly refunded' : outcomes[stage]}`
   return {
     subject: `${heading}: ${summaryOf(lines)} (order ${order.id})`,
     heading,
@@ -65,14 +66,15 @@ const toAppeal = 'If you disagree, you can ask the marketplace to decide, on you
 
 function nextForBuyer(
   stage: ReturnStage,
-  { amount, mayAppeal }: Return,
+  claim: Return,
   { soldBy }: OrderBody,
   occasion: Occasion,
 ): string {
+  const { amount, mayAppeal } = claim
   if (stage === 'accepted') return 'Send the items back. You get your refund when they arrive.'
   if (stage === 'refunded') {
     const what = amount
-      ? `${amountText(amount, occasion)} back, and keep the items`
+      ? `${amountText(amount, occasion)} back${neverCame(claim) ? '' : ', and keep the items'}`
       : 'your money back'
     const refund = `You get ${what}. We will confirm the refund in a separate email.`
     return mayAppeal ? `${refund} ${toAppeal}` : refund
@@ -81,12 +83,13 @@ function nextForBuyer(
   return soldBy ? "If you disagree, ask the marketplace's operator." : toAppeal
 }
 
-function nextForSeller(stage: ReturnStage, { amount }: Return, occasion: Occasion): string {
+function nextForSeller(stage: ReturnStage, claim: Return, occasion: Occasion): string {
+  const { amount } = claim
   if (stage === 'appealed')
     return 'Its money is held until then. You can still refund all of it yourself.'
   if (stage !== 'refunded') return 'Its money is no longer held.'
   const what = amount
-    ? `The buyer gets ${amountText(amount, occasion)}, and keeps the items. That`
+    ? `The buyer gets ${amountText(amount, occasion)}${neverCame(claim) ? '' : ', and keeps the items'}. That`
     : 'The refund'
   return `${what} comes out of your balance, and has a credit note.`
 }

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { MailKind } from '../../common/office/mail.ts'
 import { pickupCode } from '../../common/orders/orders.ts'
+import { NEVER_CAME } from '../../roles/api/order-progress.ts'
 import type { Letter, Mail } from '../sender/ports.ts'
 import { letterOf, type Scene, samples } from '../testing/letters.ts'
 
@@ -102,6 +103,13 @@ it('a long purchase has only the beginnings of a few names, and all amounts [Z9]
   expect(text.match(/§/g)?.length).toBeLessThan(500)
   expect(text.match(/89\.80 USD/g)).toHaveLength(100)
   expect(text).toContain('- 2 × Another item: 89.80 USD')
+})
+
+it('a parcel that never came is no return, and the rest of its reason stays out [Z9]', async () => {
+  const mail = { kind: 'claim', text: 'declined' }
+  const letter = await letterOf(mail, { personal: `${NEVER_CAME} ${personal}`, isUnconfirmed })
+  expect(letter.text).toContain('Claim declined\n\nThe seller has declined your claim of order 12.')
+  expect(allOf(letter)).not.toMatch(details)
 })
 
 it('a name keeps its numbers and abbreviations', async () => {

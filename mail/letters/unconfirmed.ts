@@ -3,6 +3,7 @@
  * and finds every other text empty. So a new field or kind of mail reveals nothing by default.
  */
 import type { MailKind } from '../../common/office/mail.ts'
+import { NEVER_CAME } from '../../roles/api/order-progress.ts'
 import type { Groups } from '../../roles/server/groups.ts'
 import { type Block, type Content, type Occasion, says } from './content.ts'
 import { purchasePath } from './purchases.ts'
@@ -72,12 +73,13 @@ export function forStranger(occasion: Occasion): Occasion {
   const { mail, groups, sellerName } = occasion
   const item = rationed(NAME_LENGTH_MAX, 'Another item')
   const shop = rationed(NAME_LENGTH_MAX, 'another shop')
-  const store = rationed(NAME_LENGTH_MAX, 'Another store')
+  const store = rationed(PLACE_LENGTH_MAX, 'Another place')
   const place = rationed(PLACE_LENGTH_MAX, '')
   const filter: Filter = (path, text) => {
     if (path.endsWith('.lines.name')) return item(text)
     if (/\.(pickup\.name|storeName)$/.test(path)) return store(text)
     if (path.endsWith('.pickup.where')) return place(text)
+    if (path.endsWith('.returns.reason')) return text.startsWith(NEVER_CAME) ? NEVER_CAME : ''
     return ownWords.has(path.slice(path.lastIndexOf('.') + 1)) ? text : ''
   }
   return {

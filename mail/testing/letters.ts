@@ -136,6 +136,7 @@ function sourcesOf({ itemNames = ['Desk Lamp', 'Linen Shade'], name, ...scene }:
         addresses: scene.address === null ? [] : [{ id: 'a', recipient }],
         notes: [],
       }),
+      getAccount: async () => ({ account: { name: personal ?? 'Ada', createdAtMs: 0 } }),
       getPurchase: async () => ({ purchase }),
       getRefund: async () => ({ refund }),
       getShops: async () => ({
