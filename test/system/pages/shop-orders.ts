@@ -1,4 +1,5 @@
 /** What a buyer sees of orders, and does with them. Nobody reloads a page. */
+import type { Page } from 'playwright-core'
 import { expect, it } from 'vitest'
 import { usd } from '../../../demo/people.ts'
 import { offer } from '../../e2e/checkout/market.ts'
@@ -36,6 +37,15 @@ export function orderTests(visit: () => Visit): void {
     await desk.getByLabel('Tracking number').fill(trackingNumber)
     await press(desk, 'Mark as shipped')
     await see(desk, 'is shipped.')
+    const carrierUrl = 'https://tools.usps.com/go/TrackConfirmAction?tLabels=9400100000000000000000'
+    const linkOn = (site: Page) =>
+      site.getByRole('link', { name: trackingNumber }).getAttribute('href')
+    await desk.goto(
+      `${cluster.report.sellers[0]}/orders/${(await tailor.listOrders()).items[0]?.id}`,
+    )
+    expect(await linkOn(desk)).toBe(carrierUrl)
+    await look(desk, 'desk-tracking-link')
+    await desk.goto(cluster.report.sellers[0] ?? '')
     await press(desk, 'Log out')
     await logIn(desk, names[1])
     await press(desk, 'Cancel')
@@ -50,6 +60,7 @@ export function orderTests(visit: () => Visit): void {
       .waitFor()
     await orderOf(names[1]).getByText('Cancelled by the seller').waitFor()
     await orderOf(names[1]).getByText('It <i>broke</i>.').waitFor()
+    expect(await linkOn(page)).toBe(carrierUrl)
     await look(page, 'shop-orders')
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
     await press(page, 'Copy the tracking number')
