@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Marked } from 'marked'
 import { defineConfig, type Plugin } from 'vite'
+import { addressTable } from './address-table.ts'
 
 const here = (path: string): string => join(import.meta.dirname, path)
 
@@ -74,10 +75,20 @@ function markdown(): Plugin {
   }
 }
 
+/** Gives the checkout the fields of each country's addresses. */
+function addresses(): Plugin {
+  const filter = { id: /virtual:address-table$/ }
+  return {
+    name: 'addresses',
+    resolveId: { filter, handler: (id) => `\0${id}` },
+    load: { filter, handler: () => `export default ${JSON.stringify(addressTable())}` },
+  }
+}
+
 export default defineConfig({
   root: import.meta.dirname,
   logLevel: 'warn',
-  plugins: [siteHtml(), markdown()],
+  plugins: [siteHtml(), markdown(), addresses()],
   resolve: {
     alias: [
       { find: /^.*\/client-runtime\.ts$/, replacement: here('kit/client-runtime.ts') },

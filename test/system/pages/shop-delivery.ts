@@ -31,9 +31,21 @@ export function deliveryTests(visit: () => Visit): void {
     await follow(page, 'Check out')
     await page.getByLabel('Full name').waitFor()
     expect(await asksForCard(page)).toBe(false)
-    const address = { name: 'نور الهدى', line1: '<b>١٢ شارع النيل</b>', city: 'دبي', country: 'AE' }
-    const { name, line1, city, country } = address
-    const filled = { name, 'address-line1': line1, 'address-level2': city, country }
+    const address = {
+      name: 'نور الهدى',
+      line1: '<b>١٢ شارع النيل</b>',
+      city: 'دبي',
+      region: 'دبي',
+      country: 'AE',
+    }
+    const { name, line1, city, region, country } = address
+    const filled = {
+      name,
+      'address-line1': line1,
+      'address-level2': city,
+      'address-level1': region,
+      country,
+    }
     await page.evaluate(autofill({ ...filled, 'postal-code': '0'.repeat(21) }))
     await page.reload()
     await press(page, 'Use this address')
@@ -74,6 +86,71 @@ export function deliveryTests(visit: () => Visit): void {
     expect(await buyer.addresses()).toEqual([])
   })
 
+  it('asks for what the country needs, and believes a buyer who insists [J26]', async () => {
+    const seller = await newSeller(visit().cluster.report)
+    const { page } = await withCart(visit(), [await offer(seller, { name: 'Atlas' })])
+    await page.setViewportSize(phone)
+    await follow(page, 'Check out')
+    const needed = () =>
+      page
+        .locator('.field:has([name=region]:required, [name=postalCode]:required) label')
+        .allTextContents()
+    await page.getByLabel('Country').selectOption('JP')
+    await expect.poll(needed).toEqual(['Prefecture', 'Postal code'])
+    await page.getByLabel('Country').selectOption('GB')
+    await expect.poll(needed).toEqual(['Postcode'])
+    expect(await page.locator('[name=region]').count()).toBe(0)
+    await look(page, 'shop-address-britain')
+    await page.evaluate(
+      autofill({
+        name: 'Ada',
+        'address-line1': '12 Main Street',
+        'address-level2': 'Boulder',
+        country: 'US',
+      }),
+    )
+    await expect.poll(needed).toEqual(['State', 'ZIP code'])
+    await press(page, 'Use this address')
+    expect(await page.locator(':focus:invalid').getAttribute('name')).toBe('region')
+    await page.evaluate(autofill({ 'address-level1': 'CO', 'postal-code': '8030' }))
+    await press(page, 'Use this address')
+    await see(page, 'ZIP codes there look like 95014.')
+    expect(await asksForCard(page)).toBe(false)
+    await look(page, 'shop-address-doubted')
+    await press(page, 'Use this address anyway')
+    await press(page, /^Pay/)
+    await see(page, 'Order confirmed')
+    const [order] = (await seller.listOrders()).items
+    expect(order?.address).toMatchObject({ region: 'CO', postalCode: '8030' })
+  })
+
+  it('has a remembered address completed before the payment [J6, J26]', async () => {
+    const seller = await newSeller(visit().cluster.report)
+    const { page, buyer } = await withCart(visit(), [await offer(seller, { name: 'Globe' })])
+    const address = { name: 'Ada Lovelace', line1: '12 Main Street', city: 'Banff', country: 'CA' }
+    await buyer.setDelivery({ address: { ...address, city: 'Cork', country: 'IE' } })
+    await buyer.setDelivery({ address })
+    await page.setViewportSize(phone)
+    await page.reload()
+    await follow(page, 'Check out')
+    await see(page, 'Please complete this address. Missing: Province and Postal code.')
+    await look(page, 'shop-address-incomplete')
+    await press(page, 'Back')
+    await page.getByRole('radio', { name: /Banff.*Missing/, checked: true }).waitFor()
+    expect(await asksForCard(page)).toBe(false)
+    await look(page, 'shop-addresses-incomplete')
+    await page.getByRole('radio', { name: /Cork/ }).click()
+    await see(page, 'Test card')
+    await page.getByRole('radio', { name: /Banff/ }).click()
+    await page.getByRole('textbox', { name: 'Province' }).fill('AB')
+    await page.getByLabel('Postal code').fill('T1L 1A1')
+    await press(page, 'Use this address')
+    await press(page, /^Pay/)
+    await see(page, 'Order confirmed')
+    const [order] = (await seller.listOrders()).items
+    expect(order?.address).toEqual({ ...address, region: 'AB', postalCode: 'T1L 1A1' })
+  })
+
   it('shows a returning buyer the postage, and never charges more than the button says', async () => {
     const { cluster, windows } = visit()
     const [seller, abroad] = [await newSeller(cluster.report), await newSeller(cluster.report)]
@@ -91,7 +168,9 @@ export function deliveryTests(visit: () => Visit): void {
     await buyer.addToCart((await offer(abroad, { name: 'Beret' })).id, 1)
     const address = { name: 'Ada Lovelace', line1: '12 Main Street', city: 'Boulder' }
     for (const country of ['FR', 'US'])
-      await buyer.setDelivery({ address: { ...address, country } })
+      await buyer.setDelivery({
+        address: { ...address, region: 'CO', postalCode: '80302', country },
+      })
     await buyer.saveCart()
     await follow(page, 'Cart')
     await logIn(page, username)

@@ -1,9 +1,12 @@
 /** The form for an address. The browser holds its values, so no autofill can go unnoticed. */
+import table from 'virtual:address-table'
 import { useEffect, useId, useMemo, useRef, useState } from 'preact/hooks'
 import type { DeliveryRequest } from '../../../buyer/api.ts'
-import { Button, Field } from '../../kit/components.tsx'
+import type { Address } from '../../../common/orders/address.ts'
+import { Button, Field, Notice } from '../../kit/components.tsx'
 import { countryOptions } from '../../kit/orders.tsx'
-import { fieldProblem } from '../../kit/words.ts'
+import { fieldProblem, listed } from '../../kit/words.ts'
+import { type FieldRule, missingIn, rulesFor } from './address-rules.ts'
 import { type Draft, keepDraft, keptDraft } from './draft.ts'
 
 type Props = {
@@ -19,17 +22,47 @@ type Props = {
 
 const typedInto = (form: HTMLFormElement): Draft => Object.fromEntries(new FormData(form))
 
-function requestOf({ contact, ...typed }: Draft): DeliveryRequest {
+function addressOf({ contact: _, ...typed }: Draft): Address {
   const { name = '', line1 = '', city = '', country = '' } = typed
-  return { address: { ...typed, name, line1, city, country }, contact }
+  return { ...typed, name, line1, city, country }
 }
+
+const isSameCode = (one: Draft, other: Draft | undefined): boolean =>
+  one.country === other?.country && one.postalCode === other?.postalCode
+
+const asked = ({ label, isRequired }: FieldRule) => ({
+  label: isRequired ? label : `${label} (optional)`,
+  required: isRequired,
+  // Browsers take a space for a value.
+  pattern: isRequired ? '.*\\S.*' : undefined,
+})
 
 export function AddressForm({ given, isBusy, error, onSubmit, onCancel }: Props) {
   const [initial] = useState(() => keptDraft() ?? given ?? {})
   const form = useRef<HTMLFormElement>(null)
+  const [typed, setTyped] = useState<Draft>(initial)
+  /** A region that was autofilled or remembered stays visible, also where addresses have none. */
+  const [hadRegion, setHadRegion] = useState(Boolean(initial.region))
+  /** What was submitted with a doubtful postal code. The second time, the buyer is believed. */
+  const [doubted, setDoubted] = useState<Draft>()
+  const { region, postalCode } = rulesFor(typed.country ?? '', table)
+  const doubt = isSameCode(typed, doubted) ? postalCode.doubt(typed.postalCode ?? '') : undefined
   useEffect(() => {
-    if (error) form.current?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus()
-  }, [error])
+    if (error || doubted) form.current?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus()
+  }, [error, doubted])
+  function read(from: HTMLFormElement): Draft {
+    const now = typedInto(from)
+    keepDraft(now)
+    setTyped(now)
+    if (now.region) setHadRegion(true)
+    return now
+  }
+  function submit(from: HTMLFormElement): void {
+    const now = read(from)
+    const rules = rulesFor(now.country ?? '', table)
+    if (rules.postalCode.doubt(now.postalCode ?? '') && !isSameCode(now, doubted)) setDoubted(now)
+    else onSubmit({ address: addressOf(now), contact: now.contact })
+  }
   const field = (name: keyof Draft, token: string) =>
     ({
       name,
@@ -39,26 +72,33 @@ export function AddressForm({ given, isBusy, error, onSubmit, onCancel }: Props)
       defaultValue: initial[name] ?? '',
       problem: fieldProblem(error, name === 'contact' ? name : `address.${name}`),
     }) as const
+  const code = field('postalCode', 'postal-code')
+  const lacks = given?.country ? missingIn(addressOf(given), table) : []
   return (
     <form
       ref={form}
       class="stack"
       aria-label="Address"
-      onInput={({ currentTarget }) => keepDraft(typedInto(currentTarget))}
+      onInput={({ currentTarget }) => read(currentTarget)}
+      // Some password managers send only this event.
+      onChange={({ currentTarget }) => read(currentTarget)}
       onSubmit={(event) => {
         event.preventDefault()
-        onSubmit(requestOf(typedInto(event.currentTarget)))
+        submit(event.currentTarget)
       }}
     >
+      {lacks.length > 0 && (
+        <Notice tone="warning">Please complete this address. Missing: {listed(lacks)}.</Notice>
+      )}
       <Field label="Full name" required {...field('name', 'name')} />
+      <Country initial={initial.country} />
       <Field label="Street address" required {...field('line1', 'address-line1')} />
       <Field label="Apartment, floor or company (optional)" {...field('line2', 'address-line2')} />
       <Field label="City" required {...field('city', 'address-level2')} />
-      <div class="pair">
-        <Field label="Region (if any)" {...field('region', 'address-level1')} />
-        <Field label="Postal code (if any)" {...field('postalCode', 'postal-code')} />
-      </div>
-      <Country initial={initial.country} />
+      {(region.isUsual || hadRegion) && (
+        <Field {...asked(region)} {...field('region', 'address-level1')} />
+      )}
+      <Field {...asked(postalCode)} {...code} problem={code.problem ?? doubt} />
       <Field
         label="Phone or email (optional)"
         hint="For the carrier."
@@ -66,7 +106,7 @@ export function AddressForm({ given, isBusy, error, onSubmit, onCancel }: Props)
       />
       <div class="row grown">
         <Button type="submit" look="primary" isBusy={isBusy}>
-          Use this address
+          {doubt ? 'Use this address anyway' : 'Use this address'}
         </Button>
         {onCancel && <Button onClick={onCancel}>Back</Button>}
       </div>

@@ -1,4 +1,5 @@
 /** The addresses that a buyer has used, and the page on which they can be erased. */
+import table from 'virtual:address-table'
 import { MapPin, Trash2 } from 'lucide-preact'
 import { useState } from 'preact/hooks'
 import type { RememberedAddressBody } from '../../../buyer/api.ts'
@@ -8,8 +9,9 @@ import { Section } from '../../kit/account/parts.tsx'
 import { Button, Dialog, Empty, Notice } from '../../kit/components.tsx'
 import { Heading, toast } from '../../kit/frame.tsx'
 import { Loaded, type Loading, useAction, useLoad } from '../../kit/loading.tsx'
-import { hasCode, isolated, problemText } from '../../kit/words.ts'
+import { hasCode, isolated, listed, problemText } from '../../kit/words.ts'
 import { buyer, loadCart, session } from '../buyer.ts'
+import { missingIn } from './address-rules.ts'
 
 export const useAddresses = (): Loading<readonly RememberedAddressBody[]> =>
   useLoad('', () => session.call(() => buyer.addresses()))
@@ -24,12 +26,14 @@ type Props = { readonly entry: RememberedAddressBody }
 export function AddressText({ entry: { address, contact } }: Props) {
   const { name } = address
   const place = addressLines({ ...address, name: '' })
+  const lacks = missingIn(address, table)
   return (
     <span class="described">
       <strong>
         <bdi>{name}</bdi>
       </strong>{' '}
       <small class="muted">{inOneLine(contact ? [...place, contact] : place)}</small>
+      {lacks.length > 0 && <small class="bad-text"> Missing: {listed(lacks)}</small>}
     </span>
   )
 }
