@@ -2,6 +2,7 @@
 import { AppError } from '../../common/errors.ts'
 import { productGroupName } from '../../common/product-groups.ts'
 import type { OutboxMail__Output } from '../../db-customers/api.ts'
+import { withAddresses } from '../../mail/letters/address.ts'
 import { type KeptMail, openKeptMail } from '../../mail/outbox.ts'
 import { AWAITS_CONFIRMATION } from '../../mail/sender/timing.ts'
 import type { PageBody } from '../../roles/api/bodies.ts'
@@ -86,8 +87,10 @@ export async function listOutbox(
     call,
     mails.map(({ account }) => keyIn(account)),
   )
-  const items = mails.map(({ messageId, keptAtMs, account, isGivenUp, sealed }) => {
-    const mail = openKeptMail(sealed, config.clusterSecret)
+  const opened = mails.map(({ sealed }) => openKeptMail(sealed, config.clusterSecret))
+  const shown = await withAddresses(opened, customers, call.withDeadline().deadline)
+  const items = mails.map(({ messageId, keptAtMs, account, isGivenUp }, at) => {
+    const mail = shown[at]
     return {
       messageId,
       keptAt: timeOf(keptAtMs),

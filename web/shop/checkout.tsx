@@ -17,6 +17,7 @@ import { wantedAgain } from './cart/other-purchases.tsx'
 import { isBlocked, Total, totalText, WithCart } from './cart/page.tsx'
 import { Sellers } from './cart/sellers.tsx'
 import { takesDelivery } from './delivery/choice.ts'
+import { useCompletion } from './delivery/completion.ts'
 import { DeliveryStep } from './delivery/step.tsx'
 import { type Delivering, useDelivery } from './delivery/use-delivery.ts'
 import { ForShops, readForShops } from './for-shops.tsx'
@@ -33,7 +34,7 @@ export function CheckoutPage() {
 }
 
 function Steps({ seen }: { readonly seen: CartBody }) {
-  const delivering = useDelivery(seen)
+  const delivering = useCompletion(seen, useDelivery(seen))
   return (
     <div class="checkout">
       <div class="stack wide">

@@ -31,6 +31,7 @@ export function salesTests(visit: () => Visit): void {
     await see(page, 'Results for')
     await follow(page, `Order ${orderId}:`)
     await see(page, '12 Main Street')
+    await page.locator('a[href^="https://tools.usps.com/"]', { hasText: '9400 1000' }).waitFor()
     await look(page, 'office-order')
     await follow(page, 'Receipt')
     await page

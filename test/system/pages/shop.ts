@@ -147,8 +147,9 @@ export function shopTests(visit: () => Visit): void {
     await keyboard.type(emailOf(newUsername()))
     await tabTo('Password')
     await keyboard.type(`${password}\n`)
-    const address = { 'Full name': 'Ada', 'Street address': '12 Main Street', City: 'Banff' }
-    for (const [label, text] of Object.entries({ ...address, Country: 'Canada' })) {
+    const street = { 'Full name': 'Ada', Country: 'Canada', 'Street address': '12 Main Street' }
+    const place = { City: 'Banff', Province: 'AB', 'Postal code': 'T1L 1A1' }
+    for (const [label, text] of Object.entries({ ...street, ...place })) {
       await tabTo(label)
       await keyboard.type(text)
     }

@@ -69,6 +69,8 @@ export async function giveAddress(page: Page, country = 'US'): Promise<void> {
   await page.getByLabel('Full name').fill('Ada Lovelace')
   await page.getByLabel('Street address').fill('12 Main Street')
   await page.getByLabel('City').fill('Boulder')
+  await page.locator('[name=region]').fill('CO')
+  await page.locator('[name=postalCode]').fill('80302')
   await page.getByLabel('Country').selectOption(country)
   await press(page, 'Use this address')
 }

@@ -6,7 +6,7 @@ import { shipmentText, stageText, wordsAbout } from '../../../roles/api/order-pr
 import { Badge } from '../../kit/components.tsx'
 import { Heading } from '../../kit/frame.tsx'
 import { moneyText } from '../../kit/market.ts'
-import { Address, OrderBadges, unitsText } from '../../kit/orders.tsx'
+import { Address, OrderBadges, TrackingLink, unitsText } from '../../kit/orders.tsx'
 import { ReceiptPage } from '../../kit/receipt/page.tsx'
 import { lineMoneyText, repaymentEvents, returnMoneyText } from '../../kit/refunds/words.ts'
 import { capitalized, isolated, listed, timeText } from '../../kit/words.ts'
@@ -176,8 +176,11 @@ function History({ order }: Props) {
             key={`shipment ${place}`}
             title={capitalized(shipmentText(order, shipment, isolated))}
             about={
-              timeText(shipment.shippedAt) +
-              (shipment.trackingNumber ? ` · ${isolated(shipment.trackingNumber)}` : '')
+              <>
+                {timeText(shipment.shippedAt)}
+                {shipment.trackingNumber && ' · '}
+                <TrackingLink parcel={shipment} order={order} />
+              </>
             }
           >
             {unitsText(order, shipment.lines)}

@@ -17,7 +17,7 @@ import type { OrderBody } from '../../../roles/api/orders.ts'
 import { Button } from '../../kit/components.tsx'
 import { toast } from '../../kit/frame.tsx'
 import { moneyText } from '../../kit/market.ts'
-import { OrderBadges, unitsText } from '../../kit/orders.tsx'
+import { OrderBadges, TrackingLink, unitsText } from '../../kit/orders.tsx'
 import { repaymentEvents } from '../../kit/refunds/words.ts'
 import { isolated, timeText } from '../../kit/words.ts'
 import { inOneLine } from '../delivery/addresses.tsx'
@@ -121,7 +121,7 @@ function Entry({
   order,
   onChange,
 }: Props & { readonly entry: Whereabouts; readonly onChange: () => void }) {
-  const { kind, title, units, notes = [], trackingNumber, at, claim } = entry
+  const { kind, title, units, notes = [], carrier = null, trackingNumber, at, claim } = entry
   const { lines } = order
   const Icon = icons[kind]
   const isWhole = lines.every((line) =>
@@ -138,7 +138,7 @@ function Entry({
             {note}
           </small>
         ))}
-        {trackingNumber && <TrackingNumber text={trackingNumber} />}
+        {trackingNumber && <TrackingNumber {...{ order, carrier }} text={trackingNumber} />}
         {claim && <ReturnMoney claim={claim} />}
         {claim && <ReturnActions order={order} claim={claim} onChange={onChange} />}
       </div>
@@ -146,7 +146,9 @@ function Entry({
   )
 }
 
-function TrackingNumber({ text }: { readonly text: string }) {
+type TrackingProps = Props & { readonly carrier: string | null; readonly text: string }
+
+function TrackingNumber({ order, carrier, text }: TrackingProps) {
   const code = useRef<HTMLElement>(null)
   async function copy(): Promise<void> {
     try {
@@ -161,7 +163,7 @@ function TrackingNumber({ text }: { readonly text: string }) {
   return (
     <div class="tracking">
       <code ref={code} dir="auto">
-        {text}
+        <TrackingLink parcel={{ carrier, trackingNumber: text }} order={order} />
       </code>
       <Button look="quiet" icon={Copy} label="Copy the tracking number" onClick={copy} />
     </div>
