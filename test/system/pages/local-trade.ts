@@ -49,6 +49,7 @@ export function localTradeTests(visit: () => Visit): void {
     await see(page, 'Once it is ready, you can cancel only if the seller agrees.')
     expect(await page.getByRole('main').innerText()).not.toMatch(/Ship to|Street address/)
     await look(page, 'checkout-pickup-only')
+    await page.getByLabel('Who collects it?').fill('Ada')
     await press(page, /^Pay/)
     await see(page, /^Pickup code/)
 

@@ -204,6 +204,6 @@ function destinationText({ delivery, pickup, address, state }: OrderBody): strin
     return `Pickup at ${inOneLine([pickup.name, pickup.where].filter(Boolean))}`
   }
   if (address) return `To ${inOneLine(addressLines(address))}`
-  if (delivery === 'shipping') return 'The address is deleted.'
+  if (delivery === 'shipping') return 'The address is deleted, or hidden since a password reset.'
   return `You have given no address${state === 'open' ? ', so the seller may cancel it' : ''}.`
 }
