@@ -54,6 +54,7 @@ export const BEFORE_CONFIRMATION_MS = 3_600_000
  * | refund       | buyer  | its id      |                                       |
  * | shipment     | buyer  | the order   | number: of the shipment, from 1       |
  * | cancellation | both   | the order   | lines, by, text: the reason           |
+ * | cancelRequest | both  | the order   | text: asked, unanswered or declined   |
  * | order        | seller | the order   |                                       |
  * | return       | seller | the order   | number: of the return, from 1         |
  * | claim        | both   | the order   | number, text: its stage, by           |
@@ -76,6 +77,7 @@ export type MailKind =
   | 'refund'
   | 'shipment'
   | 'cancellation'
+  | 'cancelRequest'
   | 'order'
   | 'return'
   | 'claim'

@@ -1,6 +1,7 @@
 /** A pickup that is ready, at a place where it is then cancelled only by request (J21). */
 import { beforeEach, expect, it } from 'vitest'
 import { patienceMs } from '../../common/orders/orders.ts'
+import { mails } from '../../replication/mail/rows.ts'
 import { groupVersionTable } from '../../replication/state-machine/state-tables.ts'
 import { buyer, clockMs, line, putUp, resetWith, run, seller, tables } from '../calls.fixture.ts'
 import type { ItemReference } from '../fields.ts'
@@ -96,10 +97,10 @@ it('is cancelled at once while its seller is suspended, even after a refusal [J2
 })
 
 it('reminds the seller three days after the first request [J17, J21]', async () => {
+  tables.put(groupVersionTable, { one: true, version: 23 })
   await order(true)
   await ready()
   await cancel()
-  tables.put(groupVersionTable, { one: true, version: 23 })
   const dueMs = clockMs + patienceMs.reminder
   await cancel()
   const remindedAt = async (nowMs: number) => {
@@ -108,4 +109,11 @@ it('reminds the seller three days after the first request [J17, J21]', async () 
     return (await orderAt(1, tables)).reminded_at_ms
   }
   expect([await remindedAt(dueMs - 1), await remindedAt(dueMs)]).toEqual([null, dueMs])
+  await decline()
+  const sent = tables.all(mails).filter(({ cause }) => cause.kind === 'cancelRequest')
+  expect(sent.map(({ role, cause }) => `${role} ${cause.text}`)).toEqual([
+    'seller asked',
+    'seller unanswered',
+    'buyer declined',
+  ])
 })

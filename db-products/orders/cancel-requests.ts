@@ -6,6 +6,7 @@ import type { z } from 'zod'
 import { type Outcome, refuse } from '../../common/errors.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { command } from '../declare.ts'
+import { mailAbout } from '../mail/orders.ts'
 import { findOrder, reason, sellersOrder, unlessOfHouse } from './access.ts'
 import { heldForSeller } from './cancel.ts'
 import { orderReply, type OrderView, viewOf } from './messages.ts'
@@ -40,6 +41,7 @@ export async function askSeller(
   if (!pickup?.cancelsByRequest || request === null || request.askedAtMs !== undefined) return order
   const held = await heldForSeller(await withParts(order, tables), tables)
   if (atMost(request.lines, held).length === 0) return order
+  await mailAbout(order, { seller: { kind: 'cancelRequest', text: 'asked' } }, tables)
   const cancel_request = { ...request, askedAtMs: groupTimeMs }
   return await putOrder({ ...order, cancel_request, reminded_at_ms: null }, tables)
 }
@@ -68,6 +70,7 @@ async function decline(
     const message = `Order ${order.id} has no request to cancel that you can decline.`
     return refuse('ILLEGAL_TRANSITION', { message })
   }
+  await mailAbout(order, { buyer: { kind: 'cancelRequest', text: 'declined' } }, tables)
   const cancellation = { state: 'declined', by: 'seller', reason } as const
   return await viewOf(
     await putOrder({ ...order, cancel_request: null, cancellation }, tables),

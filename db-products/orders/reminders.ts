@@ -61,7 +61,9 @@ async function remind(order: SellerOrderRow, nowMs: number, tables: TableSession
   const waitsSinceMs = order.cancel_request?.askedAtMs ?? (isUnready && order.placed_at_ms)
   if (waitsSinceMs !== false && order.reminded_at_ms === null && isOld(waitsSinceMs)) {
     reminded = { ...order, reminded_at_ms: nowMs }
-    await mailAbout(order, { seller: { kind: 'reminder' } }, tables)
+    const isAsked = order.cancel_request?.askedAtMs !== undefined
+    const cause = isAsked ? ({ kind: 'cancelRequest', text: 'unanswered' } as const) : undefined
+    await mailAbout(order, { seller: cause ?? { kind: 'reminder' } }, tables)
   }
   for (const [place, one] of order.returns.entries()) {
     if (stageOf(one) !== 'requested' || one.isReminded || !isOld(one.atMs)) continue

@@ -6,6 +6,7 @@ import { readRecipients } from '../../roles/server/order-bodies.ts'
 import { SETTINGS_READ_MS } from '../../roles/server/settings.ts'
 import type { Addressed, Letter } from '../sender/ports.ts'
 import { confirmMail, hiddenMail, resetMail, standingMail } from './accounts.ts'
+import { cancelRequestMail } from './cancel-requests.ts'
 import { isolated, oneLine, says, type Sources, type Writer } from './content.ts'
 import { claimMail, disputeMail, reminderMail, repaymentMail, unrefundedMail } from './decisions.ts'
 import { asHtml, asText, type Page, USUAL_COLOUR } from './layout.ts'
@@ -34,6 +35,7 @@ const writers: Readonly<Record<MailKind, Writer>> = {
   order: orderMail,
   shipment: shipmentMail,
   cancellation: cancellationMail,
+  cancelRequest: cancelRequestMail,
   return: returnMail,
   claim: claimMail,
   reminder: reminderMail,

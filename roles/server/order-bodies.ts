@@ -1,4 +1,4 @@
-/** Orders and shipping terms as bodies. An order gets its address from the customers group here. */
+/** Orders as bodies. An order gets its address from the customers group here. */
 import { assert } from '../../common/assert.ts'
 import type { Deadline } from '../../common/deadline.ts'
 import { parsePurchaseId } from '../../common/ids.ts'
@@ -8,8 +8,8 @@ import { openUnits, pickupCode, type ReturnStage } from '../../common/orders/ord
 import { noRebate } from '../../common/orders/refunds.ts'
 import { partnerOfReservation } from '../../common/trades.ts'
 import type { Note__Output } from '../../db-customers/api.ts'
-import type { Order__Output, ShippingTerms__Output } from '../../db-products/api.ts'
-import type { OrderBody, ShippingTermsBody } from '../api/orders.ts'
+import type { Order__Output } from '../../db-products/api.ts'
+import type { OrderBody } from '../api/orders.ts'
 import { type Hidden, withoutWords } from './accounts/hidden.ts'
 import type { Customers } from './groups.ts'
 import { moneyOf, timeOf } from './wire.ts'
@@ -261,19 +261,4 @@ function cancellationBody(cancellation: NonNullable<Order__Output['cancellation'
 export function orderIn({ order }: { readonly order: Order__Output | null }): Order__Output {
   assert(order !== null, 'a reply about an order contains it')
   return order
-}
-
-export function shippingBody(
-  { zones, pickup }: ShippingTerms__Output,
-  currency: string,
-): ShippingTermsBody {
-  return {
-    zones: zones.map(({ countries, first, further, freeFrom }) => ({
-      countries,
-      first: { amount: first, currency },
-      further: { amount: further, currency },
-      ...(freeFrom !== undefined && { freeFrom: { amount: freeFrom, currency } }),
-    })),
-    pickup,
-  }
 }

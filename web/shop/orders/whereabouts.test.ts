@@ -77,7 +77,7 @@ it('says what can be collected, and that a cancellation came too late', () => {
   expect(said(order)).toEqual([
     '2 Collected at Harbour',
     '3 Ready for pickup at Harbour',
-    '4 The seller brings it to Harbour',
+    '4 Being prepared for pickup at Harbour',
     '0 Too late to cancel',
   ])
 })

@@ -1,7 +1,9 @@
 /** Says where the units of an order are, and what the buyer has asked for. */
 import { unitsIn } from '../../../common/money.ts'
 import {
+  awaitsSeller,
   claimedIn,
+  isDeclinedBySeller,
   isPartlyRefunded,
   keptOf,
   nameOfReturn,
@@ -53,7 +55,7 @@ export function whereaboutsOf(order: OrderBody, refunds: readonly Refund[] = [])
     return [{ kind: 'waiting', title: 'This partner does not provide tracking', units: [], notes }]
   }
   const withSeller = toPack(order)
-  const title = pickup ? `The seller brings it to ${isolated(pickup.name)}` : 'Not shipped yet'
+  const title = pickup ? `Being prepared for pickup at ${isolated(pickup.name)}` : 'Not shipped yet'
   const waiting: Whereabouts =
     pickup && order.readyAt
       ? { kind: 'store', title: `Ready for pickup at ${isolated(pickup.name)}`, units: withSeller }
@@ -96,8 +98,16 @@ function ofCancellations(order: OrderBody, refunds: readonly Refund[]): Whereabo
   if (order.cancellation === null) return earlier
   const { state, by, reason, lines = [] } = order.cancellation
   if (state === 'requested') {
-    const notes = ['It may have shipped already. If it has not, you get a refund.']
+    const notes = [
+      awaitsSeller(order)
+        ? 'It is ready, so the seller decides. If it agrees, you get a refund.'
+        : 'It may have shipped already. If it has not, you get a refund.',
+    ]
     return [...earlier, { kind: 'waiting', title: 'Cancellation requested', units: lines, notes }]
+  }
+  if (isDeclinedBySeller(order)) {
+    const [title, notes] = ['The seller has declined to cancel', quoted('The seller', reason)]
+    return [...earlier, { kind: 'cancelled', title, units: [], notes }]
   }
   if (state === 'declined') {
     const notes = ['It had already shipped. You can request a return.']
