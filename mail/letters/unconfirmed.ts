@@ -2,11 +2,10 @@
  * A mail to an unconfirmed address may reach a stranger. Its writer reads only what is listed here,
  * and finds every other text empty. So a new field or kind of mail reveals nothing by default.
  */
-import type { MailKind } from '../../common/office/mail.ts'
+import { generatedUsername, isAboutOrder, type MailKind } from '../../common/office/mail.ts'
 import { NEVER_CAME } from '../../roles/api/order-progress.ts'
 import type { Groups } from '../../roles/server/groups.ts'
-import { type Block, type Content, type Occasion, says } from './content.ts'
-import { purchasePath } from './purchases.ts'
+import { type Content, type Occasion, says } from './content.ts'
 
 /** The fields that have ids and Agora's own words, wherever they are in a reply. */
 const ownWords: ReadonlySet<string> = new Set(
@@ -84,7 +83,8 @@ export function forStranger(occasion: Occasion): Occasion {
   }
   return {
     ...occasion,
-    username: '',
+    // No mail shows a generated username.
+    username: generatedUsername('0'.repeat(16)),
     mail: { ...mail, text: withOwnText.includes(mail.kind) ? mail.text : '' },
     groups: {
       customers: behind(filter, groups.customers),
@@ -94,14 +94,9 @@ export function forStranger(occasion: Occasion): Occasion {
   }
 }
 
-/** The empty username leaves its quotation marks behind. */
-const tidied = (block: Block): Block =>
-  block.kind === 'text' ? says(block.text.replaceAll(' “”', '')) : block
-
 /** A mail about an order also says where its details are, and what a stranger should do. */
-export function explained(content: Content, { market }: Occasion): Content {
-  const blocks = content.blocks.map(tidied)
-  if (!content.link.path.startsWith(purchasePath(''))) return { ...content, blocks }
+export function explained(content: Content, { mail, market }: Occasion): Content {
+  if (!isAboutOrder(mail.kind)) return content
   const details =
     'This email has no personal details, because its address is not confirmed. ' +
     'Your order page has them all.'
@@ -109,7 +104,7 @@ export function explained(content: Content, { market }: Occasion): Content {
     ...content,
     // What follows the colon is a seller's text.
     subject: `${content.subject.replace(/: .*/s, '')} at ${market}`,
-    blocks: [...blocks, says(details)],
+    blocks: [...content.blocks, says(details)],
     // The id of a purchase would give its pickup code away.
     link: { label: 'View your orders', path: '/orders' },
     footer:
