@@ -87,7 +87,7 @@ Pickup
 
 Your order page shows when it is ready for you.
 
-This email has no personal details, because its address is not confirmed. Your order page has them all.
+This email leaves out personal details, because the order was placed with an unconfirmed email address. Your order page has the rest.
 
 View your orders:
 https://shop.example/orders

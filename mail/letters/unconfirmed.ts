@@ -98,8 +98,8 @@ export function forStranger(occasion: Occasion): Occasion {
 export function explained(content: Content, { mail, market }: Occasion): Content {
   if (!isAboutOrder(mail.kind)) return content
   const details =
-    'This email has no personal details, because its address is not confirmed. ' +
-    'Your order page has them all.'
+    'This email leaves out personal details, because the order was placed with an unconfirmed ' +
+    'email address. Your order page has the rest.'
   return {
     ...content,
     // What follows the colon is a seller's text.

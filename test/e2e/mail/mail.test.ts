@@ -8,7 +8,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import axios from 'axios'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import type { BuyerClient } from '../../../buyer/api.ts'
+import { type BuyerClient, createBuyerClient } from '../../../buyer/api.ts'
 import { goodCard, lamp, password, usd } from '../../../demo/people.ts'
 import { assetPath } from '../../../platform/assets.ts'
 import { reasonsKeyOf } from '../../../platform/secrets/cluster-secret.ts'
@@ -120,6 +120,23 @@ it('an erased address leaves the outbox [J8]', async () => {
   const kept = (await readOutbox(cluster)).find((mail) => mail.messageId === messageId)
   expect(kept?.text).toContain('The address of this order is not shown.')
   expect(JSON.stringify(kept)).not.toMatch(/Lovelace|Main Street|Boston/)
+})
+
+it('a buyer who has not confirmed the address is told without personal details [Z9]', async () => {
+  const email = 'mistyped@buyers.example'
+  const other = createBuyerClient({ servers: cluster.report.buyers })
+  await other.createAccount({ email, password, name: address.name })
+  await other.login({ username: email, password })
+  const { id, some } = await order('Lamp from spam.example', 2, other)
+  await seller.shipOrder(id, { ...some(1), carrier: 'USPS', trackingNumber: '00340434' })
+  await seller.cancelOrder(id, { reason: 'Sorry, Ms Lovelace' })
+  for (const subject of ['Order confirmed at', 'was shipped at', 'Cancelled at', 'Your refund']) {
+    const mail = await inOutbox(email, subject)
+    expect(mail.text).toContain('× Lamp from spam. example')
+    expect(mail.text + mail.html).not.toMatch(/Lovelace|Main Street|Boston|00340434|ending in/)
+    expect(linkIn(mail)).toBe('https://shop.example/orders')
+  }
+  await inOutbox(sam, 'Lamp from spam.example')
 })
 
 it('it also tells where to collect, and what the operator has decided [Z1]', async () => {
