@@ -2,7 +2,13 @@
 import type { Deadline } from '../../common/deadline.ts'
 import { cursorRefusal, decodeCursors, encodeCursors } from '../cursor.ts'
 import type { SearchReply__Output, SearchRequest } from '../gen/index.ts'
-import { weigh, type Weighing, weighingFromText, weighingText } from '../search/weighing.ts'
+import {
+  byNamesBit,
+  weigh,
+  type Weighing,
+  weighingFromText,
+  weighingText,
+} from '../search/weighing.ts'
 import { orNothing, thoseThatAnswer } from './ask.ts'
 import type { ProductGroup } from './route.ts'
 
@@ -27,7 +33,9 @@ async function firstPages(open: readonly Place[], ask: Ask, deadline: Deadline):
   const counted = first.flatMap((reply) =>
     reply?.counts ? { ...reply.counts, known: reply.knownTerms } : [],
   )
-  const known = first.reduce((bits, reply) => bits | (reply?.knownTerms ?? 0), 0)
+  const ofAny = first.reduce((bits, reply) => bits | (reply?.knownTerms ?? 0), 0)
+  const areAllByNames = first.every((reply) => !reply || (reply.knownTerms & byNamesBit) !== 0)
+  const known = areAllByNames ? ofAny : ofAny & ~byNamesBit
   const weighing = { ...weigh(counted), known }
   const replies = open.map((place, n) => {
     const reply = first[n]
@@ -57,7 +65,9 @@ async function searchAll(
   deadline: Deadline,
 ): Promise<Weighed> {
   const ask: Ask = ({ group, cursor }, weighing, options) => {
-    const shared = weighing && { speltRight: weighing.known, weighing: weighingText(weighing) }
+    const shared = weighing
+      ? { speltRight: weighing.known, weighing: weighingText(weighing) }
+      : { speltRight: byNamesBit }
     return group.search({ ...request, cursor: cursor ?? '', withRanks: true, ...shared }, options)
   }
   if (!request.cursor) {

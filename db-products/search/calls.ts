@@ -19,18 +19,28 @@ import { itemList, type ItemPage } from '../items/messages.ts'
 import type { ItemRow } from '../items/tables.ts'
 import { readMarkings, unmarkedSellers } from '../office/hidden.ts'
 import type { IndexFollower } from './follower.ts'
+import { phraseFromText, phraseOf, phraseText } from './phrase.ts'
 import { type Rank, serialOf, type Sort } from './ranking.ts'
 import type { Query } from './search-index.ts'
 import type { Filters } from './segment.ts'
 import { termsAskedFor } from './terms.ts'
 import type { Offered, Variants } from './variants.ts'
-import { type TermCounts, weighingFromText, weighingText } from './weighing.ts'
+import { byNamesBit, type TermCounts, weighingFromText, weighingText } from './weighing.ts'
 
 const priceLimit = integer(0, AMOUNT_MAX).optional()
 
 const safeInteger = z.number().int()
-/** See Rank in search/ranking.ts. In a search for words, the weighing may follow. */
-const position = z.tuple([safeInteger, safeInteger, safeInteger, weighingFromText.optional()])
+/** See Rank in search/ranking.ts. In a search for words, the weighing and the phrase may follow. */
+const position = z.tuple([
+  safeInteger,
+  safeInteger,
+  safeInteger,
+  weighingFromText.or(z.literal('')).optional(),
+  phraseFromText.optional(),
+])
+
+/** Replicas before this data version refuse a cursor with a phrase. */
+const phrasesSince = 23
 
 const sorts = {
   BEST: undefined,
@@ -74,8 +84,12 @@ const searchRequest = z
     const at = decodeCursor(request.cursor, filters, position)
     const after: Rank | undefined = at && [at[0], at[1], at[2]]
     const { limit, withRanks, speltRight, withoutSellers } = request
-    const weighing = at?.[3] ?? request.weighing
-    return { filters, after, weighing, limit, withRanks, speltRight, withoutSellers }
+    const weighing = at?.[3] || request.weighing
+    // A list keeps the ranking with which it has begun. Whoever merges pages says which that is.
+    const isAllowed = !withRanks || ((weighing?.known ?? speltRight) & byNamesBit) !== 0
+    const isByNames = words !== undefined && order.sort === undefined && isAllowed
+    const phrase = at ? at[4] : isByNames ? phraseOf(keywords, words) : undefined
+    return { filters, after, weighing, phrase, limit, withRanks, speltRight, withoutSellers }
   })
 
 export const searchCalls = {
@@ -84,8 +98,11 @@ export const searchCalls = {
     route: mergedSearch,
     shape: searchRequest,
     isCostly: true,
-    async answer(request, source, { follower, currency, groupTimeMs }) {
-      const found = await searchItems(source, follower, request)
+    async answer(request, source, { follower, currency, groupTimeMs, groupVersion }) {
+      // Until the group is upgraded, an older replica may be asked for the next page.
+      const isTooEarly = request.after === undefined && groupVersion() < phrasesSince
+      const phrase = isTooEarly ? undefined : request.phrase
+      const found = await searchItems(source, follower, { ...request, phrase })
       const unreachable = await findUnreachable(source, found.items, groupTimeMs())
       return searchReply(found, itemList(found, currency, { unreachable }), currency)
     },
@@ -108,6 +125,7 @@ async function searchItems(
     filters: requested,
     after,
     weighing,
+    phrase,
     limit,
     withRanks,
     speltRight,
@@ -132,6 +150,7 @@ async function searchItems(
     after,
     count: limit + 1,
     weighing,
+    phrase: phrase ?? null,
     knownElsewhere,
   }
   const byWords = words && index.find(words, query)
@@ -144,7 +163,9 @@ async function searchItems(
   })
   // Whoever merges pages keeps the weighing, once for all groups.
   const kept = byWords && !withRanks ? [weighingText(byWords.weighing)] : []
-  const cursorAfter = (rank: Rank): string => encodeCursor(requested, [...rank, ...kept])
+  const rest = phrase ? [kept[0] ?? '', phraseText(phrase)] : kept
+  const cursorAfter = (rank: Rank): string => encodeCursor(requested, [...rank, ...rest])
+  const counts = byWords?.counts ?? { known: 0, listings: 0, withTerm: [] }
   return {
     items: found.map(({ item }) => item),
     offered: isGrouped ? found.map(({ item }) => offeredWith(item, index.variants, filters)) : [],
@@ -153,7 +174,7 @@ async function searchItems(
       : [],
     nextCursor: last === undefined ? '' : cursorAfter(last),
     isPartial,
-    counts: byWords?.counts ?? { known: 0, listings: 0, withTerm: [] },
+    counts: phrase && withRanks ? { ...counts, known: counts.known | byNamesBit } : counts,
   }
 }
 

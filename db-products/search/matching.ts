@@ -1,15 +1,16 @@
 /** Finds the words that stand for each term of a search, where they are, and what they are worth. */
 import { singularsAndPlurals } from '../../common/spelling.ts'
 import { describedWordNear } from './described-typos.ts'
-import { hashOf, type Posting } from './postings.ts'
-import type { Candidate, Match } from './scoring.ts'
+import { findInEach, hashOf, type Posting } from './postings.ts'
 import type { Segment } from './segment.ts'
 import type { Vocabulary } from './vocabulary.ts'
 
 /** In hundredths of what the term itself is worth in a name or a keyword. */
 const worth = { itself: 100, otherNumber: 90, similarMax: 80, guessed: 56, inDescription: 30 }
 
-type Word = {
+export type Word = {
+  readonly text: string
+  readonly part: 'named' | 'described'
   /** In hundredths. */
   readonly worth: number
   /** The same if singular and plural count alike. */
@@ -42,16 +43,21 @@ type Verdicts = {
 }
 
 export function lookUp(text: string, { segments, vocabulary }: Words, verdicts: Verdicts): Term {
-  const at = (part: 'named' | 'described', word: string, own: number, rough = own): Word[] => {
-    const hash = hashOf(word)
-    const postings = segments.map((segment) => segment[part].find(hash))
-    return postings.some(Boolean) ? [{ worth: own, roughWorth: rough, postings }] : []
+  const parts = {
+    named: segments.map(({ named }) => named),
+    described: segments.some(({ described }) => described.size > 0)
+      ? segments.map(({ described }) => described)
+      : [],
+  }
+  const at = (part: Word['part'], word: string, own: number, rough = own): Word[] => {
+    const postings = findInEach(parts[part], hashOf(word))
+    return postings ? [{ text: word, part, worth: own, roughWorth: rough, postings }] : []
   }
   const lessened = (full: number): number => Math.round((full * worth.inDescription) / 100)
   const anywhere = (word: string, own: number, rough = own): Word[] => {
     const named = at('named', word, own, rough)
-    const described = at('described', word, lessened(own), lessened(rough))
-    return [...named, ...described.map((one) => ({ ...one, named: named[0] }))]
+    const [described] = at('described', word, lessened(own), lessened(rough))
+    return described ? [...named, { ...described, named: named[0] }] : named
   }
   const itself = anywhere(text, worth.itself)
   const others = singularsAndPlurals(text)
@@ -88,34 +94,4 @@ export function listingsWith({ forms, similar }: Term, segments: readonly Segmen
     })
   }
   return count
-}
-
-type Weights = { readonly rarities: readonly number[]; readonly isRough: boolean }
-
-/** The segments that have any of the words. */
-export function candidatesFor(
-  terms: readonly Term[],
-  segments: readonly Segment[],
-  { rarities, isRough }: Weights,
-): Candidate[] {
-  const lightestFirst = terms
-    .flatMap(({ forms, similar }, term) =>
-      [...forms, ...similar].map((word) => {
-        const weight = (rarities[term] ?? 1) * (isRough ? word.roughWorth : word.worth)
-        return { term, weight, postings: word.postings }
-      }),
-    )
-    .sort((a, b) => a.weight - b.weight)
-  return segments.flatMap((segment, number) => {
-    const heaviest = terms.map(() => 0)
-    const matches: Match[] = []
-    for (const { term, weight, postings } of lightestFirst) {
-      const posting = postings[number]
-      if (posting === undefined) continue
-      matches.push({ bit: 1 << term, weight, lead: weight - (heaviest[term] as number), posting })
-      heaviest[term] = weight
-    }
-    const score = heaviest.reduce((sum, weight) => sum + weight, 0)
-    return score === 0 ? [] : { segment, matches: matches.reverse(), score }
-  })
 }

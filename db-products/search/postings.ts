@@ -18,6 +18,8 @@ export type Posting = {
 
 /** The places of `hashes[n]` are in `places`, from `starts[n]` to before `starts[n + 1]`. */
 type Packed = {
+  /** Hashes are spread evenly. This cuts their range into equal parts, and says where each begins. */
+  readonly directory: Uint32Array
   readonly hashes: Float64Array
   readonly starts: Uint32Array
   readonly places: Uint16Array
@@ -28,10 +30,11 @@ export const frequentMin = 128
 const rememberedMax = 512
 /** When to pack: so many items wait, or so many of their terms and a share of the packed ones. */
 const waitingMax = { items: 2_048, terms: 50_000, share: 1 / 4 }
+const hashesPerPart = 4
 const nowhere = new Uint16Array(0)
 
 export class Postings {
-  #packed: Packed = { hashes: new Float64Array(0), starts: new Uint32Array(1), places: nowhere }
+  #packed = packedOf(new Float64Array(0), new Uint32Array(1), nowhere)
   /** What is packed for an item that waits no longer counts. */
   #waiting: WaitingTerms | undefined
   readonly #remembered = new Map<number, Posting>()
@@ -43,6 +46,7 @@ export class Postings {
 
   /** Replaces the terms of an item. Each hash is given once. */
   set(place: number, hashes: readonly number[]): void {
+    if (hashes.length === 0 && this.size === 0) return
     this.#waiting ??= new WaitingTerms(segmentItems)
     this.#waiting.set(place, hashes)
     this.forget()
@@ -58,36 +62,40 @@ export class Postings {
 
   /** Undefined: no item has the term. */
   find(hash: number): Posting | undefined {
-    const remembered = this.#remembered.get(hash)
+    const at = indexOfHash(this.#packed, hash)
+    if (at < 0 && !this.#waiting?.has(hash)) return undefined
+    // A small integer is found faster than a hash.
+    const key = at < 0 ? hash : -1 - at
+    const remembered = this.#remembered.get(key)
     if (remembered !== undefined) return remembered
-    const places = this.#placesOf(hash)
+    const places = this.#placesOf(hash, at)
     if (places.length === 0) return undefined
     const posting = { places, bitmap: undefined, listings: undefined }
     if (places.length < frequentMin) return posting
     if (this.#remembered.size >= rememberedMax) this.#remembered.clear()
-    this.#remembered.set(hash, posting)
+    this.#remembered.set(key, posting)
     return posting
   }
 
   /** Unlike find(), it stops at the first item. */
   has(hash: number): boolean {
     if (this.#waiting?.has(hash)) return true
-    const { hashes, starts, places } = this.#packed
-    const at = firstNotBelow(hashes, hash)
-    if (hashes[at] !== hash) return false
+    const { starts, places } = this.#packed
+    const at = indexOfHash(this.#packed, hash)
+    if (at < 0) return false
     const firstEntries = this.#waiting?.firstEntries
     return places.subarray(starts[at], starts[at + 1]).some((place) => !firstEntries?.[place])
   }
 
-  #placesOf(hash: number): Uint16Array {
-    const { hashes, starts, places } = this.#packed
-    const at = firstNotBelow(hashes, hash)
-    const packed = hashes[at] === hash ? places.subarray(starts[at], starts[at + 1]) : nowhere
+  /** `at`: where the hash is packed, or -1. */
+  #placesOf(hash: number, at: number): Uint16Array {
+    const { starts, places } = this.#packed
+    const packed = at < 0 ? nowhere : places.subarray(starts[at], starts[at + 1])
     if (this.#waiting === undefined) return packed
     const waiting = this.#waiting.placesOf(hash)
     if (waiting.length === 0 && packed === nowhere) return nowhere
     const all = new Uint16Array(packed.length + waiting.length)
-    const kept = this.#copyValid(starts[at] as number, packed.length, all, 0)
+    const kept = this.#copyValid(starts[Math.max(0, at)] as number, packed.length, all, 0)
     return all.subarray(0, addSorted(waiting, all, 0, kept))
   }
 
@@ -118,11 +126,11 @@ export class Postings {
       starts[count] = end
     }
     const end = starts[count] as number
-    this.#packed = {
-      hashes: hashes.slice(0, count),
-      starts: starts.slice(0, count + 1),
-      places: end === places.length ? places : places.slice(0, end),
-    }
+    this.#packed = packedOf(
+      hashes.slice(0, count),
+      starts.slice(0, count + 1),
+      end === places.length ? places : places.slice(0, end),
+    )
     this.#waiting = undefined
     this.#remembered.clear()
   }
@@ -152,7 +160,43 @@ function addSorted(added: readonly number[], target: Uint16Array, start: number,
   return at
 }
 
-function firstNotBelow(ascending: Float64Array | Uint16Array, value: number): number {
+/** By segment. Undefined if none has the term. With `among`, it looks only where that has items. */
+export function findInEach(
+  all: readonly Postings[],
+  hash: number,
+  among?: readonly (Posting | undefined)[],
+): (Posting | undefined)[] | undefined {
+  let found: (Posting | undefined)[] | undefined
+  for (let number = 0; number < all.length; number += 1) {
+    if (among !== undefined && among[number] === undefined) continue
+    const posting = (all[number] as Postings).find(hash)
+    if (posting === undefined) continue
+    found ??= all.map(() => undefined)
+    found[number] = posting
+  }
+  return found
+}
+
+function packedOf(hashes: Float64Array, starts: Uint32Array, places: Uint16Array): Packed {
+  const directory = new Uint32Array(1 + Math.floor(hashes.length / hashesPerPart))
+  directory.fill(hashes.length)
+  for (let at = hashes.length - 1; at >= 0; at -= 1) {
+    directory[partOf(hashes[at] as number, directory)] = at
+  }
+  return { directory, hashes, starts, places }
+}
+
+const partOf = (hash: number, { length }: Uint32Array): number => (hash * 2 ** -52 * length) | 0
+
+/** -1 if it is not there. */
+function indexOfHash({ directory, hashes }: Packed, hash: number): number {
+  for (let at = directory[partOf(hash, directory)] as number; at < hashes.length; at += 1) {
+    if ((hashes[at] as number) >= hash) return hashes[at] === hash ? at : -1
+  }
+  return -1
+}
+
+function firstNotBelow(ascending: Uint16Array, value: number): number {
   let low = 0
   for (let high = ascending.length; low < high; ) {
     const middle = (low + high) >>> 1

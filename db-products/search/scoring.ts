@@ -18,13 +18,17 @@ export type Match = {
 
 export type Candidate = {
   readonly segment: Segment
-  /** The heaviest first. */
+  /** Of each term, the heaviest first. */
   readonly matches: readonly Match[]
+  /** What each point of a name's brevity adds. */
+  readonly brevityWeight: number
   /** No item has a higher one. */
   readonly score: number
 }
 
 const unreachableScore = 2 ** 29
+const anyCategory: number = -1
+const noCategory = -2
 
 /** All searches share these arrays, because none is ever interrupted. */
 const shared = {
@@ -45,27 +49,38 @@ type Scored = {
   readonly work: number
 }
 
-/** The items with a score of `least` or more. The result is valid until the next call. */
-export function scoreItems({ matches, score }: Candidate, least: number): Scored {
+/**
+ * The items with a score of `least` or more, of this category or of any. The result is valid until
+ * the next call.
+ */
+export function scoreItems(candidate: Candidate, least: number, category = anyCategory): Scored {
+  const { segment, matches, brevityWeight, score } = candidate
   dropBelow(unreachableScore)
-  let remaining = score
+  // An item gets the points for its brevity as soon as it is found.
+  const forBrevity = brevityWeight * segment.bounds.brevityMax
+  let remaining = score - forBrevity
   let work = 0
   for (const match of matches) {
     const { length } = match.posting.places
-    const mayFind = remaining >= least
+    const mayFind = remaining + forBrevity >= least
     if (!mayFind && shared.count === 0) break
     const usesBitmap = !mayFind && length >= frequentMin && length > shared.count
     work += usesBitmap ? shared.count : length
-    if (usesBitmap) addByBitmap(match)
-    else addByPlaces(match, mayFind)
     remaining -= match.lead
-    if (remaining < least) dropBelow(least - remaining)
+    if (usesBitmap) {
+      addByBitmap(match, least - remaining)
+      continue
+    }
+    addByPlaces(match, candidate, mayFind ? category : noCategory)
+    // A pass over all found items must not cost much more than the match itself.
+    const isWorthwhile = remaining + forBrevity < least && 2 * length > shared.count
+    if (isWorthwhile || (match === matches.at(-1) && least > 0)) dropBelow(least - remaining)
   }
   return { places: shared.found.subarray(0, shared.count), scores: shared.scores, work }
 }
 
 /** Of a single item. */
-export function scoreOf({ matches }: Candidate, place: number): number {
+export function scoreOf({ segment, matches, brevityWeight }: Candidate, place: number): number {
   let score = 0
   let counted = 0
   for (const { bit, weight, posting } of matches) {
@@ -73,35 +88,52 @@ export function scoreOf({ matches }: Candidate, place: number): number {
     counted |= bit
     score += weight
   }
-  return score
+  return score === 0 ? 0 : score + brevityWeight * (segment.brevities[place] as number)
 }
 
-/** The newest first, because they win ties. */
-function addByPlaces({ bit, weight, posting: { places } }: Match, mayFind: boolean): void {
+/** The newest first, because they win ties. It finds further items only in `category`. */
+function addByPlaces(
+  { bit, weight, posting: { places } }: Match,
+  { segment: { brevities, categories }, brevityWeight }: Candidate,
+  category: number,
+): void {
+  const findsAll = category === anyCategory
   const { scores, counted, found } = shared
   let { count } = shared
   for (let number = places.length - 1; number >= 0; number -= 1) {
     const place = places[number] as number
     const before = scores[place] as number
-    const bits = before === 0 ? 0 : (counted[place] as number)
-    if (before === 0 ? !mayFind : (bits & bit) !== 0) continue
-    if (before === 0) found[count++] = place
-    counted[place] = bits | bit
-    scores[place] = before + weight
+    if (before === 0) {
+      if (!findsAll && categories[place] !== category) continue
+      found[count++] = place
+      counted[place] = bit
+      scores[place] = weight + brevityWeight * (brevities[place] as number)
+    } else if (((counted[place] as number) & bit) === 0) {
+      counted[place] = (counted[place] as number) | bit
+      scores[place] = before + weight
+    }
   }
   shared.count = count
 }
 
-function addByBitmap({ bit, weight, posting }: Match): void {
+/** Also drops the items that stay below `least`. */
+function addByBitmap({ bit, weight, posting }: Match, least: number): void {
   const { scores, counted, found, count } = shared
   const bitmap = bitmapOf(posting)
+  let kept = 0
   for (let number = 0; number < count; number += 1) {
     const place = found[number] as number
-    const bits = counted[place] as number
-    if (((bitmap[place >> 5] as number) & (1 << place)) === 0 || (bits & bit) !== 0) continue
-    counted[place] = bits | bit
-    scores[place] = (scores[place] as number) + weight
+    let score = scores[place] as number
+    const hasWord = ((bitmap[place >> 5] as number) & (1 << place)) !== 0
+    if (hasWord && ((counted[place] as number) & bit) === 0) {
+      counted[place] = (counted[place] as number) | bit
+      score += weight
+      scores[place] = score
+    }
+    if (score >= least) found[kept++] = place
+    else scores[place] = 0
   }
+  shared.count = kept
 }
 
 function dropBelow(least: number): void {

@@ -6,9 +6,12 @@
  * rare word come first, and for a common word one segment is often enough.
  */
 import { assert } from '../../common/assert.ts'
+import { candidatesFor } from './candidates.ts'
 import { Descriptions } from './descriptions.ts'
-import { candidatesFor, listingsWith, lookUp } from './matching.ts'
+import { listingsWith, lookUp } from './matching.ts'
+import { readName } from './names.ts'
 import { OfferCounts } from './offer-counts.ts'
+import { type Phrase, phraseOf } from './phrase.ts'
 import { hashOf } from './postings.ts'
 import { compare, highestIn, Page, type Paging, type Rank } from './ranking.ts'
 import { type Candidate, scoreItems, scoreOf } from './scoring.ts'
@@ -23,6 +26,8 @@ export type Query = Paging & {
   readonly filters: Filters
   /** Each listing once, as its best variant. */
   readonly isGrouped?: boolean | undefined
+  /** Undefined: the terms are in the order of typing. Null: the wording of names does not count. */
+  readonly phrase?: Phrase | null | undefined
   /** Undefined: by the items of this index. */
   readonly weighing?: Weighing | undefined
   /** Without a weighing, for one of several groups: what the others know (see bitsOfTerm). */
@@ -105,13 +110,19 @@ export class SearchIndex {
   #setNames(segment: Segment, place: number, item: IndexedItem): void {
     const { name, keywords, listing, seller_id: sellerId } = item
     // With the listing, because postings remember how many listings they have.
-    const hash = hashOf([listing?.id ?? noListing, name, ...keywords].join('\n'))
+    // The variants of a listing rank alike, whatever their options are called.
+    const title = listing?.name && name.startsWith(`${listing.name},`) ? listing.name : name
+    const hash = hashOf([listing?.id ?? noListing, title.length, name, ...keywords].join('\n'))
     if (segment.nameHashes[place] === hash) return
     segment.nameHashes[place] = hash
     const terms = termsOfItem(name, keywords).map(hashOf)
     const named = this.#namesShare.take(terms, sellerId, segment.namedBy[place] as number)
     segment.namedBy[place] = named.length
     segment.named.set(place, named)
+    // Marks must not find an item by terms that are left out.
+    const wording = readName(title)
+    const isWhole = named.length === terms.length
+    segment.setName(place, isWhole ? wording : { ...wording, words: [], heads: [], asides: [] })
     // Its counts of listings depend on these.
     segment.described.forget()
     const words = wordsOfItem(name, keywords)
@@ -181,7 +192,9 @@ export class SearchIndex {
     const isAlone = query.knownElsewhere === undefined
     const weighing = query.weighing ?? { ...weigh([counts]), ...(!isAlone && { rarities: [] }) }
     const isRough = query.sort !== 'best'
-    const candidates = candidatesFor(terms, segments, { rarities: weighing.rarities, isRough })
+    const { phrase = phraseOf(texts, texts) } = query
+    const { rarities } = weighing
+    const candidates = candidatesFor(terms, segments, { rarities, isRough, phrase })
     if (!isRough || weighing.least > 0) {
       return { ...this.#collect(candidates, query, weighing.least), weighing, counts }
     }
@@ -201,7 +214,8 @@ export class SearchIndex {
   #collect(candidates: readonly Candidate[], query: Query, needed: number): Found {
     const { filters, sort } = query
     const counted = (score: number): number => (needed > 0 ? needed : score)
-    const bySegment = new Map(candidates.map((candidate) => [candidate.segment, candidate]))
+    const bySegment = new Map<Segment, Candidate>()
+    if (query.isGrouped) for (const one of candidates) bySegment.set(one.segment, one)
     let placesLeft = this.#placesMax
     let current: { readonly segment: Segment; readonly scores: Int32Array } | undefined
     const scoreOfVariant = (segment: Segment, place: number): number | undefined => {
@@ -226,12 +240,15 @@ export class SearchIndex {
       const { segment } = candidate
       const [lowest = 0] = page.last ?? []
       const losesTies = page.isClosedTo(highestIn(sort, segment, lowest))
-      const { places, scores, work } = scoreItems(candidate, needed || lowest + Number(losesTies))
+      const least = needed || lowest + Number(losesTies)
+      const { places, scores, work } = scoreItems(candidate, least, filters.category)
       current = { segment, scores }
       placesLeft -= work
-      for (const place of places) {
-        if (segment.offers(place, filters))
-          page.consider(segment, place, counted(scores[place] as number))
+      for (let number = 0; number < places.length; number += 1) {
+        const place = places[number] as number
+        const score = counted(scores[place] as number)
+        if (score < (page.last?.[0] ?? 0) || !segment.offers(place, filters)) continue
+        page.consider(segment, place, score)
       }
     }
     return { ranks: page.ranks, isPartial: false }

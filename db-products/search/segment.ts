@@ -1,5 +1,6 @@
 /** A part of the search index: items with consecutive serials, their terms, and what filters them. */
 import type { ItemCondition, ItemRow } from '../items/tables.ts'
+import { brevityOf, marksOf, type Name } from './names.ts'
 import { hasPlace, type Posting, Postings, segmentItems } from './postings.ts'
 
 /** With this many terms in all its items a segment is full, too. Otherwise packing could take long. */
@@ -19,7 +20,9 @@ export type IndexedItem = Pick<
   | 'up'
   | 'down'
 > &
-  Partial<Pick<ItemRow, 'hidden'>> & { readonly listing: { readonly id: number } | null }
+  Partial<Pick<ItemRow, 'hidden'>> & {
+    readonly listing: { readonly id: number; readonly name?: string } | null
+  }
 
 export type Filters = {
   readonly category?: number | undefined
@@ -44,20 +47,23 @@ export class Segment {
   /** Apart, so that new keywords for a thousand variants do not index their description again. */
   readonly named = new Postings()
   readonly described = new Postings()
+  /** Where words stand in the names, and how short these are: see names.ts. */
+  readonly marked = new Postings()
+  readonly brevities = new Uint8Array(segmentItems)
   /** Votes up minus votes down. */
   readonly votes = new Int32Array(segmentItems)
   /** Or `soldOut`, also for a hidden item. */
   readonly prices = new Float64Array(segmentItems)
   readonly listings = new Float64Array(segmentItems)
+  readonly categories = new Uint8Array(segmentItems)
   /** No item is beyond these. */
-  readonly bounds = { votesMax: 0, priceMin: Number.MAX_SAFE_INTEGER, priceMax: 0 }
+  readonly bounds = { votesMax: 0, priceMin: Number.MAX_SAFE_INTEGER, priceMax: 0, brevityMax: 0 }
   /** Hashes of everything that these two come from, to notice an edit. */
   readonly nameHashes = new Float64Array(segmentItems)
   readonly descriptionHashes = new Float64Array(segmentItems)
   /** How many terms of its name and keywords are in the index, and how many of its description. */
   readonly namedBy = new Uint16Array(segmentItems)
   readonly describedBy = new Uint16Array(segmentItems)
-  readonly #categories = new Uint8Array(segmentItems)
   readonly #areNew = new Uint8Array(segmentItems)
   readonly #sellers = new Float64Array(segmentItems)
 
@@ -77,6 +83,7 @@ export class Segment {
     this.hasRoom = false
     this.named.pack()
     this.described.pack()
+    this.marked.pack()
   }
 
   /** Everything but the terms. */
@@ -85,7 +92,7 @@ export class Segment {
     this.prices[place] = item.quantity > 0 && !item.hidden ? item.price : soldOut
     this.votes[place] = item.up - item.down
     this.listings[place] = item.listing?.id ?? noListing
-    this.#categories[place] = item.current_category
+    this.categories[place] = item.current_category
     this.#areNew[place] = Number(item.condition === 'new')
     this.#sellers[place] = item.seller_id
     bounds.votesMax = Math.max(bounds.votesMax, item.up - item.down)
@@ -93,10 +100,17 @@ export class Segment {
     bounds.priceMax = Math.max(bounds.priceMax, item.price)
   }
 
+  setName(place: number, name: Name): void {
+    const brevity = brevityOf(name)
+    this.brevities[place] = brevity
+    this.bounds.brevityMax = Math.max(this.bounds.brevityMax, brevity)
+    this.marked.set(place, marksOf(name))
+  }
+
   /** Whether the item has units for sale, and passes the filters. */
   offers(place: number, filters: Filters): boolean {
     const { category, condition, minPrice = 0, maxPrice, sellerId } = filters
-    if (category !== undefined && this.#categories[place] !== category) return false
+    if (category !== undefined && this.categories[place] !== category) return false
     if (sellerId !== undefined && this.#sellers[place] !== sellerId) return false
     if (filters.withoutSellers?.has(this.#sellers[place] as number)) return false
     if (condition !== undefined && this.#areNew[place] !== Number(condition === 'new')) return false

@@ -42,7 +42,8 @@ const run = `[${unspacedScripts}\u30fc]+`
 const word = `(?:(?!${run})[\\p{L}\\p{N}\\p{M}])+`
 const joiner = "['’ʼ.&/\\p{Pd}]"
 const symbol = '\\p{Regional_Indicator}{2}|\\p{Extended_Pictographic}|[\\p{S}#]'
-const pieces = new RegExp(`(${run})|(${word}(?:${joiner}${word})*)|(${symbol})`, 'gu')
+const compound = `${word}(?:${joiner}${word})*`
+const pieces = new RegExp(`(${run})|(${compound})|(${symbol})`, 'gu')
 
 /** All terms of an item's name and keywords, each once. */
 export function termsOfItem(name: string, keywords: readonly string[]): string[] {
@@ -79,9 +80,7 @@ export function termsAskedFor(texts: readonly string[]): string[] {
 
 /** `1 tb` also asks for `1tb`, which a pack of 1 with 2 TB does not have. */
 function typedTerms(folded: string): string[] {
-  const typed = terms([folded], (characters) =>
-    characters.length === 1 ? characters : pairs(characters),
-  )
+  const typed = terms([folded], askedOfRun)
   if (!/\p{N}/u.test(folded)) return typed
   const joined = terms([withUnitsJoined(folded)], () => [])
   return [...typed, ...joined.filter((term) => /^[\d.]+(?!x$)\p{L}{1,2}$/u.test(term))]
@@ -129,6 +128,10 @@ function terms(
   return [...found]
 }
 
+function askedOfRun(characters: readonly string[]): readonly string[] {
+  return characters.length === 1 ? characters : pairs(characters)
+}
+
 function pairs(characters: readonly string[]): string[] {
   return characters.slice(1).map((character, index) => `${characters[index]}${character}`)
 }
@@ -140,9 +143,32 @@ const joiners = new RegExp(joiner, 'u')
 const droppedJoiners = new RegExp(`(?<!\\d)${joiner}|${joiner}(?!\\d)|['’ʼ\\p{Pd}]`, 'gu')
 
 function wordsOf(words: string): string[] {
-  const all = [...words.replace(loneLetter, '').split(joiners), words.replace(droppedJoiners, '')]
+  const together = words.replace(droppedJoiners, '')
+  return together === '' ? partsOf(words) : [...partsOf(words), shortened(together)]
+}
+
+function partsOf(words: string): string[] {
+  const parts = joiners.test(words) ? words.replace(loneLetter, '').split(joiners) : [words]
   // `ʼ` is a letter, too, and may stand alone.
-  return all.filter((one) => one !== '').map(shortened)
+  return parts.filter((part) => part !== '').map(shortened)
+}
+
+const breaks = '(?<!\\d),|,(?!\\d)|[;:|()\\[\\]–—、【】]|\\s-|-\\s'
+const inOrder = new RegExp(`(${run})|(${compound})|(?<=\\d)(["”″]|'')|${breaks}`, 'gu')
+
+/**
+ * The words of a folded text in their order, with `''` for each sign that breaks it up and `"` for
+ * inches. Where there are no spaces, each pair of neighbouring characters is a word.
+ */
+export function wordsAndBreaks(folded: string): string[] {
+  if (plain.test(folded) && !folded.includes(',')) return folded.split(' ').filter(Boolean)
+  const found: string[] = []
+  for (const [, run, words, inches] of folded.matchAll(inOrder)) {
+    if (run !== undefined) found.push(...askedOfRun([...run]))
+    else if (words !== undefined) found.push(...partsOf(words))
+    else found.push(inches === undefined ? '' : '"')
+  }
+  return found
 }
 
 function shortened(term: string): string {

@@ -33,6 +33,12 @@ export function bitsOfTerm(term: number, terms: number): { found: number; near: 
   return { found: 1 << term, near: terms + term < knownBitsMax ? 1 << (terms + term) : 0 }
 }
 
+/**
+ * The next bit of `known` says that all groups rank by names.ts, which replicas before data version
+ * 23 do not. Otherwise none does, because their scores could not be compared.
+ */
+export const byNamesBit = 1 << knownBitsMax
+
 /** For the items of all these groups together. */
 export function weigh(groups: readonly TermCounts[]): Weighing {
   const known = groups.reduce((bits, group) => bits | group.known, 0)

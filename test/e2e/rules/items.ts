@@ -245,7 +245,7 @@ export function searchRules(cluster: () => TestCluster): void {
       await buyer.giveFeedback(item.id, vote)
     }
     const { items } = await buyer.search({ category, keywords: ['crimson', 'chair', 'seat'] })
-    const expected = [liked, newer, older, disliked, both, like]
+    const expected = [liked, newer, older, disliked, like, both]
     expect(items.map(({ id }) => id)).toEqual(expected.map(({ id }) => id))
   })
 

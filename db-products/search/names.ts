@@ -1,0 +1,86 @@
+/**
+ * Reads a name as English product names are built, to tell a thing from its accessories. The *main
+ * part* ends at "with", "for", "in", "by", a dash, a comma or a bracket, and its last word, the
+ * *head*, says what the thing is: `Laptop stand` is a stand. What people type is read the same way.
+ */
+import { fold } from '../../common/fold.ts'
+import { hashOf } from './postings.ts'
+import { smallWords, wordsAndBreaks } from './terms.ts'
+
+export type Name = {
+  /** In their order, without small words. Each is also a term (see terms.ts). */
+  readonly words: readonly string[]
+  /**
+   * The last word of the main part, but for numbers and units. Some names go on without a break, so
+   * the word before the first measure follows: `Laptop 16GB RAM`.
+   */
+  readonly heads: readonly string[]
+  /** The words that only say what the thing is for or comes with: `Sleeve for laptop`. */
+  readonly asides: readonly string[]
+  /** In words. A measure is one, however it is written. */
+  readonly length: number
+}
+
+/** Bounds the memory of an item. Later words are found, but their order does not count. */
+const wordsMax = 32
+
+const beforeAside: ReadonlySet<string> = new Set(['for', 'with', 'without'])
+const afterMainPart: ReadonlySet<string> = new Set([...beforeAside, 'in', 'by'])
+
+const unit = '"|in|inch|ft|[cm]?m|[km]?g|oz|lbs?|m?l|gal|qt|[gmt]b|[vw]|volt|watt|pack|piece|pcs?|x'
+const isUnit = new RegExp(`^(?:${unit})$`)
+const isNumberWithUnit = new RegExp(`^\\d+(?:${unit})$`)
+
+const isLetter = (word: string): boolean => word.length === 1 && word <= 'z'
+
+export function readName(text: string): Name {
+  const words: string[] = []
+  const asides: string[] = []
+  const others = new Set<string>()
+  let head: string | undefined
+  let beforeMeasure: string | undefined
+  let part: 'main' | 'aside' | 'rest' = 'main'
+  let isAfterNumber = false
+  let length = 0
+  // Brackets at the start hold a tag: `[New] Lamp`.
+  let tagBrackets = /^[[(【]/.test(text) ? 2 : 0
+  for (const word of wordsAndBreaks(fold(text))) {
+    const isOwnUnit: boolean = isAfterNumber && isUnit.test(word)
+    const hasDigit = /\d/.test(word)
+    const goesOn = isAfterNumber && (isOwnUnit || hasDigit)
+    isAfterNumber = hasDigit && /^\d+$/.test(word)
+    if (isOwnUnit || (hasDigit && isNumberWithUnit.test(word))) beforeMeasure ??= head
+    if (word === '' || (afterMainPart.has(word) && !isOwnUnit)) {
+      if (word === '' && tagBrackets > 0) tagBrackets -= 1
+      else if (head !== undefined) part = beforeAside.has(word) ? 'aside' : 'rest'
+      continue
+    }
+    if (word === '"' || smallWords.has(word)) continue
+    if (!goesOn) length += 1
+    if (part === 'main' && !hasDigit && !isOwnUnit && !isLetter(word)) head = word
+    if (words.length === wordsMax) continue
+    words.push(word)
+    if (part === 'aside') asides.push(word)
+    else others.add(word)
+  }
+  const heads = [head, beforeMeasure].flatMap((word) => word ?? [])
+  return { words, heads, asides: asides.filter((word) => !others.has(word)), length }
+}
+
+/** A *mark* is indexed like a term, and says where a word stands in the name. */
+export const mark = {
+  head: (word: string): number => hashOf(`^${word}`),
+  aside: (word: string): number => hashOf(`(${word}`),
+  neighbours: (first: string, second: string): number => hashOf(`${first} ${second}`),
+}
+
+/** Each once. */
+export function marksOf({ words, heads, asides }: Name): number[] {
+  const neighbours = words.slice(1).map((word, at) => mark.neighbours(words[at] as string, word))
+  return [...new Set([...heads.map(mark.head), ...asides.map(mark.aside), ...neighbours])]
+}
+
+/** Each word of a name costs a point, of 20. They are hundredths of what all terms of a search are worth. */
+export function brevityOf({ length }: Name): number {
+  return Math.max(0, 20 - length)
+}

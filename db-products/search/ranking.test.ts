@@ -1,0 +1,199 @@
+/** What the wording of names does to the order, also over several groups and during an upgrade. */
+import type { Pool } from 'pg'
+import { describe, expect, it } from 'vitest'
+import type { Deadline } from '../../common/deadline.ts'
+import { pick, seededRandom } from '../../common/random.ts'
+import { RowCache } from '../../platform/postgres/tables/committed-rows.ts'
+import { keyText } from '../../platform/postgres/tables/table-sql.ts'
+import { parse } from '../calls.fixture.ts'
+import { encodeCursor } from '../cursor.ts'
+import type { Context } from '../declare.ts'
+import type { SearchReply__Output, SearchRequest } from '../gen/index.ts'
+import type { ProductGroup } from '../groups/route.ts'
+import { mergedSearch } from '../groups/search.ts'
+import { items } from '../items/tables.ts'
+import { markings } from '../office/tables.ts'
+import { searchCalls } from './calls.ts'
+import { segmentItems } from './postings.ts'
+import { compare, type Rank } from './ranking.ts'
+import { SearchIndex } from './search-index.ts'
+import type { IndexedItem } from './segment.ts'
+
+const plain = {
+  ...({ seller_id: 1, keywords: [], details: null, listing: null, hidden: null } as const),
+  ...({ category: 0, current_category: 0, condition: 'new', price: 100, quantity: 1 } as const),
+  up: 0,
+  down: 0,
+}
+
+const unset = { condition: 'CONDITION_UNSPECIFIED', cursor: '', limit: 20 }
+
+type Group = { version: number; search(request: SearchRequest): Promise<SearchReply__Output> }
+
+/** Answers as a replica does. Later names are newer. */
+function groupWith(...given: (string | Partial<IndexedItem>)[]): Group {
+  const [index, rows] = [new SearchIndex(), new RowCache()]
+  rows.set(markings, keyText(markings, { one: true }), undefined)
+  for (const [place, one] of given.entries()) {
+    const own = typeof one === 'string' ? { name: one } : one
+    const item = { ...plain, name: '', ...own, serial: place + 1, created_at_ms: place }
+    index.add(item)
+    rows.set(items, keyText(items, item), item)
+  }
+  const follower = { current: async () => index }
+  const context = { follower, groupTimeMs: () => 0, groupVersion: () => group.version }
+  const group: Group = {
+    version: 23,
+    async search(request) {
+      const fields = parse(searchCalls.search, { ...unset, ...request })
+      const source = { rows, pool: {} as Pool }
+      const reply = await searchCalls.search.answer(fields, source, context as unknown as Context)
+      return reply as SearchReply__Output
+    },
+  }
+  return group
+}
+
+type Searchable = Pick<Group, 'search'>
+
+function merged(...groups: Group[]): Searchable {
+  const deadline = { atUnixMs: Number.MAX_SAFE_INTEGER } as Deadline
+  return {
+    search: (request) => mergedSearch(groups as unknown as ProductGroup[], request, deadline),
+  }
+}
+
+/** Of all pages. `between` runs after each, and may change the request. */
+async function namesOf(
+  where: Searchable,
+  request: SearchRequest,
+  between = (): SearchRequest | undefined => undefined,
+): Promise<string[]> {
+  const page = await where.search({ limit: 1, ...request })
+  const names = page.items.map(({ name }) => name)
+  if (page.nextCursor === '') return names
+  const next = { ...request, ...between(), cursor: page.nextCursor }
+  return [...names, ...(await namesOf(where, next, between))]
+}
+
+describe('the wording of names [Q5]', () => {
+  it.each([
+    'Laptop',
+    'Gaming laptops',
+    'Norvik Air 14 Thin and Light Laptop with Backlit Keyboard, 16 GB RAM, 512 GB SSD, Wi-Fi 6, ' +
+      'Fingerprint Reader, Full HD Webcam, All-Day Battery, Silver (2026 Model)',
+    'Norvik Pro 15.6" Laptop - 8 Cores - 32GB - Graphite',
+    'Norvik Go Laptop 14 inch Full HD 8GB RAM 256GB SSD Blue',
+  ])('%j comes before its accessories', async (laptop) => {
+    const group = groupWith(laptop, 'Laptop stand', 'Sleeve for laptop')
+    for (const typed of ['laptop', 'Laptops', 'labtop']) {
+      const names = await namesOf(group, { keywords: [typed] })
+      expect(names).toEqual([laptop, 'Laptop stand', 'Sleeve for laptop'])
+    }
+  })
+
+  it('hundreds of newer accessories do not hide the thing', async () => {
+    const group = groupWith('Laptop', ...Array(300).fill('Laptop stand'))
+    expect((await group.search({ keywords: ['laptop'] })).items[0]?.name).toBe('Laptop')
+  })
+
+  it.each([
+    ['chocolate milk', 'Chocolate milk', 'Milk chocolate'],
+    ['milk chocolate', 'Milk chocolate', 'Chocolate milk'],
+    ['red shoe', 'Wool red shoes', 'Red wool shoes'],
+    ['lamp', 'Brass lamp', 'Old brass desk lamp'],
+    ['sleeve for laptop', 'Laptop sleeve', 'Laptop with sleeve'],
+  ])('%j puts %j above %j', async (typed, better, worse) => {
+    expect(await namesOf(groupWith(better, worse), { keywords: [typed] })).toEqual([better, worse])
+  })
+
+  it('the options of a variant do not make its name longer [Q14]', async () => {
+    const listing = { id: 1, name: 'Smock', options: [] }
+    const names = ['Smock, Extra large', 'Smock, S']
+    const group = groupWith(...names.map((name) => ({ name, listing })))
+    expect(await namesOf(group, { keywords: ['smock'], grouped: true })).toEqual([names[0]])
+  })
+
+  it('what is skipped in a large catalogue could not have been on the page [Q7]', () => {
+    const random = seededRandom(1)
+    const words = ['red', 'shoe', 'shoes', 'lamp', 'for', 'old', 'big', 'oak', 'tin', '-']
+    const name = () => Array.from({ length: random.integer(1, 9) }, () => pick(words, random))
+    const [index, count] = [new SearchIndex(), 2 * segmentItems + 500]
+    const item = (serial: number): IndexedItem => {
+      const own = { serial, current_category: random.integer(0, 9), up: random.integer(0, 1) }
+      return { ...plain, ...own, name: serial % 8 === 0 ? name().join(' ') : 'Thing' }
+    }
+    for (let serial = 1; serial <= count; serial += 1) index.add(item(serial))
+    for (let edits = 0; edits < 500; edits += 1) index.update(item(8 * random.integer(1, 4_000)))
+    for (const terms of [['shoe'], ['red', 'shoe'], ['shoes', 'oak', 'red', 'lamp']]) {
+      for (const filters of [{}, { category: 3 }]) {
+        const query = { filters, sort: 'best', after: undefined } as const
+        // A page that never fills skips nothing.
+        const all = index.find(terms, { ...query, count }).ranks
+        const paged: Rank[] = []
+        for (let asked = 0; asked === paged.length; asked += 50) {
+          paged.push(...index.find(terms, { ...query, after: paged.at(-1), count: 50 }).ranks)
+        }
+        expect(all.length).toBeGreaterThan(100)
+        expect(paged).toEqual(all.toSorted(compare).reverse())
+      }
+    }
+  })
+})
+
+describe('pages show each item once, in one order [H3, Q7]', () => {
+  const byWording = [
+    'Red lamp',
+    'Old red lamp',
+    'Red old lamp',
+    'Lamp shade, red',
+    'Oil for red lamp',
+  ]
+  const keywords = ['red lamp']
+  const byAge = byWording.toReversed()
+  /** The second group has only the worst name, which is its newest. */
+  const twoGroups = (): [Group, Group] => [
+    groupWith(...byWording.slice(0, -1)),
+    groupWith(...Array(5).fill('Chair'), ...byWording.slice(-1)),
+  ]
+
+  it('whatever the number of groups', async () => {
+    const whole = await namesOf(groupWith(...byWording), { keywords })
+    expect(whole.slice(0, 2)).toEqual(byWording.slice(0, 2))
+    expect(await namesOf(merged(...byWording.map((one) => groupWith(one))), { keywords })).toEqual(
+      whole,
+    )
+  })
+
+  it('if a later page has the words in another order', async () => {
+    const group = groupWith(...byWording)
+    const swapped = () => ({ keywords: ['lamp', 'red'] })
+    expect(await namesOf(group, { keywords }, swapped)).toEqual(await namesOf(group, { keywords }))
+  })
+
+  it('with a cursor of 0.4.0', async () => {
+    const { filters } = parse(searchCalls.search, { ...unset, keywords: ['lamp'] })
+    const cursor = encodeCursor(filters, [100, 0, 4, '1.01.0'])
+    const names = await namesOf(groupWith(...byWording), { keywords: ['lamp'], cursor })
+    expect(names).toEqual(byAge.slice(2))
+  })
+
+  it('if the group is upgraded after the first page', async () => {
+    const group = Object.assign(groupWith(...byWording), { version: 22 })
+    const upgrade = () => void Object.assign(group, { version: 23 })
+    expect(await namesOf(group, { keywords }, upgrade)).toEqual(byAge)
+  })
+
+  it.each([0, 1])('if group %d of two is upgraded after the first page', async (late) => {
+    const groups = twoGroups()
+    const group = Object.assign(groups[late] as Group, { version: 22 })
+    const upgrade = () => void Object.assign(group, { version: 23 })
+    expect(await namesOf(merged(...groups), { keywords }, upgrade)).toEqual(byAge)
+    expect((await namesOf(merged(...groups), { keywords }))[0]).toBe('Red lamp')
+  })
+
+  it('for a server of 0.4.0, which may merge them with those of older groups', async () => {
+    const { ranks } = await groupWith(...byWording).search({ keywords: ['lamp'], withRanks: true })
+    expect(ranks.map(({ score }) => score)).toEqual(byWording.map(() => 100))
+  })
+})
