@@ -14,15 +14,28 @@ import { positive, say } from '../command-line.ts'
 import { searches } from '../marketplace/mixes.ts'
 import { machineLine, median, table } from '../report.ts'
 import { engines, type Find } from './engines.ts'
+import { measureRelevance, readLabels } from './relevance.ts'
 
-type SearchFlags = { readonly items: number; readonly repeat: number }
+type SearchFlags = {
+  readonly items: number
+  readonly repeat: number
+  readonly labels?: string
+  readonly labelsMin: number
+}
 
 export function searchBench(): Command {
   const command = new Command('search')
     .description("measure the search index alone, beside PostgreSQL's text search and SQLite")
     .option('--items <n>', 'how many generated items to search', positive, 200_000)
     .option('--repeat <n>', 'searches of each kind; reports medians', positive, 25)
-  return benchmark(compare, command)
+    .option('--labels <file>', 'measure the order of results instead, by a CSV file of judgements')
+    .option('--labels-min <n>', 'ask only the queries that have so many labels', positive, 1)
+  return benchmark(measure, command)
+}
+
+async function measure(flags: SearchFlags, scope: Scope): Promise<Report> {
+  if (flags.labels === undefined) return await compare(flags, scope)
+  return await measureRelevance(readLabels(flags.labels), flags.labelsMin, scope.signal)
 }
 
 async function newPostgres({ stops }: Scope): Promise<Client> {
