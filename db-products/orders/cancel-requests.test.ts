@@ -8,6 +8,8 @@ import type { ItemReference } from '../fields.ts'
 import { standings } from '../office/tables.ts'
 import { salesOfPurchaseSql } from '../sales/restock.ts'
 import { sales } from '../sales/tables.ts'
+import type { StoreOrderRow } from '../stores/tables.ts'
+import { heldForSeller } from './cancel.ts'
 import { remindAnew, remindSellers, waitingOrdersSql } from './reminders.ts'
 import { orderAt } from './rows.ts'
 import { sellerOrders } from './tables.ts'
@@ -94,6 +96,18 @@ it('is cancelled at once while its seller is suspended, even after a refusal [J2
   tables.put(standings, { seller_id: seller, state: 'suspended', revision: 1 })
   await cancel()
   expect(await units()).toEqual(atOnce)
+})
+
+it('at a store, is ready as far as the till has accepted it [J21]', async () => {
+  await order(true)
+  const lines = [{ serial: item.serial, quantity: 1 }]
+  const parts = ['accepted', 'offered'].map(
+    (state) => ({ state, lines }) as unknown as StoreOrderRow,
+  )
+  const held = async () => await heldForSeller({ order: await orderAt(1, tables), parts }, tables)
+  expect(await held()).toEqual(lines)
+  await ready()
+  expect(await held()).toEqual([{ serial: item.serial, quantity: 2 }])
 })
 
 it('reminds the seller three days after the first request [J17, J21]', async () => {

@@ -109,7 +109,7 @@ describe('a local zone [J22]', () => {
     ['delivers nothing to them by itself', [], {}, 'UNDELIVERABLE'],
     [
       'is not for an unknown country',
-      [],
+      [{ countries: ['*'], first: 0, further: 0 }],
       { ...matching(1), country: UNKNOWN_COUNTRY },
       'UNDELIVERABLE',
     ],

@@ -79,17 +79,21 @@ function shipped(goods: readonly Goods[], to: Destination, terms: ShippingRow | 
   // Other callers know only the first obstacles.
   if (matches && zones.length + localZones.length === 0) return hinderedBy('pickupOnly')
   if (country === '') return hinderedBy('address')
+  // As in zoneOf(): it may be in any zone, so its postage is known only if there is none.
+  if (country === UNKNOWN_COUNTRY && localZones.some(({ first, further }) => first + further > 0))
+    return hinderedBy('country')
   const plain = zoneOf(zones, country)
-  const local = localZones.filter((zone) => [zone.country, UNKNOWN_COUNTRY].includes(country))
+  const local = localZones.filter((zone) => zone.country === country)
   if (local.length === 0) return plain ? priced(goods, plain) : hinderedBy('country')
 
   const areasHash = areasHashOf(localZones)
   const match = matches?.sellers.find(
     (one) => one.sellerId === terms?.seller_id && one.areasHash === areasHash,
   )
-  const outside = hinderedBy(matches && country !== UNKNOWN_COUNTRY ? 'postcode' : 'country')
-  if (match?.zone !== undefined && country !== UNKNOWN_COUNTRY) {
-    const zone = local.find((one) => one === localZones[(match.zone ?? 0) - 1]) ?? plain
+  const outside = hinderedBy(matches ? 'postcode' : 'country')
+  if (match?.zone !== undefined) {
+    const matched = localZones[match.zone - 1]
+    const zone = matched?.country === country ? matched : plain
     return zone ? priced(goods, zone) : outside
   }
   // It may be any postcode. So the seller must ship to all, and gets at least what it asks for each.

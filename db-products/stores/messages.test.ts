@@ -30,6 +30,11 @@ it('a till is asked to cancel only if giving up its part would grant something',
   expect(showOffer(part, { ...asking(1, 1), is_restored: true }, []).cancelRequest).toBeUndefined()
 })
 
+it('a till is not asked what its seller must answer [J21]', () => {
+  const cancel_request = { lines: [{ serial: 1, quantity: 2 }], reason: '', askedAtMs: 1 }
+  expect(showOffer(part, { ...asking(1, 2), cancel_request }, []).cancelRequest).toBeUndefined()
+})
+
 it('a till hears what the buyer of a pickup gets from elsewhere', () => {
   const line = { category: 2, sku: '', price: 1, sale: 1, cancelled: 0, returned: 0, refunded: 0 }
   const lines = [

@@ -1,8 +1,13 @@
 /** A seller's shipping terms as a body. */
 import type { Money } from '../../common/money.ts'
 import type { Rates } from '../../common/orders/shipping.ts'
-import type { ShippingTerms__Output } from '../../db-products/api.ts'
-import type { ShippingTermsBody } from '../api/orders.ts'
+import type { PickupPlace__Output, ShippingTerms__Output } from '../../db-products/api.ts'
+import type { PickupPlaceBody, ShippingTermsBody } from '../api/orders.ts'
+
+export function placeBody(place: PickupPlace__Output): PickupPlaceBody {
+  const { storeId, where, name, cancelsByRequest } = place
+  return { storeId, where, name, ...(cancelsByRequest && { cancelsByRequest }) }
+}
 
 export function shippingBody(
   { zones, localZones, pickup, plainPlaces }: ShippingTerms__Output,
@@ -21,7 +26,7 @@ export function shippingBody(
     zones: zones.map((zone) => ({ countries: zone.countries, ...rates(zone) })),
     ...(local.length > 0 && { localZones: local }),
     pickup: pickup.map((place) => ({
-      ...place,
+      ...placeBody(place),
       ...(plainPlaces.includes(place.storeId) && { address: place.name, hours: place.where }),
     })),
   }

@@ -105,6 +105,9 @@ async function bestLine({ name, quantity, offers }: Wanted, delivery: Delivery, 
   })
   const [best] = possible.sort((a, b) => a.cost - b.cost)
   if (best !== undefined) return best.line
+  if (parcels.some(({ quote }) => quote?.obstacle === 'postcode')) {
+    throw new Rejection(`No seller of "${name}" delivers to this postal code.`)
+  }
   const { recipient, country } = destinationOf(call.body)
   throw new Rejection(
     recipient.country === UNKNOWN_COUNTRY

@@ -11,6 +11,7 @@ import type { CartReply__Output, SeenPostage__Output } from '../../../db-custome
 import type { DeliveryQuotes__Output, Item__Output, ZoneMatch } from '../../../db-products/api.ts'
 import type { PickupPlaceBody } from '../../../roles/api/orders.ts'
 import { readRecipients } from '../../../roles/server/order-bodies.ts'
+import { placeBody } from '../../../roles/server/shipping-body.ts'
 import { MATCHES_MAX, matchPostcode, withMatches } from '../../purchase/postcodes.ts'
 import type { BuyerOptions } from '../options.ts'
 
@@ -146,7 +147,10 @@ async function withQuotes(
     const found = quotes.find(({ sellerId }) => sellerId === parcel.sellerId)
     if (found === undefined) return [parcel]
     const { postage, freeFrom, pickup, obstacle } = found
-    const terms = { pickup: pickup ?? undefined, obstacle: (obstacle as Obstacle) || undefined }
+    const terms = {
+      pickup: pickup ? placeBody(pickup) : undefined,
+      obstacle: (obstacle as Obstacle) || undefined,
+    }
     return [{ ...parcel, quote: { postage, freeFrom, ...terms } }]
   })
   return (await Promise.all(quoted)).flat()
