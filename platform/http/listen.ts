@@ -14,6 +14,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { formatHostPort, type HostPort } from '../../common/host-port.ts'
 import type { Credentials } from '../secrets/cluster-key.ts'
 import type { Logger } from '../observability/log.ts'
+import { watchArrival } from './connections/arrival.ts'
 import { type ConnectionLimits, Connections } from './connections/connections.ts'
 
 export type ListenOptions = {
@@ -26,7 +27,10 @@ export type ListenOptions = {
   readonly tls?: Pick<Credentials, 'certificate' | 'key'> | undefined
   /** How long to wait if the port is in use. Default: 0. */
   readonly portWaitMs?: number
-  /** A request that takes longer to arrive is answered 408. */
+  /**
+   * A request is answered 408 if its head takes longer, or if its body falls so far behind the
+   * lowest rate.
+   */
   readonly requestTimeoutMs?: number
   /** The connection closes when a client has not read the whole response after this time. */
   readonly responseTimeoutMs?: number
@@ -35,9 +39,11 @@ export type ListenOptions = {
   readonly logger?: Pick<Logger, 'warn'>
 }
 
-/** Bodies are small. A client that sends one slowly would keep a connection busy. */
+/** A client that sends nothing, or next to nothing, would keep a connection busy. */
 const REQUEST_TIMEOUT_MS = 10_000
-/** From the beginning of the request. The longest work is a purchase in a line, with 70 s. */
+/** Whatever the rate is: a body that is too large is still read, and may have no end. */
+const ARRIVAL_MAX_MS = 20 * 60_000
+/** From the arrival of the request. The longest work is a purchase in a line, with 70 s. */
 export const RESPONSE_TIMEOUT_MS = 90_000
 /**
  * Longer than clients keep idle connections, so that the client closes them. Otherwise a proxy may
@@ -89,8 +95,9 @@ export async function listenHttp(
 ): Promise<HttpServer> {
   const { host, tls, portWaitMs = 0, requestTimeoutMs = REQUEST_TIMEOUT_MS } = options
   const { responseTimeoutMs = RESPONSE_TIMEOUT_MS, logger = silent } = options
+  const checkIntervalMs = Math.min(CHECK_INTERVAL_MS, requestTimeoutMs / 10)
   const rules = {
-    requestTimeout: requestTimeoutMs,
+    requestTimeout: ARRIVAL_MAX_MS,
     headersTimeout: requestTimeoutMs,
     handshakeTimeout: requestTimeoutMs,
     keepAliveTimeout: KEEP_ALIVE_MS,
@@ -106,6 +113,8 @@ export async function listenHttp(
     answering.add(response)
     const giveUp = setTimeout(() => mayTakeLong(response) || response.destroy(), responseTimeoutMs)
     giveUp.unref()
+    const onArriving = (): void => void (response.closed || giveUp.refresh())
+    watchArrival(request, response, { behindMaxMs: requestTimeoutMs, checkIntervalMs, onArriving })
     response.once('close', () => {
       clearTimeout(giveUp)
       answering.delete(response)
