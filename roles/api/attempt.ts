@@ -2,16 +2,17 @@
 import { type AxiosInstance, type AxiosResponse, isAxiosError } from 'axios'
 import { problemOf } from './answer.ts'
 import { ApiProblem, type ProblemBody } from './api-problem.ts'
-import { sleep } from './client-runtime.ts'
+import type { Line } from './line.ts'
 import type { ApiRequest } from './request.ts'
+import { Watch, type WatchOptions } from './watch.ts'
 
 /**
  * Longer than a server takes to report a failure (6 s), because its reason tells more than a
  * timeout.
  */
 export const ATTEMPT_TIMEOUT_MS = 8_000
-/** A server answers this probe from its event loop alone, even under load. */
-const PROBE_TIMEOUT_MS = 1_000
+/** Such a body fits into the first packets of a connection, so sending it takes no time of its own. */
+const SMALL_BODY_BYTES = 8_192
 /**
  * Another server may answer instead: the statuses of the errors that errorTable marks `elsewhere`.
  * Not by code, because a proxy answers without one.
@@ -47,88 +48,105 @@ function hasUnknownOutcome(body: ProblemBody | null | undefined): boolean {
   return body?.mayTakeEffect ?? (body?.code ?? 'INTERNAL') === 'INTERNAL'
 }
 
-type AttemptOptions = {
+type AttemptOptions = Pick<WatchOptions, 'server' | 'others' | 'probeIntervalMs'> & {
+  readonly http: AxiosInstance
+  readonly line: Line
   readonly headers: Record<string, string>
   readonly leftMs: number
   readonly signal: AbortSignal | undefined
-  readonly probeIntervalMs: number | undefined
 }
 
-/** Returns the final response, or a problem when another server may answer instead. */
-export async function attempt(
-  http: AxiosInstance,
-  server: string,
-  { method, path, body, attemptTimeoutMs = ATTEMPT_TIMEOUT_MS, lineMs, file }: ApiRequest,
-  { headers, leftMs, signal, probeIntervalMs }: AttemptOptions,
-): Promise<AxiosResponse | ApiProblem> {
+export type Attempt = {
+  /** The final response, or a problem when another server may answer instead. */
+  readonly result: AxiosResponse | ApiProblem
+  /** How much of its time went into sending and receiving. */
+  readonly transferMs: number
+  /** A server that has answered while this one was silent. */
+  readonly alive: string | undefined
+}
+
+export async function attempt(request: ApiRequest, options: AttemptOptions): Promise<Attempt> {
+  const { http, line, server, others, headers, signal } = options
+  const { method, path, body, file } = request
   signal?.throwIfAborted()
-  const intervalMs = probeIntervalMs ?? (lineMs && attemptTimeoutMs)
-  const watch = intervalMs ? watchServer(http, server, intervalMs) : undefined
-  const signals = [watch?.gone, signal].filter((one) => one !== undefined)
+  const ended = new AbortController()
+  let alive: string | undefined
+  const limits = limitsOf(request, options)
+  const giveUp = (answering?: string): void => {
+    alive = answering
+    ended.abort()
+  }
+  const watch = new Watch({ ...limits, line, server, others, giveUp })
+  const endsWith = (result: Attempt['result']): Attempt => ({
+    result,
+    transferMs: watch.transferMs,
+    alive,
+  })
+  const isStream = file?.as === 'stream'
+  const sentAtMs = performance.now()
   try {
     const response = await http.request({
       method,
       url: server + path,
       ...(body === undefined ? {} : { data: body }),
       headers,
-      timeout: Math.max(1, Math.min(attemptTimeoutMs, leftMs)) + (lineMs ?? 0),
       // biome-ignore lint/plugin: both signals stay in use until the end (see platform/abort.ts).
-      ...(signals.length > 0 && { signal: AbortSignal.any(signals) }),
+      signal: signal ? AbortSignal.any([ended.signal, signal]) : ended.signal,
       ...(file && { responseType: file.as }),
+      ...(limits.upload && { onUploadProgress: () => watch.noteSending() }),
+      ...(!isStream && { onDownloadProgress: ({ loaded }) => watch.noteReceived(loaded) }),
     })
-    // The network or a busy machine has held the request up. This answer has no problem document.
-    if (response.status === 408) return unreached(server, 'the request did not arrive in time')
-    if (file && !String(response.headers['content-type']).startsWith(file.type)) {
-      response.data = await problemIn(response.data)
-    }
-    return tryElsewhere.has(response.status) ? problemOf(response) : response
+    line.noteAnswer(performance.now() - sentAtMs)
+    return endsWith(await resultOf(response, server, file))
   } catch (cause) {
     signal?.throwIfAborted()
+    if (alive !== undefined) return endsWith(unreached(server, 'it no longer answers'))
+    if (ended.signal.aborted) return endsWith(unreached(server, 'no answer in time'))
     // An axios error contains the request, with its password or card, and must not get into a log.
     const reported = isAxiosError(cause) ? (cause.code ?? cause.message) : String(cause)
-    return unreached(server, watch?.gone.aborted ? 'it no longer answers' : reported)
+    return endsWith(unreached(server, reported))
   } finally {
-    watch?.stop()
+    watch.stop()
   }
 }
 
 /**
- * Tells a slow server from one that has gone without closing its connections, because its process
- * is paused or its machine has lost power. Probes the server at the interval, and
- * aborts `gone` when a probe fails.
+ * The time for an attempt cannot tell a hung server from one that keeps the request in a line, or
+ * still receives its large body. Probes do, so those requests always have them.
  */
-function watchServer(
-  http: AxiosInstance,
-  server: string,
-  intervalMs: number,
-): { readonly gone: AbortSignal; stop(): void } {
-  const gone = new AbortController()
-  const stopped = new AbortController()
-  const timeout = probeTimeoutMs(intervalMs)
-  const watch = async (): Promise<void> => {
-    const { signal } = stopped
-    try {
-      for (;;) {
-        await sleep(intervalMs, undefined, { signal })
-        await http.get(`${server}/livez`, { timeout, signal })
-      }
-    } catch {
-      if (!signal.aborted) gone.abort()
-    }
+function limitsOf(
+  { body, attemptTimeoutMs = ATTEMPT_TIMEOUT_MS, lineMs = 0 }: ApiRequest,
+  { leftMs, probeIntervalMs }: AttemptOptions,
+): Pick<WatchOptions, 'timeoutMs' | 'queuedMs' | 'probeIntervalMs' | 'upload'> {
+  const bytes = sizeOf(body)
+  const isLarge = bytes > SMALL_BODY_BYTES
+  // With the time for the probe, a hung server is left after attemptTimeoutMs.
+  const ofUpload = isLarge ? 0.75 * attemptTimeoutMs : undefined
+  return {
+    timeoutMs: Math.max(1, Math.min(attemptTimeoutMs, leftMs)),
+    queuedMs: lineMs,
+    probeIntervalMs: probeIntervalMs ?? (lineMs > 0 ? attemptTimeoutMs : ofUpload),
+    upload: isLarge ? { bytes, timeoutMs: leftMs } : undefined,
   }
-  void watch()
-  return { gone: gone.signal, stop: () => stopped.abort() }
 }
 
-/** Longer for the rare probes from a line: in a rush, a false alarm would cost the place in it. */
-export const probeTimeoutMs = (intervalMs: number): number =>
-  Math.max(PROBE_TIMEOUT_MS, Math.floor(intervalMs / 3))
+/** Text counts a byte for each character, which is near enough. */
+function sizeOf(body: unknown): number {
+  if (body instanceof ArrayBuffer || ArrayBuffer.isView(body)) return body.byteLength
+  return body === undefined ? 0 : JSON.stringify(body).length
+}
 
-export function isAlive(http: AxiosInstance, server: string): Promise<boolean> {
-  return http.get(`${server}/livez`, { timeout: PROBE_TIMEOUT_MS }).then(
-    () => true,
-    () => false,
-  )
+async function resultOf(
+  response: AxiosResponse,
+  server: string,
+  file: ApiRequest['file'],
+): Promise<Attempt['result']> {
+  // The network or a busy machine has held the request up. This answer has no problem document.
+  if (response.status === 408) return unreached(server, 'the request did not arrive in time')
+  if (file && !String(response.headers['content-type']).startsWith(file.type)) {
+    response.data = await problemIn(response.data)
+  }
+  return tryElsewhere.has(response.status) ? problemOf(response) : response
 }
 
 /** Reads what has come instead of a file. */

@@ -6,8 +6,9 @@ import type { AxiosResponse } from 'axios'
 import { MAY_TAKE_EFFECT } from '../../common/errors.ts'
 import { type ApiAnswer, decimalsIn, finalAnswer, problemOf } from './answer.ts'
 import { ApiProblem, inDoubt, isPaused } from './api-problem.ts'
-import { ATTEMPT_TIMEOUT_MS, attempt, isAlive, isUnreached, leavesDoubt } from './attempt.ts'
+import { ATTEMPT_TIMEOUT_MS, type Attempt, attempt, isUnreached, leavesDoubt } from './attempt.ts'
 import { createHttpClient, randomInt, sleep } from './client-runtime.ts'
+import { Line } from './line.ts'
 import { passOver, type Tried } from './pass-over.ts'
 import {
   type ApiRequest,
@@ -40,14 +41,15 @@ export type ClientOptions = {
   readonly ca?: string | Uint8Array | undefined
   /**
    * How long a request may take in total, over all servers. Default: 20,000, or about a second if
-   * all servers say that a group has no majority.
+   * all servers say that a group has no majority. A slow line adds the time that it needs.
    */
   readonly giveUpAfterMs?: number
   /** How often a request is sent at most. Default: until the time is up. */
   readonly attemptsMax?: number
   /**
-   * How often to check that the server is alive while waiting for its response. If it is not, the
-   * client changes to another server, long before the attempt times out. Default: no checks.
+   * How often to check that the server is alive while waiting for its response. If it is not, and
+   * another one is, the client changes to that one, long before the attempt times out. Default: only
+   * requests that may take long are checked.
    */
   readonly probeIntervalMs?: number
   /** Called when a request begins. It returns a function to call at the end. */
@@ -84,6 +86,7 @@ export function createApiClient(options: ClientOptions): ApiClient {
   const { servers, onServerChange, giveUpAfterMs = GIVE_UP_AFTER_MS } = options
   if (servers.length === 0) throw new RangeError('a client needs at least one server')
   const { http, close } = createHttpClient({ ca: options.ca, anyStatus: true })
+  const line = new Line(http)
   let current = options.beginsWithFirst ? 0 : randomInt(0, servers.length)
   let currencyDecimals: number | undefined
   const serverAt = (index: number): string => servers[index % servers.length] ?? ''
@@ -107,7 +110,7 @@ export function createApiClient(options: ClientOptions): ApiClient {
     if (waitsInOutage || !isPaused(first.result)) return first
     const last = await passOver(first, {
       count: servers.length,
-      isAlive: (index) => isAlive(http, serverAt(index)),
+      isAlive: (index) => line.keepsUp(serverAt(index), serverAt(first.server)),
       send: (index) => send(index).then((result) => (isUnreached(result) ? undefined : result)),
     })
     const reason = 'it reaches no majority of a group'
@@ -117,23 +120,29 @@ export function createApiClient(options: ClientOptions): ApiClient {
 
   const ask = async <Body>(request: ApiRequest): Promise<ApiAnswer<Body>> => {
     let giveUpAtMs = Date.now() + giveUpAfterMs
-    let mayStartOver = request.lineMs !== undefined
+    let mayStartOver = true
     const headers = headersOf(request, client.token)
     const signal = options.signal?.()
     let pauseMs = FIRST_PAUSE_MS
     let answered: ApiProblem | undefined
     let attempts = 0
     let isInDoubt = false
+    let last: Attempt | undefined
     const send: Send = async (index) => {
       attempts += 1
-      const result = await attempt(http, serverAt(index), request, {
+      const server = serverAt(index)
+      last = await attempt(request, {
+        http,
+        line,
+        server,
+        others: servers.filter((other) => other !== server),
         headers,
         leftMs: giveUpAtMs - Date.now(),
         signal,
         probeIntervalMs: options.probeIntervalMs,
       })
-      isInDoubt ||= request.method !== 'get' && leavesDoubt(result)
-      return result
+      isInDoubt ||= request.method !== 'get' && leavesDoubt(last.result)
+      return last.result
     }
     const withDoubt = (problem: ApiProblem, detailInDoubt?: string): ApiProblem =>
       isInDoubt ? inDoubt(problem, detailInDoubt) : problem
@@ -150,17 +159,20 @@ export function createApiClient(options: ClientOptions): ApiClient {
       if (!waitsInOutage && isPaused(result)) {
         throw withDoubt(result, `${result.detail} ${MAY_TAKE_EFFECT}`)
       }
-      changeServer(index, { reason: result.detail, code: result.code })
-      // The time in the line of a server that has then died must not count. Once is enough.
-      if (mayStartOver && Date.now() - sentAtMs > ATTEMPT_TIMEOUT_MS) {
-        giveUpAtMs += Date.now() - sentAtMs
+      const alive = last?.alive === undefined ? undefined : servers.indexOf(last.alive)
+      changeServer(index, { reason: result.detail, code: result.code }, alive)
+      // A long time in the line of a server that has then died must not count, and neither must a
+      // long transfer. Once is enough.
+      const lostMs = request.lineMs === undefined ? (last?.transferMs ?? 0) : Date.now() - sentAtMs
+      if (mayStartOver && lostMs > ATTEMPT_TIMEOUT_MS) {
+        giveUpAtMs += lostMs
         mayStartOver = false
       }
       // The reason that a server gave tells more than a timeout of the last attempt.
       if (!isUnreached(result)) answered = result
       // Also before it asks another server: all of them share the groups.
       const askedMs = result.code === 'OVERLOADED' ? (result.retryAfterSeconds ?? 0) * 1_000 : 0
-      const isLate = Date.now() + askedMs + pauseMs >= giveUpAtMs
+      const isLate = Date.now() + askedMs + pauseMs >= giveUpAtMs + line.slackMs
       if (attempts === options.attemptsMax || isLate) throw withDoubt(answered ?? result)
       // Try each server once without a pause, unless they are busy.
       if (attempts >= servers.length || result.code === 'OVERLOADED') {

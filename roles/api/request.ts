@@ -18,7 +18,7 @@ export type ApiRequest = ReadOptions & {
   readonly path: string
   readonly body?: unknown
   readonly headers?: Readonly<Record<string, string>>
-  /** For one attempt at one server. Default: 8,000. */
+  /** How long one attempt at one server may be without progress. Default: 8,000. */
   readonly attemptTimeoutMs?: number
   /**
    * The server may keep it in a line for this long first. Meanwhile the client checks that the

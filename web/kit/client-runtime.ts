@@ -28,3 +28,27 @@ export function createHttpClient() {
 
 /** The browser names itself. */
 export const programHeaders = {}
+
+const [ownLoad] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]
+const times = {
+  roundTripMs: ownLoad?.requestStart ? ownLoad.responseEnd - ownLoad.requestStart : 0,
+  downloadMs: 0,
+}
+
+/** All clients of a page share what they learn. The page's own load is the first measurement. */
+export const lineTimes = (): typeof times => times
+
+/** A browser opens so many connections to a server. */
+const CONNECTIONS = 6
+/** Smaller files arrive in one piece, and say nothing about the rate of the line. */
+const FILE_MIN_BYTES = 4_000
+let latestDownloadsMs: number[] = []
+
+new PerformanceObserver((list) => {
+  const durationsMs = (list.getEntries() as PerformanceResourceTiming[])
+    // A server may write the answer to a call bit by bit.
+    .filter(({ name, transferSize }) => transferSize > FILE_MIN_BYTES && !name.includes('/v1/'))
+    .map(({ responseStart, responseEnd }) => responseEnd - responseStart)
+  latestDownloadsMs = [...latestDownloadsMs, ...durationsMs].slice(-CONNECTIONS)
+  times.downloadMs = Math.max(0, ...latestDownloadsMs)
+}).observe({ type: 'resource', buffered: true })

@@ -4,10 +4,13 @@
  */
 import { batch, computed, signal } from '@preact/signals'
 import { createBuyerClient } from '../../buyer/api.ts'
-import { sleep } from '../kit/client-runtime.ts'
-import { clientOptions, serverInUse, servers, settings } from '../kit/market.ts'
+import { slackMsOf } from '../../roles/api/line.ts'
+import { lineTimes, sleep } from '../kit/client-runtime.ts'
+import { serverInUse, servers, settings } from '../kit/market.ts'
 
 const ASK_EVERY_MS = 2_000
+/** A server that hangs must not hold up the answers of the others. */
+const ANSWER_WITHIN_MS = 2_000
 /** Servers know of an outage 5 or 6 s after it has begun. */
 const SUSPICION_MS = 6_000
 /** A server waits a second for a group before it takes older data. */
@@ -19,10 +22,7 @@ const UNMENTIONED_AGE_SECONDS = 15
 
 /** One for each server. They have no token, and their calls are not watched. */
 const clients = new Map(
-  servers.map((server) => [
-    server,
-    createBuyerClient({ ...clientOptions, servers: [server], attemptsMax: 1 }),
-  ]),
+  servers.map((server) => [server, createBuyerClient({ servers: [server], attemptsMax: 1 })]),
 )
 
 /** The server in use, if it misses a group that another server reaches. */
@@ -79,10 +79,10 @@ async function watch(): Promise<void> {
  */
 async function askForOutages(): Promise<readonly string[] | undefined> {
   const ask = (server: string) =>
-    clients
-      .get(server)
-      ?.outages()
-      .catch(() => undefined)
+    Promise.race([
+      clients.get(server)?.outages(),
+      sleep(ANSWER_WITHIN_MS + slackMsOf(lineTimes())).then(() => undefined),
+    ]).catch(() => undefined)
   const inUse = serverInUse.peek()
   const own = await ask(inUse)
   const others = own?.length === 0 ? [] : servers.filter((server) => server !== inUse)
@@ -108,6 +108,6 @@ export function noteAge(seconds: number): void {
 
 /** For `onCall` of a client: a call that takes long may be waiting for a majority. */
 export function watchCall(): () => void {
-  const timer = setInterval(watchForPause, SLOW_CALL_MS)
+  const timer = setInterval(watchForPause, SLOW_CALL_MS + slackMsOf(lineTimes()) / 2)
   return () => clearInterval(timer)
 }

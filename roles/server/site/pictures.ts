@@ -23,6 +23,8 @@ export const pictureHeaders = {
   'Cache-Control': cachedForEver,
   // Pages go on at another server, which is another origin.
   'Cross-Origin-Resource-Policy': 'cross-origin',
+  // A page learns from its pictures how slow its line is.
+  'Timing-Allow-Origin': '*',
   // Strangers have made these files. Opened in a window of their own, they can do nothing.
   'Content-Security-Policy': "default-src 'none'; sandbox",
 }
