@@ -6,6 +6,7 @@ import { LruMap } from '../../../common/lru-map.ts'
 import { PICTURE_SOURCE_MAX_BYTES } from '../../../common/pictures.ts'
 import { createHttpClient } from '../../../platform/http/client.ts'
 import { shrinkPicture } from '../../pictures/shrink.ts'
+import { STALLED_AFTER_MS, watchDownload } from './patience.ts'
 import { type LoadPicture, NoPicture } from './send.ts'
 
 const REDIRECTS_MAX = 5
@@ -18,10 +19,10 @@ type Places = {
   readonly folder: string
 }
 
-/** `timeoutMs`: for one address, with its redirects. */
+/** `timeoutMs`: how long a download may be without progress. */
 export function createPictureLoader(
   places: Places,
-  timeoutMs = 30_000,
+  timeoutMs = STALLED_AFTER_MS,
 ): { readonly load: LoadPicture; close(): void } {
   const { http, close } = createHttpClient()
   // Many products may have the same picture, such as a chart of sizes.
@@ -43,7 +44,7 @@ async function download(http: AxiosInstance, address: string, timeoutMs: number)
   if (!/^https?:\/\//i.test(address) || !URL.canParse(address)) {
     throw new NoPicture('is neither a path nor an address with http or https')
   }
-  const signal = AbortSignal.timeout(timeoutMs)
+  const { signal, noteReceived, stop, problem } = watchDownload(timeoutMs)
   try {
     const { data } = await http.get<Buffer>(address, {
       responseType: 'arraybuffer',
@@ -51,11 +52,13 @@ async function download(http: AxiosInstance, address: string, timeoutMs: number)
       maxContentLength: PICTURE_SOURCE_MAX_BYTES,
       maxRedirects: REDIRECTS_MAX,
       signal,
+      onDownloadProgress: ({ loaded }) => noteReceived(loaded),
     })
     return data
   } catch (cause) {
-    const message = signal.aborted ? `did not arrive in ${timeoutMs / 1_000} s` : whyNot(cause)
-    throw new NoPicture(message, { cause })
+    throw new NoPicture(signal.aborted ? problem : whyNot(cause), { cause })
+  } finally {
+    stop()
   }
 }
 

@@ -4,16 +4,15 @@
  * seller's token.
  */
 import { PICTURE_SOURCE_MAX_BYTES } from '../../../../common/pictures.ts'
+import { watchDownload } from '../../../../seller/import/pictures/patience.ts'
 
 /** The answer to an address, on the port that came with it. `problem` follows the picture's name. */
 export type Download =
   | { readonly blob: Blob }
   | { readonly problem: string; readonly isLate?: true }
 
-const TIMEOUT_MS = 30_000
-
 async function download(address: string): Promise<Download> {
-  const signal = AbortSignal.timeout(TIMEOUT_MS)
+  const { signal, noteReceived, stop, problem } = watchDownload()
   try {
     // biome-ignore lint/plugin: Only the browser's own client can go without cookies and referrer.
     const response = await fetch(address, {
@@ -22,23 +21,25 @@ async function download(address: string): Promise<Download> {
       headers: { accept: 'image/jpeg, image/png, image/webp, image/*;q=0.8' },
       signal,
     })
-    if (response.ok) return await readBody(response)
+    if (response.ok) return await readBody(response, noteReceived)
     await response.body?.cancel()
     return { problem: `cannot be loaded (status ${response.status})` }
   } catch {
-    if (signal.aborted)
-      return { problem: `did not arrive in ${TIMEOUT_MS / 1_000} s`, isLate: true }
+    if (signal.aborted) return { problem, isLate: true }
     // A browser does not tell which.
     return { problem: 'is on a host that does not let this page load it, or cannot be reached' }
+  } finally {
+    stop()
   }
 }
 
-async function readBody({ body }: Response): Promise<Download> {
+async function readBody({ body }: Response, onBytes: (bytes: number) => void): Promise<Download> {
   const reader = body?.getReader()
   const pieces: BlobPart[] = []
   let sizeBytes = 0
   for (let next = await reader?.read(); next?.value; next = await reader?.read()) {
     sizeBytes += next.value.length
+    onBytes(sizeBytes)
     if (sizeBytes > PICTURE_SOURCE_MAX_BYTES) {
       await reader?.cancel()
       return { problem: `has more than ${PICTURE_SOURCE_MAX_BYTES / 2 ** 20} MiB` }
