@@ -2,11 +2,12 @@
 import { signal } from '@preact/signals'
 import { Compass, type LucideIcon, X } from 'lucide-preact'
 import { type ComponentChildren, type ComponentType, render } from 'preact'
-import { useEffect } from 'preact/hooks'
+import { useEffect, useLayoutEffect } from 'preact/hooks'
 import { LocationProvider, Route, Router, useLocation } from 'preact-iso/router'
 import type { SiteName, SitePath } from '../../common/site-paths.ts'
 import { applyBrand, BrandLink, brand } from './brand/brand.tsx'
 import { Button, Empty, Notice, type Tone } from './components.tsx'
+import { keepPlaces, seekPlace } from './place.ts'
 import { problemText } from './words.ts'
 import './style.css'
 import './components.css'
@@ -57,6 +58,7 @@ export function startSite(site: Site): void {
   applyBrand(brand.value)
   // What the server has written for those who run no script.
   document.querySelector('.scriptless')?.remove()
+  keepPlaces()
   render(
     <LocationProvider>
       <Frame {...site} />
@@ -77,7 +79,8 @@ function onRouteChange(): void {
 }
 
 function Frame({ name, pages, middle, end, banner, footer }: Site) {
-  const { path: current } = useLocation()
+  const { path: current, url } = useLocation()
+  useLayoutEffect(seekPlace, [url])
   return (
     <>
       <header class="site-header">

@@ -1,9 +1,11 @@
 /** Calls to the servers as pages need them: with what to show meanwhile, and when they fail. */
 import type { ComponentChildren } from 'preact'
-import { useEffect, useRef, useState } from 'preact/hooks'
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { LruMap } from '../../common/lru-map.ts'
 import { isPaused } from '../../roles/api/api-problem.ts'
 import type { PageBody } from '../../roles/api/bodies.ts'
 import { Button, Notice } from './components.tsx'
+import { hasReturned, pagesToReturnTo, shownPages } from './place.ts'
 import { problemText } from './words.ts'
 
 export type Loading<Value> = {
@@ -44,6 +46,18 @@ export function useLoad<Value>(key: string, load: () => Promise<Value>): Loading
   return { value: answer.value, error: isBusy ? undefined : answer.error, isBusy, reload }
 }
 
+const lastValues = new LruMap<string, unknown>(40)
+
+/**
+ * After Back, shows what `name` had last time until the new answer is there. It must name the whole
+ * request. Only for what is public, because the values outlast a logout.
+ */
+export function keptForBack<Value>(name: string, loading: Loading<Value>): Loading<Value> {
+  if (!loading.isBusy) lastValues.set(name, loading.value)
+  if (!loading.isBusy || !hasReturned()) return loading
+  return { ...loading, value: (lastValues.get(name) as Value | undefined) ?? loading.value }
+}
+
 type LoadedProps<Value> = {
   readonly from: Loading<Value>
   readonly children: (value: Value) => ComponentChildren
@@ -55,7 +69,7 @@ export function Loaded<Value>({ from: { value, error, reload }, children }: Load
     return (
       <p class="loading muted" role="status">
         <span class="spinner" /> Loading …
-        <small>The marketplace is slow to answer. This page keeps trying.</small>
+        <small>This is taking longer than usual. This page keeps trying.</small>
       </p>
     )
   }
@@ -109,23 +123,47 @@ export function Paged<Entry>(
   return <Loaded from={props.from}>{(first) => <Pages first={first} {...props} />}</Loaded>
 }
 
+/** The first `count` pages of a list. */
+type Joined<Entry> = PageBody<Entry> & { readonly count: number }
+
+/** By their first page. So a list that is kept for Back keeps its further pages, too. */
+const joinedPages = new WeakMap<object, Joined<unknown>>()
+
 function Pages<Entry>(props: PagedProps<Entry> & { readonly first: PageBody<Entry> }) {
   const { first, nextPage, children } = props
-  const [loaded, setLoaded] = useState({ first, all: first })
-  const { items, next } = loaded.first === first ? loaded.all : first
+  const loaded = (joinedPages.get(first) ?? { ...first, count: 1 }) as Joined<Entry>
+  const [list = ''] = first.next?.split('?') ?? []
+  const toReturnTo = pagesToReturnTo()
+  const wanted = toReturnTo[list] ?? 1
+  // After Back, it loads as many pages as there were. Meanwhile, it does not get shorter.
+  const isCatchingUp = loaded.count < wanted && loaded.next !== null
+  const shown = useRef(loaded)
+  if (!isCatchingUp || shown.current.count <= loaded.count) shown.current = loaded
+  const { items, next } = shown.current
   const more = useAction()
-  const showMore = (path: string) =>
+  const showMore = () =>
     more.run(async () => {
-      const page = await nextPage(path)
-      setLoaded({ first, all: { items: [...items, ...page.items], next: page.next } })
+      if (loaded.next === null) return
+      const page = await nextPage(loaded.next)
+      const count = loaded.count + 1
+      toReturnTo[list] = Math.max(wanted, count)
+      joinedPages.set(first, { items: [...loaded.items, ...page.items], next: page.next, count })
     })
+  const pageCount = Math.max(wanted, loaded.count)
+  useLayoutEffect(() => {
+    shownPages.set(list, pageCount)
+    return () => void shownPages.delete(list)
+  }, [list, pageCount])
+  useEffect(() => {
+    if (isCatchingUp && !more.isBusy && more.error === undefined) void showMore()
+  })
   return (
     <>
       {children(items)}
       {more.error !== undefined && <Notice tone="bad">{problemText(more.error)}</Notice>}
       {next !== null && (
         <div class="row centred">
-          <Button isBusy={more.isBusy} onClick={() => showMore(next)}>
+          <Button isBusy={more.isBusy} onClick={showMore}>
             Show more
           </Button>
         </div>

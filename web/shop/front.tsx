@@ -3,7 +3,7 @@ import { Store } from 'lucide-preact'
 import { DEFAULT_CATEGORY } from '../../common/listings.ts'
 import { Empty } from '../kit/components.tsx'
 import { useTitle } from '../kit/frame.tsx'
-import { Loaded } from '../kit/loading.tsx'
+import { keptForBack, Loaded } from '../kit/loading.tsx'
 import { categories, settings } from '../kit/market.ts'
 import { buyer } from './buyer.ts'
 import { browse, useCatalog } from './catalog.ts'
@@ -28,7 +28,7 @@ export function FrontPage() {
     <>
       <Welcome />
       <Categories />
-      <Loaded from={shelves}>
+      <Loaded from={keptForBack('front', shelves)}>
         {([bestsellers, newest]) =>
           newest.length === 0 ? (
             <Empty icon={Store} title="Nothing is for sale yet">
@@ -80,9 +80,10 @@ function Welcome() {
 /** Those of the new arrivals. The page does without them if they cannot be loaded. */
 function Shops({ sellerIds }: { readonly sellerIds: readonly number[] }) {
   const ids = shopIdsAmong(sellerIds)
-  const { value: shops = [] } = useCatalog(ids.join(), async () =>
+  const found = useCatalog(ids.join(), async () =>
     ids.length === 0 ? [] : (await browse((options) => buyer.shops({ ids }, options))).items,
   )
+  const { value: shops = [] } = keptForBack(`shops ${ids}`, found)
   if (shops.length === 0) return null
   return (
     <Shelf title="Shops to discover" more="/shops">
@@ -93,9 +94,10 @@ function Shops({ sellerIds }: { readonly sellerIds: readonly number[] }) {
 
 function Categories() {
   // Items land there for want of a better one, so it is often empty.
-  const { value: others } = useCatalog('', () =>
+  const found = useCatalog('', () =>
     browse((options) => buyer.search({ category: DEFAULT_CATEGORY, limit: 1 }, options)),
   )
+  const { value: others } = keptForBack('other items', found)
   const hasOthers = others !== undefined && others.items.length > 0
   const shown = categories.filter((category) => category !== DEFAULT_CATEGORY || hasOthers)
   return <CategoryLinks shown={shown} />

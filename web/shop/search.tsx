@@ -3,7 +3,7 @@ import { Search, Store, X } from 'lucide-preact'
 import type { SearchQuery } from '../../buyer/api.ts'
 import { Button } from '../kit/components.tsx'
 import { Heading } from '../kit/frame.tsx'
-import { type Loading, useLoad } from '../kit/loading.tsx'
+import { keptForBack, type Loading, useLoad } from '../kit/loading.tsx'
 import { categoryName } from '../kit/market.ts'
 import { isolated } from '../kit/words.ts'
 import { useCatalog } from './catalog.ts'
@@ -47,7 +47,8 @@ function useEverything(query: SearchQuery): Loading<Everything> {
   const first = useCatalog(settled, () => findEverything(JSON.parse(settled)))
   const later = first.value?.later
   const late = useLoad(`${first.isBusy} ${settled}`, async () => ({ later, whole: await later }))
-  return later && late.value?.later === later ? { ...first, value: late.value.whole } : first
+  const found = later && late.value?.later === later ? { ...first, value: late.value.whole } : first
+  return keptForBack(`everything ${settled}`, found)
 }
 
 export function SearchPage() {

@@ -5,7 +5,7 @@ import type { SellerRatingBody } from '../../buyer/api/bodies.ts'
 import type { ShopBody } from '../../roles/api/shops.ts'
 import { brand } from '../kit/brand/brand.tsx'
 import { Notice } from '../kit/components.tsx'
-import { Loaded, type Loading } from '../kit/loading.tsx'
+import { keptForBack, Loaded, type Loading } from '../kit/loading.tsx'
 import { shareUp } from '../kit/picture.tsx'
 import { counted } from '../kit/words.ts'
 import { buyer } from './buyer.ts'
@@ -15,9 +15,10 @@ import { shopPath } from './shops/shops.ts'
 
 /** Null without a seller. */
 export function useSeller(id: number | undefined): Loading<SellerRatingBody | null> {
-  return useCatalog(String(id), async () =>
+  const loading = useCatalog(String(id), async () =>
     id === undefined ? null : await browse((options) => buyer.sellerRating(id, options)),
   )
+  return keptForBack(`seller ${id}`, loading)
 }
 
 export const sellerName = ({ name }: SellerRatingBody): string => name ?? 'the marketplace itself'

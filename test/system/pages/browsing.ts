@@ -1,10 +1,11 @@
 /** The shop browses without a token, through caches. Buyers must not notice either. */
 import type { APIResponse, Page, Request } from 'playwright-core'
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { offer } from '../../e2e/checkout/market.ts'
 import { newSeller } from '../../e2e/people.ts'
 import { createAccount, follow, press, see, type Visit } from './browser.ts'
 import { checkOutAsNew, newUsername } from './shopping.ts'
+import { slowBrowsingTests } from './slow-browsing.ts'
 
 const maxStaleOf = (request: Request): number =>
   Number(/^max-stale=(\d+)$/.exec(request.headers()['cache-control'] ?? '')?.[1] ?? -1)
@@ -89,6 +90,8 @@ export function browsingTests(visit: () => Visit): void {
     await wait('10:00')
     expect(withToken()).toEqual([])
   })
+
+  describe('on a slow line', () => slowBrowsingTests(visit))
 
   it('shows no note while a call is slow, but no server knows of an outage', async () => {
     const page = await openShop('/')

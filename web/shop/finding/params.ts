@@ -2,7 +2,10 @@
 import { useEffect, useState } from 'preact/hooks'
 import { useLocation } from 'preact-iso/router'
 import type { SearchQuery } from '../../../buyer/api.ts'
+import { slackMsOf } from '../../../roles/api/line.ts'
+import { lineTimes } from '../../kit/client-runtime.ts'
 import { amountFrom } from '../../kit/money-field.tsx'
+import { hasReturned } from '../../kit/place.ts'
 
 export type SearchParams = Partial<
   Record<'q' | 'category' | 'condition' | 'min' | 'max' | 'seller' | 'sort', string>
@@ -34,16 +37,18 @@ export function useParams(path: string): [SearchParams, ChangeParams] {
   return [params, (changed) => route(addressOf(path, { ...params, ...changed }), isHere)]
 }
 
-const pauseMs = 120
+/** On a slow line, searches for half a word would take all of the browser's connections. */
+const pauseMs = (): number => (slackMsOf(lineTimes()) > 0 ? 500 : 120)
 
 /** `value`, once it has stayed the same for a moment. So not every key that is pressed is a search. */
 export function useSettled(value: string): string {
   const [settled, setSettled] = useState(value)
   useEffect(() => {
-    const timer = setTimeout(() => setSettled(value), pauseMs)
+    const timer = setTimeout(() => setSettled(value), pauseMs())
     return () => clearTimeout(timer)
   }, [value])
-  return settled
+  // Back has not been typed.
+  return hasReturned() ? value : settled
 }
 
 /** Leaves out what cannot be meant. The fields say why. */

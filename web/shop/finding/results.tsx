@@ -4,7 +4,7 @@ import type { ComponentChildren } from 'preact'
 import type { SearchQuery } from '../../../buyer/api.ts'
 import type { ItemBody, PageBody } from '../../../roles/api/bodies.ts'
 import { Empty, Notice } from '../../kit/components.tsx'
-import { type Loading, Paged } from '../../kit/loading.tsx'
+import { keptForBack, type Loading, Paged } from '../../kit/loading.tsx'
 import { counted } from '../../kit/words.ts'
 import { buyer, session } from '../buyer.ts'
 import { browse, useCatalog } from '../catalog.ts'
@@ -24,7 +24,8 @@ export function nextPage<Entry>(next: string): Promise<PageBody<Entry>> {
 
 export function useResults(query: SearchQuery): Loading<Found> {
   const settled = useSettled(JSON.stringify(query))
-  return useCatalog(settled, () => findItems(JSON.parse(settled)))
+  const found = useCatalog(settled, () => findItems(JSON.parse(settled)))
+  return keptForBack(`items ${settled}`, found)
 }
 
 type Props = {
