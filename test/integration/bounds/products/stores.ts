@@ -75,14 +75,14 @@ export const spreadStory = story({
     }))
     const pickup = times(storeLimits.stores, (number) => {
       return {
-        address: String(number).padEnd(shippingLimits.addressLength, 'x'),
+        name: String(number).padEnd(shippingLimits.addressLength, 'x'),
         where: placeOf(1).where,
       }
     })
     await group.check('medium', 'setShipping', {
       sellerId: sellerId + 1,
       zones,
-      localZones,
+      localZones: { zones: localZones },
       pickup,
     })
 
