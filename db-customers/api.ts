@@ -11,7 +11,7 @@ import {
 } from '../replication/replica/group-client.ts'
 import type { CustomersDefinition } from './gen/index.ts'
 
-export { keyOfEmail } from './accounts/attempts.ts'
+export { keyOfEmail, keyOfSignUp } from './accounts/attempts.ts'
 export type { AuditedPurchase, AuditedRefund, CustomersRecords } from './audit.ts'
 export { cartVersion } from './carts/version.ts'
 export { CART_LINES_MAX } from './fields.ts'

@@ -41,6 +41,12 @@ export function keyOfEmail(email: string): string {
   return `E-${createHash('sha256').update(email.toLowerCase()).digest('hex')}`
 }
 
+/**
+ * A sign-up tries its password on the accounts of its address, so it has a limit like a login. It is
+ * counted apart, because it is no failure and must not use up the logins of its client.
+ */
+export const keyOfSignUp = (email: string): string => `S${keyOfEmail(email)}`
+
 /** Attempts in the current window; 0 when it has ended. */
 export function currentCount(row: AttemptRow | undefined, groupTimeMs: number): number {
   return row !== undefined && row.window_ends_at_ms > groupTimeMs ? row.count : 0

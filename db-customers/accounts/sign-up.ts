@@ -11,7 +11,7 @@ import * as field from '../fields.ts'
 import { emailKey, limitsOfMailbox, stampOf, takeAttempt } from '../mail/rows.ts'
 import { signedUpWithHashSql, signUpsSinceVersion } from '../mail/sign-ups.ts'
 import { emails, signUps } from '../mail/tables.ts'
-import { countAttempt, keyOfEmail } from './attempts.ts'
+import { countAttempt, keyOfSignUp } from './attempts.ts'
 import { createAccount } from './calls.ts'
 import { accountReply } from './messages.ts'
 import { type AccountView, accountView } from './outcomes.ts'
@@ -53,9 +53,8 @@ async function signUp(
   tables.put(emails, email)
   tables.put(signUps, { buyer_id: account.id, address, has_bought: false })
   if (client.address !== '') {
-    // The server has tried the password on the other accounts of this address, so it was a guess.
     const guess = { kind: 'login_failed_for_username', role: 'buyer' } as const
-    const key = { ...guess, address: client.address, username_key: keyOfEmail(address) }
+    const key = { ...guess, address: client.address, username_key: keyOfSignUp(address) }
     await countAttempt(key, client.windowSeconds, tables, groupTimeMs)
   }
   // Beyond the limits of the mailbox, the account works without that link.

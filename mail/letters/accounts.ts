@@ -47,8 +47,11 @@ export function confirmMail(occasion: Occasion): Content {
 }
 
 /** One address may get the links of several accounts. */
-async function whichAccount({ mail, username, groups, deadline }: Occasion): Promise<string> {
-  if (!isGeneratedUsername(username)) return `your ${mail.role} account${quotedUsername(username)}`
+async function whichAccount(occasion: Occasion): Promise<string> {
+  const { mail, username, isUnconfirmed, groups, deadline } = occasion
+  if (!isUnconfirmed && !isGeneratedUsername(username)) {
+    return `your ${mail.role} account${quotedUsername(username)}`
+  }
   const key = { context: {}, role: 'BUYER', id: mail.accountId } as const
   const { account } = await groups.customers.getAccount(key, { deadline })
   const [day, time] = new Date(account?.createdAtMs ?? 0).toISOString().split('T')

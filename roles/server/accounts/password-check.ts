@@ -23,8 +23,12 @@ export type Attempt = {
   readonly password: string
   /** It is the username of a known account, even if it looks like an e-mail address. */
   readonly isUsername?: true
-  /** For a password that fits no account. It counts the attempt itself, before the next begins. */
-  readonly otherwise?: () => Promise<void>
+  /** A sign-up has a limit of its own, and creates an account instead of counting a failure. */
+  readonly signUp?: {
+    /** RATE_LIMITED. */
+    requireRoom(): Promise<void>
+    create(): Promise<void>
+  }
   /** Of the write that the check is for. Once that is answered, nothing is checked. */
   readonly requestId?: string
 }
@@ -54,7 +58,7 @@ export function createPasswordCheck(options: RoleOptions): PasswordCheck {
 /** Checks the limit before it hashes the password, and writes only after a failure. */
 async function checkPassword(
   { request, response, deadline }: Call,
-  { username, password, isUsername, otherwise, requestId = '' }: Attempt,
+  { username, password, isUsername, signUp, requestId = '' }: Attempt,
   options: RoleOptions,
 ): Promise<Checked | undefined> {
   const { failedLoginsPerWindow: limit, windowSeconds } = options.config.rateLimits
@@ -70,9 +74,10 @@ async function checkPassword(
     show(known)
     throw tooMany('Too many failed logins', known.retryAfterMs)
   }
+  await signUp?.requireRoom()
   const checked = await login.check(password)
-  if (otherwise) {
-    if (checked === undefined) await otherwise()
+  if (signUp) {
+    if (checked === undefined) await signUp.create()
     return checked
   }
   show(checked ? known : afterAttempt(known))

@@ -5,7 +5,7 @@
 import { unlessUpgrading } from '../../../common/deadline.ts'
 import { AppError } from '../../../common/errors.ts'
 import { generatedUsername, UNNAMED_BUYER } from '../../../common/office/mail.ts'
-import { type AccountReply__Output, keyOfEmail } from '../../../db-customers/api.ts'
+import { type AccountReply__Output, keyOfEmail, keyOfSignUp } from '../../../db-customers/api.ts'
 import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
 import { type Attempts, afterAttempt, limitIn, showLimit, tooMany } from '../attempt-limits.ts'
 import { writeOnce } from '../groups.ts'
@@ -67,11 +67,27 @@ export async function signUp(
   const checked = await options.checkPassword(call, {
     username: email,
     password,
-    async otherwise() {
-      created = await create(await hashForSignUp(password, { email, address }, options))
+    signUp: {
+      requireRoom: () => requireRoom(call, email, options),
+      async create() {
+        created = await create(await hashForSignUp(password, { email, address }, options))
+      },
     },
   })
   if (created !== undefined) return created
   show(known)
   return { account: checked?.account ?? null, replayed: false }
+}
+
+/** RATE_LIMITED once this client has signed up with the address as often as it may fail logins. */
+async function requireRoom(
+  { request, deadline }: Call,
+  email: string,
+  { groups, config }: AccountOptions,
+): Promise<void> {
+  const { failedLoginsPerWindow: limit, windowSeconds } = config.rateLimits
+  const key = { role: 'BUYER', usernameKey: keyOfSignUp(email) } as const
+  const counted = { ...key, address: clientAddressOf(request), limit, windowSeconds }
+  const { retryAfterMs } = await groups.customers.getCredentials(counted, { deadline })
+  if (retryAfterMs > 0) throw tooMany('Too many sign-ups with this e-mail address', retryAfterMs)
 }

@@ -217,7 +217,9 @@ export function signUpRules(cluster: () => TestCluster): void {
     expect(await shop.orders()).toMatchObject([known, { ...known, returns: [{ reason: mark }] }])
     expect(JSON.stringify(await holder.cancelOrder(open))).not.toContain(mark)
     await waitInOutbox(cluster(), email, /refund/i)
-    expect(JSON.stringify(await mailsTo(email))).not.toMatch(/private-|Main Street|in 4242/)
+    const mails = JSON.stringify(await mailsTo(email))
+    expect(mails).toMatch(/created with this address on \d{4}-.*no longer shows the addresses/)
+    expect(mails).not.toMatch(/private-|Main Street|in 4242|buyer-/)
 
     const later = await buy(holder, shop)
     expect((await holder.getPurchase(later.id)).card.last4).toBe('4242')

@@ -267,6 +267,19 @@ describe('limits', needs(wholeLoopback), () => {
     expect(await login('other', password)).toBe(429)
   })
 
+  it('sign-ups cannot try more passwords than failed logins can, and use up none [L3]', async () => {
+    const [server = ''] = cluster.report.buyers
+    const email = newAddress()
+    const send = async (path: string, body: object) =>
+      (await post(server, path, body, '127.0.0.32')).status
+    for (let n = 0; n < failedLoginsMax; n += 1) {
+      expect(await send('/v1/accounts', { email, password: `${password} ${n}` })).toBe(201)
+    }
+    const first = `${password} 0`
+    expect(await send('/v1/accounts', { email, password: first })).toBe(429)
+    expect(await send('/v1/sessions', { username: email, password: first })).toBe(201)
+  })
+
   it('wrong passwords count as failed logins when the password is changed, too [A9, L3, L4]', async () => {
     const username = uniqueName('b')
     const { token = '' } = await newBuyer(username)

@@ -89,6 +89,8 @@ const notHere = [
     `${id} 503 UNAVAILABLE`,
     `${id} 504 DEADLINE_EXCEEDED`,
   ]),
+  // Only for buyers, but both roles document it.
+  'confirmEmail 403 WRONG_PASSWORD',
   // Only after 50 renames: see test/integration/bounds/customers/shops.ts.
   'changeShop 409 QUANTITY_LIMIT',
   // Only for a store with 5,000 different items.

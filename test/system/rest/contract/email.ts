@@ -37,6 +37,16 @@ export function emailContract(market: () => Market): void {
     expect(await twice('resetPassword', resetting)).toEqual(once)
   })
 
+  it('confirm the address of a sign-up only with its password', async () => {
+    const { buyer, cluster } = market()
+    const email = newAddress()
+    const outcome = async (id: string, body: object) => outcomeOf(await buyer(id, { body }))
+    expect(await outcome('createAccount', { email, password })).toBe('201')
+    const token = await tokenSentTo(cluster, email, 'Confirm')
+    expect(await outcome('confirmEmail', { token })).toBe('403 WRONG_PASSWORD')
+    expect(await outcome('confirmEmail', { token, password })).toBe('204')
+  })
+
   it('can be asked for only so often from one address, at all servers together', async () => {
     const { buyer, goodOptions } = market()
     const outcomes: string[] = []
