@@ -13,6 +13,7 @@ import { deskItemTests } from './desk-items.ts'
 import { deskMoneyTests } from './desk-money.ts'
 import { deskOrderTests } from './desk-orders.ts'
 import { failoverTests } from './failover.ts'
+import { firstLoafTests } from './first-loaf.ts'
 import { guestCartTests } from './guest-cart.ts'
 import { holidayTests } from './holiday.ts'
 import { ownShopTests } from './own-shop.ts'
@@ -44,6 +45,7 @@ describe('in a browser', needs(browser), () => {
 
   describe('the shop', () => shopTests(visit))
   describe('a cart before an account', () => guestCartTests(visit))
+  describe('a first loaf', () => firstLoafTests(visit, () => mailbox))
   describe('browsing', () => browsingTests(visit))
   describe('shops and categories', () => storefrontTests(visit))
   describe('the desk', () => deskTests(visit))
