@@ -8,7 +8,12 @@ import { letterOf, type Scene, samples } from '../testing/letters.ts'
 const personal = 'SECRET1234'
 const pickup = { storeId: 3, name: 'Old Town', where: '5 Pearl Street, 9 to 5' }
 const repayments = [{ outcome: 'failed', amount: 300, text: personal, atMs: 0 }]
-const scene: Scene = { personal, shopEmail: 'sam@lights.example', order: { owed: 300, repayments } }
+const cancellation = { state: 'declined', by: 'seller', reason: personal, lines: [] }
+const scene: Scene = {
+  personal,
+  shopEmail: 'sam@lights.example',
+  order: { owed: 300, repayments, cancellation },
+}
 const collected: Scene = { ...scene, order: { ...scene.order, pickup } }
 const isUnconfirmed = true
 
@@ -24,6 +29,7 @@ const forBuyers: Readonly<Record<MailKind, Partial<Mail> | null>> = {
   tracking: {},
   ready: {},
   cancellation: { ...samples.cancelledBySeller, text: personal },
+  cancelRequest: { text: 'declined' },
   claim: samples.accepted,
   unrefunded: { text: '300' },
   ...{ order: null, return: null, reminder: null, repayment: null, dispute: null },

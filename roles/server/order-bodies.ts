@@ -12,6 +12,7 @@ import type { Order__Output } from '../../db-products/api.ts'
 import type { OrderBody } from '../api/orders.ts'
 import { type Hidden, withoutWords } from './accounts/hidden.ts'
 import type { Customers } from './groups.ts'
+import { placeBody } from './shipping-body.ts'
 import { moneyOf, timeOf } from './wire.ts'
 
 /** By id. It lacks those that were erased. */
@@ -103,7 +104,7 @@ export function orderBody(order: Order__Output, recipient: Recipient | undefined
     ...(order.readyAtMs > 0 && { readyAt: timeOf(order.readyAtMs) }),
     delivery: pickup ? 'pickup' : order.addressId ? 'shipping' : 'none',
     ...(recipient ? recipientFields(recipient) : { address: null }),
-    pickup,
+    pickup: pickup && placeBody(pickup),
     ...(pickup && { pickupCode: pickupCode(purchaseId) }),
     parts: order.parts.map((part) => ({
       ...part,
