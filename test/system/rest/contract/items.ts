@@ -73,6 +73,8 @@ export function itemContract(market: () => Market): void {
     expect((await buy('showShop', { params: { id: String(shop.sellerId) } })).body).toEqual(shop)
     expect((await buy('listShops', { query: `id=${shop.sellerId}` })).body.items).toEqual([shop])
     expect(await statusOf(buy('showShop', { params: { id: '999999' } }))).toBe(404)
+    const check = await sell('checkShopName', { query: `name=${shop.name}` })
+    expect(check.body.shop).toEqual({ sellerId: shop.sellerId, name: shop.name })
   })
 
   it('have details, variants and several pictures, which can be edited', async () => {

@@ -159,6 +159,12 @@ function moneyContract(market: () => Market): void {
     expect(outcomeOf(await anybody('recoverAccount', { token, ...ofSomebody }))).toBe(
       '409 ILLEGAL_TRANSITION',
     )
+    await seller('changeShop', { token: ofSeller, body: { name: 'Agora Support' } })
+    await expectAll('409 ILLEGAL_TRANSITION', [['acceptName', accountId, { name: 'Hill' }]])
+    await expectAll('200', [
+      ['listLookAlikes'],
+      ['acceptName', accountId, { name: 'Agora Support' }],
+    ])
     await expectAll('404 MAIL_NOT_FOUND', [['resendMail', '', { messageId: '<1@a.example>' }]])
     await expectAll('404 REFUND_NOT_FOUND', [
       ['payRefundAgain', 're_1'],
