@@ -6,7 +6,7 @@ import { createRequire, isBuiltin } from 'node:module'
 import { dirname, join, relative } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { build } from 'esbuild'
-import { build as buildPages } from 'vite'
+import { build as vite, loadConfigFromFile } from 'vite'
 import { noticesFor } from './notices.mjs'
 
 const root = join(import.meta.dirname, '..')
@@ -141,8 +141,24 @@ const programs = build({
   write: false,
   metafile: true,
 })
-const pages = buildPages({ configFile: join(root, 'web/vite.config.ts'), configLoader: 'runner' })
-const [{ outputFiles, metafile }, { output }] = await Promise.all([programs, pages])
+
+/**
+ * Builds each site by itself, so that it is one script and one style sheet. Together they would
+ * share some twenty files, which take a browser three round trips and compress worse.
+ */
+async function buildPages() {
+  const path = join(root, 'web/vite.config.ts')
+  const purpose = { command: 'build', mode: 'production' }
+  const { config } = await loadConfigFromFile(purpose, path, root, 'warn', undefined, 'runner')
+  const files = []
+  for (const input of config.build.rolldownOptions.input) {
+    const build = { ...config.build, emptyOutDir: files.length === 0, rolldownOptions: { input } }
+    files.push(...(await vite({ ...config, build, configFile: false })).output)
+  }
+  return files
+}
+
+const [{ outputFiles, metafile }, output] = await Promise.all([programs, buildPages()])
 
 const inPages = [
   ...output.flatMap(({ moduleIds = [] }) => moduleIds),
