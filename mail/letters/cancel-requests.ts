@@ -1,5 +1,5 @@
 /** The mails about a request to cancel a pickup that is ready, which its seller must answer. */
-import { awaitsSeller, isDeclinedBySeller, openOf } from '../../roles/api/order-progress.ts'
+import { awaitsSeller, openOf } from '../../roles/api/order-progress.ts'
 import {
   type Content,
   isolated,
@@ -36,7 +36,8 @@ async function requestMail(occasion: Occasion): Promise<Content | undefined> {
 async function declinedMail(occasion: Occasion): Promise<Content | undefined> {
   const order = await orderOf(occasion)
   const lines = linesFor(openOf(order), order.lines)
-  if (!isDeclinedBySeller(order) || lines.length === 0) return undefined
+  // A mail to an unconfirmed address cannot read `by`.
+  if (order.cancellation?.state !== 'declined' || lines.length === 0) return undefined
   const seller = isolated(await occasion.sellerName(order, occasion.deadline))
   const why = order.cancellation?.reason ? ' Your order shows why.' : ''
   return {
