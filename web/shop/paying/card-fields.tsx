@@ -24,7 +24,8 @@ const cardOptions = [...testCards].map(
   ([number, card]) => [inFours(number), `${whatHappens(card)} (…${number.slice(-4)})`] as const,
 )
 
-export const testCardOf = (name: string): Card => ({
+/** On a slow line, the buyer's name may not have arrived yet. */
+export const testCardOf = (name: string = 'Customer'): Card => ({
   name,
   number: cardOptions[0]?.[0] ?? '',
   expiration: `12/${(new Date().getFullYear() + 3) % 100}`,
