@@ -102,3 +102,24 @@ it('a list that lacks a group is not for caches', async () => {
   const get = await server(session, { listBestsellers })
   expect((await get('/v1/bestsellers', stale)).headers['cache-control']).toBe('no-store')
 })
+
+it('a long answer is compressed only for a browser that comes without a proxy', async () => {
+  const items = [item({ name: 'Lamp '.repeat(200) })]
+  const get = await server(session, {
+    getItems: async () => ({ items, nextCursor: '', counts: [] }),
+  })
+  const browser = { ...stale, 'user-agent': 'Mozilla/5.0' }
+  const { body } = await get('/v1/items/3-1')
+  for (const _ of ['miss', 'hit']) {
+    const vary = 'Origin, Cache-Control, Authorization, Accept-Encoding'
+    const headers = { 'content-encoding': 'gzip', vary }
+    expect(await get('/v1/items/3-1', browser)).toMatchObject({ body, headers })
+  }
+  for (const other of [
+    stale,
+    { ...browser, 'x-forwarded-for': '192.0.2.1' },
+    { ...browser, 'accept-encoding': 'identity' },
+  ]) {
+    expect((await get('/v1/items/3-1', other)).headers).not.toHaveProperty('content-encoding')
+  }
+})

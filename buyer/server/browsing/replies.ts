@@ -4,6 +4,7 @@ import { REQUEST_ID_HEADER } from '../../../platform/http/request-id.ts'
 import type { ReadyAnswer } from '../../../platform/http/shortcut.ts'
 import { ageSeconds } from '../../../roles/server/older-data.ts'
 import type { Answer } from './cache.ts'
+import { PackedAnswers } from './packed.ts'
 
 /** Up to this age, nginx or a CDN may pass an answer on. deploy/nginx/agora.conf relies on it. */
 const SHARED_MAX_SECONDS = 4
@@ -22,6 +23,7 @@ export class Replies {
    * the request was secure.
    */
   readonly #usual = new Map<boolean, readonly string[]>()
+  readonly #packed = new PackedAnswers()
 
   /** Without an ETag: sales do not change that, so a cache would confirm an old quantity with it. */
   send(response: Response, answer: Answer, acceptedSeconds: number): void {
@@ -36,19 +38,23 @@ export class Replies {
       for (const name of personalHeaders) response.removeHeader(name)
       if (request.headers.origin === undefined) this.#remember(response)
     }
-    response.end(answer.json)
+    const packed = this.#packed.for(request, answer.json)
+    if (packed) response.vary('Accept-Encoding').setHeader('Content-Encoding', 'gzip')
+    response.end(packed ?? answer.json)
   }
 
   /** What `send` would send for a request without a token. Undefined until that has sent one. */
   ready(request: Request, answer: Answer, acceptedSeconds: number): ReadyAnswer | undefined {
     const usual = this.#usual.get(request.secure)
     if (usual === undefined || 'refusal' in answer || answer.isIncomplete) return undefined
-    const headers = usual.concat(
+    const packed = this.#packed.for(request, answer.json)
+    const body = packed ?? answer.json
+    const headers = (packed ? withGzip(usual) : usual).concat(
       ['Age', String(ageSeconds(answer.ageMs))],
       ['Cache-Control', sharedFor(acceptedSeconds)],
-      ['Content-Length', String(Buffer.byteLength(answer.json))],
+      ['Content-Length', String(Buffer.byteLength(body))],
     )
-    return { headers, body: answer.json }
+    return { headers, body }
   }
 
   #remember(response: Response): void {
@@ -61,6 +67,12 @@ export class Replies {
 export function sharedHeadersOf(response: Response): string[] {
   const names = response.getHeaderNames().filter((name) => !unsharedHeaders.has(name))
   return names.flatMap((name) => [name, String(response.getHeader(name))])
+}
+
+function withGzip(headers: readonly string[]): readonly string[] {
+  return headers
+    .map((text, place) => (headers[place - 1] === 'vary' ? `${text}, Accept-Encoding` : text))
+    .concat('Content-Encoding', 'gzip')
 }
 
 /** Without must-revalidate, a cache would apply max-stale itself, and keep an answer for long. */
