@@ -2,9 +2,14 @@
  * Makes the HTTP clients with which the parts of Agora call each other. They ignore the proxy that
  * `http_proxy` and similar variables name: it does not reach this machine or a private network.
  */
-import { Agent as HttpAgent } from 'node:http'
-import { Agent as HttpsAgent } from 'node:https'
-import axios, { type AxiosInstance, isAxiosError } from 'axios'
+import {
+  Agent as HttpAgent,
+  request as httpRequest,
+  type IncomingMessage,
+  type RequestOptions,
+} from 'node:http'
+import { Agent as HttpsAgent, request as httpsRequest } from 'node:https'
+import axios, { type AxiosInstance, type AxiosRequestConfig, isAxiosError } from 'axios'
 
 export type HttpClientOptions = {
   /** Certificates (PEM) to trust, if the servers have their own certificate authority. */
@@ -48,6 +53,23 @@ export function createHttpClient(options: HttpClientOptions = {}): HttpClient {
       httpsAgent.destroy()
     },
   }
+}
+
+/**
+ * Options for a request that follows no redirects. `onBytes` gets the size of the response so far.
+ * Axios's own `onDownloadProgress` adds a stream to each response, which slows down every call.
+ */
+export function countingReceived(onBytes: (bytes: number) => void): AxiosRequestConfig {
+  const request = (options: RequestOptions, onResponse: (response: IncomingMessage) => void) =>
+    (options.protocol === 'https:' ? httpsRequest : httpRequest)(options, (response) => {
+      onResponse(response)
+      let bytes = 0
+      response.on('data', (piece: Buffer) => {
+        bytes += piece.length
+        onBytes(bytes)
+      })
+    })
+  return { transport: { request } }
 }
 
 /** An error of axios has the URL and the headers with their keys. Printing it must not show them. */

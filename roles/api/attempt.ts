@@ -2,6 +2,7 @@
 import { type AxiosInstance, type AxiosResponse, isAxiosError } from 'axios'
 import { problemOf } from './answer.ts'
 import { ApiProblem, type ProblemBody } from './api-problem.ts'
+import { countingReceived } from './client-runtime.ts'
 import type { Line } from './line.ts'
 import type { ApiRequest } from './request.ts'
 import { Watch, type WatchOptions } from './watch.ts'
@@ -94,7 +95,7 @@ export async function attempt(request: ApiRequest, options: AttemptOptions): Pro
       signal: signal ? AbortSignal.any([ended.signal, signal]) : ended.signal,
       ...(file && { responseType: file.as }),
       ...(limits.upload && { onUploadProgress: () => watch.noteSending() }),
-      ...(!isStream && { onDownloadProgress: ({ loaded }) => watch.noteReceived(loaded) }),
+      ...(!isStream && countingReceived((bytes) => watch.noteReceived(bytes))),
     })
     line.noteAnswer(performance.now() - sentAtMs)
     return endsWith(await resultOf(response, server, file))

@@ -4,7 +4,7 @@
  */
 export { randomInt, randomUUID as newKey } from 'node:crypto'
 export { setTimeout as sleep } from 'node:timers/promises'
-export { createHttpClient } from '../../platform/http/client.ts'
+export { countingReceived, createHttpClient } from '../../platform/http/client.ts'
 
 /** Shown in the list of sessions. */
 export const programHeaders = { 'user-agent': `Agora client (${process.platform})` }

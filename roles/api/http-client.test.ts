@@ -1,5 +1,6 @@
 import { createServer, type IncomingMessage, type Server } from 'node:http'
-import { afterEach, describe, expect, it } from 'vitest'
+import { setImmediate as nextTurn } from 'node:timers/promises'
+import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { AWAITS_UPGRADE, MAY_TAKE_EFFECT, PAUSED } from '../../common/errors.ts'
 import { listenLocally } from '../../platform/testing/listen.ts'
 import { ApiProblem } from './api-problem.ts'
@@ -201,6 +202,35 @@ describe('a client for people', () => {
     const api = createApiClient({ servers: [`http://127.0.0.1:${port}`], probeIntervalMs: 20 })
     expect(await api.request({ method: 'get', path: '/slow' })).toMatchObject({ attempts: 1 })
     api.close()
+  })
+
+  it.each([
+    [2_000, 'whole'],
+    [100, 'UNAVAILABLE'],
+  ])('waits for an answer of %i bytes per second or gives up: %s [L14]', async (bytes, outcome) => {
+    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] })
+    let isOver = false
+    onTestFinished(() => {
+      isOver = true
+      vi.useRealTimers()
+    })
+    const server = createServer(async (_request, response) => {
+      for (let second = 0; second < 60 && !isOver; second += 1) {
+        vi.advanceTimersByTime(1_000)
+        await new Promise((resolve) => response.write(' '.repeat(bytes), resolve))
+        // The client is in this process, and reads it in the next turn.
+        await nextTurn().then(() => nextTurn())
+      }
+      response.end('{}')
+    })
+    servers.push(server)
+    const url = `http://127.0.0.1:${await listenLocally(server)}`
+    const api = createApiClient({ servers: [url], attemptsMax: 1 })
+    const ended = api.get('/v1/things').then(
+      () => 'whole',
+      ({ code }) => code,
+    )
+    expect(await ended.finally(api.close)).toBe(outcome)
   })
 
   it('reports when it waits, and can be aborted', async () => {

@@ -1,7 +1,7 @@
 /** The client on lines of every speed. The clock and the network are both simulated. */
 import { syncBuiltinESMExports } from 'node:module'
 import timers from 'node:timers/promises'
-import axios, { type AxiosProgressEvent, type AxiosResponse } from 'axios'
+import axios, { type AxiosResponse } from 'axios'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { type ApiRequest, type ClientOptions, createApiClient } from './http-client.ts'
 import { probeTimeoutMs } from './watch.ts'
@@ -11,8 +11,6 @@ type Server = {
   readonly probeMs?: number
   /** Until the whole answer has arrived. Default: as for a probe. */
   readonly answerMs?: number
-  /** So much of the answer arrives in each second until then. */
-  readonly bytesPerSecond?: number
   readonly status?: number
   readonly body?: object
 }
@@ -38,22 +36,17 @@ afterEach(() => {
 function connect(latencyMs: number, servers: Server[], options: Partial<ClientOptions> = {}) {
   const sent: string[] = []
   axios.defaults.adapter = (config) => {
-    const { url = '', signal, timeout, onDownloadProgress } = config
+    const { url = '', signal, timeout } = config
     sent.push(url)
     const server = servers[Number.parseInt(url, 10)] ?? {}
-    const { probeMs = latencyMs, answerMs = probeMs, bytesPerSecond, status = 200 } = server
+    const { probeMs = latencyMs, answerMs = probeMs, status = 200 } = server
     const durationMs = url.endsWith('/livez') ? probeMs : answerMs
-    let loaded = 0
-    const receiving = setInterval(() => {
-      loaded += bytesPerSecond ?? 0
-      if (loaded > 0) onDownloadProgress?.({ loaded } as AxiosProgressEvent)
-    }, 1_000)
     return new Promise<AxiosResponse>((resolve, reject) => {
       const response = { status, statusText: '', data: server.body ?? {}, headers: {}, config }
       if (durationMs < Infinity) setTimeout(resolve, durationMs, response)
       if (timeout) setTimeout(reject, timeout)
       signal?.addEventListener?.('abort', reject)
-    }).finally(() => clearInterval(receiving))
+    })
   }
   const urls = servers.map((_, index) => String(index))
   const client = createApiClient({ servers: urls, beginsWithFirst: true, ...options })
@@ -164,14 +157,6 @@ describe('on a slow line [L14]', () => {
     expect(await slow.ask(photo)).toEqual({ attempts: 1, server: '0', tookMs: 300_000 })
     const tooSlow = connect(2_000, [{ answerMs: 400_000 }, {}], options)
     expect(await tooSlow.ask(photo)).toMatchObject({ attempts: 2, server: '1' })
-  })
-
-  it.each([
-    [1_000, '0'],
-    [100, '1'],
-  ])('an answer of %i bytes per second comes from server %s', async (bytesPerSecond, server) => {
-    const { ask } = connect(2_000, [{ answerMs: 60_000, bytesPerSecond }, {}])
-    expect(await ask()).toMatchObject({ server })
   })
 })
 

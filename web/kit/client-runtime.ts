@@ -1,5 +1,5 @@
 /** roles/api/client-runtime.ts for browsers. The build puts this file in its place. */
-import axios from 'axios'
+import axios, { type AxiosRequestConfig } from 'axios'
 
 export const randomInt = (min: number, max: number): number =>
   min + Math.floor(Math.random() * (max - min))
@@ -24,6 +24,10 @@ export function sleep(
 
 export function createHttpClient() {
   return { http: axios.create({ validateStatus: () => true }), close() {} }
+}
+
+export function countingReceived(onBytes: (bytes: number) => void): AxiosRequestConfig {
+  return { onDownloadProgress: ({ loaded }) => onBytes(loaded) }
 }
 
 /** The browser names itself. */
