@@ -75,7 +75,7 @@ type PaymentProps = { readonly seen: CartBody; readonly delivering: Delivering }
 
 function Payment({ seen, delivering }: PaymentProps) {
   const isHosted = seen.paymentProvider === 'stripe'
-  const [card, setCard] = useState(() => testCardOf(session.holder.value?.name))
+  const [card, setCard] = useState(() => testCardOf(session.holder.value?.name ?? ''))
   const { route } = useLocation()
   const refusal = useRefusal(seen)
   const { isBusy, error, run } = useAction((error) => {

@@ -122,7 +122,12 @@ export function shopTests(visit: () => Visit): void {
     const focused =
       '(({ ariaLabel, labels, textContent }) => ariaLabel ?? labels?.[0]?.textContent ?? textContent)(document.activeElement)'
     const tabTo = async (name: string, key = 'Tab') => {
-      await page.getByText(name).or(page.getByLabel(name)).first().waitFor()
+      await page
+        .getByText(name)
+        .or(page.getByLabel(name))
+        .filter({ visible: true })
+        .first()
+        .waitFor()
       for (let left = 100; (await page.evaluate(focused)) !== name; left -= 1) {
         expect(left, `the keyboard reaches ${name}`).toBeGreaterThan(0)
         await keyboard.press(key)

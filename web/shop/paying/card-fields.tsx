@@ -24,9 +24,9 @@ const cardOptions = [...testCards].map(
   ([number, card]) => [inFours(number), `${whatHappens(card)} (…${number.slice(-4)})`] as const,
 )
 
-/** On a slow line, the buyer's name may not have arrived yet. */
-export const testCardOf = (name: string = 'Customer'): Card => ({
-  name,
+/** A buyer who has signed up with an address has no name. */
+export const testCardOf = (name: string): Card => ({
+  name: name || 'Test Buyer',
   number: cardOptions[0]?.[0] ?? '',
   expiration: `12/${(new Date().getFullYear() + 3) % 100}`,
   securityCode: '123',
