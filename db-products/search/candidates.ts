@@ -7,8 +7,8 @@ import type { Candidate, Match } from './scoring.ts'
 import type { Segment } from './segment.ts'
 
 /**
- * In hundredths of what the words are worth. A head outweighs the other number and any difference in
- * brevity together, so `laptops` puts a laptop with a long name above `Stand that holds laptops well`.
+ * In hundredths of what the words are worth. A head is worth more than a plural and a long name cost
+ * together, so `laptop` puts any name of laptops above `Laptop stand`.
  */
 const bonus = { head: 35, aside: -20, neighbours: 25 }
 
@@ -44,7 +44,7 @@ export function candidatesFor(
     }
   })
   const lighter = (a: Weighed, b: Weighed): number => a.weight - b.weight
-  // Neighbours are read first. They are rare, and the rest is then held to a higher mark.
+  // Neighbours are read first. Few items have them, and all others can then be dropped sooner.
   const weighed = [...words.sort(lighter), ...neighbours(phrase?.order ?? [], search).sort(lighter)]
   const brevityWeight = phrase ? rarities.reduce((sum, rarity) => sum + rarity, 0) : 0
   const noWeights = [...terms, ...(phrase?.order ?? [])].map(() => 0)

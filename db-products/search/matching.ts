@@ -65,7 +65,7 @@ export function lookUp(text: string, { segments, vocabulary }: Words, verdicts: 
   const isFound = itself.length > 0 || others.some(isNamed)
   const isSpeltRight = verdicts.isFound(isFound)
   const resembling = vocabulary
-    .similarTo(text, isSpeltRight)
+    .similarTo(text, isSpeltRight, others)
     .filter(({ word }) => !others.includes(word))
   const forms = others.flatMap((word) => anywhere(word, worth.otherNumber, worth.itself))
   const isNearName = resembling.some(({ word, isLoose }) => !isLoose && isNamed(word))

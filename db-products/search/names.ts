@@ -11,8 +11,8 @@ export type Name = {
   /** In their order, without small words. Each is also a term (see terms.ts). */
   readonly words: readonly string[]
   /**
-   * The last word of the main part, but for numbers and units. Some names go on without a break, so
-   * the word before the first measure follows: `Laptop 16GB RAM`.
+   * First the last word of the main part that is no number or unit. Some names run on without a
+   * break, so the word before the first measure is a head, too: `Laptop 16GB RAM`.
    */
   readonly heads: readonly string[]
   /** The words that only say what the thing is for or comes with: `Sleeve for laptop`. */
@@ -80,7 +80,7 @@ export function marksOf({ words, heads, asides }: Name): number[] {
   return [...new Set([...heads.map(mark.head), ...asides.map(mark.aside), ...neighbours])]
 }
 
-/** Each word of a name costs a point, of 20. They are hundredths of what all terms of a search are worth. */
+/** Each word costs one of 20 points. A point is a hundredth of what a search's terms are worth. */
 export function brevityOf({ length }: Name): number {
   return Math.max(0, 20 - length)
 }

@@ -12,11 +12,12 @@ export type Phrase = {
   readonly order: readonly number[]
 }
 
-/** Each pair of neighbours needs one of the 31 bits of scoring.ts, beside 24 terms and the asides. */
+/** In scoring.ts, 24 terms, the asides and each pair of neighbours have one of 31 bits. */
 const orderMax = 7
 
 /** `terms`: those of the texts, at most 24. */
 export function phraseOf(texts: readonly string[], terms: readonly string[]): Phrase {
+  if (terms.length === 1) return { head: 0, order: [0] }
   const { words, heads } = readName(texts.join(' '))
   const numbersOf = (some: readonly string[]): number[] =>
     some.map((word) => terms.indexOf(word)).filter((number) => number >= 0)

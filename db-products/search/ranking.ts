@@ -1,5 +1,5 @@
 /** The orders of a search, and the page that collects the first items in one of them. */
-import type { Segment } from './segment.ts'
+import type { Filters, Segment } from './segment.ts'
 
 export type Sort = 'best' | 'newest' | 'oldest' | 'priceAsc' | 'priceDesc'
 
@@ -66,6 +66,28 @@ export class Page {
     return this.last !== undefined && compare(rank, this.last) < 0
   }
 
+  /** Those that are for sale and pass the filters. `scores`: by place, or one for all. */
+  considerAll(
+    segment: Segment,
+    places: Uint16Array,
+    { scores, filters }: { readonly scores: Int32Array | number; readonly filters: Filters },
+  ): void {
+    const { firstSerial, votes } = segment
+    const isByVotes = this.#paging.sort === 'best'
+    let [lowest = 0, key = 0, age = 0] = this.last ?? []
+    for (let number = 0; number < places.length; number += 1) {
+      const place = places[number] as number
+      const score = typeof scores === 'number' ? scores : (scores[place] as number)
+      // Most items lose, and that is quicker to see than whether they pass the filters.
+      if (score < lowest) continue
+      const isTie = score === lowest && isByVotes
+      if (isTie && ((votes[place] as number) - key || firstSerial + place - age) < 0) continue
+      if (!segment.offers(place, filters)) continue
+      this.consider(segment, place, score)
+      if (this.last !== undefined) [lowest, key, age] = this.last
+    }
+  }
+
   /** Takes the item, if it belongs on the page. */
   consider(segment: Segment, place: number, score: number): void {
     const { ranks, last } = this
@@ -76,7 +98,10 @@ export class Page {
     if (after !== undefined && (score - after[0] || key - after[1] || age - after[2]) >= 0) return
     if (this.#isShown?.(segment, place) === false) return
     const rank: Rank = [score, key, age]
-    ranks.splice(ranks.findLastIndex((other) => compare(other, rank) > 0) + 1, 0, rank)
+    let at = ranks.length
+    for (; at > 0 && compare(ranks[at - 1] as Rank, rank) < 0; at -= 1)
+      ranks[at] = ranks[at - 1] as Rank
+    ranks[at] = rank
     if (ranks.length > count) ranks.pop()
     this.last = ranks[count - 1]
   }

@@ -27,6 +27,7 @@ export type Candidate = {
 }
 
 const unreachableScore = 2 ** 29
+/** In which category a match may find further items. */
 const anyCategory: number = -1
 const noCategory = -2
 

@@ -109,9 +109,9 @@ export class SearchIndex {
 
   #setNames(segment: Segment, place: number, item: IndexedItem): void {
     const { name, keywords, listing, seller_id: sellerId } = item
-    // With the listing, because postings remember how many listings they have.
     // The variants of a listing rank alike, whatever their options are called.
     const title = listing?.name && name.startsWith(`${listing.name},`) ? listing.name : name
+    // With the listing, because postings remember how many listings they have.
     const hash = hashOf([listing?.id ?? noListing, title.length, name, ...keywords].join('\n'))
     if (segment.nameHashes[place] === hash) return
     segment.nameHashes[place] = hash
@@ -244,12 +244,7 @@ export class SearchIndex {
       const { places, scores, work } = scoreItems(candidate, least, filters.category)
       current = { segment, scores }
       placesLeft -= work
-      for (let number = 0; number < places.length; number += 1) {
-        const place = places[number] as number
-        const score = counted(scores[place] as number)
-        if (score < (page.last?.[0] ?? 0) || !segment.offers(place, filters)) continue
-        page.consider(segment, place, score)
-      }
+      page.considerAll(segment, places, { scores: needed || scores, filters })
     }
     return { ranks: page.ranks, isPartial: false }
   }

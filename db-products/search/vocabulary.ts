@@ -110,7 +110,11 @@ export class Vocabulary {
    * plural. If it may be misspelt, also words that resemble it. So a word that is spelt right brings
    * few unrelated items. Near words come first, and the most similar first.
    */
-  similarTo(term: string, isSpeltRight = this.#numbers.has(term)): Similar[] {
+  similarTo(
+    term: string,
+    isSpeltRight = this.#numbers.has(term),
+    forms = singularsAndPlurals(term),
+  ): Similar[] {
     const trigrams = trigramsOf(term)
     const letters = trigrams.length - 1
     if (letters < 3) return []
@@ -122,7 +126,6 @@ export class Vocabulary {
       : this.#longerForms(term, trigrams)
     // In a short word, a swap leaves too few trigrams to be found by.
     const swapped = mayBeMisspelt ? withLettersSwapped(term) : []
-    const forms = singularsAndPlurals(term)
     const guessed = [...swapped, ...swapped.flatMap(singularsAndPlurals), ...forms]
     const words = new Set([
       ...guessed.filter((word) => this.#numbers.has(word)),
