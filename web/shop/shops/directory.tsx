@@ -4,7 +4,7 @@ import type { PageBody } from '../../../roles/api/bodies.ts'
 import type { ShopBody } from '../../../roles/api/shops.ts'
 import { Empty, Field } from '../../kit/components.tsx'
 import { Heading } from '../../kit/frame.tsx'
-import { Paged } from '../../kit/loading.tsx'
+import { keptForBack, Paged } from '../../kit/loading.tsx'
 import { buyer } from '../buyer.ts'
 import { browse, useCatalog } from '../catalog.ts'
 import { useParams, useSettled } from '../finding/params.ts'
@@ -37,7 +37,10 @@ export function DirectoryPage() {
           onInput={(event) => change({ q: event.currentTarget.value })}
         />
       </div>
-      <Paged from={found} nextPage={(next) => nextPage<ShopBody>(next).then(withShops)}>
+      <Paged
+        from={keptForBack(`directory ${keyword}`, found)}
+        nextPage={(next) => nextPage<ShopBody>(next).then(withShops)}
+      >
         {(shops) =>
           shops.length > 0 ? (
             <ShopCards shops={shops} />

@@ -3,7 +3,7 @@ import { LruMap } from '../../../common/lru-map.ts'
 import type { ItemBody } from '../../../roles/api/bodies.ts'
 import type { ShopBody } from '../../../roles/api/shops.ts'
 import { brand } from '../../kit/brand/brand.tsx'
-import type { Loading } from '../../kit/loading.tsx'
+import { keptForBack, type Loading } from '../../kit/loading.tsx'
 import { buyer } from '../buyer.ts'
 import { browse, useCatalog } from '../catalog.ts'
 
@@ -19,7 +19,7 @@ export function useShop(sellerId: number): Loading<ShopBody | null> {
     isShop(sellerId) ? await browse((options) => buyer.shop(sellerId, options)) : null,
   )
   const isEarlier = loading.value !== undefined && (loading.value?.sellerId ?? 0) !== sellerId
-  return isEarlier ? { ...loading, value: undefined } : loading
+  return keptForBack(`shop ${sellerId}`, isEarlier ? { ...loading, value: undefined } : loading)
 }
 
 /** What one request may ask for. */
