@@ -60,7 +60,6 @@ export function firstLoafTests(visit: () => Visit, mailbox: () => Mailbox): void
     expect(confirmation.text).not.toContain('Lind')
 
     await press(shop, 'Log out')
-    await follow(shop, 'Log in')
     await shop.getByLabel('Email', { exact: true }).fill(email)
     await shop.getByLabel('Password').fill('was it this one')
     await shop.getByLabel('Password').press('Enter')
