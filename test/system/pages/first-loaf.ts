@@ -87,6 +87,7 @@ export function firstLoafTests(visit: () => Visit, mailbox: () => Mailbox): void
     const bakersLine = await slowDown(desk)
     await press(desk, 'Ready')
     await press(desk, 'Mark as ready')
+    await desk.getByRole('dialog').waitFor({ state: 'detached' })
     await mailTo(email, 'Ready for pickup')
     await desk.getByLabel('Search orders').fill('bo')
     await see(desk, 'No orders found')
