@@ -20,7 +20,7 @@ export const stateVersion = 23
  * names the new one. Replace it without raising the version only if no stored byte changes, as when
  * a type is renamed.
  */
-export const stateShape = '03e79b51dad6a1b5'
+export const stateShape = 'c7cdf0b814907818'
 
 /** The oldest version whose replicas work in one group with those of this one. */
 export const oldestRolling = 9
