@@ -44,6 +44,14 @@ describe('a plain place [J20]', () => {
     })
   })
 
+  it('is refused in the words of 0.4.0 once it is gone, because the refusal is stored', async () => {
+    await setTerms({ pickup: [bakery] })
+    await setTerms({ pickup: [] })
+    expect(await reserve({ addressId: '', country: '', pickup: [1] })).toMatchObject({
+      message: expect.stringMatching(/ cannot be collected at the chosen store\.$/),
+    })
+  })
+
   it('is made once, however often it is sent, removed or moved', async () => {
     await setTerms({ pickup: [bakery] })
     await setTerms({ pickup: [bakery] })

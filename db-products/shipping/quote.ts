@@ -149,9 +149,10 @@ export async function reserveDelivery(
   }
   const hindered = quotes.find(({ obstacle }) => obstacle !== undefined)
   if (hindered) {
+    // A refusal is stored, so replicas of all releases must use the same words.
     const message =
       hindered.obstacle === 'store'
-        ? `${named(hindered)} cannot be collected at the chosen place.`
+        ? `${named(hindered)} cannot be collected at the chosen store.`
         : `The seller of ${named(hindered)} does not ship to the chosen address.`
     return refuse('UNDELIVERABLE', { message })
   }
