@@ -98,6 +98,14 @@ it('is cancelled at once while its seller is suspended, even after a refusal [J2
   expect(await units()).toEqual(atOnce)
 })
 
+it('after a restore, may have been ready, so its seller can decline [J21]', async () => {
+  await order(true)
+  tables.put(sellerOrders, { ...(await orderAt(1, tables)), is_restored: true })
+  await cancel()
+  expect(await decline()).toMatchObject({ value: { cancellation: { state: 'declined' } } })
+  expect(await units()).toEqual({ cancelled: 0, asked: 0, refunds: 0 })
+})
+
 it('at a store, is ready as far as the till has accepted it [J21]', async () => {
   await order(true)
   const lines = [{ serial: item.serial, quantity: 1 }]

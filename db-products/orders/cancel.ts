@@ -41,9 +41,11 @@ function surelyOpen(placed: Placed): Units[] {
 
 /** The units that only the seller may cancel (J21). A suspended seller has no such say. */
 export async function heldForSeller(placed: Placed, tables: TableSession): Promise<Units[]> {
-  const { pickup, seller_id, ready_at_ms } = placed.order
+  const { pickup, seller_id, ready_at_ms, is_restored } = placed.order
   if (!pickup?.cancelsByRequest || seller_id === null) return []
   if ((await stateOfSeller(seller_id, tables)) !== 'active') return []
+  // It may have become ready after the backup was made.
+  if (is_restored) return openOf(placed.order)
   if (ready_at_ms === null) return unitsIn(placed, 'accepted')
   return minus(openOf(placed.order), unitsIn(placed, 'waiting', 'offered'))
 }
