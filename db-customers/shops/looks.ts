@@ -12,7 +12,8 @@ export type Looks = readonly string[]
 
 /**
  * What the skeleton keeps apart. It has `I` as `l`, so without case `i` is the same, too. It turns
- * the Cyrillic `в`, `м`, `н` and `т` into small capitals, which read as their Latin letters.
+ * the Cyrillic `в`, `м`, `н` and `т` into small capitals, which read as their Latin letters, and
+ * `п` into `π`.
  */
 const alsoAlike: Readonly<Record<string, string>> = {
   i: 'l',
@@ -31,10 +32,14 @@ const alsoAlike: Readonly<Record<string, string>> = {
   ᴘ: 'p',
   ʀ: 'r',
   ᴛ: 't',
+  π: 'n',
 }
 
-/** The vowel signs of scripts such as Devanagari are marks, too, but they make another word. */
-const decoration = /[^\p{L}\p{N}\p{M}]|\p{Script=Inherited}/gu
+/**
+ * Modifier letters such as `ˑ` look like punctuation. The vowel signs of scripts such as Devanagari
+ * are marks, too, but they make another word.
+ */
+const decoration = /[^\p{L}\p{N}\p{M}]|[\u02b9-\u02df]|\p{Script=Inherited}/gu
 const marksOnLatin = /(?<=[a-z])\p{M}+/gu
 
 const REMEMBERED_MAX = 20_000
@@ -68,7 +73,8 @@ const lookOf = (text: string): string =>
  */
 export function looksOf(name: string): Looks {
   const readings = /^[\w .,'&-]*$/.test(name) ? [name] : [name, skeleton(name)]
-  const looks = readings.map((one) => lookOf(one).replace(/^the(?=.)/, '')).filter(Boolean)
+  // Spaces are gone, so `Theatre` loses a `the`, too. `The Theatre` must then lose both.
+  const looks = readings.map((one) => lookOf(one).replace(/^(?:the)+(?=.)/, '')).filter(Boolean)
   if (looks.length > 0) return [...new Set(looks)]
   // A name such as `!!!` or `🥖`.
   const symbols = fold(name).replace(/\s/g, '')
@@ -79,7 +85,7 @@ export const areAlike = (a: Looks, b: Looks): boolean => a.some((look) => b.incl
 
 /** Next to the marketplace's name, these claim to speak for it, whatever else the name says. */
 const claims = `official verified support helpdesk helpcenter helpcentre customerservice
-  customercare admin staff moderator billing payment`
+  customercare admin staff moderator billing payment refund`
 /** These say nothing of their own. `Town Store` passes for Town, and `Town Bakery` does not. */
 const fillers = `the of by and help team service services customer care security safety trust
   account accounts seller sellers shop store market marketplace online direct info hq inc ltd llc
