@@ -80,7 +80,8 @@ export function keyOfArea(area: string, country: string): string {
 /** 0 if the area lacks the postcode. Otherwise, the smaller the area, the higher the number. */
 function closeness(area: string, postcode: string, country: string): number {
   if (withDistricts.has(country)) return isInDistrict(area, postcode) ? compact(area).length : 0
-  const code = compact(postcode)
+  // People put a country or a state in front of a number, as in D 10115 and CO 80302.
+  const code = /^\d/.test(area) ? compact(postcode).replace(/^[A-Z]+/, '') : compact(postcode)
   const [from, to] = rangeIn(area) ?? [compact(area), compact(area)]
   const start = code.slice(0, from.length)
   if (start.length < from.length || start < from || start > to) return 0
