@@ -40,6 +40,7 @@ function having(fields: Fields = {}, name = 'Ada', products: Partial<Products> =
     {
       getItems: ({ ids }) => answer({ items: ids?.includes('3-1') ? items : [] })(),
       search: answer({ items, nextCursor: '' }),
+      getShipping: answer({ zones: [{ countries: ['*'] }], localZones: [], pickup: [] }),
       listSellingSellers: answer({ blocks: [], lacksGroups: false }),
       listItemRanges: answer({ ranges: [0, 400_000] }),
       ...products,
@@ -90,6 +91,17 @@ it.each([{}, { accept: '*/*' }, asBrowser])(
     expect(text).toMatch(/Red shoe19\.99 USDNewIn stockSold by AdaLight\.Waterproof\./)
   },
 )
+
+it.each(['/items/3-1', '/shops/7'])('%s says if the shop does not ship [J20]', async (path) => {
+  const textWith = async (localZones: readonly object[]) => {
+    const pickup = [{ storeId: 1, name: 'Mill Lane', where: '7 to 12' }]
+    const getShipping = async () => ({ zones: [], localZones, pickup }) as never
+    const open = await siteWith(having({}, 'Ada', { getShipping }))
+    return (await open(path)).text
+  }
+  expect(await textWith([])).toContain('Pickup only: Mill Lane (7 to 12)')
+  expect(await textWith([{ country: 'US' }])).not.toContain('Pickup only')
+})
 
 it('a long description is shortened after a whole word', async () => {
   const open = await siteWith(having({ details: { description: 'sturdy '.repeat(99).trim() } }))

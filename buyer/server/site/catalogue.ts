@@ -19,6 +19,8 @@ type ItemFilter = {
   readonly grouped: boolean
 }
 
+type Place = { readonly name: string; readonly where: string }
+
 /** As in the script's lists. */
 const PAGE_SIZE = 24
 const NEW_ARRIVALS = 18
@@ -60,6 +62,16 @@ export function catalogueOf(groups: Groups, reading: Reading) {
         const [body] = await readShops(customers, [Number(id)], deadline)
         if (body === undefined) throw notFound()
         return { body }
+      })
+    },
+
+    /** The places at which the buyers of a seller who does not ship collect. None for the others. */
+    onlyPickupAt(sellerId: number): Promise<readonly Place[]> {
+      return reading.get(`only pickup ${sellerId}`, async (deadline) => {
+        const request = { context: {}, sellerId }
+        const { zones, localZones, pickup } = await products.getShipping(request, { deadline })
+        const ships = zones.length + localZones.length > 0
+        return { body: ships ? [] : pickup.map(({ name, where }) => ({ name, where })) }
       })
     },
 

@@ -46,7 +46,7 @@ export async function itemPage(visit: Visit, isForListing: boolean): Promise<Vie
         </p>
         ${soldBy && markup`<p>Sold by ${soldBy}</p>`}
         ${variantsOf(item, currencyDecimals)}
-        <div class="prose">${paragraphs(description)}${shop && termsOf(shop)}</div>
+        <div class="prose">${paragraphs(description)}${shop && (await termsOf(shop, visit))}</div>
       </div>
     </article>`
   return { head, main }

@@ -1,4 +1,5 @@
 /** The directory and the page of a shop, without a script. */
+import { AppError } from '../../../common/errors.ts'
 import { type Markup, markup } from '../../../platform/http/pages/markup.ts'
 import type { ShopBody } from '../../../roles/api/shops.ts'
 import { link, nextLink, pagePath, paragraphs, summaryOf, type View, type Visit } from './layout.ts'
@@ -49,16 +50,24 @@ export async function shopPage(visit: Visit): Promise<View> {
       ${paragraphs(text)}
       ${fact('Location', shop.place)}${fact('Opening hours', shop.hours)}
       ${fact('Email', shop.email)}${fact('Phone', shop.phone)}
-      ${termsOf(shop)}
+      ${await termsOf(shop, visit)}
     </div>
     ${itemList(shopPath(shop), items, visit)}`
   return { head, main }
 }
 
-export function termsOf({ dispatchDays: days, returnPolicy }: ShopBody): Markup {
+export async function termsOf(shop: ShopBody, { catalogue }: Visit): Promise<Markup> {
+  const { sellerId, dispatchDays: days, returnPolicy } = shop
+  const places = await catalogue.onlyPickupAt(sellerId).catch((error: unknown) => {
+    // The page is worth having without them.
+    if (error instanceof AppError) return []
+    throw error
+  })
+  const addresses = places.map(({ name, where }) => (where ? `${name} (${where})` : name))
+  const pickup = fact('Pickup only', addresses.join('; ') || undefined)
   const within = days === 1 ? 'within 1 business day' : `within ${days} business days`
-  const ships = days !== undefined && markup`<p>Ships ${days === 0 ? 'the same day' : within}.</p>`
-  return markup`${ships}${fact('Return policy', returnPolicy)}`
+  const when = `${pickup ? 'Ready' : 'Ships'} ${days === 0 ? 'the same day' : within}.`
+  return markup`${pickup}${days !== undefined && markup`<p>${when}</p>`}${fact('Return policy', returnPolicy)}`
 }
 
 function fact(label: string, text: string | undefined): Markup | undefined {
