@@ -10,7 +10,9 @@ it.each([
   ['lovelace ada', { address: { name: 'Ada Lovelace' } }, true],
   ['ada byron', { address: { name: 'Ada Lovelace' } }, false],
   ['山田', { collector: '山田花子' }, true],
-  [',', {}, false],
+  ["o'brien mueller", { collector: 'Zoë O’Brien-Müller' }, true],
+  ['obrien', { collector: 'Zoë Oʼbrien' }, true],
+  [',', { collector: 'Ada' }, false],
 ])('"%s" finds %j: %s [J23]', (search, fields, isFound) => {
   expect(isFoundBy(search, orderOf(fields))).toBe(isFound)
 })

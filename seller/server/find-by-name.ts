@@ -11,12 +11,21 @@ const PAGES_MAX = 20
 export type OrderPage = { readonly orders: readonly OrderBody[]; readonly nextCursor: string }
 export type PageWanted = { readonly cursor: string; readonly limit: number }
 
+/** A name is heard at a counter, so `O'Brien` is `obrien`, and `Müller` is `mueller`. */
+const plain = (text: string): string =>
+  fold(text)
+    .replace(/[^\p{L}\p{M}\p{N}]|\p{Lm}/gu, '')
+    .replace(/([aou])e/g, '$1')
+
 /** Whether `search` is the order's pickup code, or each of its words is part of the name. */
 export function isFoundBy(search: string, { pickupCode, collector, address }: OrderBody): boolean {
-  const words = fold(search).split(/[\s,]+/)
-  if (pickupCode !== undefined && words.join('') === fold(pickupCode)) return true
-  const name = fold(collector ?? address?.name ?? '')
-  return name !== '' && words.every((word) => name.includes(word))
+  if (pickupCode !== undefined && plain(search) === plain(pickupCode)) return true
+  const words = search
+    .split(/[\s,]+/)
+    .map(plain)
+    .filter(Boolean)
+  const name = plain(collector ?? address?.name ?? '')
+  return words.length > 0 && words.every((word) => name.includes(word))
 }
 
 export async function findByName(
