@@ -69,6 +69,7 @@ const refusals = [
   'PURCHASE_IN_PROGRESS',
   'CART_EMPTY',
   'CART_CHANGED',
+  'UNDELIVERABLE',
 ] as const
 
 const withCard = command('openPurchase', {
@@ -146,6 +147,10 @@ async function openPurchase(
   if (address === undefined) {
     const message = "The cart's address was removed. Nothing was bought. Choose another one first"
     return refuse('CART_CHANGED', { message })
+  }
+  if (body.details?.collector && !delivery?.pickup.length) {
+    const message = 'The cart has no pickup, so nobody can collect it. Choose a place first'
+    return refuse('UNDELIVERABLE', { message })
   }
   const others = await otherPurchases(lines, tables)
   const unknown = others.find((other) => !inAdditionTo?.includes(other.purchaseId as PurchaseId))

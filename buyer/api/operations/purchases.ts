@@ -78,7 +78,8 @@ const email = emailAddress.optional().meta({
 })
 
 const collector = formText([0, recipientLimits.name], 'Ada Lovelace').optional().meta({
-  description: 'Who collects, for the sellers of pickups. It is erased like `email`.',
+  description:
+    'Who collects, for the sellers of pickups. The cart must have one. It is erased like `email`.',
 })
 
 const forSellers = { note, notes, email, collector }

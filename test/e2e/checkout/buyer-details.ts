@@ -82,6 +82,8 @@ export function buyerDetailRules(
         body: { detail: expect.stringContaining(detail) },
       })
     }
+    const uncollected = { card: goodCard, collector: 'Bo' }
+    expect((await shopper.send('POST /v1/purchases', uncollected)).code).toBe('UNDELIVERABLE')
     expect(await shop.orders()).toEqual([])
   })
 
