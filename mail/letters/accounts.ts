@@ -41,6 +41,9 @@ export function confirmMail(occasion: Occasion): Content {
     blocks: [
       ...usual.blocks,
       says('You need the password of that account, unless you are logged in to it.'),
+      says(
+        'If you had an account with this address already, this is a second one. The first keeps its orders and its password, which you can reset.',
+      ),
     ],
     footer: 'If it was not you, ignore this email. Nobody gets into an account of yours this way.',
   }
