@@ -86,7 +86,21 @@ async function start({ seen, card, forSellers, ...options }: Attempt): Promise<P
   }
 }
 
+const pickupsIn = ({ sellers = [] }: CartBody): string =>
+  JSON.stringify(sellers.flatMap(({ pickup }) => pickup ?? []))
+
+/** A cart's version names the places of pickup, but not their addresses or terms for cancelling. */
+async function requireSamePickups(shown: CartBody): Promise<void> {
+  if (!shown.sellers?.some(({ pickup }) => pickup)) return
+  const now = await session.require(() => buyer.cart())
+  // The server decides about another cart, such as that of a new session.
+  if (now.version !== shown.version || pickupsIn(now) === pickupsIn(shown)) return
+  await loadCart()
+  throw new Error('A shop has just changed its pickup. Please check it, and then pay again.')
+}
+
 async function prepare(shown: CartBody): Promise<Omit<Attempt, 'card' | keyof Wishes>> {
+  await requireSamePickups(shown)
   const { token } = buyer
   // A lower price is accepted first, so that it cannot rise again before the purchase (P16).
   const seen = shown.problems.length > 0 ? await changeCart(() => buyer.acceptPrices(shown)) : shown

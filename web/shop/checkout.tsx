@@ -20,7 +20,7 @@ import { takesDelivery } from './delivery/choice.ts'
 import { useCompletion } from './delivery/completion.ts'
 import { DeliveryStep } from './delivery/step.tsx'
 import { type Delivering, useDelivery } from './delivery/use-delivery.ts'
-import { ForShops, readForShops } from './for-shops.tsx'
+import { ForShops, readForShops, useOwnEmail } from './for-shops.tsx'
 import { CardFields, testCardOf } from './paying/card-fields.tsx'
 import { justBegun } from './paying/unpaid.tsx'
 import { explain, isAboutCart, isMended } from './refusals.ts'
@@ -78,6 +78,7 @@ function Payment({ seen, delivering }: PaymentProps) {
   const [card, setCard] = useState(() => testCardOf(session.holder.value?.name ?? ''))
   const { route } = useLocation()
   const refusal = useRefusal(seen)
+  const ownEmail = useOwnEmail()
   const { isBusy, error, run } = useAction((error) => {
     if (isAboutCart(error)) refusal.note()
     // By now its lines have left the cart, and this page with them.
@@ -107,10 +108,11 @@ function Payment({ seen, delivering }: PaymentProps) {
   const problem = isRepeat
     ? noAnswer[isHosted ? 'hosted' : 'card']
     : explain(isOver ? undefined : lasting, seen)
+  const isLoading = delivering.isBusy || ownEmail === undefined
   const isOff =
     isBusy ||
     isAllPaused() ||
-    ((isBlocked(seen) || isRestricted(session) || delivering.isBusy) && !isRepeat)
+    ((isBlocked(seen) || isRestricted(session) || isLoading) && !isRepeat)
   const payText = `Pay ${totalText(seen)}${isHosted ? ' with Stripe' : ''}`
   const busyText = isHosted ? 'Reserving your items …' : 'Paying …'
   if (!delivering.isSettled && !isRepeat && !isBusy) {
@@ -126,7 +128,7 @@ function Payment({ seen, delivering }: PaymentProps) {
     <section class="card stack" aria-label="Payment">
       <h2>Payment</h2>
       <Form onSubmit={pay}>
-        <ForShops seen={seen} error={error} isFixed={isBusy || isRepeat} />
+        <ForShops {...{ seen, ownEmail, error }} isFixed={isBusy || isRepeat} />
         {isHosted ? (
           <p>
             You pay on Stripe’s page, and then come back here. Your items are reserved meanwhile,

@@ -11,7 +11,20 @@ import { useLoad } from '../kit/loading.tsx'
 import { fieldProblem, isolated } from '../kit/words.ts'
 import { buyer, session } from './buyer.ts'
 
-type Props = { readonly seen: CartBody; readonly error: unknown; readonly isFixed: boolean }
+type Props = {
+  readonly seen: CartBody
+  /** The field for the shops begins with it. They get it in no other way. */
+  readonly ownEmail: string | undefined
+  readonly error: unknown
+  readonly isFixed: boolean
+}
+
+/** That of the account. Undefined while it is loading, and empty if it has none or that fails. */
+export function useOwnEmail(): string | undefined {
+  const { value, error } = useLoad('', () => session.call(() => buyer.email()))
+  if (value === undefined) return error === undefined ? undefined : ''
+  return value.address ?? value.pending ?? ''
+}
 
 /** Other marketplaces get only the address. */
 const ownShops = ({ sellers = [] }: CartBody): CartSellerBody[] =>
@@ -33,7 +46,8 @@ export function readForShops(seen: CartBody, text: (name: string) => string): Fo
   }
 }
 
-export function ForShops({ seen, error, isFixed }: Props) {
+export function ForShops(props: Props) {
+  const { seen, error, isFixed } = props
   const shops = ownShops(seen)
   if (!seen.delivery || shops.length === 0) return null
   const notesProblem = unknownFields(error).length === 0 && fieldProblem(error, 'notes')
@@ -54,7 +68,7 @@ export function ForShops({ seen, error, isFixed }: Props) {
           problem={fieldProblem(error, 'collector')}
         />
       )}
-      <SharedEmail seen={seen} error={error} isFixed={isFixed} />
+      <SharedEmail {...props} />
       {shops.map((shop) => (
         <Field
           key={shop.sellerId}
@@ -72,9 +86,7 @@ export function ForShops({ seen, error, isFixed }: Props) {
   )
 }
 
-/** It begins with the address of the account, which no shop gets in any other way. */
-function SharedEmail({ seen, error, isFixed }: Props) {
-  const own = useLoad('', () => session.call(() => buyer.email())).value
+function SharedEmail({ seen, ownEmail, error, isFixed }: Props) {
   const [typed, setTyped] = useState<string>()
   const [first, ...others] = ownShops(seen)
   const who = others.length > 0 ? 'The shops get' : `${isolated(first?.name ?? '')} gets`
@@ -87,7 +99,7 @@ function SharedEmail({ seen, error, isFixed }: Props) {
       autocomplete="email"
       autocapitalize="off"
       spellcheck={false}
-      value={typed ?? own?.address ?? own?.pending ?? ''}
+      value={typed ?? ownEmail ?? ''}
       onInput={(event) => setTyped(event.currentTarget.value)}
       readOnly={isFixed}
       hint={`${who} it with this order, to reach you. Leave it empty to keep it to yourself. It is deleted with ${deletedWith}.`}

@@ -77,6 +77,20 @@ export function localTradeTests(visit: () => Visit): void {
     expect(await page.getByRole('button', { name: /cancel/i }).count()).toBe(0)
   })
 
+  it('terms of a pickup that change during the checkout are shown before paying [J21]', async () => {
+    const { seller, loaf } = await newBaker()
+    await seller.setShipping({ zones: [], pickup: [bakery] })
+    const { page, buyer } = await withCart(visit(), [loaf])
+    await follow(page, 'Check out')
+    await page.getByLabel('Who collects it?').fill('Ada')
+    await seller.setShipping({ zones: [], pickup: [{ ...bakery, cancelsByRequest: true }] })
+    await press(page, /^Pay/)
+    await see(page, 'A shop has just changed its pickup.')
+    expect((await buyer.listPurchases()).items).toEqual([])
+    await press(page, /^Pay/)
+    await see(page, /^Pickup code/)
+  })
+
   it('a mixed cart collects from the baker, and ships the rest to the last address [J20]', async () => {
     const { seller, loaf } = await newBaker()
     await seller.setShipping({ zones: [], pickup: [bakery] })

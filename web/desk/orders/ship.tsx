@@ -101,7 +101,7 @@ export function CarrierFields({
         defaultValue={(first ? first.carrier : lastCarrier.read()) ?? ''}
         maxLength={orderLimits.carrier}
         readOnly={isFixed}
-        hint="Optional."
+        hint="Optional. With it, the buyer gets a link."
       />
       <Field
         label="Tracking number"

@@ -201,7 +201,7 @@ function Obstacle({ seen, seller, delivering }: Props & SellerProps) {
       <p>{problem.message}</p>
       <div class="row ways">
         {store && (
-          <Button onClick={() => collect(seller, store.storeId)}>
+          <Button isBusy={delivering.isBusy} onClick={() => collect(seller, store.storeId)}>
             <span>
               Collect at <bdi>{store.name}</bdi>
             </span>

@@ -55,6 +55,7 @@ export function PurchaseCard({ purchase, orders, onChange, isAlone }: CardProps)
       </div>
       {!isAlone && <UnpaidNote purchase={purchase} />}
       {failure && <p class="muted">{unpaidEndOf(purchase)?.text ?? failureText(failure)}</p>}
+      {isAwaited && isAlone && <p class="muted awaited">Loading your order …</p>}
       {own.map((order) => (
         <Order key={order.id} order={order} refunds={refunds} onChange={onChange} />
       ))}
