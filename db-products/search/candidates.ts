@@ -8,7 +8,8 @@ import type { Segment } from './segment.ts'
 
 /**
  * In hundredths of what the words are worth. A head is worth more than a plural and a long name cost
- * together, so `laptop` puts any name of laptops above `Laptop stand`.
+ * together. An aside loses more than a short name gains, so `laptop` puts even a long name without
+ * that head above `Sleeve for laptop`.
  */
 const bonus = { head: 35, aside: -20, neighbours: 25 }
 

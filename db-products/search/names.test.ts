@@ -31,6 +31,17 @@ it('a word is an aside only if the name has it nowhere else', () => {
   expect(readName('Lamp for a desk with lamp shade, brass').asides).toEqual(['a', 'desk', 'shade'])
 })
 
+it.each([
+  ['Slim laptop stands', ['laptop']],
+  ['Phone case holder black', ['phone']],
+  ['Laptop 14" sleeve', ['laptop']],
+  ['Laptop and charger', []],
+  ['Laptop & charger', []],
+  ['Laptop, bag included', []],
+])('the asides of %j, which names an accessory, are %j [Q5]', (name, asides) => {
+  expect(readName(name).asides).toEqual(asides)
+})
+
 it('a measure is one word, however it is written', () => {
   const lengths = ['SSD 1TB', 'SSD 1 TB', 'The SSD, 1.5 TB'].map((name) => readName(name).length)
   expect(lengths).toEqual([2, 2, 2])

@@ -4,6 +4,7 @@
  * *head*, says what the thing is: `Laptop stand` is a stand. What people type is read the same way.
  */
 import { fold } from '../../common/fold.ts'
+import { singularsAndPlurals } from '../../common/spelling.ts'
 import { hashOf } from './postings.ts'
 import { smallWords, wordsAndBreaks } from './terms.ts'
 
@@ -15,7 +16,10 @@ export type Name = {
    * break, so the word before the first measure is a head, too: `Laptop 16GB RAM`.
    */
   readonly heads: readonly string[]
-  /** The words that only say what the thing is for or comes with: `Sleeve for laptop`. */
+  /**
+   * The words that only say what the thing is for or comes with: `laptop` in `Sleeve for laptop`,
+   * and in `Laptop sleeve`.
+   */
   readonly asides: readonly string[]
   /** In words. A measure is one, however it is written. */
   readonly length: number
@@ -26,6 +30,17 @@ const wordsMax = 32
 
 const beforeAside: ReadonlySet<string> = new Set(['for', 'with', 'without'])
 const afterMainPart: ReadonlySet<string> = new Set([...beforeAside, 'in', 'by'])
+
+/**
+ * Things that hold, protect or serve the one named before them. Grammar cannot tell `Laptop stand`
+ * from `Laptop Lenovo` or `Laptop silver`, and many names do not end with their head.
+ */
+const accessories: ReadonlySet<string> = new Set(
+  `adapter adaptor backpack bag bracket cable case charger cleaner cord cover decal dock holder hook
+  mount organiser organizer pouch protector rack riser skin sleeve stand sticker strap tray`
+    .split(/\s+/)
+    .flatMap((word) => [word, ...singularsAndPlurals(word)]),
+)
 
 const unit = '"|in|inch|ft|[cm]?m|[km]?g|oz|lbs?|m?l|gal|qt|[gmt]b|[vw]|volt|watt|pack|piece|pcs?|x'
 const isUnit = new RegExp(`^(?:${unit})$`)
@@ -39,6 +54,9 @@ export function readName(text: string): Name {
   const others = new Set<string>()
   let head: string | undefined
   let beforeMeasure: string | undefined
+  /** The word that an accessory would belong to, if one came next. */
+  let owner: string | undefined
+  const owners = new Set<string>()
   let part: 'main' | 'aside' | 'rest' = 'main'
   let isAfterNumber = false
   let length = 0
@@ -50,6 +68,8 @@ export function readName(text: string): Name {
     const goesOn = isAfterNumber && (isOwnUnit || hasDigit)
     isAfterNumber = hasDigit && /^\d+$/.test(word)
     if (isOwnUnit || (hasDigit && isNumberWithUnit.test(word))) beforeMeasure ??= head
+    // `w/` stands for "with".
+    if (word === '' || word === 'w' || (smallWords.has(word) && !isOwnUnit)) owner = undefined
     if (word === '' || (afterMainPart.has(word) && !isOwnUnit)) {
       if (word === '' && tagBrackets > 0) tagBrackets -= 1
       else if (head !== undefined) part = beforeAside.has(word) ? 'aside' : 'rest'
@@ -57,14 +77,22 @@ export function readName(text: string): Name {
     }
     if (word === '"' || smallWords.has(word)) continue
     if (!goesOn) length += 1
-    if (part === 'main' && !hasDigit && !isOwnUnit && !isLetter(word)) head = word
+    if (part === 'main' && !hasDigit && !isOwnUnit && !isLetter(word)) {
+      if (owner !== undefined && accessories.has(word)) owners.add(owner)
+      head = word
+      owner = accessories.has(word) ? undefined : word
+    }
     if (words.length === wordsMax) continue
     words.push(word)
     if (part === 'aside') asides.push(word)
     else others.add(word)
   }
-  const heads = [head, beforeMeasure].flatMap((word) => word ?? [])
-  return { words, heads, asides: asides.filter((word) => !others.has(word)), length }
+  const served = words.filter((word) => owners.has(word) && word !== head)
+  const heads = [head, beforeMeasure].flatMap((word) =>
+    word && !served.includes(word) ? word : [],
+  )
+  const onlyAside = asides.filter((word) => !others.has(word))
+  return { words, heads, asides: [...served, ...onlyAside], length }
 }
 
 /** A *mark* is indexed like a term, and says where a word stands in the name. */

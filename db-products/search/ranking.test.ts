@@ -84,11 +84,20 @@ describe('the wording of names [Q5]', () => {
       'Fingerprint Reader, Full HD Webcam, All-Day Battery, Silver (2026 Model)',
     'Norvik Pro 15.6" Laptop - 8 Cores - 32GB - Graphite',
     'Norvik Go Laptop 14 inch Full HD 8GB RAM 256GB SSD Blue',
+    'Norvik Book 13 Laptop Computer',
+    'Norvik T14 Laptop Octa Core 16GB RAM 512GB SSD',
+    'Laptop Norvik Go 3',
+    'Used laptop good condition',
+    'Norvik - Go 15.6" Laptop - Black',
+    'Norvik X1 (Gen 9) laptop',
+    'Norvik laptop + charger',
+    'Norvik laptop w/ bag',
   ])('%j comes before its accessories', async (laptop) => {
-    const group = groupWith(laptop, 'Laptop stand', 'Sleeve for laptop')
+    const accessories = ['Laptop stand', 'Sleeve for laptop', 'Laptop 15.6 inch sleeve']
+    const group = groupWith(laptop, ...accessories)
     for (const typed of ['laptop', 'Laptops', 'labtop']) {
-      const names = await namesOf(group, { keywords: [typed] })
-      expect(names).toEqual([laptop, 'Laptop stand', 'Sleeve for laptop'])
+      const [first, ...others] = await namesOf(group, { keywords: [typed] })
+      expect([first, others.sort()]).toEqual([laptop, accessories.toSorted()])
     }
   })
 

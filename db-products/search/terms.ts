@@ -154,18 +154,20 @@ function partsOf(words: string): string[] {
 }
 
 const breaks = '(?<!\\d),|,(?!\\d)|[;:|()\\[\\]–—、【】]|\\s-|-\\s'
-const inOrder = new RegExp(`(${run})|(${compound})|(?<=\\d)(["”″]|'')|${breaks}`, 'gu')
+const inOrder = new RegExp(`(${run})|(${compound})|(?<=\\d)(["”″]|'')|([+&](?= ))|${breaks}`, 'gu')
 
 /**
- * The words of a folded text in their order, with `''` for each sign that breaks it up and `"` for
- * inches. Where there are no spaces, each pair of neighbouring characters is a word.
+ * The words of a folded text in their order, with `''` for each sign that breaks it up, `"` for
+ * inches, and `and` for `+` or `&`. Where there are no spaces, each pair of neighbouring characters
+ * is a word.
  */
 export function wordsAndBreaks(folded: string): string[] {
   if (plain.test(folded) && !folded.includes(',')) return folded.split(' ').filter(Boolean)
   const found: string[] = []
-  for (const [, run, words, inches] of folded.matchAll(inOrder)) {
+  for (const [, run, words, inches, and] of folded.matchAll(inOrder)) {
     if (run !== undefined) found.push(...askedOfRun([...run]))
     else if (words !== undefined) found.push(...partsOf(words))
+    else if (and !== undefined) found.push('and')
     else found.push(inches === undefined ? '' : '"')
   }
   return found
