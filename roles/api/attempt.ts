@@ -112,7 +112,7 @@ export async function attempt(request: ApiRequest, options: AttemptOptions): Pro
 }
 
 /**
- * The time for an attempt cannot tell a hung server from one that keeps the request in a line, or
+ * The time for an attempt cannot tell a hung server from one that keeps the request in a queue, or
  * still receives its large body. Probes do, so those requests always have them.
  */
 function limitsOf(
@@ -126,7 +126,7 @@ function limitsOf(
   return {
     timeoutMs: Math.max(1, Math.min(attemptTimeoutMs, leftMs)),
     queuedMs: lineMs,
-    probeIntervalMs: probeIntervalMs ?? (lineMs > 0 ? attemptTimeoutMs : ofUpload),
+    probeIntervalMs: probeIntervalMs || (lineMs > 0 ? attemptTimeoutMs : ofUpload),
     upload: isLarge ? { bytes, timeoutMs: leftMs } : undefined,
   }
 }

@@ -31,6 +31,7 @@ export class Line {
   readonly #times: LineTimes = lineTimes()
   /** Those under way, by server. All waiting requests share them. */
   readonly #probes = new Map<string, Promise<boolean>>()
+  #probeAnsweredAtMs = -Infinity
 
   constructor(http: Pick<AxiosInstance, 'get'>) {
     this.#http = http
@@ -59,8 +60,13 @@ export class Line {
       () => false,
     )
     this.#probes.delete(server)
-    if (isAnswered) this.#times.roundTripMs = performance.now() - sentAtMs
-    return isAnswered
+    if (!isAnswered) return false
+    const nowMs = performance.now()
+    // If another server has answered meanwhile, the delay may be this server's and not the line's.
+    if (this.#probeAnsweredAtMs > sentAtMs) this.noteAnswer(nowMs - sentAtMs)
+    else this.#times.roundTripMs = nowMs - sentAtMs
+    this.#probeAnsweredAtMs = nowMs
+    return true
   }
 
   /** Whether `server` answers about as soon as `known` does, which has just answered. */

@@ -11,6 +11,8 @@ type Server = {
   readonly probeMs?: number
   /** Until the whole answer has arrived. Default: as for a probe. */
   readonly answerMs?: number
+  /** It refuses connections. */
+  readonly isDown?: true
   readonly status?: number
   readonly body?: object
 }
@@ -39,6 +41,7 @@ function connect(latencyMs: number, servers: Server[], options: Partial<ClientOp
     const { url = '', signal, timeout } = config
     sent.push(url)
     const server = servers[Number.parseInt(url, 10)] ?? {}
+    if (server.isDown) return Promise.reject(new Error('ECONNREFUSED'))
     const { probeMs = latencyMs, answerMs = probeMs, status = 200 } = server
     const durationMs = url.endsWith('/livez') ? probeMs : answerMs
     return new Promise<AxiosResponse>((resolve, reject) => {
@@ -101,6 +104,29 @@ describe('on a fast line [L14]', () => {
     expect(await ask()).toMatchObject({ server: '1', tookMs: 2_020 })
   })
 
+  it('the late answer of a server that was paused does not pass for a slow line', async () => {
+    const servers: Server[] = [{ probeMs: 10_000 }, {}]
+    const { ask } = connect(20, servers, ofPage)
+    expect(await ask()).toMatchObject({ server: '1' })
+    servers.splice(0, 2, {}, hung)
+    expect(await ask()).toEqual({ attempts: 2, server: '0', tookMs: 2_020 })
+  })
+
+  it('a hung server is left when another one has started meanwhile', async () => {
+    const servers: Server[] = [hung, { isDown: true }]
+    const { ask } = connect(20, servers, ofPage)
+    setTimeout(() => servers.splice(1, 1, {}), 2_000)
+    const outcome = await ask()
+    expect(outcome).toMatchObject({ attempts: 2, server: '1' })
+    expect(outcome.tookMs).toBeLessThan(4_000)
+  })
+
+  it('an interval of 0 turns the probes off', async () => {
+    const { ask, sent } = connect(20, [{ answerMs: 5_000 }], { probeIntervalMs: 0 })
+    await ask()
+    expect(sent).toEqual(['0/v1/things'])
+  })
+
   it.each([
     ['a read', {}, 20_000],
     ['a photo', photo, 20_000],
@@ -160,6 +186,6 @@ describe('on a slow line [L14]', () => {
   })
 })
 
-it('gives a probe from a line five seconds, and those of pages and command lines one', () => {
+it('gives a probe from a queue five seconds, and those of pages and command lines one', () => {
   expect([15_000, 1_000, 1_500].map(probeTimeoutMs)).toEqual([5_000, 1_000, 1_000])
 })

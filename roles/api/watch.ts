@@ -11,7 +11,7 @@ export type WatchOptions = {
   readonly others: readonly string[]
   /** How long it may be without progress on a fast line. */
   readonly timeoutMs: number
-  /** It may wait so much longer in a line of the server's. */
+  /** It may wait so much longer in a queue of the server's. */
   readonly queuedMs: number
   /** After this much silence, the server is probed. Undefined: never. */
   readonly probeIntervalMs: number | undefined
@@ -24,7 +24,7 @@ export type WatchOptions = {
   readonly giveUp: (alive?: string) => void
 }
 
-/** Longer for rare probes, as from a line: in a rush, a false alarm would cost the place in it. */
+/** Longer for rare probes, as from a queue: in a rush, a false alarm would cost the place in it. */
 export const probeTimeoutMs = (intervalMs: number): number =>
   Math.max(PROBE_PATIENCE_MS, Math.floor(intervalMs / 3))
 
@@ -114,7 +114,7 @@ export class Watch {
   #isOverdue(): boolean {
     const { line, upload, queuedMs, probeIntervalMs = Infinity } = this.#options
     const { timeoutMs } = upload && this.#nowMs < this.#uploadMaxMs ? upload : this.#options
-    // Only a server that lives can have a line.
+    // Only a server that lives can have a queue.
     const isAlive = this.#nowMs - this.#heardAtMs < probeIntervalMs + PROBE_TIMEOUT_MS
     return this.#nowMs - this.transferMs >= timeoutMs + line.slackMs + (isAlive ? queuedMs : 0)
   }
@@ -137,7 +137,10 @@ export class Watch {
       if (silentMs >= patienceMs / 2) void this.#probeOthers(doubt)
     } else if (typeof doubt.others === 'object') {
       if (silentMs >= patienceMs) this.#options.giveUp(doubt.others.alive)
-    } else if (doubt.others === 'none' && doubt.hasFailed) this.#settle()
+    } else if (doubt.others === 'none') {
+      // All are probed again after the interval, because one of them may be starting.
+      this.#settle()
+    }
   }
 
   async #probeOthers(doubt: Doubt): Promise<void> {
