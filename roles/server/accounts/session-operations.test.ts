@@ -41,6 +41,7 @@ describe('changing the password', () => {
     const [sent] = groups.requestsOf('changePassword')
     expect(sent).toMatchObject({ tokenHash: tokenHash(TOKEN), checkedHash: oldHash })
     expect(await passwords.verify(String(sent?.passwordHash), request.newPassword, '')).toBe(true)
+    expect(groups.requestsOf('recordFailedLogin')).toEqual([])
     for (const secret of Object.values(request)) {
       expect(JSON.stringify(groups.calls)).not.toContain(secret)
     }

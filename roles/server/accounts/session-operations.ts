@@ -1,14 +1,17 @@
 /** Changes the password, lists the sessions of an account, and ends them. */
 import { isGeneratedUsername } from '../../../common/office/mail.ts'
+import { usernameKey } from '../../../common/unicode.ts'
+import { keyOfSignUp } from '../../../db-customers/api.ts'
 import type { Api } from '../../../platform/http/api.ts'
 import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
 import * as operations from '../../api/operations/accounts.ts'
+import { unkeyedContext } from '../groups.ts'
 import { bearerToken, tokenHash } from '../sessions.ts'
 import { listedSessionBody, pageBody } from '../wire.ts'
 import { writeInSession } from '../writes.ts'
 import { readContact } from './email-operations.ts'
 import { hashForSignUp } from './logins.ts'
-import { type AccountOptions, writeWithPassword } from './password-check.ts'
+import { type AccountOptions, type Call, writeWithPassword } from './password-check.ts'
 
 export function addSessionOperations(api: Api, options: AccountOptions): void {
   addChangePassword(api, options)
@@ -29,6 +32,10 @@ function addChangePassword(api: Api, options: AccountOptions): void {
           ? await readContact(id, options, deadline)
           : undefined
         const email = contact?.signUpEmail
+        const claimed = email || usernameKey(username)
+        if (claimed.includes('@') && proof.checkedHash !== '') {
+          await countAsGuess(call, claimed, options)
+        }
         const passwordHash = await (email
           ? hashForSignUp(body.newPassword, { email, address }, options)
           : passwords.hash(body.newPassword, address))
@@ -37,6 +44,24 @@ function addChangePassword(api: Api, options: AccountOptions): void {
     })
     return { body: { sessionsEnded: ended }, replayed }
   })
+}
+
+/**
+ * For an account that answers to an e-mail address which it has not confirmed. A login tries the
+ * password on the address's other accounts first, and is no failure if it then fits this one. So its
+ * holder could guess their passwords without limit, by taking each guess as the own password.
+ */
+async function countAsGuess(
+  { request, deadline }: Call,
+  email: string,
+  { groups, sessions: { role }, config }: AccountOptions,
+): Promise<void> {
+  const { failedLoginsPerWindow: limit, windowSeconds } = config.rateLimits
+  if (limit === 0) return
+  // No reset takes back the failures under this key.
+  const guess = { role, usernameKey: keyOfSignUp(email), address: clientAddressOf(request) }
+  const failure = { ...guess, context: unkeyedContext(), windowSeconds }
+  await groups.customers.recordFailedLogin(failure, { deadline })
 }
 
 function addListSessions(api: Api, { groups, sessions }: AccountOptions): void {

@@ -280,6 +280,29 @@ describe('limits', needs(wholeLoopback), () => {
     expect(await send('/v1/sessions', { username: email, password: first })).toBe(201)
   })
 
+  it.each([
+    ['email', '127.0.0.33'],
+    ['username', '127.0.0.34'],
+  ])(
+    "an account with somebody's address as its %s cannot try passwords by changing its own [L3]",
+    async (field, from) => {
+      const [server = ''] = cluster.report.buyers
+      const email = `${uniqueName('g')}@a.example`
+      const created = await post(server, '/v1/accounts', { [field]: email, password }, from)
+      expect(created.status).toBe(201)
+      const client = createBuyerClient({ servers: [server] })
+      const { token } = await client.login({ username: email, password })
+      const statuses: number[] = []
+      let currentPassword = password
+      for (let n = 0; n <= failedLoginsMax; n += 1) {
+        const change = { currentPassword, newPassword: `${password} ${n}` }
+        statuses.push((await post(server, '/v1/me/password', change, from, { token })).status)
+        currentPassword = change.newPassword
+      }
+      expect(statuses).toEqual([...Array(failedLoginsMax).fill(200), 429])
+    },
+  )
+
   it('wrong passwords count as failed logins when the password is changed, too [A9, L3, L4]', async () => {
     const username = uniqueName('b')
     const { token = '' } = await newBuyer(username)
