@@ -58,7 +58,7 @@ async function signUp(
     await countAttempt(key, client.windowSeconds, tables, groupTimeMs)
   }
   // Beyond the limits of the mailbox, the account works without that link.
-  if ((await takeAttempt(limitsOfMailbox('confirm', address), tables, groupTimeMs)) === 0) {
+  if ((await takeAttempt(limitsOfMailbox('sign_up', address), tables, groupTimeMs)) === 0) {
     const cause = { kind: 'confirm', about: stampOf('confirm', account, email) } as const
     await writeMail(account, cause, tables, groupTimeMs)
   }

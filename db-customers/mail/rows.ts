@@ -63,9 +63,15 @@ export type Limit = {
 
 /**
  * Strangers can sign up with any spelling of a mailbox. So the resets of such accounts count apart,
- * and cannot use up those of an account that is confirmed or has orders.
+ * and cannot use up those of an account that is confirmed or has orders. The links of sign-ups count
+ * apart too: `setEmail` refuses at its limit, which would tell who has just signed up.
  */
-type Counted = LinkKind | 'reset_unconfirmed' | 'reset_unconfirmed_bought' | 'order_unconfirmed'
+type Counted =
+  | LinkKind
+  | 'sign_up'
+  | 'reset_unconfirmed'
+  | 'reset_unconfirmed_bought'
+  | 'order_unconfirmed'
 
 /** However many accounts name a mailbox. The kinds count apart, so none can block another. */
 export function limitsOfMailbox(kind: Counted, address: string): Limit[] {

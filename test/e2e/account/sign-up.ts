@@ -108,6 +108,14 @@ export function signUpRules(cluster: () => TestCluster): void {
     expect(resets).toHaveLength(1)
   })
 
+  it('the limit of links does not tell who has just signed up [A12, A18]', async () => {
+    const email = newAddress()
+    await signUp(email)
+    const other = await newBuyer(report())
+    for (let n = 0; n < 3; n += 1) await other.setEmail({ email, password })
+    expect(await codeOf(other.setEmail({ email, password }))).toBe('RATE_LIMITED')
+  })
+
   it('no number of strangers keeps a buyer from her orders, or floods her [A12, A18]', async () => {
     const [local, shop] = [uniqueName('m'), await newShop(cluster())]
     const email = `${local}@example.com`
