@@ -5,6 +5,7 @@
 import type { Deadline } from '../../../common/deadline.ts'
 import { parsePurchaseId } from '../../../common/ids.ts'
 import type { Account__Output } from '../../../db-customers/api.ts'
+import { NEVER_CAME, neverCame } from '../../api/order-progress.ts'
 import type { OrderBody } from '../../api/orders.ts'
 import type { Customers } from '../groups.ts'
 
@@ -13,7 +14,7 @@ export type Hidden = { readonly purchaseIds: ReadonlySet<string>; readonly until
 
 export const nothingHidden: Hidden = { purchaseIds: new Set(), untilMs: 0 }
 
-/** Stands for words that the buyer has written. */
+/** Stands for words that may name the buyer. */
 export const HIDDEN_WORDS = '(hidden)'
 
 /** For nearly all accounts, it needs no call. */
@@ -31,24 +32,32 @@ export async function readHidden(
 
 /** Without what the buyer has written in it, and the answers, which may quote that or a name. */
 export function withoutWords(order: OrderBody, { untilMs }: Hidden): OrderBody {
-  const { cancellation, returns, remarks } = order
+  const { cancellation, returns, remarks, repayments } = order
   const isEarlier = (at: string): boolean => Date.parse(at) <= untilMs
   const hide = (words: string | null): string | null => words && HIDDEN_WORDS
   return {
     ...order,
-    ...(cancellation?.by === 'buyer' && {
-      cancellation: { ...cancellation, reason: hide(cancellation.reason) },
-    }),
+    ...(cancellation &&
+      cancellation.by !== 'marketplace' && {
+        cancellation: { ...cancellation, reason: hide(cancellation.reason) },
+      }),
     returns: returns.map((one) => {
       if (!isEarlier(one.requestedAt)) return one
-      const { appeal, verdict, answer } = one
+      const { appeal, verdict, answer, instructions } = one
       return {
         ...one,
-        reason: HIDDEN_WORDS,
+        // Without these words, the pages would ask to send back what never came.
+        reason: neverCame(one) ? `${NEVER_CAME} ${HIDDEN_WORDS}` : HIDDEN_WORDS,
         answer: hide(answer),
+        ...(instructions && { instructions: HIDDEN_WORDS }),
         ...(appeal && { appeal: HIDDEN_WORDS }),
         ...(verdict && { verdict: HIDDEN_WORDS }),
       }
+    }),
+    ...(repayments && {
+      repayments: repayments.map((one) =>
+        one.reference && isEarlier(one.at) ? { ...one, reference: HIDDEN_WORDS } : one,
+      ),
     }),
     ...(remarks && {
       remarks: remarks.map((one) => (isEarlier(one.at) ? { ...one, text: HIDDEN_WORDS } : one)),

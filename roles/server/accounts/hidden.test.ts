@@ -1,0 +1,40 @@
+import { expect, it } from 'vitest'
+import { NEVER_CAME, neverCame } from '../../api/order-progress.ts'
+import type { OrderBody } from '../../api/orders.ts'
+import { withoutWords } from './hidden.ts'
+
+const said = 'Ada at 12 Main Street'
+const hidden = { purchaseIds: new Set(['p1']), untilMs: 1_000 }
+
+/** It has only the fields with words, all of them written at this time. */
+function orderWith(atMs: number, reason = said): OrderBody {
+  const at = new Date(atMs).toISOString()
+  const answers = { answer: said, instructions: said, appeal: said, verdict: said }
+  return {
+    cancellation: null,
+    returns: [{ reason, ...answers, requestedAt: at }],
+    remarks: [{ by: 'seller', text: said, at }],
+    repayments: [{ outcome: 'recorded', reference: said, at }],
+  } as OrderBody
+}
+
+it.each(['buyer', 'seller'] as const)(
+  'hides all earlier words, also why the %s has cancelled [A19]',
+  (by) => {
+    const order = {
+      ...orderWith(1_000),
+      cancellation: { state: 'done', by, reason: said },
+    } as const
+    expect(JSON.stringify(withoutWords(order, hidden))).not.toContain(said)
+  },
+)
+
+it('shows what was written after the reset [A19]', () => {
+  expect(withoutWords(orderWith(1_001), hidden)).toEqual(orderWith(1_001))
+})
+
+it('leaves a claim for units that never came such a claim [A19, J25]', () => {
+  const { returns } = withoutWords(orderWith(1_000, `${NEVER_CAME} ${said}`), hidden)
+  expect(returns.map(neverCame)).toEqual([true])
+  expect(JSON.stringify(returns)).not.toContain(said)
+})
