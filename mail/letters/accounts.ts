@@ -52,13 +52,15 @@ export function confirmMail(occasion: Occasion): Content {
 /** One address may get the links of several accounts. */
 async function whichAccount(occasion: Occasion): Promise<string> {
   const { mail, username, isUnconfirmed, groups, deadline } = occasion
-  if (!isUnconfirmed && !isGeneratedUsername(username)) {
+  if (mail.role === 'seller' || !(isUnconfirmed || isGeneratedUsername(username))) {
     return `your ${mail.role} account${quotedUsername(username)}`
   }
   const key = { context: {}, role: 'BUYER', id: mail.accountId } as const
   const { account } = await groups.customers.getAccount(key, { deadline })
   const [day, time] = new Date(account?.createdAtMs ?? 0).toISOString().split('T')
-  return `the account that was created with this address on ${day} at ${time?.slice(0, 5)} UTC`
+  // A confirmed address may have replaced the first one.
+  const how = isUnconfirmed ? ' with this address' : ''
+  return `the account that was created${how} on ${day} at ${time?.slice(0, 5)} UTC`
 }
 
 const HIDES_DETAILS =

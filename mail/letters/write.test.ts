@@ -187,6 +187,11 @@ it('a link has a token for its kind and account, and a stranger sees no username
   expect(((link?.expiresAtMs ?? 0) - Date.now()) / 3_600_000).toBeCloseTo(1, 1)
 })
 
+it("a seller's reset mail reads no buyer's account, whatever the username", async () => {
+  const { text } = await letterOf(samples.reset, { name: 'buyer-0123456789abcdef' })
+  expect(text).toContain('your seller account')
+})
+
 it.each([{ kind: 'toString' }, { kind: 'order', about: '13' }])(
   'a mail about %j cannot be written',
   (mail) => expect(letterOf(mail)).rejects.toThrow(/kind|order/i),
