@@ -99,7 +99,7 @@ export function explained(content: Content, { mail, market }: Occasion): Content
   if (!isAboutOrder(mail.kind)) return content
   const details =
     'This email leaves out personal details, because the order was placed with an unconfirmed ' +
-    'email address. Your order page has the rest.'
+    'email address. Your order page has more.'
   return {
     ...content,
     // What follows the colon is a seller's text.

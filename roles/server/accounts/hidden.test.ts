@@ -11,11 +11,12 @@ function orderWith(atMs: number, reason = said): OrderBody {
   const at = new Date(atMs).toISOString()
   const answers = { answer: said, instructions: said, appeal: said, verdict: said }
   return {
+    shipments: [],
     cancellation: null,
     returns: [{ reason, ...answers, requestedAt: at }],
     remarks: [{ by: 'seller', text: said, at }],
     repayments: [{ outcome: 'recorded', reference: said, at }],
-  } as OrderBody
+  } as unknown as OrderBody
 }
 
 it.each(['buyer', 'seller'] as const)(
@@ -37,4 +38,13 @@ it('leaves a claim for units that never came such a claim [A19, J25]', () => {
   const { returns } = withoutWords(orderWith(1_000, `${NEVER_CAME} ${said}`), hidden)
   expect(returns.map(neverCame)).toEqual([true])
   expect(JSON.stringify(returns)).not.toContain(said)
+})
+
+it('hides the tracking numbers, also of parcels that leave after the reset [A19]', () => {
+  const tracking = { carrier: 'USPS', trackingNumber: '9400' }
+  const parcel = { ...tracking, former: [tracking], shippedAt: new Date(2_000).toISOString() }
+  const order = { ...orderWith(1_000), shipments: [parcel] } as unknown as OrderBody
+  const { shipments } = withoutWords(order, hidden)
+  expect(shipments).toMatchObject([{ carrier: 'USPS', trackingNumber: null }])
+  expect(JSON.stringify(shipments)).not.toContain('9400')
 })

@@ -30,13 +30,17 @@ export async function readHidden(
   return { purchaseIds: new Set(found.ids), untilMs }
 }
 
-/** Without what the buyer has written in it, and the answers, which may quote that or a name. */
+/**
+ * Without what the buyer has written in it, and the answers, which may quote that or a name. Its
+ * tracking numbers go too, because a carrier's page shows where the parcel goes.
+ */
 export function withoutWords(order: OrderBody, { untilMs }: Hidden): OrderBody {
-  const { cancellation, returns, remarks, repayments } = order
+  const { shipments, cancellation, returns, remarks, repayments } = order
   const isEarlier = (at: string): boolean => Date.parse(at) <= untilMs
   const hide = (words: string | null): string | null => words && HIDDEN_WORDS
   return {
     ...order,
+    shipments: shipments.map(({ former: _, ...one }) => ({ ...one, trackingNumber: null })),
     ...(cancellation &&
       cancellation.by !== 'marketplace' && {
         cancellation: { ...cancellation, reason: hide(cancellation.reason) },
