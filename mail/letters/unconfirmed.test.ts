@@ -93,7 +93,7 @@ Pickup
 
 Your order page shows when it is ready for you.
 
-This email leaves out personal details, because the order was placed with an unconfirmed email address. Your order page has the rest.
+This email leaves out personal details, because the order was placed with an unconfirmed email address. Your order page has more.
 
 View your orders:
 https://shop.example/orders
