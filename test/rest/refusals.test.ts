@@ -51,7 +51,7 @@ async function possibleCodes(
     for (const code of refusalsOf(called)) {
       const failure = { rpc: called.rpc, refuses: new AppError(code) }
       outcomes.add(await stage.codeWhen(role, call, failure))
-      if (called.rpc === 'openPurchase' && code === 'PURCHASE_IN_PROGRESS') {
+      if (called.rpc.startsWith('openPurchase') && code === 'PURCHASE_IN_PROGRESS') {
         const refuses = new AppError(code, { details: { completed: true } })
         outcomes.add(await stage.codeWhen(role, call, { ...failure, refuses }))
       }

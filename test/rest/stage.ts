@@ -210,6 +210,8 @@ function replyTo(
     addresses: [],
     openPurchaseId: '',
     zones: [],
+    localZones: [],
+    plainPlaces: [],
     pickup: nothingFound ? [] : [{ storeId: 3, name: 'Main Street', where: '' }],
     bank: null,
     legal: null,

@@ -166,7 +166,7 @@ export function orderCommandRules(market: () => OfficeMarket): void {
     expect(unready).toMatchObject(refused(5, 'is not collected'))
 
     const collected = await buy('--pickup', String(storeId))
-    expect(await said('buyer', 'orders', 'show', collected)).toContain('the seller brings it')
+    expect(await said('buyer', 'orders', 'show', collected)).toContain('not ready yet at Quay')
     expect(await json('seller', 'orders', 'ready', collected)).toMatchObject({
       note: 'It is for Bo.',
       readyAt: expect.any(String),
