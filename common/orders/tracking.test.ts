@@ -7,7 +7,7 @@ const hostOf = (carrier: string | null, trackingNumber = 'AB123456785GB', countr
   return url && new URL(url).host
 }
 
-it('a link has the number without its spaces [J27]', () =>
+it('a link has the number without its spaces [J26]', () =>
   expect(trackingUrl({ carrier: 'USPS', trackingNumber: '9400 1000 0000 0034 0434' })).toBe(
     'https://tools.usps.com/go/TrackConfirmAction?tLabels=94001000000000340434',
   ))
@@ -31,7 +31,7 @@ it.each([
   ['constructor', undefined],
   ['Demo Post', undefined],
   [null, undefined],
-])('the carrier "%s" leads to %s [J27]', (carrier, host) => expect(hostOf(carrier)).toBe(host))
+])('the carrier "%s" leads to %s [J26]', (carrier, host) => expect(hostOf(carrier)).toBe(host))
 
 it('the country tells companies of one name apart', () => {
   const hostsIn = (country: string) =>
@@ -51,9 +51,9 @@ it.each([
   '../../12345678',
   '12345678&next=elsewhere',
   'https://elsewhere.example/12345678',
-])('"%s" is no tracking number [J27]', (text) => expect(hostOf('Evri', text)).toBeUndefined())
+])('"%s" is no tracking number [J26]', (text) => expect(hostOf('Evri', text)).toBeUndefined())
 
-it('a seller adds only letters and digits to the address of a page [J27]', () =>
+it('a seller adds only letters and digits to the address of a page [J26]', () =>
   fc.assert(
     fc.property(fc.string({ unit: 'binary', maxLength: 3 }), (odd) => {
       const url = trackingUrl({ carrier: `Evri / ${odd}`, trackingNumber: `1234${odd}5678` })

@@ -60,7 +60,7 @@ it('the words of a purchase get its address last, and only if it is shipped ther
 })
 
 it.each(['shipment', 'tracking'] as const)(
-  'the mail %s links to the carrier [J27]',
+  'the mail %s links to the carrier [J26]',
   async (kind) => {
     const url = 'https://tools.usps.com/go/TrackConfirmAction?tLabels=94001000000000340434'
     const letter = await letterOf(samples[kind])

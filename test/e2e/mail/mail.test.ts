@@ -108,6 +108,20 @@ it('without a mail server, the outbox tells both sides what happens to an order 
   }
 })
 
+it('a parcel has a link to its carrier, and its seller hears if it never came [J25, J26]', async () => {
+  const [other, email] = [await newBuyer(cluster.report), 'fay@buyers.example']
+  await confirm(other, email, inOutbox)
+  const { id } = await order('Floor Lamp', 1, other)
+  await seller.shipOrder(id, { carrier: 'UPS Ground', trackingNumber: '1Z 999 AA1 01 2345 6784' })
+  expect((await inOutbox(email, 'was shipped')).html).toMatch(
+    /href="https:\/\/www.ups.com\/[^"]*1Z999AA10123456784/,
+  )
+  await other.requestReturn(id, { reason: 'It never came.' })
+  const claim = await inOutbox(sam, 'Not received')
+  expect(claim.text).not.toMatch(/return|accept/i)
+  await Promise.all([inOutbox(email, 'Order confirmed'), inOutbox(sam, `New order ${id}:`)])
+})
+
 it('an erased address leaves the outbox [J8]', async () => {
   const [other, email] = [await newBuyer(cluster.report), 'eve@buyers.example']
   await confirm(other, email, inOutbox)

@@ -6,6 +6,7 @@ import { signUpRules } from '../account/sign-up.ts'
 import { browsingRules } from '../browsing.ts'
 import { claimRules } from '../checkout/claims.ts'
 import { addressRules, deliveryRules } from '../checkout/deliveries.ts'
+import { localTradeRules } from '../checkout/local-trade.ts'
 import { lineRules } from '../checkout/lines.ts'
 import type { Market } from '../checkout/market.ts'
 import { orderRefundRules } from '../checkout/order-refunds.ts'
@@ -25,6 +26,7 @@ import { pictureRules, shelfRules } from './pictures.ts'
 import { sessionRules } from './sessions.ts'
 import { shopRules } from './shops.ts'
 import { stoppingRules } from './stopping.ts'
+import { slowLineRules } from './slow-lines.ts'
 import { type Town, townAt } from '../stores/town.ts'
 
 let cluster: Market
@@ -56,6 +58,8 @@ describe('a sign-up with an address', () => signUpRules(here))
 // These mostly wait, so they run at the same time.
 describe.concurrent('after a purchase', () => {
   describe('deliveries', () => deliveryRules(here))
+  describe('local trade', () => localTradeRules(here))
+  describe('slow lines', () => slowLineRules(here))
   describe('addresses', () => addressRules(here))
   describe('many shipments', () => shipmentRules(here))
   describe('the refunds of an order', () => orderRefundRules(here))

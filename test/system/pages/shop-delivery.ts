@@ -86,7 +86,7 @@ export function deliveryTests(visit: () => Visit): void {
     expect(await buyer.addresses()).toEqual([])
   })
 
-  it('asks for what the country needs, and believes a buyer who insists [J26]', async () => {
+  it('asks for what the country needs, and believes a buyer who insists [J6]', async () => {
     const seller = await newSeller(visit().cluster.report)
     const { page } = await withCart(visit(), [await offer(seller, { name: 'Atlas' })])
     await page.setViewportSize(phone)
@@ -124,7 +124,7 @@ export function deliveryTests(visit: () => Visit): void {
     expect(order?.address).toMatchObject({ region: 'CO', postalCode: '8030' })
   })
 
-  it('has a remembered address completed before the payment [J6, J26]', async () => {
+  it('has a remembered address completed before the payment [J6]', async () => {
     const seller = await newSeller(visit().cluster.report)
     const { page, buyer } = await withCart(visit(), [await offer(seller, { name: 'Globe' })])
     const address = { name: 'Ada Lovelace', line1: '12 Main Street', city: 'Banff', country: 'CA' }

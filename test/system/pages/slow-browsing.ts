@@ -69,19 +69,16 @@ export function slowBrowsingTests(visit: () => Visit): void {
     ['the front page', '/', false],
     ['a search', '/search?q=almanac', true],
     ['a category', '/categories/1', true],
-  ])(
-    'goes back to the place in %s without waiting for a server [L16]',
-    async (_, path, isPaged) => {
-      const page = await openList(path)
-      if (isPaged) await showMore(page)
-      const expectPlace = await openLast(page)
-      await page.route('**/v1/**', () => undefined)
-      await page.goBack()
-      await expectPlace()
-    },
-  )
+  ])('goes back to the place in %s without waiting for a server', async (_, path, isPaged) => {
+    const page = await openList(path)
+    if (isPaged) await showMore(page)
+    const expectPlace = await openLast(page)
+    await page.route('**/v1/**', () => undefined)
+    await page.goBack()
+    await expectPlace()
+  })
 
-  it('goes back to the place in a shop’s items, even after a reload [L16]', async () => {
+  it('goes back to the place in a shop’s items, even after a reload', async () => {
     const page = await openList(shopPath)
     await showMore(page)
     const expectPlace = await openLast(page)

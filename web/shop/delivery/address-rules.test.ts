@@ -19,7 +19,7 @@ it.each([
   ['AE', 'Emirate*', 'Postal code'],
   ['AO', undefined, 'Postal code'],
   ['', 'State or region', 'Postal code'],
-])('an address in "%s" has the fields %s and %s [J26]', (country, ...expected) => {
+])('an address in "%s" has the fields %s and %s [J6]', (country, ...expected) => {
   const { region, postalCode } = rulesFor(country, table)
   expect([region.isUsual ? shown(region) : undefined, shown(postalCode)]).toEqual(expected)
 })
@@ -42,7 +42,7 @@ it.each([
   ['US', '8030', 'ZIP codes there look like 95014.'],
   ['DE', '101155', 'Postal codes there look like 26133.'],
   ['GB', 'GIR 0AA, London', 'Postcodes there look like EC1Y 8SY.'],
-])('in %s, the postal code "%s" gets an example [J26]', (country, code, hint) =>
+])('in %s, the postal code "%s" gets an example [J6]', (country, code, hint) =>
   expect(rulesFor(country, table).postalCode.doubt(code)).toContain(hint),
 )
 
@@ -58,7 +58,7 @@ it('each country shows the fields that it needs, and takes its own example', () 
   }
 })
 
-it('an address lacks only what its country needs [J26]', () => {
+it('an address lacks only what its country needs [J6]', () => {
   const address = { name: 'Ada', line1: '12 Main Street', city: 'Boulder', country: 'US' }
   expect(missingIn(address, table)).toEqual(['State', 'ZIP code'])
   expect(missingIn({ ...address, region: 'CO', postalCode: ' ' }, table)).toEqual(['ZIP code'])
