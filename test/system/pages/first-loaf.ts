@@ -72,6 +72,8 @@ export function firstLoafTests(visit: () => Visit, mailbox: () => Mailbox): void
     expect(line.aborted).toEqual([])
     await shop.goto(linkIn(await mailTo(email, 'Reset your password')))
     await shop.getByLabel('New password').fill('a new password')
+    // Opening the link has ended the calls that were under way.
+    const ended = line.aborted.length
     await lookOnPhone(shop, 'reset')
     await press(shop, 'Set the password')
     await follow(shop, 'Log in with the new password')
@@ -100,6 +102,6 @@ export function firstLoafTests(visit: () => Visit, mailbox: () => Mailbox): void
     await expect
       .poll(async () => (await seller.listOrders()).items)
       .toMatchObject([{ state: 'shipped', collector: 'Zoë Lind', buyerEmail: email }])
-    expect([...line.aborted, ...bakersLine.aborted]).toEqual([])
+    expect([...line.aborted.slice(ended), ...bakersLine.aborted]).toEqual([])
   })
 }
