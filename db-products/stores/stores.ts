@@ -95,7 +95,7 @@ async function openStore(
   return succeed({ id: await addStore(command, tables, groupTimeMs) })
 }
 
-/** Returns its id. The caller has counted it in `stores of` its seller. */
+/** Returns its id. The caller has counted it among its seller's stores. */
 export async function addStore(
   command: z.output<typeof newStore>,
   tables: TableSession,

@@ -55,10 +55,16 @@ export async function stores(
   for (const role of [seller, buyer]) await role('orders list', '--all')
   const offer = ['--category', 1, '--condition', 'new', '--price', 5, '--quantity', 2]
   const inWarehouse = (await seller('put', 'Bulb', ...offer)).id
+  await seller('shipping pickup', store, '--cancel-by-request')
+  await seller('shipping pickup', '--address', '3 Mill Lane', '--hours', '7 to 12')
+  await seller('shipping pickup-only')
   await buyer('add', inWarehouse)
   await buyer('deliver', '--pickup', store)
-  const brought = firstOf(await buyer('orders list', '--purchase', (await buy(inWarehouse)).id)).id
+  const purchase = await buy(inWarehouse, 1, '--collector', 'Ada', '--email', 'ada@example.com')
+  const brought = firstOf(await buyer('orders list', '--purchase', purchase.id)).id
   await seller('orders ready', brought)
+  await buyer('orders cancel', brought)
+  await seller('orders decline-cancel', brought, '--reason', 'It is packed.')
   await seller('orders ship', brought)
   await seller('shipping reset')
 }
