@@ -30,8 +30,12 @@ it.each(['buyer', 'seller'] as const)(
   },
 )
 
+it('hides them too if the time of the products group was a step ahead [A19]', () => {
+  expect(JSON.stringify(withoutWords(orderWith(6_000), hidden))).not.toContain(said)
+})
+
 it('shows what was written after the reset [A19]', () => {
-  expect(withoutWords(orderWith(1_001), hidden)).toEqual(orderWith(1_001))
+  expect(withoutWords(orderWith(20_000), hidden)).toEqual(orderWith(20_000))
 })
 
 it('leaves a claim for units that never came such a claim [A19, J25]', () => {

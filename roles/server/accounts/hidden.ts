@@ -7,6 +7,7 @@ import { parsePurchaseId } from '../../../common/ids.ts'
 import type { Account__Output } from '../../../db-customers/api.ts'
 import { NEVER_CAME, neverCame } from '../../api/order-progress.ts'
 import type { OrderBody } from '../../api/orders.ts'
+import { GROUP_TIME_STEP_MS } from '../claim.ts'
 import type { Customers } from '../groups.ts'
 
 /** The ids of the purchases that were opened until `untilMs`, among those that were asked for. */
@@ -16,6 +17,12 @@ export const nothingHidden: Hidden = { purchaseIds: new Set(), untilMs: 0 }
 
 /** Stands for words that may name the buyer. */
 export const HIDDEN_WORDS = '(hidden)'
+
+/**
+ * A reset has the time of the customers group, and an order's words that of a products group. Each
+ * moves in steps of its own, so words from just before the reset can have a later time.
+ */
+const PRODUCTS_LEAD_MS = 3 * GROUP_TIME_STEP_MS
 
 /** For nearly all accounts, it needs no call. */
 export async function readHidden(
@@ -36,7 +43,7 @@ export async function readHidden(
  */
 export function withoutWords(order: OrderBody, { untilMs }: Hidden): OrderBody {
   const { shipments, cancellation, returns, remarks, repayments } = order
-  const isEarlier = (at: string): boolean => Date.parse(at) <= untilMs
+  const isEarlier = (at: string): boolean => Date.parse(at) <= untilMs + PRODUCTS_LEAD_MS
   const hide = (words: string | null): string | null => words && HIDDEN_WORDS
   return {
     ...order,
