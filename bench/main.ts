@@ -6,7 +6,7 @@ import { Command } from 'commander'
 import { broadcastBench } from './broadcast.ts'
 import { browsingBench } from './browsing/command.ts'
 import { frontPageBench } from './browsing/front-page.ts'
-import { basePortOption, benchmark } from './benchmark.ts'
+import { basePortOption, benchmark, type Report, type Scope } from './benchmark.ts'
 import { positive, positives, someOf } from './command-line.ts'
 import { datagramsBench } from './datagrams/command.ts'
 import { deskBench } from './desk/command.ts'
@@ -15,7 +15,8 @@ import { feedBench } from './marketplace/feed.ts'
 import { idleBench } from './marketplace/idle.ts'
 import { type MixName, mixes } from './marketplace/mixes.ts'
 import { besideHelp, besideOption } from './marketplace/setups.ts'
-import { measureInTurns } from './marketplace/turns.ts'
+import { measureTogether } from './marketplace/together.ts'
+import { type MarketplaceFlags, measureInTurns } from './marketplace/turns.ts'
 import { consortiumBench } from './consortium/command.ts'
 import { backupBench } from './history/backup.ts'
 import { historyBench } from './history/command.ts'
@@ -61,6 +62,7 @@ export async function runBench(words: readonly string[]): Promise<number> {
       positive,
     )
     .addOption(besideOption().conflicts('dataDir'))
+    .option('--together', 'with --beside: load all at once, and compare processor time and memory')
     .option(
       '--data-dir <folder>',
       'measure the running cluster of this folder; this adds items to it, and buys its stock',
@@ -68,7 +70,9 @@ export async function runBench(words: readonly string[]): Promise<number> {
     .addOption(basePortOption('a new cluster'))
     .addHelpText('after', `${mixHelp.join('\n')}\n${besideHelp}`)
     .enablePositionalOptions()
-  benchmark(measureInTurns, program)
+  const measure = (flags: MarketplaceFlags, scope: Scope): Promise<Report> =>
+    flags.together ? measureTogether(flags, scope) : measureInTurns(flags, scope)
+  benchmark(measure, program)
     .addCommand(failuresBench())
     .addCommand(idleBench())
     .addCommand(browsingBench())

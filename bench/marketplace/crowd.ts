@@ -17,6 +17,9 @@ import {
 import type { Target } from './cluster.ts'
 import type { Mix, Task } from './mixes.ts'
 
+/** The name under which `processorUse` counts this process. */
+export const clientsKind = 'clients'
+
 /** All in the measured time. */
 export type Measured = {
   readonly summary: RunSummary
@@ -65,7 +68,7 @@ export class Crowd {
   /** No call is under way any more when it ends. */
   async run({ warmUpMs, measuredMs, signal }: RunOptions): Promise<Measured> {
     const processes = await this.#target.processes()
-    if (processes.length > 0) processes.push({ kind: 'clients', pid: process.pid })
+    if (processes.length > 0) processes.push({ kind: clientsKind, pid: process.pid })
     const electionsBefore = await this.#target.elections()
     const wait = (ms: number) => sleep(ms, undefined, { signal }).catch(() => undefined)
     this.#isRunning = true

@@ -15,6 +15,8 @@ export type Task = {
 
 export type Mix = {
   readonly about: string
+  /** With --together, all costs are divided by the calls of this operation, and not by all calls. */
+  readonly counted?: string
   readonly seller?: (client: SellerClient, task: Task) => Promise<never>
   readonly buyer: (client: BuyerClient, task: Task) => Promise<never>
 }
@@ -29,10 +31,15 @@ export const mixes = {
     about: 'for each purchase 5 changes of the cart, and 100 reads and searches',
     buyer: shop,
   },
+  item: { about: 'buyers look at one item after another', buyer: lookOnly },
   search: { about: 'five kinds of searches', buyer: searchOnly },
   reads: { about: 'the reads and searches of "shop"', buyer: readOnly },
   writes: { about: 'sellers change prices, buyers their carts', seller: reprice, buyer: fillCart },
-  buy: { about: 'buyers put one item into the cart and buy it', buyer: buyOnly },
+  buy: {
+    about: 'buyers put one item into the cart and buy it',
+    counted: 'buyer buy',
+    buyer: buyOnly,
+  },
 } as const satisfies Record<string, Mix>
 
 export type MixName = keyof typeof mixes
@@ -155,6 +162,15 @@ async function shop(client: BuyerClient, task: Task): Promise<never> {
     const { id } = await browse(client, task)
     const cart = await task.measure('add to cart', () => client.addToCart(id, 1))
     if (cart && changes % 5 === 0) await task.measure('buy', () => client.buy(cart, goodCard))
+  }
+}
+
+async function lookOnly(client: BuyerClient, task: Task): Promise<never> {
+  for (;;) {
+    const found = await search(client, task)
+    for (let left = found.length > 0 ? 500 : 0; left > 0; left -= 1) {
+      await task.measure('get item', () => client.getItem(pick(found, task.random).id))
+    }
   }
 }
 

@@ -20,6 +20,7 @@ export type MarketplaceFlags = {
   readonly warmUp: number
   readonly repeat?: number
   readonly beside?: readonly string[]
+  readonly together?: boolean
   readonly dataDir?: string
   readonly basePort: number
 }
@@ -49,7 +50,8 @@ export async function measureInTurns(flags: MarketplaceFlags, scope: Scope): Pro
   return { paragraphs: [machineLine(), formatRuns(runs)], isFailed }
 }
 
-async function openSides(flags: MarketplaceFlags, scope: Scope): Promise<Side[]> {
+/** If there are several, all of them are paused. */
+export async function openSides(flags: MarketplaceFlags, scope: Scope): Promise<Side[]> {
   const { signal } = scope
   if (flags.dataDir !== undefined) {
     const target = runningTarget(flags.dataDir)
@@ -81,6 +83,10 @@ type Load = Omit<MarketplaceFlags, 'mix' | 'clients'> & {
   readonly settleMs?: number
 }
 
+export function titleOfLoad(mix: MixName, clients: number): string {
+  return `${mix}, ${'seller' in mixes[mix] ? clients : 0}+${clients}`
+}
+
 export async function measureLoad(
   sides: readonly Side[],
   options: Load,
@@ -88,7 +94,7 @@ export async function measureLoad(
 ): Promise<Run[]> {
   const { mix, clients, warmUp, seconds, repeat = sides.length > 1 ? 5 : 1 } = options
   const { settleMs = 1_000 } = options
-  const load = `${mix}, ${'seller' in mixes[mix] ? clients : 0}+${clients}`
+  const load = titleOfLoad(mix, clients)
   const turns = sides.map((side) => ({ ...side, crowd: new Crowd(side.target) }))
   const runs: Run[] = []
   for (const { name, cluster, crowd } of turns) {
