@@ -22,6 +22,7 @@ import { backupBench } from './history/backup.ts'
 import { historyBench } from './history/command.ts'
 import { spaceBench } from './history/space.ts'
 import { ledgerBench } from './ledger/command.ts'
+import { networkBench } from './network/command.ts'
 import { officeBench } from './office/command.ts'
 import { ordersBench } from './orders/command.ts'
 import { overloadBench } from './overload/command.ts'
@@ -75,6 +76,7 @@ export async function runBench(words: readonly string[]): Promise<number> {
   benchmark(measure, program)
     .addCommand(failuresBench())
     .addCommand(idleBench())
+    .addCommand(networkBench())
     .addCommand(browsingBench())
     .addCommand(frontPageBench())
     .addCommand(feedBench())

@@ -66,7 +66,7 @@ export async function startMachines(
   }
 }
 
-async function bootAll(all: readonly Machine[]): Promise<void> {
+export async function bootAll(all: readonly Machine[]): Promise<void> {
   const failed = (await Promise.all(all.map((one) => one.boot()))).filter(({ code }) => code !== 0)
   if (failed.length > 0) {
     throw new Error(`The machines did not come up:\n${failed.map(({ said }) => said).join('\n')}`)

@@ -72,6 +72,8 @@ export class Network {
     const program = ['python3', assetPath('torture/cluster/delay.py'), ...words.map(String)]
     const child = spawn('ip', ['netns', 'exec', bridge, ...program], {
       stdio: ['ignore', 'pipe', 'inherit'],
+      // Calls under way still need it after Ctrl-C. It ends with its namespace.
+      detached: true,
     })
     const ended = once(child, 'exit').then(() => {
       throw new Error('delay.py has ended')
