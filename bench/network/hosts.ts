@@ -14,9 +14,18 @@ import type { Target } from '../marketplace/cluster.ts'
 import { namespacesOf } from '../namespaces.ts'
 import { readCounts } from './counts.ts'
 
+/**
+ * Servers prefer the first replica, which usually leads as well. Its machine has no server, so that
+ * the figures do not depend on which servers the clients happen to choose.
+ */
 export const layout: Layout = [
-  ...[0, 1, 2, 3].map((n) => [`customers-${n}`, `products-${n}`, `seller-${n}`, `buyer-${n}`]),
-  ['customers-4', 'products-4', 'payment'],
+  ['customers-0', 'products-0', 'payment'],
+  ...[1, 2, 3, 4].map((n) => [
+    `customers-${n}`,
+    `products-${n}`,
+    `seller-${n - 1}`,
+    `buyer-${n - 1}`,
+  ]),
   ['client'],
 ]
 
@@ -28,7 +37,7 @@ export type Hosts = {
   readonly replicas: readonly PlannedProcess[]
   /** Resolves with a function that ends the delay and the loss. */
   connectBy(link: Link): Promise<() => void>
-  /** Resolves with one round trip in ms, from the clients to the first machine. */
+  /** Resolves with one round trip in ms, from the clients to a server's machine. */
   ping(): Promise<number>
 }
 
