@@ -12,7 +12,7 @@ export type RaftOptions = {
   readonly leaderlessTimeoutTicks: number
   /** A forwarded proposal that is not in the log by then is sent again: after 1x, 2x, 4x, 8x. */
   readonly forwardRetryTicks: number
-  /** A request for a read index that is not answered by then is sent again. */
+  /** A request for a read index is sent again when its reply is this late. */
   readonly readRetryTicks: number
 
   /** One append message. An entry larger than appendSizeMaxBytes is sent alone. */

@@ -56,7 +56,8 @@ export function drainBarriers(raft: Raft): void {
 export function tickBarriers(raft: Raft): void {
   const { leader, barriers } = raft
   const { inFlight } = barriers
-  if (inFlight === undefined || raft.now - inFlight.askedTick < raft.options.readRetryTicks) return
+  const waitTicks = barriers.shortestTicks.value + raft.options.readRetryTicks
+  if (inFlight === undefined || raft.now - inFlight.askedTick < waitTicks) return
   if (leader === undefined || inFlight.ids.size === 0) requeueInFlight(raft, undefined)
   else ask(raft, leader)
 }
@@ -67,7 +68,8 @@ function ask(raft: Raft, leader: MemberId): void {
   barriers.nextToken = (token + 1) as ReadToken
   const ids = barriers.inFlight?.ids ?? new Map<BarrierId, ReadToken>()
   for (const id of barriers.waiting) ids.set(id, token)
-  barriers.inFlight = { ids, askedTick: raft.now }
+  const timed = barriers.inFlight?.timed ?? { token, askedTick: raft.now }
+  barriers.inFlight = { ids, askedTick: raft.now, timed }
   barriers.waiting.clear()
   raft.outbox.send.push({ to: leader, message: { kind: 'readIndexRequest', incarnation, token } })
 }
@@ -79,6 +81,10 @@ function ask(raft: Raft, leader: MemberId): void {
 export function receiveReadIndexReply(raft: Raft, message: ReadIndexReply): void {
   const { inFlight } = raft.barriers
   if (message.incarnation !== raft.incarnation || inFlight === undefined) return
+  if (inFlight.timed !== undefined && inFlight.timed.token <= message.token) {
+    raft.barriers.shortestTicks.sample(raft.now - inFlight.timed.askedTick)
+    inFlight.timed = undefined
+  }
   const covered = [...inFlight.ids].flatMap(([id, first]) => (first <= message.token ? id : []))
   for (const id of covered) inFlight.ids.delete(id)
   if (inFlight.ids.size === 0) raft.barriers.inFlight = undefined

@@ -57,7 +57,7 @@ export function becomeCandidate(raft: Raft): void {
 export function becomeLeader(raft: Raft): Leader {
   assert(raft.role.kind === 'candidate', 'only a candidate becomes leader')
   assert(raft.votedFor === raft.self, 'a leader has voted for itself')
-  const { log, now } = raft
+  const { log } = raft
   const termStartIndex = nextIndexAfter(log.lastIndex)
   const leader: Leader = {
     kind: 'leader',
@@ -75,7 +75,7 @@ export function becomeLeader(raft: Raft): Leader {
     removedSeats: [],
   }
   for (const seat of configurationOf(raft)?.seats ?? []) {
-    if (seat.id !== raft.self) leader.progress.set(seat.id, newProgress(seat, termStartIndex, now))
+    if (seat.id !== raft.self) leader.progress.set(seat.id, newProgress(seat, termStartIndex, raft))
   }
   const opening = openingEntry(raft, termStartIndex)
   log.append(opening)

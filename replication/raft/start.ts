@@ -4,6 +4,7 @@ import type { Member } from '../../common/host-port.ts'
 import type { MemberId } from '../../common/member.ts'
 import type { Random } from '../../common/random.ts'
 import type { DurableState } from '../protocol.ts'
+import { ShortestTime } from '../shortest-time.ts'
 import {
   ConfigurationHistory,
   type LoggedConfiguration,
@@ -106,7 +107,12 @@ export function createRaft(given: RaftCoreOptions): Raft {
     trimCheckedTick: 0,
     appliedContext: undefined,
     proposals: { byId: new Map(), waiting: new Set(), sizeBytes: 0, nextRetryTick: 0 },
-    barriers: { waiting: new Set(), inFlight: undefined, nextToken: 1 as ReadToken },
+    barriers: {
+      waiting: new Set(),
+      inFlight: undefined,
+      nextToken: 1 as ReadToken,
+      shortestTicks: new ShortestTime(options.electionMinTicks),
+    },
     outbox: {
       send: [],
       afterPersist: [],

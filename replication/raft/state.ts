@@ -17,6 +17,7 @@ import type {
   Rejected,
 } from '../protocol.ts'
 import type { LogIndex } from '../replicated-log.ts'
+import type { ShortestTime } from '../shortest-time.ts'
 import type { ConfigurationHistory } from './membership/configuration-history.ts'
 import type { AppliedContext } from './hard-state.ts'
 import type { RaftLog } from './log/log.ts'
@@ -148,12 +149,16 @@ export type PendingBarriers = {
   /** The request in flight, and its repeats. Barriers that come meanwhile share the next one. */
   inFlight: BarriersInFlight | undefined
   nextToken: ReadToken
+  /** From a request to its reply. */
+  readonly shortestTicks: ShortestTime
 }
 
 export type BarriersInFlight = {
   /** Each with the first request that was sent after it came. */
   readonly ids: Map<BarrierId, ReadToken>
   readonly askedTick: number
+  /** The first of these requests, until it is answered. */
+  timed: { readonly token: ReadToken; readonly askedTick: number } | undefined
 }
 
 export type HeardApplyReport = {

@@ -38,10 +38,13 @@ export type SequencerConfig = {
    */
   readonly joinLagMaxEntries: number
 
-  /** Bounds of the retransmission timeout, which follows measured round trips. */
+  /**
+   * Bounds of the retransmission timeout, which follows measured round trips. The upper one comes
+   * on top of the shortest recent round trip, so it limits what load adds, not what distance does.
+   */
   readonly repairMinMs: number
   readonly repairMaxMs: number
-  /** The longest wait between repeated retransmit requests. */
+  /** Retransmit requests and probes back off up to this wait, unless their first was longer. */
   readonly repairBackoffMaxMs: number
   /**
    * A member whose requests or entries make no progress sends a probe, after this time at the

@@ -154,6 +154,7 @@ export function createNode(
       answersNeeded: () => node.quorum - 1,
       askAgainMinTicks: ticksOf(config.repairMaxMs, config),
       askAgainMaxTicks: ticksOf(config.repairBackoffMaxMs, config),
+      roundMaxTicks: ticksOf(config.failureTimeoutMs, config),
     }),
     outbox: new Outbox(config.messageTargetBytes),
     joinTable: new JoinTable(self),

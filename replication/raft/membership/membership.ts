@@ -226,7 +226,7 @@ export function syncProgress(raft: Raft, leader: Leader): void {
   for (const seat of seats) {
     if (leader.progress.has(seat.id)) continue
     const nextIndex = nextIndexAfter(raft.log.lastIndex)
-    leader.progress.set(seat.id, newProgress(seat, nextIndex, raft.now))
+    leader.progress.set(seat.id, newProgress(seat, nextIndex, raft))
   }
   refreshMembers(raft)
 }

@@ -8,6 +8,7 @@
 import { assert } from '../../../common/assert.ts'
 import type { MemberId } from '../../../common/member.ts'
 import type { LogIndex } from '../../replicated-log.ts'
+import { ShortestTime } from '../../shortest-time.ts'
 import type { RaftOptions } from '../options.ts'
 import { asIndex, type DiskId, emptyPrefixIndex, type Round } from '../types.ts'
 
@@ -42,6 +43,8 @@ export type Progress = {
   movedTick: number
   /** When the last append was sent, with entries or without. */
   sentTick: number
+  /** From an append to its acknowledgement. */
+  readonly shortestTicks: ShortestTime
   /** The latest read round that it has confirmed. */
   ackedRound: Round
   /** The highest commit index that it has been sent. */
@@ -57,7 +60,7 @@ export type InflightAppend = {
 export function newProgress(
   { id, disk }: { readonly id: MemberId; readonly disk: DiskId },
   nextIndex: LogIndex,
-  tick: number,
+  { now: tick, options }: { readonly now: number; readonly options: RaftOptions },
 ): Progress {
   return {
     member: id,
@@ -75,6 +78,7 @@ export function newProgress(
     activeTick: tick,
     movedTick: tick,
     sentTick: tick,
+    shortestTicks: new ShortestTime(options.electionMinTicks),
     ackedRound: 0 as Round,
     toldCommit: emptyPrefixIndex,
   }
@@ -128,7 +132,7 @@ export function noteAccepted(progress: Progress, matchIndex: LogIndex, tick: num
     becomeReplicate(progress)
     return true
   }
-  closeInflight(progress)
+  closeInflight(progress, tick)
   return moved
 }
 
@@ -168,10 +172,11 @@ function becomeReplicate(progress: Progress): void {
   progress.nextIndex = asIndex(progress.matchIndex + 1)
 }
 
-function closeInflight(progress: Progress): void {
+function closeInflight(progress: Progress, tick: number): void {
   let closed = 0
-  for (const { lastIndex, sizeBytes } of progress.inflight) {
+  for (const { lastIndex, sizeBytes, sentTick } of progress.inflight) {
     if (lastIndex > progress.matchIndex) break
+    progress.shortestTicks.sample(tick - sentTick)
     progress.inflightBytes -= sizeBytes
     closed += 1
   }

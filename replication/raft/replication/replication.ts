@@ -168,13 +168,13 @@ export function receiveRefused(
 
 /**
  * Called when a follower answers a heartbeat. If it has acknowledged nothing for a heartbeat
- * interval although appends are in flight, the appends may be lost. Then the leader sends a probe,
- * which the follower refuses if it lacks entries.
+ * interval longer than it usually needs, the appends in flight may be lost. Then the leader sends a
+ * probe, which the follower refuses if it lacks entries.
  */
 export function probeIfSilent(raft: Raft, leader: Leader, progress: Progress): void {
-  const { heartbeatTicks } = raft.options
+  const waitTicks = progress.shortestTicks.value + raft.options.heartbeatTicks
   const since = (tick: number) => raft.now - tick
-  if (since(progress.sentTick) < heartbeatTicks) return
+  if (since(progress.sentTick) < waitTicks) return
   switch (progress.state) {
     case 'probe':
       if (progress.restoring && progress.nextIndex > raft.log.baseIndex) sendProbe(raft, progress)
@@ -188,7 +188,7 @@ export function probeIfSilent(raft: Raft, leader: Leader, progress: Progress): v
       return
     case 'replicate':
       if (progress.matchIndex >= raft.log.lastIndex) return
-      if (since(progress.movedTick) < heartbeatTicks) return
+      if (since(progress.movedTick) < waitTicks) return
       // The log may have been trimmed beyond what the follower has.
       if (progress.nextIndex <= raft.log.baseIndex) sendInstallSnapshot(raft, leader, progress)
       else sendProbe(raft, progress)

@@ -13,6 +13,7 @@ function create(answersNeeded = 2) {
     answersNeeded: () => answersNeeded,
     askAgainMinTicks: 4,
     askAgainMaxTicks: 20,
+    roundMaxTicks: 100,
   })
   const answer = (from: number, round: number, highest: number, to = incarnation): void => {
     const told = { incarnation: to, round, highest: highest as GlobalSequence }
@@ -27,9 +28,9 @@ describe('a barrier round', () => {
     barriers.add(id(1))
     expect(barriers.begin(3 as GlobalSequence, 1)).toBe(1)
     answer(1, 1, 7)
-    expect(barriers.takePassed()).toBeUndefined()
+    expect(barriers.takePassed(0)).toBeUndefined()
     answer(2, 1, 5)
-    expect(barriers.takePassed()).toEqual({ ids: [1], highest: 7 })
+    expect(barriers.takePassed(0)).toEqual({ ids: [1], highest: 7 })
   })
 
   it('counts each member once', () => {
@@ -38,7 +39,7 @@ describe('a barrier round', () => {
     barriers.begin(3 as GlobalSequence, 1)
     answer(1, 1, 7)
     answer(1, 1, 7)
-    expect(barriers.takePassed()).toBeUndefined()
+    expect(barriers.takePassed(0)).toBeUndefined()
   })
 
   it('ignores answers to an earlier round, or to an earlier incarnation', () => {
@@ -46,12 +47,12 @@ describe('a barrier round', () => {
     barriers.add(id(1))
     barriers.begin(0 as GlobalSequence, 1)
     answer(1, 1, 0)
-    barriers.takePassed()
+    barriers.takePassed(0)
     barriers.add(id(2))
     expect(barriers.begin(0 as GlobalSequence, 2)).toBe(2)
     answer(1, 1, 0)
     answer(2, 2, 0, 7 as Incarnation)
-    expect(barriers.takePassed()).toBeUndefined()
+    expect(barriers.takePassed(0)).toBeUndefined()
   })
 
   it('does not accept more barriers: those that arrive meanwhile share the next round', () => {
@@ -62,11 +63,11 @@ describe('a barrier round', () => {
     barriers.add(id(3))
     expect(barriers.begin(0 as GlobalSequence, 1)).toBeUndefined()
     answer(1, 1, 0)
-    expect(barriers.takePassed()?.ids).toEqual([1])
+    expect(barriers.takePassed(0)?.ids).toEqual([1])
     expect(barriers.begin(0 as GlobalSequence, 1)).toBe(2)
     expect(barriers.size).toBe(2)
     answer(1, 2, 4)
-    expect(barriers.takePassed()).toEqual({ ids: [2, 3], highest: 4 })
+    expect(barriers.takePassed(0)).toEqual({ ids: [2, 3], highest: 4 })
   })
 
   it('repeats its question to silent members, and ends if all its barriers are abandoned', () => {

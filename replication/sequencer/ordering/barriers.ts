@@ -16,11 +16,13 @@
  */
 import type { MemberId } from '../../../common/member.ts'
 import type { BarrierId } from '../../protocol.ts'
+import { ShortestTime } from '../../shortest-time.ts'
 import { type GlobalSequence, higher, type Incarnation } from '../view.ts'
 import type { BarrierAnswerPart } from '../wire/message.ts'
 
 type Round = {
   readonly number: number
+  readonly sinceTick: number
   readonly waiting: Set<BarrierId>
   readonly answered: Set<MemberId>
   highest: GlobalSequence
@@ -32,8 +34,10 @@ export type BarriersOptions = {
   readonly incarnation: () => Incarnation
   /** Answers of other members that end a round. */
   readonly answersNeeded: () => number
+  /** Both come on top of the shortest recent round, which counts up to `roundMaxTicks`. */
   readonly askAgainMinTicks: number
   readonly askAgainMaxTicks: number
+  readonly roundMaxTicks: number
 }
 
 /** Barriers that shared a round, and the entry that must be applied before they pass. */
@@ -41,6 +45,7 @@ export type PassedRound = { readonly ids: readonly BarrierId[]; readonly highest
 
 export class Barriers {
   readonly #options: BarriersOptions
+  readonly #shortestTicks: ShortestTime
   /** For the next round. */
   #waiting = new Set<BarrierId>()
   #round: Round | undefined
@@ -48,6 +53,7 @@ export class Barriers {
 
   constructor(options: BarriersOptions) {
     this.#options = options
+    this.#shortestTicks = new ShortestTime(options.roundMaxTicks)
   }
 
   get answersNeeded(): number {
@@ -85,10 +91,11 @@ export class Barriers {
     this.#lastNumber += 1
     this.#round = {
       number: this.#lastNumber,
+      sinceTick: now,
       waiting: this.#waiting,
       answered: new Set(),
       highest: receivedUpTo,
-      askAgainTick: now + this.#options.askAgainMinTicks,
+      askAgainTick: now + this.#shortestTicks.value + this.#options.askAgainMinTicks,
       attempts: 1,
     }
     this.#waiting = new Set()
@@ -104,10 +111,11 @@ export class Barriers {
   }
 
   /** Ends the round if it has enough answers. */
-  takePassed(): PassedRound | undefined {
+  takePassed(now: number): PassedRound | undefined {
     const round = this.#round
     if (round === undefined || round.answered.size < this.answersNeeded) return undefined
     this.#round = undefined
+    this.#shortestTicks.sample(now - round.sinceTick)
     return { ids: [...round.waiting], highest: round.highest }
   }
 
@@ -126,7 +134,7 @@ export class Barriers {
     const { askAgainMinTicks, askAgainMaxTicks } = this.#options
     const waitTicks = askAgainMinTicks * 2 ** Math.min(round.attempts, 10)
     round.attempts += 1
-    round.askAgainTick = now + Math.min(waitTicks, askAgainMaxTicks)
+    round.askAgainTick = now + this.#shortestTicks.value + Math.min(waitTicks, askAgainMaxTicks)
     return { round: round.number, to: others.filter((id) => !round.answered.has(id)) }
   }
 }

@@ -47,7 +47,7 @@ export function takeBarriers(node: Node): PassedBarrier[] {
         : peers.heardLast(barriers.answersNeeded, round)
     for (const to of recipients) outbox.send(to, [{ kind: 'barrierAsk', round }])
   }
-  const passed = barriers.takePassed()
+  const passed = barriers.takePassed(now)
   if (passed === undefined) return []
   const index = logIndexOf(passed.highest)
   return passed.ids.map((id) => ({ id, index }))

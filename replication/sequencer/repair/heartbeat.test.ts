@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { Heartbeat, Probe } from './heartbeat.ts'
 
-const timing = { minMs: 2, maxMs: 100 }
+const timing = { minMs: 2, backoffMaxMs: 100, maxMs: 500 }
 
 /** When it is due while nothing moves. */
 function dueTimes(probe: Probe, fromMs: number, ms: number, finished = 0): number[] {
@@ -50,7 +50,13 @@ describe('the tail loss probe', () => {
 })
 
 describe('the heartbeat', () => {
-  const timing = { heartbeatMs: 100, probeMinMs: 2, repairBackoffMaxMs: 100, tickMs: 5 }
+  const timing = {
+    failureTimeoutMs: 500,
+    heartbeatMs: 100,
+    probeMinMs: 2,
+    repairBackoffMaxMs: 100,
+    tickMs: 5,
+  }
 
   it('is due if no status was sent for its time', () => {
     const heartbeat = new Heartbeat(timing, 5)

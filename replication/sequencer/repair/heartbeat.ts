@@ -3,9 +3,20 @@
  * and as a probe when its own work makes no progress. Then a datagram may have been lost, and
  * nobody has noticed.
  */
+import { ShortestTime } from '../../shortest-time.ts'
 import { type SequencerConfig, ticksOf } from '../config.ts'
 
-type Timing = Pick<SequencerConfig, 'heartbeatMs' | 'probeMinMs' | 'repairBackoffMaxMs' | 'tickMs'>
+type Timing = Pick<
+  SequencerConfig,
+  'failureTimeoutMs' | 'heartbeatMs' | 'probeMinMs' | 'repairBackoffMaxMs' | 'tickMs'
+>
+
+type ProbeTiming = {
+  readonly minMs: number
+  /** Repetitions back off up to this wait, unless the first one was longer. */
+  readonly backoffMaxMs: number
+  readonly maxMs: number
+}
 
 export class Heartbeat {
   /** Own requests that are not ordered yet. */
@@ -16,10 +27,10 @@ export class Heartbeat {
   #lastSentTick: number
 
   constructor(timing: Timing, now: number) {
-    const { heartbeatMs, probeMinMs: minMs, repairBackoffMaxMs } = timing
-    const maxMs = Math.min(heartbeatMs, repairBackoffMaxMs)
-    this.ordering = new Probe({ minMs, maxMs })
-    this.stability = new Probe({ minMs, maxMs })
+    const { failureTimeoutMs: maxMs, heartbeatMs, probeMinMs: minMs, repairBackoffMaxMs } = timing
+    const backoffMaxMs = Math.min(heartbeatMs, repairBackoffMaxMs)
+    this.ordering = new Probe({ minMs, backoffMaxMs, maxMs })
+    this.stability = new Probe({ minMs, backoffMaxMs, maxMs })
     this.#everyTicks = ticksOf(heartbeatMs, timing)
     this.#lastSentTick = now
   }
@@ -43,20 +54,22 @@ export type Progress = { readonly begun: number; readonly finished: number }
 
 /**
  * A tail loss probe (RFC 8985, section 7): the last datagram was lost, so no later one reveals the
- * loss. The probe is due after twice the time that such work usually takes, so that slow disks do
- * not trigger it. Without progress it repeats, each time after twice as long.
+ * loss. The probe is due after twice the time that such work usually takes, so that slow disks and
+ * long paths do not trigger it. Without progress it repeats, each time after twice as long.
  */
 export class Probe {
-  readonly #timing: { readonly minMs: number; readonly maxMs: number }
+  readonly #timing: ProbeTiming
   /** The piece of work whose time is measured. */
   #timed: { readonly upTo: number; readonly sinceMs: number } | undefined
+  readonly #shortestMs: ShortestTime
   #usualMs: number
   #finished = -Infinity
   #probes = 0
   #dueAtMs = Infinity
 
-  constructor(timing: { readonly minMs: number; readonly maxMs: number }) {
+  constructor(timing: ProbeTiming) {
     this.#timing = timing
+    this.#shortestMs = new ShortestTime(timing.maxMs)
     this.#usualMs = timing.minMs
   }
 
@@ -84,20 +97,24 @@ export class Probe {
 
   /**
    * Work that needed a probe may have lost a datagram, which says nothing about its usual time.
-   * But if all work needs one, the disks are slow. So it counts, up to a limit.
+   * But if all work needs one, the disks or the paths are slow. So it counts, up to a limit, and
+   * the usual time is never below the shortest recent one.
    */
   #measure({ begun, finished }: Progress, nowMs: number): void {
     if (this.#timed !== undefined && finished >= this.#timed.upTo) {
       const tookMs = nowMs - this.#timed.sinceMs
       const countedMs = this.#probes === 0 ? tookMs : Math.min(tookMs, this.#usualMs * 1.5 + 1)
       this.#usualMs += (countedMs - this.#usualMs) / 8
+      this.#shortestMs.sample(tookMs)
+      this.#usualMs = Math.max(this.#usualMs, this.#shortestMs.value)
       this.#timed = undefined
     }
     if (finished < begun) this.#timed ??= { upTo: begun, sinceMs: nowMs }
   }
 
   #waitMs(): number {
-    const waitMs = Math.max(this.#timing.minMs, this.#usualMs * 2)
-    return Math.min(waitMs * 2 ** Math.min(this.#probes, 10), this.#timing.maxMs)
+    const { minMs, backoffMaxMs, maxMs } = this.#timing
+    const firstMs = Math.min(Math.max(minMs, this.#usualMs * 2), maxMs)
+    return Math.min(firstMs * 2 ** Math.min(this.#probes, 10), Math.max(firstMs, backoffMaxMs))
   }
 }

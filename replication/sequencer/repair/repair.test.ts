@@ -92,8 +92,20 @@ describe('a repeated request', () => {
     expect(secondAskAfter(0.3)).toBeLessThan(2)
     expect(secondAskAfter(8)).toBeGreaterThan(8)
     expect(secondAskAfter(8)).toBeLessThan(14)
-    // A limit, however slow the answers are.
-    expect(secondAskAfter(60)).toBeLessThan(20 * 1.25 + 1)
+  })
+
+  it('is not made on a long path, once two answers have been timed', () => {
+    const { counters, lose } = create()
+    for (let k = 0; k < 2; k += 1) lose(k, 60)
+    const { asked } = counters
+    for (let k = 2; k < 12; k += 1) lose(k, 60 + k)
+    expect(counters.asked - asked).toBe(10)
+  })
+
+  it('comes within a limit if only some answers are slow', () => {
+    const { run, lose } = create()
+    for (let k = 0; k < 50; k += 1) lose(k, k % 5 === 0 ? 0.3 : 60)
+    expect(gaps(times(run([sequence(100)], 100)))[0]).toBeLessThan(20 * 1.25 + 1)
   })
 
   it('adapts to a slower path by repetitions that were not needed', () => {

@@ -66,7 +66,10 @@ export type SourceOf = (missing: Missing, attempts: number) => MemberId | undefi
 export type RepairOptions = {
   readonly sourceOf: SourceOf
   readonly random: Random
-  readonly config: Pick<SequencerConfig, 'repairMinMs' | 'repairMaxMs' | 'repairBackoffMaxMs'>
+  readonly config: Pick<
+    SequencerConfig,
+    'repairMinMs' | 'repairMaxMs' | 'repairBackoffMaxMs' | 'failureTimeoutMs'
+  >
   readonly counters: RepairCounters
 }
 
@@ -92,6 +95,8 @@ type Filled = {
 /** Filled gaps are remembered, to notice if the same thing comes again. */
 const filledMax = 1_024
 const jitterShare = 0.25
+/** No timeout is below so many of the shortest round trips. */
+const shortestFactor = 1.25
 
 export class Repair {
   readonly #options: RepairOptions
@@ -190,13 +195,17 @@ export class Repair {
 
   #timeoutMs(to: MemberId): number {
     const { repairMinMs, repairMaxMs } = this.#options.config
-    return Math.min(repairMaxMs, Math.max(repairMinMs, this.#roundTrip(to).timeoutMs))
+    const { shortestMs, timeoutMs } = this.#roundTrip(to)
+    const boundedMs = Math.min(timeoutMs, shortestMs + repairMaxMs)
+    return Math.max(repairMinMs, shortestFactor * shortestMs, boundedMs)
   }
 
   #waitMs(to: MemberId, attempts: number): number {
     const { config, random } = this.#options
-    const doubledMs = this.#timeoutMs(to) * 2 ** Math.min(Math.max(0, attempts - 3), 10)
-    return Math.min(doubledMs, config.repairBackoffMaxMs) * (1 + random.next() * jitterShare)
+    const timeoutMs = this.#timeoutMs(to)
+    const doubledMs = timeoutMs * 2 ** Math.min(Math.max(0, attempts - 3), 10)
+    const longestMs = Math.max(timeoutMs, config.repairBackoffMaxMs)
+    return Math.min(doubledMs, longestMs) * (1 + random.next() * jitterShare)
   }
 
   #noteFilled(key: string, { attempts, first }: Gap, nowMs: number): void {
@@ -205,6 +214,7 @@ export class Repair {
     const roundTrip = this.#roundTrip(first.to)
     // After a repetition nobody can tell which of the requests was answered (Karn's rule).
     if (attempts === 1) roundTrip.sample(filled.tookMs)
+    roundTrip.answerArrived(first.atMs, nowMs)
     roundTrip.answerNeeded()
     this.#filled.set(key, filled)
     if (this.#filled.size <= filledMax) return
@@ -227,7 +237,7 @@ export class Repair {
   }
 
   #roundTrip(to: MemberId): RoundTrip {
-    const known = this.#roundTrips.get(to) ?? new RoundTrip()
+    const known = this.#roundTrips.get(to) ?? new RoundTrip(this.#options.config.failureTimeoutMs)
     this.#roundTrips.set(to, known)
     return known
   }

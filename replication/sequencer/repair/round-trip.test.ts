@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { RoundTrip } from './round-trip.ts'
 
 function measured(...samplesMs: number[]): RoundTrip {
-  const roundTrip = new RoundTrip()
+  const roundTrip = new RoundTrip(500)
   for (const ms of samplesMs) roundTrip.sample(ms)
   return roundTrip
 }

@@ -2,6 +2,7 @@
  * What repair has learnt about the path to one member: how long an answer takes (smoothed, with
  * its variation, as in RFC 6298), and how much datagrams overtake each other (as RACK, RFC 8985).
  */
+import { ShortestTime } from '../../shortest-time.ts'
 
 /** Assumed until something was measured. */
 const initialMs = 2
@@ -18,6 +19,18 @@ export class RoundTrip {
   #hasSample = false
   #reorderSteps = 0
   #neededAnswers = 0
+  readonly #shortest: ShortestTime
+  #timedRequestMs = -Infinity
+
+  /** No path is taken to be longer than `limitMs`. */
+  constructor(limitMs: number) {
+    this.#shortest = new ShortestTime(limitMs)
+  }
+
+  /** No answer has lately come sooner. Next to nothing on a local network. */
+  get shortestMs(): number {
+    return this.#shortest.value
+  }
 
   /** After this time an answer counts as lost. */
   get timeoutMs(): number {
@@ -39,6 +52,13 @@ export class RoundTrip {
       ? this.#variationMs + (error - this.#variationMs) / 4
       : ms / 2
     this.#hasSample = true
+  }
+
+  /** Only the first answer to a request is timed: the later ones have waited behind it. */
+  answerArrived(firstAskedMs: number, nowMs: number): void {
+    if (firstAskedMs <= this.#timedRequestMs) return
+    this.#timedRequestMs = firstAskedMs
+    this.#shortest.sample(nowMs - firstAskedMs)
   }
 
   answerNeeded(): void {

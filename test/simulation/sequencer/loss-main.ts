@@ -1,4 +1,4 @@
-/** npm run sim:loss shows what lost datagrams cost five members of the rotating sequencer. */
+/** npm run sim:loss shows what loss and distance cost five members of the rotating sequencer. */
 import { type LossRunResult, runLossy } from './loss-run.ts'
 
 const losses = [0, 0.01, 0.05, 0.2]
@@ -15,6 +15,17 @@ for (const load of loads) {
     print(`\n${load.submitters} submitting, ${load.outstanding} outstanding each, ${network}`)
     for (const loss of losses) {
       const result = runLossy({ seed: 1, loss, reorders, measureMs: 300, ...load })
+      print(`  ${String(loss * 100).padStart(2)} % ${describe(result)}`)
+    }
+  }
+}
+
+for (const submitters of [1, 5]) {
+  for (const roundTripMs of [20, 60]) {
+    print(`\n${submitters} submitting, 3 outstanding each, round trips of ${roundTripMs} ms`)
+    for (const loss of losses) {
+      const times = { roundTripMs, warmUpMs: 2_000, measureMs: 20_000 }
+      const result = runLossy({ seed: 1, loss, submitters, outstanding: 3, ...times })
       print(`  ${String(loss * 100).padStart(2)} % ${describe(result)}`)
     }
   }

@@ -4,7 +4,7 @@
  */
 import { type MemberId, memberId } from '../../../common/member.ts'
 import { type Random, seededRandom } from '../../../common/random.ts'
-import type { ProposalId } from '../../../replication/protocol.ts'
+import type { BarrierId, ProposalId } from '../../../replication/protocol.ts'
 import type { LogIndex } from '../../../replication/replicated-log.ts'
 import type { SequencerConfig } from '../../../replication/sequencer/config.ts'
 import { SequencerCore } from '../../../replication/sequencer/core.ts'
@@ -20,7 +20,14 @@ export type LossRunOptions = {
   /** Commands in flight at each submitting member, and how many members submit. */
   readonly outstanding: number
   readonly submitters?: number
+  readonly warmUpMs?: number
   readonly measureMs?: number
+  /** Between any two members, on top of a local network's. Each delay varies by a tenth. */
+  readonly roundTripMs?: number
+  /** When the measured time begins, the last member is cut off for this long. */
+  readonly cutOffMs?: number
+  /** Each command follows a linearizable read. */
+  readonly reads?: boolean
   /** Datagrams from one member to another may overtake each other. */
   readonly reorders?: boolean
   readonly config?: Partial<SequencerConfig>
@@ -40,7 +47,10 @@ export type LossRunResult = {
   readonly unneededPerCommand: number
   readonly suppressedPerCommand: number
   readonly probesPerCommand: number
+  readonly barrierAsksPerCommand: number
   readonly delivered: number
+  /** The views that were proposed since the start, the first one included. */
+  readonly views: number
 }
 
 const memberCount = 5
@@ -53,7 +63,6 @@ const diskMs = 0.02
 const turnMs = 0.01
 const wakeEveryMs = 1
 const formingMs = 2_000
-const warmUpMs = 50
 
 export function runLossy(options: LossRunOptions): LossRunResult {
   return new LossyGroup(options).run()
@@ -67,6 +76,7 @@ type Counts = {
   readonly answered: number
   readonly suppressed: number
   readonly probes: number
+  readonly barrierAsks: number
 }
 
 class Member {
@@ -92,11 +102,13 @@ class LossyGroup {
   readonly #sentMs = new Map<ProposalId, number>()
   readonly #latenciesMs: number[] = []
   #loss = 0
+  #cutOffUntilMs = 0
   #lastProposal = 0
   #isMeasuring = false
   #datagrams = 0
   #lost = 0
   #unneeded = 0
+  #barrierAsks = 0
 
   constructor(options: LossRunOptions) {
     this.#options = options
@@ -123,6 +135,7 @@ class LossyGroup {
 
   run(): LossRunResult {
     const { loss, measureMs = 500, outstanding, submitters = memberCount } = this.#options
+    const { warmUpMs = 50, cutOffMs = 0 } = this.#options
     for (const member of this.#members) {
       this.#tickLater(member)
       this.#pumpLater(member)
@@ -130,10 +143,11 @@ class LossyGroup {
     this.#runUntil(formingMs, () => this.#members.every(({ core }) => !core.unavailableReason()))
     this.#loss = loss
     for (const member of this.#members.slice(0, submitters)) {
-      for (let count = 0; count < outstanding; count += 1) this.#submit(member)
+      for (let count = 0; count < outstanding; count += 1) this.#begin(member)
     }
     this.#runFor(warmUpMs)
     this.#isMeasuring = true
+    this.#cutOffUntilMs = this.#queue.nowMs + cutOffMs
     const before = this.#counts()
     this.#runFor(measureMs)
     const after = this.#counts()
@@ -156,7 +170,9 @@ class LossyGroup {
       unneededPerCommand: grown('unneeded') / delivered,
       suppressedPerCommand: grown('suppressed') / delivered,
       probesPerCommand: grown('probes') / delivered,
+      barrierAsksPerCommand: grown('barrierAsks') / delivered,
       delivered,
+      views: Math.max(...this.#members.map(({ core }) => core.node.joinTable.highestViewNumber)),
     }
   }
 
@@ -167,6 +183,7 @@ class LossyGroup {
       datagrams: this.#datagrams,
       lost: this.#lost,
       unneeded: this.#unneeded,
+      barrierAsks: this.#barrierAsks,
       asked: sum((core) => core.node.repairCounters.asked),
       answered: sum((core) => core.node.repairCounters.answered),
       suppressed: sum((core) => core.node.repairCounters.suppressed),
@@ -193,6 +210,16 @@ class LossyGroup {
       this.#pumpLater(member)
       this.#tickLater(member)
     })
+  }
+
+  #begin(member: Member): void {
+    if (this.#options.reads !== true) {
+      this.#submit(member)
+      return
+    }
+    this.#lastProposal += 1
+    member.core.readBarrier(this.#lastProposal as BarrierId)
+    this.#pumpLater(member)
   }
 
   #submit(member: Member): void {
@@ -238,6 +265,7 @@ class LossyGroup {
         this.#pumpLater(member)
       })
     }
+    for (const _ of ready.barriers) this.#submit(member)
     for (const { index, commands } of ready.deliver) {
       core.advance({ kind: 'applied', index })
       core.advance({ kind: 'appliedDurably', index })
@@ -251,23 +279,32 @@ class LossyGroup {
     const sentMs = this.#sentMs.get(proposal) ?? 0
     this.#sentMs.delete(proposal)
     if (this.#isMeasuring) this.#latenciesMs.push(this.#queue.nowMs - sentMs)
-    this.#submit(member)
+    this.#begin(member)
   }
 
   #send(from: Member, to: MemberId | 'others', message: SequencerMessage): void {
     const isAnswer = to !== 'others'
+    this.#barrierAsks += message.parts.filter(({ kind }) => kind === 'barrierAsk').length
     for (const target of this.#members) {
       if (target === from || (isAnswer && target.id !== to)) continue
       this.#datagrams += 1
       this.#spend(from)
-      if (this.#random.next() < this.#loss) this.#lost += 1
+      const isLost =
+        this.#random.next() < this.#loss || this.#isCutOff(from) || this.#isCutOff(target)
+      if (isLost) this.#lost += 1
       else this.#carry(from, target, message, isAnswer)
     }
   }
 
+  #isCutOff(member: Member): boolean {
+    return this.#queue.nowMs < this.#cutOffUntilMs && member === this.#members.at(-1)
+  }
+
   #carry(from: Member, target: Member, message: SequencerMessage, isAnswer: boolean): void {
     const leavesMs = Math.max(from.busyUntilMs, this.#queue.nowMs)
-    const latencyMs = latencyMinMs + this.#random.next() * (latencyMaxMs - latencyMinMs)
+    const oneWayMs = (this.#options.roundTripMs ?? 0) / 2
+    const spreadMs = latencyMaxMs - latencyMinMs + oneWayMs / 10
+    const latencyMs = oneWayMs + latencyMinMs + this.#random.next() * spreadMs
     const lastMs = this.#options.reorders === true ? 0 : (target.lastArrivalMs[from.id] ?? 0)
     const atMs = Math.max(leavesMs + latencyMs, lastMs + 1e-6)
     target.lastArrivalMs[from.id] = atMs
