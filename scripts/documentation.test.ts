@@ -55,17 +55,6 @@ it('the README links to the index, and that to every page of the manual', () => 
   expect(manual.filter((page) => !index.includes(`](${page.slice('docs/'.length)})`))).toEqual([])
 })
 
-it('the guides stay short enough to be read', () => {
-  const wordsIn = (some: readonly string[]): number =>
-    some.map(textOf).join('\n').trim().split(/\s+/).length
-  const guides = pages.filter((page) =>
-    /^(docs\/(using|operating|integrating)|deploy)\//.test(page),
-  )
-  expect(guides).toContain('docs/operating/backup.md')
-  expect(guides.filter((page) => wordsIn([page]) > 750)).toEqual([])
-  expect(wordsIn(guides)).toBeLessThanOrEqual(20_000)
-})
-
 describe.each(pages)('%s', (page) => {
   it('has links that lead somewhere', () => {
     const links = [...withoutCode(textOf(page)).matchAll(/\]\(([^)\s]+)\)/g)].map(
