@@ -79,7 +79,7 @@ function addLoginCommands(program: Command, context: () => Context): void {
       const password = await readSecret('Password', secretFrom(context(), passwordFile))
       const session = await logIn(context(), { username, password, stayLoggedIn: stay })
       const { idleTimeoutSeconds, account } = session
-      const idle = `The session ends after ${idleText(idleTimeoutSeconds)}`
+      const idle = `The session ends after ${idleText(idleTimeoutSeconds)}.`
       printResult(
         context(),
         { account, idleTimeoutSeconds },

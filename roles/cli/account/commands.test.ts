@@ -39,7 +39,9 @@ describe('logging in', () => {
     const { run, sent, secret } = await withAnswers(answers)
     const { said } = await run(`login ann --stay --password-file ${secret}`)
     expect(sent[0]?.body).toMatchObject({ stayLoggedIn: true })
-    expect(said).toMatch(/30 idle days\nThis account is suspended.*\nReason: Too many.+returns\n$/)
+    expect(said).toMatch(
+      /30 idle days\.\nThis account is suspended.*\nReason: Too many.+returns\n$/,
+    )
     expect((await run('whoami')).said).toMatch(/standing +This account is suspended/)
   })
 
