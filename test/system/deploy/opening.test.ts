@@ -20,12 +20,13 @@ const lacks = needs(linux, root, missingForImage(), program('weed'), program('cu
 /** The commands in the code blocks of a guide, by block. */
 function commandsIn(guide: string): string[][] {
   const text = readFileSync(assetPath(`docs/operating/${guide}`), 'utf8')
-  return [...text.matchAll(/^```sh\n(.*?)\n```/gms)].map(([, block = '']) =>
-    block.split('\n').map((line) => line.replace(/\s+# .*/, '')),
-  )
+  return [...text.matchAll(/^```(sh|console)\n(.*?)\n```/gms)].map(([, kind, block = '']) => {
+    const commands = kind === 'sh' ? block.split('\n') : (block.match(/(?<=^\$ ).*/gm) ?? [])
+    return commands.map((line) => line.replace(/\s+# .*/, ''))
+  })
 }
 
-const [[init = '', ...install] = [], [addOperator = '', ...makeItYours] = []] =
+const [[init = ''] = [], install = [], [addOperator = '', ...makeItYours] = []] =
   commandsIn('opening.md')
 const restore =
   commandsIn('backup.md')
