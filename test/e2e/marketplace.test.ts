@@ -4,6 +4,7 @@ import { eventually } from '../../platform/until.ts'
 import { startCluster, type TestCluster } from '../../torture/cluster/temporary-cluster.ts'
 import { differences } from '../../torture/cluster/databases.ts'
 import { expectNoDifferences } from './audit.ts'
+import { manualTests } from './manual.ts'
 import { memberWithRole, untilReady } from './outages.ts'
 import { patientWith } from './patience.ts'
 import { startWorkload, type Workload, moreWork } from './workload.ts'
@@ -32,6 +33,8 @@ it('status shows that all 19 processes are ready', () => {
   expect(processes).toHaveLength(19)
   expect(processes.every(({ probe }) => probe.ready)).toBe(true)
 })
+
+manualTests(() => cluster)
 
 it('kill -9 of the Raft leader only delays calls, and nothing is lost [E4, L12]', async () => {
   workload = await startWorkload(cluster.report, traders)
