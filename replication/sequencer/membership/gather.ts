@@ -169,7 +169,11 @@ export function receiveCurrentView(
   // A delayed datagram may speak of an earlier view, or of less than this member has acknowledged.
   // Following it would drop entries that others may count on.
   const isEarlier = compareViewIds(view.id, node.hardState.installed?.id) < 0
-  if (isEarlier || receivedUpTo <= node.log.receivedUpTo) return
+  if (isEarlier || receivedUpTo < node.log.receivedUpTo) return
+  // A joining member may hold all entries and not know that they are stable, as after a restart.
+  // Only a catch-up lets it apply them, and it gets no vote until it has.
+  const hasUnapplied = node.role === 'joining' && receivedUpTo > node.stableUpTo
+  if (receivedUpTo === node.log.receivedUpTo && !hasUnapplied) return
   // The other members of the view have the same entries, or will have them soon.
   const others = view.members.map(({ id }) => id).filter((id) => id !== from && id !== node.self)
   const holders = [from, ...others].map((id) => ({ id, firstRetained, receivedUpTo }))

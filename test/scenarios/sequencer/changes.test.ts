@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { memberId } from '../../../common/member.ts'
 import type { GroupAction } from '../../../replication/replicated-log.ts'
 import { decodeHardState } from '../../../replication/sequencer/log/disk-format.ts'
+import { noneGlobal } from '../../../replication/sequencer/view.ts'
 import { addressOf } from '../../simulation/member/peers.ts'
 import { ScenarioGroup } from './group.ts'
 import { ByteWriter } from '../../../common/bytes.ts'
@@ -100,6 +101,23 @@ describe('a change is refused', () => {
     expect(answers.filter((line) => /Another change came first/.test(line))).toHaveLength(1)
     expect(voters(2)).toHaveLength(4)
   })
+})
+
+it('a joining member that holds the whole log applies it, although nobody writes', () => {
+  const { group, ask, run, voters } = founded(3, 1)
+  // It gets no vote for now, because it seems to have applied nothing.
+  group.rewriteMessages(({ header, parts }) => ({
+    header,
+    parts: parts.map((part) => (part.kind === 'candidate' ? { ...part, upTo: noneGlobal } : part)),
+  }))
+  group.start(3)
+  expect(ask(0, add(3))).toMatch(/done/)
+  // The crash undoes what it has applied since its last write to the log.
+  group.crash(3)
+  group.rewriteMessages((message) => message)
+  group.start(3)
+  run()
+  expect(voters(0)).toEqual([0, 1, 2, 3])
 })
 
 describe('disks from the past', () => {
