@@ -22,7 +22,6 @@ import { backupBench } from './history/backup.ts'
 import { historyBench } from './history/command.ts'
 import { spaceBench } from './history/space.ts'
 import { ledgerBench } from './ledger/command.ts'
-import { networkBench } from './network/command.ts'
 import { officeBench } from './office/command.ts'
 import { ordersBench } from './orders/command.ts'
 import { overloadBench } from './overload/command.ts'
@@ -70,13 +69,13 @@ export async function runBench(words: readonly string[]): Promise<number> {
     )
     .addOption(basePortOption('a new cluster'))
     .addHelpText('after', `${mixHelp.join('\n')}\n${besideHelp}`)
+    .addHelpText('after', '\n./agora bench network measures trade on machines that are far apart.')
     .enablePositionalOptions()
   const measure = (flags: MarketplaceFlags, scope: Scope): Promise<Report> =>
     flags.together ? measureTogether(flags, scope) : measureInTurns(flags, scope)
   benchmark(measure, program)
     .addCommand(failuresBench())
     .addCommand(idleBench())
-    .addCommand(networkBench())
     .addCommand(browsingBench())
     .addCommand(frontPageBench())
     .addCommand(feedBench())

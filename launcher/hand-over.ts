@@ -21,7 +21,11 @@ export function addTestPrograms(program: Command): void {
   handOver(
     program.command('bench'),
     'measure the marketplace or one database group',
-    async (words) => (await import('../bench/main.ts')).runBench(words),
+    // That benchmark uses the machines of torture/, which bench/main.ts may not import.
+    async (words) =>
+      words[0] === 'network'
+        ? (await import('../bench/network/command.ts')).runNetworkBench(words.slice(1))
+        : (await import('../bench/main.ts')).runBench(words),
   )
   handOver(
     program.command('torture'),

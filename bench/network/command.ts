@@ -32,20 +32,23 @@ const EXIT_CANNOT_RUN = 2
 const settleMs = 4_000
 const pingEveryMs = 500
 
-export function networkBench(): Command {
-  const command = new Command('network')
-    .description('measure trade on five machines with delay and loss between them; needs root')
+/** Resolves with the exit code: 1 after a failed call, an election or a new view. */
+export async function runNetworkBench(words: readonly string[]): Promise<number> {
+  const command = new Command('agora bench network')
+    .description('Measure trade on five machines with delay and loss between them. Needs root.')
     .option('--round-trips <list>', 'ms between any two machines', positives, [1, 20, 60])
     .option('--loss <list>', 'percent of all packets, at each round trip', percentages, [0, 1])
     .option('--clients <n>', 'buyers, and as many sellers', positive, 3)
     .option('--seconds <n>', 'measured time on each network', positive, 35)
     .option('--warm-up <n>', 'seconds of trade before the first network', positive, 30)
     .addOption(new Option('--inside <folder>').hideHelp())
-  return benchmark(measure, command).action(async () => {
+  benchmark(measure, command).action(async () => {
     const flags = command.opts<NetworkFlags>()
     if (flags.inside !== undefined) await measureAndReport(measure, flags)
-    else process.exitCode = await startInside(command.parent?.args ?? [])
+    else process.exitCode = await startInside(words)
   })
+  await command.parseAsync([...words], { from: 'user' })
+  return Number(process.exitCode ?? 0)
 }
 
 function percentages(text: string): number[] {
@@ -62,7 +65,7 @@ async function startInside(words: readonly string[]): Promise<number> {
     return EXIT_CANNOT_RUN
   }
   ignoreUsersSettings()
-  const bench = [process.execPath, assetPath('dist/launcher/main.js'), 'bench']
+  const bench = [process.execPath, assetPath('dist/launcher/main.js'), 'bench', 'network']
   return await runInside(layout.length, [...bench, ...words])
 }
 
@@ -107,8 +110,9 @@ async function trade({ hosts, crowd, link, seconds, signal }: Trade): Promise<Ne
       await sleep(pingEveryMs)
     }
   }
-  const measured = await crowd.run({ warmUpMs: settleMs, measuredMs: keepPinging, signal })
-  restore()
+  const measured = await crowd
+    .run({ warmUpMs: settleMs, measuredMs: keepPinging, signal })
+    .finally(restore)
   const counts = countsBetween(before, await readCounts(hosts.replicas))
   return { link, measuredRoundTripMs: median(pingsMs), measured, counts }
 }

@@ -17,6 +17,7 @@ const pureCore = [
   'replication/replicated-log',
   'replication/refused-change',
   'replication/halted-voters',
+  'replication/shortest-time',
 ]
 /** What those need who start and operate the marketplace. */
 const marketplace = [
@@ -76,6 +77,7 @@ export const mayImport = {
     'deploy',
     'bench',
   ],
+  'bench/network': [...marketplace, 'demo', 'cluster', 'bench', 'torture/cluster'],
   launcher: [
     ...marketplace,
     'demo',
@@ -104,8 +106,9 @@ export const mayImport = {
 
 /**
  * These count as top-level folders. The cluster starts an office, whose commands use the cluster.
+ * A torture run uses parts of the benchmarks, and one benchmark uses its machines.
  */
-export const ownLayers = ['office/cli']
+export const ownLayers = ['office/cli', 'bench/network']
 
 const ofRoles = (part) => ['buyer', 'seller', 'roles'].map((folder) => `${folder}/${part}`)
 
