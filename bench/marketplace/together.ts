@@ -27,7 +27,6 @@ export async function measureTogether(flags: MarketplaceFlags, scope: Scope): Pr
     throw new Error('--together needs --beside. "--beside ." compares this build with itself.')
   }
   const sides = await openSides(flags, scope)
-  for (const { cluster } of sides) cluster?.resume()
   const paragraphs = [machineLine()]
   let isFailed = false
   for (const mix of flags.mix) {

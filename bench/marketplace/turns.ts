@@ -20,6 +20,7 @@ export type MarketplaceFlags = {
   readonly warmUp: number
   readonly repeat?: number
   readonly beside?: readonly string[]
+  /** All marketplaces are loaded at once: see together.ts. */
   readonly together?: boolean
   readonly dataDir?: string
   readonly basePort: number
@@ -50,7 +51,7 @@ export async function measureInTurns(flags: MarketplaceFlags, scope: Scope): Pro
   return { paragraphs: [machineLine(), formatRuns(runs)], isFailed }
 }
 
-/** If there are several, all of them are paused. */
+/** Those that take turns are paused. */
 export async function openSides(flags: MarketplaceFlags, scope: Scope): Promise<Side[]> {
   const { signal } = scope
   if (flags.dataDir !== undefined) {
@@ -69,9 +70,9 @@ export async function openSides(flags: MarketplaceFlags, scope: Scope): Promise<
     const target = await cluster.start(flags.basePort + sides.length * portsApart)
     const sellers = { ...target, servers: target.sellers }
     await (items === undefined ? seed(sellers) : seedGenerated(sellers, items, signal))
-    if (setups.length === 1) return [{ name, target }]
-    await cluster.pause()
-    sides.push({ name, target, cluster })
+    const takesTurns = setups.length > 1 && !flags.together
+    if (takesTurns) await cluster.pause()
+    sides.push({ name, target, ...(takesTurns && { cluster }) })
   }
   return sides
 }

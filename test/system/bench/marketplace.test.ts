@@ -1,5 +1,6 @@
 /** `./agora bench` of a marketplace, of search and of datagrams: it reports, and leaves nothing. */
 import { describe, expect, it } from 'vitest'
+import { packageRoot } from '../../../platform/assets.ts'
 import { linux, needs } from '../../../platform/testing/needs.ts'
 import { firstPort } from '../../../platform/testing/ports.ts'
 import { nodeOptionsWith } from '../../../torture/cluster/settings.ts'
@@ -21,6 +22,17 @@ describe('./agora bench', needs(linux), () => {
     expect(await run.ended, run.said.err).toBe(130)
     expect(clusters()).toEqual([])
     expect(run.processes()).toEqual([])
+  })
+
+  it('loads two marketplaces together, and compares what a call costs them', async () => {
+    const load = '--mix item --clients 1 --items 50 --seconds 2 --warm-up 1 --repeat 1'
+    const { said, ended, processes } = bench(
+      ['--together', '--beside', packageRoot, ...load.split(' ')],
+      { NODE_OPTIONS: nodeOptionsWith('test/system/bench/small-marketplace.mjs') },
+    )
+    expect(await ended, said.err).toBe(0)
+    expect(said.out).toMatch(/processor ms\*\* \| [\d.]+ \| [\d.]+ \| [\d.]+ \(/)
+    expect(processes()).toEqual([])
   })
 
   it.each([
