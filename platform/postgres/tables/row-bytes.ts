@@ -45,10 +45,12 @@ export function changedBytes(
   if (before === undefined) return { added: rowBytes(row), dropped: 0 }
   let added = 0
   let dropped = 0
-  for (const column in row) {
-    const isShared = row[column] === before[column]
-    added += isShared ? valueBytes : rowBytes(row[column])
-    dropped += isShared ? valueBytes : rowBytes(before[column])
+  // V8 would optimize a `for … in` loop for one table, discard that at the next, and begin again.
+  for (const column of Object.keys(row)) {
+    const value = row[column]
+    const former = before[column]
+    added += value === former ? valueBytes : rowBytes(value)
+    dropped += value === former ? valueBytes : rowBytes(former)
   }
   return { added, dropped }
 }

@@ -31,8 +31,9 @@ export type Guess = { readonly table: AnyTable; readonly keys: readonly AnyRow[]
 
 /** Identifies a row. Keys contain no NUL. */
 export function keyText(table: AnyTable, row: object): string {
-  const parts = table.key.map((column) => String((row as AnyRow)[column]))
-  return parts.length === 1 ? (parts[0] as string) : parts.join('\0')
+  const { key } = table
+  if (key.length === 1) return String((row as AnyRow)[key[0] as string])
+  return key.map((column) => String((row as AnyRow)[column])).join('\0')
 }
 
 export function selectByKeys(table: AnyTable, keys: readonly AnyRow[]): Statement {
@@ -209,7 +210,7 @@ function keyArrays(table: AnyTable, rows: readonly AnyRow[]): unknown[][] {
 }
 
 function asJson(table: AnyTable, rows: readonly AnyRow[]): string {
-  if (!Object.values(table.columns).includes('bytea')) return JSON.stringify(rows)
+  if (!layoutOf(table.columns).hasBytes) return JSON.stringify(rows)
   return JSON.stringify(rows, function (this: AnyRow, key, value) {
     const given = this[key]
     return Buffer.isBuffer(given) ? `\\x${given.toString('hex')}` : value
@@ -232,31 +233,40 @@ export function storedRow(
   row: object,
   before?: AnyRow,
 ): AnyRow {
-  const copy: Record<string, unknown> = { ...blankRowOf(table.columns) }
-  let columns = 0
-  for (const column in table.columns) {
-    const type = table.columns[column] as ColumnType
-    const value = (row as AnyRow)[column]
-    const isStored = value === null || (type !== 'bytea' && value === before?.[column])
-    const stored = isStored ? value : storedValue(type, value, before?.[column])
+  const { columns, blankRow } = layoutOf(table.columns)
+  const copy: Record<string, unknown> = { ...blankRow }
+  for (const { name, type } of columns) {
+    const value = (row as AnyRow)[name]
+    if (value === null) continue
+    const former = before?.[name]
+    const stored = type !== 'bytea' && value === former ? value : storedValue(type, value, former)
     if (stored === undefined)
-      assert(false, `${table.name}.${column} is a ${type}, not ${typeof value}`)
-    copy[column] = stored
-    columns += 1
+      assert(false, `${table.name}.${name} is a ${type}, not ${typeof value}`)
+    copy[name] = stored
   }
-  assert(Object.keys(row).length === columns, `a row of ${table.name} has exactly its columns`)
+  if (Object.keys(row).length !== columns.length)
+    assert(false, `a row of ${table.name} has exactly its columns`)
   return Object.freeze(copy)
 }
 
-const blankRows = new WeakMap<object, AnyRow>()
+/** What follows from the columns of a table, and is needed for each of its rows. */
+type Layout = {
+  readonly columns: readonly { readonly name: string; readonly type: ColumnType }[]
+  /** V8 makes a hash table of an object that gets 20 properties one by one. That is six times as large. */
+  readonly blankRow: AnyRow
+  readonly hasBytes: boolean
+}
 
-/** V8 makes a hash table of an object that gets 20 properties one by one. That is six times as large. */
-function blankRowOf(columns: object): AnyRow {
-  const known = blankRows.get(columns)
+const layouts = new WeakMap<AnyTable['columns'], Layout>()
+
+function layoutOf(types: AnyTable['columns']): Layout {
+  const known = layouts.get(types)
   if (known !== undefined) return known
-  const blank = Object.fromEntries(Object.keys(columns).map((column) => [column, null]))
-  blankRows.set(columns, blank)
-  return blank
+  const columns = Object.entries(types).map(([name, type]) => ({ name, type }))
+  const blankRow = Object.fromEntries(columns.map(({ name }) => [name, null]))
+  const layout = { columns, blankRow, hasBytes: columns.some(({ type }) => type === 'bytea') }
+  layouts.set(types, layout)
+  return layout
 }
 
 /** Undefined if the value is not of this type. */
