@@ -46,7 +46,8 @@ export function postgresqlConf(options: { readonly maxConnections: number }): st
     wal_writer_delay: '5s',
     bgwriter_delay: '10s',
     autovacuum_max_workers: 1,
-    autovacuum_naptime: '30s',
+    // Each round starts a process, and after an ANALYZE every statement is planned again.
+    autovacuum_naptime: '2min',
     // ANALYZE sorts each column of 300 times as many rows, jsonb too. With the usual 100, all replicas
     // spend a second on that at the same moment, and most often when they are busiest.
     default_statistics_target: 10,
