@@ -2,7 +2,7 @@
  * Decides payments, and keeps them in memory and in the ledger. There is one decision for each
  * reference, and callers get it only when it is durable.
  */
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import { AppError } from '../common/errors.ts'
 import {
@@ -266,5 +266,5 @@ function declineReason(
 }
 
 function digest(seed: number, reference: string, purpose: string): string {
-  return createHash('sha256').update(`${seed}:${purpose}:${reference}`).digest('hex')
+  return hash('sha256', `${seed}:${purpose}:${reference}`)
 }

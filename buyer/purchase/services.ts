@@ -2,7 +2,7 @@
  * The records of purchases, over the client of the customers group. The request id of each step is
  * derived from the step, so a step that is repeated, on whichever server, takes effect once.
  */
-import { createHash, randomUUID } from 'node:crypto'
+import { hash, randomUUID } from 'node:crypto'
 import { assert } from '../../common/assert.ts'
 import { isErrorCode } from '../../common/errors.ts'
 import { noneQueued, type Tier } from '../../common/fair-queue.ts'
@@ -118,7 +118,7 @@ function recordedWith(step: Step) {
 
 /** Kept for minutes only. Later repeats are harmless, too: every step is idempotent by itself. */
 export function contextOf(...step: string[]) {
-  const requestId = createHash('sha256').update(JSON.stringify(step)).digest('base64url')
+  const requestId = hash('sha256', JSON.stringify(step), 'base64url')
   return { requestId, fingerprint: '', keepForADay: false }
 }
 

@@ -1,5 +1,5 @@
 /** The version of a cart: the same for the same items, units, prices, names and delivery. */
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import type { Delivery } from '../../common/orders/shipping.ts'
 import type { CartLine } from './tables.ts'
 
@@ -18,5 +18,5 @@ export function cartVersion(lines: readonly CartLine[], delivery?: Delivery | nu
     if (amount > 0) texts.push(`postage ${sender} ${amount}`)
   }
   // By code unit. Each item has one line, so the order is always the same.
-  return createHash('sha256').update(texts.sort().join('\n')).digest('base64url').slice(0, 16)
+  return hash('sha256', texts.sort().join('\n'), 'base64url').slice(0, 16)
 }

@@ -1,5 +1,5 @@
 /** Writes the mails of this group, and decides which links work. */
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { type LinkKind, type MailCause, mailboxOf } from '../../common/office/mail.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { type Addressee, noticesSinceVersion, writeMail } from '../../replication/mail/rows.ts'
@@ -38,7 +38,7 @@ export async function mailAccount(
 }
 
 const digestOf = (...parts: readonly unknown[]): string =>
-  createHash('sha256').update(JSON.stringify(parts)).digest('base64url').slice(0, 22)
+  hash('sha256', JSON.stringify(parts), 'base64url').slice(0, 22)
 
 /**
  * A link works while it has this stamp, so no link has to be stored. Using it changes the stamp, and

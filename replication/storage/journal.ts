@@ -10,9 +10,10 @@
  * A record has the version of its row. Later versions must keep the fields before the row: this one
  * would take any other record for a torn one.
  */
-import { constants } from 'node:fs'
+import { constants, write } from 'node:fs'
 import { type FileHandle, open, stat } from 'node:fs/promises'
 import { dirname } from 'node:path'
+import { promisify } from 'node:util'
 import { crc32 } from 'node:zlib'
 import { assert } from '../../common/assert.ts'
 import type { StoredEntry } from '../protocol.ts'
@@ -21,6 +22,9 @@ import { decodeEntries, encodeEntries, LogCorruption } from './framing.ts'
 const pageBytes = 4_096
 const pages = 256
 const headerBytes = 24
+
+/** FileHandle.write() allocates two native buffers for each call, which burden the garbage collector. */
+const writeAt = promisify(write)
 
 export class Journal {
   readonly #file: FileHandle
@@ -89,7 +93,7 @@ export class Journal {
     record.set(row, headerBytes)
     record.writeUInt32BE(checksum(record, this.#mark, page), 0)
     this.#nextPage += Math.ceil(length / pageBytes)
-    const { bytesWritten } = await this.#file.write(record, 0, length, page * pageBytes)
+    const { bytesWritten } = await writeAt(this.#file.fd, record, 0, length, page * pageBytes)
     assert(bytesWritten === length, 'the file has room for the record')
     return true
   }

@@ -2,7 +2,7 @@
  * Sessions of sellers and buyers. A session token is 256 random bits that only the client keeps.
  * The customers group stores its SHA-256 and decides whether the session has expired.
  */
-import { createHash, randomBytes } from 'node:crypto'
+import { hash as hashOnce, randomBytes } from 'node:crypto'
 import type { Request } from 'express'
 import { assert } from '../../common/assert.ts'
 import type { RequestDeadline } from '../../common/deadline.ts'
@@ -233,7 +233,7 @@ export function newToken(): string {
 }
 
 export function tokenHash(token: string): Buffer {
-  return createHash('sha256').update(token).digest()
+  return hashOnce('sha256', token, 'buffer')
 }
 
 /** The token in the Authorization header. UNAUTHENTICATED when there is none. */
