@@ -8,6 +8,7 @@ import { watchCertificates } from '../platform/observability/certificates.ts'
 import { createLogger } from '../platform/observability/log.ts'
 import { createMetrics } from '../platform/observability/metrics.ts'
 import { withoutCredentials } from '../platform/secrets/hide.ts'
+import { collectGarbageWhenQuiet } from '../platform/idle-garbage.ts'
 import { onShutdown } from '../platform/shutdown.ts'
 import { RefusedFile } from '../platform/text-file.ts'
 import { createPaymentApp } from './app.ts'
@@ -23,6 +24,7 @@ for (const warning of config.warnings) logger.warn(warning)
 
 let server: HttpServer | undefined
 let payments: Payments | undefined
+collectGarbageWhenQuiet()
 onShutdown(async () => {
   await server?.close(GRACE_MS)
   await payments?.close()

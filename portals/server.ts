@@ -25,6 +25,7 @@ import { createMetrics } from '../platform/observability/metrics.ts'
 import { createRequestLog } from '../platform/observability/request-log.ts'
 import { addReflection } from '../platform/rpc/reflection.ts'
 import { reasonsKeyOf } from '../platform/secrets/cluster-secret.ts'
+import { collectGarbageWhenQuiet } from '../platform/idle-garbage.ts'
 import { onShutdown } from '../platform/shutdown.ts'
 import { createSettings } from '../roles/server/settings.ts'
 import { requireStoredDecimals } from '../roles/server/stored-decimals.ts'
@@ -84,6 +85,7 @@ try {
   const app = createHttpApp({ requestLog, metrics, readiness, reasonsKey, certificates }, () => {})
   const http = await listenHttp(app, { host, port: ports.http, tls, logger })
   logger.info({ address: formatHostPort(address) }, 'serving')
+  collectGarbageWhenQuiet()
   onShutdown(async () => {
     stopping.abort()
     await Promise.all([http.close(), ...stops.map((stop) => stop())])

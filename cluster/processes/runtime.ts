@@ -1,30 +1,42 @@
 /** How Node.js runs the processes of a cluster. */
 import { assetPath } from '../../platform/assets.ts'
+import { heapFloorMiB } from '../../platform/idle-garbage.ts'
 import { readText } from '../../platform/text-file.ts'
 
-/** Node.js 20 rejects its compiled code with the flags below anyway, so these cost nothing more. */
-const flagsOfNode20 = [
-  // Its only optimizing compiler is expensive, so code must be hotter to be worth it.
-  '--interrupt-budget=500000',
-  // In MiB. A start fills most of this, and would be interrupted to look for garbage.
-  '--initial-old-space-size=48',
-]
-
 /**
- * V8's defaults suit one large process on many cores. Here many small ones share a few.
- *
- * With some other flags, V8 rejects the compiled code that Node.js brings for its own modules, and
- * each process compiles them again. A test checks that these do not.
+ * By major version, because Node.js does not start with a flag that its V8 no longer knows. With
+ * these flags, V8 rejects the compiled code that Node.js brings for its own modules. That adds about
+ * 20 ms to the start of a process.
  */
-export const nodeFlags = [
+const flagsOfVersion: Readonly<Record<number, readonly string[]>> = {
+  20: [
+    // Its only optimizing compiler is expensive, so code must be hotter to be worth it.
+    '--interrupt-budget=500000',
+    // In MiB. A start fills most of this, and would be interrupted to look for garbage.
+    '--initial-old-space-size=48',
+  ],
+  26: [
+    // Otherwise a busy replica marks its whole heap every two seconds, to free 8 MiB.
+    `--initial-old-space-size=${heapFloorMiB}`,
+    // A quiet process frees its garbage itself: see platform/idle-garbage.ts.
+    '--expose-gc',
+    // Most code is only warm. It gets the cheap compiler sooner, and the expensive one later.
+    '--invocation-count-for-maglev=100',
+    '--minimum-invocations-after-ic-update=100',
+    '--invocation-count-for-turbofan=30000',
+  ],
+}
+
+/** V8's defaults suit one large process on many cores. Here many small ones share a few. */
+export const nodeFlags: readonly string[] = [
   // The young generation keeps one small size, in MiB, instead of growing and shrinking.
   '--min-semi-space-size=4',
   '--max-semi-space-size=4',
   // Waking other threads for these small jobs costs more than they help.
   '--single-threaded-gc',
   '--no-concurrent-sparkplug',
-  ...(process.versions.node.startsWith('20.') ? flagsOfNode20 : []),
-] as const
+  ...(flagsOfVersion[Number.parseInt(process.versions.node, 10)] ?? []),
+]
 
 /** For the user. Undefined if this version of Node.js is the recommended one, or newer. */
 export function nodeAdvice(version: string): string | undefined {

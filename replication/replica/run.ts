@@ -4,6 +4,7 @@ import { parseArgs } from 'node:util'
 import { messageOf } from '../../common/errors.ts'
 import type { Member } from '../../common/host-port.ts'
 import { createLogger } from '../../platform/observability/log.ts'
+import { collectGarbageWhenQuiet } from '../../platform/idle-garbage.ts'
 import { onShutdown } from '../../platform/shutdown.ts'
 import { startTraces } from '../../platform/observability/traces.ts'
 import { type ReplicaPlan, replicaName } from './plan.ts'
@@ -37,6 +38,7 @@ export async function runReplica<Body extends { readonly type: string }, M>(
   }
   await startTraces({ name: replicaName(plan), logger })
   const starting: Promise<Replica> = startReplica(plan, { logger, onFatal, configured })
+  collectGarbageWhenQuiet()
   onShutdown(async () => {
     isEnding = true
     await (await starting).stop()

@@ -20,6 +20,7 @@ import { createMetrics, type Metrics } from '../../platform/observability/metric
 import { createRequestLog } from '../../platform/observability/request-log.ts'
 import { startTraces } from '../../platform/observability/traces.ts'
 import { reasonsKeyOf } from '../../platform/secrets/cluster-secret.ts'
+import { collectGarbageWhenQuiet } from '../../platform/idle-garbage.ts'
 import { onShutdown } from '../../platform/shutdown.ts'
 import { batchLimits } from '../api/batch-limits.ts'
 import type { ShopConfig } from '../config.ts'
@@ -246,6 +247,7 @@ export async function serveShop(
       await stop()
       shop.closeGroups()
     }
+    collectGarbageWhenQuiet()
     onShutdown(stopAll, logger, { timeoutMs: 3 * GRACE_MS })
   } catch (error) {
     logger.fatal({ err: error, address: formatHostPort(address) }, 'cannot serve')
