@@ -7,6 +7,7 @@ import {
   formatHostPort,
   type HostPort,
   type Member,
+  isLoopback,
   parseHostPort,
   parseMember,
 } from '../../common/host-port.ts'
@@ -116,11 +117,13 @@ export function sequencerConfig(
   members: readonly Member[],
   membersVariable: string,
 ) {
+  // Each datagram costs a system call and a cipher, and only a real network fragments large ones.
+  const datagramBytes = members.every(({ host }) => isLoopback(host)) ? 8_000 : 1_400
   const sequencer = {
     failureTimeoutMs: read.integer('SEQUENCER_FAILURE_TIMEOUT_MS', 500, [50, 600_000]),
     idleStatusMs: read.integer('SEQUENCER_IDLE_STATUS_MS', 100, [5, 10_000]),
     repairMinMs: read.integer('SEQUENCER_REPAIR_MIN_MS', 1, [1, 1000]),
-    datagramMaxBytes: read.integer('SEQUENCER_DATAGRAM_MAX_BYTES', 1400, [576, 65_000]),
+    datagramMaxBytes: read.integer('SEQUENCER_DATAGRAM_MAX_BYTES', datagramBytes, [576, 65_000]),
     /** The IPv4 multicast group that members send to; undefined: they send to each member. */
     multicast: readMulticast(read, members, membersVariable),
     /** For tests: the shares of datagrams that are sent twice, and that are delayed. */
