@@ -20,16 +20,14 @@ const flagsOfVersion: Readonly<Record<number, readonly string[]>> = {
     `--initial-old-space-size=${heapFloorMiB}`,
     // A quiet process frees its garbage itself: see platform/idle-garbage.ts.
     '--expose-gc',
-    // Most code is only warm. It gets the cheap compiler sooner, and the expensive one later.
-    '--invocation-count-for-maglev=100',
-    '--minimum-invocations-after-ic-update=100',
-    '--invocation-count-for-turbofan=30000',
+    // Under load, fewer commands are then still in flight when the young generation is full.
+    '--max-semi-space-size=8',
   ],
 }
 
 /** V8's defaults suit one large process on many cores. Here many small ones share a few. */
 export const nodeFlags: readonly string[] = [
-  // The young generation keeps one small size, in MiB, instead of growing and shrinking.
+  // The young generation stays small, in MiB. If a flag is given twice, the later one counts.
   '--min-semi-space-size=4',
   '--max-semi-space-size=4',
   // Waking other threads for these small jobs costs more than they help.
