@@ -2,6 +2,7 @@
  * The option --together: loads marketplaces at the same time, and compares what a call costs them.
  * Whatever slows the machine then slows all of them, so the ratios vary less than those of turns.
  */
+import { setTimeout as sleep } from 'node:timers/promises'
 import type { Report, Scope } from '../benchmark.ts'
 import { say } from '../command-line.ts'
 import { type ProcessorUse, readMemoryMiB, totalMs } from '../processor-time.ts'
@@ -22,11 +23,19 @@ export type Cost = {
 /** The runs of one marketplace under one load. */
 export type Series = { readonly name: string; readonly runs: Cost[] }
 
+/**
+ * The marketplaces first rest for this share of the warm-up. V8 shrinks the heap of a process that
+ * has been quiet for some seconds, and without a rest the one that was started last would miss that.
+ */
+const restShare = 0.25
+
 export async function measureTogether(flags: MarketplaceFlags, scope: Scope): Promise<Report> {
   if (flags.beside === undefined) {
     throw new Error('--together needs --beside. "--beside ." compares this build with itself.')
   }
   const sides = await openSides(flags, scope)
+  say('Leaving them alone for a moment ...')
+  await sleep(flags.warmUp * 1_000 * restShare, undefined, { signal: scope.signal })
   const paragraphs = [machineLine()]
   let isFailed = false
   for (const mix of flags.mix) {
