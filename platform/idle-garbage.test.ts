@@ -1,5 +1,5 @@
-import { expect, it } from 'vitest'
-import { garbageWatch, heapFloorMiB } from './idle-garbage.ts'
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { collectGarbageWhenQuiet, garbageWatch, heapFloorMiB } from './idle-garbage.ts'
 
 function watched(liveMiB: number) {
   const heap = { liveMiB, garbageMiB: 0, utilization: 0, collections: 0 }
@@ -34,4 +34,15 @@ it('measures growth from what the last collection has left, whoever began it', (
 
 it('never stops a process with a large heap', () => {
   expect(watched(heapFloorMiB)({ garbageMiB: 100 })).toBe(0)
+})
+
+it('goes on looking in a process that can open no more files', () => {
+  onTestFinished(() => void vi.useRealTimers().unstubAllGlobals().restoreAllMocks())
+  vi.useFakeTimers().stubGlobal('gc', () => undefined)
+  vi.spyOn(process, 'memoryUsage').mockImplementation(() => {
+    throw new Error('EMFILE: too many open files, uv_resident_set_memory')
+  })
+  collectGarbageWhenQuiet()
+  vi.advanceTimersByTime(5 * 60_000)
+  expect(vi.getTimerCount()).toBe(1)
 })

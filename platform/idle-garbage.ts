@@ -4,6 +4,7 @@
  * to get there, and hold that memory meanwhile.
  */
 import { performance } from 'node:perf_hooks'
+import { getHeapStatistics } from 'node:v8'
 
 /** A busy replica fills this within seconds. Each full collection costs it about 0.1 s. */
 export const heapFloorMiB = 96
@@ -27,7 +28,8 @@ export function collectGarbageWhenQuiet(): void {
   if (gc === undefined) return
   let last = performance.eventLoopUtilization()
   const look = garbageWatch({
-    usedBytes: () => process.memoryUsage().heapUsed,
+    // process.memoryUsage() opens a file, so it would end a process that has no descriptor left.
+    usedBytes: () => getHeapStatistics().used_heap_size,
     utilization: () => {
       const before = last
       last = performance.eventLoopUtilization()
