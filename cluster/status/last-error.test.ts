@@ -12,11 +12,16 @@ const line = (level: number, time: string, msg: string) => JSON.stringify({ leve
 
 describe('the cause of a crash', () => {
   const earlier = `${line(60, '2030-01-01T00:00:50Z', 'of an earlier run')}\n`
-  const fatal = (msg: string): string => JSON.stringify({ level: 60, msg, err: { message: 'EIO' } })
+  const fatal = (msg: string, message = 'EIO'): string =>
+    JSON.stringify({ level: 60, msg, err: { message } })
+  const taken = 'listen EADDRINUSE: address already in use 127.0.0.1:5000'
+  const failed = `cannot listen on 127.0.0.1:5000: ${taken}`
 
   it.each([
     [fatal('cannot serve'), 'cannot serve: EIO'],
     [fatal('cannot start: EIO'), 'cannot start: EIO'],
+    [fatal('cannot serve', `${failed}: ${taken}`), `cannot serve: ${failed}`],
+    [fatal(`cannot start: ${failed}`, `${failed}: ${taken}`), `cannot start: ${failed}`],
     ['{"level":30}\nNot valid:\n  PORT\n', 'Not valid:\n  PORT'],
     ['', ''],
   ])('is taken from the last run only: %j', (logged, cause) => {

@@ -37,7 +37,9 @@ export function causeOfCrash(logPath: string, fromByte: number): string {
     const plain = lines.filter((line) => line.trim() !== '' && jsonIn(line) === undefined)
     return plain.slice(-plainLinesMax).join('\n')
   }
-  const [message, detail] = [String(fatal.msg), String(fatal.err?.message ?? '')]
+  const message = String(fatal.msg)
+  // pino appends the cause of an error to its message, even if that already ends with it.
+  const detail = String(fatal.err?.message ?? '').replace(/(: .+)\1$/, '$1')
   return message.includes(detail) ? message : `${message}: ${detail}`
 }
 
