@@ -2,6 +2,7 @@
 import { hideSecrets } from '../../platform/secrets/hide.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { type Style, styled } from '../../platform/terminal/style.ts'
+import { answerShortener } from '../status/failed-checks.ts'
 
 /**
  * `warning`: it works, but slower or less safely than it could. `error`: something does not work.
@@ -42,9 +43,10 @@ const styles: Readonly<Record<Level, Style>> = { ok: 'green', warning: 'yellow',
 
 export function formatFindings(findings: readonly Finding[]): string {
   const width = Math.max(...findings.map(({ subject }) => subject.length))
+  const shorten = answerShortener()
   const lines = findings.flatMap(({ subject, level, found, advice }) => {
     const label = styled('stdout', styles[level], level.padEnd('warning'.length))
-    const line = `${label}  ${subject.padEnd(width)}  ${found}`
+    const line = `${label}  ${subject.padEnd(width)}  ${shorten(subject, found)}`
     if (advice === undefined) return [line]
     const indent = ' '.repeat(width + 11)
     return [line, `${indent}→ ${advice.replaceAll('\n', `\n${indent}  `)}`]

@@ -241,3 +241,10 @@ it('the JSON also has each finding as a verdict, and what was seen', () => {
     { ...findings[2], verdict: 'wrong', seen: 'broken' },
   ])
 })
+
+it('a server that is not ready shows its failed checks, and its whole answer in JSON', () => {
+  const found = 'not ready, answers 503: {"checks":{"ledger":{"ready":false,"detail":"EIO"}}}'
+  const findings = [error('payment', found, 'see its log')]
+  expect(formatFindings(findings)).toContain('payment  not ready, ledger: EIO\n')
+  expect(JSON.parse(findingsAsJson(findings))).toMatchObject([{ found }])
+})

@@ -63,6 +63,27 @@ describe('the status of a cluster', () => {
     expect(lines([stopped, replica])[1]).toMatch(/NOT READY +connect ECONNREFUSED$/)
   })
 
+  it('names the failed checks of servers, and each reason once', () => {
+    const server = (name: string, products: object): ProcessStatus => {
+      const answer = { ready: false, checks: { customers: { ready: true }, products } }
+      const reason = `answers 503: ${JSON.stringify(answer)}`
+      return { ...payment, name, probe: { ...refused, answered: true, reason } }
+    }
+    const noLeader = { ready: false, detail: 'No leader.' }
+    const servers = [
+      server('seller-0', noLeader),
+      server('seller-1', { ready: false, detail: 'Wrong currency.' }),
+      { ...server('buyer-0', noLeader), restarts: 1 },
+      server('buyer-1', { ready: true }),
+    ]
+    expect(lines(servers).flatMap((line) => line.split('NOT READY  ')[1] ?? [])).toEqual([
+      'products: No leader.',
+      'products: Wrong currency.',
+      'for the same reason as seller-0, 1 restart',
+      servers[3]?.probe.reason,
+    ])
+  })
+
   it('shows the latest comparison of the rows once for each group', () => {
     const members = [0, 1, 2].map(memberId)
     const nothing = { differing: [], unlike: [], missing: [], tables: [], orderedAtMs: 1 }

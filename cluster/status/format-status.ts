@@ -7,6 +7,7 @@ import { type Column, formatTable } from '../../platform/terminal/table.ts'
 import { nameOf } from '../../replication/halt/halt.ts'
 import { notMemberReason, type ReplicaStatus } from '../../replication/replica/status.ts'
 import { serviceOf } from '../plan.ts'
+import { answerShortener } from './failed-checks.ts'
 import { blockNotes, haltedGroups, haltNote } from './halts.ts'
 import { groupsWithoutMajority, tooFewMembers } from './lost-majority.ts'
 import { describePasses } from './passes.ts'
@@ -29,14 +30,15 @@ const nothingRuns =
 /** Without the process ids if the table is wider than `width`. Reasons are never cut. */
 export function formatStatus(processes: readonly ProcessStatus[], width = Infinity): string {
   if (processes.every(({ pid, probe }) => pid === undefined && !probe.answered)) return nothingRuns
+  const shorten = answerShortener()
   const rows = processes.map((process): Row => {
     const { state, details } = describeProcess(process)
-    const { restarts } = process
+    const { name, restarts } = process
     const again = restarts === 0 ? [] : [restarts === 1 ? '1 restart' : `${restarts} restarts`]
     return {
       ...process,
       state,
-      details: [...details, ...describeDriven(process), ...again].join(', '),
+      details: shorten(name, [...details, ...describeDriven(process), ...again].join(', ')),
     }
   })
   const full = formatTable(rows, columns)
