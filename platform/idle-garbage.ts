@@ -7,7 +7,7 @@ import { performance } from 'node:perf_hooks'
 import { getHeapStatistics } from 'node:v8'
 
 /** A busy replica fills this within seconds. Each full collection costs it about 0.1 s. */
-export const heapFloorMiB = 96
+export const heapFloorMiB = 80
 
 const lookEveryMs = 60_000
 /** V8 itself would let a small heap grow by this much. */
