@@ -38,7 +38,7 @@ const isBuilt = ['test', 'test:system', 'test:release'].includes(
 
 /** These need no cluster, but each takes much longer than a unit test should. */
 const slowFiles = [
-  'cluster/secrets/hidden.test.ts',
+  'operations/cluster/secrets/hidden.test.ts',
   'db-products/search/search-index.test.ts',
   'platform/missing-packages.test.ts',
   'test/rest/refusals.test.ts',
@@ -72,7 +72,7 @@ const project = (name: string, minutes: number, own: Project['test']): Project =
       '--min-semi-space-size=32',
       '--max-semi-space-size=32',
       '--single-threaded-gc',
-      // See cluster/processes/runtime.ts.
+      // See operations/cluster/processes/runtime.ts.
       ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=500000'] : []),
     ],
     ...own,

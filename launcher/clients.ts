@@ -1,13 +1,13 @@
 /** The commands that use a marketplace through its servers, which may be on other machines. */
 import type { Command } from 'commander'
-import { parseCount } from '../cluster/flags.ts'
+import { parseCount } from '../operations/cluster/flags.ts'
 import {
   findCurrency,
   findDecimals,
   findItsBuyers,
   findPortals,
   findServers,
-} from '../cluster/servers.ts'
+} from '../operations/cluster/servers.ts'
 import { stateFolder } from '../platform/terminal/state-folder.ts'
 import { serverOptions } from '../roles/cli/program.ts'
 import type { ServerFlags } from '../roles/cli/run.ts'
@@ -34,7 +34,7 @@ export function addPromptCommands(program: Command): void {
 }
 
 const runTill: Run = async (words) => {
-  const { runCli } = await import('../till/cli/run.ts')
+  const { runCli } = await import('../seller/till/cli/run.ts')
   const locate = (flags: ServerFlags) => findServers('seller', flags)
   return await runCli(words, { locate, stateDir: stateFolder() })
 }
@@ -48,7 +48,7 @@ export function addSeedCommand(program: Command): void {
   addClientCommand(program, 'seed', 'add demo shops, items and orders to a running marketplace')
     .option('--items <n>', 'add this many generated items instead, for tests', parseCount)
     .action(async (flags: ServerFlags & { readonly items?: number }) => {
-      const { runSeed } = await import('../demo/seed.ts')
+      const { runSeed } = await import('../operations/demo/seed.ts')
       const servers = { sellers: findServers('seller', flags), buyers: findItsBuyers(flags) }
       process.exitCode = await runSeed(servers, flags.items)
     })

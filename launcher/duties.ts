@@ -1,5 +1,5 @@
-/** What the long-running commands do in the background. See cluster/duties.ts. */
-import type { Duty } from '../cluster/duties.ts'
+/** What the long-running commands do in the background. See operations/cluster/duties.ts. */
+import type { Duty } from '../operations/cluster/duties.ts'
 
 /** Each loads its code only when it runs. */
 export const duties: readonly Duty[] = [
@@ -7,11 +7,12 @@ export const duties: readonly Duty[] = [
     name: 'backups',
     isWanted: ({ config }) => config.backups !== undefined,
     run: async (...given) =>
-      (await import('../audit-and-recovery/backup/automatic/duty.ts')).makeBackups(...given),
+      (await import('../operations/backup/automatic/duty.ts')).makeBackups(...given),
   },
   {
     name: 'notices',
     isWanted: ({ config }) => config.operatorEmail !== undefined && config.mail.smtp !== undefined,
-    run: async (...given) => (await import('../cluster/notices/duty.ts')).notifyOperator(...given),
+    run: async (...given) =>
+      (await import('../operations/cluster/notices/duty.ts')).notifyOperator(...given),
   },
 ]

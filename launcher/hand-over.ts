@@ -21,15 +21,15 @@ export function addTestPrograms(program: Command): void {
   handOver(
     program.command('bench'),
     'measure the marketplace or one database group',
-    // That benchmark uses the machines of torture/, which bench/main.ts may not import.
+    // That benchmark uses the machines of lab/torture/, which lab/bench/main.ts may not import.
     async (words) =>
       words[0] === 'network'
-        ? (await import('../bench/network/command.ts')).runNetworkBench(words.slice(1))
-        : (await import('../bench/main.ts')).runBench(words),
+        ? (await import('../lab/network/command.ts')).runNetworkBench(words.slice(1))
+        : (await import('../lab/bench/main.ts')).runBench(words),
   )
   handOver(
     program.command('torture'),
     'let clients trade while everything fails, and check what they were told',
-    async (words) => (await import('../torture/main.ts')).runTorture(words),
+    async (words) => (await import('../lab/torture/main.ts')).runTorture(words),
   )
 }

@@ -3,37 +3,37 @@
  * prompt does not wait for the code that starts clusters.
  */
 import { Command, CommanderError } from 'commander'
-import { firstOfTrial } from '../cluster/consortium/trial-folders.ts'
+import { firstOfTrial } from '../operations/cluster/consortium/trial-folders.ts'
 import {
   addDownCommand,
   addFaultCommands,
   addLogsCommand,
   addRestartCommand,
-} from '../cluster/control/command-line.ts'
-import { addDoctorCommand } from '../cluster/doctor/command-line.ts'
-import { addInitCommand } from '../cluster/init/command-line.ts'
-import { addMembersCommands } from '../cluster/members/command-line.ts'
-import { addCompareCommand } from '../cluster/compare/command-line.ts'
-import { addRefuseCommand } from '../cluster/refuse/command-line.ts'
-import { addMonitoringCommands } from '../cluster/monitoring/command-line.ts'
-import { addSecretCommands } from '../cluster/secrets/command-line.ts'
-import { addStartServerGroupCommand, addUpCommand } from '../cluster/start/command-line.ts'
-import { addStatusCommand } from '../cluster/status/command-line.ts'
-import { addBackupKeyCommand } from '../audit-and-recovery/backup/automatic/command-line.ts'
-import { addAuditCommand } from '../audit-and-recovery/audit/command-line.ts'
+} from '../operations/cluster/control/command-line.ts'
+import { addDoctorCommand } from '../operations/cluster/doctor/command-line.ts'
+import { addInitCommand } from '../operations/cluster/init/command-line.ts'
+import { addMembersCommands } from '../operations/cluster/members/command-line.ts'
+import { addCompareCommand } from '../operations/cluster/compare/command-line.ts'
+import { addRefuseCommand } from '../operations/cluster/refuse/command-line.ts'
+import { addMonitoringCommands } from '../operations/cluster/monitoring/command-line.ts'
+import { addSecretCommands } from '../operations/cluster/secrets/command-line.ts'
 import {
-  addAfterRestoreCommand,
-  addBackupCommands,
-} from '../audit-and-recovery/backup/command-line.ts'
-import { addConsortiumCommands } from '../office/cli/consortium/command-line.ts'
-import { addFeedCommand } from '../office/cli/feed/command-line.ts'
-import { addModerationCommands } from '../office/cli/moderation/command-line.ts'
-import { addMoneyCommands } from '../office/cli/money/command-line.ts'
-import { addOfficeCommands, addRecordCommands } from '../office/cli/command-line.ts'
-import { addSettingsCommands } from '../office/cli/settings/command-line.ts'
-import { addSettleCommand } from '../audit-and-recovery/settle/command-line.ts'
-import { addStripeCommands } from '../office/cli/stripe/command-line.ts'
-import { addPurchaseCommands } from '../office/cli/purchases/command-line.ts'
+  addStartServerGroupCommand,
+  addUpCommand,
+} from '../operations/cluster/start/command-line.ts'
+import { addStatusCommand } from '../operations/cluster/status/command-line.ts'
+import { addBackupKeyCommand } from '../operations/backup/automatic/command-line.ts'
+import { addAuditCommand } from '../operations/audit/command-line.ts'
+import { addAfterRestoreCommand, addBackupCommands } from '../operations/cli/backups.ts'
+import { addConsortiumCommands } from '../operations/cli/consortium/command-line.ts'
+import { addFeedCommand } from '../operations/cli/feed/command-line.ts'
+import { addModerationCommands } from '../operations/cli/moderation/command-line.ts'
+import { addMoneyCommands } from '../operations/cli/money/command-line.ts'
+import { addOfficeCommands, addRecordCommands } from '../operations/cli/command-line.ts'
+import { addSettingsCommands } from '../operations/cli/settings/command-line.ts'
+import { addSettleCommand } from '../operations/settle/command-line.ts'
+import { addStripeCommands } from '../operations/cli/stripe/command-line.ts'
+import { addPurchaseCommands } from '../operations/cli/purchases/command-line.ts'
 import { isPackage, packageRoot } from '../platform/assets.ts'
 import { exitCodes } from '../platform/terminal/exit-codes.ts'
 import { write } from '../platform/terminal/style.ts'

@@ -1,8 +1,8 @@
 /** The variables of the office. */
 import type { BuyerConfig } from '../buyer/config.ts'
 import type { HostPort } from '../common/host-port.ts'
-import type { HomeConfig } from '../consortium/http.ts'
-import type { StripeConfig } from '../payment-stripe/config.ts'
+import type { HomeConfig } from '../integrations/consortium/http.ts'
+import type { StripeConfig } from '../integrations/stripe/config.ts'
 import type { ConfigReader } from '../platform/config-reader.ts'
 import type { ShopConfig } from '../roles/config.ts'
 import type { SellerConfig } from '../seller/config.ts'

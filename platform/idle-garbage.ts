@@ -1,5 +1,5 @@
 /**
- * Frees the garbage of a process that has little to do. With the flags of cluster/processes/runtime.ts,
+ * Frees the garbage of a process that has little to do. With the flags of operations/cluster/processes/runtime.ts,
  * V8 looks for garbage only when the heap has reached `heapFloorMiB`. A quiet process would take days
  * to get there, and hold that memory meanwhile.
  */

@@ -122,7 +122,7 @@ const programs = build({
     // Running clusters start the portals by this path.
     { in: 'portals/server.ts', out: 'partners/server' },
     'deploy/cloudlab/main.ts',
-    'bench/group/replica.ts',
+    'lab/bench/group/replica.ts',
   ],
   outdir: 'dist',
   bundle: true,

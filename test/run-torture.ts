@@ -5,7 +5,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { assetPath } from '../platform/assets.ts'
-import type { TortureReport } from '../torture/report/report.ts'
+import type { TortureReport } from '../lab/torture/report/report.ts'
 
 /**
  * A slow machine needs more than the 30 s of rule P12, and longer pauses. The simulation checks the

@@ -26,7 +26,7 @@ const withoutComments = (source: string): string =>
   source.replace(/(?<=^|[\s{])\/\*.*?\*\/|(?<=^|\s)\/\/[^\n]*/gs, '').replace(/\s+/g, ' ')
 
 it('pages and mails have no words that shoppers would have to learn', () => {
-  const files = ['web', 'mail/letters'].flatMap((folder) =>
+  const files = ['web', 'integrations/mail/letters'].flatMap((folder) =>
     readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((name) =>
       join(folder, name),
     ),

@@ -1,6 +1,6 @@
 /** Tells an order that its refund has come back to Stripe (db-products/refunds/bounces.ts). */
 import { type Deadline, unlessUpgrading } from '../../common/deadline.ts'
-import type { BouncedRefund } from '../../payment-stripe/bounces.ts'
+import type { BouncedRefund } from '../../integrations/stripe/bounces.ts'
 import { type Groups, unkeyedContext } from '../../roles/server/groups.ts'
 import { findRefund } from '../../roles/server/refunds.ts'
 

@@ -1,10 +1,10 @@
 /** The clients of the payment providers, for buyer servers and for the operator's commands. */
 import { createPaymentClient } from '../../payment-soap/client.ts'
 import { type paymentConfig, paymentTls } from '../../payment-soap/config.ts'
-import { loadSdk, type StripeOptions } from '../../payment-stripe/api.ts'
-import { createStripeClient } from '../../payment-stripe/client.ts'
-import type { StripeConfig } from '../../payment-stripe/config.ts'
-import { Failures } from '../../payment-stripe/failures.ts'
+import { loadSdk, type StripeOptions } from '../../integrations/stripe/api.ts'
+import { createStripeClient } from '../../integrations/stripe/client.ts'
+import type { StripeConfig } from '../../integrations/stripe/config.ts'
+import { Failures } from '../../integrations/stripe/failures.ts'
 import type { ProcessConfig } from '../../platform/config.ts'
 import type { Providers } from './ports.ts'
 

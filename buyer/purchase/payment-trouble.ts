@@ -3,7 +3,7 @@
  * not help then, so the log and `./agora status` must say so.
  */
 import { AppError } from '../../common/errors.ts'
-import type { Failures } from '../../payment-stripe/failures.ts'
+import type { Failures } from '../../integrations/stripe/failures.ts'
 import { addGauge, type Metrics } from '../../platform/observability/metrics.ts'
 import type { HostedPayments, Payments } from './ports.ts'
 

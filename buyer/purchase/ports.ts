@@ -15,7 +15,7 @@ import type { PurchaseState, RefundState } from '../../common/purchase-states.ts
 import type { Random } from '../../common/random.ts'
 import type { BuyerFacts__Output, Checkout__Output } from '../../db-customers/api.ts'
 import type { CaptureRequest, PaymentClient, PaymentResult } from '../../payment-soap/client.ts'
-import type { HostedPaymentClient, HostedResult } from '../../payment-stripe/client.ts'
+import type { HostedPaymentClient, HostedResult } from '../../integrations/stripe/client.ts'
 import type { WriteContext } from '../../roles/server/groups.ts'
 
 export type PurchaseLine = {

@@ -1,5 +1,5 @@
 /** What the operations for buyers work with. */
-import type { QuoteAtPartner } from '../../consortium/consortium.ts'
+import type { QuoteAtPartner } from '../../integrations/consortium/consortium.ts'
 import type { ProcessConfig } from '../../platform/config.ts'
 import type { Metrics } from '../../platform/observability/metrics.ts'
 import type { RoleOptions } from '../../roles/server/process.ts'

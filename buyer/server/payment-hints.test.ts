@@ -1,6 +1,6 @@
 import express from 'express'
 import { expect, it } from 'vitest'
-import type { StripeSettings } from '../../payment-stripe/config.ts'
+import type { StripeSettings } from '../../integrations/stripe/config.ts'
 import type { Hint } from '../purchase/hosted/updates.ts'
 import { withPaymentHints } from './payment-hints.ts'
 import { once } from 'node:events'

@@ -1,5 +1,5 @@
 /** Makes the settings that all machines of a hosts file share. */
-import { type Group, isDatabaseGroup, localAddresses } from '../../cluster/plan.ts'
+import { type Group, isDatabaseGroup, localAddresses } from '../../operations/cluster/plan.ts'
 import { groupNumbers, productDbsVariable, productGroupName } from '../../common/product-groups.ts'
 import { type PortalKind, portalVariables } from '../../portals/config.ts'
 import { UsageError } from '../../roles/cli/failures.ts'

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs'
 import { RulesError } from '../../buyer/screening/rules.ts'
 import { readRules } from '../../buyer/screening/screen.ts'
-import { type ClusterConfig, clusterConfig } from '../../cluster/config.ts'
+import { type ClusterConfig, clusterConfig } from '../../operations/cluster/config.ts'
 import { loadConfig } from '../../platform/config.ts'
 import { ConfigError } from '../../platform/config-reader.ts'
 import { tracesConfig } from '../../platform/observability/traces-config.ts'

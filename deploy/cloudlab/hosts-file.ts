@@ -1,7 +1,7 @@
 /** Reads a hosts file, which says what runs on each machine of a cluster (see hosts.example). */
 import { parseHostPort } from '../../common/host-port.ts'
 import { productDbsVariable, SLOTS } from '../../common/product-groups.ts'
-import type { Group } from '../../cluster/plan.ts'
+import type { Group } from '../../operations/cluster/plan.ts'
 import {
   type Assignment,
   type OtherLine,

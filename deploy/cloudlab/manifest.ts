@@ -1,6 +1,6 @@
 /** Makes a hosts file from the manifest of a CloudLab experiment, which `geni-get manifest` prints. */
 import sax from 'sax'
-import { generousLimits } from '../../cluster/generous-limits.ts'
+import { generousLimits } from '../../operations/cluster/generous-limits.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 
 type Machine = { readonly name: string; address?: string; login?: string }

@@ -2,7 +2,7 @@
  * Plans the way from what runs to what a hosts file says. It remembers nothing: deploy.sh takes
  * the first step, looks again, and plans again. So a change can be interrupted anywhere.
  */
-import { type Group, groups, isDatabaseGroup } from '../../cluster/plan.ts'
+import { type Group, groups, isDatabaseGroup } from '../../operations/cluster/plan.ts'
 import { type GroupState, type MemberStep, memberSteps } from './change/members.ts'
 import {
   groupOf,

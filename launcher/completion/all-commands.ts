@@ -7,7 +7,7 @@ import { type CommandNode, commandTree, withCommand } from '../../platform/termi
 import { findCommand } from '../../platform/terminal/complete-words.ts'
 import { commands as portal } from '../../portals/cli/run.ts'
 import { commands as seller } from '../../seller/cli.ts'
-import { commands as till } from '../../till/cli/run.ts'
+import { commands as till } from '../../seller/till/cli/run.ts'
 import { createProgram } from '../program.ts'
 
 export function allCommands(): CommandNode {

@@ -6,7 +6,7 @@ import type {
   Overview as PartnersOverview,
   PaidStatement,
   PartnerPayment,
-} from '../../consortium/views.ts'
+} from '../../integrations/consortium/views.ts'
 import type { BodyOf } from '../../platform/http/operation.ts'
 import type { WriteOptions } from '../../roles/api/account-client.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'

@@ -1,6 +1,6 @@
-/** The routes about the consortium. consortium/views.ts describes their answers. */
-import { formatPartner, type Partner } from '../../consortium/config.ts'
-import { readOverview } from '../../consortium/operator.ts'
+/** The routes about the consortium. integrations/consortium/views.ts describes their answers. */
+import { formatPartner, type Partner } from '../../integrations/consortium/config.ts'
+import { readOverview } from '../../integrations/consortium/operator.ts'
 import * as operations from '../api/operations/partners.ts'
 import { getStatement, recordPartnerPayment } from '../work/money/statements.ts'
 import * as work from '../work/partners.ts'

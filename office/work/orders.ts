@@ -1,8 +1,8 @@
 /** Orders as operators see them: with both parties and the address. */
 import { sellerNames } from '../../buyer/server/seller-names.ts'
 import { assert } from '../../common/assert.ts'
-import { Link } from '../../consortium/link.ts'
-import { receiptAt } from '../../consortium/trade/receipts.ts'
+import { Link } from '../../integrations/consortium/link.ts'
+import { receiptAt } from '../../integrations/consortium/trade/receipts.ts'
 import type { Order__Output } from '../../db-products/api.ts'
 import type { PageBody } from '../../roles/api/bodies.ts'
 import type { OrderBody } from '../../roles/api/orders.ts'

@@ -8,7 +8,7 @@ const databases = [
   'db-products/api',
   'db-products/config',
 ]
-const payments = ['payment-soap/client', 'payment-soap/config', 'payment-stripe']
+const payments = ['payment-soap/client', 'payment-soap/config', 'integrations/stripe']
 const clients = ['buyer/api', 'seller/api', 'roles/api']
 /** A protocol core sees neither the other core, nor the driver, the storage or the transport. */
 const pureCore = [
@@ -28,15 +28,14 @@ const marketplace = [
   'roles',
   'buyer',
   'seller',
-  'consortium',
-  'mail',
+  'integrations/consortium',
+  'integrations/mail',
   'portals',
-  'till',
-  'office/api',
-  'office/config',
-  'office/server',
-  'office/work',
+  'office',
 ]
+const operated = [...marketplace, 'operations/cluster']
+const ledger = ['payment-soap/ledger-copy', 'payment-soap/ledger-pages']
+const recovery = ['audit', 'settle', 'backup', 'restore'].map((name) => `operations/${name}`)
 
 /** From the bottom up. The longest name that fits a file counts. */
 export const mayImport = {
@@ -48,44 +47,75 @@ export const mayImport = {
   'db-customers': [...base, 'replication'],
   'db-products': [...base, 'replication'],
   'payment-soap': base,
-  'payment-stripe': [...base, 'payment-soap/client', 'payment-soap/ledger-pages'],
+  'integrations/stripe': [...base, 'payment-soap/client', 'payment-soap/ledger-pages'],
   roles: [...base, ...databases],
-  consortium: [...base, 'db-products/api', 'roles'],
-  mail: [...base, ...databases, 'roles'],
+  'integrations/consortium': [...base, 'db-products/api', 'roles'],
+  'integrations/mail': [...base, ...databases, 'roles'],
   seller: [...base, ...databases, 'roles'],
-  buyer: [...base, ...databases, ...payments, 'roles', 'consortium', 'mail'],
+  buyer: [
+    ...base,
+    ...databases,
+    ...payments,
+    'roles',
+    'integrations/consortium',
+    'integrations/mail',
+  ],
   portals: [...base, ...databases, 'roles'],
-  till: [...base, 'roles', 'seller/api/operations'],
-  office: [...base, ...databases, ...payments, 'roles', 'consortium', 'mail', 'seller', 'buyer'],
-  demo: [...base, 'roles', 'seller', 'buyer'],
-  cluster: [...marketplace, 'demo'],
-  'audit-and-recovery': [
-    ...marketplace,
-    'cluster',
-    'payment-soap/ledger-copy',
-    'payment-soap/ledger-pages',
+  'seller/till': [...base, 'roles', 'seller/api/operations'],
+  office: [
+    ...base,
+    ...databases,
+    ...payments,
+    'roles',
+    'integrations/consortium',
+    'integrations/mail',
+    'seller',
+    'buyer',
   ],
-  'office/cli': [...marketplace, 'cluster', 'audit-and-recovery'],
-  deploy: [...marketplace, 'cluster'],
-  bench: [...marketplace, 'demo', 'cluster', 'audit-and-recovery', 'db-products/search'],
-  torture: [
+  'operations/demo': [...base, 'roles', 'seller', 'buyer'],
+  'operations/cluster': [...marketplace, 'operations/demo'],
+  'operations/audit': [...operated, ...ledger],
+  'operations/backup': [...operated, ...ledger],
+  'operations/settle': [...operated, ...ledger, 'operations/audit', 'operations/backup'],
+  'operations/restore': [
+    ...ledger,
+    ...operated,
+    'operations/audit',
+    'operations/backup',
+    'operations/settle',
+  ],
+  'operations/cli': [...marketplace, 'operations/cluster', ...recovery],
+  deploy: [...marketplace, 'operations/cluster'],
+  'lab/bench': [
     ...marketplace,
-    'demo',
-    'cluster',
-    'audit-and-recovery',
-    'office/cli',
+    'operations/demo',
+    'operations/cluster',
+    ...recovery,
+    'db-products/search',
+  ],
+  'lab/torture': [
+    ...marketplace,
+    'operations/demo',
+    'operations/cluster',
+    ...recovery,
+    'operations/cli',
     'deploy',
-    'bench',
+    'lab/bench',
   ],
-  'bench/network': [...marketplace, 'demo', 'cluster', 'bench', 'torture/cluster'],
+  'lab/network': [
+    ...marketplace,
+    'operations/demo',
+    'operations/cluster',
+    'lab/bench',
+    'lab/torture/cluster',
+  ],
   launcher: [
     ...marketplace,
-    'demo',
-    'cluster',
-    'audit-and-recovery',
-    'office/cli',
-    'bench',
-    'torture',
+    'operations/demo',
+    'operations/cluster',
+    ...recovery,
+    'operations/cli',
+    'lab',
   ],
   // It runs in a browser, so it imports no platform.
   web: [
@@ -93,9 +123,9 @@ export const mayImport = {
     ...clients,
     'seller/import',
     'payment-soap/card',
-    'consortium/views',
-    'till',
-    'cluster/page',
+    'integrations/consortium/views',
+    'seller/till',
+    'operations/cluster/page',
     'replication/recording',
     'office/api',
     'docs',
@@ -104,11 +134,14 @@ export const mayImport = {
   scripts: ['platform/testing'],
 }
 
+/** These only gather folders. Each folder in them has its own row above. */
+export const gathering = ['integrations', 'operations', 'lab']
+
 /**
- * These count as top-level folders. The cluster starts an office, whose commands use the cluster.
- * A torture run uses parts of the benchmarks, and one benchmark uses its machines.
+ * The order within a folder, from the bottom up. Each of its folders and files imports only those
+ * before it. Files are named without `.ts`, and tests are exempt.
  */
-export const ownLayers = ['office/cli', 'bench/network']
+export const floors = {}
 
 const ofRoles = (part) => ['buyer', 'seller', 'roles'].map((folder) => `${folder}/${part}`)
 
@@ -117,5 +150,5 @@ export const neverImports = [
   { from: ofRoles('api'), to: [...ofRoles('server'), ...ofRoles('cli')] },
   { from: ofRoles('cli'), to: ofRoles('server') },
   { from: ofRoles('server'), to: ofRoles('cli') },
-  { from: ['office/api', 'office/config', 'office/server', 'office/work'], to: ['office/cli'] },
+  { from: ['seller/api', 'seller/cli', 'seller/import', 'seller/server'], to: ['seller/till'] },
 ]

@@ -11,15 +11,14 @@ const tables = 'scripts/lint/borders.mjs'
 /**
  * @type {{
  *   mayImport: Record<string, string[]>,
- *   ownLayers: string[],
+ *   gathering: string[],
+ *   floors: Record<string, string[]>,
  *   neverImports: { from: string[], to: string[] }[],
  * }}
  */
-const {
-  mayImport,
-  ownLayers = [],
-  neverImports,
-} = await import(pathToFileURL(join(root, tables)).href)
+const { mayImport, gathering, floors, neverImports } = await import(
+  pathToFileURL(join(root, tables)).href
+)
 
 /** @type {(path: string) => boolean} */
 const isTest = (path) => /^test\/|\.(test|fixture)\.\w+$|\/testing[/.]/.test(path)
@@ -28,8 +27,16 @@ const isIn = (path, names) =>
   names.some((name) => path === `${name}.ts` || path.startsWith(`${name}/`))
 /** @type {(path: string) => string} */
 const topOf = (path) =>
-  ownLayers.find((layer) => `${path}/`.startsWith(`${layer}/`)) ??
-  path.split('/')[0].replace(/\.ts$/, '')
+  path
+    .split('/', isIn(path, gathering) ? 2 : 1)
+    .join('/')
+    .replace(/\.ts$/, '')
+/** The folder or file in `folder` that holds the path. @type {(path: string, folder: string) => string} */
+const floorOf = (path, folder) =>
+  path
+    .slice(folder.length + 1)
+    .split('/')[0]
+    .replace(/\.ts$/, '')
 
 /** @type {(folder: string) => string[]} */
 function sourcesIn(folder) {
@@ -70,6 +77,19 @@ function problemsOf(file) {
   })
 }
 
+/** @type {(file: string) => string[]} */
+function problemsWithFloors(file) {
+  return Object.entries(floors).flatMap(([folder, order]) => {
+    if (!file.startsWith(`${folder}/`) || isTest(file)) return []
+    const floor = floorOf(file, folder)
+    if (!order.includes(floor)) return `${folder}/${floor} has no floor in ${tables}.`
+    const above = order.slice(order.indexOf(floor) + 1).map((name) => `${folder}/${name}`)
+    return importsOf(file)
+      .filter((imported) => isIn(imported, above))
+      .map((imported) => `${file} may not import ${imported}, which is above it. See ${tables}.`)
+  })
+}
+
 /** A circle of top-level folders that the table allows, if there is one. */
 function findCircle() {
   const entries = Object.entries(mayImport)
@@ -89,7 +109,9 @@ function findCircle() {
   return entries.map(([row]) => visit(topOf(row), [])).find(Boolean)
 }
 
-const problems = new Set(sourcesIn('.').flatMap(problemsOf))
+const problems = new Set(
+  sourcesIn('.').flatMap((file) => [...problemsOf(file), ...problemsWithFloors(file)]),
+)
 const circle = findCircle()
 if (circle !== undefined) problems.add(`${tables} allows a circle: ${circle.join(' -> ')}.`)
 for (const problem of problems) console.error(problem)

@@ -56,10 +56,10 @@ it('refuses imports across a border, of whatever form', () => {
 
 it('refuses product code that imports test code, whatever the table says', () => {
   const imports: Import[] = [
+    ['lab/torture/run.ts', 'test/e2e/people.ts'],
     ['roles/config.ts', 'roles/testing/server.ts'],
-    ['torture/run.ts', 'test/e2e/people.ts'],
   ]
-  expect(check(imports, `mayImport.torture.push('test')`)).toEqual(
+  expect(check(imports, `mayImport['lab/torture'].push('test')`)).toEqual(
     imports.map(([file, imported]) => `${file} is no test, and imports ${imported}.`),
   )
 })
@@ -68,11 +68,24 @@ it('refuses a folder that the table does not know', () => {
   expect(check([['attic/main.ts', 'common/ids.ts']])).toEqual([`attic has no row in ${tables}.`])
 })
 
+it('refuses an import from a floor above, and a folder without a floor', () => {
+  const imports: Import[] = [
+    ['portals/attic/main.ts', 'portals/low.ts'],
+    ['portals/high/a.ts', 'portals/low.ts'],
+    ['portals/low.test.ts', 'portals/high/a.ts'],
+    ['portals/low.ts', 'portals/high/a.ts', 'import type { A } from PATH'],
+  ]
+  expect(check(imports, `floors.portals = ['low', 'high']`)).toEqual([
+    `portals/attic has no floor in ${tables}.`,
+    `portals/low.ts may not import portals/high/a.ts, which is above it. See ${tables}.`,
+  ])
+})
+
 it.each([
   [`mayImport.common = ['platform/config']`, 'common -> platform -> common'],
   [
-    `mayImport.seller.push('buyer'); mayImport.consortium.push('demo')`,
-    'consortium -> demo -> seller -> buyer -> consortium',
+    `mayImport.seller.push('buyer'); mayImport['integrations/consortium'].push('operations/demo')`,
+    'integrations/consortium -> operations/demo -> seller -> buyer -> integrations/consortium',
   ],
 ])('refuses a table in which folders import each other: %s', (change, circle) => {
   expect(check([], change)).toEqual([`${tables} allows a circle: ${circle}.`])

@@ -5,33 +5,36 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { join } from 'node:path'
 import { Command, CommanderError } from 'commander'
-import { addAuditCommand } from '../../audit-and-recovery/audit/command-line.ts'
-import { addPurchaseCommands } from '../../office/cli/purchases/command-line.ts'
-import { existingCluster } from '../../cluster/cluster.ts'
-import { addFaultCommands, addRestartCommand } from '../../cluster/control/command-line.ts'
-import type { ClusterDirectory } from '../../cluster/directory.ts'
-import { addMembersCommands } from '../../cluster/members/command-line.ts'
-import { addRefuseCommand } from '../../cluster/refuse/command-line.ts'
-import { formatStatus } from '../../cluster/status/format-status.ts'
-import { withPurchases } from '../../cluster/status/purchases.ts'
-import { readStatus } from '../../cluster/status/status.ts'
-import { findCurrency, findServers } from '../../cluster/servers.ts'
-import { addConsortiumCommands } from '../../office/cli/consortium/command-line.ts'
-import { addModerationCommands } from '../../office/cli/moderation/command-line.ts'
-import { addMoneyCommands } from '../../office/cli/money/command-line.ts'
-import { addOfficeCommands, addRecordCommands } from '../../office/cli/command-line.ts'
-import { addSettingsCommands } from '../../office/cli/settings/command-line.ts'
-import { addSettleCommand } from '../../audit-and-recovery/settle/command-line.ts'
+import { addAuditCommand } from '../../operations/audit/command-line.ts'
+import { addPurchaseCommands } from '../../operations/cli/purchases/command-line.ts'
+import { existingCluster } from '../../operations/cluster/cluster.ts'
+import {
+  addFaultCommands,
+  addRestartCommand,
+} from '../../operations/cluster/control/command-line.ts'
+import type { ClusterDirectory } from '../../operations/cluster/directory.ts'
+import { addMembersCommands } from '../../operations/cluster/members/command-line.ts'
+import { addRefuseCommand } from '../../operations/cluster/refuse/command-line.ts'
+import { formatStatus } from '../../operations/cluster/status/format-status.ts'
+import { withPurchases } from '../../operations/cluster/status/purchases.ts'
+import { readStatus } from '../../operations/cluster/status/status.ts'
+import { findCurrency, findServers } from '../../operations/cluster/servers.ts'
+import { addConsortiumCommands } from '../../operations/cli/consortium/command-line.ts'
+import { addModerationCommands } from '../../operations/cli/moderation/command-line.ts'
+import { addMoneyCommands } from '../../operations/cli/money/command-line.ts'
+import { addOfficeCommands, addRecordCommands } from '../../operations/cli/command-line.ts'
+import { addSettingsCommands } from '../../operations/cli/settings/command-line.ts'
+import { addSettleCommand } from '../../operations/settle/command-line.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import type { ServerFlags } from '../../roles/cli/run.ts'
-import type { AgoraRun } from '../../torture/cluster/temporary-cluster.ts'
+import type { AgoraRun } from '../../lab/torture/cluster/temporary-cluster.ts'
 
 type Running = { readonly directory: ClusterDirectory }
 
 const prompts = {
   seller: () => import('../../seller/cli.ts'),
   buyer: () => import('../../buyer/cli.ts'),
-  till: () => import('../../till/cli/run.ts'),
+  till: () => import('../../seller/till/cli/run.ts'),
 }
 
 const officeCommands = [

@@ -6,7 +6,7 @@ import { text } from 'node:stream/consumers'
 import pg from 'pg'
 import { to as copyTo } from 'pg-copy-streams'
 import { clientConfig } from '../../platform/postgres/connections.ts'
-import { serverOf } from '../../torture/cluster/databases.ts'
+import { serverOf } from '../../lab/torture/cluster/databases.ts'
 
 /** All tables as of one moment. */
 const beginSql = `BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY`

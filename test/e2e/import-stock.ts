@@ -1,13 +1,13 @@
 /** The rules of docs/reference/rules.md about the stock that an import and its Undo leave. */
 import { expect, it } from 'vitest'
-import { lamp } from '../../demo/people.ts'
+import { lamp } from '../../operations/demo/people.ts'
 import { until } from '../../platform/until.ts'
 import type { CatalogueItem as OwnItem } from '../../seller/api.ts'
 import { listOpenUnits } from '../../seller/import/open-units.ts'
 import { plan } from '../../seller/import/plan/testing.ts'
 import { ImportRun, listOwnItems } from '../../seller/import/run.ts'
 import { reversalsOf, undoEdits } from '../../seller/import/undo.ts'
-import type { TestCluster } from '../../torture/cluster/temporary-cluster.ts'
+import type { TestCluster } from '../../lab/torture/cluster/temporary-cluster.ts'
 import { buyCart, newBuyer, newSeller } from './people.ts'
 
 export function importedStockTests(cluster: () => TestCluster): void {

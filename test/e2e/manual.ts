@@ -2,11 +2,11 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { password } from '../../demo/people.ts'
+import { password } from '../../operations/demo/people.ts'
 import { assetPath } from '../../platform/assets.ts'
 import { folderForAll } from '../../platform/testing/temporary-folder.ts'
 import { eventually } from '../../platform/until.ts'
-import type { TestCluster } from '../../torture/cluster/temporary-cluster.ts'
+import type { TestCluster } from '../../lab/torture/cluster/temporary-cluster.ts'
 import { command, statusOf } from './commands.ts'
 
 const textOf = (page: string): string => readFileSync(assetPath(`docs/${page}`), 'utf8')

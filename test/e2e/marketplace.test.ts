@@ -1,15 +1,15 @@
 /** A marketplace as `npm start` makes it loses its Raft leader. rules/full-size.test.ts has more. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { eventually } from '../../platform/until.ts'
-import { startCluster, type TestCluster } from '../../torture/cluster/temporary-cluster.ts'
-import { differences } from '../../torture/cluster/databases.ts'
+import { startCluster, type TestCluster } from '../../lab/torture/cluster/temporary-cluster.ts'
+import { differences } from '../../lab/torture/cluster/databases.ts'
 import { expectNoDifferences } from './audit.ts'
 import { manualTests } from './manual.ts'
 import { memberWithRole, untilReady } from './outages.ts'
 import { patientWith } from './patience.ts'
 import { startWorkload, type Workload, moreWork } from './workload.ts'
-import { existingCluster } from '../../cluster/cluster.ts'
-import { findLeader } from '../../cluster/control/leader.ts'
+import { existingCluster } from '../../operations/cluster/cluster.ts'
+import { findLeader } from '../../operations/cluster/control/leader.ts'
 
 let cluster: TestCluster
 let workload: Workload | undefined

@@ -3,10 +3,10 @@ import { randomUUID } from 'node:crypto'
 import { expect, it } from 'vitest'
 import { createBuyerClient } from '../../buyer/api.ts'
 import { PAUSED } from '../../common/errors.ts'
-import { goodCard, lamp } from '../../demo/people.ts'
+import { goodCard, lamp } from '../../operations/demo/people.ts'
 import { eventually } from '../../platform/until.ts'
 import { createSellerClient } from '../../seller/api.ts'
-import type { TestCluster } from '../../torture/cluster/temporary-cluster.ts'
+import type { TestCluster } from '../../lab/torture/cluster/temporary-cluster.ts'
 import { newBuyer, newSeller } from './people.ts'
 
 const majority = ['products-0', 'products-1', 'products-2']

@@ -2,12 +2,12 @@
  * Kills processes of a cluster and brings them back, as `./agora kill` and `restart` do. It runs in
  * the test's own process, because each run of the command line takes up to a second.
  */
-import { existingCluster } from '../../cluster/cluster.ts'
-import type { ClusterDirectory } from '../../cluster/directory.ts'
-import { planCluster } from '../../cluster/plan.ts'
-import { killProcess } from '../../cluster/control/control.ts'
-import { waitUntilReady } from '../../cluster/processes/readiness.ts'
-import { readReplication } from '../../cluster/status/status.ts'
+import { existingCluster } from '../../operations/cluster/cluster.ts'
+import type { ClusterDirectory } from '../../operations/cluster/directory.ts'
+import { planCluster } from '../../operations/cluster/plan.ts'
+import { killProcess } from '../../operations/cluster/control/control.ts'
+import { waitUntilReady } from '../../operations/cluster/processes/readiness.ts'
+import { readReplication } from '../../operations/cluster/status/status.ts'
 import { until } from '../../platform/until.ts'
 
 type Running = { readonly directory: ClusterDirectory }

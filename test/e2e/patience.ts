@@ -8,7 +8,7 @@
 import { rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { nodeOptionsWith, type Settings } from '../../torture/cluster/settings.ts'
+import { nodeOptionsWith, type Settings } from '../../lab/torture/cluster/settings.ts'
 import { uniqueName } from './people.ts'
 
 /** As extend-limits.mjs names them. `recovery` and `handover` are read only at the start. */

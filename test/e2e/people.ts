@@ -2,8 +2,8 @@
 import { randomBytes } from 'node:crypto'
 import { createBuyerClient, type BuyerClient, type PurchaseBody } from '../../buyer/api.ts'
 import type { Card } from '../../common/card.ts'
-import type { ReadyReport } from '../../cluster/start/up.ts'
-import { goodCard, signUp } from '../../demo/people.ts'
+import type { ReadyReport } from '../../operations/cluster/start/up.ts'
+import { goodCard, signUp } from '../../operations/demo/people.ts'
 import { createSellerClient, type SellerClient } from '../../seller/api.ts'
 
 /** Longer than users would wait, so that a slow machine fails no test. */

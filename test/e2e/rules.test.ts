@@ -1,6 +1,6 @@
 /** The main rules of docs/reference/rules.md, through REST. They share one small cluster. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { differences } from '../../torture/cluster/databases.ts'
+import { differences } from '../../lab/torture/cluster/databases.ts'
 import type { Market } from './checkout/market.ts'
 import { orderRules } from './checkout/orders.ts'
 import { refundRules } from './checkout/refunds.ts'

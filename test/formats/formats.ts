@@ -4,9 +4,9 @@ import { z } from 'zod'
 import { assert } from '../../common/assert.ts'
 import { detailNames } from '../../common/item-details.ts'
 import { memberId } from '../../common/member.ts'
-import { formatVersion as backupVersion } from '../../audit-and-recovery/backup/file.ts'
-import { manifestSchema, sealedVersion } from '../../cluster/backups/archive.ts'
-import { directoryVersion } from '../../cluster/directory.ts'
+import { formatVersion as backupVersion } from '../../operations/backup/file.ts'
+import { manifestSchema, sealedVersion } from '../../operations/cluster/backups/archive.ts'
+import { directoryVersion } from '../../operations/cluster/directory.ts'
 import { customersCalls } from '../../db-customers/calls.ts'
 import * as products from '../../db-products/calls.ts'
 import { ledgerVersion } from '../../payment-soap/ledger.ts'
@@ -24,7 +24,7 @@ import type { Incarnation } from '../../replication/sequencer/view.ts'
 import { stateSchemaSql } from '../../replication/state-machine/state-tables.ts'
 import { stateVersion } from '../../replication/state-machine/versions.ts'
 import { encodeEntries } from '../../replication/storage/framing.ts'
-import { journalVersion } from '../../till/journal.ts'
+import { journalVersion } from '../../seller/till/journal.ts'
 import { firstConfiguration, founderDisk } from '../../replication/sequencer/configuration.ts'
 
 type Format = { readonly version: number; readonly shape: readonly string[] }
@@ -75,8 +75,8 @@ export const formats: Readonly<Record<string, Format>> = {
   backup: {
     version: backupVersion,
     shape: [
-      ...typesIn('audit-and-recovery/backup/file.ts'),
-      ...typesIn('audit-and-recovery/backup/lines.ts', /^Row$/),
+      ...typesIn('operations/backup/file.ts'),
+      ...typesIn('operations/backup/lines.ts', /^Row$/),
     ].sort(),
   },
   sealed: {
@@ -87,9 +87,9 @@ export const formats: Readonly<Record<string, Format>> = {
   till: {
     version: journalVersion,
     shape: [
-      ...typesIn('till/books.ts'),
-      ...typesIn('till/booked.ts'),
-      ...typesIn('till/notices.ts'),
+      ...typesIn('seller/till/books.ts'),
+      ...typesIn('seller/till/booked.ts'),
+      ...typesIn('seller/till/notices.ts'),
       ...typesIn(
         'common/stores.ts',
         /^(Units|Part|Places|Report|ShelfUnits|Till(Answer|Update|Order|Shelf))$/,
@@ -102,7 +102,10 @@ export const formats: Readonly<Record<string, Format>> = {
   },
   directory: {
     version: directoryVersion,
-    shape: [...typesIn('cluster/directory.ts', /Record$/), ...typesIn('cluster/member-changes.ts')],
+    shape: [
+      ...typesIn('operations/cluster/directory.ts', /Record$/),
+      ...typesIn('operations/cluster/member-changes.ts'),
+    ],
   },
 }
 

@@ -3,7 +3,7 @@
  * what each kind of attack costs. Exits with 1 if an attack had an effect.
  */
 import { Command } from 'commander'
-import { whole } from '../../bench/command-line.ts'
+import { whole } from '../../lab/bench/command-line.ts'
 import { effectsOf, slowRefusalsOf } from './bounds.ts'
 import { fuzzDatagrams } from './datagrams.ts'
 

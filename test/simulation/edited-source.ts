@@ -11,7 +11,7 @@
 import { readFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { build } from 'esbuild'
-import { type SourceEdit, withEdit } from '../../torture/source-edit.ts'
+import { type SourceEdit, withEdit } from '../../lab/torture/source-edit.ts'
 
 /** The sources, also when this runs from dist/. */
 const root = resolve(

@@ -3,7 +3,7 @@
  * Runs simulations until a check fails. Then prints the failure and exits with 1.
  */
 import { Command, InvalidArgumentError, Option } from 'commander'
-import { whole } from '../../bench/command-line.ts'
+import { whole } from '../../lab/bench/command-line.ts'
 import { seededRandom } from '../../common/random.ts'
 import type { ProtocolCore } from '../../replication/protocol.ts'
 import { type IdentityBug, identifiedCoreWith, identityBugs } from './identity/bugs.ts'

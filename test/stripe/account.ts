@@ -5,9 +5,13 @@
 import { createHmac } from 'node:crypto'
 import type Stripe from 'stripe'
 import type { Currency } from '../../common/money.ts'
-import type { StripeSettings } from '../../payment-stripe/config.ts'
-import { testCards } from '../../payment-stripe/test-cards.ts'
-import type { StripeRequest, StripeResponse, Transport } from '../../payment-stripe/transport.ts'
+import type { StripeSettings } from '../../integrations/stripe/config.ts'
+import { testCards } from '../../integrations/stripe/test-cards.ts'
+import type {
+  StripeRequest,
+  StripeResponse,
+  Transport,
+} from '../../integrations/stripe/transport.ts'
 import { KEY_SECONDS } from './limits.ts'
 import { ApiError, type Payment, type StripeObject } from './objects.ts'
 import { Payments } from './payments.ts'

@@ -1,6 +1,6 @@
 /** `npm run stripe`: starts the stand-in, so that a person can try Agora with it. */
 import { Command } from 'commander'
-import { whole } from '../../bench/command-line.ts'
+import { whole } from '../../lab/bench/command-line.ts'
 import { messageOf } from '../../common/errors.ts'
 import { write } from '../../platform/terminal/style.ts'
 import { startStandIn } from './stand-in.ts'

@@ -1,9 +1,9 @@
 /** The stand-in's hosted page. It has no scripts, and takes no real card. */
 import { formatMoney, standardDecimals } from '../../common/money.ts'
 import { escapeXml as escaped } from '../../payment-soap/envelope.ts'
-import { fromStripe } from '../../payment-stripe/amounts.ts'
-import { testCards } from '../../payment-stripe/test-cards.ts'
-import type { StripeResponse } from '../../payment-stripe/transport.ts'
+import { fromStripe } from '../../integrations/stripe/amounts.ts'
+import { testCards } from '../../integrations/stripe/test-cards.ts'
+import type { StripeResponse } from '../../integrations/stripe/transport.ts'
 import type { StripeAccount } from './account.ts'
 import { ApiError, type Payment } from './objects.ts'
 

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto'
 import type Stripe from 'stripe'
 import { assert } from '../../common/assert.ts'
 import { pick, type Random, seededRandom } from '../../common/random.ts'
-import { testCards } from '../../payment-stripe/test-cards.ts'
+import { testCards } from '../../integrations/stripe/test-cards.ts'
 import { checkStep, checkTotal, HOLD_SECONDS, sessionSeconds, withMetadata } from './limits.ts'
 import {
   type Dispute,

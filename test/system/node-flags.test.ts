@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { nodeFlags } from '../../cluster/processes/runtime.ts'
+import { nodeFlags } from '../../operations/cluster/processes/runtime.ts'
 import { assetPath } from '../../platform/assets.ts'
 import { heapFloorMiB } from '../../platform/idle-garbage.ts'
 import { need, needs } from '../../platform/testing/needs.ts'

@@ -6,8 +6,8 @@ import { chmodSync, chownSync, existsSync, mkdtempSync, readFileSync, rmSync } f
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { demoPassword } from '../../demo/items.ts'
-import type { ReadyReport } from '../../cluster/start/up.ts'
+import { demoPassword } from '../../operations/demo/items.ts'
+import type { ReadyReport } from '../../operations/cluster/start/up.ts'
 import manifest from '../../package.json' with { type: 'json' }
 import { assetPath, packageRoot } from '../../platform/assets.ts'
 import { stateVersion } from '../../replication/state-machine/versions.ts'
@@ -212,7 +212,7 @@ describe('the package', needs(program('git'), clone, cachedPackages), () => {
       })
       market.write(
         'chart.mjs',
-        `import { drawChart } from 'agora/dist/bench/picture.js'
+        `import { drawChart } from 'agora/dist/lab/bench/picture.js'
         console.log(await drawChart('Sales', {}, { width: 10, height: 10 }))`,
       )
       expect(await market.run('node chart.mjs')).toMatch(/^<svg.*<title>Sales/)

@@ -1,8 +1,8 @@
 /** A marketplace that sends its traces to a collector. */
 import { expect, it } from 'vitest'
 import { eventually } from '../../platform/until.ts'
-import type { TestCluster } from '../../torture/cluster/temporary-cluster.ts'
-import { goodCard, lamp, password } from '../../demo/people.ts'
+import type { TestCluster } from '../../lab/torture/cluster/temporary-cluster.ts'
+import { goodCard, lamp, password } from '../../operations/demo/people.ts'
 import { buyCart, newBuyer, newSeller, uniqueName } from '../e2e/people.ts'
 import type { ReceivedSpan, TraceReceiver } from './trace-receiver.ts'
 

@@ -1,5 +1,5 @@
 /** What one can do to a process. */
-import type { Action, Condition } from '../../cluster/page/events.ts'
+import type { Action, Condition } from '../../operations/cluster/page/events.ts'
 import { Button } from '../kit/components.tsx'
 import { toast } from '../kit/frame.tsx'
 import { useAction } from '../kit/loading.tsx'

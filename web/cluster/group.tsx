@@ -1,7 +1,7 @@
 /** One database group: its drawing, its buttons, the way of a write, and how far each member is. */
 import { Rewind } from 'lucide-preact'
 import { useState } from 'preact/hooks'
-import type { DatabaseGroup } from '../../cluster/page/events.ts'
+import type { DatabaseGroup } from '../../operations/cluster/page/events.ts'
 import { productGroupOf } from '../../common/product-groups.ts'
 import { Badge, Button, Notice } from '../kit/components.tsx'
 import { toast } from '../kit/frame.tsx'

@@ -1,5 +1,5 @@
 /** How a member and its group stand at the shown moment, in words. */
-import type { Condition, DatabaseGroup } from '../../cluster/page/events.ts'
+import type { Condition, DatabaseGroup } from '../../operations/cluster/page/events.ts'
 import type { Tone } from '../kit/components.tsx'
 import { isReachable, majorityOf, runsRaft } from './story/steps.ts'
 import { latestOf, membersOf } from './timeline.ts'

@@ -1,6 +1,6 @@
 /** A group as a drawing: its members in a ring, and the messages between them. */
 import { Crown, Database, Pause, Server, Snail, Unplug, X } from 'lucide-preact'
-import { type DatabaseGroup, slowDelayMs } from '../../cluster/page/events.ts'
+import { type DatabaseGroup, slowDelayMs } from '../../operations/cluster/page/events.ts'
 import { conditionOf, conditionTexts, type MemberView } from './member.ts'
 import { type Arrow, groupOf, isReachable, receiversOf, runsRaft } from './story/steps.ts'
 import { events, membersOf, shownMs, speed } from './timeline.ts'

@@ -5,7 +5,7 @@ import type {
   ClusterPageSettings,
   DatabaseGroup,
   PageUpdate,
-} from '../../cluster/page/events.ts'
+} from '../../operations/cluster/page/events.ts'
 import { pathWithQuery } from '../../roles/api/http-client.ts'
 import { callerWith, keyFromAddress } from '../kit/own-server.ts'
 import { readSettings } from '../kit/settings.ts'

@@ -6,7 +6,7 @@ import {
   eventsSince,
   keptMs,
   type PageUpdate,
-} from '../../cluster/page/events.ts'
+} from '../../operations/cluster/page/events.ts'
 import { sleep } from '../kit/client-runtime.ts'
 import { followWrites } from './story/journey.ts'
 import { readUpdate, settings } from './server.ts'

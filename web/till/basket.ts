@@ -1,6 +1,6 @@
 /** The basket and its dialogs. They outlast a look at another page, and a scan changes them. */
 import { signal } from '@preact/signals'
-import type { Receipt, Shelf } from '../../till/view.ts'
+import type { Receipt, Shelf } from '../../seller/till/view.ts'
 import { newReceiptId } from './till.ts'
 
 type Basket = {

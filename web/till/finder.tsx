@@ -1,8 +1,8 @@
 /** Finds the items of a store by name, id, SKU or barcode. */
 import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
-import { itemsWithCode } from '../../till/codes.ts'
-import type { Shelf } from '../../till/view.ts'
+import { itemsWithCode } from '../../seller/till/codes.ts'
+import type { Shelf } from '../../seller/till/view.ts'
 import { Field } from '../kit/components.tsx'
 
 const SHOWN_MAX = 60

@@ -1,7 +1,7 @@
 /** The page of a till, for a touch screen. `./agora till 3 page` serves it. */
 import { Boxes, PackageCheck, ReceiptText, ShoppingBasket, Wifi, WifiOff } from 'lucide-preact'
 import type { ComponentType } from 'preact'
-import type { TillView } from '../../till/view.ts'
+import type { TillView } from '../../seller/till/view.ts'
 import { Badge, Button, Notice } from '../kit/components.tsx'
 import { pagesOf, startSite } from '../kit/frame.tsx'
 import { useAction } from '../kit/loading.tsx'

@@ -2,8 +2,8 @@
 import { PackageCheck } from 'lucide-preact'
 import { useState } from 'preact/hooks'
 import { orderNumber } from '../../common/stores.ts'
-import type { FloorOrder } from '../../till/floor.ts'
-import type { OrderAction } from '../../till/till.ts'
+import type { FloorOrder } from '../../seller/till/floor.ts'
+import type { OrderAction } from '../../seller/till/till.ts'
 import {
   destinationOf,
   isNew,
@@ -11,7 +11,7 @@ import {
   restText,
   type ShownOrder,
   type TillView,
-} from '../../till/view.ts'
+} from '../../seller/till/view.ts'
 import { Badge, Button, Dialog, Empty, Notice } from '../kit/components.tsx'
 import { Heading, toast } from '../kit/frame.tsx'
 import { useAction } from '../kit/loading.tsx'

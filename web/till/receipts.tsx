@@ -2,7 +2,7 @@
 import { Printer, ReceiptText } from 'lucide-preact'
 import { useState } from 'preact/hooks'
 import { keptOf, returnsText } from '../../common/stores.ts'
-import { type Receipt, type TillView, titleOf } from '../../till/view.ts'
+import { type Receipt, type TillView, titleOf } from '../../seller/till/view.ts'
 import { Badge, Button, Dialog, Empty, Field, Form } from '../kit/components.tsx'
 import { Heading } from '../kit/frame.tsx'
 import { useAction } from '../kit/loading.tsx'

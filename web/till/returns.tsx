@@ -2,7 +2,7 @@
 import { Minus, Plus } from 'lucide-preact'
 import { useLayoutEffect, useState } from 'preact/hooks'
 import { keptOf } from '../../common/stores.ts'
-import type { Receipt } from '../../till/view.ts'
+import type { Receipt } from '../../seller/till/view.ts'
 import { Button, Dialog, Notice } from '../kit/components.tsx'
 import { toast } from '../kit/frame.tsx'
 import { useAction } from '../kit/loading.tsx'

@@ -4,8 +4,8 @@
  */
 import { useEffect, useState } from 'preact/hooks'
 import { useLocation } from 'preact-iso/router'
-import { itemsWithCode } from '../../till/codes.ts'
-import type { Shelf } from '../../till/view.ts'
+import { itemsWithCode } from '../../seller/till/codes.ts'
+import type { Shelf } from '../../seller/till/view.ts'
 import { Button, Dialog } from '../kit/components.tsx'
 import { addScanned, forgetMissed, missed, scanTaker } from './basket.ts'
 import { setCounting } from './stock.tsx'

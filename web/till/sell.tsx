@@ -3,7 +3,7 @@ import { ChevronDown, ChevronUp, Minus, Plus, ShoppingBasket } from 'lucide-prea
 import { useState } from 'preact/hooks'
 import { unitsIn } from '../../common/money.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
-import type { Receipt, Shelf, TillView } from '../../till/view.ts'
+import type { Receipt, Shelf, TillView } from '../../seller/till/view.ts'
 import { Button, Dialog, Empty, Notice } from '../kit/components.tsx'
 import { Heading } from '../kit/frame.tsx'
 import { useAction } from '../kit/loading.tsx'

@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals'
 import { useEffect } from 'preact/hooks'
 import { unitsOn } from '../../common/stores.ts'
-import type { Shelf, TillView } from '../../till/view.ts'
+import type { Shelf, TillView } from '../../seller/till/view.ts'
 import { Badge, Button, Dialog, Field, Form, Notice } from '../kit/components.tsx'
 import { Heading, toast } from '../kit/frame.tsx'
 import { useAction } from '../kit/loading.tsx'

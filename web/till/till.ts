@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals'
 import type { Money } from '../../common/money.ts'
 import { pathWithQuery } from '../../roles/api/http-client.ts'
-import type { Receipt, TillView } from '../../till/view.ts'
+import type { Receipt, TillView } from '../../seller/till/view.ts'
 import { newKey, sleep } from '../kit/client-runtime.ts'
 import { toast } from '../kit/frame.tsx'
 import { callerWith, keyFromAddress } from '../kit/own-server.ts'

@@ -1,5 +1,5 @@
 /**
- * After an error at Stripe, a refund may have to wait for a day (payment-stripe/refunds.ts). Stripe
+ * After an error at Stripe, a refund may have to wait for a day (integrations/stripe/refunds.ts). Stripe
  * may make it by itself meanwhile, so it is still looked for, but ever more rarely. A look in each
  * round of recovery would use up the reads that Stripe allows, and fill the log.
  */

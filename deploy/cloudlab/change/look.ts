@@ -1,7 +1,7 @@
 /** Asks the groups for their members, and plans from what they say. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { ClusterConfig } from '../../../cluster/config.ts'
-import { planCluster, replicaGroups } from '../../../cluster/plan.ts'
+import type { ClusterConfig } from '../../../operations/cluster/config.ts'
+import { planCluster, replicaGroups } from '../../../operations/cluster/plan.ts'
 import type { HostPort } from '../../../common/host-port.ts'
 import { GroupAdmin } from '../../../replication/operator/client.ts'
 import { isSameAddress } from '../../../replication/operator/present-members.ts'

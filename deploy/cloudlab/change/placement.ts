@@ -1,5 +1,5 @@
 /** Which process runs on which machine. */
-import { type Group, groupCalled } from '../../../cluster/plan.ts'
+import { type Group, groupCalled } from '../../../operations/cluster/plan.ts'
 import { type MemberId, memberId } from '../../../common/member.ts'
 
 /** From names such as `customers-0` and `payment` to hosts, spelt as parseHostPort() does. */

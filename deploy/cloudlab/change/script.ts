@@ -1,5 +1,5 @@
 /** Writes a plan as the lines that change.sh reads, and says its steps in words. */
-import { groupName } from '../../../cluster/plan.ts'
+import { groupName } from '../../../operations/cluster/plan.ts'
 import { unreachable } from '../../../common/assert.ts'
 import { formatHostPort } from '../../../common/host-port.ts'
 import { absentIn, type Change, isUrgent, type Situation, type Step } from '../plan.ts'

@@ -1,6 +1,6 @@
 /** Works out where the processes are, from what the groups report and what the machines have. */
-import type { ClusterConfig } from '../../../cluster/config.ts'
-import type { Group } from '../../../cluster/plan.ts'
+import type { ClusterConfig } from '../../../operations/cluster/config.ts'
+import type { Group } from '../../../operations/cluster/plan.ts'
 import type { MemberAnswer, MemberReport } from '../../../replication/operator/report.ts'
 import { epochsSinceVersion } from '../../../replication/transport/udp-sequencer.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'

@@ -1,10 +1,14 @@
 /** What bootstrap.sh does on one machine for a step of a plan. Each throws UsageError. */
-import type { ClusterConfig } from '../../../cluster/config.ts'
-import type { ClusterDirectory } from '../../../cluster/directory.ts'
-import { planCluster } from '../../../cluster/plan.ts'
-import { probe } from '../../../cluster/processes/readiness.ts'
-import { isRunning, runningProcesses, terminate } from '../../../cluster/processes/running.ts'
-import { whatRemains } from '../../../cluster/status/problems.ts'
+import type { ClusterConfig } from '../../../operations/cluster/config.ts'
+import type { ClusterDirectory } from '../../../operations/cluster/directory.ts'
+import { planCluster } from '../../../operations/cluster/plan.ts'
+import { probe } from '../../../operations/cluster/processes/readiness.ts'
+import {
+  isRunning,
+  runningProcesses,
+  terminate,
+} from '../../../operations/cluster/processes/running.ts'
+import { whatRemains } from '../../../operations/cluster/status/problems.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import { hasVote, takesWrites } from './look.ts'
 

@@ -1,5 +1,5 @@
 /** Reads what survey.sh has found on the machines. */
-import type { ClusterRecord } from '../../../cluster/directory.ts'
+import type { ClusterRecord } from '../../../operations/cluster/directory.ts'
 import { parseHostPort } from '../../../common/host-port.ts'
 import { jsonIn } from '../../../common/json.ts'
 import type { Placement } from './placement.ts'

@@ -3,14 +3,14 @@
  * does not answer may be working, so only its own word or a closed port shows that it is broken.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Cluster } from '../../../cluster/cluster.ts'
-import type { ClusterDirectory } from '../../../cluster/directory.ts'
-import { groups, serviceOf } from '../../../cluster/plan.ts'
-import { refusalOf } from '../../../cluster/processes/readiness.ts'
-import { isThisMachine } from '../../../cluster/start/ports.ts'
-import { lastFatalError } from '../../../cluster/status/last-error.ts'
-import { groupProblems, whatRemains } from '../../../cluster/status/problems.ts'
-import { type ProcessStatus, readStatus } from '../../../cluster/status/status.ts'
+import type { Cluster } from '../../../operations/cluster/cluster.ts'
+import type { ClusterDirectory } from '../../../operations/cluster/directory.ts'
+import { groups, serviceOf } from '../../../operations/cluster/plan.ts'
+import { refusalOf } from '../../../operations/cluster/processes/readiness.ts'
+import { isThisMachine } from '../../../operations/cluster/start/ports.ts'
+import { lastFatalError } from '../../../operations/cluster/status/last-error.ts'
+import { groupProblems, whatRemains } from '../../../operations/cluster/status/problems.ts'
+import { type ProcessStatus, readStatus } from '../../../operations/cluster/status/status.ts'
 import { parseHostPort } from '../../../common/host-port.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 

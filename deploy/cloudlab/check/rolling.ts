@@ -1,6 +1,6 @@
 /** Finds the changes of settings with which old and new processes could not work side by side. */
-import type { Group, PlannedProcess } from '../../../cluster/plan.ts'
-import { probe, refusalOf } from '../../../cluster/processes/readiness.ts'
+import type { Group, PlannedProcess } from '../../../operations/cluster/plan.ts'
+import { probe, refusalOf } from '../../../operations/cluster/processes/readiness.ts'
 import { describeHost, readUrl } from '../../../platform/postgres/external/parameters.ts'
 import type { Change, Setup } from './setup.ts'
 

@@ -1,8 +1,8 @@
 /** A hosts file as one machine sees it. */
-import type { Cluster } from '../../../cluster/cluster.ts'
-import type { ClusterDirectory } from '../../../cluster/directory.ts'
-import { type PlannedProcess, planCluster } from '../../../cluster/plan.ts'
-import { onThisMachine } from '../../../cluster/start/ports.ts'
+import type { Cluster } from '../../../operations/cluster/cluster.ts'
+import type { ClusterDirectory } from '../../../operations/cluster/directory.ts'
+import { type PlannedProcess, planCluster } from '../../../operations/cluster/plan.ts'
+import { onThisMachine } from '../../../operations/cluster/start/ports.ts'
 import { clusterSettings } from '../cluster-settings.ts'
 import { configOf } from '../environment.ts'
 import type { HostsFile } from '../hosts-file.ts'

@@ -1,13 +1,17 @@
 /** Compares a hosts file with what the data of this machine was made with. */
-import type { ClusterDirectory, ClusterRecord, ProcessRecord } from '../../../cluster/directory.ts'
-import { madeWith } from '../../../cluster/made-with.ts'
-import { isDatabaseGroup } from '../../../cluster/plan.ts'
-import { refusalOf } from '../../../cluster/processes/readiness.ts'
-import { runningParts } from '../../../cluster/processes/running.ts'
-import { haltProblems } from '../../../cluster/secrets/halted.ts'
-import { reportedSettings } from '../../../cluster/start/currency.ts'
-import { engineProblems } from '../../../cluster/start/data-problems.ts'
-import { lastFatalError } from '../../../cluster/status/last-error.ts'
+import type {
+  ClusterDirectory,
+  ClusterRecord,
+  ProcessRecord,
+} from '../../../operations/cluster/directory.ts'
+import { madeWith } from '../../../operations/cluster/made-with.ts'
+import { isDatabaseGroup } from '../../../operations/cluster/plan.ts'
+import { refusalOf } from '../../../operations/cluster/processes/readiness.ts'
+import { runningParts } from '../../../operations/cluster/processes/running.ts'
+import { haltProblems } from '../../../operations/cluster/secrets/halted.ts'
+import { reportedSettings } from '../../../operations/cluster/start/currency.ts'
+import { engineProblems } from '../../../operations/cluster/start/data-problems.ts'
+import { lastFatalError } from '../../../operations/cluster/status/last-error.ts'
 import { rememberedCurrency } from '../../../platform/currency-config.ts'
 import { ownDatabaseUrl } from '../../../replication/replica/config.ts'
 import { contradictions, secretDigest } from '../../../replication/replica/data-settings.ts'

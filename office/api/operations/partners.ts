@@ -1,14 +1,14 @@
 /** The office's operations for the consortium. */
 import { z } from 'zod'
 import { marketplaceNamePattern, monthPattern } from '../../../common/trades.ts'
-import { nameRule } from '../../../consortium/config.ts'
-import type { Overview, PaidStatement } from '../../../consortium/views.ts'
+import { nameRule } from '../../../integrations/consortium/config.ts'
+import type { Overview, PaidStatement } from '../../../integrations/consortium/views.ts'
 import { paidMonth, partnerPayment } from '../money/requests.ts'
 import { operationsOf } from './define.ts'
 
 const define = operationsOf('Consortium')
 
-/** The document names only some of its fields. consortium/views.ts describes them all. */
+/** The document names only some of its fields. integrations/consortium/views.ts describes them all. */
 const view = <View>(known: z.ZodObject): z.ZodType<View> => known as unknown as z.ZodType<View>
 
 const named = z.looseObject({ name: z.string() })

@@ -5,7 +5,7 @@ import { productsFeed } from '../../../db-products/feed.ts'
 import { messageOf } from '../../../portals/feed/topics.ts'
 import type { ChangeRow } from '../../../replication/feed/feed.ts'
 import { changeBody } from '../../../seller/server/changes/event-stream.ts'
-import { withDatabase } from '../../../torture/cluster/databases.ts'
+import { withDatabase } from '../../../lab/torture/cluster/databases.ts'
 import { copyFrom, entriesOf, type Received } from './journal.ts'
 import type { ReaderPlan } from './reader.ts'
 

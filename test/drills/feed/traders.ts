@@ -4,14 +4,14 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
-import { sum } from '../../../bench/report.ts'
+import { sum } from '../../../lab/bench/report.ts'
 import type { BuyerClient, PurchaseBody } from '../../../buyer/api.ts'
 import { pick, type Random, seededRandom } from '../../../common/random.ts'
-import type { ReadyReport } from '../../../cluster/start/up.ts'
+import type { ReadyReport } from '../../../operations/cluster/start/up.ts'
 import { PortalClient, PortalError } from '../../../portals/client.ts'
 import type { SellerClient } from '../../../seller/api.ts'
 import { ApiProblem } from '../../../roles/api/api-problem.ts'
-import { lamp, usd } from '../../../demo/people.ts'
+import { lamp, usd } from '../../../operations/demo/people.ts'
 import { allPages } from '../../../common/pages.ts'
 import { buyCart, newBuyer, newSeller } from '../../e2e/people.ts'
 

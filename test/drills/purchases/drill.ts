@@ -1,8 +1,8 @@
 /** Runs `./agora torture` for the flags of the purchase drill, and writes the drill's report. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { RecordedCall } from '../../../torture/clients/history.ts'
-import type { TortureReport } from '../../../torture/report/report.ts'
+import type { RecordedCall } from '../../../lab/torture/clients/history.ts'
+import type { TortureReport } from '../../../lab/torture/report/report.ts'
 
 export type DrillFlags = {
   readonly seed: number

@@ -1,7 +1,7 @@
 /** `npm run drill:purchases`: an alias of `./agora torture`, with flags and a report of its own. */
 import { randomInt } from 'node:crypto'
 import { Command } from 'commander'
-import { whole } from '../../../bench/command-line.ts'
+import { whole } from '../../../lab/bench/command-line.ts'
 import { type DrillFlags, drillPurchases } from './drill.ts'
 
 const program = new Command('drill:purchases')
@@ -14,6 +14,6 @@ const program = new Command('drill:purchases')
   .allowExcessArguments()
   .parse()
 
-const { runTorture } = await import('../../../torture/main.ts')
+const { runTorture } = await import('../../../lab/torture/main.ts')
 // Clients may still be at work.
 process.exit(await drillPurchases(program.opts<DrillFlags>(), program.args, runTorture))

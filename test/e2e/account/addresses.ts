@@ -1,7 +1,7 @@
 /** Gives accounts e-mail addresses, and reads their links from the outbox. */
-import { password } from '../../../demo/people.ts'
+import { password } from '../../../operations/demo/people.ts'
 import type { AccountClient } from '../../../roles/api/account-client.ts'
-import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 import { tokenIn, waitInOutbox } from '../mail/mailbox.ts'
 import { uniqueName } from '../people.ts'
 

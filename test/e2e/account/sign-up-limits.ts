@@ -1,8 +1,8 @@
 /** The limit on failed logins, for accounts whose login name is an e-mail address. */
 import { expect, it } from 'vitest'
 import { createBuyerClient } from '../../../buyer/api.ts'
-import { password } from '../../../demo/people.ts'
-import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import { password } from '../../../operations/demo/people.ts'
+import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 import { uniqueName } from '../people.ts'
 import { newAddress, tokenSentTo } from './addresses.ts'
 

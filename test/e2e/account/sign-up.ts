@@ -1,10 +1,10 @@
 /** Buyers who sign up with an e-mail address, and strangers who give the same one. */
 import { expect, it } from 'vitest'
 import { type BuyerClient, createBuyerClient } from '../../../buyer/api.ts'
-import { goodCard, password } from '../../../demo/people.ts'
+import { goodCard, password } from '../../../operations/demo/people.ts'
 import { eventually, seldom, until } from '../../../platform/until.ts'
 import { createSellerClient } from '../../../seller/api.ts'
-import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 import { inUs, newShop, type Shop } from '../checkout/shopping.ts'
 import { command } from '../commands.ts'
 import { dumpThroughSql } from '../dump.ts'

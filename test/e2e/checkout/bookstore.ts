@@ -5,7 +5,7 @@ import { type CallOptions, createCaller } from '../../rest/caller.ts'
 import { readContract } from '../../rest/contract.ts'
 import { until } from '../../../platform/until.ts'
 import { command } from '../commands.ts'
-import { decliningCard, usd } from '../../../demo/people.ts'
+import { decliningCard, usd } from '../../../operations/demo/people.ts'
 import { newSeller, uniqueName } from '../people.ts'
 import { type Market, offer, paymentOf, rule } from './market.ts'
 

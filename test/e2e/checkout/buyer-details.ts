@@ -1,6 +1,6 @@
 /** What a buyer tells the sellers of a purchase, who reads it, and how a seller finds it. */
 import { expect, it } from 'vitest'
-import { goodCard, password } from '../../../demo/people.ts'
+import { goodCard, password } from '../../../operations/demo/people.ts'
 import { eventually } from '../../../platform/until.ts'
 import { uniqueName } from '../people.ts'
 import type { Market } from './market.ts'

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { type Caller, createCaller, newSession } from '../../rest/caller.ts'
 import { readContract } from '../../rest/contract.ts'
-import { goodCard, usd } from '../../../demo/people.ts'
+import { goodCard, usd } from '../../../operations/demo/people.ts'
 import { newSeller } from '../people.ts'
 import { cardNumber, type Market, offer } from './market.ts'
 

@@ -1,7 +1,7 @@
 /** Screening, "bought together", the bookstore's checkout and erasure, on a small cluster. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { needs, wholeLoopback } from '../../../platform/testing/needs.ts'
-import { differences } from '../../../torture/cluster/databases.ts'
+import { differences } from '../../../lab/torture/cluster/databases.ts'
 import { dataRules } from '../account/data.ts'
 import { patientWith } from '../patience.ts'
 import { bookstoreRules, pendingOrderRules, sessionsMax } from './bookstore.ts'

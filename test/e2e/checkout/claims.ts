@@ -1,6 +1,6 @@
 /** The rules of docs/reference/rules.md about the stages of a return, and about corrections. */
 import { expect, it } from 'vitest'
-import { usd } from '../../../demo/people.ts'
+import { usd } from '../../../operations/demo/people.ts'
 import type { Market } from './market.ts'
 import { ordered, termsOf, untilRepaid } from './shopping.ts'
 

@@ -3,8 +3,8 @@
  * queue. Each server has one turn, so that the queue fills.
  */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { runSpike } from '../../../bench/spike/spike.ts'
-import { existingCluster } from '../../../cluster/cluster.ts'
+import { runSpike } from '../../../lab/bench/spike/spike.ts'
+import { existingCluster } from '../../../operations/cluster/cluster.ts'
 import { kill, startAgain } from '../outages.ts'
 import { interruptionRules } from './interruptions.ts'
 import { type Market, openMarket } from './market.ts'

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import type { CartBody } from '../../../buyer/api.ts'
-import { usd } from '../../../demo/people.ts'
+import { usd } from '../../../operations/demo/people.ts'
 import { eventually } from '../../../platform/until.ts'
 import { dumpThroughSql } from '../dump.ts'
 import { uniqueName } from '../people.ts'

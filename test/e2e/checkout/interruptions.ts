@@ -1,9 +1,9 @@
 /** The rules of docs/reference/rules.md about purchases whose payment hangs, or whose server dies. */
 import { expect, it } from 'vitest'
 import type { BuyerClient } from '../../../buyer/api.ts'
-import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 import { kill, startAgain } from '../outages.ts'
-import { decliningCard, goodCard } from '../../../demo/people.ts'
+import { decliningCard, goodCard } from '../../../operations/demo/people.ts'
 import { buyCart, newBuyer, newSeller, uniqueName } from '../people.ts'
 import { seldom, until } from '../../../platform/until.ts'
 import { ask, codeOf, putUp } from '../rules/asking.ts'

@@ -1,9 +1,9 @@
 /** The rules of docs/reference/rules.md by which money belongs to lines, and a claim ends fairly. */
 import { expect, it } from 'vitest'
-import { usd } from '../../../demo/people.ts'
+import { usd } from '../../../operations/demo/people.ts'
 import { eventually } from '../../../platform/until.ts'
 import type { OrderReceiptBody } from '../../../roles/api/receipts.ts'
-import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 import { command } from '../commands.ts'
 import { offer, paymentOf } from './market.ts'
 import { inUs, newShop, newShopper, termsOf, untilRepaid } from './shopping.ts'

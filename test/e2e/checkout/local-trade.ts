@@ -1,6 +1,6 @@
 /** The rules of docs/reference/rules.md about zones by postcode, and requests to cancel a pickup. */
 import { expect, it } from 'vitest'
-import { goodCard, usd } from '../../../demo/people.ts'
+import { goodCard, usd } from '../../../operations/demo/people.ts'
 import { type Market, paymentOf } from './market.ts'
 import { inUs, newShop, newShopper, termsOf } from './shopping.ts'
 

@@ -1,6 +1,6 @@
 /** The rules of docs/reference/rules.md about what an order refunds, whoever asks, and through what. */
 import { expect, it } from 'vitest'
-import { usd } from '../../../demo/people.ts'
+import { usd } from '../../../operations/demo/people.ts'
 import { followRefund } from '../../../roles/api/refunds.ts'
 import { command } from '../commands.ts'
 import type { Market } from './market.ts'

@@ -1,6 +1,6 @@
 /** The rules of docs/reference/rules.md about shipping, cancelling and returning an order. */
 import { expect, it } from 'vitest'
-import { usd } from '../../../demo/people.ts'
+import { usd } from '../../../operations/demo/people.ts'
 import { eventually } from '../../../platform/until.ts'
 import { command } from '../commands.ts'
 import { type Market, paymentOf } from './market.ts'

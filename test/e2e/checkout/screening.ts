@@ -6,7 +6,7 @@ import { refusedMessage } from '../../../common/purchase-states.ts'
 import { eventually, until } from '../../../platform/until.ts'
 import { command } from '../commands.ts'
 import { kill, startAgain } from '../outages.ts'
-import { usd } from '../../../demo/people.ts'
+import { usd } from '../../../operations/demo/people.ts'
 import { newBuyer, newSeller } from '../people.ts'
 import { begin, type Market, offer, outcomeOf, paymentOf, rule, voidByHand } from './market.ts'
 

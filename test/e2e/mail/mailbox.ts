@@ -3,12 +3,12 @@
  * started with, or else from the outbox.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { existingCluster } from '../../../cluster/cluster.ts'
-import type { ClusterDirectory } from '../../../cluster/directory.ts'
+import { existingCluster } from '../../../operations/cluster/cluster.ts'
+import type { ClusterDirectory } from '../../../operations/cluster/directory.ts'
 import { createCustomersClient } from '../../../db-customers/api.ts'
-import { withAddresses } from '../../../mail/letters/address.ts'
-import { type KeptMail, openKeptMail } from '../../../mail/outbox.ts'
-import { linkIn, nextMail } from '../../../mail/testing/mail-server.ts'
+import { withAddresses } from '../../../integrations/mail/letters/address.ts'
+import { type KeptMail, openKeptMail } from '../../../integrations/mail/outbox.ts'
+import { linkIn, nextMail } from '../../../integrations/mail/testing/mail-server.ts'
 import { silent } from '../../../platform/testing/log.ts'
 
 export {
@@ -16,7 +16,7 @@ export {
   type Mailbox,
   openMailbox,
   unknownUser,
-} from '../../../mail/testing/mail-server.ts'
+} from '../../../integrations/mail/testing/mail-server.ts'
 
 type Running = { readonly directory: ClusterDirectory }
 

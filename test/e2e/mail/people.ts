@@ -1,6 +1,6 @@
 /** Sellers and buyers whose e-mail addresses are confirmed. */
-import { password } from '../../../demo/people.ts'
-import type { KeptMail } from '../../../mail/outbox.ts'
+import { password } from '../../../operations/demo/people.ts'
+import type { KeptMail } from '../../../integrations/mail/outbox.ts'
 import type { AccountClient } from '../../../roles/api/account-client.ts'
 import { tokenIn } from './mailbox.ts'
 

@@ -1,6 +1,6 @@
 /** A seller's balance, ledger and receipts, as sales and refunds change them. */
 import { expect, it } from 'vitest'
-import { usd } from '../../../demo/people.ts'
+import { usd } from '../../../operations/demo/people.ts'
 import { eventually } from '../../../platform/until.ts'
 import { followRefund } from '../../../roles/api/refunds.ts'
 import { allPages } from '../../../common/pages.ts'

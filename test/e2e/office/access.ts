@@ -1,7 +1,7 @@
 /** Who gets into the office. */
 import { expect, it } from 'vitest'
 import { needs, wholeLoopback } from '../../../platform/testing/needs.ts'
-import { password } from '../../../demo/people.ts'
+import { password } from '../../../operations/demo/people.ts'
 import { newToken } from '../../../roles/server/sessions.ts'
 import { send } from '../../rest/http.ts'
 import { placed } from '../checkout/shopping.ts'

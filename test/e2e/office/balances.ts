@@ -1,6 +1,6 @@
 /** Commission, adjustments, ledgers and receipts in the office, and by command. */
 import { expect, it } from 'vitest'
-import { goodCard, usd } from '../../../demo/people.ts'
+import { goodCard, usd } from '../../../operations/demo/people.ts'
 import { newShop, newShopper, placed } from '../checkout/shopping.ts'
 import { codeOf } from '../rules/asking.ts'
 import { commandsOf, refused } from './commands.ts'

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { lamp, password, usd } from '../../../demo/people.ts'
+import { lamp, password, usd } from '../../../operations/demo/people.ts'
 import type { ActionBody } from '../../../office/api/bodies.ts'
 import { createOfficeClient } from '../../../office/api/client.ts'
 import { temporaryFolder } from '../../../platform/testing/temporary-folder.ts'

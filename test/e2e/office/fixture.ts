@@ -1,8 +1,8 @@
 /** A small cluster with two offices, which the test's own process serves, and one operator. */
 import { expect } from 'vitest'
-import { existingCluster } from '../../../cluster/cluster.ts'
-import { keepOwnKey, ownEntry } from '../../../cluster/consortium/home.ts'
-import { password } from '../../../demo/people.ts'
+import { existingCluster } from '../../../operations/cluster/cluster.ts'
+import { keepOwnKey, ownEntry } from '../../../operations/cluster/consortium/home.ts'
+import { password } from '../../../operations/demo/people.ts'
 import { createOfficeClient, type OfficeClient } from '../../../office/api/client.ts'
 import type { OfficeConfig } from '../../../office/config.ts'
 import { type ServedOffice, serveOffice } from '../../../office/server/serve.ts'

@@ -1,6 +1,6 @@
 /** Reports, hiding items, and suspending and deleting accounts, through the office. */
 import { expect, it, onTestFinished } from 'vitest'
-import { password } from '../../../demo/people.ts'
+import { password } from '../../../operations/demo/people.ts'
 import { eventually, seldom, until } from '../../../platform/until.ts'
 import { send } from '../../rest/http.ts'
 import { newShop } from '../checkout/shopping.ts'

@@ -1,7 +1,7 @@
 /** What the operator decides about an order, and the commands of its buyer and its seller. */
 import { expect, it } from 'vitest'
 import type { OrderTrouble } from '../../../common/orders/orders.ts'
-import { goodCard, password, usd } from '../../../demo/people.ts'
+import { goodCard, password, usd } from '../../../operations/demo/people.ts'
 import { claimed } from '../checkout/claims.ts'
 import { newShop, newShopper, ordered, termsOf, untilRepaid } from '../checkout/shopping.ts'
 import { codeOf } from '../rules/asking.ts'

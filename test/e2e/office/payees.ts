@@ -1,5 +1,5 @@
 /** What the tests of the office's money share. */
-import { password } from '../../../demo/people.ts'
+import { password } from '../../../operations/demo/people.ts'
 import { newSeller, uniqueName } from '../people.ts'
 import type { OfficeMarket } from './fixture.ts'
 

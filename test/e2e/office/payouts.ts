@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { usd } from '../../../demo/people.ts'
+import { usd } from '../../../operations/demo/people.ts'
 import { temporaryFolder } from '../../../platform/testing/temporary-folder.ts'
 import { codeOf } from '../rules/asking.ts'
 import { commandsOf, refused } from './commands.ts'

@@ -1,10 +1,13 @@
 /** Refunds and disputes at Stripe's stand-in. The office asks it, so no purchase is needed. */
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
-import { usd } from '../../../demo/people.ts'
+import { usd } from '../../../operations/demo/people.ts'
 import type { OfficeClient } from '../../../office/api/client.ts'
 import type { ServedOffice } from '../../../office/server/serve.ts'
-import { createStripeClient, type HostedPaymentClient } from '../../../payment-stripe/client.ts'
-import { testCards } from '../../../payment-stripe/test-cards.ts'
+import {
+  createStripeClient,
+  type HostedPaymentClient,
+} from '../../../integrations/stripe/client.ts'
+import { testCards } from '../../../integrations/stripe/test-cards.ts'
 import { send } from '../../rest/http.ts'
 import { settingsOf } from '../../stripe/account.ts'
 import { type StandIn, startStandIn } from '../../stripe/stand-in.ts'

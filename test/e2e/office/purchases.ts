@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { usualRules } from '../../../buyer/config.ts'
-import { goodCard, usd } from '../../../demo/people.ts'
+import { goodCard, usd } from '../../../operations/demo/people.ts'
 import { eventually } from '../../../platform/until.ts'
 import { begin, outcomeOf, paymentOf, rule } from '../checkout/market.ts'
 import { inUs, newShop, newShopper, placed, termsOf } from '../checkout/shopping.ts'

@@ -1,6 +1,6 @@
 /** The commands that refund a part of an order, and that try a failed refund again. */
 import { expect, it } from 'vitest'
-import { password, usd } from '../../../demo/people.ts'
+import { password, usd } from '../../../operations/demo/people.ts'
 import { eventually } from '../../../platform/until.ts'
 import { type Market, voidByHand } from '../checkout/market.ts'
 import { ordered, termsOf, untilRepaid } from '../checkout/shopping.ts'

@@ -1,7 +1,7 @@
 /** Payouts after a restore that has lost a run. */
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { usd } from '../../../demo/people.ts'
+import { usd } from '../../../operations/demo/people.ts'
 import { temporaryFolder } from '../../../platform/testing/temporary-folder.ts'
 import { expectNoDifferences } from '../audit.ts'
 import { codeOf } from '../rules/asking.ts'

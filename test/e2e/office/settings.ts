@@ -1,9 +1,9 @@
 /** The marketplace's settings and its partners, through the office. */
 import { expect, it, onTestFinished } from 'vitest'
 import { DEFAULT_HEADLINE, settingLimits } from '../../../common/office/settings.ts'
-import { formatPartner } from '../../../consortium/config.ts'
-import { identityOf } from '../../../consortium/signatures.ts'
-import { goodCard, lamp, usd } from '../../../demo/people.ts'
+import { formatPartner } from '../../../integrations/consortium/config.ts'
+import { identityOf } from '../../../integrations/consortium/signatures.ts'
+import { goodCard, lamp, usd } from '../../../operations/demo/people.ts'
 import { commandLineCall } from '../../../office/work/office.ts'
 import { syncSetupRule } from '../../../office/work/setup-rule.ts'
 import { eventually } from '../../../platform/until.ts'

@@ -1,7 +1,7 @@
 /** Operators' one-time codes. */
 import { Secret, URI } from 'otpauth'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
-import { password } from '../../../demo/people.ts'
+import { password } from '../../../operations/demo/people.ts'
 import type { OfficeClient } from '../../../office/api/client.ts'
 import type { ServedOffice } from '../../../office/server/serve.ts'
 import { anywhere, filesHolding } from '../../system/rest/leaks.ts'

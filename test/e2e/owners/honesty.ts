@@ -6,7 +6,7 @@ import { createServer, type Server } from 'node:http'
 import { text } from 'node:stream/consumers'
 import { expect, it } from 'vitest'
 import { monthOf } from '../../../common/trades.ts'
-import { basePath } from '../../../consortium/messages.ts'
+import { basePath } from '../../../integrations/consortium/messages.ts'
 import {
   type Answer,
   type Identity,
@@ -14,12 +14,12 @@ import {
   type Request,
   signAnswer,
   signRequest,
-} from '../../../consortium/signatures.ts'
+} from '../../../integrations/consortium/signatures.ts'
 import { eventually, until } from '../../../platform/until.ts'
-import { lamp } from '../../../demo/people.ts'
-import { existingCluster } from '../../../cluster/cluster.ts'
-import { audit } from '../../../audit-and-recovery/audit/audit.ts'
-import { readLedger } from '../../../torture/checks/ledger.ts'
+import { lamp } from '../../../operations/demo/people.ts'
+import { existingCluster } from '../../../operations/cluster/cluster.ts'
+import { audit } from '../../../operations/audit/audit.ts'
+import { readLedger } from '../../../lab/torture/checks/ledger.ts'
 import { withUsualLimit } from '../patience.ts'
 import { buyCart, newBuyer } from '../people.ts'
 import { type Three, whileDown } from './three.ts'

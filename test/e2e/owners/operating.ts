@@ -2,8 +2,8 @@
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { groupOfItem } from '../../../common/product-groups.ts'
-import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
-import { goodCard } from '../../../demo/people.ts'
+import { startCluster, type TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
+import { goodCard } from '../../../operations/demo/people.ts'
 import { newBuyer } from '../people.ts'
 import { eventually, until } from '../../../platform/until.ts'
 

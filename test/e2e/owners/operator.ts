@@ -4,7 +4,7 @@ import { onTestFinished } from 'vitest'
 import { parseHostPort } from '../../../common/host-port.ts'
 import { connectToProductGroups } from '../../../db-products/api.ts'
 import { silent } from '../../../platform/testing/log.ts'
-import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 
 /** For one test. */
 export function operatorOf({ directory, report }: Pick<TestCluster, 'directory' | 'report'>) {

@@ -1,8 +1,8 @@
 /** Orders cross the consortium, over REST: postage, addresses, shipments and refunds. */
 import { describe, expect, it } from 'vitest'
-import { Street } from '../../../bench/stores/street.ts'
+import { Street } from '../../../lab/bench/stores/street.ts'
 import type { BuyerClient } from '../../../buyer/api.ts'
-import { lamp, usd } from '../../../demo/people.ts'
+import { lamp, usd } from '../../../operations/demo/people.ts'
 import { eventually, until } from '../../../platform/until.ts'
 import type { ItemBody } from '../../../roles/api/bodies.ts'
 import { createApiClient } from '../../../roles/api/http-client.ts'

@@ -1,6 +1,6 @@
 /** `./agora portal`, the command line for the portals. */
 import { expect, it } from 'vitest'
-import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 
 export function commandLineTests(cluster: () => TestCluster): void {
   it('./agora portal runs a script and single commands, also while a portal is down', () => {

@@ -1,7 +1,7 @@
 /** Partners order while a portal and the leader die. `npm run drill:feed` kills much more. */
 import { expect, it } from 'vitest'
 import { until } from '../../../platform/until.ts'
-import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 import { kill, memberWithRole, startAgain } from '../outages.ts'
 import { uniqueName } from '../people.ts'
 import { clientOf, keys, lines, partnerAt } from './portal.ts'

@@ -2,7 +2,7 @@
 import { Webhook } from 'standardwebhooks'
 import { expect, it } from 'vitest'
 import { until } from '../../../platform/until.ts'
-import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 import { partnerAt } from './portal.ts'
 import { type Post, receiverSettings, receiveWebhooks, startBroker } from './receivers.ts'
 

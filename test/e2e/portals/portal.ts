@@ -1,6 +1,6 @@
 /** A partner for tests. Its writes resolve with the error code of their Reply. */
 import { PortalClient, PortalError } from '../../../portals/client.ts'
-import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 import { uniqueName } from '../people.ts'
 
 export const keys = {

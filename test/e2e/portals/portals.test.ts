@@ -1,7 +1,7 @@
 /** The rules of the portals and of the feed in docs/reference/rules.md, on a small cluster. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
-import { differences } from '../../../torture/cluster/databases.ts'
+import { startCluster, type TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
+import { differences } from '../../../lab/torture/cluster/databases.ts'
 import { auditRules } from '../audit.ts'
 import { commandLineTests } from './command-line.ts'
 import { crashRules } from './crashes.ts'

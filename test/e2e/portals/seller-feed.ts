@@ -8,8 +8,8 @@ import { assetPath } from '../../../platform/assets.ts'
 import { createSellerClient, type SellerClient } from '../../../seller/api.ts'
 import type { ChangeBody } from '../../../seller/api/change-bodies.ts'
 import { until } from '../../../platform/until.ts'
-import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
-import { lamp, password, usd } from '../../../demo/people.ts'
+import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
+import { lamp, password, usd } from '../../../operations/demo/people.ts'
 import { buyCart, newBuyer, newSeller, uniqueName } from '../people.ts'
 
 /** What has arrived so far is in `text`. */

@@ -1,11 +1,11 @@
 /** Shared by the tests of the rules: calls to one chosen server, with status and headers. */
 import { type BuyerClient, createBuyerClient } from '../../../buyer/api.ts'
-import type { ReadyReport } from '../../../cluster/start/up.ts'
+import type { ReadyReport } from '../../../operations/cluster/start/up.ts'
 import type { ItemRequest, SellerClient } from '../../../seller/api.ts'
 import { ApiProblem } from '../../../roles/api/api-problem.ts'
 import type { ItemBody } from '../../../roles/api/bodies.ts'
 import { type ApiAnswer, type ApiRequest, createApiClient } from '../../../roles/api/http-client.ts'
-import { lamp, password } from '../../../demo/people.ts'
+import { lamp, password } from '../../../operations/demo/people.ts'
 import { uniqueName } from '../people.ts'
 
 export type RawRequest = {

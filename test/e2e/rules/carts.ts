@@ -1,8 +1,8 @@
 /** Rules of the cart (docs/reference/rules.md), through the servers of a cluster. */
 import { expect, it } from 'vitest'
 import type { BuyerClient } from '../../../buyer/api.ts'
-import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
-import { goodCard, lamp, usd } from '../../../demo/people.ts'
+import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
+import { goodCard, lamp, usd } from '../../../operations/demo/people.ts'
 import { buyCart, newBuyer, newSeller, uniqueName } from '../people.ts'
 import { buyerAgain, codeOf, putUp } from './asking.ts'
 

@@ -1,9 +1,9 @@
 /** Rules of drafts and holidays (docs/reference/rules.md). */
 import { expect, it } from 'vitest'
-import { lamp } from '../../../demo/people.ts'
+import { lamp } from '../../../operations/demo/people.ts'
 import { MARKED_AT_ONCE } from '../../../db-products/office/marking.ts'
 import { until } from '../../../platform/until.ts'
-import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 import { send } from '../../rest/http.ts'
 import { operatorOf } from '../owners/operator.ts'
 import { buyCart, newBuyer, newSeller, uniqueName } from '../people.ts'

@@ -1,6 +1,6 @@
 /** The rules of docs/reference/rules.md that ../rules.test.ts leaves out, on the same kind of cluster. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { differences } from '../../../torture/cluster/databases.ts'
+import { differences } from '../../../lab/torture/cluster/databases.ts'
 import { emailRules } from '../account/email.ts'
 import { signUpRules } from '../account/sign-up.ts'
 import { browsingRules } from '../browsing.ts'

@@ -2,10 +2,10 @@
 import { expect, it } from 'vitest'
 import { AMOUNT_MAX } from '../../../common/money.ts'
 import { allPages } from '../../../common/pages.ts'
-import { usd } from '../../../demo/people.ts'
+import { usd } from '../../../operations/demo/people.ts'
 import type { ItemBody } from '../../../roles/api/bodies.ts'
 import type { ItemsQuery } from '../../../seller/api/items.ts'
-import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 import { buyCart, newBuyer, newSeller } from '../people.ts'
 import { putUp } from './asking.ts'
 

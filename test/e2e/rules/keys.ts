@@ -1,12 +1,12 @@
 /** What somebody can do who has broken into a server, and has its part of the secret. */
 import { randomUUID } from 'node:crypto'
 import { expect, it, onTestFinished } from 'vitest'
-import { existingCluster } from '../../../cluster/cluster.ts'
+import { existingCluster } from '../../../operations/cluster/cluster.ts'
 import { createCustomersClient } from '../../../db-customers/api.ts'
 import { createProductsClient } from '../../../db-products/api.ts'
 import { createLogger } from '../../../platform/observability/log.ts'
 import { secretFor } from '../../../platform/secrets/cluster-secret.ts'
-import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 
 /** Written out, so that a mistake in a declaration does not change this list. */
 const ofOperator = {

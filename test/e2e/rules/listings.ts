@@ -1,8 +1,8 @@
 /** Rules of details, edits and listings (docs/reference/rules.md), through the servers of a cluster. */
 import { expect, it } from 'vitest'
 import type { ItemRequest, SellerClient } from '../../../seller/api.ts'
-import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
-import { lamp, usd } from '../../../demo/people.ts'
+import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
+import { lamp, usd } from '../../../operations/demo/people.ts'
 import { allPages } from '../../../common/pages.ts'
 import { buyCart, newBuyer, newSeller, png, uniqueName } from '../people.ts'
 import { codeOf, putUp } from './asking.ts'

@@ -1,8 +1,8 @@
 /** A seller's program that sends small writes from many workers, and repeats none. */
 import { expect, it } from 'vitest'
-import { lamp } from '../../../demo/people.ts'
-import { withDatabase } from '../../../torture/cluster/databases.ts'
-import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import { lamp } from '../../../operations/demo/people.ts'
+import { withDatabase } from '../../../lab/torture/cluster/databases.ts'
+import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 import { newSeller, uniqueName } from '../people.ts'
 
 /** `xmin` is the transaction that has written a row. */

@@ -1,8 +1,8 @@
 /** Rules of the metadata in pictures (docs/reference/rules.md). */
 import { createHash } from 'node:crypto'
 import { expect, it } from 'vitest'
-import { operatorCluster } from '../../../cluster/cluster.ts'
-import { withOffice } from '../../../cluster/office/calls.ts'
+import { operatorCluster } from '../../../operations/cluster/cluster.ts'
+import { withOffice } from '../../../operations/cluster/office/calls.ts'
 import { PICTURES_MAX } from '../../../common/listings.ts'
 import { PICTURE_MAX_BYTES } from '../../../common/pictures.ts'
 import { commandLineCall } from '../../../office/work/office.ts'

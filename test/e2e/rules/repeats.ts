@@ -1,10 +1,10 @@
 /** Rules of repeated requests (docs/reference/rules.md), at different servers of a cluster. */
 import { expect, it } from 'vitest'
 import { until } from '../../../platform/until.ts'
-import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
-import { withDatabase } from '../../../torture/cluster/databases.ts'
-import { decliningCard, goodCard, lamp, password } from '../../../demo/people.ts'
-import { readLedger } from '../../../torture/checks/ledger.ts'
+import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
+import { withDatabase } from '../../../lab/torture/cluster/databases.ts'
+import { decliningCard, goodCard, lamp, password } from '../../../operations/demo/people.ts'
+import { readLedger } from '../../../lab/torture/checks/ledger.ts'
 import { newBuyer, newSeller, uniqueName } from '../people.ts'
 import { ask, type RawRequest, codeOf, putUp } from './asking.ts'
 

@@ -1,7 +1,7 @@
 /** Rules of shops and their directory (docs/using/shop.md). */
 import { expect, it } from 'vitest'
 import { eventually } from '../../../platform/until.ts'
-import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 import { send } from '../../rest/http.ts'
 import { command } from '../commands.ts'
 import { buyCart, newBuyer, newSeller, png, uniqueName } from '../people.ts'

@@ -5,7 +5,7 @@ import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, it } from 'vitest'
 import { createApiClient } from '../../../roles/api/http-client.ts'
-import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 
 /** Gives `use` the address of a server that hands each connection to `onSocket`. */
 async function withServer(onSocket: (socket: Socket) => void, use: (url: string) => Promise<void>) {

@@ -5,7 +5,7 @@ import { text as allOf } from 'node:stream/consumers'
 import { expect, it } from 'vitest'
 import { isAlive } from '../../../platform/postgres/processes.ts'
 import { until } from '../../../platform/until.ts'
-import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 import { newBuyer } from '../people.ts'
 
 const server = 'buyer-0'

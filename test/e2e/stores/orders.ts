@@ -1,8 +1,8 @@
 /** The way of online orders through the stores. */
 import { expect, it } from 'vitest'
-import { measureSpread } from '../../../bench/stores/measures.ts'
-import type { RunningStore } from '../../../bench/stores/street.ts'
-import type { OrderAction } from '../../../till/till.ts'
+import { measureSpread } from '../../../lab/bench/stores/measures.ts'
+import type { RunningStore } from '../../../lab/bench/stores/street.ts'
+import type { OrderAction } from '../../../seller/till/till.ts'
 import { eventually, seldom, until } from '../../../platform/until.ts'
 import type { Town } from './town.ts'
 

@@ -1,8 +1,8 @@
 /** The rules of docs/reference/rules.md about stores, import and export, on a small cluster. */
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
-import { operatorCluster } from '../../../cluster/cluster.ts'
-import { withHome } from '../../../cluster/consortium/home.ts'
-import { statements } from '../../../audit-and-recovery/audit/partners.ts'
+import { operatorCluster } from '../../../operations/cluster/cluster.ts'
+import { withHome } from '../../../operations/cluster/consortium/home.ts'
+import { statements } from '../../../operations/audit/partners.ts'
 import { needs } from '../../../platform/testing/needs.ts'
 import { folderOnDisk } from '../../runner/scratch.ts'
 import { browser } from '../../system/pages/chromium.ts'

@@ -1,11 +1,11 @@
 /** What the tests of stores share: a cluster, and for each test a seller with one item. */
-import { Street } from '../../../bench/stores/street.ts'
+import { Street } from '../../../lab/bench/stores/street.ts'
 import type { DeliveryRequest } from '../../../buyer/api.ts'
 import type { StoreOrderBody } from '../../../common/stores.ts'
 import { seldom, until } from '../../../platform/until.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
-import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
-import { goodCard, lamp } from '../../../demo/people.ts'
+import { startCluster, type TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
+import { goodCard, lamp } from '../../../operations/demo/people.ts'
 import { patientWith } from '../patience.ts'
 import { newBuyer, newSeller, uniqueName } from '../people.ts'
 

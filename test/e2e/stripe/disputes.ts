@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { password, usd } from '../../../demo/people.ts'
+import { password, usd } from '../../../operations/demo/people.ts'
 import { createOfficeClient, type OfficeClient } from '../../../office/api/client.ts'
 import { eventually } from '../../../platform/until.ts'
 import type { OrderReceiptBody } from '../../../roles/api/receipts.ts'

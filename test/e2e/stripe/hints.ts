@@ -1,8 +1,8 @@
 /** Webhooks are only hints: signed, but lost, repeated and reordered. */
 import { readFileSync } from 'node:fs'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { createStripeClient } from '../../../payment-stripe/client.ts'
-import { usd } from '../../../demo/people.ts'
+import { createStripeClient } from '../../../integrations/stripe/client.ts'
+import { usd } from '../../../operations/demo/people.ts'
 import { eventually } from '../../../platform/until.ts'
 import { credentials, type SignedWebhook, settingsOf } from '../../stripe/account.ts'
 import { outcomeOf } from '../checkout/market.ts'

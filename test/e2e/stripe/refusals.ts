@@ -1,7 +1,7 @@
 /** What the operator sees while Stripe refuses every checkout. */
 import { expect, it } from 'vitest'
 import { createBuyerClient } from '../../../buyer/api.ts'
-import { signUp } from '../../../demo/people.ts'
+import { signUp } from '../../../operations/demo/people.ts'
 import { eventually } from '../../../platform/until.ts'
 import { send } from '../../rest/http.ts'
 import { invalid } from '../../stripe/objects.ts'

@@ -3,7 +3,7 @@
  * response has to match its document. A 5xx status or a missing response is a failure.
  */
 import fc from 'fast-check'
-import { goodCard, lamp } from '../../../demo/people.ts'
+import { goodCard, lamp } from '../../../operations/demo/people.ts'
 import { type Caller, createCaller, newSession, password } from '../../rest/caller.ts'
 import { readContract } from '../../rest/contract.ts'
 import { type RawAnswer, send } from '../../rest/http.ts'

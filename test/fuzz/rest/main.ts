@@ -3,7 +3,7 @@
  * Starts a marketplace and attacks its REST servers. Exits with 1 when something breaks.
  */
 import { Command } from 'commander'
-import { whole } from '../../../bench/command-line.ts'
+import { whole } from '../../../lab/bench/command-line.ts'
 import { attackMarketplace } from './marketplace.ts'
 
 const options = new Command('fuzz:rest')

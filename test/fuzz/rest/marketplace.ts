@@ -1,6 +1,6 @@
 /** Starts a small marketplace, attacks it, and checks that it survived. */
 import { readFileSync } from 'node:fs'
-import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import { startCluster, type TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 import { type FuzzReport, fuzzRest } from './attack.ts'
 
 export type Attacked = {

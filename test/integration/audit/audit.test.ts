@@ -1,7 +1,7 @@
 /** The audit's views and checks, on the data that older versions have stored. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { addsUpAtRest, noTerms, unexplainedIn } from '../../../audit-and-recovery/audit/equation.ts'
-import { AuditedGroup } from '../../../audit-and-recovery/audit/group.ts'
+import { addsUpAtRest, noTerms, unexplainedIn } from '../../../operations/audit/equation.ts'
+import { AuditedGroup } from '../../../operations/audit/group.ts'
 import type { Payments } from '../../../payment-soap/payments.ts'
 import { folderForAll, temporaryFolder } from '../../../platform/testing/temporary-folder.ts'
 import { pageKeysMax } from '../../../replication/audit/service.ts'

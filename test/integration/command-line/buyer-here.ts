@@ -1,7 +1,7 @@
 /** Runs the buyer's command line without the cost of a process. */
 import { vi } from 'vitest'
 import { runCli } from '../../../buyer/cli.ts'
-import { findServers } from '../../../cluster/servers.ts'
+import { findServers } from '../../../operations/cluster/servers.ts'
 import { stateFolder } from '../../../platform/terminal/state-folder.ts'
 import type { Run } from './launcher-process.ts'
 

@@ -1,7 +1,7 @@
 /** What `./agora up --listen` refuses. test/system/deploy/container.test.ts shows it at work. */
 import { expect, it } from 'vitest'
-import { ClusterDirectory } from '../../../cluster/directory.ts'
-import { markRehearsal } from '../../../cluster/settings/rehearsal.ts'
+import { ClusterDirectory } from '../../../operations/cluster/directory.ts'
+import { markRehearsal } from '../../../operations/cluster/settings/rehearsal.ts'
 import { emptyMachine } from './empty-machine.ts'
 
 const { agora, path } = emptyMachine()

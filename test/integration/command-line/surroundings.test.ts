@@ -1,7 +1,7 @@
 /** ./agora as people's machines call it: in any folder, without a cluster, without a home. */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { findServers } from '../../../cluster/servers.ts'
+import { findServers } from '../../../operations/cluster/servers.ts'
 import { makeCertificates } from '../../certificates.ts'
 import { needs, program } from '../../../platform/testing/needs.ts'
 import { emptyMachine } from './empty-machine.ts'

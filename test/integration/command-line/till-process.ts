@@ -4,8 +4,8 @@ import { once } from 'node:events'
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { assetPath } from '../../../platform/assets.ts'
-import { Journal } from '../../../till/journal.ts'
-import { lamp, stockedTill } from '../../../till/testing.ts'
+import { Journal } from '../../../seller/till/journal.ts'
+import { lamp, stockedTill } from '../../../seller/till/testing.ts'
 
 export function stock(parent: string, name: string, own: number): string {
   const folder = join(parent, name)

@@ -1,6 +1,6 @@
 /** Receipts and credit notes of orders whose items have tax rates of their own. */
 import { expect, it } from 'vitest'
-import { receiptAnswer } from '../../../consortium/messages.ts'
+import { receiptAnswer } from '../../../integrations/consortium/messages.ts'
 import { describeReceipt } from '../../../roles/cli/orders/receipt.ts'
 import { readReceipt } from '../../../roles/server/receipts.ts'
 import { oldAnswers } from '../upgrade/old-data.ts'

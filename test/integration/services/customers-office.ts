@@ -3,7 +3,7 @@ import { randomBytes, randomUUID } from 'node:crypto'
 import { describe, expect, test } from 'vitest'
 import type { CustomersClient } from '../../../db-customers/api.ts'
 import { REPORTS_MAX } from '../../../db-customers/reports/calls.ts'
-import { usd } from '../../../demo/people.ts'
+import { usd } from '../../../operations/demo/people.ts'
 import { errorOf } from '../../../platform/testing/errors.ts'
 import { withDeadline } from '../replicas/replica-fixture.ts'
 

@@ -16,7 +16,7 @@ import {
 } from '../../../db-customers/api.ts'
 import { customersReplicaConfig } from '../../../db-customers/config.ts'
 import { customersReplica } from '../../../db-customers/replica.ts'
-import { usd } from '../../../demo/people.ts'
+import { usd } from '../../../operations/demo/people.ts'
 import { loadConfig } from '../../../platform/config.ts'
 import { createLogger } from '../../../platform/observability/log.ts'
 import { RpcClient } from '../../../platform/rpc/client.ts'

@@ -1,7 +1,7 @@
 /** The payment service as a process: called over SOAP, and killed. */
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { usd } from '../../../demo/people.ts'
+import { usd } from '../../../operations/demo/people.ts'
 import {
   createPaymentClient,
   type PaymentClient,

@@ -11,14 +11,14 @@ import {
   type SearchRequest,
 } from '../../../db-products/api.ts'
 import { rankingQueries } from '../../../db-products/sales/rankings.ts'
-import { usd } from '../../../demo/people.ts'
+import { usd } from '../../../operations/demo/people.ts'
 import { createLogger } from '../../../platform/observability/log.ts'
 import { noCommittedRows } from '../../../platform/postgres/tables/committed-rows.ts'
 import { listServices } from '../../../platform/rpc/testing/reflect.ts'
 import { errorOf } from '../../../platform/testing/errors.ts'
 import { until } from '../../../platform/until.ts'
 import type { Replica } from '../../../replication/replica/start.ts'
-import { withDatabase } from '../../../torture/cluster/databases.ts'
+import { withDatabase } from '../../../lab/torture/cluster/databases.ts'
 import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
 import { secret, withDeadline, startProductsReplica } from '../replicas/replica-fixture.ts'
 

@@ -1,7 +1,7 @@
 /** Which of Stripe's errors a buyer server shows to the operator, and for how long. */
 import { expect, it } from 'vitest'
-import { createStripeClient } from '../../../payment-stripe/client.ts'
-import { Failures } from '../../../payment-stripe/failures.ts'
+import { createStripeClient } from '../../../integrations/stripe/client.ts'
+import { Failures } from '../../../integrations/stripe/failures.ts'
 import { ApiError, forbidden, invalid } from '../../stripe/objects.ts'
 import { DAY_MS, openShop } from './shop.ts'
 

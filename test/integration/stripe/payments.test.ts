@@ -1,7 +1,7 @@
 /** Opening, capturing and voiding, and what goes wrong on the way. */
 import { inspect } from 'node:util'
 import { describe, expect, it } from 'vitest'
-import { createStripeClient } from '../../../payment-stripe/client.ts'
+import { createStripeClient } from '../../../integrations/stripe/client.ts'
 import { errorOf } from '../../../platform/testing/errors.ts'
 import type { Fault } from '../../stripe/account.ts'
 import { DAY_MS, openShop, urls } from './shop.ts'

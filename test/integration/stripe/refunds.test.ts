@@ -1,7 +1,7 @@
 /** Refunds at Stripe, the problems that they leave, and the records that the audit reads. */
 import { describe, expect, it } from 'vitest'
-import { createStripeClient } from '../../../payment-stripe/client.ts'
-import { REPAIR_MS } from '../../../payment-stripe/refunds.ts'
+import { createStripeClient } from '../../../integrations/stripe/client.ts'
+import { REPAIR_MS } from '../../../integrations/stripe/refunds.ts'
 import { errorOf } from '../../../platform/testing/errors.ts'
 import { DAY_MS, openShop } from './shop.ts'
 

@@ -1,10 +1,10 @@
 /** The adapter and the real SDK in front of a stand-in account, without sockets and with a clock. */
 import type { Currency, Money } from '../../../common/money.ts'
 import type { RefundResult } from '../../../payment-soap/client.ts'
-import type { StripeOptions } from '../../../payment-stripe/api.ts'
-import { type Checkout, createStripeClient } from '../../../payment-stripe/client.ts'
-import { openStripeRecords } from '../../../payment-stripe/records.ts'
-import type { StripeRequest } from '../../../payment-stripe/transport.ts'
+import type { StripeOptions } from '../../../integrations/stripe/api.ts'
+import { type Checkout, createStripeClient } from '../../../integrations/stripe/client.ts'
+import { openStripeRecords } from '../../../integrations/stripe/records.ts'
+import type { StripeRequest } from '../../../integrations/stripe/transport.ts'
 import { type BookedPayment, StripeAccount, settingsOf } from '../../stripe/account.ts'
 
 export const DAY_MS = 24 * 3_600_000

@@ -1,7 +1,7 @@
 /** Webhooks are verified, and say only which purchase to look at. */
 import { expect, it } from 'vitest'
-import { createStripeClient } from '../../../payment-stripe/client.ts'
-import { readWebhook, type Webhook } from '../../../payment-stripe/webhook.ts'
+import { createStripeClient } from '../../../integrations/stripe/client.ts'
+import { readWebhook, type Webhook } from '../../../integrations/stripe/webhook.ts'
 import { errorOf } from '../../../platform/testing/errors.ts'
 import type { SignedWebhook } from '../../stripe/account.ts'
 import { openShop } from './shop.ts'

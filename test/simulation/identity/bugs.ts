@@ -1,6 +1,6 @@
 /** Bugs to plant in what gives a group its identity. They apply to both protocols. */
 import type { IdentifiedCore } from '../../../replication/identity/identified-core.ts'
-import type { SourceEdit } from '../../../torture/source-edit.ts'
+import type { SourceEdit } from '../../../lab/torture/source-edit.ts'
 import { importEdited } from '../edited-source.ts'
 
 export const identityBugs = {

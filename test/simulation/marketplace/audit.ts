@@ -14,14 +14,10 @@ import { sellerOrders } from '../../../db-products/orders/tables.ts'
 import { reservations } from '../../../db-products/reservations/tables.ts'
 import { sales } from '../../../db-products/sales/tables.ts'
 import { shelves, storeOrders } from '../../../db-products/stores/tables.ts'
-import type { GroupBooks, PurchaseBooks } from '../../../audit-and-recovery/audit/checks/books.ts'
-import { checkHolds, checkItem } from '../../../audit-and-recovery/audit/checks/items.ts'
-import { checkPurchase } from '../../../audit-and-recovery/audit/checks/purchase.ts'
-import {
-  type Difference,
-  type Differences,
-  sum,
-} from '../../../audit-and-recovery/audit/difference.ts'
+import type { GroupBooks, PurchaseBooks } from '../../../operations/audit/checks/books.ts'
+import { checkHolds, checkItem } from '../../../operations/audit/checks/items.ts'
+import { checkPurchase } from '../../../operations/audit/checks/purchase.ts'
+import { type Difference, type Differences, sum } from '../../../operations/audit/difference.ts'
 import type { MemoryTables } from '../../../replication/state-machine/memory-tables.fixture.ts'
 import type { Takings } from './payments.ts'
 

@@ -1,6 +1,6 @@
 /** Bugs to plant in Raft's core: each breaks one of its rules, and the simulator must notice. */
 import type { RaftCore } from '../../../replication/raft/core.ts'
-import type { SourceEdit } from '../../../torture/source-edit.ts'
+import type { SourceEdit } from '../../../lab/torture/source-edit.ts'
 import { importEdited } from '../edited-source.ts'
 
 export const raftBugs = {

@@ -3,7 +3,7 @@
  * notice.
  */
 import type { SequencerCore } from '../../../replication/sequencer/core.ts'
-import type { SourceEdit } from '../../../torture/source-edit.ts'
+import type { SourceEdit } from '../../../lab/torture/source-edit.ts'
 import { importEdited } from '../edited-source.ts'
 
 export const sequencerBugs = {

@@ -1,13 +1,13 @@
 /** The parts of the surface that only a running marketplace shows: keys of JSON, and metrics. */
 import { appendFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { formatPartner } from '../../../consortium/config.ts'
-import { identityOf } from '../../../consortium/signatures.ts'
+import { formatPartner } from '../../../integrations/consortium/config.ts'
+import { identityOf } from '../../../integrations/consortium/signatures.ts'
 import {
   type ClusterOptions,
   startCluster,
   type TestCluster,
-} from '../../../torture/cluster/temporary-cluster.ts'
+} from '../../../lab/torture/cluster/temporary-cluster.ts'
 import { firstPort } from '../../../platform/testing/ports.ts'
 import { patientWith } from '../../e2e/patience.ts'
 import { folderOnDisk } from '../../runner/scratch.ts'

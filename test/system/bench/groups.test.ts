@@ -1,7 +1,7 @@
 /** `./agora bench` of one replicated group: what it measures, and that it leaves nothing behind. */
 import { describe, expect, it } from 'vitest'
-import type { DoneDrill } from '../../../bench/drills/report.ts'
-import type { MeasuredLoad } from '../../../bench/group/load.ts'
+import type { DoneDrill } from '../../../lab/bench/drills/report.ts'
+import type { MeasuredLoad } from '../../../lab/bench/group/load.ts'
 import { linux, needs } from '../../../platform/testing/needs.ts'
 import { until } from '../../../platform/until.ts'
 import { type Bench, bench } from './command.ts'

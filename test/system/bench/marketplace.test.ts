@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { packageRoot } from '../../../platform/assets.ts'
 import { linux, needs } from '../../../platform/testing/needs.ts'
 import { firstPort } from '../../../platform/testing/ports.ts'
-import { nodeOptionsWith } from '../../../torture/cluster/settings.ts'
+import { nodeOptionsWith } from '../../../lab/torture/cluster/settings.ts'
 import { bench } from './command.ts'
 
 describe('./agora bench', needs(linux), () => {

@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process'
 import { describe, expect, it } from 'vitest'
 import { linux, needs } from '../../../platform/testing/needs.ts'
-import { missingForHosts } from '../../../torture/cluster/namespaces.ts'
+import { missingForHosts } from '../../../lab/torture/cluster/namespaces.ts'
 import { bench } from './command.ts'
 
 const namespaces = (): string => execFileSync('ip', ['netns', 'list'], { encoding: 'utf8' })

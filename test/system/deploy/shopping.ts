@@ -9,7 +9,7 @@ import process from 'node:process'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { createBuyerClient } from '../../../buyer/api.ts'
 import { allPages } from '../../../common/pages.ts'
-import { goodCard, lamp, password, signUp } from '../../../demo/people.ts'
+import { goodCard, lamp, password, signUp } from '../../../operations/demo/people.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import { createSellerClient } from '../../../seller/api.ts'
 

@@ -10,10 +10,10 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { createBuyerClient } from '../../../buyer/api.ts'
 import { AppError } from '../../../common/errors.ts'
 import { allPages } from '../../../common/pages.ts'
-import { goodCard, lamp, signUp } from '../../../demo/people.ts'
+import { goodCard, lamp, signUp } from '../../../operations/demo/people.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import { createSellerClient } from '../../../seller/api.ts'
-import { History } from '../../../torture/clients/history.ts'
+import { History } from '../../../lab/torture/clients/history.ts'
 
 export type Verdict = {
   /** The ids of the purchases that were acknowledged, and of those that have an order. */

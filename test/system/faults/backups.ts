@@ -2,9 +2,9 @@
 import type { PurchaseState } from '../../../common/purchase-states.ts'
 import type { PurchaseRow } from '../../../db-customers/purchases/tables.ts'
 import type { ReservationRow } from '../../../db-products/reservations/tables.ts'
-import { readBackup } from '../../../audit-and-recovery/backup/read.ts'
-import type { Row } from '../../../audit-and-recovery/backup/lines.ts'
-import type { DatabaseGroup } from '../../../cluster/plan.ts'
+import { readBackup } from '../../../operations/backup/read.ts'
+import type { Row } from '../../../operations/backup/lines.ts'
+import type { DatabaseGroup } from '../../../operations/cluster/plan.ts'
 import type { ListedPayment } from '../../../payment-soap/ledger-copy.ts'
 
 export type BackupContents = {

@@ -24,7 +24,7 @@ import {
   openSnapshot,
   stateHash,
 } from '../../../replication/state-machine/state-hash.ts'
-import { withDatabase } from '../../../torture/cluster/databases.ts'
+import { withDatabase } from '../../../lab/torture/cluster/databases.ts'
 import { eventually, until } from '../../../platform/until.ts'
 import {
   connectTo,
@@ -38,7 +38,7 @@ import {
   command,
   ordered,
 } from '../../integration/postgres/state-machine-fixture.ts'
-import { AuditedGroup } from '../../../audit-and-recovery/audit/group.ts'
+import { AuditedGroup } from '../../../operations/audit/group.ts'
 import { secret, withDeadline } from '../../integration/replicas/replica-fixture.ts'
 import { startThree, type ThreeReplicas } from '../../integration/replicas/three-replicas.ts'
 

@@ -10,7 +10,7 @@ import { removePostgresData } from '../../../platform/postgres/embedded/embedded
 import { startPostgres } from '../../../platform/postgres/postgres.ts'
 import { silent as logger } from '../../../platform/testing/log.ts'
 import { type Replica, startReplica } from '../../../replication/replica/start.ts'
-import { withDatabase } from '../../../torture/cluster/databases.ts'
+import { withDatabase } from '../../../lab/torture/cluster/databases.ts'
 import { secret, withDeadline } from '../../integration/replicas/replica-fixture.ts'
 import { firstPort } from '../../../platform/testing/ports.ts'
 import { until } from '../../../platform/until.ts'

@@ -6,7 +6,7 @@ import { productsDefinition } from '../../../db-products/api.ts'
 import { sendSignal } from '../../../platform/postgres/processes.ts'
 import { createClient } from '../../../platform/rpc/channel.ts'
 import { callUnary, isServing } from '../../../platform/rpc/client.ts'
-import { withDatabase } from '../../../torture/cluster/databases.ts'
+import { withDatabase } from '../../../lab/torture/cluster/databases.ts'
 import { eventually, until } from '../../../platform/until.ts'
 import { secret, withDeadline } from '../../integration/replicas/replica-fixture.ts'
 import {

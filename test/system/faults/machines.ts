@@ -12,7 +12,7 @@ import {
 } from 'node:fs'
 import { basename, join } from 'node:path'
 import { expect } from 'vitest'
-import type { ReadyReport } from '../../../cluster/start/up.ts'
+import type { ReadyReport } from '../../../operations/cluster/start/up.ts'
 import { packageRoot } from '../../../platform/assets.ts'
 import { parseSettings, valuesOf } from '../../../platform/settings/assignments.ts'
 import { variableNames } from '../../../platform/settings/names.ts'

@@ -6,8 +6,8 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { createBuyerClient } from '../../../buyer/api.ts'
-import { existingCluster } from '../../../cluster/cluster.ts'
-import { connectToCustomers, withConnection } from '../../../cluster/members/group.ts'
+import { existingCluster } from '../../../operations/cluster/cluster.ts'
+import { connectToCustomers, withConnection } from '../../../operations/cluster/members/group.ts'
 import type {
   SequencerMemberStatus,
   SequencerGroupStatus,
@@ -18,9 +18,9 @@ import {
   type AgoraRun,
   startCluster,
   type TestCluster,
-} from '../../../torture/cluster/temporary-cluster.ts'
-import { differences } from '../../../torture/cluster/databases.ts'
-import { lamp } from '../../../demo/people.ts'
+} from '../../../lab/torture/cluster/temporary-cluster.ts'
+import { differences } from '../../../lab/torture/cluster/databases.ts'
+import { lamp } from '../../../operations/demo/people.ts'
 import { command, type Name, statusOf } from '../../e2e/commands.ts'
 import { newBuyer, newSeller } from '../../e2e/people.ts'
 import { startWorkload, type Workload, moreWork } from '../../e2e/workload.ts'

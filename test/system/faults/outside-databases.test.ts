@@ -14,8 +14,8 @@ import {
 import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { ClusterDirectory } from '../../../cluster/directory.ts'
-import { checkOutsideDatabases } from '../../../cluster/doctor/outside-databases.ts'
+import { ClusterDirectory } from '../../../operations/cluster/directory.ts'
+import { checkOutsideDatabases } from '../../../operations/cluster/doctor/outside-databases.ts'
 import {
   removePostgresData,
   stopPostgresIn,

@@ -1,6 +1,6 @@
 /** A short `./agora torture --patroni`. */
 import { expect, it } from 'vitest'
-import { missingForPatroni } from '../../../torture/cluster/patroni.ts'
+import { missingForPatroni } from '../../../lab/torture/cluster/patroni.ts'
 import { torture } from '../../run-torture.ts'
 import { needs } from '../../../platform/testing/needs.ts'
 

@@ -4,8 +4,8 @@ import { once } from 'node:events'
 import { readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
-import { ClusterDirectory } from '../../../cluster/directory.ts'
-import { lamp } from '../../../demo/people.ts'
+import { ClusterDirectory } from '../../../operations/cluster/directory.ts'
+import { lamp } from '../../../operations/demo/people.ts'
 import { assetPath } from '../../../platform/assets.ts'
 import {
   removePostgresData,
@@ -16,7 +16,7 @@ import { firstPort } from '../../../platform/testing/ports.ts'
 import { temporaryFolder } from '../../../platform/testing/temporary-folder.ts'
 import { eventually, until } from '../../../platform/until.ts'
 import type { SellerClient } from '../../../seller/api.ts'
-import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import { startCluster, type TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 import { newSeller } from '../../e2e/people.ts'
 
 const launcher = assetPath('dist/launcher/main.js')

@@ -1,13 +1,13 @@
 /** A seller with a receipt and an open payout, before a backup and after its restore. */
 import { expect } from 'vitest'
-import { inTime } from '../../../bench/ledger/fill.ts'
-import { existingCluster } from '../../../cluster/cluster.ts'
+import { inTime } from '../../../lab/bench/ledger/fill.ts'
+import { existingCluster } from '../../../operations/cluster/cluster.ts'
 import type { ProductGroup } from '../../../db-products/api.ts'
-import { goodCard, lamp, password, usd } from '../../../demo/people.ts'
-import { newWrite } from '../../../cluster/office/calls.ts'
-import { connectSteps } from '../../../audit-and-recovery/settle/steps.ts'
+import { goodCard, lamp, password, usd } from '../../../operations/demo/people.ts'
+import { newWrite } from '../../../operations/cluster/office/calls.ts'
+import { connectSteps } from '../../../operations/settle/steps.ts'
 import { createSellerClient, type SellerClient } from '../../../seller/api.ts'
-import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 import { newBuyer, newSeller } from '../../e2e/people.ts'
 
 export type PaidSeller = {

@@ -2,7 +2,7 @@
 import { execFile } from 'node:child_process'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { ClusterDirectory } from '../../../cluster/directory.ts'
+import { ClusterDirectory } from '../../../operations/cluster/directory.ts'
 import { packageRoot } from '../../../platform/assets.ts'
 import { isAlive } from '../../../platform/postgres/processes.ts'
 import { firstPort, freePort } from '../../../platform/testing/ports.ts'

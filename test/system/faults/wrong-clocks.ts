@@ -1,9 +1,9 @@
 /** Somebody sets the clocks of all machines while people trade. */
 import { expect, it } from 'vitest'
-import type { WrongClock } from '../../../torture/cluster/settings.ts'
+import type { WrongClock } from '../../../lab/torture/cluster/settings.ts'
 import { until } from '../../../platform/until.ts'
-import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
-import { goodCard, lamp, password } from '../../../demo/people.ts'
+import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
+import { goodCard, lamp, password } from '../../../operations/demo/people.ts'
 import { newBuyer, newSeller, uniqueName } from '../../e2e/people.ts'
 
 const hourMs = 3_600_000

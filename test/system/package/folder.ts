@@ -11,9 +11,9 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { join } from 'node:path'
-import type { ReadyReport } from '../../../cluster/start/up.ts'
+import type { ReadyReport } from '../../../operations/cluster/start/up.ts'
 import { assetPath, packageRoot } from '../../../platform/assets.ts'
-import type { AgoraRun } from '../../../torture/cluster/temporary-cluster.ts'
+import type { AgoraRun } from '../../../lab/torture/cluster/temporary-cluster.ts'
 import { seldom, until } from '../../../platform/until.ts'
 
 export type Shell = {

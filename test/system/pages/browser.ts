@@ -7,8 +7,8 @@ import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import type { Browser, Locator, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect } from 'vitest'
-import { startChromium } from '../../../bench/browsing/chromium.ts'
-import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import { startChromium } from '../../../lab/bench/browsing/chromium.ts'
+import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 
 const desktop = { width: 1280, height: 900 }
 export const phone = { width: 390, height: 844 }

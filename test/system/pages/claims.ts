@@ -1,7 +1,7 @@
 /** When something goes wrong with an order: what buyer, seller and operator do, and are told. */
 import type { Page } from 'playwright-core'
 import { expect, it } from 'vitest'
-import { usd } from '../../../demo/people.ts'
+import { usd } from '../../../operations/demo/people.ts'
 import { offer } from '../../e2e/checkout/market.ts'
 import type { Mailbox } from '../../e2e/mail/mailbox.ts'
 import { confirm as giveEmail } from '../../e2e/mail/people.ts'

@@ -3,7 +3,7 @@ import { it, vi } from 'vitest'
 import { createAccount, follow, logIn, look, press, see, useWindows } from './browser.ts'
 import { confirm, ensureOperator, openOffice, username } from './office-steps.ts'
 import { checkOut } from './shopping.ts'
-import { usd } from '../../../demo/people.ts'
+import { usd } from '../../../operations/demo/people.ts'
 import { uniqueName } from '../../e2e/people.ts'
 import { type Three, whileMissed } from '../../e2e/owners/three.ts'
 

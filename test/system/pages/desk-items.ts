@@ -2,7 +2,7 @@
 import type { Page, Route } from 'playwright-core'
 import { expect, it } from 'vitest'
 import { allPages } from '../../../common/pages.ts'
-import { usd } from '../../../demo/people.ts'
+import { usd } from '../../../operations/demo/people.ts'
 import type { ItemBody } from '../../../roles/api/bodies.ts'
 import { newSeller } from '../../e2e/people.ts'
 import { follow, logIn, look, press, see, type Visit } from './browser.ts'

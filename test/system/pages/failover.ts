@@ -1,7 +1,7 @@
 /** Servers die, and answers get lost. People at the pages do not notice. */
 import type { Page } from 'playwright-core'
 import { expect, it } from 'vitest'
-import { goodCard } from '../../../demo/people.ts'
+import { goodCard } from '../../../operations/demo/people.ts'
 import { newBuyer, newSeller } from '../../e2e/people.ts'
 import { putUp } from '../../e2e/rules/asking.ts'
 import { createAccount, follow, look, press, see, seeLater, type Visit } from './browser.ts'

@@ -1,7 +1,7 @@
 /** A cart before an account, and how it joins the buyer's. */
 import type { Page } from 'playwright-core'
 import { expect, it } from 'vitest'
-import { usd } from '../../../demo/people.ts'
+import { usd } from '../../../operations/demo/people.ts'
 import { until } from '../../../platform/until.ts'
 import { newBuyer, newSeller } from '../../e2e/people.ts'
 import { putUp } from '../../e2e/rules/asking.ts'

@@ -1,6 +1,6 @@
 /** Undo at the seller's desk, after an import has broken off or its products have sold. */
 import { expect, it } from 'vitest'
-import { lamp } from '../../../demo/people.ts'
+import { lamp } from '../../../operations/demo/people.ts'
 import { buyCart, newBuyer } from '../../e2e/people.ts'
 import { press, see, type Visit } from './browser.ts'
 import { drop, openDesk } from './import.ts'

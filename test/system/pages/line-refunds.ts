@@ -1,6 +1,6 @@
 /** Refunds of an order with several lines: each form shows what the server then pays. */
 import { expect, it } from 'vitest'
-import { usd } from '../../../demo/people.ts'
+import { usd } from '../../../operations/demo/people.ts'
 import { offer } from '../../e2e/checkout/market.ts'
 import { buyCart, newSeller } from '../../e2e/people.ts'
 import { follow, logIn, look, press, see, type Visit } from './browser.ts'

@@ -2,7 +2,7 @@
 import type { Page, Route } from 'playwright-core'
 import { expect, it } from 'vitest'
 import { createSellerClient, type ItemRequest } from '../../../seller/api.ts'
-import { lamp, usd } from '../../../demo/people.ts'
+import { lamp, usd } from '../../../operations/demo/people.ts'
 import { command } from '../../e2e/commands.ts'
 import { newSeller } from '../../e2e/people.ts'
 import { putUp } from '../../e2e/rules/asking.ts'

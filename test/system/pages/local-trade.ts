@@ -1,7 +1,7 @@
 /** A baker offers pickup and delivers in her town, and shoppers buy from her. */
 import type { Page } from 'playwright-core'
 import { expect, it } from 'vitest'
-import { lamp, usd } from '../../../demo/people.ts'
+import { lamp, usd } from '../../../operations/demo/people.ts'
 import { newBuyer, newSeller } from '../../e2e/people.ts'
 import { follow, logIn, look, press, see, type Visit } from './browser.ts'
 import { newUsername, withCart } from './shopping.ts'

@@ -1,6 +1,6 @@
 /** What an operator does in the office about products and accounts. */
 import { expect, it, onTestFinished } from 'vitest'
-import { goodCard, lamp } from '../../../demo/people.ts'
+import { goodCard, lamp } from '../../../operations/demo/people.ts'
 import { offer } from '../../e2e/checkout/market.ts'
 import { buyCart, newBuyer, newSeller } from '../../e2e/people.ts'
 import { follow, logIn, look, press, see, type Visit } from './browser.ts'

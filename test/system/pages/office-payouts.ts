@@ -1,7 +1,7 @@
 /** What an operator does in the office about sellers' money. */
 import type { Page } from 'playwright-core'
 import { expect, it } from 'vitest'
-import { password, usd } from '../../../demo/people.ts'
+import { password, usd } from '../../../operations/demo/people.ts'
 import type { OfficeClient } from '../../../office/api/client.ts'
 import type { RunBody } from '../../../office/api/money/bodies.ts'
 import { offer } from '../../e2e/checkout/market.ts'

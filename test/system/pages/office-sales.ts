@@ -1,6 +1,6 @@
 /** What an operator does in the office about purchases and orders. */
 import { expect, it } from 'vitest'
-import { goodCard, usd } from '../../../demo/people.ts'
+import { goodCard, usd } from '../../../operations/demo/people.ts'
 import { begin, cardNumber, offer, outcomeOf } from '../../e2e/checkout/market.ts'
 import { buyCart, newBuyer, newSeller } from '../../e2e/people.ts'
 import { follow, look, press, see, type Visit } from './browser.ts'

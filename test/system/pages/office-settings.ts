@@ -1,8 +1,8 @@
 /** The settings and the mail in the office. */
 import { expect, it, onTestFinished } from 'vitest'
 import { settingLimits } from '../../../common/office/settings.ts'
-import { goodCard, lamp, signUp } from '../../../demo/people.ts'
-import { unknownUser } from '../../../mail/testing/mail-server.ts'
+import { goodCard, lamp, signUp } from '../../../operations/demo/people.ts'
+import { unknownUser } from '../../../integrations/mail/testing/mail-server.ts'
 import { createSellerClient } from '../../../seller/api.ts'
 import type { Mailbox } from '../../e2e/mail/mailbox.ts'
 import { newBuyer } from '../../e2e/people.ts'

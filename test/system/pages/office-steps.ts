@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import type { Page, Route } from 'playwright-core'
 import { expect } from 'vitest'
-import type { ReadyReport } from '../../../cluster/start/up.ts'
+import type { ReadyReport } from '../../../operations/cluster/start/up.ts'
 import { createOfficeClient, type OfficeClient } from '../../../office/api/client.ts'
 import { assetPath } from '../../../platform/assets.ts'
 

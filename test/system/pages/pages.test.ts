@@ -1,6 +1,6 @@
 /** The shop and the seller's desk in Chromium. Each has two servers, so that one can fail. */
 import { afterAll, beforeAll, describe } from 'vitest'
-import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import { startCluster, type TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 import { needs } from '../../../platform/testing/needs.ts'
 import { type Mailbox, openMailbox } from '../../e2e/mail/mailbox.ts'
 import { accountTests } from './account.ts'

@@ -2,7 +2,7 @@
 import type { Page } from 'playwright-core'
 import { expect, it } from 'vitest'
 import { AWAITS_UPGRADE } from '../../../common/errors.ts'
-import { usd } from '../../../demo/people.ts'
+import { usd } from '../../../operations/demo/people.ts'
 import { offer } from '../../e2e/checkout/market.ts'
 import { newBuyer, newSeller } from '../../e2e/people.ts'
 import { follow, logIn, look, phone, press, see, type Visit } from './browser.ts'

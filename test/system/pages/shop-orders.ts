@@ -1,7 +1,7 @@
 /** What a buyer sees of orders, and does with them. Nobody reloads a page. */
 import type { Page } from 'playwright-core'
 import { expect, it } from 'vitest'
-import { usd } from '../../../demo/people.ts'
+import { usd } from '../../../operations/demo/people.ts'
 import { offer } from '../../e2e/checkout/market.ts'
 import { newSeller } from '../../e2e/people.ts'
 import { follow, logIn, look, phone, press, see, seeLater, type Visit } from './browser.ts'

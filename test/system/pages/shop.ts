@@ -1,7 +1,7 @@
 /** What buyers do in the shop. The first test finds it empty, and adds the demo items. */
 import { expect, it } from 'vitest'
 import { createBuyerClient } from '../../../buyer/api.ts'
-import { usd } from '../../../demo/people.ts'
+import { usd } from '../../../operations/demo/people.ts'
 import { newBuyer, newSeller } from '../../e2e/people.ts'
 import { putUp } from '../../e2e/rules/asking.ts'
 import {

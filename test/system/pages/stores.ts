@@ -1,10 +1,10 @@
 /** The page of a till, and the stores at the seller's desk. */
 import { expect, it } from 'vitest'
-import { serveTillPage } from '../../../till/page-server.ts'
+import { serveTillPage } from '../../../seller/till/page-server.ts'
 import { firstPort } from '../../../platform/testing/ports.ts'
 import { until } from '../../../platform/until.ts'
 import { follow, logIn, look, phone, press, see, seeLater, useWindows } from './browser.ts'
-import { lamp, usd } from '../../../demo/people.ts'
+import { lamp, usd } from '../../../operations/demo/people.ts'
 import { type Town, toAda } from '../../e2e/stores/town.ts'
 
 /** No process of a cluster with so few has this port. */

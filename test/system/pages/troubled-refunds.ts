@@ -1,6 +1,6 @@
 /** Refunds that Stripe declines, and those that a dispute has paid before it is won after all. */
 import { expect, it, onTestFinished } from 'vitest'
-import { usd } from '../../../demo/people.ts'
+import { usd } from '../../../operations/demo/people.ts'
 import { offer, outcomeOf } from '../../e2e/checkout/market.ts'
 import { newSeller } from '../../e2e/people.ts'
 import { beginUnpaid } from '../../e2e/stripe/market.ts'

@@ -4,7 +4,7 @@
  */
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { needs, wholeLoopback } from '../../../platform/testing/needs.ts'
-import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import { startCluster, type TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 import { accountContract } from './contract/accounts.ts'
 import { emailContract } from './contract/email.ts'
 import { everyOperationContract } from './contract/every.ts'

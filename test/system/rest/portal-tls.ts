@@ -2,7 +2,7 @@
 import { connectAsync } from 'mqtt'
 import { expect, it } from 'vitest'
 import { PortalClient } from '../../../portals/client.ts'
-import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 
 export function portalTests(given: () => { readonly cluster: TestCluster; readonly ca: string }) {
   it('a portal is reached only with TLS, at an address in its certificate', async () => {

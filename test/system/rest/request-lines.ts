@@ -1,6 +1,6 @@
 /** The log lines of a cluster's processes about requests. */
 import { readFileSync } from 'node:fs'
-import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 
 export type LogLine = Readonly<Record<string, unknown>> & {
   readonly name: string

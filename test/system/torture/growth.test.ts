@@ -1,9 +1,9 @@
 /** `./agora torture --grow` from data of the latest release. The faults hit three machines. */
 import { expect, it, onTestFinished } from 'vitest'
 import { needs } from '../../../platform/testing/needs.ts'
-import { missingForHosts } from '../../../torture/cluster/namespaces.ts'
-import { kindNames } from '../../../torture/faults/kinds.ts'
-import { countByKind } from '../../../torture/faults/schedule.ts'
+import { missingForHosts } from '../../../lab/torture/cluster/namespaces.ts'
+import { kindNames } from '../../../lab/torture/faults/kinds.ts'
+import { countByKind } from '../../../lab/torture/faults/schedule.ts'
 import { latestRelease } from '../../releases.ts'
 import { torture } from '../../run-torture.ts'
 import { buildRelease, history } from '../upgrade/release.ts'

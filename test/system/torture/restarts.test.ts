@@ -1,7 +1,7 @@
 /** `./agora torture` on one machine, with the kinds of faults that growth.test.ts leaves out. */
 import { it } from 'vitest'
-import { missingForHosts } from '../../../torture/cluster/namespaces.ts'
-import { kindsAnywhere } from '../../../torture/faults/kinds.ts'
+import { missingForHosts } from '../../../lab/torture/cluster/namespaces.ts'
+import { kindsAnywhere } from '../../../lab/torture/faults/kinds.ts'
 import { torture } from '../../run-torture.ts'
 import { expectBusyAndDisturbed, flags, slowKinds } from './runs.ts'
 

@@ -1,7 +1,7 @@
 /** What the two torture runs share. Each has a minute of faults, or more until each kind has come. */
 import { expect } from 'vitest'
-import { changesOfMembers } from '../../../torture/faults/kinds.ts'
-import type { TortureReport } from '../../../torture/report/report.ts'
+import { changesOfMembers } from '../../../lab/torture/faults/kinds.ts'
+import type { TortureReport } from '../../../lab/torture/report/report.ts'
 
 /** The rate leaves processor time for the processes that start again. */
 export const flags = ['--seed', '3053', '--minutes', '1', '--rate', '30', '--fault-max', '4']

@@ -1,12 +1,15 @@
 /** A marketplace that runs a release from a folder of its own, and is upgraded there. */
 import { join } from 'node:path'
 import { expect } from 'vitest'
-import { lamp, password } from '../../../demo/people.ts'
+import { lamp, password } from '../../../operations/demo/people.ts'
 import { describeVersion } from '../../../launcher/version.ts'
-import { readContents } from '../../../audit-and-recovery/backup/restore.ts'
+import { readContents } from '../../../operations/restore/restore.ts'
 import { stateVersion } from '../../../replication/state-machine/versions.ts'
-import { differences } from '../../../torture/cluster/databases.ts'
-import { type ClusterOptions, startCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import { differences } from '../../../lab/torture/cluster/databases.ts'
+import {
+  type ClusterOptions,
+  startCluster,
+} from '../../../lab/torture/cluster/temporary-cluster.ts'
 import { newBuyer, newSeller, uniqueName } from '../../e2e/people.ts'
 import { moreWork, startWorkload } from '../../e2e/workload.ts'
 import { expectOneEffect, useEveryKey } from './older/keys.ts'

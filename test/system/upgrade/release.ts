@@ -14,10 +14,10 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
-import { formatPartner } from '../../../consortium/config.ts'
-import { identityOf } from '../../../consortium/signatures.ts'
+import { formatPartner } from '../../../integrations/consortium/config.ts'
+import { identityOf } from '../../../integrations/consortium/signatures.ts'
 import { packageRoot } from '../../../platform/assets.ts'
-import type { ClusterOptions, TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import type { ClusterOptions, TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 import { type Lack, need } from '../../../platform/testing/needs.ts'
 
 export type Release = {

@@ -1,10 +1,10 @@
 /** The tests that every rolling upgrade must pass, whichever release it begins at. */
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { existingCluster } from '../../../cluster/cluster.ts'
-import { connectToCustomers } from '../../../cluster/members/group.ts'
+import { existingCluster } from '../../../operations/cluster/cluster.ts'
+import { connectToCustomers } from '../../../operations/cluster/members/group.ts'
 import { memberId } from '../../../common/member.ts'
 import { eventually } from '../../../platform/until.ts'
-import type { ClusterOptions } from '../../../torture/cluster/temporary-cluster.ts'
+import type { ClusterOptions } from '../../../lab/torture/cluster/temporary-cluster.ts'
 import { type Installation, install } from './installation.ts'
 import { commandLineTests } from './older/command-lines.ts'
 

@@ -2,7 +2,7 @@
 import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { startPostgres } from '../../../platform/postgres/postgres.ts'
-import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import { startCluster, type TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 import { groups, loadOldData, oldFile, oldSecret } from '../../integration/upgrade/old-data.ts'
 
 const flagsFor = (members: number): string[] =>

@@ -1,5 +1,5 @@
 /** Tells that a process has failed or is back, and what that means for its group. */
-import { slowDelayMs } from '../../../cluster/page/events.ts'
+import { slowDelayMs } from '../../../operations/cluster/page/events.ts'
 import type { Known } from './known.ts'
 import { type EventOf, groupOf, isReachable, majorityOf, runsRaft, type Told } from './steps.ts'
 

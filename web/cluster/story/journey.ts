@@ -1,5 +1,5 @@
 /** Follows a write from the server through the protocol into all databases, by its log index. */
-import type { ClusterEvent } from '../../../cluster/page/events.ts'
+import type { ClusterEvent } from '../../../operations/cluster/page/events.ts'
 import { listed } from '../../kit/words.ts'
 import {
   type Arrow,

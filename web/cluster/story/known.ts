@@ -1,5 +1,5 @@
 /** What a story knows of the cluster from the events before the one that it tells. */
-import type { ClusterEvent, Condition } from '../../../cluster/page/events.ts'
+import type { ClusterEvent, Condition } from '../../../operations/cluster/page/events.ts'
 import type { Standing } from '../../../replication/recording/events.ts'
 import { type Arrow, durationText, groupOf, isReachable, type Told } from './steps.ts'
 

@@ -1,5 +1,9 @@
 /** A step is one thing that has happened, in one sentence, with the rule behind it. */
-import type { ClusterEvent, Condition, DatabaseGroup } from '../../../cluster/page/events.ts'
+import type {
+  ClusterEvent,
+  Condition,
+  DatabaseGroup,
+} from '../../../operations/cluster/page/events.ts'
 
 /** Each is a heading of these pages. A test checks that. */
 export const rules = {

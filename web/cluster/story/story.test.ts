@@ -1,6 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { type ClusterEvent, type Condition, eventsSince } from '../../../cluster/page/events.ts'
+import {
+  type ClusterEvent,
+  type Condition,
+  eventsSince,
+} from '../../../operations/cluster/page/events.ts'
 import type { Standing } from '../../../replication/recording/events.ts'
 import { rules } from './steps.ts'
 import { tellStory } from './story.ts'

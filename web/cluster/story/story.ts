@@ -1,5 +1,5 @@
 /** Turns events into sentences: what happens to processes, and how both protocols deal with it. */
-import type { ClusterEvent } from '../../../cluster/page/events.ts'
+import type { ClusterEvent } from '../../../operations/cluster/page/events.ts'
 import { runsRaft, type Step, type Told } from './steps.ts'
 import { tellCondition } from './conditions.ts'
 import { Known } from './known.ts'

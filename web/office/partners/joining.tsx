@@ -4,7 +4,7 @@ import {
   type PartnerView,
   removedText,
   revokedText,
-} from '../../../consortium/views.ts'
+} from '../../../integrations/consortium/views.ts'
 import { Button, Dialog, Field, Notice, TextArea } from '../../kit/components.tsx'
 import { toastProblem } from '../../kit/frame.tsx'
 import { Loaded, useAction } from '../../kit/loading.tsx'

@@ -6,7 +6,7 @@ import {
   type Overview,
   overruledText,
   type PartnerView,
-} from '../../../consortium/views.ts'
+} from '../../../integrations/consortium/views.ts'
 import { Badge, Button, Empty, Notice } from '../../kit/components.tsx'
 import { Heading } from '../../kit/frame.tsx'
 import { Loaded } from '../../kit/loading.tsx'

@@ -1,7 +1,7 @@
 /** The payments for one statement. Agora only records them. */
 import { Plus } from 'lucide-preact'
 import { useState } from 'preact/hooks'
-import type { PaidStatement } from '../../../consortium/views.ts'
+import type { PaidStatement } from '../../../integrations/consortium/views.ts'
 import type { PartnerPaymentRequest } from '../../../office/api/money/requests.ts'
 import { Choice } from '../../kit/components.tsx'
 import { amountText } from '../../kit/market.ts'

@@ -6,7 +6,7 @@ import {
   type PaidStatement,
   paidText,
   postageText,
-} from '../../../consortium/views.ts'
+} from '../../../integrations/consortium/views.ts'
 import { Field, Notice } from '../../kit/components.tsx'
 import { Heading } from '../../kit/frame.tsx'
 import { Loaded } from '../../kit/loading.tsx'

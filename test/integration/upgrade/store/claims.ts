@@ -1,6 +1,6 @@
 /** A shop with a return in each stage, and with refunds of amounts. Each has an order of its own. */
 import type { PurchaseBody } from '../../../../buyer/api.ts'
-import { usd } from '../../../../demo/people.ts'
+import { usd } from '../../../../operations/demo/people.ts'
 import { seldom, until } from '../../../../platform/until.ts'
 import type { ItemBody } from '../../../../roles/api/bodies.ts'
 import type { OrderBody } from '../../../../roles/api/orders.ts'

@@ -6,7 +6,10 @@
 import { chmodSync, copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { assetPath } from '../../../../platform/assets.ts'
-import { startCluster, type TestCluster } from '../../../../torture/cluster/temporary-cluster.ts'
+import {
+  startCluster,
+  type TestCluster,
+} from '../../../../lab/torture/cluster/temporary-cluster.ts'
 import {
   asPartnerOf,
   buildRelease,

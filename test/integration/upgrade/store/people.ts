@@ -1,11 +1,11 @@
 /** The people of the stored data. They send plain requests, which any version understands. */
 import type { CartBody, PurchaseBody } from '../../../../buyer/api.ts'
 import type { Card } from '../../../../common/card.ts'
-import { goodCard, usd } from '../../../../demo/people.ts'
+import { goodCard, usd } from '../../../../operations/demo/people.ts'
 import { until } from '../../../../platform/until.ts'
 import type { PageBody } from '../../../../roles/api/bodies.ts'
 import { type ApiRequest, createApiClient } from '../../../../roles/api/http-client.ts'
-import type { TestCluster } from '../../../../torture/cluster/temporary-cluster.ts'
+import type { TestCluster } from '../../../../lab/torture/cluster/temporary-cluster.ts'
 import { type OldAnswer, oldPeople, type Role } from '../old-data.ts'
 
 export type Scene = {

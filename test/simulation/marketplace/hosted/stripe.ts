@@ -7,13 +7,13 @@ import type { Deadline } from '../../../../common/deadline.ts'
 import type { Currency } from '../../../../common/money.ts'
 import { pick } from '../../../../common/random.ts'
 import type { RefundRequest } from '../../../../payment-soap/client.ts'
-import { createStripeClient } from '../../../../payment-stripe/client.ts'
-import { REPAIR_MS } from '../../../../payment-stripe/refunds.ts'
+import { createStripeClient } from '../../../../integrations/stripe/client.ts'
+import { REPAIR_MS } from '../../../../integrations/stripe/refunds.ts'
 import type {
   StripeRequest,
   StripeResponse,
   Transport,
-} from '../../../../payment-stripe/transport.ts'
+} from '../../../../integrations/stripe/transport.ts'
 import {
   type Fault,
   type SignedWebhook,

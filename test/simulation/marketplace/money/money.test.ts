@@ -1,6 +1,6 @@
 /** The ledger, payouts and receipts. Every run of ../run.ts checks them: see verdict.ts. */
 import { expect, it } from 'vitest'
-import { noTerms } from '../../../../audit-and-recovery/audit/equation.ts'
+import { noTerms } from '../../../../operations/audit/equation.ts'
 import type { Action, OrderPlan } from '../orders/plan.ts'
 import { expectRulesKept, fixedUnlessAsked } from '../property.ts'
 import { run } from '../run.ts'

@@ -1,11 +1,19 @@
 /** The operator's changes of partners, from the real commands to a server that follows them. */
 import { beforeEach, expect, it, vi } from 'vitest'
 import { AppError } from '../../../../common/errors.ts'
-import type { Partner } from '../../../../consortium/config.ts'
-import * as joining from '../../../../consortium/joining.ts'
-import type { Home } from '../../../../consortium/link.ts'
-import { currentHome, ROSTER_POLL_MS, RosterWatch } from '../../../../consortium/roster.ts'
-import { claimedSigner, identityOf, signRequest } from '../../../../consortium/signatures.ts'
+import type { Partner } from '../../../../integrations/consortium/config.ts'
+import * as joining from '../../../../integrations/consortium/joining.ts'
+import type { Home } from '../../../../integrations/consortium/link.ts'
+import {
+  currentHome,
+  ROSTER_POLL_MS,
+  RosterWatch,
+} from '../../../../integrations/consortium/roster.ts'
+import {
+  claimedSigner,
+  identityOf,
+  signRequest,
+} from '../../../../integrations/consortium/signatures.ts'
 import { productsApplication } from '../../../../db-products/application.ts'
 import { apply, parse } from '../../../../db-products/calls.fixture.ts'
 import { booksOver } from '../../../../db-products/consortium/books.ts'

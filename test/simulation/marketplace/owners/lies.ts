@@ -1,11 +1,11 @@
 /** A partner that lies. Except for `signature`, it signs what it says with its own key. */
-import type { Home } from '../../../../consortium/link.ts'
+import type { Home } from '../../../../integrations/consortium/link.ts'
 import {
   type Answer,
   identityOf,
   type Request,
   signAnswer,
-} from '../../../../consortium/signatures.ts'
+} from '../../../../integrations/consortium/signatures.ts'
 import type { Scenario } from './scenario.ts'
 
 const forger = identityOf('nord', 'the secret of a stranger')

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { AMOUNT_MAX, QUANTITY_MAX } from '../../../../common/money.ts'
 import { orderLimits } from '../../../../common/orders/orders.ts'
-import * as messages from '../../../../consortium/messages.ts'
+import * as messages from '../../../../integrations/consortium/messages.ts'
 import { updateOf } from '../../../../db-products/consortium/orders/messages.ts'
 import type { OrderView } from '../../../../db-products/orders/messages.ts'
 import type { OwnerSync } from '../../../../db-products/orders/tables.ts'

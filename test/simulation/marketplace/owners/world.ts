@@ -9,10 +9,14 @@ import type { Deadline } from '../../../../common/deadline.ts'
 import { AppError } from '../../../../common/errors.ts'
 import { groupNumbers, groupOfItem, productGroupName } from '../../../../common/product-groups.ts'
 import { seededRandom } from '../../../../common/random.ts'
-import { answerPartner } from '../../../../consortium/answer.ts'
-import { joinConsortium } from '../../../../consortium/consortium.ts'
-import type { Home, Send } from '../../../../consortium/link.ts'
-import { type Answer, identityOf, type Request } from '../../../../consortium/signatures.ts'
+import { answerPartner } from '../../../../integrations/consortium/answer.ts'
+import { joinConsortium } from '../../../../integrations/consortium/consortium.ts'
+import type { Home, Send } from '../../../../integrations/consortium/link.ts'
+import {
+  type Answer,
+  identityOf,
+  type Request,
+} from '../../../../integrations/consortium/signatures.ts'
 import type { CustomersCommand } from '../../../../db-customers/calls.ts'
 import { customersService } from '../../../../db-customers/service.ts'
 import type { Page } from '../../../../db-products/api.ts'

@@ -1,11 +1,11 @@
 /** Settling while the buyer servers go on, so that the books that it has read are out of date. */
 import { expect, it } from 'vitest'
-import type { PurchaseBooks } from '../../../../audit-and-recovery/audit/checks/books.ts'
-import { checkPurchase } from '../../../../audit-and-recovery/audit/checks/purchase.ts'
-import type { Difference } from '../../../../audit-and-recovery/audit/difference.ts'
-import { newWrite, withDeadline } from '../../../../cluster/office/calls.ts'
-import { booksToSettle, lookAt } from '../../../../audit-and-recovery/settle/disputes.ts'
-import { settlePurchase } from '../../../../audit-and-recovery/settle/purchase.ts'
+import type { PurchaseBooks } from '../../../../operations/audit/checks/books.ts'
+import { checkPurchase } from '../../../../operations/audit/checks/purchase.ts'
+import type { Difference } from '../../../../operations/audit/difference.ts'
+import { newWrite, withDeadline } from '../../../../operations/cluster/office/calls.ts'
+import { booksToSettle, lookAt } from '../../../../operations/settle/disputes.ts'
+import { settlePurchase } from '../../../../operations/settle/purchase.ts'
 import { id, type Parts } from './parts.ts'
 import { stocked, tell } from './stories.ts'
 

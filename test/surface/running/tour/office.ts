@@ -1,10 +1,10 @@
 /** What operators decide about items, accounts and the marketplace itself. */
 import { dirname } from 'node:path'
 import { buffer } from 'node:stream/consumers'
-import { seal } from '../../../../cluster/backups/archive.ts'
-import { createKeyFile } from '../../../../cluster/backups/keys.ts'
-import { backupName } from '../../../../cluster/backups/store/names.ts'
-import { openMailbox } from '../../../../mail/testing/mail-server.ts'
+import { seal } from '../../../../operations/cluster/backups/archive.ts'
+import { createKeyFile } from '../../../../operations/cluster/backups/keys.ts'
+import { backupName } from '../../../../operations/cluster/backups/store/names.ts'
+import { openMailbox } from '../../../../integrations/mail/testing/mail-server.ts'
 import { picture, reason, type Scene } from './scene.ts'
 
 export async function settings({ shell, agora, seller, buyer, file }: Scene): Promise<void> {

@@ -1,5 +1,5 @@
 /** Shipping terms, addresses and orders. */
-import type { TestCluster } from '../../../../torture/cluster/temporary-cluster.ts'
+import type { TestCluster } from '../../../../lab/torture/cluster/temporary-cluster.ts'
 import { voidByHand } from '../../../e2e/checkout/market.ts'
 import type { Output, Run } from '../shell.ts'
 import { firstOf, reason, type Scene } from './scene.ts'

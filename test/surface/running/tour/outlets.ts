@@ -1,5 +1,5 @@
 /** The other places where goods are sold: stores, portals and a partner. */
-import { identityOf } from '../../../../consortium/signatures.ts'
+import { identityOf } from '../../../../integrations/consortium/signatures.ts'
 import { firstPort } from '../../../../platform/testing/ports.ts'
 import type { Output, Run } from '../shell.ts'
 import { firstOf, reference, type Scene } from './scene.ts'

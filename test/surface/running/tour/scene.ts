@@ -1,7 +1,7 @@
 /** What the parts of the tour share. */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { goodCard } from '../../../../demo/people.ts'
+import { goodCard } from '../../../../operations/demo/people.ts'
 import type { Output, Run, Shell } from '../shell.ts'
 
 export const picture = Buffer.from(

@@ -1,7 +1,7 @@
 /** Items and their lists, as the OpenAPI documents describe them. */
 import { expect, it } from 'vitest'
 import { type CallOptions, newSession } from '../../../rest/caller.ts'
-import { goodCard, lamp, usd } from '../../../../demo/people.ts'
+import { goodCard, lamp, usd } from '../../../../operations/demo/people.ts'
 import { png } from '../../../e2e/people.ts'
 import { type Market, newKey, statusOf } from './market.ts'
 

@@ -1,6 +1,6 @@
 /** Balances, statements, payouts and their details, as the OpenAPI documents describe them. */
 import { expect, it } from 'vitest'
-import { goodCard, lamp } from '../../../../demo/people.ts'
+import { goodCard, lamp } from '../../../../operations/demo/people.ts'
 import { iban, operatorOf } from '../../../e2e/money/books.ts'
 import { newSession, password } from '../../../rest/caller.ts'
 import { type Call, limits, type Market, newKey, outcomeOf } from './market.ts'

@@ -1,7 +1,7 @@
 /** Shipping terms, deliveries and orders, as the OpenAPI documents describe them. */
 import { expect, it } from 'vitest'
 import { orderLimits } from '../../../../common/orders/orders.ts'
-import { goodCard, lamp, usd } from '../../../../demo/people.ts'
+import { goodCard, lamp, usd } from '../../../../operations/demo/people.ts'
 import { eventually } from '../../../../platform/until.ts'
 import { voidByHand } from '../../../e2e/checkout/market.ts'
 import { inUs as address, termsOf } from '../../../e2e/checkout/shopping.ts'

@@ -3,8 +3,8 @@ import { afterAll, expect, it } from 'vitest'
 import { type Answer, type CallOptions, newSession } from '../../../rest/caller.ts'
 import { tokenHash } from '../../../../roles/server/sessions.ts'
 import { eventually, until } from '../../../../platform/until.ts'
-import { withDatabase } from '../../../../torture/cluster/databases.ts'
-import { goodCard, lamp } from '../../../../demo/people.ts'
+import { withDatabase } from '../../../../lab/torture/cluster/databases.ts'
+import { goodCard, lamp } from '../../../../operations/demo/people.ts'
 import { type Market, newKey, outcomeOf, type Sided, statusOf } from './market.ts'
 
 const expiredSql = `SELECT count(*) AS count FROM state.sessions, state.group_time

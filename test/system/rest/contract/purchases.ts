@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { AMOUNT_MAX } from '../../../../common/money.ts'
 import { type CallOptions, newSession, password } from '../../../rest/caller.ts'
-import { decliningCard, lamp, usd } from '../../../../demo/people.ts'
+import { decliningCard, lamp, usd } from '../../../../operations/demo/people.ts'
 import { type Market, newKey, outcomeOf, statusOf } from './market.ts'
 
 export function purchaseContract(market: () => Market): void {

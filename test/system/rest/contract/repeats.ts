@@ -1,7 +1,7 @@
 /** Repeated requests with an idempotency key, as the OpenAPI documents describe them. */
 import { expect, it } from 'vitest'
 import { type CallOptions, newSession, password } from '../../../rest/caller.ts'
-import { lamp, usd } from '../../../../demo/people.ts'
+import { lamp, usd } from '../../../../operations/demo/people.ts'
 import { png } from '../../../e2e/people.ts'
 import { type Call, type Market, newKey } from './market.ts'
 

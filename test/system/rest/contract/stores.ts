@@ -1,7 +1,7 @@
 /** Stores and their tills, as the OpenAPI documents describe them. */
 import { expect, it } from 'vitest'
 import { type CallOptions, newSession } from '../../../rest/caller.ts'
-import { goodCard, lamp } from '../../../../demo/people.ts'
+import { goodCard, lamp } from '../../../../operations/demo/people.ts'
 import { type Market, newKey, outcomeOf } from './market.ts'
 
 export function storeContract(market: () => Market): void {

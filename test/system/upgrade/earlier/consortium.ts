@@ -5,7 +5,7 @@ import {
   type ClusterOptions,
   startCluster,
   type TestCluster,
-} from '../../../../torture/cluster/temporary-cluster.ts'
+} from '../../../../lab/torture/cluster/temporary-cluster.ts'
 import { patientWith } from '../../../e2e/patience.ts'
 import { releases } from '../../../releases.ts'
 import type { Installation } from '../installation.ts'

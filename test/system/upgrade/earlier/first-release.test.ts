@@ -9,8 +9,11 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { productsDefinition } from '../../../../db-products/api.ts'
 import type { PaymentClient } from '../../../../payment-soap/client.ts'
 import { assetPath, packageRoot } from '../../../../platform/assets.ts'
-import { startCluster, type TestCluster } from '../../../../torture/cluster/temporary-cluster.ts'
-import { goodCard, password, usd } from '../../../../demo/people.ts'
+import {
+  startCluster,
+  type TestCluster,
+} from '../../../../lab/torture/cluster/temporary-cluster.ts'
+import { goodCard, password, usd } from '../../../../operations/demo/people.ts'
 import { needs } from '../../../../platform/testing/needs.ts'
 import { eventually } from '../../../../platform/until.ts'
 import { releases } from '../../../releases.ts'

@@ -1,8 +1,8 @@
 /** A marketplace goes on with the data, and with the backups, from before the latest release. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { createBuyerClient } from '../../../../buyer/api.ts'
-import { goodCard } from '../../../../demo/people.ts'
-import type { TestCluster } from '../../../../torture/cluster/temporary-cluster.ts'
+import { goodCard } from '../../../../operations/demo/people.ts'
+import type { TestCluster } from '../../../../lab/torture/cluster/temporary-cluster.ts'
 import { oldPeople } from '../../../integration/upgrade/old-data.ts'
 import { startWithOldData } from '../stored-cluster.ts'
 import { storedDataTests } from '../stored-data.ts'

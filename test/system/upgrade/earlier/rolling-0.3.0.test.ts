@@ -5,7 +5,7 @@
 import { afterAll, beforeAll, describe, expect } from 'vitest'
 import { needs } from '../../../../platform/testing/needs.ts'
 import { eventually } from '../../../../platform/until.ts'
-import type { TestCluster } from '../../../../torture/cluster/temporary-cluster.ts'
+import type { TestCluster } from '../../../../lab/torture/cluster/temporary-cluster.ts'
 import { command } from '../../../e2e/commands.ts'
 import { releases } from '../../../releases.ts'
 import type { Installation } from '../installation.ts'

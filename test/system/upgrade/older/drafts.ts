@@ -1,8 +1,8 @@
 /** A replica of the release does not know drafts. It must not put one on sale. */
 import { expect } from 'vitest'
-import { lamp } from '../../../../demo/people.ts'
+import { lamp } from '../../../../operations/demo/people.ts'
 import { createSellerClient } from '../../../../seller/api.ts'
-import type { TestCluster } from '../../../../torture/cluster/temporary-cluster.ts'
+import type { TestCluster } from '../../../../lab/torture/cluster/temporary-cluster.ts'
 import { newSeller } from '../../../e2e/people.ts'
 
 /** Call it while the first seller server is new, and the products group has old replicas. */

@@ -1,7 +1,7 @@
 /** Uses each operation of 0.1.0 that takes an idempotency key, and repeats all after an upgrade. */
 import { expect } from 'vitest'
-import type { ReadyReport } from '../../../../cluster/start/up.ts'
-import { decliningCard, goodCard, lamp, password, usd } from '../../../../demo/people.ts'
+import type { ReadyReport } from '../../../../operations/cluster/start/up.ts'
+import { decliningCard, goodCard, lamp, password, usd } from '../../../../operations/demo/people.ts'
 
 /** `line`: as in `POST /v1/items`. */
 type Request = { readonly line: string; readonly body?: object; readonly ifMatch?: string }

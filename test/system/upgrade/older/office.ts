@@ -1,14 +1,14 @@
 /** One-time codes beside the office that the release's `up` goes on serving. */
 import { expect, onTestFinished } from 'vitest'
-import { existingCluster } from '../../../../cluster/cluster.ts'
-import { keepOwnKey, ownEntry } from '../../../../cluster/consortium/home.ts'
-import { password } from '../../../../demo/people.ts'
+import { existingCluster } from '../../../../operations/cluster/cluster.ts'
+import { keepOwnKey, ownEntry } from '../../../../operations/cluster/consortium/home.ts'
+import { password } from '../../../../operations/demo/people.ts'
 import { createOfficeClient } from '../../../../office/api/client.ts'
 import { serveOffice } from '../../../../office/server/serve.ts'
 import { silent } from '../../../../platform/testing/log.ts'
 import { eventually } from '../../../../platform/until.ts'
 import { awaitsUpgrade } from '../../../../roles/api/api-problem.ts'
-import type { TestCluster } from '../../../../torture/cluster/temporary-cluster.ts'
+import type { TestCluster } from '../../../../lab/torture/cluster/temporary-cluster.ts'
 import { turnOnCodes } from '../../../e2e/office/authenticator.ts'
 import { codeOf } from '../../../e2e/rules/asking.ts'
 

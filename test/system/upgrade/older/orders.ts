@@ -1,10 +1,10 @@
 /** A seller and a buyer who want to use orders while their marketplace is upgraded. */
 import { expect } from 'vitest'
 import { createBuyerClient } from '../../../../buyer/api.ts'
-import type { ReadyReport } from '../../../../cluster/start/up.ts'
-import { goodCard, lamp, usd } from '../../../../demo/people.ts'
+import type { ReadyReport } from '../../../../operations/cluster/start/up.ts'
+import { goodCard, lamp, usd } from '../../../../operations/demo/people.ts'
 import { eventually, seldom, until } from '../../../../platform/until.ts'
-import type { TestCluster } from '../../../../torture/cluster/temporary-cluster.ts'
+import type { TestCluster } from '../../../../lab/torture/cluster/temporary-cluster.ts'
 import { offer, paymentOf } from '../../../e2e/checkout/market.ts'
 import { inUs as address, placed, termsOf } from '../../../e2e/checkout/shopping.ts'
 import { newBuyer, newSeller } from '../../../e2e/people.ts'

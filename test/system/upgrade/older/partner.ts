@@ -1,12 +1,12 @@
 /** Trade with a marketplace of data version 9, and what it sees of items that are edited. */
 import { beforeAll, expect, it } from 'vitest'
 import type { BuyerClient } from '../../../../buyer/api.ts'
-import type { Overview } from '../../../../consortium/views.ts'
+import type { Overview } from '../../../../integrations/consortium/views.ts'
 import type { ItemEdit, ItemRequest, SellerClient } from '../../../../seller/api.ts'
 import type { ItemBody } from '../../../../roles/api/bodies.ts'
 import { eventually, until } from '../../../../platform/until.ts'
-import type { TestCluster } from '../../../../torture/cluster/temporary-cluster.ts'
-import { goodCard, lamp, usd } from '../../../../demo/people.ts'
+import type { TestCluster } from '../../../../lab/torture/cluster/temporary-cluster.ts'
+import { goodCard, lamp, usd } from '../../../../operations/demo/people.ts'
 import { newBuyer, newSeller, png } from '../../../e2e/people.ts'
 import type { Release } from '../release.ts'
 

@@ -1,11 +1,11 @@
 /** A marketplace goes on with what test/integration/upgrade/store/claims.ts has left open. */
 import { beforeAll, expect, it } from 'vitest'
 import { type BuyerClient, createBuyerClient } from '../../../../buyer/api.ts'
-import { usd } from '../../../../demo/people.ts'
+import { usd } from '../../../../operations/demo/people.ts'
 import { eventually } from '../../../../platform/until.ts'
 import type { OrderBody } from '../../../../roles/api/orders.ts'
 import { createSellerClient, type SellerClient } from '../../../../seller/api.ts'
-import type { TestCluster } from '../../../../torture/cluster/temporary-cluster.ts'
+import type { TestCluster } from '../../../../lab/torture/cluster/temporary-cluster.ts'
 import { expectNoDifferences } from '../../../e2e/audit.ts'
 import { paymentOf } from '../../../e2e/checkout/market.ts'
 import { command } from '../../../e2e/commands.ts'

@@ -1,11 +1,14 @@
 /** A marketplace goes on with the groups that test/integration/upgrade/store/members.ts has changed. */
 import { expect, it, onTestFinished } from 'vitest'
-import { existingCluster } from '../../../../cluster/cluster.ts'
-import { connectToCustomers, connectToProducts } from '../../../../cluster/members/group.ts'
+import { existingCluster } from '../../../../operations/cluster/cluster.ts'
+import {
+  connectToCustomers,
+  connectToProducts,
+} from '../../../../operations/cluster/members/group.ts'
 import { firstPort } from '../../../../platform/testing/ports.ts'
 import { eventually } from '../../../../platform/until.ts'
-import { differences } from '../../../../torture/cluster/databases.ts'
-import type { TestCluster } from '../../../../torture/cluster/temporary-cluster.ts'
+import { differences } from '../../../../lab/torture/cluster/databases.ts'
+import type { TestCluster } from '../../../../lab/torture/cluster/temporary-cluster.ts'
 import { command } from '../../../e2e/commands.ts'
 import { groups } from '../../../integration/upgrade/old-data.ts'
 

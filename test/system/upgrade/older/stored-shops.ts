@@ -1,9 +1,9 @@
 /** A marketplace goes on with the shops of test/integration/upgrade/store/shops.ts. */
 import { beforeAll, expect, it, onTestFinished } from 'vitest'
 import type { BuyerClient } from '../../../../buyer/api.ts'
-import { goodCard, usd } from '../../../../demo/people.ts'
+import { goodCard, usd } from '../../../../operations/demo/people.ts'
 import { createSellerClient, type SellerClient } from '../../../../seller/api.ts'
-import type { TestCluster } from '../../../../torture/cluster/temporary-cluster.ts'
+import type { TestCluster } from '../../../../lab/torture/cluster/temporary-cluster.ts'
 import { newBuyer, png } from '../../../e2e/people.ts'
 import { codeOf } from '../../../e2e/rules/asking.ts'
 import { oldPeople, oldShopPage } from '../../../integration/upgrade/old-data.ts'

@@ -1,0 +1,148 @@
+/** What the operator sees of partners, in the terminal and on the page. Amounts are minor units. */
+import type { Side } from '../../common/trades.ts'
+
+export type PartnerView = {
+  readonly name: string
+  /** False: it was a partner. */
+  readonly isListed: boolean
+  /** Since a restore. */
+  readonly isPaused: boolean
+  readonly urls: readonly string[]
+  readonly publicKey: string | null
+  readonly isReachable: boolean
+  /** Why not. */
+  readonly problem: string | null
+  /** Its items that are for sale here. */
+  readonly items: number
+  /** It has reached CONSORTIUM_ITEMS_MAX, so its new items are left out. */
+  readonly isFull: boolean
+  /** Since we last had all its changes. Null: the first load is not complete. */
+  readonly behindSeconds: number | null
+  /** Our units that it holds now, and how many it may. */
+  readonly unitsHeld: number
+  readonly unitsMax: number
+  readonly weOwe: number
+  readonly theyOwe: number
+}
+
+/** `month`: that of the amounts. */
+export type Overview = {
+  readonly name: string
+  readonly month: string
+  readonly currency: string
+  readonly currencyDecimals: number
+  readonly partners: readonly PartnerView[]
+  /** The entries of CONSORTIUM that do not count. */
+  readonly overruled: readonly string[]
+}
+
+export function overruledText(name: string): string {
+  return `The entry for ${name} in CONSORTIUM does not count, because it was changed or removed by command. You can delete it.`
+}
+
+export function catalogueText({ behindSeconds, isReachable, isFull }: PartnerView): string {
+  if (isFull && isReachable) return 'cut off at CONSORTIUM_ITEMS_MAX'
+  if (behindSeconds === null) return isReachable ? 'loading' : 'not loaded'
+  // Group time moves in steps of five seconds.
+  if (isReachable && behindSeconds <= 6) return 'up to date'
+  if (behindSeconds < 120) return `${behindSeconds} s behind`
+  const minutes = Math.round(behindSeconds / 60)
+  return minutes < 120 ? `${minutes} min behind` : `${Math.round(minutes / 60)} h behind`
+}
+
+/** Without what is refunded. */
+export type Totals = {
+  readonly purchases: number
+  readonly units: number
+  readonly amount: number
+  /** Only if the amount includes some. */
+  readonly postage?: number
+}
+
+/** A purchase that the two lists do not agree on, and what each of them says. */
+export type Difference = {
+  readonly purchaseId: string
+  readonly side: Side
+  readonly ours: string
+  readonly theirs: string
+}
+
+/** Sides are ours in both lists: `buying` is what we owe. */
+export type Statement = {
+  readonly partner: string
+  readonly month: string
+  readonly currency: string
+  readonly currencyDecimals: number
+  readonly ours: Readonly<Record<Side, Totals>>
+  /** Null: the partner has not sent its list, because of `problem`. */
+  readonly theirs: Readonly<Record<Side, Totals>> | null
+  readonly problem: string | null
+  readonly differences: readonly Difference[]
+  /** Our whole list, with those that are still held. */
+  readonly purchases: readonly Omit<Difference, 'theirs'>[]
+}
+
+/** Money that has moved for a statement. `amount`: what we have paid. Negative: what we have got. */
+export type PartnerPayment = {
+  readonly id: string
+  readonly amount: number
+  readonly reference: string
+  readonly recordedAt: string
+}
+
+/** `paid` is the sum of the payments. `left` is what we still owe. Negative: the partner does. */
+export type PaidStatement = Statement & {
+  readonly payments: readonly PartnerPayment[]
+  readonly paid: number
+  readonly left: number
+}
+
+/** Undefined without payments. `money` writes an amount. */
+export function paidText(statement: PaidStatement, money: (amount: number) => string) {
+  const { partner, payments, paid, left } = statement
+  if (payments.length === 0) return undefined
+  const moved = `${paid < 0 ? `${partner} has` : 'We have'} paid ${money(Math.abs(paid))}.`
+  if (left === 0) return `${moved} Nothing is left.`
+  return `${moved} That leaves ${money(Math.abs(left))} for ${left > 0 ? 'us' : partner} to pay.`
+}
+
+/** Undefined without postage. `money` writes an amount. */
+export function postageText({ ours, partner }: Statement, money: (amount: number) => string) {
+  const { buying, selling } = ours
+  const parts = [
+    ...(buying.postage ? [`${money(buying.postage)} for the sellers of ${partner}`] : []),
+    ...(selling.postage ? [`${money(selling.postage)} for our sellers`] : []),
+  ]
+  return parts.length > 0 ? `Our list includes postage: ${parts.join(', and ')}.` : undefined
+}
+
+/** `money` writes an amount. */
+export function balanceText({ ours, partner }: Statement, money: (amount: number) => string) {
+  const due = ours.buying.amount - ours.selling.amount
+  if (due === 0) return 'By our list, nobody owes anything.'
+  const who = due > 0 ? `we owe ${partner}` : `${partner} owes us`
+  return `By our list, ${who} ${money(Math.abs(due))}.`
+}
+
+export type Freed = {
+  readonly purchases: number
+  readonly units: number
+  /** Our buyers have paid for these purchases, and the partner has not answered that. */
+  readonly unconfirmed: readonly string[]
+}
+
+export function removedText(partner: string, freed: Freed): string {
+  return `${partner} is no longer a partner, and its items are withdrawn. ${revokedText(partner, freed)}`
+}
+
+export function revokedText(partner: string, { units, unconfirmed }: Freed): string {
+  const freed =
+    units === 0
+      ? `${partner} held no units.`
+      : `${units === 1 ? '1 unit is' : `${units} units are`} for sale again. ` +
+        `If ${partner} has charged for any, it will refund its buyers.`
+  if (unconfirmed.length === 0) return freed
+  return `${freed}
+Our buyers have paid for goods of ${partner}, which may never have heard of it. If it does not come
+back, refund them with ./agora refund: ${unconfirmed.join(' ')}`
+}

@@ -1,0 +1,90 @@
+/**
+ * What a server does while it has the claim: it lists, sends and settles, until nothing has been
+ * due for a while. Each group has a loop of its own, so one that is down holds up no other.
+ */
+import { setMaxListeners } from 'node:events'
+import { pause, unlessAborted } from '../../../platform/abort.ts'
+import { Backlog } from './backlog.ts'
+import type { Claim } from '../../../roles/server/claim.ts'
+import type { Deliverer } from './deliverer.ts'
+import { SendQueue } from './queue.ts'
+import type { MailGroup, Ports } from './ports.ts'
+import { isOutage } from './timing.ts'
+
+/** A death repeats the mails that were sent within about this time. */
+const SETTLE_EVERY_MS = 200
+/** Under load, this makes the batches large. */
+const LIST_EVERY_MS = 1_000
+/** So that a steady trickle of mails does not take and end the claim each time. */
+const LINGER_MS = 5_000
+/** For the attempts that are running when the claim ends. */
+const GRACE_MS = 3_000
+
+/** One time of holding the claim. */
+type Term = {
+  readonly ports: Ports
+  readonly queue: SendQueue
+  readonly over: AbortSignal
+  /** Resolves when no attempt is running any more. */
+  readonly drained: Promise<void>
+  isBusy(): void
+}
+
+/** Never rejects. */
+export async function sendWhileClaimed(
+  { ports, deliverer }: { readonly ports: Ports; readonly deliverer: Deliverer },
+  claim: Claim,
+  stopping: AbortSignal,
+): Promise<void> {
+  const [over, cut] = [new AbortController(), new AbortController()]
+  setMaxListeners(0, over.signal, cut.signal)
+  const maySend = (): boolean => claim.isHeld() && !over.signal.aborted && !stopping.aborted
+  const queue = new SendQueue(deliverer, { maySend, signal: cut.signal })
+  let busyAtMs = performance.now()
+  const isBusy = (): void => {
+    busyAtMs = performance.now()
+  }
+  const runQueue = async (): Promise<void> => {
+    while (maySend() && performance.now() - busyAtMs < LINGER_MS) {
+      queue.advance()
+      if (!queue.isEmpty) isBusy()
+      await pause(SETTLE_EVERY_MS, stopping)
+    }
+    over.abort()
+    await Promise.race([queue.drain(), pause(GRACE_MS, cut.signal)])
+    cut.abort()
+  }
+  const term: Term = { ports, queue, over: over.signal, drained: runQueue(), isBusy }
+  await Promise.all(ports.groups.map((group) => serveGroup(group, term)))
+}
+
+async function serveGroup(group: MailGroup, term: Term): Promise<void> {
+  const { ports, queue, over } = term
+  const backlog = new Backlog(group, ports)
+  const report = (error: unknown): void => {
+    if (isOutage(error) || error === over.reason) return
+    ports.events.failed(`the mails of ${group.name} cannot be read or settled`, error)
+  }
+  let listAtMs = 0
+  let hasMore = false
+  while (!over.aborted) {
+    try {
+      const hasSettled = await backlog.settle()
+      if (performance.now() >= listAtMs || (hasMore && hasSettled)) {
+        listAtMs = performance.now() + LIST_EVERY_MS
+        const page = await unlessAborted(backlog.read(), over)
+        hasMore = page.hasMore
+        queue.add(page.fresh, backlog)
+        if (hasMore) queue.makeRoom(backlog)
+      }
+      if (backlog.size > 0) term.isBusy()
+      await pause(SETTLE_EVERY_MS, over)
+    } catch (error) {
+      report(error)
+      queue.withdraw(backlog)
+      await pause(LIST_EVERY_MS, over)
+    }
+  }
+  await term.drained
+  await backlog.settle().catch(report)
+}

@@ -1,0 +1,115 @@
+/** What Stripe has on record about our payments: for the audit, the office and the operator. */
+import type { Deadline } from '../../common/deadline.ts'
+import type { AuditedPayment } from '../../payment-soap/ledger-pages.ts'
+import { fromStripe } from './amounts.ts'
+import { type Api, connect, pageAfter, type StripeOptions } from './api.ts'
+import { type BouncedRefund, findBounce } from './bounces.ts'
+import { listDisputes, type SeenDispute } from './disputes.ts'
+import { purchaseOf, VOID_REFERENCE } from './metadata.ts'
+import { ProblemWatch } from './problem-watch.ts'
+import { dismiss, findProblems, payAgain, type StripeProblem } from './problems.ts'
+import { ownAmounts, refundsOf } from './refunds.ts'
+import {
+  type Checkout,
+  expanded,
+  intentOf,
+  readSession,
+  resultOf,
+  type Session,
+} from './sessions.ts'
+
+export type ListedPayment = Checkout & {
+  /** It may still be paid. */
+  readonly isOpen: boolean
+  readonly payment: AuditedPayment | null
+}
+
+export type PaymentPage = {
+  readonly payments: readonly ListedPayment[]
+  /** Missing on the last page. A page before it may be empty. */
+  readonly next?: string
+}
+
+/** Each method repeats requests for some seconds, and then rejects with an AppError. */
+export type StripeRecords = {
+  /**
+   * Null: it is not paid yet, or unknown. Its refunds are those that Agora has asked for, also if
+   * they are pending or have failed.
+   */
+  payment(checkout: Checkout, deadline?: Deadline): Promise<AuditedPayment | null>
+  /** Our checkouts, newest first. A purchase may have several, of which it has recorded one. */
+  page(after?: string, deadline?: Deadline): Promise<PaymentPage>
+  /** It takes a request for each 100 refunds of the whole account since that time. */
+  problems(from?: { readonly sinceUnixMs?: number }, deadline?: Deadline): Promise<StripeProblem[]>
+  /** For those who ask again and again. */
+  watchProblems(looksBackMs: number): ProblemWatch
+  /**
+   * Pays a failed refund again: once, however often it is called. `id` is the problem's. False:
+   * that was done before. Refusals: REFUND_NOT_FOUND and NOT_REFUNDABLE.
+   */
+  payAgain(id: string, deadline?: Deadline): Promise<boolean>
+  /** The operator has dealt with this problem. It is listed again only if its status changes. */
+  dismiss(id: string, deadline?: Deadline): Promise<void>
+  /** `id` is the problem's. Undefined: that is no failed refund of Agora's. */
+  findBounce(id: string, deadline?: Deadline): Promise<BouncedRefund | undefined>
+  /** Those of the last year. Money is paid out after it, so it relies on no event. */
+  listDisputes(deadline?: Deadline): Promise<SeenDispute[]>
+  close(): void
+}
+
+/** Stripe's rate limits are per second. */
+const pausesMs = [250, 1000, 2000, 4000]
+const withRefunds = 'payment_intent.latest_charge.refunds'
+
+export function openStripeRecords(options: StripeOptions): StripeRecords {
+  const { until, close } = connect(options, pausesMs)
+  return {
+    async payment(checkout, deadline) {
+      const api = until(deadline)
+      return await audited(api, await readSession(api, checkout, withRefunds))
+    },
+    page: (after, deadline) => readPage(until(deadline), after),
+    problems: (from, deadline) => findProblems(until(deadline), from?.sinceUnixMs),
+    watchProblems: (looksBackMs) => new ProblemWatch(until, looksBackMs),
+    payAgain: (id, deadline) => payAgain(until(deadline), id),
+    dismiss: (id, deadline) => dismiss(until(deadline), id),
+    findBounce: (id, deadline) => findBounce(until(deadline), id),
+    listDisputes: (deadline) => listDisputes(until(deadline)),
+    close,
+  }
+}
+
+async function readPage(api: Api, after: string | undefined): Promise<PaymentPage> {
+  const params = { expand: [`data.${withRefunds}`], ...pageAfter(after) }
+  const { data, has_more } = await api.call('checkout.sessions.list', (stripe, limits) =>
+    stripe.checkout.sessions.list(params, limits),
+  )
+  const payments: ListedPayment[] = []
+  for (const session of data) {
+    const reference = purchaseOf(session, api.settings)
+    if (reference === undefined) continue
+    const payment = await audited(api, session)
+    payments.push({ reference, checkoutId: session.id, isOpen: payment === null, payment })
+  }
+  const next = has_more ? data.at(-1)?.id : undefined
+  return { payments, ...(next !== undefined && { next }) }
+}
+
+async function audited(api: Api, session: Session | undefined): Promise<AuditedPayment | null> {
+  const [result, intent] = [resultOf(session, api.settings), intentOf(session)]
+  if (result.status === 'UNPAID' || result.status === 'UNKNOWN') return null
+  const { status, charged } = result
+  if (charged === undefined || intent === undefined) {
+    return { status, amount: 0, currency: null, refunds: [] }
+  }
+  // A charge has only its latest refunds.
+  const latest = expanded(intent.latest_charge)?.refunds
+  const all = latest && !latest.has_more ? latest.data : await refundsOf(api, intent.id)
+  const refunds = [...ownAmounts(all)]
+    .filter(([reference]) => reference !== VOID_REFERENCE)
+    .map(([reference, amount]) => ({
+      reference,
+      amount: fromStripe(amount, intent.currency, api.settings).amount,
+    }))
+  return { status, ...charged.amount, refunds }
+}

@@ -1,0 +1,95 @@
+/** The calls that the pages of the office make. */
+import type { OfficeClient } from '../../../office/api/client.ts'
+import type { History } from './fill.ts'
+
+export type Page = {
+  readonly title: string
+  /** False: an answer lacks something, so its time would be that of a wrong page. */
+  readonly read: (office: OfficeClient, history: History) => Promise<boolean>
+}
+
+const PAGE_ENTRIES = 20
+
+type Listing = (office: OfficeClient) => Promise<{ readonly items: readonly unknown[] }>
+
+function list(title: string, entries: number, get: Listing): Page {
+  return { title, read: async (office) => (await get(office)).items.length === entries }
+}
+
+function overview(days: 30 | 365): Page {
+  return {
+    title: `first page, ${days} days`,
+    async read(office) {
+      const { total, missing } = await office.overview({ days })
+      return total.purchases > 0 && missing.length === 0
+    },
+  }
+}
+
+function search(what: string, textOf: (history: History) => string): Page {
+  return {
+    title: `find ${what}`,
+    async read(office, history) {
+      const { missing, ...found } = await office.find(textOf(history))
+      return missing.length === 0 && Object.values(found).flat().length > 0
+    },
+  }
+}
+
+function account(role: 'seller' | 'buyer'): Page {
+  return {
+    title: `a ${role}`,
+    async read(office, history) {
+      const { orders, missing } = await office.getAccount({ role, id: history[`${role}Id`] })
+      return orders.items.length > 0 && missing.length === 0
+    },
+  }
+}
+
+export const pages: readonly Page[] = [
+  overview(30),
+  overview(365),
+  search('a username', () => 'buyer-10'),
+  search('an e-mail address', ({ buyerId }) => `buyer-${buyerId}@mail.example`),
+  search('a purchase', ({ purchaseId }) => purchaseId),
+  list('buyers', PAGE_ENTRIES, (office) => office.listAccounts({ role: 'buyer' })),
+  list('suspended buyers', PAGE_ENTRIES, (office) =>
+    office.listAccounts({ role: 'buyer', which: 'suspended' }),
+  ),
+  list('sellers who wait', PAGE_ENTRIES, (office) =>
+    office.listAccounts({ role: 'seller', which: 'unapproved' }),
+  ),
+  account('buyer'),
+  account('seller'),
+  list('items', PAGE_ENTRIES, (office) => office.listItems()),
+  list('hidden items', PAGE_ENTRIES, (office) => office.listItems({ which: 'hidden' })),
+  list('reports', 1, (office) => office.listReports()),
+  {
+    title: 'an item',
+    read: async (office, { itemId }) => (await office.getItem(itemId)).reports.items.length === 1,
+  },
+  list('purchases', PAGE_ENTRIES, (office) => office.listPurchases()),
+  list('screened purchases', PAGE_ENTRIES, (office) => office.listPurchases({ which: 'screened' })),
+  list('reviews', PAGE_ENTRIES, (office) => office.listPurchases({ which: 'review' })),
+  {
+    title: 'a purchase',
+    async read(office, { purchaseId }) {
+      const { orders, missing } = await office.getPurchase(purchaseId)
+      return orders.length === 1 && missing.length === 0
+    },
+  },
+  list('orders', PAGE_ENTRIES, (office) => office.listOrders()),
+  {
+    title: 'an order',
+    read: async (office, { orderId }) => (await office.getOrder(orderId)).buyer !== null,
+  },
+  list('the record', PAGE_ENTRIES, (office) => office.listActions()),
+  {
+    title: 'mail',
+    async read(office) {
+      const [due] = await Promise.all([office.listDueMails(), office.listOutbox()])
+      return due.missing.length === 0
+    },
+  },
+  { title: 'settings', read: async (office) => (await office.getSettings()).name !== '' },
+]

@@ -1,0 +1,107 @@
+/**
+ * Audits a running marketplace. It changes nothing and pauses nobody. It reads page by page, and
+ * keeps only the differences.
+ */
+import type { Cluster } from '../cluster/cluster.ts'
+import { replicaGroups } from '../cluster/plan.ts'
+import { openStripeRecords } from '../../integrations/stripe/records.ts'
+import { pinnedIdentity } from '../../platform/rpc/members/known-members.ts'
+import type { Difference } from './difference.ts'
+import { ownShareIn, type Terms, unexplainedIn } from './equation.ts'
+import { type AuditOptions, Findings } from './findings.ts'
+import { AuditedGroup } from './group.ts'
+import { type AuditedLedger, openLedger } from './ledger.ts'
+import { statements } from './partners.ts'
+import { AuditedStripe } from './stripe.ts'
+import { subjectsOf } from './subjects.ts'
+
+export type AuditReport = {
+  /** `id`: the same in each audit that finds it. */
+  readonly differences: readonly (Difference & { readonly id: string })[]
+  /** What an earlier release has overpaid. They are like differences, but nothing is to be done. */
+  readonly notes: AuditReport['differences']
+  /** How many purchases, payments, items and so on were checked. */
+  readonly covered: Readonly<Record<string, number>>
+  /** The terms of the money equation, in minor units. `unexplained` is 0 without differences. */
+  readonly money: Terms & {
+    readonly currency: string
+    readonly ownShare: number
+    readonly unexplained: number
+  }
+  /** By group: how many replicas were compared. */
+  readonly replicas: Readonly<Record<string, number>>
+  /** A sentence for each replica and each partner that could not be read, and for Stripe. */
+  readonly skipped: readonly string[]
+  /** False if Stripe has failed. Its purchases are then missing in `covered` and `money`. */
+  readonly isComplete: boolean
+}
+
+type Options = AuditOptions & {
+  /** From whoever settles the differences. That caller has no use for disputes and the like. */
+  readonly stripe?: AuditedStripe | undefined
+}
+
+const stripeTimeoutMs = 30_000
+
+/** Rejects with an AppError if a whole group or the payment service cannot be read. */
+export async function audit(
+  cluster: Pick<Cluster, 'config'>,
+  options: Options = {},
+): Promise<AuditReport> {
+  const sources = openSources(cluster)
+  const { ledger } = sources
+  const stripe = options.stripe ?? sources.stripe
+  const groups = [sources.customers, ...sources.products]
+  const findings = new Findings(options)
+  const skipped = new Set<string>()
+  try {
+    findings.add(await ledgerFile(ledger))
+    for (const subject of subjectsOf({ ...sources, stripe })) await findings.goThrough(subject)
+    if (stripe && !options.stripe) findings.add(await stripe.problems())
+    await findings.goThrough(statements(cluster, findings.statements, (one) => skipped.add(one)))
+    findings.add(groups.flatMap((group) => group.stoppedAsWrong()))
+  } finally {
+    sources.close()
+  }
+  for (const [name, why] of groups.flatMap(({ leftOut }) => leftOut)) {
+    skipped.add(`${name} was not compared: ${why}`)
+  }
+  const { unread = 0, ...covered } = findings.covered
+  const unchecked = `Purchases that were not checked: ${unread}.`
+  if (stripe?.failure) skipped.add(`${stripe.failure.message}. ${unchecked}`)
+  else if (unread > 0)
+    skipped.add(`Stripe was not asked: STRIPE_SECRET_KEY is not set. ${unchecked}`)
+  const { terms } = findings
+  const sums = { ownShare: ownShareIn(terms), unexplained: unexplainedIn(terms) }
+  return {
+    differences: [...findings.differences].map(([id, difference]) => ({ id, ...difference })),
+    notes: [...findings.notes].map(([id, note]) => ({ id, ...note })),
+    covered,
+    money: { currency: sources.currency, ...terms, ...sums },
+    replicas: Object.fromEntries(groups.map(({ name, copies }) => [name, copies])),
+    skipped: [...skipped].sort(),
+    isComplete: stripe?.failure === undefined,
+  }
+}
+
+export function openSources(cluster: Pick<Cluster, 'config'>) {
+  const { dataDir } = cluster.config
+  const groups = replicaGroups(cluster.config).map(
+    (group) => new AuditedGroup(cluster, group, pinnedIdentity({ dataDir, groupName: group.name })),
+  )
+  const [customers, ...products] = groups as [AuditedGroup, ...AuditedGroup[]]
+  const ledger = openLedger(cluster)
+  const { currency, currencyDecimals: decimals, stripe: settings } = cluster.config
+  const records = settings && openStripeRecords({ ...settings, timeoutMs: stripeTimeoutMs })
+  const stripe = records && new AuditedStripe(records)
+  const close = (): void => {
+    for (const one of [...groups, ledger, records]) one?.close()
+  }
+  return { customers, products, ledger, stripe, currency, decimals, close }
+}
+
+async function ledgerFile(ledger: AuditedLedger): Promise<Difference[]> {
+  const { path, isIntact } = await ledger.file()
+  const sentence = `The file ${path} is not what the payment service has written. After a restart, it would have other payments.`
+  return isIntact ? [] : [{ kind: 'ledger-file', subject: 'ledger', facts: { path }, sentence }]
+}

@@ -1,0 +1,146 @@
+/**
+ * Takes one backup into the store: copies the marketplace into a file, reads that file as a restore
+ * would, and seals it on its way to the store. Older backups are deleted only after all of that.
+ */
+import { readdir, rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import { seal } from '../../cluster/backups/archive.ts'
+import { carriedBy } from '../../cluster/backups/carried.ts'
+import type { BackupsConfig } from '../../cluster/backups/config.ts'
+import { isOnDataDisk } from '../../cluster/backups/marketplace.ts'
+import { workFolderIn } from '../../cluster/backups/state.ts'
+import { backupName, backupsAmong } from '../../cluster/backups/store/names.ts'
+import type { BackupStore } from '../../cluster/backups/store/store.ts'
+import { isAbandoned, surplusBackups } from '../../cluster/backups/store/thin.ts'
+import type { Cluster } from '../../cluster/cluster.ts'
+import { withPresentMembers } from '../../cluster/members/present.ts'
+import { assert } from '../../../common/assert.ts'
+import { AppError } from '../../../common/errors.ts'
+import { unlessAborted } from '../../../platform/abort.ts'
+import { isAlive } from '../../../platform/postgres/processes.ts'
+import { makePrivateFolder } from '../../../platform/private-folder.ts'
+import { copyAll } from '../backup.ts'
+import { recordBackup } from '../completed.ts'
+import { BackupWriter, type Header, type Totals } from '../file.ts'
+import { readBackup } from '../read.ts'
+
+export type Job = {
+  readonly cluster: Cluster
+  readonly config: BackupsConfig
+  readonly store: BackupStore
+  readonly marketplace: string
+  readonly signal: AbortSignal
+}
+
+export type Taken = {
+  readonly name: string
+  readonly takenAtMs: number
+  readonly tookMs: number
+  readonly totals: Totals
+  readonly sizeBytes: number
+  /** Sentences about what has failed after the backup was stored. */
+  readonly problems: readonly string[]
+}
+
+export async function isStoredWithData({
+  cluster,
+  config: { store },
+}: Pick<Job, 'cluster' | 'config'>): Promise<boolean> {
+  return store.kind === 'folder' && (await isOnDataDisk(cluster, store.path))
+}
+
+/** Rejects with an AppError, a UsageError, or the error of the file system. */
+export async function takeBackup(
+  job: Job,
+  { isAutomatic }: { readonly isAutomatic: boolean },
+): Promise<Taken> {
+  const startedAtMs = performance.now()
+  const { config, store, marketplace, signal } = job
+  const cluster = await withPresentMembers(job.cluster)
+  const path = await freeWorkFile(cluster)
+  try {
+    const { totals, sizeBytes } = await copyInto(path, cluster, signal)
+    const { takenAt } = await validate(path, signal)
+    const name = backupName(marketplace, takenAt)
+    const about = { marketplace, takenAt, totals, carried: carriedBy(job.cluster) }
+    await store.write(name, untilAborted(seal(path, about, config.key), signal), sizeBytes)
+    const takenAtMs = Date.parse(takenAt)
+    const tookMs = Math.round(performance.now() - startedAtMs)
+    const isWithData = await isStoredWithData(job)
+    const problems = [
+      ...(await recordBackup(cluster, { totals, sizeBytes }, { isAutomatic, isWithData })),
+      ...(await thinOut(job, takenAtMs)),
+    ]
+    return { name, takenAtMs, tookMs, totals, sizeBytes, problems }
+  } catch (cause) {
+    if (!['ENOSPC', 'EDQUOT'].includes(Object(cause).code)) throw cause
+    const message = `The disk of ${cluster.directory.path} has no room for a backup on its way`
+    throw new AppError('UNAVAILABLE', { message, cause })
+  } finally {
+    await rm(path, { force: true })
+  }
+}
+
+/** The names of work files begin with the id of their process. Those of dead ones are deleted. */
+async function freeWorkFile({ directory }: Cluster): Promise<string> {
+  const folder = workFolderIn(directory.path)
+  makePrivateFolder(folder)
+  for (const name of await readdir(folder)) {
+    const pid = Number(/^(\d+)\.gz\b/.exec(name)?.[1])
+    if (pid === process.pid || (pid > 0 && !isAlive(pid))) {
+      await rm(join(folder, name), { force: true })
+    }
+  }
+  return join(folder, `${process.pid}.gz`)
+}
+
+async function copyInto(
+  path: string,
+  cluster: Cluster,
+  signal: AbortSignal,
+): ReturnType<BackupWriter['finish']> {
+  const writer = await BackupWriter.open(path)
+  try {
+    await unlessAborted(copyAll(cluster, writer), signal)
+    return await writer.finish()
+  } catch (error) {
+    await writer.discard()
+    throw error
+  }
+}
+
+async function validate(path: string, signal: AbortSignal): Promise<Header> {
+  let header: Header | undefined
+  for await (const line of untilAborted(readBackup(path, { isOwn: true }), signal)) {
+    if ('format' in line) header = line
+  }
+  assert(header !== undefined, 'a backup begins with its header')
+  return header
+}
+
+async function* untilAborted<Value>(
+  values: AsyncIterable<Value>,
+  signal: AbortSignal,
+): AsyncGenerator<Value> {
+  for await (const value of values) {
+    signal.throwIfAborted()
+    yield value
+  }
+}
+
+/** Resolves with a sentence if the store refuses. */
+async function thinOut({ store, config, marketplace }: Job, takenAtMs: number): Promise<string[]> {
+  const latest = { marketplace, takenAtMs }
+  try {
+    const stored = backupsAmong(await store.list())
+    for (const { name } of surplusBackups(stored, latest, config.keepDays)) {
+      await store.remove(name)
+    }
+  } catch (error) {
+    if (!(error instanceof AppError)) throw error
+    return [`The backup is stored, but old ones were not deleted. ${error.message}`]
+  }
+  // This takes a permission that many keys lack, and most buckets clear such parts by themselves.
+  await store.removeUnfinished((name) => isAbandoned(name, latest)).catch(() => undefined)
+  return []
+}

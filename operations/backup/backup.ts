@@ -1,0 +1,138 @@
+/** `./agora backup FILE`: copies a marketplace while it is used. */
+import { randomBytes } from 'node:crypto'
+import { constants } from 'node:os'
+import process from 'node:process'
+import { AppError, errorTable } from '../../common/errors.ts'
+import { progress } from '../../platform/terminal/progress.ts'
+import { isHalt } from '../../replication/halt/halt.ts'
+import { say } from '../../roles/cli/output.ts'
+import { isOnDataDisk } from '../cluster/backups/marketplace.ts'
+import type { Cluster } from '../cluster/cluster.ts'
+import { reportedSettings } from '../cluster/start/currency.ts'
+import { salvageAdvice } from '../cluster/status/lost-majority.ts'
+import { checkRoomForNext, recordBackup } from './completed.ts'
+import { allReady, GroupCopy, type GroupRows } from './copy-group.ts'
+import { BackupWriter, formatVersion, type Header, type Totals } from './file.ts'
+import { callAllGroups } from './group-calls.ts'
+import { secretMarkOf } from './lost-time.ts'
+import { inBatches, PaymentLedger } from './payments.ts'
+import { takeSnapshots } from './snapshots.ts'
+
+const haltedAdvice = 'To copy the data as it is before that entry: ./agora backup --salvage FILE'
+
+/**
+ * Throws UsageError, AppError, or the error of the file system. Then there is no file.
+ * `isCopiedElsewhere`: the operator sees to it that the file leaves this disk.
+ */
+export async function backup(
+  cluster: Cluster,
+  path: string,
+  { isCopiedElsewhere = false } = {},
+): Promise<void> {
+  const startedAtMs = performance.now()
+  const written = await intoFile(path, (writer) => copyAll(cluster, writer))
+  const isWithData = !isCopiedElsewhere && (await isOnDataDisk(cluster, path))
+  for (const problem of await recordBackup(cluster, written, { isWithData })) say(problem)
+  for (const problem of await checkRoomForNext(path, written.sizeBytes)) say(problem)
+  // Whoever started it from cron wants to hear of problems only.
+  if (!process.stderr.isTTY) return
+  const { totals, sizeBytes, result: pausedMs } = written
+  const seconds = ((performance.now() - startedAtMs) / 1_000).toFixed(1)
+  const size = `${(sizeBytes / 1e6).toFixed(1)} MB`
+  say(`${path}: ${summaryOf(totals)}; ${size} in ${seconds} s.`)
+  say(`Writes waited for ${Math.round(pausedMs)} ms.`)
+  if (isWithData) say('The file is on the same disk as the data, so copy it to another machine.')
+}
+
+/** Leaves no file if `fill` rejects, or somebody stops this process. */
+export async function intoFile<Result>(
+  path: string,
+  fill: (writer: BackupWriter) => Promise<Result>,
+): Promise<{ readonly result: Result; readonly totals: Totals; readonly sizeBytes: number }> {
+  const writer = await BackupWriter.open(path)
+  const stopped = onStop(() => writer.discard())
+  const done = progress.begin(() => `Copying the marketplace: ${writer.rows} rows`)
+  try {
+    const result = await fill(writer)
+    return { result, ...(await writer.finish()) }
+  } catch (error) {
+    await writer.discard()
+    throw error
+  } finally {
+    done()
+    stopped()
+  }
+}
+
+/** Resolves with how long writes have waited. */
+export async function copyAll(cluster: Cluster, writer: BackupWriter): Promise<number> {
+  const groups = callAllGroups(cluster)
+  const ledger = new PaymentLedger(cluster)
+  const opened: { close(): void }[] = [...groups, ledger]
+  try {
+    const { currency } = cluster.config
+    // Those of the data: the settings here may be a mere default.
+    const reported = await reportedSettings(cluster.config)
+    const { currencyDecimals } = reported.find((made) => made.currencyDecimals !== undefined) ?? {}
+    const snapshots = await takeSnapshots({
+      groups,
+      ledger: { open: (timeoutMs) => ledger.openOnDisk(writer.scratchPath(), timeoutMs) },
+    })
+    const takenAt = new Date().toISOString()
+    const copies = snapshots.groups.map((snapshot) => new GroupCopy(cluster, snapshot))
+    opened.push(...copies)
+    await allReady(copies)
+    const secretMark = secretMarkOf(cluster)
+    await writeGroups(writer, copies, { takenAt, currency, currencyDecimals, secretMark })
+    for await (const payments of inBatches(snapshots.payments)) await writer.write({ payments })
+    return snapshots.pausedMs
+  } catch (error) {
+    if (!(error instanceof AppError && errorTable[error.code].retry === 'elsewhere')) throw error
+    const advice = isHalt(error) ? haltedAdvice : salvageAdvice
+    throw new AppError(error.code, { message: `${error.message}\n${advice}`, cause: error })
+  } finally {
+    for (const one of opened) one.close()
+  }
+}
+
+/** Writes the header, and all rows. */
+export async function writeGroups(
+  writer: BackupWriter,
+  groups: readonly GroupRows[],
+  about: Pick<Header, 'takenAt' | 'currency' | 'currencyDecimals' | 'secretMark' | 'salvaged'>,
+): Promise<void> {
+  await writer.write({
+    format: 'agora backup',
+    version: formatVersion,
+    id: randomBytes(8).toString('hex'),
+    ...about,
+    stateVersion: Math.max(...groups.map(({ stateVersion }) => stateVersion)),
+    stateVersions: Object.fromEntries(groups.map((one) => [one.group, one.stateVersion])),
+    tables: Object.fromEntries(groups.map(({ group, tables }) => [group, tables])),
+  })
+  const copyRows = async (group: GroupRows): Promise<void> => {
+    for await (const line of group.rows()) await writer.write(line)
+  }
+  // At the same time, because a replica soon deletes an export that nobody fetches.
+  await Promise.all(groups.map(copyRows))
+}
+
+export function summaryOf(totals: Totals): string {
+  const of = (name: string): number => totals[name] ?? 0
+  const items = Object.keys(totals).filter((name) => name.endsWith('.items'))
+  return [
+    `${of('customers.accounts')} accounts`,
+    `${items.reduce((sum, name) => sum + of(name), 0)} items`,
+    `${of('customers.purchases')} purchases`,
+    `${of('payments')} payments`,
+  ].join(', ')
+}
+
+/** Runs `clean` when somebody stops this process. Call the returned function when it is done. */
+export function onStop(clean: () => Promise<void>): () => void {
+  const stop = (signal: NodeJS.Signals): void => {
+    void clean().finally(() => process.exit(128 + constants.signals[signal]))
+  }
+  process.once('SIGINT', stop).once('SIGTERM', stop).once('SIGHUP', stop)
+  return () => void process.off('SIGINT', stop).off('SIGTERM', stop).off('SIGHUP', stop)
+}

@@ -1,0 +1,160 @@
+/** The commands `./agora backup` and `./agora restore`. */
+import { type Command, InvalidArgumentError, Option } from 'commander'
+import { AppError, errorTable } from '../../common/errors.ts'
+import { exitCodes } from '../../platform/terminal/exit-codes.ts'
+import { gapRule, gapSchema } from '../../replication/state-machine/gap.ts'
+import { say } from '../../roles/cli/output.ts'
+import { UsageError } from '../../roles/cli/failures.ts'
+import { type Cluster, operatorCluster } from '../cluster/cluster.ts'
+import { addClusterCommand, parseCount } from '../cluster/flags.ts'
+import { keepSecret } from '../cluster/secrets/keep.ts'
+
+const exitCodesHelp = `
+Exit codes: 0 done, 1 failed, 2 refused, 7 a group or the payment service does not answer.`
+
+export function addBackupCommands(program: Command): void {
+  addClusterCommand(program, 'backup', 'copy the whole marketplace into a file while it is used')
+    .argument('[file]', 'a new file, not encrypted; the usual ending is .gz')
+    .addOption(
+      new Option('--now', 'instead: store an automatic backup at once').conflicts([
+        'salvage',
+        'copiedElsewhere',
+      ]),
+    )
+    .option('--copied-elsewhere', 'your own job takes the file off this disk, so status counts it')
+    .option(
+      '--salvage',
+      'if a group has halted, or lost a majority of its disks: copy what is left',
+    )
+    .option('--fill-from <backup>', 'with --salvage: take from this file what has no survivor')
+    .option('--json', 'with --salvage: print the report as JSON')
+    .addHelpText(
+      'after',
+      `\nWith a file and without --salvage, it says nothing when it succeeds, unless a person is watching.${exitCodesHelp}`,
+    )
+    .action(async (file: string | undefined, flags) => {
+      const { dataDir, now, copiedElsewhere, salvage: isSalvage, fillFrom, json = false } = flags
+      if ((file === undefined) !== (now === true)) {
+        throw new UsageError('Give either a new file, or --now for the store of automatic backups.')
+      }
+      if (!isSalvage && (json || fillFrom !== undefined)) {
+        throw new UsageError(`${json ? '--json' : '--fill-from'} needs --salvage.`)
+      }
+      const { backup } = await import('../backup/backup.ts')
+      const { withPresentMembers } = await import('../cluster/members/present.ts')
+      const { salvage } = await import('../restore/salvage/salvage.ts')
+      const cluster = clusterWithReplicas(dataDir)
+      process.exitCode = await exitCodeOf(async () => {
+        if (file === undefined)
+          return (await import('../backup/automatic/commands.ts')).backUpNow(cluster)
+        keepSecret(cluster.directory)
+        if (isSalvage) return salvage(cluster, file, { fillFrom, json })
+        return backup(await withPresentMembers(cluster), file, {
+          isCopiedElsewhere: copiedElsewhere,
+        })
+      })
+    })
+  addRestoreCommand(program)
+}
+
+const restoreHelp = `
+With --key, it needs no marketplace yet. Without a file, it takes the newest backup in the bucket or
+folder of the BACKUP_ variables. Without --key, it fills an empty marketplace that is running.
+If it is interrupted, repeat it. See docs/operating/backup.md.
+Exit codes: 0 done, 1 failed, 2 refused, 5 with --key: restored, but the audit finds differences,
+7 the bucket, a group or the payment service does not answer.`
+
+const needingKey = { list: '--list', rehearse: '--rehearse', yes: '--yes', basePort: '--base-port' }
+
+function addRestoreCommand(program: Command): void {
+  addClusterCommand(program, 'restore', 'bring a marketplace back from a backup')
+    .argument('[file]', 'a backup; with --key also the name of one in the bucket or folder')
+    .option('--key <keyfile>', 'the key file that opens your encrypted backups')
+    .addOption(new Option('--list', 'only list the backups').conflicts(['rehearse', 'yes']))
+    .option('--rehearse', 'try it in a folder of its own, and reach nobody outside')
+    .option('--yes', 'do not ask whether the old marketplace is stopped')
+    .option('--base-port <port>', 'use other ports than the old marketplace', parseCount)
+    .option('--keep-payments', 'the payment service still has its ledger: leave it as it is')
+    .option('--json', 'print what was settled, and what is left to you, as JSON')
+    .addOption(gapOption())
+    .addHelpText('after', restoreHelp)
+    .action(async (file: string | undefined, flags) => {
+      if (flags.key !== undefined) {
+        const { restoreWithKey } = await import('../restore/command.ts')
+        let exitCode: number | undefined
+        const ofFailure = await exitCodeOf(async () => {
+          exitCode = await restoreWithKey(file, flags)
+        })
+        process.exitCode = exitCode ?? ofFailure
+        return
+      }
+      const [, flag] = Object.entries(needingKey).find(([name]) => name in flags) ?? []
+      if (flag !== undefined) throw new UsageError(`${flag} needs --key KEYFILE.`)
+      if (file === undefined)
+        throw new UsageError('Expected --key KEYFILE, or the file of a backup.')
+      const { isSealed } = await import('../cluster/backups/archive.ts')
+      if (await isSealed(file)) throw new UsageError(`${file} is encrypted. Add --key KEYFILE.`)
+      const { isKeyFile } = await import('../cluster/backups/keys.ts')
+      if (isKeyFile(file)) throw new UsageError(`${file} is a key file. Put --key before it.`)
+      const { dataDir, keepPayments = false, gap, json = false } = flags
+      const { restore } = await import('../restore/restore.ts')
+      const { withPresentMembers } = await import('../cluster/members/present.ts')
+      const cluster = await withPresentMembers(clusterWithReplicas(dataDir))
+      process.exitCode = await exitCodeOf(() => restore(cluster, file, { keepPayments, gap, json }))
+    })
+}
+
+export function addAfterRestoreCommand(program: Command): void {
+  addClusterCommand(program, 'after-restore', 'make a restored copy of your own PostgreSQL safe')
+    .addOption(gapOption())
+    .addHelpText(
+      'after',
+      `\nRun it before you start Agora. See docs/operating/own-postgresql.md.${exitCodesHelp}`,
+    )
+    .action(async ({ dataDir, gap: given }) => {
+      const { afterRestore } = await import('../restore/after-restore.ts')
+      const { aboutPayouts, aboutVariables } = await import('../backup/lost-time.ts')
+      const { config } = operatorCluster(dataDir)
+      process.exitCode = await exitCodeOf(async () => {
+        const gap = (await afterRestore(config, given)).toLocaleString('en')
+        say(`You can start Agora. New ids leave a gap of ${gap}, and open orders wait.`)
+        say(aboutPayouts)
+        say(aboutVariables)
+        if (config.pictureBucket)
+          say('Once it runs, check the bucket: ./agora items check-pictures')
+      })
+    })
+}
+
+function gapOption(): Option {
+  const usual = `${gapRule.base}, and ${gapRule.perSecond} for each second since the backup`
+  return new Option('--gap <ids>', `how many ids to leave out (default: ${usual})`).argParser(
+    (text) => {
+      const { data } = gapSchema.safeParse(Number(text))
+      if (data !== undefined) return data
+      throw new InvalidArgumentError(`Expected a whole number from 1 to ${gapRule.max}.`)
+    },
+  )
+}
+
+/** Throws UsageError if a group has an engine that makes its own backups. */
+function clusterWithReplicas(dataDir: string | undefined): Cluster {
+  const cluster = operatorCluster(dataDir)
+  const { customers, products } = cluster.config.engines
+  if (customers === 'replicas' && products === 'replicas') return cluster
+  throw new UsageError(
+    'A group keeps its data in a PostgreSQL of yours. Use the backups of PostgreSQL for it, ' +
+      'and then ./agora after-restore.',
+  )
+}
+
+async function exitCodeOf(work: () => Promise<void>): Promise<number> {
+  try {
+    await work()
+    return exitCodes.ok
+  } catch (error) {
+    if (!(error instanceof AppError)) throw error
+    say(error.message)
+    return errorTable[error.code].retry === undefined ? exitCodes.error : exitCodes.unavailable
+  }
+}

@@ -1,0 +1,141 @@
+/** The commands of `./agora accounts`. */
+import type { AccountRole } from '../../../common/office/standing.ts'
+import type { ManagedAccountBody } from '../../../office/api/bodies.ts'
+import { accountNamed, listAccounts, recoverAccount } from '../../../office/work/accounts.ts'
+import { shopFields } from '../../../roles/cli/shop.ts'
+import { find as findAnything, getAccount } from '../../../office/work/find.ts'
+import * as standing from '../../../office/work/standing.ts'
+import { describeFields, printResult, shownTime } from '../../../roles/cli/output.ts'
+import type { ListFlags } from '../flags.ts'
+import * as columns from '../columns.ts'
+import { printList, readList, sayMissing, section } from '../print.ts'
+import type { Connection } from '../connection.ts'
+import { noteOf, type ReasonFlags, reasonOf } from './reason.ts'
+
+type Named = { readonly role: AccountRole; readonly username: string }
+
+const { accountColumns } = columns
+
+function erasedWhen(role: AccountRole): string {
+  const balance = role === 'seller' ? ', and their balance is 0' : ''
+  return `as soon as no order of theirs is open${balance}`
+}
+
+const isBeingDeleted = ({ deletion }: ManagedAccountBody): boolean =>
+  deletion !== null && deletion !== 'done'
+
+export async function suspend(
+  connection: Connection,
+  named: Named,
+  flags: ReasonFlags,
+): Promise<void> {
+  const key = await accountNamed(connection.call(), named)
+  const account = await standing.suspendAccount(connection.call(), key, reasonOf(flags))
+  const effect = key.role === 'seller' ? 'their items are off sale' : 'cannot buy'
+  printResult(
+    connection,
+    account,
+    `The ${key.role} ${account.username} is suspended, and ${effect}.`,
+  )
+}
+
+export async function reinstate(
+  connection: Connection,
+  named: Named,
+  flags: ReasonFlags,
+): Promise<void> {
+  const key = await accountNamed(connection.call(), named)
+  const account = await standing.reinstateAccount(connection.call(), key, noteOf(flags))
+  const text = `The ${key.role} ${account.username} is not suspended any more.`
+  const deletion = ` The deletion goes on: the account is erased ${erasedWhen(key.role)}.`
+  printResult(connection, account, isBeingDeleted(account) ? text + deletion : text)
+}
+
+export async function approve(
+  connection: Connection,
+  named: Named,
+  flags: ReasonFlags,
+): Promise<void> {
+  const key = await accountNamed(connection.call(), named)
+  const account = await standing.approveAccount(connection.call(), key, noteOf(flags))
+  printResult(connection, account, `The ${key.role} ${account.username} is approved.`)
+}
+
+export async function recover(connection: Connection, named: Named, email: string): Promise<void> {
+  const key = await accountNamed(connection.call(), named)
+  const account = await recoverAccount(connection.call(), key, { email })
+  const text = `The ${key.role} ${account.username} is logged out, and ${account.email} gets a link to set a password.`
+  const advice = ' Have the owner check the bank account before the next payout.'
+  printResult(connection, account, key.role === 'seller' ? text + advice : text)
+}
+
+export async function remove(
+  connection: Connection,
+  named: Named,
+  flags: ReasonFlags,
+): Promise<void> {
+  const key = await accountNamed(connection.call(), named)
+  const account = await standing.deleteAccount(connection.call(), key, noteOf(flags))
+  printResult(
+    connection,
+    account,
+    `The ${key.role} ${named.username} is erased ${erasedWhen(key.role)}.`,
+  )
+}
+
+export async function show(connection: Connection, named: Named): Promise<void> {
+  const found = await getAccount(connection.call(), await accountNamed(connection.call(), named))
+  const { account, purchases, items, orders, actions, shop } = found
+  const formerNames = shop?.formerNames.map(({ name, until }) => `${name} (${shownTime(until)})`)
+  const page = {
+    ...(shop && shopFields(shop)),
+    ...(formerNames?.length && { formerly: formerNames }),
+  }
+  const fields = describeFields({
+    [account.role]: `${account.username} (id ${account.id})`,
+    name: account.name,
+    since: shownTime(account.createdAt),
+    'e-mail': account.email ?? 'none',
+    ...(account.pendingEmail && { unconfirmed: account.pendingEmail }),
+    ...(account.formerEmails.length > 0 && { formerly: account.formerEmails.join(', ') }),
+    ...(account.tier && { tier: account.tier }),
+    standing: columns.standingText(account),
+    ...(isBeingDeleted(account) && { erased: erasedWhen(account.role) }),
+    ...(account.reason && { reason: account.reason }),
+  })
+  const sections = [
+    ...(Object.keys(page).length > 0 ? [`Shop page\n${describeFields(page)}`] : []),
+    ...section(connection, 'Latest purchases', purchases.items, columns.purchaseColumns),
+    ...section(connection, 'Latest items', items.items, columns.itemColumns),
+    ...section(connection, 'Latest orders', orders.items, columns.orderColumns),
+    ...section(connection, 'Latest entries of the record', actions.items, columns.actionColumns),
+  ]
+  printResult(connection, found, [fields, ...sections].join('\n\n'))
+  sayMissing(found)
+}
+
+export async function find(connection: Connection, text: string): Promise<void> {
+  const { accounts: items } = await findAnything(connection.call(), text)
+  printList(connection, { items, cursor: null }, accountColumns, 'No account was found.')
+}
+
+export async function list(
+  connection: Connection,
+  role: AccountRole,
+  flags: ListFlags & { readonly suspended?: boolean },
+): Promise<void> {
+  const which = flags.suspended ? 'suspended' : 'all'
+  const found = await readList(flags, (page) =>
+    listAccounts(connection.call(), { ...page, role, which }),
+  )
+  const whenEmpty = flags.suspended ? `No ${role} is suspended.` : `There are no ${role}s.`
+  printList(connection, found, accountColumns, whenEmpty)
+}
+
+export async function waiting(connection: Connection, flags: ListFlags): Promise<void> {
+  const filters = { role: 'seller', which: 'unapproved' } as const
+  const found = await readList(flags, (page) =>
+    listAccounts(connection.call(), { ...page, ...filters }),
+  )
+  printList(connection, found, accountColumns, 'No seller waits for approval.')
+}

@@ -1,0 +1,73 @@
+/** The commands of `./agora items` for pictures in a bucket. */
+import { expireOldVersions } from '../../../platform/object-store/versioning.ts'
+import { progress } from '../../../platform/terminal/progress.ts'
+import { printResult } from '../../../roles/cli/output.ts'
+import {
+  bucketKeepsOldVersions,
+  checkPictures,
+  describeLost,
+  movePictures,
+  prunePictures,
+} from '../../../office/work/bucket.ts'
+import type { Connection } from '../connection.ts'
+
+const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`
+const megabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(1)} MB`
+
+/** False if some had to stay. */
+export async function move(connection: Connection): Promise<boolean> {
+  let count = 0
+  const done = progress.begin(() => `Moving pictures: ${count}`)
+  const moved = await movePictures(connection.call(), ({ pictures }) => {
+    count = pictures
+  }).finally(done)
+  const text = `Moved ${counted(moved.pictures, 'picture')} (${megabytes(moved.sizeBytes)}).`
+  const lines = moved.damaged.map((path) => `damaged  ${path}`)
+  if (lines.length > 0) {
+    lines.push('These stay in the rows, where a replica has wrong bytes. See ./agora status.')
+  }
+  printResult(connection, moved, [...lines, text].join('\n'))
+  return moved.damaged.length === 0
+}
+
+/** False if some are lost. */
+export async function check(
+  connection: Connection,
+  { quick: isQuick = false }: { readonly quick?: boolean },
+): Promise<boolean> {
+  const done = progress.begin(() => 'Checking the bucket')
+  const checked = await checkPictures(connection.call(), { isQuick }).finally(done)
+  const fine = `Checked ${counted(checked.pictures, 'picture')} in the bucket. None is lost.`
+  printResult(connection, checked, checked.lost.length === 0 ? fine : describeLost(checked))
+  return checked.lost.length === 0
+}
+
+const remedy = `To free it, ${expireOldVersions}.`
+
+type PruneFlags = { readonly days: number; readonly dryRun?: boolean; readonly takeOver?: boolean }
+
+export async function prune(connection: Connection, flags: PruneFlags): Promise<void> {
+  const { days: unusedDays, dryRun: isDryRun = false, takeOver: takesOver = false } = flags
+  const keepsOldVersions = await bucketKeepsOldVersions(connection.call())
+  const done = progress.begin(() => 'Looking for unused pictures')
+  const pruning = { unusedDays, isDryRun, takesOver }
+  const pruned = await prunePictures(connection.call(), pruning).finally(done)
+  const { deleted, deletedBytes, inherited, foreign } = pruned
+  const objects = `${counted(deleted, 'object')} (${megabytes(deletedBytes)})`
+  const lines = [isDryRun ? `Would delete ${objects}. Nothing was changed.` : `Deleted ${objects}.`]
+  if (keepsOldVersions) {
+    lines.push(`The bucket keeps old versions, so pruning frees no space. ${remedy}`)
+  } else if (keepsOldVersions === null && deleted > 0) {
+    lines.push(
+      `If the bucket keeps old versions, which it does not tell, this frees no space. ${remedy}`,
+    )
+  }
+  if (inherited > 0) {
+    lines.push(
+      `Left ${counted(inherited, 'unused object')} from before a restore. If the marketplace that ` +
+        'made the backup is gone for good, add --take-over.',
+    )
+  }
+  if (foreign > 0) lines.push(`Left ${counted(foreign, 'object')} of others.`)
+  printResult(connection, { isDryRun, ...pruned, keepsOldVersions }, lines.join('\n'))
+}

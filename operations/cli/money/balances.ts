@@ -1,0 +1,139 @@
+/** The commands of `./agora balances`. */
+import type { ManagedBalanceBody } from '../../../office/api/money/bodies.ts'
+import { leftOutTexts } from '../../../office/api/money/words.ts'
+import * as work from '../../../office/work/money/balances.ts'
+import { getSums } from '../../../office/work/money/sums.ts'
+import { saveFileFrom } from '../../../platform/atomic-file.ts'
+import { UsageError } from '../../../roles/cli/failures.ts'
+import {
+  describeFields,
+  figure,
+  moneyColumn,
+  printResult,
+  type ShownColumn,
+  say,
+  shownTime,
+} from '../../../roles/cli/output.ts'
+import { entryColumns, printPieces } from '../../../seller/cli/money/lists.ts'
+import { counted } from '../../../seller/import/summary.ts'
+import type { ListFlags } from '../flags.ts'
+import { wordsColumn } from '../columns.ts'
+import { printList, readList, sayMissing, section } from '../print.ts'
+import type { Connection } from '../connection.ts'
+import {
+  amountIn,
+  leftOutColumns,
+  moneyText,
+  payeeColumn,
+  payeeText,
+  type SellerFlags,
+  sellerIdOf,
+} from './terms.ts'
+
+const balanceColumns: readonly ShownColumn<ManagedBalanceBody>[] = [
+  figure('id', ({ sellerId }) => sellerId),
+  payeeColumn,
+  moneyColumn('pending', ({ pending }) => pending),
+  moneyColumn('available', ({ available }) => available),
+  moneyColumn('in transit', ({ inTransit }) => inTransit),
+  { ...moneyColumn('paid out', ({ paidOut }) => paidOut), mayDrop: true },
+  wordsColumn('left out of runs', ({ obstacle }) => (obstacle ? leftOutTexts[obstacle] : '')),
+]
+
+export async function sums(connection: Connection): Promise<void> {
+  const found = await getSums(connection.call())
+  const { sellers, payable, payableSellers } = found
+  const money = moneyText.bind(undefined, connection)
+  const fields = describeFields({
+    'owed to sellers': [
+      money(sellers.owed),
+      `${money(sellers.pending)} pending, ${money(sellers.available)} available, ${money(sellers.inTransit)} in transit`,
+    ],
+    'payable now': `${money(payable)} to ${counted(payableSellers, 'seller')}`,
+    'paid out': money(sellers.paidOut),
+    'commission earned': money(sellers.commission),
+    'adjustments given': money(sellers.adjusted),
+    'own items sold': money(found.house),
+  })
+  const leftOut = section(connection, 'A run would leave out', found.leftOut, leftOutColumns)
+  printResult(connection, found, [fields, ...leftOut].join('\n\n'))
+  if (found.isLocked) say('Payouts are locked since a restore: ./agora payouts lock')
+  sayMissing(found)
+}
+
+export async function list(connection: Connection, flags: ListFlags): Promise<void> {
+  const found = await readList(flags, (page) => work.listBalances(connection.call(), page))
+  printList(connection, found, balanceColumns, 'No seller has a balance yet.')
+}
+
+export async function show(connection: Connection, flags: SellerFlags): Promise<void> {
+  const balance = await work.getBalance(connection.call(), await sellerIdOf(connection, flags))
+  const { bank, obstacle, payoutsWaitUntil } = balance
+  const money = moneyText.bind(undefined, connection)
+  const fields = describeFields({
+    seller: `${payeeText(balance)} (id ${balance.sellerId})`,
+    pending: money(balance.pending),
+    available: money(balance.available),
+    'in transit': money(balance.inTransit),
+    'paid out': money(balance.paidOut),
+    commission: `${money(balance.commission)} so far, and now ${balance.commissionPercent} %`,
+    'bank account': bank
+      ? [bank.holder, `${bank.number} ${bank.bankCode}`.trim(), `since ${shownTime(bank.setAt)}`]
+      : 'none',
+    ...(obstacle && { 'left out of runs': leftOutTexts[obstacle] }),
+    ...(payoutsWaitUntil && { 'payouts wait until': shownTime(payoutsWaitUntil) }),
+  })
+  printResult(connection, balance, fields)
+}
+
+export async function ledger(
+  connection: Connection,
+  flags: SellerFlags & ListFlags,
+): Promise<void> {
+  const id = await sellerIdOf(connection, flags)
+  const found = await readList(flags, (page) => work.listEntries(connection.call(), id, page))
+  printList(connection, found, entryColumns, 'This ledger has no entry yet.')
+}
+
+export async function statement(
+  connection: Connection,
+  { month, file, ...flags }: SellerFlags & { readonly month: string; readonly file: string },
+): Promise<void> {
+  if (file === '-' && connection.json) {
+    throw new UsageError('A statement is CSV. With --json, name a file for it.')
+  }
+  const pieces = work.sellerStatement(connection.call(), {
+    id: await sellerIdOf(connection, flags),
+    month,
+  })
+  if (file === '-') return await printPieces(pieces)
+  await saveFileFrom(file, pieces)
+  printResult(connection, { month, file }, `Wrote the statement of ${month} to ${file}.`)
+}
+
+type AdjustFlags = { readonly add?: string; readonly take?: string; readonly reason: string }
+
+export async function adjust(
+  connection: Connection,
+  flags: SellerFlags & AdjustFlags,
+): Promise<void> {
+  const { add, take, reason } = flags
+  if (add === undefined && take === undefined) throw new UsageError('Give --add or --take.')
+  const amount =
+    take === undefined
+      ? amountIn(add ?? '', '--add', connection)
+      : -amountIn(take, '--take', connection)
+  const id = await sellerIdOf(connection, flags)
+  const balance = await work.adjustBalance(connection.call(), id, { amount, reason })
+  const text = `Now ${payeeText(balance)} has ${moneyText(connection, balance.available)} available.`
+  printResult(connection, balance, text)
+}
+
+export async function release(
+  connection: Connection,
+  { number, ...flags }: SellerFlags & { readonly number: string },
+): Promise<void> {
+  const id = await sellerIdOf(connection, flags)
+  const balance = await work.releaseBankAccount(connection.call(), id, { number })
+  printResult(connection, balance, `Payouts to this account of ${payeeText(balance)} do not wait.`)
+}

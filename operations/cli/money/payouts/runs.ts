@@ -1,0 +1,177 @@
+/** The commands of `./agora payouts` about runs and their files. */
+import { createHash } from 'node:crypto'
+import { accessSync, constants, statSync } from 'node:fs'
+import { dirname } from 'node:path'
+import { AppError, messageOf } from '../../../../common/errors.ts'
+import type { BankWarningBody, RunBody, RunMadeBody } from '../../../../office/api/money/bodies.ts'
+import type { OwnAccount } from '../../../../office/api/money/requests.ts'
+import { sepaObstacleTexts, warningTexts } from '../../../../office/api/money/words.ts'
+import { fetchBankFile, getRun } from '../../../../office/work/money/bank-file.ts'
+import { fetchesText } from '../../../../office/work/money/fetches.ts'
+import { finishRun, listRuns, makeRun } from '../../../../office/work/money/runs.ts'
+import { commandLineCall } from '../../../../office/work/office.ts'
+import { saveFile } from '../../../../platform/atomic-file.ts'
+import { writeFileContent } from '../../../../platform/terminal/style.ts'
+import { UsageError } from '../../../../roles/cli/failures.ts'
+import {
+  describeFields,
+  figure,
+  moneyColumn,
+  printResult,
+  printTable,
+  type ShownColumn,
+  say,
+  shownTime,
+} from '../../../../roles/cli/output.ts'
+import { counted } from '../../../../seller/import/summary.ts'
+import { whoText } from '../../columns.ts'
+import { sayMissing, section } from '../../print.ts'
+import type { Connection } from '../../connection.ts'
+import { amountIn, leftOutColumns, moneyText } from '../terms.ts'
+
+function stateOf({ isComplete, isBeforeRestore, counts, total }: RunBody): string {
+  if (isBeforeRestore && counts.open.payouts > 0) return 'in doubt since a restore'
+  if (!isComplete && !isBeforeRestore) return 'interrupted'
+  if (total.payouts === 0) return 'nothing to pay'
+  return counts.open.payouts > 0 ? 'open' : 'settled'
+}
+
+export const runColumns: readonly ShownColumn<RunBody>[] = [
+  { title: 'run', value: ({ id }) => id },
+  { title: 'made at', value: ({ madeAt }) => shownTime(madeAt) },
+  figure('payouts', ({ total }) => total.payouts),
+  moneyColumn('amount', ({ total }) => total.amount),
+  figure('open', ({ counts }) => counts.open.payouts),
+  { title: 'state', value: stateOf },
+]
+
+export const countText = (connection: Connection, { payouts, amount }: RunBody['total']): string =>
+  `${counted(payouts, 'payout')} ${payouts === 1 ? 'of' : 'totalling'} ${moneyText(connection, amount)}`
+
+const finishText = (id: string): string => `To finish run ${id}: ./agora payouts finish ${id}`
+
+type RunFlags = { readonly minimum?: string; readonly key?: string }
+
+export async function make(connection: Connection, { minimum, key }: RunFlags): Promise<void> {
+  // In a script, a variable without a value. All its runs would be the same one.
+  if (key === '') throw new UsageError('--key is empty.')
+  const request =
+    minimum === undefined ? {} : { minimum: amountIn(minimum, '--minimum', connection) }
+  const hashed = key && createHash('sha256').update(`run ${key}`).digest('base64url')
+  printMade(connection, await makeRun(commandLineCall(connection.call().office, hashed), request))
+}
+
+export async function finish(connection: Connection, id: string): Promise<void> {
+  printMade(connection, await finishRun(connection.call(), id))
+}
+
+function printMade(connection: Connection, made: RunMadeBody): void {
+  const { run, nothingToPay, leftOut } = made
+  const what = nothingToPay
+    ? `nothing to pay. ${nothingToPay}`
+    : `${countText(connection, run.total)}.`
+  const sections = section(connection, 'Left out', leftOut, leftOutColumns)
+  printResult(connection, made, [`Run ${run.id} has ${what}`, ...sections].join('\n\n'))
+  sayMissing(made)
+  if (stateOf(run) === 'open') say(`For the bank: ./agora payouts file ${run.id}`)
+}
+
+export async function list(connection: Connection, limit: number): Promise<void> {
+  const found = await listRuns(connection.call(), { limit })
+  printTable(connection, found, found.items, runColumns, 'There has been no run yet.')
+  for (const run of found.items) if (stateOf(run) === 'interrupted') say(finishText(run.id))
+}
+
+function sayWarnings(warnings: readonly BankWarningBody[]): void {
+  for (const { payoutId, seller, why } of warnings) {
+    say(`Check payout ${payoutId} to ${whoText(seller)}. ${warningTexts[why]}`)
+  }
+}
+
+export async function show(connection: Connection, id: string): Promise<void> {
+  const found = await getRun(connection.call(), id)
+  const { run, fetches } = found
+  const counts = Object.entries(run.counts).filter(([, { payouts }]) => payouts > 0)
+  const fields = describeFields({
+    run: run.id,
+    'made at': shownTime(run.madeAt),
+    state: stateOf(run),
+    ...(run.minimum.amount > 1 && { minimum: moneyText(connection, run.minimum) }),
+    ...Object.fromEntries(counts.map(([state, count]) => [state, countText(connection, count)])),
+    file: fetches.length > 0 ? fetchesText(run.id, fetches) : 'The record has no fetch.',
+  })
+  printResult(connection, found, fields)
+  sayWarnings(found.warnings)
+  if (stateOf(run) === 'interrupted') say(finishText(run.id))
+}
+
+/** Before the fetch is recorded. An older file must stay, because a restore may need it. */
+function requireRoomAt(path: string): void {
+  try {
+    const about = statSync(path, { throwIfNoEntry: false })
+    if (about?.isFile() || about?.isDirectory()) throw new Error('It exists already.')
+    if (about === undefined) accessSync(dirname(path), constants.W_OK)
+  } catch (error) {
+    throw new UsageError(`Cannot write ${path}. ${messageOf(error)}`)
+  }
+}
+
+type FileFlags = {
+  readonly file: string | undefined
+  readonly again?: number
+  readonly sepa?: string
+  readonly holder?: string
+  readonly bic?: string
+}
+
+function ownAccountIn({ sepa: iban, holder, bic }: FileFlags): OwnAccount | undefined {
+  if (iban !== undefined && holder !== undefined) return { iban, holder, bic: bic ?? '' }
+  if ((iban ?? holder ?? bic) === undefined) return undefined
+  throw new UsageError('A SEPA file needs the account that pays: --sepa IBAN --holder NAME')
+}
+
+function askingAgain(error: unknown): never {
+  if (!(error instanceof AppError) || error.details.lastFetch === undefined) throw error
+  const flag = `--again ${error.details.lastFetch} (the number of the latest fetch in the record)`
+  const message = `${error.message}\nTo confirm, add: ${flag}`
+  throw new AppError(error.code, { message })
+}
+
+export async function saveBankFile(
+  connection: Connection,
+  id: string,
+  flags: FileFlags,
+): Promise<void> {
+  const sepa = ownAccountIn(flags)
+  const usual = `payouts-${id.toUpperCase()}.${sepa ? 'xml' : 'csv'}`
+  const { file = usual, again: lastFetch } = flags
+  if (file === '') throw new UsageError('The name of the file is empty.')
+  if (file === '-' && connection.json)
+    throw new UsageError(`The file is ${sepa ? 'XML' : 'CSV'}. With --json, name it.`)
+  if (file !== '-') requireRoomAt(file)
+  const restFile = `${(file === '-' ? usual : file).replace(/\.xml$/i, '')}-rest.csv`
+  if (sepa) requireRoomAt(restFile)
+  const fetching = fetchBankFile(connection.call(), id, { lastFetch, sepa })
+  const { text, rest, ...fields } = await fetching.catch(askingAgain)
+  // First, so that no SEPA file is ever there without it.
+  if (rest) saveFile(restFile, rest.text)
+  if (file === '-') writeFileContent(text)
+  else {
+    saveFile(file, text)
+    printResult(
+      connection,
+      { ...fields, file, rest: rest && { ...rest, text: undefined, file: restFile } },
+      `Wrote ${countText(connection, fields)} to ${file}.`,
+    )
+  }
+  if (rest) {
+    for (const { payoutId, why } of rest.reasons) {
+      say(`Payout ${payoutId} is not in the SEPA file. ${sepaObstacleTexts[why]}`)
+    }
+    say(`Pay the rest in another way: ${restFile} has ${countText(connection, rest)}.`)
+  }
+  sayWarnings(fields.warnings)
+  say(
+    `Give ${rest ? 'each' : 'it'} to the bank once, and keep it. Then: ./agora payouts paid ${id} --reference TEXT`,
+  )
+}

@@ -1,0 +1,57 @@
+/** How the commands about money read sellers and amounts, and how they write them. */
+import {
+  AMOUNT_MAX,
+  commaAdvice,
+  type Currency,
+  formatAmount,
+  formatMoney,
+  isAmount,
+  type Money,
+  parseAmount,
+} from '../../../common/money.ts'
+import type { AccountNameBody } from '../../../office/api/bodies.ts'
+import type { LeftOutBody } from '../../../office/api/money/bodies.ts'
+import { leftOutTexts } from '../../../office/api/money/words.ts'
+import { accountNamed } from '../../../office/work/accounts.ts'
+import { UsageError } from '../../../roles/cli/failures.ts'
+import { moneyColumn, type ShownColumn } from '../../../roles/cli/output.ts'
+import type { Connection } from '../connection.ts'
+
+/** With `id`, `seller` is a number. A username may be all digits, so that cannot be guessed. */
+export type SellerFlags = { readonly seller: string; readonly id?: boolean }
+
+/** ACCOUNT_NOT_FOUND */
+export async function sellerIdOf(
+  connection: Connection,
+  { seller, id }: SellerFlags,
+): Promise<number> {
+  if (!id) return (await accountNamed(connection.call(), { role: 'seller', username: seller })).id
+  if (/^\d{1,15}$/.test(seller)) return Number(seller)
+  throw new UsageError('With --id, give the number of the seller.')
+}
+
+/** In minor units. `name` is that of the flag or the argument. Throws UsageError. */
+export function amountIn(text: string, name: string, { currencyDecimals }: Currency): number {
+  const amount = parseAmount(text, currencyDecimals)
+  if (amount !== undefined && isAmount(amount)) return amount
+  const [least, most] = [1, AMOUNT_MAX].map((one) => formatAmount(one, currencyDecimals))
+  const advice = amount === undefined ? commaAdvice(text, currencyDecimals) : ''
+  throw new UsageError(`${name} must be an amount from ${least} to ${most}.${advice}`)
+}
+
+export const moneyText = ({ currencyDecimals }: Currency, money: Money): string =>
+  formatMoney(money, currencyDecimals)
+
+type Named = { readonly sellerId: number; readonly seller: AccountNameBody | null }
+
+export function payeeText({ sellerId, seller }: Named): string {
+  return seller?.username || (sellerId === 0 ? 'the marketplace' : `seller ${sellerId}`)
+}
+
+export const payeeColumn: ShownColumn<Named> = { title: 'seller', value: payeeText }
+
+export const leftOutColumns: readonly ShownColumn<LeftOutBody>[] = [
+  payeeColumn,
+  moneyColumn('available', ({ available }) => available),
+  { title: 'why', value: ({ why }) => leftOutTexts[why] },
+]

@@ -1,0 +1,120 @@
+/** `./agora refund`, for an order and for a purchase. */
+import { AppError } from '../../../common/errors.ts'
+import { formatMoney } from '../../../common/money.ts'
+import { oneLine } from '../../../platform/terminal/style.ts'
+import * as requests from '../../../office/api/requests.ts'
+import { checked } from '../../../office/work/office.ts'
+import { getPurchase, readPurchase } from '../../../office/work/purchases.ts'
+import { withAuditLog } from '../../../office/work/audit-log.ts'
+import * as decisions from '../../../office/work/order-decisions.ts'
+import { getOrder } from '../../../office/work/orders.ts'
+import * as refunds from '../../../office/work/refunds.ts'
+import { followRefund, refundText } from '../../../roles/api/refunds.ts'
+import { printResult, say } from '../../../roles/cli/output.ts'
+import { hasBothKinds } from '../../../roles/api/order-progress.ts'
+import { askUnitSource } from '../../../roles/cli/orders/unit-source.ts'
+import type { RefundBody } from '../../../roles/api/bodies.ts'
+import { UsageError } from '../../../roles/cli/failures.ts'
+import { typedMoney } from '../../../roles/cli/items.ts'
+import { type RefundFlags, refundRequest } from '../../../roles/cli/orders/refund-flags.ts'
+import { refundSummary, sayWhereOutcomeIs } from '../../../roles/cli/orders/refund-outcome.ts'
+import type { Connection } from '../connection.ts'
+import { showCommand } from './decisions.ts'
+
+export async function refundOrder(
+  connection: Connection,
+  id: number,
+  flags: RefundFlags,
+): Promise<void> {
+  const before = await getOrder(connection.call(), id)
+  const { soldBy } = before
+  if (soldBy && flags.restock) {
+    throw new UsageError(`Order ${id} is sold by ${soldBy}, so --restock cannot reach its items.`)
+  }
+  const request = refundRequest(before, flags, (text) => typedMoney(text, connection).amount)
+  const after = await decisions.refundOrder(connection.call(), id, request)
+  const text =
+    soldBy && flags.open && after.cancellation?.state === 'requested'
+      ? `${soldBy} is asked to cancel these units. They are refunded if it agrees.`
+      : refundSummary({ before, after }, connection.currencyDecimals)
+  printResult(connection, after, oneLine(text))
+  sayWhereOutcomeIs(connection, showCommand(id))
+}
+
+/** Repeating a refund of all is harmless: then nothing is left. */
+export async function refundPurchase(
+  connection: Connection,
+  purchaseId: string,
+  given: requests.RefundRequest,
+): Promise<void> {
+  const isAmbiguous = async (): Promise<boolean> => {
+    const orders = given.lines ? (await getPurchase(connection.call(), purchaseId)).orders : []
+    return orders.some((order) =>
+      given.lines?.some((line) => hasBothKinds(order, line.itemId, line.quantity)),
+    )
+  }
+  const wanted = { ...given, from: given.from ?? (await askUnitSource(connection, isAmbiguous)) }
+  const opened = await refunds
+    .refund(connection.call(), purchaseId, wanted)
+    .catch((refusal) => refundIfLost(connection, { purchaseId, wanted }, refusal))
+  if (opened === undefined) return
+  const ended = await followRefund(opened, (id) => refunds.getRefund(connection.call(), id))
+  // If the command failed now, the operator would repeat it, and refund more units.
+  const note = await partnersNote(connection, purchaseId, ended.lines).catch(() => '')
+  const decimals = connection.currencyDecimals
+  printResult(connection, ended, refundText(ended, decimals) + sharesNote(ended, decimals) + note)
+  // Releases have accepted this combination, so scripts may use it.
+  if (given.restock && given.postageOf && !given.lines) {
+    say('No units were named, so none are restocked.')
+  }
+}
+
+/** Empty if the total says it all. */
+function sharesNote({ amounts = [] }: RefundBody, decimals: number | undefined): string {
+  if (amounts.length < 2) return ''
+  return amounts
+    .map(({ itemId, amount }) => `\n  ${formatMoney(amount, decimals)} of ${itemId}`)
+    .join('')
+}
+
+/** `--restock` does not reach the items of partners. */
+async function partnersNote(
+  connection: Connection,
+  purchaseId: string,
+  refunded: readonly { readonly itemId: string }[],
+): Promise<string> {
+  const { lines } = await readPurchase(connection.call(), purchaseId)
+  const those = lines.filter((line) => refunded.some(({ itemId }) => itemId === line.itemId))
+  const partners = new Set(those.flatMap(({ reserved }) => reserved?.soldBy || []))
+  const sentences = [...partners].map(
+    (name) =>
+      `\n${name} is told once it can be reached, unless it runs 0.2.0. It restocks only what has not left.`,
+  )
+  return sentences.join('')
+}
+
+/**
+ * After a restore, a purchase may be lost whose card was charged. That can only be refunded as a
+ * whole. Otherwise it throws `refusal`.
+ */
+async function refundIfLost(
+  connection: Connection,
+  { purchaseId, wanted }: { readonly purchaseId: string; readonly wanted: requests.RefundRequest },
+  refusal: unknown,
+): Promise<undefined> {
+  const code = refusal instanceof AppError ? refusal.code : undefined
+  if (code !== 'PURCHASE_NOT_FOUND' && code !== 'NOT_REFUNDABLE') throw refusal
+  const { lines, postageOf, restock, note } = checked(requests.refund, wanted)
+  if (lines !== undefined || postageOf !== undefined) throw refusal
+  const { refundLost } = await import('../../settle/settle.ts')
+  const entry = { action: 'refund lost purchase', subject: `purchase ${purchaseId}`, note }
+  const steps = await withAuditLog(connection.call(), entry, async () => {
+    const done = await refundLost(connection.cluster, { purchaseId, restock })
+    if (done.length === 0) throw refusal
+    return done
+  }).catch((error: unknown) => {
+    // The processes of 0.2.0 cannot be searched for lost purchases.
+    throw error instanceof AppError && error.details.awaitsUpgrade === true ? refusal : error
+  })
+  printResult(connection, { purchaseId, steps }, `${purchaseId}: ${steps.join('; ')}.`)
+}

@@ -1,0 +1,50 @@
+/**
+ * What the process on duty knows about the automatic backups, for `status` on the same machine. That
+ * command must be quick, so it does not ask the store.
+ */
+import { join } from 'node:path'
+import { z } from 'zod'
+import { writeFileAtomically } from '../../../platform/atomic-file.ts'
+import { makePrivateFolder } from '../../../platform/private-folder.ts'
+import { readJson } from '../../../platform/text-file.ts'
+import { isOnDuty } from '../duties.ts'
+
+const version = 1
+
+const stateSchema = z.object({
+  configuredMs: z.number(),
+  /** These two are as in `Turn`. */
+  intervalMs: z.number(),
+  tookMs: z.number(),
+  /** The folder of the backups would be lost together with the data. */
+  isOnDataDisk: z.boolean(),
+  /** What has gone wrong at the last try, in sentences. */
+  problem: z.string().optional(),
+})
+
+export type BackupsState = z.infer<typeof stateSchema>
+
+/** It also holds a backup until that is in the store. */
+export const workFolderIn = (dataDir: string): string => join(dataDir, 'automatic-backups')
+
+const pathIn = (dataDir: string): string => join(workFolderIn(dataDir), 'state.json')
+
+/** Undefined: this machine takes no backups, or a later version has written the file. */
+export function readBackupsState(dataDir: string): BackupsState | undefined {
+  if (!isOnDuty(dataDir, 'backups')) return undefined
+  try {
+    return stateSchema.extend({ version: z.literal(version) }).parse(readJson(pathIn(dataDir)))
+  } catch {
+    return undefined
+  }
+}
+
+/** Never throws: on a full disk, `status` still warns of the disk, and of the backup's age. */
+export function saveBackupsState(dataDir: string, state: BackupsState): void {
+  try {
+    makePrivateFolder(workFolderIn(dataDir))
+    writeFileAtomically(pathIn(dataDir), `${JSON.stringify({ version, ...state })}\n`)
+  } catch {
+    // The next try writes it again.
+  }
+}

@@ -1,0 +1,115 @@
+/** A bucket in memory that can misbehave. test/system/faults/automatic-backups.test.ts has a real one. */
+import { createHash } from 'node:crypto'
+import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
+import { buffer } from 'node:stream/consumers'
+import { onTestFinished } from 'vitest'
+import type { BucketConfig } from '../../../../platform/object-store/s3-client.ts'
+import { listenLocally } from '../../../../platform/testing/listen.ts'
+
+type Call = 'list' | 'uploads' | 'begin' | 'part' | 'complete' | 'abort' | 'GET' | 'HEAD' | 'DELETE'
+
+export type FakeS3 = {
+  readonly config: BucketConfig
+  readonly objects: Map<string, { bytes: Buffer; etag: string }>
+  /** The parts of unfinished uploads, by key. */
+  readonly uploads: Map<string, Buffer[]>
+  readonly calls: Call[]
+  /** The status and the code with which a call is refused. */
+  refusal: (call: Call) => readonly [number, string] | undefined
+  /** A call is answered when this resolves. */
+  delay: (call: Call) => Promise<unknown>
+  /** Called when an object is complete. */
+  onStored: (object: { bytes: Buffer; etag: string }) => void
+}
+
+const md5 = (bytes: Buffer): Buffer => createHash('md5').update(bytes).digest()
+
+export async function startFakeS3(): Promise<FakeS3> {
+  const server = createServer((request, response) => void answer(s3, request, response))
+  const url = `http://127.0.0.1:${await listenLocally(server)}/mine`
+  onTestFinished(() => void server.close().closeAllConnections())
+  const s3: FakeS3 = {
+    config: { url, region: 'here', accessKey: 'me', secretKey: 'made-up' },
+    objects: new Map(),
+    uploads: new Map(),
+    calls: [],
+    refusal: () => undefined,
+    delay: async () => undefined,
+    onStored: () => undefined,
+  }
+  return s3
+}
+
+function callOf(method: string, query: URLSearchParams): Call {
+  if (query.has('list-type')) return 'list'
+  if (query.has('uploads')) return method === 'GET' ? 'uploads' : 'begin'
+  if (!query.has('uploadId')) return method as Call
+  return method === 'PUT' ? 'part' : method === 'POST' ? 'complete' : 'abort'
+}
+
+async function answer(
+  s3: FakeS3,
+  request: IncomingMessage,
+  response: ServerResponse,
+): Promise<unknown> {
+  const { pathname, searchParams } = new URL(request.url ?? '', s3.config.url)
+  const key = pathname.replace(/^\/mine\/?/, '')
+  const call = callOf(request.method ?? '', searchParams)
+  const body = await buffer(request)
+  const refuse = (status: number, code: string): unknown =>
+    response.writeHead(status).end(`<Error><Code>${code}</Code></Error>`)
+  const xml = (name: string, content: readonly string[]): unknown =>
+    response.end(`<${name}>${content.join('')}</${name}>`)
+  s3.calls.push(call)
+  await s3.delay(call)
+  const refusal = s3.refusal(call)
+  if (refusal !== undefined) return refuse(...refusal)
+  const parts = s3.uploads.get(key) ?? []
+  const object = s3.objects.get(key)
+  switch (call) {
+    case 'list':
+      return xml('ListBucketResult', [
+        '<IsTruncated>false</IsTruncated>',
+        ...[...s3.objects].map(
+          ([name, { bytes }]) =>
+            `<Contents><Key>${name}</Key><Size>${bytes.length}</Size></Contents>`,
+        ),
+      ])
+    case 'uploads':
+      return xml(
+        'ListMultipartUploadsResult',
+        [...s3.uploads.keys()].map(
+          (name) => `<Upload><Key>${name}</Key><UploadId>u</UploadId></Upload>`,
+        ),
+      )
+    case 'begin':
+      s3.uploads.set(key, [])
+      return xml('InitiateMultipartUploadResult', ['<UploadId>u</UploadId>'])
+    case 'part':
+      if (request.headers['content-md5'] !== md5(body).toString('base64'))
+        return refuse(400, 'BadDigest')
+      parts[Number(searchParams.get('partNumber')) - 1] = body
+      return response.setHeader('etag', `"${md5(body).toString('hex')}"`).end()
+    case 'complete': {
+      const etag = `${md5(Buffer.concat(parts.map(md5))).toString('hex')}-${parts.length}`
+      const stored = { bytes: Buffer.concat(parts), etag }
+      s3.objects.set(key, stored)
+      s3.uploads.delete(key)
+      s3.onStored(stored)
+      return xml('CompleteMultipartUploadResult', [`<ETag>${stored.etag}</ETag>`])
+    }
+    case 'abort':
+    case 'DELETE':
+      ;(call === 'abort' ? s3.uploads : s3.objects).delete(key)
+      return response.writeHead(204).end()
+    case 'HEAD':
+      if (key !== '' && object === undefined) return response.writeHead(404).end()
+      return response.setHeader('etag', `"${object?.etag}"`).end()
+    case 'GET': {
+      if (object === undefined) return refuse(404, 'NoSuchKey')
+      const [from = 0, to = 0] = String(request.headers.range).match(/\d+/g)?.map(Number) ?? []
+      if (from >= object.bytes.length) return refuse(416, 'InvalidRange')
+      return response.writeHead(206).end(object.bytes.subarray(from, to + 1))
+    }
+  }
+}

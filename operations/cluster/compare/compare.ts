@@ -1,0 +1,34 @@
+/** `./agora compare`: asks each group to compare the rows of its replicas. */
+import { AppError, isRetryable } from '../../../common/errors.ts'
+import { type ExitCode, exitCodes } from '../../../platform/terminal/exit-codes.ts'
+import { say } from '../../../roles/cli/output.ts'
+import type { Cluster } from '../cluster.ts'
+import { withConnection } from '../members/group.ts'
+import { adminOf } from '../members/present.ts'
+import { replicaGroups } from '../plan.ts'
+
+const timeoutMs = 15_000
+
+/** A group that has nothing to compare is no failure, unless all are like that. */
+export async function compareGroups(
+  { config }: Cluster,
+  wanted: { readonly inBackground: boolean },
+): Promise<ExitCode> {
+  let hasBegun = false
+  let isUnavailable = false
+  for (const group of replicaGroups(config)) {
+    try {
+      await withConnection(adminOf(config, group), (admin) =>
+        admin.compareRows(wanted, { atUnixMs: Date.now() + timeoutMs }),
+      )
+      hasBegun = true
+      say(`${group.name}: The replicas are comparing their rows. For the result: ./agora status`)
+    } catch (error) {
+      if (!(error instanceof AppError)) throw error
+      isUnavailable ||= isRetryable(error)
+      say(`${group.name}: ${error.message}`)
+    }
+  }
+  if (isUnavailable) return exitCodes.unavailable
+  return hasBegun ? exitCodes.ok : exitCodes.error
+}

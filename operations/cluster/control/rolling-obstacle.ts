@@ -1,0 +1,115 @@
+/** Finds out whether the replicas that run can work together with this version, one by one. */
+import { once } from 'node:events'
+import { connect } from 'node:http2'
+import { status } from '@grpc/grpc-js'
+import { AppError } from '../../../common/errors.ts'
+import { formatHostPort, type HostPort } from '../../../common/host-port.ts'
+import { RpcClient } from '../../../platform/rpc/client.ts'
+import { backupDefinition, type RestoreTarget } from '../../../replication/backup/service.ts'
+import { oldestRolling, stateVersion } from '../../../replication/state-machine/versions.ts'
+import type { ClusterConfig } from '../config.ts'
+import { withPresentMembers } from '../members/present.ts'
+import { isDatabaseGroup, type PlannedProcess, planCluster } from '../plan.ts'
+import { readReplication } from '../status/status.ts'
+
+const timeoutMs = 2_000
+/** A replica that is only slow must not pass for one that is down. */
+const looksMax = 3
+
+/** For a replica that is older than the call that would tell its version. */
+const early = 0
+
+/**
+ * Why a rolling restart cannot work, and what to do instead. Undefined: no replica that answers
+ * stands in its way. `stopAndStart` names the commands for that. It changes nothing.
+ */
+export async function rollingObstacle(
+  config: ClusterConfig,
+  stopAndStart: string,
+): Promise<string | undefined> {
+  const present = await withPresentMembers({ config })
+  const obstacles = await Promise.all(
+    planCluster(present.config).map(async (plan) => {
+      if (!isDatabaseGroup(plan.group)) return undefined
+      const isShared = config.engines[plan.group] === 'postgres'
+      const version = await dataVersionOf(plan)
+      return obstacleOf({ name: plan.name, version, isShared }, stopAndStart)
+    }),
+  )
+  return obstacles.find((obstacle) => obstacle !== undefined)
+}
+
+type Replica = {
+  readonly name: string
+  readonly version: number | undefined
+  /** The processes of its group use one PostgreSQL. */
+  readonly isShared: boolean
+}
+
+export function obstacleOf(replica: Replica, stopAndStart: string): string | undefined {
+  const { name, version, isShared } = replica
+  if (version === undefined || version === stateVersion) return undefined
+  if (version > stateVersion) {
+    return `${name} runs a newer Agora, whose data this one cannot read. Nothing was restarted.`
+  }
+  if (version >= oldestRolling && !isShared) return undefined
+  const why = isShared
+    ? 'an older Agora on your PostgreSQL, whose tables this one must change'
+    : 'an Agora that is too old to work together with this one'
+  return `${name} runs ${why}. Nothing was restarted.
+Stop and start the marketplace instead; all data is kept: ${stopAndStart}.`
+}
+
+/** Undefined: it does not tell. */
+async function dataVersionOf(plan: PlannedProcess): Promise<number | undefined> {
+  for (let look = 0; look < looksMax; look += 1) {
+    const version = await askForVersion(plan)
+    if (version !== undefined) return version
+  }
+  return undefined
+}
+
+async function askForVersion(plan: PlannedProcess): Promise<number | undefined> {
+  const { replication } = await readReplication(plan)
+  if (replication === undefined) return (await isUnencrypted(plan)) ? early : undefined
+  return replication.stateVersion ?? (await versionForBackups(plan))
+}
+
+/** Up to version 9, only the backup service tells it. */
+async function versionForBackups(plan: PlannedProcess): Promise<number | undefined> {
+  const client = new RpcClient(plan, plan)
+  try {
+    const deadline = { atUnixMs: Date.now() + timeoutMs }
+    const reply = await client.call(backupDefinition().DescribeTarget, { backupId: '' }, deadline)
+    const target = JSON.parse(reply.json) as RestoreTarget
+    return hasFirstShapeOf9(target) ? early : target.stateVersion
+  } catch (error) {
+    if (!(error instanceof AppError)) throw error
+    return Object(error.cause).code === status.UNIMPLEMENTED ? early : undefined
+  } finally {
+    client.close()
+  }
+}
+
+/** See the migration to 10 in db-products/upgrade.ts. */
+function hasFirstShapeOf9({ tables }: RestoreTarget): boolean {
+  const offers = tables.find(({ name }) => name === 'offers')
+  return offers?.columns.every(({ name }) => name !== 'former_id') ?? false
+}
+
+/** Replicas of 0.1.0 speak HTTP/2 without TLS. Nothing is sent but its greeting. */
+async function isUnencrypted(address: HostPort): Promise<boolean> {
+  const session = connect(`http://${formatHostPort(address)}`).on('error', () => {})
+  const closed = new AbortController()
+  const timer = setTimeout(() => closed.abort(), timeoutMs)
+  session.once('close', () => closed.abort())
+  try {
+    await once(session, 'remoteSettings', { signal: closed.signal })
+    return true
+  } catch {
+    return false
+  } finally {
+    clearTimeout(timer)
+    session.destroy()
+  }
+}

@@ -1,0 +1,189 @@
+/**
+ * `./agora wipe REPLICA`: deletes all data of a database replica and starts it again, as if its
+ * disk had been replaced. Refused if the group cannot spare this disk.
+ */
+import { lstatSync } from 'node:fs'
+import { join } from 'node:path'
+import { type MemberId, memberId } from '../../../common/member.ts'
+import { productGroupOf } from '../../../common/product-groups.ts'
+import { waitFor } from '../../../platform/postgres/processes.ts'
+import { type ExitCode, exitCodes } from '../../../platform/terminal/exit-codes.ts'
+import { describeHalt } from '../../../replication/halt/halt.ts'
+import { wayOut } from '../../../replication/halted-voters.ts'
+import { groupAmong } from '../../../replication/identity/reports.ts'
+import { isSameAddress } from '../../../replication/operator/present-members.ts'
+import { belongsToGroup, memberOf } from '../../../replication/operator/raft-status.ts'
+import { ownDatabaseUrl } from '../../../replication/replica/config.ts'
+import type { Halt } from '../../../replication/replicated-log.ts'
+import { say } from '../../../roles/cli/output.ts'
+import { aboutProducts, type Cluster, customersOf, productsOf } from '../cluster.ts'
+import { isDatabaseGroup } from '../plan.ts'
+import {
+  connectToCustomers,
+  connectToProducts,
+  type GroupConnection,
+  withConnection,
+} from '../members/group.ts'
+import { deleteReplicaData, setReplicaDataAside } from '../members/member-process.ts'
+import { askGroup, pinnedOn, rememberPresentMembers } from '../members/present.ts'
+import { checkSettingsFor, handSettingsTo } from '../settings/apply.ts'
+import { findRecorded, waitForRestart } from './control.ts'
+import { isRunning, type RecordedProcess, signalProcess, terminate } from '../processes/running.ts'
+import { mayHoldOtherGroup } from './stopped-disk.ts'
+import { whyStillNeeded, whyCustomersNeed, whyProductsNeed } from './wipe-check.ts'
+
+const killAfterMs = 10_000
+const killedAfterMs = 5_000
+const returnWait = { timeoutMs: 60_000, pollMs: 200 }
+
+/** Resolves with the exit code. `restart` also starts a replica that `./agora kill` holds down. */
+export async function wipe(
+  whole: Cluster,
+  name: string,
+  { restart }: { readonly restart: boolean },
+): Promise<ExitCode> {
+  const { directory } = whole
+  const found = findRecorded(directory, name)
+  if (typeof found === 'number') return found
+  const cluster = aboutProducts(whole, productGroupOf(name))
+  const { group } = found.process
+  if (!isDatabaseGroup(group)) {
+    say(`${name} has no database. Only replicas of customers and products can be wiped.`)
+    return exitCodes.error
+  }
+  if (cluster.config.engines[group] === 'postgres') {
+    say(`${name} has no data of its own. It uses the PostgreSQL that DATABASE_URL names.`)
+    return exitCodes.error
+  }
+  if (hasDataElsewhere(cluster, name)) {
+    say(`${name} has no data on this machine. Agora does not empty a database of DATABASE_URL.`)
+    say('To do that, stop the replica, and drop the schemas state and replica there.')
+    return exitCodes.error
+  }
+  const refuse = (reason: string): ExitCode => {
+    say(`${name} is not wiped: ${reason}`)
+    return exitCodes.error
+  }
+  const ofSettings = await checkSettingsFor([found])
+  if (ofSettings !== undefined) return refuse(ofSettings)
+  const id = memberId(Number(name.split('-')[1]))
+  const need = await (group === 'products'
+    ? whyNeeded(id, connectToProducts(cluster), whyProductsNeed)
+    : whyNeeded(id, connectToCustomers(cluster), whyCustomersNeed))
+  if (need !== undefined) return refuse(need)
+  // An empty disk that knows of no other member would found a new group.
+  const replicas = group === 'products' ? productsOf(cluster) : customersOf(cluster)
+  await rememberPresentMembers(cluster.config, replicas)
+  const staysDown = directory.isHeldDown(name) && !restart
+  const refusal = staysDown ? undefined : await handSettingsTo(found)
+  if (refusal !== undefined) return refuse(refusal)
+  const answers = await askGroup(cluster.config, replicas)
+  if (!(await stopAndHoldDown(found))) {
+    say(`${name} does not stop. Nothing was deleted. To start it again: ./agora restart ${name}`)
+    return exitCodes.error
+  }
+  const own = answers.find((one) => isSameAddress(one, found.process))
+  const known = groupAmong(answers, pinnedOn(cluster.config, replicas))
+  const isKept =
+    own?.isStranger ||
+    (own?.report === undefined && (await mayHoldOtherGroup(cluster, name, known)))
+  say(`${isKept ? 'Setting aside' : 'Deleting'} all data of ${name} ...`)
+  if (!isKept) await deleteReplicaData(cluster, name)
+  else
+    say(`It may be of another group, so it is kept in ${await setReplicaDataAside(cluster, name)}.`)
+  if (staysDown) {
+    say(`Its disk is empty. It stays down. To start it: ./agora restart ${name}`)
+    return exitCodes.ok
+  }
+  directory.release(name)
+  const code = await waitForRestart(found)
+  if (code !== exitCodes.ok) return code
+  return await (group === 'products' ? isOutside(cluster, id) : hasReturned(cluster, id))
+}
+
+function whyNeeded<View>(
+  id: MemberId,
+  connection: GroupConnection<View>,
+  why: (id: MemberId, view: View, first: View) => string | undefined,
+): Promise<string | undefined> {
+  let first: View | undefined
+  return withConnection(connection, ({ look }) =>
+    whyStillNeeded(async () => {
+      const view = await look()
+      first ??= view
+      return why(id, view, first)
+    }),
+  )
+}
+
+/** This terminal need not have the replica's DATABASE_URL. One that is down may have been wiped. */
+function hasDataElsewhere({ config, directory }: Cluster, name: string): boolean {
+  const entry = lstatSync(join(directory.path, name, 'postgres'), { throwIfNoEntry: false })
+  if (entry !== undefined) return false
+  return ownDatabaseUrl(config) !== undefined || !directory.isHeldDown(name)
+}
+
+/** Waits until a products replica knows that the group must admit it again. */
+async function isOutside(cluster: Cluster, id: MemberId): Promise<ExitCode> {
+  const { name } = productsOf(cluster)
+  const isDone = await withConnection(connectToProducts(cluster), ({ look }) =>
+    waitFor(async () => memberOf(await look(), id)?.outside !== undefined, returnWait),
+  )
+  if (!isDone) {
+    say(`It does not answer yet. Its log: ${cluster.directory.logPath(`${name}-${id}`)}`)
+    return exitCodes.error
+  }
+  say('Its disk is empty. It does not count as a member until you confirm that its data is lost:')
+  say(`  ./agora members ${name} replace ${id}`)
+  return exitCodes.ok
+}
+
+/** A customers replica fetches the data from the others, and returns by itself. */
+async function hasReturned(cluster: Cluster, id: MemberId): Promise<ExitCode> {
+  const view = await withConnection(connectToCustomers(cluster), ({ look }) => look())
+  if (!belongsToGroup(view, id)) {
+    say('Its disk is empty. It is no member of its group.')
+    return exitCodes.ok
+  }
+  say(
+    'Its disk is empty. It copies the data from the other members, and counts as a member after that.',
+  )
+  const startedAtMs = performance.now()
+  const furthest = Math.max(...view.members.map(({ appliedUpTo = -1 }) => appliedUpTo))
+  let halt: Halt | undefined
+  const isDone = await withConnection(connectToCustomers(cluster), ({ look }) =>
+    waitFor(async () => {
+      const now = await look()
+      const own = memberOf(now, id)
+      halt = own?.halt
+      const hasApplied = (own?.appliedUpTo ?? -1) >= furthest
+      return (
+        halt?.error !== undefined || (hasApplied && now.views[0]?.entered.includes(id) === true)
+      )
+    }, returnWait),
+  )
+  if (halt?.error !== undefined) {
+    say(`customers-${id} has ${describeHalt(halt)}.\n${wayOut}`)
+    return exitCodes.unavailable
+  }
+  const seconds = ((performance.now() - startedAtMs) / 1_000).toFixed(1)
+  if (isDone) {
+    say(`customers-${id} has returned to its group after ${seconds} s.`)
+    return exitCodes.ok
+  }
+  say(`It has not returned after ${seconds} s. It continues by itself.`)
+  say('To see how far it is: ./agora members customers')
+  return exitCodes.unavailable
+}
+
+/** False if it does not stop. */
+async function stopAndHoldDown({ part, process: { name } }: RecordedProcess): Promise<boolean> {
+  part.holdDown(name)
+  const running = part.findProcess(name)
+  if (running !== undefined) terminate(part, running)
+  const hasStopped = (): boolean =>
+    part.findProcess(name)?.state === 'down' && (running === undefined || !isRunning(part, running))
+  if (await waitFor(hasStopped, { timeoutMs: killAfterMs })) return true
+  if (running !== undefined) signalProcess(part, running, 'SIGKILL')
+  return await waitFor(hasStopped, { timeoutMs: killedAfterMs })
+}

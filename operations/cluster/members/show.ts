@@ -1,0 +1,48 @@
+/** `./agora members GROUP`: shows the members of a group. */
+import { exitCodes } from '../../../platform/terminal/exit-codes.ts'
+import { type Cluster, productsOf } from '../cluster.ts'
+import type { DatabaseGroup } from '../plan.ts'
+import { printResult } from '../status/print.ts'
+import { formatCustomers } from './format-customers.ts'
+import { formatProducts } from './format-products.ts'
+import { formatSharing } from './format-sharing.ts'
+import {
+  connectToCustomers,
+  connectToProducts,
+  connectToSharing,
+  type GroupConnection,
+  withConnection,
+} from './group.ts'
+
+export type ShowOptions = { readonly json: boolean; readonly watch: boolean }
+
+/** Resolves with the exit code: 0, or 1 if the group takes no writes. */
+export function showMembers(
+  cluster: Cluster,
+  group: DatabaseGroup,
+  { json, watch }: ShowOptions,
+): Promise<number> {
+  const name = group === 'products' ? productsOf(cluster).name : group
+  if (cluster.config.engines[group] === 'postgres') {
+    return show(connectToSharing(cluster, group), (view, width) => formatSharing(name, view, width))
+  }
+  return group === 'products'
+    ? show(connectToProducts(cluster), (view, width) => formatProducts(view, width, name))
+    : show(connectToCustomers(cluster), formatCustomers)
+
+  function show<View extends { readonly writable: boolean }>(
+    connection: GroupConnection<View>,
+    format: (view: View, width?: number) => string,
+  ): Promise<number> {
+    const look = async (width: number | undefined) => {
+      const view = await connection.look()
+      return {
+        text: json ? JSON.stringify({ group: name, ...view }) : format(view, width),
+        exitCode: view.writable ? exitCodes.ok : exitCodes.error,
+      }
+    }
+    return withConnection(connection, () =>
+      printResult(look, { everyMs: watch ? 1_000 : undefined }),
+    )
+  }
+}

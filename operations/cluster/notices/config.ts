@@ -1,0 +1,11 @@
+/** The variable for the mails to the operator. */
+import { isEmail } from '../../../common/office/mail.ts'
+import type { ConfigReader } from '../../../platform/config-reader.ts'
+
+export function noticesConfig(read: ConfigReader): { readonly operatorEmail: string | undefined } {
+  const operatorEmail = read.optional('OPERATOR_EMAIL')
+  if (operatorEmail !== undefined && !isEmail(operatorEmail)) {
+    read.refuse('OPERATOR_EMAIL', 'an address such as ann@example.com')
+  }
+  return { operatorEmail }
+}

@@ -1,0 +1,44 @@
+import { writeFileSync } from 'node:fs'
+import { afterEach, expect, it, vi } from 'vitest'
+import { NewerData } from '../../../common/newer-data.ts'
+import { temporaryFolder } from '../../../platform/testing/temporary-folder.ts'
+import { environmentOf, givenTo, newCluster, withSettings } from '../cluster.ts'
+import { ClusterDirectory } from '../directory.ts'
+import { environmentIn, markRehearsal } from './rehearsal.ts'
+
+afterEach(() => vi.unstubAllEnvs())
+
+const real = {
+  CLUSTER_SECRET: 'the real secret, real',
+  BUYER_SERVERS: 'real.example:5020',
+  DATABASE_URL: 'postgres://real.example/agora',
+  SMTP_URL: 'smtp://real.example',
+  MAIL_FROM: 'shop@real.example',
+  PARTNERS: `nord https://real.example ${'A'.repeat(43)} 10`,
+  OTEL_EXPORTER_OTLP_ENDPOINT: 'https://real.example',
+  BACKUP_DIR: '/real',
+  PRODUCT_GROUPS: '3',
+}
+
+it('a rehearsal gets nothing of the real marketplace, also when its settings are read again', () => {
+  for (const [name, value] of Object.entries(real)) vi.stubEnv(name, value)
+  const directory = new ClusterDirectory(temporaryFolder())
+  markRehearsal(directory, { ...real, CURRENCY: 'EUR' })
+  const started = newCluster(directory.path, {})
+  for (const cluster of [started, withSettings(started, real)]) {
+    const ofProcess: Record<string, unknown> = {
+      ...real,
+      ...givenTo(cluster),
+      ...environmentOf(cluster, 'buyers'),
+    }
+    expect(Object.entries(real).filter(([name, value]) => ofProcess[name] === value)).toEqual([])
+    expect(cluster.config).toMatchObject({ currency: 'EUR', backups: undefined, partners: [] })
+  }
+})
+
+it('the settings of a later release are refused', () => {
+  const directory = new ClusterDirectory(temporaryFolder())
+  markRehearsal(directory, {})
+  writeFileSync(directory.rehearsalSettings, '{"version":2}')
+  expect(() => environmentIn(directory, {})).toThrow(NewerData)
+})

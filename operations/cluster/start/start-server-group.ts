@@ -1,0 +1,117 @@
+/**
+ * `./agora start-server-group GROUP`: for clusters on several machines. Runs the processes of one
+ * group whose addresses belong to this machine. All machines need the same configuration.
+ */
+import { formatHostPort } from '../../../common/host-port.ts'
+import { rememberCurrency } from '../../../platform/currency-config.ts'
+import { exitCodes } from '../../../platform/terminal/exit-codes.ts'
+import { ownDatabaseUrl } from '../../../replication/replica/config.ts'
+import { say } from '../../../roles/cli/output.ts'
+import { bucketProblems, settingsAllowStart } from './settings-check.ts'
+import { rulesProblems } from './rules-file.ts'
+import type { Cluster } from '../cluster.ts'
+import type { ClusterDirectory } from '../directory.ts'
+import { type Duty, runDuties } from '../duties.ts'
+import {
+  type Group,
+  groupName,
+  isDatabaseGroup,
+  type PlannedProcess,
+  planCluster,
+} from '../plan.ts'
+import { stopLeftovers } from '../control/down.ts'
+import { currencyProblem } from './currency.ts'
+import { engineProblems } from './data-problems.ts'
+import { databaseProblems } from './database-problems.ts'
+import { refuseSharedDatabase } from './database-url.ts'
+import { onThisMachine, portProblems } from './ports.ts'
+import { waitUntilReady } from '../processes/readiness.ts'
+import { keptBy, runUntilStopped } from './run.ts'
+import { secretProblems } from '../secrets/digest.ts'
+import { haltProblems } from '../secrets/halted.ts'
+import { SettingsKeeper } from '../settings/keeper.ts'
+import { runningSupervisor } from '../processes/running.ts'
+
+const readyTimeoutMs = 120_000
+
+/** Why the group cannot start. Also stops what an earlier run has left behind. */
+async function startProblems(
+  own: ClusterDirectory,
+  group: Group,
+  plans: readonly PlannedProcess[],
+): Promise<string[]> {
+  const supervisor = runningSupervisor(own)
+  if (supervisor !== undefined) {
+    const command = `./agora start-server-group ${groupName(group)}`
+    return [`${command} already runs in ${own.path} (process ${supervisor}).`]
+  }
+  const { stopped, elsewhere } = await stopLeftovers(own)
+  if (stopped.length > 0) say(`Stopped what an earlier run had left: ${stopped.join(', ')}`)
+  return elsewhere === undefined ? await portProblems(plans) : [elsewhere]
+}
+
+function usesDatabaseUrl({ config }: Cluster, group: Group): boolean {
+  if (!isDatabaseGroup(group)) return false
+  return config.engines[group] === 'postgres' || ownDatabaseUrl(config) !== undefined
+}
+
+/** Resolves with the exit code once the user has stopped it. */
+export async function startServerGroup(
+  cluster: Cluster,
+  group: Group,
+  duties: readonly Duty[] = [],
+): Promise<number> {
+  const { directory } = cluster
+  if (!settingsAllowStart(directory, isDatabaseGroup(group))) return exitCodes.usage
+  const processes = planCluster(cluster.config).filter((plan) => plan.group === group)
+  const plans = await onThisMachine(processes)
+  if (plans.length === 0) {
+    say(`No ${groupName(group)} address belongs to this machine:`)
+    for (const plan of processes) say(`  ${plan.name} ${formatHostPort(plan)}`)
+    return exitCodes.usage
+  }
+  if (isDatabaseGroup(group) && plans.length > 1) refuseSharedDatabase()
+  const own = directory.ofGroup(group)
+  const ofCurrency = await currencyProblem(cluster, { mayOpenData: group === 'products' })
+  const problems = [
+    ...engineProblems(cluster),
+    ...secretProblems(cluster),
+    ...haltProblems(cluster),
+    ...(ofCurrency === undefined ? [] : [ofCurrency]),
+    ...(group === 'buyers' ? rulesProblems(cluster) : []),
+    ...(group === 'products' ? bucketProblems(cluster) : []),
+    ...(usesDatabaseUrl(cluster, group) ? await databaseProblems(cluster.config) : []),
+    ...(await startProblems(own, group, plans)),
+  ]
+  if (problems.length > 0) {
+    for (const problem of problems) say(problem)
+    return exitCodes.error
+  }
+  directory.create()
+  rememberCurrency(directory.path, cluster.config)
+  const keeper = new SettingsKeeper(own, cluster)
+  const running = runUntilStopped({
+    directory,
+    plans,
+    say,
+    ...keptBy(keeper, own),
+    meanwhile: (signal) => runDuties(duties, () => keeper.cluster, signal),
+    getReady: async (_, signal) => {
+      for (const plan of plans) {
+        const { name } = plan
+        say(`Starting ${name} at ${formatHostPort(plan)}. Its log: ${directory.logPath(name)}`)
+      }
+      const onReady = ({ name }: { name: string }, ready: number, total: number): void =>
+        say(`${name} is ready (${ready} of ${total}).`)
+      const onSlow = ({ name }: { name: string }, reason: string): void =>
+        say(`${name} is not ready yet: ${reason}\nIts log says more.`)
+      const waiting = { timeoutMs: readyTimeoutMs, signal, onReady, onSlow }
+      const notReady = await waitUntilReady(plans, waiting)
+      for (const { plan, reason } of signal.aborted ? [] : notReady) {
+        say(`${plan.name} is not ready: ${reason}`)
+      }
+      return true
+    },
+  })
+  return await running.finally(() => keeper.close())
+}

@@ -1,0 +1,276 @@
+/** `./agora up`: starts a whole cluster on this machine and keeps it running until Ctrl-C. */
+import { accessSync, constants, existsSync, statSync } from 'node:fs'
+import { dirname, resolve } from 'node:path'
+import { usualRules } from '../../../buyer/config.ts'
+import { messageOf } from '../../../common/errors.ts'
+import { formatHostPort } from '../../../common/host-port.ts'
+import { writeFileAtomically } from '../../../platform/atomic-file.ts'
+import { rememberCurrency } from '../../../platform/currency-config.ts'
+import { whyForeign } from '../../../platform/private-folder.ts'
+import { isTestKey } from '../../../integrations/stripe/config.ts'
+import { withoutCredentials } from '../../../platform/secrets/hide.ts'
+import { exitCodes } from '../../../platform/terminal/exit-codes.ts'
+import { say } from '../../../roles/cli/output.ts'
+import { bucketProblems, settingsAllowStart } from './settings-check.ts'
+import { rulesProblems } from './rules-file.ts'
+import type { Cluster } from '../cluster.ts'
+import type { ProcessRecord } from '../directory.ts'
+import { type Duty, runDuties } from '../duties.ts'
+import { type PlannedProcess, planCluster, portalAddresses, serverUrls } from '../plan.ts'
+import { followMemberChanges } from '../members/follow-changes.ts'
+import { stopLeftovers } from '../control/down.ts'
+import { currencyProblem } from './currency.ts'
+import { dataProblems } from './data-problems.ts'
+import { databaseProblems } from './database-problems.ts'
+import { allReady } from './all-ready.ts'
+import { fixedSites, listenNote, listenProblems } from './listen.ts'
+import { portProblems } from './ports.ts'
+import { needsReplicas, startAfterReplicas } from './replicas-first.ts'
+import type { Sites } from './sites.ts'
+import { keptBy, runUntilStopped } from './run.ts'
+import { SettingsKeeper } from '../settings/keeper.ts'
+import { runningParts, runningSupervisor } from '../processes/running.ts'
+import { nodeAdvice } from '../processes/runtime.ts'
+
+/** What `--json` and `--ready-file` print. */
+export type ReadyReport = {
+  readonly sellers: readonly string[]
+  readonly buyers: readonly string[]
+  readonly payment: string
+  /** With the key for its buttons. */
+  readonly clusterPage: string
+  readonly office: string
+  /** The office's page about the consortium. Only with partners. */
+  readonly partnersPage?: string
+  /** As `host:port`. Empty without --portals. */
+  readonly adminPortals: readonly string[]
+  readonly orderPortals: readonly string[]
+  readonly brokers: readonly string[]
+  readonly customers: readonly string[]
+  /** Of the first group. */
+  readonly products: readonly string[]
+  readonly productGroups: readonly (readonly string[])[]
+  readonly processes: readonly { name: string; pid: number; port: number }[]
+  readonly dataDir: string
+}
+
+export type UpOptions = {
+  readonly json: boolean
+  readonly readyFile: string | undefined
+  readonly readyTimeoutMs: number
+  /** Called when all processes are ready, before the user is told. */
+  readonly beforeReady?: () => Promise<void>
+  readonly duties?: readonly Duty[]
+}
+
+/** Resolves with the exit code once everything has stopped again. */
+export async function up(cluster: Cluster, options: UpOptions): Promise<number> {
+  const { directory } = cluster
+  if (!settingsAllowStart(directory, true)) return exitCodes.usage
+  const plans = planCluster(cluster.config)
+  const problems = await startProblems(cluster, plans, options)
+  if (problems.length > 0) {
+    for (const problem of problems) say(problem)
+    say('Nothing was started.')
+    await reportFailedStart(cluster, problems.join(' '))
+    return exitCodes.error
+  }
+  rememberCurrency(directory.path, cluster.config)
+  const advice = nodeAdvice(process.versions.node)
+  if (advice !== undefined) say(advice)
+  const startedAtUnixMs = Date.now()
+  let sites: Sites | undefined
+  const keeper = new SettingsKeeper(directory, cluster, () => sites?.reopenOffice(keeper.cluster))
+  const running = runUntilStopped({
+    directory,
+    plans,
+    deferred: plans.filter(needsReplicas),
+    say,
+    ...keptBy(keeper, directory),
+    meanwhile: (signal) => runDuties(options.duties ?? [], () => keeper.cluster, signal),
+    getReady: async (supervisor, signal) => {
+      say(`Starting ${plans.length} processes. Data and logs: ${directory.path}`)
+      // While the processes start, this one has nothing else to do.
+      const { openSites } = await import('./sites.ts')
+      followMemberChanges(cluster, {
+        signal,
+        apply: (changed) => {
+          keeper.followMembers(changed)
+          return supervisor.update(planCluster(changed.config))
+        },
+      })
+      const waiting = { timeoutMs: options.readyTimeoutMs, signal }
+      const spentMs = await startAfterReplicas(supervisor, waiting)
+      if (signal.aborted) return true
+      if (!(await allReady(cluster, supervisor, waiting, spentMs))) return false
+      if (signal.aborted) return true
+      sites = await openSites(keeper.cluster)
+      if (!signal.aborted) await options.beforeReady?.()
+      // Somebody has stopped the cluster during its start: it must not be reported as ready.
+      if (signal.aborted) return true
+      const { clusterPage, office, partnersPage } = sites
+      const report = {
+        ...readyReport(cluster, supervisor.processes(), clusterPage, office),
+        ...(partnersPage && { partnersPage }),
+      }
+      if (options.readyFile !== undefined) {
+        writeFileAtomically(options.readyFile, `${JSON.stringify(report, undefined, 2)}\n`)
+      }
+      if (options.json) process.stdout.write(`${JSON.stringify(report)}\n`)
+      announce(report, cluster, { ...sites, tookMs: Date.now() - startedAtUnixMs })
+      return true
+    },
+  })
+  const exitCode = await running.finally(() => {
+    keeper.close()
+    return sites?.close()
+  })
+  if (exitCode !== exitCodes.ok) {
+    await reportFailedStart(
+      cluster,
+      'A process does not get ready. The log of the service says why.',
+    )
+  }
+  return exitCode
+}
+
+/** Mails the operator, unless she is watching, or the marketplace runs already. */
+async function reportFailedStart(cluster: Cluster, why: string): Promise<void> {
+  const { config, directory } = cluster
+  const isKnown = process.stderr.isTTY || runningParts(directory).length > 0
+  if (config.operatorEmail === undefined || isKnown) return
+  const { tellOfFailedStart } = await import('../notices/duty.ts')
+  await tellOfFailedStart(cluster, why).catch((error) => {
+    say(`Mail to the operator: ${messageOf(error)}`)
+  })
+}
+
+/** Why the cluster cannot start. Also stops what an earlier cluster has left behind. */
+async function startProblems(
+  cluster: Cluster,
+  plans: readonly PlannedProcess[],
+  { readyFile }: UpOptions,
+): Promise<string[]> {
+  const { directory } = cluster
+  const [running] = runningParts(directory)
+  if (running !== undefined) {
+    const supervisor = runningSupervisor(running)
+    return [
+      `A cluster is already running in ${directory.path} (process ${supervisor}). ` +
+        'To stop it: ./agora down',
+    ]
+  }
+  const unwritable = readyFile === undefined ? undefined : whyUnwritable(readyFile)
+  if (unwritable !== undefined) return [`The ready file cannot be written: ${unwritable}`]
+  const unfit = [...dataProblems(cluster), ...rulesProblems(cluster), ...bucketProblems(cluster)]
+  unfit.push(...(await listenProblems(cluster.config)))
+  if (unfit.length === 0) unfit.push(...(await databaseProblems(cluster.config)))
+  if (unfit.length > 0) return unfit
+  const ofCurrency = await currencyProblem(cluster, { mayOpenData: true })
+  if (ofCurrency !== undefined) return [ofCurrency]
+  directory.create()
+  const { stopped, elsewhere } = await stopLeftovers(directory)
+  if (stopped.length > 0) say(`Stopped what an earlier run had left: ${stopped.join(', ')}`)
+  if (elsewhere !== undefined) return [elsewhere]
+  const ports = await portProblems([...plans, ...fixedSites(cluster.config)])
+  return ports.length === 0
+    ? []
+    : [...ports, 'Stop the programs that use them, or choose other ports with --base-port.']
+}
+
+function whyUnwritable(file: string): string | undefined {
+  const foreign = whyForeign(file)
+  if (foreign !== undefined) return foreign
+  try {
+    accessSync(dirname(resolve(file)), constants.W_OK)
+    return existsSync(file) && statSync(file).isDirectory() ? `${file} is a folder` : undefined
+  } catch (error) {
+    return messageOf(error)
+  }
+}
+
+export function readyReport(
+  { config, directory }: Cluster,
+  processes: readonly ProcessRecord[],
+  clusterPage: string,
+  office = '',
+): ReadyReport {
+  return {
+    ...serverUrls(config),
+    payment: withoutCredentials(config.paymentUrl),
+    clusterPage,
+    office,
+    ...portalAddresses(config),
+    customers: config.customerDbs.map(formatHostPort),
+    products: config.productDbs.map(formatHostPort),
+    productGroups: config.productGroups.map((members) => members.map(formatHostPort)),
+    processes: processes.flatMap(({ name, pid, port }) =>
+      pid === undefined ? [] : [{ name, pid, port }],
+    ),
+    dataDir: directory.path,
+  }
+}
+
+function announce(
+  report: ReadyReport,
+  { config }: Cluster,
+  { tookMs, lacksOperators }: { readonly tookMs: number; readonly lacksOperators: boolean },
+): void {
+  const login = lacksOperators ? '   (to get in: ./agora operators add NAME)' : ''
+  const rules = config.screeningRules === usualRules ? 'the usual rules' : config.screeningRules
+  const consortium = report.partnersPage ? `\n  consortium page  ${report.partnersPage}` : ''
+  // The demo sellers have a password that everybody knows.
+  const seed =
+    config.siteUrls.buyer.length > 0
+      ? ''
+      : '\n  ./agora seed                  add demo items, if you have not used --seed'
+  say(`
+Agora is ready after ${(tookMs / 1000).toFixed(1)} s.
+  seller servers   ${shortUrls(report.sellers)}   (REST API: /docs)
+  buyer servers    ${shortUrls(report.buyers)}   (REST API: /docs)
+  payment          ${paymentLine(report, config)}${portalLines(report)}
+  screening        ${rules}
+
+Open in a browser:
+  the shop         ${report.buyers[0]}
+  seller's desk    ${report.sellers[0]}
+  the office       ${report.office}${login}
+  cluster page     ${report.clusterPage}${consortium}${listenNote(config)}
+
+Or try, in another terminal in this folder:${seed}
+  ./agora buyer                 create an account, search and buy
+  ./agora seller                offer an item for sale
+  ./agora status                show the state of all processes
+  ./agora kill products-0       kill a database replica, and go on shopping
+  ./agora restart products-0    start it again
+  ./agora members products      show the members of a database group
+
+Ctrl-C stops everything. The data is kept for the next start.`)
+}
+
+function paymentLine(
+  { payment }: ReadyReport,
+  { paymentProvider, stripe }: Cluster['config'],
+): string {
+  if (paymentProvider === 'mock' || stripe === undefined) return `${payment}   (SOAP)`
+  const mode = isTestKey(stripe.secretKey) ? 'test mode' : 'REAL MONEY'
+  return `${stripe.apiUrl}   (Stripe, ${mode})`
+}
+
+function portalLines({ adminPortals, orderPortals, brokers }: ReadyReport): string {
+  const lines = [
+    ['admin portals', adminPortals, 'gRPC; try ./agora portal'],
+    ['order portals', orderPortals, 'gRPC'],
+    ['brokers', brokers, 'MQTT'],
+  ] as const
+  return lines
+    .filter(([, addresses]) => addresses.length > 0)
+    .map(([name, addresses, hint]) => `\n  ${name.padEnd(17)}${shortUrls(addresses)}   (${hint})`)
+    .join('')
+}
+
+/** `http://127.0.0.1:5000 :5005`: the host is printed once. */
+function shortUrls(urls: readonly string[]): string {
+  const host = urls[0]?.replace(/:\d+$/, '') ?? ''
+  return urls.map((url, index) => (index === 0 ? url : url.replace(`${host}:`, ':'))).join(' ')
+}

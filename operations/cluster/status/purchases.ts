@@ -1,0 +1,73 @@
+/** Adds to the state of the buyer servers how many purchases each drives, and how many wait. */
+import type { Deadline } from '../../../common/deadline.ts'
+import { AppError } from '../../../common/errors.ts'
+import { type HostPort, parseHostPort } from '../../../common/host-port.ts'
+import { productGroupName } from '../../../common/product-groups.ts'
+import { createCustomersClient, type CustomersClient } from '../../../db-customers/api.ts'
+import { createProductsClient } from '../../../db-products/api.ts'
+import { createLogger } from '../../../platform/observability/log.ts'
+import type { Cluster } from '../cluster.ts'
+import { serviceOf } from '../plan.ts'
+import type { ProcessStatus } from './status.ts'
+
+const timeoutMs = 2_000
+
+/** The customers group knows it, so it is also shown for a server that is down. */
+export async function withPurchases(
+  processes: readonly ProcessStatus[],
+  { config }: Cluster,
+): Promise<readonly ProcessStatus[]> {
+  // The lists of this machine may be out of date.
+  const ableIn = (group: string): HostPort[] =>
+    processes
+      .filter((one) => serviceOf(one) === group && one.replication?.writable)
+      .flatMap(({ address }) => parseHostPort(address) ?? [])
+  if (ableIn('customers').length === 0) return processes
+  const shared = {
+    secret: config.clusterSecret,
+    logger: createLogger({ name: 'status', level: 'silent' }),
+  }
+  const customers = createCustomersClient({ members: ableIn('customers'), ...shared })
+  const products = config.productGroups
+    .map((_, place) => ableIn(productGroupName(place + 1)))
+    .filter((members) => members.length > 0)
+    .map((members) => createProductsClient({ members, ...shared }))
+  try {
+    const deadline = { atUnixMs: Date.now() + timeoutMs }
+    const { driven, ...open } = await customers.countOpenPurchases({ context: {} }, { deadline })
+    const due = await Promise.all(products.map((group) => countDue(group, customers, deadline)))
+    const waiting = { ...open, refunds: due.reduce((sum, count) => sum + count, open.refunds) }
+    return processes.map((process) => {
+      if (process.group !== 'buyers') return process
+      const drives = driven.find(({ server }) => server === process.name)?.purchases ?? 0
+      return { ...process, purchases: { drives, waiting } }
+    })
+  } catch (error) {
+    // The lines of the replicas say what is wrong.
+    if (error instanceof AppError) return processes
+    throw error
+  } finally {
+    for (const client of [customers, ...products]) client.close()
+  }
+}
+
+/** The refunds of orders that no buyer server has opened yet, up to 100. */
+async function countDue(
+  group: ReturnType<typeof createProductsClient>,
+  customers: CustomersClient,
+  deadline: Deadline,
+): Promise<number> {
+  const context = { local: true }
+  const isUnknown = ({ id: refundId }: { readonly id: string }): Promise<boolean> =>
+    customers.getRefund({ context, refundId }, { deadline }).then(
+      () => false,
+      (error: unknown) => error instanceof AppError && error.code === 'REFUND_NOT_FOUND',
+    )
+  try {
+    const { refunds } = await group.listOrdersToRefund({ context, limit: 100 }, { deadline })
+    return (await Promise.all(refunds.map(isUnknown))).filter(Boolean).length
+  } catch (error) {
+    if (error instanceof AppError) return 0
+    throw error
+  }
+}

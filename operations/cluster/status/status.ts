@@ -1,0 +1,180 @@
+/** `./agora status`: asks all processes of a cluster for their state. */
+import type { Tier } from '../../../common/fair-queue.ts'
+import { formatHostPort } from '../../../common/host-port.ts'
+import { createCustomersClient } from '../../../db-customers/api.ts'
+import { createProductsClient } from '../../../db-products/api.ts'
+import { untilChecked } from '../../../platform/object-store/check.ts'
+import { createLogger } from '../../../platform/observability/log.ts'
+import { isSameAddress } from '../../../replication/operator/present-members.ts'
+import type { ReplicaStatus, StatusReply } from '../../../replication/replica/status.ts'
+import type { Cluster } from '../cluster.ts'
+import { firstToAsk, lastKnown, pinnedOn } from '../members/present.ts'
+import {
+  type Group,
+  isDatabaseGroup,
+  type PlannedProcess,
+  planCluster,
+  planReplica,
+  replicaGroups,
+  serviceOf,
+} from '../plan.ts'
+import { type Probe, probe } from '../processes/readiness.ts'
+import { isPaused, runningParts, runningProcesses } from '../processes/running.ts'
+import { readGroup, type ReplicaRole } from './group-status.ts'
+import { lastFatalError } from './last-error.ts'
+
+export type Warning = {
+  readonly kind: 'backup' | 'certificate' | 'disk' | 'identity' | 'pictures' | 'settings'
+  readonly found: string
+  readonly advice: string
+}
+
+export type ProcessStatus = {
+  readonly name: string
+  readonly group: Group
+  readonly address: string
+  /** If it runs on this machine. */
+  readonly pid: number | undefined
+  readonly restarts: number
+  readonly probe: Probe
+  /** The command that stopped it on this machine. */
+  readonly heldDownBy: 'kill' | 'pause' | undefined
+  /** Why it ended, if that was a moment ago on this machine. */
+  readonly lastError: string | undefined
+  /** An alias of `lastError`, for programs that read the JSON. */
+  readonly lastWords?: string | undefined
+  /** Of replicas, if their group tells. */
+  readonly role?: ReplicaRole
+  /** Of replicas that answer. */
+  readonly replication: ReplicaStatus | undefined
+  /** How far the clock of its machine is ahead of this one. Only of replicas that answer. */
+  readonly clockAheadMs?: number
+  /** Of buyer servers. `waiting` is the same for all: the queue by tier, reviews and refunds. */
+  readonly purchases?: {
+    readonly drives: number
+    readonly waiting: Readonly<Record<Tier | 'reviews' | 'refunds' | 'unpaid', number>>
+  }
+  /** The variables that it does not have as `.env` says. Only if it runs on this machine. */
+  readonly staleSettings?: readonly string[]
+  /** Those that concern it. withWarnings() adds them. */
+  readonly warnings?: readonly Warning[]
+}
+
+const statusTimeoutMs = 2_000
+
+/** Of all processes, or those of one group, on all machines. */
+export async function readStatus(cluster: Cluster, only?: Group): Promise<ProcessStatus[]> {
+  const { config, directory } = cluster
+  const running = runningProcesses(directory).map(({ process }) => process)
+  const recorded = runningParts(directory).flatMap((part) => part.processes())
+  const plans = planCluster(config)
+  const read = async (plan: PlannedProcess): Promise<ProcessStatus> => {
+    const { name, group } = plan
+    // A member that has moved away leaves its name to what this machine has recorded.
+    const isHere = [...plans, ...recorded].some(
+      (one) => one.name === name && isSameAddress(one, plan),
+    )
+    const pid = isHere ? running.find((process) => process.name === name)?.pid : undefined
+    const heldDownBy =
+      isHere && directory.isHeldDown(name)
+        ? 'kill'
+        : pid !== undefined && isPaused(pid)
+          ? 'pause'
+          : undefined
+    // A paused process would only delay the answer.
+    const answer = heldDownBy === undefined ? await probe(plan) : heldDown
+    const lastError = answer.ready ? undefined : lastFatalError(directory.logPath(name), Date.now())
+    return {
+      name,
+      group,
+      address: formatHostPort(plan),
+      pid,
+      restarts: recorded.find((process) => process.name === name)?.restarts ?? 0,
+      probe: answer,
+      heldDownBy,
+      lastError,
+      lastWords: lastError,
+      ...(answer.answered ? await readReplication(plan) : { replication: undefined }),
+    }
+  }
+  const isWanted = (group: Group): boolean => only === undefined || group === only
+  const replicas = replicaGroups(config)
+    .filter(({ kind }) => isWanted(kind))
+    .map((group) => {
+      const known = { firstToAsk: firstToAsk(config, group), lastKnown: lastKnown(config, group) }
+      const pinned = pinnedOn(config, group)
+      return readGroup({ listed: group.members, ...known, pinned }, (member) =>
+        read(planReplica(config, group, member)),
+      )
+    })
+  const servers = plans.filter(({ group }) => !isDatabaseGroup(group) && isWanted(group)).map(read)
+  return (await Promise.all([...replicas, ...servers])).flat()
+}
+
+const heldDown: Probe = { ready: false, answered: false, reason: 'held down', tookMs: 0 }
+
+export async function readReplication(
+  plan: PlannedProcess,
+): Promise<Pick<ProcessStatus, 'replication' | 'clockAheadMs'>> {
+  if (!isDatabaseGroup(plan.group)) return { replication: undefined }
+  try {
+    let askedAtMs = 0
+    const replication = await untilChecked(async () => {
+      askedAtMs = Date.now()
+      const { json } = await askReplica(plan, { metrics: false, timeoutMs: statusTimeoutMs })
+      return JSON.parse(json) as ReplicaStatus
+    })
+    const { clockUnixMs } = replication
+    if (clockUnixMs === undefined) return { replication }
+    // It has read its clock somewhere between the question and the answer.
+    const hereMs = Math.min(Math.max(clockUnixMs, askedAtMs), Date.now())
+    return { replication, clockAheadMs: clockUnixMs - hereMs }
+  } catch {
+    // It does not answer, and the probe says why.
+    return { replication: undefined }
+  }
+}
+
+/** Rejects with an AppError. */
+export async function askReplica(
+  { group, host, port, secret }: PlannedProcess,
+  { metrics, timeoutMs }: { readonly metrics: boolean; readonly timeoutMs: number },
+): Promise<StatusReply> {
+  const client = (group === 'customers' ? createCustomersClient : createProductsClient)({
+    members: [{ host, port }],
+    secret,
+    logger: createLogger({ name: 'status', level: 'silent' }),
+  })
+  try {
+    const deadline = { atUnixMs: Date.now() + timeoutMs }
+    return await client.getStatus({ metrics, details: true }, { deadline })
+  } finally {
+    client.close()
+  }
+}
+
+const exitBits: Readonly<Record<Group, number>> = {
+  customers: 1,
+  products: 1,
+  buyers: 2,
+  sellers: 4,
+  payment: 8,
+  partners: 32,
+}
+
+export const nothingWorks = 15
+
+/**
+ * The sum of the bits of all groups that fail: databases without writes, and servers that are
+ * down.
+ */
+export function statusExitCode(processes: readonly ProcessStatus[]): number {
+  const writable = new Set(
+    processes.filter(({ replication }) => replication?.writable).map(serviceOf),
+  )
+  return processes.reduce((code, process) => {
+    const { group, probe } = process
+    const isWorking = isDatabaseGroup(group) ? writable.has(serviceOf(process)) : probe.ready
+    return isWorking ? code : code | exitBits[group]
+  }, 0)
+}

@@ -1,0 +1,45 @@
+/** Turns the flags of `./agora restore --key` into a list, a restore or a rehearsal. */
+import { storeConfig } from '../cluster/backups/config.ts'
+import { readKeyFile } from '../cluster/backups/keys.ts'
+import { openStore } from '../cluster/backups/store/open.ts'
+import type { BackupStore } from '../cluster/backups/store/store.ts'
+import { processEnvironment } from '../../platform/config.ts'
+import { ConfigError, ConfigReader } from '../../platform/config-reader.ts'
+import { exitCodes } from '../../platform/terminal/exit-codes.ts'
+import { UsageError } from '../../roles/cli/failures.ts'
+import { requireStore } from './find.ts'
+import { listBackups } from './list.ts'
+import { restoreSealed } from './restore-sealed.ts'
+
+export type KeyFlags = {
+  readonly key: string
+  readonly dataDir?: string
+  readonly basePort?: number
+  readonly gap?: number
+} & Readonly<Partial<Record<'list' | 'rehearse' | 'yes' | 'keepPayments' | 'json', boolean>>>
+
+/** Resolves with the exit code. Throws UsageError, AppError, or the error of the file system. */
+export async function restoreWithKey(backup: string | undefined, flags: KeyFlags): Promise<number> {
+  const { list, rehearse = false, yes = false, keepPayments = false, json = false } = flags
+  if (list && backup !== undefined) throw new UsageError('--list takes no file.')
+  const key = await readKeyFile(flags.key)
+  try {
+    const store = configuredStore()
+    if (list) {
+      await listBackups(requireStore(store), key, { json })
+      return exitCodes.ok
+    }
+    const options = { rehearse, isConfirmed: yes, keepPayments, json }
+    return await restoreSealed({ ...flags, ...options, backup, key, store })
+  } catch (error) {
+    throw error instanceof ConfigError ? new UsageError(error.message) : error
+  }
+}
+
+/** Throws ConfigError. */
+function configuredStore(): BackupStore | undefined {
+  const read = new ConfigReader(processEnvironment())
+  const { store } = storeConfig(read)
+  if (read.problems().length > 0) throw new ConfigError(read.problems())
+  return store && openStore(store)
+}

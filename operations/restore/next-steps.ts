@@ -1,0 +1,95 @@
+/** What a restore or a rehearsal leaves to the operator. */
+import { existsSync } from 'node:fs'
+import { dirname, resolve } from 'node:path'
+import type { Carried } from '../cluster/backups/carried.ts'
+import type { Cluster } from '../cluster/cluster.ts'
+import { type Installation, serviceFiles, typed, writeServiceFiles } from '../cluster/init/files.ts'
+import { messageOf } from '../../common/errors.ts'
+import { settingsPath } from '../../platform/settings/env-file.ts'
+import { wrap } from '../../platform/terminal/fit.ts'
+import { readText } from '../../platform/text-file.ts'
+import { aboutOpenOrders, aboutPayouts } from '../backup/lost-time.ts'
+import type { Outcome } from './fill.ts'
+import type { Settings } from './settings.ts'
+
+/** A sentence, and the commands that belong to it. */
+type Step = readonly [text: string, ...commands: string[]]
+
+const TEXT_CELLS = 92
+
+/** `settings`: all that `.env` has now. It writes the unit and the Caddyfile of a public shop. */
+export function afterRestore(cluster: Cluster, settings: Settings, outcome: Outcome): string {
+  const { openOrders, pausedPartners } = outcome
+  const steps: Step[] = [...startSteps(cluster, settings), backupStep(cluster)]
+  if (openOrders > 0) steps.push([aboutOpenOrders(openOrders)])
+  steps.push([aboutPayouts])
+  if (pausedPartners.length > 0) {
+    steps.push([
+      `Trade with ${pausedPartners.join(', ')} is paused. To go on:`,
+      './agora consortium resume',
+    ])
+  }
+  steps.push(['Catch up on the time since the backup: docs/operating/after-a-restore.md'])
+  const lines = steps.flatMap(([text, ...commands], place) => [
+    ...wrap(text, TEXT_CELLS).map((line, row) => (row === 0 ? `${place + 1}. ` : '   ') + line),
+    ...commands.map((command) => `     ${command}`),
+  ])
+  return `The marketplace is restored, and not running yet. What is left to do:\n${lines.join('\n')}`
+}
+
+function startSteps({ config, directory }: Cluster, settings: Settings): Step[] {
+  const named = resolve(dirname(settingsPath), settings.DATA_DIR || '.agora')
+  if (named !== directory.path) {
+    const text =
+      `${settingsPath} still names the data in ${named}. ` +
+      `Set DATA_DIR=${directory.path} there, and then start it:`
+    return [[text, './agora up']]
+  }
+  const sites = [...config.siteUrls.buyer, ...config.siteUrls.seller]
+  const hosts = sites.filter((url) => url.startsWith('https:')).map((url) => new URL(url).hostname)
+  if (hosts.length === 0) return [['Start it:', './agora up']]
+  const installation = { settings, sellers: config.sellerServers, buyers: config.buyerServers }
+  return [
+    [`Let ${[...new Set(hosts)].join(', ')} lead to this machine.`],
+    ...serviceSteps(installation),
+  ]
+}
+
+/** The data is restored whatever goes wrong here, so it does not throw. */
+function serviceSteps(installation: Installation): Step[] {
+  try {
+    const { kept, commands } = writeServiceFiles(installation)
+    const start: Step = ['Start it with ./agora up, or install it as a service:', ...commands]
+    const others = serviceFiles(installation)
+      .filter(({ path, text }) => kept.includes(path) && readText(path) !== text)
+      .map(({ path }) => typed(path))
+    if (others.length === 0) return [start]
+    const check =
+      `Check ${others.join(' and ')}, which the restore has left as it was, and which may not suit ` +
+      '.env. For new files, move the unit and the Caddyfile away, and run:'
+    return [[check, './agora init --from-env'], start]
+  } catch (error) {
+    const text = `The files of the service were not written: ${messageOf(error)}. Start it:`
+    return [[text, './agora up']]
+  }
+}
+
+function backupStep({ config }: Cluster): Step {
+  const store = config.backups?.store
+  if (store === undefined) return ['No backups are made. Set them up: docs/operating/backup.md']
+  if (store.kind === 'folder' && !existsSync(store.path)) {
+    return [`Before that start, create or mount ${store.path}, where the backups go.`]
+  }
+  const place = store.kind === 'folder' ? store.path : store.bucket.url
+  return [`Backups go on, to ${place}. Take the key file off this machine again.`]
+}
+
+export function afterRehearsal({ directory }: Cluster, { settings }: Carried): string {
+  const flag = `--data-dir ${typed(directory.path)}`
+  const pictures = settings.PICTURES_S3_URL
+    ? '\nIt lacks the pictures in the bucket. To check those: ./agora items check-pictures'
+    : ''
+  return `The rehearsal has ended. Its copy has all personal data, and reaches nobody outside.${pictures}
+  To look at it:  ./agora up ${flag}
+  To delete it:   ./agora down --purge ${flag}`
+}

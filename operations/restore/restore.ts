@@ -1,0 +1,274 @@
+/**
+ * `./agora restore FILE`: fills an empty marketplace, of whatever size, from a backup.
+ *
+ * First the payments, then products, then customers: nobody can log in before everything is there.
+ * Each group gets all its rows at once. Parts that are of different moments are then settled. If it
+ * is interrupted, the same command continues.
+ */
+import { isDeepStrictEqual } from 'node:util'
+import { assert } from '../../common/assert.ts'
+import { AppError } from '../../common/errors.ts'
+import type { ListedPayment } from '../../payment-soap/ledger-copy.ts'
+import { progress } from '../../platform/terminal/progress.ts'
+import { UsageError } from '../../roles/cli/failures.ts'
+import { printResult, say } from '../../roles/cli/output.ts'
+import type { Cluster } from '../cluster/cluster.ts'
+import { nothingSettled } from '../settle/report.ts'
+import { settle } from '../settle/settle.ts'
+import { summaryOf } from '../backup/backup.ts'
+import { fillCommand, rowsCommands } from './commands.ts'
+import { withDecimals } from './decimals.ts'
+import type { Header, Totals } from '../backup/file.ts'
+import { requireFit } from './fit.ts'
+import { callAllGroups, type GroupCalls } from '../backup/group-calls.ts'
+import {
+  aboutOpenOrders,
+  aboutPayouts,
+  aboutVariables,
+  compareSecrets,
+  countOpenOrders,
+  gapSince,
+  hasUnpaid,
+  momentOf,
+  refuseBuyerServers,
+} from '../backup/lost-time.ts'
+import { inBatches, PaymentLedger } from '../backup/payments.ts'
+import { nameMissingPictures } from './pictures.ts'
+import { readBackup } from '../backup/read.ts'
+
+export type Contents = {
+  readonly header: Header
+  readonly totals: Totals
+  readonly payments: readonly ListedPayment[]
+  /** Whether a purchase was on its way to being paid. */
+  readonly isPaying: boolean
+  readonly openOrders: number
+}
+
+/** Requests under way at a time. */
+const parallel = 8
+const rowsLimits = { timeoutMs: 20_000, patienceMs: 120_000 }
+/** All replicas write all rows, and index them. */
+const groupLimits = { timeoutMs: 3_600_000, patienceMs: 3_600_000 }
+
+export type RestoreOptions = {
+  readonly keepPayments: boolean
+  readonly gap?: number | undefined
+  readonly json: boolean
+}
+
+export type Filled = {
+  readonly contents: Contents
+  /** How many ids are left out. */
+  readonly gap: number
+  /** All groups had this backup already. */
+  readonly wasRestored: boolean
+}
+
+/** Throws UsageError if the backup does not fit this marketplace, or AppError. */
+export async function restore(
+  cluster: Cluster,
+  path: string,
+  options: RestoreOptions,
+): Promise<void> {
+  const startedAtMs = performance.now()
+  const { contents, gap, wasRestored } = await fillAll(cluster, path, options)
+  const { header } = contents
+  if (!wasRestored) compareSecrets(cluster, header)
+  // The report that follows would not say by itself that the restore has worked.
+  if (!wasRestored && (process.stderr.isTTY || mayDisagree(cluster, header, options))) {
+    const seconds = ((performance.now() - startedAtMs) / 1_000).toFixed(1)
+    say(`Restored from ${header.takenAt}: ${summaryOf(contents.totals)}; in ${seconds} s.`)
+    say(`New ids leave a gap of ${gap.toLocaleString('en')}.`)
+    if (contents.openOrders > 0) say(aboutOpenOrders(contents.openOrders))
+    say(aboutPayouts)
+    say(aboutVariables)
+  }
+  const mustSettle = needsSettling(cluster, contents, options)
+  if (wasRestored && !mustSettle) {
+    throw new UsageError(
+      'This backup was restored here already, and nothing was changed. To undo what has happened ' +
+        'since, restore into a new marketplace.',
+    )
+  }
+  if (wasRestored) say('This backup was restored here already. Only the purchases are settled.')
+  if (mustSettle) await settle(cluster, options)
+  else if (options.json) printResult(options, nothingSettled, '')
+  await nameMissingPictures(cluster, contents.totals)
+}
+
+export function needsSettling(
+  cluster: Cluster,
+  contents: Contents,
+  options: RestoreOptions,
+): boolean {
+  return mayDisagree(cluster, contents.header, options) || maySplitOrders(contents)
+}
+
+/** Stripe is never restored, so it is like a ledger that is kept. */
+function mayDisagree(
+  { config }: Cluster,
+  { salvaged }: Header,
+  { keepPayments }: RestoreOptions,
+): boolean {
+  return salvaged !== undefined || keepPayments || config.stripe !== undefined
+}
+
+/** The portals go on during a backup, and each products group is read at its own moment. */
+function maySplitOrders({ header, totals }: Contents): boolean {
+  const isOfOrders = (table: string) =>
+    table === 'products.orders' || table.endsWith('.order_parts')
+  const hasOrders = Object.entries(totals).some(([table, rows]) => isOfOrders(table) && rows > 0)
+  return hasOrders && header.tables.products2 !== undefined
+}
+
+/** Fills the groups that do not have this backup yet. Throws like restore(). */
+export async function fillAll(
+  cluster: Cluster,
+  path: string,
+  options: RestoreOptions,
+): Promise<Filled> {
+  let doing = `Reading ${path}`
+  const done = progress.begin(() => doing)
+  // The order in which they are filled.
+  const groups = callAllGroups(cluster).reverse()
+  const ledger = new PaymentLedger(cluster)
+  try {
+    const contents = await readContents(path)
+    const header = await withDecimals(contents.header, path, cluster.config)
+    const gap = options.gap ?? gapSince(momentOf(header))
+    const empty = await groupsToFill(groups, header)
+    if (empty.length === 0) return { contents, gap, wasRestored: true }
+    if (contents.isPaying && mayDisagree(cluster, header, options))
+      await refuseBuyerServers(cluster)
+    doing = 'Restoring the payments'
+    await (options.keepPayments ? requirePayments : fillLedger)(ledger, contents.payments)
+    await sendRows(path, header, empty, (rows) => {
+      doing = `Sending the rows: ${rows} of ${rowsIn(contents.totals)}`
+    })
+    for (const group of empty) {
+      doing = `Filling the ${group.group} group`
+      await fill(group, contents, gap)
+    }
+    return { contents, gap, wasRestored: false }
+  } finally {
+    done()
+    for (const one of [...groups, ledger]) one.close()
+  }
+}
+
+/** Reads the whole file, so that damage is found before anything is restored. */
+export async function readContents(path: string): Promise<Contents> {
+  let header: Header | undefined
+  let totals: Totals = {}
+  let isPaying = false
+  let openOrders = 0
+  const payments: ListedPayment[] = []
+  for await (const line of readBackup(path)) {
+    if ('format' in line) header = line
+    else if ('payments' in line) for (const one of line.payments) payments.push(one)
+    else if ('totals' in line) totals = line.totals
+    else if (header !== undefined) {
+      isPaying ||= hasUnpaid(header, line)
+      openOrders += countOpenOrders(header, line)
+    }
+  }
+  assert(header !== undefined, 'a backup begins with its header')
+  return { header, totals, payments, isPaying, openOrders }
+}
+
+function rowsIn(totals: Totals): number {
+  return Object.entries(totals).reduce((sum, [name, n]) => sum + (name === 'payments' ? 0 : n), 0)
+}
+
+/** An interrupted restore may have filled the first one already. Throws UsageError. */
+async function groupsToFill(groups: readonly GroupCalls[], header: Header): Promise<GroupCalls[]> {
+  const needed = Object.keys(header.tables).length - 1
+  if (groups.length - 1 < needed) {
+    throw new UsageError(
+      `The backup has ${needed} products groups. ` +
+        `Start a new marketplace with PRODUCT_GROUPS=${needed}.`,
+    )
+  }
+  const empty: GroupCalls[] = []
+  let isBegun = false
+  for (const calls of groups) {
+    const target = await calls.describeTarget(header.id)
+    // The marketplace may have more groups than the backup, as the lost one may have had.
+    if (header.tables[calls.group]) requireFit(header, calls.group, target)
+    if (target.isRestored) isBegun = true
+    else if (target.isEmpty) empty.push(calls)
+    else {
+      const effect = isBegun
+        ? 'so this marketplace stays half restored. Do not use it'
+        : 'and nothing was changed'
+      throw new UsageError(
+        `The ${calls.group} group has data already, ${effect}. Restore into a new marketplace.`,
+      )
+    }
+  }
+  return empty
+}
+
+/** A ledger that is kept may have more than the backup, but not less. */
+async function requirePayments(
+  ledger: PaymentLedger,
+  payments: readonly ListedPayment[],
+): Promise<void> {
+  const present = new Set((await (await ledger.open()).payments).map((one) => one.reference))
+  const missing = payments.find(({ reference }) => !present.has(reference))
+  if (missing === undefined) return
+  throw new UsageError(
+    `The payment service lacks payments of the backup, such as ${missing.reference}, and nothing ` +
+      'was changed. Leave out --keep-payments.',
+  )
+}
+
+/** An interrupted restore may have added some already. */
+async function fillLedger(
+  ledger: PaymentLedger,
+  payments: readonly ListedPayment[],
+): Promise<void> {
+  const expected = new Map(payments.map((payment) => [payment.reference, payment]))
+  const present = await (await ledger.open()).payments
+  const other = present.find((one) => !isDeepStrictEqual(one, expected.get(one.reference)))
+  if (other !== undefined) {
+    throw new UsageError(
+      `The payment service has payments that differ from the backup's, such as ${other.reference}, ` +
+        'and nothing was changed. Start it with an empty ledger, or keep its own: --keep-payments',
+    )
+  }
+  for await (const some of inBatches(payments)) await ledger.add(some)
+}
+
+async function sendRows(
+  path: string,
+  { id }: Header,
+  groups: readonly GroupCalls[],
+  onSent: (rows: number) => void,
+): Promise<void> {
+  const commands = rowsCommands(path, id)
+  let sent = 0
+  const worker = async (): Promise<void> => {
+    for await (const { group, requestId, body } of commands) {
+      const calls = groups.find((one) => one.group === group)
+      if (calls === undefined) continue
+      await calls.askAny('Restore', { requestId, json: JSON.stringify(body) }, rowsLimits)
+      sent += body.rows.length
+      onSent(sent)
+    }
+  }
+  await Promise.all(Array.from({ length: parallel }, worker))
+}
+
+async function fill(calls: GroupCalls, { header, totals }: Contents, gap: number): Promise<void> {
+  const { requestId, body } = fillCommand(header, totals, calls.group, gap)
+  try {
+    await calls.askAny('Restore', { requestId, json: JSON.stringify(body) }, groupLimits)
+  } catch (cause) {
+    if (!(cause instanceof AppError && cause.code === 'INVALID_ARGUMENT')) throw cause
+    // The group keeps the rows under the id of the backup.
+    const message = `${cause.message}\nAnother copy of this backup needs a new data directory.`
+    throw new AppError(cause.code, { message, cause })
+  }
+}

@@ -1,0 +1,202 @@
+/**
+ * `./agora backup --salvage FILE`: a backup from the most advanced survivor of each group.
+ *
+ * It asks the survivors for their state as a member with an empty disk would, so it needs no
+ * majority and writes nothing to any log. The parts are of different moments. The restore settles
+ * the purchases on which they disagree.
+ */
+import type { Cluster } from '../../cluster/cluster.ts'
+import { type ReplicaGroup, replicaGroups } from '../../cluster/plan.ts'
+import { AppError } from '../../../common/errors.ts'
+import type { ListedPayment } from '../../../payment-soap/ledger-copy.ts'
+import type { LogIndex } from '../../../replication/replicated-log.ts'
+import { oldestRestorable } from '../../../replication/state-machine/restore.ts'
+import { UsageError } from '../../../roles/cli/failures.ts'
+import { printResult } from '../../../roles/cli/output.ts'
+import { intoFile, summaryOf, writeGroups } from '../../backup/backup.ts'
+import { allReady, GroupCopy, type GroupRows } from '../../backup/copy-group.ts'
+import { type BackupWriter, stateVersionOf, type Totals } from '../../backup/file.ts'
+import { secretMarkOf } from '../../backup/lost-time.ts'
+import { inBatches, PaymentLedger } from '../../backup/payments.ts'
+import { readBackup } from '../../backup/read.ts'
+import { type Contents, readContents } from '../restore.ts'
+import { fillAdvice, formatSalvage, type GroupReport, type LedgerReport } from './report.ts'
+import { type Survey, type Survivor, surveyGroup } from './survivors.ts'
+
+export type SalvageOptions = {
+  /** The path of an earlier backup, for the parts of which nothing later is left. */
+  readonly fillFrom: string | undefined
+  readonly json: boolean
+}
+
+type Earlier = Contents & { readonly path: string }
+type Found = { readonly group: ReplicaGroup; readonly survey: Survey; readonly copy?: GroupCopy }
+type Part = { readonly rows: GroupRows; readonly report: GroupReport }
+
+/** Group time moves in steps, and is not the clock that has dated the backup. */
+const clockMarginMs = 60_000
+
+/** Throws UsageError, AppError, or the error of the file system. Then there is no file. */
+export async function salvage(
+  cluster: Cluster,
+  path: string,
+  { fillFrom, json }: SalvageOptions,
+): Promise<void> {
+  const { result, totals } = await intoFile(path, async (writer) => {
+    const earlier = fillFrom === undefined ? undefined : await readEarlier(fillFrom)
+    const groups = await copyGroups(cluster, earlier, writer)
+    // Last, so that it has the payment of every purchase in the groups.
+    const { payments, ...ledger } = await readPayments(cluster, earlier)
+    for await (const some of inBatches(payments)) await writer.write({ payments: some })
+    return { file: path, groups, payments: ledger }
+  })
+  printResult({ json }, result, formatSalvage(result, summaryOf(totals)))
+}
+
+async function readEarlier(path: string): Promise<Earlier> {
+  return { path, ...(await readContents(path)) }
+}
+
+async function copyGroups(
+  cluster: Cluster,
+  earlier: Earlier | undefined,
+  writer: BackupWriter,
+): Promise<GroupReport[]> {
+  const found: Found[] = await Promise.all(
+    replicaGroups(cluster.config).map(async (group) => {
+      const survey = await surveyGroup(cluster, group)
+      return { group, survey, ...(survey.best && { copy: copyOf(cluster, group, survey.best) }) }
+    }),
+  )
+  const copies = found.flatMap(({ copy }) => copy ?? [])
+  try {
+    const currency = currencyOf(found, earlier) ?? cluster.config.currency
+    const currencyDecimals = decimalsOf(found, earlier)
+    await allReady(copies)
+    const parts = found.map((one) => partOf(one, earlier))
+    const reports = parts.map(({ report }) => report)
+    const salvaged = Object.fromEntries(reports.map(({ group, asOf }) => [group, asOf]))
+    const rows = parts.map((part) => part.rows)
+    const secretMark = secretMarkOf(cluster)
+    const takenAt = new Date().toISOString()
+    await writeGroups(writer, rows, { takenAt, currency, currencyDecimals, secretMark, salvaged })
+    return reports
+  } finally {
+    for (const copy of copies) copy.close()
+  }
+}
+
+function copyOf(cluster: Cluster, group: ReplicaGroup, { member, status }: Survivor): GroupCopy {
+  return new GroupCopy(cluster, {
+    of: { group: group.name, kind: group.kind },
+    member,
+    index: status.appliedIndex as LogIndex,
+    stateVersion: status.stateVersion ?? oldestRestorable,
+  })
+}
+
+/** That of the data, because the settings may have been lost with a disk. Throws UsageError. */
+function currencyOf(found: readonly Found[], earlier: Earlier | undefined): string | undefined {
+  const own = found.map(({ survey }) => survey.best?.status.madeWith?.currency).find(Boolean)
+  const before = earlier?.header.currency
+  if (own === undefined || before === undefined || own === before) return own ?? before
+  throw new UsageError(`${earlier?.path} has prices in ${before}, and this marketplace in ${own}.`)
+}
+
+/** Undefined: neither has stored them. Throws UsageError. */
+function decimalsOf(found: readonly Found[], earlier: Earlier | undefined): number | undefined {
+  const reported = found.flatMap(
+    ({ survey }) => survey.best?.status.madeWith?.currencyDecimals ?? [],
+  )
+  const [own] = reported
+  const before = earlier?.header.currencyDecimals
+  if (own === undefined || before === undefined || own === before) return own ?? before
+  throw new UsageError(`${earlier?.path} has ${before} decimals, and this marketplace has ${own}.`)
+}
+
+/** The survivor's rows, unless the earlier backup has later ones. Throws AppError without both. */
+function partOf({ group, survey, copy }: Found, earlier: Earlier | undefined): Part {
+  const { best, loggedIndex, ...members } = survey
+  const about = { group: group.name, ...members }
+  const filling = earlier && fillingOf(group.name, earlier)
+  const isBehind = copy === undefined || (earlier && lacksRowsOf(earlier.totals, copy))
+  const reachedMs = best && !isBehind ? best.status.groupTimeMs + clockMarginMs : 0
+  if (filling !== undefined && reachedMs < Date.parse(filling.report.asOf)) {
+    return { rows: filling.rows, report: { ...about, ...filling.report } }
+  }
+  if (best === undefined || copy === undefined) throw noSurvivor(group, survey, earlier)
+  const { index: position, isEmpty } = copy
+  const asOf = new Date(best.status.groupTimeMs).toISOString()
+  const unapplied = Math.max(0, loggedIndex - position)
+  return { rows: copy, report: { ...about, source: best.name, position, asOf, unapplied, isEmpty } }
+}
+
+/** No command deletes a row of these tables. */
+const growingTables = ['counters', 'accounts', 'purchases', 'items', 'sales']
+
+/** Then the survivor is older than that backup, or its group has begun anew, whatever its time. */
+export function lacksRowsOf(totals: Totals, copy: Pick<GroupCopy, 'group' | 'countOf'>): boolean {
+  return growingTables.some(
+    (table) => copy.countOf(table) < (totals[`${copy.group}.${table}`] ?? 0),
+  )
+}
+
+function fillingOf(group: ReplicaGroup['name'], { path, header, totals }: Earlier) {
+  const tables = header.tables[group]
+  if (tables === undefined) return undefined
+  const rows: GroupRows = {
+    group,
+    tables,
+    stateVersion: stateVersionOf(header, group),
+    async *rows() {
+      for await (const line of readBackup(path))
+        if ('rows' in line && line.group === group) yield line
+    },
+  }
+  const asOf = header.salvaged?.[group] ?? header.takenAt
+  const isEmpty = !totals[`${group}.counters`]
+  return { rows, report: { source: path, position: null, asOf, unapplied: 0, isEmpty } }
+}
+
+function noSurvivor({ name }: ReplicaGroup, survey: Survey, earlier?: Earlier): AppError {
+  const { silent, empty, diverged, removed } = survey
+  const states = Object.entries({ 'no answer': silent, 'empty disk': empty, diverged, removed })
+    .filter(([, names]) => names.length > 0)
+    .map(([state, names]) => `${state}: ${names.join(', ')}`)
+  const otherwise = earlier
+    ? `${earlier.path} does not have this group.`
+    : `If none is left, ${fillAdvice}.`
+  const message =
+    `No member of the ${name} group answers with its data (${states.join('; ')}). Start each one ` +
+    `that still has its disk, with ./agora up or start-server-group. ${otherwise}`
+  return new AppError('UNAVAILABLE', { message })
+}
+
+async function readPayments(
+  cluster: Cluster,
+  earlier: Earlier | undefined,
+): Promise<LedgerReport & { readonly payments: readonly ListedPayment[] }> {
+  const ledger = new PaymentLedger(cluster)
+  const before = earlier?.payments ?? []
+  try {
+    return { answers: true, ...withEarlier(await (await ledger.open()).payments, before) }
+  } catch (error) {
+    if (!(error instanceof AppError)) throw error
+    if (earlier !== undefined) return { answers: false, ...withEarlier([], before) }
+    const message = `${error.message}\nStart it. If its ledger is lost, ${fillAdvice}.`
+    throw new AppError(error.code, { message })
+  } finally {
+    ledger.close()
+  }
+}
+
+/** A ledger that has begun anew voids the older payments that it is asked to refund. */
+export function withEarlier(present: readonly ListedPayment[], before: readonly ListedPayment[]) {
+  const all = new Map(present.map((payment) => [payment.reference, payment]))
+  const lost = before.filter(({ reference, chargedAtMs }) => {
+    const known = all.get(reference)
+    return known === undefined || (known.chargedAtMs === null && chargedAtMs !== null)
+  })
+  for (const payment of lost) all.set(payment.reference, payment)
+  return { payments: [...all.values()], own: all.size - lost.length, filled: lost.length }
+}

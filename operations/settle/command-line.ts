@@ -1,0 +1,40 @@
+/** The command `./agora settle`. */
+import type { Command } from 'commander'
+import { operatorCluster } from '../cluster/cluster.ts'
+import { addClusterCommand } from '../cluster/flags.ts'
+import { AppError, isRetryable } from '../../common/errors.ts'
+import { exitCodes } from '../../platform/terminal/exit-codes.ts'
+import { say } from '../../roles/cli/output.ts'
+
+const help = `
+It never gives back money for goods that may have been delivered. See docs/operating/salvage.md.
+Exit codes: 0 done, 2 refused, 5 something is left to you, 7 a group or a payment provider does
+not answer.`
+
+export function addSettleCommand(program: Command): void {
+  addClusterCommand(program, 'settle', 'after a restore: make purchases, stock and payments agree')
+    .option('--json', 'print the report as JSON')
+    .option(
+      '--void <checkout>',
+      'give back a second payment at Stripe, which its purchase does not have; can be repeated',
+      (id, earlier: string[] = []) => [...earlier, id],
+    )
+    .addHelpText('after', help)
+    .action(async ({ dataDir, json = false, void: unwanted = [] }) => {
+      const { settle } = await import('./settle.ts')
+      const { withPresentMembers } = await import('../cluster/members/present.ts')
+      try {
+        const cluster = await withPresentMembers(operatorCluster(dataDir))
+        const { named } = await settle(cluster, {
+          json,
+          unwanted,
+          isRecorded: true,
+        })
+        process.exitCode = named.length > 0 ? exitCodes.conflict : exitCodes.ok
+      } catch (error) {
+        if (!(error instanceof AppError)) throw error
+        say(error.message)
+        process.exitCode = isRetryable(error) ? exitCodes.unavailable : exitCodes.error
+      }
+    })
+}

@@ -1,0 +1,164 @@
+/** Settles the refunds that only one or two of the record, the sales and the payment service know. */
+import { createHash } from 'node:crypto'
+import { purchaseRecords } from '../../buyer/purchase/services.ts'
+import type { Refund } from '../../buyer/purchase/ports.ts'
+import { parseOrderRefundId } from '../../common/orders/refunds.ts'
+import { moneyOf } from '../../roles/server/wire.ts'
+import {
+  movesMoney,
+  ordersIn,
+  postageRepaidIn,
+  type PurchaseBooks,
+  withItemId,
+} from '../audit/checks/books.ts'
+import { reservedPostage } from '../audit/checks/postage.ts'
+import { sum } from '../audit/difference.ts'
+import { newWrite, withDeadline } from '../cluster/office/calls.ts'
+import { decisionMessage } from '../../platform/rpc/refund-decision.ts'
+import { explainRepayment, type LostRefund, unpaidRefundOf } from './lost-refunds.ts'
+import {
+  goodsText,
+  ownersIn,
+  paymentsIn,
+  type Settling,
+  type Steps,
+  unlessRefused,
+} from './steps.ts'
+
+/** For a completed purchase. */
+export async function* settleRefunds(books: PurchaseBooks, steps: Steps): Settling {
+  const { id: purchaseId, refunds, payment } = books
+  const current = () => purchaseRecords(steps.customers).get(purchaseId, withDeadline().deadline)
+  for (const { id, state } of refunds) if (state !== 'failed') yield* finish(id, books, steps)
+  for (const repayment of payment?.refunds ?? []) {
+    if (refunds.some(({ id }) => id === repayment.reference)) continue
+    const lost = explainRepayment(repayment, await current(), books)
+    // An order counts its refunds, so it would never use the id of an earlier one again.
+    if (lost === undefined && parseOrderRefundId(repayment.reference)) return
+    if (lost !== undefined) yield* record(lost, books, steps)
+  }
+  for (const order of ordersIn(books).filter(({ origin }) => origin === null)) {
+    const lost = unpaidRefundOf(order, await current(), books)
+    if (lost !== undefined) yield* record(lost, books, steps)
+  }
+}
+
+async function* record({ id, ...what }: LostRefund, books: PurchaseBooks, steps: Steps): Settling {
+  const decision = what.decision ? decisionMessage(what.decision) : null
+  const request = { context: newWrite(), refundId: id, purchaseId: books.id, ...what, decision }
+  if (
+    await unlessRefused(steps.customers.openRefund({ ...request, isLost: true }, withDeadline()))
+  ) {
+    yield* finish(id, books, steps)
+  }
+}
+
+/** Takes each step of a refund, also those that its record has behind it. */
+async function* finish(refundId: string, books: PurchaseBooks, steps: Steps): Settling {
+  const [{ customers }, payments] = [steps, paymentsIn(books, steps)]
+  const { refund } = await customers.getRefund({ context: {}, refundId }, withDeadline())
+  // It may have failed since the books were read.
+  if (refund === null || refund.state === 'failed') return
+  const { purchaseId, lines, postage, restock, state } = refund
+  const isRepaid = books.payment?.refunds.some(({ reference }) => reference === refundId)
+  if (!isRepaid && movesMoney(refund)) {
+    // Asking for a payment that is unknown would void it.
+    const hasPayment =
+      books.payment?.status === 'APPROVED' || books.payment?.status === 'AUTHORIZED'
+    const request = {
+      reference: refundId,
+      paymentReference: purchaseId,
+      amount: moneyOf(refund.total),
+    }
+    const answer = hasPayment
+      ? await payments.refundPayment(request, withDeadline().deadline)
+      : undefined
+    if (answer === 'REFUNDED') yield `had the payment service make refund ${refundId}`
+    else if (state === 'pending') return
+  }
+  const advance = (to: string) =>
+    customers.advanceRefund({ context: newWrite(), refundId, to }, withDeadline())
+  if (state === 'pending') await advance('repaid')
+  const isCounted = await count(refund, books, steps)
+  if (state !== 'completed') await advance('completed')
+  if (state !== 'completed' || (isCounted && !wasCounted(books))) {
+    const what = [
+      goodsText(lines),
+      postage.length > 0 && 'the postage',
+      (refund.decision?.rebate?.adjustment ?? 0) > 0 && 'an amount',
+    ].filter(Boolean)
+    const isKept = !restock && lines.length > 0
+    yield `booked refund ${refundId} of ${what.join(' and ')}${isKept ? ', without restocking' : ''}`
+  }
+}
+
+/** Whether the sales had all completed refunds before anything was settled. */
+function wasCounted({ refunds, groups }: PurchaseBooks): boolean {
+  const completed = refunds.flatMap(({ state, lines }) => (state === 'completed' ? lines : []))
+  const counted = groups.flatMap(({ sales }) => sales)
+  const postage = refunds.flatMap((one) => (one.state === 'completed' ? (one.postage ?? []) : []))
+  const orders = ordersIn({ groups })
+  const adjusted = sum(refunds, ({ state, decision }) =>
+    state === 'completed' ? (decision?.rebate?.adjustment ?? 0) : 0,
+  )
+  return (
+    sum(counted, ({ refunded }) => refunded) >= sum(completed, ({ quantity }) => quantity) &&
+    sum(orders, postageRepaidIn) >= sum(postage, ({ amount }) => amount) &&
+    sum(orders, ({ rebates }) => rebates?.refunded.adjustment ?? 0) === adjusted
+  )
+}
+
+type Counted = Pick<Refund, 'id' | 'lines' | 'postage' | 'restock' | 'kind' | 'decision'>
+
+/** False if a group lacks the sale. It then has nothing to count. */
+async function count(
+  { id: refundId, lines: all, postage, restock, kind, decision }: Counted,
+  books: PurchaseBooks,
+  steps: Steps,
+): Promise<boolean> {
+  let isCounted = true
+  for (const { group, own } of ownersIn(books, steps)) {
+    const request = {
+      context: newWrite(),
+      refundId,
+      purchaseId: books.id,
+      lines: own(all),
+      restock,
+      postageOf: postage.map(({ sender }) => sender),
+      isReturn: kind === 'return',
+      decision,
+    }
+    // Postage does not say which group has its order.
+    if (request.lines.length + postage.length === 0 && !decision) continue
+    if (!(await unlessRefused(group.countRefund(request, withDeadline())))) isCounted = false
+  }
+  return isCounted
+}
+
+/** That of the one refund which gives back all that is left of a purchase without a record. */
+export function lastRefundId(purchaseId: string): string {
+  return `lost-${createHash('sha256').update(purchaseId).digest('base64url').slice(0, 22)}`
+}
+
+/** For a purchase without a record. Units that are held in `books` must be confirmed by now. */
+export async function* countAllAsRefunded(
+  books: PurchaseBooks,
+  { restock }: { readonly restock: boolean },
+  steps: Steps,
+): Settling {
+  const lines = books.groups.flatMap(({ reservation, sales }) => {
+    const sold = reservation?.state === 'released' ? [] : (reservation?.lines ?? [])
+    return sold.map(withItemId).flatMap(({ itemId, serial, quantity: all, origin }) => {
+      const quantity = all - (sales.find((sale) => sale.serial === serial)?.refunded ?? 0)
+      return quantity > 0 && !origin ? { itemId, quantity } : []
+    })
+  })
+  if (lines.length === 0) return
+  const postage = books.groups.flatMap(reservedPostage).filter(({ amount }) => amount > 0)
+  await count(
+    { id: lastRefundId(books.id), lines, postage, restock, kind: '', decision: null },
+    books,
+    steps,
+  )
+  yield `counted ${goodsText(lines)} as refunded, ${restock ? 'to be sold again' : 'without restocking'}`
+}

@@ -1,0 +1,229 @@
+/**
+ * Settles a marketplace whose parts were restored from different moments. The audit finds the
+ * purchases to settle, and a second one what is left. It can be repeated at any time.
+ */
+import type { Cluster } from '../cluster/cluster.ts'
+import { withDeadline, withOffice } from '../cluster/office/calls.ts'
+import { AppError } from '../../common/errors.ts'
+import { commandLineCall } from '../../office/work/office.ts'
+import { beginEntry } from '../../office/work/audit-log.ts'
+import { progress } from '../../platform/terminal/progress.ts'
+import { UsageError } from '../../roles/cli/failures.ts'
+import { printResult } from '../../roles/cli/output.ts'
+import { type AuditReport, audit, openSources } from '../audit/audit.ts'
+import { leftOf, type PurchaseBooks } from '../audit/checks/books.ts'
+import type { GroupViews } from '../audit/group.ts'
+import { listAtStripe, purchases } from '../audit/purchases.ts'
+import { asNumbers, keysOf, type Sources } from '../audit/sources.ts'
+import { callAllGroups } from '../backup/group-calls.ts'
+import { adviceOn, adviceWithoutBooks, portalOrderAdvice } from './advice.ts'
+import { voidOtherCheckouts } from './checkouts.ts'
+import { booksToSettle, disputedIn, lookAt } from './disputes.ts'
+import { giveBack } from './give-back.ts'
+import { type LostSeller, removeItemsIfLost } from './lost-sellers.ts'
+import { isPortalOrder, settlePortalOrder } from './portal-order.ts'
+import { settlePurchase } from './purchase.ts'
+import { formatSettled, type Named, type SettleReport } from './report.ts'
+import { type AllSteps, connectSteps, paymentsIn, type Settling, unlessRefused } from './steps.ts'
+
+type Parts = { readonly sources: Sources; readonly steps: AllSteps }
+
+type SettleOptions = {
+  readonly json: boolean
+  /** Not as the last step of a restore, which must not fail for the operators' record. */
+  readonly isRecorded?: boolean
+  /** Checkouts at Stripe that their purchases do not have, and whose money is to go back. */
+  readonly unwanted?: readonly string[]
+}
+
+/**
+ * Prints the report. Rejects with a UsageError, or with an AppError if a group or the payment
+ * service does not answer.
+ */
+export async function settle(cluster: Cluster, options: SettleOptions): Promise<SettleReport> {
+  const done = progress.begin(() => 'Settling the purchases')
+  try {
+    await requireCustomers(cluster)
+    const run = () => withParts(cluster, (parts) => settleAll(cluster, parts, options))
+    const report = await (options.isRecorded ? recordedIfChanging(cluster, run) : run())
+    printResult(options, report, formatSettled(report, cluster.config.currencyDecimals))
+    return report
+  } catch (cause) {
+    if (!(cause instanceof AppError)) throw cause
+    const message = `${cause.message}\nNot all purchases are settled. To go on: ./agora settle`
+    throw new AppError(cause.code, { message, cause })
+  } finally {
+    done()
+  }
+}
+
+/** A run that fails may have changed something, so its entry stays open. */
+function recordedIfChanging(
+  cluster: Cluster,
+  run: () => Promise<SettleReport>,
+): Promise<SettleReport> {
+  return withOffice(cluster, async (office) => {
+    const entry = { action: 'settle', subject: 'purchases', worksBeforeUpgrade: true }
+    const { end } = await beginEntry(commandLineCall(office), entry)
+    const report = await run()
+    const items = report.lostSellers.flatMap((seller) => seller.items)
+    await end(report.settled.length > 0 || items.some(({ isRemoved }) => isRemoved))
+    return report
+  })
+}
+
+/** Resolves with what it has done: nothing, unless the purchase is lost or has failed. */
+export function refundLost(
+  cluster: Cluster,
+  { purchaseId, restock }: { readonly purchaseId: string; readonly restock: boolean },
+): Promise<string[]> {
+  return withParts(cluster, async ({ sources, steps }) => {
+    const books = await booksIfLost(purchaseId, sources)
+    const done: string[] = []
+    if (books && !isPortalOrder(purchaseId)) await note(giveBack(books, { restock }, steps), done)
+    if (done.length === 0 && books?.purchase === null && books.payment?.status === 'APPROVED') {
+      throw new AppError('NOT_REFUNDABLE', { message: `All of ${purchaseId} is refunded already` })
+    }
+    return done
+  })
+}
+
+async function booksIfLost(id: string, sources: Sources): Promise<PurchaseBooks | undefined> {
+  const read = async () => (await lookAt(id, purchases(sources)))?.books
+  const books = await read()
+  const mayBeAtStripe = sources.stripe !== undefined && !books?.payment && !books?.checkoutId
+  // Nothing but Stripe's whole list tells the checkout of a purchase that has not recorded it.
+  if (mayBeAtStripe) for await (const _ of listAtStripe(sources));
+  const found = mayBeAtStripe ? await read() : books
+  requireStripe(sources)
+  return found
+}
+
+/** A restore fills that group last. Until then, every seller and every purchase seems lost. */
+async function requireCustomers(cluster: Cluster): Promise<void> {
+  if (cluster.config.engines.customers === 'postgres') return
+  const groups = callAllGroups(cluster)
+  try {
+    if (!(await groups[0]?.describeTarget(''))?.isEmpty) return
+  } finally {
+    for (const group of groups) group.close()
+  }
+  throw new UsageError(
+    'The customers group has no data, and nothing was changed. If a restore was interrupted, ' +
+      'repeat it.',
+  )
+}
+
+function requireStripe({ stripe }: Sources): void {
+  if (stripe?.failure) throw stripe.failure
+}
+
+async function withParts<Result>(
+  cluster: Cluster,
+  work: (parts: Parts) => Promise<Result>,
+): Promise<Result> {
+  const [sources, steps] = [openSources(cluster), connectSteps(cluster)]
+  try {
+    return await work({ sources, steps })
+  } finally {
+    for (const one of [sources, steps]) one.close()
+  }
+}
+
+async function settleAll(
+  cluster: Cluster,
+  parts: Parts,
+  { unwanted = [] }: SettleOptions,
+): Promise<SettleReport> {
+  const { sources } = parts
+  const look = async () => {
+    // The servers may be kept out, so it does not wait for them.
+    const report = await audit(cluster, { patienceMs: 0, stripe: sources.stripe })
+    requireStripe(sources)
+    return report
+  }
+  const before = await look()
+  requireDifferences(unwanted, before)
+  const done = new Map<string, string[]>()
+  const carryOut = async (id: string, settling: Settling): Promise<void> => {
+    const steps = done.get(id) ?? []
+    await unlessRefused(note(settling, steps))
+    if (steps.length > 0) done.set(id, steps)
+  }
+  for (const [purchaseId, differences] of disputedIn(before)) {
+    const books = await booksToSettle(purchaseId, differences, purchases(sources))
+    if (books === undefined) continue
+    const settling = isPortalOrder(purchaseId)
+      ? settlePortalOrder(books, parts.steps.portalOrders)
+      : settlePurchase(books, parts.steps)
+    await carryOut(purchaseId, settling)
+  }
+  for (const id of sources.stripe?.withUnrecorded ?? []) {
+    const [{ books } = {}] = await purchases(sources).look([id])
+    if (books) await carryOut(id, voidOtherCheckouts(books, unwanted, parts.steps))
+  }
+  requireStripe(sources)
+  const lostSellers = await findLostSellers(parts)
+  const after = disputedIn(before).size > 0 ? await look() : before
+  const disputed = disputedIn(after)
+  const named: Named[] = []
+  for (const [subject, differences] of disputed) named.push(await name(subject, differences, parts))
+  const open = new Set(after.differences.map(({ subject }) => subject))
+  return {
+    settled: [...done].map(([purchaseId, steps]) => ({ purchaseId, steps })),
+    named,
+    open: [...open].filter((subject) => !disputed.has(subject)),
+    lostSellers,
+    skipped: after.skipped,
+  }
+}
+
+function requireDifferences(checkoutIds: readonly string[], { differences }: AuditReport): void {
+  const known = differences.flatMap(({ kind, part }) => (kind === 'stripe-checkout' ? part : []))
+  const unknown = checkoutIds.find((id) => !known.includes(id))
+  if (unknown === undefined) return
+  throw new UsageError(
+    `The audit names no second payment with the checkout ${unknown}, and nothing was changed.`,
+  )
+}
+
+async function note(settling: Settling, done: string[]): Promise<void> {
+  for await (const step of settling) done.push(step)
+}
+
+async function name(
+  subject: string,
+  differences: Named['differences'],
+  { sources, steps }: Parts,
+): Promise<Named> {
+  const { books } = (await lookAt(subject, purchases(sources))) ?? {}
+  const about = { subject, differences, amount: null, cardLast4: null }
+  if (books === undefined) return { ...about, advice: adviceWithoutBooks(differences) }
+  if (isPortalOrder(subject)) return { ...about, advice: [portalOrderAdvice] }
+  const { purchase, payment, currency } = books
+  const taken = payment?.status === 'APPROVED' ? { amount: leftOf(payment), currency } : undefined
+  const known = await paymentsIn(books, steps).getPayment(subject, withDeadline().deadline)
+  const request = { context: {}, purchaseId: subject, buyerId: 0 }
+  const recorded = purchase && (await steps.customers.getPurchase(request, withDeadline())).purchase
+  return {
+    ...about,
+    amount: taken ?? purchase?.total ?? null,
+    cardLast4: ('charged' in known ? known.charged?.last4 : recorded?.cardLast4) || null,
+    advice: adviceOn(books, differences),
+  }
+}
+
+/** After the purchases, whose sales need the items. */
+async function findLostSellers({ sources, steps }: Parts): Promise<LostSeller[]> {
+  const lost: LostSeller[] = []
+  for (const [place, group] of steps.products.entries()) {
+    const view = [sources.products[place] as GroupViews, 'sellers'] as const
+    for await (const ids of keysOf([view], asNumbers)) {
+      for (const id of ids) {
+        const seller = await removeItemsIfLost(Number(id), group, steps)
+        if (seller !== undefined) lost.push(seller)
+      }
+    }
+  }
+  return lost
+}

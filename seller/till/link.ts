@@ -1,0 +1,182 @@
+/**
+ * Carries the reports of a till to the seller servers, and brings back the updates of its store.
+ */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { type TillRequest, takesBack } from '../../common/stores.ts'
+import { ApiProblem, awaitsUpgrade } from '../../roles/api/api-problem.ts'
+import { type ApiClient, createApiClient } from '../../roles/api/http-client.ts'
+import { typedCalls } from '../../roles/api/typed-calls.ts'
+import type * as operations from '../api/operations/tills.ts'
+import type { AddressLink } from './address-link.ts'
+import type { Connection } from './books.ts'
+import type { Till, RequestKind } from './till.ts'
+
+/** How often a running till asks for an update. */
+const INTERVAL_MS = 2_000
+/** How often it tries whether the marketplace is upgraded, while it waits for that. */
+const UPGRADE_INTERVAL_MS = 30_000
+/** Codes that were edited during an upgrade are in no update, so it asks for all now and then. */
+const ALL_SHELVES_INTERVAL_MS = 3_600_000
+
+type Address = Omit<Connection, 'openedAt'>
+
+/** It tries each server once. The till asks again soon anyway. */
+export function clientFor({ servers, ca, key }: Address, signal: AbortSignal): ApiClient {
+  const options = { servers, ca, token: key, attemptsMax: servers.length, probeIntervalMs: 1_000 }
+  return createApiClient({ ...options, signal: () => signal })
+}
+
+/** Throws ApiProblem. */
+export async function send(api: ApiClient, storeId: number, body: TillRequest) {
+  return (await sendTimed(api, storeId, body)).answer
+}
+
+/** `atMs`: by the clock of the server, or NaN. */
+async function sendTimed(api: ApiClient, storeId: number, body: TillRequest) {
+  const { request } = typedCalls<typeof operations>(api)
+  const params = { id: storeId }
+  const { body: answer, headers } = await request('POST /v1/stores/{id}/reports', { params, body })
+  const atMs = Date.parse(headers.date ?? '')
+  if (Array.isArray(answer?.taken) && answer.news !== undefined) return { answer, atMs }
+  throw new ApiProblem(502, { code: 'UNAVAILABLE', detail: 'This is not a server of Agora' })
+}
+
+/** How a server or a group says that it knows no voids and returns. */
+const needsUpgrade = (error: unknown): boolean =>
+  error instanceof ApiProblem && (error.status === 400 || awaitsUpgrade(error))
+
+export class Link {
+  /** Why the last exchange has failed. */
+  problem: string | undefined
+  readonly #till: Till
+  readonly #addresses: AddressLink | undefined
+  readonly #closing = new AbortController()
+  #client: { readonly api: ApiClient; readonly of: Connection } | undefined
+  #last: Promise<unknown> = Promise.resolve()
+  /** The next exchange, while it has not begun. Callers share it. */
+  #next: Promise<boolean> | undefined
+  /** By performance.now(), which nobody sets. */
+  #upgradeDueMs = 0
+  #allShelvesDueMs = performance.now() + ALL_SHELVES_INTERVAL_MS
+
+  constructor(till: Till, addresses?: AddressLink) {
+    this.#till = till
+    this.#addresses = addresses
+  }
+
+  /**
+   * Sends all reports, and gets an update. Resolves with false if the marketplace cannot be
+   * reached, or has been silent for `patienceMs`. Rejects only if the disk fails.
+   */
+  async catchUp(patienceMs = 60_000, onProgress?: (left: number) => void): Promise<boolean> {
+    for (;;) {
+      const sinceMs = Date.now()
+      const silence = sleep(patienceMs, 'silent' as const, { ref: false })
+      const outcome = await Promise.race([this.#withDeadline(), silence])
+      if (outcome === 'silent') this.#fail(sinceMs, 'No server answers in time')
+      if (outcome !== true) return false
+      const { pending, facts } = this.#till.books
+      if (pending.length === 0 && facts.position > 0) break
+      onProgress?.(pending.length)
+    }
+    await this.#addresses?.arrival()
+    return true
+  }
+
+  /** Until close(). */
+  async keepInTouch(onError: (error: unknown) => void): Promise<void> {
+    const { signal } = this.#closing
+    while (!signal.aborted) {
+      await this.catchUp().catch(onError)
+      await sleep(INTERVAL_MS, undefined, { signal }).catch(() => undefined)
+    }
+  }
+
+  /** Sends new reports now, without anybody waiting for it. keepInTouch() reports errors. */
+  hurry(): void {
+    if (this.#till.books.facts.outage === null) this.#withDeadline().catch(() => undefined)
+  }
+
+  /** The next exchange also fetches all shelves, not only those that have changed. */
+  wantAllShelves(): void {
+    this.#allShelvesDueMs = 0
+  }
+
+  close(): void {
+    this.#closing.abort()
+    this.#client?.api.close()
+  }
+
+  /** One exchange after the other, so that reports arrive in their order. */
+  #withDeadline(): Promise<boolean> {
+    this.#next ??= this.#last.then(() => {
+      this.#next = undefined
+      return this.#exchange()
+    })
+    this.#last = this.#next.catch(() => undefined)
+    return this.#next
+  }
+
+  async #exchange(): Promise<boolean> {
+    const { signal } = this.#closing
+    if (signal.aborted) return false
+    const { connection, isNetworkOff } = this.#till.books.facts
+    if (connection === null || isNetworkOff) return false
+    if (this.#client?.of !== connection) {
+      this.#client?.api.close()
+      this.#client = { api: clientFor(connection, signal), of: connection }
+    }
+    const [{ api }, sinceMs] = [this.#client, Date.now()]
+    const ask = (kind?: RequestKind): Promise<boolean> => this.#ask(api, connection.storeId, kind)
+    try {
+      if (!(await ask())) await ask('before the upgrade')
+      if (this.#till.books.pending.length === 0)
+        for (const kind of this.#extraKinds()) await ask(kind)
+      this.#addresses?.fetch(connection.storeId, () => clientFor(connection, signal), signal)
+      this.problem = undefined
+      return true
+    } catch (error) {
+      if (signal.aborted) return false
+      if (!(error instanceof ApiProblem)) throw error
+      this.#fail(sinceMs, error.detail, error.status === 401)
+      return false
+    }
+  }
+
+  /** Resolves with false if the marketplace is too old for the voids and returns among them. */
+  async #ask(api: ApiClient, storeId: number, kind: RequestKind | undefined): Promise<boolean> {
+    const sent = this.#till.ask(kind)
+    try {
+      const { answer, atMs } = await sendTimed(api, storeId, sent.request)
+      this.#closing.signal.throwIfAborted()
+      this.#till.noteDecimals(api.currencyDecimals)
+      this.#till.takeAnswer(sent, answer)
+      if (!Number.isNaN(atMs)) this.#till.noteClock(atMs)
+      return true
+    } catch (error) {
+      if (needsUpgrade(error) && sent.request.reports.some(takesBack)) return false
+      throw error
+    }
+  }
+
+  /** What is due besides the usual exchange. */
+  *#extraKinds(): Generator<RequestKind> {
+    const { facts, floor } = this.#till.books
+    const nowMs = performance.now()
+    const lacksCodes = [...floor.shelves.values()].some(({ sku }) => sku === undefined)
+    if ((lacksCodes || facts.owed.length > 0) && nowMs >= this.#upgradeDueMs) {
+      this.#upgradeDueMs = nowMs + UPGRADE_INTERVAL_MS
+      if (lacksCodes) this.wantAllShelves()
+      if (facts.owed.length > 0) yield 'owed reports'
+    }
+    if (nowMs < this.#allShelvesDueMs) return
+    this.#allShelvesDueMs = nowMs + ALL_SHELVES_INTERVAL_MS
+    yield 'all shelves'
+  }
+
+  #fail(sinceMs: number, problem: string, isKeyRefused = false): void {
+    if (this.#closing.signal.aborted) return
+    this.problem = problem
+    this.#till.noteFailure(sinceMs, { isKeyRefused })
+  }
+}
