@@ -14,15 +14,12 @@ const folders = ['db-customers', 'db-products', 'platform', 'portals', 'replicat
 
 const read = (path) => readFileSync(join(root, path), 'utf8')
 
-/** Frozen files are only for the programs of earlier releases. */
-const isServed = (text) => /^service /m.test(text) && !text.startsWith('// Frozen')
-
 /** The .proto files that declare a service. A folder has at most one. */
 function protosBelow(folder) {
   return readdirSync(join(root, folder), { withFileTypes: true }).flatMap((entry) => {
     const path = posix.join(folder, entry.name)
     if (entry.isDirectory()) return entry.name === 'testing' ? [] : protosBelow(path)
-    return path.endsWith('.proto') && isServed(read(path)) ? [path] : []
+    return path.endsWith('.proto') && /^service /m.test(read(path)) ? [path] : []
   })
 }
 
