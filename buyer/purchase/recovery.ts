@@ -21,7 +21,7 @@ import type {
   Refund,
   ReportProblem,
 } from './ports.ts'
-import { driveRefund, refundOrder } from './refund.ts'
+import { driveRefund, refundOrder } from '../refunds/drive.ts'
 import { isPostponed } from './retry.ts'
 import {
   HOPELESS_WORK_MS,

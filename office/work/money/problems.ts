@@ -1,7 +1,7 @@
 /** Refunds and disputes at Stripe that need the operator. Only Stripe has them, so it is asked. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { noteBounce, type Remedy as Ending } from '../../../buyer/purchase/bounces.ts'
-import { noteDispute } from '../../../buyer/purchase/disputes.ts'
+import { noteBounce, type Remedy as Ending } from '../../../buyer/refunds/bounces.ts'
+import { noteDispute } from '../../../buyer/refunds/disputes.ts'
 import { AppError, messageOf } from '../../../common/errors.ts'
 import { DAY_MS } from '../../../common/time.ts'
 import { isTestKey } from '../../../integrations/stripe/config.ts'

@@ -2,7 +2,7 @@
 import { setMaxListeners } from 'node:events'
 import { createPaymentWatch } from '../../../../buyer/purchase/hosted/watch.ts'
 import { startRecovery } from '../../../../buyer/purchase/recovery.ts'
-import { openRefundOf } from '../../../../buyer/purchase/refund.ts'
+import { openRefundOf } from '../../../../buyer/refunds/drive.ts'
 import { purchaseIn } from '../../../../buyer/purchase/services.ts'
 import { settle } from '../../../../buyer/purchase/settle.ts'
 import { CLAIM_SECONDS, DRIVE_WITHIN_MS } from '../../../../buyer/purchase/timing.ts'

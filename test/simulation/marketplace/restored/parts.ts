@@ -5,7 +5,7 @@
 import { drive } from '../../../../buyer/purchase/drive.ts'
 import { reservations as owners } from '../../../../buyer/purchase/owners.ts'
 import type { Ports, Verdict } from '../../../../buyer/purchase/ports.ts'
-import { driveRefund, refundOrder } from '../../../../buyer/purchase/refund.ts'
+import { driveRefund, refundOrder } from '../../../../buyer/refunds/drive.ts'
 import { purchaseRecords } from '../../../../buyer/purchase/services.ts'
 import type { PurchaseId } from '../../../../common/ids.ts'
 import { isOpen } from '../../../../common/purchase-states.ts'

@@ -8,10 +8,17 @@
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { isOpen, isRefundOpen } from '../../common/purchase-states.ts'
-import { describeMoney, describePayment, refundDisagreement } from './disagreements.ts'
-import type { DueRefund, ListedRefund, Ports, Purchase, Refund, RefundStep } from './ports.ts'
-import { paymentsOf } from './providers.ts'
-import { withRetry } from './retry.ts'
+import { describeMoney, describePayment, refundDisagreement } from '../purchase/disagreements.ts'
+import type {
+  DueRefund,
+  ListedRefund,
+  Ports,
+  Purchase,
+  Refund,
+  RefundStep,
+} from '../purchase/ports.ts'
+import { paymentsOf } from '../purchase/providers.ts'
+import { withRetry } from '../purchase/retry.ts'
 
 /** When the deadline passes, it throws the last AppError. The refund then stays open. */
 export async function driveRefund(refund: Refund, ports: Ports, deadline: Deadline): Promise<void> {

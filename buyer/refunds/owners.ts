@@ -4,9 +4,9 @@ import { parseOrderRefundId } from '../../common/orders/refunds.ts'
 import { groupNumbers, groupOfItem, groupOfNumber } from '../../common/product-groups.ts'
 import { refundIdOf, type StoreOrderBody } from '../../common/stores.ts'
 import type { ProductGroup } from '../../roles/server/groups.ts'
-import type { ListedRefund, Refund, Reservations } from './ports.ts'
-import { contextOf } from './services.ts'
-import type { Silence } from './silence.ts'
+import type { ListedRefund, Refund, Reservations } from '../purchase/ports.ts'
+import { contextOf } from '../purchase/services.ts'
+import type { Silence } from '../purchase/silence.ts'
 
 type Owners = {
   readonly groups: readonly ProductGroup[]

@@ -13,7 +13,7 @@ import type { SeenDispute } from '../../integrations/stripe/disputes.ts'
 import { type Groups, unkeyedContext } from '../../roles/server/groups.ts'
 import { amountsOf } from '../../roles/server/order-bodies.ts'
 import { noteBounce } from './bounces.ts'
-import type { HostedPayments } from './ports.ts'
+import type { HostedPayments } from '../purchase/ports.ts'
 
 /** A purchase has at most as many lines, and so as many orders. */
 const ORDERS_MAX = 100
