@@ -2,7 +2,7 @@
 import { promisify } from 'node:util'
 import { type handleUnaryCall, Server, ServerCredentials } from '@grpc/grpc-js'
 import { expect, it, onTestFinished } from 'vitest'
-import { AppError, PAUSED } from '../common/errors.ts'
+import { AppError } from '../common/errors.ts'
 import { createMetrics } from '../platform/observability/metrics.ts'
 import { createRequestLog } from '../platform/observability/request-log.ts'
 import { silent } from '../platform/testing/log.ts'
@@ -44,8 +44,4 @@ it('gives up at an outage, whatever the description says', async () => {
   await expectOutageAtOnce((call, answer) =>
     write(call, (error, reply, trailer) => answer(error, { ...reply, description: '' }, trailer)),
   )
-})
-
-it('knows the outage of an older portal by its description', async () => {
-  await expectOutageAtOnce((_, answer) => answer(null, { error: 502, description: PAUSED }))
 })

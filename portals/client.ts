@@ -16,7 +16,6 @@ import {
 } from '@grpc/grpc-js'
 import type { ErrorDetails } from '../common/errors.ts'
 import { parseHostPort } from '../common/host-port.ts'
-import { factsInMessage } from '../common/older-errors.ts'
 import { unlessAborted } from '../platform/abort.ts'
 import { clientOptions, stayingClosed } from '../platform/rpc/channel.ts'
 import { errorInTrailer, lastErrorIn } from '../platform/rpc/errors.ts'
@@ -65,13 +64,6 @@ export class PortalError extends Error {
   }
 }
 
-/** Portals up to 0.4.0 send no trailer with a Reply. */
-function errorOfReply(reply: Reply__Output, trailer: Metadata | undefined): PortalError {
-  const description = reply.description ?? ''
-  const older = reply.error === 502 ? factsInMessage(description, 'UNAVAILABLE') : {}
-  return new PortalError(reply.error, description, errorInTrailer(trailer)?.details ?? older)
-}
-
 type Methods = AdminPortalDefinition & OrderPortalDefinition
 type Thing = 'Client' | 'Product' | 'Order'
 type UnaryName = `${'Create' | 'Retrieve' | 'Update' | 'Delete'}${Thing}`
@@ -103,7 +95,7 @@ export class PortalClient {
   readonly #clients: readonly Client[]
   readonly #methods = { ...adminPortal(), ...orderPortal() }
   #current: number
-  /** Known once something was retrieved. Portals up to 0.2.0 do not tell them. */
+  /** Known once something was retrieved. */
   currencyDecimals: number | undefined
 
   constructor(options: PortalClientOptions) {
@@ -140,7 +132,10 @@ export class PortalClient {
             this.#noteDecimals(ended)
           }),
       )
-      if (answer?.error) throw errorOfReply(answer, trailer)
+      if (answer?.error) {
+        const details = errorInTrailer(trailer)?.details
+        throw new PortalError(answer.error, answer.description ?? '', details)
+      }
       return answer as AnswerOf<Name>
     })
   }

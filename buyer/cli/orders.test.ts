@@ -2,8 +2,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { AWAITS_UPGRADE } from '../../common/errors.ts'
-import { ApiProblem } from '../../roles/api/api-problem.ts'
+import { ApiProblem, type ProblemBody } from '../../roles/api/api-problem.ts'
 import { type Answers, commandLine, order, usd } from '../../roles/testing/command-line.ts'
 import type { BuyerClient, CartBody } from '../api.ts'
 import { runCli } from '../cli.ts'
@@ -61,15 +60,15 @@ describe('deliver', () => {
 describe('buy', () => {
   it('goes on without an address while a group awaits its upgrade, but not in an outage', async () => {
     const empty = { sellers: [] } as unknown as CartBody
-    const refusedWith = (detail: string) => {
-      const addresses = () => Promise.reject(new ApiProblem(503, { code: 'UNAVAILABLE', detail }))
+    const refusedWith = (body: ProblemBody) => {
+      const addresses = () => Promise.reject(new ApiProblem(503, { code: 'UNAVAILABLE', ...body }))
       return withDelivery({ addresses } as unknown as BuyerClient, empty)
     }
     const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
     onTestFinished(() => write.mockRestore())
-    expect(await refusedWith(AWAITS_UPGRADE)).toBe(empty)
+    expect(await refusedWith({ awaitsUpgrade: true })).toBe(empty)
     expect(write.mock.calls.join()).toContain('cannot take an address until')
-    await expect(refusedWith('No server answers')).rejects.toThrow('No server answers')
+    await expect(refusedWith({ detail: 'No server answers' })).rejects.toThrow('No server answers')
   })
 
   it('names a seller who does not ship there before it needs a card', async () => {

@@ -2,7 +2,6 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { AWAITS_UPGRADE } from '../../common/errors.ts'
 import { addActivity } from './activity.ts'
 
 const answers: Readonly<Record<string, readonly [status: number, body: object]>> = {
@@ -11,7 +10,7 @@ const answers: Readonly<Record<string, readonly [status: number, body: object]>>
   'DELETE /v1/sessions/current': [200, {}],
   'GET /v1/items': [200, { items: [], next: null }],
   'GET /v1/shop': [200, { sellerId: 1, name: 'North Lane' }],
-  'PATCH /v1/shop': [503, { code: 'UNAVAILABLE', detail: AWAITS_UPGRADE }],
+  'PATCH /v1/shop': [503, { code: 'UNAVAILABLE', awaitsUpgrade: true }],
   'GET /v1/cart': [200, { lines: [], paymentProvider: 'stripe' }],
 }
 

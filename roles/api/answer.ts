@@ -36,9 +36,7 @@ export function problemOf(response: AxiosResponse): ApiProblem {
     ? (data as ProblemBody)
     : { detail: otherwise ?? `answered ${status}` }
   const retryAfter = Number(response.headers['retry-after'])
-  const path = response.config.url?.replace(/^\w+:\/\/[^/]*|\?.*/g, '') ?? ''
-  const whole = body.code === 'ROUTE_NOT_FOUND' ? { instance: path, ...body } : body
-  return new ApiProblem(status, whole, Number.isFinite(retryAfter) ? retryAfter : undefined)
+  return new ApiProblem(status, body, Number.isFinite(retryAfter) ? retryAfter : undefined)
 }
 
 export function decimalsIn({ headers }: AxiosResponse): number | undefined {

@@ -1,6 +1,5 @@
 /** The error of a request that a server refused, as a problem document (RFC 9457). */
 import type { FieldProblem } from '../../common/errors.ts'
-import { factsInMessage } from '../../common/older-errors.ts'
 
 export type ProblemBody = {
   readonly title?: string
@@ -13,8 +12,6 @@ export type ProblemBody = {
   readonly mayTakeEffect?: boolean
   readonly awaitsUpgrade?: boolean
   readonly outage?: boolean
-  /** With ROUTE_NOT_FOUND, the client adds the path that it has asked for. */
-  readonly instance?: string
   readonly [extension: string]: unknown
 }
 
@@ -30,7 +27,7 @@ export class ApiProblem extends Error {
   readonly mayTakeEffect: boolean
   /** The request is refused until an upgrade of the marketplace has ended. */
   readonly awaitsUpgrade: boolean
-  /** It has both of the fields above, even if the server is too old to send them. */
+  /** It has both of the fields above, even if a proxy or the client has made it. */
   readonly body: ProblemBody
   /** From the header Retry-After. */
   readonly retryAfterSeconds: number | undefined
@@ -42,9 +39,8 @@ export class ApiProblem extends Error {
     this.code = body.code ?? 'INTERNAL'
     this.detail = detail
     this.errors = body.errors ?? []
-    const older = factsInMessage(this.message, this.code)
-    this.mayTakeEffect = body.mayTakeEffect ?? older.mayTakeEffect ?? false
-    this.awaitsUpgrade = body.awaitsUpgrade ?? older.awaitsUpgrade ?? false
+    this.mayTakeEffect = body.mayTakeEffect ?? false
+    this.awaitsUpgrade = body.awaitsUpgrade ?? false
     this.body = { ...body, mayTakeEffect: this.mayTakeEffect, awaitsUpgrade: this.awaitsUpgrade }
     this.retryAfterSeconds = retryAfterSeconds
   }

@@ -44,10 +44,9 @@ export function leavesDoubt(result: AxiosResponse | ApiProblem): boolean {
   return result.body.code === undefined || result.mayTakeEffect
 }
 
-/** For a 500. Proxies and servers up to 0.4.0 send no field, and may have begun the write. */
-function hasUnknownOutcome(body: ProblemBody | null | undefined): boolean {
-  return body?.mayTakeEffect ?? (body?.code ?? 'INTERNAL') === 'INTERNAL'
-}
+/** For a 500. A proxy sends no such field, and may have passed the write on. */
+const hasUnknownOutcome = (body: ProblemBody | null | undefined): boolean =>
+  body?.mayTakeEffect ?? true
 
 type AttemptOptions = Pick<WatchOptions, 'server' | 'others' | 'probeIntervalMs'> & {
   readonly http: AxiosInstance

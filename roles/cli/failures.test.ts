@@ -23,11 +23,6 @@ describe('a hint', () => {
     expect(hintFor(new ApiProblem(504, { code: 'DEADLINE_EXCEEDED' }), prompt)).toBeUndefined()
   })
 
-  it('tells an older server by the path that it lacks', () => {
-    const problem = new ApiProblem(404, { code: 'ROUTE_NOT_FOUND', instance: '/v1/orders' })
-    expect(hintFor(problem, prompt)).toContain('has no orders yet')
-  })
-
   it('says when to try again', () => {
     expect(hintFor(new ApiProblem(429, { code: 'RATE_LIMITED' }, 12), prompt)).toContain('12 s')
   })

@@ -145,12 +145,6 @@ export function hintFor(
       return `See its state: ${typed(`purchase ${body.purchaseId}`)}${again}`
     }
     case 'ROUTE_NOT_FOUND':
-      if (/\/(orders|shipping|addresses|delivery)\b/.test(body.instance ?? '')) {
-        return `This server has no orders yet, or it is not one for ${context.role}s. Try again after its upgrade.`
-      }
-      if (/\/(marketplace|reports)\b/.test(body.instance ?? '')) {
-        return 'This server runs an older Agora. Try again after its upgrade.'
-      }
       return `Is this a server for ${context.role}s? Sellers and buyers have different ones.`
     case 'UNAVAILABLE':
       if (body.outage === true) {

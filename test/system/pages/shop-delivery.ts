@@ -1,7 +1,6 @@
 /** Addresses, postage and pickup, in the cart and at the checkout. */
 import type { Page } from 'playwright-core'
 import { expect, it } from 'vitest'
-import { AWAITS_UPGRADE } from '../../../common/errors.ts'
 import { usd } from '../../../operations/demo/people.ts'
 import { offer } from '../../e2e/checkout/market.ts'
 import { newBuyer, newSeller } from '../../e2e/people.ts'
@@ -213,7 +212,7 @@ export function deliveryTests(visit: () => Visit): void {
     const unknown = { status: 404, json: { code: 'ROUTE_NOT_FOUND' } }
     await page.route(/\/v1\/(orders|addresses)|\/shipping/, (route) => route.fulfill(unknown))
     // A page that repeated the request would get its delivery.
-    const tooEarly = { status: 503, json: { code: 'UNAVAILABLE', detail: AWAITS_UPGRADE } }
+    const tooEarly = { status: 503, json: { code: 'UNAVAILABLE', awaitsUpgrade: true } }
     await page.route('**/v1/cart/delivery', (route) => route.fulfill(tooEarly), { times: 1 })
     await follow(page, 'Check out')
     await giveAddress(page)
