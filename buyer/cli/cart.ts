@@ -74,7 +74,7 @@ export function addCartCommands(program: Command, context: () => Context): void 
     .action(() => changed((client) => client.mergeCart()))
   program
     .command('accept-prices')
-    .description('accept the current prices and names of the items, and the current postage')
+    .description('accept the current prices and names of the items, and the current shipping cost')
     .action(() => changed(async (client) => client.acceptPrices(await shownPrices(context()))))
 }
 
@@ -141,14 +141,14 @@ function rowsOf({ lines, sellers, delivery }: CartBody, decimals: number | undef
   return sellers.flatMap(({ name, itemIds, postage, freeFrom, pickup }) => {
     const own = rows.filter(({ itemId }) => itemIds.includes(itemId))
     const free = freeFrom && postage?.amount ? `, free from ${formatMoney(freeFrom, decimals)}` : ''
-    const how = pickup ? `Pickup at ${placeText(pickup)}` : `Postage${free}`
+    const how = pickup ? `Pickup at ${placeText(pickup)}` : `Shipping${free}`
     return [{ name: `From ${name}:` }, ...own, ...(postage ? [{ name: how, sum: postage }] : [])]
   })
 }
 
-/** ` with 5.00 USD of postage`, or nothing. Older servers name none. */
+/** ` with 5.00 USD of shipping`, or nothing. Older servers name none. */
 export function postageText(postage: Money | undefined, decimals: number | undefined): string {
-  return postage?.amount ? ` with ${formatMoney(postage, decimals)} of postage` : ''
+  return postage?.amount ? ` with ${formatMoney(postage, decimals)} of shipping` : ''
 }
 
 export function sayAddress({ delivery, sellers }: CartBody): void {
@@ -169,7 +169,7 @@ export function printCart(context: Context, cart: CartBody): void {
   if (cart.lines.length > 0) say(`Total ${total}${cart.saved ? ', saved' : ''}`)
   sayAddress(cart)
   if (cart.delivery === null && cart.lines.length > 0 && process.stdout.isTTY) {
-    say(`To see the postage, say where it goes: ${asTyped(context, 'deliver')}`)
+    say(`To see the shipping cost, say where it goes: ${asTyped(context, 'deliver')}`)
   }
   sayProblems(cart)
   for (const { itemId } of cart.problems.filter((one) => one.withdrawn || one.onHoliday)) {

@@ -91,5 +91,5 @@ async function askForAddress(): Promise<DeliveryRequest> {
     country: countryIn(await input({ message: 'Country', validate }, onStderr)) ?? '',
   }
   const contactRule = optionalFormText(recipientLimits.contact, '')
-  return { address, contact: await ask('Phone or e-mail for the carrier (optional)', contactRule) }
+  return { address, contact: await ask('Phone or email for the carrier (optional)', contactRule) }
 }

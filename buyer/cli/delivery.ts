@@ -31,13 +31,13 @@ const addressFlags = {
   region: ['--region <name>', 'the state or province, if the post needs it'],
   postalCode: ['--postal-code <code>', 'if there is one'],
   country: ['--country <country>', 'its code or its name'],
-  contact: ['--contact <text>', 'a phone number or an e-mail address, for the carrier'],
+  contact: ['--contact <text>', 'a phone number or an email address, for the carrier'],
 } as const
 
 export function addDeliveryCommands(program: Command, context: () => Context): void {
   const deliver = program
     .command('deliver')
-    .description('choose an address or pickup, and see the postage; without flags, it asks')
+    .description('choose an address or pickup, and see the shipping cost; without flags, it asks')
   for (const [flag, help] of Object.values(addressFlags)) deliver.option(flag, help)
   const fields = Object.keys(addressFlags)
   const addStore = (text: string, before: number[] = []) => [...before, wholeNumber(1)(text)]

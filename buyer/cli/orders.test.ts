@@ -39,8 +39,8 @@ describe('deliver', () => {
     const { run, sent } = await buyer(answers)
     const { said } = await run(`deliver ${flags}`)
     expect(sent.at(-1)).toEqual({ request: 'PUT /v1/cart/delivery', body })
-    expect(said).toMatch(/From Ann\\u001b\[2J:\n2-1 +Mug .*\n +Postage +5\.00 USD\n/)
-    expect(said).toContain('Total 17.00 USD with 5.00 USD of postage\nTo Ada, 1 Main St, Boston')
+    expect(said).toMatch(/From Ann\\u001b\[2J:\n2-1 +Mug .*\n +Shipping +5\.00 USD\n/)
+    expect(said).toContain('Total 17.00 USD with 5.00 USD of shipping\nTo Ada, 1 Main St, Boston')
   })
 
   it.each([
@@ -81,7 +81,7 @@ describe('buy', () => {
   it.each([
     ['a cart without a delivery', { delivery: null }],
     [
-      'a risen postage',
+      'a risen shipping cost',
       { pricesVersion: 'w', problems: [{ code: 'PRICE_ROSE', message: 'More' }] },
     ],
   ])('with a card file, neither asks about nor accepts %s', async (_what, fields) => {
@@ -165,7 +165,9 @@ it('purchases show the postage, and count it among what is refunded', async () =
   })
   const listed = await run('purchases')
   expect(listed.said).toMatch(/5\.00 USD +17\.00 USD +17\.00 USD/)
-  expect((await run('purchase p1')).said).toMatch(/postage +5\.00 USD\n.*for 5\.00 USD of postage/s)
+  expect((await run('purchase p1')).said).toMatch(
+    /shipping +5\.00 USD\n.*for 5\.00 USD of shipping/s,
+  )
 })
 
 it('purchases tell those that were cancelled or not paid from those that have failed', async () => {

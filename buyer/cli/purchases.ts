@@ -55,7 +55,7 @@ function cardText({ card }: PurchaseBody): string {
 }
 
 const postageColumn = {
-  ...moneyColumn<PurchaseBody>('postage', ({ postage }) => postage),
+  ...moneyColumn<PurchaseBody>('shipping', ({ postage }) => postage),
   mayDrop: true,
 }
 
@@ -239,7 +239,7 @@ function describePurchase(purchase: PurchaseBody, decimals: number | undefined):
     state: isOpen(purchase.state) ? `${purchase.state}: ${waitingFor(purchase)}` : purchase.state,
     ...(purchase.failure === null ? {} : { failure: purchase.failure.message }),
     lines,
-    ...(purchase.postage?.amount > 0 && { postage: formatMoney(purchase.postage, decimals) }),
+    ...(purchase.postage?.amount > 0 && { shipping: formatMoney(purchase.postage, decimals) }),
     total: formatMoney(purchase.total, decimals),
     ...(refunds.length > 0 && { refunds }),
     ...(reversals.length > 0 && { reversals }),

@@ -32,7 +32,7 @@ export function refundLines(
   const isReduction = refund.kind !== 'reversal' && adjustment && adjustment.amount > 0
   const parts = [
     ...lines.map(({ quantity, itemId }) => `${quantity} × ${itemId}`),
-    ...(postage ? [`${formatMoney(postage, decimals)} of postage`] : []),
+    ...(postage ? [`${formatMoney(postage, decimals)} of shipping`] : []),
     ...(isReduction ? ['a price reduction'] : []),
   ]
   const what = refund.kind === 'reversal' || parts.length === 0 ? '' : ` for ${parts.join(', ')}`

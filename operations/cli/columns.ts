@@ -41,7 +41,7 @@ export const accountColumns: readonly ShownColumn<body.ManagedAccountBody>[] = [
   figure('id', ({ id }) => id),
   { title: 'username', value: ({ username }) => username },
   { title: 'name', value: ({ name }) => name, mayCut: true },
-  { title: 'e-mail', value: ({ email }) => email ?? '', mayDrop: true },
+  { title: 'email', value: ({ email }) => email ?? '', mayDrop: true },
   timeColumn('since', ({ createdAt }) => createdAt),
   { title: 'standing', value: standingText },
 ]

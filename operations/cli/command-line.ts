@@ -42,7 +42,7 @@ export function addOfficeCommands(program: Command, duties: readonly Duty[] = []
   addOfficeCommand(
     program,
     'find <text...>',
-    'find accounts, items, purchases and orders by name, e-mail address or id',
+    'find accounts, items, purchases and orders by name, email address or id',
   ).action((words: string[], flags) =>
     runConnected(flags, async (connection) => (await views()).find(connection, words.join(' '))),
   )
@@ -53,7 +53,7 @@ export function addOfficeCommands(program: Command, duties: readonly Duty[] = []
 }
 
 export function addRecordCommands(program: Command): void {
-  addMailCommands(program.command('mail').description('show unsent mails, or send a test mail'))
+  addMailCommands(program.command('mail').description('show unsent emails, or send a test email'))
   addOperatorCommands(program.command('operators').description('say who may log in at the office'))
   addListCommand(program, 'record', 'show what operators have done, newest first')
     .addArgument(roleArgument('[role]'))
@@ -101,25 +101,25 @@ function addOperatorCommands(parent: Command): void {
 }
 
 function addMailCommands(parent: Command): void {
-  addListCommand(parent, 'outbox', 'list the mails that no mail server has taken').action((flags) =>
-    runConnected(flags, async (connection) => (await mail()).outbox(connection, flags)),
+  addListCommand(parent, 'outbox', 'list the emails that no mail server has taken').action(
+    (flags) => runConnected(flags, async (connection) => (await mail()).outbox(connection, flags)),
   )
   // An id may begin with a hyphen, and must not be taken for a flag.
-  addOfficeCommand(parent, 'show [id]', 'show a mail of the outbox (default: the newest)')
+  addOfficeCommand(parent, 'show [id]', 'show an email of the outbox (default: the newest)')
     .allowUnknownOption()
     .action((id: string | undefined, flags) =>
       runConnected(flags, async (connection) => (await mail()).show(connection, id)),
     )
-  addOfficeCommand(parent, 'resend [id]', 'send a mail again that was given up')
+  addOfficeCommand(parent, 'resend [id]', 'send an email again that was given up')
     .option('--all', 'all that were given up')
     .allowUnknownOption()
     .action((id: string | undefined, flags) =>
       runConnected(flags, async (connection) => (await mail()).resend(connection, id, flags)),
     )
-  addOfficeCommand(parent, 'due', 'list the mails that have yet to be sent').action((flags) =>
+  addOfficeCommand(parent, 'due', 'list the emails that have yet to be sent').action((flags) =>
     runConnected(flags, async (connection) => (await mail()).due(connection)),
   )
-  addOfficeCommand(parent, 'test', 'send a test mail to OPERATOR_EMAIL').action(async (flags) => {
+  addOfficeCommand(parent, 'test', 'send a test email to OPERATOR_EMAIL').action(async (flags) => {
     process.exitCode = await (await import('./test-mail.ts')).sendTestMail(flags)
   })
 }

@@ -57,7 +57,7 @@ async function find(connection: Connection, id: string | undefined): Promise<Kep
   const { items } = await readList({ limit }, (page) => listOutbox(connection.call(), page))
   const kept = items.find(({ messageId }) => bareId(messageId).startsWith(bareId(id ?? '')))
   if (kept === undefined) {
-    const message = id === undefined ? 'The outbox is empty.' : `The outbox has no mail ${id}.`
+    const message = id === undefined ? 'The outbox is empty.' : `The outbox has no email ${id}.`
     throw new AppError('ROUTE_NOT_FOUND', { message })
   }
   return kept
@@ -80,11 +80,12 @@ export async function resend(
   id: string | undefined,
   { all = false }: { readonly all?: boolean },
 ): Promise<void> {
-  if (all === (id !== undefined)) throw new UsageError('Name a mail of the outbox, or give --all.')
+  if (all === (id !== undefined))
+    throw new UsageError('Name an email of the outbox, or give --all.')
   const mails = all ? await findResendable(connection) : [await find(connection, id)]
   for (const { messageId } of mails) await resendMail(connection.call(), { messageId })
   const resent = mails.map(({ messageId }) => messageId)
-  printResult(connection, { resent }, `Sending ${counted(resent.length, 'mail')} again.`)
+  printResult(connection, { resent }, `Sending ${counted(resent.length, 'email')} again.`)
 }
 
 /** Oldest first. */
@@ -97,7 +98,7 @@ async function findResendable(connection: Connection): Promise<KeptMailBody[]> {
 export async function due(connection: Connection): Promise<void> {
   const found = await listDueMails(connection.call())
   const { items, count } = found
-  printTable(connection, found, items, dueColumns, 'No mail waits to be sent.')
+  printTable(connection, found, items, dueColumns, 'No email waits to be sent.')
   if (count > items.length && !connection.json) say(`These are ${items.length} of ${count}.`)
   sayMissing(found)
 }

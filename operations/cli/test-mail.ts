@@ -13,7 +13,7 @@ export async function sendTestMail({ dataDir, json = false }: OfficeFlags): Prom
   const cluster = plannedCluster(dataDir)
   const route = routeOf(cluster.config)
   if (typeof route === 'string') {
-    say(`No mail was sent, because ${route} is not set. Set it in .env: docs/operating/mail.md`)
+    say(`No email was sent, because ${route} is not set. Set it in .env: docs/operating/mail.md`)
     return exitCodes.usage
   }
   const { signal } = new AbortController()
@@ -21,10 +21,10 @@ export async function sendTestMail({ dataDir, json = false }: OfficeFlags): Prom
     senderOf(route, office)(testLetter, signal),
   )
   if (delivery.kind !== 'sent') {
-    say(`The mail to ${route.to} has failed. ${hideSecrets(delivery.problem)}`)
+    say(`The email to ${route.to} has failed. ${hideSecrets(delivery.problem)}`)
     say('Check SMTP_URL, MAIL_FROM and OPERATOR_EMAIL. ./agora doctor may say more.')
     return exitCodes.error
   }
-  printResult({ json }, { to: route.to }, `The mail server has taken a test mail to ${route.to}.`)
+  printResult({ json }, { to: route.to }, `The mail server has taken a test email to ${route.to}.`)
   return exitCodes.ok
 }

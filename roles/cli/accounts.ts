@@ -68,7 +68,7 @@ function addLoginCommands(program: Command, context: () => Context): void {
 
   program
     .command('login <username>')
-    .description('log in, also with your e-mail address; asks for the password')
+    .description('log in, also with your email address; asks for the password')
     .option('--password-file <file>', passwordFileHelp)
     .option('--stay', 'stay logged in: the session ends after 30 idle days')
     .addHelpText(

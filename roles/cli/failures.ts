@@ -94,7 +94,7 @@ export function hintFor(
     case 'ACCOUNT_RESTRICTED':
       return `See your account: ${typed('whoami')}`
     case 'LINK_INVALID':
-      return 'Ask for a new mail, and use the link in the latest one.'
+      return 'Ask for a new email, and use the link in the latest one.'
     case 'PAGE_NOT_FOUND':
       return `The pages of this marketplace: ${typed('about')}`
     case 'RATE_LIMITED':

@@ -48,10 +48,12 @@ export function addRefund(orders: Command, run: WithOrders<Refunder>, shown: Com
   const command = orders
     .command('refund', shown)
     .argument(...orderOperand)
-    .description('refund units of an order, postage, or an amount; an item may be named by its SKU')
+    .description(
+      'refund units of an order, shipping, or an amount; an item may be named by its SKU',
+    )
   for (const option of refundOptions()) command.addOption(option)
   command
-    .option('--postage <amount>', 'so much of the postage')
+    .option('--postage <amount>', 'so much of the shipping')
     .option('--restock', 'put the units back on sale')
     .option('--reason <text>', 'why; the buyer sees it')
     .action((id: number, flags: RefundFlags) =>

@@ -176,7 +176,7 @@ function addTrack(orders: Command, run: WithOrders<Shipper>): void {
     .command('track')
     .argument(...orderOperand)
     .argument('[parcel]', 'its number in the order, if there are several', wholeNumber(1))
-    .description("correct a parcel's carrier or tracking number; the buyer gets a mail")
+    .description("correct a parcel's carrier or tracking number; the buyer gets an email")
     .option('--carrier <name>', 'who carries the parcel')
     .option('--tracking <number>', "the carrier's number for it")
     .action((id: number, given: number | undefined, { carrier, tracking }) =>

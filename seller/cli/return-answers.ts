@@ -56,7 +56,7 @@ export function addReturnAnswers(orders: Command, run: WithOrders<Refunder>): vo
     .description('refund the units of a return')
     .option('--answer <text>', 'for the buyer')
     .option('--restock', 'put the units back on sale')
-    .option('--postage', 'refund the postage, too')
+    .option('--postage', 'refund the shipping, too')
     .option(
       '--amount <amount>',
       'refund this instead of the price. The buyer keeps the units, so --restock is refused, and ' +

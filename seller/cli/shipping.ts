@@ -26,7 +26,7 @@ type LocalZones = NonNullable<ShippingRequest['localZones']>
 export function addShippingCommand(program: Command, context: () => Context): void {
   const shipping = program
     .command('shipping')
-    .description('show or set where you ship to, the postage, and where buyers can collect')
+    .description('show or set where you ship to, the rates, and where buyers can collect')
     .addHelpText(
       'after',
       examples(
@@ -141,7 +141,7 @@ function addSet(shipping: Command, context: () => Context): void {
   shipping
     .command('set')
     .argument(...countries)
-    .description('set the postage for these countries')
+    .description('set the shipping rates for these countries')
     .requiredOption('--first <amount>', 'for the first unit of an order')
     .option('--further <amount>', 'for each further unit', '0')
     .option('--free-from <amount>', 'goods of this total are shipped for free')

@@ -95,7 +95,7 @@ export async function show(connection: Connection, named: Named): Promise<void> 
     [account.role]: `${account.username} (id ${account.id})`,
     name: account.name,
     since: shownTime(account.createdAt),
-    'e-mail': account.email ?? 'none',
+    email: account.email ?? 'none',
     ...(account.pendingEmail && { unconfirmed: account.pendingEmail }),
     ...(account.formerEmails.length > 0 && { formerly: account.formerEmails.join(', ') }),
     ...(account.tier && { tier: account.tier }),

@@ -121,7 +121,7 @@ function addAccountCommands(parent: Command): void {
     'why; its holder sees it',
   )
   add('reinstate', 'reinstate', 'end a suspension').option(...forAuditLog)
-  addOfficeCommand(parent, 'recover', 'give a stolen account back to a former e-mail address')
+  addOfficeCommand(parent, 'recover', 'give a stolen account back to a former email address')
     .addArgument(roleArgument())
     .argument('<username>')
     .argument('<address>', 'one that `accounts show` lists')
@@ -145,7 +145,7 @@ function addAccountCommands(parent: Command): void {
         (await lookAlikes()).accept(connection, username, flags),
       ),
     )
-  addOfficeCommand(parent, 'find <text>', 'find accounts by username, e-mail address or id').action(
+  addOfficeCommand(parent, 'find <text>', 'find accounts by username, email address or id').action(
     (text: string, flags) =>
       runConnected(flags, async (connection) => (await accounts()).find(connection, text)),
   )

@@ -121,7 +121,7 @@ function addLegalCommands(parent: Command): void {
     .option('--name <name>', "the marketplace's legal name")
     .option('--address <lines...>', 'the lines of its address, each in quotes')
     .option('--tax-id <id>', "such as a VAT number; '' removes it")
-    .option('--tax-percent <rate>', 'the tax that its prices and postage include', percent)
+    .option('--tax-percent <rate>', 'the tax that its prices and shipping include', percent)
     .action((flags) =>
       runConnected(flags, async (connection) => (await details()).setLegal(connection, flags)),
     )

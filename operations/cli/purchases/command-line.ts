@@ -90,7 +90,7 @@ function addDecisions(program: Command): void {
     'refund a return, even one that is declined or paid in part',
   )
     .option('--restock', 'put the units back on sale')
-    .option('--postage', 'refund the postage, too')
+    .option('--postage', 'refund the shipping, too')
     .option(
       '--amount <amount>',
       'refund this instead of the price. The buyer keeps the units, so --restock is refused',
@@ -99,12 +99,12 @@ function addDecisions(program: Command): void {
   // `./agora refund` does this, too. It stays for the scripts that use it.
   decide
     .command('refund', { hidden: true })
-    .description('refund an amount, or a part of the postage; for units: ./agora refund')
+    .description('refund an amount, or a part of the shipping; for units: ./agora refund')
     .argument('<order>', 'its number', wholeNumber(1))
     .addOption(dataDirOption())
     .option('--json', 'print the result as JSON')
     .option('--amount <amount>', 'without units, such as for a scratch')
-    .option('--postage <amount>', 'so much of the postage')
+    .option('--postage <amount>', 'so much of the shipping')
     .option('--reason <text>', 'why; the buyer and the seller see it')
     .action((id: number, { amount, postage, reason: remark, ...flags }) =>
       runConnected(flags, async (to) =>

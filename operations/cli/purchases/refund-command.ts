@@ -42,7 +42,7 @@ const help = `
 Examples:
   ./agora refund 12 --shipped 2-1=1 --restock   one unit of order 12
   ./agora refund 12 --amount 2-1=3              3.00 off one of its lines
-  ./agora refund 12 --postage 4.50              4.50 of its postage
+  ./agora refund 12 --postage 4.50              4.50 of its shipping
   ./agora refund PURCHASE                       all that is left of a purchase
 
 To see what is left: ./agora decide show ORDER, or ./agora find PURCHASE`
@@ -52,7 +52,7 @@ export function addRefundCommand(program: Command): void {
     .argument('<order|purchase>', "an order's number, or a purchase's id")
     .option(
       '--postage <amount|seller>',
-      'of an order: so much of its postage. Of a purchase: all the postage of this seller, as in ' +
+      'of an order: so much of its shipping. Of a purchase: all the shipping of this seller, as in ' +
         '7 or nord/3; may be repeated',
       collect(String),
     )

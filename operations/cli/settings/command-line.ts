@@ -19,7 +19,7 @@ export function addSettingsCommands(program: Command): void {
     runConnected(flags, async (connection) => (await settings()).show(connection)),
   )
   addOfficeCommand(parent, 'set', 'change some settings; all servers follow within seconds')
-    .option('--name <name>', "the name in pages and mails; '': the default")
+    .option('--name <name>', "the name in pages and emails; '': the default")
     .option('--colour <colour>', "of buttons and links, as in '#0b6e4f'; '': the default")
     .option(
       '--category <number=name>',

@@ -25,7 +25,7 @@ export async function checkMail(config: ClusterConfig, waitMs = WAIT_MS): Promis
   const { smtp } = config.mail
   const server = smtp && (await checkServer(smtp, waitMs))
   return [
-    server ?? ok(subject, 'SMTP_URL is not set, so mails stay in the outbox'),
+    server ?? ok(subject, 'SMTP_URL is not set, so emails stay in the outbox'),
     ...checkOperator(config, server),
     ...mailWarnings(config).map((text) => warning(subject, text.replace(/\.$/, ''), page)),
   ]
@@ -36,7 +36,7 @@ function checkOperator(config: ClusterConfig, server: Finding | undefined): Find
   const { operatorEmail: to, clusterSecret } = config
   if (to === undefined) return []
   const unsent = (why: string, advice: string): Finding[] => [
-    warning(subject, `OPERATOR_EMAIL is set, but no mail goes out from here: ${why}`, advice),
+    warning(subject, `OPERATOR_EMAIL is set, but no email goes out from here: ${why}`, advice),
   ]
   if (server === undefined) return unsent('SMTP_URL is not set', `set it and MAIL_FROM; ${page}`)
   if (parsePart(clusterSecret) !== undefined) {
@@ -44,7 +44,7 @@ function checkOperator(config: ClusterConfig, server: Finding | undefined): Find
     return unsent('this machine has only a part of CLUSTER_SECRET', advice)
   }
   if (server.level !== 'ok') {
-    const found = `OPERATOR_EMAIL is set, but mail to ${to} may fail for the same reason`
+    const found = `OPERATOR_EMAIL is set, but email to ${to} may fail for the same reason`
     return [warning(subject, found, 'to try it: ./agora mail test')]
   }
   return [ok(subject, `the operator is told at ${to}; to try it: ./agora mail test`)]

@@ -51,7 +51,7 @@ export async function init(flags: InitFlags, folder = dirname(settingsPath)): Pr
   if (backups?.store.kind === 'folder') makeBackupFolder(backups.store.path)
   if (!flags.sharedStore) await refuseUsedStore(config)
   const warnings = [...(await backupWarnings(config, folder)), ...serviceWarnings(folder)]
-  if (config.mail.smtp === undefined) warnings.push('Without SMTP_URL, no mails are sent.')
+  if (config.mail.smtp === undefined) warnings.push('Without SMTP_URL, no emails are sent.')
   const keyFile = { path: at(fileNames.key), text: keyText, isSecret: true }
   writeAll([
     { path: at('.env'), text: settingsText(answers, unasked), isSecret: true },

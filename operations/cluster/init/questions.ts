@@ -40,7 +40,7 @@ export const hostIn = (answer = ''): string =>
 export const questions: Readonly<Record<Topic, Question>> = {
   name: {
     flag: '--name <name>',
-    help: 'the name in pages and mails',
+    help: 'the name in pages and emails',
     prompt: 'Name of the marketplace:',
     variables: ['SHOP_NAME'],
     isRequired: true,
@@ -77,15 +77,15 @@ export const questions: Readonly<Record<Topic, Question>> = {
   },
   mailFrom: {
     flag: '--mail-from <address>',
-    help: 'the sender of mails (default: shop@SHOP)',
-    prompt: 'Sender of mails:',
+    help: 'the sender of emails (default: shop@SHOP)',
+    prompt: 'Sender of emails:',
     variables: ['MAIL_FROM'],
     isAsked: hasMail,
     usual: ({ shop }) => `shop@${hostIn(shop).replace(/^www\.|:\d+$/g, '')}`,
   },
   operatorEmail: {
     flag: '--operator-email <address>',
-    help: 'gets a mail when something waits or is wrong',
+    help: 'gets an email when something waits or is wrong',
     prompt: 'Your own address, for warnings (or nothing):',
     variables: ['OPERATOR_EMAIL'],
     isAsked: hasMail,

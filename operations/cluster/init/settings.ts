@@ -48,7 +48,7 @@ function sections(answers: Answers, unasked: Unasked): Record<string, Settings> 
       HTTPS_AUTHORITY: unasked.isLocalAuthority ? 'local' : '',
       TRUSTED_PROXIES: 'loopback',
     },
-    'Mail.': { SMTP_URL: smtpUrl, MAIL_FROM: mailFrom, OPERATOR_EMAIL: operatorEmail },
+    'Email.': { SMTP_URL: smtpUrl, MAIL_FROM: mailFrom, OPERATOR_EMAIL: operatorEmail },
     'Backups. This key cannot decrypt them: only your key file can.': {
       ...(hasBucket(answers) ? bucket : { BACKUP_DIR: backups && resolve(expandHome(backups)) }),
       BACKUP_KEY: backups && unasked.backupKey,

@@ -23,7 +23,7 @@ export function addEmailCommands(program: Command, context: () => CliContext): v
 function addAddressCommands(program: Command, context: () => CliContext): void {
   program
     .command('email')
-    .description('show your e-mail address')
+    .description('show your email address')
     .action(async () => printEmail(context(), await context().client.email()))
 
   program
@@ -40,7 +40,7 @@ function addAddressCommands(program: Command, context: () => CliContext): void {
 
   program
     .command('confirm-email')
-    .description('confirm your e-mail address; asks for the link in the mail')
+    .description('confirm your email address; asks for the link in the email')
     .option('--link-file <file>', linkFileHelp)
     .action(async ({ linkFile }) => {
       const token = await readLinkToken(context(), linkFile)
@@ -51,12 +51,12 @@ function addAddressCommands(program: Command, context: () => CliContext): void {
           const login = asTyped(context(), 'login ADDRESS')
           throw new UsageError(`Log in to the account that has signed up with it first: ${login}`)
         })
-      printResult(context(), { confirmed: true }, 'Confirmed your e-mail address.')
+      printResult(context(), { confirmed: true }, 'Confirmed your email address.')
     })
 
   program
     .command('remove-email')
-    .description('remove your e-mail address; asks for the password')
+    .description('remove your email address; asks for the password')
     .option('--password-file <file>', passwordFileHelp)
     .action(async ({ passwordFile }) => {
       const password = await readSecret('Password', secretFrom(context(), passwordFile))
@@ -68,7 +68,7 @@ function addAddressCommands(program: Command, context: () => CliContext): void {
 function printEmail(context: CliContext, email: EmailBody): void {
   const { address, pending, signedUpWith } = email
   const typed = (words: string): string => asTyped(context, words)
-  const none = `You have no e-mail address, so you cannot reset a forgotten password.\nSet one: ${typed('set-email ADDRESS')}`
+  const none = `You have no email address, so you cannot reset a forgotten password.\nSet one: ${typed('set-email ADDRESS')}`
   const lines = [
     ...(address === null ? [] : [`Mails go to ${address}.`]),
     ...(pending === null
@@ -85,7 +85,7 @@ function printEmail(context: CliContext, email: EmailBody): void {
 function addResetCommands(program: Command, context: () => CliContext): void {
   program
     .command('forgot-password <username>')
-    .description('ask for a link that resets the password; your e-mail address works, too')
+    .description('ask for a link that resets the password; your email address works, too')
     .addHelpText('after', examples('forgot-password ann', 'forgot-password ann@example.com'))
     .action(async (usernameOrEmail: string) => {
       await context().client.askForPasswordReset({ usernameOrEmail })
@@ -98,7 +98,7 @@ function addResetCommands(program: Command, context: () => CliContext): void {
 
   program
     .command('reset-password')
-    .description('set a new password, and end all sessions; asks for the link in the mail')
+    .description('set a new password, and end all sessions; asks for the link in the email')
     .option('--link-file <file>', linkFileHelp)
     .option('--new-password-file <file>', 'read the new password from the first line of this file')
     .action(async ({ linkFile, newPasswordFile }) => {

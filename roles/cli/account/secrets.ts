@@ -28,11 +28,11 @@ export async function readNewPassword(question: string, source: SecretSource): P
 /** Takes the whole link, or only its token. */
 export async function readLinkToken(asking: Asking, file: string | undefined): Promise<string> {
   const source = secretFrom(asking, file, '--link-file FILE')
-  const pasted = (await readSecret('Paste the link from the mail', source)).trim()
+  const pasted = (await readSecret('Paste the link from the email', source)).trim()
   const token = /(?:^|#token=)([\w-]+)>?$/.exec(pasted)?.[1]
   if (token === undefined) {
     throw new UsageError(
-      'This is not the link from the mail. It ends with #token= and a long code.',
+      'This is not the link from the email. It ends with #token= and a long code.',
     )
   }
   return token

@@ -74,7 +74,7 @@ function rowsOf(document: DocumentBody): Row[] {
     const amount = { ...line.price, amount: line.quantity * line.price.amount }
     return { what: name, ...line, amount }
   })
-  const shipping = postage.amount > 0 ? [{ what: 'Postage', amount: postage }] : []
+  const shipping = postage.amount > 0 ? [{ what: 'Shipping', amount: postage }] : []
   return [...goods, ...shipping, ...adjustmentRows(document), { what: 'Total', amount: total }]
 }
 

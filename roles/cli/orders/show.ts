@@ -106,7 +106,7 @@ export function describeOrder(
     ...(shippingMethod && { 'wished method': shippingMethod }),
     ...(order.note && { note: order.note }),
     lines: order.lines.map((line) => lineText(line, decimals)),
-    postage: formatMoney(order.postage, decimals),
+    shipping: formatMoney(order.postage, decimals),
     total: formatMoney(order.total, decimals),
     ...(refunded.amount > 0 && { refunded: formatMoney(refunded, decimals) }),
     ...(order.refunding && { 'being refunded': formatMoney(order.refunding, decimals) }),

@@ -29,7 +29,7 @@ export function addBankCommand(program: Command, context: () => Context): void {
   bank
     .command('set')
     .argument('<number...>', 'an IBAN, or the number at its bank; spaces do not count')
-    .description('replace it; asks for the password, and sends you a mail')
+    .description('replace it; asks for the password, and sends you an email')
     .requiredOption('--holder <name>', 'whose account it is')
     .option('--bank-code <code>', 'a BIC, a routing number or a sort code')
     .option('--password-file <file>', passwordFileHelp)
@@ -86,7 +86,7 @@ export function addLegalCommand(program: Command, context: () => Context): void 
     .option('--name <name>', 'your legal name')
     .option('--address <lines...>', 'the lines of your address, each in quotes')
     .option('--tax-id <id>', "such as a VAT number; '' removes it")
-    .option('--tax-percent <rate>', 'the tax that your prices and postage include', percent)
+    .option('--tax-percent <rate>', 'the tax that your prices and shipping include', percent)
     .action(async ({ address, ...given }) => {
       const { client } = context()
       const changes = { ...given, ...(address && { addressLines: address }) }
@@ -113,6 +113,6 @@ export function describeLegal({ name, addressLines, taxId, taxPercent }: LegalDe
     name,
     address: addressLines,
     ...(taxId && { 'tax id': taxId }),
-    tax: `${taxPercent} %, included in prices and postage`,
+    tax: `${taxPercent} %, included in prices and shipping`,
   })
 }

@@ -229,7 +229,7 @@ it('a refused address is given up until the operator resends, and one that hangs
 
   mailbox.answer = () => undefined
   const resent = await command(cluster, 'mail', 'resend', '--all')
-  expect(resent.stdout).toBe('Sending 1 mail again.\n')
+  expect(resent.stdout).toBe('Sending 1 email again.\n')
   expect((await mailbox.waitFor(gone, 'For nobody')).text).toBe(givenUp.text)
   expect((await readOutbox(cluster)).filter(({ isGivenUp }) => isGivenUp)).toEqual([])
 })

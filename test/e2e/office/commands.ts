@@ -206,7 +206,7 @@ function marketplaceCommands(market: () => Market): void {
     const { text } = await waitInOutbox(market(), email)
     const row = (await said('mail', 'outbox')).split('\n').find((line) => line.includes(email))
     expect(await said('mail', 'show', row?.split(' ')[0] ?? '')).toContain(text.trim())
-    expect(await run('mail', 'show', '-none!')).toMatchObject(refused(4, 'has no mail'))
+    expect(await run('mail', 'show', '-none!')).toMatchObject(refused(4, 'has no email'))
     await eventually(async () => expect((await json('mail', 'due')).items).toEqual([]))
   })
 }

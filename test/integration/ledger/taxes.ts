@@ -95,7 +95,7 @@ export function taxTests(open: Open): void {
       'ITEM UNITS PRICE AMOUNT TAX RATE',
       'Mug 1 11.90 USD 11.90 USD 19 %',
       'Book 2 10.70 USD 21.40 USD 7 %',
-      'Postage 5.00 USD',
+      'Shipping 5.00 USD',
       'Total 38.30 USD',
       'The total includes 3.80 USD of tax:',
       'TAX RATE NET TAX TOTAL',
