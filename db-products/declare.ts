@@ -3,8 +3,8 @@
  * and with a route. votes/calls.ts is a short example.
  */
 import { declarersFor } from '../replication/replica/declarations.ts'
-import type { Route } from './groups/route.ts'
-import type { SellerIndexes } from './items/finding/seller-indexes.ts'
+import type { Route } from './route.ts'
+import type { SellerIndexes } from './browsing/finding/seller-indexes.ts'
 import type { SaleTerms } from './ledger/worth.ts'
 import type { PictureStore } from './pictures/store.ts'
 import type { IndexFollower } from './search/follower.ts'

@@ -10,7 +10,7 @@ import { examplePriceSql, portalsGroupProto, productsProto } from './api.ts'
 import { productsApplication } from './application.ts'
 import type { ProductsCommand } from './calls.ts'
 import type { ProductsReplicaConfig } from './config.ts'
-import { consortiumProto } from './consortium/books.ts'
+import { consortiumProto } from './groups/books.ts'
 import { watchBucket } from './pictures/watch.ts'
 import { productsService } from './service.ts'
 

@@ -1,6 +1,6 @@
 /** The records of the views that a products group shows to `./agora audit`. */
 import type { Amounts, SomeAmounts } from '../../common/ledger/entries.ts'
-import type { TradeRow } from '../consortium/tables.ts'
+import type { TradeRow } from '../trades/tables.ts'
 import type { ItemRow } from '../items/tables.ts'
 import type { EntryRow, OrderBooksRow, PartnerPaymentRow } from '../ledger/tables.ts'
 import type { Return, SellerOrderRow, Shipment } from '../orders/tables.ts'

@@ -12,9 +12,9 @@ import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { evidence, ofTrade, tradeShapes } from './fields.ts'
 import { asJson, fromJson } from './messages.ts'
-import { hasUnacknowledgedRefunds, takeOwnersWord } from './repaying.ts'
-import { type TradeLine, type TradeParcel, trades } from './tables.ts'
-import { buyingKey, putTrade, type Trade, tradeView } from './trades.ts'
+import { hasUnacknowledgedRefunds, takeOwnersWord } from '../refunds/trades.ts'
+import { type TradeLine, type TradeParcel, trades } from '../trades/tables.ts'
+import { buyingKey, putTrade, type Trade, tradeView } from '../trades/trades.ts'
 
 const holdAnswer = ofTrade.extend({
   evidence,

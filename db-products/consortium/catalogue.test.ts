@@ -5,7 +5,7 @@ import { apply } from '../calls.fixture.ts'
 import type { CommandNamed } from '../calls.ts'
 import { items } from '../items/tables.ts'
 import type { Offer, OfferedItem } from './fields.ts'
-import { catalogues, offers } from './tables.ts'
+import { catalogues, offers } from '../trades/tables.ts'
 
 const camera: Offer = { name: 'Camera', keywords: [], condition: 'new', price: 900, quantity: 3 }
 

@@ -8,7 +8,7 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { type ItemRow, items } from '../items/tables.ts'
 import { Step } from '../step.ts'
 import { copyKeyOf, withdraw } from './copies.ts'
-import { type CatalogueRow, catalogues, type OfferRow, offers } from './tables.ts'
+import { type CatalogueRow, catalogues, type OfferRow, offers } from '../trades/tables.ts'
 
 const SWEPT_AT_ONCE = 500
 /** For a partner that no server follows any more. Otherwise its follower says so sooner. */

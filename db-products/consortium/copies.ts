@@ -12,7 +12,7 @@ import { joinListing, leaveListing, withWords } from '../items/listings.ts'
 import { newRow } from '../items/new-item.ts'
 import { itemAt, type ItemRow, items, listings } from '../items/tables.ts'
 import type { OfferChange, OfferedItem } from './fields.ts'
-import { type CatalogueRow, type OfferRow, offers } from './tables.ts'
+import { type CatalogueRow, type OfferRow, offers } from '../trades/tables.ts'
 
 /** A copy takes room in the memory of every replica. With long texts, it counts as several. */
 const CHARACTERS_PER_COPY = 50

@@ -7,7 +7,7 @@ import { isPictureHash } from '../../common/pictures.ts'
 import { marketplaceNamePattern, monthPattern } from '../../common/trades.ts'
 import { integer } from '../../replication/replica/requests.ts'
 import * as field from '../fields.ts'
-import { olderLimits } from './older-offer.ts'
+import { olderLimits } from '../items/older-offer.ts'
 
 export const partner = z.string().regex(marketplaceNamePattern)
 export const month = z.string().regex(monthPattern)

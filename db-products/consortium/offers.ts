@@ -10,7 +10,7 @@ import { copyKeyOf, takeChange } from './copies.ts'
 import { ascii, count, offerChange, partner, tradeShapes } from './fields.ts'
 import { asJson, fromJson } from './messages.ts'
 import { rosterIn } from './roster.ts'
-import { type CatalogueRow, catalogues, offers } from './tables.ts'
+import { type CatalogueRow, catalogues, offers } from '../trades/tables.ts'
 
 const catalogueStep = z.object({
   partner,

@@ -8,8 +8,8 @@ import { isReachable, newCatalogue } from './catalogue.ts'
 import { month, partner } from './fields.ts'
 import { asJson, fromJson } from './messages.ts'
 import { findRoster } from './roster.ts'
-import { catalogues, trades } from './tables.ts'
-import { heldBy, type Trade } from './trades.ts'
+import { catalogues, trades } from '../trades/tables.ts'
+import { heldBy, type Trade } from '../trades/trades.ts'
 
 /** A page of large trades has fewer. */
 export const TRADES_PER_PAGE = 200

@@ -33,8 +33,15 @@ import {
   type TradeLine,
   type TradeRow,
   trades,
-} from './tables.ts'
-import { cancelUnits, deliveredOf, postageOwed, putTrade, sellingKeyOf, tradeAt } from './trades.ts'
+} from '../trades/tables.ts'
+import {
+  cancelUnits,
+  deliveredOf,
+  postageOwed,
+  putTrade,
+  sellingKeyOf,
+  tradeAt,
+} from '../trades/trades.ts'
 
 const ownRefund = z.object({ refundId: field.purchaseId, sellerId: field.accountId })
 const newRefund = ownRefund.extend({

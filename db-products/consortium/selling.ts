@@ -22,7 +22,7 @@ import { command } from '../declare.ts'
 import { areManyLines } from '../fields.ts'
 import { findItem } from '../items/rows.ts'
 import { type ItemRow, items } from '../items/tables.ts'
-import { asOffered } from '../office/hidden.ts'
+import { asOffered } from '../items/hidden.ts'
 import {
   confirm,
   hold,
@@ -40,9 +40,9 @@ import { estimateItems } from '../items/weights.ts'
 import { withdrawOffers } from './catalogue.ts'
 import { count, evidence, month, ofTrade, partner, tradeShapes } from './fields.ts'
 import { asJson, fromJson } from './messages.ts'
-import { olderOfferOf } from './older-offer.ts'
+import { olderOfferOf } from '../items/older-offer.ts'
 import { takeRefunds } from './refunds.ts'
-import { type TradeKey, type TradeParcel, type TradeRow, trades } from './tables.ts'
+import { type TradeKey, type TradeParcel, type TradeRow, trades } from '../trades/tables.ts'
 import {
   heldBy,
   newTrade,
@@ -51,7 +51,7 @@ import {
   tradeAt,
   tradeView,
   wordsHashOf,
-} from './trades.ts'
+} from '../trades/trades.ts'
 
 const holdRequest = ofTrade.extend({
   evidence,

@@ -7,7 +7,7 @@ import { rewriteTraces, traceCursor } from '../../replication/state-machine/trac
 import { command, query } from '../declare.ts'
 import * as field from '../fields.ts'
 import type { GetOpenBusinessRequest, OpenBusiness__Output } from '../gen/index.ts'
-import type { ProductGroup } from '../groups/route.ts'
+import type { ProductGroup } from '../route.ts'
 import { IS_DISPUTED } from '../orders/tables.ts'
 import { eraseWords, rowCursor } from './erase.ts'
 import { tracesOf } from './traces.ts'

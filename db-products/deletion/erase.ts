@@ -15,7 +15,7 @@ import { reservations } from '../reservations/tables.ts'
 import { shipping } from '../shipping/tables.ts'
 import { Step } from '../step.ts'
 import { stores } from '../stores/tables.ts'
-import { ERASED, erasedPlace, withoutWords } from './words.ts'
+import { ERASED, erasedPlace, withoutWords } from '../orders/erased.ts'
 
 /** Empty to begin. Then `o` with the time and the id of an order, or `r` and a reservation. */
 export const rowCursor = z.string().regex(/^(|o\d{1,15}-\d{1,16}|r[\x21-\x7e]{0,200})$/, {

@@ -7,7 +7,7 @@ import type { OrderView } from '../orders/messages.ts'
 import { sellerOrders } from '../orders/tables.ts'
 import type { PickupPlace } from '../shipping/tables.ts'
 import { stores } from '../stores/tables.ts'
-import { ERASED, erasedPlace, updateWithoutWords, withoutWords } from './words.ts'
+import { ERASED, erasedPlace, updateWithoutWords, withoutWords } from '../orders/erased.ts'
 
 export function tracesOf(erased: readonly Addressee[], tables: TableSession): Traces {
   const isErased = (role: Addressee['role'], id: number | null | undefined): boolean =>

@@ -12,7 +12,7 @@ import {
   pageChangesMax,
 } from '../../replication/feed/client.ts'
 import { isWithinState } from '../../replication/feed/cursor.ts'
-import { thoseThatAnswer } from './ask.ts'
+import { thoseThatAnswer } from '../ask-groups.ts'
 import type { HomeOf } from './homes.ts'
 
 const separator = '~'

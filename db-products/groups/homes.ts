@@ -3,8 +3,8 @@ import type { Deadline } from '../../common/deadline.ts'
 import { HOUSE_SELLER } from '../../common/ids.ts'
 import { LruMap } from '../../common/lru-map.ts'
 import { groupOfNewSeller } from '../../common/product-groups.ts'
-import { firstFound } from './ask.ts'
-import type { ProductGroup } from './route.ts'
+import { firstFound } from '../ask-groups.ts'
+import type { ProductGroup } from '../route.ts'
 
 /** Resolves with the number of the group. */
 export type HomeOf = (sellerId: number, deadline: Deadline) => Promise<number>

@@ -16,7 +16,7 @@ import type {
   PutOrderRequest,
   Revision__Output as Revision,
 } from '../portals/gen/index.ts'
-import { orNothing } from './ask.ts'
+import { orNothing } from '../ask-groups.ts'
 
 type Group = Omit<GroupClient<PartnersDefinition>, 'close'>
 type Options = { readonly deadline: Deadline }

@@ -2,7 +2,7 @@ import { expect, expectTypeOf, it } from 'vitest'
 import type { Deadline } from '../../common/deadline.ts'
 import { itemId } from '../../common/ids.ts'
 import { slotStart } from '../../common/product-groups.ts'
-import type { ProductGroup, Routes } from './route.ts'
+import type { ProductGroup, Routes } from '../route.ts'
 import { type Products, routeProducts } from './router.ts'
 
 const options = { deadline: { atUnixMs: Infinity } as Deadline }

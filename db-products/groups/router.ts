@@ -2,9 +2,9 @@
 import type { Deadline } from '../../common/deadline.ts'
 import { groupOfItem, groupOfNumber } from '../../common/product-groups.ts'
 import { productsCalls } from '../calls.ts'
-import { groupAt } from './ask.ts'
+import { groupAt } from '../ask-groups.ts'
 import type { HomeOf } from './homes.ts'
-import type { DecidingField, ProductGroup } from './route.ts'
+import type { DecidingField, ProductGroup } from '../route.ts'
 
 type Calls = typeof productsCalls
 type RoutedName = {

@@ -16,7 +16,7 @@ import {
 import { groupOfNumber, slotStart } from '../../common/product-groups.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
-import { nextOlderOffer, type Words } from '../consortium/older-offer.ts'
+import { nextOlderOffer, type Words } from './older-offer.ts'
 import { itemAt, type ItemRow, items, type ListingRow, listings } from './tables.ts'
 import { refuseField } from './outcomes.ts'
 

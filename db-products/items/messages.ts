@@ -13,7 +13,7 @@ import type {
   ItemReply__Output,
   Variant__Output,
 } from '../gen/index.ts'
-import { warehouseOf } from '../stores/units.ts'
+import { warehouseOf } from '../stores/shelves.ts'
 import type { ItemView } from './outcomes.ts'
 import { countedSinceVersion, type ItemRow } from './tables.ts'
 

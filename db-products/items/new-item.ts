@@ -7,9 +7,9 @@ import { QUANTITY_MAX } from '../../common/money.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
-import { olderKeywords } from '../consortium/older-offer.ts'
+import { olderKeywords } from './older-offer.ts'
 import * as field from '../fields.ts'
-import { markAfter } from '../office/hidden.ts'
+import { markAfter } from './hidden.ts'
 import { countForSeller, findSeller } from '../sellers/counts.ts'
 import {
   itemsOfListing,

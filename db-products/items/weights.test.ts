@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest'
 import type { ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import { largeWeight } from '../../replication/replica/costly-writes.ts'
-import { orderCalls } from '../orders/calls.ts'
-import { correctionCalls } from '../orders/corrections.ts'
+import { orderCalls } from '../fulfilment/calls.ts'
+import { correctionCalls } from '../fulfilment/corrections.ts'
 import { refundingCalls } from '../refunds/calls.ts'
 import { pictureCalls } from '../pictures/calls.ts'
-import { creationCalls } from './create.ts'
-import { editCalls } from './edit.ts'
+import { creationCalls } from '../editing/create.ts'
+import { editCalls } from '../editing/edit.ts'
 
 const details = { description: '語'.repeat(10_000) }
 const hundredFrom = (first: number) =>

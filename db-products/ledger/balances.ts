@@ -18,7 +18,7 @@ import type {
   LedgerSums__Output,
   ListBalancesRequest,
 } from '../gen/index.ts'
-import type { ProductGroup } from '../groups/route.ts'
+import type { ProductGroup } from '../route.ts'
 import { rowsIn } from '../shipping/calls.ts'
 import type { Rows } from '../shipping/quote.ts'
 import { findPayee } from './book.ts'

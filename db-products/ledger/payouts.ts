@@ -25,7 +25,7 @@ import { counters, lastNumber } from '../../replication/state-machine/counters.t
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import type { Payout__Output, PayoutReply__Output } from '../gen/index.ts'
-import { stateOfSeller } from '../office/hidden.ts'
+import { stateOfSeller } from '../items/hidden.ts'
 import { standings } from '../office/tables.ts'
 import type { Rows } from '../shipping/quote.ts'
 import { book, findPayee } from './book.ts'

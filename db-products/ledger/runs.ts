@@ -19,7 +19,7 @@ import type {
   PayoutRun__Output,
   RunList__Output,
 } from '../gen/index.ts'
-import type { ProductGroup } from '../groups/route.ts'
+import type { ProductGroup } from '../route.ts'
 import { rowsIn } from '../shipping/calls.ts'
 import { payoutMessage, runId } from './payouts.ts'
 import { seriesCounter } from './restored.ts'

@@ -9,7 +9,7 @@ import {
   text,
 } from '../../platform/postgres/tables/tables.ts'
 import type { LineAmount, Units } from '../orders/tables.ts'
-import type { Held } from '../refunds/rules.ts'
+import type { Held } from '../orders/money/rules.ts'
 
 /** Older replicas have none of these tables. */
 export const ledgerSinceVersion = 14

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { sumOf } from '../../common/ledger/shares.ts'
-import { creditTaxes as as040 } from '../refunds/older/taxes.ts'
+import { creditTaxes as as040 } from './older-taxes.ts'
 import type { TaxPart } from './tables.ts'
 import { type Credit, creditTaxes, taxesAtSale, taxesBetween } from './taxes.ts'
 

@@ -6,7 +6,7 @@ import { allOf } from '../../common/ledger/entries.ts'
 import { taxIn } from '../../common/ledger/rates.ts'
 import { divide, fill, sumOf } from '../../common/ledger/shares.ts'
 import type { OrderLine } from '../orders/tables.ts'
-import { byLine } from '../refunds/amounts.ts'
+import { byLine } from '../orders/money/amounts.ts'
 import type { OrderBooksRow, TaxPart } from './tables.ts'
 
 type Lines = readonly Pick<OrderLine, 'serial' | 'price' | 'quantity' | 'refunded'>[]

@@ -6,8 +6,8 @@ import { addAmounts, type SomeAmounts } from '../../common/ledger/entries.ts'
 import { shareOf } from '../../common/ledger/rates.ts'
 import type { OrderLine, SellerOrderRow, Shipment } from '../orders/tables.ts'
 import { countsOf } from '../orders/units.ts'
-import { byLine } from '../refunds/amounts.ts'
-import { bookedRebates, lessEarlierAmounts } from '../refunds/older/earlier-amounts.ts'
+import { byLine } from '../orders/money/amounts.ts'
+import { bookedRebates, lessEarlierAmounts } from '../orders/money/older/earlier-amounts.ts'
 import type { OrderBooksRow } from './tables.ts'
 
 /** From the variables of the replica that gets the call. They travel in the command that sells. */

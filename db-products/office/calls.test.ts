@@ -25,7 +25,7 @@ import { showItem } from '../feed.ts'
 import type { ItemReference } from '../fields.ts'
 import { items } from '../items/tables.ts'
 import { hidingCalls } from './calls.ts'
-import { itemsToMarkSql } from './marking.ts'
+import { itemsToMarkSql } from '../items/marking.ts'
 
 let item: ItemReference
 

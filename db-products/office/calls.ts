@@ -16,8 +16,8 @@ import { findItem, itemNotFound, prefetchItem } from '../items/rows.ts'
 import { type Hidden, items } from '../items/tables.ts'
 import { updatePayee } from '../ledger/book.ts'
 import { ledgerSinceVersion } from '../ledger/tables.ts'
-import { markAfter } from './hidden.ts'
-import { putHoliday, putStanding } from './marking.ts'
+import { markAfter } from '../items/hidden.ts'
+import { putHoliday, putStanding } from '../items/marking.ts'
 import { type StandingRow, standings } from './tables.ts'
 
 const hiding = z

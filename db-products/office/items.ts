@@ -9,12 +9,12 @@ import { decodeCursors, encodeCursor, encodeCursors, serialBefore } from '../cur
 import { query } from '../declare.ts'
 import * as field from '../fields.ts'
 import type { Item__Output, ItemList__Output, ListManagedItemsRequest } from '../gen/index.ts'
-import type { ProductGroup } from '../groups/route.ts'
+import type { ProductGroup } from '../route.ts'
 import { briefColumns } from '../items/brief.ts'
 import { itemMessage, variantMessage } from '../items/messages.ts'
-import { findVariants } from '../items/queries.ts'
+import { findVariants } from '../browsing/queries.ts'
 import { type ItemRow, items } from '../items/tables.ts'
-import { asMarked, readMarkings } from './hidden.ts'
+import { asMarked, readMarkings } from '../items/hidden.ts'
 
 type Filters = {
   readonly onlyHidden?: boolean | undefined

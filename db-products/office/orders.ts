@@ -15,7 +15,7 @@ import type {
   Order__Output,
   OrderList__Output,
 } from '../gen/index.ts'
-import type { ProductGroup } from '../groups/route.ts'
+import type { ProductGroup } from '../route.ts'
 import { orderMessage, withOwed } from '../orders/messages.ts'
 import { listed, listOrders, mergePages, type Shown, shownSql } from '../orders/queries.ts'
 import { serialNumber } from '../stores/access.ts'

@@ -13,9 +13,9 @@ import type {
   OrderReturn__Output,
   OrderUnits__Output,
 } from '../gen/index.ts'
-import { byLine, sumOfAmounts } from '../refunds/amounts.ts'
-import { appealableIn } from '../refunds/claims.ts'
-import { withEarlierSpread } from '../refunds/older/earlier-amounts.ts'
+import { byLine, sumOfAmounts } from './money/amounts.ts'
+import { appealableIn } from './money/claims.ts'
+import { withEarlierSpread } from './money/older/earlier-amounts.ts'
 import {
   bouncedIn,
   debtIn,
@@ -27,9 +27,9 @@ import {
   standingOf,
   totalOf,
   worthOfClaim,
-} from '../refunds/rules.ts'
+} from './money/rules.ts'
 import type { StoreOrderRow } from '../stores/tables.ts'
-import { storeAt } from '../stores/units.ts'
+import { storeAt } from '../stores/shelves.ts'
 import { withParts } from './parts.ts'
 import {
   byLineSinceVersion,

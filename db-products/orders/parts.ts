@@ -16,9 +16,9 @@ import {
   setAside,
   unassigned,
 } from '../stores/orders.ts'
-import { split, unitsOf } from '../stores/routing.ts'
+import { split, unitsOf } from '../fulfilment/routing.ts'
 import { type Setback, type StoreOrderRow, storeOrders } from '../stores/tables.ts'
-import { addToItem, settleOwed, updateShelf, warehouseOf } from '../stores/units.ts'
+import { addToItem, settleOwed, updateShelf, warehouseOf } from '../stores/shelves.ts'
 import type { SellerOrderRow, Units } from './tables.ts'
 import { atMost, countOf, minus, openOf, plus } from './units.ts'
 

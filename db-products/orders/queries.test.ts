@@ -5,7 +5,7 @@ import type { ReadSource } from '../../platform/postgres/tables/committed-rows.t
 import { parse } from '../calls.fixture.ts'
 import type { Context } from '../declare.ts'
 import type { FindOrdersRequest } from '../gen/index.ts'
-import type { ProductGroup } from '../groups/route.ts'
+import type { ProductGroup } from '../route.ts'
 import { orderQueries } from './queries.ts'
 
 const { listBuyerOrders: list } = orderQueries

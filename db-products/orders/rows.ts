@@ -7,12 +7,12 @@ import { itemId } from '../../common/ids.ts'
 import { openUnits, stateOf } from '../../common/orders/orders.ts'
 import { partnerOfReservation } from '../../common/trades.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import { cancelUnits } from '../consortium/trades.ts'
+import { cancelUnits } from '../trades/trades.ts'
 import { bookChanges, showIfEarlier } from '../ledger/orders.ts'
-import { mailChanges } from '../mail/orders.ts'
-import { inCurrentForm, rulesOf } from '../refunds/versions.ts'
+import { mailChanges } from './mails.ts'
+import { inCurrentForm, rulesOf } from './money/versions.ts'
 import { countInSale } from '../sales/restock.ts'
-import { updateStore } from '../stores/units.ts'
+import { updateStore } from '../stores/shelves.ts'
 import {
   type Cancellation,
   type SellerOrderRow,

@@ -19,7 +19,7 @@ import {
   unlessByOperator,
   wantedLines,
 } from '../orders/access.ts'
-import { askOwner } from '../orders/cancel.ts'
+import { askOwner } from '../fulfilment/cancel.ts'
 import { orderReply, type OrderView, viewOf } from '../orders/messages.ts'
 import { putOwing } from '../orders/rows.ts'
 import { decisionsSinceVersion, type SellerOrderRow, type Units } from '../orders/tables.ts'
@@ -33,9 +33,17 @@ import {
   withDebtDue,
   withRemark,
 } from './decide.ts'
-import { tooManyRefunds } from './due.ts'
-import { bouncedIn, debtFor, debtOf, isNoDebt, noDebt, postageLeft, totalOf } from './rules.ts'
-import { rulesOf } from './versions.ts'
+import { tooManyRefunds } from '../orders/money/due.ts'
+import {
+  bouncedIn,
+  debtFor,
+  debtOf,
+  isNoDebt,
+  noDebt,
+  postageLeft,
+  totalOf,
+} from '../orders/money/rules.ts'
+import { rulesOf } from '../orders/money/versions.ts'
 
 const money = integer(0, AMOUNT_MAX)
 

@@ -6,18 +6,25 @@ import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { openUnits, orderLimits } from '../../common/orders/orders.ts'
 import type { RefundKind, UnitSource } from '../../common/orders/refunds.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import { refundInTrade } from '../consortium/repaying.ts'
-import { mailChanges, mailRefundByOperator } from '../mail/orders.ts'
+import { refundInTrade } from './trades.ts'
+import { mailChanges, mailRefundByOperator } from '../orders/mails.ts'
 import { type Fate, freeUnits, withParts, writeOffProblem } from '../orders/parts.ts'
 import { putOwing, withCancellation } from '../orders/rows.ts'
 import type { LineAmount, Remark, SellerOrderRow, Units } from '../orders/tables.ts'
 import { atMost, counting, countOf, keptOf, minus, openOf, plus } from '../orders/units.ts'
 import { restock, saleAt } from '../sales/restock.ts'
 import { reasons } from '../stores/messages.ts'
-import { answeringClaims } from './claims.ts'
-import { type RefundLabels, tooManyRefunds } from './due.ts'
-import { type Debt, debtFor, debtOf, type Decider, postageLeft, type Wanted } from './rules.ts'
-import { type Rules, rulesOf } from './versions.ts'
+import { answeringClaims } from '../orders/money/claims.ts'
+import { type RefundLabels, tooManyRefunds } from '../orders/money/due.ts'
+import {
+  type Debt,
+  debtFor,
+  debtOf,
+  type Decider,
+  postageLeft,
+  type Wanted,
+} from '../orders/money/rules.ts'
+import { type Rules, rulesOf } from '../orders/money/versions.ts'
 
 export type RefundPlan = Pick<RefundLabels, 'id' | 'reason' | 'sellerId'> & {
   readonly by: Decider

@@ -8,8 +8,8 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer } from '../../replication/replica/requests.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
-import { mailChanges } from '../mail/orders.ts'
-import { stateOfSeller } from '../office/hidden.ts'
+import { mailChanges } from '../orders/mails.ts'
+import { stateOfSeller } from '../items/hidden.ts'
 import {
   buyersOrder,
   choose,
@@ -27,10 +27,10 @@ import {
 import { orderReply, type OrderView, viewOf } from '../orders/messages.ts'
 import { putOrder, putOwing } from '../orders/rows.ts'
 import { decisionsSinceVersion, type Return, type SellerOrderRow } from '../orders/tables.ts'
-import type { Claim } from './claims.ts'
+import type { Claim } from '../orders/money/claims.ts'
 import { moneyProblem, putBack } from './decide.ts'
-import { stageOf, unclaimed } from './rules.ts'
-import { rulesOf } from './versions.ts'
+import { stageOf, unclaimed } from '../orders/money/rules.ts'
+import { rulesOf } from '../orders/money/versions.ts'
 
 const request = buyersOrder.extend({ lines: wantedLines, reason: field.text(orderLimits.reason) })
 

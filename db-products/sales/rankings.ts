@@ -10,12 +10,12 @@ import type {
   ListBestsellersRequest,
   ListBoughtTogetherRequest,
 } from '../gen/index.ts'
-import { splitByGroup, thoseThatAnswer } from '../groups/ask.ts'
-import type { ProductGroup } from '../groups/route.ts'
+import { splitByGroup, thoseThatAnswer } from '../ask-groups.ts'
+import type { ProductGroup } from '../route.ts'
 import { briefColumns } from '../items/brief.ts'
 import { itemList } from '../items/messages.ts'
 import type { ItemRow } from '../items/tables.ts'
-import { readMarkings, unmarkedSellers } from '../office/hidden.ts'
+import { readMarkings, unmarkedSellers } from '../items/hidden.ts'
 
 export const rankingQueries = {
   listBestsellers: query({

@@ -1,8 +1,8 @@
 /** Everyday typing errors, in one products group and in several. */
 import { describe, expect, it } from 'vitest'
 import type { SearchRequest } from '../gen/index.ts'
-import type { ProductGroup } from '../groups/route.ts'
-import { mergedSearch } from '../groups/search.ts'
+import type { ProductGroup } from '../route.ts'
+import { mergedSearch } from './merge.ts'
 import { type Rank, serialOf } from './ranking.ts'
 import { SearchIndex } from './search-index.ts'
 import { termsAskedFor } from './terms.ts'

@@ -8,8 +8,8 @@ import { groupVersionTable } from '../../replication/state-machine/state-tables.
 import { apply } from '../calls.fixture.ts'
 import type { ProductsCommand } from '../calls.ts'
 import { itemAt, items } from '../items/tables.ts'
-import { isHidden, markingsIn } from '../office/hidden.ts'
-import { MARKED_AT_ONCE, markMoreItems } from '../office/marking.ts'
+import { isHidden, markingsIn } from '../items/hidden.ts'
+import { MARKED_AT_ONCE, markMoreItems } from '../items/marking.ts'
 import { sellers } from '../sellers/tables.ts'
 import { MARKINGS_AT_ONCE, reviewMoreSellers, sellersToReviewSql } from './review.ts'
 

@@ -6,7 +6,7 @@ import { command, query } from '../declare.ts'
 import * as field from '../fields.ts'
 import { rowsIn } from '../shipping/calls.ts'
 import { putSetupRule } from './review.ts'
-import { isSetupRequired, missingSetup } from './rule.ts'
+import { isSetupRequired, missingSetup } from '../sellers/setup.ts'
 
 export const setupCalls = {
   setSetupRule: command('setSetupRule', {

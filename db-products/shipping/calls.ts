@@ -26,10 +26,10 @@ import type {
   SellerQuote__Output,
   ShippingTerms__Output,
 } from '../gen/index.ts'
-import { splitByGroup, thoseThatAnswer } from '../groups/ask.ts'
-import type { ProductGroup } from '../groups/route.ts'
+import { splitByGroup, thoseThatAnswer } from '../ask-groups.ts'
+import type { ProductGroup } from '../route.ts'
 import { items } from '../items/tables.ts'
-import { asMarked, readMarkings } from '../office/hidden.ts'
+import { asMarked, readMarkings } from '../items/hidden.ts'
 import { addToSetup } from '../setup/review.ts'
 import { serialNumber } from '../stores/access.ts'
 import { destination, postageAmount } from './fields.ts'

@@ -10,7 +10,7 @@ import { lastNumber, nextNumber } from '../../replication/state-machine/counters
 import { noStore } from '../stores/access.ts'
 import { addStore } from '../stores/stores.ts'
 import { NO_TILL, type StoreRow, stores } from '../stores/tables.ts'
-import { updateStore } from '../stores/units.ts'
+import { updateStore } from '../stores/shelves.ts'
 import type { Rows } from './quote.ts'
 import type { PickupPlace, PickupTerms } from './tables.ts'
 

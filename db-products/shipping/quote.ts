@@ -23,7 +23,7 @@ import type { ItemRow } from '../items/tables.ts'
 import { decisionsSinceVersion } from '../orders/tables.ts'
 import type { ReservedDelivery } from '../reservations/tables.ts'
 import { shelves, type StoreRow, stores } from '../stores/tables.ts'
-import { warehouseOf } from '../stores/units.ts'
+import { warehouseOf } from '../stores/shelves.ts'
 import { areasHashOf, type ZoneMatch } from './local-zones.ts'
 import { type PickupPlace, shipping, type ShippingRow } from './tables.ts'
 

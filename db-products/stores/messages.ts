@@ -19,7 +19,7 @@ import type { JsonList__Output, JsonReply__Output } from '../gen/index.ts'
 import type { ItemRow } from '../items/tables.ts'
 import type { SellerOrderRow } from '../orders/tables.ts'
 import { atMost, countOf } from '../orders/units.ts'
-import { isOnline } from './routing.ts'
+import { isOnline } from '../fulfilment/routing.ts'
 import {
   isRestored,
   type ItemLine,
@@ -29,7 +29,7 @@ import {
   type StoreOrderRow,
   type StoreRow,
 } from './tables.ts'
-import { warehouseOf } from './units.ts'
+import { warehouseOf } from './shelves.ts'
 
 export function jsonReply(value: object, replayed: boolean): JsonReply__Output {
   return { json: JSON.stringify(value), replayed }

@@ -13,9 +13,9 @@ import { assert } from '../../common/assert.ts'
 import { itemId, parsePurchaseId } from '../../common/ids.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { lastNumber, nextNumber } from '../../replication/state-machine/counters.ts'
-import { cancelUnits } from '../consortium/trades.ts'
+import { cancelUnits } from '../trades/trades.ts'
 import { items } from '../items/tables.ts'
-import { mailChanges } from '../mail/orders.ts'
+import { mailChanges } from '../orders/mails.ts'
 import {
   noteCancellation,
   notePartMoved,
@@ -29,7 +29,7 @@ import { saleAt } from '../sales/restock.ts'
 import { type SaleRow, sales } from '../sales/tables.ts'
 import { Step } from '../step.ts'
 import { reasons } from './messages.ts'
-import { isOnline, type Part, partsOf, withinLimit } from './routing.ts'
+import { isOnline, type Part, partsOf, withinLimit } from '../fulfilment/routing.ts'
 import {
   beforeRestore,
   HELD_AT_LOST_TIME,
@@ -42,7 +42,7 @@ import {
   storeOrders,
   stores,
 } from './tables.ts'
-import { addToItem, settleOwed, storeAt, updateShelf, updateStore } from './units.ts'
+import { addToItem, settleOwed, storeAt, updateShelf, updateStore } from './shelves.ts'
 
 type Lines = readonly StoreOrderLine[]
 

@@ -10,7 +10,7 @@ import {
   setAside,
   unassigned,
 } from './orders.ts'
-import { split } from './routing.ts'
+import { split } from '../fulfilment/routing.ts'
 import { isOpen, shelves, type StoreOrderRow, storeOrders } from './tables.ts'
 
 /** The open parts of a purchase. A refund reads and stores each once, for all its lines. */

@@ -23,7 +23,7 @@ import {
   updateShelf,
   updateStore,
   warehouseOf,
-} from './units.ts'
+} from './shelves.ts'
 
 const seconds = ({ min, max }: { readonly min: number; readonly max: number }) => integer(min, max)
 

@@ -3,7 +3,7 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { counters, lastNumber } from '../../replication/state-machine/counters.ts'
 import { itemAt, items } from '../items/tables.ts'
 import { Step } from '../step.ts'
-import { notifyCounters, NOTIFIED_AT_ONCE, touchShelves } from './units.ts'
+import { notifyCounters, NOTIFIED_AT_ONCE, touchShelves } from './shelves.ts'
 
 const ITEMS_AT_ONCE = 200
 

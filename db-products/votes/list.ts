@@ -6,7 +6,7 @@ import { pageLimit } from '../../replication/replica/requests.ts'
 import { query } from '../declare.ts'
 import * as field from '../fields.ts'
 import type { GivenVote__Output, ListVotesRequest, VoteList__Output } from '../gen/index.ts'
-import type { ProductGroup } from '../groups/route.ts'
+import type { ProductGroup } from '../route.ts'
 
 /** The serial of the last item on the page before. */
 const cursor = z.string().regex(/^\d{0,16}$/, { error: 'must be empty or an earlier cursor' })

@@ -28,7 +28,7 @@ export class OlderReads {
     try {
       return await this.#readNewest(read, deadline)
     } catch (error) {
-      // After any of these, a merged list goes without this group (db-products/groups/ask.ts).
+      // After any of these, a merged list goes without this group (db-products/ask-groups.ts).
       if (error instanceof AppError && isRetryable(error)) older.onMissing()
       throw error
     }

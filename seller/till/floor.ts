@@ -1,6 +1,6 @@
 /**
  * The shelves and orders of a store as the cashier sees them. It does to them what the products
- * group will do when it takes the same reports (db-products/stores/reports.ts). If the two differ,
+ * group will do when it takes the same reports (db-products/tills/reports.ts). If the two differ,
  * because the group knows more, its update corrects this.
  */
 import {

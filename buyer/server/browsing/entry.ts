@@ -2,7 +2,7 @@
 import type { Basis__Output } from '../../../db-products/api.ts'
 import { elapsedMs, type Moment } from '../../../platform/moment.ts'
 
-/** On what an item depends in its products group (db-products/items/renewal.ts). */
+/** On what an item depends in its products group (db-products/browsing/renewal.ts). */
 export type Basis = {
   readonly group: number
   readonly position: NonNullable<Basis__Output['position']>

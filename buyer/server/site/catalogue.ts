@@ -92,7 +92,7 @@ export function catalogueOf(groups: Groups, reading: Reading) {
       })
     },
 
-    /** See db-products/items/sitemap.ts. */
+    /** See db-products/browsing/sitemap.ts. */
     ranges(): Promise<readonly number[]> {
       return reading.get('all ranges', async (deadline) => {
         const { ranges } = await products.listItemRanges({ context }, { deadline })

@@ -6,7 +6,7 @@ import type { UntoldOrder__Output } from '../../gen/index.ts'
 import { type Shown, shownSql } from '../../orders/queries.ts'
 import type { SellerOrderRow } from '../../orders/tables.ts'
 import { count, partner } from '../fields.ts'
-import { sellingKeyOf } from '../trades.ts'
+import { sellingKeyOf } from '../../trades/trades.ts'
 import { updateOf, requestsOf } from './messages.ts'
 import { ERASED_AT_ONCE } from './owner.ts'
 

@@ -3,9 +3,9 @@ import { lateWinId, type RefundDecision } from '../../../common/orders/refunds.t
 import type { TableSession } from '../../../platform/postgres/tables/tables.ts'
 import type { Dispute, SellerOrderRow } from '../../orders/tables.ts'
 import { refunds } from '../../sales/tables.ts'
-import { addRebates } from '../amounts.ts'
-import { paying } from '../due.ts'
-import type { Debt } from '../rules.ts'
+import { addRebates } from '../../orders/money/amounts.ts'
+import { paying } from '../../orders/money/due.ts'
+import type { Debt } from '../../orders/money/rules.ts'
 
 /** The order may know nothing of the dispute. Then it is open, until a server tells its end again. */
 export function withLostSetOff(

@@ -5,8 +5,8 @@
 import { withCancellation } from '../../orders/rows.ts'
 import type { Return, SellerOrderRow, Units } from '../../orders/tables.ts'
 import { atMost, counting, keptOf, minus, openOf, unitsBy } from '../../orders/units.ts'
-import { answeringClaims, withoutAmount } from '../claims.ts'
-import type { Rules } from '../versions.ts'
+import { answeringClaims, withoutAmount } from '../../orders/money/claims.ts'
+import type { Rules } from '../../orders/money/versions.ts'
 
 /** A copy shows the refunds of which its owner has told nothing yet, or never will. */
 export function followingRefunds(copy: SellerOrderRow): SellerOrderRow {

@@ -1,7 +1,7 @@
 /** Hidden goods, as buyers, their seller and businesses meet them. */
 import { connectAsync } from 'mqtt'
 import { expect, it, onTestFinished } from 'vitest'
-import { MARKED_AT_ONCE } from '../../../db-products/office/marking.ts'
+import { MARKED_AT_ONCE } from '../../../db-products/items/marking.ts'
 import { lamp } from '../../../operations/demo/people.ts'
 import { until } from '../../../platform/until.ts'
 import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'

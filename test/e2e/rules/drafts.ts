@@ -1,7 +1,7 @@
 /** Rules of drafts and holidays (docs/reference/rules.md). */
 import { expect, it } from 'vitest'
 import { lamp } from '../../../operations/demo/people.ts'
-import { MARKED_AT_ONCE } from '../../../db-products/office/marking.ts'
+import { MARKED_AT_ONCE } from '../../../db-products/items/marking.ts'
 import { until } from '../../../platform/until.ts'
 import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 import { send } from '../../rest/http.ts'

@@ -5,7 +5,7 @@ import { creditNotes, orderBooks } from '../../../../db-products/ledger/tables.t
 import { taxesAtSale, taxOfParts } from '../../../../db-products/ledger/taxes.ts'
 import { putOrder } from '../../../../db-products/orders/rows.ts'
 import { type SellerOrderRow, sellerOrders } from '../../../../db-products/orders/tables.ts'
-import { addRebates } from '../../../../db-products/refunds/amounts.ts'
+import { addRebates } from '../../../../db-products/orders/money/amounts.ts'
 import type { TableSession } from '../../../../platform/postgres/tables/tables.ts'
 import type { MemoryTables } from '../../../../replication/state-machine/memory-tables.fixture.ts'
 import { replacing } from '../bugs.ts'

@@ -1,6 +1,6 @@
 /** What a partner's updates mean for the account of our buyer: its mails, and its deletion. */
 import { expect, it } from 'vitest'
-import { withoutWords } from '../../../../db-products/deletion/words.ts'
+import { withoutWords } from '../../../../db-products/orders/erased.ts'
 import { sellerOrders } from '../../../../db-products/orders/tables.ts'
 import { type MailRow, mails } from '../../../../replication/mail/rows.ts'
 import type { MemoryTables } from '../../../../replication/state-machine/memory-tables.fixture.ts'

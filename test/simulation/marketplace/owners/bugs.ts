@@ -8,7 +8,7 @@ import { identityOf, signAnswer } from '../../../../integrations/consortium/sign
 import type { CustomersCommand } from '../../../../db-customers/calls.ts'
 import type { Books } from '../../../../db-products/api.ts'
 import type { ProductsCommand } from '../../../../db-products/calls.ts'
-import { trades } from '../../../../db-products/consortium/tables.ts'
+import { trades } from '../../../../db-products/trades/tables.ts'
 import { reservations } from '../../../../db-products/reservations/tables.ts'
 import type { Apply } from '../group.ts'
 import type { Scenario } from './scenario.ts'

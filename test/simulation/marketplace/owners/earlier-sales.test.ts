@@ -1,7 +1,7 @@
 /** Refunds of a sale to a partner's buyer that was made before version 12, and so has no order. */
 import { expect, it } from 'vitest'
 import type { ProductsCommand } from '../../../../db-products/calls.ts'
-import { trades } from '../../../../db-products/consortium/tables.ts'
+import { trades } from '../../../../db-products/trades/tables.ts'
 import { items } from '../../../../db-products/items/tables.ts'
 import { sellerOrders } from '../../../../db-products/orders/tables.ts'
 import { sales } from '../../../../db-products/sales/tables.ts'

@@ -16,7 +16,7 @@ import {
 } from '../../../../integrations/consortium/signatures.ts'
 import { productsApplication } from '../../../../db-products/application.ts'
 import { apply, parse } from '../../../../db-products/calls.fixture.ts'
-import { booksOver } from '../../../../db-products/consortium/books.ts'
+import { booksOver } from '../../../../db-products/groups/books.ts'
 import { emptyRoster, rosterCalls, rosterIn } from '../../../../db-products/consortium/roster.ts'
 import { MemoryTables } from '../../../../replication/state-machine/memory-tables.fixture.ts'
 

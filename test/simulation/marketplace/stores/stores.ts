@@ -10,7 +10,7 @@ import {
   storeOrders,
   stores,
 } from '../../../../db-products/stores/tables.ts'
-import { warehouseOf } from '../../../../db-products/stores/units.ts'
+import { warehouseOf } from '../../../../db-products/stores/shelves.ts'
 import type { PlantedBug } from '../bugs.ts'
 import { idOf, unitsOf } from '../watch.ts'
 import { closingTimeMs, isOrderly } from './plan.ts'

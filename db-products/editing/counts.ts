@@ -1,0 +1,71 @@
+/**
+ * Counts of an item's warehouse. The item remembers what its latest count has changed, so that a
+ * client can take exactly that back, even if it has never got the answer.
+ */
+import { z } from 'zod'
+import { type Outcome, refuse, succeed } from '../../common/errors.ts'
+import { QUANTITY_MAX } from '../../common/money.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { integer } from '../../replication/replica/requests.ts'
+import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
+import * as field from '../fields.ts'
+import { spareOf, warehouseOf, withOwedSettled, withUnits } from '../stores/shelves.ts'
+import { countedSinceVersion, type ItemRow } from '../items/tables.ts'
+
+/** Without `units` and `change`, the item only remembers the id. */
+export const warehouseCount = z.object({
+  id: field.countId,
+  units: integer(0, QUANTITY_MAX).optional(),
+  /** Since version 19. */
+  change: integer(-QUANTITY_MAX, QUANTITY_MAX).optional(),
+  /** Since version 24. The item owes what `change` cannot take away yet. */
+  mayOwe: z.boolean().optional(),
+})
+
+type Count = z.output<typeof warehouseCount>
+
+/** A count says how many units the warehouse has. Those that open purchases hold are among them. */
+export async function afterCount(
+  item: ItemRow,
+  count: Count | undefined,
+  tables: TableSession,
+): Promise<Outcome<ItemRow>> {
+  if (count === undefined || count.id === item.count_id) return succeed(item)
+  const owedBefore = item.counted?.owed ?? 0
+  const { more, owed } = effectOf(count, item, owedBefore)
+  if (item.quantity + more < 0) {
+    // Otherwise, if these purchases fail, units that do not exist would be for sale.
+    const least = warehouseOf(item) - item.quantity
+    const message = `Open purchases and orders hold ${least} units. Count again when they have ended`
+    return refuse('TOO_FEW_UNITS', { message, details: { available: item.quantity } })
+  }
+  const counted = (await isGroupAt(countedSinceVersion, tables))
+    ? { added: more + owedBefore - owed, addedByHand: 0, owed }
+    : null
+  return afterChange({ ...item, count_id: count.id, counted }, more)
+}
+
+/** `more`: the units that go on sale, or off sale if it is negative. */
+function effectOf(
+  { units, change = 0, mayOwe }: Count,
+  item: ItemRow,
+  owed: number,
+): { readonly more: number; readonly owed: number } {
+  if (units !== undefined) return { more: units - warehouseOf(item), owed: 0 }
+  if (!mayOwe) return { more: Math.max(change, -item.quantity), owed }
+  const wanted = change - owed
+  const more = Math.max(wanted, -spareOf(item))
+  return { more, owed: Math.min(more - wanted, QUANTITY_MAX) }
+}
+
+/** The seller adds units, or takes them away. TOO_FEW_UNITS, QUANTITY_LIMIT. */
+export function afterChangeByHand(item: ItemRow, change: number): Outcome<ItemRow> {
+  const { counted: before } = item
+  const counted = before && { ...before, addedByHand: before.addedByHand + change }
+  return afterChange({ ...item, counted }, change)
+}
+
+function afterChange(item: ItemRow, change: number): Outcome<ItemRow> {
+  const changed = withUnits(item, item.quantity + change)
+  return changed.ok ? succeed(withOwedSettled(changed.value)) : changed
+}

@@ -1,0 +1,113 @@
+/**
+ * Cancels open units of an order. This group decides it before any money moves, so a shipment and
+ * a cancellation cannot both get the same unit. The refund follows (refunds/due.ts).
+ */
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
+import { stateOfSeller } from '../items/hidden.ts'
+import { updateStore } from '../stores/shelves.ts'
+import { freeUnits, type Placed, unitsIn, withParts } from '../orders/parts.ts'
+import { noteCancellation, orderAt, putOrder, withRequest } from '../orders/rows.ts'
+import {
+  type CancelRequest,
+  type ReplicaSync,
+  type SellerOrderRow,
+  sellerOrders,
+  type Units,
+} from '../orders/tables.ts'
+import { atMost, minus, openOf, plus, unitsBy } from '../orders/units.ts'
+
+type Cancelling = CancelRequest & {
+  readonly by: 'buyer' | 'seller'
+  readonly isRestocked?: boolean
+}
+
+/** The units must be open. Even a store that has accepted them loses them. */
+export async function cancelNow(
+  placed: Placed,
+  { lines, reason, by, isRestocked = true }: Cancelling,
+  tables: TableSession,
+): Promise<SellerOrderRow> {
+  if (lines.length === 0) return placed.order
+  const fate = isRestocked ? 'restock' : 'write off'
+  await freeUnits(placed, { units: lines, why: by, fate }, tables)
+  return await noteCancellation(placed.order, { lines, reason, by, isRestocked }, tables)
+}
+
+/** What has surely not left. A till may have handed over offline, and a backup is out of date. */
+function surelyOpen(placed: Placed): Units[] {
+  return placed.order.is_restored ? [] : minus(openOf(placed.order), unitsIn(placed, 'accepted'))
+}
+
+/** The units that only the seller may cancel (J21). A suspended seller has no such say. */
+export async function heldForSeller(placed: Placed, tables: TableSession): Promise<Units[]> {
+  const { pickup, seller_id, ready_at_ms, is_restored } = placed.order
+  if (!pickup?.cancelsByRequest || seller_id === null) return []
+  if ((await stateOfSeller(seller_id, tables)) !== 'active') return []
+  // It may have become ready after the backup was made.
+  if (is_restored) return openOf(placed.order)
+  if (ready_at_ms === null) return unitsIn(placed, 'accepted')
+  return minus(openOf(placed.order), unitsIn(placed, 'waiting', 'offered'))
+}
+
+/** What a buyer can cancel without anybody's answer. */
+async function freeToCancel(placed: Placed, tables: TableSession): Promise<Units[]> {
+  const unheld = minus(openOf(placed.order), await heldForSeller(placed, tables))
+  return atMost(surelyOpen(placed), unheld)
+}
+
+export const restoredOrdersSql =
+  "SELECT * FROM state.seller_orders WHERE state = 'open' ORDER BY id"
+
+/** For the rows of a backup. From now on, only its seller can cancel an order that is open. */
+export async function restoreOrders(tables: TableSession): Promise<void> {
+  const open = (await tables.select(restoredOrdersSql)).rows as SellerOrderRow[]
+  const isBehind = (await isGroupAt(13, tables)) || undefined
+  for (const order of open) {
+    const { sharing } = order
+    // The owner of a copy knows what has become of it.
+    if (sharing?.side === 'buying')
+      await putOrder({ ...order, sharing: { ...sharing, mustAsk: true, isBehind } }, tables)
+    else tables.put(sellerOrders, { ...order, is_restored: order.origin === null })
+  }
+}
+
+/** Cancels what has surely not left, and is not held for the seller. The rest becomes a request. */
+export async function cancelForBuyer(
+  placed: Placed,
+  { lines: wanted, reason }: CancelRequest,
+  tables: TableSession,
+): Promise<SellerOrderRow> {
+  const lines = atMost(wanted, await freeToCancel(placed, tables))
+  const order = await cancelNow(placed, { lines, reason, by: 'buyer' }, tables)
+  const requested = plus(placed.order.cancel_request?.lines ?? [], minus(wanted, lines))
+  for (const { state, store_id } of requested.length > 0 ? placed.parts : []) {
+    if (state === 'accepted' && store_id !== null) await updateStore(store_id, () => ({}), tables)
+  }
+  return await putOrder(withRequest(order, requested, reason), tables)
+}
+
+/** For a copy. Its owner decides, when it hears of this. */
+export async function askOwner(
+  copy: SellerOrderRow & { readonly sharing: ReplicaSync },
+  { lines, reason }: CancelRequest,
+  tables: TableSession,
+): Promise<SellerOrderRow> {
+  const updated = withRequest(copy, plus(copy.cancel_request?.lines ?? [], lines), reason)
+  const cancelled = unitsBy(copy.lines, (line) => line.cancelled)
+  const wish = {
+    number: copy.sharing.wish.number + 1,
+    lines: plus(cancelled, updated.cancel_request?.lines ?? []),
+    reason,
+  }
+  return await putOrder({ ...updated, sharing: { ...copy.sharing, wish } }, tables)
+}
+
+/** For an order of which a store has just given up a part. That is how a till agrees. */
+export async function grantRequest(orderId: number, tables: TableSession): Promise<void> {
+  const order = await orderAt(orderId, tables)
+  if (order.cancel_request === null) return
+  const placed = await withParts(order, tables)
+  const lines = atMost(order.cancel_request.lines, await freeToCancel(placed, tables))
+  await cancelNow(placed, { ...order.cancel_request, lines, by: 'buyer' }, tables)
+}

@@ -1,0 +1,106 @@
+/** The commands that end an order other than at a till: for its seller, or after its refund. */
+import { z } from 'zod'
+import { type Outcome, refuse, succeed } from '../../common/errors.ts'
+import { orderEndings, orderNumber } from '../../common/stores.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { command } from '../declare.ts'
+import * as field from '../fields.ts'
+import { serialNumber } from '../stores/access.ts'
+import { jsonReply } from '../stores/messages.ts'
+import { cancel, deliver, putDelivered, routeSome, takeBack, unassigned } from '../stores/orders.ts'
+import { deliverAgain } from './restored.ts'
+import { unitsOf } from './routing.ts'
+import { isOpen, isRestored, type StoreOrderRow, storeOrders } from '../stores/tables.ts'
+import { settleOwed, updateStore } from '../stores/shelves.ts'
+
+const ending = z.object({
+  sellerId: field.accountId,
+  id: serialNumber,
+  state: z.enum(orderEndings),
+})
+
+export const endingCalls = {
+  endOrder: command('endOrder', {
+    since: 8,
+    callers: ['sellers'],
+    route: 'seller',
+    refusals: ['ORDER_NOT_FOUND'],
+    shape: ending,
+    apply: endOrder,
+    reply: jsonReply,
+  }),
+
+  /** The refund of this order has ended. A repeat changes nothing. */
+  closeStoreOrder: command('closeStoreOrder', {
+    since: 8,
+    mustApply: true,
+    callers: ['buyers'],
+    route: 'chosen',
+    shape: z.object({ id: serialNumber }),
+    async apply({ id }, tables) {
+      const order = await tables.get(storeOrders, { id })
+      if (order?.state === 'refunding') tables.put(storeOrders, { ...order, state: 'cancelled' })
+      return succeed({})
+    },
+    reply: jsonReply,
+  }),
+}
+
+const nameOf = ({ id, order_id }: StoreOrderRow): string =>
+  `Order ${orderNumber({ id, orderId: order_id ?? id })}`
+
+async function endOrder(
+  { sellerId, id, state }: z.output<typeof ending>,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<Outcome<object>> {
+  const order = await tables.get(storeOrders, { id })
+  if (order?.seller_id !== sellerId || !isOpen(order)) {
+    return refuse('ORDER_NOT_FOUND', { message: `You have no open order ${id}` })
+  }
+  if (state === 'delivered') return await noteDelivery(order, tables, groupTimeMs)
+  if (state === 'waiting') return await resume(order, tables, groupTimeMs)
+  await takeBack(order, tables)
+  tables.put(storeOrders, { ...order, ...(await cancel(order, 'seller', tables)) })
+  await settleOwed(order.lines, tables)
+  return succeed({})
+}
+
+/** For a store, the seller may say it only after a restore, because its till may not. */
+async function noteDelivery(
+  order: StoreOrderRow,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<Outcome<object>> {
+  if (order.state === 'warehouse') await putDelivered(order, tables, groupTimeMs)
+  else if (!isRestored(order)) {
+    const message = `${nameOf(order)} is for a store to deliver, not for your warehouse`
+    return refuse('ORDER_NOT_FOUND', { message })
+  } else if (order.store_id !== null) await deliver(order, tables, groupTimeMs)
+  else {
+    const from = { store_id: null, offer: 0, handed: unitsOf(order.lines) }
+    await deliverAgain(order, from, tables, groupTimeMs)
+  }
+  return succeed({})
+}
+
+/** The seller knows that nobody has delivered a restored order. Its time limits begin anew. */
+async function resume(
+  order: StoreOrderRow,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<Outcome<object>> {
+  if (!isRestored(order)) {
+    const message = `${nameOf(order)} is not held up by a restore, and goes on by itself`
+    return refuse('ORDER_NOT_FOUND', { message })
+  }
+  const usual = { ...order, setback: null, placed_at_ms: groupTimeMs }
+  if (order.state === 'waiting' || order.state === 'offered') {
+    await takeBack(order, tables)
+    await routeSome([{ ...usual, ...unassigned }], tables, groupTimeMs)
+    return succeed({})
+  }
+  tables.put(storeOrders, usual)
+  if (order.store_id !== null) await updateStore(order.store_id, () => ({}), tables)
+  return succeed({})
+}

@@ -1,0 +1,78 @@
+/** What an order or a place of pickup looks like without the words of a deleted account. */
+import type { AccountRole } from '../../common/office/standing.ts'
+import type { OrderUpdate } from '../consortium/orders/shapes.ts'
+import type { SellerOrderRow } from './tables.ts'
+import type { PickupPlace } from '../shipping/tables.ts'
+
+export const ERASED = '(erased)'
+
+const erased = (text: string): string => (text === '' ? '' : ERASED)
+
+export const erasedPlace = ({ storeId }: PickupPlace): PickupPlace => ({
+  storeId,
+  name: ERASED,
+  where: '',
+})
+
+type Worded = Pick<
+  SellerOrderRow,
+  'cancel_request' | 'cancellation' | 'returns' | 'sharing' | 'pickup' | 'shipments'
+> &
+  Partial<Pick<SellerOrderRow, 'remarks' | 'repayments'>>
+
+/** The words of both sides go, because each may name the other. */
+export function withoutWords<Order extends Worded>(order: Order, deleted: AccountRole): Order {
+  const { cancel_request: request, cancellation, returns, sharing, pickup, shipments } = order
+  const isOurs = cancellation?.by === 'marketplace'
+  const wordless = {
+    ...order,
+    cancel_request: request && { ...request, reason: erased(request.reason) },
+    cancellation:
+      cancellation && !isOurs
+        ? { ...cancellation, reason: erased(cancellation.reason) }
+        : cancellation,
+    returns: returns.map((one) => ({
+      ...one,
+      reason: erased(one.reason),
+      answer: erased(one.answer),
+      ...(one.instructions && { instructions: ERASED }),
+      ...(one.appeal && { appeal: ERASED }),
+      ...(one.verdict && { verdict: ERASED }),
+    })),
+    ...(order.remarks && { remarks: order.remarks.map((one) => ({ ...one, text: ERASED })) }),
+    ...(order.repayments && {
+      repayments: order.repayments.map((one) =>
+        one.outcome === 'recorded' ? { ...one, text: erased(one.text) } : one,
+      ),
+    }),
+    sharing:
+      sharing?.side === 'buying'
+        ? {
+            ...sharing,
+            isErased: true,
+            wish: { ...sharing.wish, reason: erased(sharing.wish.reason) },
+          }
+        : sharing,
+  }
+  if (deleted === 'buyer') return wordless
+  return {
+    ...wordless,
+    pickup: pickup && erasedPlace(pickup),
+    shipments: shipments.map((one) => ({
+      ...one,
+      store: one.store && { id: one.store.id, name: ERASED },
+    })),
+  }
+}
+
+/** For what we have told a partner about the order of a deleted seller. */
+export function updateWithoutWords(update: OrderUpdate): OrderUpdate {
+  const { parts, shipments, cancellation, returns } = update
+  return {
+    ...update,
+    parts: parts.map((one) => ({ ...one, storeName: erased(one.storeName) })),
+    shipments: shipments.map((one) => ({ ...one, storeName: erased(one.storeName) })),
+    cancellation: cancellation && { ...cancellation, reason: erased(cancellation.reason) },
+    returns: returns.map((one) => ({ ...one, answer: erased(one.answer) })),
+  }
+}

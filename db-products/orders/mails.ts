@@ -1,0 +1,124 @@
+/**
+ * The mails about orders. This group does not know who has an e-mail address, so it writes them for
+ * everybody who has an account here.
+ */
+import { HOUSE_SELLER, itemId } from '../../common/ids.ts'
+import type { MailCause } from '../../common/office/mail.ts'
+import type { AccountRole } from '../../common/office/standing.ts'
+import { DAY_MS } from '../../common/time.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { writeMail } from '../../replication/mail/rows.ts'
+import { groupTimeTable, isGroupAt } from '../../replication/state-machine/state-tables.ts'
+import { decisionsSinceVersion, type Return, type SellerOrderRow } from './tables.ts'
+import { leftOf, stageOf } from './money/rules.ts'
+
+type Cause = Omit<MailCause, 'about'>
+
+/** Not for an order that a restore has made again: its seller may have shipped it long ago. */
+export async function mailNewOrder(order: SellerOrderRow, tables: TableSession): Promise<void> {
+  if (!order.is_restored) await mail(order, { seller: [{ kind: 'order' }], buyer: [] }, tables)
+}
+
+/** Tells both sides what has been shipped, cancelled or asked for between two rows of an order. */
+export async function mailChanges(
+  before: SellerOrderRow,
+  after: SellerOrderRow,
+  tables: TableSession,
+): Promise<void> {
+  const causes: Record<'seller' | 'buyer', Cause[]> = { seller: [], buyer: [] }
+  for (let number = before.shipments.length + 1; number <= after.shipments.length; number += 1) {
+    causes.buyer.push({ kind: 'shipment', number })
+  }
+  const lines = after.lines.flatMap(({ category, serial, cancelled }, place) => {
+    const quantity = cancelled - (before.lines[place]?.cancelled ?? 0)
+    return quantity > 0 ? { itemId: itemId(category, serial), quantity } : []
+  })
+  if (lines.length > 0) {
+    const { by = 'marketplace', reason = '' } = after.cancellation ?? {}
+    // A buyer's own words are not mailed. They would outlast the deletion of the account.
+    const cause = { kind: 'cancellation', lines, by, text: by === 'buyer' ? '' : reason } as const
+    causes.buyer.push(cause)
+    if (by !== 'seller') causes.seller.push(cause)
+  }
+  if (after.returns[before.returns.length]?.state === 'requested') {
+    causes.seller.push({ kind: 'return', number: before.returns.length + 1 })
+  }
+  const changed = after.returns.flatMap((one, place) => {
+    const was = before.returns[place]
+    // The operator can add to an amount that has ended a return, or refund its units after all.
+    const isOverruled = was?.state === 'refunded' && was.amount !== one.amount
+    return was && (stageOf(was) !== stageOf(one) || isOverruled) ? { one, number: place + 1 } : []
+  })
+  if (changed.length > 0 && (await isGroupAt(decisionsSinceVersion, tables))) {
+    for (const { one, number } of changed) {
+      const cause = {
+        kind: 'claim',
+        number,
+        text: stageOf(one),
+        ...(one.byOperator && { by: 'operator' }),
+      } as const
+      for (const role of affectedBy(one)) causes[role].push(cause)
+    }
+  }
+  await mail(after, causes, tables)
+}
+
+/** Who must hear that a return has reached its stage. */
+function affectedBy(one: Return): AccountRole[] {
+  if (one.stage === 'withdrawn' || one.stage === 'appealed') return ['seller']
+  if (one.byOperator) return ['seller', 'buyer']
+  // The refund has a mail of its own, which does not say that an amount can be appealed.
+  return one.state === 'refunded' && one.answer === '' && !one.amounts ? [] : ['buyer']
+}
+
+/** Tells the seller, unless mailChanges() has said all. The buyer gets the mail of the refund. */
+export async function mailRefundByOperator(
+  before: SellerOrderRow,
+  after: SellerOrderRow,
+  tables: TableSession,
+): Promise<void> {
+  const isCancellation = after.refunds[before.refunds.length]?.kind === 'cancellation'
+  const hasAnswered = after.returns.some(
+    ({ state }, place) => state !== before.returns[place]?.state,
+  )
+  const total = leftOf(before) - leftOf(after)
+  if (isCancellation || hasAnswered || total <= 0) return
+  await mailAbout(after, { seller: { kind: 'repayment', text: String(total) } }, tables)
+}
+
+/** A seller who tries again and again cannot flood the buyer with mails. */
+const FAILURES_MAILED_A_DAY = 2
+
+/** Tells the buyer of the refund that has just failed or bounced, which is the last repayment. */
+export async function mailFailure(order: SellerOrderRow, tables: TableSession): Promise<void> {
+  const { amount = 0, atMs = 0 } = order.repayments?.at(-1) ?? {}
+  const recent = (order.repayments ?? []).filter(
+    (one) => ['failed', 'bounced'].includes(one.outcome) && one.atMs > atMs - DAY_MS,
+  )
+  if (recent.length > FAILURES_MAILED_A_DAY) return
+  await mailAbout(order, { buyer: { kind: 'unrefunded', text: String(amount) } }, tables)
+}
+
+export function mailAbout(
+  order: SellerOrderRow,
+  { seller, buyer }: Partial<Record<AccountRole, Cause>>,
+  tables: TableSession,
+): Promise<void> {
+  return mail(order, { seller: seller ? [seller] : [], buyer: buyer ? [buyer] : [] }, tables)
+}
+
+async function mail(
+  { id, seller_id, buyer_id }: SellerOrderRow,
+  causes: Readonly<Record<'seller' | 'buyer', readonly Cause[]>>,
+  tables: TableSession,
+): Promise<void> {
+  const { unix_ms: nowMs = 0 } = (await tables.get(groupTimeTable, { one: true })) ?? {}
+  const ids = { seller: seller_id === HOUSE_SELLER ? null : seller_id, buyer: buyer_id }
+  for (const role of ['seller', 'buyer'] as const) {
+    const accountId = ids[role]
+    if (accountId === null) continue
+    for (const cause of causes[role]) {
+      await writeMail({ role, id: accountId }, { ...cause, about: String(id) }, tables, nowMs)
+    }
+  }
+}

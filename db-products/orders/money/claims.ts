@@ -1,0 +1,210 @@
+/** Writes into the row of an order what the table in rules.ts allows for a claim. It is pure. */
+import { divide } from '../../../common/ledger/shares.ts'
+import type { LineAmount, Return, SellerOrderRow, Units } from '../tables.ts'
+import { atMost, counting, minus, plus } from '../units.ts'
+import { amountsBy, byLine, pricesOf, sumOfAmounts } from './amounts.ts'
+import { tooManyRefunds } from './due.ts'
+import {
+  type Act,
+  claimedIn,
+  claimTransitions,
+  type Decider,
+  isOpen,
+  leftOfKept,
+  type Paid,
+  postageLeft,
+  reductionsOf,
+  returnable,
+  stageOf,
+  type Standing,
+  standingOf,
+  unitsOfClaim,
+  type Wanted,
+  worthOfClaim,
+} from './rules.ts'
+
+/** Claims are numbered from 1 in each order. */
+export type Claim = {
+  readonly order: SellerOrderRow
+  readonly claim: Return
+  readonly number: number
+}
+
+export type Answer = {
+  readonly by: Decider
+  readonly stage: 'accepted' | 'refunded' | 'declined'
+  readonly words: string
+  readonly withPostage: boolean
+  readonly restock: boolean
+  /** Instead of the price of its units, which the buyer keeps. */
+  readonly amount: number
+  readonly atMs: number
+}
+
+/** The order has yet to make the refund due. */
+export type Answered = { readonly order: SellerOrderRow; readonly refund?: Wanted }
+
+export type Change = { readonly stage: 'withdrawn' | 'appealed'; readonly words: string }
+
+export const withClaim = ({ order, number }: Claim, claim: Return): SellerOrderRow => ({
+  ...order,
+  returns: order.returns.with(number - 1, claim),
+})
+
+const refusals = {
+  appealed: "The buyer has asked the marketplace's operator. You can still refund it.",
+  ruled: "The marketplace's operator has decided this return.",
+  reduced: 'This return is already answered with an amount. To pay more, refund the order.',
+  notOperator: 'Only the seller can say where the goods are to go.',
+  keptUnits: 'With an amount, the buyer keeps the units. So they cannot be restocked.',
+  noUnits: 'Its units are refunded, or in another return.',
+} as const
+
+function refusalOf(act: Act, from: Standing, claim: Return): string {
+  if (act === 'operator accepts') return refusals.notOperator
+  if (from === 'appealed' && act.startsWith('seller')) return refusals.appealed
+  if (claim.byOperator && act.startsWith('buyer')) return refusals.ruled
+  if (from === 'reduced') return refusals.reduced
+  const stage = stageOf(claim)
+  if (act === 'buyer appeals' && stage === 'refunded' && claim.amount) return refusals.noUnits
+  return act === 'buyer appeals' && stage !== 'appealed'
+    ? `This return is ${stage}, and not declined.`
+    : `This return is already ${stage}.`
+}
+
+function actOf({ by, stage, amount }: Answer, worth: number): Act {
+  if (stage === 'accepted') return `${by} accepts`
+  if (stage === 'declined') return `${by} declines`
+  return amount > 0 && amount < worth ? `${by} pays a part` : `${by} pays all`
+}
+
+/** Returns a sentence if this answer is not possible. */
+export function answerClaim(found: Claim, answer: Answer): Answered | string {
+  const { order, claim } = found
+  const { by, stage, words, amount } = answer
+  const [from, worth] = [standingOf(order, claim), worthOfClaim(order, claim)]
+  const act = actOf(answer, sumOfAmounts(worth))
+  const to = claimTransitions[from][act]
+  if (to === undefined) return refusalOf(act, from, claim)
+  if (stage === 'accepted') {
+    const accepted = { ...claim, stage, instructions: words, acceptedAtMs: answer.atMs }
+    return { order: withClaim(found, accepted) }
+  }
+  const { stage: _, ...ended } = claim
+  const answered: Return = {
+    ...(to === 'appealed' ? claim : { ...ended, state: stage }),
+    ...(by === 'seller' ? { answer: words || claim.answer } : { verdict: words, byOperator: true }),
+  }
+  if (stage === 'declined') return { order: withClaim(found, answered) }
+  if (amount > 0 && answer.restock) return refusals.keptUnits
+  if (amount > sumOfAmounts(worth)) return 'That is more than is left of the items in this return.'
+  const postage = answer.withPostage ? postageLeft(order) : 0
+  if (amount > 0) {
+    // A seller can pay parts of an appeal again and again, but must not keep the operator from it.
+    const busy = by === 'seller' ? tooManyRefunds(order) : undefined
+    if (busy) return busy.message
+    const weights = worth.map((one) => one.amount)
+    const shares = divide(amount, weights)
+    const amounts = amountsBy(worth, (_, place) => shares[place] ?? 0)
+    const got = amountsBy(order.lines, byLine(claim.amounts, amounts))
+    const reduced = { ...answered, amount: sumOfAmounts(got), amounts: got }
+    return { order: withClaim(found, reduced), refund: { lines: [], postage, amount: 0, amounts } }
+  }
+  const lines = unitsOfClaim(order, claim)
+  if (!isOpen(claim) && lines.length + postage === 0) return refusals.noUnits
+  const amounts = withinKept(order, lines, deductionFor(order, claim, lines))
+  return {
+    order: counting(withClaim(found, withoutAmount(answered)), 'returned', lines),
+    refund: { lines, postage, amount: 0, amounts },
+  }
+}
+
+/** `amount` says that the buyer has kept the units, so it goes once they are refunded. */
+export const withoutAmount = ({ amount: _, amounts: __, ...claim }: Return): Return => claim
+
+/** A refund of these units of a claim pays their price, less what the claim has got for them. */
+function deductionFor(order: Paid, claim: Return, units: readonly Units[]): LineAmount[] {
+  const [got, reduced] = [byLine(claim.amounts), reductionsOf(order)]
+  const others = byLine(pricesOf(order, minus(unitsOfClaim(order, claim), units)))
+  const price = byLine(pricesOf(order, units))
+  const paid = (line: Units): number => Math.min(got(line), reduced(line)) - others(line)
+  return amountsBy(units, (line) => -Math.max(0, Math.min(paid(line), price(line))))
+}
+
+/** Deducts more if the shipped units that stay cannot bear what other claims have got. */
+function withinKept(
+  order: Paid,
+  units: readonly Units[],
+  deducted: readonly LineAmount[],
+): LineAmount[] {
+  const [own, price, most] = [byLine(deducted), byLine(pricesOf(order, units)), leftOfKept(order)]
+  return amountsBy(units, (line) => Math.min(own(line), most(line) - price(line)))
+}
+
+/** The units that an appeal of this claim would be about. None: it cannot be appealed. */
+export function appealableIn(order: Paid, claim: Return): Units[] {
+  const isAllowed = claimTransitions[standingOf(order, claim)]['buyer appeals'] !== undefined
+  return isAllowed ? atMost(claimedIn(claim), returnable(order)) : []
+}
+
+/** Returns a sentence if the buyer cannot do that. */
+export function changeClaim(found: Claim, { stage, words }: Change): SellerOrderRow | string {
+  const { order, claim } = found
+  const from = standingOf(order, claim)
+  const act = stage === 'withdrawn' ? 'buyer withdraws' : 'buyer appeals'
+  if (claimTransitions[from][act] === undefined) return refusalOf(act, from, claim)
+  if (stage === 'withdrawn') return withClaim(found, { ...claim, state: 'declined', stage })
+  const lines = appealableIn(order, claim)
+  if (lines.length === 0) return refusals.noUnits
+  const answered = minus(claim.lines, lines)
+  return withClaim(found, { ...claim, state: 'requested', stage, appeal: words, answered })
+}
+
+/**
+ * A later refund or claim is taken to mean the units of claims that have got nothing. Otherwise an
+ * appeal would get the same unit refunded again.
+ */
+function replacingRefused(
+  returns: readonly Return[],
+  units: readonly Units[],
+  isMeant: (refused: Return) => boolean,
+): Return[] {
+  let left = units
+  return returns.map((one) => {
+    const isRefused = stageOf(one) === 'declined' && !one.amount
+    const taken = isRefused && isMeant(one) ? atMost(claimedIn(one), left) : []
+    left = minus(left, taken)
+    return taken.length === 0 ? one : { ...one, answered: plus(one.answered ?? [], taken) }
+  })
+}
+
+export function withNewClaim(order: SellerOrderRow, added: Return): SellerOrderRow {
+  const units = isOpen(added) ? added.lines : []
+  const earlier = replacingRefused(order.returns, units, (one) => !one.byOperator)
+  return { ...order, returns: [...earlier, added] }
+}
+
+/**
+ * A refund of shipped units answers the open claims that ask for them, the oldest first. `amounts`
+ * deducts what those claims have got already.
+ */
+export function answeringClaims(
+  order: SellerOrderRow,
+  refunded: readonly Units[],
+  by: Decider,
+): { readonly order: SellerOrderRow; readonly amounts: LineAmount[] } {
+  let left = refunded
+  const amounts: LineAmount[] = []
+  const returns = order.returns.map((one): Return => {
+    const taken = isOpen(one) ? atMost(claimedIn(one), left) : []
+    if (taken.length === 0) return one
+    left = minus(left, taken)
+    amounts.push(...deductionFor(order, one, taken))
+    const answered = plus(one.answered ?? [], taken)
+    if (minus(one.lines, answered).length > 0) return { ...one, answered }
+    const { stage: _, answered: __, ...rest } = withoutAmount(one)
+    return { ...rest, state: 'refunded', ...(by === 'operator' && { byOperator: true }) }
+  })
+  const answered = { ...order, returns: replacingRefused(returns, left, () => true) }
+  return { order: answered, amounts: withinKept(order, refunded, amounts) }
+}

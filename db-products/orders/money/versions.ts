@@ -1,0 +1,54 @@
+/**
+ * Picks the rules by which a group decides. Until its upgrade, it must write exactly the rows and
+ * results of the release that its other replicas may still run. older/ has what differs there.
+ */
+import type { TableSession } from '../../../platform/postgres/tables/tables.ts'
+import { isGroupAt } from '../../../replication/state-machine/state-tables.ts'
+import { creditTaxes } from '../../ledger/taxes.ts'
+import {
+  byLineSinceVersion,
+  decisionsSinceVersion,
+  type SellerOrderRow,
+  type Units,
+} from '../tables.ts'
+import { type News, withNews } from './bank.ts'
+import { answerClaim, changeClaim, withNewClaim } from './claims.ts'
+import { withDue, withRefund, withRepayment } from './due.ts'
+import { dueFor, dueMessage } from './messages.ts'
+import { withEarlierCharge, withEarlierSpread } from './older/earlier-amounts.ts'
+import { differentIn030, differentIn040 } from './older/rules.ts'
+import { amountProblem, type Debt, heldOf, returnable, takenByBank } from './rules.ts'
+
+/** The rules in which releases differ, as they are today. */
+const current = {
+  ...{ withRefund, withDue, amountProblem, dueMessage, dueFor },
+  ...{ returnable, withNewClaim, answerClaim, changeClaim },
+  ...{ heldOf, creditTaxes },
+  withNews: (order: SellerOrderRow, news: News): ReturnType<typeof withNews> =>
+    withNews(withEarlierCharge(order, news), news),
+  /** The units of a failed refund that a new one can put back on sale. */
+  restockableIn: (debt: Debt): readonly Units[] => debt.lines,
+  /** The money with which lost disputes can pay for a refund that has failed. */
+  coverForFailure: takenByBank,
+  /** Notes that the operator has paid in another way. */
+  withRecordedPayment: withRepayment,
+}
+
+export type Rules = Readonly<typeof current>
+
+const of040: Rules = { ...current, ...differentIn040 }
+const of030: Rules = { ...current, ...differentIn030 }
+
+export async function rulesOf(tables: Pick<TableSession, 'get'>): Promise<Rules> {
+  if (await isGroupAt(byLineSinceVersion, tables)) return current
+  return (await isGroupAt(decisionsSinceVersion, tables)) ? of040 : of030
+}
+
+/** Spreads the amounts of earlier releases, so that the rules never meet an amount without lines. */
+export async function inCurrentForm(
+  order: SellerOrderRow,
+  tables: Pick<TableSession, 'get'>,
+): Promise<SellerOrderRow> {
+  const spread = withEarlierSpread(order)
+  return spread !== order && (await isGroupAt(byLineSinceVersion, tables)) ? spread : order
+}
