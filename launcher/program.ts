@@ -10,8 +10,8 @@ import {
   addLogsCommand,
   addRestartCommand,
 } from '../operations/cluster/control/command-line.ts'
-import { addDoctorCommand } from '../operations/cluster/doctor/command-line.ts'
-import { addInitCommand } from '../operations/cluster/init/command-line.ts'
+import { addDoctorCommand } from '../operations/doctor/command-line.ts'
+import { addInitCommand } from '../operations/init/command-line.ts'
 import { addMembersCommands } from '../operations/cluster/members/command-line.ts'
 import { addCompareCommand } from '../operations/cluster/compare/command-line.ts'
 import { addRefuseCommand } from '../operations/cluster/refuse/command-line.ts'

@@ -1,6 +1,6 @@
 /** Runs an audit, and tells people or programs what it has found. */
 import { operatorCluster } from '../cluster/cluster.ts'
-import { withPresentMembers } from '../cluster/members/present.ts'
+import { withPresentMembers } from '../cluster/groups/present.ts'
 import { AppError, isRetryable } from '../../common/errors.ts'
 import { formatMoney } from '../../common/money.ts'
 import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'

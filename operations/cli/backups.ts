@@ -41,7 +41,7 @@ export function addBackupCommands(program: Command): void {
         throw new UsageError(`${json ? '--json' : '--fill-from'} needs --salvage.`)
       }
       const { backup } = await import('../backup/backup.ts')
-      const { withPresentMembers } = await import('../cluster/members/present.ts')
+      const { withPresentMembers } = await import('../cluster/groups/present.ts')
       const { salvage } = await import('../restore/salvage/salvage.ts')
       const cluster = clusterWithReplicas(dataDir)
       process.exitCode = await exitCodeOf(async () => {
@@ -92,13 +92,13 @@ function addRestoreCommand(program: Command): void {
       if (flag !== undefined) throw new UsageError(`${flag} needs --key KEYFILE.`)
       if (file === undefined)
         throw new UsageError('Expected --key KEYFILE, or the file of a backup.')
-      const { isSealed } = await import('../cluster/backups/archive.ts')
+      const { isSealed } = await import('../backup/sealed/archive.ts')
       if (await isSealed(file)) throw new UsageError(`${file} is encrypted. Add --key KEYFILE.`)
-      const { isKeyFile } = await import('../cluster/backups/keys.ts')
+      const { isKeyFile } = await import('../backup/sealed/keys.ts')
       if (isKeyFile(file)) throw new UsageError(`${file} is a key file. Put --key before it.`)
       const { dataDir, keepPayments = false, gap, json = false } = flags
       const { restore } = await import('../restore/restore.ts')
-      const { withPresentMembers } = await import('../cluster/members/present.ts')
+      const { withPresentMembers } = await import('../cluster/groups/present.ts')
       const cluster = await withPresentMembers(clusterWithReplicas(dataDir))
       process.exitCode = await exitCodeOf(() => restore(cluster, file, { keepPayments, gap, json }))
     })

@@ -19,10 +19,10 @@ import { isOpen } from '../../platform/http/listen-address.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { readJson, RefusedFile } from '../../platform/text-file.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
-import { withoutBackups } from './backups/config.ts'
+import { withoutBackups } from './config/backups.ts'
 import { type ClusterConfig, clusterConfig } from './config.ts'
 import { type ClusterDirectory, ownDirectory, openDirectory } from './directory.ts'
-import { madeWith, shapeOfSharing } from './made-with.ts'
+import { madeWith, shapeOfSharing } from './directory/made-with.ts'
 import {
   applyMemberChanges,
   formatMembers,
@@ -30,7 +30,7 @@ import {
   MemberChangesError,
   parseMembers,
   readMemberChanges,
-} from './member-changes.ts'
+} from './directory/member-changes.ts'
 import {
   type ClusterShape,
   defaultShape,
@@ -42,7 +42,7 @@ import {
   replicaGroups,
 } from './plan.ts'
 import { runningSupervisor } from './processes/running.ts'
-import { environmentIn } from './settings/rehearsal.ts'
+import { environmentIn } from './directory/rehearsal.ts'
 import {
   addressVariables,
   engineVariables,
@@ -51,9 +51,9 @@ import {
   runningVariables,
   sharedVariables,
   valueIn,
-} from './settings/variables.ts'
-import { refuseSharedDatabase } from './start/database-url.ts'
-import { refuseUnfinishedRestore } from './start/unfinished-restore.ts'
+} from './config/variables.ts'
+import { refuseSharedDatabase } from './config/database-url.ts'
+import { refuseUnfinishedRestore } from './directory/unfinished-restore.ts'
 
 export type Cluster = {
   readonly directory: ClusterDirectory

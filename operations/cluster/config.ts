@@ -10,8 +10,8 @@ import { portalsConfig } from '../../portals/config.ts'
 import type { ProcessConfig } from '../../platform/config.ts'
 import type { ConfigReader } from '../../platform/config-reader.ts'
 import { sellerConfig } from '../../seller/config.ts'
-import { backupsConfig } from './backups/config.ts'
-import { noticesConfig } from './notices/config.ts'
+import { backupsConfig } from './config/backups.ts'
+import { noticesConfig } from './config/notices.ts'
 
 export type ClusterConfig = ProcessConfig & ReturnType<typeof clusterConfig>
 

@@ -98,7 +98,7 @@ export class ClusterDirectory {
   readonly path: string
   /** Whose `start-server-group` writes the record. Undefined: `up` does. */
   readonly group: Group | undefined
-  /** See member-changes.ts. */
+  /** See directory/member-changes.ts. */
   readonly memberChanges: string
   /**
    * MARKETPLACE_NAME and PARTNERS (the former name of CONSORTIUM) as JSON, if
@@ -107,9 +107,9 @@ export class ClusterDirectory {
   readonly trialSettings: string
   /** A folder. See settings/record.ts. */
   readonly runningSettings: string
-  /** See start/unfinished-restore.ts. */
+  /** See directory/unfinished-restore.ts. */
   readonly restoreMark: string
-  /** See settings/rehearsal.ts. */
+  /** See directory/rehearsal.ts. */
   readonly rehearsalSettings: string
   readonly #record: string
   readonly #logs: string

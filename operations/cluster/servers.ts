@@ -16,7 +16,7 @@ import { UsageError } from '../../roles/cli/failures.ts'
 import type { ServerFlags } from '../../roles/cli/run.ts'
 import { ClusterDirectory, existingDirectory, openDirectory } from './directory.ts'
 import { defaultShape, localAddresses } from './plan.ts'
-import { environmentIn } from './settings/rehearsal.ts'
+import { environmentIn } from './directory/rehearsal.ts'
 
 const variables = { seller: 'SELLER_SERVERS', buyer: 'BUYER_SERVERS' } as const
 

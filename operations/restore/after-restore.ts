@@ -1,5 +1,5 @@
 /** `./agora after-restore`: does for a copy of your own PostgreSQL what `restore` does at its end. */
-import { type DatabaseConfig, sharingGroups } from '../cluster/start/database-problems.ts'
+import { type DatabaseConfig, sharingGroups } from '../cluster/preflight/database-problems.ts'
 import { AppError, messageOf } from '../../common/errors.ts'
 import { UnusableDatabase } from '../../platform/postgres/errors.ts'
 import { openSharedPostgres, type SharedPostgres } from '../../platform/postgres/shared-postgres.ts'

@@ -1,8 +1,8 @@
 /** What a restore checks, plans and asks before it writes anything. */
 import { dirname, join } from 'node:path'
-import type { Carried } from '../cluster/backups/carried.ts'
+import type { Carried } from '../backup/sealed/carried.ts'
 import type { ClusterDirectory } from '../cluster/directory.ts'
-import { refuseSharedDatabase } from '../cluster/start/database-url.ts'
+import { refuseSharedDatabase } from '../cluster/config/database-url.ts'
 import { processEnvironment, settingsAtStart, shellEnvironment } from '../../platform/config.ts'
 import { checkAdding } from '../../platform/settings/add-to-file.ts'
 import { settingsPath } from '../../platform/settings/env-file.ts'

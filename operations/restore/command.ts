@@ -1,8 +1,8 @@
 /** Turns the flags of `./agora restore --key` into a list, a restore or a rehearsal. */
-import { storeConfig } from '../cluster/backups/config.ts'
-import { readKeyFile } from '../cluster/backups/keys.ts'
-import { openStore } from '../cluster/backups/store/open.ts'
-import type { BackupStore } from '../cluster/backups/store/store.ts'
+import { storeConfig } from '../cluster/config/backups.ts'
+import { readKeyFile } from '../backup/sealed/keys.ts'
+import { openStore } from '../backup/store/open.ts'
+import type { BackupStore } from '../backup/store/store.ts'
 import { processEnvironment } from '../../platform/config.ts'
 import { ConfigError, ConfigReader } from '../../platform/config-reader.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'

@@ -1,7 +1,7 @@
 /** Fills the running replicas, settles what must be settled, and audits the result. */
 import type { Cluster } from '../cluster/cluster.ts'
 import { withHome } from '../cluster/consortium/home.ts'
-import { isRehearsal } from '../cluster/settings/rehearsal.ts'
+import { isRehearsal } from '../cluster/directory/rehearsal.ts'
 import { AppError } from '../../common/errors.ts'
 import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { progress } from '../../platform/terminal/progress.ts'

@@ -9,11 +9,11 @@ import {
   type Manifest,
   readManifest,
   type SealedSource,
-} from '../cluster/backups/archive.ts'
-import { DamagedBackup, WrongKey } from '../cluster/backups/encrypted-tar.ts'
-import type { OperatorKey } from '../cluster/backups/keys.ts'
-import { backupName, backupsAmong, type StoredBackup } from '../cluster/backups/store/names.ts'
-import type { BackupStore } from '../cluster/backups/store/store.ts'
+} from '../backup/sealed/archive.ts'
+import { DamagedBackup, WrongKey } from '../backup/sealed/encrypted-tar.ts'
+import type { OperatorKey } from '../backup/sealed/keys.ts'
+import { backupName, backupsAmong, type StoredBackup } from '../backup/store/names.ts'
+import type { BackupStore } from '../backup/store/store.ts'
 import { AppError } from '../../common/errors.ts'
 import { groupBy } from '../../common/group-by.ts'
 import { UsageError } from '../../roles/cli/failures.ts'

@@ -1,7 +1,7 @@
 /** `./agora restore --list`: the backups in a bucket or folder, and what a key finds in them. */
-import { WrongKey } from '../cluster/backups/encrypted-tar.ts'
-import type { OperatorKey } from '../cluster/backups/keys.ts'
-import type { BackupStore } from '../cluster/backups/store/store.ts'
+import { WrongKey } from '../backup/sealed/encrypted-tar.ts'
+import type { OperatorKey } from '../backup/sealed/keys.ts'
+import type { BackupStore } from '../backup/store/store.ts'
 import { formatSize } from '../cluster/format.ts'
 import { AppError } from '../../common/errors.ts'
 import { progress } from '../../platform/terminal/progress.ts'

@@ -1,9 +1,9 @@
 /** What a restore or a rehearsal leaves to the operator. */
 import { existsSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
-import type { Carried } from '../cluster/backups/carried.ts'
+import type { Carried } from '../backup/sealed/carried.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import { type Installation, serviceFiles, typed, writeServiceFiles } from '../cluster/init/files.ts'
+import { type Installation, serviceFiles, typed, writeServiceFiles } from '../init/files.ts'
 import { messageOf } from '../../common/errors.ts'
 import { settingsPath } from '../../platform/settings/env-file.ts'
 import { wrap } from '../../platform/terminal/fit.ts'

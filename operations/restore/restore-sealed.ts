@@ -5,22 +5,22 @@
  */
 import { rmSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { unseal } from '../cluster/backups/archive.ts'
-import { DamagedBackup } from '../cluster/backups/encrypted-tar.ts'
-import type { OperatorKey } from '../cluster/backups/keys.ts'
-import { workFolderIn } from '../cluster/backups/state.ts'
-import type { BackupStore } from '../cluster/backups/store/store.ts'
+import { unseal } from '../backup/sealed/archive.ts'
+import { DamagedBackup } from '../backup/sealed/encrypted-tar.ts'
+import type { OperatorKey } from '../backup/sealed/keys.ts'
+import { workFolderIn } from '../cluster/status/backups-state.ts'
+import type { BackupStore } from '../backup/store/store.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { stopLeftovers } from '../cluster/control/down.ts'
 import type { ClusterDirectory } from '../cluster/directory.ts'
-import { madeWith } from '../cluster/made-with.ts'
+import { madeWith } from '../cluster/directory/made-with.ts'
 import { keepSecret } from '../cluster/secrets/keep.ts'
-import { markRehearsal } from '../cluster/settings/rehearsal.ts'
+import { markRehearsal } from '../cluster/directory/rehearsal.ts'
 import {
   markRestore,
   unfinishedRestore,
   unmarkRestore,
-} from '../cluster/start/unfinished-restore.ts'
+} from '../cluster/directory/unfinished-restore.ts'
 import { AppError, messageOf } from '../../common/errors.ts'
 import { settingsAtStart } from '../../platform/config.ts'
 import { makePrivateFolder } from '../../platform/private-folder.ts'

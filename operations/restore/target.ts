@@ -1,18 +1,18 @@
 /** The data directory that a restore fills, and the cluster that runs in it meanwhile. */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Carried } from '../cluster/backups/carried.ts'
+import type { Carried } from '../backup/sealed/carried.ts'
 import { type Cluster, clusterWith, lastShape } from '../cluster/cluster.ts'
 import { type ClusterDirectory, openDirectory } from '../cluster/directory.ts'
-import { madeWith } from '../cluster/made-with.ts'
+import { madeWith } from '../cluster/directory/made-with.ts'
 import { type ClusterShape, planCluster } from '../cluster/plan.ts'
-import { environmentIn, isRehearsal } from '../cluster/settings/rehearsal.ts'
-import { portProblems } from '../cluster/start/ports.ts'
+import { environmentIn, isRehearsal } from '../cluster/directory/rehearsal.ts'
+import { portProblems } from '../cluster/preflight/ports.ts'
 import {
   isRestoring,
   refuseUnfinishedRestore,
   unfinishedRestore,
-} from '../cluster/start/unfinished-restore.ts'
+} from '../cluster/directory/unfinished-restore.ts'
 import { processEnvironment, settingsAtStart } from '../../platform/config.ts'
 import { namesOrNone } from '../../platform/missing-files.ts'
 import { pinFilePattern } from '../../platform/rpc/members/pin.ts'

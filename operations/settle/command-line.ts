@@ -22,7 +22,7 @@ export function addSettleCommand(program: Command): void {
     .addHelpText('after', help)
     .action(async ({ dataDir, json = false, void: unwanted = [] }) => {
       const { settle } = await import('./settle.ts')
-      const { withPresentMembers } = await import('../cluster/members/present.ts')
+      const { withPresentMembers } = await import('../cluster/groups/present.ts')
       try {
         const cluster = await withPresentMembers(operatorCluster(dataDir))
         const { named } = await settle(cluster, {

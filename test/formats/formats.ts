@@ -5,7 +5,7 @@ import { assert } from '../../common/assert.ts'
 import { detailNames } from '../../common/item-details.ts'
 import { memberId } from '../../common/member.ts'
 import { formatVersion as backupVersion } from '../../operations/backup/file.ts'
-import { manifestSchema, sealedVersion } from '../../operations/cluster/backups/archive.ts'
+import { manifestSchema, sealedVersion } from '../../operations/backup/sealed/archive.ts'
 import { directoryVersion } from '../../operations/cluster/directory.ts'
 import { customersCalls } from '../../db-customers/calls.ts'
 import * as products from '../../db-products/calls.ts'
@@ -104,7 +104,7 @@ export const formats: Readonly<Record<string, Format>> = {
     version: directoryVersion,
     shape: [
       ...typesIn('operations/cluster/directory.ts', /Record$/),
-      ...typesIn('operations/cluster/member-changes.ts'),
+      ...typesIn('operations/cluster/directory/member-changes.ts'),
     ],
   },
 }

@@ -2,7 +2,7 @@
 import { once } from 'node:events'
 import type { AddressInfo } from 'node:net'
 import { checkServerIdentity, connect, createServer } from 'node:tls'
-import { checkCertificates } from '../../../operations/cluster/doctor/certificates.ts'
+import { checkCertificates } from '../../../operations/doctor/certificates.ts'
 import { isDatabaseGroup, type PlannedProcess } from '../../../operations/cluster/plan.ts'
 import { messageOf } from '../../../common/errors.ts'
 import { readCredentials, type TlsFiles } from '../../../platform/config.ts'

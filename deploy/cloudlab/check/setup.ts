@@ -2,7 +2,7 @@
 import type { Cluster } from '../../../operations/cluster/cluster.ts'
 import type { ClusterDirectory } from '../../../operations/cluster/directory.ts'
 import { type PlannedProcess, planCluster } from '../../../operations/cluster/plan.ts'
-import { onThisMachine } from '../../../operations/cluster/start/ports.ts'
+import { onThisMachine } from '../../../operations/cluster/preflight/ports.ts'
 import { clusterSettings } from '../cluster-settings.ts'
 import { configOf } from '../environment.ts'
 import type { HostsFile } from '../hosts-file.ts'

@@ -4,14 +4,14 @@ import type {
   ClusterRecord,
   ProcessRecord,
 } from '../../../operations/cluster/directory.ts'
-import { madeWith } from '../../../operations/cluster/made-with.ts'
+import { madeWith } from '../../../operations/cluster/directory/made-with.ts'
 import { isDatabaseGroup } from '../../../operations/cluster/plan.ts'
 import { refusalOf } from '../../../operations/cluster/processes/readiness.ts'
 import { runningParts } from '../../../operations/cluster/processes/running.ts'
 import { haltProblems } from '../../../operations/cluster/secrets/halted.ts'
-import { reportedSettings } from '../../../operations/cluster/start/currency.ts'
-import { engineProblems } from '../../../operations/cluster/start/data-problems.ts'
-import { lastFatalError } from '../../../operations/cluster/status/last-error.ts'
+import { reportedSettings } from '../../../operations/cluster/preflight/currency.ts'
+import { engineProblems } from '../../../operations/cluster/preflight/data-problems.ts'
+import { lastFatalError } from '../../../operations/cluster/processes/last-error.ts'
 import { rememberedCurrency } from '../../../platform/currency-config.ts'
 import { ownDatabaseUrl } from '../../../replication/replica/config.ts'
 import { contradictions, secretDigest } from '../../../replication/replica/data-settings.ts'

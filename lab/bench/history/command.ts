@@ -4,7 +4,7 @@
  */
 import { Command } from 'commander'
 import { withDeadline } from '../../../operations/cluster/office/calls.ts'
-import { adminOf } from '../../../operations/cluster/members/present.ts'
+import { adminOf } from '../../../operations/cluster/groups/present.ts'
 import {
   type PlannedProcess,
   planCluster,

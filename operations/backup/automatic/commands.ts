@@ -1,8 +1,8 @@
 /** `./agora backup --now` and `./agora backup-key`. */
 import { existsSync, fstatSync } from 'node:fs'
-import { createKeyFile, readKeyFile } from '../../cluster/backups/keys.ts'
-import { marketplaceIdOf } from '../../cluster/backups/marketplace.ts'
-import { openStore } from '../../cluster/backups/store/open.ts'
+import { createKeyFile, readKeyFile } from '../sealed/keys.ts'
+import { marketplaceIdOf } from './marketplace.ts'
+import { openStore } from '../store/open.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
 import { formatDuration, formatSize } from '../../cluster/format.ts'
 import { salvageAdvice } from '../../cluster/status/lost-majority.ts'

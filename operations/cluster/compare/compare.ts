@@ -3,8 +3,8 @@ import { AppError, isRetryable } from '../../../common/errors.ts'
 import { type ExitCode, exitCodes } from '../../../platform/terminal/exit-codes.ts'
 import { say } from '../../../roles/cli/output.ts'
 import type { Cluster } from '../cluster.ts'
-import { withConnection } from '../members/group.ts'
-import { adminOf } from '../members/present.ts'
+import { withConnection } from '../groups/connections.ts'
+import { adminOf } from '../groups/present.ts'
 import { replicaGroups } from '../plan.ts'
 
 const timeoutMs = 15_000

@@ -53,7 +53,7 @@ async function restart(
   { dataDir, rolling, wipe: isWiped, timeout }: RestartFlags,
 ): Promise<number> {
   if (target?.startsWith('buyer') ?? rolling) {
-    const { whyNoRestart } = await import('../start/rules-file.ts')
+    const { whyNoRestart } = await import('../preflight/rules-file.ts')
     const { staleSettings } = await import('../settings/stale.ts')
     const cluster = plannedCluster(dataDir)
     const problem = await whyNoRestart(cluster, target, staleSettings(cluster.directory))

@@ -8,7 +8,7 @@ import { RpcClient } from '../../../platform/rpc/client.ts'
 import { backupDefinition, type RestoreTarget } from '../../../replication/backup/service.ts'
 import { oldestRolling, stateVersion } from '../../../replication/state-machine/versions.ts'
 import type { ClusterConfig } from '../config.ts'
-import { withPresentMembers } from '../members/present.ts'
+import { withPresentMembers } from '../groups/present.ts'
 import { isDatabaseGroup, type PlannedProcess, planCluster } from '../plan.ts'
 import { readReplication } from '../status/status.ts'
 

@@ -23,9 +23,9 @@ import {
   connectToProducts,
   type GroupConnection,
   withConnection,
-} from '../members/group.ts'
+} from '../groups/connections.ts'
 import { deleteReplicaData, setReplicaDataAside } from '../members/member-process.ts'
-import { askGroup, pinnedOn, rememberPresentMembers } from '../members/present.ts'
+import { askGroup, pinnedOn, rememberPresentMembers } from '../groups/present.ts'
 import { checkSettingsFor, handSettingsTo } from '../settings/apply.ts'
 import { findRecorded, waitForRestart } from './control.ts'
 import { isRunning, type RecordedProcess, signalProcess, terminate } from '../processes/running.ts'

@@ -89,13 +89,15 @@ function addChanges(parent: Command, groupName: ReplicaGroup['name']): void {
       return
     }
     const commands = await import('./change-members.ts')
-    const { connectToCustomers, connectToProducts, withConnection } = await import('./group.ts')
+    const { connectToCustomers, connectToProducts, withConnection } = await import(
+      '../groups/connections.ts'
+    )
     const connection = isCustomers ? connectToCustomers(cluster) : connectToProducts(cluster)
     process.exitCode = await withConnection(connection, (group) =>
       command(commands, { cluster, replicas, group, waiting }),
     )
     if (process.exitCode !== exitCodes.ok) return
-    const { rememberPresentMembers } = await import('./present.ts')
+    const { rememberPresentMembers } = await import('../groups/present.ts')
     // It is only a cache. The servers of this machine fill it, too.
     await rememberPresentMembers(cluster.config, replicas).catch(() => {})
   }
@@ -154,7 +156,7 @@ function addAdopt(parent: Command, groupName: ReplicaGroup['name']): void {
     .addHelpText('after', adoptHelp)
     .action(async (identity: string | undefined, { dataDir }: Pick<Flags, 'dataDir'>) => {
       const { adoptGroup } = await import('./adopt.ts')
-      const { onMachine } = await import('./present.ts')
+      const { onMachine } = await import('../groups/present.ts')
       // A machine of servers has only their part of the secret.
       const cluster = aboutProducts(existingCluster(dataDir), productGroupOf(groupName))
       const group = groupName === 'customers' ? customersOf(cluster) : productsOf(cluster)

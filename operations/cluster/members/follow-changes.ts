@@ -2,7 +2,7 @@
 import { messageOf } from '../../../common/errors.ts'
 import { say } from '../../../roles/cli/output.ts'
 import { type Cluster, withMemberChanges } from '../cluster.ts'
-import { readChangesFile } from '../member-changes.ts'
+import { readChangesFile } from '../directory/member-changes.ts'
 
 const pollMs = 1_000
 

@@ -15,10 +15,10 @@ import {
 } from '../../../platform/postgres/embedded/embedded-server.ts'
 import { waitFor } from '../../../platform/postgres/processes.ts'
 import { type Cluster, withMembers } from '../cluster.ts'
-import { readMemberChanges, writeMemberChange } from '../member-changes.ts'
+import { readMemberChanges, writeMemberChange } from '../directory/member-changes.ts'
 import { planCluster, type ReplicaGroup } from '../plan.ts'
 import { checkSettingsFor, handSettingsTo, type Target } from '../settings/apply.ts'
-import { isThisMachine, portProblems } from '../start/ports.ts'
+import { isThisMachine, portProblems } from '../preflight/ports.ts'
 import { isRunning, runningSupervisor } from '../processes/running.ts'
 
 const startTimeoutMs = 30_000

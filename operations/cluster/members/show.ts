@@ -12,7 +12,7 @@ import {
   connectToSharing,
   type GroupConnection,
   withConnection,
-} from './group.ts'
+} from '../groups/connections.ts'
 
 export type ShowOptions = { readonly json: boolean; readonly watch: boolean }
 

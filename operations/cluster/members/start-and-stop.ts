@@ -11,10 +11,10 @@ import {
   type MemberReport,
 } from '../../../replication/operator/report.ts'
 import { say } from '../../../roles/cli/output.ts'
-import { formatMembers } from '../member-changes.ts'
+import { formatMembers } from '../directory/member-changes.ts'
 import { membersVariable } from '../plan.ts'
 import { runningSupervisor } from '../processes/running.ts'
-import { lastFatalError } from '../status/last-error.ts'
+import { lastFatalError } from '../processes/last-error.ts'
 import type { ChangeableGroup } from './changeable.ts'
 import {
   canRunHere,

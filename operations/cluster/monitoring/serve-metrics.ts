@@ -15,7 +15,7 @@ import type { Cluster } from '../cluster.ts'
 import { type PlannedProcess, planCluster, serviceOf } from '../plan.ts'
 import { trustedBy } from '../processes/readiness.ts'
 import { askReplica } from '../status/status.ts'
-import { followGroups } from './follow-groups.ts'
+import { followGroups } from '../groups/follow.ts'
 
 /** Prometheus waits for 10 s by default. */
 const timeoutMs = 8_000

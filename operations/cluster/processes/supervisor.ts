@@ -11,7 +11,7 @@ import { serverMessages } from '../../../platform/next-process.ts'
 import { processIdentity } from '../../../platform/postgres/processes.ts'
 import type { ClusterDirectory, ProcessRecord } from '../directory.ts'
 import type { Group, PlannedProcess } from '../plan.ts'
-import { causeOfCrash, lastFatalError } from '../status/last-error.ts'
+import { causeOfCrash, lastFatalError } from './last-error.ts'
 import { openLog, tendLogs } from './log-file.ts'
 import { nodeFlags } from './runtime.ts'
 

@@ -6,8 +6,8 @@ import type { GroupAdmin } from '../../../replication/operator/client.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import { say } from '../../../roles/cli/output.ts'
 import type { Cluster } from '../cluster.ts'
-import { withConnection } from '../members/group.ts'
-import { adminOf } from '../members/present.ts'
+import { withConnection } from '../groups/connections.ts'
+import { adminOf } from '../groups/present.ts'
 import { replicaGroups } from '../plan.ts'
 
 /** A slow member must not count as absent, because it may be the one that has applied the entry. */

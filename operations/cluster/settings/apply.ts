@@ -24,7 +24,7 @@ import {
   type SettingsRecord,
 } from './record.ts'
 import { ask } from './requests.ts'
-import { addressVariables } from './variables.ts'
+import { addressVariables } from '../config/variables.ts'
 
 /** The process need not exist yet. */
 export type Target = {

@@ -12,10 +12,10 @@ import { variableNames } from '../../../platform/settings/names.ts'
 import type { ClusterDirectory, ProcessRecord } from '../directory.ts'
 import { argumentsOf, surroundingsOf } from '../processes/running.ts'
 import { digestIfKnown } from '../secrets/digest.ts'
-import { fixedVariables } from './obstacles.ts'
+import { fixedVariables } from '../preflight/changed-settings.ts'
 import { reads } from './readers.ts'
 import { differences } from './record.ts'
-import { addressVariables } from './variables.ts'
+import { addressVariables } from '../config/variables.ts'
 
 export type OlderSettings = {
   /** The variables that the process does not have as `.env` says. */

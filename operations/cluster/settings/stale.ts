@@ -14,7 +14,7 @@ import {
   readSettingsRecord,
   type SettingsRecord,
 } from './record.ts'
-import { addressVariables } from './variables.ts'
+import { addressVariables } from '../config/variables.ts'
 
 /** The names of variables, by the name of the process. That in `./agora up` is `office`. */
 export type VariablesByProcess = ReadonlyMap<string, readonly string[]>

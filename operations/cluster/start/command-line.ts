@@ -7,7 +7,7 @@ import { joinedCluster, newCluster } from '../cluster.ts'
 import type { Duty } from '../duties.ts'
 import { addClusterCommand, groupChoices, parseCount, parseGroup } from '../flags.ts'
 import { type Group, serversOf } from '../plan.ts'
-import { isRehearsal } from '../settings/rehearsal.ts'
+import { isRehearsal } from '../directory/rehearsal.ts'
 import { trialNames } from '../consortium/trial-folders.ts'
 
 function parsePortals(text: string): number {
@@ -83,7 +83,7 @@ async function runUp(flags: OptionValues, duties: readonly Duty[]): Promise<numb
     readyTimeoutMs: flags.readyTimeout * 1_000,
   }
   if (flags.consortium !== undefined) {
-    const { upTrial } = await import('../consortium/trial.ts')
+    const { upTrial } = await import('./consortium-trial.ts')
     const trial = {
       dataDir,
       shape,

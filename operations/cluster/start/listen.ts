@@ -3,7 +3,7 @@ import { hostsOf, isOpen } from '../../../platform/http/listen-address.ts'
 import type { ListenAddress } from '../../../platform/http/listen.ts'
 import type { ClusterConfig } from '../config.ts'
 import { siteAddresses } from '../plan.ts'
-import { isThisMachine } from './ports.ts'
+import { isThisMachine } from '../preflight/ports.ts'
 
 export async function listenProblems({ listenAddress }: ClusterConfig): Promise<string[]> {
   if (listenAddress === undefined || (await isThisMachine(listenAddress))) return []

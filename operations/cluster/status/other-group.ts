@@ -6,7 +6,7 @@ import {
   workingGroups,
 } from '../../../platform/rpc/members/other-group.ts'
 import type { Cluster } from '../cluster.ts'
-import { onMachine } from '../members/present.ts'
+import { onMachine } from '../groups/present.ts'
 import { type ReplicaGroup, replicaGroups, serviceOf } from '../plan.ts'
 import type { ProcessStatus, Warning } from './status.ts'
 

@@ -8,7 +8,7 @@ import { createLogger } from '../../../platform/observability/log.ts'
 import { isSameAddress } from '../../../replication/operator/present-members.ts'
 import type { ReplicaStatus, StatusReply } from '../../../replication/replica/status.ts'
 import type { Cluster } from '../cluster.ts'
-import { firstToAsk, lastKnown, pinnedOn } from '../members/present.ts'
+import { firstToAsk, lastKnown, pinnedOn } from '../groups/present.ts'
 import {
   type Group,
   isDatabaseGroup,
@@ -21,7 +21,7 @@ import {
 import { type Probe, probe } from '../processes/readiness.ts'
 import { isPaused, runningParts, runningProcesses } from '../processes/running.ts'
 import { readGroup, type ReplicaRole } from './group-status.ts'
-import { lastFatalError } from './last-error.ts'
+import { lastFatalError } from '../processes/last-error.ts'
 
 export type Warning = {
   readonly kind: 'backup' | 'certificate' | 'disk' | 'identity' | 'pictures' | 'settings'

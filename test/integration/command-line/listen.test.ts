@@ -1,7 +1,7 @@
 /** What `./agora up --listen` refuses. test/system/deploy/container.test.ts shows it at work. */
 import { expect, it } from 'vitest'
 import { ClusterDirectory } from '../../../operations/cluster/directory.ts'
-import { markRehearsal } from '../../../operations/cluster/settings/rehearsal.ts'
+import { markRehearsal } from '../../../operations/cluster/directory/rehearsal.ts'
 import { emptyMachine } from './empty-machine.ts'
 
 const { agora, path } = emptyMachine()

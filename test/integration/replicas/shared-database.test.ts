@@ -5,7 +5,7 @@ import { lockCounter, seriesCounter } from '../../../db-products/ledger/restored
 import { afterRestore } from '../../../operations/restore/after-restore.ts'
 import type { Postgres } from '../../../platform/postgres/postgres.ts'
 import { connectTo, Places, urlOf } from '../postgres/postgres-fixture.ts'
-import { checkSharedDatabase } from '../../../operations/cluster/doctor/shared-database.ts'
+import { checkSharedDatabase } from '../../../operations/doctor/shared-database.ts'
 import { clientConfig, newClient } from '../../../platform/postgres/connections.ts'
 import { findPrimary } from '../../../platform/postgres/primary.ts'
 import { freePort } from '../../../platform/testing/ports.ts'

@@ -4,7 +4,10 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { memberId } from '../../../common/member.ts'
 import { ClusterDirectory } from '../../../operations/cluster/directory.ts'
-import { readMemberChanges, writeMemberChange } from '../../../operations/cluster/member-changes.ts'
+import {
+  readMemberChanges,
+  writeMemberChange,
+} from '../../../operations/cluster/directory/member-changes.ts'
 import { Ledger } from '../../../payment-soap/ledger.ts'
 import { buildOnce } from '../../../platform/postgres/embedded/installation.ts'
 import type { LogIndex } from '../../../replication/replicated-log.ts'

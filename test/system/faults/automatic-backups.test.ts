@@ -14,17 +14,17 @@ import {
 import { join } from 'node:path'
 import { S3mini } from 's3mini'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { unseal } from '../../../operations/cluster/backups/archive.ts'
-import { createKeyFile, type OperatorKey } from '../../../operations/cluster/backups/keys.ts'
-import { readBackupsState } from '../../../operations/cluster/backups/state.ts'
-import { openBucketStore } from '../../../operations/cluster/backups/store/bucket.ts'
+import { unseal } from '../../../operations/backup/sealed/archive.ts'
+import { createKeyFile, type OperatorKey } from '../../../operations/backup/sealed/keys.ts'
+import { readBackupsState } from '../../../operations/cluster/status/backups-state.ts'
+import { openBucketStore } from '../../../operations/backup/store/bucket.ts'
 import {
   backupName,
   backupsAmong,
   type StoredBackup,
-} from '../../../operations/cluster/backups/store/names.ts'
-import type { BackupStore } from '../../../operations/cluster/backups/store/store.ts'
-import type { Finding } from '../../../operations/cluster/doctor/finding.ts'
+} from '../../../operations/backup/store/names.ts'
+import type { BackupStore } from '../../../operations/backup/store/store.ts'
+import type { Finding } from '../../../operations/cluster/preflight/finding.ts'
 import { surroundingsOf } from '../../../operations/cluster/processes/running.ts'
 import type { Warning } from '../../../operations/cluster/status/status.ts'
 import { assetPath } from '../../../platform/assets.ts'

@@ -3,7 +3,10 @@ import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { existingCluster } from '../../../operations/cluster/cluster.ts'
-import { connectToCustomers, connectToProducts } from '../../../operations/cluster/members/group.ts'
+import {
+  connectToCustomers,
+  connectToProducts,
+} from '../../../operations/cluster/groups/connections.ts'
 import { memberId } from '../../../common/member.ts'
 import { assetPath } from '../../../platform/assets.ts'
 import { eventually } from '../../../platform/until.ts'

@@ -7,7 +7,10 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { createBuyerClient } from '../../../buyer/api.ts'
 import { existingCluster } from '../../../operations/cluster/cluster.ts'
-import { connectToCustomers, withConnection } from '../../../operations/cluster/members/group.ts'
+import {
+  connectToCustomers,
+  withConnection,
+} from '../../../operations/cluster/groups/connections.ts'
 import type {
   SequencerMemberStatus,
   SequencerGroupStatus,

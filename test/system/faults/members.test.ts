@@ -5,7 +5,10 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { existingCluster } from '../../../operations/cluster/cluster.ts'
-import { connectToProducts, withConnection } from '../../../operations/cluster/members/group.ts'
+import {
+  connectToProducts,
+  withConnection,
+} from '../../../operations/cluster/groups/connections.ts'
 import { parseHostPort } from '../../../common/host-port.ts'
 import { memberId } from '../../../common/member.ts'
 import type {

@@ -15,7 +15,10 @@ import { stopPostgresIn } from '../../../platform/postgres/embedded/embedded-ser
 import { firstPort } from '../../../platform/testing/ports.ts'
 import { eventually, until } from '../../../platform/until.ts'
 import type { GroupAdmin } from '../../../replication/operator/client.ts'
-import { connectToCustomers, connectToProducts } from '../../../operations/cluster/members/group.ts'
+import {
+  connectToCustomers,
+  connectToProducts,
+} from '../../../operations/cluster/groups/connections.ts'
 import { differences } from '../../../lab/torture/cluster/databases.ts'
 import { startCluster, type TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 import { command, type Name, statusOf } from '../../e2e/commands.ts'

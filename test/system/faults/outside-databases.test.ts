@@ -15,7 +15,7 @@ import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { ClusterDirectory } from '../../../operations/cluster/directory.ts'
-import { checkOutsideDatabases } from '../../../operations/cluster/doctor/outside-databases.ts'
+import { checkOutsideDatabases } from '../../../operations/cluster/preflight/outside-databases.ts'
 import {
   removePostgresData,
   stopPostgresIn,

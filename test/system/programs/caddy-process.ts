@@ -5,11 +5,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { Agent } from 'node:https'
 import { join } from 'node:path'
 import axios, { type AxiosInstance } from 'axios'
-import {
-  caddyfileText,
-  resendsBodies,
-  type Site,
-} from '../../../operations/cluster/init/caddyfile.ts'
+import { caddyfileText, resendsBodies, type Site } from '../../../operations/init/caddyfile.ts'
 import { until } from '../../../platform/until.ts'
 
 export type Caddy = {

@@ -1,7 +1,7 @@
 /** The tests that every rolling upgrade must pass, whichever release it begins at. */
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { existingCluster } from '../../../operations/cluster/cluster.ts'
-import { connectToCustomers } from '../../../operations/cluster/members/group.ts'
+import { connectToCustomers } from '../../../operations/cluster/groups/connections.ts'
 import { memberId } from '../../../common/member.ts'
 import { eventually } from '../../../platform/until.ts'
 import type { ClusterOptions } from '../../../lab/torture/cluster/temporary-cluster.ts'

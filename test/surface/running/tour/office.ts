@@ -1,9 +1,9 @@
 /** What operators decide about items, accounts and the marketplace itself. */
 import { dirname } from 'node:path'
 import { buffer } from 'node:stream/consumers'
-import { seal } from '../../../../operations/cluster/backups/archive.ts'
-import { createKeyFile } from '../../../../operations/cluster/backups/keys.ts'
-import { backupName } from '../../../../operations/cluster/backups/store/names.ts'
+import { seal } from '../../../../operations/backup/sealed/archive.ts'
+import { createKeyFile } from '../../../../operations/backup/sealed/keys.ts'
+import { backupName } from '../../../../operations/backup/store/names.ts'
 import { openMailbox } from '../../../../integrations/mail/testing/mail-server.ts'
 import { picture, reason, type Scene } from './scene.ts'
 

@@ -4,7 +4,7 @@ import { existingCluster } from '../../../../operations/cluster/cluster.ts'
 import {
   connectToCustomers,
   connectToProducts,
-} from '../../../../operations/cluster/members/group.ts'
+} from '../../../../operations/cluster/groups/connections.ts'
 import { firstPort } from '../../../../platform/testing/ports.ts'
 import { eventually } from '../../../../platform/until.ts'
 import { differences } from '../../../../lab/torture/cluster/databases.ts'

@@ -1,0 +1,90 @@
+import { describe, expect, it } from 'vitest'
+import { describeMachines, describeStored } from '../../doctor/backups.ts'
+import { nextTurn, retryAfterMs } from './schedule.ts'
+
+const minute = 60_000
+const hour = 60 * minute
+const nowMs = 1_000 * hour
+const ann = { name: 'ann', intervalMs: hour, hesitation: 0 }
+
+const backup = (agoMs: number, marketplace = 'ours') => ({
+  name: `${agoMs} ago`,
+  sizeBytes: 1e6,
+  marketplace,
+  takenAtMs: nowMs - agoMs,
+})
+const note = (name: string, agoMs: number, tookMs?: number) => ({
+  version: 1 as const,
+  name,
+  host: name,
+  writtenAtMs: nowMs - agoMs,
+  last: tookMs === undefined ? undefined : { takenAtMs: nowMs - agoMs, tookMs },
+})
+
+describe('the next backup', () => {
+  it('is due at once if there is none, and else an interval after the last', () => {
+    expect(nextTurn({ backups: [], notes: [], nowMs }, ann).dueAtMs).toBe(nowMs)
+    const known = { backups: [backup(minute)], notes: [note('ann', minute, 5_000)], nowMs }
+    expect(nextTurn(known, ann)).toEqual({
+      dueAtMs: nowMs + 59 * minute,
+      intervalMs: hour,
+      tookMs: 5_000,
+    })
+  })
+
+  it('comes later if backups are slow', () => {
+    const known = { backups: [backup(hour)], notes: [note('ann', hour, 40 * minute)], nowMs }
+    expect(nextTurn(known, ann)).toMatchObject({
+      dueAtMs: nowMs + 100 * minute,
+      intervalMs: 160 * minute,
+    })
+  })
+
+  it('is left to the machine that took the last, until that one is late', () => {
+    const notes = [note('ann', 5 * hour, minute), note('bob', 0, 10 * minute)]
+    const dueIn = (name: string, hesitation: number): number =>
+      (nextTurn({ backups: [backup(0)], notes, nowMs }, { ...ann, name, hesitation }).dueAtMs -
+        nowMs) /
+      minute
+    expect([dueIn('bob', 1), dueIn('ann', 0), dueIn('ann', 1)]).toEqual([60, 85, 110])
+  })
+
+  it('does not wait for a date that a wrong clock has given', () => {
+    const backups = [backup(-900 * hour), backup(2 * hour)]
+    const known = { backups, notes: [note('bob', -900 * hour, 99 * hour)], nowMs }
+    expect(nextTurn(known, ann).dueAtMs).toBe(nowMs - hour)
+  })
+
+  it('is tried again soon after a failure, and at least once in each interval', () => {
+    expect([1, 2, 6, 7, 2_000].map((n) => retryAfterMs(n, hour) / minute)).toEqual([
+      1, 2, 32, 60, 60,
+    ])
+  })
+})
+
+describe('doctor', () => {
+  it('says whether another machine can take over', () => {
+    const found = (...notes: ReturnType<typeof note>[]) => {
+      const { level, found } = describeMachines({ backups: [], notes, nowMs }, hour)
+      return `${level}: ${found}`
+    }
+    expect(found(note('bob', hour), note('ann', 0))).toBe('ok: machines ann and bob can take them')
+    expect(found(note('bob', 3 * hour), note('ann', 0))).toBe(
+      'warning: only ann takes them, and no other machine can take over',
+    )
+    expect(found(note('bob', 3 * hour))).toBe('error: no machine takes them')
+  })
+
+  it('counts the backups, and names those of others and of the future', () => {
+    const backups = [backup(-hour), backup(5 * minute)]
+    const findings = describeStored('the bucket', { backups, notes: [], nowMs }, [
+      ...backups,
+      backup(0, 'theirs'),
+    ])
+    expect(findings.map(({ level, found }) => `${level}: ${found}`)).toEqual([
+      'ok: 2 in the bucket (2 MB); the newest is 5 min old',
+      'ok: 1 more (1 MB) are of other marketplaces, or from before a restore; only you delete them',
+      'warning: -3600000 ago is dated in the future, so a restore would take it for the newest',
+    ])
+  })
+})

@@ -1,0 +1,12 @@
+/** Opens the store that the settings name. */
+import type { StoreConfig } from '../../cluster/config/backups.ts'
+import { openBucketStore } from './bucket.ts'
+import { openFolderStore } from './folder.ts'
+import type { BackupStore } from './store.ts'
+
+/** `signal` ends the calls to a bucket. */
+export function openStore(config: StoreConfig, signal?: AbortSignal): BackupStore {
+  return config.kind === 'bucket'
+    ? openBucketStore(config.bucket, { signal })
+    : openFolderStore(config.path)
+}

@@ -1,0 +1,75 @@
+/** The variables for automatic backups. Only processes with the whole secret use them. */
+import { resolve } from 'node:path'
+import type { ConfigReader } from '../../../platform/config-reader.ts'
+import type { BucketConfig } from '../../../platform/object-store/s3-client.ts'
+import { type MachineKey, parseMachineKey } from './backup-key.ts'
+
+export type StoreConfig =
+  | { readonly kind: 'bucket'; readonly bucket: BucketConfig }
+  | { readonly kind: 'folder'; readonly path: string }
+
+export type BackupsConfig = {
+  readonly store: StoreConfig
+  readonly key: MachineKey
+  readonly intervalMs: number
+  readonly keepDays: number
+}
+
+/** Empty, so that they override the environment and `.env`. */
+export const withoutBackups = {
+  BACKUP_S3_URL: '',
+  BACKUP_S3_ACCESS_KEY: '',
+  BACKUP_S3_SECRET_KEY: '',
+  BACKUP_DIR: '',
+  BACKUP_KEY: '',
+}
+
+/** `backups` is undefined unless a bucket or a folder is set. */
+export function backupsConfig(read: ConfigReader): { readonly backups: BackupsConfig | undefined } {
+  const { store } = storeConfig(read)
+  const intervalMs = Math.round(read.fraction('BACKUP_INTERVAL_MINUTES', 60, [0.1, 1_440]) * 60_000)
+  const keepDays = read.integer('BACKUP_KEEP_DAYS', 28, [1, 3_650])
+  const given = read.optional('BACKUP_KEY')
+  const key = parseMachineKey(given ?? '')
+  if (key === undefined && (given !== undefined || store !== undefined)) {
+    read.refuse('BACKUP_KEY', 'all that ./agora backup-key FILE prints after BACKUP_KEY=')
+  }
+  const engines = ['CUSTOMERS_ENGINE', 'PRODUCTS_ENGINE'].map((name) => read.optional(name))
+  if (store !== undefined && engines.includes('postgres')) {
+    read.refuse(
+      store.kind === 'bucket' ? 'BACKUP_S3_URL' : 'BACKUP_DIR',
+      'nothing, because the engine postgres uses the backups of PostgreSQL',
+    )
+  }
+  return { backups: store && key && { store, key, intervalMs, keepDays } }
+}
+
+/** Where the backups are. A restore needs no more than this, and the operator's key file. */
+export function storeConfig(read: ConfigReader): { readonly store: StoreConfig | undefined } {
+  const bucket = bucketConfig(read)
+  const folder = read.optional('BACKUP_DIR')
+  if (bucket === undefined) {
+    return { store: folder === undefined ? undefined : { kind: 'folder', path: resolve(folder) } }
+  }
+  if (folder !== undefined) read.refuse('BACKUP_DIR', 'nothing, because BACKUP_S3_URL is set')
+  return { store: { kind: 'bucket', bucket } }
+}
+
+function bucketConfig(read: ConfigReader): BucketConfig | undefined {
+  const url = read.url('BACKUP_S3_URL', ['https', 'http'])
+  const region = read.optional('BACKUP_S3_REGION') ?? 'us-east-1'
+  const keyIn = (name: string): string => {
+    const key = read.optional(name) ?? ''
+    if (url !== undefined && !/^[!-~]+$/.test(key)) {
+      read.refuse(name, 'a key of the object store, because BACKUP_S3_URL is set')
+    }
+    return key
+  }
+  const [accessKey, secretKey] = [keyIn('BACKUP_S3_ACCESS_KEY'), keyIn('BACKUP_S3_SECRET_KEY')]
+  if (url === undefined) return undefined
+  if (!/^https?:\/\/[^/@?#]+(\/[\w.-]+)?\/?$/.test(url)) {
+    read.refuse('BACKUP_S3_URL', 'the URL of a bucket, without a login, a folder or a query')
+  }
+  if (!/^[\w-]+$/.test(region)) read.refuse('BACKUP_S3_REGION', 'a name such as eu-central-1')
+  return { url, region, accessKey, secretKey }
+}

@@ -1,0 +1,117 @@
+/** Checks the store of the automatic backups, and that a machine is there to take them. */
+import { randomBytes } from 'node:crypto'
+import { Readable } from 'node:stream'
+import { AppError } from '../../common/errors.ts'
+import { expireOldVersions, keepsOldVersions } from '../../platform/object-store/versioning.ts'
+import { marketplaceIdOf } from '../backup/automatic/marketplace.ts'
+import {
+  CLOCK_SLACK_MS,
+  type Known,
+  nextTurn,
+  overdueAfterMs,
+} from '../backup/automatic/schedule.ts'
+import { readNotes } from '../backup/store/machines.ts'
+import { backupsAmong, type StoredBackup } from '../backup/store/names.ts'
+import { openStore } from '../backup/store/open.ts'
+import type { BackupStore } from '../backup/store/store.ts'
+import { type Cluster, isOnOneMachine, stopAndStart } from '../cluster/cluster.ts'
+import { isOnDuty } from '../cluster/duties.ts'
+import { formatList, formatSize } from '../cluster/format.ts'
+import { readStatus } from '../cluster/status/status.ts'
+import { formatAge } from '../cluster/status/warnings.ts'
+import { error, type Finding, ok, warning } from '../cluster/preflight/finding.ts'
+
+const subject = 'backups'
+const STORE_WAIT_MS = 15_000
+
+export async function checkBackups(cluster: Cluster): Promise<Finding[]> {
+  const { backups: config } = cluster.config
+  if (config === undefined) return []
+  const store = openStore(config.store, AbortSignal.timeout(STORE_WAIT_MS))
+  const findings: Finding[] = []
+  try {
+    const files = await store.list()
+    await tryWriting(store)
+    const marketplace = marketplaceIdOf(cluster, await readStatus(cluster, 'customers'))
+    if (marketplace === undefined) findings.push(ok(subject, `${store.place} takes files`))
+    else {
+      const all = backupsAmong(files)
+      const known = {
+        backups: all.filter((one) => one.marketplace === marketplace),
+        notes: await readNotes(store, files, marketplace),
+        nowMs: Date.now(),
+      }
+      findings.push(...describeStored(store.place, known, all))
+      if (!isOnOneMachine(cluster)) findings.push(describeMachines(known, config.intervalMs))
+      else if (!isOnDuty(cluster.directory.path, 'backups')) {
+        const advice = `run ./agora restart --rolling. If Agora was started by 0.4.0, run ${stopAndStart(cluster)}`
+        findings.push(warning(subject, 'no running process takes them', advice))
+      }
+    }
+  } catch (cause) {
+    if (!(cause instanceof AppError)) throw cause
+    return [error(subject, cause.message, 'see docs/operating/backup.md#making-backups')]
+  }
+  const bucket = config.store.kind === 'bucket' ? config.store.bucket : undefined
+  if (bucket && (await keepsOldVersions(bucket, { prefix: 'agora-' }))) {
+    const found = `${store.place} keeps old versions, so deleting old backups frees nothing`
+    findings.push(warning(subject, found, expireOldVersions))
+  }
+  return findings
+}
+
+async function tryWriting(store: BackupStore): Promise<void> {
+  const name = `agora-doctor-${randomBytes(6).toString('hex')}`
+  await store.write(name, Readable.from([Buffer.from(name)]), name.length)
+  await store.remove(name)
+}
+
+const sizeOf = (backups: readonly StoredBackup[]): string =>
+  formatSize(backups.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0))
+
+export function describeStored(
+  place: string,
+  known: Known,
+  all: readonly StoredBackup[],
+): Finding[] {
+  const { backups, nowMs } = known
+  const ahead = backups.filter(({ takenAtMs }) => takenAtMs > nowMs + CLOCK_SLACK_MS)
+  const newest = backups[ahead.length]
+  const others = all.filter((one) => !backups.includes(one))
+  const findings = [
+    ok(
+      subject,
+      newest === undefined
+        ? `${place} takes files, and has no backup of this marketplace yet`
+        : `${backups.length} in ${place} (${sizeOf(backups)}); the newest is ` +
+            `${formatAge(Math.max(0, nowMs - newest.takenAtMs))} old`,
+    ),
+  ]
+  if (others.length > 0) {
+    const found = `${others.length} more (${sizeOf(others)}) are of other marketplaces, or from before a restore`
+    findings.push(ok(subject, `${found}; only you delete them`))
+  }
+  if (ahead[0] !== undefined) {
+    const found = `${ahead[0].name} is dated in the future, so a restore would take it for the newest`
+    findings.push(
+      warning(subject, found, 'set the clocks, or delete the backups with a wrong date'),
+    )
+  }
+  return findings
+}
+
+/** For a marketplace on several machines. */
+export function describeMachines(known: Known, configuredMs: number): Finding {
+  const { intervalMs } = nextTurn(known, { name: '', intervalMs: configuredMs, hesitation: 0 })
+  const hosts = known.notes
+    .filter(({ writtenAtMs }) => known.nowMs - writtenAtMs < overdueAfterMs(intervalMs))
+    .map(({ host }) => host)
+    .sort()
+  if (hosts.length > 1) return ok(subject, `${formatList('machine', hosts)} can take them`)
+  const advice =
+    'on two machines, set the whole CLUSTER_SECRET and the BACKUP_ variables, and run ' +
+    './agora start-server-group or ./agora office'
+  return hosts.length === 0
+    ? error(subject, 'no machine takes them', advice)
+    : warning(subject, `only ${hosts[0]} takes them, and no other machine can take over`, advice)
+}

@@ -1,0 +1,47 @@
+/** Logs in at Stripe with a few reads, and says what the key and the settings lack. */
+import { accessOf } from '../../integrations/stripe/access.ts'
+import { isTestKey, type StripeSettings } from '../../integrations/stripe/config.ts'
+import type { ClusterConfig } from '../cluster/config.ts'
+import { error, type Finding, ok, warning } from '../cluster/preflight/finding.ts'
+
+const subject = 'Stripe'
+const page = 'see docs/operating/stripe.md'
+const TIMEOUT_MS = 8_000
+
+/** Only for a machine with a buyer server. Without a key there is nothing to say. */
+export async function checkStripe(config: ClusterConfig): Promise<Finding[]> {
+  const { stripe, paymentProvider, siteUrls, hasBookstoreDoor } = config
+  if (stripe === undefined) return []
+  const reached = await checkKey(stripe)
+  if (paymentProvider === 'mock') {
+    return [reached, ok(subject, 'PAYMENT_PROVIDER is mock, so only earlier purchases use Stripe')]
+  }
+  const lacks = [
+    stripe.webhookSecret === undefined &&
+      'STRIPE_WEBHOOK_SECRET is not set, so payments are noticed later',
+    siteUrls.buyer.length === 0 &&
+      'SHOP_URLS is not set, so buyers come back to an address in BUYER_SERVERS',
+    hasBookstoreDoor && 'BOOKSTORE_CHECKOUT is yes, but POST /checkout needs card numbers',
+  ]
+  return [reached, ...lacks.flatMap((text) => (text ? [warning(subject, text, page)] : []))]
+}
+
+async function checkKey(stripe: StripeSettings): Promise<Finding> {
+  const access = await accessOf({ ...stripe, timeoutMs: TIMEOUT_MS })
+  if ('failure' in access) {
+    const { message, details } = access.failure
+    const advice = details.isKeyRefused
+      ? "take a key from Stripe's Dashboard"
+      : `check that this machine reaches ${stripe.apiUrl}`
+    return error(subject, message, `${advice}; ${page}`)
+  }
+  const { forbidden } = access
+  if (forbidden.length === 0) {
+    const mode = isTestKey(stripe.secretKey) ? 'test mode' : 'real money'
+    return ok(subject, `${stripe.apiUrl} accepts the key, which is for ${mode}`)
+  }
+  // Without events everything works, but takes many more reads.
+  const finding = forbidden.every((resource) => resource === 'Events') ? warning : error
+  const advice = `allow that in Stripe's Dashboard; ${page}`
+  return finding(subject, `the key may not read ${forbidden.join(', ')}`, advice)
+}
