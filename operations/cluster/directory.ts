@@ -1,6 +1,14 @@
 /** The files in a data directory that the commands of a cluster share. */
 import { randomBytes } from 'node:crypto'
-import { existsSync, linkSync, mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import {
+  existsSync,
+  linkSync,
+  mkdirSync,
+  readdirSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs'
 import { join, relative, resolve } from 'node:path'
 import { refuseNewer } from '../../common/newer-data.ts'
 import { writeFileAtomically } from '../../platform/atomic-file.ts'
@@ -159,6 +167,12 @@ export class ClusterDirectory {
   get flag(): string {
     const isBeside = [this.trialSettings, this.rehearsalSettings].some((path) => existsSync(path))
     return isBeside ? ` --data-dir ${relative('', this.path)}` : ''
+  }
+
+  /** The names of the folders in which replicas keep their data. */
+  replicaFolders(): string[] {
+    const pattern = new RegExp(`^(${this.group ?? 'customers|products'})\\d*-\\d+$`)
+    return existsSync(this.path) ? readdirSync(this.path).filter((name) => pattern.test(name)) : []
   }
 
   logPath(name: string): string {

@@ -4,12 +4,7 @@ import { Readable } from 'node:stream'
 import { AppError } from '../../common/errors.ts'
 import { expireOldVersions, keepsOldVersions } from '../../platform/object-store/versioning.ts'
 import { marketplaceIdOf } from '../backup/automatic/marketplace.ts'
-import {
-  CLOCK_SLACK_MS,
-  type Known,
-  nextTurn,
-  overdueAfterMs,
-} from '../backup/automatic/schedule.ts'
+import { CLOCK_SLACK_MS, type Known, nextTurn } from '../backup/automatic/schedule.ts'
 import { readNotes } from '../backup/store/machines.ts'
 import { backupsAmong, type StoredBackup } from '../backup/store/names.ts'
 import { openStore } from '../backup/store/open.ts'
@@ -17,6 +12,7 @@ import type { BackupStore } from '../backup/store/store.ts'
 import { type Cluster, isOnOneMachine, stopAndStart } from '../cluster/cluster.ts'
 import { isOnDuty } from '../cluster/duties.ts'
 import { formatList, formatSize } from '../cluster/format.ts'
+import { overdueAfterMs } from '../cluster/status/backups-state.ts'
 import { readStatus } from '../cluster/status/status.ts'
 import { formatAge } from '../cluster/status/warnings.ts'
 import { error, type Finding, ok, warning } from '../cluster/preflight/finding.ts'

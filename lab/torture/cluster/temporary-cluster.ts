@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { withoutBackups } from '../../../operations/cluster/config/backups.ts'
 import { ClusterDirectory, type ProcessRecord } from '../../../operations/cluster/directory.ts'
-import { replicaFolders, stopLeftovers } from '../../../operations/cluster/control/down.ts'
+import { stopLeftovers } from '../../../operations/cluster/control/down.ts'
 import type { ReadyReport } from '../../../operations/cluster/start/up.ts'
 import { assetPath } from '../../../platform/assets.ts'
 import { removePostgresData } from '../../../platform/postgres/embedded/embedded-server.ts'
@@ -116,7 +116,7 @@ export async function startCluster(options: ClusterOptions = {}): Promise<TestCl
     await stop()
     await stopLeftovers(directory)
     // The folder of a replica may only link to its database.
-    for (const name of replicaFolders(directory)) await removePostgresData(join(dataDir, name))
+    for (const name of directory.replicaFolders()) await removePostgresData(join(dataDir, name))
     rmSync(dataDir, { recursive: true, force: true })
   }
 

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest'
-import { describeMachines, describeStored } from '../../doctor/backups.ts'
 import { nextTurn, retryAfterMs } from './schedule.ts'
 
 const minute = 60_000
@@ -7,10 +6,10 @@ const hour = 60 * minute
 const nowMs = 1_000 * hour
 const ann = { name: 'ann', intervalMs: hour, hesitation: 0 }
 
-const backup = (agoMs: number, marketplace = 'ours') => ({
+const backup = (agoMs: number) => ({
   name: `${agoMs} ago`,
   sizeBytes: 1e6,
-  marketplace,
+  marketplace: 'ours',
   takenAtMs: nowMs - agoMs,
 })
 const note = (name: string, agoMs: number, tookMs?: number) => ({
@@ -58,33 +57,6 @@ describe('the next backup', () => {
   it('is tried again soon after a failure, and at least once in each interval', () => {
     expect([1, 2, 6, 7, 2_000].map((n) => retryAfterMs(n, hour) / minute)).toEqual([
       1, 2, 32, 60, 60,
-    ])
-  })
-})
-
-describe('doctor', () => {
-  it('says whether another machine can take over', () => {
-    const found = (...notes: ReturnType<typeof note>[]) => {
-      const { level, found } = describeMachines({ backups: [], notes, nowMs }, hour)
-      return `${level}: ${found}`
-    }
-    expect(found(note('bob', hour), note('ann', 0))).toBe('ok: machines ann and bob can take them')
-    expect(found(note('bob', 3 * hour), note('ann', 0))).toBe(
-      'warning: only ann takes them, and no other machine can take over',
-    )
-    expect(found(note('bob', 3 * hour))).toBe('error: no machine takes them')
-  })
-
-  it('counts the backups, and names those of others and of the future', () => {
-    const backups = [backup(-hour), backup(5 * minute)]
-    const findings = describeStored('the bucket', { backups, notes: [], nowMs }, [
-      ...backups,
-      backup(0, 'theirs'),
-    ])
-    expect(findings.map(({ level, found }) => `${level}: ${found}`)).toEqual([
-      'ok: 2 in the bucket (2 MB); the newest is 5 min old',
-      'ok: 1 more (1 MB) are of other marketplaces, or from before a restore; only you delete them',
-      'warning: -3600000 ago is dated in the future, so a restore would take it for the newest',
     ])
   })
 })

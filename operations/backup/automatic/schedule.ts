@@ -58,8 +58,3 @@ export function nextTurn({ backups, notes, nowMs }: Known, machine: Machine): Tu
 export function retryAfterMs(failures: number, intervalMs: number): number {
   return Math.min(intervalMs, RETRY_FIRST_MS * 2 ** (failures - 1))
 }
-
-/** A backup, or a machine's note, that is older than this should have been followed by another. */
-export function overdueAfterMs(intervalMs: number): number {
-  return intervalMs + Math.min(intervalMs, 2 * 3_600_000) + 10 * 60_000
-}

@@ -88,7 +88,7 @@ export async function stopLeftovers(directory: ClusterDirectory): Promise<Leftov
   const areGone = (): boolean => !processes.some(({ part, process }) => isRunning(part, process))
   await waitFor(areGone, { timeoutMs: processTimeoutMs })
   for (const { part, process } of processes) signalProcess(part, process, 'SIGKILL')
-  const replicas = replicaFolders(directory)
+  const replicas = directory.replicaFolders()
   const stopped = processes.map(({ process }) => process.name)
   let elsewhere: string | undefined
   const stopDatabase = async (name: string): Promise<void> => {
@@ -135,7 +135,7 @@ async function deleteData(directory: ClusterDirectory): Promise<void> {
   // The record that says so is deleted now.
   if (need !== undefined) keepSecret(directory, need)
   const kept: readonly string[] = need === undefined ? [] : secretFiles
-  for (const name of replicaFolders(directory)) {
+  for (const name of directory.replicaFolders()) {
     const replica = join(path, name)
     await removePostgresData(replica)
     for (const transfer of ['incoming', 'outgoing']) {
@@ -171,11 +171,6 @@ async function deleteData(directory: ClusterDirectory): Promise<void> {
   }
   const others = namesIn(path).filter((name) => !kept.includes(name))
   if (others.length > 0) say(`Kept what is not of a cluster: ${others.join(', ')}`)
-}
-
-export function replicaFolders({ path, group }: ClusterDirectory): string[] {
-  const prefix = new RegExp(`^(${group ?? 'customers|products'})\\d*-\\d+$`)
-  return namesIn(path).filter((name) => prefix.test(name))
 }
 
 function namesIn(folder: string): string[] {

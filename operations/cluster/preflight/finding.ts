@@ -1,4 +1,4 @@
-/** The result of one check of `./agora doctor`, and how results are printed. */
+/** The result of one check, by `./agora doctor` or before a start, and how results are printed. */
 import { hideSecrets } from '../../../platform/secrets/hide.ts'
 import { exitCodes } from '../../../platform/terminal/exit-codes.ts'
 import { type Style, styled } from '../../../platform/terminal/style.ts'

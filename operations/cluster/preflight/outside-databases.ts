@@ -2,7 +2,6 @@
 import { dirname, join } from 'node:path'
 import { outsideTarget } from '../../../platform/postgres/embedded/cluster-location.ts'
 import { shellWord } from '../../../platform/postgres/processes.ts'
-import { replicaFolders } from '../control/down.ts'
 import type { ClusterDirectory } from '../directory.ts'
 import { type Finding, warning } from './finding.ts'
 
@@ -10,7 +9,7 @@ import { type Finding, warning } from './finding.ts'
 export async function checkOutsideDatabases(directory: ClusterDirectory): Promise<Finding[]> {
   const names: string[] = []
   const places = new Set<string>()
-  for (const name of replicaFolders(directory).sort()) {
+  for (const name of directory.replicaFolders().sort()) {
     const cluster = await outsideTarget(join(directory.path, name))
     if (cluster === undefined) continue
     names.push(name)

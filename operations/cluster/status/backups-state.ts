@@ -48,3 +48,8 @@ export function saveBackupsState(dataDir: string, state: BackupsState): void {
     // The next try writes it again.
   }
 }
+
+/** A backup, or a machine's note, that is older than this should have been followed by another. */
+export function overdueAfterMs(intervalMs: number): number {
+  return intervalMs + Math.min(intervalMs, 2 * 3_600_000) + 10 * 60_000
+}

@@ -1,0 +1,46 @@
+import { describe, expect, it } from 'vitest'
+import { describeMachines, describeStored } from './backups.ts'
+
+const minute = 60_000
+const hour = 60 * minute
+const nowMs = 1_000 * hour
+
+const backup = (agoMs: number, marketplace = 'ours') => ({
+  name: `${agoMs} ago`,
+  sizeBytes: 1e6,
+  marketplace,
+  takenAtMs: nowMs - agoMs,
+})
+const note = (name: string, agoMs: number) => ({
+  version: 1 as const,
+  name,
+  host: name,
+  writtenAtMs: nowMs - agoMs,
+})
+
+describe('doctor', () => {
+  it('says whether another machine can take over', () => {
+    const found = (...notes: ReturnType<typeof note>[]) => {
+      const { level, found } = describeMachines({ backups: [], notes, nowMs }, hour)
+      return `${level}: ${found}`
+    }
+    expect(found(note('bob', hour), note('ann', 0))).toBe('ok: machines ann and bob can take them')
+    expect(found(note('bob', 3 * hour), note('ann', 0))).toBe(
+      'warning: only ann takes them, and no other machine can take over',
+    )
+    expect(found(note('bob', 3 * hour))).toBe('error: no machine takes them')
+  })
+
+  it('counts the backups, and names those of others and of the future', () => {
+    const backups = [backup(-hour), backup(5 * minute)]
+    const findings = describeStored('the bucket', { backups, notes: [], nowMs }, [
+      ...backups,
+      backup(0, 'theirs'),
+    ])
+    expect(findings.map(({ level, found }) => `${level}: ${found}`)).toEqual([
+      'ok: 2 in the bucket (2 MB); the newest is 5 min old',
+      'ok: 1 more (1 MB) are of other marketplaces, or from before a restore; only you delete them',
+      'warning: -3600000 ago is dated in the future, so a restore would take it for the newest',
+    ])
+  })
+})
