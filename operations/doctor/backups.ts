@@ -9,7 +9,7 @@ import { readNotes } from '../backup/store/machines.ts'
 import { backupsAmong, type StoredBackup } from '../backup/store/names.ts'
 import { openStore } from '../backup/store/open.ts'
 import type { BackupStore } from '../backup/store/store.ts'
-import { type Cluster, isOnOneMachine, stopAndStart } from '../cluster/cluster.ts'
+import { type Cluster, isOnOneMachine } from '../cluster/cluster.ts'
 import { isOnDuty } from '../cluster/duties.ts'
 import { formatList, formatSize } from '../cluster/format.ts'
 import { overdueAfterMs } from '../cluster/status/backups-state.ts'
@@ -40,7 +40,7 @@ export async function checkBackups(cluster: Cluster): Promise<Finding[]> {
       findings.push(...describeStored(store.place, known, all))
       if (!isOnOneMachine(cluster)) findings.push(describeMachines(known, config.intervalMs))
       else if (!isOnDuty(cluster.directory.path, 'backups')) {
-        const advice = `run ./agora restart --rolling. If Agora was started by 0.4.0, run ${stopAndStart(cluster)}`
+        const advice = 'run ./agora restart --rolling'
         findings.push(warning(subject, 'no running process takes them', advice))
       }
     }

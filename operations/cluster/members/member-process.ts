@@ -17,7 +17,12 @@ import { waitFor } from '../../../platform/postgres/processes.ts'
 import { type Cluster, withMembers } from '../cluster.ts'
 import { readMemberChanges, writeMemberChange } from '../directory/member-changes.ts'
 import { planCluster, type ReplicaGroup } from '../plan.ts'
-import { checkSettingsFor, handSettingsTo, type Target } from '../settings/apply.ts'
+import {
+  checkSettingsFor,
+  handSettingsTo,
+  refusalOfSupervisor,
+  type Target,
+} from '../settings/apply.ts'
 import { isThisMachine, portProblems } from '../preflight/ports.ts'
 import { isRunning, runningSupervisor } from '../processes/running.ts'
 
@@ -66,7 +71,8 @@ export async function whyCannotStart(
   member: Member,
 ): Promise<string | undefined> {
   const { cluster, replicas } = local
-  const ofSettings = await checkSettingsFor([targetOf(local, member.id)])
+  const ofSettings =
+    refusalOfSupervisor(cluster.directory) ?? (await checkSettingsFor([targetOf(local, member.id)]))
   if (ofSettings !== undefined || isSupervised(local, member)) return ofSettings
   const others = replicas.members.filter(({ id }) => id !== member.id)
   try {
@@ -106,12 +112,8 @@ export async function startMember(local: LocalGroup, member: Member): Promise<St
     return isSupervised(local, member) && found?.pid !== undefined
   }
   if (await waitFor(hasStarted, { timeoutMs: startTimeoutMs })) return { kind: 'started', undo }
-  // A rolling upgrade leaves the supervisor of the older release, which may not know this group.
-  const advice = isSupervised(local, member)
-    ? `Its log: ${directory.logPath(name)}`
-    : 'If ./agora up runs since before an upgrade, stop it and start it again.'
   await undo()
-  return { kind: 'failed', reason: `${name} did not start. ${advice}` }
+  return { kind: 'failed', reason: `${name} did not start. Its log: ${directory.logPath(name)}` }
 }
 
 /**

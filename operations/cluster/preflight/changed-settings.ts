@@ -60,8 +60,6 @@ const fixed: Readonly<Record<string, Fixed>> = {
   },
 }
 
-export const fixedVariables: readonly string[] = Object.keys(fixed)
-
 /** A password and the parameters of TLS may change. */
 function placeOf(databaseUrl: string): unknown {
   const { path, parameters } = parseUrl(databaseUrl)
@@ -146,7 +144,7 @@ async function movedProcesses(
   // Both then have the members that `./agora members` has changed since the start.
   const present = withSettings(first, givenTo(first))
   const changed = differences(present.environment, next.environment).filter(
-    (name) => addressVariables.includes(name) && !fixedVariables.includes(name),
+    (name) => addressVariables.includes(name) && !(name in fixed),
   )
   const isRegrouped = present.config.productGroups.length !== next.config.productGroups.length
   if (changed.length === 0 || isRegrouped) return []

@@ -130,11 +130,6 @@ export function surroundingsOf(pid: number): Surroundings | undefined {
   }
 }
 
-/** The program and its arguments. Empty without /proc. */
-export function argumentsOf(pid: number): string[] {
-  return readProcFile(pid, 'cmdline')?.split('\0') ?? []
-}
-
 /** The data directory of one of our processes: its flag, its environment, or the default. */
 function dataDirOf(pid: number): string | undefined {
   const flag = /\0--data-dir[=\0]([^\0]+)/.exec(readProcFile(pid, 'cmdline') ?? '')

@@ -13,8 +13,7 @@ import { variableNames } from '../../../platform/settings/names.ts'
 import { say } from '../../../roles/cli/output.ts'
 import type { ClusterDirectory, ProcessRecord } from '../directory.ts'
 import { groupName } from '../plan.ts'
-import { isRunning } from '../processes/running.ts'
-import { settingsUnderOlder } from './older-supervisor.ts'
+import { runningSupervisor } from '../processes/running.ts'
 import { reads } from './readers.ts'
 import {
   changesSince,
@@ -52,7 +51,7 @@ export async function checkSettingsFor(targets: readonly Target[]): Promise<stri
 /** The next start of the process is with `.env` as it is now. Call it just before that start. */
 export async function handSettingsTo(target: Target): Promise<string | undefined> {
   const record = readSettingsRecord(target.part)
-  if (record === undefined) return refusalOfOlder([target])
+  if (record === undefined) return refusalOfSupervisor(target.part)
   if (!mayChange(record, target)) return undefined
   return await askSupervisor(target.part, record, target.process.name)
 }
@@ -60,6 +59,16 @@ export async function handSettingsTo(target: Target): Promise<string | undefined
 /** Both of the above, for a command that goes on at once. */
 export async function applySettingsTo(target: Target): Promise<string | undefined> {
   return (await checkSettingsFor([target])) ?? (await handSettingsTo(target))
+}
+
+/**
+ * A rolling upgrade does not replace the supervisor, so it may be much older than its processes.
+ * One from before 0.5.0 keeps no record of settings, and would start them with outdated ones.
+ */
+export function refusalOfSupervisor(part: ClusterDirectory): string | undefined {
+  if (runningSupervisor(part) === undefined || readSettingsRecord(part)) return undefined
+  return `${commandOf(part)} still runs an Agora from before 0.5.0, or belongs to another user.
+Stop it, and start it again (docs/operating/upgrade.md).`
 }
 
 /** The variables of this process that its next restart would change. */
@@ -77,7 +86,8 @@ async function checkPart(
 ): Promise<string | undefined> {
   const [first] = targets
   const record = first && readSettingsRecord(first.part)
-  if (first === undefined || record === undefined) return refusalOfOlder(targets)
+  // Without a record, handSettingsTo() refuses.
+  if (first === undefined || record === undefined) return undefined
   for (const note of withoutEffect(first.part, record, targets)) tell(note)
   if (!targets.some((target) => mayChange(record, target))) {
     // A line that is written wrongly changes no value, but was meant to.
@@ -141,21 +151,6 @@ function withoutEffect(
     ...(ofFile ? [`Not taken from .env: ${ofFile}. ${overriding}`] : []),
     ...(ofShell ? [`Not taken from this shell: ${ofShell}. A restart reads only .env.`] : []),
   ]
-}
-
-function refusalOfOlder(targets: readonly Target[]): string | undefined {
-  for (const { part, process } of targets) {
-    // One that does not run would get the same as the others of its group.
-    const peers = part.processes().filter((one) => one.group === process.group)
-    const running = peers.filter((one) => isRunning(part, one))
-    const own = running.find(({ name }) => name === process.name) ?? running[0]
-    const stuck = own === undefined ? [] : settingsUnderOlder(part, own).stuck
-    if (stuck.length === 0) continue
-    const older = `${commandOf(part)} still runs an older Agora, which cannot apply that`
-    return `.env has changed ${stuck.join(', ')}, but ${older}.
-Take the change back, or stop it and start it again.`
-  }
-  return undefined
 }
 
 function commandOf({ group }: ClusterDirectory): string {

@@ -49,7 +49,7 @@ export function removeSettingsRecord(part: ClusterDirectory): void {
   rmSync(`${stemOf(part)}.json`, { force: true })
 }
 
-/** Undefined: the supervisor is of a release up to 0.4.0, or of another user. Throws NewerData. */
+/** Undefined: the supervisor is from before 0.5.0, or of another user. Throws NewerData. */
 export function readSettingsRecord(part: ClusterDirectory): SettingsRecord | undefined {
   const path = `${stemOf(part)}.json`
   let stored: SettingsRecord & { readonly version: number }

@@ -4,7 +4,6 @@ import { readValues } from '../../../platform/settings/env-file.ts'
 import { variableNames } from '../../../platform/settings/names.ts'
 import type { ClusterDirectory } from '../directory.ts'
 import { isRunning, runningParts } from '../processes/running.ts'
-import { settingsUnderOlder } from './older-supervisor.ts'
 import { type Reader, reads } from './readers.ts'
 import {
   changesSince,
@@ -24,10 +23,6 @@ type Holder = { readonly name: string; readonly reader: Reader; readonly had: Di
 /** The variables that a process reads, and that `.env` has changed since it got its settings. */
 export function staleSettings(directory: ClusterDirectory): VariablesByProcess {
   return collect(directory, (part, record) => {
-    if (record === undefined) {
-      const running = part.processes().filter((one) => isRunning(part, one))
-      return running.map((one) => [one.name, settingsUnderOlder(part, one).stale])
-    }
     const values = readValues(record.file)
     const inUse = part.readRecord()?.environment ?? {}
     // A line may only spell out what is in use, such as the currency of the data.
@@ -45,7 +40,6 @@ export function otherSettings(
   environment: Environment,
 ): VariablesByProcess {
   return collect(directory, (part, record) => {
-    if (record === undefined) return []
     const inUse = part.readRecord()?.environment ?? {}
     const differs = (name: string, had: Digests): boolean => {
       // These are how a command finds the processes. They show it if they are wrong.
@@ -68,10 +62,13 @@ function collect(
   directory: ClusterDirectory,
   find: (
     part: ClusterDirectory,
-    record: SettingsRecord | undefined,
+    record: SettingsRecord,
   ) => (readonly [string, readonly string[]])[],
 ): VariablesByProcess {
-  const found = runningParts(directory).flatMap((part) => find(part, readSettingsRecord(part)))
+  const found = runningParts(directory).flatMap((part) => {
+    const record = readSettingsRecord(part)
+    return record === undefined ? [] : find(part, record)
+  })
   return new Map(found.filter(([, variables]) => variables.length > 0))
 }
 
