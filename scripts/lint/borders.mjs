@@ -19,23 +19,29 @@ const pureCore = [
   'replication/halted-voters',
   'replication/shortest-time',
 ]
-/** What those need who start and operate the marketplace. */
+/** The servers and what they use, for those who start and operate them. */
 const marketplace = [
   ...base,
   'replication',
   ...databases,
   ...payments,
   'roles',
-  'buyer',
-  'seller',
   'integrations/consortium',
   'integrations/mail',
+  'seller',
+  'buyer',
   'portals',
   'office',
 ]
-const operated = [...marketplace, 'operations/cluster']
-const ledger = ['payment-soap/ledger-copy', 'payment-soap/ledger-pages']
-const recovery = ['audit', 'settle', 'backup', 'restore'].map((name) => `operations/${name}`)
+const cluster = [...marketplace, 'operations/cluster']
+/** The payment service's own records, which only audits, backups and restores read. */
+const paymentLedger = ['payment-soap/ledger-copy', 'payment-soap/ledger-pages']
+const recovery = [
+  'operations/audit',
+  'operations/backup',
+  'operations/settle',
+  'operations/restore',
+]
 
 /** From the bottom up. The longest name that fits a file counts. */
 export const mayImport = {
@@ -44,10 +50,12 @@ export const mayImport = {
   replication: base,
   'replication/raft': pureCore,
   'replication/sequencer': pureCore,
+
   'db-customers': [...base, 'replication'],
   'db-products': [...base, 'replication'],
   'payment-soap': base,
   'integrations/stripe': [...base, 'payment-soap/client', 'payment-soap/ledger-pages'],
+
   roles: [...base, ...databases],
   'integrations/consortium': [...base, 'db-products/api', 'roles'],
   'integrations/mail': [...base, ...databases, 'roles'],
@@ -72,51 +80,30 @@ export const mayImport = {
     'seller',
     'buyer',
   ],
+
   'operations/demo': [...base, 'roles', 'seller', 'buyer'],
   'operations/cluster': [...marketplace, 'operations/demo'],
-  'operations/audit': [...operated, ...ledger],
-  'operations/backup': [...operated, ...ledger],
-  'operations/settle': [...operated, ...ledger, 'operations/audit', 'operations/backup'],
+  'operations/audit': [...cluster, ...paymentLedger],
+  'operations/backup': [...cluster, ...paymentLedger],
+  'operations/init': [...cluster, 'operations/backup'],
+  'operations/settle': [...cluster, ...paymentLedger, 'operations/audit', 'operations/backup'],
   'operations/restore': [
-    ...ledger,
-    ...operated,
+    ...cluster,
+    ...paymentLedger,
     'operations/audit',
     'operations/backup',
+    'operations/init',
     'operations/settle',
   ],
-  'operations/cli': [...marketplace, 'operations/cluster', ...recovery],
-  deploy: [...marketplace, 'operations/cluster'],
-  'lab/bench': [
-    ...marketplace,
-    'operations/demo',
-    'operations/cluster',
-    ...recovery,
-    'db-products/search',
-  ],
-  'lab/torture': [
-    ...marketplace,
-    'operations/demo',
-    'operations/cluster',
-    ...recovery,
-    'operations/cli',
-    'deploy',
-    'lab/bench',
-  ],
-  'lab/network': [
-    ...marketplace,
-    'operations/demo',
-    'operations/cluster',
-    'lab/bench',
-    'lab/torture/cluster',
-  ],
-  launcher: [
-    ...marketplace,
-    'operations/demo',
-    'operations/cluster',
-    ...recovery,
-    'operations/cli',
-    'lab',
-  ],
+  'operations/doctor': [...cluster, 'operations/backup'],
+  'operations/cli': [...cluster, ...recovery],
+  deploy: [...cluster, 'operations/doctor'],
+
+  'lab/bench': [...cluster, ...recovery, 'operations/demo', 'db-products/search'],
+  'lab/torture': [...marketplace, 'operations', 'deploy', 'lab/bench'],
+  'lab/network': [...cluster, 'operations/demo', 'lab/bench', 'lab/torture/cluster'],
+
+  launcher: [...marketplace, 'operations', 'lab'],
   // It runs in a browser, so it imports no platform.
   web: [
     'common',
@@ -141,7 +128,35 @@ export const gathering = ['integrations', 'operations', 'lab']
  * The order within a folder, from the bottom up. Each of its folders and files imports only those
  * before it. Files are named without `.ts`, and tests are exempt.
  */
-export const floors = {}
+export const floors = {
+  'operations/cluster': [
+    'format',
+    'generous-limits',
+    'config',
+    'plan',
+    'flags',
+    'directory',
+    'processes',
+    'cluster',
+    'servers',
+    'duties',
+    'secrets',
+    'consortium',
+    'groups',
+    'settings',
+    'status',
+    'preflight',
+    'members',
+    'compare',
+    'refuse',
+    'control',
+    'office',
+    'notices',
+    'page',
+    'monitoring',
+    'start',
+  ],
+}
 
 const ofRoles = (part) => ['buyer', 'seller', 'roles'].map((folder) => `${folder}/${part}`)
 
