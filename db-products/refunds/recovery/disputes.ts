@@ -1,4 +1,9 @@
-/** Gives a dispute the refunds that it has paid for after the backup from which its order comes. */
+/**
+ * Corrects an order's disputes after a restore. A lost dispute has repaid the buyer already, so a
+ * later refund moves no money, and is only set off against it. Say the backup is from 12:00, and a
+ * refund of 20.00 was set off at 12:05. When the restored order hears of that refund, it adds the
+ * 20.00 to what the dispute has paid for, so that the same money cannot pay for a second refund.
+ */
 import { lateWinId, type RefundDecision } from '../../../common/orders/refunds.ts'
 import type { TableSession } from '../../../platform/postgres/tables/tables.ts'
 import type { Dispute, SellerOrderRow } from '../../orders/tables.ts'

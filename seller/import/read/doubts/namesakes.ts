@@ -43,7 +43,9 @@ export function askAboutNamesakes(table: Table, report: Report): Question | unde
   if (best === undefined) return undefined
   const { slot, rows } = best
   const message = `only the column "${excerpt(slot.name)}" tells items of one name apart. Choose it as an option, or ignore it`
-  // Under Agora's own headers, SKUs mean separate items. Under one handle, they name the variants.
+  // Take two rows "Mug" with the SKUs M-1 and M-2, and an unread column "Glaze". If the file uses
+  // Agora's own header `price`, they are meant as two items. If they have a handle, their SKUs name
+  // the variants. Either way they can go on sale, and the seller only gets a note.
   const allHave = (field: Field) => rows.every((row) => table.cell(row, field) !== '')
   if (allHave('sku') && (table.hasOwnHeader('price') || allHave('handle'))) {
     report.note({ kind: 'decide', field: 'option', message })
