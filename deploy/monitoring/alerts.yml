@@ -220,4 +220,4 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: The mail server takes no mails. They wait for it.
-          help: docs/operating/mail.md#when-mail-fails
+          help: docs/operating/mail.md#when-email-fails
