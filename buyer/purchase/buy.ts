@@ -190,16 +190,13 @@ async function openOnce(
     claimSeconds: CLAIM_SECONDS,
     ...(details && { details: { ...details, notes: [...details.notes] } }),
   }
-  const hasNotes = details !== undefined && details.notes.length > 0
   const call = (context: WriteContext) => {
     if ('cardTag' in paidWith) {
-      const open = hasNotes ? 'openPurchaseWithNotes' : 'openPurchase'
-      return customers[open]({ ...terms, ...paidWith, context }, { deadline })
+      return customers.openPurchase({ ...terms, ...paidWith, context }, { deadline })
     }
     const { shop, ...page } = paidWith
     const returnUrl = `${shop}/purchases/${purchaseId}`
-    const open = hasNotes ? 'openHostedPurchaseWithNotes' : 'openHostedPurchase'
-    return customers[open]({ ...terms, ...page, returnUrl, context }, { deadline })
+    return customers.openHostedPurchase({ ...terms, ...page, returnUrl, context }, { deadline })
   }
   const write = async (context: WriteContext): Promise<Opened> => {
     const reply = await call(context).catch((error: unknown) =>

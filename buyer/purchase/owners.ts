@@ -89,7 +89,8 @@ export function reservations(
     },
     async reserve(query, deadline) {
       const { purchaseId, buyerId, lines, delivery } = query
-      const call = delivery ? 'reserveForDelivery' : 'reserve'
+      // It is part of the request id, under which the group may have stored a refusal.
+      const step = delivery ? 'reserveForDelivery' : 'reserve'
       let othersMayHold = groupsOf(lines).length > 1
       const reserveAt = (group: ProductGroup, own: typeof lines) =>
         withPostcode({ group, delivery, addressOf, deadline }, (matches) => {
@@ -97,13 +98,13 @@ export function reservations(
           const matched = matches?.sellers.length ? [JSON.stringify(matches)] : []
           othersMayHold ||= matched.length > 0
           const request = {
-            context: idempotentStep(call, purchaseId, ...matched),
+            context: idempotentStep(step, purchaseId, ...matched),
             purchaseId,
             buyerId,
             delivery: delivery ? { ...wantedDelivery(delivery), matches } : null,
             lines: [...own],
           }
-          return group[call](request, { deadline })
+          return group.reserve(request, { deadline })
         })
       // The first refusal ends it. It does not wait for owners that are slow, or down.
       const reserved = await atEach(lines, async (group, own) => {

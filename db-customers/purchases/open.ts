@@ -96,9 +96,7 @@ const hosted = command('openHostedPurchase', {
 
 export const openCalls = {
   openPurchase: withCard,
-  openPurchaseWithNotes: withCard,
   openHostedPurchase: hosted,
-  openHostedPurchaseWithNotes: hosted,
 }
 
 function prefetch(body: Opening, keys: RowKeys): void {

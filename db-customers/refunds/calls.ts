@@ -87,7 +87,6 @@ const opening = command('openRefund', {
 
 export const refundCalls = {
   openRefund: opening,
-  openDecidedRefund: opening,
 
   advanceRefund: command('advanceRefund', {
     since: 7,

@@ -64,7 +64,6 @@ const refunding = command('refundTradedSale', {
 
 export const tradedRefundCalls = {
   refundTradedSale: refunding,
-  refundTradedUnits: refunding,
 
   getTradedRefund: query({
     callers: ['sellers'],

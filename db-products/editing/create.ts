@@ -79,16 +79,7 @@ const createItems = command('createItems', {
   reply: ({ ids, existing, refused = [] }, replayed) => ({ ids, existing, refused, replayed }),
 })
 
-export const creationCalls = {
-  createItem,
-  createItems,
-  // The same commands, under rpcs that replicas of data version 9 refuse: see products.proto.
-  createDetailedItem: createItem,
-  createDetailedItems: createItems,
-  // Those before version 19 refuse these.
-  createDraft: createItem,
-  createDrafts: createItems,
-}
+export const creationCalls = { createItem, createItems }
 
 async function createOne(
   command: Single,

@@ -37,7 +37,7 @@ const changeToWeigh = (edit: Edit): ItemChange => ({
   bytes: rowBytes(edit),
 })
 
-const calls = {
+export const editCalls = {
   changePrice: command('changePrice', {
     since: 1,
     callers: ['sellers', 'buyers'],
@@ -128,14 +128,6 @@ const calls = {
     apply: removeItems,
     reply: ({ removed }, replayed) => ({ removed, replayed }),
   }),
-}
-
-export const editCalls = {
-  ...calls,
-  // The same commands, under rpcs that replicas before data version 19 refuse: see products.proto.
-  editDraft: calls.editItem,
-  editDrafts: calls.editItems,
-  editItemsIf: calls.editItems,
 }
 
 /** An edit that is refused is left out. QUANTITY_LIMIT when they change too many items together. */

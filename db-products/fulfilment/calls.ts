@@ -95,7 +95,6 @@ export const orderCalls = {
   }),
 
   cancelOrder: cancelling,
-  writeOffOrder: cancelling,
   declineCancellation,
 }
 

@@ -61,14 +61,6 @@ export const orderQueries = {
     },
   }),
 
-  listSellerOrders: query({
-    callers: ['sellers'],
-    route: 'seller',
-    shape: listed.extend({ sellerId: field.sellerId }),
-    answer: (request, { pool }, { currency }) =>
-      listOrders(pool, { ...request, of: ['seller_id', request.sellerId] }, showIn(currency)),
-  }),
-
   searchSellerOrders: query({
     callers: ['sellers'],
     route: 'seller',

@@ -119,11 +119,8 @@ const repeating = command('repeatRefunds', {
 })
 
 export const refundingCalls = {
-  // Requests with newer fields use the second name, so 0.4.0 refuses them instead of ignoring those.
   refundOrder: refunding,
-  refundLines: refunding,
   repeatRefunds: repeating,
-  recordRepayment: repeating,
 
   /** For the refund of a sale or a purchase, whose caller names it, and answers with it. */
   refundSales: command('refundSales', {

@@ -108,7 +108,6 @@ const reserving = command('reserve', {
 
 export const reservationCalls = {
   reserve: reserving,
-  reserveForDelivery: reserving,
 
   confirm: command('confirm', {
     since: 1,

@@ -3,7 +3,6 @@ import { formatMoney } from '../../common/money.ts'
 import type { OrderReply__Output } from '../../db-products/api.ts'
 import type { WriteContext } from '../../roles/server/groups.ts'
 import { orderIn } from '../../roles/server/order-bodies.ts'
-import { refundOrder as sendRefund } from '../../roles/server/refunds.ts'
 import type { ManagedOrderBody } from '../api/bodies.ts'
 import * as requests from '../api/order-requests.ts'
 import { type Entry, finishing, withAuditLog } from './audit-log.ts'
@@ -54,7 +53,7 @@ export function refundOrder(
   ].join(', ')
   return decide(call, { orderId, action: 'refund order', note }, (write) => {
     const refund = { ...write, shipped, open, postage, amount, amounts, ...fields }
-    return sendRefund(call.office.products, refund, call.withDeadline())
+    return call.office.products.refundOrder(refund, call.withDeadline())
   })
 }
 
@@ -86,9 +85,11 @@ export function repeatRefunds(
 ): Promise<ManagedOrderBody> {
   const { isPaidElsewhere, reference } = checked(requests.repayment, request)
   const action = isPaidElsewhere ? 'record refund as paid' : 'try refund again'
-  const send = call.office.products[reference ? 'recordRepayment' : 'repeatRefunds']
   return decide(call, { orderId, action }, (write) =>
-    send({ ...write, isPaidElsewhere, reference }, call.withDeadline()),
+    call.office.products.repeatRefunds(
+      { ...write, isPaidElsewhere, reference },
+      call.withDeadline(),
+    ),
   )
 }
 

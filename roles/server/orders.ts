@@ -139,8 +139,7 @@ function addCancellation(api: Api, options: OrderOptions): void {
       const writesOff = 'restock' in body && body.restock === false
       const { accountId, context } = await beginWrite({ request, deadline }, options, 'order')
       const wanted = { context, orderId, lines, reason, writesOff, ...ownerOf(options, accountId) }
-      const call = writesOff ? 'writeOffOrder' : 'cancelOrder'
-      const reply = await options.groups.products[call](wanted, { deadline })
+      const reply = await options.groups.products.cancelOrder(wanted, { deadline })
       const isRequest = isBuyer && orderIn(reply).cancellation?.state === 'requested'
       const answer = await replyWithOrder(reply, options, { request, deadline })
       return { ...answer, status: isRequest ? 202 : 200 }

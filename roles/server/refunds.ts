@@ -5,7 +5,6 @@
 import { type Deadline, unlessUpgrading } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import type { Money } from '../../common/money.ts'
-import { isPlain } from '../../common/orders/refunds.ts'
 import type {
   OpenRefundRequest,
   Refund__Output,
@@ -13,11 +12,10 @@ import type {
 } from '../../db-customers/api.ts'
 import type {
   DueRefund__Output,
-  OrderReply__Output,
   RefundOrderRequest,
   RefundSalesRequest,
 } from '../../db-products/api.ts'
-import type { Customers, Groups, Products, WriteContext } from './groups.ts'
+import type { Customers, Groups, WriteContext } from './groups.ts'
 
 export async function findRefund(
   customers: Pick<Customers, 'getRefund'>,
@@ -40,7 +38,7 @@ type Due = Pick<DueRefund__Output, 'id' | 'purchaseId' | 'reason'> &
 
 /** Once for each id. NOT_REFUNDABLE if somebody has refunded its units already. */
 export function openDueRefund(
-  customers: Pick<Customers, 'openRefund' | 'openDecidedRefund'>,
+  customers: Pick<Customers, 'openRefund'>,
   {
     id: refundId,
     lines,
@@ -52,7 +50,7 @@ export function openDueRefund(
   const { context, purchaseId, reason, restock = false, sellerId = 0, decision = null } = due
   const lists = { lines: [...lines], postageOf: [...postageOf] }
   const request = { context, refundId, purchaseId, reason, restock, sellerId, decision, ...lists }
-  return customers[isPlain(decision) ? 'openRefund' : 'openDecidedRefund'](request, { deadline })
+  return customers.openRefund(request, { deadline })
 }
 
 /** `contextFor` gives each repeat of the request the same context for a step. */
@@ -87,15 +85,6 @@ export async function refundAtOrder(
     const message = `Order ${wanted.orderId} has the refund, and shows how it goes on. (${cause.message})`
     throw new AppError('UNAVAILABLE', { message, definite: false, cause })
   }
-}
-
-/** Replicas before data version 22 would drop `amounts`, so these go through a call of their own. */
-export function refundOrder(
-  products: Pick<Products, 'refundOrder' | 'refundLines'>,
-  request: RefundOrderRequest,
-  options: { readonly deadline: Deadline },
-): Promise<OrderReply__Output> {
-  return products[request.amounts?.length ? 'refundLines' : 'refundOrder'](request, options)
 }
 
 /** The fields of a seller's request, as the products group takes them. */

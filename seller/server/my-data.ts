@@ -66,7 +66,7 @@ function onlineParts({ groups, config }: SellerOptions): Record<string, Part> {
     // The addresses belong to the buyers. In a file, they could not erase them any more.
     orders: listPart(order, ({ account, withDeadline }) =>
       pagesOf(
-        (page) => products.listSellerOrders({ ...page, sellerId: account.id }, withDeadline()),
+        (page) => products.searchSellerOrders({ ...page, sellerId: account.id }, withDeadline()),
         ({ orders }) => orders.map((one) => orderBody(one, undefined)),
       ),
     ),

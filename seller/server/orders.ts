@@ -13,7 +13,7 @@ import {
   replyWithOrder,
   replyWithOrders,
 } from '../../roles/server/orders.ts'
-import { inMinorUnits, refundOrder } from '../../roles/server/refunds.ts'
+import { inMinorUnits } from '../../roles/server/refunds.ts'
 import { pageBody } from '../../roles/server/wire.ts'
 import { beginWrite, sessionOf } from '../../roles/server/writes.ts'
 import * as operations from '../api/operations/orders.ts'
@@ -49,18 +49,16 @@ export function addSellerOrders(api: Api, options: SellerOptions): void {
     const [oldestFirst, isPickup] = [query.sort === 'oldest', query.delivery === 'pickup']
     const orderIds = query.id ?? []
     const fields = { ...filterFields(query), oldestFirst, isPickup, orderIds }
-    const isSearch = oldestFirst || isPickup || orderIds.length > 0
-    const list = isSearch ? products.searchSellerOrders : products.listSellerOrders
     const { name } = query
     if (name === undefined) {
       return await replyWithOrders({ request, deadline }, options, (sellerId) =>
-        list({ ...fields, sellerId }, { deadline }),
+        products.searchSellerOrders({ ...fields, sellerId }, { deadline }),
       )
     }
     const { account } = await sessionOf({ request, deadline }, options.sessions)
     const found = await findByName(name, fields, async (page) => {
       const wanted = { ...fields, ...page, sellerId: account.id }
-      const { orders, nextCursor } = await list(wanted, { deadline })
+      const { orders, nextCursor } = await products.searchSellerOrders(wanted, { deadline })
       return { orders: await readOrderBodies(customers, orders, deadline), nextCursor }
     })
     return { body: pageBody(request, found.orders, found.nextCursor) }
@@ -97,7 +95,7 @@ export function addSellerOrders(api: Api, options: SellerOptions): void {
   api.operation(operations.refundOrder(currency), (call) => {
     const { shipped = [], open = [], ...fields } = inMinorUnits(call.body)
     return change(call, (write, by) =>
-      refundOrder(products, { ...write, shipped, open, ...fields }, by),
+      products.refundOrder({ ...write, shipped, open, ...fields }, by),
     )
   })
 

@@ -24,11 +24,13 @@ export async function refundSale(
   const request = { context: {}, sellerId: wanted.sellerId, purchaseId, limit: 1 }
   const [order] = known
     ? []
-    : await groups.products.listSellerOrders(request, { deadline: unlessUpgrading(deadline) }).then(
-        ({ orders }) => orders,
-        (error) =>
-          error instanceof AppError && error.details.awaitsUpgrade ? [] : Promise.reject(error),
-      )
+    : await groups.products
+        .searchSellerOrders(request, { deadline: unlessUpgrading(deadline) })
+        .then(
+          ({ orders }) => orders,
+          (error) =>
+            error instanceof AppError && error.details.awaitsUpgrade ? [] : Promise.reject(error),
+        )
   const decided =
     order &&
     (await refundAtOrder(groups, { ...wanted, orderId: order.id, from, contextFor }, deadline))

@@ -76,8 +76,7 @@ function addOpenRefund(api: Api, options: SellerOptions): void {
           restock,
           from,
         }
-        const call = from ? 'refundTradedUnits' : 'refundTradedSale'
-        const traded = await groups.products[call](request, { deadline })
+        const traded = await groups.products.refundTradedSale(request, { deadline })
         return opened(tradedRefundBody(traded), traded.replayed)
       }
       if (parsePurchaseId(sale.purchaseId) === undefined) {

@@ -37,9 +37,7 @@ export function addShipping(api: Api, options: SellerOptions): void {
       ...(address !== undefined && { name: address }),
       ...(cancelsByRequest !== undefined && { cancelsByRequest }),
     }))
-    // An older replica would ignore these fields.
-    const isLocal = local?.length || pickup.some((one) => one.name || one.cancelsByRequest)
-    const terms = await groups.products[isLocal ? 'setLocalTerms' : 'setShipping'](
+    const terms = await groups.products.setShipping(
       { context, sellerId, zones, pickup, localZones: local ? { zones: local } : null },
       { deadline },
     )

@@ -20,7 +20,7 @@ import { readReceipt } from '../../../roles/server/receipts.ts'
 import type { Shipper } from '../../../seller/cli/orders.ts'
 import { withDeadline } from '../../cluster/office/calls.ts'
 import { price } from '../../../roles/api/fields.ts'
-import { inMinorUnits, refundOrder } from '../../../roles/server/refunds.ts'
+import { inMinorUnits } from '../../../roles/server/refunds.ts'
 import { answerReturn } from '../../../seller/server/returns.ts'
 import type { Connection } from '../connection.ts'
 
@@ -68,7 +68,7 @@ function shipperAt({ customers, products, call }: Connection): Shipper {
     me: async () => ({ name }),
     async listOrders({ returns, state = '', purchaseId = '', cursor = '', limit = 20 } = {}) {
       const request = { context: {}, sellerId, state, purchaseId, cursor, limit }
-      const page = await products.listSellerOrders(
+      const page = await products.searchSellerOrders(
         { ...request, hasOpenReturn: !!returns },
         withDeadline(),
       )
@@ -97,9 +97,8 @@ function shipperAt({ customers, products, call }: Connection): Shipper {
     },
     async cancelOrder(id, body = {}) {
       const { lines = [], reason, restock } = checked(sellersCancellation, body)
-      const cancel = restock ? products.cancelOrder : products.writeOffOrder
       return await change('cancel order', id, (write) =>
-        cancel({ ...write, lines, reason, writesOff: !restock }, withDeadline()),
+        products.cancelOrder({ ...write, lines, reason, writesOff: !restock }, withDeadline()),
       )
     },
     async correctShipment({ orderId, number }, body) {
@@ -130,7 +129,7 @@ function shipperAt({ customers, products, call }: Connection): Shipper {
       const wanted = checked(refundOfOrder(price(call().office.config.currency)), body)
       const { shipped = [], open = [], ...fields } = inMinorUnits(wanted)
       return await change('refund order', id, (write) =>
-        refundOrder(products, { ...write, shipped, open, ...fields }, withDeadline()),
+        products.refundOrder({ ...write, shipped, open, ...fields }, withDeadline()),
       )
     },
     repeatRefunds: (id) =>

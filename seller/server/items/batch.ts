@@ -1,7 +1,7 @@
 /** Handles the operations that put up, edit or remove many items with one command. */
 import type { z } from 'zod'
 import type { FieldProblem } from '../../../common/errors.ts'
-import { fitsVersion9, type Refused__Output } from '../../../db-products/api.ts'
+import type { Refused__Output } from '../../../db-products/api.ts'
 import type { Api } from '../../../platform/http/api.ts'
 import { givenFields, parse } from '../../../platform/http/route.ts'
 import { beginWrite } from '../../../roles/server/writes.ts'
@@ -9,7 +9,7 @@ import type { BatchResult, EditResult } from '../../api/bodies.ts'
 import { batchEdit, itemRequest } from '../../api/item-requests.ts'
 import * as operations from '../../api/operations/batches.ts'
 import type { SellerOptions } from '../options.ts'
-import { concernsDrafts, editMessage, newItemMessage } from './messages.ts'
+import { editMessage, newItemMessage } from './messages.ts'
 
 /** How many problems of one entry the answer names. */
 const PROBLEMS_MAX = 10
@@ -51,11 +51,9 @@ function addCreation(api: Api, options: SellerOptions): void {
     const { valid, resultsOf } = checkEach(rules, body.items)
     const limits = { itemsMax: config.itemsMax, nameMax: config.itemLimits.itemNameMax }
     const items = valid.map(newItemMessage)
-    const onSale = items.every(fitsVersion9) ? 'createItems' : 'createDetailedItems'
-    const create = concernsDrafts(items) ? 'createDrafts' : onSale
     const request = { context, sellerId, ...limits, items }
     const reply =
-      items.length > 0 ? await groups.products[create](request, { deadline }) : undefined
+      items.length > 0 ? await groups.products.createItems(request, { deadline }) : undefined
     const existing = new Set(reply?.existing)
     const results: BatchResult[] = resultsOf(reply?.refused ?? [], (place) => ({
       status: existing.has(place) ? 'existing' : 'created',
@@ -82,10 +80,8 @@ function addEditing(api: Api, options: SellerOptions): void {
         ...(ifPrice && { ifPrice }),
       })),
     }
-    const always = concernsDrafts(request.edits) ? 'editDrafts' : 'editItems'
-    const isRelative = valid.some(({ ifPrice, count }) => ifPrice || count?.change)
-    const edit = isRelative ? 'editItemsIf' : always
-    const reply = valid.length > 0 ? await groups.products[edit](request, { deadline }) : undefined
+    const reply =
+      valid.length > 0 ? await groups.products.editItems(request, { deadline }) : undefined
     const results: EditResult[] = resultsOf(reply?.refused ?? [], () => ({ status: 'edited' }))
     return { body: { results }, replayed: reply?.replayed ?? false }
   })

@@ -37,8 +37,7 @@ function addFieldsAndUnits(api: Api, options: SellerOptions): void {
     const { itemLimits, picturesMaxBytes } = config
     const limits = { nameMax: itemLimits.itemNameMax, picturesMaxBytes }
     const fields = { ...editor, ...limits, edit: editMessage(itemId, body) }
-    const edit = body.isDraft === undefined ? 'editItem' : 'editDraft'
-    return itemReply(await products[edit](fields, { deadline }).catch(refuseField))
+    return itemReply(await products.editItem(fields, { deadline }).catch(refuseField))
   })
   api.operation(operations.changeUnits, async ({ request, params, body, deadline }) => {
     const edit = await editOf({ request, params, deadline }, options)

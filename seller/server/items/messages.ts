@@ -47,11 +47,6 @@ export function editMessage(itemId: string, edit: ItemEdit): Edit {
   })
 }
 
-/** Whether a request needs an rpc that older replicas refuse, because they would drop `isDraft`. */
-export function concernsDrafts(messages: readonly Pick<Edit, 'isDraft'>[]): boolean {
-  return messages.some(({ isDraft }) => isDraft !== undefined)
-}
-
 export function itemReply({ item, replayed }: ItemReply__Output): Reply<ItemBody> {
   assert(item !== null, 'the group returns the changed item')
   return { body: ownItemBody(item), headers: { ETag: etagOf(item) }, replayed }

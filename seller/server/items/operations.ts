@@ -1,6 +1,5 @@
 /** Handles the operations that put up one item, show one, and list them. */
 import { AppError } from '../../../common/errors.ts'
-import { fitsVersion9 } from '../../../db-products/api.ts'
 import type { Api } from '../../../platform/http/api.ts'
 import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
 import { etagOf, given, ownItemBody, pageBody } from '../../../roles/server/wire.ts'
@@ -22,10 +21,10 @@ function addCreateItem(api: Api, options: SellerOptions): void {
     const { accountId: sellerId, context } = await beginWrite(call, options, 'create')
     const item = newItemMessage(body)
     const limits = { itemsMax: config.itemsMax, nameMax: config.itemLimits.itemNameMax }
-    const onSale = fitsVersion9(item) && item.sku === '' ? 'createItem' : 'createDetailedItem'
-    const create = item.isDraft ? 'createDraft' : onSale
     const request = { ...item, ...limits, context, sellerId }
-    const reply = itemReply(await groups.products[create](request, { deadline }).catch(refuseField))
+    const reply = itemReply(
+      await groups.products.createItem(request, { deadline }).catch(refuseField),
+    )
     const headers = { ...reply.headers, Location: `/v1/items/${reply.body.id}` }
     return { ...reply, status: 201, headers }
   })

@@ -126,7 +126,7 @@ async function readRecent({ groups, sellerId, deadline }: Job) {
   const pages = await Promise.all(
     ['shipped', 'open'].map((state) => {
       const request = { context: {}, sellerId, state, limit: orderLimits.atOnce }
-      return groups.products.listSellerOrders(request, { deadline })
+      return groups.products.searchSellerOrders(request, { deadline })
     }),
   )
   const sent = pages

@@ -770,7 +770,7 @@ describe('answers that would not fit into a message', () => {
           lines, postage, postage_state, shipments, returns, refunds, refund_count, is_restored, placed_at_ms)
         SELECT 9000 + n, ${sellerId}, 'p' || n, 'open', false, false, ${lines}, 0, 'paid', '[]', '[]', '[]', 0, false, 0
         FROM generate_series(1, 60) AS n`)
-    for (const list of [client.listReceipts, client.listStoreOrders, client.listSellerOrders]) {
+    for (const list of [client.listReceipts, client.listStoreOrders, client.searchSellerOrders]) {
       const found = new Set<string>()
       let cursor = ''
       do {

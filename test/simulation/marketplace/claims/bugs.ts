@@ -130,7 +130,7 @@ export const claimBugs: Readonly<Record<string, ClaimBug>> = {
   },
   'the refund of a sale goes past its order': {
     door(deed, key, groups, deadline) {
-      const products = { ...groups.products, listSellerOrders: async () => ({ orders: [] }) }
+      const products = { ...groups.products, searchSellerOrders: async () => ({ orders: [] }) }
       return send(deed, key, { ...groups, products } as never, deadline)
     },
   },

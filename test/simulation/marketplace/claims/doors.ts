@@ -4,7 +4,6 @@ import type { Deadline } from '../../../../common/deadline.ts'
 import type { OfficeCall } from '../../../../office/work/office.ts'
 import { refundInParts } from '../../../../office/work/refund-parts.ts'
 import type { Groups } from '../../../../roles/server/groups.ts'
-import { refundOrder } from '../../../../roles/server/refunds.ts'
 import { refundSale } from '../../../../seller/server/sale-refund.ts'
 import { idOf } from '../watch.ts'
 import type { Deed } from './model/deeds.ts'
@@ -60,7 +59,7 @@ export const send: Door = async (deed, key, groups, deadline) => {
     case 'seller cancels':
       return verb === 'buyer cancels' || restock
         ? await products.cancelOrder({ ...write, lines }, by)
-        : await products.writeOffOrder({ ...write, lines, writesOff: true }, by)
+        : await products.cancelOrder({ ...write, lines, writesOff: true }, by)
     case 'buyer claims':
       return await products.requestReturn({ ...write, lines, reason: 'It is cracked.' }, by)
     case 'buyer withdraws':
@@ -83,19 +82,16 @@ export const send: Door = async (deed, key, groups, deadline) => {
       return await products.refundOrder({ ...write, amount: money }, by)
     case 'seller refunds lines':
     case 'operator refunds lines':
-      return await refundOrder(products, { ...write, amounts }, by)
+      return await products.refundOrder({ ...write, amounts }, by)
     case 'seller refunds a mix': {
       const mix = { [from ?? 'shipped']: lines, amounts, amount: money, restock }
-      return await refundOrder(products, { ...write, ...mix }, by)
+      return await products.refundOrder({ ...write, ...mix }, by)
     }
     case 'seller retries':
     case 'operator retries':
       return await products.repeatRefunds(write, by)
     case 'operator records':
-      return await products.recordRepayment(
-        { ...write, isPaidElsewhere: true, reference: 'T-1' },
-        by,
-      )
+      return await products.repeatRefunds({ ...write, isPaidElsewhere: true, reference: 'T-1' }, by)
     case 'bank disputes':
       return await products.noteDispute({ ...dispute, state: 'open' }, by)
     case 'bank takes back':
