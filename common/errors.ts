@@ -197,6 +197,15 @@ export function isOutage(error: unknown): error is AppError {
   return error instanceof AppError && error.details.outage === true
 }
 
+/** Refuses a request that needs a newer data version than its group has. It has had no effect. */
+export function awaitsUpgrade(cause?: unknown): AppError {
+  return new AppError('UNAVAILABLE', {
+    message: 'This works as soon as all replicas run the new version. Try again later',
+    details: { awaitsUpgrade: true },
+    cause,
+  })
+}
+
 /** The message of whatever was thrown. */
 export function messageOf(thrown: unknown): string {
   return thrown instanceof Error ? thrown.message : String(thrown)

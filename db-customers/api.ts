@@ -3,6 +3,7 @@
  * replica answers; errors are AppErrors.
  */
 import { loadService } from '../platform/rpc/proto.ts'
+import { type Since, withSince } from '../platform/rpc/since.ts'
 import { createFeedClient, type FeedClient } from '../replication/feed/client.ts'
 import {
   createGroupClient,
@@ -28,8 +29,14 @@ export function createCustomersClient(options: GroupClientOptions): CustomersCli
   return createGroupClient(customersDefinition(), { ...options, group: 'customers' })
 }
 
+/** Which requests wait for the group's upgrade. None has anything that the latest release lacks. */
+const since: Since<CustomersDefinition> = {}
+
 export function customersDefinition(): CustomersDefinition {
-  return loadService<CustomersDefinition>(customersProto, 'agora.customers.v1.Customers')
+  return withSince(
+    loadService<CustomersDefinition>(customersProto, 'agora.customers.v1.Customers'),
+    since,
+  )
 }
 
 export function createCustomersFeed(options: GroupClientOptions): FeedClient {

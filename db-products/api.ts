@@ -4,6 +4,7 @@
  */
 import { productGroupName } from '../common/product-groups.ts'
 import { loadService } from '../platform/rpc/proto.ts'
+import { type Since, withSince } from '../platform/rpc/since.ts'
 import { createFeedClient, type FeedClient } from '../replication/feed/client.ts'
 import {
   createGroupClient,
@@ -42,7 +43,6 @@ export { PortalOrders } from './groups/portal-orders.ts'
 export type { ProductGroup } from './route.ts'
 export type { Products } from './groups/router.ts'
 export { LISTED_MAX } from './items/listings.ts'
-export { fitsVersion9 } from './items/new-item.ts'
 export { OBJECTS_AT_ONCE } from './pictures/bucket-calls.ts'
 export { getWholeUpdate } from './tills/whole-update.ts'
 export { legalDetails } from './ledger/payees.ts'
@@ -62,8 +62,14 @@ export function createProductsClient(options: GroupClientOptions): ProductsClien
   return createGroupClient(productsDefinition(), { ...options, group: 'products' })
 }
 
+/** Which requests wait for the group's upgrade. None has anything that the latest release lacks. */
+const since: Since<ProductsDefinition> = {}
+
 export function productsDefinition(): ProductsDefinition {
-  return loadService<ProductsDefinition>(productsProto, 'agora.products.v1.Products')
+  return withSince(
+    loadService<ProductsDefinition>(productsProto, 'agora.products.v1.Products'),
+    since,
+  )
 }
 
 export type GroupsOptions = Omit<GroupClientOptions, 'members' | 'groupName'> & {

@@ -1,7 +1,7 @@
 /** Sellers set their shipping terms, and buyers ask what a delivery would cost. */
 import { z } from 'zod'
 import type { Deadline } from '../../common/deadline.ts'
-import { type Outcome, succeed } from '../../common/errors.ts'
+import { awaitsUpgrade, type Outcome, succeed } from '../../common/errors.ts'
 import { itemId } from '../../common/ids.ts'
 import { isCountry } from '../../common/orders/countries.ts'
 import { areaProblem } from '../../common/orders/postcodes.ts'
@@ -17,7 +17,6 @@ import {
 import { findRows, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { unlessEmpty } from '../../replication/replica/requests.ts'
-import { awaitsUpgrade } from '../../replication/state-machine/versions.ts'
 import { command, query } from '../declare.ts'
 import * as field from '../fields.ts'
 import type {
@@ -112,7 +111,6 @@ const settingTerms = command('setShipping', {
 
 export const shippingCalls = {
   setShipping: settingTerms,
-  setLocalTerms: settingTerms,
 
   getShipping: query({
     callers: ['sellers', 'buyers'],

@@ -18,6 +18,7 @@ import type { Answer__Output, Call } from './gen/index.ts'
 import { metadataFor, notOfGroup } from './group-identity.ts'
 import { Packer } from './packing.ts'
 import { callsDefinition } from './proto.ts'
+import { pathFor } from './since.ts'
 import { REQUEST_ID_HEADER } from './unary.ts'
 
 /** A replica could not answer more calls in time. */
@@ -111,7 +112,7 @@ export class CallStream {
       packer.add(
         {
           id,
-          method: method.path,
+          method: pathFor(method, request),
           timeoutMs,
           requestId,
           traceparent,

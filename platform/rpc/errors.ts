@@ -3,7 +3,7 @@
  * metadata `agora-error-bin` carries the whole AppError as JSON.
  */
 import { Metadata, type ServiceError, type StatusObject, status } from '@grpc/grpc-js'
-import { AppError, errorTable, isErrorCode } from '../../common/errors.ts'
+import { AppError, awaitsUpgrade, errorTable, isErrorCode } from '../../common/errors.ts'
 import { factsInMessage } from '../../common/older-errors.ts'
 
 const ERROR_TRAILER = 'agora-error-bin'
@@ -68,12 +68,7 @@ function errorFromTransport(error: ServiceError): AppError {
     case status.RESOURCE_EXHAUSTED:
       return new AppError('BODY_TOO_LARGE', { ...options, definite: false })
     case status.UNIMPLEMENTED:
-      return new AppError('UNAVAILABLE', {
-        message: `a replica has to be upgraded first: ${error.details}`,
-        details: { awaitsUpgrade: true },
-        definite: true,
-        cause: error,
-      })
+      return awaitsUpgrade(error)
     default:
       return new AppError('INTERNAL', { ...options, definite: false })
   }

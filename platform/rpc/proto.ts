@@ -8,9 +8,22 @@
 import { readFileSync } from 'node:fs'
 import { isAbsolute } from 'node:path'
 import type { MethodDefinition, ServiceDefinition } from '@grpc/grpc-js'
+import type { MethodDefinition as TypedMethodDefinition } from '@grpc/proto-loader'
 import protobuf from 'protobufjs'
 import { assetPath } from '../assets.ts'
 import type { CallsDefinition } from './gen/index.ts'
+
+/** The methods of a generated definition, without its index signature. */
+export type MethodName<Definition> = keyof {
+  [Name in keyof Definition as string extends Name ? never : Name]: true
+} &
+  keyof Definition &
+  string
+
+export type RequestOf<Method> =
+  Method extends TypedMethodDefinition<infer Request, infer _Sent, infer _Received, infer _Reply>
+    ? Request
+    : never
 
 const options = { longs: Number, enums: String, defaults: true, oneofs: true, arrays: true }
 

@@ -298,33 +298,21 @@ describe('a call that fails at one replica', () => {
     expect(asked).toBe(1)
   })
 
-  it.each([
-    { message: 'This replica does not serve /agora.products.v1.Products/ListSellerOrders' },
-    { details: { notServed: true } },
-    { details: { awaitsUpgrade: true } },
-  ])('stays with a replica that refuses one call until an upgrade: %j', async (refusal) => {
-    const older = await serve(async ({ text }) => {
-      if (text === 'new') throw new AppError('UNAVAILABLE', refusal)
-      return { heardBy: 'the older one' }
-    })
-    // No health check would bring it back.
-    older.setServing(false)
-    const client = connect([older.port, (await serve(heardBy('the newer one'))).port])
-    const ask = async (text: string) => (await client.call('Say', { text }, within(60_000))).heardBy
-    expect([await ask('new'), await ask('old')]).toEqual(['the newer one', 'the older one'])
-  })
-
-  it('says what to do if no replica knows a call', async () => {
-    let asked = 0
-    const older = await serve(async () => {
-      asked += 1
-      // Otherwise it would ask until its deadline.
-      if (asked === 2) client.close()
-      throw new AppError('UNAVAILABLE', { message: 'This replica does not serve /Say' })
-    })
-    const client = connect([older.port])
-    await expect(client.call('Say', {}, within(60_000))).rejects.toThrow('Upgrade all replicas')
-  })
+  it.each([{ details: { notServed: true } }, { details: { awaitsUpgrade: true } }])(
+    'stays with a replica that refuses one call until an upgrade: %j',
+    async (refusal) => {
+      const older = await serve(async ({ text }) => {
+        if (text === 'new') throw new AppError('UNAVAILABLE', refusal)
+        return { heardBy: 'the older one' }
+      })
+      // No health check would bring it back.
+      older.setServing(false)
+      const client = connect([older.port, (await serve(heardBy('the newer one'))).port])
+      const ask = async (text: string) =>
+        (await client.call('Say', { text }, within(60_000))).heardBy
+      expect([await ask('new'), await ask('old')]).toEqual(['the newer one', 'the older one'])
+    },
+  )
 
   it('waits for an upgrade, unless the caller can do without the call', async () => {
     let refusalsLeft = 2

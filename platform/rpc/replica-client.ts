@@ -7,7 +7,7 @@ import type { MethodDefinition, ServiceDefinition } from '@grpc/grpc-js'
 import type { MethodDefinition as TypedMethodDefinition } from '@grpc/proto-loader'
 import { assert, unreachable } from '../../common/assert.ts'
 import { type Deadline, remainingMs } from '../../common/deadline.ts'
-import { AppError, type ErrorCode, errorTable } from '../../common/errors.ts'
+import { AppError, awaitsUpgrade, type ErrorCode, errorTable } from '../../common/errors.ts'
 import { type Random, seededRandom } from '../../common/random.ts'
 import { startSpan } from '../observability/traces.ts'
 import type { CallOutcome } from './call-stream.ts'
@@ -15,19 +15,10 @@ import { isServing } from './client.ts'
 import { type ConnectionsOptions, ReplicaConnections } from './members/connections.ts'
 import { askAvailability } from './outage/ask.ts'
 import { OutageWatch } from './outage/outage-watch.ts'
+import type { MethodName, RequestOf } from './proto.ts'
 import { type Replica, Replicas } from './replicas.ts'
 import { shortName } from './unary.ts'
 
-/** The methods of a generated definition, without its index signature. */
-type MethodName<Definition> = keyof {
-  [Name in keyof Definition as string extends Name ? never : Name]: true
-} &
-  keyof Definition &
-  string
-type RequestOf<Method> =
-  Method extends TypedMethodDefinition<infer Request, infer _Sent, infer _Received, infer _Reply>
-    ? Request
-    : never
 type ReplyOf<Method> =
   Method extends TypedMethodDefinition<infer _Request, infer _Sent, infer _Received, infer Reply>
     ? Reply
@@ -182,7 +173,7 @@ export function createReplicaClient<Definition extends ServiceDefinition>(
         return { kind: 'reply', reply: outcome.reply }
       case 'refused': {
         // A replica that is overloaded, or too old for this one call, is still healthy.
-        const error = withUpgradeNote(outcome.error)
+        const error = outcome.error.details.notServed ? awaitsUpgrade(outcome.error) : outcome.error
         const isDown = error.code === 'UNAVAILABLE' && error.details.awaitsUpgrade !== true
         if (isDown) failed(replica, error.message, requestId)
         else replicas.succeeded(replica, requestId)
@@ -280,13 +271,6 @@ function isSignOfMajority(result: Attempt): boolean {
 
 function outageError(message: string, definite: boolean): AppError {
   return new AppError('UNAVAILABLE', { message, definite, details: { outage: true } })
-}
-
-/** A replica that lacks an rpc is older than its caller. */
-function withUpgradeNote(error: AppError): AppError {
-  if (error.details.notServed !== true) return error
-  const message = `${error.message}, because it runs an older version. Upgrade all replicas first`
-  return new AppError(error.code, { message, details: { awaitsUpgrade: true } })
 }
 
 function codeOf(outcome: CallOutcome): ErrorCode | undefined {

@@ -12,6 +12,7 @@ import { encodeError } from './errors.ts'
 import type { Answer, Call__Output, CallsHandlers } from './gen/index.ts'
 import { Packer } from './packing.ts'
 import { callsDefinition } from './proto.ts'
+import { pathAt } from './since.ts'
 import { type Answered, isUnary, toRequestId, type UnaryCall, type UnaryMethod } from './unary.ts'
 
 /** On one stream. The limit of callers is lower, see call-stream.ts. */
@@ -26,6 +27,13 @@ type ServedMethod = {
   readonly definition: ServiceDefinition[string]
 }
 
+export type GroupFacts = {
+  /** The id of the member that leads this replica's group. Each answer tells it to the caller. */
+  readonly leader: () => number | undefined
+  /** The group's data version. Calls that need a newer one are refused (since.ts). */
+  readonly groupVersion: () => number
+}
+
 export type ServedCalls = RpcService & {
   /** Accepts no more calls, and ends each stream when its open calls are answered. */
   drain(): void
@@ -35,12 +43,12 @@ export function serveCalls(
   services: readonly RpcService[],
   mayCall: MayCall,
   requestLog: RequestLog,
-  leader: Served['leader'] = () => undefined,
+  { leader = () => undefined, groupVersion = () => 0 }: Partial<GroupFacts> = {},
 ): ServedCalls {
   const methods = methodsOf(services)
   const streams = new Set<OpenStream>()
   const serve = (stream: CallStream): void => {
-    const open = new OpenStream(stream, { methods, mayCall, requestLog, leader })
+    const open = new OpenStream(stream, { methods, mayCall, requestLog, leader, groupVersion })
     streams.add(open)
     stream.once('close', () => streams.delete(open))
   }
@@ -67,11 +75,10 @@ function methodsOf(services: readonly RpcService[]): ReadonlyMap<string, ServedM
   return methods
 }
 
-type Served = {
+type Served = GroupFacts & {
   readonly methods: ReadonlyMap<string, ServedMethod>
   readonly mayCall: MayCall
   readonly requestLog: RequestLog
-  readonly leader: () => number | undefined
 }
 
 class OpenStream {
@@ -154,23 +161,23 @@ class OpenStream {
     requestId: string,
     older: UnaryCall['older'],
   ): Promise<Answered<Buffer>> {
-    const { methods, mayCall } = this.#served
-    const served = methods.get(call.method)
+    const { methods, mayCall, groupVersion } = this.#served
+    const served = methods.get(call.method) ?? methods.get(pathAt(groupVersion(), call.method))
     if (served === undefined) {
       const message = `${NOT_SERVED} ${call.method}`
       const details = { notServed: true }
       return { ok: false, error: new AppError('UNAVAILABLE', { message, details }) }
     }
-    if (!mayCall(this.#caller, call.method)) {
-      const message = refusalOf(this.#caller, call.method)
+    const { method, definition } = served
+    if (!mayCall(this.#caller, definition.path)) {
+      const message = refusalOf(this.#caller, definition.path)
       return { ok: false, error: new AppError('FORBIDDEN', { message }) }
     }
-    const { method, definition } = served
     const traceparent = call.traceparent || undefined
     const deadline = { atUnixMs: Date.now() + call.timeoutMs, requestId, traceparent }
     const request: unknown = definition.requestDeserialize(call.request)
     const caller = () => this.#caller
-    const answered = await method.answer(request, { deadline, caller, older }, call.method)
+    const answered = await method.answer(request, { deadline, caller, older }, definition.path)
     if (!answered.ok) return answered
     const reply = definition.responseSerialize(answered.reply)
     if (reply.length + ENVELOPE_BYTES <= MESSAGE_MAX_BYTES) return { ok: true, reply }

@@ -24,10 +24,10 @@ import { identityRefusal } from './group-identity.ts'
 import { type Listening, listen } from './listen.ts'
 import { callsProto } from './proto.ts'
 import { addReflection } from './reflection.ts'
-import { serveCalls } from './serve-calls.ts'
+import { type GroupFacts, serveCalls } from './serve-calls.ts'
 import { requestIdIn } from './unary.ts'
 
-export type GrpcServerOptions = {
+export type GrpcServerOptions = Partial<GroupFacts> & {
   readonly host: string
   /** 0: any free port. */
   readonly port: number
@@ -35,8 +35,6 @@ export type GrpcServerOptions = {
   /** CLUSTER_SECRET. */
   readonly secret: string
   readonly logger: Logger
-  /** The id of the member that leads this replica's group. Each answer tells it to the caller. */
-  readonly leader?: () => number | undefined
   /** Of the group that this replica's data belongs to. Callers that name another are refused. */
   readonly identity?: () => string | undefined
   /** The .proto files that reflection describes, such as `db-products/products.proto`. */
@@ -57,7 +55,7 @@ export async function startGrpcServer(options: GrpcServerOptions): Promise<RpcSe
   // grpc-js would write lines to stderr that are not JSON. Its errors say the same.
   setLogVerbosity(logVerbosity.NONE)
   const requestLog = createRequestLog(logger)
-  const calls = serveCalls(services, rightsOf(services), requestLog, options.leader)
+  const calls = serveCalls(services, rightsOf(services), requestLog, options)
   const all = [...services, calls]
   const interceptors = [authorize(rightsOf(all), identity, requestLog)]
   const server = new Server({ ...serverOptions, interceptors })

@@ -4,12 +4,11 @@
  * others apply it before their turn comes.
  */
 import type { Deadline } from '../../common/deadline.ts'
-import { AppError } from '../../common/errors.ts'
+import { AppError, awaitsUpgrade } from '../../common/errors.ts'
 import type { MemberId } from '../../common/member.ts'
 import type { Clock } from '../ports.ts'
 import { caughtUpIn } from '../replicated-log.ts'
 import { hashCommand, type PassCursor, type PassStep } from '../state-machine/group-commands.ts'
-import { awaitsUpgrade } from '../state-machine/versions.ts'
 import type { CheckLog } from './consistency-check.ts'
 import { type Passes, passIntervalMinMs } from './passes.ts'
 import type { ChosenRanges } from './ranges.ts'

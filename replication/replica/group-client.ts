@@ -3,6 +3,7 @@ import type { ServiceDefinition } from '@grpc/grpc-js'
 import type { MethodDefinition } from '@grpc/proto-loader'
 import type { Deadline } from '../../common/deadline.ts'
 import { realClocks } from '../../platform/moment.ts'
+import type { MethodName } from '../../platform/rpc/proto.ts'
 import {
   createReplicaClient,
   type ReplicaClientOptions,
@@ -16,20 +17,13 @@ type Rpc<Method> =
     ? (request: Request, options: CallOptions) => Promise<Reply>
     : never
 
-/** The definition's methods, without its index signature. */
-export type RpcName<Definition> = keyof {
-  [Name in keyof Definition as string extends Name ? never : Name]: true
-} &
-  keyof Definition &
-  string
-
 /**
  * createAccount, getCart, … If a replica fails, the call is repeated at another one until the
  * deadline: writes carry request ids, so that is safe. Rejects with an AppError, which is definite
  * only if no attempt can have had an effect.
  */
 export type GroupClient<Definition> = {
-  readonly [Name in RpcName<Definition> as Uncapitalize<Name>]: Rpc<Definition[Name]>
+  readonly [Name in MethodName<Definition> as Uncapitalize<Name>]: Rpc<Definition[Name]>
 } & {
   /** Closes all connections. Calls under way fail. */
   close(): void

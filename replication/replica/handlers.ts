@@ -2,14 +2,17 @@
 import type { ServiceDefinition } from '@grpc/grpc-js'
 import type { z } from 'zod'
 import { assert } from '../../common/assert.ts'
+import { awaitsUpgrade } from '../../common/errors.ts'
 import { roles } from '../../platform/secrets/cluster-secret.ts'
 import type { RpcService } from '../../platform/rpc/authorization.ts'
+import type { MethodName } from '../../platform/rpc/proto.ts'
+import type { VersionedMethod } from '../../platform/rpc/since.ts'
 import { unary } from '../../platform/rpc/unary.ts'
 import { readCall, writeCall } from './write-and-read.ts'
 import type { CostlyCalls } from './costly-calls.ts'
 import { CostlyWrites } from './costly-writes.ts'
 import { type AnyCommand, type AnyQuery, type Calls, shapeOf } from './declarations.ts'
-import { methodNameOf, type RpcName } from './group-client.ts'
+import { methodNameOf } from './group-client.ts'
 import type { ServiceContext } from './plan.ts'
 import type { Parser } from './requests.ts'
 import { statusReply } from './status.ts'
@@ -20,7 +23,7 @@ type ReplyOf<Method> = Method extends { responseSerialize(reply: infer Reply): u
 
 /** A declaration for each rpc, whose reply fits the .proto file. */
 type CallsOf<Definition, Context> = {
-  readonly [Name in Exclude<RpcName<Definition>, 'GetStatus'> as Uncapitalize<Name>]:
+  readonly [Name in Exclude<MethodName<Definition>, 'GetStatus'> as Uncapitalize<Name>]:
     | AnyCommand<Context, ReplyOf<Definition[Name]>>
     | AnyQuery<Context, ReplyOf<Definition[Name]>>
 }
@@ -53,10 +56,13 @@ export function serviceOf<
     const call = calls[methodNameOf(name)]
     assert(call !== undefined, `the rpc ${name} is declared`)
     assert(!('isCostly' in call) || costlyReads !== undefined, `${name} has costlyReads`)
+    const { since } = definition[name] as VersionedMethod
     // Shapes are expensive to make, and many calls never come.
     let made: z.ZodType | undefined
     const shape: Parser<unknown> = {
       safeParse(request) {
+        // A client that was generated from the .proto file does not name the version in the path.
+        if (since !== undefined && since(request) > replica.groupVersion()) throw awaitsUpgrade()
         made ??= shapeOf(call, context)
         return made.safeParse(request)
       },

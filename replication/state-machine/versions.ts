@@ -5,7 +5,7 @@
  * group is of the new version.
  */
 import type { Deadline } from '../../common/deadline.ts'
-import { AppError } from '../../common/errors.ts'
+import { awaitsUpgrade } from '../../common/errors.ts'
 import type { MemberId } from '../../common/member.ts'
 import type { Application, Command } from './application.ts'
 
@@ -77,11 +77,4 @@ export function submitInGroupVersion<Body extends { readonly type: string }, Res
   const written = () => inGroupVersion(command, stateMachine.versions().group, application)
   if (written().body === command.body) return log.submit(command, deadline)
   return log.barrier(deadline).then(() => log.submit(written(), deadline))
-}
-
-export function awaitsUpgrade(): AppError {
-  return new AppError('UNAVAILABLE', {
-    message: 'This works as soon as all replicas run the new version. Try again later',
-    details: { awaitsUpgrade: true },
-  })
 }
