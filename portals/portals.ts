@@ -5,6 +5,7 @@
 import { AppError } from '../common/errors.ts'
 import { portalIdProblem } from '../common/ids.ts'
 import type { Currency } from '../common/money.ts'
+import { pagesFrom } from '../common/pages.ts'
 import { groupOfProduct } from '../common/product-groups.ts'
 import type { PortalOrders, PortalsGroupClient, ShownOrder } from '../db-products/api.ts'
 import { SETTINGS_READ_MS, type Settings } from '../roles/server/settings.ts'
@@ -97,13 +98,13 @@ export function orderHandlers(portal: PortalOptions): OrderPortalHandlers {
       return json === undefined ? { OID: '0', CID: '0', data: '' } : messageOf(JSON.parse(json))
     }),
     RetrieveClientOrders: calls.stream(admit, async function* ({ ID: clientId }, { options }) {
-      let afterId = portalIdProblem(clientId) === undefined ? '' : undefined
-      while (afterId !== undefined) {
+      if (portalIdProblem(clientId) !== undefined) return
+      const read = async (afterId: string): Promise<ShownOrder[]> => {
         const { json } = await group.listOrders({ clientId, afterId }, options())
-        const page = json.map((text): ShownOrder => JSON.parse(text))
-        yield* page.map(messageOf)
-        afterId = page.at(-1)?.id
+        return json.map((text) => JSON.parse(text))
       }
+      for await (const page of pagesFrom('', read, (orders) => orders.at(-1)?.id))
+        yield* page.map(messageOf)
     }),
   }
 }

@@ -1,6 +1,7 @@
 /** Drives the deletions that wait, through the steps in db-customers/deletion/calls.ts. */
 import type { Deadline } from '../../common/deadline.ts'
 import { LruMap } from '../../common/lru-map.ts'
+import { pagesOf } from '../../common/pages.ts'
 import type { AccountKey__Output as AccountKey, Deletion__Output } from '../../db-customers/api.ts'
 import { takeClaim } from '../../roles/server/claim.ts'
 import { type Groups, type ProductGroup, unkeyedContext } from '../../roles/server/groups.ts'
@@ -44,21 +45,18 @@ export class Eraser {
   /** Attends to all deletions once. Rejects with STALE_CLAIM while another server erases. */
   async round(): Promise<void> {
     const { groups, onError } = this.#options
-    let cursor = ''
-    do {
-      // What a replica knows is enough: no purchase is opened after the deletion was asked for.
-      const request = { context: { local: true }, cursor, limit: PAGE_LENGTH }
-      const { deletions, nextCursor } = await groups.customers.listDeletions(
-        request,
-        withDeadline(),
-      )
+    // What a replica knows is enough: no purchase is opened after the deletion was asked for.
+    const request = { context: { local: true }, limit: PAGE_LENGTH }
+    const pages = pagesOf((cursor) =>
+      groups.customers.listDeletions({ ...request, cursor }, withDeadline()),
+    )
+    for await (const { deletions } of pages) {
       const erased: AccountKey[] = []
       for (const { account, ...state } of deletions) {
         if (account && (await this.#begin(account, state).catch(onError))) erased.push(account)
       }
       if (erased.length > 0) await this.#finish(erased)
-      cursor = nextCursor
-    } while (cursor !== '')
+    }
   }
 
   /** Resolves with true if the customers group has erased its rows, and nothing is open. */

@@ -8,7 +8,7 @@ import {
   addDownload,
   listPart,
   type Part,
-  pagesOf,
+  pagedEntries,
   type Reader,
 } from '../../roles/server/accounts/download.ts'
 import { HIDDEN_WORDS, readHidden } from '../../roles/server/accounts/hidden.ts'
@@ -55,7 +55,7 @@ function partsInCustomers({ groups: { customers } }: BuyerOptions): Record<strin
       }))
     }),
     purchases: listPart(purchaseWithAddress, ({ account, withDeadline }) =>
-      pagesOf(
+      pagedEntries(
         (page) => customers.listPurchases({ ...page, buyerId: account.id }, withDeadline()),
         async ({ purchases }) => {
           const ids = purchases.map(({ id }) => id)
@@ -68,7 +68,7 @@ function partsInCustomers({ groups: { customers } }: BuyerOptions): Record<strin
       ),
     ),
     reports: listPart(report, ({ account, withDeadline }) =>
-      pagesOf(
+      pagedEntries(
         (page) => customers.listOwnItemReports({ ...page, buyerId: account.id }, withDeadline()),
         ({ reports }) =>
           reports.map(({ itemId, reason, reportedAtMs }) => {
@@ -88,14 +88,14 @@ function partsInProducts(options: BuyerOptions): Record<string, Part> {
   const { products } = options.groups
   return {
     orders: listPart(order, (reader) =>
-      pagesOf(
+      pagedEntries(
         (page) =>
           products.listBuyerOrders({ ...page, buyerId: reader.account.id }, reader.withDeadline()),
         ({ orders }) => orderBodies(orders, reader, options),
       ),
     ),
     votes: listPart(vote, ({ account, withDeadline }) =>
-      pagesOf(
+      pagedEntries(
         (page) => products.listVotes({ ...page, buyerId: account.id }, withDeadline()),
         ({ votes }) => votes.map(({ itemId, up }) => ({ itemId, vote: up ? 'up' : 'down' })),
       ),

@@ -5,6 +5,7 @@
 import { randomUUID } from 'node:crypto'
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError, type ErrorCode } from '../../common/errors.ts'
+import { pagesFrom } from '../../common/pages.ts'
 import { groupOfNumber, groupOfProduct, productGroupName } from '../../common/product-groups.ts'
 import type { GroupClient } from '../../replication/replica/group-client.ts'
 import type {
@@ -61,13 +62,15 @@ export class PortalOrders {
   /** Finishes what other portals have left. Resolves with the errors of those that must wait. */
   async finishDue(options: () => Options): Promise<unknown[]> {
     const errors: unknown[] = []
-    for (let afterPurchaseId: string | undefined = ''; afterPurchaseId !== undefined; ) {
-      const request: { afterPurchaseId: string } = { afterPurchaseId }
-      const { revisions } = await this.#first.listDueRevisions(request, options())
+    const pages = pagesFrom(
+      '',
+      (afterPurchaseId) => this.#first.listDueRevisions({ afterPurchaseId }, options()),
+      ({ revisions }) => revisions.at(-1)?.purchaseId,
+    )
+    for await (const { revisions } of pages) {
       await Promise.all(
         revisions.map((due) => this.#takeOver(due, options()).catch((error) => errors.push(error))),
       )
-      afterPurchaseId = revisions.at(-1)?.purchaseId
     }
     return errors
   }

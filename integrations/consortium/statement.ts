@@ -2,6 +2,7 @@
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { type Currency, formatMoney, unitsIn } from '../../common/money.ts'
+import { pagesFrom } from '../../common/pages.ts'
 import type { Side } from '../../common/trades.ts'
 import { deliveredOf, postageOwed, type TradeKey } from '../../db-products/api.ts'
 import { deadlineOf, type Home, type Link } from './link.ts'
@@ -50,8 +51,7 @@ type List = Map<string, StatementEntry>
 async function readList(readPage: (cursor: string) => Promise<StatementPage>, sizeMax = Infinity) {
   const list: List = new Map()
   let size = 0
-  for (let cursor: string | null = ''; cursor !== null; ) {
-    const page: StatementPage = await readPage(cursor)
+  for await (const page of pagesFrom('', readPage, ({ next }) => next)) {
     size += page.entries.reduce((sum, { lines }) => sum + lines.length, LINES_PER_PAGE)
     if (size > sizeMax)
       throw new AppError('UNAVAILABLE', { message: 'its list is far longer than ours' })
@@ -62,7 +62,6 @@ async function readList(readPage: (cursor: string) => Promise<StatementPage>, si
       const postage = before + (entry.postage ?? 0)
       list.set(key, { ...entry, lines, postage, isOpen: isOpen || entry.isOpen })
     }
-    cursor = page.next
   }
   return { list, size }
 }

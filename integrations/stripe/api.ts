@@ -3,6 +3,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import type Stripe from 'stripe'
 import { type Deadline, remainingMs } from '../../common/deadline.ts'
 import { AppError, messageOf } from '../../common/errors.ts'
+import { pagesFrom } from '../../common/pages.ts'
 import { inSpan } from '../../platform/observability/traces.ts'
 import type { StripeSettings } from './config.ts'
 import { openTransport, sdkClientOf, type Transport } from './transport.ts'
@@ -167,10 +168,10 @@ export const createdSince = (unixMs: number): { created?: Stripe.RangeQueryParam
 export async function* everyOf<Entry extends { readonly id: string }>(
   read: (paging: Paging) => Promise<Stripe.ApiList<Entry>>,
 ): AsyncGenerator<Entry> {
-  let after: string | undefined
-  do {
-    const { data, has_more } = await read(pageAfter(after))
-    yield* data
-    after = has_more ? data.at(-1)?.id : undefined
-  } while (after !== undefined)
+  const pages = pagesFrom(
+    undefined,
+    (after: string | undefined) => read(pageAfter(after)),
+    ({ data, has_more }) => (has_more ? data.at(-1)?.id : undefined),
+  )
+  for await (const { data } of pages) yield* data
 }

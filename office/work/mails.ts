@@ -1,5 +1,6 @@
 /** The mails that have not gone out: those that are due in any group, and the outbox. */
 import { AppError } from '../../common/errors.ts'
+import { pagesOf } from '../../common/pages.ts'
 import { productGroupName } from '../../common/product-groups.ts'
 import type { OutboxMail__Output } from '../../db-customers/api.ts'
 import { withAddresses } from '../../integrations/mail/letters/address.ts'
@@ -105,17 +106,16 @@ export async function listOutbox(
 
 /** The outbox has a few hundred mails at most. */
 async function findKept(call: OfficeCall, id: string): Promise<OutboxMail__Output | undefined> {
-  let cursor = ''
-  do {
-    const request = { context: {}, cursor, limit: LISTED_MAX }
-    const { mails, nextCursor } = await call.office.customers.listOutbox(
-      request,
+  const pages = pagesOf((cursor) =>
+    call.office.customers.listOutbox(
+      { context: {}, cursor, limit: LISTED_MAX },
       call.withDeadline(),
-    )
+    ),
+  )
+  for await (const { mails } of pages) {
     const found = mails.find(({ messageId }) => messageId === id)
     if (found !== undefined) return found
-    cursor = nextCursor
-  } while (cursor !== '')
+  }
   return undefined
 }
 

@@ -3,6 +3,7 @@
  * front page's picture, and the logos of shops. pictures.ts does that for items.
  */
 import { AppError } from '../../common/errors.ts'
+import { pagesOf } from '../../common/pages.ts'
 import { logoPath } from '../../roles/server/settings.ts'
 import { withAuditLog } from './audit-log.ts'
 import type { OfficeCall } from './office.ts'
@@ -79,16 +80,13 @@ function replaceShopLogos(call: OfficeCall, found: readonly ShopLogo[]): Promise
 /** In any standing, because the logo of a suspended seller is served, too. */
 async function* allShops(call: OfficeCall): AsyncGenerator<ShopLogo> {
   const sellers = { context: {}, role: 'SELLER', which: 'ALL_ACCOUNTS', limit: 100 } as const
-  let cursor = ''
-  do {
-    const page = await call.office.customers.findAccounts(
-      { ...sellers, cursor },
-      call.withDeadline(),
-    )
+  const pages = pagesOf((cursor) =>
+    call.office.customers.findAccounts({ ...sellers, cursor }, call.withDeadline()),
+  )
+  for await (const page of pages) {
     const sellerIds = page.accounts.flatMap(({ account }) => account?.id ?? [])
     yield* await readShops(call, sellerIds)
-    cursor = page.nextCursor
-  } while (cursor !== '')
+  }
 }
 
 async function readShops(call: OfficeCall, sellerIds: number[]): Promise<ShopLogo[]> {

@@ -2,6 +2,7 @@
 import { AppError } from '../../common/errors.ts'
 import { LruMap } from '../../common/lru-map.ts'
 import { stripMetadata } from '../../common/metadata/strip.ts'
+import { pagesOf } from '../../common/pages.ts'
 import { picturePath } from '../../common/pictures.ts'
 import type { Item__Output } from '../../db-products/api.ts'
 import { type Begun, withAuditLog } from './audit-log.ts'
@@ -81,13 +82,10 @@ async function findUses(call: OfficeCall, verdicts: Verdicts): Promise<Use[]> {
 
 /** Of all groups, also the hidden ones. The pictures of a partner's items are the partner's. */
 export async function* ownItems(call: OfficeCall): AsyncGenerator<Item__Output> {
-  let cursor = ''
-  do {
-    const request = { context: {}, cursor, limit: 100 }
-    const page = await call.office.products.listManagedItems(request, call.withDeadline())
-    yield* page.items.filter(({ soldBy }) => soldBy === '')
-    cursor = page.nextCursor
-  } while (cursor !== '')
+  const pages = pagesOf((cursor) =>
+    call.office.products.listManagedItems({ context: {}, cursor, limit: 100 }, call.withDeadline()),
+  )
+  for await (const { items } of pages) yield* items.filter(({ soldBy }) => soldBy === '')
 }
 
 async function hasMetadata(call: OfficeCall, hash: string, verdicts: Verdicts): Promise<boolean> {

@@ -1,4 +1,5 @@
 /** What operators decide about an account: its standing, its tier, and deleting it. */
+import { pagesOf } from '../../common/pages.ts'
 import type { AccountReply__Output } from '../../db-customers/api.ts'
 import { unkeyedContext } from '../../roles/server/groups.ts'
 import type { ManagedAccountBody } from '../api/bodies.ts'
@@ -89,21 +90,18 @@ async function tellStanding(call: OfficeCall, sellerId: number): Promise<void> {
  */
 export async function syncStandings(call: OfficeCall): Promise<number> {
   let failed = 0
-  let cursor = ''
-  do {
-    // A local read does not wake an idle group.
-    const request = { context: { local: true }, role: 'SELLER', which: 'UNTOLD', cursor } as const
-    const page = await call.office.customers.findAccounts(
-      { ...request, limit: 20 },
-      call.withDeadline(),
-    )
+  // A local read does not wake an idle group.
+  const request = { context: { local: true }, role: 'SELLER', which: 'UNTOLD', limit: 20 } as const
+  const pages = pagesOf((cursor) =>
+    call.office.customers.findAccounts({ ...request, cursor }, call.withDeadline()),
+  )
+  for await (const page of pages) {
     // Side by side, so that a products group that is down does not hold up the others.
     const results = await Promise.allSettled(
       page.accounts.map(({ account }) => tellStanding(call, account?.id ?? 0)),
     )
     failed += results.filter(({ status }) => status === 'rejected').length
-    cursor = page.nextCursor
-  } while (cursor !== '')
+  }
   return failed
 }
 

@@ -5,6 +5,7 @@
 import { AppError } from '../../common/errors.ts'
 import { formatMoney } from '../../common/money.ts'
 import { type OrderTrouble, patienceMs } from '../../common/orders/orders.ts'
+import { pagesOf } from '../../common/pages.ts'
 import { HOUR_MS } from '../../common/time.ts'
 import type { NamedShop__Output } from '../../db-customers/api.ts'
 import type { Order__Output } from '../../db-products/api.ts'
@@ -112,14 +113,15 @@ function nothingKnown(error: unknown): Reading {
 
 type PageRequest = { readonly context: object; readonly cursor: string; readonly limit: number }
 
-async function pagesOf<Page extends { readonly nextCursor: string }>(
+async function firstPages<Page extends { readonly nextCursor: string }>(
   readPage: (request: PageRequest) => Promise<Page>,
 ): Promise<Page[]> {
   const pages: Page[] = []
-  do {
-    const cursor = pages.at(-1)?.nextCursor ?? ''
-    pages.push(await readPage({ context: {}, cursor, limit: PAGE_LIMIT_MAX }))
-  } while (pages.at(-1)?.nextCursor !== '' && pages.length < PAGES_MAX)
+  const all = pagesOf((cursor) => readPage({ context: {}, cursor, limit: PAGE_LIMIT_MAX }))
+  for await (const page of all) {
+    pages.push(page)
+    if (pages.length === PAGES_MAX) break
+  }
   return pages
 }
 
@@ -133,7 +135,7 @@ const amountText = (call: OfficeCall, amount: number): string =>
   formatMoney(moneyAt(call)(amount), call.office.config.currencyDecimals)
 
 async function readSellers({ office, withDeadline }: OfficeCall): Promise<Reading> {
-  const pages = await pagesOf((page) =>
+  const pages = await firstPages((page) =>
     office.customers.findAccounts({ ...page, role: 'SELLER', which: 'UNAPPROVED' }, withDeadline()),
   )
   const sellers = pages.flatMap(({ accounts }) => accounts.flatMap(({ account }) => account ?? []))
@@ -145,7 +147,7 @@ async function readSellers({ office, withDeadline }: OfficeCall): Promise<Readin
 
 /** With the number of the name in its key, a shop that takes another such name is new. */
 async function readNames(call: OfficeCall): Promise<Reading> {
-  const pages = await pagesOf((page) => readLookAlikes(call, page))
+  const pages = await firstPages((page) => readLookAlikes(call, page))
   const shopText = ({ name, sellerId }: NamedShop__Output): string =>
     `${isolated(name)} (seller ${sellerId})`
   const things = pages
@@ -160,7 +162,7 @@ async function readNames(call: OfficeCall): Promise<Reading> {
 }
 
 async function readReviews({ office, withDeadline }: OfficeCall): Promise<Reading> {
-  const pages = await pagesOf((page) =>
+  const pages = await firstPages((page) =>
     office.customers.browsePurchases({ ...page, which: 'UNDER_REVIEW' }, withDeadline()),
   )
   const purchases = pages.flatMap((page) => page.purchases)
@@ -168,7 +170,7 @@ async function readReviews({ office, withDeadline }: OfficeCall): Promise<Readin
 }
 
 async function readReports({ office, withDeadline }: OfficeCall): Promise<Reading> {
-  const pages = await pagesOf((page) => office.customers.listItemReports(page, withDeadline()))
+  const pages = await firstPages((page) => office.customers.listItemReports(page, withDeadline()))
   const reports = pages.flatMap((page) => page.reports)
   return { things: reports.map(({ serial, itemId }) => thing('report', serial, `Item ${itemId}`)) }
 }
@@ -178,7 +180,7 @@ function ordersWith(
   thingsOf: (order: Order__Output, call: OfficeCall) => Waiting[],
 ): Source['read'] {
   return async (call) => {
-    const pages = await pagesOf((page) =>
+    const pages = await firstPages((page) =>
       call.office.products.listWaitingOrders({ ...page, trouble }, call.withDeadline()),
     )
     return { things: pages.flatMap(({ orders }) => orders.flatMap((one) => thingsOf(one, call))) }
@@ -260,7 +262,7 @@ async function readGivenUpMails({ office, withDeadline }: OfficeCall): Promise<R
   // The outbox has whole mails, so it is read only if there is something to find.
   const counts = await customers.getOverview({ context: {}, startsMs: [] }, withDeadline())
   if (counts.mailsGivenUp === 0) return { things: [] }
-  const pages = await pagesOf((page) => customers.listOutbox(page, withDeadline()))
+  const pages = await firstPages((page) => customers.listOutbox(page, withDeadline()))
   const things = pages
     .flatMap(({ mails }) => mails)
     .filter(({ isGivenUp, keptAtMs }) => isGivenUp && keptAtMs > Date.now() - GIVEN_UP_SHOWN_MS)

@@ -1,4 +1,5 @@
 /** Where the audit reads, and what a subject tells it. */
+import { pagesFrom } from '../../common/pages.ts'
 import { pageKeysMax } from '../../replication/audit/service.ts'
 import type { PurchaseBooks } from './checks/books.ts'
 import type { Difference } from './difference.ts'
@@ -49,11 +50,11 @@ export type Listed = readonly (readonly [group: GroupViews, view: string])[]
 
 /** Every key that any replica has in any of these views. */
 export async function* keysOf(views: Listed, order: (a: string, b: string) => number) {
-  for (let after: string | undefined = ''; after !== undefined; ) {
-    const last: string = after
-    const lists = await Promise.all(views.map(([group, view]) => group.keys(view, last)))
-    const keys = [...new Set(lists.flat())].sort(order).slice(0, pageKeysMax)
-    if (keys.length > 0) yield keys
-    after = keys.length === pageKeysMax ? keys.at(-1) : undefined
+  const read = async (after: string): Promise<string[]> => {
+    const lists = await Promise.all(views.map(([group, view]) => group.keys(view, after)))
+    return [...new Set(lists.flat())].sort(order).slice(0, pageKeysMax)
   }
+  // Only a full page has one after it.
+  for await (const keys of pagesFrom('', read, (page) => page[pageKeysMax - 1]))
+    if (keys.length > 0) yield keys
 }

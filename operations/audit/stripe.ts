@@ -3,6 +3,7 @@
  * Stripe's rate limit, and gets 100 checkouts with each. Only a further look asks for a single one.
  */
 import { AppError } from '../../common/errors.ts'
+import { pagesFrom } from '../../common/pages.ts'
 import type { AuditedPayment } from '../../payment-soap/ledger-pages.ts'
 import type { ListedPayment, StripeRecords } from '../../integrations/stripe/records.ts'
 import { leftOf, type PurchaseBooks, type StripeCheckout } from './checks/books.ts'
@@ -37,16 +38,19 @@ export class AuditedStripe {
   /** The purchases whose own checkout Stripe has. Look at each page before you take the next. */
   async *pages(recordedOf: RecordedOf): AsyncGenerator<string[]> {
     this.#unrecorded.clear()
-    let after: string | undefined
-    do {
-      const { payments = [], next } = (await this.#ask(() => this.#records.page(after))) ?? {}
+    const pages = pagesFrom(
+      undefined,
+      (after: string | undefined) => this.#ask(() => this.#records.page(after)),
+      (page) => page?.next,
+    )
+    for await (const page of pages) {
+      const payments = page?.payments ?? []
       const recorded = await recordedOf(payments.map(({ reference }) => reference))
       const own = payments.filter(({ checkoutId }, place) => checkoutId === recorded[place])
       for (const one of payments) if (!own.includes(one)) this.#noteUnrecorded(one)
       this.#listed = new Map(own.map(({ checkoutId, payment }) => [checkoutId, payment]))
       if (own.length > 0) yield own.map(({ reference }) => reference)
-      after = next
-    } while (after !== undefined)
+    }
     this.#listed.clear()
   }
 

@@ -3,6 +3,7 @@ import type { Purchase } from '../../buyer/purchase/ports.ts'
 import { purchaseOf } from '../../buyer/purchase/services.ts'
 import { AppError, errorTable, isRetryable, messageOf } from '../../common/errors.ts'
 import type { Currency } from '../../common/money.ts'
+import { pagesOf } from '../../common/pages.ts'
 import type { BrowsePurchasesRequest } from '../../db-customers/api.ts'
 import { commandLineCall, type OfficeCall } from '../../office/work/office.ts'
 import { exitCodeOfStatus, exitCodes } from '../../platform/terminal/exit-codes.ts'
@@ -70,11 +71,16 @@ export async function* browse(
   which: NonNullable<BrowsePurchasesRequest['which']>,
   limit: number,
 ): AsyncGenerator<Purchase> {
-  for (let cursor = '', left = limit; left > 0; ) {
-    const request = { context: {}, which, cursor, limit: Math.min(left, 100) }
-    const { purchases, nextCursor } = await customers.browsePurchases(request, withDeadline())
+  let left = limit
+  const pages = pagesOf((cursor) =>
+    customers.browsePurchases(
+      { context: {}, which, cursor, limit: Math.min(left, 100) },
+      withDeadline(),
+    ),
+  )
+  for await (const { purchases } of pages) {
     yield* purchases.map(purchaseOf)
-    left = nextCursor === '' ? 0 : left - purchases.length
-    cursor = nextCursor
+    left -= purchases.length
+    if (left <= 0) return
   }
 }

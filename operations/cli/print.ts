@@ -1,4 +1,5 @@
 /** Prints the lists and the views of the office. */
+import { nextCursorOf, pagesFrom } from '../../common/pages.ts'
 import { terminalWidth } from '../../platform/terminal/style.ts'
 import { formatTable } from '../../platform/terminal/table.ts'
 import type { PageBody } from '../../roles/api/bodies.ts'
@@ -18,14 +19,16 @@ type List<Row> = { readonly items: readonly Row[]; readonly cursor: string | nul
 /** Reads page after page, up to the limit. */
 export async function readList<Row>(flags: ListFlags, read: ReadPage<Row>): Promise<List<Row>> {
   const items: Row[] = []
-  let cursor: string | null | undefined = flags.cursor
-  do {
-    const limit = Math.min(flags.limit - items.length, PAGE_LIMIT_MAX)
-    const page: PageBody<Row> = await read({ limit, cursor })
+  const pages = pagesFrom(
+    flags.cursor,
+    (cursor) => read({ limit: Math.min(flags.limit - items.length, PAGE_LIMIT_MAX), cursor }),
+    nextCursorOf,
+  )
+  for await (const page of pages) {
     items.push(...page.items)
-    cursor = new URLSearchParams(page.next?.split('?')[1]).get('cursor')
-  } while (cursor !== null && items.length < flags.limit)
-  return { items, cursor }
+    if (items.length >= flags.limit) return { items, cursor: nextCursorOf(page) }
+  }
+  return { items, cursor: null }
 }
 
 export function printList<Row>(

@@ -1,6 +1,7 @@
 /** Removes the items of sellers whose accounts are lost. Nobody would hear of their sales. */
 import { AppError } from '../../common/errors.ts'
 import { HOUSE_SELLER } from '../../common/ids.ts'
+import { pagesOf } from '../../common/pages.ts'
 import type { ProductGroup } from '../../roles/server/groups.ts'
 import { newWrite, withDeadline } from '../cluster/office/calls.ts'
 import { type Steps, unlessRefused } from './steps.ts'
@@ -30,12 +31,10 @@ export async function removeItemsIfLost(
     if (!(error instanceof AppError && error.code === 'ACCOUNT_NOT_FOUND')) throw error
   }
   const items: LostItem[] = []
-  let cursor = ''
-  do {
-    const page = await group.listSellerItems(
-      { context: {}, sellerId, cursor, limit: 100 },
-      withDeadline(),
-    )
+  const pages = pagesOf((cursor) =>
+    group.listSellerItems({ context: {}, sellerId, cursor, limit: 100 }, withDeadline()),
+  )
+  for await (const page of pages) {
     for (const { id, name, quantity } of page.items) {
       const removal = group.removeItems(
         { context: newWrite(), sellerId, itemIds: [id] },
@@ -43,7 +42,6 @@ export async function removeItemsIfLost(
       )
       items.push({ id, name, quantity, isRemoved: (await unlessRefused(removal)) !== undefined })
     }
-    cursor = page.nextCursor
-  } while (cursor !== '')
+  }
   return items.length > 0 ? { sellerId, items } : undefined
 }

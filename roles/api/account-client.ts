@@ -169,19 +169,3 @@ async function beginSession(api: ApiClient, request: SessionRequest): Promise<Se
     return await post(usual)
   }
 }
-
-/** Joins a page with those after it, until the list ends or `count` entries are there. */
-export async function withNextPages<Entry>(
-  client: Pick<AccountClient<unknown>, 'nextPage'>,
-  first: PageBody<Entry>,
-  count = Number.POSITIVE_INFINITY,
-): Promise<{ readonly items: Entry[]; readonly next: string | null }> {
-  const items = [...first.items]
-  let { next } = first
-  while (next !== null && items.length < count) {
-    const page: PageBody<Entry> = await client.nextPage(next)
-    items.push(...page.items)
-    next = page.next
-  }
-  return { items, next }
-}

@@ -1,8 +1,9 @@
 /** The account commands that sellers and buyers have in common. */
 import type { Command } from 'commander'
+import { allPages } from '../../common/pages.ts'
 import { readSecret } from '../../platform/terminal/secrets.ts'
 import { oneLine } from '../../platform/terminal/style.ts'
-import { type AccountClient, type SessionRequest, withNextPages } from '../api/account-client.ts'
+import type { AccountClient, SessionRequest } from '../api/account-client.ts'
 import type { AccountBody, ListedSessionBody, SessionBody } from '../api/bodies.ts'
 import { addDataCommands } from './account/data.ts'
 import { addEmailCommands } from './account/email.ts'
@@ -172,7 +173,7 @@ function addSessionCommands(program: Command, context: () => Context): void {
     .description('list where you are logged in, newest first')
     .action(async () => {
       const { client } = context()
-      const { items } = await withNextPages(client, await client.listSessions({ limit: 100 }))
+      const items = await allPages(await client.listSessions({ limit: 100 }), client.nextPage)
       printTable(context(), { items, next: null }, items, sessionColumns, '')
     })
 

@@ -1,8 +1,8 @@
 /** `stores delivered`, `resume` and `cancel`. Each concerns one part of an order. */
 import type { Command } from 'commander'
+import { withNextPages } from '../../common/pages.ts'
 import { type OrderEnding, orderNumber, type StoreOrderBody } from '../../common/stores.ts'
 import { oneLine } from '../../platform/terminal/style.ts'
-import { withNextPages } from '../../roles/api/account-client.ts'
 import type { CliContext } from '../../roles/cli/context.ts'
 import { printResult, say } from '../../roles/cli/output.ts'
 import { wholeNumber } from '../../roles/cli/program.ts'
@@ -43,7 +43,11 @@ export function addEndings(stores: Command, context: () => CliContext<SellerClie
       .action(async (id: number) => {
         const { client } = context()
         const first = await client.listStoreOrders({ show: 'open', limit: 100 })
-        const { items: open } = await withNextPages(client, first, PARTS_READ)
+        const { items: open } = await withNextPages(
+          first,
+          client.nextPage,
+          ({ length }) => length >= PARTS_READ,
+        )
         const part = open.find((one) => one.id === id) ?? { id, orderId: undefined, lines: [] }
         const { orderId } = part
         const others = open.filter((one) => one.orderId === (orderId ?? id) && one !== part)

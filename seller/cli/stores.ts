@@ -1,6 +1,7 @@
 /** `./agora seller stores`, and the commands below it. */
 import type { Command } from 'commander'
 import { formatMoney } from '../../common/money.ts'
+import { withNextPages } from '../../common/pages.ts'
 import {
   keptOf,
   orderNumber,
@@ -11,7 +12,6 @@ import {
   type StoreOrderBody,
 } from '../../common/stores.ts'
 import { wrap } from '../../platform/terminal/fit.ts'
-import { withNextPages } from '../../roles/api/account-client.ts'
 import type { PageBody } from '../../roles/api/bodies.ts'
 import { asTyped, type CliContext } from '../../roles/cli/context.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
@@ -234,7 +234,11 @@ async function showUpTo<Entry>(
   show: (entries: readonly Entry[]) => void,
 ): Promise<void> {
   const first = await firstPage({ limit: Math.min(limit, 100) })
-  const { items, next } = await withNextPages(client, first, limit)
+  const { items, next } = await withNextPages(
+    first,
+    client.nextPage,
+    ({ length }) => length >= limit,
+  )
   show(items.slice(0, limit))
   if (!json && (next !== null || items.length > limit)) say(`For more: --limit ${5 * limit}`)
 }

@@ -1,6 +1,6 @@
 /** Finds the units that are sold, but that a seller who counts the warehouse still finds there. */
 import { orderLimits } from '../../common/orders/orders.ts'
-import { withNextPages } from '../../roles/api/account-client.ts'
+import { allPages } from '../../common/pages.ts'
 import { awaitsUpgrade } from '../../roles/api/api-problem.ts'
 import type { OrderBody } from '../../roles/api/orders.ts'
 import type { SellerClient } from '../api.ts'
@@ -14,7 +14,7 @@ export async function listOpenUnits(
 ): Promise<ReadonlyMap<string, number>> {
   try {
     const first = await client.listOrders({ state: 'open', limit: orderLimits.atOnce })
-    return openUnitsOf((await withNextPages(client, first)).items)
+    return openUnitsOf(await allPages(first, client.nextPage))
   } catch (error) {
     // A marketplace whose data is older than orders has none.
     if (awaitsUpgrade(error)) return new Map()

@@ -1,6 +1,6 @@
 /** Carries out the plan of an import, for the command line and for the desk. */
 import type { FieldProblem } from '../../common/errors.ts'
-import { withNextPages } from '../../roles/api/account-client.ts'
+import { allPages } from '../../common/pages.ts'
 import type { CatalogueItem as OwnItem, SellerClient } from '../api.ts'
 import type {
   Difference,
@@ -46,7 +46,7 @@ export type Outcome = {
 export async function listOwnItems(
   client: Pick<SellerClient, 'listCatalogue' | 'nextPage'>,
 ): Promise<OwnItem[]> {
-  return (await withNextPages(client, await client.listCatalogue())).items
+  return await allPages(await client.listCatalogue(), client.nextPage)
 }
 
 /** One run of a plan. After a failure, `outcome` says how far it has come. */

@@ -9,7 +9,7 @@ import {
   addDownload,
   listPart,
   type Part,
-  pagesOf,
+  pagedEntries,
   type Reader,
   valuePart,
 } from '../../roles/server/accounts/download.ts'
@@ -52,20 +52,20 @@ function onlineParts({ groups, config }: SellerOptions): Record<string, Part> {
     ),
     items: listPart(catalogueItem, ({ account: { id: sellerId }, address, withDeadline }) => {
       const context = { address, accountId: sellerId }
-      return pagesOf(
+      return pagedEntries(
         ({ cursor }) => products.listCatalogue({ context, sellerId, cursor }, withDeadline()),
         ({ items }) => items.map(catalogueBody),
       )
     }),
     sales: listPart(sale, ({ account, withDeadline }) =>
-      pagesOf(
+      pagedEntries(
         (page) => products.listSales({ ...page, sellerId: account.id }, withDeadline()),
         ({ sales }) => sales.map(saleBody),
       ),
     ),
     // The addresses belong to the buyers. In a file, they could not erase them any more.
     orders: listPart(order, ({ account, withDeadline }) =>
-      pagesOf(
+      pagedEntries(
         (page) => products.searchSellerOrders({ ...page, sellerId: account.id }, withDeadline()),
         ({ orders }) => orders.map((one) => orderBody(one, undefined)),
       ),
@@ -82,7 +82,7 @@ function partsOfStores({ groups: { products } }: SellerOptions): Record<string, 
       yield entriesOf(await products.listStores({ sellerId: account.id }, withDeadline()))
     }),
     stock: listPart(stock, ({ account, withDeadline }) =>
-      pagesOf(
+      pagedEntries(
         (page) => products.listStock({ ...page, sellerId: account.id }, withDeadline()),
         entriesOf,
       ),
@@ -92,7 +92,7 @@ function partsOfStores({ groups: { products } }: SellerOptions): Record<string, 
       async function* ({ account: { id: sellerId }, withDeadline }) {
         for (const json of (await products.listStores({ sellerId }, withDeadline())).json) {
           const storeId: number = JSON.parse(json).id
-          yield* pagesOf(
+          yield* pagedEntries(
             (page) => products.listReceipts({ ...page, sellerId, storeId }, withDeadline()),
             (page) => entriesOf(page).map((one) => ({ storeId, ...one })),
           )
@@ -117,7 +117,7 @@ function moneyParts({ groups: { products }, config }: SellerOptions): Record<str
       balanceBody(await balanceOf(reader), currency),
     ),
     ledger: listPart(money.ledgerEntry, ({ account: { id: sellerId }, withDeadline }) =>
-      pagesOf(
+      pagedEntries(
         (page) => products.listEntries({ ...page, sellerId, newestFirst: true }, withDeadline()),
         ({ entries }) => entries.map((one) => entryBody(one, currency)),
       ),
@@ -126,7 +126,7 @@ function moneyParts({ groups: { products }, config }: SellerOptions): Record<str
     payouts: listPart(
       z.object({ ...money.sellerPayout.shape, bankAccount: orNull(money.bankAccount) }),
       ({ account, withDeadline }) =>
-        pagesOf(
+        pagedEntries(
           (page) => products.listSellerPayouts({ ...page, sellerId: account.id }, withDeadline()),
           ({ payouts }) =>
             payouts.map((one) => ({

@@ -6,6 +6,7 @@
 import type { z } from 'zod'
 import { type Deadline, unlessUpgrading } from '../../../common/deadline.ts'
 import { AppError } from '../../../common/errors.ts'
+import { pagesFrom } from '../../../common/pages.ts'
 import { groupOfItem } from '../../../common/product-groups.ts'
 import { addressIdOf, reservationIdOf } from '../../../common/trades.ts'
 import type { ProductGroup, UntoldOrder__Output } from '../../../db-products/api.ts'
@@ -36,14 +37,11 @@ export async function* unsyncedOrders(
   { home, group }: Place,
   partner: string,
 ): AsyncGenerator<UntoldOrder__Output> {
-  for (let afterId = 0; ; ) {
-    const request = { context: local, partner, afterId }
-    const orders = await ordersOrNone(home, (options) => group.listUntoldOrders(request, options))
-    const last = orders.at(-1)
-    if (last === undefined) return
-    afterId = last.id
-    yield* orders
-  }
+  const read = (afterId: number): Promise<readonly UntoldOrder__Output[]> =>
+    ordersOrNone(home, (options) =>
+      group.listUntoldOrders({ context: local, partner, afterId }, options),
+    )
+  for await (const orders of pagesFrom(0, read, (page) => page.at(-1)?.id)) yield* orders
 }
 
 export async function syncOrder(

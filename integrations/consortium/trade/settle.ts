@@ -6,6 +6,7 @@
  */
 import type { z } from 'zod'
 import type { Deadline } from '../../../common/deadline.ts'
+import { pagesFrom } from '../../../common/pages.ts'
 import type { TradeOutcome } from '../../../common/trades.ts'
 import {
   type Books,
@@ -165,15 +166,13 @@ export async function keepSettling(
 }
 
 export async function* dueTrades(home: Home, books: Books, partner: string): AsyncGenerator<Trade> {
-  for (let after: Trade | undefined; ; ) {
+  const read = (after: Trade | undefined): Promise<readonly Trade[]> => {
     const request = {
       partner,
       after: after && { side: after.side, purchase_id: after.purchase_id },
     }
     // A row that is out of date costs a message, and changes nothing.
-    const page = await books.read('listDue', request, deadlineOf(home), { local: true })
-    after = page.at(-1)
-    if (after === undefined) return
-    yield* page
+    return books.read('listDue', request, deadlineOf(home), { local: true })
   }
+  for await (const trades of pagesFrom(undefined, read, (page) => page.at(-1))) yield* trades
 }

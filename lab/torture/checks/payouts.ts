@@ -2,6 +2,7 @@
 import { groupBy } from '../../../common/group-by.ts'
 import { allOf, earnedIn } from '../../../common/ledger/entries.ts'
 import { parsePercent, shareOf, WHOLE_PPM } from '../../../common/ledger/rates.ts'
+import { pagesOf } from '../../../common/pages.ts'
 import type { LedgerEntry__Output } from '../../../db-products/api.ts'
 import { sum } from '../../../operations/audit/difference.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
@@ -25,15 +26,10 @@ export async function readLedgers(products: Payouts['products']): Promise<Seller
   const ledgers: SellersLedger[] = []
   for (const { sellerId } of balances) {
     const entries: LedgerEntry__Output[] = []
-    let cursor = ''
-    do {
-      const page = await products.listEntries(
-        { context: {}, sellerId, cursor, limit: 500 },
-        patiently(),
-      )
-      entries.push(...page.entries)
-      cursor = page.nextCursor
-    } while (cursor !== '')
+    const pages = pagesOf((cursor) =>
+      products.listEntries({ context: {}, sellerId, cursor, limit: 500 }, patiently()),
+    )
+    for await (const page of pages) entries.push(...page.entries)
     ledgers.push({ sellerId, entries })
   }
   return ledgers

@@ -2,6 +2,7 @@
 import { assert } from '../../../common/assert.ts'
 import { AppError } from '../../../common/errors.ts'
 import { type PayoutKey, type PayoutState, parsePayoutId } from '../../../common/ledger/payouts.ts'
+import { pagesOf } from '../../../common/pages.ts'
 import type {
   Payout__Output,
   PayoutReply__Output,
@@ -56,13 +57,11 @@ export async function listPayouts(
 
 /** A page at a time, newest first. Without `runId`: those of all runs. */
 export async function* openPayouts(call: OfficeCall, runId = ''): AsyncGenerator<Payout__Output[]> {
-  let cursor = ''
-  do {
-    const request = { context: {}, runId, state: 'open', cursor, limit: PAGE_LIMIT_MAX }
-    const page = await call.office.products.listPayouts(request, call.withDeadline())
-    yield page.payouts
-    cursor = page.nextCursor
-  } while (cursor !== '')
+  const request = { context: {}, runId, state: 'open', limit: PAGE_LIMIT_MAX }
+  const pages = pagesOf((cursor) =>
+    call.office.products.listPayouts({ ...request, cursor }, call.withDeadline()),
+  )
+  for await (const { payouts } of pages) yield payouts
 }
 
 /** Throws INVALID_ARGUMENT. */

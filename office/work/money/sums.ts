@@ -3,6 +3,7 @@ import { type Amounts, earnedIn, owedIn } from '../../../common/ledger/entries.t
 import type { PayoutObstacle } from '../../../common/ledger/payouts.ts'
 import { percentOf } from '../../../common/ledger/rates.ts'
 import type { Money } from '../../../common/money.ts'
+import { pagesFrom } from '../../../common/pages.ts'
 import { DAY_MS } from '../../../common/time.ts'
 import type { BalanceList__Output, LedgerSums__Output } from '../../../db-products/api.ts'
 import { PAGE_LIMIT_MAX } from '../../../roles/api/fields.ts'
@@ -68,16 +69,19 @@ export async function getSums(call: OfficeCall): Promise<SumsBody> {
 /** The first sellers who have money available, and whom a run with this minimum does not pay. */
 export async function findLeftOut(call: OfficeCall, minimum: number): Promise<LeftOutBody[]> {
   const found: Omit<LeftOutBody, 'seller'>[] = []
-  for (let after = 0, hasMore = true; hasMore && found.length < LEFT_OUT_MAX; ) {
-    const page = await readBalances(call, after)
+  const pages = pagesFrom(
+    0,
+    (after) => readBalances(call, after),
+    ({ balances, hasMore }) => (hasMore ? balances.at(-1)?.sellerId : null),
+  )
+  for await (const page of pages) {
     for (const { sellerId, totals, obstacle } of page.balances) {
       const available = totals?.available ?? 0
-      after = sellerId
       if (available <= 0 || (obstacle === '' && available >= minimum)) continue
       const why = obstacle === '' ? 'below_minimum' : (obstacle as PayoutObstacle)
       found.push({ sellerId, available: moneyAt(call)(available), why })
     }
-    hasMore = page.hasMore
+    if (found.length >= LEFT_OUT_MAX) break
   }
   const first = found.slice(0, LEFT_OUT_MAX)
   const nameOf = await lookUpNames(call, first.map(sellerOf))

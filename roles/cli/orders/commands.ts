@@ -1,6 +1,7 @@
 /** The commands below `orders` that sellers, buyers and the operator share: list, show, receipt, cancel. */
 import { type Command, Option } from 'commander'
 import { type OrderState, orderStates } from '../../../common/orders/orders.ts'
+import { nextCursorOf, pagesFrom } from '../../../common/pages.ts'
 import { wrap } from '../../../platform/terminal/fit.ts'
 import { oneLine } from '../../../platform/terminal/style.ts'
 import type { OrderQuery, orderMethods } from '../../api/order-client.ts'
@@ -73,12 +74,16 @@ export async function readOrders(
   limit: number,
 ): Promise<OrderBody[]> {
   const orders: OrderBody[] = []
-  let cursor: string | undefined
-  do {
-    const page = await client.listOrders({ ...query, cursor, limit: Math.min(limit + 1, 100) })
-    orders.push(...page.items)
-    cursor = new URLSearchParams(page.next?.split('?')[1]).get('cursor') ?? undefined
-  } while (cursor !== undefined && orders.length <= limit)
+  const pages = pagesFrom(
+    undefined,
+    (cursor: string | undefined) =>
+      client.listOrders({ ...query, cursor, limit: Math.min(limit + 1, 100) }),
+    nextCursorOf,
+  )
+  for await (const { items } of pages) {
+    orders.push(...items)
+    if (orders.length > limit) break
+  }
   return orders
 }
 

@@ -10,7 +10,7 @@ import { fakeGroups, goodSession } from '../../testing/fake-groups.ts'
 import { roleOptions, serveInTest, testConfig } from '../../testing/role.ts'
 import { TOKEN } from '../../testing/serve.ts'
 import { accountBody } from '../wire.ts'
-import { addDownload, listPart, pagesOf } from './download.ts'
+import { addDownload, listPart, pagedEntries } from './download.ts'
 
 const LONG = 'x'.repeat(100_000)
 
@@ -26,7 +26,7 @@ async function serverWith(pageAt: (index: number) => readonly string[] | undefin
     const entries = pageAt(Number(cursor))
     return { entries: entries ?? [], nextCursor: entries ? String(Number(cursor) + 1) : '' }
   }
-  const words = listPart(z.string(), () => pagesOf(read, ({ entries }) => entries))
+  const words = listPart(z.string(), () => pagedEntries(read, ({ entries }) => entries))
   const { http, url } = await serveInTest('seller', options.config, (api) =>
     addDownload(api, options, { body: accountBody, schema: account }, { words }),
   )

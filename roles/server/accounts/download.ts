@@ -3,6 +3,7 @@
  * parts. Lists are read page by page as the client takes them, so a server holds one page at a time.
  */
 import { type ZodType, z } from 'zod'
+import { pagesOf } from '../../../common/pages.ts'
 import type { Api } from '../../../platform/http/api.ts'
 import { alreadySent } from '../../../platform/http/operation.ts'
 import { email, formerEmails } from '../../api/account-bodies.ts'
@@ -54,16 +55,12 @@ export function listPart(
 type PageRequest = { readonly cursor: string; readonly limit: number }
 
 /** The entries of each page of a group's list. */
-export async function* pagesOf<Page extends { readonly nextCursor: string }, Entry>(
+export async function* pagedEntries<Page extends { readonly nextCursor: string }, Entry>(
   read: (page: PageRequest) => Promise<Page>,
   entriesOf: (page: Page) => readonly Entry[] | Promise<readonly Entry[]>,
 ): AsyncGenerator<readonly Entry[]> {
-  let cursor = ''
-  do {
-    const page = await read({ cursor, limit: PAGE_LIMIT_MAX })
-    yield await entriesOf(page)
-    cursor = page.nextCursor
-  } while (cursor !== '')
+  const pages = pagesOf((cursor) => read({ cursor, limit: PAGE_LIMIT_MAX }))
+  for await (const page of pages) yield await entriesOf(page)
 }
 
 type Parts = Readonly<Record<string, Part>>
@@ -95,7 +92,7 @@ function commonParts(options: RoleOptions, view: AccountView): Parts {
       return contact?.formerEmails.map(({ address }) => address) ?? []
     }),
     sessions: listPart(listedSession, ({ account: { id: accountId }, tokenHash, withDeadline }) =>
-      pagesOf(
+      pagedEntries(
         (page) => customers.listSessions({ ...page, role, accountId, tokenHash }, withDeadline()),
         ({ sessions }) => sessions.map(listedSessionBody),
       ),

@@ -6,6 +6,7 @@ import { asHarmlessText, csvHeader, csvOf } from '../../../common/csv.ts'
 import type { Deadline } from '../../../common/deadline.ts'
 import { type Amounts, owedIn } from '../../../common/ledger/entries.ts'
 import { type Currency, formatAmount } from '../../../common/money.ts'
+import { pagesOf } from '../../../common/pages.ts'
 import type { LedgerEntry__Output } from '../../../db-products/api.ts'
 import type { Products } from '../../../roles/server/groups.ts'
 import { timeOf } from '../../../roles/server/wire.ts'
@@ -85,16 +86,11 @@ export async function* statementOf(
   let totals = amountsIn(past.totals[0])
   yield header + lines([{ atMs: fromMs, kind: 'opening', totals }])
   const request = { context: {}, sellerId, fromMs, beforeMs, limit: PAGE_LENGTH }
-  let cursor = ''
-  do {
-    const { entries, nextCursor } = await products.listEntries(
-      { ...request, cursor },
-      withDeadline(),
-    )
+  const pages = pagesOf((cursor) => products.listEntries({ ...request, cursor }, withDeadline()))
+  for await (const { entries } of pages) {
     totals = entries.at(-1)?.totals ?? totals
     yield lines(entries)
-    cursor = nextCursor
-  } while (cursor !== '')
+  }
   const atMs = Math.min(Date.now(), beforeMs - 1)
   const note = isFinal ? '' : 'The month has not ended.'
   yield lines([{ atMs, kind: 'closing', note, totals }])

@@ -5,6 +5,7 @@
 import type { Deadline } from '../../../common/deadline.ts'
 import { AppError, errorTable } from '../../../common/errors.ts'
 import { orderLimits } from '../../../common/orders/orders.ts'
+import { pagesOf } from '../../../common/pages.ts'
 import type { Order__Output } from '../../../db-products/api.ts'
 import { type Groups, unkeyedContext } from '../../../roles/server/groups.ts'
 import { orderBody, readRecipients } from '../../../roles/server/order-bodies.ts'
@@ -111,12 +112,10 @@ async function readOrders(
   const limit = orderLimits.atOnce
   while (wanted.length > 0) {
     const request = { context: {}, sellerId, orderIds: wanted.splice(0, limit), limit }
-    let cursor = ''
-    do {
-      const page = await groups.products.searchSellerOrders({ ...request, cursor }, { deadline })
-      for (const order of page.orders) found.set(order.id, order)
-      cursor = page.nextCursor
-    } while (cursor !== '')
+    const pages = pagesOf((cursor) =>
+      groups.products.searchSellerOrders({ ...request, cursor }, { deadline }),
+    )
+    for await (const { orders } of pages) for (const order of orders) found.set(order.id, order)
   }
   return found
 }

@@ -2,6 +2,7 @@
 import { asHarmlessText, csvHeader, csvOf } from '../../../common/csv.ts'
 import type { Deadline } from '../../../common/deadline.ts'
 import { orderLimits } from '../../../common/orders/orders.ts'
+import { pagesOf } from '../../../common/pages.ts'
 import { countOf, toPack } from '../../../roles/api/order-progress.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import type { Groups } from '../../../roles/server/groups.ts'
@@ -65,14 +66,19 @@ export async function* ordersFile(
   withDeadline: () => { readonly deadline: Deadline },
 ): AsyncGenerator<string> {
   yield csvHeader(Object.keys(columns))
-  const wanted = { context: {}, sellerId, state: 'open', oldestFirst: true }
-  let cursor = ''
-  do {
-    const request = { ...wanted, limit: orderLimits.atOnce, cursor }
-    const { orders, nextCursor } = await products.searchSellerOrders(request, withDeadline())
+  const wanted = {
+    context: {},
+    sellerId,
+    state: 'open',
+    oldestFirst: true,
+    limit: orderLimits.atOnce,
+  }
+  const pages = pagesOf((cursor) =>
+    products.searchSellerOrders({ ...wanted, cursor }, withDeadline()),
+  )
+  for await (const { orders } of pages) {
     const bodies = await readOrderBodies(customers, orders, withDeadline().deadline)
     const toShip = bodies.filter((order) => order.pickup === null && toPack(order).length > 0)
     yield csvOf(toShip.map((order) => Object.values(columns).map((cell) => cell(order))))
-    cursor = nextCursor
-  } while (cursor !== '')
+  }
 }

@@ -1,4 +1,5 @@
 /** Loads all items that match, and sends an edit for each, in batches that are safe to repeat. */
+import { withNextPages } from '../../../common/pages.ts'
 import { batchLimits } from '../../../roles/api/batch-limits.ts'
 import type { ItemBody } from '../../../roles/api/bodies.ts'
 import type { BatchEdit } from '../../../seller/api/item-requests.ts'
@@ -12,13 +13,12 @@ export type Progress = (count: number) => boolean
 
 export async function loadMatching(query: ItemsQuery, progress: Progress): Promise<ItemBody[]> {
   // By age, because in another order an item could move past the cursor.
-  let page = await session.call(() => seller.listItems({ ...query, sort: 'newest', limit: 100 }))
-  const items = [...page.items]
-  for (let next = page.next; next !== null && progress(items.length); next = page.next) {
-    const path = next
-    page = await session.call(() => seller.nextPage<ItemBody>(path))
-    items.push(...page.items)
-  }
+  const first = await session.call(() => seller.listItems({ ...query, sort: 'newest', limit: 100 }))
+  const { items } = await withNextPages(
+    first,
+    (next) => session.call(() => seller.nextPage<ItemBody>(next)),
+    ({ length }) => !progress(length),
+  )
   return [...new Map(items.map((item) => [item.id, item])).values()]
 }
 

@@ -1,5 +1,6 @@
 /** The lists of orders that the desk has, and how it loads more than a page of them. */
 import { orderLimits } from '../../../common/orders/orders.ts'
+import { withNextPages } from '../../../common/pages.ts'
 import { unknownFields } from '../../../roles/api/api-problem.ts'
 import type { PageBody } from '../../../roles/api/bodies.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
@@ -66,13 +67,8 @@ function openPickups(name: string): Promise<OrderBody[]> {
 
 /** The first that match: all of them, or else more than `most`. */
 export async function allThatMatch(query: SellerOrderQuery, most: number): Promise<OrderBody[]> {
-  let page = await seller.listOrders({ ...query, limit: orderLimits.atOnce })
-  const orders = [...page.items]
-  while (page.next !== null && orders.length <= most) {
-    page = await seller.nextPage<OrderBody>(page.next)
-    orders.push(...page.items)
-  }
-  return orders
+  const first = await seller.listOrders({ ...query, limit: orderLimits.atOnce })
+  return (await withNextPages(first, seller.nextPage, ({ length }) => length > most)).items
 }
 
 /** As they are now, in the order of `ids`. */

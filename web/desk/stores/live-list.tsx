@@ -1,6 +1,7 @@
 /** A list that is loaded again every few seconds, and stays as long as the seller has made it. */
 import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
+import { withNextPages } from '../../../common/pages.ts'
 import type { PageBody } from '../../../roles/api/bodies.ts'
 import { Button } from '../../kit/components.tsx'
 import { Loaded, useLoad } from '../../kit/loading.tsx'
@@ -28,12 +29,9 @@ export function LiveList<Entry>({
   const [pages, setPages] = useState(1)
   const list = useLoad(`${version} ${pages}`, () =>
     session.call(async () => {
-      let all = await firstPage({ limit: PAGE_LIMIT })
-      for (let loaded = 1; loaded < pages && all.next !== null; loaded += 1) {
-        const { items, next } = await seller.nextPage<Entry>(all.next)
-        all = { items: [...all.items, ...items], next }
-      }
-      return all
+      const first = await firstPage({ limit: PAGE_LIMIT })
+      let loaded = 0
+      return await withNextPages(first, seller.nextPage, () => ++loaded >= pages)
     }),
   )
   return (

@@ -1,6 +1,7 @@
 /** Loads purchases and their orders, and loads them again and again while the page is seen. */
 import { useEffect, useRef } from 'preact/hooks'
 import type { PurchaseBody } from '../../../buyer/api.ts'
+import { withNextPages } from '../../../common/pages.ts'
 import { isOpen } from '../../../common/purchase-states.ts'
 import type { PageBody } from '../../../roles/api/bodies.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
@@ -66,24 +67,11 @@ export function usePurchase(id: string, seemsPaid: boolean): Loading<PurchaseBod
   return useFollowed(id, load, (purchase) => purchase && askAgain(purchase, seemsPaid))
 }
 
-async function readOn<Entry>(
-  first: PageBody<Entry>,
-  isEnough: (entries: readonly Entry[]) => boolean,
-): Promise<PageBody<Entry>> {
-  let { items, next } = first
-  while (next !== null && !isEnough(items)) {
-    const page = await buyer.nextPage<Entry>(next)
-    items = [...items, ...page.items]
-    next = page.next
-  }
-  return { items, next }
-}
-
 /** At least the latest `count` purchases. */
 export function useHistory(count: number): Loading<PageBody<PurchaseBody>> {
   const load = async () => {
     const first = await buyer.listPurchases({ limit: Math.min(count, 100) })
-    return await readOn(first, (all) => all.length >= count)
+    return await withNextPages(first, buyer.nextPage, (all) => all.length >= count)
   }
   return useFollowed(String(count), load, () => usually)
 }
@@ -101,8 +89,9 @@ export function useOrdersOf(purchases: readonly PurchaseBody[]): Loading<readonl
     const query = bought.length === 1 ? { purchaseId: oldest.id } : { limit: 30 }
     try {
       const first = await buyer.listOrders(query)
-      return (await readOn(first, (all) => all.some((one) => Date.parse(one.placedAt) < sinceMs)))
-        .items
+      const isEnough = (all: readonly OrderBody[]): boolean =>
+        all.some((one) => Date.parse(one.placedAt) < sinceMs)
+      return (await withNextPages(first, buyer.nextPage, isEnough)).items
     } catch (error) {
       // Servers up to 0.2.0 have no orders.
       if (hasCode(error, 'ROUTE_NOT_FOUND')) return []
