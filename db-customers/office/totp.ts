@@ -3,6 +3,7 @@
  * that a code fits. This group decides whether that step still counts, and limits the guesses.
  */
 import { z } from 'zod'
+import { backoff } from '../../common/backoff.ts'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer } from '../../replication/replica/requests.ts'
@@ -115,5 +116,5 @@ async function useCode(
 }
 
 function waitMsAfter(wrongCodes: number): number {
-  return Math.min(LONGEST_WAIT_MS, FIRST_WAIT_MS * 2 ** (wrongCodes - WRONG_CODES_MAX))
+  return backoff(wrongCodes - WRONG_CODES_MAX, { first: FIRST_WAIT_MS, max: LONGEST_WAIT_MS })
 }

@@ -6,6 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { MethodDefinition, ServiceDefinition } from '@grpc/grpc-js'
 import type { MethodDefinition as TypedMethodDefinition } from '@grpc/proto-loader'
 import { assert, unreachable } from '../../common/assert.ts'
+import { backoff } from '../../common/backoff.ts'
 import { type Deadline, remainingMs } from '../../common/deadline.ts'
 import { AppError, awaitsUpgrade, type ErrorCode, errorTable } from '../../common/errors.ts'
 import { type Random, seededRandom } from '../../common/random.ts'
@@ -69,8 +70,7 @@ const weights = { noAnswer: 0, noConnection: 1, ownReason: 2 }
 
 const HEALTH_CHECK_TIMEOUT_MS = 1_000
 const TURNS_STAY_MS = 10_000
-const BACKOFF_FIRST_MS = 20
-const BACKOFF_MAX_MS = 400
+const BACKOFF_MS = { first: 20, max: 400 }
 /** With less time left, an answer could not arrive in time. */
 const ATTEMPT_MIN_MS = 2
 
@@ -206,11 +206,12 @@ export function createReplicaClient<Definition extends ServiceDefinition>(
       assert(method !== undefined, `the service has a method ${name}`)
       const isLocal = needsNoMajority(name, request, deadline)
       const tried = new Set<number>()
-      let backoffMs = BACKOFF_FIRST_MS
+      let rounds = 0
       let reason: Failure | undefined
       let allDefinite = true
       let waitsAt = placeOfTurns(name)
       while (!isClosed && remainingMs(deadline, Date.now()) >= ATTEMPT_MIN_MS) {
+        const backoffMs = backoff(rounds, BACKOFF_MS)
         const hopeless = deadline.waitsInOutage === false ? outage.reason : undefined
         if (waitsAt && !connections.indexes().includes(waitsAt.index)) waitsAt = undefined
         const replica =
@@ -223,7 +224,7 @@ export function createReplicaClient<Definition extends ServiceDefinition>(
           // All have failed: wait a little and start again.
           tried.clear()
           await pause(random.integer(backoffMs / 2, backoffMs), deadline)
-          backoffMs = Math.min(2 * backoffMs, BACKOFF_MAX_MS)
+          rounds += 1
           continue
         }
         tried.add(replica.index)

@@ -5,6 +5,7 @@
 import type { Readable } from 'node:stream'
 import type { AxiosInstance } from 'axios'
 import { Webhook } from 'standardwebhooks'
+import { backoff } from '../../common/backoff.ts'
 import { messageOf } from '../../common/errors.ts'
 import type { WebhookEndpoint } from '../config.ts'
 
@@ -87,7 +88,8 @@ type Failing = {
 export function pauseMsAfter({ status, retryAfter }: Failure, failing: Failing): number {
   const firstMs = throttling.has(status) ? pauses.throttledMs : pauses.firstMs
   const limitMs = Math.min(Math.max(pauses.usualMs, failing.forMs / 10), pauses.longestMs)
-  const ownMs = Math.min(firstMs * 2 ** (failing.attempts - 1), limitMs) * (1 - failing.jitter / 5)
+  const ownMs =
+    backoff(failing.attempts - 1, { first: firstMs, max: limitMs }) * (1 - failing.jitter / 5)
   return Math.max(ownMs, Math.min(askedMs(retryAfter, failing.nowUnixMs), retryAfterMaxMs))
 }
 

@@ -4,6 +4,7 @@
  * durable write while nothing else is applied or written.
  */
 import { assert } from '../../common/assert.ts'
+import { backoff } from '../../common/backoff.ts'
 import { AppError } from '../../common/errors.ts'
 import type { Random } from '../../common/random.ts'
 import type { Clock, LogStorage, StateTransfer } from '../ports.ts'
@@ -111,7 +112,7 @@ export class SnapshotInstaller {
     signal: AbortSignal,
   ): Promise<void> {
     const { clock, random, hooks, onFetched } = this.#options
-    for (let limitMs = retryMinMs; !signal.aborted; limitMs = Math.min(2 * limitMs, retryMaxMs)) {
+    for (let retries = 0; !signal.aborted; retries += 1) {
       try {
         const position = await transfer.fetch(wanted, signal)
         if (signal.aborted) return
@@ -121,6 +122,7 @@ export class SnapshotInstaller {
         return
       } catch (error) {
         if (signal.aborted) return
+        const limitMs = backoff(retries, { first: retryMinMs, max: retryMaxMs })
         // Random, so that members that have lost the same source do not all come back at once.
         const retryInMs = limitMs * (0.5 + (random?.next() ?? Math.random()) / 2)
         hooks.fetchFailed?.({ error, retryInMs })

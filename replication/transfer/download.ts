@@ -4,6 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { assert } from '../../common/assert.ts'
+import { backoff } from '../../common/backoff.ts'
 import { anySignal } from '../../platform/abort.ts'
 import { chunksOf, type Manifest } from './export-files.ts'
 import type { RateLimiter } from './rate-limiter.ts'
@@ -44,7 +45,7 @@ export async function download(options: Download): Promise<void> {
     const expected = chunks[number]
     assert(expected !== undefined, 'the manifest lists every chunk')
     let firstTriedAtMs: number | undefined
-    for (let pauseMs = pauseMinMs; ; pauseMs = Math.min(2 * pauseMs, pauseMaxMs)) {
+    for (let pauses = 0; ; pauses += 1) {
       // Failed attempts count towards the rate limit, too.
       await limiter.take(expected.sizeBytes, signal)
       firstTriedAtMs ??= performance.now()
@@ -60,7 +61,7 @@ export async function download(options: Download): Promise<void> {
         const isFinal = error instanceof ExportDeleted || isDiskError(error)
         if (isFinal || silentMs >= patienceMs) throw error
       }
-      await sleep(pauseMs, undefined, { signal })
+      await sleep(backoff(pauses, { first: pauseMinMs, max: pauseMaxMs }), undefined, { signal })
     }
   }
 

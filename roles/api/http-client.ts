@@ -3,6 +3,7 @@
  * request at another one, with the same idempotency key, until it has a final answer.
  */
 import type { AxiosResponse } from 'axios'
+import { backoff } from '../../common/backoff.ts'
 import { MAY_TAKE_EFFECT } from '../../common/errors.ts'
 import { type ApiAnswer, decimalsIn, finalAnswer, problemOf } from './answer.ts'
 import { ApiProblem, inDoubt, isPaused } from './api-problem.ts'
@@ -75,8 +76,7 @@ export type ApiClient = {
 }
 
 const GIVE_UP_AFTER_MS = 20_000
-const FIRST_PAUSE_MS = 50
-const LONGEST_PAUSE_MS = 1_000
+const PAUSE_MS = { first: 50, max: 1_000 }
 /** These statuses end a request, but do not say what has become of its earlier attempts. */
 const noVerdict: ReadonlySet<number> = new Set([401, 429, 500])
 
@@ -123,7 +123,7 @@ export function createApiClient(options: ClientOptions): ApiClient {
     let mayStartOver = true
     const headers = headersOf(request, client.token)
     const signal = options.signal?.()
-    let pauseMs = FIRST_PAUSE_MS
+    let pauses = 0
     let answered: ApiProblem | undefined
     let attempts = 0
     let isInDoubt = false
@@ -172,13 +172,14 @@ export function createApiClient(options: ClientOptions): ApiClient {
       if (!isUnreached(result)) answered = result
       // Also before it asks another server: all of them share the groups.
       const askedMs = result.code === 'OVERLOADED' ? (result.retryAfterSeconds ?? 0) * 1_000 : 0
+      const pauseMs = backoff(pauses, PAUSE_MS)
       const isLate = Date.now() + askedMs + pauseMs >= giveUpAtMs + line.slackMs
       if (attempts === options.attemptsMax || isLate) throw withDoubt(answered ?? result)
       // Try each server once without a pause, unless they are busy.
       if (attempts >= servers.length || result.code === 'OVERLOADED') {
         await sleep(askedMs + randomInt(Math.ceil(pauseMs / 2), pauseMs + 1))
         signal?.throwIfAborted()
-        pauseMs = Math.min(pauseMs * 2, LONGEST_PAUSE_MS)
+        pauses += 1
       }
     }
   }

@@ -1,4 +1,5 @@
 /** How long the sender waits, and when it gives up. */
+import { backoff } from '../../../common/backoff.ts'
 import { AppError, errorTable } from '../../../common/errors.ts'
 import { BEFORE_CONFIRMATION_MS } from '../../../common/office/mail.ts'
 import type { Mail } from './ports.ts'
@@ -17,7 +18,7 @@ const AGE_MAX_MS = 7 * 86_400_000
 /** After a problem of this mail's own. Undefined: give it up. */
 export function nextDelayMs({ attempts }: Pick<Mail, 'attempts'>): number | undefined {
   if (attempts >= ATTEMPTS_MAX) return undefined
-  return Math.min(DELAY_MAX_MS, FIRST_DELAY_MS * 2 ** attempts)
+  return backoff(attempts, { first: FIRST_DELAY_MS, max: DELAY_MAX_MS })
 }
 
 /** The problem of a mail whose account has only a pending address. */

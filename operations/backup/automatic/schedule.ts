@@ -2,6 +2,7 @@
  * When a machine takes the next backup. The one that took the last goes on, and the others step in
  * when it is late. They need no lock, because two backups at the same time only waste some work.
  */
+import { backoff } from '../../../common/backoff.ts'
 import type { MachineNote } from '../store/machines.ts'
 import type { StoredBackup } from '../store/names.ts'
 
@@ -56,5 +57,5 @@ export function nextTurn({ backups, notes, nowMs }: Known, machine: Machine): Tu
 
 /** `failures`: how many tries in a row have failed. Each try pauses the marketplace for a moment. */
 export function retryAfterMs(failures: number, intervalMs: number): number {
-  return Math.min(intervalMs, RETRY_FIRST_MS * 2 ** (failures - 1))
+  return backoff(failures - 1, { first: RETRY_FIRST_MS, max: intervalMs })
 }

@@ -4,6 +4,7 @@
  */
 import { createHash } from 'node:crypto'
 import type { S3mini } from 's3mini'
+import { backoff } from '../../../common/backoff.ts'
 import { AppError } from '../../../common/errors.ts'
 import { anySignal, pause } from '../../../platform/abort.ts'
 import { describeFailure } from '../../../platform/object-store/check.ts'
@@ -62,7 +63,7 @@ export function openBucketStore(config: BucketConfig, options: BucketStoreOption
           throw failure(ending.aborted ? new Error('no answer in time') : error)
         }
       }
-      await pause(retryMs * 2 ** (attempt - 1), signal)
+      await pause(backoff(attempt - 1, { first: retryMs, max: Infinity }), signal)
     }
   }
 

@@ -4,6 +4,7 @@
  */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { closeSync, fstatSync } from 'node:fs'
+import { backoff } from '../../../common/backoff.ts'
 import { messageOf } from '../../../common/errors.ts'
 import { shellEnvironment } from '../../../platform/config.ts'
 import type { Environment } from '../../../platform/config-reader.ts'
@@ -15,8 +16,7 @@ import { causeOfCrash, lastFatalError } from './last-error.ts'
 import { openLog, tendLogs } from './log-file.ts'
 import { nodeFlags } from './runtime.ts'
 
-const restartDelayMinMs = 200
-const restartDelayMaxMs = 5_000
+const restartDelayMs = { first: 200, max: 5_000 }
 /** After a process has run for this long, its next restart has the shortest delay again. */
 const stableAfterMs = 10_000
 const crashesOfLoop = 3
@@ -48,7 +48,8 @@ type Supervised = {
   /** Where the log of its latest run begins. */
   logStartByte: number
   startedAtMs: number
-  restartDelayMs: number
+  /** Since the process last ran for `stableAfterMs`. */
+  restartsInARow: number
   restartTimer: NodeJS.Timeout | undefined
 }
 
@@ -100,7 +101,7 @@ export class Supervisor {
         lastCrash: undefined,
         logStartByte: 0,
         startedAtMs: 0,
-        restartDelayMs: restartDelayMinMs,
+        restartsInARow: 0,
         restartTimer: undefined,
       }
       this.#processes.set(plan.name, supervised)
@@ -268,10 +269,10 @@ export class Supervisor {
   /** Returns the delay. */
   #restartLater(supervised: Supervised): number {
     if (performance.now() - supervised.startedAtMs > stableAfterMs) {
-      supervised.restartDelayMs = restartDelayMinMs
+      supervised.restartsInARow = 0
     }
-    const delayMs = supervised.restartDelayMs
-    supervised.restartDelayMs = Math.min(restartDelayMaxMs, delayMs * 2)
+    const delayMs = backoff(supervised.restartsInARow, restartDelayMs)
+    supervised.restartsInARow += 1
     supervised.state = 'restarting'
     supervised.restarts += 1
     supervised.restartTimer = setTimeout(() => {

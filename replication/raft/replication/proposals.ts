@@ -4,6 +4,7 @@
  * machine applies each request id once.
  */
 import { assert } from '../../../common/assert.ts'
+import { backoff } from '../../../common/backoff.ts'
 import type { ErrorCode } from '../../../common/errors.ts'
 import type { MemberId } from '../../../common/member.ts'
 import type { ProposalId } from '../../protocol.ts'
@@ -191,7 +192,8 @@ export function tickForwards(raft: Raft): void {
   let again = 0
   for (const proposal of proposals.byId.values()) {
     if (proposal.stage !== 'forwarded') continue
-    const patience = options.forwardRetryTicks * 2 ** Math.min(proposal.forwards - 1, 3)
+    const first = options.forwardRetryTicks
+    const patience = backoff(proposal.forwards - 1, { first, max: 8 * first })
     if (now - proposal.forwardedTick < patience) continue
     putBack(raft, proposal)
     again += 1

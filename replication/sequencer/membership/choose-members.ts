@@ -1,4 +1,5 @@
 /** Chooses the members of a new view, and leaves out those that keep coming and going. */
+import { backoff } from '../../../common/backoff.ts'
 import type { MemberId } from '../../../common/member.ts'
 
 export type Candidate = {
@@ -78,7 +79,7 @@ export class Damping {
     const { returns: before, lastTick } = this.#records.get(member) ?? { returns: 0, lastTick: now }
     const credit = Math.floor((now - lastTick) / maxTicks)
     const returns = Math.max(0, before - credit) + 1
-    const delay = returns === 1 ? 0 : Math.min(firstTicks * 2 ** (returns - 2), maxTicks)
+    const delay = returns === 1 ? 0 : backoff(returns - 2, { first: firstTicks, max: maxTicks })
     this.#records.set(member, { returns, lastTick: now, admitFromTick: now + delay })
   }
 

@@ -3,6 +3,7 @@
  * orders, delivers or answers anything in a lower view, and reports its log. The promise is
  * durable before it is sent.
  */
+import { backoff } from '../../../common/backoff.ts'
 import type { MemberId } from '../../../common/member.ts'
 import { ticksOf } from '../config.ts'
 import { isEmptyDisk } from '../log/disk-format.ts'
@@ -156,6 +157,6 @@ function sendProposals({ config, now, outbox, self }: Node, commit: Commit): voi
 
 /** Doubled with each failure. Otherwise a slow disk would never get the time that it needs. */
 function timeoutTicks({ config, failedProposals }: Node): number {
-  const timeoutMs = config.commitTimeoutMs * 2 ** Math.min(failedProposals, 10)
-  return ticksOf(Math.min(timeoutMs, timeoutMaxMs), config)
+  const timeoutMs = backoff(failedProposals, { first: config.commitTimeoutMs, max: timeoutMaxMs })
+  return ticksOf(timeoutMs, config)
 }

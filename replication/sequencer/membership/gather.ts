@@ -4,6 +4,7 @@
  * takes longer than the failure timeout, it proposes anyway: agreement only avoids proposals that
  * fail.
  */
+import { backoff } from '../../../common/backoff.ts'
 import type { MemberId } from '../../../common/member.ts'
 import { ticksOf } from '../config.ts'
 import { isEmptyDisk } from '../log/disk-format.ts'
@@ -22,14 +23,13 @@ import { maskOf } from '../configuration.ts'
 import { sendCandidate } from '../epochs/joining.ts'
 
 /** After a failed proposal a member waits up to this long, doubled with each further failure. */
-const backoffMs = 20
-const backoffMaxMs = 500
+const backoffMs = { first: 20, max: 500 }
 /** After this time without a view, joins become rarer. */
 const slowAfterMs = 3_000
 
 export function enterGather(node: Node, reason: string): void {
   const { config, failedProposals, log, now, random } = node
-  const limitMs = Math.min(backoffMs * 2 ** failedProposals, backoffMaxMs)
+  const limitMs = backoff(failedProposals, backoffMs)
   const waitTicks = failedProposals === 0 ? 0 : random.integer(0, ticksOf(limitMs, config))
   const gather: Gather = {
     kind: 'gather',

@@ -4,6 +4,7 @@
  * view, and whatever it sends there announces the view to the others.
  */
 import { assert } from '../../../common/assert.ts'
+import { backoff } from '../../../common/backoff.ts'
 import type { MemberId } from '../../../common/member.ts'
 import { ticksOf } from '../config.ts'
 import type { RecoveredLog } from '../log/recovered-log.ts'
@@ -139,5 +140,6 @@ function sendProgress({ log, outbox }: Node, { catchUp, installed, view }: Recov
 }
 
 function timeoutTicks({ config, failedProposals }: Node): number {
-  return ticksOf(config.recoveryTimeoutMs * 2 ** Math.min(failedProposals, 4), config)
+  const first = config.recoveryTimeoutMs
+  return ticksOf(backoff(failedProposals, { first, max: 16 * first }), config)
 }

@@ -14,6 +14,7 @@
  * asker's round and incarnation, because one to an earlier round may be too low. A change of view
  * restarts the round.
  */
+import { backoff } from '../../../common/backoff.ts'
 import type { MemberId } from '../../../common/member.ts'
 import type { BarrierId } from '../../protocol.ts'
 import { ShortestTime } from '../../shortest-time.ts'
@@ -132,9 +133,9 @@ export class Barriers {
       return undefined
     }
     const { askAgainMinTicks, askAgainMaxTicks } = this.#options
-    const waitTicks = askAgainMinTicks * 2 ** Math.min(round.attempts, 10)
+    const waitTicks = backoff(round.attempts, { first: askAgainMinTicks, max: askAgainMaxTicks })
     round.attempts += 1
-    round.askAgainTick = now + this.#shortestTicks.value + Math.min(waitTicks, askAgainMaxTicks)
+    round.askAgainTick = now + this.#shortestTicks.value + waitTicks
     return { round: round.number, to: others.filter((id) => !round.answered.has(id)) }
   }
 }

@@ -3,6 +3,7 @@
  * and as a probe when its own work makes no progress. Then a datagram may have been lost, and
  * nobody has noticed.
  */
+import { backoff } from '../../../common/backoff.ts'
 import { ShortestTime } from '../../shortest-time.ts'
 import { type SequencerConfig, ticksOf } from '../config.ts'
 
@@ -115,6 +116,6 @@ export class Probe {
   #waitMs(): number {
     const { minMs, backoffMaxMs, maxMs } = this.#timing
     const firstMs = Math.min(Math.max(minMs, this.#usualMs * 2), maxMs)
-    return Math.min(firstMs * 2 ** Math.min(this.#probes, 10), Math.max(firstMs, backoffMaxMs))
+    return backoff(this.#probes, { first: firstMs, max: Math.max(firstMs, backoffMaxMs) })
   }
 }

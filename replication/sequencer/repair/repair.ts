@@ -14,6 +14,7 @@
  * If something arrives twice, a request was too early. If it was the first request, the reorder
  * window grows. If it was a repetition, the timeout grows. So repair cannot cause a storm.
  */
+import { backoff } from '../../../common/backoff.ts'
 import type { MemberId } from '../../../common/member.ts'
 import type { Random } from '../../../common/random.ts'
 import type { SequencerConfig } from '../config.ts'
@@ -203,9 +204,9 @@ export class Repair {
   #waitMs(to: MemberId, attempts: number): number {
     const { config, random } = this.#options
     const timeoutMs = this.#timeoutMs(to)
-    const doubledMs = timeoutMs * 2 ** Math.min(Math.max(0, attempts - 3), 10)
     const longestMs = Math.max(timeoutMs, config.repairBackoffMaxMs)
-    return Math.min(doubledMs, longestMs) * (1 + random.next() * jitterShare)
+    const waitMs = backoff(Math.max(0, attempts - 3), { first: timeoutMs, max: longestMs })
+    return waitMs * (1 + random.next() * jitterShare)
   }
 
   #noteFilled(key: string, { attempts, first }: Gap, nowMs: number): void {

@@ -10,6 +10,7 @@ import {
   connectivityState,
   type Metadata,
 } from '@grpc/grpc-js'
+import { backoff } from '../../../common/backoff.ts'
 import type { HostPort, Member } from '../../../common/host-port.ts'
 import { MESSAGE_MAX_BYTES } from '../../../platform/rpc/channel.ts'
 import { framedBytes, packFrame } from './frame.ts'
@@ -30,8 +31,7 @@ export type PeerLinkOptions = {
   readonly onBroken: (error: Error, carried: boolean) => void
 }
 
-const backoffMinMs = 50
-const backoffMaxMs = 500
+const backoffMs = { first: 50, max: 500 }
 /** Small, so that a message after a burst of appends does not wait for all of them. */
 const frameMaxBytes = 512 * 1024
 
@@ -57,7 +57,7 @@ export class PeerLink {
   #writing = false
   #flushDue = false
   #carried = false
-  #backoffMs = backoffMinMs
+  #reopeningsInARow = 0
   #reopening: NodeJS.Timeout | undefined
   #connecting: NodeJS.Timeout | undefined
   #closed = false
@@ -132,7 +132,7 @@ export class PeerLink {
       // Without a connection, gRPC keeps the frame and says all the same that it was written.
       if (this.#isConnected()) {
         this.#carried = true
-        this.#backoffMs = backoffMinMs
+        this.#reopeningsInARow = 0
       }
       this.#flush()
     })
@@ -203,7 +203,7 @@ export class PeerLink {
     this.#options.onBroken(error, carried)
     this.#tried += 1
     if (this.#addresses.length > 1) this.#connectAnew()
-    this.#reopening = setTimeout(() => this.#open(), this.#backoffMs)
-    this.#backoffMs = Math.min(this.#backoffMs * 2, backoffMaxMs)
+    this.#reopening = setTimeout(() => this.#open(), backoff(this.#reopeningsInARow, backoffMs))
+    this.#reopeningsInARow += 1
   }
 }
