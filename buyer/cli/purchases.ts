@@ -1,6 +1,7 @@
 /** The commands that buy the cart and show purchases. */
 import type { Command } from 'commander'
 import { formatMoney, unitsIn } from '../../common/money.ts'
+import { plural } from '../../common/plural.ts'
 import { isOpen } from '../../common/purchase-states.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
 import type { CliContext } from '../../roles/cli/context.ts'
@@ -174,7 +175,7 @@ async function showWhatIsBought(
     context.shownCart = cart
   }
   const units = unitsIn(cart.lines)
-  say(`Buying ${units} ${units === 1 ? 'unit' : 'units'} for ${totalText(cart, context)}.`)
+  say(`Buying ${units} ${plural(units, 'unit')} for ${totalText(cart, context)}.`)
   sayAddress(cart)
   sayProblems(cart)
   requireBuyable(cart, asks)

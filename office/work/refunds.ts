@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto'
 import type { Purchase } from '../../buyer/purchase/ports.ts'
 import { AppError } from '../../common/errors.ts'
 import { unitsIn } from '../../common/money.ts'
+import { plural } from '../../common/plural.ts'
 import type { RefundBody } from '../../roles/api/bodies.ts'
 import { findRefund } from '../../roles/server/refunds.ts'
 import { refundBody } from '../../roles/server/wire.ts'
@@ -61,7 +62,7 @@ function shortfall({ lines = [], postageOf = [] }: Wanted, purchase: Purchase): 
 
 function noteOf({ lines = [], postageOf, restock, note }: Wanted): string {
   const units = unitsIn(lines)
-  const parts = [units > 0 && `${units} ${units === 1 ? 'unit' : 'units'}`, postageOf && 'postage']
+  const parts = [units > 0 && `${units} ${plural(units, 'unit')}`, postageOf && 'postage']
   const what = parts.filter(Boolean).join(' and ') || 'all that was left'
   return `${what}${restock ? ', to be sold again' : ''}${note && `: ${note}`}`
 }

@@ -1,4 +1,5 @@
 /** What the audit finds. Scripts rely on the kinds; docs/reference/audit.md explains them. */
+import { plural } from '../../common/plural.ts'
 import type { StripeProblem } from '../../integrations/stripe/problems.ts'
 
 /** Their subject is the id of a purchase. Its payment and its reservations have the same id. */
@@ -66,7 +67,7 @@ export function identityOf({ kind, subject, part }: Difference): string {
   return [kind, subject, part ?? []].flat().join(' ')
 }
 
-export const units = (count: number): string => (count === 1 ? '1 unit' : `${count} units`)
+export const units = (count: number): string => `${count} ${plural(count, 'unit')}`
 
 export function sum<Entry>(entries: readonly Entry[], valueIn: (entry: Entry) => number): number {
   return entries.reduce((all, entry) => all + valueIn(entry), 0)

@@ -1,5 +1,6 @@
 /** `./agora mail outbox`, `show`, `resend` and `due`. */
 import { AppError } from '../../common/errors.ts'
+import { counted } from '../../common/plural.ts'
 import type { DueMailBody, KeptMailBody } from '../../office/api/marketplace-bodies.ts'
 import { listDueMails, listOutbox, resendMail } from '../../office/work/mails.ts'
 import {
@@ -12,7 +13,6 @@ import {
   shownTime,
 } from '../../roles/cli/output.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
-import { counted } from '../../seller/import/summary.ts'
 import type { ListFlags } from './flags.ts'
 import type { Connection } from './connection.ts'
 import { timeColumn, whoText, wordsColumn } from './columns.ts'

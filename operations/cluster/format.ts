@@ -1,10 +1,11 @@
 /** Formats lists, durations and numbers for the messages of several commands. */
+import { plural } from '../../common/plural.ts'
 import type { Column } from '../../platform/terminal/table.ts'
 
 /** `member 1`, `members 1, 2 and 3` */
 export function formatList(noun: string, items: readonly unknown[]): string {
   const list = new Intl.ListFormat('en-GB').format(items.map(String))
-  return `${noun}${items.length === 1 ? '' : 's'} ${list}`
+  return `${plural(items.length, noun)} ${list}`
 }
 
 /** `25 ms`, `12.4 s`, `3 min` */

@@ -3,6 +3,7 @@
  * During a short election, proposals and reads wait and are not refused.
  */
 import type { MemberId } from '../../common/member.ts'
+import { plural } from '../../common/plural.ts'
 import { seatOf } from './membership/configuration.ts'
 import { isOutsider } from './membership/seats.ts'
 import { configurationOf, type Raft } from './state.ts'
@@ -77,7 +78,7 @@ function leaderlessReason(raft: Raft): string | undefined {
 }
 
 function named(ids: readonly MemberId[]): string {
-  return `${ids.length === 1 ? 'member' : 'members'} ${ids.join(', ')}`
+  return `${plural(ids.length, 'member')} ${ids.join(', ')}`
 }
 
 function usesUnknownDisk(raft: Raft, id: MemberId): boolean {

@@ -1,5 +1,6 @@
 /** Compares the settings that data was made with to those of now, and says what is wrong. */
 import type { MemberId } from '../../common/member.ts'
+import { plural } from '../../common/plural.ts'
 import { productDbsVariable } from '../../common/product-groups.ts'
 import { otherDecimals } from '../../platform/currency-config.ts'
 import { deriveKey } from '../../platform/secrets/cluster-key.ts'
@@ -40,7 +41,7 @@ export function otherMembers(
 }
 
 function listMembers(ids: readonly MemberId[]): string {
-  return `member${ids.length === 1 ? '' : 's'} ${ids.join(', ')}`
+  return `${plural(ids.length, 'member')} ${ids.join(', ')}`
 }
 
 export function otherSecret(data: string): string {

@@ -1,5 +1,6 @@
 /** For whoever has opened a refund: waits for its end, and says what has happened. */
 import { formatMoney, unitsIn } from '../../common/money.ts'
+import { plural } from '../../common/plural.ts'
 import { isRefundOpen } from '../../common/purchase-states.ts'
 import { ApiProblem } from './api-problem.ts'
 import type { RefundBody } from './bodies.ts'
@@ -67,7 +68,7 @@ export function refundText(
   decimals: number | undefined,
 ): string {
   const units = unitsIn(lines)
-  const goods = units > 0 ? [`${units} ${units === 1 ? 'unit' : 'units'}`] : []
+  const goods = units > 0 ? [`${units} ${plural(units, 'unit')}`] : []
   const parts = [...goods, ...(postage ? [`${formatMoney(postage, decimals)} of postage`] : [])]
   const less = adjustment && adjustment.amount < 0 ? ', less an earlier refund' : ''
   const what = `${formatMoney(total, decimals)} for ${parts.join(' and ') || 'its order'}${less}`

@@ -1,6 +1,7 @@
 /** The account commands that sellers and buyers have in common. */
 import type { Command } from 'commander'
 import { allPages } from '../../common/pages.ts'
+import { plural } from '../../common/plural.ts'
 import { readSecret } from '../../platform/terminal/secrets.ts'
 import { oneLine } from '../../platform/terminal/style.ts'
 import type { AccountClient, SessionRequest } from '../api/account-client.ts'
@@ -118,7 +119,7 @@ function idleText(seconds: number): string {
   const days = Math.floor(seconds / 86_400)
   return days === 0
     ? `${Math.round(seconds / 60)} idle minutes`
-    : `${days} idle day${days === 1 ? '' : 's'}`
+    : `${days} ${plural(days, 'idle day')}`
 }
 
 const standingTexts = {
@@ -197,7 +198,7 @@ function addSessionCommands(program: Command, context: () => Context): void {
 
 function endedText({ sessionsEnded }: { readonly sessionsEnded: number }): string {
   if (sessionsEnded === 0) return 'There were no other sessions.'
-  return `Ended ${sessionsEnded} other session${sessionsEnded === 1 ? '' : 's'}.`
+  return `Ended ${sessionsEnded} ${plural(sessionsEnded, 'other session')}.`
 }
 
 async function logIn(context: Context, request: SessionRequest): Promise<SessionBody> {

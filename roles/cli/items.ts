@@ -9,6 +9,7 @@ import {
   parseAmount,
   possibleDecimals,
 } from '../../common/money.ts'
+import { plural } from '../../common/plural.ts'
 import { cutBeforeEnding } from '../../platform/terminal/fit.ts'
 import type { Column } from '../../platform/terminal/table.ts'
 import { ApiProblem } from '../api/api-problem.ts'
@@ -50,7 +51,7 @@ export function votesText({ up, down }: { readonly up: number; readonly down: nu
 }
 
 export function ratingText({ up, down, itemsSold }: RatingBody): string {
-  return `${votesText({ up, down })}, ${itemsSold} ${itemsSold === 1 ? 'unit' : 'units'} sold`
+  return `${votesText({ up, down })}, ${itemsSold} ${plural(itemsSold, 'unit')} sold`
 }
 
 /** Throws UNAUTHENTICATED if nobody is logged in, and UsageError if the decimals are in doubt. */

@@ -1,6 +1,7 @@
 /** Words the outcome of an import for a shopkeeper. What is alike is grouped and cut short. */
 import { groupBy } from '../../common/group-by.ts'
 import { DEFAULT_CATEGORY } from '../../common/listings.ts'
+import { counted, plural } from '../../common/plural.ts'
 import { categoryText } from './plan/compare.ts'
 import type { Difference, LineDoubt, PlanOptions, Remark } from './plan/types.ts'
 import type { MappableField, PriceQuestion, Problem, Question } from './read/catalogue.ts'
@@ -22,9 +23,6 @@ export type Section = { readonly title: string; readonly findings: readonly Find
 
 const ENTRIES_MAX = 10
 const RANGES_MAX = 8
-
-export const counted = (count: number, thing: string): string =>
-  `${count.toLocaleString('en')} ${thing}${count === 1 ? '' : 's'}`
 
 /** `Shopify export with 20 listings and 22 items` */
 export function recognised({ layout, listings, items }: Outcome): string {
@@ -209,7 +207,7 @@ function linesText(given: readonly number[]): string {
   const shown = ranges.map(([first, last]) => (first === last ? first : `${first}–${last}`))
   const more =
     taken < lines.length ? ` and ${(lines.length - taken).toLocaleString('en')} more` : ''
-  return `${lines.length === 1 ? 'line' : 'lines'} ${shown.join(', ')}${more}`
+  return `${plural(lines.length, 'line')} ${shown.join(', ')}${more}`
 }
 
 /** In the order of their lines. Of those that are alike, the last one shown stands for the rest. */

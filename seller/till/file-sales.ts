@@ -1,6 +1,7 @@
 /** Sells the orders of a file, each once. The journal knows how far each file is sold. */
 import { statSync } from 'node:fs'
 import { AppError, type ErrorCode } from '../../common/errors.ts'
+import { counted } from '../../common/plural.ts'
 import type { Books } from './books.ts'
 import {
   caution,
@@ -17,7 +18,7 @@ import { keyOf } from './order-numbers/memory.ts'
 import { recentOlderRuns } from './order-numbers/older-runs.ts'
 import { planByNumbers } from './order-numbers/plan.ts'
 import type { Till } from './till.ts'
-import { counted, type Receipt } from './view.ts'
+import type { Receipt } from './view.ts'
 
 const PROBLEMS_SHOWN = 10
 

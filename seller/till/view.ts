@@ -2,6 +2,7 @@
 import { type Money, unitsIn } from '../../common/money.ts'
 import { type Address, addressLines } from '../../common/orders/address.ts'
 import { pickupCode } from '../../common/orders/orders.ts'
+import { counted } from '../../common/plural.ts'
 import {
   mustCount,
   type OrderLine,
@@ -128,9 +129,6 @@ export type TillView = {
 export const restoredWarning =
   'The marketplace was restored from a backup. Ask the seller whether this order was delivered ' +
   'already.'
-
-export const counted = (count: number, thing: string): string =>
-  `${count.toLocaleString('en')} ${thing}${count === 1 ? '' : 's'}`
 
 export function statusOf(
   { facts, pending, floor }: Books,

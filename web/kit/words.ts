@@ -1,10 +1,11 @@
 /** Numbers, prices, times, lists and problems in plain words. */
 import { formatAmount, formatMoney, impliedDecimals, type Money } from '../../common/money.ts'
+import { plural } from '../../common/plural.ts'
 import { ApiProblem, isPaused } from '../../roles/api/api-problem.ts'
 
 /** `1 unit`, `1,200 units`. */
 export function counted(count: number, thing: string): string {
-  return `${count.toLocaleString()} ${thing}${count === 1 ? '' : 's'}`
+  return `${count.toLocaleString()} ${plural(count, thing)}`
 }
 
 const moneyFormats = new Map<string, Intl.NumberFormat>()

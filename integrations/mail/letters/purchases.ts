@@ -5,6 +5,7 @@ import { isOutage } from '../../../common/errors.ts'
 import { groupBy } from '../../../common/group-by.ts'
 import { pickupCode } from '../../../common/orders/orders.ts'
 import { sumOfPostage } from '../../../common/orders/shipping.ts'
+import { plural } from '../../../common/plural.ts'
 import type { Purchase__Output, Refund__Output } from '../../../db-customers/api.ts'
 import type { Order__Output } from '../../../db-products/api.ts'
 import { adjustmentText } from '../../../roles/api/order-money.ts'
@@ -61,7 +62,7 @@ async function ordersOf(
 /** ` (order 12)` or ` (orders 12, 13)`, to follow a subject or a title. */
 function numbersOf(orders: readonly Order__Output[], most = ORDERS_MAX): string {
   if (orders.length === 0 || orders.length > most) return ''
-  return ` (${orders.length === 1 ? 'order' : 'orders'} ${orders.map(({ id }) => id).join(', ')})`
+  return ` (${plural(orders.length, 'order')} ${orders.map(({ id }) => id).join(', ')})`
 }
 
 const hasAnyOf = (order: Order__Output, lines: readonly { readonly itemId: string }[]): boolean =>

@@ -1,6 +1,7 @@
 /** The report of a torture run: for the terminal, as a page, and for programs. */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { plural } from '../../../common/plural.ts'
 import { table } from '../../bench/report.ts'
 import { type Check, counted, type Finding } from '../checks/check.ts'
 import { kindNames } from '../faults/kinds.ts'
@@ -39,8 +40,7 @@ function callsOf({ calls }: Run): TortureReport['calls'] {
 
 function verdictOf(run: Run): string {
   const { length } = findingsOf(run)
-  if (length > 0)
-    return `Something is wrong: ${counted(length, length === 1 ? 'finding' : 'findings')}`
+  if (length > 0) return `Something is wrong: ${counted(length, plural(length, 'finding'))}`
   return run.isComplete ? 'Nothing was found' : 'Stopped early; nothing was found so far'
 }
 

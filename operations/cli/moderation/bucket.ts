@@ -1,4 +1,5 @@
 /** The commands of `./agora items` for pictures in a bucket. */
+import { counted } from '../../../common/plural.ts'
 import { expireOldVersions } from '../../../platform/object-store/versioning.ts'
 import { progress } from '../../../platform/terminal/progress.ts'
 import { printResult } from '../../../roles/cli/output.ts'
@@ -11,7 +12,6 @@ import {
 } from '../../../office/work/bucket.ts'
 import type { Connection } from '../connection.ts'
 
-const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`
 const megabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(1)} MB`
 
 /** False if some had to stay. */

@@ -1,5 +1,6 @@
 /** The commands of `./agora items`. */
 import { formatMoney } from '../../../common/money.ts'
+import { plural } from '../../../common/plural.ts'
 import type { ItemsChangedBody } from '../../../office/api/bodies.ts'
 import { dismissReports, hideItem, unhideItem } from '../../../office/work/hiding.ts'
 import { getItem, listItems, listReports } from '../../../office/work/items.ts'
@@ -14,7 +15,7 @@ import { noteOf, type ReasonFlags, reasonOf } from './reason.ts'
 
 type HidingFlags = ReasonFlags & { readonly wholeListing?: boolean }
 
-const reportsText = (count: number): string => `${count} ${count === 1 ? 'report' : 'reports'}`
+const reportsText = (count: number): string => `${count} ${plural(count, 'report')}`
 
 function idsText({ items }: ItemsChangedBody): string {
   const ids = items.map(({ id }) => id).join(', ')
@@ -65,7 +66,7 @@ export async function clean(
     ...(await cleanPicturesOfPages(() => connection.call(), { isDryRun })),
   ]
   const lines = pictures.map((picture) => `${picture.path}  ${placeOf(picture)}`)
-  const count = `${pictures.length} ${pictures.length === 1 ? 'picture' : 'pictures'}`
+  const count = `${pictures.length} ${plural(pictures.length, 'picture')}`
   const summary = isDryRun
     ? `Would replace ${count}. Nothing was changed.`
     : `Replaced ${count}. If you have a CDN or a caching proxy, purge these paths there.`

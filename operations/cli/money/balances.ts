@@ -1,4 +1,5 @@
 /** The commands of `./agora balances`. */
+import { counted } from '../../../common/plural.ts'
 import type { ManagedBalanceBody } from '../../../office/api/money/bodies.ts'
 import { leftOutTexts } from '../../../office/api/money/words.ts'
 import * as work from '../../../office/work/money/balances.ts'
@@ -15,7 +16,6 @@ import {
   shownTime,
 } from '../../../roles/cli/output.ts'
 import { entryColumns, printPieces } from '../../../seller/cli/money/lists.ts'
-import { counted } from '../../../seller/import/summary.ts'
 import type { ListFlags } from '../flags.ts'
 import { wordsColumn } from '../columns.ts'
 import { printList, readList, sayMissing, section } from '../print.ts'

@@ -1,4 +1,5 @@
 /** `./agora commission`, `legal-details` and `receipt`. */
+import { counted } from '../../../common/plural.ts'
 import type { HouseDetailsBody, ManagedBalanceBody } from '../../../office/api/money/bodies.ts'
 import * as work from '../../../office/work/money/balances.ts'
 import { getSums } from '../../../office/work/money/sums.ts'
@@ -9,7 +10,6 @@ import { describeReceipt } from '../../../roles/cli/orders/receipt.ts'
 import { describeFields, printResult } from '../../../roles/cli/output.ts'
 import { given } from '../../../roles/server/wire.ts'
 import { describeLegal } from '../../../seller/cli/money/details.ts'
-import { counted } from '../../../seller/import/summary.ts'
 import type { Connection } from '../connection.ts'
 import { moneyText, payeeText, type SellerFlags, sellerIdOf } from './terms.ts'
 

@@ -1,4 +1,5 @@
 /** The result of one check, by `./agora doctor` or before a start, and how results are printed. */
+import { counted } from '../../../common/plural.ts'
 import { hideSecrets } from '../../../platform/secrets/hide.ts'
 import { exitCodes } from '../../../platform/terminal/exit-codes.ts'
 import { type Style, styled } from '../../../platform/terminal/style.ts'
@@ -56,8 +57,7 @@ export function formatFindings(findings: readonly Finding[]): string {
 
 function summary(findings: readonly Finding[]): string {
   const count = (level: Level, noun: string): string => {
-    const number = findings.filter((finding) => finding.level === level).length
-    return `${number} ${noun}${number === 1 ? '' : 's'}`
+    return counted(findings.filter((finding) => finding.level === level).length, noun)
   }
   if (findings.every(({ level }) => level === 'ok')) return 'No problems found.'
   return `${count('error', 'error')}, ${count('warning', 'warning')}.`

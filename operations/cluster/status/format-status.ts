@@ -2,6 +2,7 @@
 import stringWidth from 'string-width'
 import { unreachable } from '../../../common/assert.ts'
 import { tiers } from '../../../common/fair-queue.ts'
+import { plural } from '../../../common/plural.ts'
 import { styled } from '../../../platform/terminal/style.ts'
 import { type Column, formatTable } from '../../../platform/terminal/table.ts'
 import { nameOf } from '../../../replication/halt/halt.ts'
@@ -34,7 +35,7 @@ export function formatStatus(processes: readonly ProcessStatus[], width = Infini
   const rows = processes.map((process): Row => {
     const { state, details } = describeProcess(process)
     const { name, restarts } = process
-    const again = restarts === 0 ? [] : [restarts === 1 ? '1 restart' : `${restarts} restarts`]
+    const again = restarts === 0 ? [] : [`${restarts} ${plural(restarts, 'restart')}`]
     return {
       ...process,
       state,
@@ -61,7 +62,7 @@ export function formatStatus(processes: readonly ProcessStatus[], width = Infini
 
 function describeDriven({ purchases }: ProcessStatus): string[] {
   const { drives = 0 } = purchases ?? {}
-  return drives === 0 ? [] : [`drives ${drives} ${drives === 1 ? 'purchase' : 'purchases'}`]
+  return drives === 0 ? [] : [`drives ${drives} ${plural(drives, 'purchase')}`]
 }
 
 function describeWaiting({ purchases }: ProcessStatus): string[] {

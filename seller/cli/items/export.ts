@@ -1,5 +1,6 @@
 /** `./agora seller export`: writes all items as CSV. */
 import type { Command } from 'commander'
+import { counted } from '../../../common/plural.ts'
 import { saveFile } from '../../../platform/atomic-file.ts'
 import { writeFileContent } from '../../../platform/terminal/style.ts'
 import { currencyOf } from '../../../roles/cli/items.ts'
@@ -8,7 +9,6 @@ import { examples } from '../../../roles/cli/program.ts'
 import { exportParts } from '../../import/export.ts'
 import type { Market } from '../../import/plan/compare.ts'
 import { listOwnItems } from '../../import/run.ts'
-import { counted } from '../../import/summary.ts'
 import type { Context } from './flags.ts'
 
 const about = `

@@ -1,4 +1,5 @@
 /** Prints the outcome of an import: one line of counts as the result, and the rest as messages. */
+import { counted } from '../../../common/plural.ts'
 import { oneLine, styled } from '../../../platform/terminal/style.ts'
 import { printResult, say } from '../../../roles/cli/output.ts'
 import type { PlanOptions } from '../../import/plan/types.ts'
@@ -6,7 +7,6 @@ import type { Question } from '../../import/read/catalogue.ts'
 import type { Outcome } from '../../import/run.ts'
 import {
   countDiffering,
-  counted,
   decisionsOf,
   detailsOf,
   differencesOf,

@@ -2,6 +2,7 @@
 import type { Command } from 'commander'
 import { PICTURES_MAX } from '../../../common/listings.ts'
 import { PICTURE_SOURCE_MAX_BYTES } from '../../../common/pictures.ts'
+import { plural } from '../../../common/plural.ts'
 import { readBytes } from '../../../platform/text-file.ts'
 import { ApiProblem } from '../../../roles/api/api-problem.ts'
 import type { ItemBody } from '../../../roles/api/bodies.ts'
@@ -128,5 +129,5 @@ function printCount(item: ItemBody, context: Context): void {
 }
 
 function countText({ pictures = [] }: ItemBody): string {
-  return `${pictures.length} ${pictures.length === 1 ? 'picture' : 'pictures'}`
+  return `${pictures.length} ${plural(pictures.length, 'picture')}`
 }

@@ -1,6 +1,7 @@
 /** `./agora seller balance`: where the seller's money is, and how it has changed. */
 import type { Command } from 'commander'
 import { formatMoney, type Money } from '../../../common/money.ts'
+import { plural } from '../../../common/plural.ts'
 import { terminalWidth } from '../../../platform/terminal/style.ts'
 import { asTyped, type CliContext } from '../../../roles/cli/context.ts'
 import { describeFields, printResult, say } from '../../../roles/cli/output.ts'
@@ -60,7 +61,7 @@ function figuresOf(balance: BalanceBody, decimals: number | undefined): string {
 }
 
 function termsOf({ commissionPercent, holdDays }: BalanceBody): string {
-  const wait = holdDays === 0 ? 'once' : `${holdDays} ${holdDays === 1 ? 'day' : 'days'} after`
+  const wait = holdDays === 0 ? 'once' : `${holdDays} ${plural(holdDays, 'day')} after`
   return `The commission is ${commissionPercent} %. Money is available ${wait} its goods have left.`
 }
 

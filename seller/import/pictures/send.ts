@@ -4,11 +4,11 @@ import { bytesToHex } from '@noble/hashes/utils.js'
 import { PICTURES_MAX } from '../../../common/listings.ts'
 import { fromBase64, stripMetadata } from '../../../common/metadata/strip.ts'
 import { picturePath } from '../../../common/pictures.ts'
+import { counted } from '../../../common/plural.ts'
 import { ApiProblem } from '../../../roles/api/api-problem.ts'
 import type { CatalogueItem as OwnItem, SellerClient } from '../../api.ts'
 import type { Gallery } from '../plan/types.ts'
 import type { ImportRun, Outcome } from '../run.ts'
-import { counted } from '../summary.ts'
 
 /** A picture cannot be had. The message follows its name. */
 export class NoPicture extends Error {

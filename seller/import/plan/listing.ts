@@ -1,6 +1,7 @@
 /** Plans the import of one listing, or of one single item. */
 import { withDetails } from '../../../common/item-details.ts'
 import { VARIANTS_MAX, variantName } from '../../../common/listings.ts'
+import { plural } from '../../../common/plural.ts'
 import type { ItemEdit, ItemRequest, CatalogueItem as OwnItem } from '../../api.ts'
 import type { CatalogueItem as Line } from '../read/catalogue.ts'
 import { excerpt } from '../read/report.ts'
@@ -145,7 +146,7 @@ function planNewItems(lines: Lines, present: readonly OwnItem[], context: Contex
 function whyAmbiguous(items: readonly OwnItem[] | undefined): string | undefined {
   if (items === undefined) return undefined
   const ids = items.slice(0, 3).map(({ id }) => id)
-  const which = `${items.length > 1 ? 'items' : 'item'} ${ids.join(', ')}`
+  const which = `${plural(items.length, 'item')} ${ids.join(', ')}`
   return `has the name of your ${which}, and it is not clear which line means which. To change an item, edit an export. To add another one, give the line an sku`
 }
 

@@ -1,6 +1,7 @@
 /** Decides what an import does, from a file and the items that the seller has. It sends nothing. */
 import { groupBy } from '../../../common/group-by.ts'
 import { DEFAULT_CATEGORY } from '../../../common/listings.ts'
+import { counted } from '../../../common/plural.ts'
 import type { CatalogueItem as OwnItem } from '../../api.ts'
 import {
   ATTRIBUTES_DROPPED,
@@ -9,7 +10,6 @@ import {
   type Note,
 } from '../read/catalogue.ts'
 import { excerpt } from '../read/report.ts'
-import { counted } from '../summary.ts'
 import { categoryText, listingNameOf } from './compare.ts'
 import { Answers, noGaps } from './gaps.ts'
 import { withKnownOptions } from './known-options.ts'

@@ -1,5 +1,6 @@
 /** What every command of a till gets, and what they all say about its state. */
 import { AppError } from '../../../common/errors.ts'
+import { counted } from '../../../common/plural.ts'
 import type { OrderLine, TillShelf } from '../../../common/stores.ts'
 import { progress } from '../../../platform/terminal/progress.ts'
 import { oneLine, styled } from '../../../platform/terminal/style.ts'
@@ -7,7 +8,7 @@ import { say } from '../../../roles/cli/output.ts'
 import type { CliEnvironment } from '../../../roles/cli/run.ts'
 import type { OpenTill } from '../connect.ts'
 import { isToPutBack } from '../notices.ts'
-import { counted, countReason, lostSales, type Status, statusOf } from '../view.ts'
+import { countReason, lostSales, type Status, statusOf } from '../view.ts'
 
 export type Context = Pick<CliEnvironment, 'locate'> & {
   readonly storeId: number

@@ -1,5 +1,6 @@
 /** The commands for the work at the counter: counting, besides selling.ts and orders.ts. */
 import type { Command } from 'commander'
+import { counted } from '../../../common/plural.ts'
 import { type Units, unitsOn } from '../../../common/stores.ts'
 import { oneLine } from '../../../platform/terminal/style.ts'
 import type { Column } from '../../../platform/terminal/table.ts'
@@ -14,7 +15,7 @@ import {
 } from '../../../roles/cli/output.ts'
 import { examples } from '../../../roles/cli/program.ts'
 import { unitsInWords } from '../typed-units.ts'
-import { counted, type Shelf, shelvesOf } from '../view.ts'
+import { type Shelf, shelvesOf } from '../view.ts'
 import { type Context, itemsNow, refresh, sayNeeds, withFreshUpdate } from './context.ts'
 import { addOrders } from './orders.ts'
 import { addSelling } from './selling.ts'

@@ -2,6 +2,7 @@
 import type { Command } from 'commander'
 import { AppError } from '../../../common/errors.ts'
 import { pickupCode } from '../../../common/orders/orders.ts'
+import { counted } from '../../../common/plural.ts'
 import { orderNumber } from '../../../common/stores.ts'
 import { wrap } from '../../../platform/terminal/fit.ts'
 import { oneLine } from '../../../platform/terminal/style.ts'
@@ -12,14 +13,7 @@ import { wholeNumber } from '../../../roles/cli/program.ts'
 import type { FloorOrder } from '../floor.ts'
 import { isToPutBack, noticeText } from '../notices.ts'
 import type { OrderAction } from '../till.ts'
-import {
-  counted,
-  destinationOf,
-  isNew,
-  restoredWarning,
-  restText,
-  type ShownOrder,
-} from '../view.ts'
+import { destinationOf, isNew, restoredWarning, restText, type ShownOrder } from '../view.ts'
 import { type Context, catchUp, linesText, refresh, sayNeeds } from './context.ts'
 
 function orderState({ isAccepting, answerBy, isRestored }: FloorOrder): string {

@@ -2,13 +2,13 @@
 import { once } from 'node:events'
 import { type Command, InvalidArgumentError } from 'commander'
 import { type HostPort, parseHostPort } from '../../../common/host-port.ts'
+import { counted } from '../../../common/plural.ts'
 import { readSecret } from '../../../platform/terminal/secrets.ts'
 import { oneLine } from '../../../platform/terminal/style.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import { printResult, say } from '../../../roles/cli/output.ts'
 import { examples, serverOptions } from '../../../roles/cli/program.ts'
 import { connectTill } from '../connect.ts'
-import { counted } from '../view.ts'
 import { type Context, catchUp, sayTasks, statusNow } from './context.ts'
 
 /** For commands whose purpose is to reach the marketplace. */

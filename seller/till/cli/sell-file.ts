@@ -2,6 +2,7 @@
 import { realpathSync } from 'node:fs'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { AppError } from '../../../common/errors.ts'
+import { counted, plural } from '../../../common/plural.ts'
 import { oneLine } from '../../../platform/terminal/style.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import { say } from '../../../roles/cli/output.ts'
@@ -9,7 +10,7 @@ import { caution, type FilePlan, type PlanOptions, type Remark } from '../file-r
 import { planSales, refusalText, requireClear, sellPlanned, unclearLines } from '../file-sales.ts'
 import type { Refusal } from '../file-units.ts'
 import { readOrders, type UnreadColumn } from '../order-file.ts'
-import { counted, type Receipt } from '../view.ts'
+import type { Receipt } from '../view.ts'
 import { type Context, refresh, sayNeeds, withFreshUpdate } from './context.ts'
 
 type Options = {
@@ -125,7 +126,7 @@ function summaryOf(refused: readonly Refusal[], lastSoldLine: number): string {
   const skipped = lines.filter((line) => line < lastSoldLine)
   const open = lines.filter((line) => line > lastSoldLine)
   const about = (some: readonly number[], advice: string): string[] =>
-    some.length === 0 ? [] : [`Line${some.length > 1 ? 's' : ''} ${some.join(', ')}: ${advice}`]
+    some.length === 0 ? [] : [`${plural(some.length, 'Line')} ${some.join(', ')}: ${advice}`]
   return [
     'Some orders were refused.',
     ...about(skipped, 'skipped for good. To sell them, put them into a new file.'),

@@ -1,7 +1,7 @@
 /** What the till says about the order numbers of a file. */
+import { counted } from '../../../common/plural.ts'
 import type { FileRun, OrderNote, SoldOrder } from '../booked.ts'
 import { caution, type Remark } from '../file-runs.ts'
-import { counted } from '../view.ts'
 import { localDay } from './days.ts'
 import type { Evidence, Judged } from './evidence.ts'
 

@@ -1,11 +1,11 @@
 /** The commands of `./agora payouts` that list payouts, and say what has become of them. */
 import { AppError } from '../../../../common/errors.ts'
 import type { PayoutState } from '../../../../common/ledger/payouts.ts'
+import { counted } from '../../../../common/plural.ts'
 import type { ManagedPayoutBody, PayoutMarkedBody } from '../../../../office/api/money/bodies.ts'
 import type { PayingRequest } from '../../../../office/api/money/requests.ts'
 import * as work from '../../../../office/work/money/payouts.ts'
 import { moneyColumn, printResult, type ShownColumn, say } from '../../../../roles/cli/output.ts'
-import { counted } from '../../../../seller/import/summary.ts'
 import type { ListFlags } from '../../flags.ts'
 import { timeColumn, wordsColumn } from '../../columns.ts'
 import { printList, readList } from '../../print.ts'

@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto'
 import { accessSync, constants, statSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { AppError, messageOf } from '../../../../common/errors.ts'
+import { counted } from '../../../../common/plural.ts'
 import type { BankWarningBody, RunBody, RunMadeBody } from '../../../../office/api/money/bodies.ts'
 import type { OwnAccount } from '../../../../office/api/money/requests.ts'
 import { sepaObstacleTexts, warningTexts } from '../../../../office/api/money/words.ts'
@@ -23,7 +24,6 @@ import {
   say,
   shownTime,
 } from '../../../../roles/cli/output.ts'
-import { counted } from '../../../../seller/import/summary.ts'
 import { whoText } from '../../columns.ts'
 import { sayMissing, section } from '../../print.ts'
 import type { Connection } from '../../connection.ts'
