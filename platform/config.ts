@@ -19,6 +19,7 @@ import {
   settingsFile,
   settingsProblems,
 } from './settings/env-file.ts'
+import { goneProblems } from './settings/gone.ts'
 import { write } from './terminal/style.ts'
 import { RefusedFile, readText } from './text-file.ts'
 
@@ -61,7 +62,7 @@ export function loadConfig<Own extends object>(
 ): Own & ProcessConfig {
   const read = new ConfigReader(environment)
   const config = { ...declare(read), ...processConfig(read) }
-  const problems = read.problems()
+  const problems = [...goneProblems(environment), ...read.problems()]
   if (problems.length > 0) throw new ConfigError(problems)
   return { ...config, warnings: unencrypted(read, config.tls) }
 }

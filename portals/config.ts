@@ -5,7 +5,6 @@ import { productsGroupConfig } from '../db-products/config.ts'
 import { type ProcessConfig, secretConfig } from '../platform/config.ts'
 import { currencyConfig } from '../platform/currency-config.ts'
 import type { ConfigReader } from '../platform/config-reader.ts'
-import { nameInUse } from '../platform/former-names.ts'
 import { defaultSettings } from '../roles/config.ts'
 
 export type PortalKind = 'admin' | 'order'
@@ -23,7 +22,7 @@ export function portalsConfig(read: ConfigReader) {
     ...defaultSettings(read),
     portals: { admin: portals(read, 'admin'), order: portals(read, 'order') },
     /** For the portals and their brokers. */
-    portalKeys: keys(read, nameInUse(read, 'PORTAL_KEYS')),
+    portalKeys: keys(read, 'PORTAL_KEYS'),
     /** For the stream of all changes. */
     feedKeys: keys(read, 'FEED_KEYS'),
     /** A broker of the operator's own. */

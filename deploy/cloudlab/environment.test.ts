@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { temporaryFolder } from '../../platform/testing/temporary-folder.ts'
-import { environmentFile, pathsIn } from './environment.ts'
+import { configOf, environmentFile, pathsIn } from './environment.ts'
 
 const example = readFileSync(new URL('hosts.example', import.meta.url), 'utf8')
 const made = (line: string, present = ''): string =>
@@ -43,4 +43,12 @@ it('finds the files that the services must be able to read', () => {
   const DATABASE_URL = 'postgres://db/agora?sslrootcert=/etc/ca.pem&sslmode=verify-full'
   const settings = { TLS_KEY: '/my keys/key.pem', DATABASE_URL, SHOP_URLS: 'https://shop.example/' }
   expect(pathsIn(settings)).toEqual(['/my keys/key.pem', '/etc/ca.pem'])
+})
+
+it('refuses a variable that is gone, but reads it in the file that a machine runs with', () => {
+  const key = 'the-key-of-a-business'
+  expect(() => made(`PARTNER_KEYS=${key}`)).toThrow(
+    'hosts, line 1: PARTNER_KEYS is "***"; expected its new name, PORTAL_KEYS',
+  )
+  expect(configOf({ PARTNER_KEYS: key }, secret).portalKeys).toEqual([key])
 })

@@ -8,6 +8,7 @@ import { ConfigError } from '../../platform/config-reader.ts'
 import { tracesConfig } from '../../platform/observability/traces-config.ts'
 import { holdsSecret } from '../../platform/secrets/hide.ts'
 import { parseSettings } from '../../platform/settings/assignments.ts'
+import { renameGone } from '../../platform/settings/gone.ts'
 import { placeOf } from '../../platform/settings/problems.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { say } from '../../roles/cli/output.ts'
@@ -26,7 +27,7 @@ export function environmentFile(text: string, path: string, present: string): st
   for (const warning of file.warnings) say(warning)
   refuseChangedSecrets(text, path, present)
   try {
-    const config = configOf(settings, anySecret)
+    const config = loadConfig(clusterConfig, { CLUSTER_SECRET: anySecret, ...settings })
     for (const warning of loadConfig(tracesConfig, settings).traceWarnings) say(warning)
     // Only the machines of buyer servers need to have it.
     if (existsSync(config.screeningRules)) readRules(config.screeningRules, config)
@@ -51,7 +52,7 @@ function unsetVariables(settings: Readonly<Record<string, string>>): Record<stri
     CUSTOMERS_ENGINE: engines.customers,
     PRODUCTS_ENGINE: engines.products,
     MARKETPLACE_NAME: '',
-    ...(settings.PARTNERS === undefined && { CONSORTIUM: '' }),
+    CONSORTIUM: '',
     ADMIN_PORTALS: '',
     ORDER_PORTALS: '',
   }
@@ -64,8 +65,9 @@ export function pathsIn(settings: Readonly<Record<string, string>>): string[] {
   )
 }
 
+/** It also reads the hosts file that an earlier release has installed. environmentFile() does not. */
 export function configOf(settings: Record<string, string>, secret: string): ClusterConfig {
-  return loadConfig(clusterConfig, { CLUSTER_SECRET: secret, ...settings })
+  return loadConfig(clusterConfig, renameGone({ CLUSTER_SECRET: secret, ...settings }))
 }
 
 function shellLine(name: string, value: string): string {

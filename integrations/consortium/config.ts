@@ -1,7 +1,6 @@
 /** The variables of a consortium: our own name, and the other marketplaces. */
 import { marketplaceNamePattern, publicKeyPattern } from '../../common/trades.ts'
 import type { ConfigReader } from '../../platform/config-reader.ts'
-import { nameInUse } from '../../platform/former-names.ts'
 
 export type Partner = {
   readonly name: string
@@ -20,7 +19,7 @@ export type ConsortiumConfig = ReturnType<typeof consortiumConfig>
 export const nameRule = 'up to 32 small letters, digits and hyphens, beginning with a letter'
 
 export function consortiumConfig(read: ConfigReader) {
-  const variable = nameInUse(read, 'CONSORTIUM')
+  const variable = 'CONSORTIUM'
   const entries = read.optional(variable) === undefined ? [] : read.list(variable, '')
   const marketplaceName = read.optional('MARKETPLACE_NAME') ?? ''
   if ((entries.length > 0 || marketplaceName) && !marketplaceNamePattern.test(marketplaceName)) {
@@ -36,11 +35,7 @@ export function consortiumConfig(read: ConfigReader) {
       read.refuse(variable, `each partner once, and not your own name (${partner.name})`)
     } else partners.push(partner)
   }
-  const partnerItemsMax = read.integer(
-    nameInUse(read, 'CONSORTIUM_ITEMS_MAX'),
-    300_000,
-    [0, 10_000_000],
-  )
+  const partnerItemsMax = read.integer('CONSORTIUM_ITEMS_MAX', 300_000, [0, 10_000_000])
   return { marketplaceName, partners: withSettledDecimals(read, partners), partnerItemsMax }
 }
 

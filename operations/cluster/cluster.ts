@@ -50,7 +50,6 @@ import {
   optionalVariables,
   runningVariables,
   sharedVariables,
-  valueIn,
 } from './config/variables.ts'
 import { refuseSharedDatabase } from './config/database-url.ts'
 import { refuseUnfinishedRestore } from './directory/unfinished-restore.ts'
@@ -268,7 +267,7 @@ function knownCluster(
   // Under `up`, an empty variable means that its flags decide.
   const shell = runningSupervisor(directory) === undefined ? shellEnvironment() : {}
   for (const name of optionalVariables) {
-    if (forgotten.includes(name) || valueIn(shell, name) === '') settings[name] = ''
+    if (forgotten.includes(name) || shell[name] === '') settings[name] = ''
   }
   return loadCluster(directory, settings, { fromEnvironment: addressVariables, secret })
 }
@@ -277,7 +276,7 @@ function trialSettings({ trialSettings: path }: ClusterDirectory): Record<string
   if (!existsSync(path)) return {}
   const { MARKETPLACE_NAME = '', PARTNERS = '' } = Object(readJson(path))
   const isWhole = [MARKETPLACE_NAME, PARTNERS].every((value) => typeof value === 'string')
-  if (isWhole && MARKETPLACE_NAME !== '') return { MARKETPLACE_NAME, PARTNERS }
+  if (isWhole && MARKETPLACE_NAME !== '') return { MARKETPLACE_NAME, CONSORTIUM: PARTNERS }
   throw new RefusedFile(`${path} does not have the settings that up --consortium writes.`)
 }
 
@@ -304,7 +303,7 @@ export function withSettings(cluster: Cluster, given: Environment): Cluster {
   const settings: Record<string, string> = { ...source?.settings, CURRENCY: config.currency }
   for (const name of optionalVariables) {
     const isByFlag = addressVariables.includes(name) && !source?.fromEnvironment.includes(name)
-    if (valueIn(givenTo(cluster), name) && !isByFlag) settings[name] = ''
+    if (givenTo(cluster)[name] && !isByFlag) settings[name] = ''
   }
   const fromEnvironment = source?.fromEnvironment ?? []
   const next = { given: environmentIn(directory, given), settings, fromEnvironment }
@@ -334,7 +333,6 @@ function clusterFrom(
   if (existsSync(directory.trialSettings)) {
     Object.assign(environment, withoutStripe, withoutBackups, { OPERATOR_EMAIL: '' })
   }
-  if (given.CONSORTIUM) environment.PARTNERS = given.CONSORTIUM
   for (const name of [...fromEnvironment, ...runningVariables]) {
     environment[name] = given[name] || (environment[name] ?? '')
   }

@@ -22,6 +22,7 @@ import {
 } from '../../platform/private-folder.ts'
 import { readJson, readText } from '../../platform/text-file.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
+import { fromFileKey } from './config/variables.ts'
 import { type Group, groups } from './plan.ts'
 
 /**
@@ -58,6 +59,15 @@ export type ClusterRecord = {
   /** Older versions have not recorded it. */
   readonly secretDigest?: string
   readonly processes: readonly ProcessRecord[]
+}
+
+/** The file has CONSORTIUM under the name PARTNERS, also in the list of `fromFileKey`. */
+function renamed(record: ClusterRecord, from: string, to: string): ClusterRecord {
+  const entries = Object.entries(record.environment ?? {}).map(([name, value]) => [
+    name === from ? to : name,
+    name === fromFileKey ? value.replace(from, to) : value,
+  ])
+  return { ...record, environment: Object.fromEntries(entries) }
 }
 
 /** The directory of `--data-dir`, or else of DATA_DIR. It need not exist. Throws UsageError. */
@@ -109,7 +119,7 @@ export class ClusterDirectory {
   /** See directory/member-changes.ts. */
   readonly memberChanges: string
   /**
-   * MARKETPLACE_NAME and PARTNERS (the former name of CONSORTIUM) as JSON, if
+   * MARKETPLACE_NAME, and CONSORTIUM under the key PARTNERS, as JSON, if
    * `./agora up --consortium` has made this marketplace.
    */
   readonly trialSettings: string
@@ -195,7 +205,7 @@ export class ClusterDirectory {
     const { version: found = 1, ...record } = stored
     // The cluster.json of another program may have a version, too.
     if ('supervisorPid' in record) refuseNewer(this.#record, { found, known: directoryVersion })
-    return isWellFormed(record) ? record : undefined
+    return isWellFormed(record) ? renamed(record, 'PARTNERS', 'CONSORTIUM') : undefined
   }
 
   /** The settings of the cluster that was started last. */
@@ -211,7 +221,7 @@ export class ClusterDirectory {
   }
 
   writeRecord(record: ClusterRecord): void {
-    const stored = { version: directoryVersion, ...record }
+    const stored = { version: directoryVersion, ...renamed(record, 'CONSORTIUM', 'PARTNERS') }
     writeFileAtomically(this.#record, `${JSON.stringify(stored, undefined, 2)}\n`)
   }
 

@@ -7,9 +7,9 @@ import type { PortalClientOptions } from '../../portals/client.ts'
 import { loadConfigOrExit, processEnvironment } from '../../platform/config.ts'
 import { currencyConfig } from '../../platform/currency-config.ts'
 import { ConfigError, ConfigReader, type Environment } from '../../platform/config-reader.ts'
-import { nameInUse } from '../../platform/former-names.ts'
 import { hidden, mayShow } from '../../platform/secrets/hide.ts'
 import { expandHome } from '../../platform/settings/env-file.ts'
+import { goneProblems } from '../../platform/settings/gone.ts'
 import { readText } from '../../platform/text-file.ts'
 import type { Role, ServerAddresses } from '../../roles/cli/context.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
@@ -111,12 +111,10 @@ export function findPortals(flags: ServerFlags): PortalClientOptions {
 
 /** Throws UsageError. */
 function portalKey(environment: Environment): string | undefined {
-  const { PORTAL_KEY, PARTNER_KEY } = environment
-  const read = new ConfigReader({ PORTAL_KEY, PARTNER_KEY })
-  const variable = nameInUse(read, 'PORTAL_KEY')
-  if (read.problems().length > 0) throw new UsageError(new ConfigError(read.problems()).message)
-  const key = environment[variable] || undefined
-  if (key && !/^[\x21-\x7e]+$/.test(key)) throw new UsageError(`${variable} is not a key.`)
+  const problems = goneProblems(environment)
+  if (problems.length > 0) throw new UsageError(new ConfigError(problems).message)
+  const key = environment.PORTAL_KEY || undefined
+  if (key && !/^[\x21-\x7e]+$/.test(key)) throw new UsageError('PORTAL_KEY is not a key.')
   return key
 }
 

@@ -34,14 +34,14 @@ describe('the settings of a backup', () => {
     expect(added).toEqual({ COMMISSION_PERCENT: '5' })
   })
 
-  it('give way to .env, also under a former name, and no secret is shown', async () => {
+  it('give way to .env, and no secret is shown', async () => {
     const old = {
       COMMISSION_PERCENT: '5',
       SMTP_URL: 'smtp://a:old@mail',
       PORTAL_KEYS: 'old',
       MAIL_FROM: 'a@b.example',
     }
-    const file = { COMMISSION_PERCENT: '0', SMTP_URL: '', PARTNER_KEYS: 'new' }
+    const file = { COMMISSION_PERCENT: '0', SMTP_URL: '', PORTAL_KEYS: 'new' }
     expect(await plan(old, { file })).toEqual({
       added: { MAIL_FROM: 'a@b.example' },
       files: {},

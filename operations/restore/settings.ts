@@ -13,7 +13,6 @@ import { hostOf, parseHostPort } from '../../common/host-port.ts'
 import { standardDecimals } from '../../common/money.ts'
 import { writeFileAtomically } from '../../platform/atomic-file.ts'
 import type { Environment } from '../../platform/config-reader.ts'
-import { otherName } from '../../platform/former-names.ts'
 import { makePrivateFolder } from '../../platform/private-folder.ts'
 import { mayShow } from '../../platform/secrets/hide.ts'
 import { namesFile } from '../../platform/settings/env-file.ts'
@@ -87,9 +86,9 @@ export async function planSettings(
   const kept = Object.entries(old).filter(([name]) => !isLeftOut(name))
   // The next start may be in another shell, or a service.
   const fromShell = Object.entries(shell).filter(([name]) => name in old || isOfStore(name))
-  const isInFile = (name: string): boolean =>
-    name in local.file || (otherName(name) ?? name) in local.file
-  const added = Object.fromEntries([...kept, ...fromShell].filter(([name]) => !isInFile(name)))
+  const added = Object.fromEntries(
+    [...kept, ...fromShell].filter(([name]) => !(name in local.file)),
+  )
   const files: Record<string, string> = {}
   for (const [name, path] of Object.entries(added).filter(
     ([one]) => namesFile(one) && !(one in shell),
@@ -104,7 +103,7 @@ export async function planSettings(
     changes.push(`${name} names the copy ${copy}, instead of ${path}.`)
   }
   for (const [name, before] of Object.entries(old)) {
-    const now = here[name] ?? (isInFile(name) ? '' : before)
+    const now = here[name] ?? (name in local.file ? '' : before)
     if (now !== before) changes.push(aboutOwnValue(name, now, before))
   }
   return { added, files, changes }

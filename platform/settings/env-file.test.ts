@@ -42,7 +42,7 @@ describe('is read without a word', () => {
     ['CATEGORY_NAMES="1=C# Books"', { CATEGORY_NAMES: '1=C# Books' }],
     ["CLUSTER_SECRET='a$b\\n'", { CLUSTER_SECRET: 'a$b\\n' }],
     ['CONSORTIUM="a,\nb\\n"\nPRODUCT_DBS_8=c', { CONSORTIUM: 'a,\nb\n', PRODUCT_DBS_8: 'c' }],
-    ['PARTNER_KEYS=a\nNODE_OPTIONS=b', { PARTNER_KEYS: 'a', NODE_OPTIONS: 'b' }],
+    ['PORTAL_KEYS=a\nNODE_OPTIONS=b', { PORTAL_KEYS: 'a', NODE_OPTIONS: 'b' }],
     ['OTEL_BLRP_SCHEDULE_DELAY=1', { OTEL_BLRP_SCHEDULE_DELAY: '1' }],
   ])('%j', (content, values) => {
     const { environment, said } = read(content)

@@ -4,10 +4,10 @@ import { homedir } from 'node:os'
 import { dirname, resolve } from 'node:path'
 import { assetPath, isPackage } from '../assets.ts'
 import type { Environment } from '../config-reader.ts'
-import { otherName } from '../former-names.ts'
 import { whyForeign } from '../private-folder.ts'
 import { readText } from '../text-file.ts'
 import { type Assignment, parseSettings, type SettingsText, valuesOf } from './assignments.ts'
+import { renameGone } from './gone.ts'
 import { nearest, permanentVariables, variableNames } from './names.ts'
 import { misspelt, placeOf, problemsIn, type SettingsProblem } from './problems.ts'
 
@@ -84,16 +84,9 @@ export function addValues(
   environment: Record<string, string | undefined>,
   settings: Readonly<Record<string, string>>,
 ): void {
-  for (const [name, value] of Object.entries(settings)) {
-    // The environment comes before the file, also under the other name of a variable.
-    const other = otherName(name)
-    if (other !== undefined && !(other in settings) && (environment[other] ?? value) !== value) {
-      // A supervisor that knows only one name passes on what it reads in the file under the other.
-      if (environment[name] === value) delete environment[name]
-      continue
-    }
-    environment[name] ??= value
-  }
+  // A supervisor of 0.5.0 passes CONSORTIUM on as PARTNERS, and other variables as they were set.
+  if (environment[completeMark]) renameGone(environment)
+  for (const [name, value] of Object.entries(settings)) environment[name] ??= value
   for (const name of Object.keys(environment)) {
     if (pathVariables.test(name)) environment[name] = expandHome(environment[name] ?? '')
   }

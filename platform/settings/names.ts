@@ -13,7 +13,7 @@ export const permanentVariables: readonly string[] = [
 
 let names: ReadonlySet<string> | undefined
 
-/** With former and numbered names. A test keeps .env.example complete. */
+/** With numbered names. A test keeps .env.example complete. */
 export function variableNames(): ReadonlySet<string> {
   names ??= new Set([
     ...(readText(assetPath('.env.example')).match(/(?<=^#)[A-Z][A-Z0-9_]*(?==)/gm) ?? []),

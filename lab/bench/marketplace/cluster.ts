@@ -17,7 +17,6 @@ import { readStatus } from '../../../operations/cluster/status/status.ts'
 import { packageRoot } from '../../../platform/assets.ts'
 import { loadConfig, processEnvironment } from '../../../platform/config.ts'
 import type { Environment } from '../../../platform/config-reader.ts'
-import { otherName } from '../../../platform/former-names.ts'
 import { dropDatabase } from '../../../platform/postgres/primary.ts'
 import { sendSignal } from '../../../platform/postgres/processes.ts'
 import { withDatabase } from '../../../platform/postgres/url.ts'
@@ -91,9 +90,6 @@ export class NewCluster {
     // Each build has its own compiled code, and `npm start` must find the right Node.js.
     const { NODE_COMPILE_CACHE: _, ...inherited } = processEnvironment()
     const PATH = `${dirname(setup.node)}${delimiter}${inherited.PATH}`
-    // The user may have set one of our variables under its former name.
-    const formerNames = Object.keys(setup.settings).flatMap((name) => otherName(name) ?? [])
-    const unset = Object.fromEntries(formerNames.map((name) => [name, '']))
     // These belong to a real marketplace.
     const unused = {
       OFFICE_SERVERS: '',
@@ -104,7 +100,7 @@ export class NewCluster {
       ...withoutBackups,
       OPERATOR_EMAIL: '',
     }
-    const given = { ...inherited, PATH, ...generousLimits, ...unused, ...unset, ...setup.settings }
+    const given = { ...inherited, PATH, ...generousLimits, ...unused, ...setup.settings }
     this.#setup = setup
     this.#signal = signal
     this.#databaseUrl = ownDatabase(given, basename(this.#directory.path))

@@ -2,8 +2,8 @@
 import { z } from 'zod'
 import { SLOTS } from '../../../common/product-groups.ts'
 import type { Environment } from '../../../platform/config-reader.ts'
-import { otherName } from '../../../platform/former-names.ts'
 import { namesFile, settingsIn } from '../../../platform/settings/env-file.ts'
+import { renameGone } from '../../../platform/settings/gone.ts'
 import { variableNames } from '../../../platform/settings/names.ts'
 import { readText } from '../../../platform/text-file.ts'
 import { type Cluster, givenTo } from '../../cluster/cluster.ts'
@@ -51,7 +51,7 @@ const leftBehind = [
 export function portableSettings(environment: Environment): Record<string, string> {
   const portable = Object.entries(environment).flatMap(([name, value]) =>
     value?.trim() && variableNames().has(name) && !leftBehind.includes(name)
-      ? [[name.startsWith('PARTNER') ? (otherName(name) ?? name) : name, value] as const]
+      ? [[name, value] as const]
       : [],
   )
   return Object.fromEntries(portable)
@@ -89,7 +89,7 @@ function givenToSupervisors({ directory }: Cluster): Environment {
     const found = surroundingsOf(runningSupervisor(part) ?? 0)
     return found === undefined ? [] : Object.entries(settingsIn(found.folder, found.environment))
   })
-  return portableSettings(Object.fromEntries(all))
+  return portableSettings(renameGone(Object.fromEntries(all)))
 }
 
 function filesNamedBy(settings: Readonly<Record<string, string>>): Record<string, string> {

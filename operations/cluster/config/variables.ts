@@ -16,11 +16,8 @@ export const addressVariables: readonly string[] = [
 
 export const engineVariables = ['CUSTOMERS_ENGINE', 'PRODUCTS_ENGINE'] as const
 
-/**
- * Other terminals must use the same as the processes. CONSORTIUM is stored and passed on under its
- * former name, which every release reads.
- */
-export const sharedVariables = [...engineVariables, 'CURRENCY', 'MARKETPLACE_NAME', 'PARTNERS']
+/** Other terminals must use the same as the processes. */
+export const sharedVariables = [...engineVariables, 'CURRENCY', 'MARKETPLACE_NAME', 'CONSORTIUM']
 
 /**
  * `./agora settings` changes the categories that the servers have, and `status` must know whether
@@ -29,19 +26,19 @@ export const sharedVariables = [...engineVariables, 'CURRENCY', 'MARKETPLACE_NAM
 export const runningVariables = [...sharedVariables, 'CATEGORY_NAMES', 'LISTEN_ADDRESS']
 
 /** A marketplace can give these up, so the record of an earlier start must not bring them back. */
-export const optionalVariables = ['MARKETPLACE_NAME', 'PARTNERS', 'ADMIN_PORTALS', 'ORDER_PORTALS']
+export const optionalVariables = [
+  'MARKETPLACE_NAME',
+  'CONSORTIUM',
+  'ADMIN_PORTALS',
+  'ORDER_PORTALS',
+]
 
 /** In the record of a start, it lists those of them that were set in `.env`. */
 export const fromFileKey = 'FROM_ENV_FILE'
 
-/** The value of a recorded variable, also under its present name. */
-export function valueIn(environment: Environment, name: string): string | undefined {
-  return (name === 'PARTNERS' ? environment.CONSORTIUM : undefined) ?? environment[name]
-}
-
 /** For the record of a start. `given` is its environment, completed by `.env`. */
 export function noteOfFile(given: Environment): Record<string, string> {
   const shell = shellEnvironment()
-  const names = optionalVariables.filter((name) => valueIn(given, name) && !valueIn(shell, name))
+  const names = optionalVariables.filter((name) => given[name] && !shell[name])
   return names.length === 0 ? {} : { [fromFileKey]: names.join(',') }
 }

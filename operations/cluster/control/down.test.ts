@@ -65,7 +65,7 @@ describe('down --purge', () => {
 
   it.each([
     ['a restore of this marketplace needs it', {}],
-    ['your partners trust its key', { PARTNERS: 'nord https://nord.example KEY 10' }],
+    ['your partners trust its key', { CONSORTIUM: 'nord https://nord.example KEY 10' }],
     ['your databases need it', { PRODUCTS_ENGINE: 'postgres' }],
   ])('keeps the secret, also the next time, if %s', async (reason, environment) => {
     const directory = new ClusterDirectory(folder)

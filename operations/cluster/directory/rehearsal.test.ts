@@ -14,7 +14,7 @@ const real = {
   DATABASE_URL: 'postgres://real.example/agora',
   SMTP_URL: 'smtp://real.example',
   MAIL_FROM: 'shop@real.example',
-  PARTNERS: `nord https://real.example ${'A'.repeat(43)} 10`,
+  CONSORTIUM: `nord https://real.example ${'A'.repeat(43)} 10`,
   OTEL_EXPORTER_OTLP_ENDPOINT: 'https://real.example',
   BACKUP_DIR: '/real',
   PRODUCT_GROUPS: '3',

@@ -65,7 +65,7 @@ const bare = [
 const secretVariables = [
   ...['CLUSTER_SECRET', 'CLUSTER_SECRET_CHANGED', 'PAYMENT_API_KEY', 'PAYMENT_URL', 'TLS_KEY'],
   ...['DATABASE_URL', 'MQTT_URL', 'SMTP_URL', 'WEBHOOK_URLS', 'WEBHOOK_SECRET'],
-  ...['PORTAL_KEYS', 'PARTNER_KEYS', 'FEED_KEYS', 'PICTURES_S3_URL'],
+  ...['PORTAL_KEYS', 'FEED_KEYS', 'PICTURES_S3_URL'],
   ...['ENDPOINT', 'HEADERS', 'CLIENT_KEY'].flatMap((option) => [
     `OTEL_EXPORTER_OTLP_${option}`,
     `OTEL_EXPORTER_OTLP_TRACES_${option}`,

@@ -35,9 +35,9 @@ export function keepSecret(directory: ClusterDirectory, need: Need = secretNeeds
 /** Who needs the secret when the data is gone. Undefined: nobody, as far as is known here. */
 export function whoNeedsSecret(directory: ClusterDirectory): Need | undefined {
   if (!existsSync(join(directory.path, 'cluster-secret'))) return undefined
-  const { PARTNERS, CUSTOMERS_ENGINE, PRODUCTS_ENGINE } = directory.recordedEnvironment()
+  const { CONSORTIUM, CUSTOMERS_ENGINE, PRODUCTS_ENGINE } = directory.recordedEnvironment()
   // The partners of `up --consortium` are deleted with it.
-  if (PARTNERS && !existsSync(directory.trialSettings)) return secretNeeds.partners
+  if (CONSORTIUM && !existsSync(directory.trialSettings)) return secretNeeds.partners
   if ([CUSTOMERS_ENGINE, PRODUCTS_ENGINE].includes('postgres')) return secretNeeds.databases
   if (!existsSync(notePath(directory))) return undefined
   // The notes of 0.2.0 name no reason.

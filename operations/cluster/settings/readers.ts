@@ -40,7 +40,7 @@ const everythingOn: Environment = {
 }
 
 /** Only commands read these, or they matter only at the moment of a start. */
-const ofNoProcess = ['CHROMIUM', 'PORTAL_KEY', 'PARTNER_KEY', 'CLUSTER_SECRET_CHANGED']
+const ofNoProcess = ['CHROMIUM', 'PORTAL_KEY', 'CLUSTER_SECRET_CHANGED']
 
 let readers: ReadonlyMap<string, ReadonlySet<string>> | undefined
 

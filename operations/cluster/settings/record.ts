@@ -8,8 +8,8 @@ import { join } from 'node:path'
 import { refuseNewer } from '../../../common/newer-data.ts'
 import { writeFileAtomically } from '../../../platform/atomic-file.ts'
 import type { Environment } from '../../../platform/config-reader.ts'
-import { otherName } from '../../../platform/former-names.ts'
 import { makePrivateFolder, refuseForeign } from '../../../platform/private-folder.ts'
+import { renameGone } from '../../../platform/settings/gone.ts'
 import { readJson } from '../../../platform/text-file.ts'
 import type { ClusterDirectory } from '../directory.ts'
 
@@ -61,7 +61,8 @@ export function readSettingsRecord(part: ClusterDirectory): SettingsRecord | und
   }
   refuseNewer(path, { found: stored.version, known: version })
   const isOwn = stored.supervisorIdentity === part.readRecord()?.supervisorIdentity
-  return isOwn && stored.version === version ? stored : undefined
+  if (!isOwn || stored.version !== version) return undefined
+  return { ...stored, shell: renameGone({ ...stored.shell }) }
 }
 
 /** A blank value means the same as none, and has no digest. */
@@ -77,7 +78,7 @@ export function digestsOf(salt: string, values: Environment): Digests {
 
 /** The digest of the value that counts instead of the file's. Undefined: the file decides. */
 export function overrideOf({ shell, flags }: SettingsRecord, variable: string): string | undefined {
-  return flags[variable] ?? shell[variable] ?? shell[otherName(variable) ?? variable]
+  return flags[variable] ?? shell[variable]
 }
 
 /** The variables that were changed, added or removed, in alphabetical order. */

@@ -47,7 +47,7 @@ export function otherSettings(
       const value = environment[name]?.trim()
       // A command takes these from the cluster, unless it has them itself.
       if (name in inUse) return !!value && value !== inUse[name]
-      if (!value && ['CONSORTIUM', 'CURRENCY_DECIMALS'].includes(name)) return false
+      if (!value && name === 'CURRENCY_DECIMALS') return false
       return digestOf(record.salt, value) !== (overrideOf(record, name) ?? had[name] ?? '')
     }
     const names = [...variableNames()].sort()

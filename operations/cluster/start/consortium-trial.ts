@@ -117,21 +117,19 @@ function asPartner({ name, cluster: { config } }: Marketplace): Partner {
 function start(own: Marketplace, all: readonly Marketplace[]) {
   const { name, cluster, flags } = own
   const others = all.filter((one) => one !== own)
-  const settings = {
-    MARKETPLACE_NAME: name,
-    PARTNERS: others.map(asPartner).map(formatPartner).join(','),
-  }
+  const partners = others.map(asPartner).map(formatPartner).join(',')
+  const stored = { MARKETPLACE_NAME: name, PARTNERS: partners }
   cluster.directory.create()
-  writeFileAtomically(cluster.directory.trialSettings, JSON.stringify(settings))
+  writeFileAtomically(cluster.directory.trialSettings, JSON.stringify(stored))
   const child = spawn(
     process.execPath,
     [assetPath('dist/launcher/main.js'), 'up', '--json', ...flags],
     {
-      // Under both names, in case the user has set one for a marketplace of their own.
+      // The user may have set these for a marketplace of their own.
       env: {
         ...shellEnvironment(),
-        ...settings,
-        CONSORTIUM: settings.PARTNERS,
+        MARKETPLACE_NAME: name,
+        CONSORTIUM: partners,
         OFFICE_SERVERS: '',
       },
       stdio: ['ignore', 'pipe', 'pipe'],

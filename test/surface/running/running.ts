@@ -34,7 +34,7 @@ function settingsOf(name: Name, folder: string): Record<string, string> {
   const urls = [`http://127.0.0.1:${ports[other] + 20}`]
   return {
     MARKETPLACE_NAME: name,
-    PARTNERS: formatPartner({ ...identityOf(other, secret), urls, unitsMax: 9 }),
+    CONSORTIUM: formatPartner({ ...identityOf(other, secret), urls, unitsMax: 9 }),
     SCREENING_RULES: join(folder, 'screening.yaml'),
     ARGON2_MEMORY_KIB: '1024',
     GROUP_CHECK_INTERVAL_MS: '20000',

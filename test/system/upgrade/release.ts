@@ -151,7 +151,7 @@ export function asPartnerOf(own: Marketplace, other: Marketplace): ClusterOption
     basePort: own.basePort,
     environment: {
       MARKETPLACE_NAME: own.name,
-      PARTNERS: formatPartner({ name, urls, publicKey, unitsMax: 100 }),
+      CONSORTIUM: formatPartner({ name, urls, publicKey, unitsMax: 100 }),
     },
     prepare: async (dataDir) =>
       writeFileSync(join(dataDir, 'cluster-secret'), own.secret, { mode: 0o600 }),

@@ -21,7 +21,7 @@ function optionsOf(own: Marketplace, other: Marketplace): ClusterOptions {
   const options = asPartnerOf(own, other)
   const environment = {
     ...options.environment,
-    PARTNER_ITEMS_MAX: String(copiesMax),
+    CONSORTIUM_ITEMS_MAX: String(copiesMax),
     ...loginSettings,
     ...patientWith('hold', 'partnerSilence'),
   }
