@@ -28,9 +28,11 @@ export function addPromptCommands(program: Command): void {
     "open the prompt of a store's till, or run one of its commands",
     runTill,
   )
-  const aboutPortal = 'open a prompt for the portals, or run one of its commands'
-  handOver(program.command('portal'), aboutPortal, runPortal)
-  handOver(program.command('partner', { hidden: true }), aboutPortal, runPortal)
+  handOver(
+    program.command('portal'),
+    'open a prompt for the portals, or run one of its commands',
+    runPortal,
+  )
 }
 
 const runTill: Run = async (words) => {

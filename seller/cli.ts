@@ -22,7 +22,7 @@ import { addStockCommands } from './cli/items/stock.ts'
 import { addBalanceCommand } from './cli/money/balance.ts'
 import { addBankCommand, addLegalCommand } from './cli/money/details.ts'
 import { addLedgerCommands, printEntries, printPayouts } from './cli/money/lists.ts'
-import { addOrdersCommand, addReady } from './cli/orders.ts'
+import { addSellersOrders } from './cli/orders.ts'
 import { addRefundCommand, addSalesCommands, printSales } from './cli/sales.ts'
 import { addShippingCommand } from './cli/shipping.ts'
 import { addShopCommand } from './cli/shop.ts'
@@ -64,7 +64,7 @@ function addCommands(program: Command, context: () => Context): void {
   program.commandsGroup('Pictures:')
   addPictureCommands(program, context)
   program.commandsGroup('Orders:')
-  addReady(addOrdersCommand(program, inSession(context)), inSession(context))
+  addSellersOrders(program, inSession(context))
   addShippingCommand(program, context)
   program.commandsGroup('Money:')
   addBalanceCommand(program, context)

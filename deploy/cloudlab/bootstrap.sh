@@ -157,7 +157,7 @@ if [ \"\$(stat -L -c %U '$DATA_DIR' 2>/dev/null)\" = $service_user ]; then
     $service_user:*) export NODE_COMPILE_CACHE='$service_home/compiled' ;;
     *:backup | *:backup-key | *:restore | *:balances | *:payouts | *:operators) as_operator=yes ;;
     *:screening | *:settings) as_operator=yes ;;
-    *:buyer | *:seller | *:till | *:portal | *:partner | *:start-clients) as_operator=yes ;;
+    *:buyer | *:seller | *:till | *:portal | *:start-clients) as_operator=yes ;;
     root:*) exec /sbin/runuser -u $service_user -- '$home/agora' \"\$@\" ;;
     *) exec sudo -E -H -u $service_user '$home/agora' \"\$@\" ;;
   esac

@@ -9,12 +9,10 @@
 . "$(dirname "$0")/machines.sh"
 
 groups='customers products seller buyer payment portals'
-[[ " $groups partners " = *" ${1:-payment} "* ]] || fail "There is no group $1. The groups are: $groups"
+[[ " $groups " = *" ${1:-payment} "* ]] || fail "There is no group $1. The groups are: $groups"
 for group in ${1:-$groups}; do
-  # The machines may run a release that knows the portals only by their former name.
-  group=${group/portals/partners}
   while read -r login processes; do
-    if grep -Eqw "${group/partners/portal}[2-8]?" <<<"$processes"; then
+    if grep -Eqw "${group/portals/portal}[2-8]?" <<<"$processes"; then
       on "$login" "$home/agora restart --rolling $group" </dev/null
     fi
   done <<<"$machines"

@@ -13,9 +13,6 @@ import { SeenIds } from '../../roles/cli/seen-ids.ts'
 // Scripts that were saved from earlier releases pass the commands of their time instead of `-`.
 const words = process.argv.slice(3)
 const partial = words.pop() ?? ''
-// Former names are not offered, but what follows them is completed.
-if (words[0] === 'partner') words[0] = 'portal'
-if (words[0] === 'partners') words[0] = 'consortium'
 /** See all-commands.ts. */
 const root: CommandNode = JSON.parse(
   readFileSync(join(import.meta.dirname, 'commands.json'), 'utf8'),

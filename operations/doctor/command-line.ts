@@ -14,11 +14,9 @@ export function addDoctorCommand(program: Command): void {
     .addHelpText('after', '\nExit code: 0, or 1 if there are errors.')
     .action(async ({ dataDir, json }) => {
       const { checkAll } = await import('./doctor.ts')
-      const { doctorExitCode, findingsAsJson, formatFindings } = await import(
-        '../cluster/preflight/finding.ts'
-      )
+      const { doctorExitCode, formatFindings } = await import('../cluster/preflight/finding.ts')
       const findings = await checkAll(plannedCluster(dataDir))
-      const text = json === true ? findingsAsJson(findings) : formatFindings(findings)
+      const text = json === true ? JSON.stringify(findings) : formatFindings(findings)
       write('stdout', `${text}\n`)
       process.exitCode = doctorExitCode(findings)
     })

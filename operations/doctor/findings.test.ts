@@ -16,14 +16,7 @@ import { checkCertificates, checkPems } from './certificates.ts'
 import { checkClocks, checkPorts, checkProcesses } from './cluster.ts'
 import { describePaths, type Path } from './connections.ts'
 import { checkDataDirectory, checkSecrets, checkSpace, checkSync } from './data-directory.ts'
-import {
-  doctorExitCode,
-  error,
-  findingsAsJson,
-  formatFindings,
-  ok,
-  warning,
-} from '../cluster/preflight/finding.ts'
+import { doctorExitCode, error, formatFindings, ok, warning } from '../cluster/preflight/finding.ts'
 import { checkMemory, checkNode, checkOpenFiles, checkReceiveBuffers } from './machine.ts'
 import { needs, program } from '../../platform/testing/needs.ts'
 
@@ -240,18 +233,9 @@ it('prints what to do, and fails only if there are errors', () => {
   expect(doctorExitCode([error('c', 'broken', 'mend it')])).toBe(1)
 })
 
-it('the JSON also has each finding as a verdict, and what was seen', () => {
-  const findings = [ok('a', 'fine'), warning('b', 'so-so', 'do this'), error('c', 'broken', 'mend')]
-  expect(JSON.parse(findingsAsJson(findings))).toEqual([
-    { ...findings[0], verdict: 'well', seen: 'fine' },
-    { ...findings[1], verdict: 'warning', seen: 'so-so' },
-    { ...findings[2], verdict: 'wrong', seen: 'broken' },
-  ])
-})
-
 it('a server that is not ready shows its failed checks, and its whole answer in JSON', () => {
   const found = 'not ready, answers 503: {"checks":{"ledger":{"ready":false,"detail":"EIO"}}}'
   const findings = [error('payment', found, 'see its log')]
   expect(formatFindings(findings)).toContain('payment  not ready, ledger: EIO\n')
-  expect(JSON.parse(findingsAsJson(findings))).toMatchObject([{ found }])
+  expect(findings).toMatchObject([{ found }])
 })

@@ -24,7 +24,7 @@ type Flags = ServerFlags & { readonly json?: true }
 
 const definition = {
   role: 'portal',
-  description: 'Commands for the portals. The former name, ./agora partner, still works.',
+  description: 'Commands for the portals.',
   addCommands,
   flags: () => [
     new Option('--server <address>', 'a portal as host:port, or several with commas between them'),

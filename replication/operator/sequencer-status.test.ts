@@ -33,15 +33,6 @@ describe('the status of the customers group', () => {
     expect(view.members[3]).toMatchObject({ appliedUpTo: 31, deliveredUpTo: 31, stableUpTo: 31 })
   })
 
-  it('also gives the condition of each member as its standing', () => {
-    const conditions = ['intact', 'lagging', 'empty', 'recovering', 'leaving']
-    const { members } = viewOf(
-      ...conditions.map((condition, id) => customersAnswer({ ...operational(id), condition })),
-    )
-    const standings = members.map(({ standing }) => standing)
-    expect(standings).toEqual(['whole', 'behind', 'blank', 'recovering', 'leaving'])
-  })
-
   it('describes each member only by its own report', () => {
     const view = viewOf(
       customersAnswer(operational(0, { unheard: { 2: 9_000 }, damped: [2] })),

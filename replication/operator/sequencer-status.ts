@@ -5,7 +5,6 @@
 import { formatHostPort, type Member } from '../../common/host-port.ts'
 import { type MemberId, quorumOf } from '../../common/member.ts'
 import type { Halt } from '../replicated-log.ts'
-import { standings } from '../sequencer/wire/message.ts'
 import { isSameAddress, latestReport, presentSeats, type Seat } from './present-members.ts'
 import type { MemberRole } from './raft-status.ts'
 import { describeTransfer, type MemberAnswer, type MemberReport, ownAnswer } from './report.ts'
@@ -58,8 +57,6 @@ export type SequencerMemberStatus = {
   readonly problem: string
   readonly state: Details['state']
   readonly condition: Details['condition']
-  /** An alias of `condition`. */
-  readonly standing: string | undefined
   readonly view: string | undefined
   readonly promised: string | undefined
   readonly installed: string | undefined
@@ -177,7 +174,6 @@ function memberStatus(
     problem,
     state: details?.state,
     condition: details?.condition,
-    standing: details?.condition && standings[details.condition],
     view: details?.viewId,
     promised: details?.promised,
     installed: details?.installed,

@@ -6,7 +6,6 @@ import { conditionOf } from './membership/joins.ts'
 import type { Node } from './node.ts'
 import { soleSender } from './ordering/sole-sender.ts'
 import { incarnationIn, sequencerOf, step, viewIdText } from './view.ts'
-import { standings } from './wire/message.ts'
 import type { Seat } from './configuration.ts'
 import { whyOutside } from './epochs/seats.ts'
 
@@ -26,7 +25,6 @@ export function describe(node: Node): CoreStatus {
     outside: node.role === 'outside' ? whyOutside(node) : null,
     lacksMajority: lacksMajority(node),
     condition: conditionOf(node),
-    standing: standings[conditionOf(node)],
     viewId: view && viewIdText(view.id),
     viewMembers: view?.members.map(({ id }) => id),
     nextGlobalSequence: next,
@@ -86,7 +84,6 @@ function memberOf(node: Node, { id, role }: Seat): CoreStatus['members'][number]
       receivedUpTo: metadata?.receivedUpTo ?? record?.receivedUpTo,
       deliveredUpTo: metadata?.deliveredUpTo,
       condition: record?.condition,
-      standing: record && standings[record.condition],
       ...(damping.isDamped(id, now) ? { damped: true } : {}),
     },
   }

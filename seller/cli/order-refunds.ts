@@ -1,5 +1,5 @@
 /** The commands below `orders` that refund a part of an order, or try a refund again. */
-import type { Command, CommandOptions } from 'commander'
+import type { Command } from 'commander'
 import { impliedDecimals, type Money } from '../../common/money.ts'
 import type { OrderBody } from '../../roles/api/orders.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
@@ -28,8 +28,7 @@ import {
 import { say } from '../../roles/cli/output.ts'
 import type { SellerClient } from '../api.ts'
 
-export type Refunder = OrderClient &
-  Pick<SellerClient, 'decideReturn' | 'refundOrder' | 'repeatRefunds'>
+export type Refunder = OrderClient & Pick<SellerClient, 'decideReturn' | 'repeatRefunds'>
 
 /** Reads a typed amount in the currency of the order. Throws UsageError. */
 export function moneyIn(
@@ -44,9 +43,9 @@ export function moneyIn(
   )
 }
 
-export function addRefund(orders: Command, run: WithOrders<Refunder>, shown: CommandOptions): void {
+export function addRefund(orders: Command, run: WithOrders<SellerClient>): void {
   const command = orders
-    .command('refund', shown)
+    .command('refund')
     .argument(...orderOperand)
     .description(
       'refund units of an order, shipping, or an amount; an item may be named by its SKU',

@@ -39,16 +39,20 @@ export type Shipper = Refunder &
     me(): Promise<{ readonly name: string }>
   }
 
-const refundExamples: readonly string[] = [
-  "orders refund 12 --amount 3 --reason 'For the wait.'",
-  "orders refund 12 --amount 2-1=3 --reason 'For the scratch.'",
-]
+/** The operator has no pickups, and refunds with `./agora refund`. */
+export function addSellersOrders(program: Command, run: WithOrders<SellerClient>): void {
+  const orders = addOrdersCommand(program, run, [
+    "orders refund 12 --amount 3 --reason 'For the wait.'",
+    "orders refund 12 --amount 2-1=3 --reason 'For the scratch.'",
+  ])
+  addRefund(orders, run)
+  addReady(orders, run)
+}
 
-/** `hidesRefund`: the operator has `./agora refund`, and keeps `orders refund` only for scripts. */
 export function addOrdersCommand(
   program: Command,
   run: WithOrders<Shipper>,
-  { hidesRefund = false }: { readonly hidesRefund?: boolean } = {},
+  moreExamples: readonly string[] = [],
 ): Command {
   const orders = program
     .command('orders')
@@ -61,7 +65,7 @@ export function addOrdersCommand(
         'orders ship 12 --carrier USPS --tracking 94001000',
         'orders ship 12 2-1=1',
         'orders refund-return 12 --restock',
-        ...(hidesRefund ? [] : refundExamples),
+        ...moreExamples,
       ),
     )
   addListAndShow(orders, run, list)
@@ -70,7 +74,6 @@ export function addOrdersCommand(
   addCancel(orders, run, 'seller')
   addTrack(orders, run)
   addReturnAnswers(orders, run)
-  addRefund(orders, run, { hidden: hidesRefund })
   addRetry(orders, run)
   return orders
 }
@@ -206,7 +209,7 @@ function addTrack(orders: Command, run: WithOrders<Shipper>): void {
 }
 
 /** The commands about pickups. Only for sellers: the marketplace offers none. */
-export function addReady(orders: Command, run: WithOrders<SellerClient>): void {
+function addReady(orders: Command, run: WithOrders<SellerClient>): void {
   orders
     .command('ready')
     .argument(...orderOperand)

@@ -38,17 +38,7 @@ const prompts = {
 }
 
 const officeCommands = [
-  ...[
-    'screening',
-    'orders',
-    'decide',
-    'refund',
-    'tier',
-    'consortium',
-    'partners',
-    'audit',
-    'settle',
-  ],
+  ...['screening', 'orders', 'decide', 'refund', 'tier', 'consortium', 'audit', 'settle'],
   ...['items', 'accounts', 'operators', 'settings', 'overview', 'find', 'record', 'mail'],
   ...[
     'balances',

@@ -58,7 +58,7 @@ export function importTests(cluster: () => TestCluster): void {
     const bolts = Array.from({ length: 600 }, (_, n) => `Bolt ${n},77,0.20,0`)
     const table = (...lines: string[]) => ['name,category,price,quantity', ...lines].join('\n')
     const input = table('Nut,77,1,many', 'Nail,77,cheap,0', ...bolts)
-    const first = cluster().agora(['seller', 'import', '-', '--skip-other-columns'], { input })
+    const first = cluster().agora(['seller', 'import', '-'], { input })
     const stdout = '600 put up, 0 imported before, 2 with problems.\n'
     expect(first).toMatchObject({ status: 2, stdout })
     expect(first.stderr).toMatch(/-:2: quantity .*\n-:3: price /)

@@ -3,7 +3,6 @@ import { beforeAll, expect, it } from 'vitest'
 import { packageRoot } from '../../platform/assets.ts'
 import { advice, faultsOf, recorded } from '../surface/record.ts'
 import { readRunning } from '../surface/running/running.ts'
-import type { Output } from '../surface/running/shell.ts'
 
 const parts = ['json', 'metrics'] as const
 type Running = Awaited<ReturnType<typeof readRunning>>
@@ -21,24 +20,11 @@ it.each(parts)('the surface is as recorded: %s', (part) => {
 })
 
 it('the record has the keys of every command that prints JSON', () => {
-  const printsJson = /^agora ((?:seller|buyer|till|partner)(?: [a-z][\w-]*)+$|.+(?= --json$))/
+  const printsJson = /^agora ((?:seller|buyer|till|portal)(?: [a-z][\w-]*)+$|.+(?= --json$))/
   const commands = recorded('commands').flatMap((fact) => printsJson.exec(fact)?.[1] ?? [])
   expect(commands).toContain('seller stores open')
   // These print no JSON themselves, or share their code with another command.
-  const exempt =
-    /^(seller|buyer|till|partner|till page|members products\d|(bench raft|portal|consortium).*)$/
+  const exempt = /^(seller|buyer|till|portal|till page|members products\d|bench raft.*)$/
   const missing = commands.filter((name) => !exempt.test(name) && !running.json.includes(name))
   expect(missing, 'Run these in test/surface/running/tour/').toEqual([])
-})
-
-it('the aliases in the JSON have the values of their keys', () => {
-  const { status, doctor, 'members customers': group } = running.seen
-  const process = (wanted: string) => status.find(({ name }: Output) => name === wanted)
-  const intact = { condition: 'intact', standing: 'whole' }
-  expect(process('customers-0').replication.protocolDetails).toMatchObject(intact)
-  expect(group.members[0]).toMatchObject(intact)
-  const fatal = 'the disk is on fire'
-  expect(process('customers-2')).toMatchObject({ lastError: fatal, lastWords: fatal })
-  const fine = doctor.find(({ level }: Output) => level === 'ok')
-  expect(fine).toMatchObject({ verdict: 'well', seen: fine.found })
 })

@@ -12,23 +12,15 @@ function parseMonth(text: string): string {
   return text
 }
 
-export function addConsortiumCommands(program: Command): void {
-  define(program.command('consortium'), 'CONSORTIUM (PARTNERS up to Agora 0.2)').addHelpText(
-    'after',
-    'Its former name, ./agora partners, still works.',
-  )
-  define(program.command('partners', { hidden: true }), 'PARTNERS')
-}
-
 const withFlags = (command: Command): Command =>
   command.addOption(dataDirOption()).option('--json', 'print the result as JSON')
 
 const sameDecimals = 'it runs 0.2.0, and its prices have the same decimals as ours'
 
-function defineJoining(add: (name: string, description: string) => Command, variable: string) {
+function defineJoining(add: (name: string, description: string) => Command): void {
   add('key', 'print the line with which a partner adds this marketplace')
     .option('--name <name>', 'first choose the name by which partners know it, such as sud')
-    .action(async (flags) => (await joining()).key(flags, variable))
+    .action(async (flags) => (await joining()).key(flags))
   // One key in 64 begins with a hyphen, and must not be taken for a flag.
   add('add <line...>', 'add a partner, with the line that its ./agora consortium key prints')
     .allowUnknownOption()
@@ -56,8 +48,8 @@ function defineJoining(add: (name: string, description: string) => Command, vari
   )
 }
 
-/** `variable`: what `key` calls the setting of the partner, which may run an older release. */
-function define(consortium: Command, variable: string): Command {
+export function addConsortiumCommands(program: Command): void {
+  const consortium = program.command('consortium')
   withFlags(consortium)
     .description('show the marketplaces that trade with this one; see docs/operating/consortium.md')
     .enablePositionalOptions()
@@ -72,7 +64,7 @@ function define(consortium: Command, variable: string): Command {
         (command) => void Object.assign(command.opts(), consortium.opts(), { ...command.opts() }),
       )
 
-  defineJoining(add, variable)
+  defineJoining(add)
   add('statement <partner>', 'show what each owes the other, and compare the lists of both sides')
     .addOption(
       new Option('--month <month>', 'in UTC, such as 2026-12')
@@ -110,5 +102,4 @@ function define(consortium: Command, variable: string): Command {
   ).action(async (flags) =>
     (await import('../serve.ts')).consortiumPage({ ...consortium.opts(), ...flags }),
   )
-  return consortium
 }

@@ -14,8 +14,7 @@ import { atHome, type Flags, print } from './commands.ts'
 
 type ChangeFlags = Flags & Omit<joining.PartnerChange, 'urls'> & { readonly url?: string[] }
 
-/** `variable`: where a partner puts the line that does not add it by command. */
-export async function key(flags: Flags & { readonly name?: string }, variable: string) {
+export async function key(flags: Flags & { readonly name?: string }): Promise<void> {
   const cluster = operatorCluster(flags.dataDir)
   const { marketplaceName } = cluster.config
   const show = (name: string): number => {
@@ -25,7 +24,7 @@ export async function key(flags: Flags & { readonly name?: string }, variable: s
         'These addresses work only on this machine. For others, see docs/operating/several-machines.md.',
       )
     }
-    say(`Give this line to your partner, for its ${variable}. It has no secret.
+    say(`Give this line to your partner, for its CONSORTIUM. It has no secret.
 A running marketplace takes it with ./agora consortium add LINE, and must reach these addresses.
 The number is how many of its units you may hold at a time. It can choose another one.`)
     print(flags, entry, formatPartner(entry))

@@ -96,21 +96,6 @@ function addDecisions(program: Command): void {
       'refund this instead of the price. The buyer keeps the units, so --restock is refused',
     )
   verdictOn('decline-return', 'declined', 'decline a return for good')
-  // `./agora refund` does this, too. It stays for the scripts that use it.
-  decide
-    .command('refund', { hidden: true })
-    .description('refund an amount, or a part of the shipping; for units: ./agora refund')
-    .argument('<order>', 'its number', wholeNumber(1))
-    .addOption(dataDirOption())
-    .option('--json', 'print the result as JSON')
-    .option('--amount <amount>', 'without units, such as for a scratch')
-    .option('--postage <amount>', 'so much of the shipping')
-    .option('--reason <text>', 'why; the buyer and the seller see it')
-    .action((id: number, { amount, postage, reason: remark, ...flags }) =>
-      runConnected(flags, async (to) =>
-        (await decisions()).refund(to, id, { amount, postage, remark }),
-      ),
-    )
   about('retry-refund', 'try again to pay a refund that has failed, and wait for the outcome')
     .option('--paid-elsewhere', 'only record it: the buyer has got the money in another way')
     .option('--reference <text>', 'of that other payment; the buyer and the seller see it')
@@ -132,7 +117,7 @@ function addHouseOrders(program: Command): void {
     runConnected(flags, async (connection) =>
       work((await import('./house-orders.ts')).houseOrders(connection)),
     )
-  const orders = addOrdersCommand(program, run, { hidesRefund: true })
+  const orders = addOrdersCommand(program, run)
     .description("ship or cancel orders of the marketplace's own items, and answer their returns")
     .hook('preAction', (_, command) => {
       flags = command.opts()

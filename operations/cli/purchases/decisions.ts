@@ -62,17 +62,6 @@ export async function decideReturn(
   if (typed.state === 'refunded') sayWhereOutcomeIs(connection, showCommand(key.id))
 }
 
-export async function refund(
-  connection: Connection,
-  id: number,
-  typed: Typed<requests.OrderRefundRequest, 'amount' | 'postage'>,
-): Promise<void> {
-  const [amount, postage] = [typed.amount, typed.postage].map((text) => amountIn(connection, text))
-  const wanted = { ...typed, amount, postage }
-  await print(connection, decisions.refundOrder(connection.call(), id, wanted))
-  sayWhereOutcomeIs(connection, showCommand(id))
-}
-
 export async function retry(
   connection: Connection,
   id: number,

@@ -9,7 +9,6 @@ import { wholeReceipt } from '../../../roles/api/order-client.ts'
 import {
   orderUnits,
   optionalFormText,
-  refundOfOrder,
   sellersCancellation,
 } from '../../../roles/api/order-fields.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
@@ -19,8 +18,6 @@ import { orderIn, readOrderBodies } from '../../../roles/server/order-bodies.ts'
 import { readReceipt } from '../../../roles/server/receipts.ts'
 import type { Shipper } from '../../../seller/cli/orders.ts'
 import { withDeadline } from '../../cluster/office/calls.ts'
-import { price } from '../../../roles/api/fields.ts'
-import { inMinorUnits } from '../../../roles/server/refunds.ts'
 import { answerReturn } from '../../../seller/server/returns.ts'
 import type { Connection } from '../connection.ts'
 
@@ -123,13 +120,6 @@ function shipperAt({ customers, products, call }: Connection): Shipper {
         state === 'declined' ? 'refuse return' : 'accept return',
         orderId,
         (write) => answerReturn(products, { ...write, ...fields }, withDeadline()),
-      )
-    },
-    async refundOrder(id, body) {
-      const wanted = checked(refundOfOrder(price(call().office.config.currency)), body)
-      const { shipped = [], open = [], ...fields } = inMinorUnits(wanted)
-      return await change('refund order', id, (write) =>
-        products.refundOrder({ ...write, shipped, open, ...fields }, withDeadline()),
       )
     },
     repeatRefunds: (id) =>

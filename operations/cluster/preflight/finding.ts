@@ -19,15 +19,6 @@ export type Finding = {
   readonly advice?: string
 }
 
-const verdicts = { ok: 'well', warning: 'warning', error: 'wrong' } as const
-
-/** For `--json`. `verdict` and `seen` are aliases of `level` and `found`. */
-export function findingsAsJson(findings: readonly Finding[]): string {
-  return JSON.stringify(
-    findings.map((one) => ({ ...one, verdict: verdicts[one.level], seen: one.found })),
-  )
-}
-
 export function ok(subject: string, found: string): Finding {
   return { subject, level: 'ok', found: hideSecrets(found) }
 }

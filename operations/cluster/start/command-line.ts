@@ -1,5 +1,5 @@
 /** The flags of `./agora up` and `./agora start-server-group`. */
-import { type Command, InvalidArgumentError, Option, type OptionValues } from 'commander'
+import { type Command, InvalidArgumentError, type OptionValues } from 'commander'
 import { SLOTS } from '../../../common/product-groups.ts'
 import { expectedListenAddress, parseListenAddress } from '../../../platform/http/listen-address.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
@@ -41,12 +41,7 @@ export function addUpCommand(program: Command, duties: readonly Duty[]): void {
     )
     .option('--sellers <n>', 'seller servers', parseCount)
     .option('--buyers <n>', 'buyer servers', parseCount)
-    .option(
-      '--portals [n]',
-      'portals for businesses: 2 of each kind, or n; 0: none (formerly --partners)',
-      parsePortals,
-    )
-    .addOption(new Option('--partners [n]').argParser(parsePortals).conflicts('portals').hideHelp())
+    .option('--portals [n]', 'portals for businesses: 2 of each kind, or n; 0: none', parsePortals)
     .option(
       '--consortium <n>',
       "instead: n small marketplaces that sell each other's goods",
@@ -73,8 +68,7 @@ async function runUp(flags: OptionValues, duties: readonly Duty[]): Promise<numb
   // As a variable of this run, it reaches every process and restart, but no later start.
   if (flags.listen !== undefined) process.env.LISTEN_ADDRESS = flags.listen
   const { customers, products, productGroups, sellers, buyers, basePort, dataDir } = flags
-  const wanted = flags.portals ?? flags.partners
-  const portals = wanted === true ? 2 : wanted
+  const portals = flags.portals === true ? 2 : flags.portals
   const all = { customers, products, productGroups, sellers, buyers, portals, basePort }
   const shape = Object.fromEntries(Object.entries(all).filter(([, value]) => value !== undefined))
   const options = {

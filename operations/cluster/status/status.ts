@@ -41,8 +41,6 @@ export type ProcessStatus = {
   readonly heldDownBy: 'kill' | 'pause' | undefined
   /** Why it ended, if that was a moment ago on this machine. */
   readonly lastError: string | undefined
-  /** An alias of `lastError`, for programs that read the JSON. */
-  readonly lastWords?: string | undefined
   /** Of replicas, if their group tells. */
   readonly role?: ReplicaRole
   /** Of replicas that answer. */
@@ -93,7 +91,6 @@ export async function readStatus(cluster: Cluster, only?: Group): Promise<Proces
       probe: answer,
       heldDownBy,
       lastError,
-      lastWords: lastError,
       ...(answer.answered ? await readReplication(plan) : { replication: undefined }),
     }
   }

@@ -138,15 +138,6 @@ export type MembershipPart =
 export const memberConditions = ['empty', 'intact', 'lagging', 'recovering', 'leaving'] as const
 export type MemberCondition = (typeof memberConditions)[number]
 
-/** Programs also read a condition under the key `standing`, in these words. */
-export const standings = {
-  empty: 'blank',
-  intact: 'whole',
-  lagging: 'behind',
-  recovering: 'recovering',
-  leaving: 'leaving',
-} as const satisfies Record<MemberCondition, string>
-
 /**
  * What one gathering member says about itself. The others pass on the latest record of each member.
  */

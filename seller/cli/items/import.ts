@@ -83,8 +83,6 @@ export function addImportCommand(program: Command, context: () => Context): void
     .addOption(new Option('--decimal-mark <mark>', mark).choices(['.', ',']))
   addAnswerFlags(command)
   command
-    // Scripts still give it. Other columns are always ignored, and named.
-    .addOption(new Option('--skip-other-columns').hideHelp())
     .addHelpText('after', format)
     .addHelpText(
       'after',

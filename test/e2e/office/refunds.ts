@@ -27,7 +27,7 @@ export function refundCommandRules(market: () => Market): void {
     })
     await untilRepaid(repaid, 2_600)
     expect(await said('refund', id, '--shipped', `${item}=2`)).toContain('refund of 36.00 USD')
-    await said('decide', 'refund', id, '--postage', '1')
+    await said('refund', id, '--postage', '1')
     await untilRepaid(repaid, 6_300)
     expect(await shop.forSale()).toBe(8)
   })

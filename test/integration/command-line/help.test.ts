@@ -23,6 +23,8 @@ it('the help is one screen with the usual commands, and help --all has the other
   expect(commandsIn(all.stdout)).toEqual(
     expect.arrayContaining([...commandsIn(short.stdout), 'payouts', 'torture']),
   )
+  // Commander puts a command without a heading under this one.
+  expect(all.stdout).not.toMatch(/^Commands:/m)
   expect(bare).toMatchObject({ code: 2, stdout: '', stderr: short.stdout })
 })
 

@@ -70,7 +70,7 @@ export async function readRunning(root: string) {
     cleanUps.unshift(standIn.close)
     const store = await startEmptyBucket()
     cleanUps.unshift(store.close)
-    const cluster = await start('sud', '3', { flags: ['--partners', '1'] })
+    const cluster = await start('sud', '3', { flags: ['--portals', '1'] })
     const neighbour = await start('nord', '1', {
       environment: { ...standIn.variables, ...store.variables },
     })
@@ -99,7 +99,7 @@ export async function readRunning(root: string) {
     await empty.stop()
     await bench(shell)
     const json = shell.facts.filter((fact) => !byChance.test(fact))
-    return { json, metrics, failures: shell.failures, seen: shell.latest }
+    return { json, metrics, failures: shell.failures }
   } finally {
     for (const cleanUp of cleanUps) await cleanUp()
   }

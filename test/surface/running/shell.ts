@@ -28,8 +28,6 @@ function keysOf(value: unknown): string[] {
 export class Shell {
   /** `seller item`, `seller item: .price.amount` */
   readonly facts: string[] = []
-  /** The latest result of each command. */
-  readonly latest: Record<string, Output> = {}
   /** After a failure the next command runs, so that one tour names them all. */
   readonly failures: string[] = []
   readonly #root: string
@@ -42,7 +40,6 @@ export class Shell {
   }
 
   note(command: string, result: unknown): void {
-    this.latest[command] = result
     this.facts.push(command, ...new Set(keysOf(result).map((path) => `${command}: ${path}`)))
   }
 

@@ -28,7 +28,7 @@ import { type Traded, trade } from './trade.ts'
 const sud = { name: 'sud', secret: oldSecret, basePort: firstPort }
 const nord = { name: 'nord', secret: `${oldSecret} in nord`, basePort: firstPort + 250 }
 const flagsFor = (members: number): string[] =>
-  `--customers ${members} --products ${members} --sellers 1 --buyers 1 --partners`.split(' ')
+  `--customers ${members} --products ${members} --sellers 1 --buyers 1 --portals`.split(' ')
 
 function write(path: string, text: string): void {
   mkdirSync(dirname(path), { recursive: true })

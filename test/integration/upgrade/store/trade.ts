@@ -106,7 +106,7 @@ function usePortal({ own, agora }: Scene): void {
     'create-product gone Crate --price 7 --quantity 1',
     'delete-product gone',
   ]
-  for (const command of commands) agora(own, ['partner', ...command.split(' ')])
+  for (const command of commands) agora(own, ['portal', ...command.split(' ')])
 }
 
 /** Waits until the search finds an item with this name and price. */
@@ -130,7 +130,7 @@ async function tradeWithPartner(
   const novel = await put(item('Novel', 6, 1_290, ['book']))
   const atlas = await put(item('Atlas', 6, 3_000))
   await seller.send('put', `/v1/items/${novel}/picture`, { base64: png('novel', 40) })
-  const portal = (words: string) => agora(partner, ['partner', ...words.split(' ')])
+  const portal = (words: string) => agora(partner, ['portal', ...words.split(' ')])
   portal('create-product ink Ink --price 3 --quantity 9')
   await find(bob, 'Ink', 300)
   portal('update-product ink --name Toner')

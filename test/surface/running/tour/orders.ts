@@ -41,8 +41,8 @@ export async function orders(scene: Scene, lamp: string): Promise<void> {
 }
 
 /** The operator sends the products of the portals. */
-export async function ownOrders(scene: Scene, partner: Run): Promise<void> {
-  await partner('create-product', 'ink', 'Ink', '--price', '3', '--quantity', 9)
+export async function ownOrders(scene: Scene, portal: Run): Promise<void> {
+  await portal('create-product', 'ink', 'Ink', '--price', '3', '--quantity', 9)
   const { items } = await scene.buyer('search', 'ink')
   await lifeOfOrder(scene, scene.agora, items?.[0].id)
   await claims(scene, scene.agora, items?.[0].id)
@@ -97,13 +97,20 @@ async function claims(scene: Scene, sender: Run, itemId: string): Promise<void> 
   await buyer('orders return', id, ...reason)
   await sender('orders decline-return', id)
   await buyer('orders appeal', id, ...reason)
-  await sender('orders refund', id, '--shipped', `${itemId}=1`, '--amount', 1, ...reason)
+  await sender(
+    sender === agora ? 'refund' : 'orders refund',
+    id,
+    '--shipped',
+    `${itemId}=1`,
+    '--amount',
+    1,
+    ...reason,
+  )
   await untilRefunded(scene, id)
   await agora('decide list')
   await agora('decide show', id)
   await agora('decide decline-return', id, 2, '--verdict', 'It is used.')
   await agora('decide refund-return', id, 2, '--amount', '0.50', '--postage')
-  await agora('decide refund', id, '--amount', '0.10', ...reason)
   await agora('refund', id, '--amount', `${itemId}=0.10`, ...reason)
   await shell.until(
     () => buyer('orders show', id),

@@ -69,21 +69,21 @@ export async function stores(
   await seller('shipping reset')
 }
 
-export async function portals(partner: Run): Promise<void> {
-  await partner('create-client', 'c', 'Corner')
-  await partner('update-client', 'c', '--name', 'Market')
-  await partner('client', 'c')
-  await partner('create-product', 'pen', 'Pen', '--price', '2.50', '--quantity', 9)
-  await partner('update-product', 'pen', '--price', '2.80')
-  await partner('product', 'pen')
-  for (const order of ['o1', 'o2']) await partner('create-order', order, 'c', 'pen=1')
-  await partner('update-order', 'o1', 'pen=2')
-  await partner('deliver', 'o1')
-  await partner('order', 'o1')
-  await partner('orders', 'c')
-  await partner('delete-order', 'o2')
-  await partner('delete-product', 'pen')
-  await partner('delete-client', 'c')
+export async function portals(portal: Run): Promise<void> {
+  await portal('create-client', 'c', 'Corner')
+  await portal('update-client', 'c', '--name', 'Market')
+  await portal('client', 'c')
+  await portal('create-product', 'pen', 'Pen', '--price', '2.50', '--quantity', 9)
+  await portal('update-product', 'pen', '--price', '2.80')
+  await portal('product', 'pen')
+  for (const order of ['o1', 'o2']) await portal('create-order', order, 'c', 'pen=1')
+  await portal('update-order', 'o1', 'pen=2')
+  await portal('deliver', 'o1')
+  await portal('order', 'o1')
+  await portal('orders', 'c')
+  await portal('delete-order', 'o2')
+  await portal('delete-product', 'pen')
+  await portal('delete-client', 'c')
 }
 
 export async function consortium(
@@ -97,19 +97,19 @@ export async function consortium(
     ({ items }) => items.length > 0 && !items[0].unreachable,
   )
   const { id, transitions } = await buy(found.items?.[0].id)
-  await agora('partners')
-  await agora('partners key')
+  await agora('consortium')
+  await agora('consortium key')
   const month = ['--month', transitions?.[0].at.slice(0, 7)]
-  await agora('partners payment', 'nord', ...month, '--paid', 9, ...reference)
+  await agora('consortium payment', 'nord', ...month, '--paid', 9, ...reference)
   await shell.until(
-    () => agora('partners statement', 'nord', ...month),
+    () => agora('consortium statement', 'nord', ...month),
     ({ theirs, differences }) => theirs && differences.length === 0,
   )
-  await agora('partners evidence', 'nord', id)
-  await agora('partners revoke', 'nord', '--force')
+  await agora('consortium evidence', 'nord', id)
+  await agora('consortium revoke', 'nord', '--force')
   const { publicKey } = identityOf('west', 'the secret of a partner that never answers')
-  await agora('partners add', 'west', `http://127.0.0.1:${firstPort + 1_399}`, publicKey, 5)
-  await agora('partners change', 'west', '--units', 6)
-  await agora('partners resume')
-  await agora('partners remove', 'west', '--force')
+  await agora('consortium add', 'west', `http://127.0.0.1:${firstPort + 1_399}`, publicKey, 5)
+  await agora('consortium change', 'west', '--units', 6)
+  await agora('consortium resume')
+  await agora('consortium remove', 'west', '--force')
 }

@@ -1,8 +1,6 @@
 /**
  * Uses every command that prints JSON, so that lists have entries and optional fields have values.
  * test/system/surface.test.ts names a command that is missing here.
- *
- * It says `partner` and `partners`, because releases have these names of `portal` and `consortium`.
  */
 import { accounts, deletion, email } from './accounts.ts'
 import { money } from './money.ts'
@@ -24,9 +22,9 @@ export async function tour(scene: Scene, neighbour: Scene): Promise<void> {
   await reviews(scene, lamp)
   await orders(scene, lamp)
   await stores(scene, lamp)
-  const partner = shell.prompt('partner')
-  await portals(partner)
-  await ownOrders(scene, partner)
+  const portal = shell.prompt('portal')
+  await portals(portal)
+  await ownOrders(scene, portal)
   await consortium(scene, neighbour)
   await money(scene)
   await settings(scene)
