@@ -54,7 +54,7 @@ function shipperAt({ customers, products, call }: Connection): Shipper {
     orderId: number,
     send: (write: Write) => Promise<OrderReply__Output>,
   ): Promise<OrderBody> => {
-    const entry = { action, subject: `order ${orderId}`, worksBeforeUpgrade: true }
+    const entry = { action, subject: `order ${orderId}` }
     return bodyOf(
       withAuditLog(call(), entry, ({ context }) =>
         send({ context: context('order'), sellerId, orderId }),

@@ -87,8 +87,7 @@ async function partnersNote(
   const those = lines.filter((line) => refunded.some(({ itemId }) => itemId === line.itemId))
   const partners = new Set(those.flatMap(({ reserved }) => reserved?.soldBy || []))
   const sentences = [...partners].map(
-    (name) =>
-      `\n${name} is told once it can be reached, unless it runs 0.2.0. It restocks only what has not left.`,
+    (name) => `\n${name} is told once it can be reached. It restocks only what has not left.`,
   )
   return sentences.join('')
 }
@@ -112,9 +111,6 @@ async function refundIfLost(
     const done = await refundLost(connection.cluster, { purchaseId, restock })
     if (done.length === 0) throw refusal
     return done
-  }).catch((error: unknown) => {
-    // The processes of 0.2.0 cannot be searched for lost purchases.
-    throw error instanceof AppError && error.details.awaitsUpgrade === true ? refusal : error
   })
   printResult(connection, { purchaseId, steps }, `${purchaseId}: ${steps.join('; ')}.`)
 }

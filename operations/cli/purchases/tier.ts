@@ -1,20 +1,19 @@
 /** `./agora tier`. */
-import { withDeadline } from '../../cluster/office/calls.ts'
 import { printResult } from '../../../roles/cli/output.ts'
-import { accountNamed } from '../../../office/work/accounts.ts'
-import { changeTier } from '../../../office/work/standing.ts'
+import { accountNamed, readAccount } from '../../../office/work/accounts.ts'
+import { setTier } from '../../../office/work/standing.ts'
 import type { Connection } from '../connection.ts'
 
-/** Without a tier, it shows the present one. It uses only calls that the groups of 0.2.0 know. */
+/** Without a tier, it shows the present one. */
 export async function tier(
   connection: Connection,
   { username, tier }: { readonly username: string; readonly tier: string | undefined },
 ): Promise<void> {
-  const { id } = await accountNamed(connection.call(), { role: 'buyer', username })
-  const { account } = await (tier
-    ? changeTier(connection.call(), id, { tier })
-    : connection.customers.getAccount({ context: {}, role: 'BUYER', id }, withDeadline()))
-  const result = { id, username: account?.username, tier: tier ?? account?.tier }
+  const key = await accountNamed(connection.call(), { role: 'buyer', username })
+  const account = await (tier
+    ? setTier(connection.call(), key.id, { tier })
+    : readAccount(connection.call(), key))
+  const result = { id: key.id, username: account.username, tier: account.tier }
   printResult(
     connection,
     result,
