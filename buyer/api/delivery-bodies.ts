@@ -1,7 +1,7 @@
 /** The bodies that say how a cart is delivered. */
 import { z } from 'zod'
 import { fromOne, fromZero, itemId, money, orNull, soldBy } from '../../roles/api/bodies.ts'
-import { address, contact, isUntracked, pickupPlace } from '../../roles/api/orders.ts'
+import { address, contact, pickupPlace } from '../../roles/api/orders.ts'
 
 const addressId = z.string().meta({ examples: ['aQ2mZ7c0aLw9TbVn4xYk1Ds'] })
 
@@ -25,7 +25,6 @@ export const cartSeller = z
       examples: [7],
     }),
     soldBy,
-    isUntracked,
     name: z.string().meta({ examples: ['Sole Traders'] }),
     itemIds: z.array(itemId),
     subtotal: money.meta({ description: 'Of these lines, without postage.' }),

@@ -151,12 +151,9 @@ export function postageText(postage: Money | undefined, decimals: number | undef
   return postage?.amount ? ` with ${formatMoney(postage, decimals)} of shipping` : ''
 }
 
-export function sayAddress({ delivery, sellers }: CartBody): void {
+export function sayAddress({ delivery }: CartBody): void {
   if (!delivery?.address) return
   say(`To ${oneLine(addressText(delivery.address))}`)
-  for (const { name } of sellers.filter(({ isUntracked }) => isUntracked)) {
-    say(`! ${oneLine(name)} runs an older version, so it will not get your address.`)
-  }
 }
 
 export function printCart(context: Context, cart: CartBody): void {

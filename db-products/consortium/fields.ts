@@ -113,7 +113,7 @@ export const tradeShapes = {
   /** The sellers whose postage is paid, and not refunded. */
   postageOf: z.array(field.sellerId).max(100),
   item: offeredItem,
-  /** All that partners of data version 9 send and read (older-offer.ts). */
+  /** Instead of `item`, in log entries about partners of data version 9. Servers of 0.5.0 send both. */
   offer: z.object({
     ...terms,
     keywords: z.array(field.text(olderLimits.keywordLengthMax)).max(olderLimits.keywordsMax),

@@ -16,6 +16,7 @@ const entry = z.object({
   urls: z.array(ascii(partnerLimits.urlLengthMax)).min(1).max(partnerLimits.urlsMax),
   publicKey: z.string().regex(publicKeyPattern),
   unitsMax: integer(0, partnerLimits.unitsMax),
+  /** Nothing reads it, but the stored roster and the log have it. */
   hasOurDecimals: z.boolean(),
 })
 

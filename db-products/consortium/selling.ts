@@ -209,7 +209,7 @@ async function findWanted(
   return units > unitsMax ? { code: 'QUANTITY_LIMIT', lines: [] } : wanted
 }
 
-/** Without a hash, the buyer has seen what partners of version 9 are offered. */
+/** There is no hash for a copy that was made under data version 9, and not loaded again since. */
 function isAsSeen(item: ItemRow, wordsHash: string | undefined): boolean {
   if (wordsHash !== undefined) return wordsHash === wordsHashOf(item)
   const now = { ...item, options: item.listing?.options }

@@ -1,13 +1,14 @@
 /** The *books* of a products group: what it records about partners, as a typed client. */
 import { randomUUID } from 'node:crypto'
 import type { Deadline } from '../../common/deadline.ts'
+import { assert } from '../../common/assert.ts'
 import { loadService } from '../../platform/rpc/proto.ts'
 import type { ValueOf } from '../../replication/replica/declarations.ts'
 import type { GroupClient } from '../../replication/replica/group-client.ts'
 import type { consortiumCalls } from '../calls.ts'
 import type { ConsortiumDefinition } from '../consortium/gen/index.ts'
 import type { Json } from '../consortium/messages.ts'
-import { emptyRoster, type Roster, type rosterCalls } from '../consortium/roster.ts'
+import type { Roster, rosterCalls } from '../consortium/roster.ts'
 
 export const consortiumProto = 'db-products/consortium/consortium.proto'
 
@@ -61,7 +62,9 @@ export function booksOver(client: Client): Books {
     },
     async readRoster(deadline, context = { local: false }) {
       const request = { context, json: JSON.stringify({ onlyRoster: true }) }
-      return (await client.listPartners(request, { deadline })).roster ?? emptyRoster
+      const { roster } = await client.listPartners(request, { deadline })
+      assert(roster !== null, 'a replica sends the roster with the partners')
+      return roster
     },
     async changeRoster(name, fields, deadline) {
       await client[name]({ ...fields, context: { requestId: randomUUID() } }, { deadline })

@@ -1,7 +1,7 @@
 /**
- * What we offer to partners of data version 9. Such a partner takes five keywords of eight
- * characters. It cannot edit a copy: other words make a new one, which counts towards its limit for
- * good. So it gets the first words of an item, and at most once other ones.
+ * The rules of the column `older_offer`, which has the words that partners of data version 9 were
+ * told: an item's first ones, or once other ones. No partner gets them any more. They stay because
+ * edits write the column, and a hold in the log that has no hash of the words is checked against it.
  */
 import { type Option, optionsText } from '../../common/listings.ts'
 import { hasNumber, stableLowerCase } from '../../common/unicode.ts'

@@ -9,7 +9,7 @@ import { deliveredOf, postageOwed, type ShownItem, tradeShapes } from '../../db-
 import type { Partner } from './config.ts'
 import { firstBooks, type Home, type Shop } from './link.ts'
 import * as messages from './messages.ts'
-import { offeredItem, olderOffer } from './offers.ts'
+import { offeredItem } from './offers.ts'
 import { answerUpdate, answerRequests } from './trade/orders.ts'
 import { answerQuote } from './trade/quote.ts'
 import { answerReceipt } from './trade/receipts.ts'
@@ -157,7 +157,7 @@ async function sendCatalogue({ home, cursor, deadline, onWait }: PartnerCall) {
   const changes = [...latest.values()].map(({ key: itemId, op, data }) => {
     const shown: ShownItem = JSON.parse(data)
     if (op === 'DELETE' || shown.quantity === 0 || shown.hidden) return { itemId }
-    return { itemId, item: offeredItem(shown), offer: olderOffer(shown) }
+    return { itemId, item: offeredItem(shown) }
   })
   const { startsOver, phase } = page
   const { currency, currencyDecimals } = home
@@ -174,7 +174,7 @@ async function hold(call: PartnerCall): Promise<z.output<typeof messages.holdAns
     messages.holdRequest,
     call.body,
   )
-  const problem = messages.currencyProblem(theirs, home, partner)
+  const problem = messages.currencyProblem(theirs, home)
   if (problem !== undefined) {
     const message = `${home.self.name} does not sell to ${partner.name}: ${problem}`
     throw new AppError('CURRENCY_MISMATCH', { message })

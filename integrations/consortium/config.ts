@@ -10,8 +10,6 @@ export type Partner = {
   readonly publicKey: string
   /** How many of our units it may hold at one time. */
   readonly unitsMax: number
-  /** The operator says so, for a partner that is too old to tell. */
-  readonly hasOurDecimals?: true
 }
 
 export type ConsortiumConfig = ReturnType<typeof consortiumConfig>
@@ -36,16 +34,7 @@ export function consortiumConfig(read: ConfigReader) {
     } else partners.push(partner)
   }
   const partnerItemsMax = read.integer('CONSORTIUM_ITEMS_MAX', 300_000, [0, 10_000_000])
-  return { marketplaceName, partners: withSettledDecimals(read, partners), partnerItemsMax }
-}
-
-function withSettledDecimals(read: ConfigReader, partners: readonly Partner[]): Partner[] {
-  const variable = 'CONSORTIUM_SAME_DECIMALS'
-  const names = read.optional(variable) === undefined ? [] : read.list(variable, '')
-  const isKnown = (name: string): boolean => partners.some((partner) => partner.name === name)
-  // CONSORTIUM is unset during a restore.
-  if (partners.length > 0 && !names.every(isKnown)) read.refuse(variable, 'names of partners')
-  return partners.map((one) => (names.includes(one.name) ? { ...one, hasOurDecimals: true } : one))
+  return { marketplaceName, partners, partnerItemsMax }
 }
 
 /** Returns what is wrong with it as a string. */

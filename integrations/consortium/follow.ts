@@ -123,13 +123,12 @@ export class Follower {
         attemptMs: ATTEMPT_MS,
         answerMaxBytes: PAGE_MAX_BYTES,
       })
-      const problem = currencyProblem(reply, this.#home, this.#link.partner)
+      const problem = currencyProblem(reply, this.#home)
       if (problem !== undefined) return problem
       // An item that breaks our rules is not for sale here.
-      const changes = reply.changes.map(({ itemId, item, offer }) => ({
+      const changes = reply.changes.map(({ itemId, item }) => ({
         itemId,
         item: tradeShapes.item.safeParse(item).data,
-        offer: tradeShapes.offer.safeParse(offer).data,
       }))
       return { ...reply, changes }
     } catch (error) {

@@ -17,7 +17,6 @@ export type PartnerChange = {
   readonly urls?: readonly string[] | undefined
   readonly key?: string | undefined
   readonly units?: string | undefined
-  readonly sameDecimals?: boolean | undefined
 }
 
 const invalid = (message: string): AppError => new AppError('INVALID_ARGUMENT', { message })
@@ -48,8 +47,7 @@ function changed(partner: Partner, change: PartnerChange): Partner {
   if (typeof parsed === 'string') {
     throw invalid(`Nothing was changed: ${parsed.replace(/;.*/, '')}.`)
   }
-  const { sameDecimals = partner.hasOurDecimals } = change
-  return { ...parsed, ...(sameDecimals && { hasOurDecimals: true }) }
+  return parsed
 }
 
 const find = ({ partners, paused = [] }: Home, name: string): Partner | undefined =>
@@ -62,11 +60,8 @@ async function store(home: Home, partner: Partner): Promise<Partner> {
     throw invalid('This is the key of your own marketplace. Ask the partner for its line.')
   }
   if (partner.name === ownName) throw invalid(`${ownName} is the name of your own marketplace.`)
-  const entry = {
-    ...partner,
-    urls: [...partner.urls],
-    hasOurDecimals: partner.hasOurDecimals === true,
-  }
+  // The stored roster has the field `hasOurDecimals`, which no server reads.
+  const entry = { ...partner, urls: [...partner.urls], hasOurDecimals: false }
   await firstBooks(home).changeRoster('putPartner', { ownName, partner: entry }, deadlineOf(home))
   return partner
 }

@@ -10,7 +10,7 @@ import type { Currency } from '../../common/money.ts'
 import type { Books, FeedClient } from '../../db-products/api.ts'
 import type { Customers, ProductGroup } from '../../roles/server/groups.ts'
 import type { Partner } from './config.ts'
-import { basePath, MESSAGE_MAX_BYTES } from './messages.ts'
+import { basePath, MESSAGE_MAX_BYTES, releaseAdvice } from './messages.ts'
 import { type Answer, type Identity, isSignedBy, type Request, signRequest } from './signatures.ts'
 
 /** Rejects if there is no answer. */
@@ -62,8 +62,6 @@ export type Call<Reply> = {
   readonly patienceMs?: number
   readonly attemptMs?: number
   readonly answerMaxBytes?: number
-  /** The reply of a partner that lacks this call. It is not signed, so it must decide nothing. */
-  readonly ifUnknown?: Reply
 }
 
 /** `reply` is undefined if the partner has signed a body of the wrong shape. `evidence` is JSON. */
@@ -105,7 +103,7 @@ export class Link {
   /** Like call(), where a reply that makes no sense is no better than none. */
   async ask<Reply>(call: Call<Reply>): Promise<{ reply: Reply; evidence: string }> {
     const { reply, evidence } = await this.call(call)
-    if (reply === undefined) throw unavailable('its answer is not valid')
+    if (reply === undefined) throw unavailable(`its answer is not valid. ${releaseAdvice}`)
     return { reply, evidence }
   }
 
@@ -125,7 +123,6 @@ export class Link {
     )
     if (answer instanceof Error) return `${url} does not answer (${answer.message})`
     const json = jsonIn(answer.body)
-    if (answer.status === 404 && call.ifUnknown) return { reply: call.ifUnknown, evidence: '' }
     if (answer.status === 404) return `${url} has no partners yet, or is not a buyer server`
     if (answer.status !== 200) {
       // Refusals are not signed. They decide nothing, but they help whoever sets things up.

@@ -5,11 +5,10 @@ import { z } from 'zod'
 import { parsePurchaseId } from '../../common/ids.ts'
 import { itemLimits } from '../../common/listings.ts'
 import { CREDIT_NOTES_SHOWN_MAX, CREDIT_NOTES_SKIPPED_MAX } from '../../common/ledger/payouts.ts'
-import { type Currency, impliedDecimals } from '../../common/money.ts'
+import type { Currency } from '../../common/money.ts'
 import { holdRefusals } from '../../common/trades.ts'
 import { textProblem } from '../../common/unicode.ts'
 import { legalDetails, sharedOrderShapes, tradeShapes as shape } from '../../db-products/api.ts'
-import type { Partner } from './config.ts'
 
 export const basePath = '/consortium/v1'
 
@@ -21,25 +20,22 @@ export const PAGE_MAX_BYTES = 4_194_304
 /** How long an owner waits for a change before it answers with an empty page. */
 export const CATALOGUE_WAIT_MS = 2_000
 
+/** For a message that is not understood. Earlier releases leave out fields that are required here. */
+export const releaseAdvice = 'Partners need Agora 0.5.0 or later'
+
 export const purchaseId = z.string().refine((id) => parsePurchaseId(id) !== undefined)
 const currency = z.string().regex(/^[A-Z]{3}$/)
-/** Marketplaces up to 0.2.0 leave it out, and ignore it. */
-const currencyDecimals = z.int().min(0).max(9).optional()
+const currencyDecimals = z.int(`is not valid. ${releaseAdvice}`).min(0).max(9)
 const outcome = z.enum(['sold', 'released'])
 
 /** Why the amounts of a partner may mean other prices than ours. Undefined: they do not. */
 export function currencyProblem(
-  theirs: { readonly currency: string; readonly currencyDecimals?: number | undefined },
+  { currency, currencyDecimals }: Currency,
   ours: Currency,
-  { hasOurDecimals }: Pick<Partner, 'hasOurDecimals'>,
 ): string | undefined {
-  const implied = hasOurDecimals ? ours.currencyDecimals : impliedDecimals(theirs.currency)
-  const { currency, currencyDecimals = implied } = theirs
   if (currency !== ours.currency) return `its prices are in ${currency}, not ${ours.currency}`
   if (currencyDecimals === ours.currencyDecimals) return undefined
-  return currencyDecimals === undefined
-    ? `it does not say how many decimals its ${currency} has, and must be upgraded or named in CONSORTIUM_SAME_DECIMALS (if added by command: --same-decimals)`
-    : `its ${currency} has ${currencyDecimals} decimals, not ${ours.currencyDecimals}`
+  return `its ${currency} has ${currencyDecimals} decimals, not ${ours.currencyDecimals}`
 }
 
 /** `GET /catalogue?cursor=`: the first load and going on after a break are the same call. */
@@ -48,16 +44,8 @@ export const cataloguePage = z.object({
   currencyDecimals,
   /** It begins with all items, because there was no cursor, or it is too old. */
   startsOver: z.boolean(),
-  /** Each offer is checked by itself, so that one bad item does not stop the others. */
-  changes: z
-    .array(
-      z.object({
-        itemId: shape.itemId,
-        item: z.unknown().optional(),
-        offer: z.unknown().optional(),
-      }),
-    )
-    .max(1_000),
+  /** Each item is checked by itself, so that one bad item does not stop the others. */
+  changes: z.array(z.object({ itemId: shape.itemId, item: z.unknown().optional() })).max(1_000),
   cursor: shape.cursor,
   phase: z.enum(['STATE', 'BEHIND', 'CAUGHT_UP']),
 })
@@ -72,8 +60,7 @@ export const holdRequest = z.object({
   currency,
   currencyDecimals,
   lines: shape.wanted,
-  /** Marketplaces up to 0.2.0 ignore these two, and answer without `parcels`. */
-  followsOrders: z.boolean().optional(),
+  followsOrders: z.literal(true),
   delivery: shape.delivery.optional(),
 })
 export const holdAnswer = z.union([
@@ -138,11 +125,8 @@ const document = z.object({
   postage: amount,
   total: amount,
   tax: amount,
-  /** Only if the order has several rates. Marketplaces up to 0.3.0 leave it out, and ignore it. */
-  taxes: z
-    .array(z.object({ taxPpm, total: z.int(), tax: z.int() }))
-    .max(100)
-    .default([]),
+  /** Empty unless the order has several rates. */
+  taxes: z.array(z.object({ taxPpm, total: z.int(), tax: z.int() })).max(100),
 })
 
 /** `POST /receipts/{purchase}`: that of the order with this item. Null: it has none. */

@@ -1,7 +1,7 @@
 /** What partners are told of an item that the feed shows. */
 import { detailsIn } from '../../common/item-details.ts'
 import { pictureHashIn } from '../../common/pictures.ts'
-import { type OfferChange, olderOfferOf, type ShownItem } from '../../db-products/api.ts'
+import type { OfferChange, ShownItem } from '../../db-products/api.ts'
 
 export function offeredItem(shown: ShownItem): OfferChange['item'] {
   const { category, condition, quantity, picture, listing, options = [] } = shown
@@ -16,13 +16,4 @@ export function offeredItem(shown: ShownItem): OfferChange['item'] {
     pictures: (shown.pictures ?? (picture ? [picture] : [])).map(pictureHashIn),
     listing: listing && { id: listing.id, options },
   }
-}
-
-/** For partners of data version 9, which read nothing else. */
-export function olderOffer(shown: ShownItem): OfferChange['offer'] {
-  const words = olderOfferOf(shown, shown.olderOffer)
-  if (words === undefined) return undefined
-  const { price, quantity, picture } = shown
-  const terms = { price: price.amount, quantity, picture: picture && pictureHashIn(picture) }
-  return { ...words, keywords: [...words.keywords], ...terms }
 }

@@ -34,8 +34,8 @@ const renamed = (self: Home['self'], name: string): Home['self'] => ({
   key: { ...self.key, id: name },
 })
 
-function partnerOf({ name, urls, publicKey, unitsMax, hasOurDecimals }: RosterEntry): Partner {
-  return { name, urls, publicKey, unitsMax, ...(hasOurDecimals && { hasOurDecimals }) }
+function partnerOf({ name, urls, publicKey, unitsMax }: RosterEntry): Partner {
+  return { name, urls, publicKey, unitsMax }
 }
 
 /** With the partners of this moment. */

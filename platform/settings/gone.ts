@@ -7,6 +7,7 @@ import { hidden } from '../secrets/hide.ts'
 
 /** Each with its new name, if it has one. */
 const gone: ReadonlyMap<string, string | undefined> = new Map([
+  ['CONSORTIUM_SAME_DECIMALS', undefined],
   ['PARTNERS', 'CONSORTIUM'],
   ['PARTNER_ITEMS_MAX', 'CONSORTIUM_ITEMS_MAX'],
   ['PARTNER_KEY', 'PORTAL_KEY'],

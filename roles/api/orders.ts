@@ -198,13 +198,13 @@ const dispute = z
   })
   .meta({ id: 'Dispute', description: 'The buyer has disputed the payment at their bank.' })
 
-export const isUntracked = z
+const isUntracked = z
   .literal(true)
   .optional()
   .meta({
     description:
-      'The partner in `soldBy` runs an older version. It gets no address, charges no postage, tells ' +
-      'nothing of shipments, and takes no cancellations or returns.',
+      'The partner in `soldBy` keeps no order for it, as with purchases from a partner of 0.2.0. It ' +
+      'has no address, tells nothing of shipments, and takes no cancellations or returns.',
   })
 
 export const order = z

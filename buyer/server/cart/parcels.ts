@@ -28,7 +28,6 @@ export type Parcel = {
   readonly sender: string
   readonly sellerId: number
   readonly soldBy?: string
-  readonly isUntracked?: true
   readonly name: string
   readonly lines: SeenPostage__Output['lines']
   /** Missing without a delivery, and while its owner does not answer. */
@@ -172,7 +171,6 @@ async function bySellersOfPartner(
     return itemId ? { ...line, itemId } : []
   })
   const quote = lines.length > 0 ? await quoteAt?.(partner, { country, lines }) : undefined
-  if (quote === 'untracked') return [{ ...whole, isUntracked: true, quote: { postage: 0 } }]
   const toldOf = (itemId: string) =>
     quote?.find(({ itemIds }) => itemIds.includes(idsAtPartner.get(itemId) ?? ''))
   const bySender = groupBy(whole.lines, ({ itemId }) => {

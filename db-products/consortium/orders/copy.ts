@@ -78,7 +78,7 @@ async function takeNews(
 function withHolds(copy: Copy, { holds: told }: OrderUpdate, isAnswer: boolean): Copy {
   const { holds: own, holdsHeard = 0 } = copy.sharing
   if (!own && !told) return copy
-  // An owner of 0.3.0 answers without a count. Asking it again would not help.
+  // The log may have answers of an owner of 0.3.0, which lack a count. They count as heard.
   const heard = Math.max(holdsHeard, told ?? (isAnswer ? (own ?? 0) : 0))
   const holds = holdsFor(copy, Math.max(own ?? 0, heard))
   return { ...copy, sharing: { ...copy.sharing, holds, holdsHeard: heard } }

@@ -1,13 +1,10 @@
 /** Holding units between marketplaces whose forints may have other decimals. */
 import { expect, it } from 'vitest'
 import { monthOf } from '../../../common/trades.ts'
-import { ConfigReader } from '../../../platform/config-reader.ts'
 import { answerPartner } from '../answer.ts'
-import { consortiumConfig, type Partner } from '../config.ts'
 import { holdAt } from './hold.ts'
 import { type Home, Link, type Shop } from '../link.ts'
-import { currencyProblem } from '../messages.ts'
-import { identityOf } from '../signatures.ts'
+import { identityOf, signAnswer } from '../signatures.ts'
 
 const line = { itemId: '3-1', quantity: 1 }
 const held = [{ ...line, price: 2_700 }]
@@ -17,8 +14,9 @@ const hold = {
   lines: [{ ...line, copyId: '3-9', ceiling: 2_700 }],
 }
 
-/** `undefined`: it does not tell its decimals, like a marketplace of 0.2.0. */
+/** `undefined`: it does not tell its decimals, like a marketplace that is too old. */
 function market(name: string, other: string, currencyDecimals: number | undefined) {
+  const warned: string[] = []
   const written: Record<string, unknown>[] = []
   const write = async (command: string, fields: { held?: unknown }) => {
     written.push({ command, ...fields })
@@ -33,10 +31,11 @@ function market(name: string, other: string, currencyDecimals: number | undefine
     currencyDecimals,
     partners: [partner],
     books: [{ write }],
-    warn: () => undefined,
+    warn: (_: string, message: string, error?: Error) =>
+      warned.push(`${message} ${error?.message}`),
     clock: { nowMs: Date.now, steadyMs: () => (steadyMs += 5_000), sleep: async () => undefined },
   } as unknown as Home
-  return { home, partner, written }
+  return { home, partner, written, warned }
 }
 
 function buy(ours: number | undefined, theirs: number | undefined) {
@@ -44,7 +43,8 @@ function buy(ours: number | undefined, theirs: number | undefined) {
   const send: Home['send'] = (_url, request, { deadline }) =>
     answerPartner(owner.home, request, { deadline, shop: {} as Shop })
   const home = { ...buyer.home, send }
-  return { buying: holdAt(home, new Link(home, buyer.partner), hold), atOwner: owner.written }
+  const buying = holdAt(home, new Link(home, buyer.partner), hold)
+  return { buying, atOwner: owner.written, warned: buyer.warned }
 }
 
 it.each([0, 2])('works if both have %i decimals', async (decimals) => {
@@ -52,35 +52,23 @@ it.each([0, 2])('works if both have %i decimals', async (decimals) => {
 })
 
 it.each([
-  [0, 2],
-  [2, 0],
-  [undefined, 2],
-])('is refused to a buyer with %s decimals by an owner with %i', async (ours, theirs) => {
-  const { buying, atOwner } = buy(ours, theirs)
+  [0, 2, 'its HUF has 0 decimals, not 2'],
+  [2, 0, 'its HUF has 2 decimals, not 0'],
+  [undefined, 2, 'currencyDecimals is not valid. Partners need Agora 0.5.0 or later'],
+])('is refused to a buyer with %s decimals by an owner with %i', async (ours, theirs, reason) => {
+  const { buying, atOwner, warned } = buy(ours, theirs)
   await expect(buying).rejects.toMatchObject({ code: 'PARTNER_UNAVAILABLE' })
   expect(atOwner).toEqual([])
+  expect(warned).toEqual([expect.stringContaining(reason)])
 })
 
-it('is not taken from an older owner, which has not compared the decimals', async () => {
-  const { home, written } = market('sud', 'nord', 2)
-  const link = { partner: { name: 'nord' }, call: async () => ({ reply: { held }, evidence: '' }) }
-  await expect(holdAt(home, link as unknown as Link, hold)).rejects.toThrow('Nothing can be')
+it('is not taken from an owner that is too old to compare the decimals', async () => {
+  const { home, partner, written, warned } = market('sud', 'nord', 2)
+  const answer = { status: 200, body: JSON.stringify({ held }) }
+  const owner = identityOf('nord', 'the secret of nord')
+  const send: Home['send'] = (_url, to) => signAnswer(owner, answer, { to, nowMs: Date.now() })
+  const link = new Link({ ...home, send }, partner)
+  await expect(holdAt(home, link, hold)).rejects.toThrow('Nothing can be bought from nord')
   expect(written).toMatchObject([{ command: 'noteHold', held: undefined }])
-})
-
-it('needs no word about decimals that are not in doubt', () => {
-  const ours = { currency: 'KWD', currencyDecimals: 3 }
-  expect(currencyProblem({ currency: 'KWD' }, ours, {})).toBeUndefined()
-  expect(currencyProblem({ currency: 'BHD' }, ours, {})).toBe('its prices are in BHD, not KWD')
-})
-
-it('works with an older partner for which the operator has settled the decimals', async () => {
-  const { home, partner } = market('sud', 'nord', 0)
-  const CONSORTIUM = `nord http://nord ${partner.publicKey} 10`
-  const environment = { MARKETPLACE_NAME: 'sud', CONSORTIUM, CONSORTIUM_SAME_DECIMALS: 'nord' }
-  const [settled = partner] = consortiumConfig(new ConfigReader(environment)).partners
-  const link = { partner: settled, call: async () => ({ reply: { held }, evidence: '' }) }
-  expect([...(await holdAt(home, link as unknown as Link, hold)).prices.values()]).toEqual([2_700])
-  const told = { currency: 'HUF', currencyDecimals: 2 }
-  expect(currencyProblem(told, home, settled as Partner)).toBe('its HUF has 2 decimals, not 0')
+  expect(warned).toEqual([expect.stringContaining('Partners need Agora 0.5.0 or later')])
 })

@@ -13,7 +13,7 @@ import {
 import type { HoldRefusal } from '../../../common/trades.ts'
 import type { Trade } from '../../../db-products/api.ts'
 import { deadlineOf, firstBooks, type Home, type Link } from '../link.ts'
-import { currencyProblem, holdAnswer, type holdRequest, MESSAGE_MAX_BYTES } from '../messages.ts'
+import { holdAnswer, type holdRequest, MESSAGE_MAX_BYTES, releaseAdvice } from '../messages.ts'
 import { divides } from './quote.ts'
 
 /** Enough for an election at the partner, or for two of its servers that hang. */
@@ -69,16 +69,14 @@ export async function holdAt(home: Home, link: Link, hold: Hold): Promise<Grante
       throw unavailable(`${partner} cannot be reached at the moment.`)
     })
   const granted = reply && 'held' in reply ? reply : undefined
-  // An older partner has compared the currency, but not its decimals.
-  const problem = granted && currencyProblem({ ...granted, currency }, home, link.partner)
-  const { held, parcels } = granted && !problem && isAsAsked(granted, hold, partner) ? granted : {}
+  const { held, parcels } = granted && isAsAsked(granted, hold, partner) ? granted : {}
   const noted = { partner, purchaseId, evidence, held, parcels }
   const trade = await firstBooks(home).write('noteHold', noted, deadlineOf(home))
   if (trade.state === 'released') throw new AppError('PURCHASE_ABANDONED')
   if (trade.state !== 'asked') return termsOf(trade)
   if (reply && 'refused' in reply) throw refusalOf(reply.refused, { ...hold, partner, currency })
-  if (problem) {
-    home.warn(partner, `nothing is bought from a partner: ${problem}`)
+  if (reply === undefined) {
+    home.warn(partner, `its answer to a hold is not valid. ${releaseAdvice}`)
     throw unavailable(`Nothing can be bought from ${partner} at the moment.`)
   }
   home.warn(partner, `a partner has signed other terms than purchase ${purchaseId} has asked for`)

@@ -4,7 +4,7 @@
  * way.
  */
 import type { z } from 'zod'
-import { type Deadline, unlessUpgrading } from '../../../common/deadline.ts'
+import type { Deadline } from '../../../common/deadline.ts'
 import { AppError } from '../../../common/errors.ts'
 import { pagesFrom } from '../../../common/pages.ts'
 import { groupOfItem } from '../../../common/product-groups.ts'
@@ -20,27 +20,14 @@ export type Place = { readonly home: Home; readonly shop: Shop; readonly group: 
 /** A row that is out of date costs a message, and changes nothing. */
 const local = { local: true }
 
-/** A group has no shared orders before all its replicas are upgraded. */
-async function ordersOrNone<Order>(
-  home: Home,
-  list: (options: { deadline: Deadline }) => Promise<{ orders: Order[] }>,
-): Promise<Order[]> {
-  try {
-    return (await list({ deadline: unlessUpgrading(deadlineOf(home)) })).orders
-  } catch (error) {
-    if (error instanceof AppError && error.details.awaitsUpgrade === true) return []
-    throw error
-  }
-}
-
 export async function* unsyncedOrders(
   { home, group }: Place,
   partner: string,
 ): AsyncGenerator<UntoldOrder__Output> {
-  const read = (afterId: number): Promise<readonly UntoldOrder__Output[]> =>
-    ordersOrNone(home, (options) =>
-      group.listUntoldOrders({ context: local, partner, afterId }, options),
-    )
+  const read = async (afterId: number): Promise<readonly UntoldOrder__Output[]> => {
+    const request = { context: local, partner, afterId }
+    return (await group.listUntoldOrders(request, { deadline: deadlineOf(home) })).orders
+  }
   for await (const orders of pagesFrom(0, read, (page) => page.at(-1)?.id)) yield* orders
 }
 
@@ -133,7 +120,7 @@ export async function answerUpdate(
 export async function eraseAddresses({ home, shop, group }: Place): Promise<void> {
   const withDeadline = () => ({ deadline: deadlineOf(home) })
   for (let context = local; ; context = { local: false }) {
-    const orders = await ordersOrNone(home, (options) => group.listErasable({ context }, options))
+    const { orders } = await group.listErasable({ context }, withDeadline())
     if (orders.length === 0) return
     const ids = orders.map(({ addressId }) => addressId)
     await shop.customers.dropAddresses({ context: unkeyedContext(), ids }, withDeadline())

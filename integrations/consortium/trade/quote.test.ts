@@ -32,14 +32,14 @@ async function ask(said: object | number | undefined) {
   return { quote, waitedMs: nowMs - 1_000 }
 }
 
-it('has its parcels, or says that an older partner knows no postage', async () => {
+it('has its parcels', async () => {
   expect((await ask({ parcels: [parcel] })).quote).toEqual([parcel])
-  expect((await ask(404)).quote).toBe('untracked')
 })
 
 it.each([
   ['hangs', undefined],
   ['is overloaded', 503],
+  ['lacks the call', 404],
   ['names other items', { parcels: [{ ...parcel, itemIds: ['3-2'] }] }],
   ['names an item twice', { parcels: [parcel, { ...parcel, sellerId: 8 }] }],
   ['names a negative postage', { parcels: [{ ...parcel, postage: -1 }] }],

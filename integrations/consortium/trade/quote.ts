@@ -1,6 +1,6 @@
 /** The postage of a partner's sellers, for a cart. The hold checks it again, so it decides nothing. */
-import { z } from 'zod'
-import { type Deadline, unlessUpgrading } from '../../../common/deadline.ts'
+import type { z } from 'zod'
+import type { Deadline } from '../../../common/deadline.ts'
 import { AppError } from '../../../common/errors.ts'
 import { groupOfItem } from '../../../common/product-groups.ts'
 import type { Link, Shop } from '../link.ts'
@@ -12,27 +12,17 @@ const limits = { patienceMs: 1_500, attemptMs: 1_000 }
 export type QuoteRequest = z.output<typeof quoteRequest>
 type Parcels = z.output<typeof quoteAnswer>['parcels']
 
-/** `untracked`: it knows nothing of postage and orders. Undefined: it gives no usable answer. */
-export type PartnerQuote = Parcels | 'untracked' | undefined
-
-const orOlder = z.union([quoteAnswer, z.literal('untracked')])
+/** Undefined: it gives no usable answer. */
+export type PartnerQuote = Parcels | undefined
 
 export async function quoteAt(link: Link, body: QuoteRequest): Promise<PartnerQuote> {
   const { reply } = await link
-    .call({
-      method: 'POST',
-      path: '/quotes',
-      body,
-      reply: orOlder,
-      ifUnknown: 'untracked',
-      ...limits,
-    })
+    .call({ method: 'POST', path: '/quotes', body, reply: quoteAnswer, ...limits })
     .catch((error: unknown) => {
       if (error instanceof AppError) return { reply: undefined }
       throw error
     })
-  if (reply === undefined || reply === 'untracked') return reply
-  return divides(reply.parcels, body.lines) ? reply.parcels : undefined
+  return reply && divides(reply.parcels, body.lines) ? reply.parcels : undefined
 }
 
 /** Whether the parcels have only items of these lines, and none twice. */
@@ -50,18 +40,16 @@ export async function answerQuote(
   { country, lines }: QuoteRequest,
   deadline: Deadline,
 ): Promise<z.output<typeof quoteAnswer>> {
-  const hurried = { deadline: unlessUpgrading(deadline) }
   const replies = await Promise.all(
     groups.flatMap((group, place) => {
       const own = lines.filter(({ itemId }) => groupOfItem(itemId) === place + 1)
       if (own.length === 0) return []
-      return group.quoteDelivery({ context: {}, country, lines: own, withoutHidden: true }, hurried)
+      return group.quoteDelivery(
+        { context: {}, country, lines: own, withoutHidden: true },
+        { deadline },
+      )
     }),
-  ).catch((error: unknown) => {
-    // Until our upgrade is over, we trade like an older marketplace.
-    const isEarly = error instanceof AppError && error.details.awaitsUpgrade === true
-    throw isEarly ? new AppError('ROUTE_NOT_FOUND') : error
-  })
+  )
   const parcels = replies
     .flatMap(({ quotes }) => quotes)
     .map(({ sellerId, itemIds, postage, freeFrom, obstacle }) => ({

@@ -1,12 +1,12 @@
 /** The receipt of a partner's order. Only its owner has it, so it is fetched whenever it is shown. */
 import type { z } from 'zod'
-import { type Deadline, unlessUpgrading } from '../../../common/deadline.ts'
+import type { Deadline } from '../../../common/deadline.ts'
 import { AppError } from '../../../common/errors.ts'
 import { groupOfItem } from '../../../common/product-groups.ts'
 import type { IssuedReceipt__Output } from '../../../db-products/api.ts'
 import type { ReceiptQuestion } from '../../../roles/server/receipts.ts'
 import type { Link, Shop } from '../link.ts'
-import { PAGE_MAX_BYTES, receiptAnswer, type receiptRequest } from '../messages.ts'
+import { PAGE_MAX_BYTES, receiptAnswer, type receiptRequest, releaseAdvice } from '../messages.ts'
 
 /** `link` is undefined if it is no longer a partner. */
 export async function receiptAt(
@@ -15,14 +15,12 @@ export async function receiptAt(
 ): Promise<IssuedReceipt__Output> {
   const none = (message: string): AppError => new AppError('RECEIPT_NOT_FOUND', { message })
   if (link === undefined) throw none(`${partner} has the receipt, and is no longer a partner.`)
-  const body = { itemId, ...(skipNotes > 0 && { skipNotes }) }
   const { reply } = await link
-    .ask({
+    .call({
       method: 'POST',
       path: `/receipts/${purchaseId}`,
-      body,
+      body: { itemId, skipNotes },
       reply: receiptAnswer,
-      ifUnknown: { issued: null },
       patienceMs: 3_000,
       answerMaxBytes: PAGE_MAX_BYTES,
     })
@@ -31,6 +29,10 @@ export async function receiptAt(
       const message = `${partner} has the receipt, and cannot be reached at the moment.`
       throw new AppError('PARTNER_UNAVAILABLE', { message, cause })
     })
+  if (reply === undefined) {
+    const message = `${partner} has the receipt, but its answer is not valid. ${releaseAdvice}.`
+    throw new AppError('PARTNER_UNAVAILABLE', { message })
+  }
   if (reply.issued === null) throw none(`${partner} has no receipt for this order.`)
   // An order that partners share refunds no amounts, and its disputes are the buying side's.
   const { receipt, creditNotes, ...issued } = reply.issued
@@ -58,12 +60,9 @@ export async function answerReceipt(
   if (group === undefined) throw new AppError('UNAVAILABLE')
   const request = { context: {}, order: { partner, purchaseId, itemId }, skipNotes }
   try {
-    return {
-      issued: await group.getTradedReceipt(request, { deadline: unlessUpgrading(deadline) }),
-    }
+    return { issued: await group.getTradedReceipt(request, { deadline }) }
   } catch (error) {
-    if (!(error instanceof AppError)) throw error
-    if (error.code === 'RECEIPT_NOT_FOUND' || error.details.awaitsUpgrade) return { issued: null }
+    if (error instanceof AppError && error.code === 'RECEIPT_NOT_FOUND') return { issued: null }
     throw error
   }
 }

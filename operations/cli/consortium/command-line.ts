@@ -15,8 +15,6 @@ function parseMonth(text: string): string {
 const withFlags = (command: Command): Command =>
   command.addOption(dataDirOption()).option('--json', 'print the result as JSON')
 
-const sameDecimals = 'it runs 0.2.0, and its prices have the same decimals as ours'
-
 function defineJoining(add: (name: string, description: string) => Command): void {
   add('key', 'print the line with which a partner adds this marketplace')
     .option('--name <name>', 'first choose the name by which partners know it, such as sud')
@@ -25,7 +23,6 @@ function defineJoining(add: (name: string, description: string) => Command): voi
   add('add <line...>', 'add a partner, with the line that its ./agora consortium key prints')
     .allowUnknownOption()
     .option('--units <n>', 'how many of our units it may hold at a time; default: as in the line')
-    .option('--same-decimals', sameDecimals)
     .addHelpText('after', '\nBoth sides do this. See docs/operating/consortium.md.')
     .action(async (words: string[], flags) => (await joining()).add(words, flags))
   add('change <partner...>', 'change a partner: give its name and flags, or its new line')
@@ -37,8 +34,6 @@ function defineJoining(add: (name: string, description: string) => Command): voi
     )
     .option('--key <key>', 'its public key')
     .option('--units <n>', 'how many of our units it may hold at a time')
-    .option('--same-decimals', sameDecimals)
-    .option('--no-same-decimals', 'take that back')
     .action(async (words: string[], flags) => (await joining()).change(words, flags))
   add('remove <partner>', 'end the trade with a partner, free its holds, and withdraw its items')
     .option('--force', 'even if purchases with it are under way')

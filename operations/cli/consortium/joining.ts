@@ -74,7 +74,6 @@ export function change(words: readonly string[], flags: ChangeFlags): Promise<vo
       urls: flags.url ?? whole?.urls,
       key: flags.key ?? whole?.publicKey,
       units: flags.units ?? whole?.unitsMax.toString(),
-      sameDecimals: flags.sameDecimals,
     }
     if (Object.values(given).every((value) => value === undefined)) {
       throw new UsageError('Say what to change: --url, --key or --units, or give the whole line.')

@@ -49,6 +49,12 @@ describe.each([
   })
 })
 
+it('CONSORTIUM_SAME_DECIMALS is refused, unless a supervisor of 0.5.0 passes it on', () => {
+  const given = { CONSORTIUM_SAME_DECIMALS: 'nord' }
+  expect(() => load(given)).toThrow('expected no such variable any more. Remove it')
+  expect(load(settingsIn('.', { [completeMark]: 'yes', ...given }))).toEqual(load({}))
+})
+
 it('./agora portal sends PORTAL_KEY, and refuses PARTNER_KEY', () => {
   const key = () => findPortals({ server: 'portal.example:5100' }).key
   vi.stubEnv('PORTAL_KEY', 'a')

@@ -46,6 +46,8 @@ export function honestyTests(three: () => Three): void {
   const holdOf = (itemId: string, quantity = 1) => ({
     month: monthOf(Date.now()),
     currency: 'USD',
+    currencyDecimals: 2,
+    followsOrders: true,
     lines: [{ itemId, quantity, ceiling: 9_999 }],
   })
 
@@ -171,7 +173,7 @@ export function honestyTests(three: () => Three): void {
 
 const held = (itemId: string, price: number) => ({
   status: 200,
-  body: JSON.stringify({ held: [{ itemId, quantity: 1, price }] }),
+  body: JSON.stringify({ held: [{ itemId, quantity: 1, price }], currencyDecimals: 2 }),
 })
 
 type Lie = (to: Request, heldAt: (price: number) => ReturnType<typeof held>) => Promise<Answer>
@@ -187,7 +189,14 @@ function impostorOf(identity: Identity, lies: readonly { itemId: string; lie: Li
       body: await text(incoming),
     }
     const cursor = new URL(target, 'http://nord').searchParams.get('cursor')
-    const page = { currency: 'USD', startsOver: false, changes: [], cursor, phase: 'CAUGHT_UP' }
+    const page = {
+      currency: 'USD',
+      currencyDecimals: 2,
+      startsOver: false,
+      changes: [],
+      cursor,
+      phase: 'CAUGHT_UP',
+    }
     const honest = { status: 200, body: JSON.stringify(method === 'GET' ? page : { delivers: [] }) }
     const isHold = /holds\/[^/]+$/.test(target)
     const about = isHold && lies.find(({ itemId }) => to.body.includes(`"${itemId}"`))

@@ -45,14 +45,7 @@ export function Sellers({ seen, canEdit = false }: Props) {
     <div key={seller.soldBy ? seller.itemIds[0] : seller.sellerId} class={look}>
       <ShopTitle shop={seller} canEdit={canEdit} />
       {list(linesOf(seen, seller))}
-      {seller.isUntracked ? (
-        <Notice tone="plain">
-          This partner cannot take your address yet, so arrange the delivery with it yourself. You
-          cannot cancel or return its items here.
-        </Notice>
-      ) : (
-        <Postage seen={seen} seller={seller} />
-      )}
+      <Postage seen={seen} seller={seller} />
       {seen.purchaseId === null && <Note seen={seen} seller={seller} canEdit={canEdit} />}
     </div>
   ))

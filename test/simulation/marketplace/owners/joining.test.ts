@@ -16,7 +16,6 @@ import {
 } from '../../../../integrations/consortium/signatures.ts'
 import { productsApplication } from '../../../../db-products/application.ts'
 import { apply, parse } from '../../../../db-products/calls.fixture.ts'
-import { booksOver } from '../../../../db-products/groups/books.ts'
 import { emptyRoster, rosterCalls, rosterIn } from '../../../../db-products/consortium/roster.ts'
 import { MemoryTables } from '../../../../replication/state-machine/memory-tables.fixture.ts'
 
@@ -111,9 +110,4 @@ it('polls are local while nothing changes, and an old answer undoes nothing', as
     false,
   ])
   expect(onChange.mock.calls).toMatchObject([[{ partners: [nord] }]])
-})
-
-it('a replica of 0.2.0 is asked nothing that it would refuse, and has no roster', async () => {
-  const books = booksOver({ listPartners: async () => ({ json: '[]', roster: null }) } as never)
-  expect(await books.readRoster({ atUnixMs: 0 })).toEqual(emptyRoster)
 })

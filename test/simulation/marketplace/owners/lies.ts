@@ -24,12 +24,15 @@ export async function withLie(
     )
   if (lie === 'signature' && /holds\/[^/]+$/.test(request.target)) {
     // The owner never sees the request.
-    const { lines } = JSON.parse(request.body)
-    return await say({ held: lines.map((line: Line) => ({ ...line, price: 1 })) }, forger)
+    const { lines, currencyDecimals } = JSON.parse(request.body)
+    return await say(
+      { held: lines.map((line: Line) => ({ ...line, price: 1 })), currencyDecimals },
+      forger,
+    )
   }
   const answer = await honest()
   const { held, changes, delivers, parcels, news: update, ...rest } = JSON.parse(answer.body)
-  const inParcels = (more: object) => ({ held, parcels: [{ ...parcels[0], ...more }] })
+  const inParcels = (more: object) => ({ ...rest, held, parcels: [{ ...parcels[0], ...more }] })
   if (held && lie === 'postage') return await say(inParcels({ postage: parcels[0].postage + 1 }))
   if (held && lie === 'sender') return await say(inParcels({ sellerId: 99 }))
   if (update && lie === 'counts') {
@@ -42,15 +45,27 @@ export async function withLie(
     return await say({ news: { ...update, parts, revision: update.revision + 1 } })
   }
   if (held && lie === 'price')
-    return await say({ held: held.map((line: Line) => ({ ...line, price: 21 })) })
+    return await say({ ...rest, held: held.map((line: Line) => ({ ...line, price: 21 })) })
   if (held && lie === 'units') {
-    return await say({ held: held.map((line: Line) => ({ ...line, quantity: line.quantity + 1 })) })
+    return await say({
+      ...rest,
+      held: held.map((line: Line) => ({ ...line, quantity: line.quantity + 1 })),
+    })
   }
   if (delivers && lie === 'delivery') return await say({ delivers: [] })
   if (!changes || lie !== 'stock') return answer
-  const plenty = { name: 'thing', keywords: [], condition: 'new', price: 20, quantity: 99 }
+  const plenty = {
+    name: 'thing',
+    keywords: [],
+    condition: 'new',
+    price: 20,
+    quantity: 99,
+    category: 3,
+    details: {},
+    pictures: [],
+  }
   return await say({
     ...rest,
-    changes: changes.map(({ itemId }: Line) => ({ itemId, offer: plenty })),
+    changes: changes.map(({ itemId }: Line) => ({ itemId, item: plenty })),
   })
 }

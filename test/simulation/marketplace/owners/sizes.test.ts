@@ -15,7 +15,7 @@ const longest = (length: number): string => '📦'.repeat(length)
 const quantity = QUANTITY_MAX
 const units = times(100, (n) => ({ serial: 8_000_000_000 + n, quantity }))
 
-it('a hold of 100 lines from 100 sellers fits, also at a partner of 0.2.0', () => {
+it('a hold of 100 lines from 100 sellers fits', () => {
   // Together they cost the most that is allowed.
   const ceiling = AMOUNT_MAX / 100 / quantity
   const hold = messages.holdRequest.parse({
