@@ -74,7 +74,7 @@ function shellLine(name: string, value: string): string {
   return `${name}='${value.replaceAll("'", `'\\''`)}'\n`
 }
 
-/** In 0.2.0, quotes were a part of a value. With another secret, replicas refuse their data. */
+/** 0.2.0 has stored secrets with their quotes, and replicas refuse their data under another one. */
 function refuseChangedSecrets(text: string, path: string, present: string): void {
   for (const { line, name, value, quote } of parseSettings(text, 'hosts').assignments) {
     if (quote === '' || !holdsSecret(name, value)) continue

@@ -32,8 +32,6 @@ class Marketplace {
   readonly pays = new Map<string, string | undefined>()
   told: Placement
   givenUp = ''
-  /** Its customers group is that of 0.3.0. */
-  isOld = false
 
   constructor(text: string) {
     this.told = placed(text)
@@ -131,23 +129,17 @@ class Marketplace {
     })
     const working = configuration.filter(({ id, host }) => this.works(`${group}-${id}`, host))
     const writable = working.length > configuration.length / 2
-    const old = { members: configuration, groupVersion: undefined }
-    const viewMembers = working.map(({ id }) => id)
-    return working.map(({ id, host }) =>
-      this.isOld && group === 'customers'
-        ? answer(host, id, writable, { viewMembers }, old)
-        : answer(host, id, writable, { configuration }),
-    )
+    return working.map(({ id, host }) => answer(host, id, writable, { configuration }))
   }
 }
 
-function answer(host: string, self: number, writable: boolean, protocolDetails: object, more = {}) {
+function answer(host: string, self: number, writable: boolean, protocolDetails: object) {
   const status = { protocol: 'raft', self, writable, appliedIndex: 0, members: [], protocolDetails }
   return {
     host,
     port: 1,
     problem: '',
-    report: parseReport(JSON.stringify({ ...status, groupVersion: 17, ...more })),
+    report: parseReport(JSON.stringify(status)),
   }
 }
 
@@ -339,7 +331,6 @@ describe('an upgrade on the way', () => {
 
   it('comes first, and does not wait for a dead server', () => {
     const marketplace = new Marketplace(`${three}; y: seller-1`)
-    marketplace.isOld = true
     marketplace.dead.add('y')
     const to = `${moved}; x: seller-1; z: seller-2`
     marketplace.start('seller-2', 'z')
@@ -354,25 +345,6 @@ describe('an upgrade on the way', () => {
     expect(marketplace.upgrade(paying).waits).toBe(true)
     marketplace.heldDown.add('c customers-2')
     expect(marketplace.upgrade(moved).waits).toBe(true)
-  })
-
-  it('rebuilds a dead customers member of 0.3.0, after the dead products member has moved', () => {
-    const from = `a: ${groups(0)}; b: ${groups(1)}; c: ${groups(2)}; z: seller-0 buyer-0 payment`
-    const to = from.replace('c:', 'd:')
-    const marketplace = new Marketplace(from)
-    marketplace.isOld = true
-    marketplace.dead.add('c')
-    const steps = marketplace.plan(to)
-    expect(steps.map(({ kind }) => kind)).toEqual(['move', 'move', 'rebuild'])
-    expect(steps[2]?.placement).toEqual(placed(to))
-    expect(() => marketplace.plan(to.replace('customers-2', 'customers-3'))).toThrow(
-      'Give it a line',
-    )
-    for (const step of steps.slice(0, 2)) marketplace.take(step)
-    // Interrupted when the machines had been told.
-    marketplace.told = placed(to)
-    expect(marketplace.plan(to)).toMatchObject([{ kind: 'rebuild', id: 2, host: 'd' }])
-    expect(marketplace.upgrade(to)).toEqual({ waits: true, absent: ['customers-2'] })
   })
 })
 

@@ -80,7 +80,6 @@ export function isUrgent(step: Step, { machines, groups }: Situation): boolean {
   if ('id' in step) {
     const group = groups.find(({ name }) => name === step.group)
     const seat = group?.seats.find(({ id }) => id === step.id)
-    if (group?.isFixed) return step.kind === 'rebuild'
     return seat !== undefined && (!seat.works || seat.isJoining)
   }
   if (step.kind === 'ledger') {
@@ -96,8 +95,8 @@ export function absentIn({ machines, present, groups }: Situation): string[] {
   const at = (host: string | undefined): MachineState | undefined =>
     machines.find((one) => one.host === host && one.isReached)
   const members = groups.flatMap(({ name, seats }) =>
-    seats.flatMap(({ id, host, works, isLost }) =>
-      isLost || (!works && at(host) === undefined) ? `${name}-${id}` : [],
+    seats.flatMap(({ id, host, works }) =>
+      !works && at(host) === undefined ? `${name}-${id}` : [],
     ),
   )
   const servers = [...present].flatMap(([name, host]) =>
@@ -115,9 +114,7 @@ function changeMembers({ machines, present, groups }: Situation, wanted: Placeme
   const steps: Step[] = []
   const take = (change: Change): void =>
     void steps.push({ ...change, placement: new Map(placement) })
-  // A rebuild restarts all machines, so the other groups get their dead members back first.
-  const rank = ({ seats }: GroupState): number => Number(seats.some(({ isLost }) => isLost))
-  for (const group of groups.toSorted((a, b) => rank(a) - rank(b))) {
+  for (const group of groups) {
     for (const { host, runs, heldDown } of reached) {
       for (const name of runs.filter((one) => kindOf(one) === group.name)) {
         const belongs = [present, wanted].some((one) => one.get(name) === host)

@@ -70,7 +70,6 @@ run() {
     bootstrap) quietly "$2" "${3/#services/switch services}" ;;
     agora) on "$2" "$home/agora $3" ;;
     ledger) move_ledger "$2" "$3" ;;
-    roll) roll ;;
     open)
       roll
       quietly "$guide" writable
@@ -95,8 +94,8 @@ follow_plan() {
   while true; do
     survey
     make_plan
-    # Only groups that are upgraded change their members. And new settings must prove themselves on
-    # one machine before a step gives them to the next.
+    # A new version and new settings must prove themselves on one machine before a step gives them
+    # to the next.
     if [ -z "$is_upgraded$(lines_of first)" ] && [ -n "$(lines_of step)" ] && runs_outdated; then
       on_all prepare present
       roll

@@ -10,16 +10,12 @@ export type Seat = {
   readonly isJoining: boolean
   /** It answers, with the disk that the group knows. */
   readonly works: boolean
-  /** Only in a fixed group: its data is gone, and it has not got that of the others yet. */
-  readonly isLost?: boolean
 }
 
 export type GroupState = {
   /** `customers`, `products`, `products2` and so on. */
   readonly name: string
   readonly seats: readonly Seat[]
-  /** It refuses changes until all its members have been upgraded, also the dead ones. */
-  readonly isFixed?: boolean
 }
 
 export type MemberStep = { readonly group: string; readonly id: MemberId } & (
@@ -28,8 +24,6 @@ export type MemberStep = { readonly group: string; readonly id: MemberId } & (
   | { readonly kind: 'move'; readonly host: string; readonly from: string | undefined }
   /** It has its seat, and must run until it has a vote. */
   | { readonly kind: 'await'; readonly host: string }
-  /** In a fixed group: all restart with `host` in their lists, and it starts there without data. */
-  | { readonly kind: 'rebuild'; readonly host: string }
   | { readonly kind: 'remove' }
 )
 
@@ -40,12 +34,10 @@ const customersMax = 8
  * `isReached`: whether a process on that host can be stopped. Throws UsageError.
  */
 export function memberSteps(
-  { name: group, seats: present, isFixed }: GroupState,
+  { name: group, seats: present }: GroupState,
   wanted: ReadonlyMap<MemberId, string>,
   isReached: (host: string | undefined) => boolean,
 ): MemberStep[] {
-  const stray = present.find(({ host, works }) => isFixed && works && !isReached(host))
-  if (stray !== undefined) throw stillRuns(`${group}-${stray.id}`, stray.host)
   const steps: MemberStep[] = []
   for (let seats = present; ; ) {
     const step = nextStep({ name: group, seats }, wanted, isReached)
@@ -63,8 +55,6 @@ function nextStep(
   isReached: (host: string | undefined) => boolean,
 ): MemberStep | undefined {
   const { name: group, seats } = state
-  const lost = seats.find(({ isLost }) => isLost)
-  if (lost !== undefined) return rebuild(group, lost.id, wanted.get(lost.id))
   const stepFor = (seat: Seat): MemberStep => {
     const { id } = seat
     const host = wanted.get(id)
@@ -86,14 +76,6 @@ function nextStep(
   }
   const next = leaving.find(({ works }) => !works) ?? moving[0] ?? leaving[0]
   return next && stepFor(next)
-}
-
-function rebuild(group: string, id: MemberId, host: string | undefined): MemberStep {
-  if (host !== undefined) return { kind: 'rebuild', group, id, host }
-  throw new UsageError(
-    `${group}-${id} is lost, and cannot be removed before it has been upgraded. Give it a line with ` +
-      'a machine that works, and run this again. Then you can remove it.',
-  )
 }
 
 function stillRuns(name: string, host = 'a machine'): UsageError {

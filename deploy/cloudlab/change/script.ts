@@ -59,8 +59,6 @@ export function describe(change: Change): string {
       return `move ${change.group}-${change.id}${change.from ? ` from ${change.from}` : ''} to ${change.host}`
     case 'await':
       return `wait until ${change.group}-${change.id} on ${change.host} has caught up`
-    case 'rebuild':
-      return `upgrade all machines, and rebuild ${change.group}-${change.id} on ${change.host}; each restart pauses its group`
     case 'remove':
       return `remove ${change.group}-${change.id} from its group`
     case 'retire':
@@ -104,8 +102,6 @@ function commandsOf(step: Step, { machines, situation, wanted, portOf }: Plan): 
       const stop = at(step.from, 'bootstrap', `retire:${name}`)
       return [...stop, ...start, ...members(`replace ${id} --address ${address}`)]
     }
-    case 'rebuild':
-      return ['roll', ...at(step.host, 'bootstrap', `services:${step.group} ready:${step.group}`)]
     case 'remove': {
       const hosts = situation.groups.find(({ name }) => name === step.group)?.seats ?? []
       const member = reached.find(({ host }) => hosts.some((seat) => seat.host === host))

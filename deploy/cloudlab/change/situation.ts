@@ -2,7 +2,6 @@
 import type { ClusterConfig } from '../../../operations/cluster/config.ts'
 import type { Group } from '../../../operations/cluster/plan.ts'
 import type { MemberAnswer, MemberReport } from '../../../replication/operator/report.ts'
-import { epochsSinceVersion } from '../../../replication/transport/udp-sequencer.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import { addressesReadBy } from '../cluster-settings.ts'
 import type { MachineState, Situation } from '../plan.ts'
@@ -30,7 +29,6 @@ export function situationOf(findings: Findings): Situation {
     (name): GroupState => ({
       name,
       seats: reportedSeats(name, findings) ?? storedSeats(name, findings),
-      isFixed: isFixed(name, findings),
     }),
   )
   for (const group of groups) refuseSameDisk(group, findings)
@@ -68,13 +66,6 @@ function hasData({ files }: Machine, name: string): boolean {
   return files.some((file) => file.startsWith(`${name}/`))
 }
 
-function isFixed(group: string, { answers }: Findings): boolean {
-  const versions = (answers.get(group) ?? []).flatMap(({ report }) =>
-    report?.writable ? (report.groupVersion ?? 0) : [],
-  )
-  return group === 'customers' && versions.length > 0 && Math.max(...versions) < epochsSinceVersion
-}
-
 /** Raft gives a seat to another disk, but no other address to the same one. */
 function refuseSameDisk({ name: group, seats }: GroupState, { machines, wanted }: Findings): void {
   if (group === 'customers') return
@@ -102,12 +93,10 @@ function reportedSeats(group: string, findings: Findings): Seat[] | undefined {
   const [latest] = heard
     .flatMap(({ report }) => (report?.writable ? report : []))
     .sort((a, b) => age(b) - age(a))
-  if (latest === undefined) return undefined
+  const configuration = latest?.protocolDetails.configuration
+  if (configuration === undefined) return undefined
   const isMachine = (host: string | undefined): boolean => machines.some((one) => one.host === host)
-  // The customers members of 0.3.0 report only ids.
-  const seats =
-    latest.protocolDetails.configuration?.map((one) => ({ ...one, host: renamed(one.host) })) ??
-    latest.members.map(({ id }) => ({ id, host: undefined, role: 'voter' }))
+  const seats = configuration.map((one) => ({ ...one, host: renamed(one.host) }))
   return seats.map(({ id, host, role }) => {
     const own = heard.filter(({ report }) => report?.self === id)
     const inside = own.filter(({ report }) => report?.protocolDetails.outside === undefined)
@@ -121,16 +110,7 @@ function reportedSeats(group: string, findings: Findings): Seat[] | undefined {
         !own.some((one) => one.host === machine.host && !inside.includes(one)),
     )
     const found = answer?.host ?? (isMachine(host) ? host : told?.host)
-    const seat = { id, host: found, isJoining: role === 'joining', works: answer !== undefined }
-    if (!isFixed(group, findings)) return seat
-    // These members may not tell each other's addresses, so not all of them were asked.
-    const works = latest.protocolDetails.viewMembers.includes(id)
-    const machine = machines.find((one) => one.host === found && one.isReached)
-    const isEmpty =
-      machine === undefined ||
-      !hasData(machine, `${group}-${id}`) ||
-      own.some(({ report }) => /empty|recovering/.test(report?.protocolDetails.condition ?? ''))
-    return { ...seat, works, ...(!works && isEmpty ? { isLost: true } : {}) }
+    return { id, host: found, isJoining: role === 'joining', works: answer !== undefined }
   })
 }
 

@@ -67,7 +67,7 @@ describe('deploy.sh, on hosts with ssh and systemd', lacks, () => {
     await expectOpen()
   })
 
-  it('upgrades it, and moves its services to a confined user without sudo', async () => {
+  it('upgrades it, and runs its services as a confined user without sudo', async () => {
     await site.build('new')
     succeeds(await deploy())
     await expectOpen()
@@ -170,7 +170,7 @@ describe('deploy.sh, on hosts with ssh and systemd', lacks, () => {
   })
 
   it('restores a backup as the guide says', async () => {
-    // A job that was written for 0.4.0 names a private folder, and then reads the file.
+    // The operator's job names a private folder, and then reads the file.
     const backup = `/home/${operator}/private/monday.gz`
     await site.on(3, `mkdir -m 700 /home/${operator}/private`)
     await agora(3, `backup ${backup} && gzip -t ${backup}`)
