@@ -24,13 +24,11 @@ groups:
             ({{ $labels.command }}). Install a corrected build, or see ./agora status on refusing it.
           help: docs/operating/halts.md#what-to-do
 
-      # Members without a vote do not count. Those of 0.2.0 do not tell their quorum.
+      # Members without a vote do not count.
       - alert: AgoraNoMemberToSpare
         expr: >-
-          sum by (group) (agora_replica_writable unless agora_replica_quorum == 0) <= (
-            max by (group) (agora_replica_quorum)
-            or floor(count by (group) (up{job="agora"}) / 2) + 1
-          )
+          sum by (group) (agora_replica_writable unless agora_replica_quorum == 0)
+          <= max by (group) (agora_replica_quorum)
           and sum by (group) (agora_replica_writable) > 0
           and count by (group) (up{job="agora"} unless agora_replica_quorum == 0) > 1
         for: 1m

@@ -80,8 +80,6 @@ const situations: [name: string, metrics: Metrics, firing: string[], isSlow?: tr
   ['2 of 3', processes('products', 'uud', 2), [spare, down]],
   ['4 of 4', processes('products', 'uuuu', 3), []],
   ['3 of 4', processes('products', 'uuud', 3), [spare, down]],
-  ['3 of 4 that run 0.2.0', processes('products', 'uuud'), [spare, down]],
-  ['4 of 5 that run 0.2.0', processes('products', 'uuuud'), [down]],
   ['3 of 5, of which two are cut off', processes('products2', 'uuurr', 3), [spare]],
   ['5 of 6', processes('products', 'uuuuud', 4), [down]],
   ['4 of 6', processes('products', 'uuuudd', 4), [spare, down]],
