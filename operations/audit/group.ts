@@ -125,7 +125,6 @@ export class AuditedGroup {
         answers.set(replica.name, answer)
         replica.hasAnswered = true
       } catch (error) {
-        if (isViewUnknown(error)) return
         if (!(error instanceof AppError && isRetryable(error))) throw error
         const isWorthRepeating =
           attempt < attemptsMax && performance.now() - startedAtMs < patienceMs
@@ -138,11 +137,6 @@ export class AuditedGroup {
     else for (const replica of answering) if (answers.size === 0) await askOne(replica)
     return { answers: new Map([...answers].sort(([a], [b]) => (a < b ? -1 : 1))), failures }
   }
-}
-
-/** A replica of an older version has no rows of such a view. */
-function isViewUnknown(error: unknown): boolean {
-  return error instanceof AppError && error.fields.some(({ path }) => path === 'view')
 }
 
 type Call<Answer> = (replica: Replica, deadline: () => { atUnixMs: number }) => Promise<Answer>

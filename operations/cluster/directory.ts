@@ -27,7 +27,7 @@ import { type Group, groups } from './plan.ts'
 
 /**
  * Of the records, and of members.json and trial.json beside them. Those two cannot name it, because
- * the supervisor of an older version still reads them after a rolling upgrade. Without one: 1.
+ * a supervisor of 0.5.0 still reads them after a rolling upgrade. Without one: 1.
  */
 export const directoryVersion = 2
 

@@ -1,5 +1,4 @@
 /** The made-up businesses of the demo sellers, for their receipts. None has a bank account. */
-import { isTooOld } from '../../roles/api/api-problem.ts'
 import type { SellerClient } from '../../seller/api.ts'
 import type { DemoSeller } from './items.ts'
 
@@ -28,10 +27,5 @@ export async function setLegalDetails(
     taxId: `DEMO-${username.toUpperCase()}`,
     taxPercent,
   }
-  try {
-    if ((await client.legalDetails()) === null) await client.setLegalDetails(details)
-  } catch (error) {
-    // A benchmark also seeds marketplaces of older versions, which have no receipts.
-    if (!isTooOld(error)) throw error
-  }
+  if ((await client.legalDetails()) === null) await client.setLegalDetails(details)
 }

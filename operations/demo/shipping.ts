@@ -1,6 +1,5 @@
 /** The shipping terms of the demo sellers. */
 import { type Currency, fromHundredths, type Money } from '../../common/money.ts'
-import { ApiProblem } from '../../roles/api/api-problem.ts'
 import { isAnywhereForFree } from '../../seller/api/orders.ts'
 import type { SellerClient } from '../../seller/api.ts'
 
@@ -32,12 +31,8 @@ export async function setTerms(
 ): Promise<void> {
   const wanted = zonesOf[username]
   if (wanted === undefined) return
-  const present = await client.shipping().catch((error: unknown) => {
-    // A benchmark also seeds marketplaces of older versions, which have no terms.
-    if (error instanceof ApiProblem && error.code === 'ROUTE_NOT_FOUND') return undefined
-    throw error
-  })
-  if (present === undefined || !isAnywhereForFree(present.zones)) return
+  const present = await client.shipping()
+  if (!isAnywhereForFree(present.zones)) return
   const money = (hundredths: number): Money => ({
     amount: hundredths && fromHundredths(hundredths, currencyDecimals),
     currency,

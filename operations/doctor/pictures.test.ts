@@ -37,7 +37,7 @@ it.each<[string, Machine, string]>([
   ['a bucket that works', {}, 'ok: the bucket can be read and written'],
   ['a wrong one before the start', { store: missing }, 'error: the bucket URL does not exist'],
   [
-    'a wrong one behind older replicas',
+    'a wrong one behind replicas that say nothing about it',
     { store: missing, hasProducts: false, told: [undefined] },
     'error: the bucket URL does not exist',
   ],

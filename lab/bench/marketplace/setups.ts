@@ -11,7 +11,7 @@ export const besideOption = (): Option =>
 
 export const besideHelp = `
 --beside takes:
-  FOLDER        another checkout of Agora, such as one of an older version
+  FOLDER        another checkout of Agora, such as one of the latest release
   FOLDER,NODE   the same, run by this program of Node.js: .,/usr/bin/node
   items=N       this build with N generated items
   postgres      this build on the PostgreSQL of DATABASE_URL, without replicas`

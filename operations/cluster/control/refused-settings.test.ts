@@ -9,6 +9,7 @@ import { temporaryFolder } from '../../../platform/testing/temporary-folder.ts'
 import { until } from '../../../platform/until.ts'
 import { environmentOf, newCluster } from '../cluster.ts'
 import { isRunning, surroundingsOf } from '../processes/running.ts'
+import { controlProcess } from './control.ts'
 import { refusedSettings } from './refused-settings.ts'
 import { restartRolling } from './rolling-restart.ts'
 
@@ -83,4 +84,14 @@ describe('a rolling restart', needs(linux), () => {
     for (const [name, value] of Object.entries(overGrpc)) vi.stubEnv(name, value)
     expect(refusedSettings(targets, cluster)).toContain('"grpc"')
   })
+})
+
+it('a supervisor that keeps no record of settings restarts nothing', needs(linux), async () => {
+  const { cluster, buyer } = await runningWith({})
+  const written = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
+  expect(await controlProcess(cluster.directory, 'restart', 'buyer-0')).toBe(1)
+  expect(written.mock.calls.map(([text]) => text).join('')).toMatch(
+    /from before 0\.5\.0.*Stop it, and start it again.*Nothing was restarted/s,
+  )
+  expect(isRunning(cluster.directory, buyer)).toBe(true)
 })

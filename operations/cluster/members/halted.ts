@@ -1,7 +1,7 @@
 /**
  * Keeps commands from counting on a member that has halted (replication/halted-voters.ts). The
- * protocols check that, too. But a command hears each member itself, so it also notices the halt of
- * an older version, and a member that has restarted and is about to halt again.
+ * protocols check that, too. But a command hears each member itself, so it also notices a member
+ * that has restarted and is about to halt again.
  */
 import { type MemberId, quorumOf } from '../../../common/member.ts'
 import { waitFor } from '../../../platform/postgres/processes.ts'

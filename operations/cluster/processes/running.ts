@@ -86,7 +86,7 @@ function isOurs(directory: ClusterDirectory, { pid, identity, program }: Recorde
   const author = directory.recordedBy()
   if (author !== 0 && author !== userOf(pid)) return false
   if (identity !== undefined) return identity === processIdentity(pid)
-  // Recorded by an older version. Without /proc, the process is not known well enough.
+  // An early release has recorded it, and `down` must stop it before the upgrade.
   const isProgram = isAlive(pid) && readProcFile(pid, 'cmdline')?.includes(program) === true
   return isProgram && isSameFolder(dataDirOf(pid), directory.path)
 }

@@ -1,6 +1,6 @@
 /** A restart applies all of `.env`, or is refused. The tests go on with one cluster, in order. */
 import { execFile } from 'node:child_process'
-import { cpSync, existsSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { basename, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
@@ -221,7 +221,7 @@ describe('under up', needs(linux), () => {
 })
 
 it(
-  'a supervisor of the latest release applies added variables, and others are refused',
+  'a supervisor of the latest release applies a changed .env',
   needs(linux, history(latestRelease.commit)),
   async () => {
     const release = buildRelease(latestRelease.commit)
@@ -233,14 +233,12 @@ it(
     const group = run(release.folder, shell, ['start-server-group', 'payment'])
     try {
       await until(() => directory.findProcess('payment')?.pid !== undefined)
-      writeEnv(release.folder, { PAYMENT_SEED: '2', LOG_LEVEL: 'warn' })
+      writeEnv(release.folder, { PAYMENT_SEED: '3' })
+      expect((await agora('status')).out).toContain('payment does not have PAYMENT_SEED')
       expect(await agora('restart', 'payment')).toMatchObject({ code: 0 })
       expect((await agora('status')).out).not.toContain('.env')
-      writeEnv(release.folder, { PAYMENT_SEED: '3', LOG_LEVEL: 'warn' })
-      expect((await agora('status')).out).toContain('payment does not have PAYMENT_SEED')
-      expect((await agora('restart', '--rolling')).said).toContain('changed PAYMENT_SEED, but')
-      rmSync(join(release.folder, '.env'))
-      expect((await agora('restart', 'payment')).said).toContain('LOG_LEVEL, PAYMENT_SEED, but')
+      const { pid = 0 } = directory.findProcess('payment') ?? {}
+      expect(surroundingsOf(pid)?.environment.PAYMENT_SEED).toBe('3')
     } finally {
       await Promise.all([agora('down'), group])
       release.remove()
