@@ -28,7 +28,7 @@ export async function checkBackups(cluster: Cluster): Promise<Finding[]> {
   try {
     const files = await store.list()
     await tryWriting(store)
-    const marketplace = marketplaceIdOf(cluster, await readStatus(cluster, 'customers'))
+    const marketplace = marketplaceIdOf(await readStatus(cluster, 'customers'))
     if (marketplace === undefined) findings.push(ok(subject, `${store.place} takes files`))
     else {
       const all = backupsAmong(files)

@@ -26,11 +26,10 @@ import type { Pause } from './pause.ts'
 export type RestoreTarget = {
   /** Of this replica's program, and so of its tables. */
   readonly stateVersion: number
-  /** Other members may still run an older program. Replicas of version 9 do not say it. */
-  readonly isUpgrading?: boolean
+  /** Other members may still run an older program. */
+  readonly isUpgrading: boolean
   readonly currency: string | undefined
-  /** Replicas of version 10 do not say them. */
-  readonly currencyDecimals?: number | undefined
+  readonly currencyDecimals: number | undefined
   readonly tables: readonly TableShape[]
   readonly isEmpty: boolean
   /** It has its data from this backup. */

@@ -25,7 +25,6 @@ class World {
   /** Of hashing, at the slowest member. */
   costMs = 0
   outcome: Comparison['outcome'] = 'settled'
-  version = 18
   hasTime = true
   fails = false
   readonly #clock = new ManualClock()
@@ -59,7 +58,6 @@ class World {
       intervalMs: this.#intervalMs,
       passes,
       groupTimeMs: () => (this.hasTime ? start + this.#clock.nowMs() : 0),
-      groupVersion: () => this.version,
       isHashing: () => false,
       chooseRanges: async (from) => {
         const part = Number(from?.after?.[0] ?? 0) + 1
@@ -157,13 +155,6 @@ describe('a pass within the budget', () => {
       expect(world.saved.get(0)?.lastEndedAtMs).toBeUndefined()
     },
   )
-
-  it('has no steps while older replicas are in the group, but waits as long', async () => {
-    const world = Object.assign(new World(), { parts: 2, costMs: 10_000, version: 14 })
-    await world.pass(1_601)
-    expect(parts(world)).toEqual([undefined, undefined])
-    expect(times(world)).toEqual([601, 1_601])
-  })
 
   it('begins at once for an operator, who can also end it by comparing all rows', async () => {
     const world = Object.assign(new World(), { parts: 9 })

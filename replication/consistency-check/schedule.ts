@@ -4,7 +4,7 @@
  * others apply it before their turn comes.
  */
 import type { Deadline } from '../../common/deadline.ts'
-import { AppError, awaitsUpgrade } from '../../common/errors.ts'
+import { AppError } from '../../common/errors.ts'
 import type { MemberId } from '../../common/member.ts'
 import type { Clock } from '../ports.ts'
 import { caughtUpIn } from '../replicated-log.ts'
@@ -21,7 +21,6 @@ export type CheckScheduleOptions = {
   readonly intervalMs: number | undefined
   readonly passes: Passes
   readonly groupTimeMs: () => number
-  readonly groupVersion: () => number
   readonly isHashing: () => boolean
   readonly chooseRanges: (from: PassCursor | undefined) => Promise<ChosenRanges>
   /** Nothing is lost: another replica will order the check, or this one later. */
@@ -40,8 +39,6 @@ const orderTimeoutMs = 5_000
 const turnMaxMs = 3_000
 /** After a start, so that the other members are up, too. And after a failure. */
 const holdMaxMs = 30_000
-/** Older replicas would hash all rows for each step. */
-const stepsSinceVersion = 18
 /** As `noneSinceMs`: no earlier check makes the replicas skip this one. */
 const always = Number.MAX_SAFE_INTEGER
 
@@ -64,7 +61,7 @@ export class CheckSchedule {
   }
 
   readonly compareRows: CompareRows = async ({ inBackground }, deadline) => {
-    const { log, passes, intervalMs, groupVersion } = this.#options
+    const { log, passes, intervalMs } = this.#options
     if (caughtUpIn(log.status()).length < 2) throw notCompared('the group has only one member')
     if (!inBackground) {
       await log.submit(hashCommand(always), deadline)
@@ -72,20 +69,19 @@ export class CheckSchedule {
     }
     if (intervalMs !== undefined) throw notCompared('GROUP_CHECK_INTERVAL_MS is set')
     await log.barrier(deadline)
-    if (groupVersion() < stepsSinceVersion) throw awaitsUpgrade()
     if (passes.progress.current !== undefined) return
     await log.submit(hashCommand(always, await this.#nextStep()), deadline)
   }
 
   async #poll(): Promise<void> {
-    const { log, clock, passes, intervalMs, groupTimeMs, groupVersion } = this.#options
+    const { log, clock, passes, intervalMs, groupTimeMs } = this.#options
     const nowMs = groupTimeMs()
     if (nowMs === 0 || this.#isOrdering) return
     if (!this.#isDue(nowMs)) return
     const noneSinceMs = passes.noneSinceMs(nowMs)
     this.#isOrdering = true
     try {
-      const isInSteps = intervalMs === undefined && groupVersion() >= stepsSinceVersion
+      const isInSteps = intervalMs === undefined
       const command = hashCommand(noneSinceMs, isInSteps ? await this.#nextStep() : undefined)
       await log.submit(command, { atUnixMs: clock.nowUnixMs() + orderTimeoutMs })
     } catch (error) {

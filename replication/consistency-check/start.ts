@@ -23,7 +23,6 @@ export type CheckedReplica = {
   /** How often all rows are compared at once. 0: never. Undefined: in steps, within a budget. */
   readonly intervalMs: number | undefined
   readonly groupTimeMs: () => number
-  readonly groupVersion: () => number
   readonly metrics: Metrics
   readonly clock: Clock
   readonly logger: Logger

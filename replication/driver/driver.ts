@@ -253,9 +253,8 @@ export class Driver<C, R, M> implements ReplicatedLog<C, R> {
     const { submits, barriers, actions } = this.#pending
     const activity = this.#isWorking ? this.#core.activity?.() : undefined
     if (activity !== 'idle') return activity ?? 'busy'
-    const mayRest = this.#state === 'running' && this.#options.mayRest?.() !== false
     const hasCallers = submits.count + barriers.count + actions.count > 0
-    return mayRest && !hasCallers ? 'idle' : 'busy'
+    return this.#state === 'running' && !hasCallers ? 'idle' : 'busy'
   }
 
   #receive(from: MemberId, bytes: Uint8Array): void {

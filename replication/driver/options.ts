@@ -152,8 +152,6 @@ export type DriverOptions<C, R, M> = {
   readonly tickMs: number
   /** With these, ticks slow down while the group is idle. */
   readonly heartbeats?: Heartbeats
-  /** False while some members may not know how to wake this one. Default: true. */
-  readonly mayRest?: () => boolean
   /** The state machine's position, as the core was told. */
   readonly appliedIndex: LogIndex
   readonly limits?: Partial<DriverLimits>

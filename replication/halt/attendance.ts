@@ -29,7 +29,7 @@ export function attendanceOf(all: readonly Heard[]): Attendance {
   return { heard, voters, away }
 }
 
-/** Those of the latest configuration. Older members of the sequencer tell none, and all vote. */
+/** Those of the latest configuration. Before the sequencer's group is founded, all members vote. */
 function membersIn(reports: readonly MemberReport[]): { members: MemberId[]; voters: MemberId[] } {
   const indexOf = ({ protocolDetails: told }: MemberReport): number =>
     told.configuration === undefined ? -1 : (told.configurationIndex ?? told.epoch ?? 0)

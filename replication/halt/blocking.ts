@@ -18,7 +18,6 @@ import {
   blockSchema,
   exchangeEveryMs,
   isInForce,
-  type KnownBlocks,
   storeBlock,
   storedBlocks,
 } from './blocks.ts'
@@ -118,18 +117,11 @@ async function openBlocks<Body extends { readonly type: string }, M>({
     tellOthers: (own, onAnswer, wantsAll) =>
       askOthers(async (client, deadline) => {
         const { ExchangeBlocks } = refusalsDefinition()
-        const call = client.call(ExchangeBlocks, { blocks: [...own] }, deadline)
-        await onAnswer(await call.catch(unlessOlderRelease))
+        await onAnswer(await client.call(ExchangeBlocks, { blocks: [...own] }, deadline))
       }, wantsAll),
     barrierAgeMs: () => lastBarrier.ageMs(),
     nowMs: () => systemClock.nowMs(),
   })
-}
-
-/** A member of an older release has no blocks, which is an answer, too. */
-function unlessOlderRelease(error: unknown): KnownBlocks {
-  if (!(error instanceof AppError) || error.details.awaitsUpgrade !== true) throw error
-  return { blocks: [], build: 'an older release' }
 }
 
 /** The error says that nothing has happened. So a repeat of an earlier request gets its result. */

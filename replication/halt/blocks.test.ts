@@ -1,6 +1,5 @@
 /** How blocks spread among replicas and end, and when the operator's command sets one. */
 import { describe, expect, it, vi } from 'vitest'
-import { AppError } from '../../common/errors.ts'
 import { type MemberAnswer, parseReport } from '../operator/report.ts'
 import { Blocks } from './blocks.ts'
 import { inTouchMs } from './halt.ts'
@@ -32,9 +31,6 @@ function groupOf(builds: string) {
   const calls: BlockCalls = {
     async exchangeBlocks({ port }, blocks) {
       const member = members[port] as Blocks
-      if (member.known().build === 'o') {
-        throw new AppError('UNAVAILABLE', { details: { awaitsUpgrade: true } })
-      }
       await member.learn(blocks)
       return { ...member.known(), types: ['vote'] }
     },
@@ -140,7 +136,6 @@ describe('a block', () => {
 
   it.each([
     ['aaa', '+--', 'raft', 'Only 1 of 3 members answer'],
-    ['aao', '+++', 'raft', 'g-2 runs a release that knows no blocks'],
     ['aaa', '+++', 'postgres', 'never halts'],
   ])('is not set with builds %s and members %s in %s', async (builds, states, protocol, why) => {
     const group = groupOf(builds)

@@ -8,7 +8,7 @@ import { firstConfiguration } from '../sequencer/configuration.ts'
 import { encodeContext, encodeHardState } from '../sequencer/log/disk-format.ts'
 import { SenderOrder } from '../sequencer/ordering/sender-order.ts'
 import { departedIn } from './departed.ts'
-import { possibleLoss } from './loss.ts'
+import { departedMembers } from './loss.ts'
 import { planRefusal } from './refuse.ts'
 
 /** A character for each member. A digit: a voter with that disk; j: joining; -: no seat. */
@@ -69,9 +69,6 @@ describe('the configurations since the entry', () => {
 
 describe('a possible loss', () => {
   type Given = { protocol?: string; all?: object; last?: object; told?: number[] | AppError }
-  const tooOld = new AppError('UNAVAILABLE', { details: { awaitsUpgrade: true } })
-  const unclear = { departed: [], isUnclear: true }
-  const wiped = { departed: [2], isUnclear: false }
 
   /** Three members have halted at 7, unless `last` gives other details of the last one. */
   function lossWith({ protocol = 'raft', all, last, told = [] }: Given) {
@@ -85,26 +82,15 @@ describe('a possible loss', () => {
       return { host: 'here', port: self, report: parseReport(JSON.stringify(status)), problem: '' }
     })
     const departed = async () => (Array.isArray(told) ? told.map(memberId) : Promise.reject(told))
-    return possibleLoss(planRefusal(answers, 'g', '7'), answers, { departed })
+    return departedMembers(planRefusal(answers, 'g', '7'), answers, { departed })
   }
 
-  it.each<[string, Given, object | undefined]>([
-    ['nobody has left', { all: { configurationIndex: 9 } }, undefined],
-    ['the replicas name a member', { told: [4] }, { departed: [4], isUnclear: false }],
-    ['a member only lags', { last: {} }, undefined],
-    ['an empty disk waits for its seat', { last: { outside: 'Its disk is new.' } }, wiped],
-    [
-      'a disk is being rebuilt',
-      { protocol: 'sequencer', last: { condition: 'recovering' } },
-      wiped,
-    ],
-    [
-      'old replicas had a change before',
-      { told: tooOld, all: { configurationIndex: 6 } },
-      undefined,
-    ],
-    ['old replicas had a change since', { told: tooOld, all: { configurationIndex: 8 } }, unclear],
-    ['old replicas had one at some time', { told: tooOld, all: { epoch: 1 } }, unclear],
+  it.each<[string, Given, number[]]>([
+    ['nobody has left', { all: { configurationIndex: 9 } }, []],
+    ['the replicas name a member', { told: [4] }, [4]],
+    ['a member only lags', { last: {} }, []],
+    ['an empty disk waits for its seat', { last: { outside: 'Its disk is new.' } }, [2]],
+    ['a disk is being rebuilt', { protocol: 'sequencer', last: { condition: 'recovering' } }, [2]],
   ])('if %s', async (_when, given, loss) => {
     expect(await lossWith(given)).toEqual(loss)
   })

@@ -6,40 +6,30 @@ import type { LogIndex } from '../replicated-log.ts'
 import { noReply } from './attendance.ts'
 import type { RefusalPlan } from './refuse.ts'
 
-export type PossibleLoss = {
-  /** Removed, replaced or wiped since the entry was ordered. Ascending. */
-  readonly departed: readonly MemberId[]
-  /** The members have changed, and the halted replicas are too old to tell who has left. */
-  readonly isUnclear: boolean
-}
-
 /** The rpc of halt.proto. It rejects with an AppError. */
 export type LossCalls = {
   departed(at: MemberAnswer, index: LogIndex): Promise<readonly MemberId[]>
 }
 
-/** Undefined: every disk that may have applied the entry is still a member. Throws AppError. */
-export async function possibleLoss(
+/**
+ * The members that were removed, replaced or wiped since the entry was ordered, ascending. Their
+ * disks may have applied it. Throws AppError.
+ */
+export async function departedMembers(
   { halt: { index }, heard, away }: RefusalPlan,
   answers: readonly MemberAnswer[],
   calls: LossCalls,
-): Promise<PossibleLoss | undefined> {
+): Promise<MemberId[]> {
   const halted = heard.filter(({ report }) => report.halt?.index === index)
-  const replies = await Promise.all(halted.map((at) => calls.departed(at, index).catch(orTooOld)))
+  const replies = await Promise.all(halted.map((at) => calls.departed(at, index).catch(noReply)))
   if (replies.every((reply) => reply === undefined)) {
     const message = 'The halted replicas do not answer any more. See ./agora status, and try again.'
     throw new AppError('UNAVAILABLE', { message })
   }
-  const told = replies.filter((reply) => reply !== undefined && reply !== 'old')
+  const told = replies.flatMap((reply) => reply ?? [])
   const reports = answers.flatMap(({ report }) => report ?? [])
   const wiped = reports.filter((report) => isWiped(report, away)).map(({ self }) => self)
-  const departed = [...new Set([...told.flat(), ...wiped])].sort((a, b) => a - b)
-  const isUnclear = told.length === 0 && heard.some(({ report }) => mayHaveChanged(report, index))
-  return departed.length > 0 || isUnclear ? { departed, isUnclear } : undefined
-}
-
-function orTooOld(error: unknown): 'old' | undefined {
-  return error instanceof AppError && error.details.awaitsUpgrade === true ? 'old' : noReply(error)
+  return [...new Set([...told, ...wiped])].sort((a, b) => a - b)
 }
 
 /** Its group still names the lost disk. In Raft, the empty one answers as an outsider meanwhile. */
@@ -50,10 +40,4 @@ function isWiped(report: MemberReport, away: readonly MemberId[]): boolean {
     ({ id, details }) => id === report.self && details.role === 'voter',
   )
   return outside === undefined && isVoter && (condition === 'empty' || condition === 'recovering')
-}
-
-/** The sequencer's status does not say where in the log its epoch began. */
-function mayHaveChanged({ protocolDetails }: MemberReport, index: LogIndex): boolean {
-  const { configurationIndex = 0, epoch = 0 } = protocolDetails
-  return configurationIndex > index || epoch > 0
 }

@@ -35,9 +35,7 @@ export async function setBlock(
   const { heard, voters, away } = attendanceOf(all)
   const exchange = async (blocks: readonly Block[]): Promise<(Heard & Known)[]> => {
     const ask = async (at: Heard) => ({ ...at, ...(await calls.exchangeBlocks(at, blocks)) })
-    const replies = heard.map((at) =>
-      ask(at).catch((error) => (isBlocked ? unlessTooOld(error, at, group) : noReply(error))),
-    )
+    const replies = heard.map((at) => ask(at).catch(noReply))
     return (await Promise.all(replies)).filter((reply) => reply !== undefined)
   }
   const before = await exchange([])
@@ -68,13 +66,5 @@ function requireRefusable(members: readonly Known[], group: string, type: string
   const message =
     `${group} has no command ${type} that can be blocked (${runbook}). ` +
     `These can: ${types.join(', ')}.`
-  throw new AppError('FORBIDDEN', { message })
-}
-
-function unlessTooOld(error: unknown, { report }: Heard, group: string): undefined {
-  if (!(error instanceof AppError) || error.details.awaitsUpgrade !== true) return noReply(error)
-  const message =
-    `Nothing is blocked, because ${group}-${report.self} runs a release that knows no blocks. ` +
-    'Restart it with this one, and try again.'
   throw new AppError('FORBIDDEN', { message })
 }

@@ -40,8 +40,6 @@ export type IdentifiedCoreOptions<Core> = {
   readonly tickMs: number
   /** Random. This member proposes it if its group has no identity. */
   readonly drawn: GroupIdentity
-  /** False while a member may run a version that knows no identities. */
-  readonly mayDraw: () => boolean
   createCore(durable: DurableState): Core
 }
 
@@ -217,10 +215,10 @@ export class IdentifiedCore<M, Core extends IdentifiableCore<M> = IdentifiableCo
 
   /** An entry for a group that has its identity only causes a write, which stores it. */
   #proposeIfDue(): void {
-    const { drawn, mayDraw } = this.#options
+    const { drawn } = this.#options
     const { own, kept } = this.#belonging
     this.#proposedAtMs = this.#nowMs
-    const isDue = own === undefined ? mayDraw() : this.#disk.lacks(kept)
+    const isDue = own === undefined || this.#disk.lacks(kept)
     if (!isDue || this.#isProposing || this.unavailableReason() !== undefined) return
     this.#isProposing = true
     this.#proposals += 1

@@ -2,23 +2,15 @@
 import { randomInt } from 'node:crypto'
 import type { GroupIdentity, MessageCodec } from '../protocol.ts'
 import type { Gist } from '../recording/events.ts'
-import type { DataFacts, Protocol } from '../replica/plan.ts'
+import type { Protocol } from '../replica/plan.ts'
 import type { IdentifiableCore } from './belonging.ts'
 import { IdentifiedCore, type IdentifiedCoreOptions } from './identified-core.ts'
 import { identityMax, type Stamped, stampedCodec } from './stamp.ts'
 
-/** Members of an earlier data version cannot read a stamp. */
-export const identitySinceVersion = 21
-
 export function withGroupIdentity<M, Core extends IdentifiableCore<M>>(
-  options: Omit<IdentifiedCoreOptions<Core>, 'drawn' | 'mayDraw'>,
-  { groupVersion }: DataFacts,
+  options: Omit<IdentifiedCoreOptions<Core>, 'drawn'>,
 ): IdentifiedCore<M, Core> {
-  return new IdentifiedCore({
-    ...options,
-    drawn: randomInt(1, identityMax) as GroupIdentity,
-    mayDraw: () => groupVersion() >= identitySinceVersion,
-  })
+  return new IdentifiedCore({ ...options, drawn: randomInt(1, identityMax) as GroupIdentity })
 }
 
 export function stampedMessages<M>(

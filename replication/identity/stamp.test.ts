@@ -12,7 +12,7 @@ const stamp = {
   isWorking: true,
 } as const
 
-it('leaves the message of a group without an identity as 0.4.0 reads it', () => {
+it('adds nothing to the message of a group without an identity', () => {
   expect(codec.encode({ stamp: undefined, body })).toEqual(body)
   const datagram = new ByteWriter().u32(clusterIdOf('customers')).finish()
   expect(codec.decode(datagram)).toEqual({ stamp: undefined, body: datagram })

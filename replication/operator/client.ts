@@ -1,7 +1,7 @@
 /** Asks the members of a group for their status, and for changes. For operators. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Deadline, remainingMs } from '../../common/deadline.ts'
-import { AppError, awaitsUpgrade } from '../../common/errors.ts'
+import { AppError } from '../../common/errors.ts'
 import { formatHostPort, type HostPort } from '../../common/host-port.ts'
 import { type MemberId, memberId } from '../../common/member.ts'
 import type { RpcClientOptions } from '../../platform/rpc/channel.ts'
@@ -87,13 +87,10 @@ export class GroupAdmin {
 
   /** Returns when the comparison is ordered. Throws AppError. */
   async compareRows(wanted: { readonly inBackground: boolean }, deadline: Deadline): Promise<void> {
-    const able = (await this.askAll()).filter(({ report }) => report?.writable)
-    const [asked] = able
+    const asked = (await this.askAll()).find(({ report }) => report?.writable)
     if (asked === undefined) {
       throw new AppError('UNAVAILABLE', { message: nobodyInCharge(this.#options.group) })
     }
-    // Before data version 18, a replica does not know the call.
-    if (able.some(({ report }) => (report?.groupVersion ?? 0) < 18)) throw awaitsUpgrade()
     await this.#clientOf(asked).call(this.#definition.CompareRows, wanted, deadline)
   }
 
@@ -193,11 +190,8 @@ export function ableToChange(
     ({ report }) =>
       report?.protocolDetails.state === 'operational' && configurationNumber(report) === epoch,
   )
-  // An older release would answer that the members cannot change, instead of what to wait for.
-  const upgraded = inView.filter(({ report }) => report?.protocolDetails.epoch !== undefined)
-  const able = upgraded.length > 0 ? upgraded : inView
-  const staying = able.filter(({ report }) => !('id' in action) || report?.self !== action.id)
-  return staying.length > 0 ? staying : able
+  const staying = inView.filter(({ report }) => !('id' in action) || report?.self !== action.id)
+  return staying.length > 0 ? staying : inView
 }
 
 function nobodyInCharge(group: string | undefined): string {

@@ -85,7 +85,7 @@ const identityDetails = {
   /** Of the group that the member's data belongs to (replication/identity/). */
   identity: text,
   isSealed: flag,
-  /** The disk holds nothing of any group. Members of 0.4.0 do not tell. */
+  /** The disk holds nothing of any group. */
   isEmpty: flag,
 }
 
@@ -124,7 +124,6 @@ const reportSchema = z.object({
   writable: z.boolean(),
   reason: text,
   appliedIndex: z.number(),
-  /** Members of 0.3.0 do not tell it. */
   groupVersion: count,
   members: z.array(member),
   madeWith: optional(

@@ -30,6 +30,7 @@ export function groupService({
   readonly compareRows: CompareRows
   readonly requestLog: RequestLog
 }): RpcService {
+  // Without the group's version, `./agora compare` of 0.5.0 would wait for an upgrade.
   const report = (): string => JSON.stringify({ ...log.status(), groupVersion: groupVersion() })
   const implementation: GroupHandlers = {
     GetStatus: unary(async () => ({ json: report() }), { requestLog }),

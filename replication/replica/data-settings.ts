@@ -26,7 +26,7 @@ export function contradictions(data: string, made: DataSettings, now: DataSettin
   return problems
 }
 
-/** For a group that cannot tell its members yet, because it is new or not upgraded. */
+/** For a group that cannot tell its members yet, because it is new. */
 export function otherMembers(
   data: string,
   { members: made }: DataSettings,
@@ -35,7 +35,7 @@ export function otherMembers(
   if (made === undefined || now === undefined || String(made) === String(now)) return undefined
   return (
     `${data} was made with ${listMembers(made)}, and CUSTOMER_DBS lists ${listMembers(now)}. ` +
-    'List the same ids on all machines until the group runs this version. Then ' +
+    'List the same ids on all machines until the group has started. Then ' +
     './agora members customers changes them.'
   )
 }

@@ -109,7 +109,6 @@ export type Protocol<M> = {
 export type DataFacts = {
   /** The members that were listed at the first start, if the data has recorded them. */
   readonly founders: readonly MemberId[] | undefined
-  groupVersion(): number
 }
 
 /** What a db-* service works with. */

@@ -134,10 +134,9 @@ async function drive<Body extends { readonly type: string }, M>(
   const halting = await openHalting({ ...opened, addressOf: (id) => addressesOf(id)[0] })
   const { gate, blocking } = halting
   const { founders } = identity
-  const groupVersion = (): number => stateMachine.versions().group
   const driver = await openDriver({
     ...protocol,
-    createCore: (durable) => protocol.createCore(durable, { founders, groupVersion }),
+    createCore: (durable) => protocol.createCore(durable, { founders }),
     transport: link,
     watcher: recorder,
     protocol: plan.protocolName,
@@ -149,8 +148,6 @@ async function drive<Body extends { readonly type: string }, M>(
     storage,
     transfer,
     clock: systemClock,
-    // Members of an older version would take a leader that rests for a dead one.
-    mayRest: () => groupVersion() >= 4,
     limits: { applyLingerMs },
     hooks: { ...measured.hooks, ...loggingHooks(logger) },
     onPeersChanged: (changed) => {
@@ -186,7 +183,7 @@ async function drive<Body extends { readonly type: string }, M>(
     // result.
     const intervalMs = plan.openStateMachine === undefined ? config.groupCheckIntervalMs : 0
     const advice = howToReplace({ ...plan, self: self.id })
-    checking = startConsistencyCheck({ ...shared, groupTimeMs, groupVersion, intervalMs, advice })
+    checking = startConsistencyCheck({ ...shared, groupTimeMs, intervalMs, advice })
     const watches = [
       checking,
       watchDiskSpace({ ...shared, directory: database.postgres.clusterDir }),

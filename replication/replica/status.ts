@@ -16,15 +16,15 @@ type Reported = GroupStatus & TransferProgress & StatusDetails
 
 export type ReplicaStatus = Reported & {
   readonly groupTimeMs: number
-  /** The clock of this machine. Older versions do not tell. */
-  readonly clockUnixMs?: number
-  /** Of its program. Versions up to 9 do not tell. */
+  /** The clock of this machine. */
+  readonly clockUnixMs: number
+  /** Of its program. Undefined: one before 0.3.0, which a rolling restart must recognise. */
   readonly stateVersion?: number
-  /** In which its group writes commands. Versions up to 16 do not tell. */
-  readonly groupVersion?: number
+  /** In which its group writes commands. */
+  readonly groupVersion: number
   /** The latest comparison of the replicas' rows. */
   readonly lastCheck?: CheckStatus
-  /** Versions up to 17 do not tell, nor does a shared database. */
+  /** Undefined for a shared database. */
   readonly checkPass?: PassStatus
 }
 

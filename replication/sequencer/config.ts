@@ -140,8 +140,6 @@ export type SequencerOptions = {
   readonly members: readonly Member[]
   /** For a hard state of format 2, which does not name them. Default: all of `members`. */
   readonly founders?: readonly MemberId[] | undefined
-  /** False while some members may run a version that knows no epochs. Default: true. */
-  readonly isUpgraded?: () => boolean
   /** See clusterIdOf(). Datagrams of another cluster are ignored. */
   readonly cluster: number
   readonly durable: DurableState

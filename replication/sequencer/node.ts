@@ -47,7 +47,6 @@ import { type Seating, seatingOf, type Surroundings } from './epochs/seats.ts'
 /** Its Seating is replaced with each epoch. */
 export type Node = Seating &
   Surroundings & {
-    readonly isUpgraded: () => boolean
     readonly cluster: number
     readonly config: SequencerConfig
     readonly failureTimeoutTicks: number
@@ -125,7 +124,6 @@ export function createNode(
   const repairCounters = zeroRepairCounters()
   const node: Node = {
     ...around,
-    isUpgraded: options.isUpgraded ?? (() => true),
     ...seatingOf(hardState, around),
     cluster,
     config,

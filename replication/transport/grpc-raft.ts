@@ -62,11 +62,14 @@ export async function openRaft(
     },
     tickMs,
     heartbeats: { everyMs: raft.heartbeatMs, timeoutMs: raft.electionMinMs },
-    createCore: (durable, data) => {
-      const identified = withGroupIdentity<RaftMessage, RaftCore>(
-        { self: self.id, members, durable, tickMs, createCore },
-        data,
-      )
+    createCore: (durable) => {
+      const identified = withGroupIdentity<RaftMessage, RaftCore>({
+        self: self.id,
+        members,
+        durable,
+        tickMs,
+        createCore,
+      })
       const others = members.filter(({ id }) => id !== self.id)
       asking = askForIdentity(identified, { group, secret: config.clusterSecret, members: others })
       return identified

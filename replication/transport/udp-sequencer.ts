@@ -20,8 +20,6 @@ import { askForEpochs } from './ask-for-epochs.ts'
 
 /** Not shorter, because each tick wakes the process, and one machine may run all members. */
 const tickMs = 10
-/** Members of earlier data versions know no changes of members. */
-export const epochsSinceVersion = 17
 
 const repairCounterRows: readonly CounterRow<RepairCounters>[] = [
   ['asked_total', 'Entries and requests asked for, repetitions included', (c) => c.asked],
@@ -73,17 +71,19 @@ export async function openSequencer(
           self: self.id,
           members,
           founders: data.founders,
-          isUpgraded: () => data.groupVersion() >= epochsSinceVersion,
           cluster,
           durable: ofCore,
           startedAtUnixMs: Date.now(),
           random,
           config: coreConfig(sequencer),
         })
-      const identified = withGroupIdentity<SequencerMessage, SequencerCore>(
-        { self: self.id, members, durable, tickMs, createCore },
-        data,
-      )
+      const identified = withGroupIdentity<SequencerMessage, SequencerCore>({
+        self: self.id,
+        members,
+        durable,
+        tickMs,
+        createCore,
+      })
       core = identified.inner
       asking = askForEpochs(identified, members, { group, secret: context.config.clusterSecret })
       return identified

@@ -57,7 +57,7 @@ export async function backUpNow(cluster: Cluster): Promise<void> {
 async function waitForId(cluster: Cluster): Promise<string | undefined> {
   let id: string | undefined
   const isKnown = async (): Promise<boolean> => {
-    id = marketplaceIdOf(cluster, await readStatus(cluster, 'customers'))
+    id = marketplaceIdOf(await readStatus(cluster, 'customers'))
     return id !== undefined
   }
   await waitFor(isKnown, { timeoutMs: 20_000, pollMs: 500 })

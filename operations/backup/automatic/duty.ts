@@ -74,7 +74,7 @@ async function doRound(setting: Setting, hesitation: number): Promise<Round | un
   // First, so that a wrong store shows before there is anything to lose.
   const files = await store.list()
   const customers = await readStatus(cluster, 'customers')
-  const marketplace = marketplaceIdOf(cluster, customers)
+  const marketplace = marketplaceIdOf(customers)
   if (marketplace === undefined) return undefined
   const name = noteName(marketplace, cluster.directory.path)
   const notes = await readNotes(store, files, marketplace)

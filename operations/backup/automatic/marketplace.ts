@@ -1,9 +1,6 @@
 /** What backups need to know about the marketplace that they are of. */
-import { createHash } from 'node:crypto'
 import { stat } from 'node:fs/promises'
 import { identityPattern } from '../../../platform/rpc/members/pin.ts'
-import { reasonsKeyOf } from '../../../platform/secrets/cluster-secret.ts'
-import { identitySinceVersion } from '../../../replication/identity/open.ts'
 import { type Cluster, isOnOneMachine } from '../../cluster/cluster.ts'
 import type { ProcessStatus } from '../../cluster/status/status.ts'
 
@@ -12,22 +9,11 @@ import type { ProcessStatus } from '../../cluster/status/status.ts'
  * has a new one, and never thins out the backups that it has come from. Undefined: no replica that
  * takes writes has answered, or the group is about to draw its identity.
  */
-export function marketplaceIdOf(
-  { config }: Pick<Cluster, 'config'>,
-  processes: readonly ProcessStatus[],
-): string | undefined {
+export function marketplaceIdOf(processes: readonly ProcessStatus[]): string | undefined {
   const members = processes.filter(({ group, role }) => group === 'customers' && role !== 'removed')
   const { replication } = members.find((one) => one.replication?.writable) ?? {}
-  if (replication === undefined) return undefined
-  const { identity } = replication.protocolDetails
-  if (typeof identity === 'string' && identityPattern.test(identity)) return identity
-  // A group of 0.4.0 gets none until all its members are upgraded, which may take days.
-  const isOld = (version = 0): boolean => version < identitySinceVersion
-  const awaitsUpgrade =
-    isOld(replication.groupVersion) && members.some((one) => isOld(one.replication?.stateVersion))
-  if (!awaitsUpgrade) return undefined
-  const hash = createHash('sha256').update(reasonsKeyOf(config.clusterSecret)).update('backups')
-  return hash.digest('hex').slice(0, 12)
+  const identity = replication?.protocolDetails.identity
+  return typeof identity === 'string' && identityPattern.test(identity) ? identity : undefined
 }
 
 /** Whether one dead disk would take both the marketplace and what is at this path. */

@@ -4,7 +4,7 @@ import { AppError } from '../../../common/errors.ts'
 import type { MemberId } from '../../../common/member.ts'
 import { type ExitCode, exitCodes } from '../../../platform/terminal/exit-codes.ts'
 import { adviceOn, describeHalt, isSameEntry } from '../../../replication/halt/halt.ts'
-import { type PossibleLoss, possibleLoss } from '../../../replication/halt/loss.ts'
+import { departedMembers } from '../../../replication/halt/loss.ts'
 import {
   isRefusedAlready,
   planRefusal,
@@ -28,7 +28,7 @@ type Wanted = {
   readonly acceptLoss?: boolean
 }
 
-type Planned = RefusalPlan & { readonly loss: PossibleLoss | undefined }
+type Planned = RefusalPlan & { readonly departed: readonly MemberId[] }
 
 const resumeWithinMs = 30_000
 const pollMs = 200
@@ -71,22 +71,23 @@ async function confirmedPlan(
 ): Promise<Planned | undefined> {
   const planWith = async (answers: readonly MemberAnswer[]): Promise<Planned> => {
     const plan = planRefusal(answers, group, position)
-    return { ...plan, loss: await possibleLoss(plan, answers, admin) }
+    return { ...plan, departed: await departedMembers(plan, answers, admin) }
   }
   const plan = await planWith(firstAnswers)
-  const { halt, away, loss } = plan
+  const { halt, away, departed } = plan
+  const mayLose = departed.length > 0
   say(`${group} has ${describeHalt(halt)}`)
-  const silent = away.filter((id) => !loss?.departed.includes(id))
+  const silent = away.filter((id) => !departed.includes(id))
   if (silent.length > 0) say(warningAbout(silent, group))
-  if (loss !== undefined) say(describeLoss(loss, halt, group))
-  if (acceptLoss || (loss === undefined && (yes || away.length === 0))) return plan
-  const advice = loss
+  if (mayLose) say(describeLoss(departed, halt, group))
+  if (acceptLoss || (!mayLose && (yes || away.length === 0))) return plan
+  const advice = mayLose
     ? 'Install a corrected build, or add --accept-loss.'
     : 'Start the missing members, or add --yes.'
   if (!(await isConfirmed(advice))) return undefined
   // The question may have been open for long.
   const now = await planWith(await admin.askAll(answerWithinMs))
-  if (JSON.stringify(now.loss) === JSON.stringify(loss)) return now
+  if (String(now.departed) === String(departed)) return now
   const message = 'Nothing was refused, because the members have changed meanwhile. Try again.'
   throw new AppError('UNAVAILABLE', { message })
 }
@@ -98,14 +99,9 @@ function warningAbout(away: readonly MemberId[], group: string): string {
   )
 }
 
-function describeLoss({ departed, isUnclear }: PossibleLoss, halt: Halt, group: string): string {
-  const named = `Removed, replaced or wiped since this entry was ordered: ${namesOf(departed, group)}.`
-  const unnamed =
-    'Members may have left since this entry was ordered. To find out, restart a halted replica ' +
-    'with this release.'
+function describeLoss(departed: readonly MemberId[], halt: Halt, group: string): string {
   return [
-    ...(departed.length > 0 ? [named] : []),
-    ...(isUnclear ? [unnamed] : []),
+    `Removed, replaced or wiped since this entry was ordered: ${namesOf(departed, group)}.`,
     `Such a member may have applied this ${halt.type} and acknowledged it. That write would then be`,
     'lost, and later ones may have other results than their callers got.',
     'A corrected build loses nothing.',

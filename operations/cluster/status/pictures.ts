@@ -1,4 +1,4 @@
-/** What the products replicas say about the bucket of pictures. Those up to 0.4.0 do not tell. */
+/** What the products replicas say about the bucket of pictures. */
 import { groupBy } from '../../../common/group-by.ts'
 import type { BucketFault } from '../../../platform/object-store/check.ts'
 import type { ProcessStatus, Warning } from './status.ts'

@@ -122,7 +122,6 @@ export async function readReplication(
       return JSON.parse(json) as ReplicaStatus
     })
     const { clockUnixMs } = replication
-    if (clockUnixMs === undefined) return { replication }
     // It has read its clock somewhere between the question and the answer.
     const hereMs = Math.min(Math.max(clockUnixMs, askedAtMs), Date.now())
     return { replication, clockAheadMs: clockUnixMs - hereMs }

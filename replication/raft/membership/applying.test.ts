@@ -124,7 +124,7 @@ describe('a joining member', () => {
     expect(seatsAt(group, 0)).toContain('3 voter')
   })
 
-  it('of an older version, which drops the question, gets its vote', () => {
+  it('that does not answer the question gets no vote', () => {
     const { group } = withHalted([], { members: 3, spares: 1 })
     group.administer(0, add)
     for (let tick = 0; tick < 200; tick += 1) {
@@ -132,6 +132,6 @@ describe('a joining member', () => {
       group.drop(ofKind('applyAsk'))
       group.settle()
     }
-    expect(seatsAt(group, 0)).toContain('3 voter')
+    expect(seatsAt(group, 0)).toContain('3 joining')
   })
 })

@@ -3,7 +3,7 @@
  * entries. So it reports its halt to all others, who ask it again once the reports stop. The leader
  * also asks a joining member before it gives it a vote.
  *
- * Version 0.4.0 drops these messages. A group without a halt or a joining member sends none.
+ * A group without a halt or a joining member sends none.
  */
 import type { MemberId } from '../../../common/member.ts'
 import type { LogIndex } from '../../replicated-log.ts'
@@ -11,9 +11,6 @@ import type { Progress } from '../replication/progress.ts'
 import { configurationOf, type Raft } from '../state.ts'
 import type { ApplyReport, Sender } from '../types.ts'
 import { hasSeat } from './configuration.ts'
-
-/** A joining member that answers everything but this many questions is of an older version. */
-const unansweredAsksMax = 20
 
 /** After a halt, this holds until the member has applied all that waited behind it. */
 function isHalted({ appliedIndex, haltedIndex }: Raft): boolean {
@@ -65,17 +62,14 @@ export function receiveApplyReport(raft: Raft, sender: Sender, report: ApplyRepo
  * halted. Until then, this asks it.
  */
 export function hasAppliedItsSeat(raft: Raft, progress: Progress): boolean {
-  const { member, disk, applyAsks } = progress
+  const { member, disk, nextApplyAskTick } = progress
   const report = raft.applyReports.get(member)
   const isEnough =
-    report?.disk === disk
-      ? !report.isHalted && report.appliedIndex >= (raft.configurations.latest?.index ?? 0)
-      : applyAsks.count >= unansweredAsksMax
-  if (!isEnough && raft.now >= applyAsks.nextTick) {
-    progress.applyAsks = {
-      count: applyAsks.count + 1,
-      nextTick: raft.now + raft.options.heartbeatTicks,
-    }
+    report?.disk === disk &&
+    !report.isHalted &&
+    report.appliedIndex >= (raft.configurations.latest?.index ?? 0)
+  if (!isEnough && raft.now >= nextApplyAskTick) {
+    progress.nextApplyAskTick = raft.now + raft.options.heartbeatTicks
     raft.outbox.send.push({ to: member, message: { kind: 'applyAsk' } })
   }
   return isEnough

@@ -35,8 +35,8 @@ export type Progress = {
   inflightBytes: number
   /** Joining member: the end of the log when the present catch-up round began (membership.ts). */
   round: { readonly upTo: LogIndex; readonly sinceTick: number }
-  /** Joining member: how often it was asked what it has applied, and when to ask again. */
-  applyAsks: { readonly count: number; readonly nextTick: number }
+  /** Joining member: when to ask it again what it has applied. */
+  nextApplyAskTick: number
   /** When the follower last answered anything. */
   activeTick: number
   /** When matchIndex last moved. */
@@ -74,7 +74,7 @@ export function newProgress(
     inflight: [],
     inflightBytes: 0,
     round: { upTo: asIndex(nextIndex - 1), sinceTick: tick },
-    applyAsks: { count: 0, nextTick: tick },
+    nextApplyAskTick: tick,
     activeTick: tick,
     movedTick: tick,
     sentTick: tick,

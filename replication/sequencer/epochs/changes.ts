@@ -42,13 +42,10 @@ export function administer(
 }
 
 function check(node: Node, view: View, action: GroupAction): Checked {
-  const { change, isUpgraded, seats } = node
+  const { change, seats } = node
   if (action.kind === 'transfer') return 'This group has no leader: its members take turns.'
   if (action.kind === 'promote' || (action.kind === 'add' && action.learner)) {
     return 'This group has no learners. A new member gets its vote when it has caught up.'
-  }
-  if (!isUpgraded()) {
-    return 'The members cannot change until all of them run the new version. Finish the upgrade first.'
   }
   if (change !== undefined) return notNow('Another change is still in progress.')
   const id = action.kind === 'add' ? action.member.id : action.id

@@ -1,6 +1,6 @@
 /**
  * Which members have halted. A halted member takes part in its view as before, and only a flag in
- * the header of its datagrams tells. Version 0.4.0 neither sets nor reads that flag.
+ * the header of its datagrams tells.
  */
 import { type MemberId, quorumOf } from '../../../common/member.ts'
 import { haltObstacle } from '../../halted-voters.ts'

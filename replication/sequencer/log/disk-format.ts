@@ -25,7 +25,7 @@ import {
 import { readConfiguration, writeConfiguration } from '../wire/configuration-codec.ts'
 
 const versions = { hardState: 3, entry: 1, context: 3 }
-/** Format 2 has no configuration. A context of epoch 0 keeps it, for members of older versions. */
+/** Format 2 has no configuration. A context of epoch 0 needs none, and is still stored in it. */
 const oldestVersions = { hardState: 2, entry: 1, context: 2 }
 const kindNames = { hardState: 'hard state', entry: 'log entry', context: 'applied context' }
 const maxFenced = 16

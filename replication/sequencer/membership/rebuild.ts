@@ -116,8 +116,7 @@ export function answerRebuild(
 ): void {
   const { log, outbox, writes } = node
   writes.whenDurable(() => {
-    const { installed, promised, isRecovering } = node.hardState
-    const configuration = node.isUpgraded() ? node.hardState.configuration : undefined
+    const { installed, promised, isRecovering, configuration } = node.hardState
     if (isRecovering) return
     // A later incarnation may have asked during the write.
     const known = Math.max(knownIncarnation(node, from), incarnation) as Incarnation

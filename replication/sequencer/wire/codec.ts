@@ -30,7 +30,7 @@ import {
 
 const tags = { request: 1, sequence: 2, retransmitRequest: 3, barrierAsk: 4, barrierAnswer: 5 }
 
-/** Bits for what a header has. Epoch 0 is left out, because older versions know no other. */
+/** Bits for what a header has. One without an epoch is of epoch 0. */
 const has = { view: 1, epoch: 2, halt: 128 }
 
 /** Most messages fit a datagram. */

@@ -210,7 +210,7 @@ export type RebuildAnswerPart = {
   readonly promised: ViewId | undefined
   readonly installed: View | undefined
   readonly log: LogExtent
-  /** The asker's list of members may be wrong. Undefined: the asker may be of an older version. */
+  /** The asker's list of members may be wrong. Undefined: from 0.5.0 in a new group. */
   readonly configuration: Configuration | undefined
 }
 

@@ -51,14 +51,6 @@ function founded(members: number, spares = 0) {
 }
 
 describe('a change is refused', () => {
-  it('until all members are upgraded', () => {
-    const { group, ask } = founded(3)
-    group.isUpgraded = false
-    expect(ask(0, remove(2))).toMatch(/MEMBERSHIP_REFUSED.*Finish the upgrade/)
-    group.isUpgraded = true
-    expect(ask(0, remove(2))).toMatch(/done/)
-  })
-
   it.each<[GroupAction, RegExp]>([
     [add(0), /already belongs/],
     [

@@ -52,7 +52,6 @@ export class ScenarioGroup {
   readonly members: readonly Member[]
   readonly #options: GroupOptions
   readonly #driver: ScenarioDriver
-  isUpgraded = true
   readonly #wire: Packet[] = []
   readonly #cut = new Set<string>()
   /** Delayed messages between two members. */
@@ -106,7 +105,6 @@ export class ScenarioGroup {
       self: member.id,
       members,
       founders,
-      isUpgraded: () => this.isUpgraded,
       cluster: clusterIdOf('scenario'),
       durable,
       // Chosen so that incarnation / 1024 / 1000 is the number of the start.

@@ -75,7 +75,6 @@ export function identified<M, Core extends ProtocolCore<M>>(
         members: addresses,
         durable: { ...durable, meta: whole(durable.meta), applied },
         drawn: random.integer(1, identityMax) as GroupIdentity,
-        mayDraw: () => true,
         createCore: (ofCore) => protocol.createCore({ ...options, durable: ofCore }) as never,
       })
       return seenThrough(outer, options, onCaptured) as Core

@@ -145,7 +145,7 @@ it('a lost disk counts in no quorum until it is restored', async () => {
   expect(await differences(cluster, 'customers')).toEqual([])
 })
 
-it("each member tells its group's version, by which deploy.sh knows that members can change", async () => {
+it("each member tells its group's version, which the commands of 0.5.0 read", async () => {
   const connection = connectToCustomers(existingCluster(cluster.directory.path))
   await withConnection(connection, ({ operator }) =>
     eventually(async () => {
