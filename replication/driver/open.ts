@@ -30,7 +30,9 @@ function requireContiguous(entries: readonly StoredEntry[], applied: LogIndex): 
   const first = entries[0]?.index
   if (first !== undefined && first > applied + 1) {
     const gap = `The log begins at ${first}, but the database has applied only ${applied}`
-    const advice = "The entries between are lost. Restore this replica's data directory"
+    const advice =
+      'The entries between are lost. Wipe this replica, so that it fetches the data from the other ' +
+      'members (docs/operating/members.md#replacing-a-lost-disk)'
     throw new AppError('INTERNAL', { message: `${gap}. ${advice}.` })
   }
   for (let place = 1; place < entries.length; place += 1) {
