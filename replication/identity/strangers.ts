@@ -6,7 +6,11 @@ import { identityText, type Stamp } from './stamp.ts'
 type Heard = {
   readonly identity: GroupIdentity
   readonly atMs: number
-  /** When its group, which works, last treated this member as one of its own. */
+  /**
+   * When the stranger last wrote to this member as to one of its own group, while that group worked.
+   * Say member 2 loses its disk, is started with only itself listed, and founds a new group. Members
+   * 0 and 1 go on writing to it, which shows it the mistake.
+   */
   readonly claimedAtMs: number
 }
 

@@ -63,7 +63,9 @@ export function* linesRepayTheirCost(books: PurchaseBooks): Differences {
 export function* overpaidByEarlierReleases(books: PurchaseBooks): Differences {
   for (const order of ordersIn(books)) {
     const refunds = refundsOf(order, books)
-    // A retry pays what has failed in one sum, which no longer tells a claim's amount from a cap.
+    // A retry adds up the adjustments of the refunds that have failed. If one had +$5 for a claim,
+    // and another -$3 because the order's cap lowered it, the retry only says +$2. forUnits() would
+    // miss the cap and count $3 too much, so such an order is not checked.
     const isClear = !refunds.some(({ state, decision }) => state === 'failed' && decision?.rebate)
     if (!isClear || !order.rebates?.granted || refunds.every(({ decision }) => decision?.amounts)) {
       continue

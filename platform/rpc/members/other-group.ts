@@ -13,8 +13,10 @@ export type OwnGroup = {
 type Claim = Pick<Told, 'identity' | 'from'> & { readonly seats: readonly HostPort[] }
 
 /**
- * With a pin, the identity decides. Before that, a listed address that the group has left must not
- * get its own identity pinned, unless it has a member in common with the group.
+ * Whether an answer comes from another group. Once this machine has pinned the identity of its
+ * group, that decides. Until then, it compares addresses. Say the settings list A, but the group has
+ * moved to B, C and D, and somebody founds a new group at A. That one names none of B, C and D as a
+ * member, so it is another group, and its identity must not be pinned.
  */
 export function isOfOtherGroup(
   { identity, from, seats }: Claim,
