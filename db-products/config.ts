@@ -7,8 +7,8 @@ import {
   SLOTS,
 } from '../common/product-groups.ts'
 import type { ProcessConfig } from '../platform/config.ts'
-import { currencyConfig } from '../platform/currency-config.ts'
 import type { ConfigReader } from '../platform/config-reader.ts'
+import { currencyConfig } from '../platform/currency-config.ts'
 import type { BucketConfig } from '../platform/object-store/s3-client.ts'
 import {
   localMembers,
@@ -16,7 +16,7 @@ import {
   readMembers,
   replicaConfig,
 } from '../replication/replica/config.ts'
-import type { SaleTerms } from './ledger/worth.ts'
+import type { SaleTerms } from './declare.ts'
 
 export function productsGroupConfig(read: ConfigReader) {
   const membersOf = (number: number) =>

@@ -2,11 +2,12 @@
  * How the products group declares its calls: with the parts in replication/replica/declarations.ts,
  * and with a route. votes/calls.ts is a short example.
  */
+import { findRows, type ReadSource } from '../platform/postgres/tables/committed-rows.ts'
+import type { TableSession } from '../platform/postgres/tables/tables.ts'
 import { declarersFor } from '../replication/replica/declarations.ts'
-import type { Route } from './route.ts'
 import type { SellerIndexes } from './browsing/finding/seller-indexes.ts'
-import type { SaleTerms } from './ledger/worth.ts'
 import type { PictureStore } from './pictures/store.ts'
+import type { Route } from './route.ts'
 import type { IndexFollower } from './search/follower.ts'
 
 /** What shapes, replies and answers know besides the rows. Effects must do without it. */
@@ -24,3 +25,13 @@ export type Context = {
 }
 
 export const { command, query } = declarersFor<Context, Route>()
+
+/** Commands and queries can both read like this. */
+export type Rows = Pick<TableSession, 'get'>
+
+export function rowsIn(source: ReadSource): Rows {
+  return { get: async (table, key) => (await findRows(source, table, [key]))[0] }
+}
+
+/** From the variables of the replica that gets the call. They travel in the command that sells. */
+export type SaleTerms = { readonly commissionPpm: number; readonly holdMs: number }

@@ -12,19 +12,18 @@ import type { ChangeRow, Extent } from '../../replication/feed/feed.ts'
 import { fieldsOf } from '../../replication/feed/long-texts.ts'
 import { goesOnFrom, readChanges, readExtent, withoutMemory } from '../../replication/feed/read.ts'
 import { integer } from '../../replication/replica/requests.ts'
+import { groupAt } from '../ask-groups.ts'
 import { query } from '../declare.ts'
-import type { ShownItem } from '../feed.ts'
 import type {
   Basis__Output,
   ChangedSubjects__Output,
   FeedPosition__Output,
   SubjectsRequest,
 } from '../gen/index.ts'
-import { groupAt } from '../ask-groups.ts'
-import type { ProductGroup } from '../route.ts'
+import type { ShownItem } from '../items/feed.ts'
 import { readMarkings } from '../items/hidden.ts'
-import type { Marking } from '../office/tables.ts'
-import type { ItemRow } from '../items/tables.ts'
+import type { ItemRow, Marking } from '../items/tables.ts'
+import type { ProductGroup } from '../route.ts'
 
 /** After more changes it is cheaper to read the items again. */
 const CHANGES_MAX = 1_000

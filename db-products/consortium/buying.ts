@@ -10,11 +10,11 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
-import { evidence, ofTrade, tradeShapes } from './fields.ts'
-import { asJson, fromJson } from './messages.ts'
 import { hasUnacknowledgedRefunds, takeOwnersWord } from '../refunds/trades.ts'
 import { type TradeLine, type TradeParcel, trades } from '../trades/tables.ts'
-import { buyingKey, putTrade, type Trade, tradeView } from '../trades/trades.ts'
+import { buyingKey, ofTrade, putTrade, type Trade, tradeView } from '../trades/trades.ts'
+import { evidence, tradeShapes } from './fields.ts'
+import { asJson, fromJson } from './messages.ts'
 
 const holdAnswer = ofTrade.extend({
   evidence,

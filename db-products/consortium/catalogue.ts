@@ -3,39 +3,17 @@
  * so search and carts work as for any item. Its `quantity` is only what the owner has last said. No
  * purchase changes it, and nobody can hold it here.
  */
-import { findRows, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import { type ItemRow, items } from '../items/tables.ts'
+import { items } from '../items/tables.ts'
 import { Step } from '../step.ts'
-import { copyKeyOf, withdraw } from './copies.ts'
 import { type CatalogueRow, catalogues, type OfferRow, offers } from '../trades/tables.ts'
+import { copyKeyOf, withdraw } from './copies.ts'
 
 const SWEPT_AT_ONCE = 500
-/** For a partner that no server follows any more. Otherwise its follower says so sooner. */
-const SILENT_MAX_MS = 20_000
 
 export const staleOffersSql = `
   SELECT * FROM state.offers WHERE partner = $1 AND load < $2
   ORDER BY load, item_id LIMIT ${SWEPT_AT_ONCE}`
-
-export function isReachable(catalogue: CatalogueRow | undefined, groupTimeMs: number): boolean {
-  return catalogue?.problem === null && groupTimeMs - catalogue.heard_at_ms <= SILENT_MAX_MS
-}
-
-/** The partners of these items that cannot be reached. */
-export async function findUnreachable(
-  source: ReadSource,
-  among: readonly ItemRow[],
-  groupTimeMs: number,
-): Promise<string[]> {
-  const names = [...new Set(among.flatMap(({ origin }) => origin?.partner ?? []))]
-  const found = await findRows(
-    source,
-    catalogues,
-    names.map((name) => ({ partner: name })),
-  )
-  return names.filter((_, place) => !isReachable(found[place], groupTimeMs))
-}
 
 export function newCatalogue(partner: string): CatalogueRow {
   const counts = { step: 0, load: 0, swept: 0, copies: 0, for_sale: 0 }

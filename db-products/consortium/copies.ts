@@ -2,17 +2,16 @@
  * The copies of a partner's items. An edit at the partner changes the copy, and carts notice a new
  * name as they do with our own items.
  */
-import { assert } from '../../common/assert.ts'
 import { HOUSE_SELLER, itemId as idOf, parseItemId } from '../../common/ids.ts'
 import { detailsIn, withDetails } from '../../common/item-details.ts'
-import { VARIANTS_MAX, variantName } from '../../common/listings.ts'
+import { variantName, VARIANTS_MAX } from '../../common/listings.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
 import { joinListing, leaveListing, withWords } from '../items/listings.ts'
 import { newRow } from '../items/new-item.ts'
 import { itemAt, type ItemRow, items, listings } from '../items/tables.ts'
-import type { OfferChange, OfferedItem } from './fields.ts'
 import { type CatalogueRow, type OfferRow, offers } from '../trades/tables.ts'
+import type { OfferChange, OfferedItem } from './fields.ts'
 
 /** A copy takes room in the memory of every replica. With long texts, it counts as several. */
 const CHARACTERS_PER_COPY = 50
@@ -64,14 +63,6 @@ export async function withdraw(
   await leaveListing(copy, tables)
   tables.put(items, { ...copy, listing: null, quantity: 0, put_up: 0, version: copy.version + 1 })
   countChange(row, null, catalogue, tables)
-}
-
-/** Call it when something else changes a copy. */
-export async function copyChanged({ origin }: ItemRow, tables: TableSession): Promise<void> {
-  if (origin === null) return
-  const row = await tables.get(offers, { partner: origin.partner, item_id: origin.itemId })
-  assert(row !== undefined, 'each copy has an offer')
-  tables.put(offers, { ...row, revision: row.revision + 1 })
 }
 
 function offeredIn({ itemId, item, offer }: OfferChange): OfferedItem | undefined {

@@ -4,13 +4,10 @@ import { parseItemId } from '../../common/ids.ts'
 import { itemLimits, variantName } from '../../common/listings.ts'
 import { AMOUNT_MAX, QUANTITY_MAX } from '../../common/money.ts'
 import { isPictureHash } from '../../common/pictures.ts'
-import { marketplaceNamePattern, monthPattern } from '../../common/trades.ts'
 import { integer } from '../../replication/replica/requests.ts'
 import * as field from '../fields.ts'
 import { olderLimits } from '../items/older-offer.ts'
-
-export const partner = z.string().regex(marketplaceNamePattern)
-export const month = z.string().regex(monthPattern)
+import { month } from '../trades/trades.ts'
 const itemId = z.string().refine((id) => parseItemId(id) !== undefined, 'must be the id of an item')
 const price = integer(1, AMOUNT_MAX)
 export const count = integer(0, Number.MAX_SAFE_INTEGER)
@@ -131,6 +128,3 @@ export const offerChange = z.object({
 export type OfferChange = z.output<typeof offerChange>
 export type OfferedItem = z.output<typeof tradeShapes.item>
 export type Offer = z.output<typeof tradeShapes.offer>
-
-/** Names a trade. Each command about one can be repeated for ever, under any request id. */
-export const ofTrade = z.object({ partner, purchaseId: field.purchaseId })

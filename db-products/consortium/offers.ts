@@ -5,12 +5,13 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { columnsOf } from '../../replication/state-machine/results.ts'
 import { command } from '../declare.ts'
 import { items } from '../items/tables.ts'
+import { type CatalogueRow, catalogues, offers } from '../trades/tables.ts'
+import { partner } from '../trades/trades.ts'
 import { beginAnew, newCatalogue, sweep } from './catalogue.ts'
 import { copyKeyOf, takeChange } from './copies.ts'
-import { ascii, count, offerChange, partner, tradeShapes } from './fields.ts'
+import { ascii, count, offerChange, tradeShapes } from './fields.ts'
 import { asJson, fromJson } from './messages.ts'
 import { rosterIn } from './roster.ts'
-import { type CatalogueRow, catalogues, offers } from '../trades/tables.ts'
 
 const catalogueStep = z.object({
   partner,

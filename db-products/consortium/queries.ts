@@ -4,12 +4,12 @@ import { cutPage, findRows, selectRows } from '../../platform/postgres/tables/co
 import { counters } from '../../replication/state-machine/counters.ts'
 import { query } from '../declare.ts'
 import * as field from '../fields.ts'
-import { isReachable, newCatalogue } from './catalogue.ts'
-import { month, partner } from './fields.ts'
+import { isReachable } from '../trades/offers.ts'
+import { catalogues, trades } from '../trades/tables.ts'
+import { heldBy, month, partner, type Trade } from '../trades/trades.ts'
+import { newCatalogue } from './catalogue.ts'
 import { asJson, fromJson } from './messages.ts'
 import { findRoster } from './roster.ts'
-import { catalogues, trades } from '../trades/tables.ts'
-import { heldBy, type Trade } from '../trades/trades.ts'
 
 /** A page of large trades has fewer. */
 export const TRADES_PER_PAGE = 200

@@ -9,7 +9,8 @@ import { findRows, type ReadSource } from '../../platform/postgres/tables/commit
 import { defineTable, jsonb, type TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer } from '../../replication/replica/requests.ts'
 import { command } from '../declare.ts'
-import { ascii, partner as name } from './fields.ts'
+import { partner as name } from '../trades/trades.ts'
+import { ascii } from './fields.ts'
 
 const entry = z.object({
   name,

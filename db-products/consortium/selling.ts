@@ -20,9 +20,12 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { lastNumber, nextNumber } from '../../replication/state-machine/counters.ts'
 import { command } from '../declare.ts'
 import { areManyLines } from '../fields.ts'
+import { asOffered } from '../items/hidden.ts'
+import { olderOfferOf } from '../items/older-offer.ts'
 import { findItem } from '../items/rows.ts'
 import { type ItemRow, items } from '../items/tables.ts'
-import { asOffered } from '../items/hidden.ts'
+import { estimateItems } from '../items/weights.ts'
+import { reserveDelivery } from '../reservations/delivery.ts'
 import {
   confirm,
   hold,
@@ -34,24 +37,25 @@ import {
   type Wanted,
 } from '../reservations/holds.ts'
 import { reservations, type ReservedDelivery } from '../reservations/tables.ts'
-import { type Goods, reserveDelivery } from '../shipping/quote.ts'
+import type { Goods } from '../shipping/quote.ts'
 import { Step } from '../step.ts'
-import { estimateItems } from '../items/weights.ts'
-import { withdrawOffers } from './catalogue.ts'
-import { count, evidence, month, ofTrade, partner, tradeShapes } from './fields.ts'
-import { asJson, fromJson } from './messages.ts'
-import { olderOfferOf } from '../items/older-offer.ts'
-import { takeRefunds } from './refunds.ts'
 import { type TradeKey, type TradeParcel, type TradeRow, trades } from '../trades/tables.ts'
 import {
   heldBy,
+  month,
   newTrade,
+  ofTrade,
+  partner,
   putTrade,
   type Trade,
   tradeAt,
   tradeView,
   wordsHashOf,
 } from '../trades/trades.ts'
+import { withdrawOffers } from './catalogue.ts'
+import { count, evidence, tradeShapes } from './fields.ts'
+import { asJson, fromJson } from './messages.ts'
+import { takeRefunds } from './refunds.ts'
 
 const holdRequest = ofTrade.extend({
   evidence,

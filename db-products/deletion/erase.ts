@@ -9,13 +9,13 @@ import { type Addressee, mailsOfAccount } from '../../replication/mail/rows.ts'
 import { lastNumber } from '../../replication/state-machine/counters.ts'
 import { changeSome } from '../../replication/state-machine/steps.ts'
 import { erasePayee } from '../ledger/payees.ts'
+import { ERASED, erasedPlace, withoutWords } from '../orders/erased.ts'
 import { orderAt } from '../orders/rows.ts'
 import { type SellerOrderRow, sellerOrders } from '../orders/tables.ts'
 import { reservations } from '../reservations/tables.ts'
-import { shipping } from '../shipping/tables.ts'
+import { shipping } from '../sellers/tables.ts'
 import { Step } from '../step.ts'
 import { stores } from '../stores/tables.ts'
-import { ERASED, erasedPlace, withoutWords } from '../orders/erased.ts'
 
 /** Empty to begin. Then `o` with the time and the id of an order, or `r` and a reservation. */
 export const rowCursor = z.string().regex(/^(|o\d{1,15}-\d{1,16}|r[\x21-\x7e]{0,200})$/, {

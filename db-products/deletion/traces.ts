@@ -3,11 +3,11 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import type { Addressee } from '../../replication/mail/rows.ts'
 import { mapObjects, type Traces } from '../../replication/state-machine/traces.ts'
 import type { OrderUpdate } from '../consortium/orders/shapes.ts'
+import { ERASED, erasedText, erasedPlace, withoutWords } from '../orders/erased.ts'
 import type { OrderView } from '../orders/messages.ts'
 import { sellerOrders } from '../orders/tables.ts'
-import type { PickupPlace } from '../shipping/tables.ts'
+import type { PickupPlace } from '../sellers/tables.ts'
 import { stores } from '../stores/tables.ts'
-import { ERASED, erasedPlace, updateWithoutWords, withoutWords } from '../orders/erased.ts'
 
 export function tracesOf(erased: readonly Addressee[], tables: TableSession): Traces {
   const isErased = (role: Addressee['role'], id: number | null | undefined): boolean =>
@@ -41,5 +41,17 @@ export function tracesOf(erased: readonly Addressee[], tables: TableSession): Tr
     resultsWith: '"(cancel_request|shipmentsBefore|where)":',
     result: async (outcome) =>
       outcome.ok ? { ...outcome, value: await mapObjects(outcome.value, inView) } : outcome,
+  }
+}
+
+/** For what we have told a partner about the order of a deleted seller. */
+export function updateWithoutWords(update: OrderUpdate): OrderUpdate {
+  const { parts, shipments, cancellation, returns } = update
+  return {
+    ...update,
+    parts: parts.map((one) => ({ ...one, storeName: erasedText(one.storeName) })),
+    shipments: shipments.map((one) => ({ ...one, storeName: erasedText(one.storeName) })),
+    cancellation: cancellation && { ...cancellation, reason: erasedText(cancellation.reason) },
+    returns: returns.map((one) => ({ ...one, answer: erasedText(one.answer) })),
   }
 }

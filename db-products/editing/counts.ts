@@ -9,7 +9,7 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer } from '../../replication/replica/requests.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import * as field from '../fields.ts'
-import { spareOf, warehouseOf, withOwedSettled, withUnits } from '../stores/shelves.ts'
+import { spareOf, warehouseOf, withOwedSettled, withUnits } from '../items/stock.ts'
 import { countedSinceVersion, type ItemRow } from '../items/tables.ts'
 
 /** Without `units` and `change`, the item only remembers the id. */

@@ -9,9 +9,6 @@ import { counters } from '../../replication/state-machine/counters.ts'
 import type { RowKeys } from '../../replication/state-machine/prefetch.ts'
 import { command, type Context } from '../declare.ts'
 import * as field from '../fields.ts'
-import { standings } from '../office/tables.ts'
-import { sellers } from '../sellers/tables.ts'
-import { setupRefusal, setupRule } from '../sellers/setup.ts'
 import { itemsOfListing, serialsOfListings } from '../items/listings.ts'
 import { itemReply } from '../items/messages.ts'
 import { addItem, creator, type NewItem, newItem } from '../items/new-item.ts'
@@ -24,7 +21,9 @@ import {
 } from '../items/outcomes.ts'
 import { findBySku } from '../items/rows.ts'
 import { type ItemRow, items, listings, skus } from '../items/tables.ts'
-import { type ItemChange, estimateChanges } from '../items/weights.ts'
+import { estimateChanges, type ItemChange } from '../items/weights.ts'
+import { setupRefusal, setupRule } from '../sellers/setup.ts'
+import { sellers, standings } from '../sellers/tables.ts'
 
 const single = ({ currency }: Context) => creator.extend(newItem(currency).shape)
 

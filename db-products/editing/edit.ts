@@ -10,16 +10,23 @@ import { integer } from '../../replication/replica/requests.ts'
 import type { RowKeys } from '../../replication/state-machine/prefetch.ts'
 import { command, type Context } from '../declare.ts'
 import * as field from '../fields.ts'
-import { collectLastUses, endLastUses } from '../pictures/leftovers.ts'
-import { clearShelves, shelvesOf, notifyTills } from '../stores/shelves.ts'
-import { afterChangeByHand } from './counts.ts'
 import { LISTED_MAX, serialsOfListings } from '../items/listings.ts'
 import { itemReply } from '../items/messages.ts'
 import { type Refused, refusedAt } from '../items/outcomes.ts'
-import { concernsListing, type Edit, editingSeller, itemEdit, revise } from './revise.ts'
-import { belongsTo, edited, findItem, prefetchItem, removeItem } from '../items/rows.ts'
+import { belongsTo, edited, findItem, prefetchItem } from '../items/rows.ts'
 import { items, listings, skus } from '../items/tables.ts'
-import { type ItemChange, estimateChanges, estimateItems } from '../items/weights.ts'
+import { estimateChanges, estimateItems, type ItemChange } from '../items/weights.ts'
+import { collectLastUses, endLastUses } from '../pictures/leftovers.ts'
+import { clearShelves, notifyTills, shelvesOf } from '../stores/shelves.ts'
+import { afterChangeByHand } from './counts.ts'
+import {
+  concernsListing,
+  type Edit,
+  editingSeller,
+  itemEdit,
+  removeItem,
+  revise,
+} from './revise.ts'
 
 const edits = ({ currency }: Context) =>
   editingSeller.extend({ edits: z.array(itemEdit(currency)).min(1) })

@@ -11,10 +11,6 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { unlessEmpty } from '../../replication/replica/requests.ts'
 import * as field from '../fields.ts'
 import { markAfter } from '../items/hidden.ts'
-import { exchangePictures, type User } from '../pictures/uses.ts'
-import { setupRefusal } from '../sellers/setup.ts'
-import { notifyTills } from '../stores/shelves.ts'
-import { afterCount, warehouseCount } from './counts.ts'
 import {
   itemsOfListing,
   joinListing,
@@ -28,6 +24,10 @@ import {
 import { refuseField } from '../items/outcomes.ts'
 import { findBySku } from '../items/rows.ts'
 import { type ItemRow, items, skus } from '../items/tables.ts'
+import { exchangePictures, type LastUses, releasePictures, type User } from '../pictures/uses.ts'
+import { setupRefusal } from '../sellers/setup.ts'
+import { notifyTills } from '../stores/shelves.ts'
+import { afterCount, warehouseCount } from './counts.ts'
 
 /** A message that is not set is null, and a list that may be unset lies inside a message. */
 const listOf = <Values>(values: z.ZodType<Values>) =>
@@ -231,4 +231,23 @@ async function share(
     tables.put(items, { ...changed, version: other.version + 1 })
   }
   return others.length
+}
+
+/** Units that are held stay so: an open purchase or order can still get them. */
+export async function removeItem(
+  item: ItemRow,
+  tables: TableSession,
+  lastUses?: LastUses,
+): Promise<void> {
+  const othersLeft = await leaveListing(item, tables)
+  if (othersLeft === 0)
+    await releasePictures({ sellerId: item.seller_id, lastUses }, item.pictures, tables)
+  const bare = {
+    ...item,
+    pictures: [],
+    sku: null,
+    listing: null,
+    put_up: item.put_up - item.quantity,
+  }
+  tables.put(items, { ...bare, quantity: 0, is_removed: true, version: item.version + 1 })
 }

@@ -6,8 +6,8 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { unlessEmpty } from '../../replication/replica/requests.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
-import { mailChanges } from '../orders/mails.ts'
-import { tooManyRefunds } from '../orders/money/due.ts'
+import type { Units } from '../items/tables.ts'
+import { minus } from '../items/units.ts'
 import {
   choose,
   findOrder,
@@ -20,21 +20,18 @@ import {
   untracked,
   wantedLines,
 } from '../orders/access.ts'
+import { mailChanges } from '../orders/mails.ts'
+import { orderReply, type OrderView, viewOf } from '../orders/messages.ts'
+import { tooManyRefunds } from '../orders/money/due.ts'
+import { type Placed, unitsIn, withParts } from '../orders/parts.ts'
+import { withShipment } from '../orders/rows.ts'
+import type { SellerOrderRow } from '../orders/tables.ts'
+import { openOf } from '../orders/units.ts'
+import { estimateOrder } from '../orders/weights.ts'
 import { askOwner, cancelForBuyer, cancelNow } from './cancel.ts'
 import { askSeller, declineCancellation, declinedProblem } from './cancel-requests.ts'
-import { orderReply, type OrderView, viewOf } from '../orders/messages.ts'
-import {
-  type Placed,
-  sendable,
-  sendUnits,
-  unitsIn,
-  withParts,
-  writeOffProblem,
-} from '../orders/parts.ts'
-import { notePickupChanged, putOrder, withShipment } from '../orders/rows.ts'
-import type { SellerOrderRow, Units } from '../orders/tables.ts'
-import { minus, openOf } from '../orders/units.ts'
-import { estimateOrder } from '../orders/weights.ts'
+import { notePickupChanged, putOrder } from './changes.ts'
+import { sendable, sendUnits, writeOffProblem } from './units.ts'
 
 const shipment = sellersOrder.extend({ lines: wantedLines, ...tracking })
 

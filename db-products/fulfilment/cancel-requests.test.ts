@@ -5,14 +5,14 @@ import { mails } from '../../replication/mail/rows.ts'
 import { groupVersionTable } from '../../replication/state-machine/state-tables.ts'
 import { buyer, clockMs, line, putUp, resetWith, run, seller, tables } from '../calls.fixture.ts'
 import type { ItemReference } from '../fields.ts'
-import { standings } from '../office/tables.ts'
+import { orderAt } from '../orders/rows.ts'
+import { sellerOrders } from '../orders/tables.ts'
 import { salesOfPurchaseSql } from '../sales/restock.ts'
 import { sales } from '../sales/tables.ts'
+import { standings } from '../sellers/tables.ts'
 import type { StoreOrderRow } from '../stores/tables.ts'
 import { heldForSeller } from './cancel.ts'
 import { remindAnew, remindSellers, waitingOrdersSql } from './reminders.ts'
-import { orderAt } from '../orders/rows.ts'
-import { sellerOrders } from '../orders/tables.ts'
 
 let item: ItemReference
 

@@ -5,17 +5,20 @@
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { stateOfSeller } from '../items/hidden.ts'
-import { updateStore } from '../stores/shelves.ts'
-import { freeUnits, type Placed, unitsIn, withParts } from '../orders/parts.ts'
-import { noteCancellation, orderAt, putOrder, withRequest } from '../orders/rows.ts'
+import type { Units } from '../items/tables.ts'
+import { atMost, minus, plus, unitsBy } from '../items/units.ts'
+import { type Placed, unitsIn, withParts } from '../orders/parts.ts'
+import { orderAt, withRequest } from '../orders/rows.ts'
 import {
   type CancelRequest,
   type ReplicaSync,
   type SellerOrderRow,
   sellerOrders,
-  type Units,
 } from '../orders/tables.ts'
-import { atMost, minus, openOf, plus, unitsBy } from '../orders/units.ts'
+import { openOf } from '../orders/units.ts'
+import { updateStore } from '../stores/shelves.ts'
+import { noteCancellation, putOrder } from './changes.ts'
+import { freeUnits } from './units.ts'
 
 type Cancelling = CancelRequest & {
   readonly by: 'buyer' | 'seller'

@@ -4,7 +4,7 @@ import { type Outcome, refuse } from '../../common/errors.ts'
 import { orderLimits } from '../../common/orders/orders.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { command } from '../declare.ts'
-import { mailAbout } from '../orders/mails.ts'
+import { minus } from '../items/units.ts'
 import {
   findOrder,
   numberInOrder,
@@ -12,12 +12,13 @@ import {
   tracking,
   unlessOfHouse,
 } from '../orders/access.ts'
+import { mailAbout } from '../orders/mails.ts'
 import { orderReply, type OrderView, viewOf } from '../orders/messages.ts'
 import { unitsIn, withParts } from '../orders/parts.ts'
-import { putOrder } from '../orders/rows.ts'
 import { decisionsSinceVersion, type SellerOrderRow } from '../orders/tables.ts'
-import { minus, openOf } from '../orders/units.ts'
+import { openOf } from '../orders/units.ts'
 import { estimateOrder } from '../orders/weights.ts'
+import { putOrder } from './changes.ts'
 
 const correction = sellersOrder.extend({ number: numberInOrder, ...tracking })
 

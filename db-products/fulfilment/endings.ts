@@ -5,13 +5,14 @@ import { orderEndings, orderNumber } from '../../common/stores.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
+import { settleOwed } from '../items/stock.ts'
 import { serialNumber } from '../stores/access.ts'
 import { jsonReply } from '../stores/messages.ts'
-import { cancel, deliver, putDelivered, routeSome, takeBack, unassigned } from '../stores/orders.ts'
-import { deliverAgain } from './restored.ts'
-import { unitsOf } from './routing.ts'
+import { takeBack, unassigned, unitsOf } from '../stores/orders.ts'
+import { updateStore } from '../stores/shelves.ts'
 import { isOpen, isRestored, type StoreOrderRow, storeOrders } from '../stores/tables.ts'
-import { settleOwed, updateStore } from '../stores/shelves.ts'
+import { cancel, deliver, putDelivered, routeSome } from './parts.ts'
+import { deliverAgain } from './restored.ts'
 
 const ending = z.object({
   sellerId: field.accountId,

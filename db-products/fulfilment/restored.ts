@@ -5,9 +5,10 @@
  */
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { counters, lastNumber, nextNumber } from '../../replication/state-machine/counters.ts'
+import { addToItem, warehouseOf } from '../items/stock.ts'
 import { itemAt } from '../items/tables.ts'
-import { listAtStore, putDelivered, setAside, takeBack, unassigned } from '../stores/orders.ts'
-import { split } from './routing.ts'
+import { listAtStore, setAside, split, takeBack, unassigned } from '../stores/orders.ts'
+import { shelvesOf, storeAt, updateShelf } from '../stores/shelves.ts'
 import {
   beforeRestore,
   IS_OPEN,
@@ -20,7 +21,7 @@ import {
   type StoreRow,
   stores,
 } from '../stores/tables.ts'
-import { addToItem, shelvesOf, storeAt, updateShelf, warehouseOf } from '../stores/shelves.ts'
+import { putDelivered } from './parts.ts'
 
 export const restoredSql = {
   stores: 'SELECT * FROM state.stores ORDER BY id',

@@ -7,29 +7,23 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { lastNumber, nextNumber } from '../../replication/state-machine/counters.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { stepsSinceVersion } from '../../replication/state-machine/steps.ts'
+import { warehouseOf } from '../items/stock.ts'
 import { itemAt, type ItemRow } from '../items/tables.ts'
 import { orderAt } from '../orders/rows.ts'
+import { coveredBy, split, type Stock, unitsOf } from '../stores/orders.ts'
+import { isOnline, shelvesOf, storeAt } from '../stores/shelves.ts'
 import {
   isRestored,
-  type ItemLine,
   type Setback,
   type StoreOrderLine,
   type StoreOrderRow,
   type StoreRow,
   stores,
 } from '../stores/tables.ts'
-import { shelvesOf, storeAt, warehouseOf } from '../stores/shelves.ts'
-
-/** A till says every ten seconds or so that it is there. */
-const ONLINE_FOR_MS = 30_000
 /** A store with so much open gets no more. This bounds its updates, and the work of its reports. */
 const OPEN_MAX = { orders: 200, lines: 1_000 }
 /** A waiting order is looked at this often, and when a store of its seller comes back. */
 const RETRY_MS = 60_000
-
-export function isOnline({ heard_at_ms }: StoreRow, groupTimeMs: number): boolean {
-  return heard_at_ms !== null && groupTimeMs - heard_at_ms <= ONLINE_FOR_MS
-}
 
 function hasRoom({ orders }: StoreRow): boolean {
   const lines = orders.reduce((sum, order) => sum + order.lines, 0)
@@ -45,9 +39,6 @@ export type Part = { readonly lines: Lines } & (
   | { readonly to: 'wait'; readonly untilMs: number | null; readonly why?: Setback }
   | { readonly to: 'nobody'; readonly why: Setback }
 )
-
-/** How many units somebody has, by serial. */
-type Stock = Map<number, number>
 type Holder = { readonly store: StoreRow; readonly stock: Stock }
 
 /**
@@ -166,29 +157,6 @@ function shareAmong(holders: readonly Holder[], lines: Lines): { parts: Part[]; 
     rest = left
   }
   return { parts, rest }
-}
-
-const coveredBy = (stock: ReadonlyMap<number, number>, { serial, quantity }: ItemLine): number =>
-  Math.min(quantity, stock.get(serial) ?? 0)
-
-/** The units of these lines, by serial. */
-export function unitsOf(lines: readonly Pick<ItemLine, 'serial' | 'quantity'>[]): Stock {
-  return new Map(lines.map(({ serial, quantity }) => [serial, quantity]))
-}
-
-/** What the stock is enough for, and the rest. */
-export function split<Line extends ItemLine>(
-  lines: readonly Line[],
-  stock: ReadonlyMap<number, number>,
-): [readonly Line[], readonly Line[]] {
-  const resized = (quantityOf: (line: Line) => number): Line[] =>
-    lines
-      .filter((line) => quantityOf(line) > 0)
-      .map((line) =>
-        quantityOf(line) === line.quantity ? line : { ...line, quantity: quantityOf(line) },
-      )
-  const there = (line: Line): number => coveredBy(stock, line)
-  return [resized(there), resized((line) => line.quantity - there(line))]
 }
 
 function sumOf(holders: readonly Holder[]): Stock {

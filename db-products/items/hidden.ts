@@ -8,16 +8,9 @@
  */
 import { findRows, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import type { Hidden, ItemRow } from './tables.ts'
-import { sellers } from '../sellers/tables.ts'
 import { isHeldBack, isReviewUnderWay } from '../sellers/setup.ts'
-import {
-  type Marking,
-  markings,
-  type ShopState,
-  type StandingRow,
-  standings,
-} from '../office/tables.ts'
+import { sellers, type StandingRow, standings } from '../sellers/tables.ts'
+import { type Hidden, type ItemRow, type Marking, markings, type ShopState } from './tables.ts'
 
 type Rows = Pick<TableSession, 'get'>
 

@@ -3,11 +3,10 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
 import { apply } from '../calls.fixture.ts'
-import { items } from './tables.ts'
 import { sellers } from '../sellers/tables.ts'
 import { asMarked, markingsIn } from './hidden.ts'
 import { MARKED_AT_ONCE, markMoreItems } from './marking.ts'
-import { markings } from '../office/tables.ts'
+import { items, markings } from './tables.ts'
 
 const shoe = { name: 'Shoe', category: 0, keywords: [], price: 1, quantity: 9 }
 const ITEMS = 4 * MARKED_AT_ONCE + 2

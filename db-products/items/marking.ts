@@ -4,12 +4,11 @@
  * gets its mark at once (items/new-item.ts).
  */
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import { itemAt, items } from './tables.ts'
 import { findSeller } from '../sellers/counts.ts'
-import { type SellerRow, sellers } from '../sellers/tables.ts'
+import { type SellerRow, sellers, type StandingRow, standings } from '../sellers/tables.ts'
 import { Step } from '../step.ts'
 import { decisionsIn, markFor, markingsIn, stateOfShop } from './hidden.ts'
-import { type Marking, markings, type StandingRow, standings } from '../office/tables.ts'
+import { itemAt, items, type Marking, markings } from './tables.ts'
 
 /** Group time moves every few seconds, and then allows five steps. Other writes wait for them. */
 export const MARKED_AT_ONCE = 100

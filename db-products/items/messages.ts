@@ -13,8 +13,8 @@ import type {
   ItemReply__Output,
   Variant__Output,
 } from '../gen/index.ts'
-import { warehouseOf } from '../stores/shelves.ts'
 import type { ItemView } from './outcomes.ts'
+import { warehouseOf } from './stock.ts'
 import { countedSinceVersion, type ItemRow } from './tables.ts'
 
 export type ItemPage = {

@@ -1,16 +1,13 @@
-/** Finds the row of an item, changes it for its seller, and removes it. */
+/** Finds the row of an item, and changes it for its seller. */
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { itemId, parseItemId } from '../../common/ids.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import type { RowKeys } from '../../replication/state-machine/prefetch.ts'
 import type { ItemReference } from '../fields.ts'
-import { asMarked, markingsIn } from './hidden.ts'
-import { markings } from '../office/tables.ts'
-import { type LastUses, releasePictures } from '../pictures/uses.ts'
 import { setupRule } from '../sellers/setup.ts'
-import { leaveListing } from './listings.ts'
+import { asMarked, markingsIn } from './hidden.ts'
 import { type ItemView, itemView } from './outcomes.ts'
-import { type ItemRow, items, skus } from './tables.ts'
+import { type ItemRow, items, markings, skus } from './tables.ts'
 
 /** Undefined also when the item has another category in its id. */
 export async function findItem(
@@ -73,23 +70,4 @@ export async function edited(
   const next = { ...changed.value, version: item.version + 1 }
   tables.put(items, next)
   return succeed(itemView(asMarked(next, await markingsIn(tables))))
-}
-
-/** Units that are held stay so: an open purchase or order can still get them. */
-export async function removeItem(
-  item: ItemRow,
-  tables: TableSession,
-  lastUses?: LastUses,
-): Promise<void> {
-  const othersLeft = await leaveListing(item, tables)
-  if (othersLeft === 0)
-    await releasePictures({ sellerId: item.seller_id, lastUses }, item.pictures, tables)
-  const bare = {
-    ...item,
-    pictures: [],
-    sku: null,
-    listing: null,
-    put_up: item.put_up - item.quantity,
-  }
-  tables.put(items, { ...bare, quantity: 0, is_removed: true, version: item.version + 1 })
 }

@@ -1,4 +1,4 @@
-/** The tables of schema.sql for items, their SKUs and their listings. */
+/** The tables of schema.sql for items, their SKUs, their listings, and markings (hidden.ts). */
 import { assert } from '../../common/assert.ts'
 import type { Details } from '../../common/item-details.ts'
 import type { Option } from '../../common/listings.ts'
@@ -10,6 +10,7 @@ import {
   type TableSession,
   text,
 } from '../../platform/postgres/tables/tables.ts'
+import type { StandingRow } from '../sellers/tables.ts'
 
 export type ItemCondition = 'new' | 'used'
 
@@ -164,3 +165,22 @@ export const listings = defineTable({
 })
 
 export type ListingRow = RowOf<typeof listings>
+
+/** A seller's standing. An active one may be held back (setup/rule.ts), or else away. */
+export type ShopState = StandingRow['state'] | 'heldBack' | 'holiday'
+
+/** A seller whose items show the new state only up to the serial `after`. */
+export type Marking = {
+  readonly sellerId: number
+  readonly state: ShopState
+  readonly after: number
+}
+
+/** At most one row, and none while all items are marked. The first seller has the next step. */
+export const markings = defineTable({
+  name: 'state.markings',
+  key: ['one'],
+  columns: { one: 'boolean', sellers: jsonb<readonly Marking[]>() },
+})
+
+export type Units = { readonly serial: number; readonly quantity: number }

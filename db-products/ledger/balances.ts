@@ -8,7 +8,7 @@ import { onlyOperator } from '../../replication/replica/declarations.ts'
 import { integer, pageLimit } from '../../replication/replica/requests.ts'
 import { counters } from '../../replication/state-machine/counters.ts'
 import { decodeCursor, encodeCursor } from '../cursor.ts'
-import { type Context, query } from '../declare.ts'
+import { type Context, query, type Rows, rowsIn } from '../declare.ts'
 import * as field from '../fields.ts'
 import type {
   Balance__Output,
@@ -19,8 +19,6 @@ import type {
   ListBalancesRequest,
 } from '../gen/index.ts'
 import type { ProductGroup } from '../route.ts'
-import { rowsIn } from '../shipping/calls.ts'
-import type { Rows } from '../shipping/quote.ts'
 import { findPayee } from './book.ts'
 import { balancesAfterSql, obstacleOf } from './payouts.ts'
 import { legalMessage } from './receipts.ts'

@@ -6,14 +6,8 @@ import { AMOUNT_MAX } from '../../common/money.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
 import { groupTimeTable, isGroupAt } from '../../replication/state-machine/state-tables.ts'
-import {
-  balances,
-  entries,
-  type EntryRow,
-  ledgerSinceVersion,
-  type PayeeRow,
-  payees,
-} from './tables.ts'
+import { type PayeeRow, payees } from '../sellers/tables.ts'
+import { balances, entries, type EntryRow, ledgerSinceVersion } from './tables.ts'
 
 export const entryCounter = 'ledger_entry'
 

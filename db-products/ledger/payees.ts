@@ -22,9 +22,10 @@ import { changeSome } from '../../replication/state-machine/steps.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { unlessOfHouse } from '../orders/access.ts'
+import { type PayeeRow, payees } from '../sellers/tables.ts'
 import { addToSetup } from '../setup/review.ts'
 import { book, findPayee, updatePayee } from './book.ts'
-import { type PayeeRow, payees, payouts } from './tables.ts'
+import { payouts } from './tables.ts'
 
 const rate = integer(0, WHOLE_PPM)
 

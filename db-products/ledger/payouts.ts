@@ -22,26 +22,16 @@ import { writeMail } from '../../replication/mail/rows.ts'
 import { onlyOperator } from '../../replication/replica/declarations.ts'
 import { integer } from '../../replication/replica/requests.ts'
 import { counters, lastNumber } from '../../replication/state-machine/counters.ts'
-import { command } from '../declare.ts'
+import { command, type Rows } from '../declare.ts'
 import * as field from '../fields.ts'
 import type { Payout__Output, PayoutReply__Output } from '../gen/index.ts'
 import { stateOfSeller } from '../items/hidden.ts'
-import { standings } from '../office/tables.ts'
-import type { Rows } from '../shipping/quote.ts'
+import { type PayeeRow, payees, standings } from '../sellers/tables.ts'
 import { book, findPayee } from './book.ts'
 import { noteFetch, refuseIfFetched } from './fetches.ts'
 import { changedReply } from './payees.ts'
 import { lockCounter, seriesCounter } from './restored.ts'
-import {
-  type BalanceRow,
-  balances,
-  type PayeeRow,
-  payees,
-  type PayoutRow,
-  payouts,
-  type RunRow,
-  runs,
-} from './tables.ts'
+import { type BalanceRow, balances, type PayoutRow, payouts, type RunRow, runs } from './tables.ts'
 
 export const runId = z.string().regex(runIdPattern)
 const ofPayout = z.object({ runId, sellerId: field.accountId })

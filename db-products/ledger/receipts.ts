@@ -12,8 +12,7 @@ import { orderLimits } from '../../common/orders/orders.ts'
 import { reservationIdOf } from '../../common/trades.ts'
 import { type ReadSource, selectRows } from '../../platform/postgres/tables/committed-rows.ts'
 import { integer } from '../../replication/replica/requests.ts'
-import { ofTrade } from '../consortium/fields.ts'
-import { query } from '../declare.ts'
+import { query, rowsIn } from '../declare.ts'
 import * as field from '../fields.ts'
 import type {
   Document__Output,
@@ -21,12 +20,12 @@ import type {
   LegalDetails__Output,
   ReceiptLine__Output,
 } from '../gen/index.ts'
+import { countOf } from '../items/units.ts'
 import { isOwn, noOrder, ownOrder } from '../orders/access.ts'
+import { byLine } from '../orders/money/amounts.ts'
 import { ordersOfPurchaseSql } from '../orders/rows.ts'
 import { type SellerOrderRow, sellerOrders } from '../orders/tables.ts'
-import { countOf } from '../orders/units.ts'
-import { byLine } from '../orders/money/amounts.ts'
-import { rowsIn } from '../shipping/calls.ts'
+import { ofTrade } from '../trades/trades.ts'
 import { type CreditNoteRow, orderBooks } from './tables.ts'
 import { taxesAtSale, taxOfParts } from './taxes.ts'
 

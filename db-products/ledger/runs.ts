@@ -8,7 +8,7 @@ import { onlyOperator } from '../../replication/replica/declarations.ts'
 import { pageLimit } from '../../replication/replica/requests.ts'
 import { counters } from '../../replication/state-machine/counters.ts'
 import { decodeCursor, encodeCursor } from '../cursor.ts'
-import { query } from '../declare.ts'
+import { query, rowsIn } from '../declare.ts'
 import * as field from '../fields.ts'
 import type {
   ListPayoutsRequest,
@@ -20,7 +20,6 @@ import type {
   RunList__Output,
 } from '../gen/index.ts'
 import type { ProductGroup } from '../route.ts'
-import { rowsIn } from '../shipping/calls.ts'
 import { payoutMessage, runId } from './payouts.ts'
 import { seriesCounter } from './restored.ts'
 import type { PayoutRow, RunRow } from './tables.ts'

@@ -1,6 +1,6 @@
 /** The tables of schema.sql for what the marketplace owes its sellers, and has paid them. */
 import type { EntryKind, SomeAmounts } from '../../common/ledger/entries.ts'
-import type { BankAccount, LegalDetails, PayoutState } from '../../common/ledger/payouts.ts'
+import type { LegalDetails, PayoutState } from '../../common/ledger/payouts.ts'
 import {
   defineTable,
   jsonb,
@@ -8,8 +8,10 @@ import {
   type RowOf,
   text,
 } from '../../platform/postgres/tables/tables.ts'
-import type { LineAmount, Units } from '../orders/tables.ts'
+import type { Units } from '../items/tables.ts'
 import type { Held } from '../orders/money/rules.ts'
+import type { LineAmount } from '../orders/tables.ts'
+import type { StoredAccount } from '../sellers/tables.ts'
 
 /** Older replicas have none of these tables. */
 export const ledgerSinceVersion = 14
@@ -44,29 +46,6 @@ export const balances = defineTable({
 })
 
 export type BalanceRow = RowOf<typeof balances>
-
-export type StoredAccount = BankAccount & { readonly setAtMs: number }
-
-/** What a seller and the operator have set. */
-export const payees = defineTable({
-  name: 'state.payees',
-  key: ['seller_id'],
-  columns: {
-    seller_id: 'bigint',
-    /** Null: that of the marketplace. */
-    commission_ppm: nullable('integer'),
-    bank: nullable(jsonb<StoredAccount>()),
-    /** A payout to this account has come back. */
-    has_bounced: 'boolean',
-    /** The account is being deleted, and is suspended. Its standing says only the former. */
-    is_withheld: 'boolean',
-    legal: nullable(jsonb<LegalDetails>()),
-    /** Runs leave the seller out until then, because the bank account has changed. */
-    waits_until_ms: nullable('bigint'),
-  },
-})
-
-export type PayeeRow = RowOf<typeof payees>
 
 /** What a receipt or a credit note has at one tax rate. `total` includes `tax`. */
 export type TaxPart = { readonly taxPpm: number; readonly total: number; readonly tax: number }

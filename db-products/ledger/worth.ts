@@ -4,14 +4,11 @@
  */
 import { addAmounts, type SomeAmounts } from '../../common/ledger/entries.ts'
 import { shareOf } from '../../common/ledger/rates.ts'
-import type { OrderLine, SellerOrderRow, Shipment } from '../orders/tables.ts'
-import { countsOf } from '../orders/units.ts'
+import { countsOf } from '../items/units.ts'
 import { byLine } from '../orders/money/amounts.ts'
 import { bookedRebates, lessEarlierAmounts } from '../orders/money/older/earlier-amounts.ts'
+import type { OrderLine, SellerOrderRow, Shipment } from '../orders/tables.ts'
 import type { OrderBooksRow } from './tables.ts'
-
-/** From the variables of the replica that gets the call. They travel in the command that sells. */
-export type SaleTerms = { readonly commissionPpm: number; readonly holdMs: number }
 
 /** Optional: what the audit does not get from older replicas. */
 type Order = Pick<SellerOrderRow, 'lines' | 'postage' | 'postage_state'> &

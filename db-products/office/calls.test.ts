@@ -21,11 +21,11 @@ import {
   seller,
   tables,
 } from '../calls.fixture.ts'
-import { showItem } from '../feed.ts'
 import type { ItemReference } from '../fields.ts'
+import { showItem } from '../items/feed.ts'
+import { itemsToMarkSql } from '../items/marking.ts'
 import { items } from '../items/tables.ts'
 import { hidingCalls } from './calls.ts'
-import { itemsToMarkSql } from '../items/marking.ts'
 
 let item: ItemReference
 

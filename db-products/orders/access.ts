@@ -7,10 +7,11 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { onlyOperator } from '../../replication/replica/declarations.ts'
 import { integer } from '../../replication/replica/requests.ts'
 import * as field from '../fields.ts'
+import type { Units } from '../items/tables.ts'
+import { countOf } from '../items/units.ts'
 import { serialNumber } from '../stores/access.ts'
 import { readOrder } from './rows.ts'
-import type { SellerOrderRow, Units } from './tables.ts'
-import { countOf } from './units.ts'
+import type { SellerOrderRow } from './tables.ts'
 
 export const sellersOrder = z.object({ orderId: serialNumber, sellerId: field.sellerId })
 export const buyersOrder = z.object({ orderId: serialNumber, buyerId: field.accountId })

@@ -1,12 +1,11 @@
 /** What an order or a place of pickup looks like without the words of a deleted account. */
 import type { AccountRole } from '../../common/office/standing.ts'
-import type { OrderUpdate } from '../consortium/orders/shapes.ts'
+import type { PickupPlace } from '../sellers/tables.ts'
 import type { SellerOrderRow } from './tables.ts'
-import type { PickupPlace } from '../shipping/tables.ts'
 
 export const ERASED = '(erased)'
 
-const erased = (text: string): string => (text === '' ? '' : ERASED)
+export const erasedText = (text: string): string => (text === '' ? '' : ERASED)
 
 export const erasedPlace = ({ storeId }: PickupPlace): PickupPlace => ({
   storeId,
@@ -26,15 +25,15 @@ export function withoutWords<Order extends Worded>(order: Order, deleted: Accoun
   const isOurs = cancellation?.by === 'marketplace'
   const wordless = {
     ...order,
-    cancel_request: request && { ...request, reason: erased(request.reason) },
+    cancel_request: request && { ...request, reason: erasedText(request.reason) },
     cancellation:
       cancellation && !isOurs
-        ? { ...cancellation, reason: erased(cancellation.reason) }
+        ? { ...cancellation, reason: erasedText(cancellation.reason) }
         : cancellation,
     returns: returns.map((one) => ({
       ...one,
-      reason: erased(one.reason),
-      answer: erased(one.answer),
+      reason: erasedText(one.reason),
+      answer: erasedText(one.answer),
       ...(one.instructions && { instructions: ERASED }),
       ...(one.appeal && { appeal: ERASED }),
       ...(one.verdict && { verdict: ERASED }),
@@ -42,7 +41,7 @@ export function withoutWords<Order extends Worded>(order: Order, deleted: Accoun
     ...(order.remarks && { remarks: order.remarks.map((one) => ({ ...one, text: ERASED })) }),
     ...(order.repayments && {
       repayments: order.repayments.map((one) =>
-        one.outcome === 'recorded' ? { ...one, text: erased(one.text) } : one,
+        one.outcome === 'recorded' ? { ...one, text: erasedText(one.text) } : one,
       ),
     }),
     sharing:
@@ -50,7 +49,7 @@ export function withoutWords<Order extends Worded>(order: Order, deleted: Accoun
         ? {
             ...sharing,
             isErased: true,
-            wish: { ...sharing.wish, reason: erased(sharing.wish.reason) },
+            wish: { ...sharing.wish, reason: erasedText(sharing.wish.reason) },
           }
         : sharing,
   }
@@ -62,17 +61,5 @@ export function withoutWords<Order extends Worded>(order: Order, deleted: Accoun
       ...one,
       store: one.store && { id: one.store.id, name: ERASED },
     })),
-  }
-}
-
-/** For what we have told a partner about the order of a deleted seller. */
-export function updateWithoutWords(update: OrderUpdate): OrderUpdate {
-  const { parts, shipments, cancellation, returns } = update
-  return {
-    ...update,
-    parts: parts.map((one) => ({ ...one, storeName: erased(one.storeName) })),
-    shipments: shipments.map((one) => ({ ...one, storeName: erased(one.storeName) })),
-    cancellation: cancellation && { ...cancellation, reason: erased(cancellation.reason) },
-    returns: returns.map((one) => ({ ...one, answer: erased(one.answer) })),
   }
 }

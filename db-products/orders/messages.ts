@@ -13,6 +13,10 @@ import type {
   OrderReturn__Output,
   OrderUnits__Output,
 } from '../gen/index.ts'
+import type { Units } from '../items/tables.ts'
+import { plus } from '../items/units.ts'
+import { storeAt } from '../stores/shelves.ts'
+import type { StoreOrderRow } from '../stores/tables.ts'
 import { byLine, sumOfAmounts } from './money/amounts.ts'
 import { appealableIn } from './money/claims.ts'
 import { withEarlierSpread } from './money/older/earlier-amounts.ts'
@@ -28,17 +32,14 @@ import {
   totalOf,
   worthOfClaim,
 } from './money/rules.ts'
-import type { StoreOrderRow } from '../stores/tables.ts'
-import { storeAt } from '../stores/shelves.ts'
 import { withParts } from './parts.ts'
 import {
   byLineSinceVersion,
   decisionsSinceVersion,
   type Return,
   type SellerOrderRow,
-  type Units,
 } from './tables.ts'
-import { plus, senderOfOrder, unitsMessage } from './units.ts'
+import { senderOfOrder, unitsMessage } from './units.ts'
 
 const shownColumns = [
   'id',

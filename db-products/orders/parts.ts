@@ -2,25 +2,14 @@
  * The open units of an order. Those of items that lie in stores are in its *parts*, which the
  * stores deliver (stores/orders.ts). The others are *loose*: they lie in the seller's warehouse.
  */
-import { assert } from '../../common/assert.ts'
 import type { StoreOrderState } from '../../common/stores.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import { nextNumber } from '../../replication/state-machine/counters.ts'
-import { itemAt } from '../items/tables.ts'
-import { restock } from '../sales/restock.ts'
-import {
-  listAtStore,
-  ordersSql,
-  putBackOnSale,
-  selectOrders,
-  setAside,
-  unassigned,
-} from '../stores/orders.ts'
-import { split, unitsOf } from '../fulfilment/routing.ts'
-import { type Setback, type StoreOrderRow, storeOrders } from '../stores/tables.ts'
-import { addToItem, settleOwed, updateShelf, warehouseOf } from '../stores/shelves.ts'
-import type { SellerOrderRow, Units } from './tables.ts'
-import { atMost, countOf, minus, openOf, plus } from './units.ts'
+import type { Units } from '../items/tables.ts'
+import { minus, plus } from '../items/units.ts'
+import { ordersSql, selectOrders } from '../stores/orders.ts'
+import type { StoreOrderRow } from '../stores/tables.ts'
+import type { SellerOrderRow } from './tables.ts'
+import { openOf } from './units.ts'
 
 export type Placed = { readonly order: SellerOrderRow; readonly parts: readonly StoreOrderRow[] }
 
@@ -35,120 +24,7 @@ export function unitsIn({ parts }: Placed, ...states: readonly StoreOrderState[]
 }
 
 /** The order in which parts give up units: those come last that a cashier has worked on. */
-const givingWay = ['warehouse', 'waiting', 'offered', 'accepted'] as const
+export const givingWay = ['warehouse', 'waiting', 'offered', 'accepted'] as const
 
-const looseOf = (placed: Placed): Units[] =>
+export const looseOf = (placed: Placed): Units[] =>
   minus(openOf(placed.order), unitsIn(placed, ...givingWay))
-
-/** The seller can send its own units, and those that no store has accepted if it has them, too. */
-export async function sendable(placed: Placed, tables: TableSession): Promise<Units[]> {
-  const spare: Units[] = []
-  for (const { serial, quantity } of unitsIn(placed, 'waiting', 'offered')) {
-    spare.push({ serial, quantity: Math.min(quantity, warehouseOf(await itemAt(serial, tables))) })
-  }
-  return plus(looseOf(placed), unitsIn(placed, 'warehouse'), spare)
-}
-
-/** These units, which are sendable(), leave the warehouse. */
-export async function sendUnits(
-  placed: Placed,
-  units: readonly Units[],
-  tables: TableSession,
-): Promise<void> {
-  const ending = { state: 'delivered', setback: null } as const
-  for (const { lines } of await endInParts(placed, units, ending, tables)) {
-    for (const { serial, quantity } of lines)
-      await addToItem(serial, { waiting: -quantity }, tables)
-  }
-}
-
-/**
- * What becomes of cancelled units. `restock in stores`: only those are for sale again that the
- * seller's warehouse did not have, and so cannot have sent.
- */
-export type Fate = 'restock' | 'write off' | 'restock in stores'
-
-/** A sentence, if nobody knows where some of these open units lie. */
-export async function writeOffProblem(
-  placed: Placed,
-  units: readonly Units[],
-  tables: TableSession,
-): Promise<string | undefined> {
-  const elsewhere = minus(units, plus(looseOf(placed), unitsIn(placed, 'warehouse')))
-  for (const { serial, quantity } of atMost(elsewhere, unitsIn(placed, 'waiting'))) {
-    const item = await itemAt(serial, tables)
-    if (warehouseOf(item) >= quantity) continue
-    return `No store has taken ${item.name} yet. Restock it, and then correct the stock of the store that lacks it.`
-  }
-  return undefined
-}
-
-type Freed = { readonly units: readonly Units[]; readonly why: Setback; readonly fate: Fate }
-
-/** These open units are not delivered any more. Ask writeOffProblem() before you write them off. */
-export async function freeUnits(
-  placed: Placed,
-  { units, why, fate }: Freed,
-  tables: TableSession,
-): Promise<void> {
-  const ending = { state: 'cancelled', setback: why } as const
-  const restocked: Units[] = []
-  for (const { lines, state, store_id } of await endInParts(placed, units, ending, tables)) {
-    if (fate === 'restock' || (fate === 'restock in stores' && state !== 'warehouse')) {
-      await putBackOnSale(lines, tables)
-      restocked.push(...lines)
-      continue
-    }
-    for (const { serial, quantity } of lines) {
-      if (store_id !== null) {
-        await updateShelf(
-          { store_id, serial },
-          ({ online }) => ({ online: online - quantity }),
-          tables,
-        )
-      }
-      await addToItem(serial, { waiting: -quantity }, tables)
-    }
-  }
-  await settleOwed(restocked, tables)
-  if (fate !== 'restock') return
-  const stillOpen = minus(openOf(placed.order), units)
-  const loose = atMost(units, looseOf(placed))
-  for (const { serial, sale } of placed.order.lines) {
-    if (sale === null) continue
-    const counts = { units: countOf(serial, loose), stillOpen: countOf(serial, stillOpen) }
-    await restock(sale, counts, tables)
-  }
-}
-
-/**
- * Takes the units that are not loose out of their parts. Returns those parts as they were, with
- * only these lines, which now count as waiting. If a part keeps some units, the others get a new id.
- */
-async function endInParts(
-  placed: Placed,
-  units: readonly Units[],
-  ending: Pick<StoreOrderRow, 'state' | 'setback'>,
-  tables: TableSession,
-): Promise<StoreOrderRow[]> {
-  const ended: StoreOrderRow[] = []
-  let left = minus(units, looseOf(placed))
-  for (const part of givingWay.flatMap((way) =>
-    placed.parts.filter(({ state }) => state === way),
-  )) {
-    const [lines, kept] = split(part.lines, unitsOf(left))
-    if (lines.length === 0) continue
-    left = minus(left, lines)
-    if (part.store_id !== null) await setAside(part.store_id, lines, -1, tables)
-    for (const { serial, quantity } of part.state === 'warehouse' ? lines : []) {
-      await addToItem(serial, { waiting: quantity }, tables)
-    }
-    await listAtStore({ ...part, lines: kept }, tables)
-    if (kept.length > 0) tables.put(storeOrders, { ...part, lines: kept })
-    const id = kept.length > 0 ? await nextNumber('store_order', tables) : part.id
-    tables.put(storeOrders, { ...part, ...unassigned, ...ending, id, lines })
-    ended.push({ ...part, lines })
-  }
-  assert(left.length === 0, 'each open unit of an order is loose or in a part')
-  return ended
-}

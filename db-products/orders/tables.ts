@@ -18,15 +18,14 @@ import {
   type RowOf,
   text,
 } from '../../platform/postgres/tables/tables.ts'
-import type { PickupPlace } from '../shipping/tables.ts'
+import type { Units } from '../items/tables.ts'
+import type { PickupPlace } from '../sellers/tables.ts'
 
 /** Older replicas neither decide the refunds of sales at their orders, nor hold money for claims. */
 export const decisionsSinceVersion = 16
 
 /** Older replicas grant an amount for a whole order, and let any amount end a claim. */
 export const byLineSinceVersion = 22
-
-export type Units = { readonly serial: number; readonly quantity: number }
 
 /** Minor units that belong to the line of this item. */
 export type LineAmount = { readonly serial: number; readonly amount: number }

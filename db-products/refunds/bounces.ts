@@ -12,12 +12,12 @@ import { onlyOperator } from '../../replication/replica/declarations.ts'
 import { integer } from '../../replication/replica/requests.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
-import { mailFailure } from '../orders/mails.ts'
+import { putOrder } from '../fulfilment/changes.ts'
 import { findDecidersOrder } from '../orders/access.ts'
-import { putOrder } from '../orders/rows.ts'
+import { mailFailure } from '../orders/mails.ts'
+import { withRepayment } from '../orders/money/due.ts'
 import { byLineSinceVersion } from '../orders/tables.ts'
 import { serialNumber } from '../stores/access.ts'
-import { withRepayment } from '../orders/money/due.ts'
 
 const bounce = z.object({
   orderId: serialNumber,

@@ -10,7 +10,11 @@ import { onlyOperator } from '../../replication/replica/declarations.ts'
 import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
+import { askOwner } from '../fulfilment/cancel.ts'
+import { putOwing } from '../fulfilment/changes.ts'
 import type { DueRefund__Output } from '../gen/index.ts'
+import type { Units } from '../items/tables.ts'
+import { atMost } from '../items/units.ts'
 import {
   choose,
   decidersOrder,
@@ -19,20 +23,7 @@ import {
   unlessByOperator,
   wantedLines,
 } from '../orders/access.ts'
-import { askOwner } from '../fulfilment/cancel.ts'
 import { orderReply, type OrderView, viewOf } from '../orders/messages.ts'
-import { putOwing } from '../orders/rows.ts'
-import { decisionsSinceVersion, type SellerOrderRow, type Units } from '../orders/tables.ts'
-import { atMost, keptOf, openOf } from '../orders/units.ts'
-import { estimateOrder } from '../orders/weights.ts'
-import {
-  decideRefund,
-  fateOf,
-  placeUnits,
-  type RefundPlan,
-  withDebtDue,
-  withRemark,
-} from './decide.ts'
 import { tooManyRefunds } from '../orders/money/due.ts'
 import {
   bouncedIn,
@@ -44,6 +35,17 @@ import {
   totalOf,
 } from '../orders/money/rules.ts'
 import { rulesOf } from '../orders/money/versions.ts'
+import { decisionsSinceVersion, type SellerOrderRow } from '../orders/tables.ts'
+import { keptOf, openOf } from '../orders/units.ts'
+import { estimateOrder } from '../orders/weights.ts'
+import {
+  decideRefund,
+  fateOf,
+  placeUnits,
+  type RefundPlan,
+  withDebtDue,
+  withRemark,
+} from './decide.ts'
 
 const money = integer(0, AMOUNT_MAX)
 

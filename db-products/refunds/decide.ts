@@ -6,14 +6,11 @@ import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { openUnits, orderLimits } from '../../common/orders/orders.ts'
 import type { RefundKind, UnitSource } from '../../common/orders/refunds.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import { refundInTrade } from './trades.ts'
+import { putOwing } from '../fulfilment/changes.ts'
+import { type Fate, freeUnits, writeOffProblem } from '../fulfilment/units.ts'
+import type { Units } from '../items/tables.ts'
+import { atMost, countOf, minus, plus } from '../items/units.ts'
 import { mailChanges, mailRefundByOperator } from '../orders/mails.ts'
-import { type Fate, freeUnits, withParts, writeOffProblem } from '../orders/parts.ts'
-import { putOwing, withCancellation } from '../orders/rows.ts'
-import type { LineAmount, Remark, SellerOrderRow, Units } from '../orders/tables.ts'
-import { atMost, counting, countOf, keptOf, minus, openOf, plus } from '../orders/units.ts'
-import { restock, saleAt } from '../sales/restock.ts'
-import { reasons } from '../stores/messages.ts'
 import { answeringClaims } from '../orders/money/claims.ts'
 import { type RefundLabels, tooManyRefunds } from '../orders/money/due.ts'
 import {
@@ -25,6 +22,13 @@ import {
   type Wanted,
 } from '../orders/money/rules.ts'
 import { type Rules, rulesOf } from '../orders/money/versions.ts'
+import { withParts } from '../orders/parts.ts'
+import { withCancellation } from '../orders/rows.ts'
+import type { LineAmount, Remark, SellerOrderRow } from '../orders/tables.ts'
+import { counting, keptOf, openOf } from '../orders/units.ts'
+import { restock, saleAt } from '../sales/restock.ts'
+import { reasons } from '../stores/messages.ts'
+import { refundInTrade } from './trades.ts'
 
 export type RefundPlan = Pick<RefundLabels, 'id' | 'reason' | 'sellerId'> & {
   readonly by: Decider

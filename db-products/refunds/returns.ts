@@ -8,7 +8,7 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer } from '../../replication/replica/requests.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
-import { mailChanges } from '../orders/mails.ts'
+import { putOrder, putOwing } from '../fulfilment/changes.ts'
 import { stateOfSeller } from '../items/hidden.ts'
 import {
   buyersOrder,
@@ -24,13 +24,13 @@ import {
   untracked,
   wantedLines,
 } from '../orders/access.ts'
+import { mailChanges } from '../orders/mails.ts'
 import { orderReply, type OrderView, viewOf } from '../orders/messages.ts'
-import { putOrder, putOwing } from '../orders/rows.ts'
-import { decisionsSinceVersion, type Return, type SellerOrderRow } from '../orders/tables.ts'
 import type { Claim } from '../orders/money/claims.ts'
-import { moneyProblem, putBack } from './decide.ts'
 import { stageOf, unclaimed } from '../orders/money/rules.ts'
 import { rulesOf } from '../orders/money/versions.ts'
+import { decisionsSinceVersion, type Return, type SellerOrderRow } from '../orders/tables.ts'
+import { moneyProblem, putBack } from './decide.ts'
 
 const request = buyersOrder.extend({ lines: wantedLines, reason: field.text(orderLimits.reason) })
 

@@ -7,21 +7,19 @@ import { senderOf } from '../../common/orders/shipping.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import { counters } from '../../replication/state-machine/counters.ts'
-import { openTrades } from '../trades/trades.ts'
 import { command, type Context } from '../declare.ts'
 import * as field from '../fields.ts'
 import type { ReservationReply__Output } from '../gen/index.ts'
+import { asOffered } from '../items/hidden.ts'
 import { findItem, itemNotFound, prefetchItem } from '../items/rows.ts'
 import { items } from '../items/tables.ts'
-import { balances, payees } from '../ledger/tables.ts'
-import { asOffered } from '../items/hidden.ts'
-import { sellers } from '../sellers/tables.ts'
+import { estimateItems } from '../items/weights.ts'
+import { balances } from '../ledger/tables.ts'
+import { payees, sellers, shipping } from '../sellers/tables.ts'
 import { wantedDelivery } from '../shipping/fields.ts'
-import { reserveDelivery } from '../shipping/quote.ts'
-import { shipping } from '../shipping/tables.ts'
 import { beforeRestore } from '../stores/tables.ts'
 import { bought } from '../votes/tables.ts'
-import { estimateItems } from '../items/weights.ts'
+import { reserveDelivery } from './delivery.ts'
 import {
   confirm,
   hold,
@@ -34,6 +32,7 @@ import {
 } from './holds.ts'
 import { bookSale } from './lost-sales.ts'
 import { type ReservationRow, reservations, type ReservationView } from './tables.ts'
+import { openTrades } from './trades.ts'
 
 const line = (currency: string) =>
   z

@@ -12,22 +12,23 @@ import { groupBy } from '../../common/group-by.ts'
 import { monthOf } from '../../common/trades.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
-import { endTrades, wordsHashOf } from '../trades/trades.ts'
+import type { SaleTerms } from '../declare.ts'
+import { placeParts } from '../fulfilment/parts.ts'
+import { withMoreForSale, withOwedSettled } from '../items/stock.ts'
 import { itemAt, type ItemRow, items } from '../items/tables.ts'
 import { showInLedger } from '../ledger/book.ts'
-import type { SaleTerms } from '../ledger/worth.ts'
-import { placeOrders } from './place-orders.ts'
 import { type SaleRow, sales } from '../sales/tables.ts'
 import { countForSeller } from '../sellers/counts.ts'
-import { placeParts } from '../stores/orders.ts'
-import { withMoreForSale, withOwedSettled } from '../stores/shelves.ts'
+import { wordsHashOf } from '../trades/trades.ts'
 import { bought } from '../votes/tables.ts'
+import { placeOrders } from './place-orders.ts'
 import {
   type ReservationLine,
   type ReservationRow,
   reservations,
   type ReservationView,
 } from './tables.ts'
+import { endTrades } from './trades.ts'
 
 /** The most lines that a refusal names. It is sent as trailing metadata, which must be small. */
 const REFUSED_LINES_MAX = 50

@@ -4,9 +4,10 @@ import { ceilingFor, senderOf } from '../../common/orders/shipping.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import type { ItemReference } from '../fields.ts'
 import { findItem, itemNotFound } from '../items/rows.ts'
-import { type Goods, quote, reservedTerms, type WantedDelivery } from '../shipping/quote.ts'
+import { type Goods, quote, type WantedDelivery } from '../shipping/quote.ts'
 import { HELD_AT_LOST_TIME } from '../stores/tables.ts'
-import { type Confirmation, confirm, hold, reservedLine } from './holds.ts'
+import { reservedTerms } from './delivery.ts'
+import { confirm, type Confirmation, hold, reservedLine } from './holds.ts'
 import {
   type ReservationLine,
   reservations,

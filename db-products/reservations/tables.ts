@@ -8,7 +8,7 @@ import {
   text,
 } from '../../platform/postgres/tables/tables.ts'
 import type { Origin } from '../items/tables.ts'
-import type { PickupPlace } from '../shipping/tables.ts'
+import type { PickupPlace } from '../sellers/tables.ts'
 
 export type ReservationLine = {
   readonly serial: number

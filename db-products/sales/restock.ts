@@ -2,9 +2,9 @@
 import { assert } from '../../common/assert.ts'
 import { QUANTITY_MAX } from '../../common/money.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { withMoreForSale, withOwedSettled } from '../items/stock.ts'
 import { itemAt, items } from '../items/tables.ts'
 import { countForSeller } from '../sellers/counts.ts'
-import { withMoreForSale, withOwedSettled } from '../stores/shelves.ts'
 import { type SaleRow, sales } from './tables.ts'
 
 export async function saleAt(sale_serial: number, tables: TableSession): Promise<SaleRow> {

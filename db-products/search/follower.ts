@@ -16,8 +16,8 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { type ChangeRow, type Extent, extent, theOne } from '../../replication/feed/feed.ts'
 import { goesOnFrom, readChanges } from '../../replication/feed/read.ts'
 import { counters } from '../../replication/state-machine/counters.ts'
-import type { ShownOffer } from '../feed.ts'
 import { type ItemRow, items } from '../items/tables.ts'
+import type { ShownOffer } from '../trades/offers.ts'
 import { SearchIndex } from './search-index.ts'
 
 const rowsAtOnce = 500

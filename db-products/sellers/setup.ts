@@ -7,8 +7,7 @@ import { type Outcome, refuse } from '../../common/errors.ts'
 import { HOUSE_SELLER } from '../../common/ids.ts'
 import { type SetupStep, setupSteps, setupWords } from '../../common/office/settings.ts'
 import { defineTable, nullable, type TableSession } from '../../platform/postgres/tables/tables.ts'
-import { payees } from '../ledger/tables.ts'
-import { shipping } from '../shipping/tables.ts'
+import { payees, shipping } from './tables.ts'
 
 type Rows = Pick<TableSession, 'get'>
 

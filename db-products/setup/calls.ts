@@ -2,11 +2,10 @@
 import { z } from 'zod'
 import { succeed } from '../../common/errors.ts'
 import { onlyOperator } from '../../replication/replica/declarations.ts'
-import { command, query } from '../declare.ts'
+import { command, query, rowsIn } from '../declare.ts'
 import * as field from '../fields.ts'
-import { rowsIn } from '../shipping/calls.ts'
-import { putSetupRule } from './review.ts'
 import { isSetupRequired, missingSetup } from '../sellers/setup.ts'
+import { putSetupRule } from './review.ts'
 
 export const setupCalls = {
   setSetupRule: command('setSetupRule', {

@@ -5,12 +5,11 @@
  */
 import { HOUSE_SELLER } from '../../common/ids.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import { payees } from '../ledger/tables.ts'
 import { markingsIn } from '../items/hidden.ts'
 import { startMarking } from '../items/marking.ts'
-import { shipping } from '../shipping/tables.ts'
-import { Step } from '../step.ts'
 import { isSetupRequired, missingSetup, setupRule } from '../sellers/setup.ts'
+import { payees, shipping } from '../sellers/tables.ts'
+import { Step } from '../step.ts'
 
 const REVIEWED_AT_ONCE = 100
 /** Each costs a query. It also bounds how long the review makes the list of markings. */

@@ -14,10 +14,11 @@ import {
   shippingLimits,
   type Zone,
 } from '../../common/orders/shipping.ts'
-import { findRows, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
+import { findRows } from '../../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { unlessEmpty } from '../../replication/replica/requests.ts'
-import { command, query } from '../declare.ts'
+import { splitByGroup, thoseThatAnswer } from '../ask-groups.ts'
+import { command, query, rowsIn } from '../declare.ts'
 import * as field from '../fields.ts'
 import type {
   DeliveryQuotes__Output,
@@ -25,17 +26,16 @@ import type {
   SellerQuote__Output,
   ShippingTerms__Output,
 } from '../gen/index.ts'
-import { splitByGroup, thoseThatAnswer } from '../ask-groups.ts'
-import type { ProductGroup } from '../route.ts'
-import { items } from '../items/tables.ts'
 import { asMarked, readMarkings } from '../items/hidden.ts'
+import { items } from '../items/tables.ts'
+import type { ProductGroup } from '../route.ts'
+import { shipping } from '../sellers/tables.ts'
 import { addToSetup } from '../setup/review.ts'
 import { serialNumber } from '../stores/access.ts'
 import { destination, postageAmount } from './fields.ts'
 import { areasHashOf } from './local-zones.ts'
 import { type OfferedPlace, offerPlaces, placesOf, type WantedPlace } from './places.ts'
-import { type Goods, quote, type Quote, type Rows } from './quote.ts'
-import { shipping } from './tables.ts'
+import { type Goods, type Quote, quote } from './quote.ts'
 
 const rates = { first: postageAmount, further: postageAmount, freeFrom: postageAmount.optional() }
 
@@ -162,10 +162,6 @@ async function quoteInGroups(
     quotes: replies.flatMap((reply) => reply?.quotes ?? []),
     unquoted: replies.flatMap((reply) => reply?.unquoted ?? []),
   }
-}
-
-export function rowsIn(source: ReadSource): Rows {
-  return { get: async (table, key) => (await findRows(source, table, [key]))[0] }
 }
 
 async function setShipping(

@@ -2,13 +2,13 @@
 import { beforeEach, describe, expect, it } from 'vitest'
 import { UNKNOWN_COUNTRY } from '../../common/orders/countries.ts'
 import { storeLimits } from '../../common/stores.ts'
-import { buyer, line, putUp, resetWith, run, seller, tables } from '../calls.fixture.ts'
 import type { CommandNamed } from '../calls.ts'
+import { buyer, line, putUp, resetWith, run, seller, tables } from '../calls.fixture.ts'
 import type { ItemReference } from '../fields.ts'
+import { shipping } from '../sellers/tables.ts'
 import { NO_TILL, stores } from '../stores/tables.ts'
 import { areasHashOf } from './local-zones.ts'
 import { plainPlacesSql } from './places.ts'
-import { shipping } from './tables.ts'
 
 type Terms = Partial<CommandNamed<'setShipping'>>
 type Delivery = NonNullable<CommandNamed<'reserve'>['delivery']>

@@ -7,12 +7,12 @@ import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { storeLimits } from '../../common/stores.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { lastNumber, nextNumber } from '../../replication/state-machine/counters.ts'
+import type { Rows } from '../declare.ts'
+import type { PickupPlace, PickupTerms } from '../sellers/tables.ts'
 import { noStore } from '../stores/access.ts'
+import { updateStore } from '../stores/shelves.ts'
 import { addStore } from '../stores/stores.ts'
 import { NO_TILL, type StoreRow, stores } from '../stores/tables.ts'
-import { updateStore } from '../stores/shelves.ts'
-import type { Rows } from './quote.ts'
-import type { PickupPlace, PickupTerms } from './tables.ts'
 
 /** What is undefined stays as it was. Without `storeId`, it has an address. */
 export type WantedPlace = {

@@ -2,33 +2,24 @@
  * Works out how each seller would deliver some units, and at what postage. The cart shows this, and
  * the reservation checks it against what the buyer has seen.
  */
-import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { groupBy } from '../../common/group-by.ts'
 import { unitsIn } from '../../common/money.ts'
 import { UNKNOWN_COUNTRY } from '../../common/orders/countries.ts'
 import {
   anywhereForFree,
-  ceilingFor,
   type Obstacle,
   type Postage,
-  type PostageRate,
   postageIn,
+  type PostageRate,
   type Rates,
-  senderOf,
   zoneOf,
 } from '../../common/orders/shipping.ts'
-import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
+import type { Rows } from '../declare.ts'
+import { warehouseOf } from '../items/stock.ts'
 import type { ItemRow } from '../items/tables.ts'
-import { decisionsSinceVersion } from '../orders/tables.ts'
-import type { ReservedDelivery } from '../reservations/tables.ts'
+import { type PickupPlace, shipping, type ShippingRow } from '../sellers/tables.ts'
 import { shelves, type StoreRow, stores } from '../stores/tables.ts'
-import { warehouseOf } from '../stores/shelves.ts'
 import { areasHashOf, type ZoneMatch } from './local-zones.ts'
-import { type PickupPlace, shipping, type ShippingRow } from './tables.ts'
-
-/** Commands and queries can both read like this. */
-export type Rows = Pick<TableSession, 'get'>
 
 export type Goods = { readonly item: ItemRow; readonly quantity: number }
 
@@ -131,52 +122,4 @@ async function collected(
 export type WantedDelivery = Destination & {
   readonly addressId: string
   readonly postage: readonly Postage[]
-}
-
-/** What a reservation keeps of a delivery. UNDELIVERABLE, PRICE_CHANGED. */
-export async function reserveDelivery(
-  goods: readonly Goods[],
-  wanted: WantedDelivery,
-  rows: Rows,
-): Promise<Outcome<ReservedDelivery>> {
-  const quotes = await quote(goods, wanted, rows)
-  const named = (one: Quote): string => one.goods[0]?.item.name ?? ''
-  const unmatched = quotes.filter(({ lacksMatch }) => lacksMatch)
-  if (unmatched[0]) {
-    const message = `The seller of ${named(unmatched[0])} is changing where it delivers. Please try again.`
-    const details = { unmatched: unmatched.map(({ sellerId }) => sellerId) }
-    return refuse('UNDELIVERABLE', { message, details })
-  }
-  const hindered = quotes.find(({ obstacle }) => obstacle !== undefined)
-  if (hindered) {
-    // A refusal is stored, so replicas of all releases must use the same words.
-    const message =
-      hindered.obstacle === 'store'
-        ? `${named(hindered)} cannot be collected at the chosen store.`
-        : `The seller of ${named(hindered)} does not ship to the chosen address.`
-    return refuse('UNDELIVERABLE', { message })
-  }
-  const risen = quotes.find(
-    (one) => one.postage > ceilingFor(senderOf(one.sellerId), wanted.postage),
-  )
-  if (risen) {
-    const message =
-      `The seller of ${named(risen)} asks more postage for your order than the cart showed. ` +
-      'Accept the new postage in the cart, and buy again.'
-    return refuse('PRICE_CHANGED', { message })
-  }
-  return succeed({ addressId: wanted.addressId, sellers: await reservedTerms(quotes, rows) })
-}
-
-export async function reservedTerms(
-  quotes: readonly Quote[],
-  rows: Rows,
-): Promise<ReservedDelivery['sellers']> {
-  const keepsRates = await isGroupAt(decisionsSinceVersion, rows)
-  return quotes.map(({ sellerId, postage, rate, pickup }) => ({
-    sellerId,
-    postage,
-    ...(keepsRates && rate && { rate }),
-    ...(pickup && { pickup }),
-  }))
 }

@@ -8,13 +8,11 @@ import { unlessEmpty } from '../../replication/replica/requests.ts'
 import { counters } from '../../replication/state-machine/counters.ts'
 import { command, query } from '../declare.ts'
 import * as field from '../fields.ts'
-import { balances, payees } from '../ledger/tables.ts'
 import { stateOfSeller } from '../items/hidden.ts'
 import { putHoliday } from '../items/marking.ts'
-import { standings } from '../office/tables.ts'
-import { shipping } from '../shipping/tables.ts'
+import { balances } from '../ledger/tables.ts'
 import { newSeller } from '../sellers/counts.ts'
-import { type SellerRow, sellers } from '../sellers/tables.ts'
+import { payees, type SellerRow, sellers, shipping, standings } from '../sellers/tables.ts'
 
 const bySellerId = z.object({ sellerId: field.sellerId })
 

@@ -8,9 +8,9 @@ import {
   putBackOnSale,
   selectOrders,
   setAside,
+  split,
   unassigned,
 } from './orders.ts'
-import { split } from '../fulfilment/routing.ts'
 import { isOpen, shelves, type StoreOrderRow, storeOrders } from './tables.ts'
 
 /** The open parts of a purchase. A refund reads and stores each once, for all its lines. */

@@ -10,20 +10,12 @@ import { nextNumber } from '../../replication/state-machine/counters.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { belongsTo, findItem, itemNotFound } from '../items/rows.ts'
+import { addToItem, settleOwed, warehouseOf } from '../items/stock.ts'
 import { itemAt, type ItemRow, items } from '../items/tables.ts'
 import { keyHash, noStore, sellersStore } from './access.ts'
 import { jsonReply, showStock } from './messages.ts'
+import { giveBack, shelfAt, shelvesOf, updateShelf, updateStore } from './shelves.ts'
 import { NO_TILL, type ShelfRow, shelves, type StoreRow, stores } from './tables.ts'
-import {
-  addToItem,
-  giveBack,
-  settleOwed,
-  shelfAt,
-  shelvesOf,
-  updateShelf,
-  updateStore,
-  warehouseOf,
-} from './shelves.ts'
 
 const seconds = ({ min, max }: { readonly min: number; readonly max: number }) => integer(min, max)
 

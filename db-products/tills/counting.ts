@@ -2,9 +2,10 @@
 import { assert } from '../../common/assert.ts'
 import { unitsOn } from '../../common/stores.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { addToItem } from '../items/stock.ts'
 import { withdraw } from '../stores/orders.ts'
+import { shelfAt, storeAt, updateShelf } from '../stores/shelves.ts'
 import { type ReceiptLine, type ShelfKey, storeOrders } from '../stores/tables.ts'
-import { addToItem, shelfAt, storeAt, updateShelf } from '../stores/shelves.ts'
 
 /** `withdrawn` gets the ids of the offers that have lost their units. The caller routes them. */
 type Context = { readonly tables: TableSession; readonly withdrawn: Set<number> }

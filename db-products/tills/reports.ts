@@ -11,19 +11,18 @@ import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import { lastNumber } from '../../replication/state-machine/counters.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
+import { grantRequest } from '../fulfilment/cancel.ts'
+import { notePartMoved } from '../fulfilment/changes.ts'
+import { deliver, routeSome } from '../fulfilment/parts.ts'
+import { acceptAgain, deliverAgain, orderFromBefore } from '../fulfilment/restored.ts'
 import { findItem } from '../items/rows.ts'
 import { items } from '../items/tables.ts'
 import { showInLedger } from '../ledger/book.ts'
-import { grantRequest } from '../fulfilment/cancel.ts'
-import { notePartMoved } from '../orders/rows.ts'
 import { Step } from '../step.ts'
 import { serialNumber, tillsStore, wrongKey } from '../stores/access.ts'
-import { count, takeOff } from './counting.ts'
 import { jsonReply } from '../stores/messages.ts'
-import { deliver, ordersSql, routeSome, selectOrders, withdraw } from '../stores/orders.ts'
-import { acceptAgain, deliverAgain, orderFromBefore } from '../fulfilment/restored.ts'
-import { takeReturn } from './returns.ts'
-import { isOnline, split, unitsOf } from '../fulfilment/routing.ts'
+import { ordersSql, selectOrders, split, unitsOf, withdraw } from '../stores/orders.ts'
+import { giveBack, isOnline, storeAt, updateStore } from '../stores/shelves.ts'
 import {
   beforeRestore,
   isOpen,
@@ -35,7 +34,8 @@ import {
   storeOrders,
   stores,
 } from '../stores/tables.ts'
-import { giveBack, storeAt, updateStore } from '../stores/shelves.ts'
+import { count, takeOff } from './counting.ts'
+import { takeReturn } from './returns.ts'
 
 const tillReport = z.object({
   number: serialNumber,

@@ -4,9 +4,10 @@
  */
 import { backTo, type Places } from '../../common/stores.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { addToItem } from '../items/stock.ts'
 import { itemAt } from '../items/tables.ts'
+import { shelfAt, storeAt, updateShelf } from '../stores/shelves.ts'
 import { type ReceiptLine, reports, type ShelfKey } from '../stores/tables.ts'
-import { addToItem, shelfAt, storeAt, updateShelf } from '../stores/shelves.ts'
 
 type Return = {
   readonly kind: string

@@ -1,29 +1,17 @@
 /**
  * Trades as other capabilities meet them, and what both sides have in common: how they are stored,
  * and what callers see.
- *
- * Reserving the copy of a partner's item moves no units, but opens a trade. The buyer server then
- * asks the partner to hold them. Confirming or releasing ends the trade in the same command.
  */
 import { createHash } from 'node:crypto'
+import { z } from 'zod'
 import { assert } from '../../common/assert.ts'
-import { type Outcome, refuse } from '../../common/errors.ts'
-import { itemId } from '../../common/ids.ts'
 import { unitsIn } from '../../common/money.ts'
-import { monthOf, type TradeOutcome } from '../../common/trades.ts'
+import { marketplaceNamePattern, monthPattern } from '../../common/trades.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { columnsOf } from '../../replication/state-machine/results.ts'
+import * as field from '../fields.ts'
 import type { ItemRow } from '../items/tables.ts'
-import type { ReservationLine, ReservationRow } from '../reservations/tables.ts'
-import { isReachable } from '../consortium/catalogue.ts'
-import {
-  catalogues,
-  type TradeKey,
-  type TradeLine,
-  type TradeParcel,
-  type TradeRow,
-  trades,
-} from './tables.ts'
+import { type TradeKey, type TradeLine, type TradeParcel, type TradeRow, trades } from './tables.ts'
 
 /** A usual trade keeps two messages. Of more than this, the first ones and the latest are kept. */
 const EVIDENCE_MAX = 10
@@ -105,55 +93,11 @@ export function wordsHashOf({ name, condition }: Pick<ItemRow, 'name' | 'conditi
 /** The counter of the units that a partner holds in this group. */
 export const heldBy = (partner: string): string => `held by ${partner}`
 
-type Reservation = Pick<ReservationRow, 'purchase_id' | 'lines'>
-
 export const buyingKey = (partner: string, purchase_id: string): TradeKey => ({
   partner,
   side: 'buying',
   purchase_id,
 })
-
-function partnersIn(lines: readonly ReservationLine[]): Set<string> {
-  return new Set(lines.flatMap(({ origin }) => origin?.partner ?? []))
-}
-
-/** One for each partner that has some of the lines. Returns a refusal if one cannot be reached. */
-export async function openTrades(
-  { purchase_id, lines: all }: Reservation,
-  tables: TableSession,
-  groupTimeMs: number,
-): Promise<Outcome<never> | undefined> {
-  for (const partner of partnersIn(all)) {
-    if (!isReachable(await tables.get(catalogues, { partner }), groupTimeMs)) {
-      return refuse('PARTNER_UNAVAILABLE', {
-        message: `${partner} cannot be reached at the moment.`,
-      })
-    }
-  }
-  for (const partner of partnersIn(all)) {
-    const lines = all.flatMap(({ origin, category, serial, quantity, price }) =>
-      origin?.partner === partner
-        ? { itemId: origin.itemId, copyId: itemId(category, serial), quantity, price, cancelled: 0 }
-        : [],
-    )
-    const month = monthOf(groupTimeMs)
-    putTrade(newTrade(buyingKey(partner, purchase_id), { month, state: 'asked', lines }), tables)
-  }
-  return undefined
-}
-
-export async function endTrades(
-  { purchase_id, lines }: Reservation,
-  state: TradeOutcome,
-  tables: TableSession,
-): Promise<void> {
-  for (const partner of partnersIn(lines)) {
-    const trade = await tables.get(trades, buyingKey(partner, purchase_id))
-    assert(trade !== undefined, 'a reservation with the items of a partner has a trade')
-    // Every owner is told, because one that was silent may hold units all the same.
-    putTrade({ ...trade, state, is_untold: true }, tables)
-  }
-}
 
 /** The key of the trade, if the reservation is for the buyer of a partner. */
 export function sellingKeyOf(reservationId: string): TradeKey | undefined {
@@ -187,3 +131,9 @@ export async function cancelUnits(
     ) ?? null
   putTrade({ ...trade, lines, parcels, is_untold: true }, tables)
 }
+
+export const partner = z.string().regex(marketplaceNamePattern)
+export const month = z.string().regex(monthPattern)
+
+/** Names a trade. Each command about one can be repeated for ever, under any request id. */
+export const ofTrade = z.object({ partner, purchaseId: field.purchaseId })

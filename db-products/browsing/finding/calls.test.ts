@@ -6,8 +6,7 @@ import { type AnyRow, type AnyTable, keyText } from '../../../platform/postgres/
 import { changes, extent, theOne } from '../../../replication/feed/feed.ts'
 import { invalid, parse, refusalOf } from '../../calls.fixture.ts'
 import type { Context } from '../../declare.ts'
-import { markings } from '../../office/tables.ts'
-import { type ItemRow, items } from '../../items/tables.ts'
+import { type ItemRow, items, markings } from '../../items/tables.ts'
 import { findingQueries } from './calls.ts'
 import { Pace, SellerIndexes } from './seller-indexes.ts'
 

@@ -12,11 +12,11 @@ import { pageLimit } from '../../../replication/replica/requests.ts'
 import { decodeCursor, encodeCursor } from '../../cursor.ts'
 import { query } from '../../declare.ts'
 import * as field from '../../fields.ts'
-import { asMarked, readMarkings } from '../../items/hidden.ts'
-import type { Marking } from '../../office/tables.ts'
-import { termsAskedFor } from '../../search/terms.ts'
 import { findBriefItems } from '../../items/brief.ts'
+import { asMarked, readMarkings } from '../../items/hidden.ts'
 import { itemList } from '../../items/messages.ts'
+import type { Marking } from '../../items/tables.ts'
+import { termsAskedFor } from '../../search/terms.ts'
 import {
   type Entry,
   type Facts,

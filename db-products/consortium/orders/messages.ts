@@ -2,15 +2,11 @@
 import { itemId } from '../../../common/ids.ts'
 import { unitsIn } from '../../../common/money.ts'
 import type { OrderNews__Output, OrderUnits__Output, OrderWishes__Output } from '../../gen/index.ts'
+import type { Units } from '../../items/tables.ts'
+import { countOf, unitsBy } from '../../items/units.ts'
 import { cancellationMessage, type OrderView } from '../../orders/messages.ts'
-import type {
-  ReplicaSync,
-  OrderLine,
-  SellerOrderRow,
-  OwnerSync,
-  Units,
-} from '../../orders/tables.ts'
-import { countOf, unitsBy, unitsMessage } from '../../orders/units.ts'
+import type { OrderLine, OwnerSync, ReplicaSync, SellerOrderRow } from '../../orders/tables.ts'
+import { unitsMessage } from '../../orders/units.ts'
 import { ENTRIES_MAX, SHIPMENTS_MAX } from './shapes.ts'
 
 type Lines = Pick<SellerOrderRow, 'lines'>

@@ -5,9 +5,9 @@ import { query } from '../../declare.ts'
 import type { UntoldOrder__Output } from '../../gen/index.ts'
 import { type Shown, shownSql } from '../../orders/queries.ts'
 import type { SellerOrderRow } from '../../orders/tables.ts'
-import { count, partner } from '../fields.ts'
-import { sellingKeyOf } from '../../trades/trades.ts'
-import { updateOf, requestsOf } from './messages.ts'
+import { partner, sellingKeyOf } from '../../trades/trades.ts'
+import { count } from '../fields.ts'
+import { requestsOf, updateOf } from './messages.ts'
 import { ERASED_AT_ONCE } from './owner.ts'
 
 /** An update can have 128 KiB, and a gRPC message 4 MiB. */

@@ -1,8 +1,9 @@
 /** Arithmetic on money that belongs to the lines of an order. All amounts are minor units. */
 import { sumOf } from '../../../common/ledger/shares.ts'
 import { isNoRebate, noRebate } from '../../../common/orders/refunds.ts'
-import type { LineAmount, LineRebate, OrderLine, Units } from '../tables.ts'
-import { countsOf } from '../units.ts'
+import type { Units } from '../../items/tables.ts'
+import { countsOf } from '../../items/units.ts'
+import type { LineAmount, LineRebate, OrderLine } from '../tables.ts'
 
 type Lines = { readonly lines: readonly Pick<OrderLine, 'serial' | 'price'>[] }
 

@@ -1,7 +1,9 @@
 /** Writes into the row of an order what the table in rules.ts allows for a claim. It is pure. */
 import { divide } from '../../../common/ledger/shares.ts'
-import type { LineAmount, Return, SellerOrderRow, Units } from '../tables.ts'
-import { atMost, counting, minus, plus } from '../units.ts'
+import type { Units } from '../../items/tables.ts'
+import { atMost, minus, plus } from '../../items/units.ts'
+import type { LineAmount, Return, SellerOrderRow } from '../tables.ts'
+import { counting } from '../units.ts'
 import { amountsBy, byLine, pricesOf, sumOfAmounts } from './amounts.ts'
 import { tooManyRefunds } from './due.ts'
 import {

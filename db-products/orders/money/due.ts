@@ -10,8 +10,9 @@ import {
   orderRefundId,
   withRebateInId,
 } from '../../../common/orders/refunds.ts'
+import { plus } from '../../items/units.ts'
 import type { Dispute, LineRebate, OrderRefund, Repayment, SellerOrderRow } from '../tables.ts'
-import { counting, plus } from '../units.ts'
+import { counting } from '../units.ts'
 import { addRebates, amountsBy, isEmpty, rebateOf } from './amounts.ts'
 import {
   type Debt,

@@ -6,6 +6,8 @@
 import { fill, sumOf } from '../../../common/ledger/shares.ts'
 import { type ReturnStage, stateOf } from '../../../common/orders/orders.ts'
 import { noRebate } from '../../../common/orders/refunds.ts'
+import type { Units } from '../../items/tables.ts'
+import { atMost, minus, plus, unitsBy } from '../../items/units.ts'
 import type {
   Dispute,
   LineAmount,
@@ -14,9 +16,8 @@ import type {
   Repayment,
   Return,
   SellerOrderRow,
-  Units,
 } from '../tables.ts'
-import { atMost, keptOf, minus, plus, unitsBy } from '../units.ts'
+import { keptOf } from '../units.ts'
 import {
   addRebates,
   amountsBy,

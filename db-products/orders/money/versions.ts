@@ -4,13 +4,9 @@
  */
 import type { TableSession } from '../../../platform/postgres/tables/tables.ts'
 import { isGroupAt } from '../../../replication/state-machine/state-tables.ts'
+import type { Units } from '../../items/tables.ts'
 import { creditTaxes } from '../../ledger/taxes.ts'
-import {
-  byLineSinceVersion,
-  decisionsSinceVersion,
-  type SellerOrderRow,
-  type Units,
-} from '../tables.ts'
+import { byLineSinceVersion, decisionsSinceVersion, type SellerOrderRow } from '../tables.ts'
 import { type News, withNews } from './bank.ts'
 import { answerClaim, changeClaim, withNewClaim } from './claims.ts'
 import { withDue, withRefund, withRepayment } from './due.ts'

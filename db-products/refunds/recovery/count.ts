@@ -12,35 +12,28 @@ import {
 } from '../../../common/orders/refunds.ts'
 import type { TableSession } from '../../../platform/postgres/tables/tables.ts'
 import { isGroupAt } from '../../../replication/state-machine/state-tables.ts'
-import { countInTrades } from '../trades.ts'
-import { itemAt, items } from '../../items/tables.ts'
+import { putOwing } from '../../fulfilment/changes.ts'
+import { settleOwed } from '../../items/stock.ts'
+import { itemAt, items, type Units } from '../../items/tables.ts'
+import { atMost, countOf, minus, plus } from '../../items/units.ts'
 import { showIfEarlier } from '../../ledger/orders.ts'
 import { mailChanges } from '../../orders/mails.ts'
-import { ordersOfPurchase, putOwing } from '../../orders/rows.ts'
-import {
-  byLineSinceVersion,
-  decisionsSinceVersion,
-  type SellerOrderRow,
-  type Units,
-} from '../../orders/tables.ts'
-import {
-  atMost,
-  counting,
-  countOf,
-  minus,
-  openOf,
-  plus,
-  senderOfOrder,
-} from '../../orders/units.ts'
-import { countInSale, restock, salesOfPurchase } from '../../sales/restock.ts'
-import { refunds, type SaleRow } from '../../sales/tables.ts'
-import { RefundedParts } from '../../stores/refunded.ts'
-import { settleOwed } from '../../stores/shelves.ts'
 import { isEmpty } from '../../orders/money/amounts.ts'
 import { without, withRebate } from '../../orders/money/due.ts'
 import type { Repaid } from '../../orders/money/messages.ts'
 import { debtOf, grantedOf, owedOf } from '../../orders/money/rules.ts'
 import { type Rules, rulesOf } from '../../orders/money/versions.ts'
+import { ordersOfPurchase } from '../../orders/rows.ts'
+import {
+  byLineSinceVersion,
+  decisionsSinceVersion,
+  type SellerOrderRow,
+} from '../../orders/tables.ts'
+import { counting, openOf, senderOfOrder } from '../../orders/units.ts'
+import { countInSale, restock, salesOfPurchase } from '../../sales/restock.ts'
+import { refunds, type SaleRow } from '../../sales/tables.ts'
+import { RefundedParts } from '../../stores/refunded.ts'
+import { countInTrades } from '../trades.ts'
 import { rebateByLine, withLostRebate } from './amounts.ts'
 import { hasCountedLateWin, withLostSetOff } from './disputes.ts'
 import { catchingUp, following, followingRefunds } from './units.ts'

@@ -2,11 +2,13 @@
  * Works out what was meant by a refund that is paid, although its order does not know of it. A server
  * of 0.3.0 or a partner has made it, or a restore has lost the decision.
  */
-import { withCancellation } from '../../orders/rows.ts'
-import type { Return, SellerOrderRow, Units } from '../../orders/tables.ts'
-import { atMost, counting, keptOf, minus, openOf, unitsBy } from '../../orders/units.ts'
+import type { Units } from '../../items/tables.ts'
+import { atMost, minus, unitsBy } from '../../items/units.ts'
 import { answeringClaims, withoutAmount } from '../../orders/money/claims.ts'
 import type { Rules } from '../../orders/money/versions.ts'
+import { withCancellation } from '../../orders/rows.ts'
+import type { Return, SellerOrderRow } from '../../orders/tables.ts'
+import { counting, keptOf, openOf } from '../../orders/units.ts'
 
 /** A copy shows the refunds of which its owner has told nothing yet, or never will. */
 export function followingRefunds(copy: SellerOrderRow): SellerOrderRow {

@@ -1,6 +1,8 @@
 /** Claims as 0.4.0 decides them, where any amount ends a claim. See rules.ts in this folder. */
-import type { Return, SellerOrderRow, Units } from '../../tables.ts'
-import { atMost, counting, minus, plus } from '../../units.ts'
+import type { Units } from '../../../items/tables.ts'
+import { atMost, minus, plus } from '../../../items/units.ts'
+import type { Return, SellerOrderRow } from '../../tables.ts'
+import { counting } from '../../units.ts'
 import { type Answer, type Answered, type Change, type Claim, withClaim } from '../claims.ts'
 import { claimedIn, type Paid, postageLeft, stageOf, unclaimed, unitsOfClaim } from '../rules.ts'
 

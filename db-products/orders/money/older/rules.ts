@@ -5,7 +5,9 @@
  */
 import { orderLimits } from '../../../../common/orders/orders.ts'
 import type { DueRefund__Output } from '../../../gen/index.ts'
-import type { Dispute, OrderRefund, Return, SellerOrderRow, Units } from '../../tables.ts'
+import type { Units } from '../../../items/tables.ts'
+import { creditTaxes } from '../../../ledger/older-taxes.ts'
+import type { Dispute, OrderRefund, Return, SellerOrderRow } from '../../tables.ts'
 import { priceOf } from '../amounts.ts'
 import type { News } from '../bank.ts'
 import {
@@ -27,7 +29,6 @@ import {
   type Wanted,
 } from '../rules.ts'
 import { answerClaim, changeClaim, returnable } from './claims.ts'
-import { creditTaxes } from '../../../ledger/older-taxes.ts'
 
 /** An amount belongs to the whole order, and a dispute that has ended stays as it is. */
 export const differentIn040 = {

@@ -1,11 +1,11 @@
 /** Planted bugs about refunds and claims: see ../bugs.ts. */
 import { refuse, succeed } from '../../../../common/errors.ts'
 import type { ProductsCommand } from '../../../../db-products/calls.ts'
+import { putOrder } from '../../../../db-products/fulfilment/changes.ts'
 import { creditNotes, orderBooks } from '../../../../db-products/ledger/tables.ts'
 import { taxesAtSale, taxOfParts } from '../../../../db-products/ledger/taxes.ts'
-import { putOrder } from '../../../../db-products/orders/rows.ts'
-import { type SellerOrderRow, sellerOrders } from '../../../../db-products/orders/tables.ts'
 import { addRebates } from '../../../../db-products/orders/money/amounts.ts'
+import { type SellerOrderRow, sellerOrders } from '../../../../db-products/orders/tables.ts'
 import type { TableSession } from '../../../../platform/postgres/tables/tables.ts'
 import type { MemoryTables } from '../../../../replication/state-machine/memory-tables.fixture.ts'
 import { replacing } from '../bugs.ts'

@@ -9,13 +9,13 @@ import {
   balances,
   creditNotes,
   entries,
-  type OrderBooksRow,
   orderBooks,
-  payees,
+  type OrderBooksRow,
   payouts,
   runs,
 } from '../../../../db-products/ledger/tables.ts'
 import { type SellerOrderRow, sellerOrders } from '../../../../db-products/orders/tables.ts'
+import { payees } from '../../../../db-products/sellers/tables.ts'
 import { counters } from '../../../../replication/state-machine/counters.ts'
 import type { MemoryTables } from '../../../../replication/state-machine/memory-tables.fixture.ts'
 import { type PlantedBug, replacing } from '../bugs.ts'

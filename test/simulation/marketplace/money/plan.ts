@@ -5,7 +5,7 @@
 import type { PayoutState } from '../../../../common/ledger/payouts.ts'
 import type { Currency } from '../../../../common/money.ts'
 import { pick, type Random, seededRandom } from '../../../../common/random.ts'
-import type { SaleTerms } from '../../../../db-products/ledger/worth.ts'
+import type { SaleTerms } from '../../../../db-products/declare.ts'
 
 export const currencies: readonly Currency[] = [
   { currency: 'USD', currencyDecimals: 2 },

@@ -1,7 +1,8 @@
 /** What one command may do to the units of an order. Each violation is a sentence. */
 import type { Outcome } from '../../../../common/errors.ts'
 import type { ProductsCommand } from '../../../../db-products/calls.ts'
-import type { OrderLine, SellerOrderRow, Units } from '../../../../db-products/orders/tables.ts'
+import type { Units } from '../../../../db-products/items/tables.ts'
+import type { OrderLine, SellerOrderRow } from '../../../../db-products/orders/tables.ts'
 import type { StoreOrderRow } from '../../../../db-products/stores/tables.ts'
 import { unitsOf } from '../watch.ts'
 

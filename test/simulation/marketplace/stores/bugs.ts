@@ -1,8 +1,9 @@
 /** Planted bugs about stores: see ../bugs.ts. */
+import { routeDueOrders } from '../../../../db-products/fulfilment/parts.ts'
 import { items } from '../../../../db-products/items/tables.ts'
-import { ordersSql, routeDueOrders, withdraw } from '../../../../db-products/stores/orders.ts'
-import { shelves, storeOrders, stores } from '../../../../db-products/stores/tables.ts'
+import { ordersSql, withdraw } from '../../../../db-products/stores/orders.ts'
 import { giveBack } from '../../../../db-products/stores/shelves.ts'
+import { shelves, storeOrders, stores } from '../../../../db-products/stores/tables.ts'
 import type { TableSession } from '../../../../platform/postgres/tables/tables.ts'
 import type { MemoryTables } from '../../../../replication/state-machine/memory-tables.fixture.ts'
 import { type PlantedBug, replacing } from '../bugs.ts'

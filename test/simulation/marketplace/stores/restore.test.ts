@@ -1,9 +1,9 @@
 /** Stores and their tills after the marketplace was restored from a backup. */
 import { beforeEach, describe, expect, it } from 'vitest'
+import { warehouseOf } from '../../../../db-products/items/stock.ts'
 import { items } from '../../../../db-products/items/tables.ts'
 import { showReceipt } from '../../../../db-products/stores/messages.ts'
 import { reports, shelves, stores } from '../../../../db-products/stores/tables.ts'
-import { warehouseOf } from '../../../../db-products/stores/shelves.ts'
 import { Till } from '../../../../seller/till/till.ts'
 import { lostSales, statusOf } from '../../../../seller/till/view.ts'
 import { idOf, Street } from './street.ts'

@@ -1,16 +1,16 @@
 /** Starts the stores of a run, lets offers expire, and checks the rules after each command. */
 import { type StoreOrderState, takesBack } from '../../../../common/stores.ts'
 import type { ProductsCommand } from '../../../../db-products/calls.ts'
+import { routeDueOrders } from '../../../../db-products/fulfilment/parts.ts'
+import { warehouseOf } from '../../../../db-products/items/stock.ts'
 import { items } from '../../../../db-products/items/tables.ts'
 import { sales } from '../../../../db-products/sales/tables.ts'
-import { routeDueOrders } from '../../../../db-products/stores/orders.ts'
 import {
   shelves,
   type StoreOrderRow,
   storeOrders,
   stores,
 } from '../../../../db-products/stores/tables.ts'
-import { warehouseOf } from '../../../../db-products/stores/shelves.ts'
 import type { PlantedBug } from '../bugs.ts'
 import { idOf, unitsOf } from '../watch.ts'
 import { closingTimeMs, isOrderly } from './plan.ts'

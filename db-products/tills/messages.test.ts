@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { showOffer, type Whole } from './messages.ts'
-import type { StoreOrderRow } from './tables.ts'
+import type { StoreOrderRow } from '../stores/tables.ts'
 
 const part: StoreOrderRow = {
   id: 15,

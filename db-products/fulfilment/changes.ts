@@ -1,0 +1,130 @@
+/**
+ * Stores a changed order, and keeps its ledger, its sales and its trade in step. The callers move
+ * the units. Every cancelled or returned unit is owed to the buyer once.
+ */
+import { assert } from '../../common/assert.ts'
+import { itemId } from '../../common/ids.ts'
+import { openUnits, stateOf } from '../../common/orders/orders.ts'
+import { partnerOfReservation } from '../../common/trades.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import type { Units } from '../items/tables.ts'
+import { countOf } from '../items/units.ts'
+import { bookChanges, showIfEarlier } from '../ledger/orders.ts'
+import { mailChanges } from '../orders/mails.ts'
+import { rulesOf } from '../orders/money/versions.ts'
+import { type Cancelled, orderAt, withCancellation } from '../orders/rows.ts'
+import { type SellerOrderRow, sellerOrders } from '../orders/tables.ts'
+import { counting } from '../orders/units.ts'
+import { countInSale } from '../sales/restock.ts'
+import { updateStore } from '../stores/shelves.ts'
+import { cancelUnits } from '../trades/trades.ts'
+
+/** Works out the columns that follow from others, and the seller's ledger. Returns the new row. */
+export async function putOrder(
+  order: SellerOrderRow,
+  tables: TableSession,
+): Promise<SellerOrderRow> {
+  assert(
+    order.lines.every((line) => openUnits(line) >= 0 && line.returned <= line.shipped),
+    'a unit is either shipped or cancelled, and comes back only if it has left',
+  )
+  const row = {
+    ...order,
+    state: stateOf(order.lines),
+    has_open_return: order.returns.some(({ state }) => state === 'requested'),
+    is_due: order.refunds.length > 0,
+    ...sharingOf(order),
+  }
+  tables.put(sellerOrders, row)
+  await bookChanges(row, tables)
+  return row
+}
+
+/**
+ * Every change after the sale is an update for the partner. A copy has only its requests to send.
+ */
+function sharingOf({
+  sharing,
+  returns,
+}: SellerOrderRow): Pick<SellerOrderRow, 'sharing' | 'untold_to'> {
+  if (sharing === null) return { sharing, untold_to: null }
+  if (sharing.side === 'selling') {
+    const revision = sharing.revision + 1
+    return { sharing: { ...sharing, revision }, untold_to: revision > 1 ? sharing.partner : null }
+  }
+  const hasRequests =
+    sharing.mustAsk ||
+    sharing.wish.number > sharing.heard ||
+    returns.length > sharing.returns ||
+    (sharing.holds ?? 0) > (sharing.holdsHeard ?? 0)
+  return { sharing, untold_to: hasRequests ? sharing.partner : null }
+}
+
+/** A part has moved to another store, or was accepted. The copy at a partner shows that, too. */
+export async function notePartMoved(
+  { order_id, purchase_id }: { readonly order_id: number | null; readonly purchase_id: string },
+  tables: TableSession,
+): Promise<void> {
+  if (order_id === null || partnerOfReservation(purchase_id) === undefined) return
+  await putOrder(await orderAt(order_id, tables), tables)
+}
+
+/** The till of a pickup shows what else the buyer gets, so it needs an update when that changes. */
+export async function notePickupChanged({ pickup }: SellerOrderRow, tables: TableSession) {
+  if (pickup !== null) await updateStore(pickup.storeId, () => ({}), tables)
+}
+
+/**
+ * Like putOrder(), after withRefund(). The buyer of a partner gets the money from that partner. So
+ * there is nothing to wait for here: the refund is counted at once, and lowers the trade.
+ */
+export async function putOwing(
+  order: SellerOrderRow,
+  tables: TableSession,
+): Promise<SellerOrderRow> {
+  const { purchase_id, refunds } = order
+  await notePickupChanged(order, tables)
+  if (refunds.length === 0 || partnerOfReservation(purchase_id) === undefined) {
+    return await putOrder(order, tables)
+  }
+  const units = refunds.flatMap(({ lines }) => lines)
+  await countInSales(order, units, tables)
+  const lines = order.lines.map(({ category, serial }) => {
+    return { itemId: itemId(category, serial), quantity: countOf(serial, units) }
+  })
+  const hasPostage = refunds.some(({ withPostage }) => withPostage)
+  const postageOf = hasPostage ? [order.seller_id ?? 0] : []
+  await cancelUnits(purchase_id, { lines, postageOf }, tables)
+  const postage_state = hasPostage ? 'refunded' : order.postage_state
+  return await putOrder(
+    { ...counting(order, 'refunded', units), refunds: [], postage_state },
+    tables,
+  )
+}
+
+/** These units are refunded, so they no longer count as sold. The sales of a copy are a partner's. */
+export async function countInSales(
+  order: SellerOrderRow,
+  units: readonly Units[],
+  tables: TableSession,
+): Promise<void> {
+  for (const { serial, sale } of order.lines) {
+    const quantity = countOf(serial, units)
+    if (sale === null || quantity === 0) continue
+    await showIfEarlier({ ...(await countInSale(sale, quantity, tables)), quantity }, order, tables)
+  }
+}
+
+/** For units that have left their parts. */
+export async function noteCancellation(
+  order: SellerOrderRow,
+  { isRestocked = true, ...cancelled }: Cancelled & { readonly isRestocked?: boolean },
+  tables: TableSession,
+): Promise<SellerOrderRow> {
+  const { lines, by } = cancelled
+  const reason = by === 'marketplace' ? cancelled.reason : `The ${by} has cancelled this order.`
+  const refund = { lines, reason, isRestocked, kind: 'cancellation' } as const
+  const changed = withCancellation(order, cancelled)
+  await mailChanges(order, changed, tables)
+  return await putOwing((await rulesOf(tables)).withRefund(changed, refund), tables)
+}

@@ -1,0 +1,29 @@
+/** Clients and their orders as the feed shows them. */
+import { itemId } from '../../common/ids.ts'
+import { fieldsIn } from '../items/feed.ts'
+import { type ClientRow, type OrderRow, totalOfOrder } from './tables.ts'
+
+export type ShownClient = ReturnType<typeof showClient>
+export type ShownOrder = ReturnType<typeof showOrder>
+
+export function showClient({ id, fields }: ClientRow) {
+  return { id, fields: fieldsIn(fields) }
+}
+
+export function showOrder(order: OrderRow, currency: string) {
+  return {
+    id: order.id,
+    clientId: order.client_id,
+    state: order.state,
+    purchaseId: order.purchase_id,
+    lines: order.lines.map(({ productId, category, serial, name, quantity, price }) => ({
+      productId,
+      itemId: itemId(category, serial),
+      name,
+      quantity,
+      price: { amount: price, currency },
+    })),
+    total: { amount: totalOfOrder(order.lines), currency },
+    fields: fieldsIn(order.fields),
+  }
+}

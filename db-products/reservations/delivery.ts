@@ -1,0 +1,56 @@
+/** Checks the delivery of a purchase against what its buyer has seen in the cart. */
+import { type Outcome, refuse, succeed } from '../../common/errors.ts'
+import { ceilingFor, senderOf } from '../../common/orders/shipping.ts'
+import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
+import type { Rows } from '../declare.ts'
+import { decisionsSinceVersion } from '../orders/tables.ts'
+import { type Goods, type Quote, quote, type WantedDelivery } from '../shipping/quote.ts'
+import type { ReservedDelivery } from './tables.ts'
+
+/** What a reservation keeps of a delivery. UNDELIVERABLE, PRICE_CHANGED. */
+export async function reserveDelivery(
+  goods: readonly Goods[],
+  wanted: WantedDelivery,
+  rows: Rows,
+): Promise<Outcome<ReservedDelivery>> {
+  const quotes = await quote(goods, wanted, rows)
+  const named = (one: Quote): string => one.goods[0]?.item.name ?? ''
+  const unmatched = quotes.filter(({ lacksMatch }) => lacksMatch)
+  if (unmatched[0]) {
+    const message = `The seller of ${named(unmatched[0])} is changing where it delivers. Please try again.`
+    const details = { unmatched: unmatched.map(({ sellerId }) => sellerId) }
+    return refuse('UNDELIVERABLE', { message, details })
+  }
+  const hindered = quotes.find(({ obstacle }) => obstacle !== undefined)
+  if (hindered) {
+    // A refusal is stored, so replicas of all releases must use the same words.
+    const message =
+      hindered.obstacle === 'store'
+        ? `${named(hindered)} cannot be collected at the chosen store.`
+        : `The seller of ${named(hindered)} does not ship to the chosen address.`
+    return refuse('UNDELIVERABLE', { message })
+  }
+  const risen = quotes.find(
+    (one) => one.postage > ceilingFor(senderOf(one.sellerId), wanted.postage),
+  )
+  if (risen) {
+    const message =
+      `The seller of ${named(risen)} asks more postage for your order than the cart showed. ` +
+      'Accept the new postage in the cart, and buy again.'
+    return refuse('PRICE_CHANGED', { message })
+  }
+  return succeed({ addressId: wanted.addressId, sellers: await reservedTerms(quotes, rows) })
+}
+
+export async function reservedTerms(
+  quotes: readonly Quote[],
+  rows: Rows,
+): Promise<ReservedDelivery['sellers']> {
+  const keepsRates = await isGroupAt(decisionsSinceVersion, rows)
+  return quotes.map(({ sellerId, postage, rate, pickup }) => ({
+    sellerId,
+    postage,
+    ...(keepsRates && rate && { rate }),
+    ...(pickup && { pickup }),
+  }))
+}

@@ -1,0 +1,103 @@
+/** Shelves and parts of orders as a till sees them. The shapes are in common/stores.ts. */
+import { itemId } from '../../common/ids.ts'
+import { unitsIn } from '../../common/money.ts'
+import { openUnits } from '../../common/orders/orders.ts'
+import type { OrderLine, TillOrder, TillShelf, TillUpdate } from '../../common/stores.ts'
+import type { ItemRow } from '../items/tables.ts'
+import { atMost, countOf } from '../items/units.ts'
+import type { SellerOrderRow } from '../orders/tables.ts'
+import { showLine, timeOf } from '../stores/messages.ts'
+import { isRestored, type ShelfRow, type StoreOrderRow } from '../stores/tables.ts'
+
+export type ShelfWithItem = ShelfRow &
+  Pick<ItemRow, 'category' | 'name' | 'price' | 'is_removed' | 'sku'> & { barcode?: string | null }
+
+export function showShelf(shelf: ShelfWithItem, currency: string): TillShelf {
+  const { name, own, online, promised, recall } = shelf
+  return {
+    itemId: itemId(shelf.category, shelf.serial),
+    name,
+    price: { amount: shelf.price, currency },
+    isRemoved: shelf.is_removed,
+    sku: shelf.sku,
+    barcode: shelf.barcode ?? null,
+    own,
+    online,
+    promised,
+    recall,
+    countRound: shelf.count_round,
+  }
+}
+
+/** Tills take an order without a time for accepted, so an offer that does not end has this one. */
+const NEVER_MS = Date.UTC(9999, 11, 31)
+
+/** What a till needs of the order that it has a part of. Only a pickup has its lines. */
+export type Whole = Pick<
+  SellerOrderRow,
+  'id' | 'lines' | 'address_id' | 'pickup' | 'cancel_request' | 'is_restored'
+>
+
+/** The open units of an order that none of these parts has. */
+function restOf({ id, lines }: Whole, parts: readonly StoreOrderRow[]): OrderLine[] {
+  const here = parts.flatMap((part) => (part.order_id === id ? part.lines : []))
+  return lines
+    .map((line) => showLine({ ...line, quantity: openUnits(line) - countOf(line.serial, here) }))
+    .filter(({ quantity }) => quantity > 0)
+}
+
+function showWhole(
+  { state, lines }: StoreOrderRow,
+  whole: Whole,
+  atStore: readonly StoreOrderRow[],
+): Partial<TillOrder> {
+  // After a restore, giving it up would grant nothing (orders/cancel.ts), and it would come back.
+  const isForTill = !whole.is_restored && whole.cancel_request?.askedAtMs === undefined
+  const wanted = state === 'accepted' && isForTill ? whole.cancel_request?.lines : []
+  const units = unitsIn(atMost(lines, wanted ?? []))
+  const fromSeller = whole.pickup ? restOf(whole, atStore) : []
+  return {
+    orderId: whole.id,
+    delivery: whole.pickup ? 'pickup' : whole.address_id ? 'shipping' : 'none',
+    ...(units > 0 && { cancelRequest: units < unitsIn(lines) ? 'some' : 'all' }),
+    ...(fromSeller.length > 0 && { fromSeller }),
+  }
+}
+
+/** A gRPC message has at most 4 MiB. */
+const UPDATE_BYTES_MAX = 4_190_000
+const SHORT_NAME_LENGTH = 12
+
+/** Each of 200 pickups may name 99 lines that others bring. If that is too long, their names are cut. */
+export function updateJson(update: TillUpdate | null): string {
+  const json = JSON.stringify(update)
+  if (update === null || Buffer.byteLength(json) <= UPDATE_BYTES_MAX) return json
+  const shortened = (line: OrderLine): OrderLine => {
+    const start = [...line.name].slice(0, SHORT_NAME_LENGTH).join('')
+    return start === line.name ? line : { ...line, name: `${start}…` }
+  }
+  const orders = update.orders.map((one) => ({
+    ...one,
+    fromSeller: one.fromSeller?.map(shortened),
+  }))
+  return JSON.stringify({ ...update, orders })
+}
+
+/** `atStore`: all parts that its store has. */
+export function showOffer(
+  order: StoreOrderRow,
+  whole: Whole | undefined,
+  atStore: readonly StoreOrderRow[],
+): TillOrder {
+  const { id, offer, due_at_ms } = order
+  return {
+    id,
+    offer,
+    state: order.state === 'accepted' ? 'accepted' : 'offered',
+    purchaseId: order.purchase_id,
+    lines: order.lines.map(showLine),
+    answerBy: order.state === 'accepted' ? null : timeOf(due_at_ms ?? NEVER_MS),
+    ...(isRestored(order) && { isRestored: true }),
+    ...(whole && showWhole(order, whole, atStore)),
+  }
+}
