@@ -3,7 +3,6 @@ import { expect } from 'vitest'
 import type { z } from 'zod'
 import type { Outcome } from '../common/errors.ts'
 import { thrownBy } from '../platform/testing/errors.ts'
-import { withDeclaredRefusals } from '../replication/replica/declarations.fixture.ts'
 import {
   type AnyCommand,
   type AnyQuery,
@@ -11,11 +10,11 @@ import {
   shapeOf,
   type ValueOf,
 } from '../replication/replica/declarations.ts'
+import { withDeclaredRefusals } from '../replication/replica/declarations.fixture.ts'
 import { parseRequest } from '../replication/replica/requests.ts'
 import { MemoryTables } from '../replication/state-machine/memory-tables.fixture.ts'
 import { applyInGroup } from './application.ts'
-import { type CommandNamed, type ProductsCommand, type productsCalls, services } from './calls.ts'
-import type { Context } from './declare.ts'
+import { type CommandNamed, type productsCalls, type ProductsCommand, services } from './calls.ts'
 import type { ItemReference } from './fields.ts'
 import { items } from './items/tables.ts'
 
@@ -26,11 +25,11 @@ type Parsed<Call> = Call extends { answer(request: infer Fields, ...others: neve
   : CommandOf<Call>
 
 /** The command that a request becomes, or the fields of the query. */
-export function parse<Call extends AnyCommand<Context> | AnyQuery<Context>>(
+export function parse<Call extends AnyCommand | AnyQuery>(
   call: Call,
   request: object,
 ): Parsed<Call> {
-  const shape = shapeOf(call, { currency: 'USD' } as Context)
+  const shape = shapeOf(call, { currency: 'USD' } as never)
   return parseRequest(shape as z.ZodType<Parsed<Call>>, request)
 }
 

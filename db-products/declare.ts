@@ -5,10 +5,7 @@
 import { findRows, type ReadSource } from '../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../platform/postgres/tables/tables.ts'
 import { declarersFor } from '../replication/replica/declarations.ts'
-import type { SellerIndexes } from './browsing/finding/seller-indexes.ts'
-import type { PictureStore } from './pictures/store.ts'
 import type { Route } from './route.ts'
-import type { IndexFollower } from './search/follower.ts'
 
 /** What shapes, replies and answers know besides the rows. Effects must do without it. */
 export type Context = {
@@ -19,10 +16,10 @@ export type Context = {
   groupTimeMs(): number
   /** The data version in which the group writes commands. */
   groupVersion(): number
-  readonly follower: IndexFollower
-  readonly sellerIndexes: SellerIndexes
-  readonly pictures: PictureStore
 }
+
+/** For calls that also need something in the replica's memory. service.ts provides it. */
+export const declarersWith = <More extends object>() => declarersFor<Context & More, Route>()
 
 export const { command, query } = declarersFor<Context, Route>()
 

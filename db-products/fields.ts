@@ -22,7 +22,6 @@ import { AMOUNT_MAX, QUANTITY_MAX } from '../common/money.ts'
 import { isPictureHash } from '../common/pictures.ts'
 import { foldCase, nfc, textProblem } from '../common/unicode.ts'
 import { integer, problem, unlessEmpty } from '../replication/replica/requests.ts'
-import type { ItemCondition } from './items/tables.ts'
 
 /**
  * Text that others will see, normalised to NFC, not blank. What PostgreSQL cannot store (U+0000,
@@ -96,7 +95,7 @@ export const pictureHashes = z
 
 export const condition = z
   .enum(['NEW', 'USED'], { error: 'must be NEW or USED' })
-  .transform((wire): ItemCondition => (wire === 'NEW' ? 'new' : 'used'))
+  .transform((wire): 'new' | 'used' => (wire === 'NEW' ? 'new' : 'used'))
 
 export const conditionIfSet = z.union([
   condition,

@@ -24,7 +24,7 @@ export function productsService(
   const follower = new IndexFollower(replica.reads, slotStart(group))
   const costlyReads = new CostlyCalls()
   const groupName = productGroupName(group)
-  const context: Context = {
+  const context = {
     currency,
     terms,
     follower,

@@ -6,31 +6,12 @@ import { type AnyRow, type AnyTable, keyText } from '../platform/postgres/tables
 import type { Table, TableSession } from '../platform/postgres/tables/tables.ts'
 import { isGroupAt } from '../replication/state-machine/state-tables.ts'
 import { stepsSinceVersion } from '../replication/state-machine/steps.ts'
-import { type ItemRow, items } from './items/tables.ts'
-import { type SellerOrderRow, sellerOrders } from './orders/tables.ts'
-import { type ReservationRow, reservations } from './reservations/tables.ts'
-import { type ReportRow, reports, type StoreOrderRow, storeOrders } from './stores/tables.ts'
 
 // A weight is about the characters of a row. Replicas must end a step at the same row, so a change
-// of the weights, or of which of these rows a step touches, needs a new data version.
+// of the weights, or of which rows with a `weightOf` a step touches, needs a new data version.
 
 const STEP_WEIGHT_MAX = 500_000
-const weights = { item: 2_000, namedLine: 300, units: 30 }
-
-const ofLines = ({ lines }: StoreOrderRow | ReservationRow): number =>
-  weights.namedLine * lines.length
-
-const scales: Readonly<Record<string, (row: never) => number>> = {
-  [items.name]: ({ details }: ItemRow) => weights.item + (details?.description?.length ?? 0),
-  [sellerOrders.name]: ({ lines, shipments, returns, refunds }: SellerOrderRow) =>
-    [...shipments, ...returns, ...refunds].reduce(
-      (sum, one) => sum + weights.namedLine + weights.units * one.lines.length,
-      weights.namedLine * lines.length,
-    ),
-  [storeOrders.name]: ofLines,
-  [reservations.name]: ofLines,
-  [reports.name]: ({ sold }: ReportRow) => weights.namedLine * sold.length,
-}
+export const weights = { item: 2_000, namedLine: 300, units: 30 }
 
 /** Tables that weigh the large rows that are got or put through them, each row once. */
 export class Step implements TableSession {
@@ -89,10 +70,9 @@ export class Step implements TableSession {
   }
 
   #weigh(table: AnyTable, row: object): void {
-    const scale = scales[table.name]
-    if (scale === undefined) return
+    if (table.weightOf === undefined) return
     const name = `${table.name} ${keyText(table, row as AnyRow)}`
-    if (!this.#weighed.has(name)) this.#weight += scale(row as never)
+    if (!this.#weighed.has(name)) this.#weight += table.weightOf(row as never)
     this.#weighed.add(name)
   }
 }

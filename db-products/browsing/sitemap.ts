@@ -8,20 +8,21 @@ import { HOUSE_SELLER, itemId } from '../../common/ids.ts'
 import { groupOfNumber, SLOTS } from '../../common/product-groups.ts'
 import { selectRows } from '../../platform/postgres/tables/committed-rows.ts'
 import { integer } from '../../replication/replica/requests.ts'
-import { query } from '../declare.ts'
+import { groupAt } from '../ask-groups.ts'
+import { declarersWith } from '../declare.ts'
 import type {
   ItemRange__Output,
   ItemRangeRequest,
   ItemRanges__Output,
   ItemRangesRequest,
 } from '../gen/index.ts'
-import { groupAt } from '../ask-groups.ts'
-import type { ProductGroup } from '../route.ts'
 import { readMarkings, unmarkedSellers } from '../items/hidden.ts'
+import type { ItemRow } from '../items/tables.ts'
+import type { ProductGroup } from '../route.ts'
+import type { WithFollower } from '../search/follower.ts'
 import { type Rank, serialOf } from '../search/ranking.ts'
 import type { SearchIndex } from '../search/search-index.ts'
 import type { Filters } from '../search/segment.ts'
-import type { ItemRow } from '../items/tables.ts'
 
 /** It divides the size of a slot, so a range lies in one group. */
 const RANGE_SERIALS = 5_000
@@ -32,6 +33,8 @@ const rangeSql = `
   SELECT serial, category, seller_id FROM state.items
   WHERE serial > $1 AND serial <= $2 AND quantity > 0 AND hidden IS NULL AND NOT is_removed
   ORDER BY serial`
+
+const { query } = declarersWith<WithFollower>()
 
 export const sitemapQueries = {
   listItemRanges: query({

@@ -11,6 +11,7 @@ import {
   text,
 } from '../../platform/postgres/tables/tables.ts'
 import type { StandingRow } from '../sellers/tables.ts'
+import { weights } from '../step.ts'
 
 export type ItemCondition = 'new' | 'used'
 
@@ -134,6 +135,7 @@ export const items = defineTable({
     /** Null unless it is hidden. It may lag behind its seller's standing: ask office/hidden.ts. */
     hidden: nullable(jsonb<Hidden>()),
   },
+  weightOf: ({ details }) => weights.item + (details?.description?.length ?? 0),
 })
 
 export type ItemRow = RowOf<typeof items>

@@ -1,4 +1,4 @@
-/** The tax of a credit note as 0.4.0 works it out. See rules.ts in this folder. */
+/** The tax of a credit note as 0.4.0 works it out. See orders/money/older/rules.ts. */
 import { allOf } from '../../common/ledger/entries.ts'
 import { taxIn } from '../../common/ledger/rates.ts'
 import { divide, sumOf } from '../../common/ledger/shares.ts'
@@ -6,7 +6,7 @@ import type { TaxPart } from './tables.ts'
 import { type Credit, type CreditedTaxes, taxesBetween, taxOfParts, totalsByRate } from './taxes.ts'
 
 /** The tax is the difference between that of what was left before, and what is left now. */
-export function creditTaxes(credit: Credit): CreditedTaxes {
+export function creditTaxesOf040(credit: Credit): CreditedTaxes {
   const { before, after } = credit
   if (before.taxes_left === null) {
     const taxOf = ({ booked: { goods = 0, postage = 0 } }: typeof before): number =>

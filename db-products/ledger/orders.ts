@@ -8,16 +8,18 @@ import type { LegalDetails } from '../../common/ledger/payouts.ts'
 import { parseRate, shareOf, WHOLE_PPM } from '../../common/ledger/rates.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { counters, lastNumber } from '../../replication/state-machine/counters.ts'
+import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import type { SaleTerms } from '../declare.ts'
 import { itemAt } from '../items/tables.ts'
 import { amountsBy, byLine } from '../orders/money/amounts.ts'
 import { rulesOf } from '../orders/money/versions.ts'
-import type { SellerOrderRow } from '../orders/tables.ts'
+import { byLineSinceVersion, type SellerOrderRow } from '../orders/tables.ts'
 import type { SaleRow } from '../sales/tables.ts'
 import { book, findPayee, itemsNote, showInLedger } from './book.ts'
+import { creditTaxesOf040 } from './older-taxes.ts'
 import { drawDocumentNumber } from './restored.ts'
 import { creditNotes, orderBooks, type OrderBooksRow, releases } from './tables.ts'
-import { type CreditedTaxes, taxesAtSale } from './taxes.ts'
+import { type CreditedTaxes, creditTaxes, taxesAtSale } from './taxes.ts'
 import { worthOf } from './worth.ts'
 
 type OwnOrder = SellerOrderRow & { readonly seller_id: number }
@@ -85,7 +87,8 @@ export async function bookChanges(
   await beginHoldingTimes(order, before, tables)
   const released =
     before.hold_ms === 0 ? shipments : Math.max(before.released, ended?.shipment ?? 0)
-  const { heldOf, creditTaxes } = await rulesOf(tables)
+  const { heldOf } = await rulesOf(tables)
+  const taxesOf = (await isGroupAt(byLineSinceVersion, tables)) ? creditTaxes : creditTaxesOf040
   const credited_amounts = order.rebates?.refunded.lines ?? null
   const moved = { ...before, shipments, released, held: heldOf(order), credited_amounts }
   const booked = worthOf(order, moved)
@@ -93,7 +96,7 @@ export async function bookChanges(
   const isChanged = Object.keys(change).length > 0
   if (!isChanged && isDeepStrictEqual(moved, before)) return
   const after = { ...moved, credited: order.lines.map(({ refunded }) => refunded), booked }
-  const taxes = change.goods || change.postage ? creditTaxes({ order, before, after }) : undefined
+  const taxes = change.goods || change.postage ? taxesOf({ order, before, after }) : undefined
   tables.put(orderBooks, taxes ? { ...after, taxes_left: taxes.left } : after)
   if (taxes) await bookRefund(order, { before, after, change, taxes }, tables)
   else if (isChanged) {

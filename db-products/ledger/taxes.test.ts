@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { sumOf } from '../../common/ledger/shares.ts'
-import { creditTaxes as as040 } from './older-taxes.ts'
+import { creditTaxesOf040 } from './older-taxes.ts'
 import type { TaxPart } from './tables.ts'
 import { type Credit, creditTaxes, taxesAtSale, taxesBetween } from './taxes.ts'
 
@@ -46,7 +46,7 @@ it('an amount has the rate of its line, and a reversal gives the same tax back [
 
 it('after a note of 0.4.0, no rate gives back more than it had [M17]', () => {
   const { refund } = orderOf(mugAndBook, 0)
-  expect(refund(0, 1_000, 0, as040).map(({ tax }) => tax)).toEqual([33, 80])
+  expect(refund(0, 1_000, 0, creditTaxesOf040).map(({ tax }) => tax)).toEqual([33, 80])
   expect(refund(0, 1_000)).toEqual([{ taxPpm: 190_000, total: 1_000, tax: 159 }])
   expect(refund(1, 2_000)).toEqual([
     { taxPpm: 70_000, total: 1_500, tax: 98 },

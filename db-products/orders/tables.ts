@@ -20,6 +20,7 @@ import {
 } from '../../platform/postgres/tables/tables.ts'
 import type { Units } from '../items/tables.ts'
 import type { PickupPlace } from '../sellers/tables.ts'
+import { weights } from '../step.ts'
 
 /** Older replicas neither decide the refunds of sales at their orders, nor hold money for claims. */
 export const decisionsSinceVersion = 16
@@ -270,6 +271,11 @@ export const sellerOrders = defineTable({
     /** The latest ones, oldest first. Null: no refund has failed. */
     repayments: nullable(jsonb<readonly Repayment[]>()),
   },
+  weightOf: ({ lines, shipments, returns, refunds }) =>
+    [...shipments, ...returns, ...refunds].reduce(
+      (sum, one) => sum + weights.namedLine + weights.units * one.lines.length,
+      weights.namedLine * lines.length,
+    ),
 })
 
 export type SellerOrderRow = RowOf<typeof sellerOrders>

@@ -11,7 +11,7 @@ import type { RowOf, TableSession } from '../../platform/postgres/tables/tables.
 import { onlyOperator } from '../../replication/replica/declarations.ts'
 import { integer } from '../../replication/replica/requests.ts'
 import { changeSome } from '../../replication/state-machine/steps.ts'
-import { type Context, command, query } from '../declare.ts'
+import { declarersWith } from '../declare.ts'
 import { pictureHash } from '../fields.ts'
 import {
   bucketSinceVersion as since,
@@ -22,7 +22,7 @@ import {
   useObject,
 } from './generations.ts'
 import { pruneSome } from './prune.ts'
-import { newOwner, sha256 } from './store.ts'
+import { newOwner, sha256, type WithPictures } from './store.ts'
 import { pictureObjects, pictures, pictureUses, releasedObjects } from './tables.ts'
 
 /** The most objects that one call writes, reads or deletes. It does so at the same time. */
@@ -40,6 +40,8 @@ const moving = z.object({
     .array(z.object({ hash: pictureHash, type: z.enum(pictureTypes) }))
     .max(OBJECTS_AT_ONCE),
 })
+
+const { command, query } = declarersWith<WithPictures>()
 
 export const bucketCalls = {
   openPictureGeneration: command('openPictureGeneration', {
@@ -126,7 +128,7 @@ async function pageOf<Row extends { readonly hash: string }>(
 async function copyPictures(
   request: z.output<typeof copying>,
   source: ReadSource,
-  { pictures: store }: Context,
+  { pictures: store }: WithPictures,
 ) {
   const { bucket } = store
   const { rows, nextCursor } = await pageOf<RowOf<typeof pictures>>('pictures', request, source)
@@ -163,7 +165,7 @@ async function movePictures(
 async function checkPictures(
   request: z.output<typeof checking>,
   source: ReadSource,
-  { pictures: store }: Context,
+  { pictures: store }: WithPictures,
 ) {
   const { rows, nextCursor } = await pageOf<ObjectName>('picture_objects', request, source)
   const checks = rows.map(async (name) => {

@@ -8,17 +8,17 @@ import type { ReadSource } from '../../platform/postgres/tables/committed-rows.t
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import type { Estimate } from '../../replication/replica/costly-writes.ts'
 import { unlessEmpty } from '../../replication/replica/requests.ts'
-import { command, query } from '../declare.ts'
+import { firstFound } from '../ask-groups.ts'
+import { declarersWith } from '../declare.ts'
 import * as field from '../fields.ts'
 import type { GetPictureRequest, PictureReply__Output } from '../gen/index.ts'
-import { firstFound } from '../ask-groups.ts'
-import type { ProductGroup } from '../route.ts'
 import { itemsOfListing } from '../items/listings.ts'
 import { itemReply } from '../items/messages.ts'
 import { edited, findItem, prefetchItem } from '../items/rows.ts'
 import { type ItemRow, items } from '../items/tables.ts'
 import { estimateChanges } from '../items/weights.ts'
-import { sha256 } from './store.ts'
+import type { ProductGroup } from '../route.ts'
+import { sha256, type WithPictures } from './store.ts'
 import {
   exchangePictures,
   type NewPicture,
@@ -65,6 +65,8 @@ const costlyFor = ({ sellerId }: OwnItem): number => sellerId
 /** The picture itself does not count, because the log bounds the bytes of all commands. */
 const weigh = (command: OwnItem, source: ReadSource): Promise<Estimate> =>
   estimateChanges([{ item: command.item, isShared: true }], source, command.sellerId)
+
+const { command, query } = declarersWith<WithPictures>()
 
 export const pictureCalls = {
   /** Replaces the first picture. */

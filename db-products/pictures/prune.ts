@@ -2,6 +2,7 @@
 import { findRows, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import type { Context } from '../declare.ts'
 import { opened, standingOf, theOne } from './generations.ts'
+import type { WithPictures } from './store.ts'
 import { pictureGeneration, pictureObjects, releasedObjects } from './tables.ts'
 
 type Pruning = {
@@ -20,7 +21,7 @@ const DAY_MS = 86_400_000
 export async function pruneSome(
   { cursor, limit, unusedDays, isDryRun, takesOver }: Pruning,
   source: ReadSource,
-  { pictures: store, groupTimeMs }: Pick<Context, 'pictures' | 'groupTimeMs'>,
+  { pictures: store, groupTimeMs }: Context & WithPictures,
 ) {
   const unusedSinceMs = Math.max(0, groupTimeMs() - unusedDays * DAY_MS)
   // The order of these reads matters: once its generation has ended, an object only goes from the

@@ -19,7 +19,7 @@ import { sellers } from '../sellers/tables.ts'
 import { bucketCalls } from './bucket-calls.ts'
 import { pictureCalls } from './calls.ts'
 import { restoreGeneration } from './generations.ts'
-import { PictureStore, sha256 } from './store.ts'
+import { PictureStore, sha256, type WithPictures } from './store.ts'
 import { pictures } from './tables.ts'
 
 const DAY_MS = 86_400_000
@@ -125,7 +125,7 @@ async function uploadInVain(text: string): Promise<void> {
   await upload(item, text)
 }
 
-const context = () => ({ pictures: store, groupTimeMs: () => nowMs }) as Context
+const context = () => ({ pictures: store, groupTimeMs: () => nowMs }) as Context & WithPictures
 const stored = (): string[] => [...objects.values()].map(({ bytes }) => `${bytes}`).sort()
 const inRows = (): string[] => tables.all(pictures).map(({ bytes }) => `${bytes}`)
 const shown = async (text: string) =>

@@ -56,6 +56,8 @@ type Options = {
   readonly costlyReads: CostlyCalls
 }
 
+export type WithPictures = { readonly pictures: PictureStore }
+
 export class PictureStore {
   /** Of the keys of this group. */
   readonly prefix: string

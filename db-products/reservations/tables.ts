@@ -9,6 +9,7 @@ import {
 } from '../../platform/postgres/tables/tables.ts'
 import type { Origin } from '../items/tables.ts'
 import type { PickupPlace } from '../sellers/tables.ts'
+import { weights } from '../step.ts'
 
 export type ReservationLine = {
   readonly serial: number
@@ -51,6 +52,7 @@ export const reservations = defineTable({
     /** Null if the buyer has chosen none. */
     delivery: nullable(jsonb<ReservedDelivery>()),
   },
+  weightOf: ({ lines }) => weights.namedLine * lines.length,
 })
 
 export type ReservationRow = RowOf<typeof reservations>

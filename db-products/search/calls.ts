@@ -9,7 +9,7 @@ import { AMOUNT_MAX } from '../../common/money.ts'
 import { cutPage, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import { integer, pageLimit } from '../../replication/replica/requests.ts'
 import { decodeCursor, encodeCursor } from '../cursor.ts'
-import { query } from '../declare.ts'
+import { declarersWith } from '../declare.ts'
 import * as field from '../fields.ts'
 import type { ItemList__Output, ItemRank, SearchReply } from '../gen/index.ts'
 import { findBriefItems } from '../items/brief.ts'
@@ -17,7 +17,7 @@ import { readMarkings, unmarkedSellers } from '../items/hidden.ts'
 import { itemList, type ItemPage } from '../items/messages.ts'
 import type { ItemRow } from '../items/tables.ts'
 import { findUnreachable } from '../trades/offers.ts'
-import type { IndexFollower } from './follower.ts'
+import type { IndexFollower, WithFollower } from './follower.ts'
 import { mergedSearch } from './merge.ts'
 import { phraseFromText, phraseOf, phraseText } from './phrase.ts'
 import { type Rank, serialOf, type Sort } from './ranking.ts'
@@ -91,6 +91,8 @@ const searchRequest = z
     const phrase = at ? at[4] : isByNames ? phraseOf(keywords, words) : undefined
     return { filters, after, weighing, phrase, limit, withRanks, speltRight, withoutSellers }
   })
+
+const { query } = declarersWith<WithFollower>()
 
 export const searchCalls = {
   search: query({

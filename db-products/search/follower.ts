@@ -35,6 +35,8 @@ type Target = {
   readonly source: ReadSource
 }
 
+export type WithFollower = { readonly follower: IndexFollower }
+
 export class IndexFollower {
   readonly #source: ReadSource
   readonly #slotStart: number

@@ -7,7 +7,6 @@ import { RowCache } from '../../platform/postgres/tables/committed-rows.ts'
 import { keyText } from '../../platform/postgres/tables/table-sql.ts'
 import { parse } from '../calls.fixture.ts'
 import { encodeCursor } from '../cursor.ts'
-import type { Context } from '../declare.ts'
 import type { SearchReply__Output, SearchRequest } from '../gen/index.ts'
 import { items, markings } from '../items/tables.ts'
 import type { ProductGroup } from '../route.ts'
@@ -46,7 +45,7 @@ function groupWith(...given: (string | Partial<IndexedItem>)[]): Group {
     async search(request) {
       const fields = parse(searchCalls.search, { ...unset, ...request })
       const source = { rows, pool: {} as Pool }
-      const reply = await searchCalls.search.answer(fields, source, context as unknown as Context)
+      const reply = await searchCalls.search.answer(fields, source, context as never)
       return reply as SearchReply__Output
     },
   }

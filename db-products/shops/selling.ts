@@ -1,12 +1,15 @@
 /** Which sellers have something on sale. The directory of shops lists them. */
 import { z } from 'zod'
-import { IdSet } from '../../common/id-set.ts'
-import { query } from '../declare.ts'
-import type { SellingSellers__Output } from '../gen/index.ts'
-import { thoseThatAnswer } from '../ask-groups.ts'
-import { readMarkings, unmarkedSellers } from '../items/hidden.ts'
 import type { Deadline } from '../../common/deadline.ts'
+import { IdSet } from '../../common/id-set.ts'
+import { thoseThatAnswer } from '../ask-groups.ts'
+import { declarersWith } from '../declare.ts'
+import type { SellingSellers__Output } from '../gen/index.ts'
+import { readMarkings, unmarkedSellers } from '../items/hidden.ts'
 import type { ProductGroup } from '../route.ts'
+import type { WithFollower } from '../search/follower.ts'
+
+const { query } = declarersWith<WithFollower>()
 
 export const sellingQueries = {
   listSellingSellers: query({

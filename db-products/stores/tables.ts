@@ -12,6 +12,7 @@ import {
   type RowOf,
   text,
 } from '../../platform/postgres/tables/tables.ts'
+import { weights } from '../step.ts'
 
 /** The `key_hash` of a plain place of pickup (shipping/places.ts). No key has it. */
 export const NO_TILL = 'none'
@@ -142,6 +143,7 @@ export const storeOrders = defineTable({
     /** The order that it is a part of. Null for the portals, and for sales before version 12. */
     order_id: nullable('bigint'),
   },
+  weightOf: ({ lines }) => weights.namedLine * lines.length,
 })
 
 export type StoreOrderRow = RowOf<typeof storeOrders>
@@ -170,6 +172,7 @@ export const reports = defineTable({
     sold: jsonb<readonly ReceiptLine[]>(),
   },
   isReadOnce: true,
+  weightOf: ({ sold }) => weights.namedLine * sold.length,
 })
 
 export type ReportRow = RowOf<typeof reports>

@@ -129,6 +129,20 @@ export const gathering = ['integrations', 'operations', 'lab']
  * before it. Files are named without `.ts`, and tests are exempt.
  */
 export const floors = {
+  'db-products': [
+    // What calls are declared with.
+    ...['cursor', 'fields', 'route', 'ask-groups', 'declare', 'step'],
+    // What is for sale.
+    ...['sellers', 'items', 'setup', 'pictures', 'sales', 'stores', 'shipping', 'trades'],
+    ...['votes', 'editing', 'search', 'browsing'],
+    // Orders and their money.
+    ...['orders', 'ledger', 'fulfilment', 'tills', 'refunds', 'reservations'],
+    // What spans these.
+    ...['shops', 'consortium', 'portals', 'office', 'deletion', 'mail', 'audit'],
+    // The group as a whole, its clients, and its process.
+    ...['feed', 'numbers', 'calls', 'translations', 'upgrade', 'application'],
+    ...['groups', 'api', 'config', 'service', 'replica', 'main'],
+  ],
   'operations/cluster': [
     'format',
     'generous-limits',

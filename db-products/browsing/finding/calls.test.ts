@@ -60,7 +60,7 @@ function shopWith(given: readonly Partial<ItemRow>[], sellerIndexes = new Seller
     put(changes, { number: feed.last, kind: 'item', key: `1-${serial}`, owner: row.seller_id })
     put(extent, { ...feed })
   }
-  const context = { currency: 'USD', sellerIndexes } as Context
+  const context = { currency: 'USD', sellerIndexes } as Context & { sellerIndexes: SellerIndexes }
   const page = (asked: object) =>
     findSellerItems.answer(parse(findSellerItems, { ...defaults, ...asked }), source, context)
   /** The serials on all pages. */

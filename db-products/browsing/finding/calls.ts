@@ -10,7 +10,7 @@ import { AppError } from '../../../common/errors.ts'
 import { SEARCH_LENGTH_MAX } from '../../../common/listings.ts'
 import { pageLimit } from '../../../replication/replica/requests.ts'
 import { decodeCursor, encodeCursor } from '../../cursor.ts'
-import { query } from '../../declare.ts'
+import { declarersWith } from '../../declare.ts'
 import * as field from '../../fields.ts'
 import { findBriefItems } from '../../items/brief.ts'
 import { asMarked, readMarkings } from '../../items/hidden.ts'
@@ -25,7 +25,7 @@ import {
   stateNames,
   states,
 } from './seller-index.ts'
-import { Pace } from './seller-indexes.ts'
+import { Pace, type SellerIndexes } from './seller-indexes.ts'
 import { type Signature, signatureOf } from './signature.ts'
 
 const sorts = {
@@ -58,6 +58,8 @@ const request = z
   })
 
 type Request = z.output<typeof request>
+
+const { query } = declarersWith<{ readonly sellerIndexes: SellerIndexes }>()
 
 export const findingQueries = {
   findSellerItems: query({

@@ -5,7 +5,6 @@
 import type { TableSession } from '../../../platform/postgres/tables/tables.ts'
 import { isGroupAt } from '../../../replication/state-machine/state-tables.ts'
 import type { Units } from '../../items/tables.ts'
-import { creditTaxes } from '../../ledger/taxes.ts'
 import { byLineSinceVersion, decisionsSinceVersion, type SellerOrderRow } from '../tables.ts'
 import { type News, withNews } from './bank.ts'
 import { answerClaim, changeClaim, withNewClaim } from './claims.ts'
@@ -19,7 +18,7 @@ import { amountProblem, type Debt, heldOf, returnable, takenByBank } from './rul
 const current = {
   ...{ withRefund, withDue, amountProblem, dueMessage, dueFor },
   ...{ returnable, withNewClaim, answerClaim, changeClaim },
-  ...{ heldOf, creditTaxes },
+  heldOf,
   withNews: (order: SellerOrderRow, news: News): ReturnType<typeof withNews> =>
     withNews(withEarlierCharge(order, news), news),
   /** The units of a failed refund that a new one can put back on sale. */

@@ -13,6 +13,7 @@ export type AnyTable = {
   readonly key: readonly string[]
   readonly columns: Readonly<Record<string, ColumnType>>
   readonly isReadOnce?: boolean
+  readonly weightOf?: (row: never) => number
 }
 
 export type Statement = { readonly text: string; readonly values: readonly unknown[] }

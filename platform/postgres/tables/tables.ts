@@ -37,6 +37,8 @@ export type Table<Row extends object, Key extends keyof Row & string = keyof Row
   readonly columns: Readonly<Record<keyof Row & string, ColumnType>>
   /** Its rows are rarely read again, so they are not cached between batches. */
   readonly isReadOnce?: boolean
+  /** For rows that can be large: about their characters. Long work ends a step by these. */
+  readonly weightOf?: (row: never) => number
 }
 
 type RowWith<Columns> = { -readonly [Name in keyof Columns]: ValueOf<Columns[Name]> }
@@ -50,6 +52,7 @@ export function defineTable<
   readonly key: readonly Key[]
   readonly columns: Columns
   readonly isReadOnce?: boolean
+  readonly weightOf?: (row: NoInfer<RowWith<Columns>>) => number
 }): Table<RowWith<Columns>, Key> {
   return table
 }

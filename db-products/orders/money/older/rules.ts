@@ -6,7 +6,6 @@
 import { orderLimits } from '../../../../common/orders/orders.ts'
 import type { DueRefund__Output } from '../../../gen/index.ts'
 import type { Units } from '../../../items/tables.ts'
-import { creditTaxes } from '../../../ledger/older-taxes.ts'
 import type { Dispute, OrderRefund, Return, SellerOrderRow } from '../../tables.ts'
 import { priceOf } from '../amounts.ts'
 import type { News } from '../bank.ts'
@@ -43,7 +42,6 @@ export const differentIn040 = {
   answerClaim,
   changeClaim,
   withNews,
-  creditTaxes,
   restockableIn: (): readonly Units[] => [],
   coverForFailure: (): number => 0,
   withRecordedPayment: (order: SellerOrderRow): SellerOrderRow => order,
