@@ -8,7 +8,7 @@ export type ProductGroup = Omit<GroupClient<ProductsDefinition>, 'close'>
 
 /** The routes that lead to one group, and the field of the request that decides it. */
 export type DecidingField = {
-  /** The seller's home (homes.ts). */
+  /** The seller's home (groups/homes.ts). */
   readonly seller: 'sellerId'
   /** The group that the id names. */
   readonly item: 'itemId'
@@ -16,7 +16,7 @@ export type DecidingField = {
   readonly order: 'orderId'
 }
 
-/** Asks several groups, and merges their replies. ask.ts has the parts for that. */
+/** Asks several groups, and merges their replies. ask-groups.ts has the parts for that. */
 type Gather<Request, Reply> = (
   groups: readonly ProductGroup[],
   request: Request,

@@ -127,7 +127,7 @@ CREATE TABLE IF NOT EXISTS state.sellers (
   holiday       jsonb
 );
 
--- Sellers that are or were suspended or closed. office/tables.ts explains this table and the next.
+-- Sellers that are or were suspended or closed. items/hidden.ts explains this table and the next.
 CREATE TABLE IF NOT EXISTS state.standings (
   seller_id bigint PRIMARY KEY,
   state     text COLLATE "C" NOT NULL,
@@ -139,7 +139,7 @@ CREATE TABLE IF NOT EXISTS state.markings (
   sellers jsonb NOT NULL
 );
 
--- Whether sellers need shipping terms and legal details: see setup/rule.ts.
+-- Whether sellers need shipping terms and legal details: see sellers/setup.ts.
 CREATE TABLE IF NOT EXISTS state.setup_rule (
   one            boolean PRIMARY KEY CHECK (one),
   is_required    boolean NOT NULL,
@@ -395,7 +395,7 @@ CREATE TABLE IF NOT EXISTS state.roster (
   roster jsonb NOT NULL
 );
 
--- The other marketplaces of a consortium. consortium/tables.ts explains these four tables.
+-- The other marketplaces of a consortium. trades/tables.ts explains these four tables.
 CREATE TABLE IF NOT EXISTS state.catalogues (
   partner       text COLLATE "C" PRIMARY KEY,
   cursor        text COLLATE "C" NOT NULL,
@@ -452,7 +452,7 @@ CREATE TABLE IF NOT EXISTS state.traded_refunds (
   opened_at_ms bigint NOT NULL
 );
 
--- What the marketplace owes its sellers. ledger/tables.ts explains this table and all below it.
+-- What the marketplace owes its sellers. ledger/tables.ts and sellers/tables.ts explain the rest.
 CREATE TABLE IF NOT EXISTS state.ledger (
   id        bigint PRIMARY KEY,
   seller_id bigint NOT NULL,

@@ -1,7 +1,7 @@
 /**
  * The trades in which our buyers buy the items of partners. They begin and end with the purchase's
- * reservation, in the same command (trades.ts). So a partner is asked only about a trade that is on
- * record, and an outcome stays due until the partner has answered it.
+ * reservation, in the same command (reservations/trades.ts). So a partner is asked only about a
+ * trade that is on record, and an outcome stays due until the partner has answered it.
  */
 import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'

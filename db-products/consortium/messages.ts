@@ -5,7 +5,7 @@
 import { z } from 'zod'
 import { jsonIn } from '../../common/json.ts'
 
-/** `value` is never set. It lets books.ts see the type of what is in `json`. */
+/** `value` is never set. It lets groups/books.ts see the type of what is in `json`. */
 export type Json<Value> = { readonly json: string; readonly value?: Value }
 
 export function asJson<Value>(value: Value): Json<Value> {

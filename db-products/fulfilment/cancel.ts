@@ -1,6 +1,6 @@
 /**
  * Cancels open units of an order. This group decides it before any money moves, so a shipment and
- * a cancellation cannot both get the same unit. The refund follows (refunds/due.ts).
+ * a cancellation cannot both get the same unit. The refund follows (orders/money/due.ts).
  */
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'

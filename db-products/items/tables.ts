@@ -19,7 +19,7 @@ export type ItemCondition = 'new' | 'used'
  * Why an item is off sale. `by` is the first of these that applies: the operator's decision about
  * the item or about its seller, and the seller's about the item or about the whole shop. A draft
  * always has `isDraft`, so it is still one when the operator's decision ends. A seller who is held
- * back (setup/rule.ts) has `seller` on all items but its drafts.
+ * back (sellers/setup.ts) has `seller` on all items but its drafts.
  */
 export type Hidden = { readonly isDraft?: true } & (
   | { readonly by: 'item'; readonly reason: string }
@@ -35,7 +35,7 @@ export type InListing = {
   readonly options: readonly Option[]
 }
 
-/** What partners that cannot edit their copies are told of an item (consortium/older-offer.ts). */
+/** What partners that cannot edit their copies are told of an item (older-offer.ts). */
 export type OlderOffer = {
   readonly name: string
   readonly keywords: readonly string[]
@@ -45,7 +45,7 @@ export type OlderOffer = {
 
 export type Origin = { readonly partner: string; readonly itemId: string }
 
-/** stores/units.ts says how these counts fit together. */
+/** stock.ts says how these counts fit together. */
 export type InStores = {
   /** The stores that have a shelf for it. */
   readonly ids: readonly number[]
@@ -132,7 +132,7 @@ export const items = defineTable({
     stores: nullable(jsonb<InStores>()),
     /** Null unless it is a copy of a partner's item (consortium/catalogue.ts). */
     origin: nullable(jsonb<Origin>()),
-    /** Null unless it is hidden. It may lag behind its seller's standing: ask office/hidden.ts. */
+    /** Null unless it is hidden. It may lag behind its seller's standing: ask hidden.ts. */
     hidden: nullable(jsonb<Hidden>()),
   },
   weightOf: ({ details }) => weights.item + (details?.description?.length ?? 0),
@@ -168,7 +168,7 @@ export const listings = defineTable({
 
 export type ListingRow = RowOf<typeof listings>
 
-/** A seller's standing. An active one may be held back (setup/rule.ts), or else away. */
+/** A seller's standing. An active one may be held back (sellers/setup.ts), or else away. */
 export type ShopState = StandingRow['state'] | 'heldBack' | 'holiday'
 
 /** A seller whose items show the new state only up to the serial `after`. */

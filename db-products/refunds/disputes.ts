@@ -1,7 +1,7 @@
 /**
  * A buyer has disputed the payment at their bank. While that is open, the order's money is held. If
  * it is lost, the bank has paid the buyer: nothing more is shipped, refunds are set against that
- * money (due.ts), and the operator decides who bears the rest.
+ * money (orders/money/due.ts), and the operator decides who bears the rest.
  */
 import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
@@ -28,7 +28,7 @@ import { openOf } from '../orders/units.ts'
 import { serialNumber } from '../stores/access.ts'
 import { withDebtDue } from './decide.ts'
 
-/** bank.ts explains the fields. */
+/** orders/money/bank.ts explains the fields. */
 const seen = z.object({
   orderId: serialNumber,
   disputeId: z.string().regex(/^\w{1,255}$/),

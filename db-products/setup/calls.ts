@@ -1,4 +1,4 @@
-/** The calls about the setup of sellers (rule.ts). */
+/** The calls about the setup of sellers (sellers/setup.ts). */
 import { z } from 'zod'
 import { succeed } from '../../common/errors.ts'
 import { onlyOperator } from '../../replication/replica/declarations.ts'

@@ -1,6 +1,6 @@
 /**
  * After the operator has changed the rule, the *review* walks through all sellers in steps, and
- * starts a marking (office/marking.ts) for each that lacks its setup. Nobody can buy from these in
+ * starts a marking (items/marking.ts) for each that lacks its setup. Nobody can buy from these in
  * the meantime, because `isHidden` then asks the rule itself.
  */
 import { HOUSE_SELLER } from '../../common/ids.ts'

@@ -90,7 +90,7 @@ export type StoreOrderLine = ItemLine & { readonly sale: number }
 /**
  * Why an order has left a store, or was cancelled. `gone`: its units are no longer there.
  * `scattered`: it waits, because its order has too many parts for another split.
- * `restored`: it is from a backup (restored.ts). This one stays when the order leaves a store.
+ * `restored`: it is from a backup (fulfilment/restored.ts). It stays when the order leaves a store.
  */
 export type Setback =
   | 'refused'

@@ -51,7 +51,7 @@ function showWhole(
   whole: Whole,
   atStore: readonly StoreOrderRow[],
 ): Partial<TillOrder> {
-  // After a restore, giving it up would grant nothing (orders/cancel.ts), and it would come back.
+  // After a restore, giving it up would grant nothing (fulfilment/cancel.ts): it would come back.
   const isForTill = !whole.is_restored && whole.cancel_request?.askedAtMs === undefined
   const wanted = state === 'accepted' && isForTill ? whole.cancel_request?.lines : []
   const units = unitsIn(atMost(lines, wanted ?? []))

@@ -1,4 +1,4 @@
-/** The units of an item: P2 and T1. db-products/stores/shelves.ts explains the counts. */
+/** The units of an item: P2 and T1. db-products/items/stock.ts explains the counts. */
 import { itemId } from '../../../common/ids.ts'
 import { unitsIn } from '../../../common/money.ts'
 import type { ProductsRecords } from '../../../db-products/api.ts'

@@ -36,7 +36,7 @@ export const differentIn040 = {
   amountProblem,
   dueMessage: (order: SellerOrderRow, due: OrderRefund): DueRefund__Output =>
     withoutAmounts(dueMessage(order, due)),
-  // ../recovery/ counts every refund as these releases do.
+  // refunds/recovery/ counts every refund as these releases do.
   dueFor: (): undefined => undefined,
   returnable,
   answerClaim,
