@@ -29,6 +29,9 @@ it.each([
 it.each([
   ['Latin-1', Buffer.from('Zoë', 'latin1')],
   ['UTF-16 without a byte order mark', Buffer.from('Zoe', 'utf16le')],
+  ['a long text in UTF-16 without that mark', Buffer.from('a long password\n', 'utf16le')],
+  ['UTF-16 without that mark, high byte first', bigEndian('a long password\n')],
+  ['UTF-32', Buffer.from('\ufeff\0Z\0o\0e\0', 'utf16le')],
   ['half a character of UTF-16', Buffer.from('\ufeffZoe', 'utf16le').subarray(0, 7)],
 ])('refuses %s, which it would have to guess', (_, bytes) => {
   expect(() => read(bytes)).toThrow(EncodingError)

@@ -4,6 +4,7 @@
  */
 import { closeSync, constants, fstatSync, openSync, readSync } from 'node:fs'
 import { TextDecoder } from 'node:util'
+import { unicodeFormOf } from '../common/encoding.ts'
 import { JSON_DEPTH_MAX, jsonIn, nestsDeeperThan } from '../common/json.ts'
 
 /** For settings, keys, certificates, and a line of a script. */
@@ -142,10 +143,9 @@ function decodeText(bytes: Buffer, source: string): string {
 }
 
 /** It also removes the byte order mark. */
-function decoderFor([first]: Buffer): TextDecoder {
-  // Neither byte occurs in UTF-8.
-  const encoding = first === 0xff ? 'utf-16le' : first === 0xfe ? 'utf-16be' : 'utf-8'
-  return new TextDecoder(encoding, { fatal: true })
+function decoderFor(start: Buffer): TextDecoder {
+  // Two bytes are enough for the mark of UTF-16, and too few for a guess from the text.
+  return new TextDecoder(unicodeFormOf(start.subarray(0, 2)) ?? 'UTF-8', { fatal: true })
 }
 
 /** Does not guess other encodings: that could store a password that nobody can type. */

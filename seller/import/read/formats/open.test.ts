@@ -34,6 +34,24 @@ describe('text', () => {
     expect(offers(file)).toEqual([['“Bowl”', 500, undefined]])
   })
 
+  it.each([
+    ['one accent', 'price,name\n5,Café bowl\n', 'Café bowl'],
+    ['one accent in its last byte', 'price,name\n5,Café', 'Café'],
+    ['one accent before its last byte', 'price,name\n5,Cafés', 'Cafés'],
+    ['one accent after 100 kB', `price,name${'\n'.repeat(100_000)}5,Café\n`, 'Café'],
+    ['a stray zero before its accent', `\0\nprice,name${'\n'.repeat(100_000)}5,Café\n`, 'Café'],
+  ])('with %s has it in UTF-8 and in Windows-1252', async (_, content, name) => {
+    for (const encoding of ['utf8', 'latin1'] as const) {
+      expect((await read(Buffer.from(content, encoding))).items).toMatchObject([{ name }])
+    }
+  })
+
+  it('in UTF-8 that turns into Windows-1252 after 100 kB is refused', async () => {
+    const start = Buffer.from(text + '\n'.repeat(100_000))
+    const bytes = Buffer.concat([start, Buffer.from('5;Thé', 'latin1')])
+    await expect(read(bytes)).rejects.toThrow('mixes UTF-8 with another encoding')
+  })
+
   it('in two encodings is refused', async () => {
     const bytes = Buffer.concat([Buffer.from(text), Buffer.from('Thé pot;5', 'latin1')])
     await expect(read(bytes)).rejects.toThrow(

@@ -1,9 +1,10 @@
 /** Opens a file of any format as sheets of rows. Its first bytes tell the format, not its name. */
 import { joined } from '../../../../common/bytes.ts'
+import { unicodeFormOf } from '../../../../common/encoding.ts'
 import { type CatalogueFile, FILE_BYTES_MAX, UnreadableFile } from '../catalogue.ts'
 import type { Report } from '../report.ts'
 import { type CountKnownColumns, delimitedSheet } from './delimited.ts'
-import { decode, utf16Of } from './encoding.ts'
+import { decode } from './encoding.ts'
 import type { Sheet } from './sheet.ts'
 import { WORKBOOK_BYTES_MAX, type WorkbookLimits, workbookSheets } from './workbook.ts'
 
@@ -38,7 +39,6 @@ export async function withSheets<Result>(
   try {
     const start = await take(rest, SIGNATURE_BYTES)
     const signature = String.fromCharCode(...start.subarray(0, SIGNATURE_BYTES))
-    const utf16 = utf16Of(start)
     const other = otherFormats.find(([pattern]) => pattern.test(signature))?.[1]
     if (other !== undefined) throw notATable(other)
     if (signature.startsWith('PK\x03\x04')) {
@@ -47,6 +47,8 @@ export async function withSheets<Result>(
       requireSize(bytes.length, WORKBOOK_BYTES_MAX)
       return await read(await workbookSheets(bytes, workbookLimits))
     }
+    const form = unicodeFormOf(start.subarray(0, SIGNATURE_BYTES))
+    const utf16 = form === 'UTF-8' ? undefined : form
     if (utf16 === undefined && isBinary(signature)) throw notATable('binary, not text')
     const text = decode(following(start, rest), utf16, report)
     return await read([await delimitedSheet(text, countKnown)])
