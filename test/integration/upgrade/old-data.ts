@@ -1,4 +1,4 @@
-/** What older versions of Agora have stored. `npm run store-data` adds a version (store/). */
+/** What the releases have stored. `npm run store-data` adds one (store/). */
 import { readdirSync, readFileSync } from 'node:fs'
 import type { Client } from 'pg'
 import { assetPath } from '../../../platform/assets.ts'
@@ -29,6 +29,9 @@ export const oldPeople = {
   claimant: 'fay',
   baker: 'gus',
   traveller: 'hana',
+  // These two from version 24 on.
+  grocer: 'ivo',
+  neighbour: 'jill@example.com',
   password: 'correct horse battery',
 } as const
 export type Role = 'seller' | 'buyer'
@@ -44,6 +47,9 @@ export const oldShopPage = {
   dispatchDays: 2,
   returnPolicy: 'Unopened goods, within 14 days.',
 } as const
+
+/** From version 24 on, the till has sold this file. */
+export const oldTillOrders = 'order,sku,quantity\nA17,LAMP,1\n'
 
 /** From version 9 on, the CLUSTER_SECRET of this data. Request ids are derived from it. */
 export const oldSecret = 'the secret of the stored test data, known to all'

@@ -1,7 +1,6 @@
 /**
  * `npm run store-data -- COMMIT`: builds that commit, trades on a small marketplace of it, and
- * stores what it has written, for the tests of later versions. Run it for the last release before
- * you increase `stateVersion`.
+ * stores what it has written, for the tests of later versions. Run it once for each release.
  */
 import { chmodSync, copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'

@@ -11,8 +11,9 @@ import type { ItemBody } from '../../../../roles/api/bodies.ts'
 import { decliningCard, usd } from '../../../../operations/demo/people.ts'
 import { png } from '../../../e2e/people.ts'
 import { until } from '../../../../platform/until.ts'
-import { type OldAnswer, oldPeople } from '../old-data.ts'
+import { type OldAnswer, oldPeople, oldTillOrders } from '../old-data.ts'
 import { raiseClaims } from './claims.ts'
+import { tradeLocally } from './local-trade.ts'
 import { deliverAndPayOut } from './orders.ts'
 import { buy, item, type Person, type Scene, signUp } from './people.ts'
 import { describeShops } from './shops.ts'
@@ -43,7 +44,7 @@ export async function trade(scene: Scene): Promise<Traded> {
   await lookAround({ ann, bob }, items)
   const answers = [...ann.answers, ...bob.answers]
   // The last of these kills the buyer server.
-  for (const part of [describeShops, raiseClaims, deliverAndPayOut]) {
+  for (const part of [describeShops, tradeLocally, raiseClaims, deliverAndPayOut]) {
     answers.push(...(await part(scene)))
   }
   return { answers, ...store }
@@ -172,7 +173,9 @@ async function runStore({ ann, bob }: People, { own, agora }: Scene, { lamp }: I
     return (await order())?.state === 'offered'
   }, 'the store is offered the order')
   till(`accept ${(await order())?.id}`)
-  for (const command of ['offline', `sell ${lamp} 2`, `sell ${lamp}`]) till(command)
+  const file = join(own.report.dataDir, 'orders.csv')
+  writeFileSync(file, oldTillOrders)
+  for (const command of ['offline', `sell ${lamp} 2`, `sell --file ${file}`]) till(command)
   return { tillFolder, storeKey: key }
 }
 

@@ -1,5 +1,5 @@
--- The tables of version 23. Its backups are migrated from them.
--- Written by `npm run store-data -- fac1c268`. Do not change it.
+-- The tables of version 24. Its backups are migrated from them.
+-- Written by `npm run store-data -- 4af8298a`. Do not change it.
 CREATE SCHEMA state;
 CREATE TABLE state.balances (
   seller_id bigint NOT NULL,
@@ -120,6 +120,7 @@ CREATE TABLE state.items (
   held bigint NOT NULL,
   put_up bigint NOT NULL,
   count_id text COLLATE "C",
+  counted jsonb,
   up bigint NOT NULL,
   down bigint NOT NULL,
   version bigint NOT NULL,

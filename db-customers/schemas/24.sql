@@ -1,5 +1,5 @@
--- The tables of version 23. Its backups are migrated from them.
--- Written by `npm run store-data -- fac1c268`. Do not change it.
+-- The tables of version 24. Its backups are migrated from them.
+-- Written by `npm run store-data -- 4af8298a`. Do not change it.
 CREATE SCHEMA state;
 CREATE TABLE state.accounts (
   role text COLLATE "C" NOT NULL,
