@@ -15,12 +15,17 @@ import { isBug } from '../../platform/postgres/errors.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { restartFeed } from '../feed/record.ts'
 import type { Application, Restored } from './application.ts'
-import { gapRule, gapSchema } from './gap.ts'
+import { gapSchema } from './gap.ts'
 import { migrationsAfter, upgradeSql } from './migrations.ts'
-import { stateVersion } from './versions.ts'
+import { releasedVersions, stateVersion } from './versions.ts'
 
-/** Backups of earlier versions need the program that has made them. */
-export const oldestRestorable = 9
+/** The first release with backups had this version. Its `restore` commands do not name it. */
+const oldestRestorable = 9
+
+/** Whether this program has the tables of that version, and so can restore its backups. */
+export const isRestorable = (version: number): boolean =>
+  version === stateVersion ||
+  releasedVersions.some((released) => released === version && released >= oldestRestorable)
 
 const name = z.string().regex(/^[a-z][a-z0-9_]*$/)
 const count = z.number().int().min(0)
@@ -35,10 +40,9 @@ export const restoreCommandSchema = z.discriminatedUnion('type', [
   z.strictObject({
     type: z.literal('restore'),
     backupId,
-    /** Of the rows. Undefined: 9, whose programs know no other. */
-    version: z.number().int().min(oldestRestorable).max(stateVersion).optional(),
-    /** The command line of 0.2.0 sends none. Undefined: the log is of an older version. */
-    gap: gapSchema.default(gapRule.base).optional(),
+    /** Of the rows. */
+    version: z.number().refine(isRestorable, 'must be the data version of a release'),
+    gap: gapSchema,
     tables: z.array(
       z.strictObject({
         name,
@@ -49,9 +53,14 @@ export const restoreCommandSchema = z.discriminatedUnion('type', [
   }),
 ])
 
-export type RestoreBody = z.infer<typeof restoreCommandSchema>
+type Request<Type> = Extract<z.infer<typeof restoreCommandSchema>, { readonly type: Type }>
+/** In an old log, it may lack the version and the gap. */
+type Restore = Omit<Request<'restore'>, 'version' | 'gap'> & {
+  readonly version?: number | undefined
+  readonly gap?: number | undefined
+}
+export type RestoreBody = Request<'storeRows'> | Restore
 export type SkipAheadBody = Restored & { readonly type: 'skipAhead' }
-type Restore = Extract<RestoreBody, { readonly type: 'restore' }>
 type RestoredTable = Restore['tables'][number]
 type Schemas = Pick<Application<never>, 'schemaSql' | 'migrations' | 'formerSchemaSql'>
 
@@ -127,11 +136,11 @@ async function fillEmpty(
   const [found] = (await session.select(`SELECT ${isEmpty} AS "isEmpty"`)).rows
   if (found?.isEmpty !== true)
     return refuse('FORBIDDEN', { message: 'This group has data already' })
-  const [first] = migrationsAfter(schemas, body.version ?? oldestRestorable)
+  const { version = oldestRestorable } = body
   try {
-    if (first === undefined) return await fillAll(body, 'state', session)
-    // Without a migration, a version only adds tables. So the rows also fit the last such version.
-    return await fillMigrated({ ...body, version: first.to - 1 }, session, schemas)
+    // Without a migration, a later version has only added tables, so the rows fit.
+    if (migrationsAfter(schemas, version).length === 0) return await fillAll(body, 'state', session)
+    return await fillMigrated({ ...body, version }, session, schemas)
   } catch (error) {
     if (!isWrongData(error)) throw error
     return refuse('INVALID_ARGUMENT', { message: `The backup does not fit: ${error.message}` })

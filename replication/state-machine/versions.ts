@@ -22,8 +22,11 @@ export const stateVersion = 24
  */
 export const stateShape = 'b9a073a45426fcbe'
 
-/** The oldest version whose replicas work in one group with those of this one. */
-export const oldestRolling = 9
+/** The versions that releases have had, oldest first. */
+export const releasedVersions = [1, 9, 14, 20, 24] as const
+
+/** Only the replicas of the latest release work in one group with those of this program. */
+export const oldestRolling: number = Math.max(...releasedVersions)
 
 export type GroupVersions = {
   /** The version in which the group writes commands. */

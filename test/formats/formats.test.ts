@@ -1,17 +1,18 @@
 /** Each shape of a stored format has its own version, which docs/reference/releases.md names. */
 import { createHash } from 'node:crypto'
-import { readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { detailRules } from '../../common/item-details.ts'
 import { assetPath } from '../../platform/assets.ts'
+import { isRestorable } from '../../replication/state-machine/restore.ts'
 import {
-  oldestRolling,
+  releasedVersions,
   stateShape,
   stateVersion,
 } from '../../replication/state-machine/versions.ts'
 import { latestRelease, releases as tested } from '../releases.ts'
 import { commands, formats } from './formats.ts'
-import { oldVersions } from '../integration/upgrade/old-data.ts'
+import { groups, oldVersions } from '../integration/upgrade/old-data.ts'
 
 /** The hash of each shape, by format and version. Add lines; a landed version keeps its shape. */
 const shapes: Readonly<Record<string, string>> = {
@@ -69,14 +70,22 @@ it('the changelog has the same releases', () => {
   expect(JSON.parse(readFileSync(assetPath('package.json'), 'utf8')).version).toBe(numbers[0])
 })
 
-it('the tests of upgrades know every release, and the latest has stored data', () => {
+it('the tests of upgrades know every release, and only releases have stored data', () => {
   const released = releases().filter(({ commit }) => commit !== 'unreleased')
   expect(released.map(({ release, commit }) => [release, commit?.slice(1, -1)])).toEqual(
     Object.entries(tested),
   )
   const { commit, dataVersion } = latestRelease
   expect(released.at(-1)).toMatchObject({ commit: `\`${commit}\``, databases: `${dataVersion}` })
-  expect(oldVersions).toContain(dataVersion)
+  const versions = released.map(({ databases }) => Number(databases))
+  expect(releasedVersions).toEqual([...new Set(versions)])
+  // For a release that is missing: npm run store-data -- COMMIT
+  expect(oldVersions).toEqual(releasedVersions)
+  for (const group of groups) {
+    expect(readdirSync(assetPath(`db-${group}/schemas`)).sort()).toEqual(
+      oldVersions.filter(isRestorable).map((version) => `${version}.sql`).sort(),
+    )
+  }
 })
 
 /** How many commands and details each data version has added, from version 1 on. */
@@ -94,7 +103,3 @@ it('nothing new claims a data version that a release has had', () => {
   )
 })
 
-it('a rolling restart can begin at the latest release', () => {
-  const latest = releases().findLast(({ commit }) => commit !== 'unreleased')
-  expect(Number(latest?.databases)).toBeGreaterThanOrEqual(oldestRolling)
-})

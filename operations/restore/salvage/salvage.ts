@@ -10,7 +10,6 @@ import { type ReplicaGroup, replicaGroups } from '../../cluster/plan.ts'
 import { AppError } from '../../../common/errors.ts'
 import type { ListedPayment } from '../../../payment-soap/ledger-copy.ts'
 import type { LogIndex } from '../../../replication/replicated-log.ts'
-import { oldestRestorable } from '../../../replication/state-machine/restore.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import { printResult } from '../../../roles/cli/output.ts'
 import { intoFile, summaryOf, writeGroups } from '../../backup/backup.ts'
@@ -91,7 +90,7 @@ function copyOf(cluster: Cluster, group: ReplicaGroup, { member, status }: Survi
     of: { group: group.name, kind: group.kind },
     member,
     index: status.appliedIndex as LogIndex,
-    stateVersion: status.stateVersion ?? oldestRestorable,
+    stateVersion: status.stateVersion,
   })
 }
 

@@ -8,8 +8,7 @@ import { fillCommand, rowsCommands } from '../../../operations/restore/commands.
 import { readContents } from '../../../operations/restore/restore.ts'
 import type { LogIndex } from '../../../replication/replicated-log.ts'
 import type { Application } from '../../../replication/state-machine/application.ts'
-import { migrationsAfter } from '../../../replication/state-machine/migrations.ts'
-import { isRestored, oldestRestorable } from '../../../replication/state-machine/restore.ts'
+import { isRestorable, isRestored } from '../../../replication/state-machine/restore.ts'
 import { SqlStateMachine } from '../../../replication/state-machine/sql-state-machine.ts'
 import { stateHash } from '../../../replication/state-machine/state-hash.ts'
 import { stateVersion } from '../../../replication/state-machine/versions.ts'
@@ -77,18 +76,12 @@ describe.each(cases)('data of version $version of the $group group', (one) => {
   })
 })
 
-// If this fails: npm run store-data -- COMMIT, with the last commit of that version.
-it.each(applications)('each migration of %s has stored data to begin with', (_, application) => {
-  const needed = migrationsAfter(application(), 1).map(({ to }) => to - 1)
-  expect(oldVersions).toEqual(expect.arrayContaining(needed))
-})
-
 /** Since version 18, the office's record notes a backup once it is made. So it is not in its file. */
 const withoutBackupsRecord = `
   WITH own AS (DELETE FROM state.actions WHERE action LIKE 'back up%' RETURNING serial)
   UPDATE state.counters SET value = value - (SELECT count(*) FROM own) WHERE name = 'action'`
 
-const backups = cases.filter(({ version }) => version >= oldestRestorable)
+const backups = cases.filter(({ version }) => isRestorable(version))
 
 describe.each(backups)('a backup of version $version of the $group group', (one) => {
   const { version, group, application } = one
@@ -129,7 +122,7 @@ describe.each(backups)('a backup of version $version of the $group group', (one)
   })
 
   // The rest does not depend on the version.
-  if (version !== oldestRestorable && version !== oldVersions.at(-1)) return
+  if (version !== backups[0]?.version && version !== oldVersions.at(-1)) return
 
   it('leaves a gap in all counters of ids', async () => {
     const counted = async (gap: number | undefined): Promise<Record<string, number>> => {
