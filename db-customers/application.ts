@@ -8,7 +8,7 @@ import { customersCalls, type CustomersCommand } from './calls.ts'
 import { customersFeed } from './feed.ts'
 import { restored } from './restored.ts'
 import { postpone, sweep } from './sweep.ts'
-import { migrations, translations } from './upgrade.ts'
+import { migrations } from './upgrade.ts'
 
 const dispatch = dispatchTo<CustomersCommand>(customersCalls)
 
@@ -21,7 +21,7 @@ export function customersApplication(): Application<CustomersCommand> {
     migrations,
     formerSchemaSql: (version) =>
       readFileSync(assetPath(`db-customers/schemas/${version}.sql`), 'utf8'),
-    translations: [...translations, ...dispatch.gate],
+    translations: dispatch.gate,
     prefetch: dispatch.prefetch,
     apply,
     mayRefuse: dispatch.mayRefuse,

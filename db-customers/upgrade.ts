@@ -2,10 +2,7 @@
  * What each data version has changed in the customers group. How to add to it:
  * "Changing what is stored" in CONTRIBUTING.md.
  */
-import { isPlain } from '../common/orders/refunds.ts'
-import { withEarlierDecision } from '../platform/rpc/refund-decision.ts'
-import type { Migration, Translation } from '../replication/state-machine/application.ts'
-import type { CustomersCommand } from './calls.ts'
+import type { Migration } from '../replication/state-machine/application.ts'
 
 export const migrations: readonly Migration[] = [
   {
@@ -109,102 +106,5 @@ export const migrations: readonly Migration[] = [
     sql: `
       ALTER TABLE IF EXISTS state.notes ADD COLUMN details jsonb;
       ALTER TABLE state.accounts ADD COLUMN hidden jsonb`,
-  },
-]
-
-/** Only for new fields. A new command needs none: its `since` keeps it from older replicas. */
-export const translations: readonly Translation<CustomersCommand>[] = [
-  {
-    from: 9,
-    // The lines of a purchase say which partner sells them.
-    back(command) {
-      if (command.type !== 'advancePurchase') return command
-      return { ...command, lines: command.lines.map(({ soldBy: _, ...line }) => line) }
-    },
-  },
-  {
-    from: 10,
-    // Carts know how often an item had been renamed.
-    back(command) {
-      if (command.type === 'addToCart' && command.renames) return undefined
-      if (command.type !== 'acceptCartPrices') return command
-      return command.prices.some(({ renames }) => renames) ? undefined : command
-    },
-  },
-  {
-    from: 11,
-    // Copies of the saved cart know of each other, and refunds say why they have failed. Logins,
-    // purchases and refunds cannot wait for that.
-    back(command) {
-      switch (command.type) {
-        case 'createSession': {
-          const { hasBase: _, ...older } = command
-          return older
-        }
-        case 'openPurchase': {
-          const { inAdditionTo: _, ...older } = command
-          return older
-        }
-        case 'advanceRefund': {
-          const { failure: _, ...older } = command
-          return older
-        }
-        case 'mergeCart':
-          // This changes nothing, and its answer says that the cart is not saved.
-          return { type: 'acceptCartPrices', tokenHash: command.tokenHash, prices: [] }
-        default:
-          return command
-      }
-    },
-  },
-  {
-    from: 13,
-    // A refund can be exact, or one that was lost. Without that, it covers what is left.
-    back(command) {
-      if (command.type !== 'openRefund') return command
-      const { isExact: _, isLost: __, ...older } = command
-      return older
-    },
-  },
-  {
-    from: 14,
-    // A purchase with a payment page waits for its payment, and is queued without an authorization.
-    back(command) {
-      if (command.type !== 'advancePurchase') return command
-      const { to, authorizationId } = command
-      return to === 'unpaid' || (to === 'queued' && authorizationId === '') ? undefined : command
-    },
-  },
-  {
-    from: 16,
-    // Refunds have a decision, and purchases a note. A purchase cannot wait for that.
-    back(command) {
-      switch (command.type) {
-        case 'openRefund':
-          return isPlain(command.decision) ? { ...command, decision: undefined } : undefined
-        case 'openPurchase':
-        case 'openHostedPurchase':
-          return { ...command, note: undefined }
-        default:
-          return command
-      }
-    },
-  },
-  {
-    from: 22,
-    // A refund says what it takes from each line, and may be a reversal.
-    back(command) {
-      if (command.type !== 'openRefund') return command
-      return command.decision?.kind === 'reversal' ? undefined : withEarlierDecision(command)
-    },
-  },
-  {
-    from: 23,
-    // A purchase does not wait for the sake of a name or an e-mail address, but no note may be lost.
-    back(command) {
-      if (command.type !== 'openPurchase' && command.type !== 'openHostedPurchase') return command
-      if (command.details === undefined) return command
-      return command.details.notes.length > 0 ? undefined : { ...command, details: undefined }
-    },
   },
 ]

@@ -23,7 +23,6 @@ import { keepCounterInMemory } from './search/follower.ts'
 import { reviewMoreSellers } from './setup/review.ts'
 import { postpone } from './stores/orders.ts'
 import { notifyMoreTills } from './stores/unsynced.ts'
-import { translations } from './translations.ts'
 import { migrations } from './upgrade.ts'
 
 const commands = dispatchTo<ProductsCommand>(...services)
@@ -45,7 +44,7 @@ export function productsApplication(currency: string, group = 1): Application<Pr
     migrations,
     formerSchemaSql: (version) =>
       readFileSync(assetPath(`db-products/schemas/${version}.sql`), 'utf8'),
-    translations: [...commands.gate, ...translations],
+    translations: commands.gate,
     prefetch: commands.prefetch,
     apply: applyInGroup(group),
     mayRefuse: commands.mayRefuse,

@@ -1,4 +1,7 @@
-/** The migrations of the rows. What holds until they have run is in translations.ts. */
+/**
+ * What each data version has changed in a products group. How to add to it:
+ * "Changing what is stored" in CONTRIBUTING.md.
+ */
 import type { Migration } from '../replication/state-machine/application.ts'
 
 export const migrations: readonly Migration[] = [

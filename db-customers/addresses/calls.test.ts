@@ -1,7 +1,5 @@
 /** Addresses are remembered when a cart chooses them, and erased when their buyer asks. */
 import { beforeEach, expect, it } from 'vitest'
-import { inGroupVersion } from '../../replication/state-machine/versions.ts'
-import { customersApplication } from '../application.ts'
 import type { CustomersCommand } from '../calls.ts'
 import type { CartOutcome } from '../carts/outcomes.ts'
 import { openPurchase, World } from '../world.fixture.ts'
@@ -87,16 +85,4 @@ it('is not erased if a purchase has come between [J8]', async () => {
   await world.must(choose('a', 'Ada'))
   await world.open('ada', 'p')
   expect(await world.codeOf(erase('a'))).toBe('ADDRESS_IN_USE')
-})
-
-const details = { email: 'ada@example.com', collector: 'Ada', notes: [] }
-
-it('until the upgrade, a purchase does without its details, but not without its notes', () => {
-  const written = (given: object) => {
-    const command = { body: { ...openPurchase('ada', 'p'), details: given } }
-    return inGroupVersion(command as never, 20, customersApplication()).body
-  }
-  expect(written(details)).toEqual(openPurchase('ada', 'p'))
-  const notes = [{ sellerId: 7, text: 'No nuts.' }]
-  expect(() => written({ ...details, notes })).toThrow(/new version/)
 })

@@ -1,13 +1,9 @@
 /** Several sessions of one buyer, and their copies of the saved cart. */
 import { describe, expect, it } from 'vitest'
 import type { ItemId } from '../../common/ids.ts'
-import { inGroupVersion } from '../../replication/state-machine/versions.ts'
-import { customersApplication } from '../application.ts'
-import type { CustomersCommand } from '../calls.ts'
 import type { PurchaseRow } from '../purchases/tables.ts'
 import { createSession, openPurchase, usd, World } from '../world.fixture.ts'
 import type { CartOutcome } from './outcomes.ts'
-import { savedCarts } from './tables.ts'
 
 /** The session `a` has saved two units of 3-1, and `b` has begun with a copy. */
 async function twoSessions({ isOld = false } = {}) {
@@ -181,15 +177,5 @@ describe('merging [C15]', () => {
     await world.put('b', '3-3')
     await merged('a')
     expect(await merged('b')).toEqual(['2 × 3-1', '1 × 3-2', '1 × 3-3'])
-  })
-
-  it('changes nothing while the group is of version 10, and says so', async () => {
-    const { world } = await twoSessions({ isOld: true })
-    await world.put('a', '3-2')
-    const request = { body: { type: 'mergeCart', tokenHash: 'a' }, request: {} as never } as const
-    const { body } = inGroupVersion<CustomersCommand>(request, 10, customersApplication())
-    expect(body.type).toBe('acceptCartPrices')
-    expect(await world.must(body)).toMatchObject({ saved: false, lines: { length: 2 } })
-    expect(world.tables.all(savedCarts)).toMatchObject([{ lines: { length: 1 } }])
   })
 })

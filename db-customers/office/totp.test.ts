@@ -1,6 +1,4 @@
 import { beforeEach, expect, it } from 'vitest'
-import { inGroupVersion } from '../../replication/state-machine/versions.ts'
-import { customersApplication } from '../application.ts'
 import type { CustomersCommand } from '../calls.ts'
 import { World } from '../world.fixture.ts'
 
@@ -76,9 +74,4 @@ it('a new operator does not inherit the codes of the name, and has the results o
   const stored = { username: 'Ann', createdAtMs: world.nowMs }
   expect(await world.must(addAnn)).toStrictEqual(stored)
   expect(await world.must(login())).toStrictEqual(stored)
-})
-
-it('codes cannot be turned on while a replica is older', () => {
-  const written = () => inGroupVersion({ body: turnOn } as never, 16, customersApplication())
-  expect(written).toThrow('all replicas run the new version')
 })

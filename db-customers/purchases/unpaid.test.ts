@@ -1,8 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { PurchaseId } from '../../common/ids.ts'
-import { inGroupVersion } from '../../replication/state-machine/versions.ts'
 import { accounts } from '../accounts/tables.ts'
-import { customersApplication } from '../application.ts'
 import type { CustomersCommand } from '../calls.ts'
 import { factsOf } from '../screening/activity.ts'
 import { advance, reservedLines, World } from '../world.fixture.ts'
@@ -86,13 +84,6 @@ describe('an unpaid purchase', () => {
       expect(await world.must(claim('p1'))).toMatchObject(expected)
     },
   )
-
-  test('is refused by a group that is not upgraded', () => {
-    const request = { id: 'r', fingerprint: '' } as never
-    for (const body of [open('p1'), advance('p1', 'unpaid', { checkout }), cancel('p1')]) {
-      expect(() => inGroupVersion({ request, body }, 13, customersApplication())).toThrow(/version/)
-    }
-  })
 })
 
 describe('what a buyer holds without paying', () => {

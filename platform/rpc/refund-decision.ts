@@ -65,12 +65,3 @@ export function decisionMessage(decision: RefundDecision): DecisionMessage {
   const { disputeId = '', isCharge = false } = decision
   return { orderId, kind, rebate, amounts: [...amounts], isPaidElsewhere, disputeId, isCharge }
 }
-
-/** For replicas before data version 22. The order knows the rest, too, so no money is lost. */
-export function withEarlierDecision<
-  Command extends { readonly decision?: RefundDecision | undefined },
->(command: Command): Command {
-  if (!command.decision?.amounts && !command.decision?.disputeId) return command
-  const { amounts: _, disputeId: __, isCharge: ___, ...decision } = command.decision
-  return { ...command, decision }
-}

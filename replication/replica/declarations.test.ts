@@ -64,7 +64,7 @@ it('in tests, a command may refuse only with the codes that it has declared', as
 
 describe('the upgrade gate', () => {
   const { gate } = dispatchTo({
-    old: declared('old', { since: oldestRolling }),
+    old: declared('old', { since: 1 }),
     latest: declared('latest', { since: stateVersion }),
   })
   const request = { requestId: 'r', fingerprint: '', retention: 'day', submittedAtMs: 1 } as const
@@ -75,6 +75,10 @@ describe('the upgrade gate', () => {
     expect(submit('old', oldestRolling)).toEqual({ type: 'old' })
     expect(() => submit('latest', stateVersion - 1)).toThrow('all replicas run the new version')
     expect(submit('latest', stateVersion)).toEqual({ type: 'latest' })
+  })
+
+  it('lets none pass while the group is older than the latest release', () => {
+    expect(() => submit('old', oldestRolling - 1)).toThrow('all replicas run the new version')
   })
 
   it('refuses a version that this program does not have, because nothing would stop it', () => {

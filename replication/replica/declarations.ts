@@ -224,12 +224,16 @@ export function dispatchTo<Command extends { readonly type: string }>(
       return !(typeof mustApply === 'function' ? mustApply(command as never) : mustApply)
     },
     refusableTypes: [...byType.values()].flatMap((one) => (one.mustApply === true ? [] : one.type)),
-    // Still older replicas are never in one group with this one.
-    gate: [...versions]
-      .filter((from) => from >= oldestRolling)
-      .map((from) => ({
-        from,
-        back: (command) => (byType.get(command.type)?.since === from ? undefined : command),
-      })),
+    gate: [
+      // A group from before the latest release would apply new commands under its old rules.
+      { from: oldestRolling, back: () => undefined },
+      ...[...versions]
+        .filter((from) => from > oldestRolling)
+        .map((from) => ({
+          from,
+          back: (command: Command) =>
+            byType.get(command.type)?.since === from ? undefined : command,
+        })),
+    ],
   }
 }

@@ -12,7 +12,7 @@ import { openSharedDatabase } from '../shared-database/engine.ts'
 import { groupProto, groupService } from '../operator/service.ts'
 import type { GroupStatus } from '../replicated-log.ts'
 import { type GroupClock, startGroupClock } from '../state-machine/group-clock.ts'
-import { submitInGroupVersion } from '../state-machine/versions.ts'
+import { oldestRolling, submitInGroupVersion } from '../state-machine/versions.ts'
 import { availabilityService, watchAvailability } from './availability.ts'
 import { Batching } from './batching.ts'
 import { type Engine, type EngineOptions, StopList } from './engine.ts'
@@ -177,7 +177,8 @@ function watch<Body extends { readonly type: string }, M>(
   const readiness = serveWhenReady({
     log,
     groupTimeMs: () => groupTime().unixMs,
-    isPrepared: () => upkeep?.isReady() ?? true,
+    // A group of an earlier release takes no command until it has upgraded itself.
+    isPrepared: () => stateMachine.versions().group >= oldestRolling && (upkeep?.isReady() ?? true),
     databaseWatch,
     server,
     clock: pollClock,

@@ -32,7 +32,6 @@ class Group {
   readonly members = [new Member(), new Member(), new Member()] as const
   /** By how much more than real time anything has aged since a caller was served. */
   agedMs = 0
-  version = stateVersion
   #realMs = 0
   #time = noGroupTime
   #readings: Readings = new Map()
@@ -91,7 +90,7 @@ class Group {
         },
       },
       intervalMs: 5_000,
-      versions: () => ({ group: this.version, programs: new Map() }),
+      versions: () => ({ group: stateVersion, programs: new Map() }),
       groupTime: () => this.#time,
       readings: () => this.#readings,
     })
@@ -323,15 +322,5 @@ describe('a lead that nobody gives up', () => {
     const group = await withLeadOfAbsent()
     for (let n = 0; n < 4; n++) await stall(group)
     expect(group.members.filter((member) => group.isServing(member))).toHaveLength(2)
-  })
-
-  it('does not make calls wait in a group of version 1, whose readings are clocks', async () => {
-    const group = await Group.running()
-    const [right, , wrong] = group.members
-    group.version = 1
-    wrong.errorMs = hour
-    await group.pass(minute)
-    await stall(group)
-    expect(group.isServing(right)).toBe(true)
   })
 })

@@ -9,7 +9,7 @@ import { startGroupClock } from './group-clock.ts'
 import type { GroupBody } from './group-commands.ts'
 import { noGroupTime } from './group-time.ts'
 import { MemoryTables } from './memory-tables.fixture.ts'
-import { stateVersion } from './versions.ts'
+import { oldestRolling, stateVersion } from './versions.ts'
 
 function applierAt(version: number): BatchApplier<never> {
   const session = Object.assign(new MemoryTables(() => ({ rows: [] })), { makeRoom() {} })
@@ -87,13 +87,13 @@ it('keeps time with the voters of a group that grows to five and is replaced ent
   expect(replay.applied).toEqual(applier.applied)
 })
 
-it('upgrades only when a joining member has told its version, or is removed', async () => {
-  const { applier, roles, start, passSeconds } = groupAt(stateVersion - 1)
-  roles.set(0, 'voter').set(1, 'joining')
+it('a group of a release before the latest upgrades as soon as a majority runs this program', async () => {
+  const { applier, roles, start, passSeconds } = groupAt(oldestRolling - 1)
+  roles.set(0, 'voter').set(1, 'voter').set(2, 'voter').set(3, 'joining')
   start(0)
   await passSeconds(6)
-  expect(applier.applied.versions.group).toBe(stateVersion - 1)
-  roles.delete(1)
-  await passSeconds(6)
+  expect(applier.applied.versions.group).toBe(oldestRolling - 1)
+  start(1)
+  await passSeconds(1)
   expect(applier.applied.versions.group).toBe(stateVersion)
 })

@@ -71,8 +71,6 @@ export function startGroupClock(options: GroupClockOptions): GroupClock {
 
   /** The stored readings with a lead, as a text that only a new reading changes. */
   const storedLeads = (): string => {
-    // In an old group, readings are plain clocks. Nobody gives up a lead there.
-    if (versions().group < 2) return ''
     const time = groupTime()
     return [...readings()]
       .filter(([, { unixMs }]) => unixMs - time.unixMs > ageMaxMs)
@@ -127,13 +125,9 @@ export function startGroupClock(options: GroupClockOptions): GroupClock {
       const deadline = { atUnixMs: clock.nowUnixMs() + intervalMs }
       const reading = steady.read()
       const { unixMs, ...more } = reading
-      const isOldGroup = versions().group < 2 && groupTime().unixMs > 0
-      const command = isOldGroup
-        ? clockCommand(self, unixMs + more.aheadMs)
-        : clockCommand(self, unixMs, { ...more, members })
-      await log.submit(command, deadline)
+      await log.submit(clockCommand(self, unixMs, { ...more, members }), deadline)
       const isFarAhead = afterOrdered(reading)
-      if (isUpgradeDue(versions(), log.status().members)) {
+      if (isUpgradeDue(versions(), log.status(), stateVersion)) {
         await log.submit(upgradeCommand(stateVersion), deadline)
       }
       if (!isFarAhead) dueAtMs = nextAtMs

@@ -1,6 +1,13 @@
 import { describe, expect, it, vi } from 'vitest'
+import { memberId } from '../../common/member.ts'
 import type { Command } from './application.ts'
-import { inGroupVersion, stateVersion, submitInGroupVersion } from './versions.ts'
+import {
+  inGroupVersion,
+  isUpgradeDue,
+  oldestRolling,
+  stateVersion,
+  submitInGroupVersion,
+} from './versions.ts'
 
 type Body = { readonly type: 'add' | 'new'; readonly seen?: string | undefined; note?: string }
 
@@ -58,4 +65,20 @@ describe('a command', () => {
     const early = () => inGroupVersion(command({ type: 'new' }), stateVersion - 1, application)
     expect(early).toThrow('as soon as all replicas run the new version')
   })
+})
+
+it('a group of the latest release upgrades only when all members run the new version', () => {
+  const next = oldestRolling + 1
+  const members = ['voter', 'voter', 'voter', 'joining'].map((role, id) => ({
+    id: memberId(id),
+    lastHeardMsAgo: 0,
+    details: { role },
+  }))
+  const isDue = (...versions: number[]) => {
+    const programs = new Map(versions.map((version, id) => [memberId(id), version]))
+    return isUpgradeDue({ group: oldestRolling, programs }, { members }, next)
+  }
+  expect(isDue(next, next, oldestRolling, next)).toBe(false)
+  expect(isDue(next, next, next)).toBe(false)
+  expect(isDue(next, next, next, next)).toBe(true)
 })

@@ -7,6 +7,7 @@
 import type { Deadline } from '../../common/deadline.ts'
 import { awaitsUpgrade } from '../../common/errors.ts'
 import type { MemberId } from '../../common/member.ts'
+import { caughtUpIn, type GroupStatus } from '../replicated-log.ts'
 import type { Application, Command } from './application.ts'
 
 /**
@@ -35,13 +36,21 @@ export type GroupVersions = {
   readonly programs: ReadonlyMap<MemberId, number>
 }
 
-/** Whether all members run this program, but the group does not know it yet. */
+/**
+ * Whether the group should now say that it is of `version`. That waits for all members, so that
+ * those of the latest release can go on. A group of an earlier release takes no command before it is
+ * upgraded, so it waits only for a majority. The others stop at `upgrade` until they run this program.
+ */
 export function isUpgradeDue(
   { group, programs }: GroupVersions,
-  members: readonly { readonly id: MemberId }[],
+  status: Pick<GroupStatus, 'members'>,
+  version: number,
 ): boolean {
-  if (group >= stateVersion) return false
-  return members.every(({ id }) => (programs.get(id) ?? 0) >= stateVersion)
+  if (group >= version) return false
+  const isUpgraded = (id: MemberId): boolean => (programs.get(id) ?? 0) >= version
+  if (group >= oldestRolling) return status.members.every(({ id }) => isUpgraded(id))
+  const voters = caughtUpIn(status)
+  return voters.filter(isUpgraded).length > voters.length / 2
 }
 
 /** The command in the group's version. UNAVAILABLE (definite) if that version has no such command. */

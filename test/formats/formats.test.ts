@@ -83,7 +83,10 @@ it('the tests of upgrades know every release, and only releases have stored data
   expect(oldVersions).toEqual(releasedVersions)
   for (const group of groups) {
     expect(readdirSync(assetPath(`db-${group}/schemas`)).sort()).toEqual(
-      oldVersions.filter(isRestorable).map((version) => `${version}.sql`).sort(),
+      oldVersions
+        .filter(isRestorable)
+        .map((version) => `${version}.sql`)
+        .sort(),
     )
   }
 })
@@ -102,4 +105,3 @@ it('nothing new claims a data version that a release has had', () => {
     added,
   )
 })
-

@@ -1,11 +1,7 @@
 /** Finds out whether the replicas that run can work together with this version, one by one. */
 import { once } from 'node:events'
 import { connect } from 'node:http2'
-import { status } from '@grpc/grpc-js'
-import { AppError } from '../../../common/errors.ts'
 import { formatHostPort, type HostPort } from '../../../common/host-port.ts'
-import { RpcClient } from '../../../platform/rpc/client.ts'
-import { backupDefinition, type RestoreTarget } from '../../../replication/backup/service.ts'
 import { oldestRolling, stateVersion } from '../../../replication/state-machine/versions.ts'
 import type { ClusterConfig } from '../config.ts'
 import { withPresentMembers } from '../groups/present.ts'
@@ -16,7 +12,7 @@ const timeoutMs = 2_000
 /** A replica that is only slow must not pass for one that is down. */
 const looksMax = 3
 
-/** For a replica that is older than the call that would tell its version. */
+/** For a replica of a release that does not tell its version. */
 const early = 0
 
 /**
@@ -72,29 +68,9 @@ async function dataVersionOf(plan: PlannedProcess): Promise<number | undefined> 
 async function askForVersion(plan: PlannedProcess): Promise<number | undefined> {
   const { replication } = await readReplication(plan)
   if (replication === undefined) return (await isUnencrypted(plan)) ? early : undefined
-  return replication.stateVersion ?? (await versionForBackups(plan))
-}
-
-/** Up to version 9, only the backup service tells it. */
-async function versionForBackups(plan: PlannedProcess): Promise<number | undefined> {
-  const client = new RpcClient(plan, plan)
-  try {
-    const deadline = { atUnixMs: Date.now() + timeoutMs }
-    const reply = await client.call(backupDefinition().DescribeTarget, { backupId: '' }, deadline)
-    const target = JSON.parse(reply.json) as RestoreTarget
-    return hasFirstShapeOf9(target) ? early : target.stateVersion
-  } catch (error) {
-    if (!(error instanceof AppError)) throw error
-    return Object(error.cause).code === status.UNIMPLEMENTED ? early : undefined
-  } finally {
-    client.close()
-  }
-}
-
-/** See the migration to 10 in db-products/upgrade.ts. */
-function hasFirstShapeOf9({ tables }: RestoreTarget): boolean {
-  const offers = tables.find(({ name }) => name === 'offers')
-  return offers?.columns.every(({ name }) => name !== 'former_id') ?? false
+  const { stateVersion = early, groupVersion = early, groupTimeMs } = replication
+  // A group whose last upgrade is unfinished still writes the commands of the release before.
+  return groupTimeMs > 0 && groupVersion < oldestRolling ? groupVersion : stateVersion
 }
 
 /** Replicas of 0.1.0 speak HTTP/2 without TLS. Nothing is sent but its greeting. */

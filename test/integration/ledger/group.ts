@@ -15,9 +15,10 @@ import {
 import { parseRequest } from '../../../replication/replica/requests.ts'
 import { upgradeCommand } from '../../../replication/state-machine/group-commands.ts'
 import { SqlStateMachine } from '../../../replication/state-machine/sql-state-machine.ts'
-import { inGroupVersion, stateVersion } from '../../../replication/state-machine/versions.ts'
+import { stateVersion } from '../../../replication/state-machine/versions.ts'
 import { emptiedDatabase } from '../postgres/postgres-fixture.ts'
 import { clock, command, ordered } from '../postgres/state-machine-fixture.ts'
+import { oldCommand } from '../upgrade/old-commands.ts'
 import { loadOldData } from '../upgrade/old-data.ts'
 
 export const HOLD_MS = 60_000
@@ -68,8 +69,7 @@ export async function openGroup(
   }
   const shaped = (call: AnyCommand | AnyQuery, request: object) =>
     parseRequest(shapeOf(call, context), request) as never
-  const translated = (body: never) =>
-    inGroupVersion({ body } as never, machine.versions().group, application).body
+  const translated = (body: never) => oldCommand(body, machine.versions().group)
   const calling = (call: AnyCommand | AnyQuery) => async (request: object) =>
     'apply' in call
       ? call.reply(await apply(translated(shaped(call, request))), false, context)

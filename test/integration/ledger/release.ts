@@ -1,5 +1,5 @@
 /**
- * Random claims, refunds and disputes, in a group that the latest release still shares. Both programs
+ * Random claims, refunds and disputes, as they stand in a log of 0.4.0. That release and this program
  * apply each entry. After the upgrade, what has begun under the old rules ends under the new ones.
  */
 import { join } from 'node:path'
@@ -11,7 +11,7 @@ import { sumOf } from '../../../common/ledger/shares.ts'
 import { pick, seededRandom } from '../../../common/random.ts'
 import type { Postgres } from '../../../platform/postgres/postgres.ts'
 import { needs } from '../../../platform/testing/needs.ts'
-import { latestRelease } from '../../releases.ts'
+import { releases } from '../../releases.ts'
 import { buildRelease, history } from '../../system/upgrade/release.ts'
 import { emptiedDatabase } from '../postgres/postgres-fixture.ts'
 import { type Group, openGroup } from './group.ts'
@@ -153,7 +153,7 @@ function refundedIn({ lines, postage, isPostageRefunded, refunded }: Order): num
 }
 
 export function releaseTests(postgres: () => Postgres): void {
-  const { commit, dataVersion: version } = latestRelease
+  const [commit, version] = [releases['0.4.0'], 20]
 
   it(
     `writes what ${commit} writes, and ends it after the upgrade [R7, R10]`,

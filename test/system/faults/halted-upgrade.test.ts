@@ -5,9 +5,8 @@ import { until } from '../../../platform/until.ts'
 import { command } from '../../e2e/commands.ts'
 import { kill } from '../../e2e/outages.ts'
 import { latestRelease } from '../../releases.ts'
-import { install } from '../upgrade/installation.ts'
+import { install, loginSettings } from '../upgrade/installation.ts'
 import { history } from '../upgrade/release.ts'
-import { loginSettings } from '../upgrade/rolling.ts'
 import {
   correct,
   groups,

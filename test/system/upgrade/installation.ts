@@ -17,6 +17,9 @@ import { buildRelease, shell } from './release.ts'
 
 const flags = ['--customers', '3', '--products', '3', '--sellers', '2', '--buyers', '2']
 
+/** With these settings, logins are cheap and last for all tests of a file. */
+export const loginSettings = { SESSION_IDLE_SECONDS: '86400', ARGON2_MEMORY_KIB: '1024' } as const
+
 export type Installation = Awaited<ReturnType<typeof install>>
 
 /** As `git pull` and a build would do it. */

@@ -1,6 +1,6 @@
 /**
  * A marketplace goes on with the data, and with the backup, of the latest release. Those of the other
- * releases are in earlier/, and migrations.test.ts opens every version without a cluster.
+ * releases are in earlier/, and migrations.test.ts opens that of every release without a cluster.
  */
 import { describe } from 'vitest'
 import { latestRelease } from '../../releases.ts'

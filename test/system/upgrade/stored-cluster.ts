@@ -35,7 +35,7 @@ export function startWithOldData(version: number): Promise<TestCluster> {
     flags: flagsFor(hasChangedMembers ? 3 : 1),
     async prepare(dataDir) {
       await loadGroups(dataDir, version)
-      // Of the versions before 9, only the databases are stored.
+      // Of version 1, only the databases are stored.
       if (version < 9) return
       await useOldSecret(dataDir)
       copyInto(join(dataDir, 'payment'), oldFile(version, 'ledger.jsonl'), 'ledger.jsonl')

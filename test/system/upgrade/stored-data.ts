@@ -1,5 +1,5 @@
 /** The tests of a marketplace that goes on with the data, or the backup, of an older version. */
-import { readFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type BuyerClient, createBuyerClient } from '../../../buyer/api.ts'
@@ -7,7 +7,12 @@ import type { StoreOrderBody } from '../../../common/stores.ts'
 import type { PageBody } from '../../../roles/api/bodies.ts'
 import { createSellerClient, type SellerClient } from '../../../seller/api.ts'
 import { createApiClient } from '../../../roles/api/http-client.ts'
-import { oldAnswers, oldFile, oldPeople } from '../../integration/upgrade/old-data.ts'
+import {
+  oldAnswers,
+  oldFile,
+  oldPeople,
+  oldTillOrders,
+} from '../../integration/upgrade/old-data.ts'
 import { eventually, until } from '../../../platform/until.ts'
 import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 import { goodCard, usd } from '../../../operations/demo/people.ts'
@@ -15,6 +20,7 @@ import { readLedger } from '../../../lab/torture/checks/ledger.ts'
 import { png } from '../../e2e/people.ts'
 import { arePayoutsLocked } from '../faults/restored-payouts.ts'
 import { storedClaimTests } from './older/stored-claims.ts'
+import { storedLocalTradeTests } from './older/stored-local-trade.ts'
 import { storedMemberTests } from './older/stored-members.ts'
 import { storedOrderTests } from './older/stored-orders.ts'
 import { storedShopTests } from './older/stored-shops.ts'
@@ -134,12 +140,16 @@ export function storedDataTests(way: 'data' | 'backup', version: number): void {
     const till = (words: string, input = '') =>
       cluster.agora(['till', '1', '--dir', folder, ...words.split(' ')], { input })
     const key = readFileSync(oldFile(version, 'till-key'), 'utf8')
+    const orders = join(cluster.report.dataDir, 'orders.csv')
+    writeFileSync(orders, oldTillOrders)
     // The second time, the till has not heard that its reports have arrived.
     for (let time = 0; time < 2; time += 1) {
       copyInto(folder, oldFile(version, 'till-journal'), 'journal')
       // The servers have other ports now.
       expect(till('connect --key-file -', key).status).toBe(0)
       expect(till('online').status).toBe(0)
+      // The journal knows this order's number, so nothing is sold again.
+      if (version >= 24) expect(till(`sell --file ${orders}`).status).toBe(0)
       const [stock] = (await seller.listStock()).items
       expect(stock?.shelves).toMatchObject([{ own: 2, online: 2, promised: 2, sold: 4 }])
     }
@@ -160,6 +170,7 @@ export function storedDataTests(way: 'data' | 'backup', version: number): void {
   if (version < 20) return
   describe('with claims', () => storedClaimTests(() => cluster))
   describe('with shops', () => storedShopTests(() => cluster))
+  if (version >= 24) describe('with local trade', () => storedLocalTradeTests(() => cluster))
   // A backup has no members.
   if (way === 'data') describe('with changed members', () => storedMemberTests(() => cluster))
 }

@@ -19,7 +19,8 @@ import { productsService } from '../../../../db-products/service.ts'
 import { showOrder } from '../../../../db-products/stores/messages.ts'
 import { shelves, storeOrders } from '../../../../db-products/stores/tables.ts'
 import { extent, theOne } from '../../../../replication/feed/feed.ts'
-import { inGroupVersion, stateVersion } from '../../../../replication/state-machine/versions.ts'
+import { oldCommand } from '../../../integration/upgrade/old-commands.ts'
+import { stateVersion } from '../../../../replication/state-machine/versions.ts'
 import type { Products } from '../../../../roles/server/groups.ts'
 import { answerTill } from '../../../../seller/server/stores/reports.ts'
 import { Till } from '../../../../seller/till/till.ts'
@@ -31,8 +32,6 @@ const keyHash = 'a'.repeat(64)
 const sellerId = 1
 /** Of each item. */
 const UNITS = 10
-
-const anyRequest = { requestId: '', fingerprint: '', retention: 'day', submittedAtMs: 0 } as const
 
 type Item = { readonly category: number; readonly serial: number }
 /** What has happened to a group. Done again, it gives the same rows. */
@@ -186,8 +185,7 @@ export class Street {
   #newGroup(): Group<ProductsCommand> {
     const group = new Group<ProductsCommand>({
       apply: (newest, tables, atMs) => {
-        const command = { request: anyRequest, body: newest }
-        const { body } = inGroupVersion(command, this.version, productsApplication('USD'))
+        const body = oldCommand(newest, this.version)
         this.#history.push(() => applyToProducts(body, this.tables, atMs))
         return applyToProducts(body, tables, atMs)
       },

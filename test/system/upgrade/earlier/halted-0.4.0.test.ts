@@ -72,12 +72,6 @@ describe('after 0.4.0 has removed the members that applied an entry', hasHistory
     release?.remove()
   })
 
-  it.each(groups)('refuse --yes stops at the old replica of %s', async (group) => {
-    const run = await cluster.agoraMeanwhile(['refuse', group, await haltOf(group), '--yes'])
-    expect(run.status, run.stderr).toBe(2)
-    expect(run.stderr).toMatch(/Members may have left since.*Nothing was refused/s)
-  })
-
   it('refuse names the removed members once the replicas run this version', async () => {
     await cluster.stop()
     rmSync(installed)

@@ -7,10 +7,10 @@ import { oldPeople } from '../../../integration/upgrade/old-data.ts'
 import { startWithOldData } from '../stored-cluster.ts'
 import { storedDataTests } from '../stored-data.ts'
 
-describe('the data of version 2', () => {
+describe('the data of version 1', () => {
   let cluster: TestCluster
   beforeAll(async () => {
-    cluster = await startWithOldData(2)
+    cluster = await startWithOldData(1)
   })
   afterAll(() => cluster?.remove())
 
@@ -30,8 +30,8 @@ describe('the data of version 2', () => {
   })
 })
 
-// These are the data versions of 0.2.0 and 0.3.0.
-for (const version of [9, 14]) {
+// These are the data versions of 0.2.0, 0.3.0 and 0.4.0.
+for (const version of [9, 14, 20]) {
   describe.each(['data', 'backup'] as const)(`the %s of version ${version}`, (way) =>
     storedDataTests(way, version),
   )

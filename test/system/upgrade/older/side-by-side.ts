@@ -1,13 +1,10 @@
-/** Claims, drafts and shop pages that old and new servers work on in turn. They need 0.4.0 or later. */
+/** Claims, drafts and shop pages that old and new servers work on in turn. */
 import { expect, onTestFinished } from 'vitest'
-import { audit } from '../../../../operations/audit/audit.ts'
 import { createBuyerClient } from '../../../../buyer/api.ts'
-import { existingCluster } from '../../../../operations/cluster/cluster.ts'
 import { goodCard, lamp, usd } from '../../../../operations/demo/people.ts'
 import { eventually } from '../../../../platform/until.ts'
 import { createSellerClient, type SellerClient } from '../../../../seller/api.ts'
 import type { TestCluster } from '../../../../lab/torture/cluster/temporary-cluster.ts'
-import { mugAndBook } from '../../../e2e/checkout/lines.ts'
 import { placed } from '../../../e2e/checkout/shopping.ts'
 import { command } from '../../../e2e/commands.ts'
 import { newBuyer, newSeller } from '../../../e2e/people.ts'
@@ -68,51 +65,6 @@ export async function beginClaim(cluster: TestCluster): Promise<Trial> {
       expect(status, stderr).toBe(0)
       await expectRepaid(1_300)
       expect(await shop.client.balance()).toMatchObject({ pending: usd(2_400) })
-    },
-  }
-}
-
-/**
- * Three mugs are claimed under the release: one has got 15.00, one has been overpaid, and a cent has
- * ended the appeal of the third.
- */
-export async function beginAmounts(cluster: TestCluster): Promise<Trial> {
-  const [settled, overpaid, cheated] = await Promise.all([
-    mugAndBook(cluster),
-    mugAndBook(cluster),
-    mugAndBook(cluster),
-  ])
-  for (const order of [settled, overpaid]) {
-    await order.pay(1_500)
-    await order.ask()
-  }
-  await overpaid.pay(undefined, 2)
-  await overpaid.untilRepaid(3_500)
-  await cheated.shop.client.decideReturn({ orderId: cheated.id, number: 1 }, { state: 'declined' })
-  await cheated.appeal()
-
-  return {
-    async expectSideBySide(): Promise<void> {
-      const { newer } = atEachServer(cluster, cheated.shop.client)
-      const claim = { orderId: cheated.id, number: 1 }
-      await newer.decideReturn(claim, { state: 'refunded', amount: usd(1) })
-      await cheated.untilRepaid(1)
-    },
-
-    async expectAfterwards(): Promise<void> {
-      await eventually(async () => expect((await cheated.appeal()).status).toBe(200))
-      expect(await cheated.decide()).toMatchObject({ status: 0 })
-      await settled.pay(undefined, 2)
-      for (const order of [settled, cheated]) await order.untilRepaid(2_000)
-      const { differences, notes } = await audit(existingCluster(cluster.directory.path))
-      expect(differences).toEqual([])
-      expect(notes).toMatchObject([
-        {
-          kind: 'line-overpaid',
-          subject: overpaid.purchaseId,
-          facts: { cost: 2_000, repaid: 3_500 },
-        },
-      ])
     },
   }
 }
