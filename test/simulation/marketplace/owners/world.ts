@@ -17,7 +17,7 @@ import { booksOver } from '../../../../db-products/groups/books.ts'
 import { showItem } from '../../../../db-products/items/feed.ts'
 import { items } from '../../../../db-products/items/tables.ts'
 import { productsService } from '../../../../db-products/service.ts'
-import { translations } from '../../../../db-products/translations.ts'
+import { oldCommand } from '../../../integration/upgrade/old-commands.ts'
 import { answerPartner } from '../../../../integrations/consortium/answer.ts'
 import { joinConsortium } from '../../../../integrations/consortium/consortium.ts'
 import type { Home, Send } from '../../../../integrations/consortium/link.ts'
@@ -186,12 +186,7 @@ export class World {
   #applyIn(name: Name, number: number): Apply<ProductsCommand> {
     const apply = this.#bug?.products?.(applyInGroup(number)) ?? applyInGroup(number)
     if (this.scenario.orders?.upgrading !== name) return apply
-    const back = translations.filter(({ from }) => from === 12)
-    return (body, ...rest) =>
-      apply(
-        back.reduce((command, one) => one.back(command) ?? command, body),
-        ...rest,
-      )
+    return (body, ...rest) => apply(oldCommand(body, 11), ...rest)
   }
 
   /** One that the killer may get. */
