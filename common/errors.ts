@@ -232,22 +232,13 @@ export function refuse(
   return { ok: false, code, ...options }
 }
 
-/** The `detail` of a problem that lasts until a group is upgraded. Older clients read it. */
+/** The `detail` of a problem that lasts until a group is upgraded. */
 export const AWAITS_UPGRADE = 'This needs an upgrade that is under way'
 
-/** Ends the `detail` of a problem that is not definite. Older clients read it. */
+/** Ends the `detail` of a problem that is not definite. */
 export const MAY_TAKE_EFFECT = 'A change may still take effect.'
 
-/** What strangers are told about an outage. Older clients of the portals read it. */
+/** What strangers are told about an outage. */
 export const PAUSED =
   "This is paused, because too many of the marketplace's machines are down or cut off. " +
   'Try again later.'
-
-/** Begins the message for an rpc that a replica does not know. Older servers read it. */
-export const NOT_SERVED = 'This replica does not serve'
-
-/** Ends the refusal of a change of members that may pass soon. Older command lines read it. */
-export const TRY_AGAIN = 'Try again in a moment.'
-
-/** Begins the refusal to change a member that a group lacks. Older command lines read it. */
-export const NO_MEMBER = 'There is no member'

@@ -28,7 +28,7 @@ export function optionsText(options: readonly Option[]): string {
   return options.map(({ value }) => value).join(' / ')
 }
 
-/** `Linen Shirt, M / Blue`. Tills and older clients have only the name to tell variants apart. */
+/** `Linen Shirt, M / Blue`. Tills have only the name to tell variants apart. */
 export function variantName(listingName: string, options: readonly Option[]): string {
   return options.length === 0 ? listingName : `${listingName}, ${optionsText(options)}`
 }

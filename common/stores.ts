@@ -101,7 +101,7 @@ export type TillShelf = ShelfUnits & {
   readonly name: string
   readonly price: Money
   readonly isRemoved: boolean
-  /** Null: the item has none. Servers up to 0.2.0 tell neither. */
+  /** Null: the item has none. Both are missing in what a till has stored from 0.2.0. */
   readonly sku?: string | null | undefined
   readonly barcode?: string | null | undefined
   /** The round in which it was last counted. */

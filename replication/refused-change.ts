@@ -1,5 +1,4 @@
 /** The refusals of a change of members that a command line acts on. Both protocols give them. */
-import { NO_MEMBER, TRY_AGAIN } from '../common/errors.ts'
 import type { MemberId } from '../common/member.ts'
 import type { Administered } from './protocol.ts'
 
@@ -16,11 +15,11 @@ export const isRefusal = (checked: string | object): checked is Refusal =>
 
 /** The same change may be accepted in a moment. */
 export function notNow(why: string): Refusal {
-  return { message: `${why} ${TRY_AGAIN}`, details: { mayPass: true } }
+  return { message: `${why} Try again in a moment.`, details: { mayPass: true } }
 }
 
 export function unknownMember(id: MemberId): Refusal {
-  return { message: `${NO_MEMBER} ${id} in this group.`, details: { unknownMember: true } }
+  return { message: `There is no member ${id} in this group.`, details: { unknownMember: true } }
 }
 
 export function refusal(why: Refusal): Administered['error'] {

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { ReplicaGroup } from '../cluster/plan.ts'
 import { AppError, isRetryable } from '../../common/errors.ts'
-import { PinnedClient } from '../../platform/rpc/client.ts'
+import { RpcClient } from '../../platform/rpc/client.ts'
 import { auditDefinition, pageKeysMax, pageTimeoutMs } from '../../replication/audit/service.ts'
 import { isHalt } from '../../replication/halt/halt.ts'
 import type { Difference } from './difference.ts'
@@ -19,7 +19,7 @@ const retryMs = 250
 const attemptsMax = 3
 
 type Reachable = { readonly config: Pick<Cluster['config'], 'engines' | 'clusterSecret'> }
-type Replica = { readonly name: string; readonly client: PinnedClient; hasAnswered: boolean }
+type Replica = { readonly name: string; readonly client: RpcClient; hasAnswered: boolean }
 
 export type GroupViews = Pick<AuditedGroup, 'keys' | 'read' | 'nowMs'>
 
@@ -41,7 +41,7 @@ export class AuditedGroup {
     this.#isShared = config.engines[kind] === 'postgres'
     this.#replicas = members.map((member) => ({
       name: `${name}-${member.id}`,
-      client: new PinnedClient(member, { group: kind, secret: config.clusterSecret }, pinned),
+      client: new RpcClient(member, { group: kind, secret: config.clusterSecret }, pinned),
       hasAnswered: false,
     }))
   }

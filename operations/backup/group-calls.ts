@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { AppError, errorTable } from '../../common/errors.ts'
 import { formatHostPort, type Member } from '../../common/host-port.ts'
-import { PinnedClient } from '../../platform/rpc/client.ts'
+import { RpcClient } from '../../platform/rpc/client.ts'
 import { pinnedIdentity } from '../../platform/rpc/members/known-members.ts'
 import { backupDefinition, type RestoreTarget } from '../../replication/backup/service.ts'
 import type { Cluster } from '../cluster/cluster.ts'
@@ -25,7 +25,7 @@ export class GroupCalls {
   readonly kind: DatabaseGroup
   readonly group: ReplicaGroup['name']
   readonly members: readonly Member[]
-  readonly #clients: ReadonlyMap<Member, PinnedClient>
+  readonly #clients: ReadonlyMap<Member, RpcClient>
 
   constructor({ config }: Cluster, { kind, name, members }: ReplicaGroup) {
     this.kind = kind
@@ -33,7 +33,7 @@ export class GroupCalls {
     this.members = members
     const options = { group: kind, secret: config.clusterSecret }
     const pinned = pinnedIdentity({ dataDir: config.dataDir, groupName: name })
-    this.#clients = new Map(members.map((one) => [one, new PinnedClient(one, options, pinned)]))
+    this.#clients = new Map(members.map((one) => [one, new RpcClient(one, options, pinned)]))
   }
 
   /** Rejects with an AppError that names the member. */

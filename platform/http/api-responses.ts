@@ -58,7 +58,7 @@ const problemSchema = z
       .meta({
         description:
           'Whether a change that the request has begun may have taken effect, or still may. ' +
-          'Repeat it with its Idempotency-Key to find out. Servers up to 0.4.0 omit this field.',
+          'Repeat it with its Idempotency-Key to find out.',
         examples: [false],
       }),
     awaitsUpgrade: z
@@ -66,8 +66,7 @@ const problemSchema = z
       .optional()
       .meta({
         description:
-          'Whether the request is refused until an upgrade of the marketplace has ended. ' +
-          'Servers up to 0.4.0 omit this field.',
+          'Whether the request is refused until an upgrade of the marketplace has ended.',
         examples: [false],
       }),
     outage: z.boolean().optional().meta({

@@ -22,8 +22,8 @@ export type Idempotency = {
    */
   readonly keepForADay: boolean
   /**
-   * The request ids as servers of 0.1.0 derive them, if they differ. A request that one of them has
-   * carried out may be repeated after an upgrade.
+   * The request ids under which 0.1.0 has stored its results, if they differ. A client may repeat
+   * such a request after the marketplace was stopped, upgraded and started.
    */
   readonly former?: Pick<Idempotency, 'requestIdFor'>
 }
@@ -76,7 +76,7 @@ export function idempotencyOf(request: Request, scope: IdempotencyScope): Idempo
   }
 }
 
-/** The fingerprint of 0.1.0, which left If-Match out. */
+/** The fingerprint that 0.1.0 has stored with a result. It leaves If-Match out. */
 export function formerFingerprintOf(request: Request, secret: string): string {
   return fingerprintOf(request, secret, undefined)
 }

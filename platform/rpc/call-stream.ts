@@ -15,7 +15,7 @@ import { AppError } from '../../common/errors.ts'
 import { MESSAGE_MAX_BYTES } from './channel.ts'
 import { decodeError, errorFromStatus } from './errors.ts'
 import type { Answer__Output, Call } from './gen/index.ts'
-import { metadataFor, notOfGroup } from './group-identity.ts'
+import { metadataFor } from './group-identity.ts'
 import { Packer } from './packing.ts'
 import { callsDefinition } from './proto.ts'
 import { pathFor } from './since.ts'
@@ -162,11 +162,8 @@ export class CallStream {
 
   /** `requestId` appears in the replica's log if it refuses the stream. */
   #openStream(requestId: string): OpenStream {
-    const { identity } = this.#options
-    const { Open, OpenPinned } = callsDefinition()
-    const { path, requestSerialize, responseDeserialize } =
-      identity === undefined ? Open : OpenPinned
-    const metadata = metadataFor(identity)
+    const { path, requestSerialize, responseDeserialize } = callsDefinition().Open
+    const metadata = metadataFor(this.#options.identity)
     if (requestId !== '') metadata.set(REQUEST_ID_HEADER, requestId)
     const stream = this.#client.makeBidiStreamRequest(
       path,
@@ -181,7 +178,6 @@ export class CallStream {
     const open: OpenStream = { stream, packer, calls: new Map(), openedAtMs, lastAnswerAtMs: 0 }
     stream.on('data', (answer: Answer__Output) => {
       if (answer.leader !== undefined) this.#options.onLeader?.(answer.leader)
-      packer.isUnderstood = answer.readsMore
       for (const one of [answer, ...answer.more]) settle(open, one)
     })
     stream.on('error', (error: ServiceError) => this.#disconnected(open, error))
@@ -192,11 +188,7 @@ export class CallStream {
   }
 
   #disconnected(open: OpenStream, cause: ServiceError): void {
-    const { identity } = this.#options
-    const isTooOld = identity !== undefined && cause.code === status.UNIMPLEMENTED
-    const { message, definite } = isTooOld
-      ? notOfGroup(identity, undefined)
-      : errorFromStatus(cause)
+    const { message, definite } = errorFromStatus(cause)
     const error = new AppError('UNAVAILABLE', { message, definite, cause })
     this.#end(open, { kind: 'disconnected', error })
   }

@@ -1,10 +1,8 @@
 /** Calls unary methods of the server at one address. */
 import { createRequire } from 'node:module'
-import type { Client, MethodDefinition, ServiceError } from '@grpc/grpc-js'
+import type { Client, ServiceError } from '@grpc/grpc-js'
 import type { Deadline } from '../../common/deadline.ts'
-import { AppError } from '../../common/errors.ts'
 import type { HostPort } from '../../common/host-port.ts'
-import { CallStream } from './call-stream.ts'
 import { createClient, type RpcClientOptions } from './channel.ts'
 import { errorFromStatus } from './errors.ts'
 import { metadataFor } from './group-identity.ts'
@@ -19,8 +17,11 @@ type Method<Request, Reply> = {
 
 export class RpcClient {
   readonly #client: Client
+  readonly #identity: string | undefined
 
-  constructor(address: HostPort, options: RpcClientOptions) {
+  /** With `identity`, only a replica of that group runs the calls. */
+  constructor(address: HostPort, options: RpcClientOptions, identity?: string) {
+    this.#identity = identity
     this.#client = createClient(address, options)
   }
 
@@ -31,45 +32,10 @@ export class RpcClient {
     deadline: Deadline,
     signal?: AbortSignal,
   ): Promise<Reply> {
-    return callUnary(this.#client, method, request, { deadline, signal })
+    return callUnary(this.#client, method, request, { deadline, signal, identity: this.#identity })
   }
 
   close(): void {
-    this.#client.close()
-  }
-}
-
-/** Like RpcClient, but if there is a pin, only a replica of that group runs its calls. */
-export class PinnedClient {
-  readonly #client: Client
-  /** A replica of 0.4.0 would run a unary call, whatever its metadata says. */
-  readonly #stream: CallStream | undefined
-
-  constructor(address: HostPort, options: RpcClientOptions, identity: string | undefined) {
-    this.#client = createClient(address, options)
-    this.#stream = identity === undefined ? undefined : new CallStream(this.#client, { identity })
-  }
-
-  /** Rejects with an AppError. */
-  async call<Request, Reply>(
-    method: Method<Request, Reply>,
-    request: Request,
-    deadline: Deadline,
-  ): Promise<Reply> {
-    const stream = this.#stream
-    if (stream === undefined) return await callUnary(this.#client, method, request, { deadline })
-    const outcome = await stream.call(
-      method as MethodDefinition<unknown, unknown>,
-      request,
-      deadline,
-    )
-    if (outcome.kind === 'reply') return outcome.reply as Reply
-    if (outcome.kind !== 'timeout') throw outcome.error
-    throw new AppError('DEADLINE_EXCEEDED', { message: 'no answer in time', definite: false })
-  }
-
-  close(): void {
-    this.#stream?.close()
     this.#client.close()
   }
 }
@@ -77,7 +43,7 @@ export class PinnedClient {
 type UnaryOptions = {
   readonly deadline: Deadline
   readonly signal?: AbortSignal | undefined
-  /** The pinned identity. A replica with another one refuses the call, unless it is too old. */
+  /** The pinned identity. A replica with another one refuses the call. */
   readonly identity?: string | undefined
 }
 

@@ -4,7 +4,6 @@
  */
 import { Metadata, type ServiceError, type StatusObject, status } from '@grpc/grpc-js'
 import { AppError, awaitsUpgrade, errorTable, isErrorCode } from '../../common/errors.ts'
-import { factsInMessage } from '../../common/older-errors.ts'
 
 const ERROR_TRAILER = 'agora-error-bin'
 
@@ -43,8 +42,7 @@ export function decodeError(encoded: Buffer): AppError | undefined {
   try {
     const { code, message, definite, fields, details } = JSON.parse(encoded.toString('utf8'))
     if (typeof code !== 'string' || !isErrorCode(code)) return undefined
-    const all = { ...factsInMessage(String(message), code), ...details }
-    return new AppError(code, { message, definite: definite === true, fields, details: all })
+    return new AppError(code, { message, definite: definite === true, fields, details })
   } catch (cause) {
     if (!(cause instanceof SyntaxError)) throw cause
     return undefined
@@ -97,7 +95,7 @@ const handshakeFailures: readonly (readonly [RegExp, string])[] = [
     /certificate signature failure|self-signed|unable to verify/,
     'it is no replica of this cluster, or has another CLUSTER_SECRET',
   ],
-  [/wrong version number|packet length too long/, 'it does not encrypt: is it an older version?'],
+  [/wrong version number|packet length too long/, 'it does not encrypt, so it is no replica'],
 ]
 
 /** Nothing is sent without a connection. grpc-js shows that only in the text of the error. */

@@ -28,7 +28,7 @@ export function identityRefusal(
 }
 
 /** It is definite, so the caller tries another member. */
-export function notOfGroup(pinned: string, found: string | undefined): AppError {
+function notOfGroup(pinned: string, found: string | undefined): AppError {
   const message =
     found === undefined
       ? `This replica has no data of the pinned group ${pinned}. See ./agora status`

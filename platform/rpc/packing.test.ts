@@ -11,7 +11,6 @@ it('collects what comes while a message is being written, however many turns tha
     written.push([id, ...more.map((one) => one.id)])
     endWrite = onWritten
   })
-  packer.isUnderstood = true
   for (const id of [0, 1, 2]) {
     packer.add({ id }, 10)
     await nextTurn()
@@ -20,17 +19,13 @@ it('collects what comes while a message is being written, however many turns tha
   expect(written).toEqual([[0], [1, 2]])
 })
 
-it.each([
-  [true, [[0, 1], [2], [3]]],
-  [false, [[0], [1], [2], [3]]],
-])('packs small messages if the receiver understands it: %s', async (isUnderstood, expected) => {
+it('packs small messages, and sends a large one alone', async () => {
   const written: number[][] = []
   const packer = new Packer<Message>(({ id, more = [] }, onWritten) => {
     written.push([id, ...more.map((one) => one.id)])
     onWritten()
   })
-  packer.isUnderstood = isUnderstood
   for (const [id, sizeBytes] of [10, 10, 4_000_000, 10].entries()) packer.add({ id }, sizeBytes)
   await nextTurn()
-  expect(written).toEqual(expected)
+  expect(written).toEqual([[0, 1], [2], [3]])
 })

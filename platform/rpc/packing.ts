@@ -7,8 +7,6 @@
 const packedMaxBytes = 256 * 1024
 
 export class Packer<Message extends { more?: Message[] }> {
-  /** Set it when the receiver has said that it reads `more`. Older versions do not. */
-  isUnderstood = false
   readonly #write: (message: Message, onWritten: () => void) => void
   #collected: Message[] = []
   #sizeBytes = 0
@@ -23,7 +21,7 @@ export class Packer<Message extends { more?: Message[] }> {
    * A stream takes turns of the loop for each message, so in a busy process they would pile up.
    */
   add(message: Message, sizeBytes: number): void {
-    if (!this.isUnderstood || this.#sizeBytes + sizeBytes > packedMaxBytes) this.flush()
+    if (this.#sizeBytes + sizeBytes > packedMaxBytes) this.flush()
     this.#sizeBytes += sizeBytes
     if (this.#collected.push(message) === 1) setImmediate(() => this.#flushIfFree())
   }

@@ -172,7 +172,7 @@ export function createReplicaClient<Definition extends ServiceDefinition>(
         replicas.succeeded(replica, requestId)
         return { kind: 'reply', reply: outcome.reply }
       case 'refused': {
-        // A replica that is overloaded, or too old for this one call, is still healthy.
+        // A replica that is overloaded, or refuses this one call until an upgrade, is still healthy.
         const error = outcome.error.details.notServed ? awaitsUpgrade(outcome.error) : outcome.error
         const isDown = error.code === 'UNAVAILABLE' && error.details.awaitsUpgrade !== true
         if (isDown) failed(replica, error.message, requestId)

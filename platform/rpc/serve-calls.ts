@@ -3,7 +3,7 @@
  * per call costs more than most calls do. docs/internals/decisions/0016 explains the design.
  */
 import type { ServerDuplexStream, ServiceDefinition } from '@grpc/grpc-js'
-import { AppError, NOT_SERVED } from '../../common/errors.ts'
+import { AppError } from '../../common/errors.ts'
 import { type Role, roles } from '../secrets/cluster-secret.ts'
 import type { RequestLog } from '../observability/request-log.ts'
 import { callerOf, type MayCall, refusalOf, type RpcService } from './authorization.ts'
@@ -95,7 +95,6 @@ class OpenStream {
     this.#caller = callerOf(stream)
     this.#served = served
     stream.on('data', (call: Call__Output) => {
-      this.#packer.isUnderstood = call.readsMore
       for (const one of [call, ...call.more]) this.#receive(one)
     })
     stream.on('end', () => this.drain())
@@ -164,7 +163,7 @@ class OpenStream {
     const { methods, mayCall, groupVersion } = this.#served
     const served = methods.get(call.method) ?? methods.get(pathAt(groupVersion(), call.method))
     if (served === undefined) {
-      const message = `${NOT_SERVED} ${call.method}`
+      const message = `This replica does not serve ${call.method}`
       const details = { notServed: true }
       return { ok: false, error: new AppError('UNAVAILABLE', { message, details }) }
     }

@@ -3,7 +3,7 @@ import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import type { HostPort } from '../../common/host-port.ts'
 import type { RpcClientOptions } from '../../platform/rpc/channel.ts'
-import { PinnedClient } from '../../platform/rpc/client.ts'
+import { RpcClient } from '../../platform/rpc/client.ts'
 
 /**
  * Calls `ask` for each of the other members. A call that rejects with an AppError is no answer.
@@ -11,7 +11,7 @@ import { PinnedClient } from '../../platform/rpc/client.ts'
  * are, unless `wantsAll` then says to wait for the rest.
  */
 export type AskOthers = (
-  ask: (client: PinnedClient, deadline: Deadline) => Promise<void>,
+  ask: (client: RpcClient, deadline: Deadline) => Promise<void>,
   wantsAll?: () => boolean,
 ) => Promise<boolean>
 
@@ -31,7 +31,7 @@ export function askingOthers(others: () => Others, options: RpcClientOptions): A
     const { members, needed, identity } = others()
     if (needed <= 0 && !wantsAll()) return true
     const clients = members.map(
-      ({ host, port }) => new PinnedClient({ host, port }, options, identity),
+      ({ host, port }) => new RpcClient({ host, port }, options, identity),
     )
     const deadline = { atUnixMs: Date.now() + answerWithinMs }
     let answered = 0

@@ -45,10 +45,7 @@ export function worldIn(folder: string, { task, onTestFinished }: TestContext) {
     secret,
   })
 
-  async function start(
-    id: number,
-    { groupName = 'products', isOld = false, isShared = false, port = 0 } = {},
-  ) {
+  async function start(id: number, { groupName = 'products', isShared = false, port = 0 } = {}) {
     const state = {
       seats: (isShared ? undefined : []) as Replica['seats'],
       identity: undefined as string | undefined,
@@ -82,7 +79,7 @@ export function worldIn(folder: string, { task, onTestFinished }: TestContext) {
     const implementation = { Say: unary(say, { requestLog }) }
     const services = [
       { definition: { Say: echoDefinition.Say }, implementation, callers: [] },
-      ...(isOld ? [] : [availabilityService({ report }, { tell }, requestLog)]),
+      availabilityService({ report }, { tell }, requestLog),
     ]
     const server = await startGrpcServer({
       host: '127.0.0.1',

@@ -120,13 +120,6 @@ describe.concurrent('a client', () => {
     await until(async () => (await say()) === '0' && after.calls > 0)
   })
 
-  it('stays with its list if the replicas are too old to tell', async (context) => {
-    const { start, connect } = world(context)
-    const old = await start(0, { isOld: true })
-    old.hasMajority = true
-    expect(await connect([old.member]).say()).toBe('0')
-  })
-
   it('follows although its machine cannot remember', async (context) => {
     const { start, connect, dataDir } = world(context)
     const [first, second] = [await start(0), await start(1)]

@@ -1,17 +1,15 @@
 /** A client that has pinned its group meets replicas of another one. Their logs are made up. */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { Server } from '@grpc/grpc-js'
 import { pino } from 'pino'
-import { describe, expect, it, type TestContext, vi } from 'vitest'
-import { PinnedClient } from '../../platform/rpc/client.ts'
+import { describe, expect, it, type TestContext } from 'vitest'
+import { RpcClient } from '../../platform/rpc/client.ts'
 import {
   knownMembers,
   pinnedIdentity,
   rememberMembers,
 } from '../../platform/rpc/members/known-members.ts'
 import { movePin, pinFirst } from '../../platform/rpc/members/pin.ts'
-import { callsDefinition } from '../../platform/rpc/proto.ts'
 import { echoDefinition, SECRET as secret } from '../../platform/rpc/testing/echo.ts'
 import { folderForAll } from '../../platform/testing/temporary-folder.ts'
 import { until } from '../../platform/until.ts'
@@ -131,27 +129,18 @@ describe('a replica', () => {
     await until(() => knownMembers(replica.group)?.[0]?.host === replica.member.host)
   })
 
-  it('runs no pinned call if it is of another group, or too old to check', async (context) => {
+  it('runs no pinned call if it is of another group', async (context) => {
     const { found } = world(context)
     const say = async ({ member }: Replica, pinned: string | undefined) => {
-      const client = new PinnedClient(member, { group: 'products', secret }, pinned)
+      const client = new RpcClient(member, { group: 'products', secret }, pinned)
       const deadline = { atUnixMs: Date.now() + 30_000 }
       return await client.call(echoDefinition.Say, {}, deadline).finally(() => client.close())
     }
     const stranger = await found(0, other)
-    const { register } = Server.prototype
-    const asOfOldRelease = vi.spyOn(Server.prototype, 'register')
-    asOfOldRelease.mockImplementation(function (this: Server, path, ...rest) {
-      return path === callsDefinition().OpenPinned.path || register.call(this, path, ...rest)
-    })
-    const old = await found(1, own).finally(() => asOfOldRelease.mockRestore())
-    for (const replica of [stranger, old]) {
-      const message = expect.stringContaining(own)
-      const refusal = { code: 'UNAVAILABLE', definite: true, message }
-      await expect(say(replica, own)).rejects.toMatchObject(refusal)
-      expect(replica.calls).toBe(0)
-      await say(replica, undefined)
-    }
+    const refusal = { code: 'UNAVAILABLE', definite: true, message: expect.stringContaining(own) }
+    await expect(say(stranger, own)).rejects.toMatchObject(refusal)
+    expect(stranger.calls).toBe(0)
+    await say(stranger, undefined)
     expect(await say(stranger, other)).toMatchObject({ heardBy: '0' })
   })
 })

@@ -32,7 +32,7 @@ export class MemberAsker {
   }
 
   /** `silent` also stands for a replica of a group with another name. Never rejects. */
-  async ask(at: HostPort, knownTag = ''): Promise<Told | 'too old' | 'silent'> {
+  async ask(at: HostPort, knownTag = ''): Promise<Told | 'silent'> {
     if (this.#isClosed) return 'silent'
     const stream = this.#streamTo(at)
     const method = availabilityDefinition().GetMembers as MethodDefinition<unknown, unknown>
@@ -40,7 +40,6 @@ export class MemberAsker {
     const atUnixMs = Date.now() + TIMEOUT_MS + (knownTag === '' ? 0 : HOLD_MS)
     const outcome = await stream.call(method, { knownTag }, { atUnixMs })
     if (outcome.kind === 'timeout') stream.closeIfSilent(startedAtMs)
-    if (outcome.kind === 'refused' && outcome.error.details.notServed === true) return 'too old'
     if (outcome.kind !== 'reply') return 'silent'
     const report = outcome.reply as MembersReport__Output
     if (report.group !== this.#options.groupName) return 'silent'

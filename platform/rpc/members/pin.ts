@@ -2,7 +2,7 @@
  * The identity of the group that a machine calls: DATA_DIR/pinned-GROUP.json. The first process
  * that can trust an identity stores it, and only `./agora members GROUP adopt` replaces it.
  *
- * It is no part of known-members.json, which any process rewrites, also one of an older release.
+ * It is no part of known-members.json, which any process rewrites.
  */
 import { lchownSync, linkSync, mkdirSync, renameSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'

@@ -34,7 +34,7 @@ export type MemberWatch = {
 /** Undefined: the pin has changed, and its group has not told its seats yet. */
 type Listener = (seats: readonly Seat[] | undefined) => void
 
-const SEARCH_EVERY_MS = { usual: 1_000, oldReplicas: 5_000 }
+const SEARCH_EVERY_MS = 1_000
 /** So much later than the members, as far as they are known, are others asked. */
 const HEAD_START_MS = 1_000
 
@@ -154,7 +154,7 @@ class Follower {
   async #ask(at: HostPort, knownTag?: string): ReturnType<MemberAsker['ask']> {
     const answer = await this.#asker.ask(at, knownTag)
     const pinned = this.pin.identity
-    if (typeof answer === 'string') return pinned === undefined ? answer : 'silent'
+    if (answer === 'silent') return answer
     const known = pinned === undefined ? (this.seats ?? knownMembers(this.#group)) : undefined
     if (!isOfOtherGroup(answer, { ...this.#group, pinned, known })) return answer
     if (answer.state !== 'DOUBTFUL') this.#stranger = answer
@@ -170,14 +170,13 @@ class Follower {
       this.#stopWaiting = resolve
     })
     // A replica answers within a second of a change. If it has not, it may be gone itself.
-    const again = suspected.then(() => this.#pause(SEARCH_EVERY_MS.usual))
+    const again = suspected.then(() => this.#pause(SEARCH_EVERY_MS))
     return this.#believed((await Promise.race([held, again])) ?? (await this.#ask(from)))
   }
 
   async #search(): Promise<Told | undefined> {
     await this.#pause(this.#nextSearchAtMs - performance.now())
-    const startedAtMs = performance.now()
-    this.#nextSearchAtMs = startedAtMs + SEARCH_EVERY_MS.usual
+    this.#nextSearchAtMs = performance.now() + SEARCH_EVERY_MS
     const asked = new Set<string>()
     let hasAnswered = false
     const ask = async (member: Member): Promise<Told | undefined> => {
@@ -185,9 +184,6 @@ class Follower {
       asked.add(formatHostPort(member))
       const answer = await this.#ask(member)
       hasAnswered ||= answer !== 'silent'
-      if (answer === 'too old' && this.seats === undefined) {
-        this.#nextSearchAtMs = startedAtMs + SEARCH_EVERY_MS.oldReplicas
-      }
       return this.#believed(answer)
     }
     const first = firstOf(
@@ -202,8 +198,8 @@ class Follower {
     return await firstOf([first, ...others.map(ask)])
   }
 
-  #believed(answer: Told | string): Told | undefined {
-    if (typeof answer === 'string') return undefined
+  #believed(answer: Told | 'silent'): Told | undefined {
+    if (answer === 'silent') return undefined
     if (answer.state !== 'DOUBTFUL') return answer
     for (const seat of answer.seats) this.#hints.set(formatHostPort(seat), seat)
     return undefined
@@ -228,7 +224,6 @@ class Follower {
 
   async #choose(seat: Seat, listed: Seat): Promise<Seat> {
     const answer = await this.#ask(listed)
-    if (answer === 'too old') return listed
     if (answer === 'silent' || answer.state !== 'CURRENT' || answer.self !== seat.id) return seat
     this.#aliased.add(formatMember(seat))
     return listed

@@ -16,15 +16,14 @@ export function availabilityDefinition(): AvailabilityDefinition {
   return loadService(proto, 'agora.availability.v1.Availability')
 }
 
-/** Never rejects. A replica that is too old to tell counts as available, so calls wait for it. */
+/** Never rejects. */
 export async function askAvailability(client: Client, identity?: string): Promise<Report> {
   const deadline = { atUnixMs: Date.now() + TIMEOUT_MS }
   const { Ask } = availabilityDefinition()
   try {
     return await callUnary(client, Ask, {}, { deadline, identity })
   } catch (error) {
-    const { details, definite, message } = error as AppError
-    if (details.awaitsUpgrade === true) return { state: 'AVAILABLE', reason: '', appliedIndex: 0 }
+    const { definite, message } = error as AppError
     return { state: definite ? 'UNREACHABLE' : 'SILENT', reason: message }
   }
 }

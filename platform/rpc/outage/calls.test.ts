@@ -8,7 +8,7 @@ import { firstPort } from '../../testing/ports.ts'
 import { eventually, until } from '../../until.ts'
 import { createReplicaClient } from '../replica-client.ts'
 import { startGrpcServer } from '../server.ts'
-import { type EchoDefinition, echoDefinition, SECRET, startEcho } from '../testing/echo.ts'
+import { type EchoDefinition, echoDefinition, SECRET } from '../testing/echo.ts'
 import { unary } from '../unary.ts'
 import { availabilityDefinition } from './ask.ts'
 
@@ -91,17 +91,4 @@ it('ends a call that waits at a silent replica, and sends older reads to the new
   await expect(say('too old', deadline)).rejects.toMatchObject(outage)
   expect(hanging.calls.filter((text) => text !== 'write')).toEqual([])
   expect(newest.calls.filter((text) => text === 'too old')).toHaveLength(1)
-})
-
-it('keeps trying while a replica is too old to tell', async () => {
-  let refusals = 0
-  const old = await startEcho(async () => {
-    refusals += 1
-    if (refusals < 6) throw new AppError('UNAVAILABLE')
-    return { heardBy: 'the old one' }
-  })
-  closing.push(() => old.close(0))
-  const cutOff = await startReplica('cut off', 1)
-  const say = connect([old.port, cutOff.port, closedPort])
-  expect(await say('hello')).toMatchObject({ heardBy: 'the old one' })
 })
