@@ -39,9 +39,6 @@ const position = z.tuple([
   phraseFromText.optional(),
 ])
 
-/** Replicas before this data version refuse a cursor with a phrase. */
-const phrasesSince = 23
-
 const sorts = {
   BEST: undefined,
   NEWEST: 'newest',
@@ -77,17 +74,15 @@ const searchRequest = z
     // the cursor.
     const isEmpty = keywords.every((text) => text.trim() === '')
     const words = isEmpty ? undefined : termsAskedFor(keywords).sort()
-    // Defaults are undefined, so that a list has the same cursors as at replicas of version 9. Those
-    // say `terms` for `words`, so each side refuses a cursor with the scores of the other.
+    // Defaults are undefined, because a cursor is valid only for exactly these filters.
     const order = { sort: sorts[request.sort], isGrouped: request.grouped || undefined }
     const filters = { category, condition, minPrice, maxPrice, sellerId, words, ...order }
     const at = decodeCursor(request.cursor, filters, position)
     const after: Rank | undefined = at && [at[0], at[1], at[2]]
     const { limit, withRanks, speltRight, withoutSellers } = request
     const weighing = at?.[3] || request.weighing
-    // A list keeps the ranking with which it has begun. Whoever merges pages says which that is.
-    const isAllowed = !withRanks || ((weighing?.known ?? speltRight) & byNamesBit) !== 0
-    const isByNames = words !== undefined && order.sort === undefined && isAllowed
+    const isByNames = words !== undefined && order.sort === undefined
+    // A list keeps the phrase with which it has begun.
     const phrase = at ? at[4] : isByNames ? phraseOf(keywords, words) : undefined
     return { filters, after, weighing, phrase, limit, withRanks, speltRight, withoutSellers }
   })
@@ -100,11 +95,8 @@ export const searchCalls = {
     route: mergedSearch,
     shape: searchRequest,
     isCostly: true,
-    async answer(request, source, { follower, currency, groupTimeMs, groupVersion }) {
-      // Until the group is upgraded, an older replica may be asked for the next page.
-      const isTooEarly = request.after === undefined && groupVersion() < phrasesSince
-      const phrase = isTooEarly ? undefined : request.phrase
-      const found = await searchItems(source, follower, { ...request, phrase })
+    async answer(request, source, { follower, currency, groupTimeMs }) {
+      const found = await searchItems(source, follower, request)
       const unreachable = await findUnreachable(source, found.items, groupTimeMs())
       return searchReply(found, itemList(found, currency, { unreachable }), currency)
     },

@@ -27,14 +27,11 @@ async function firstPages(open: readonly Place[], ask: Ask, deadline: Deadline):
   const counted = first.flatMap((reply) =>
     reply?.counts ? { ...reply.counts, known: reply.knownTerms } : [],
   )
-  const ofAny = first.reduce((bits, reply) => bits | (reply?.knownTerms ?? 0), 0)
-  const areAllByNames = first.every((reply) => !reply || (reply.knownTerms & byNamesBit) !== 0)
-  const known = areAllByNames ? ofAny : ofAny & ~byNamesBit
-  const weighing = { ...weigh(counted), known }
+  const weighing = weigh(counted)
   const replies = open.map((place, n) => {
     const reply = first[n]
     if (reply === undefined || (reply.items.length === 0 && !reply.nextCursor)) return reply
-    const hasGuessed = reply.knownTerms !== known || weighing.rarities.length > 1
+    const hasGuessed = reply.knownTerms !== weighing.known || weighing.rarities.length > 1
     return hasGuessed ? orNothing(deadline, (by) => ask(place, weighing, by)) : reply
   })
   return { replies: await Promise.all(replies), weighing }
@@ -68,8 +65,7 @@ async function searchAll(
     const first = await firstPages(open, ask, deadline)
     return (request.sort ?? 'BEST') === 'BEST' ? first : withBestMatches(first)
   }
-  // Servers of version 9 have kept only the known terms.
-  const { data: weighing } = weighingFromText.safeParse(kept.includes('.') ? kept : `${kept}..0`)
+  const { data: weighing } = weighingFromText.safeParse(kept)
   if (weighing === undefined) throw cursorRefusal('is not valid')
   const replies = await thoseThatAnswer(open, deadline, (place, by) => ask(place, weighing, by))
   return { replies, weighing }
@@ -116,10 +112,6 @@ export async function mergedSearch(
     lacksGroups: replies.includes(undefined),
     ranks: [],
     knownTerms: 0,
-    // They say that the whole request was understood.
-    ...(replies.every((reply) => reply === undefined || reply.counts) && {
-      counts: { listings: 0, withTerm: [] },
-    }),
   }
 }
 

@@ -1,12 +1,11 @@
-/** What the wording of names does to the order, also over several groups and during an upgrade. */
+/** What the wording of names does to the order, also over several groups. */
 import type { Pool } from 'pg'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import type { Deadline } from '../../common/deadline.ts'
 import { pick, seededRandom } from '../../common/random.ts'
 import { RowCache } from '../../platform/postgres/tables/committed-rows.ts'
 import { keyText } from '../../platform/postgres/tables/table-sql.ts'
 import { parse } from '../calls.fixture.ts'
-import { encodeCursor } from '../cursor.ts'
 import type { SearchReply__Output, SearchRequest } from '../gen/index.ts'
 import { items, markings } from '../items/tables.ts'
 import type { ProductGroup } from '../route.ts'
@@ -26,7 +25,7 @@ const plain = {
 
 const unset = { condition: 'CONDITION_UNSPECIFIED', cursor: '', limit: 20 }
 
-type Group = { version: number; search(request: SearchRequest): Promise<SearchReply__Output> }
+type Group = { search(request: SearchRequest): Promise<SearchReply__Output> }
 
 /** Answers as a replica does. Later names are newer. */
 function groupWith(...given: (string | Partial<IndexedItem>)[]): Group {
@@ -39,9 +38,8 @@ function groupWith(...given: (string | Partial<IndexedItem>)[]): Group {
     rows.set(items, keyText(items, item), item)
   }
   const follower = { current: async () => index }
-  const context = { follower, groupTimeMs: () => 0, groupVersion: () => group.version }
-  const group: Group = {
-    version: 23,
+  const context = { follower, groupTimeMs: () => 0 }
+  return {
     async search(request) {
       const fields = parse(searchCalls.search, { ...unset, ...request })
       const source = { rows, pool: {} as Pool }
@@ -49,12 +47,9 @@ function groupWith(...given: (string | Partial<IndexedItem>)[]): Group {
       return reply as SearchReply__Output
     },
   }
-  return group
 }
 
-type Searchable = Pick<Group, 'search'>
-
-function merged(...groups: Group[]): Searchable {
+function merged(...groups: Group[]): Group {
   const deadline = { atUnixMs: Number.MAX_SAFE_INTEGER } as Deadline
   return {
     search: (request) => mergedSearch(groups as unknown as ProductGroup[], request, deadline),
@@ -63,7 +58,7 @@ function merged(...groups: Group[]): Searchable {
 
 /** Of all pages. `between` runs after each, and may change the request. */
 async function namesOf(
-  where: Searchable,
+  where: Group,
   request: SearchRequest,
   between = (): SearchRequest | undefined => undefined,
 ): Promise<string[]> {
@@ -157,12 +152,6 @@ describe('pages show each item once, in one order [H3, Q7]', () => {
     'Oil for red lamp',
   ]
   const keywords = ['red lamp']
-  const byAge = byWording.toReversed()
-  /** The second group has only the worst name, which is its newest. */
-  const twoGroups = (): [Group, Group] => [
-    groupWith(...byWording.slice(0, -1)),
-    groupWith(...Array(5).fill('Chair'), ...byWording.slice(-1)),
-  ]
 
   it('whatever the number of groups', async () => {
     const whole = await namesOf(groupWith(...byWording), { keywords })
@@ -178,29 +167,14 @@ describe('pages show each item once, in one order [H3, Q7]', () => {
     expect(await namesOf(group, { keywords }, swapped)).toEqual(await namesOf(group, { keywords }))
   })
 
-  it('with a cursor of 0.4.0', async () => {
-    const { filters } = parse(searchCalls.search, { ...unset, keywords: ['lamp'] })
-    const cursor = encodeCursor(filters, [100, 0, 4, '1.01.0'])
-    const names = await namesOf(groupWith(...byWording), { keywords: ['lamp'], cursor })
-    expect(names).toEqual(byAge.slice(2))
-  })
-
-  it('if the group is upgraded after the first page', async () => {
-    const group = Object.assign(groupWith(...byWording), { version: 22 })
-    const upgrade = () => void Object.assign(group, { version: 23 })
-    expect(await namesOf(group, { keywords }, upgrade)).toEqual(byAge)
-  })
-
-  it.each([0, 1])('if group %d of two is upgraded after the first page', async (late) => {
-    const groups = twoGroups()
-    const group = Object.assign(groups[late] as Group, { version: 22 })
-    const upgrade = () => void Object.assign(group, { version: 23 })
-    expect(await namesOf(merged(...groups), { keywords }, upgrade)).toEqual(byAge)
-    expect((await namesOf(merged(...groups), { keywords }))[0]).toBe('Red lamp')
-  })
-
-  it('for a server of 0.4.0, which may merge them with those of older groups', async () => {
-    const { ranks } = await groupWith(...byWording).search({ keywords: ['lamp'], withRanks: true })
-    expect(ranks.map(({ score }) => score)).toEqual(byWording.map(() => 100))
+  it('beside servers and replicas of 0.5.0, which need a bit that says so', async () => {
+    const group = groupWith(...byWording)
+    const search = vi.fn(group.search)
+    await namesOf(merged({ search }), { keywords })
+    const told = search.mock.calls.map(([{ speltRight = 0 }]) => speltRight)
+    const { knownTerms } = await group.search({ keywords, withRanks: true })
+    expect(new Set([...told, knownTerms].map((bits) => bits & (1 << 24)))).toEqual(
+      new Set([1 << 24]),
+    )
   })
 })

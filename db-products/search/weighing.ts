@@ -26,16 +26,16 @@ const knownBitsMax = 24
 
 /**
  * A term's bits in `known`. `found`: some item has it, so it is no typing error. `near`: some item
- * has a near word, so loose ones are left out. The `near` bits follow those of all terms, where
- * older replicas ignore them and older servers pass them on. Beyond 12 terms some have none: 0.
+ * has a near word, so loose ones are left out. The `near` bits follow those of all terms.
+ * Beyond 12 terms some have none: 0.
  */
 export function bitsOfTerm(term: number, terms: number): { found: number; near: number } {
   return { found: 1 << term, near: terms + term < knownBitsMax ? 1 << (terms + term) : 0 }
 }
 
 /**
- * The next bit of `known` says that all groups rank by names.ts, which replicas before data version
- * 23 do not. Otherwise none does, because their scores could not be compared.
+ * The next bit of `known`. Nothing reads it here, but servers and replicas of 0.5.0 rank by names.ts
+ * only if they are sent it. It goes once 0.5.0 is no longer the latest release.
  */
 export const byNamesBit = 1 << knownBitsMax
 
