@@ -28,7 +28,7 @@ export function sellerConfig(read: ConfigReader) {
     itemsMax: read.integer('ITEMS_MAX', 100_000, [0, 1_000_000_000]),
     /** For all pictures of a seller. 0: no limit. */
     picturesMaxBytes,
-    /** The same for an upload that goes into the rows, as all do until the group is upgraded. */
+    /** The same for an upload that goes into the rows instead of a bucket. */
     picturesInRowsMaxBytes: isChosen ? picturesMaxBytes : IN_ROWS_MIB * 2 ** 20,
   }
 }

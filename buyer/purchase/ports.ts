@@ -120,7 +120,7 @@ export type Purchase = {
   readonly claim: number
   readonly claimedBy: string
   readonly claimExpiresAtMs: number
-  /** Missing if it was opened during an upgrade from a version without screening and queue. */
+  /** Missing if 0.1.0 has opened it, which had neither screening nor a queue. */
   readonly facts?: BuyerFacts__Output
   readonly screening?: Screening
   /** In the queue, from 1. */
@@ -188,7 +188,7 @@ export type PurchaseRecords = {
   /**
    * Takes claim number `expected + 1`, if `expected` is the current claim and has expired.
    * Otherwise STALE_CLAIM; ILLEGAL_TRANSITION when the purchase has ended. With `isEarly` it need
-   * not have expired, unless the purchase waits or the group is not upgraded yet.
+   * not have expired, unless the purchase waits.
    */
   claim(request: Claim & { readonly isEarly?: boolean }, deadline: Deadline): Promise<Purchase>
   /** The same for an unpaid purchase, also before its time limit. It records the payment. */

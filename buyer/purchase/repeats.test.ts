@@ -7,13 +7,7 @@ function checkWith(failure?: AppError) {
     ids: ids.filter((id) => id === 'p7'),
   }))
   if (failure) listOpenedPurchases.mockRejectedValueOnce(failure)
-  const getPurchase = async ({ purchaseId }: { purchaseId: string }) =>
-    purchaseId === 'p7'
-      ? {}
-      : Promise.reject(
-          new AppError(purchaseId === 'slow' ? 'DEADLINE_EXCEEDED' : 'PURCHASE_NOT_FOUND'),
-        )
-  const isOnRecord = createRepeatCheck({ listOpenedPurchases, getPurchase } as never)
+  const isOnRecord = createRepeatCheck({ listOpenedPurchases } as never)
   return { isOnRecord, listOpenedPurchases }
 }
 
@@ -28,18 +22,4 @@ it('passes a failure on, and answers the next question', async () => {
   const { isOnRecord } = checkWith(new AppError('UNAVAILABLE'))
   await expect(isOnRecord('p7')).rejects.toMatchObject({ code: 'UNAVAILABLE' })
   expect(await isOnRecord('p7')).toBe(true)
-})
-
-it('asks replicas of 0.3.0 for each purchase', async () => {
-  const { isOnRecord } = checkWith(
-    new AppError('UNAVAILABLE', { details: { awaitsUpgrade: true } }),
-  )
-  expect(await Promise.all(['p6', 'p7'].map(isOnRecord))).toEqual([false, true])
-})
-
-it('does not take their silence for a no', async () => {
-  const { isOnRecord } = checkWith(
-    new AppError('UNAVAILABLE', { details: { awaitsUpgrade: true } }),
-  )
-  await expect(isOnRecord('slow')).rejects.toMatchObject({ code: 'DEADLINE_EXCEEDED' })
 })

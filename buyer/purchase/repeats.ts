@@ -3,8 +3,6 @@
  * for each would take the time that the group needs for the purchases. So they share one call.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { unlessUpgrading } from '../../common/deadline.ts'
-import { AppError } from '../../common/errors.ts'
 import type { Customers } from '../../roles/server/groups.ts'
 
 const GATHER_MS = 100
@@ -13,31 +11,16 @@ const ASKED_MAX = 1_000
 
 type Question = { readonly id: string; answer(opened: Promise<ReadonlySet<string>>): void }
 
-function noneIfMissing(error: unknown): string[] {
-  if (error instanceof AppError && error.code === 'PURCHASE_NOT_FOUND') return []
-  throw error
-}
-
 /** The function that it returns tells whether a purchase is on record. */
 export function createRepeatCheck(
-  customers: Pick<Customers, 'listOpenedPurchases' | 'getPurchase'>,
+  customers: Pick<Customers, 'listOpenedPurchases'>,
 ): (purchaseId: string) => Promise<boolean> {
   const questions: Question[] = []
   let isAsking = false
 
   async function openedAmong(ids: string[]): Promise<ReadonlySet<string>> {
-    const deadline = unlessUpgrading({ atUnixMs: Date.now() + TIMEOUT_MS })
-    try {
-      return new Set((await customers.listOpenedPurchases({ context: {}, ids }, { deadline })).ids)
-    } catch (error) {
-      if (!(error instanceof AppError && error.details.awaitsUpgrade === true)) throw error
-      const reads = ids.map((purchaseId) =>
-        customers
-          .getPurchase({ context: {}, purchaseId }, { deadline })
-          .then(() => [purchaseId], noneIfMissing),
-      )
-      return new Set((await Promise.all(reads)).flat())
-    }
+    const deadline = { atUnixMs: Date.now() + TIMEOUT_MS }
+    return new Set((await customers.listOpenedPurchases({ context: {}, ids }, { deadline })).ids)
   }
 
   async function askAll(): Promise<void> {

@@ -82,7 +82,7 @@ async function driveOrReport(
   options: SettleOptions,
 ): Promise<Purchase | undefined> {
   const { permit } = options
-  // Also after a takeover, or a repeat would pass the queue. One without facts is from an upgrade.
+  // Also after a takeover, or a repeat would pass the queue. 0.1.0 has stored no facts.
   const queue = purchase.facts !== undefined ? permit.queue : undefined
   try {
     const driven = await drive(purchase, { ...options, queue, onSlow: permit.end })

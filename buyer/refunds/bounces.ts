@@ -1,5 +1,5 @@
 /** Tells an order that its refund has come back to Stripe (db-products/refunds/bounces.ts). */
-import { type Deadline, unlessUpgrading } from '../../common/deadline.ts'
+import type { Deadline } from '../../common/deadline.ts'
 import type { BouncedRefund } from '../../integrations/stripe/bounces.ts'
 import { type Groups, unkeyedContext } from '../../roles/server/groups.ts'
 import { findRefund } from '../../roles/server/refunds.ts'
@@ -19,5 +19,5 @@ export async function noteBounce(
   const why = reason ? ` Stripe says: ${reason.replaceAll('_', ' ')}.` : ''
   const said = remedy ?? { outcome: 'bounced', text: `It could not be paid to the card.${why}` }
   const noted = { context: unkeyedContext(), orderId, bounceId, amount: amount.amount, ...said }
-  await products.noteBounce(noted, { deadline: unlessUpgrading(deadline) })
+  await products.noteBounce(noted, { deadline })
 }

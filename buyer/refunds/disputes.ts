@@ -3,7 +3,7 @@
  * do that in turns, and the office does it before each run of payouts.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type Deadline, unlessUpgrading } from '../../common/deadline.ts'
+import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { shareOf } from '../../common/ledger/rates.ts'
 import { BANK_REASON } from '../../common/orders/refunds.ts'
@@ -46,7 +46,7 @@ export async function noteDispute(
   for (const [{ id: orderId }, share] of sharesOf(amount.amount - shared, behind)) {
     const news = { orderId, disputeId, state, amount: share, seenAtUnixMs }
     const noted = { context: unkeyedContext(), ...news, charged: chargedIn(purchase, orderId) }
-    await products.noteDispute(noted, { deadline: unlessUpgrading(deadline) }).catch((error) => {
+    await products.noteDispute(noted, { deadline }).catch((error) => {
       if (!(error instanceof AppError && error.code === 'NOT_REFUNDABLE')) throw error
       isDone = false
     })

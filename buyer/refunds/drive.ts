@@ -107,8 +107,8 @@ export async function refundOrder(
   // If the money has moved in another way, nothing has failed that the buyer should hear of.
   if (refund === 'lost') return await close(due.decision?.isPaidElsewhere ? '' : lostPurchase)
   await driveRefund(refund, ports, deadline)
-  // A server of 0.3.0 completes an amount without telling its order, and a restore can make an order
-  // list a reversal again.
+  // 0.3.0 has stored amounts as completed without telling their orders, and a restore can make an
+  // order list a reversal again.
   if (refund.state === 'completed' && refund.lines.length === 0 && refund.decision) {
     await withRetry((attempt) => count(refund, ports, attempt), ports, deadline)
   }

@@ -1,6 +1,4 @@
-import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { assetPath } from '../../platform/assets.ts'
 import { parseRules, RulesError } from './rules.ts'
 
 const usd = { currency: 'USD', currencyDecimals: 2 }
@@ -211,12 +209,6 @@ describe('sensible rules are accepted', () => {
       written(`account.id == ${n + 1} && account.cards > 2`, `r${n}`),
     )
     expect(refusalOf(`rules:\n${rules.join('')}`)).toBe('accepted')
-  })
-
-  it('those that 0.2.0 ships', () => {
-    expect(refusalOf(readFileSync(assetPath('buyer/screening/rules.yaml'), 'utf8'))).toBe(
-      'accepted',
-    )
   })
 })
 

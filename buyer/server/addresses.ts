@@ -1,5 +1,5 @@
 /** Handles the operations for the addresses that a buyer has used. */
-import { type Deadline, unlessUpgrading } from '../../common/deadline.ts'
+import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import type { Api } from '../../platform/http/api.ts'
 import type { Groups } from '../../roles/server/groups.ts'
@@ -16,10 +16,7 @@ export function addAddresses(api: Api, options: BuyerOptions): void {
 function addList(api: Api, { groups, sessions }: BuyerOptions): void {
   api.operation(operations.listAddresses, async ({ request, deadline }) => {
     const { addresses } = await sessions.checkAndRead(request, deadline, (buyerId) =>
-      groups.customers.listAddresses(
-        { context: {}, buyerId },
-        { deadline: unlessUpgrading(deadline) },
-      ),
+      groups.customers.listAddresses({ context: {}, buyerId }, { deadline }),
     )
     const items = addresses.flatMap(({ id, recipient }) =>
       recipient ? { id, ...recipientFields(recipient) } : [],
@@ -71,11 +68,7 @@ async function endedPurchases(
   ).orders
   if (order !== undefined) throw inUse(`Order ${order.id}`)
   const claimed = { ...request, isUnsettled: true, limit: 1 }
-  // A replica of 0.3.0 ignores the filter.
-  const unsettled = (await products.listBuyerOrders(claimed, { deadline })).orders.find(
-    ({ returns, disputes }) =>
-      disputes.length > 0 || returns.some(({ state }) => state === 'requested'),
-  )
+  const [unsettled] = (await products.listBuyerOrders(claimed, { deadline })).orders
   if (unsettled !== undefined) throw inUse(`A return or a dispute of order ${unsettled.id}`)
   return use.purchases
 }

@@ -2,7 +2,7 @@
  * Handles the operations for finding items, and looking at them and their sellers. They need no
  * account.
  */
-import { type Deadline, unlessUpgrading } from '../../common/deadline.ts'
+import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { HOUSE_SELLER } from '../../common/ids.ts'
 import { groupOfItem } from '../../common/product-groups.ts'
@@ -103,10 +103,7 @@ function addSellerShipping(api: Api, { groups, sessions, config }: BuyerOptions)
       const [, terms] = await browse(sessions, { request, deadline }, () =>
         Promise.all([
           findSeller(groups.customers, sellerId, deadline),
-          groups.products.getShipping(
-            { context: {}, sellerId },
-            { deadline: unlessUpgrading(deadline) },
-          ),
+          groups.products.getShipping({ context: {}, sellerId }, { deadline }),
         ]),
       )
       return { body: shippingBody(terms, config.currency) }

@@ -26,7 +26,3 @@ it('the only shop gets all places, and an empty marketplace has none', async () 
   expect(await shown(imported(1))).toHaveLength(9)
   expect(await shown([])).toEqual([])
 })
-
-it('replicas that leave no seller out give each listing once', async () => {
-  expect(await shown([1, 1, 2], { leavesOut: false })).toEqual([1, 2, 1])
-})

@@ -37,9 +37,7 @@ export async function newArrivals(limit: number, find: FindNewest): Promise<Item
 async function newestByShop(find: FindNewest): Promise<Item__Output[][]> {
   const shops = new Map<number, Item__Output[]>()
   while (shops.size < SHOPS_WANTED) {
-    const seen = [...shops.keys()]
-    // Older replicas leave nobody out.
-    const found = (await find(seen)).filter(({ sellerId }) => !seen.includes(sellerId))
+    const found = await find([...shops.keys()])
     if (found.length === 0) break
     for (const item of found) shops.set(item.sellerId, [...(shops.get(item.sellerId) ?? []), item])
   }

@@ -1,5 +1,4 @@
 /** `GET /v1/items`: searches the items for sale. It needs no account. */
-import { AppError } from '../../common/errors.ts'
 import type { Item__Output, SearchRequest } from '../../db-products/api.ts'
 import type { Api } from '../../platform/http/api.ts'
 import { clientAddressOf } from '../../platform/http/rate-limit.ts'
@@ -25,11 +24,6 @@ export function addSearch(api: Api, { groups, sessions }: BuyerOptions): void {
     const found = await browse(sessions, { request, deadline }, (accountId) =>
       groups.products.search({ ...search, context: { address, accountId } }, { deadline }),
     )
-    // Older replicas ignore these two, and would answer another question. They have no listings.
-    if (!found.counts && (search.sort !== 'BEST' || 'sellerId' in search)) {
-      const message = 'Sorting and searching by seller need an upgrade that is under way'
-      throw new AppError('UNAVAILABLE', { message, details: { awaitsUpgrade: true } })
-    }
     const page = pageBody(request, found.items.map(foundItemBody), found.nextCursor)
     const notes = {
       ...(found.partial && { partial: true as const }),

@@ -2,14 +2,13 @@
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { HOUSE_SELLER } from '../../common/ids.ts'
-import { restrictionOf } from '../../common/office/standing.ts'
 import { SHOP_SEARCH_LENGTH_MAX } from '../../common/shops.ts'
 import type { FindShopsRequest } from '../../db-customers/api.ts'
 import type { Api } from '../../platform/http/api.ts'
 import { clientAddressOf } from '../../platform/http/rate-limit.ts'
 import type { ShopBody } from '../../roles/api/shops.ts'
 import type { Customers, Groups } from '../../roles/server/groups.ts'
-import { bareShop, shopBody, unlessTooOld } from '../../roles/server/shops.ts'
+import { shopBody } from '../../roles/server/shops.ts'
 import { pageBody } from '../../roles/server/wire.ts'
 import * as operations from '../api/operations/shops.ts'
 import { browse } from './catalog.ts'
@@ -50,16 +49,12 @@ export async function findShops(
   request: Omit<FindShopsRequest, 'selling'>,
   deadline: Deadline,
 ): Promise<Found> {
-  const sellers = await unlessTooOld(deadline, (options) =>
-    products.listSellingSellers({ context: {} }, options),
-  )
-  const found = await unlessTooOld(deadline, (options) =>
-    customers.findShops({ ...request, selling: sellers?.blocks ?? [] }, options),
-  )
+  const sellers = await products.listSellingSellers({ context: {} }, { deadline })
+  const found = await customers.findShops({ ...request, selling: sellers.blocks }, { deadline })
   return {
-    shops: found?.shops.map(shopBody) ?? [],
-    nextCursor: found?.nextCursor ?? '',
-    lacksGroups: found === undefined || (sellers?.lacksGroups ?? true),
+    shops: found.shops.map(shopBody),
+    nextCursor: found.nextCursor,
+    lacksGroups: sellers.lacksGroups,
   }
 }
 
@@ -70,19 +65,6 @@ export async function readShops(
   deadline: Deadline,
 ): Promise<ShopBody[]> {
   const sellerIds = [...new Set(ids)].filter((id) => id !== HOUSE_SELLER)
-  const found = await unlessTooOld(deadline, (options) =>
-    customers.getShops({ context: {}, sellerIds }, options),
-  )
-  if (found !== undefined) return found.shops.map(shopBody)
-  const names = sellerIds.map(async (id) => {
-    try {
-      const request = { context: {}, role: 'SELLER', id } as const
-      const { account } = await customers.getAccount(request, { deadline })
-      return account && restrictionOf(account) === undefined ? [bareShop(account)] : []
-    } catch (error) {
-      if (error instanceof AppError && error.code === 'ACCOUNT_NOT_FOUND') return []
-      throw error
-    }
-  })
-  return (await Promise.all(names)).flat()
+  const { shops } = await customers.getShops({ context: {}, sellerIds }, { deadline })
+  return shops.map(shopBody)
 }

@@ -1,6 +1,6 @@
 /** What the office has for browsers: its page, and the pictures that the shop shows, too. */
 import type { Express, Request } from 'express'
-import { unlessOutage, unlessUpgrading } from '../../common/deadline.ts'
+import { unlessOutage } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { type HostPort, isLoopback } from '../../common/host-port.ts'
 import { hostReached } from '../../platform/http/listen-address.ts'
@@ -53,7 +53,7 @@ export function serveSite(app: Express, office: Office): void {
 
 /** True if the group does not answer: the login then says what is wrong. */
 async function mayHaveOperators(office: Office): Promise<boolean> {
-  const deadline = unlessOutage(unlessUpgrading({ atUnixMs: Date.now() + READ_TIMEOUT_MS }))
+  const deadline = unlessOutage({ atUnixMs: Date.now() + READ_TIMEOUT_MS })
   try {
     const { operators } = await office.customers.listOperators({ context: {} }, { deadline })
     return operators.length > 0

@@ -72,13 +72,9 @@ describe('an action', () => {
     ])
   })
 
-  it('is not done unrecorded, except for an old command at an old group', async () => {
-    const tooOld = new AppError('UNAVAILABLE', { details: { awaitsUpgrade: true } })
-    const run = (begin: AppError, worksBeforeUpgrade: boolean) =>
-      withAuditLog(newRecord({ begin }).call, { ...entry, worksBeforeUpgrade }, async () => 'done')
-    await expect(run(outage, true)).rejects.toBe(outage)
-    await expect(run(tooOld, false)).rejects.toBe(tooOld)
-    expect(await run(tooOld, true)).toBe('done')
+  it('is not done unrecorded', async () => {
+    const { call } = newRecord({ begin: outage })
+    await expect(withAuditLog(call, entry, async () => 'done')).rejects.toBe(outage)
   })
 })
 

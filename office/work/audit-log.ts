@@ -1,5 +1,4 @@
 /** The audit log: who did what. Every action is in it before it begins (decision 0051). */
-import { unlessUpgrading } from '../../common/deadline.ts'
 import { AppError, isRetryable, messageOf } from '../../common/errors.ts'
 import type { Action__Output } from '../../db-customers/api.ts'
 import type { PageBody } from '../../roles/api/bodies.ts'
@@ -19,8 +18,6 @@ export type Entry = {
   readonly note?: string
   /** Whom it concerns. The note is erased with this account. */
   readonly account?: requests.AccountKey | undefined
-  /** For commands that 0.2.0 had: they go on unrecorded until the customers group is upgraded. */
-  readonly worksBeforeUpgrade?: boolean
 }
 
 export type Begun = {
@@ -28,7 +25,7 @@ export type Begun = {
   context(step: string): WriteContext
   /** An earlier request with this idempotency key has done the action. */
   readonly isDone: boolean
-  /** Of its entry. 0: the group is too old to record it. */
+  /** Of its entry. */
   readonly serial: number
 }
 
@@ -74,15 +71,9 @@ type OpenEntry = Pick<Begun, 'isDone' | 'serial'> & {
 
 /** For work that `withAuditLog` does not fit. An entry that is not ended shows as unsure. */
 export async function beginEntry(call: OfficeCall, entry: Entry): Promise<OpenEntry> {
-  try {
-    const stored = await begin(call, entry)
-    const { isDone, serial } = stored
-    return { isDone, serial, end: (hadEffect) => end(call, stored, hadEffect) }
-  } catch (error) {
-    const isTooOld = error instanceof AppError && error.details.awaitsUpgrade === true
-    if (!(isTooOld && entry.worksBeforeUpgrade)) throw error
-    return { isDone: false, serial: 0, end: async () => undefined }
-  }
+  const stored = await begin(call, entry)
+  const { isDone, serial } = stored
+  return { isDone, serial, end: (hadEffect) => end(call, stored, hadEffect) }
 }
 
 /** Whether an earlier request with this idempotency key has begun the action, and was not refused. */
@@ -117,7 +108,7 @@ async function begin(call: OfficeCall, entry: Entry): Promise<Action__Output> {
   for (let round = 1; ; round += 1) {
     const context =
       round > ROUNDS_MAX ? unkeyedContext() : writeContext(call.idempotency, `record ${round}`)
-    const options = { deadline: unlessUpgrading(call.withDeadline().deadline) }
+    const options = call.withDeadline()
     const { serial } = await customers.beginAction({ context, action: fields }, options)
     // A page begins below its cursor. So it has this entry, unless a refusal has removed it.
     const upToIt = { context: {}, cursor: String(serial + 1), limit: 1 }

@@ -1,6 +1,5 @@
 /** The shops whose names look like that of another shop, or of the marketplace. */
 import { assert } from '../../common/assert.ts'
-import { unlessUpgrading } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { acceptedName, acceptNameAction } from '../../common/shops.ts'
 import { mixedScripts } from '../../common/unicode.ts'
@@ -13,16 +12,14 @@ import { readAccount } from './accounts.ts'
 import { withAuditLog } from './audit-log.ts'
 import { checked, type OfficeCall, pageOf } from './office.ts'
 
-/** Replicas that are too old for this refuse it at once, with `awaitsUpgrade`. */
 export async function readLookAlikes(
   { office, withDeadline }: OfficeCall,
   { cursor, limit }: { readonly cursor: string; readonly limit: number },
 ): Promise<LookAlikes__Output & { readonly marketplaceName: string }> {
-  const options = () => ({ deadline: unlessUpgrading(withDeadline().deadline) })
-  const { name } = await office.customers.getSettings({ context: {} }, options())
+  const { name } = await office.customers.getSettings({ context: {} }, withDeadline())
   const marketplaceName = name || office.config.shopName
   const request = { context: {}, marketplaceName, cursor, limit }
-  return { ...(await office.customers.listLookAlikes(request, options())), marketplaceName }
+  return { ...(await office.customers.listLookAlikes(request, withDeadline())), marketplaceName }
 }
 
 /** The newest sellers first. */

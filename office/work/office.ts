@@ -133,12 +133,6 @@ export function unlessNotFound(error: unknown): undefined {
   throw error
 }
 
-/** For a query: undefined instead of the refusal of a group that is too old for it. */
-export function unlessNotUpgraded(error: unknown): undefined {
-  if (error instanceof AppError && error.details.awaitsUpgrade === true) return undefined
-  throw error
-}
-
 /** Collects the parts of a view that can do without some of them. */
 export class Parts {
   /** A sentence for each part that could not be had. */

@@ -1,5 +1,4 @@
 /** The first page: what waits for a decision, and the sales per day. */
-import { unlessUpgrading } from '../../common/deadline.ts'
 import type { SalesOfPeriod__Output } from '../../db-customers/api.ts'
 import type { OverviewBody } from '../api/marketplace-bodies.ts'
 import * as requests from '../api/requests.ts'
@@ -7,7 +6,7 @@ import { lastDays } from './days.ts'
 import { readLookAlikes } from './look-alikes.ts'
 import { isStuck, readDueMails } from './mails.ts'
 import { waitingMoney } from './money/waiting.ts'
-import { checked, type OfficeCall, Parts, unlessNotUpgraded } from './office.ts'
+import { checked, type OfficeCall, Parts } from './office.ts'
 
 export async function overview(
   call: OfficeCall,
@@ -23,15 +22,10 @@ export async function overview(
     readDueMails(call, parts),
     parts.read('Paused partners', (part) => office.home(part.withDeadline().deadline)),
     waitingMoney(call, parts),
-    parts.read('Orders that wait', (part) => {
-      const deadline = unlessUpgrading(part.withDeadline().deadline)
-      return office.products
-        .countWaitingOrders({ context: {} }, { deadline })
-        .catch(unlessNotUpgraded)
-    }),
-    parts.read('Look-alike names', (part) =>
-      readLookAlikes(part, { cursor: '', limit: 1 }).catch(unlessNotUpgraded),
+    parts.read('Orders that wait', (part) =>
+      office.products.countWaitingOrders({ context: {} }, part.withDeadline()),
     ),
+    parts.read('Look-alike names', (part) => readLookAlikes(part, { cursor: '', limit: 1 })),
   ])
   const { currency } = office.config
   const salesOf = (some: readonly SalesOfPeriod__Output[]): OverviewBody['total'] => {

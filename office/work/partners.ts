@@ -30,7 +30,7 @@ async function once<Result>(
 ): Promise<Result> {
   const home = await call.office.home()
   const entry = { action, subject: oneLine(subject).slice(0, SUBJECT_LENGTH_MAX) }
-  return await withAuditLog(call, { ...entry, worksBeforeUpgrade: true }, async ({ isDone }) =>
+  return await withAuditLog(call, entry, async ({ isDone }) =>
     isDone ? whenDone(home) : work(home),
   )
 }

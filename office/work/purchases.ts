@@ -148,7 +148,6 @@ export async function decideReview(
     subject: `purchase ${purchaseId}`,
     note,
     account: buyerOf(await readPurchase(call, purchaseId)),
-    worksBeforeUpgrade: true,
   }
   const decided = await withAuditLog(call, entry, ({ context }) => {
     const decision = { context: context('decide'), purchaseId, approve, note }

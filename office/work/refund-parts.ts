@@ -9,7 +9,7 @@ import { findRefund, refundAtOrder } from '../../roles/server/refunds.ts'
 import { given, refundBody } from '../../roles/server/wire.ts'
 import type * as requests from '../api/requests.ts'
 import { type Begun, finishing } from './audit-log.ts'
-import { type OfficeCall, unlessNotUpgraded } from './office.ts'
+import type { OfficeCall } from './office.ts'
 
 export type Wanted = z.output<typeof requests.refund>
 
@@ -55,17 +55,14 @@ function partOf({ lines, postageOf }: Named, orders: readonly Order__Output[], i
 export async function refundInParts(refunding: Refunding): Promise<RefundBody> {
   const { call, purchase, wanted, refundId } = refunding
   const request = { context: {}, purchaseId: purchase.id, limit: PAGE_LIMIT_MAX }
-  const { orders: all = [] } =
-    (await call.office.products
-      .listManagedOrders(request, call.withDeadline())
-      .catch(unlessNotUpgraded)) ?? {}
+  const { orders: all } = await call.office.products.listManagedOrders(request, call.withDeadline())
   const named = namedIn(refunding)
   const orders = all
     .toReversed()
     .filter((order) => !order.isUntracked && !isEmpty(partOf(named, [order])))
+  if (orders.length === 0) return await refundWithoutOrder(refunding, wanted)
   const isOnePart = orders.length === 1 && isEmpty(partOf(named, orders, false))
   if (orders.length > 1) await refuseIfLacking(refunding, orders.slice(1))
-  const decided: Order__Output[] = []
   let hasBegun = false
   const afterwards = <Result>(step: () => Promise<Result>): Promise<Result> =>
     hasBegun ? finishing('A part is refunded. Look at the purchase for the rest.', step) : step()
@@ -73,11 +70,9 @@ export async function refundInParts(refunding: Refunding): Promise<RefundBody> {
   for (const [place, order] of orders.entries()) {
     const id = isOnePart ? refundId : `${refundId}-${place + 1}`
     const outcome = await afterwards(() => refundPart({ ...refunding, refundId: id }, order))
-    if (outcome !== 'not upgraded') decided.push(order)
     hasBegun ||= outcome === 'opened'
   }
-  if (decided.length === 0) return await refundWithoutOrder(refunding, wanted)
-  const rest = unrefundedIn(partOf(named, decided, false), purchase)
+  const rest = unrefundedIn(partOf(named, orders, false), purchase)
   if (!isEmpty(rest)) {
     await afterwards(() => refundWithoutOrder({ ...refunding, refundId: `${refundId}-0` }, rest))
   } else if (!hasBegun) {
@@ -121,7 +116,7 @@ function unrefundedIn({ lines, postageOf }: Named, { postage }: Purchase): Named
 async function refundPart(
   refunding: Refunding,
   order: Order__Output,
-): Promise<'opened' | 'nothing left' | 'not upgraded'> {
+): Promise<'opened' | 'nothing left'> {
   const { call, wanted, refundId, context } = refunding
   const { deadline } = call.withDeadline()
   if (await findRefund(call.office.customers, refundId, deadline)) return 'opened'
@@ -144,7 +139,7 @@ async function refundPart(
   return typeof outcome === 'string' ? outcome : 'opened'
 }
 
-/** For sales without an order, and for all until their group is upgraded. */
+/** For sales without an order. */
 async function refundWithoutOrder(
   { call, purchase, wanted, refundId, context }: Refunding,
   { lines = [], postageOf }: Pick<Wanted, 'lines' | 'postageOf'>,

@@ -33,7 +33,6 @@ export async function refund(
     subject: `purchase ${purchaseId}`,
     note: noteOf(wanted),
     account: buyerOf(purchase),
-    worksBeforeUpgrade: true,
   }
   return await withAuditLog(call, entry, async ({ context }) => {
     if (known && !known.decision) return refundBody(known)

@@ -81,7 +81,6 @@ export async function changeSettings(
     const changeOthers = () =>
       customers.changeSettings({ ...fields, context: context('change') }, call.withDeadline())
     if (sellersNeedSetup === undefined) return await changeOthers()
-    // First, because a group that is not upgraded yet refuses it, and then nothing has changed.
     const requiring = { context: context('setup'), isRequired: sellersNeedSetup }
     await customers.requireSetup(requiring, call.withDeadline())
     const settings = await finishing('Only the setting about setup is saved.', changeOthers)

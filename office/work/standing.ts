@@ -129,7 +129,7 @@ export async function deleteAccount(
   })
 }
 
-/** Unlike `setTier`, it also works with the groups of 0.2.0. */
+/** Unlike `setTier`, it does not read the account afterwards. */
 export async function changeTier(
   call: OfficeCall,
   buyerId: number,
@@ -138,7 +138,7 @@ export async function changeTier(
   const { tier } = checked(requests.tier, request)
   const account = checked(requests.accountKey, { role: 'buyer', id: buyerId })
   const entry = { action: 'set tier', subject: subjectOf(account), note: tier, account }
-  return await withAuditLog(call, { ...entry, worksBeforeUpgrade: true }, ({ context }) => {
+  return await withAuditLog(call, entry, ({ context }) => {
     const change = { context: context('tier'), accountId: account.id, tier }
     return call.office.customers.setTier(change, call.withDeadline())
   })

@@ -83,7 +83,7 @@ it('names runs, partners and mails, but no recipient [Z7]', async () => {
   ])
 })
 
-it('names the shops that look like another, and goes on while replicas are too old [X10, Z7]', async () => {
+it('names the shops that look like another, and goes on if they cannot be read [X10, Z7]', async () => {
   const { customers, read, texts } = officeWith({ late: [{ id: 8 }] })
   const shop = (sellerId: number, name: string) => ({ sellerId, name, nameNumber: 2 })
   const lookAlikes = [
@@ -96,8 +96,7 @@ it('names the shops that look like another, and goes on while replicas are too o
     'name: Mi11 (seller 3) looks like Mill (seller 4)',
     'late: Order 8',
   ])
-  const tooOld = new AppError('UNAVAILABLE', { details: { awaitsUpgrade: true } })
-  customers.listLookAlikes.mockRejectedValue(tooOld)
+  customers.listLookAlikes.mockRejectedValue(new AppError('UNAVAILABLE'))
   expect(await read()).toMatchObject({ things: [{ kind: 'late' }] })
   expect((await read()).unread).toContain('name')
 })

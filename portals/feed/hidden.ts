@@ -10,7 +10,7 @@ const KEYS_MAX = 100_000
 /** They are stored with a cursor. Items change soon after they are hidden, as their orders end. */
 const KEYS_STORED_MAX = 50
 
-/** It names its cursor, because a portal of an older release goes on without updating it. */
+/** It names its cursor, because portals before 0.4.0 have stored later cursors without it. */
 export const hiddenAt = z.object({ cursor: z.string(), keys: z.array(z.string()) })
 export type HiddenAt = z.infer<typeof hiddenAt>
 

@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest'
-import { AppError } from '../../common/errors.ts'
 import { shopConfig } from '../config.ts'
 import { fakeGroups, goneGroups } from '../testing/fake-groups.ts'
 import { roleOptions, serveInTest, testConfig } from '../testing/role.ts'
@@ -22,18 +21,6 @@ it('while the customers group is down, the name is the default, and categories a
   expect((await http.get('/v1/categories')).status).toBe(503)
   // It may well have the page.
   expect((await http.get('/v1/marketplace/pages/terms')).data.code).toBe('UNAVAILABLE')
-})
-
-it('a group that awaits its upgrade has no pages, and the categories of CATEGORY_NAMES', async () => {
-  const tooOld = new AppError('UNAVAILABLE', { details: { awaitsUpgrade: true } })
-  const refuse = () => Promise.reject(tooOld)
-  const { http } = await server(fakeGroups({ getLegalPage: refuse, getSettings: refuse }))
-  const { status, data } = await http.get('/v1/marketplace/pages/terms')
-  expect([status, data.code]).toEqual([404, 'PAGE_NOT_FOUND'])
-  expect((await http.get('/v1/categories')).data.items).toEqual([
-    { id: 0, name: 'Other' },
-    { id: 1, name: 'Tea' },
-  ])
 })
 
 it('what cannot be the name of a page is refused', async () => {

@@ -56,7 +56,7 @@ export function groupsReadiness(
     await readProducts(group, TIMEOUT_MS, local)
     if (contradictions.get(number) === '') return
     const { madeWith } = JSON.parse((await group.getStatus({}, options)).json)
-    const message = contradiction(madeWith ?? {}, { currency, number })
+    const message = contradiction(madeWith, { currency, number })
     contradictions.set(number, message)
     if (message !== '') throw new AppError('INVALID_ARGUMENT', { message })
   }
@@ -79,16 +79,15 @@ export function groupsReadiness(
   return { readiness, canBrowse }
 }
 
-/** Replicas of an older version do not tell their currency. */
 function contradiction(
-  made: { readonly currency?: string; readonly productGroup?: number },
+  made: { readonly currency: string; readonly productGroup?: number },
   { currency, number }: { readonly currency: string; readonly number: number },
 ): string {
   const { productGroup = 1 } = made
   if (productGroup !== number) {
     return `${productDbsVariable(number)} lists the replicas of group ${productGroup}`
   }
-  if ((made.currency ?? currency) === currency) return ''
+  if (made.currency === currency) return ''
   return `The prices are in ${made.currency}, and CURRENCY is ${currency} here`
 }
 

@@ -2,7 +2,7 @@
  * The refund of a sale or a purchase is decided at its order, and then opened in the customers
  * group. If its server dies in between, a buyer server finds it at the order and opens it.
  */
-import { type Deadline, unlessUpgrading } from '../../common/deadline.ts'
+import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import type { Money } from '../../common/money.ts'
 import type {
@@ -58,22 +58,13 @@ export type OrderRefund = Omit<RefundSalesRequest, 'context'> & {
   readonly contextFor: (step: 'decide' | 'open') => WriteContext
 }
 
-/** `not upgraded`: only the customers group can decide it yet. */
 export async function refundAtOrder(
   { customers, products }: Pick<Groups, 'customers' | 'products'>,
   { contextFor, ...wanted }: OrderRefund,
   deadline: Deadline,
-): Promise<RefundReply__Output | 'nothing left' | 'not upgraded'> {
-  const decided = await products
-    .refundSales(
-      { ...wanted, context: contextFor('decide') },
-      { deadline: unlessUpgrading(deadline) },
-    )
-    .catch((error: unknown) => {
-      if (!(error instanceof AppError && error.details.awaitsUpgrade === true)) throw error
-      if (wanted.from) throw error
-    })
-  if (decided === undefined) return 'not upgraded'
+): Promise<RefundReply__Output | 'nothing left'> {
+  const request = { ...wanted, context: contextFor('decide') }
+  const decided = await products.refundSales(request, { deadline })
   if (decided.refund === null) return 'nothing left'
   try {
     const due = { ...decided.refund, context: contextFor('open') }

@@ -68,7 +68,6 @@ it('a group that fails leaves the last ones, and is asked again after a pause', 
   const { clock, getSettings, current, areKnown } = cache()
   getSettings.mockRejectedValue(new AppError('UNAVAILABLE'))
   expect(await current()).toEqual(defaults)
-  expect(getSettings.mock.calls[0]?.[1].deadline.waitsForUpgrade).toBe(false)
   getSettings.mockResolvedValueOnce({ ...unset, name: 'Souk' })
   expect([await current(), areKnown()]).toEqual([defaults, false])
   for (const nowMs of [2_000, 4_000]) {

@@ -3,7 +3,7 @@
  * asks, and kept for a moment. So a change needs no restart, and an idle server causes no traffic.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type Deadline, unlessOutage, unlessUpgrading } from '../../common/deadline.ts'
+import { type Deadline, unlessOutage } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { DEFAULT_CATEGORY } from '../../common/listings.ts'
 import { DEFAULT_HEADLINE, type FrontPage } from '../../common/office/settings.ts'
@@ -63,14 +63,8 @@ export function createSettings(
   /** All who ask meanwhile share it. */
   let reading: { readonly sinceMs: number; readonly ended: Promise<void> } | undefined
 
-  async function read(given: Deadline): Promise<CurrentSettings> {
-    const deadline = unlessUpgrading(given)
-    try {
-      return withDefaults(await customers.getSettings({ context: {} }, { deadline }), config)
-    } catch (error) {
-      if (error instanceof AppError && error.details.awaitsUpgrade === true) return known
-      throw error
-    }
+  async function read(deadline: Deadline): Promise<CurrentSettings> {
+    return withDefaults(await customers.getSettings({ context: {} }, { deadline }), config)
   }
   async function update(): Promise<void> {
     const deadline = { atUnixMs: Date.now() + SETTINGS_READ_MS, older: new AcceptedAge() }

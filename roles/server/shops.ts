@@ -1,6 +1,5 @@
 /** Reads shops for all who show them: the servers, the mails and the office. */
-import { type Deadline, unlessUpgrading } from '../../common/deadline.ts'
-import { AppError } from '../../common/errors.ts'
+import type { Deadline } from '../../common/deadline.ts'
 import type { Account__Output, Shop__Output } from '../../db-customers/api.ts'
 import type { ShopBody, WholeShopBody } from '../api/shops.ts'
 import { GROUP_TIME_STEP_MS } from './claim.ts'
@@ -17,33 +16,14 @@ export function shopBody({ sellerId, name, logoHash, page }: Shop__Output): Shop
   return { sellerId, name, ...given(fields) }
 }
 
-/** A shop as it is while the customers group is too old to have more than a name. */
-export const bareShop = ({ id, name }: Pick<Account__Output, 'id' | 'name'>): ShopBody => ({
-  sellerId: id,
-  name,
-})
-
-/** Undefined if no replica knows the call yet. */
-export async function unlessTooOld<Reply>(
-  deadline: Deadline,
-  ask: (options: { readonly deadline: Deadline }) => Promise<Reply>,
-): Promise<Reply | undefined> {
-  try {
-    return await ask({ deadline: unlessUpgrading(deadline) })
-  } catch (error) {
-    if (error instanceof AppError && error.details.awaitsUpgrade === true) return undefined
-    throw error
-  }
-}
-
-/** In any standing, and with its former names. Undefined: see `bareShop`. */
+/** In any standing, and with its former names. Undefined: there is no such seller. */
 export async function readWholeShop(
   customers: ShopSource,
   sellerId: number,
   deadline: Deadline,
 ): Promise<Shop__Output | undefined> {
   const request = { context: {}, sellerIds: [sellerId], whole: true }
-  return (await unlessTooOld(deadline, (options) => customers.getShops(request, options)))?.shops[0]
+  return (await customers.getShops(request, { deadline })).shops[0]
 }
 
 export async function readWholeShopBody(
@@ -52,7 +32,7 @@ export async function readWholeShopBody(
   deadline: Deadline,
 ): Promise<WholeShopBody> {
   const shop = await readWholeShop(customers, seller.id, deadline)
-  if (shop === undefined) return { ...bareShop(seller), formerNames: [] }
+  if (shop === undefined) return { sellerId: seller.id, name: seller.name, formerNames: [] }
   const formerNames = shop.formerNames.map(({ name, untilMs }) => ({
     name,
     until: timeOf(untilMs),

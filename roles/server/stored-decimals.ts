@@ -31,7 +31,7 @@ async function askUntilAnswered(options: Options): Promise<Partial<CurrencyConfi
       const deadline = { atUnixMs: Date.now() + TIMEOUT_MS }
       const calls = clients.map((client) => client.getStatus({}, { deadline }))
       const reply = await Promise.any(calls).catch(() => undefined)
-      if (reply !== undefined) return JSON.parse(reply.json).madeWith ?? {}
+      if (reply !== undefined) return JSON.parse(reply.json).madeWith
       if (attempts === 3) options.logger.warn('waiting for a products replica to tell the decimals')
       await sleep(PAUSE_MS)
     }

@@ -71,9 +71,7 @@ export function listedSessionBody(session: ListedSession__Output): ListedSession
 /** As anybody may see it. */
 export function itemBody(item: Item__Output): ItemBody {
   const { soldBy, listing, variants } = item
-  // Replicas of version 9 send only the first one.
-  const hashes = item.pictures.length === 0 && item.picture ? [item.picture] : item.pictures
-  const pictures = hashes.map((hash) => picturePath(soldBy ? `${soldBy}/${hash}` : hash))
+  const pictures = item.pictures.map((hash) => picturePath(soldBy ? `${soldBy}/${hash}` : hash))
   const isVariant = listing !== null && (listing.options.length > 0 || variants.length > 0)
   return {
     id: item.id,

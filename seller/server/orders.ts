@@ -18,7 +18,6 @@ import { pageBody } from '../../roles/server/wire.ts'
 import { beginWrite, sessionOf } from '../../roles/server/writes.ts'
 import * as operations from '../api/operations/orders.ts'
 import { findByName } from './find-by-name.ts'
-import { answerReturn } from './returns.ts'
 import type { SellerOptions } from './options.ts'
 
 type Call = {
@@ -87,9 +86,16 @@ export function addSellerOrders(api: Api, options: SellerOptions): void {
   )
 
   api.operation(operations.decideReturn(currency), (call) => {
-    const { amount, ...fields } = call.body
-    const decision = { ...fields, number: call.params.number, amount: amount?.amount ?? 0 }
-    return change(call, (write, by) => answerReturn(products, { ...write, ...decision }, by))
+    const { state: stage, answer: words, amount, withPostage = false, ...fields } = call.body
+    const answer = {
+      ...fields,
+      stage,
+      words,
+      withPostage,
+      number: call.params.number,
+      amount: amount?.amount ?? 0,
+    }
+    return change(call, (write, by) => products.answerReturn({ ...write, ...answer }, by))
   })
 
   api.operation(operations.refundOrder(currency), (call) => {

@@ -1,6 +1,5 @@
 /** The refund of a sale to one of our buyers. Its order decides it, if it has one. */
-import { type Deadline, unlessUpgrading } from '../../common/deadline.ts'
-import { AppError } from '../../common/errors.ts'
+import type { Deadline } from '../../common/deadline.ts'
 import type { RefundReply__Output } from '../../db-customers/api.ts'
 import type { Groups, WriteContext } from '../../roles/server/groups.ts'
 import { findRefund, refundAtOrder } from '../../roles/server/refunds.ts'
@@ -24,13 +23,7 @@ export async function refundSale(
   const request = { context: {}, sellerId: wanted.sellerId, purchaseId, limit: 1 }
   const [order] = known
     ? []
-    : await groups.products
-        .searchSellerOrders(request, { deadline: unlessUpgrading(deadline) })
-        .then(
-          ({ orders }) => orders,
-          (error) =>
-            error instanceof AppError && error.details.awaitsUpgrade ? [] : Promise.reject(error),
-        )
+    : (await groups.products.searchSellerOrders(request, { deadline })).orders
   const decided =
     order &&
     (await refundAtOrder(groups, { ...wanted, orderId: order.id, from, contextFor }, deadline))

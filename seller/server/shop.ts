@@ -6,7 +6,7 @@ import type { Reply } from '../../platform/http/operation.ts'
 import { clientAddressOf } from '../../platform/http/rate-limit.ts'
 import type { ShopBody } from '../../roles/api/shops.ts'
 import type { WriteContext } from '../../roles/server/groups.ts'
-import { bareShop, readWholeShop, shopBody, unlessTooOld } from '../../roles/server/shops.ts'
+import { readWholeShop, shopBody } from '../../roles/server/shops.ts'
 import { given } from '../../roles/server/wire.ts'
 import { afterWrite, beginWrite, type Call, sessionOf } from '../../roles/server/writes.ts'
 import * as operations from '../api/operations/shop.ts'
@@ -24,7 +24,7 @@ export function addShop(api: Api, options: SellerOptions): void {
   async function ownShop(call: Call): Promise<ShopBody> {
     const { account } = await sessionOf(call, options.sessions)
     const shop = await readWholeShop(customers, account.id, call.deadline)
-    return shop ? shopBody(shop) : bareShop(account)
+    return shop ? shopBody(shop) : { sellerId: account.id, name: account.name }
   }
 
   async function change(call: Call, step: string, write: Write): Promise<Reply<ShopBody>> {
@@ -49,9 +49,9 @@ export function addShop(api: Api, options: SellerOptions): void {
     const { name: marketplaceName } = await options.settings.current()
     const context = { address: clientAddressOf(call.request), accountId: sellerId }
     const request = { context, sellerId, name: call.query.name ?? '', marketplaceName }
-    const found = await unlessTooOld(call.deadline, (by) => customers.checkShopName(request, by))
-    const marketplace = found?.isLikeMarketplace ? marketplaceName : null
-    const shop = found?.other ? { sellerId: found.other.sellerId, name: found.other.name } : null
+    const found = await customers.checkShopName(request, { deadline: call.deadline })
+    const marketplace = found.isLikeMarketplace ? marketplaceName : null
+    const shop = found.other ? { sellerId: found.other.sellerId, name: found.other.name } : null
     return { body: { marketplace, shop } }
   })
   api.operation(operations.setShopLogo, (call) =>

@@ -274,8 +274,11 @@ it('a list that lacks a group does not say that it is empty [V9]', async () => {
       return { items: [], nextCursor: '' } as never
     },
   })
-  const tooOld = new AppError('UNAVAILABLE', { details: { awaitsUpgrade: true } })
-  const customers = { ...groups.customers, findShops: () => Promise.reject(tooOld) }
+  const findShops = async (_request: unknown, { deadline }: { readonly deadline: Deadline }) => {
+    deadline.older?.onMissing()
+    return { shops: [], nextCursor: '' }
+  }
+  const customers = { ...groups.customers, findShops }
   const open = await siteWith({ ...groups, customers })
   for (const path of ['/', '/search', '/shops', '/shops/7']) {
     const page = await open(path)
@@ -283,13 +286,10 @@ it('a list that lacks a group does not say that it is empty [V9]', async () => {
   }
 })
 
-it.each([
-  ['is gone', {}],
-  ['awaits its upgrade', { awaitsUpgrade: true }],
-])('an item is shown while the customers group %s', async (_, details) => {
+it('an item is shown while the customers group is gone', async () => {
   const refuse = (_request: unknown, { deadline }: { readonly deadline: Deadline }) => {
     deadline.older?.onMissing()
-    return Promise.reject(new AppError('UNAVAILABLE', { details }))
+    return Promise.reject(new AppError('UNAVAILABLE'))
   }
   const getAccount = async () => ({ account: account(), replayed: false })
   const { customers } = fakeGroups({ getShops: refuse, getSettings: refuse, getAccount })

@@ -1,6 +1,4 @@
 /** Fills the cart of a guest of POST /checkout: the items of these names, and their delivery. */
-import { unlessUpgrading } from '../../../common/deadline.ts'
-import { AppError } from '../../../common/errors.ts'
 import { groupBy } from '../../../common/group-by.ts'
 import { UNKNOWN_COUNTRY } from '../../../common/orders/countries.ts'
 import { senderOf } from '../../../common/orders/shipping.ts'
@@ -9,7 +7,7 @@ import type { CartReply__Output } from '../../../db-customers/api.ts'
 import type { Item__Output } from '../../../db-products/api.ts'
 import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
 import { writeContext } from '../../../roles/server/groups.ts'
-import { moneyOf } from '../../../roles/server/wire.ts'
+import { given, moneyOf } from '../../../roles/server/wire.ts'
 import { recordPostage } from '../cart/change.ts'
 import { newAddressId } from '../cart/delivery.ts'
 import { readFacts } from '../cart/parcels.ts'
@@ -69,27 +67,14 @@ function lineOf(item: Item__Output, quantity: number) {
   return { ...termsOf(item), quantity, available: item.quantity }
 }
 
-/** It also gives the cart its delivery, unless a group is too old for that. */
+/** It also gives the cart its delivery. */
 async function chooseLines(wanted: readonly Wanted[], tokenHash: Buffer, call: Call) {
-  const { groups, body, idempotency } = call
-  const deadline = unlessUpgrading(call.deadline)
-  const setDelivery = (step: string, to: object) =>
-    groups.customers.setDelivery(
-      { ...to, context: writeContext(idempotency, step), tokenHash },
-      { deadline },
-    )
-  let delivery: Delivery = null
-  try {
-    const { recipient } = destinationOf(body)
-    const cart = await setDelivery('delivery', { addressId: newAddressId(), recipient })
-    delivery = cart.delivery
-    const quoting = { ...call, deadline }
-    return await Promise.all(wanted.map((one) => bestLine(one, cart.delivery, quoting)))
-  } catch (error) {
-    if (!(error instanceof AppError && error.details.awaitsUpgrade === true)) throw error
-    if (delivery !== null) await setDelivery('no delivery', {})
-    return wanted.map(({ offers, quantity }) => lineOf(offers[0], quantity))
-  }
+  const { groups, body, idempotency, deadline } = call
+  const recipient = given(destinationOf(body).recipient)
+  const context = writeContext(idempotency, 'delivery')
+  const request = { context, tokenHash, addressId: newAddressId(), recipient }
+  const { delivery } = await groups.customers.setDelivery(request, { deadline })
+  return await Promise.all(wanted.map((one) => bestLine(one, delivery, call)))
 }
 
 /** The cheapest offer with its postage, among those of sellers who ship there. */

@@ -1,8 +1,6 @@
 /** What POST /checkout takes and answers, with groups whose answers are prepared. */
 import { describe, expect, it } from 'vitest'
-import type { Deadline } from '../../../common/deadline.ts'
 import { AppError } from '../../../common/errors.ts'
-import type { Customers } from '../../../roles/server/groups.ts'
 import { account, fakeGroups, goneGroups, item } from '../../../roles/testing/fake-groups.ts'
 import type { Checkout } from '../../purchase/checkout.ts'
 import type { Purchase } from '../../purchase/ports.ts'
@@ -77,18 +75,10 @@ describe('errors', () => {
 
 const usd = (amount: number) => ({ amount, currency: 'USD' })
 const refusing = (error: AppError) => () => Promise.reject(error)
-/** As the client of a group: a caller that waits for the upgrade has no time left afterwards. */
-async function tooOld(_request: unknown, { deadline }: { deadline: Deadline }): Promise<never> {
-  if (deadline.waitsForUpgrade !== false) throw new AppError('DEADLINE_EXCEEDED')
-  throw new AppError('UNAVAILABLE', { details: { awaitsUpgrade: true } })
-}
 const answering = (reply: object) => async () => reply as never
 
 /** The purchase is never opened, so each order ends as rejected. */
-function groupsWith(
-  setDelivery: Customers['setDelivery'],
-  refusal = new AppError('UNAUTHENTICATED'),
-): Groups {
+function groupsWith(refusal = new AppError('UNAUTHENTICATED')): Groups {
   return fakeGroups(
     {
       getPurchase: refusing(new AppError('PURCHASE_NOT_FOUND')),
@@ -97,39 +87,19 @@ function groupsWith(
       createSession: answering({}),
       getAccount: answering({ account: account() }),
       getAddresses: answering({ addresses: [] }),
-      setDelivery,
+      setDelivery: answering({ delivery: null }),
       addToCart: answering({ delivery: null }),
       openPurchase: refusing(refusal),
     },
-    { search: answering({ items: [item()] }), quoteDelivery: tooOld },
+    { search: answering({ items: [item()] }), quoteDelivery: answering({ quotes: [] }) },
   )
 }
-
-describe('during an upgrade, the cart is filled without a delivery', () => {
-  const delivery = { addressId: 'a1', country: 'EE', pickup: [], postage: [] }
-
-  it.each([
-    ['customers', tooOld, ['EE']],
-    ['products', answering({ delivery }), ['EE', undefined]],
-  ])('of %s', async (_group, setDelivery, countries) => {
-    const groups = groupsWith(setDelivery)
-    await (await door(groups)).post(order)
-    const chosen = groups
-      .requestsOf('setDelivery')
-      .map(({ recipient }) => Object(recipient).country)
-    expect(chosen).toEqual(countries)
-    expect(groups.calls.map(({ method }) => method).slice(-3, -1)).toEqual([
-      'addToCart',
-      'openPurchase',
-    ])
-  })
-})
 
 it.each([
   ['no', 'guest'],
   ['yes', 'premium'],
 ])('with BOOKSTORE_CLIENT_CARD=%s, Premium waits and buys as %s', async (allowed, tier) => {
-  const groups = groupsWith(tooOld)
+  const groups = groupsWith()
   const inLine: string[] = []
   const checkout: Checkout = {
     async run({ open, beforeWaiting }) {
@@ -145,7 +115,7 @@ it.each([
 })
 
 it('the order of a suspended guest is rejected', async () => {
-  const { post } = await door(groupsWith(tooOld, new AppError('ACCOUNT_RESTRICTED')))
+  const { post } = await door(groupsWith(new AppError('ACCOUNT_RESTRICTED')))
   expect(await post(order)).toMatchObject({
     status: 200,
     body: { status: 'Order Rejected', reason: 'We cannot take orders from you.' },

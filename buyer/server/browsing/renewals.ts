@@ -1,5 +1,5 @@
 /** Renews all kept items of a products group with one linearizable read: what has changed since? */
-import { unlessOutage, unlessUpgrading } from '../../../common/deadline.ts'
+import { unlessOutage } from '../../../common/deadline.ts'
 import { AppError } from '../../../common/errors.ts'
 import type { LruMap } from '../../../common/lru-map.ts'
 import type { ChangedSubjects__Output } from '../../../db-products/api.ts'
@@ -65,7 +65,7 @@ export class Renewals {
 
   async #askChanges(group: number, after: Basis['position']): Promise<ChangedSubjects__Output> {
     const { products, clocks } = this.#options
-    const deadline = unlessOutage(unlessUpgrading({ atUnixMs: clocks.nowUnixMs() + TIMEOUT_MS }))
+    const deadline = unlessOutage({ atUnixMs: clocks.nowUnixMs() + TIMEOUT_MS })
     try {
       return await products.listChangedSubjects({ context: {}, group, after }, { deadline })
     } catch (error) {

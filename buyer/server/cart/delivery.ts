@@ -1,6 +1,6 @@
 /** Handles the operations with which buyers choose where a cart goes. */
 import { randomBytes } from 'node:crypto'
-import { type Deadline, unlessUpgrading } from '../../../common/deadline.ts'
+import type { Deadline } from '../../../common/deadline.ts'
 import { AppError } from '../../../common/errors.ts'
 import type { CartReply__Output } from '../../../db-customers/api.ts'
 import type { Api } from '../../../platform/http/api.ts'
@@ -10,21 +10,18 @@ import { changeCart } from './change.ts'
 import { readFacts } from './parcels.ts'
 
 export function addDeliveryOperations(api: Api, options: BuyerOptions): void {
-  const { customers, products } = options.groups
+  const { customers } = options.groups
   api.operation(
     operations.setDelivery,
     ({ request, body: { address, contact, addressId = '', pickup }, deadline }) =>
       changeCart({ request, deadline }, options, async (write) => {
         const request = { context: {}, tokenHash: write.tokenHash }
         const { lines } = await customers.getCart(request, { deadline })
-        // During an upgrade this fails, and the cart can still be bought without a delivery.
-        const hurried = { deadline: unlessUpgrading(deadline) }
-        await products.quoteDelivery({ context: {}, lines }, hurried)
         await requireOffered(pickup, lines, options, deadline)
         const to = address
           ? { addressId: newAddressId(), recipient: { ...address, contact } }
           : { addressId }
-        return { cart: await customers.setDelivery({ ...write, ...to, pickup }, hurried) }
+        return { cart: await customers.setDelivery({ ...write, ...to, pickup }, { deadline }) }
       }),
   )
   api.operation(operations.clearDelivery, ({ request, deadline }) =>

@@ -110,10 +110,6 @@ function addMergeCart(api: Api, options: BuyerOptions): void {
   const { customers } = options.groups
   api.operation(operations.mergeCart, ({ request, deadline }) =>
     changeCart({ request, deadline }, options, async (write) => {
-      const request = { context: {}, tokenHash: write.tokenHash }
-      const now = await customers.getCart(request, { deadline })
-      // An older replica would refuse the call, and count as unavailable for all other calls.
-      if (!now.canMerge) return { cart: now }
       const cart = await customers.mergeCart(write, { deadline })
       return { cart, isDoneIn: ({ saved }) => saved === cart.saved }
     }),

@@ -37,7 +37,7 @@ export function cartBody(
   const lineProblems = (line: CartLine): CartProblem[] => {
     const item = items.get(line.itemId)
     if (item?.isRemoved) {
-      // It has the code of a sold-out item, which older clients know how to deal with.
+      // It has the code of a sold-out item, because clients deal with both alike.
       const message = `${item.name} is no longer for sale.`
       return [{ itemId: line.itemId, code: 'SOLD_OUT', withdrawn: true, message }]
     }
@@ -114,8 +114,7 @@ function problemsOf(line: CartLineBody, isUnreachable: boolean, decimals: number
 }
 
 /**
- * It has the code of a price that rose, because the buyer must accept it in the same way. Older
- * clients would accept a problem that they do not know without asking.
+ * It has the code of a price that rose, because the buyer must accept it in the same way.
  */
 function renamingOf({ itemId, renames }: CartLine, item: Item__Output | undefined): CartProblem[] {
   if (item === undefined || item.isUnreachable || item.renames <= renames) return []

@@ -4,7 +4,6 @@ import { parseItemId } from '../../../common/ids.ts'
 import type { ItemBody } from '../../../roles/api/bodies.ts'
 import type { ShopBody } from '../../../roles/api/shops.ts'
 import type { Groups } from '../../../roles/server/groups.ts'
-import { notFoundIfTooOld } from '../../../roles/server/marketplace.ts'
 import type { FoundItemBody } from '../../api/bodies.ts'
 import { itemNotFound, readItem } from '../catalog.ts'
 import { newArrivals } from '../new-arrivals.ts'
@@ -86,8 +85,7 @@ export function catalogueOf(groups: Groups, reading: Reading) {
 
     legalPage(slug: string): Promise<{ readonly title: string; readonly text: string }> {
       return reading.get(`legal ${slug}`, async (deadline) => {
-        const page = customers.getLegalPage({ context: {}, slug }, { deadline })
-        const { title, text } = await page.catch(notFoundIfTooOld)
+        const { title, text } = await customers.getLegalPage({ context: {}, slug }, { deadline })
         return { body: { title, text } }
       })
     },

@@ -1,6 +1,6 @@
 /** What one request for a page reads from the catalogue's cache, and what it may conclude. */
 import type { Request } from 'express'
-import { type Deadline, unlessOutage, unlessUpgrading } from '../../../common/deadline.ts'
+import { type Deadline, unlessOutage } from '../../../common/deadline.ts'
 import { AppError, errorTable } from '../../../common/errors.ts'
 import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
 import { requestIdOf } from '../../../platform/http/request-id.ts'
@@ -44,7 +44,7 @@ export class Reading {
     this.#cache = cache
     this.context = { address: clientAddressOf(request), accountId: 0 }
     const deadline = { atUnixMs: Date.now() + waitMs, requestId: requestIdOf(request) }
-    this.#deadline = unlessOutage(unlessUpgrading(deadline))
+    this.#deadline = unlessOutage(deadline)
   }
 
   /**

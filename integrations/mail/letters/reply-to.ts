@@ -1,7 +1,6 @@
 /** Decides which shop gets the buyer's answer to a mail. */
 import { isEmail } from '../../../common/office/mail.ts'
 import { HOUSE_SELLER } from '../../../common/ids.ts'
-import { unlessTooOld } from '../../../roles/server/shops.ts'
 import type { Letter } from '../sender/ports.ts'
 import { type Occasion, oneLine } from './content.ts'
 import { orderOf } from './orders.ts'
@@ -21,10 +20,9 @@ export async function replyToFor(occasion: Occasion): Promise<Letter['replyTo']>
   if (sellerId === HOUSE_SELLER || sold.some((one) => one.soldBy || one.sellerId !== sellerId)) {
     return undefined
   }
-  const found = await unlessTooOld(occasion.deadline, (options) =>
-    occasion.groups.customers.getShops({ context: {}, sellerIds: [sellerId] }, options),
-  )
-  const [shop] = found?.shops ?? []
+  const { groups, deadline } = occasion
+  const request = { context: {}, sellerIds: [sellerId] }
+  const [shop] = (await groups.customers.getShops(request, { deadline })).shops
   const address = shop?.page?.email ?? ''
   return shop && isEmail(address) ? { name: oneLine(shop.name), address } : undefined
 }

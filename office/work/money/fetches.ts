@@ -2,13 +2,10 @@
  * Who has fetched the file of a run. Each products group stores that with its part of the run, and
  * orders a fetch against a cancellation (db-products/ledger/fetches.ts).
  *
- * Offices and groups of 0.3.0 know only the audit log, so its entries count, too. Both actions
+ * 0.3.0 has stored its fetches only in the audit log, so those entries count, too. Both actions
  * enter it first, and then read it. So if two operators act at once, the later learns of the
  * earlier.
  */
-import { unlessUpgrading } from '../../../common/deadline.ts'
-import { AppError } from '../../../common/errors.ts'
-import { DAY_MS } from '../../../common/time.ts'
 import type { Action__Output } from '../../../db-customers/api.ts'
 import type { PayoutRun__Output } from '../../../db-products/api.ts'
 import { PAGE_LIMIT_MAX } from '../../../roles/api/fields.ts'
@@ -21,18 +18,14 @@ import type { OfficeCall } from '../office.ts'
 export const fetching = 'fetch file for bank'
 export const cancelling = 'cancel payout'
 
-/** For the entry of a fetch. An office of 0.3.0 reads the number back. */
+/** For the entry of a fetch. */
 export const noteOfFetch = (lastFetch: number | undefined): string =>
   lastFetch === undefined ? '' : `again, after entry ${lastFetch}`
 
 type Wanted = { readonly action: string; readonly subjectStart: string }
 
 /** With those that were begun, and may or may not have been done. */
-async function findEntries(
-  call: OfficeCall,
-  { madeAtMs }: PayoutRun__Output,
-  wanted: Wanted,
-): Promise<Action__Output[]> {
+async function findEntries(call: OfficeCall, wanted: Wanted): Promise<Action__Output[]> {
   const { customers } = call.office
   const found: Action__Output[] = []
   let cursor = ''
@@ -40,12 +33,9 @@ async function findEntries(
     const request = { context: {}, ...wanted, cursor, limit: PAGE_LIMIT_MAX }
     const { actions, nextCursor } = await customers.listActions(request, call.withDeadline())
     found.push(...actions)
-    // A replica of 0.3.0 lists all entries. They have the time of another group than the run.
-    cursor = actions.some(({ atMs }) => atMs < madeAtMs - DAY_MS) ? '' : nextCursor
+    cursor = nextCursor
   } while (cursor !== '')
-  return found.filter(
-    ({ action, subject }) => action === wanted.action && subject.startsWith(wanted.subjectStart),
-  )
+  return found
 }
 
 /**
@@ -57,7 +47,7 @@ export async function readFetches(
   run: PayoutRun__Output,
   own = Number.POSITIVE_INFINITY,
 ): Promise<FetchBody[]> {
-  const entries = await findEntries(call, run, { action: fetching, subjectStart: `run ${run.id}` })
+  const entries = await findEntries(call, { action: fetching, subjectStart: `run ${run.id}` })
   const all = [...run.fetches, ...entries.filter(({ serial, isDone }) => isDone || serial < own)]
   return [...new Map(all.map((one) => [one.serial, one])).values()]
     .filter(({ serial }) => serial !== own)
@@ -71,7 +61,7 @@ export async function readCancelled(
   run: PayoutRun__Output,
 ): Promise<Set<string>> {
   const wanted = { action: cancelling, subjectStart: `payout ${run.id}-` }
-  const entries = await findEntries(call, run, wanted)
+  const entries = await findEntries(call, wanted)
   return new Set(entries.map(({ subject }) => subject.slice('payout '.length)))
 }
 
@@ -83,10 +73,7 @@ export async function storeFetch(
 ): Promise<void> {
   for (const group of call.office.productGroups.slice(0, groups)) {
     const fetch = { context: unkeyedContext(), runId, serial, lastFetch, operator: call.operator }
-    const deadline = unlessUpgrading(call.withDeadline().deadline)
-    await group.noteFetch(fetch, { deadline }).catch((error: unknown) => {
-      if (!(error instanceof AppError && error.details.awaitsUpgrade === true)) throw error
-    })
+    await group.noteFetch(fetch, call.withDeadline())
   }
 }
 

@@ -12,7 +12,7 @@ import { timeOf } from '../../../roles/server/wire.ts'
 import type { PaymentProblemBody, PaymentProblemsBody } from '../../api/money/bodies.ts'
 import * as requests from '../../api/money/requests.ts'
 import { PROBLEM_DAYS } from '../../api/money/words.ts'
-import { checked, type Office, type OfficeCall, unlessNotUpgraded } from '../office.ts'
+import { checked, type Office, type OfficeCall } from '../office.ts'
 import { withAuditLog } from '../audit-log.ts'
 
 /** Below the time after which the office's client gives up an attempt. */
@@ -84,7 +84,7 @@ export async function countProblems(office: Office): Promise<number | null> {
 /** Before money is paid out: the buyer servers ask only now and then. PAYMENT_UNAVAILABLE. */
 export async function noteDisputes(call: OfficeCall): Promise<void> {
   for (const dispute of (await call.office.stripe?.listDisputes(inTime())) ?? []) {
-    await noteDispute(dispute, call.office, call.withDeadline().deadline).catch(unlessNotUpgraded)
+    await noteDispute(dispute, call.office, call.withDeadline().deadline)
   }
 }
 
@@ -155,7 +155,7 @@ async function remedy<Result>(
     const done = await work(stripe, id)
     const bounce = await stripe.findBounce(id, inTime())
     const told = { ...call.withDeadline(), ...(ending && { remedy: ending }) }
-    if (bounce) await noteBounce(bounce, office, told).catch(unlessNotUpgraded)
+    if (bounce) await noteBounce(bounce, office, told)
     return done
   })
   const watched = watchedBy(office, stripe)

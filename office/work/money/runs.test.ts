@@ -7,7 +7,8 @@ import { fetchBankFile, getRun } from './bank-file.ts'
 import { cancelPayout, markRunPaid } from './payouts.ts'
 import { finishRun, makeRun } from './runs.ts'
 
-type Action = { serial: number; requestId: string; atMs: number; isDone: boolean }
+type Entry = { action: string; subject: string }
+type Action = Entry & { serial: number; requestId: string; atMs: number; isDone: boolean }
 type Written = { readonly context: { readonly requestId: string } }
 
 const outage = (): never => {
@@ -18,7 +19,7 @@ function fakeRecord() {
   let actions: Action[] = []
   let last = 0
   return {
-    async beginAction({ context: { requestId }, action }: Written & { action: object }) {
+    async beginAction({ context: { requestId }, action }: Written & { action: Entry }) {
       const known = actions.find((one) => one.requestId === requestId)
       if (known !== undefined) return known
       last += 1
@@ -31,8 +32,18 @@ function fakeRecord() {
         return isDone ? [{ ...one, isDone }] : []
       })
     },
-    async listActions({ cursor, action }: { cursor: string; action?: string }) {
-      const listed = actions.filter(({ serial }) => serial < Number(cursor || Infinity))
+    async listActions({
+      cursor,
+      action,
+      subjectStart = '',
+    }: {
+      cursor: string
+      action?: string
+      subjectStart?: string
+    }) {
+      const listed = actions
+        .filter(({ serial }) => serial < Number(cursor || Infinity))
+        .filter((one) => !action || (one.action === action && one.subject.startsWith(subjectStart)))
       // Without a filter, only an entry's own begin may look, at one place.
       if (!action && !cursor) throw new Error('This reads the whole record')
       return { actions: listed, nextCursor: '' }
@@ -43,7 +54,7 @@ function fakeRecord() {
 }
 
 /** Two groups with two sellers each, who have 1.00 available. A step of a run looks at one. */
-function newMarket({ isUpgraded = true, currency = 'KWD', currencyDecimals = 3 } = {}) {
+function newMarket({ currency = 'KWD', currencyDecimals = 3 } = {}) {
   const config = { currency, currencyDecimals }
   const bank = { holder: 'Ada', number: 'AB12', bankCode: '', setAtMs: 0 }
   const payouts: { id: string; runId: string; sellerId: number }[] = []
@@ -63,7 +74,6 @@ function newMarket({ isUpgraded = true, currency = 'KWD', currencyDecimals = 3 }
   }
   const productGroups = [0, 1].map((group) => ({
     async noteFetch({ serial, lastFetch }: { serial: number; lastFetch: number }) {
-      if (!isUpgraded) throw new AppError('UNAVAILABLE', { details: { awaitsUpgrade: true } })
       await market.beforeNote(group)
       refuseIfFetched(group, lastFetch, serial)
       fetches[group]?.set(serial, { serial, operator: '', atMs: 0 })
@@ -188,19 +198,16 @@ it('the file lacks a payout that is cancelled before its group hears of the fetc
   expect(await fetchBankFile(newCall(), id)).toMatchObject({ payouts: 3 })
 })
 
-it.each([true, false])(
-  'a repeated fetch is refused if somebody else has fetched the file since: upgraded %s [M11]',
-  async (isUpgraded) => {
-    const { newCall } = newMarket({ isUpgraded })
-    const { id } = (await makeRun(newCall())).run
-    const first = newCall()
-    expect(await fetchBankFile(first, id)).toEqual(await fetchBankFile(first, id))
-    const [fetched] = (await getRun(newCall(), id)).fetches
-    await fetchBankFile(newCall(), id, { lastFetch: fetched?.serial })
-    await expect(fetchBankFile(first, id)).rejects.toThrow('was fetched')
-    expect((await getRun(newCall(), id)).fetches).toHaveLength(2)
-  },
-)
+it('a repeated fetch is refused if somebody else has fetched the file since [M11]', async () => {
+  const { newCall } = newMarket()
+  const { id } = (await makeRun(newCall())).run
+  const first = newCall()
+  expect(await fetchBankFile(first, id)).toEqual(await fetchBankFile(first, id))
+  const [fetched] = (await getRun(newCall(), id)).fetches
+  await fetchBankFile(newCall(), id, { lastFetch: fetched?.serial })
+  await expect(fetchBankFile(first, id)).rejects.toThrow('was fetched')
+  expect((await getRun(newCall(), id)).fetches).toHaveLength(2)
+})
 
 describe('a SEPA file', () => {
   const sepa = { holder: 'Riverside', iban: 'DE89 3704 0044 0532 0130 00' }

@@ -1,7 +1,6 @@
 /** The money that has moved for the statements of a consortium. The first products group has it. */
 import { createHash } from 'node:crypto'
 import { assert } from '../../../common/assert.ts'
-import { unlessUpgrading } from '../../../common/deadline.ts'
 import { AppError } from '../../../common/errors.ts'
 import { formatMoney } from '../../../common/money.ts'
 import { partnerCalled, readStatement } from '../../../integrations/consortium/operator.ts'
@@ -9,7 +8,7 @@ import type { PaidStatement, PartnerPayment } from '../../../integrations/consor
 import type { ProductGroup } from '../../../roles/server/groups.ts'
 import { timeOf } from '../../../roles/server/wire.ts'
 import * as requests from '../../api/money/requests.ts'
-import { checked, type OfficeCall, unlessNotUpgraded } from '../office.ts'
+import { checked, type OfficeCall } from '../office.ts'
 import { finishing, withAuditLog } from '../audit-log.ts'
 import { moneyAt } from './sums.ts'
 
@@ -27,11 +26,9 @@ async function readPayments(
   call: OfficeCall,
   { name: partner, month }: StatementKey,
 ): Promise<PartnerPayment[]> {
-  const options = { deadline: unlessUpgrading(call.withDeadline().deadline) }
-  const list = await firstGroup(call)
-    .listPartnerPayments({ context: {}, partner, month }, options)
-    .catch(unlessNotUpgraded)
-  return (list?.payments ?? []).map(({ id, amount, reference, recordedAtMs }) => {
+  const request = { context: {}, partner, month }
+  const { payments } = await firstGroup(call).listPartnerPayments(request, call.withDeadline())
+  return payments.map(({ id, amount, reference, recordedAtMs }) => {
     return { id, amount, reference, recordedAt: timeOf(recordedAtMs) }
   })
 }

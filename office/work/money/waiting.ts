@@ -1,7 +1,7 @@
 /** What the overview says about money. A part that does not answer holds up no other. */
 import { PAGE_LIMIT_MAX } from '../../../roles/api/fields.ts'
 import type { OverviewBody } from '../../api/marketplace-bodies.ts'
-import { type OfficeCall, type Parts, unlessNotUpgraded } from '../office.ts'
+import type { OfficeCall, Parts } from '../office.ts'
 import { countProblems } from './problems.ts'
 import { findRuns, runBody } from './runs.ts'
 import { readSums } from './sums.ts'
@@ -16,7 +16,7 @@ export async function waitingMoney(
   parts: Parts,
 ): Promise<OfPayouts & Pick<Waiting, 'paymentProblems'>> {
   const [payouts, paymentProblems] = await Promise.all([
-    parts.read('Payouts', (part) => waitingPayouts(part).catch(unlessNotUpgraded)),
+    parts.read('Payouts', (part) => waitingPayouts(part)),
     countProblems(call.office),
   ])
   const payable = { amount: 0, currency: call.office.config.currency }

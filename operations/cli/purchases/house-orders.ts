@@ -18,7 +18,6 @@ import { orderIn, readOrderBodies } from '../../../roles/server/order-bodies.ts'
 import { readReceipt } from '../../../roles/server/receipts.ts'
 import type { Shipper } from '../../../seller/cli/orders.ts'
 import { withDeadline } from '../../cluster/office/calls.ts'
-import { answerReturn } from '../../../seller/server/returns.ts'
 import type { Connection } from '../connection.ts'
 
 const sellerId = HOUSE_SELLER
@@ -106,20 +105,20 @@ function shipperAt({ customers, products, call }: Connection): Shipper {
     },
     async decideReturn(
       { orderId, number },
-      { state, restock = false, answer, withPostage, amount },
+      { state, restock = false, answer, withPostage = false, amount },
     ) {
       const fields = {
         number,
-        state,
+        stage: state,
         restock,
         withPostage,
         amount: amount?.amount ?? 0,
-        ...checked(decision, { answer }),
+        words: checked(decision, { answer }).answer,
       }
       return await change(
         state === 'declined' ? 'refuse return' : 'accept return',
         orderId,
-        (write) => answerReturn(products, { ...write, ...fields }, withDeadline()),
+        (write) => products.answerReturn({ ...write, ...fields }, withDeadline()),
       )
     },
     repeatRefunds: (id) =>

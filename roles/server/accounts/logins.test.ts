@@ -39,10 +39,6 @@ it('does the same work whether or not somebody has confirmed the address [A6]', 
   expect([wrong.work, right.work]).toEqual([unknown.work, unknown.work])
 })
 
-it('finds the confirmed address at replicas that list no holders [A17]', async () => {
-  expect((await logIn({ found: true, ...(await candidate(1)) })).id).toBe(1)
-})
-
 it('checks the password of a sign-up whose hash has another salt or cost [A18]', async () => {
   expect((await logIn({ signedUp: await candidate(2) })).id).toBe(2)
   expect((await logIn({ signedUp: await candidate(2, 'another one') })).id).toBeUndefined()

@@ -77,9 +77,8 @@ export async function findLogin(
     ...byEmail,
     // Each step runs whatever the others find, so the time does not tell who has an account.
     async check(password) {
-      const { found, holders } = byEmail.known
-      // Replicas up to 0.4.0 list no holders.
-      const tried = holders.length > 0 ? holders : [found ? byEmail.known : undefined]
+      const { holders } = byEmail.known
+      const tried = holders.length > 0 ? holders : [undefined]
       const fitting: Checked[] = []
       for (const one of tried) {
         const checked = await verify(password, one)

@@ -114,21 +114,6 @@ describe('accounts and sessions', () => {
     ])
   })
 
-  it('stays logged in for a day if the replicas are too old for more', async () => {
-    const groups = fakeGroups({
-      getCredentials: () => credentials(),
-      async createSession({ idleTimeoutSeconds: asked }) {
-        const idleTimeoutSeconds = Number(asked)
-        if (idleTimeoutSeconds > 86_400) throw new AppError('INVALID_ARGUMENT')
-        const session = { needsTouch: false, lastActivityMs: 0, replayed: false }
-        return { ...session, account: account(), idleTimeoutSeconds }
-      },
-    })
-    const { http } = await accountServer(groups)
-    const { status, data } = await http.post('/v1/sessions', { ...request, stayLoggedIn: true })
-    expect([status, data.idleTimeoutSeconds]).toEqual([201, 86_400])
-  })
-
   it('checks the limit for new accounts before hashing, and answers a repeat all the same', async () => {
     const noRoom = { attemptsLeft: 0, retryAfterMs: 4_200 }
     const createAccount = async () => ({ account: account(), replayed: true })

@@ -37,8 +37,7 @@ export type AccountView = {
   readonly schema: z.ZodType<AccountBody>
 }
 
-const DAY_SECONDS = 86_400
-const STAY_SECONDS = 30 * DAY_SECONDS
+const STAY_SECONDS = 30 * 86_400
 
 /** Other operations that need the password must use the check that it returns. */
 export function addAccountOperations(
@@ -72,7 +71,9 @@ export function addAccountOperations(
       if (checked === undefined) throw new AppError('BAD_CREDENTIALS')
       const begin = (idleSeconds: number): Promise<SessionBody> =>
         beginSession(request, { ...checked, idleSeconds }, deadline, options, view)
-      const begun = wanted.stayLoggedIn ? stay(begin) : begin(options.config.sessionIdleSeconds)
+      const begun = wanted.stayLoggedIn
+        ? begin(STAY_SECONDS)
+        : begin(options.config.sessionIdleSeconds)
       return { status: 201, body: await begun }
     },
   )
@@ -140,16 +141,6 @@ async function createAccount(
     // Others may have created accounts in the meantime, so the group decides.
     show(error instanceof AppError && error.code === 'RATE_LIMITED' ? limitIn(error) : known)
     throw error
-  }
-}
-
-/** Replicas up to 0.2.0 refuse more than a day. */
-async function stay(begin: (idleSeconds: number) => Promise<SessionBody>): Promise<SessionBody> {
-  try {
-    return await begin(STAY_SECONDS)
-  } catch (error) {
-    if (!(error instanceof AppError && error.code === 'INVALID_ARGUMENT')) throw error
-    return await begin(DAY_SECONDS)
   }
 }
 

@@ -2,7 +2,6 @@
  * Signs a buyer up with an e-mail address. Whoever gives the password of an account with that address
  * gets that account. Everybody else gets a new one, so the answer does not tell who has an account.
  */
-import { unlessUpgrading } from '../../../common/deadline.ts'
 import { AppError } from '../../../common/errors.ts'
 import { generatedUsername, UNNAMED_BUYER } from '../../../common/office/mail.ts'
 import { type AccountReply__Output, keyOfEmail, keyOfSignUp } from '../../../db-customers/api.ts'
@@ -51,7 +50,7 @@ export async function signUp(
     }
     try {
       const reply = await writeOnce(idempotency, 'create', (context) =>
-        customers.signUp({ ...wanted, context }, { deadline: unlessUpgrading(deadline) }),
+        customers.signUp({ ...wanted, context }, { deadline }),
       )
       show(reply.replayed ? known : afterAttempt(known))
       return reply

@@ -12,12 +12,11 @@ const create = { width: 900, height: 600, channels: 3, background: 'teal' } as c
 const bytes = await sharp({ create }).jpeg().toBuffer()
 
 async function serve() {
-  const store = { isDown: false, isBucketDown: false, isOlder: false, hasIt: true }
+  const store = { isDown: false, isBucketDown: false, hasIt: true }
   const getPicture = async ({ withoutBytes }: { withoutBytes: boolean }) => {
     if (store.isDown) throw new AppError('UNAVAILABLE')
     if (!store.hasIt) return { picture: null }
-    if (withoutBytes && !store.isOlder)
-      return { picture: { type: 'image/jpeg', bytes: Buffer.alloc(0) } }
+    if (withoutBytes) return { picture: { type: 'image/jpeg', bytes: Buffer.alloc(0) } }
     if (store.isBucketDown) throw storeTimeout('It hangs')
     return { picture: { type: 'image/jpeg', bytes } }
   }
@@ -43,23 +42,20 @@ it('serves thumbnails for ever, the picture as it is, and a failure for nobody t
   expect(await get('')).toEqual({ status: 200, type: 'image/jpeg', cache, body: bytes })
 })
 
-it.each([false, true])(
-  'serves a cached thumbnail without the bucket, until no item has it (older replicas: %s)',
-  async (isOlder) => {
-    vi.useFakeTimers({ toFake: ['performance'] })
-    onTestFinished(() => void vi.useRealTimers())
-    const { store, get } = await serve()
-    await expect.poll(() => get('?w400')).toMatchObject({ type: 'image/webp' })
-    const thumbnail = await get('?w400')
-    Object.assign(store, { isBucketDown: true, isOlder })
-    vi.advanceTimersByTime(60_000)
-    expect(await get('?w400')).toEqual(thumbnail)
-    expect((await get('?w200')).status).toBe(503)
-    store.hasIt = false
-    vi.advanceTimersByTime(60_000)
-    expect((await get('?w400')).status).toBe(404)
-  },
-)
+it('serves a cached thumbnail without the bucket, until no item has it', async () => {
+  vi.useFakeTimers({ toFake: ['performance'] })
+  onTestFinished(() => void vi.useRealTimers())
+  const { store, get } = await serve()
+  await expect.poll(() => get('?w400')).toMatchObject({ type: 'image/webp' })
+  const thumbnail = await get('?w400')
+  store.isBucketDown = true
+  vi.advanceTimersByTime(60_000)
+  expect(await get('?w400')).toEqual(thumbnail)
+  expect((await get('?w200')).status).toBe(503)
+  store.hasIt = false
+  vi.advanceTimersByTime(60_000)
+  expect((await get('?w400')).status).toBe(404)
+})
 
 it.each(['?w300', '?w0400', '?w', '?w200&w400'])('names the sizes for %s', async (query) => {
   const { status, body } = await (await serve()).get(query)
@@ -67,7 +63,7 @@ it.each(['?w300', '?w0400', '?w', '?w200&w400'])('names the sizes for %s', async
   expect(body.toString()).toContain('Use one of ?w200, ?w400, ?w800')
 })
 
-it('a route that knows no thumbnails, as on an older server, accepts their URLs', async () => {
+it('a route that knows no thumbnails accepts their URLs', async () => {
   const server = await serveApp(
     (app) =>
       void app.get(

@@ -45,16 +45,15 @@ export function servePictures(app: Express, products: Pick<Products, 'getPicture
         if (picture !== null) return picture
         throw new AppError('ROUTE_NOT_FOUND', { message: 'No item has this picture' })
       }
-      const confirm = () => find(true).catch(unlessOfBucket)
-      await sendPicture(request, response, () => find(false), confirm)
+      await sendPicture(
+        request,
+        response,
+        () => find(false),
+        () => find(true),
+      )
       return {}
     }),
   )
-}
-
-/** An older replica calls the bucket anyway, but only after it has found that an item has it. */
-function unlessOfBucket(error: unknown): void {
-  if (!(error instanceof AppError && error.details.pictureStore === true)) throw error
 }
 
 /** One for each server, so that its own pictures and those of partners share the bounds. */

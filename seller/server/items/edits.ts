@@ -28,7 +28,7 @@ function addFieldsAndUnits(api: Api, options: SellerOptions): void {
   api.operation(operations.editItem(config), async ({ request, params, body, deadline }) => {
     const { itemId, ...editor } = await editOf({ request, params, deadline }, options)
     const { price, ...others } = body
-    // This one also works while the group is of data version 9.
+    // 0.1.0 could change only the price, and may have stored a result for this request.
     if (price !== undefined && Object.keys(others).length === 0) {
       const change = (context: WriteContext) =>
         products.changePrice({ ...editor, context, itemId, price }, { deadline })

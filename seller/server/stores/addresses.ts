@@ -1,6 +1,6 @@
 /**
- * The addresses of the orders that a store has accepted. They have a route of their own: updates
- * must flow without the customers group, and tills of 0.2.0 write all updates into their journal.
+ * The addresses of the orders that a store has accepted. They have a route of their own, because
+ * updates must flow without the customers group.
  */
 import type { Api } from '../../../platform/http/api.ts'
 import { readRecipients, recipientFields } from '../../../roles/server/order-bodies.ts'

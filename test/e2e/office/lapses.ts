@@ -74,19 +74,6 @@ export function lapseRules(market: () => OfficeMarket): void {
     })
   })
 
-  it('a refund keeps its refusal if the cluster is too old to look for lost purchases', async () => {
-    const tooOld = new AppError('UNAVAILABLE', { details: { awaitsUpgrade: true } })
-    const { status } = await run({ beginAction: () => Promise.reject(tooOld) }, (connection) => {
-      const config = { ...connection.cluster.config, paymentUrl: market().offices[0].url }
-      return refundPurchase(
-        { ...connection, cluster: { ...connection.cluster, config } },
-        `p${'0'.repeat(22)}`,
-        {},
-      )
-    })
-    expect(status).toBe(4)
-  })
-
   it('settle is recorded if it changes something [X9]', async () => {
     const { office, first } = market()
     const item = {
