@@ -42,12 +42,12 @@ export type MailRow = RowOf<typeof mails>
 
 export type Addressee = { readonly role: AccountRole; readonly id: number }
 
-/** Older replicas have no such table. */
+/** Log entries from before this version write no mails. */
 const mailsSinceVersion = 13
-/** Older replicas write no notices, and nothing for an address that is not confirmed yet. */
+/** Those from before this one write no notices, and nothing to an unconfirmed address. */
 export const noticesSinceVersion = 17
 
-/** Does nothing until the group is upgraded, so that old and new replicas keep the same rows. */
+/** Does nothing for an old log entry, which must give the rows that it gave the other replicas. */
 export async function writeMail(
   to: Addressee,
   cause: MailCause,

@@ -2,7 +2,7 @@
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { isGroupAt } from './state-tables.ts'
 
-/** Older replicas do all in one command. */
+/** A log entry from before this version does all in one command. */
 export const stepsSinceVersion = 15
 
 export const CHANGED_AT_ONCE = 100
