@@ -54,7 +54,7 @@ export type SoldOrdersSummary = {
 export type Notes = {
   /** For each line: where its units came from, or went back to. Default: all are the till's own. */
   readonly places?: readonly Places[]
-  /** In a void or a return: the units in the store afterwards. */
+  /** Nothing reads it. Tills up to 0.5.0 have noted the stock after a void or a return. */
   readonly counts?: readonly Units[]
   /** In one entry with its sale, so that no crash can part them. */
   readonly file?: FileRun
@@ -69,16 +69,5 @@ export type Booked = Report & { readonly notes?: Notes }
 export type Draft = Omit<Booked, 'number' | 'id' | 'atMs'> & { readonly id?: string | undefined }
 
 export const asSent = ({ notes: _, ...report }: Booked): Report => report
-
-/**
- * A marketplace before data version 12 knows no voids and returns. A count under the same number
- * and id has the same effect on the stock, so later reports need not wait. The till owes the real
- * report until the upgrade, which then only corrects the receipt.
- */
-export function asSentBeforeUpgrade(report: Booked): Report {
-  if (!takesBack(report)) return asSent(report)
-  const { number, id, atMs, position, notes } = report
-  return { number, id, atMs, kind: 'count', lines: notes?.counts ?? [], position }
-}
 
 export const isOnReceipt = (report: Report): boolean => report.kind === 'sale' || takesBack(report)

@@ -42,7 +42,7 @@ type Facts = Pick<TillUpdate, 'name' | 'epoch' | 'position' | 'lastReport' | 'co
   readonly outage: Outage | null
   /** Somebody has told the till to work without the network. */
   readonly isNetworkOff: boolean
-  /** Of the prices. Servers up to 0.2.0 do not tell them. */
+  /** Of the prices. Missing until a server has told them. */
   readonly currencyDecimals?: number
   readonly lastNumber: number
   /** How many answers it has stored. */
@@ -52,7 +52,10 @@ type Facts = Pick<TillUpdate, 'name' | 'epoch' | 'position' | 'lastReport' | 'co
   readonly notices: readonly Notice[]
   /** The latest sales, voids and returns that are taken, oldest first. */
   readonly receipts: readonly Booked[]
-  /** Voids and returns of which the marketplace has only a count so far (booked.ts). */
+  /**
+   * Voids and returns that a till up to 0.5.0 has sent as counts, to a marketplace that knew no
+   * returns. The real reports are still to be sent, and then only correct the receipts.
+   */
   readonly owed: readonly Booked[]
   /** The journal has lost reports after this one, which may have taken receipts back. */
   readonly unsureUpTo: number
@@ -78,7 +81,7 @@ export type Entry =
       readonly type: 'answer'
       readonly answer: TillAnswer
       readonly atMs?: number
-      /** The voids and returns among the taken reports were sent as counts. */
+      /** Only read: the voids and returns among the taken reports were sent as counts. */
       readonly isBeforeUpgrade?: true
     }
   // The marketplace has no reports after this number any more, so they are pending again.
@@ -232,7 +235,7 @@ export class Books {
     const { name, epoch, position, lastReport, countRound, orders, isWhole } = update
     if (epoch !== this.facts.epoch) this.#noteLost(update.shelves)
     this.#noteDoubts(answered, update)
-    // During an upgrade, some replicas tell no codes. The known ones stay.
+    // Some answers in old journals have no codes. The known ones stay.
     const reported = update.shelves.map((shelf) => ({
       ...this.#shelves.get(shelf.itemId),
       ...shelf,

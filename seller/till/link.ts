@@ -2,8 +2,8 @@
  * Carries the reports of a till to the seller servers, and brings back the updates of its store.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type TillRequest, takesBack } from '../../common/stores.ts'
-import { ApiProblem, awaitsUpgrade } from '../../roles/api/api-problem.ts'
+import type { TillRequest } from '../../common/stores.ts'
+import { ApiProblem } from '../../roles/api/api-problem.ts'
 import { type ApiClient, createApiClient } from '../../roles/api/http-client.ts'
 import { typedCalls } from '../../roles/api/typed-calls.ts'
 import type * as operations from '../api/operations/tills.ts'
@@ -13,10 +13,6 @@ import type { Till, RequestKind } from './till.ts'
 
 /** How often a running till asks for an update. */
 const INTERVAL_MS = 2_000
-/** How often it tries whether the marketplace is upgraded, while it waits for that. */
-const UPGRADE_INTERVAL_MS = 30_000
-/** Codes that were edited during an upgrade are in no update, so it asks for all now and then. */
-const ALL_SHELVES_INTERVAL_MS = 3_600_000
 
 type Address = Omit<Connection, 'openedAt'>
 
@@ -41,10 +37,6 @@ async function sendTimed(api: ApiClient, storeId: number, body: TillRequest) {
   throw new ApiProblem(502, { code: 'UNAVAILABLE', detail: 'This is not a server of Agora' })
 }
 
-/** How a server or a group says that it knows no voids and returns. */
-const needsUpgrade = (error: unknown): boolean =>
-  error instanceof ApiProblem && (error.status === 400 || awaitsUpgrade(error))
-
 export class Link {
   /** Why the last exchange has failed. */
   problem: string | undefined
@@ -55,9 +47,7 @@ export class Link {
   #last: Promise<unknown> = Promise.resolve()
   /** The next exchange, while it has not begun. Callers share it. */
   #next: Promise<boolean> | undefined
-  /** By performance.now(), which nobody sets. */
-  #upgradeDueMs = 0
-  #allShelvesDueMs = performance.now() + ALL_SHELVES_INTERVAL_MS
+  #wantsAllShelves = false
 
   constructor(till: Till, addresses?: AddressLink) {
     this.#till = till
@@ -99,7 +89,7 @@ export class Link {
 
   /** The next exchange also fetches all shelves, not only those that have changed. */
   wantAllShelves(): void {
-    this.#allShelvesDueMs = 0
+    this.#wantsAllShelves = true
   }
 
   close(): void {
@@ -127,9 +117,9 @@ export class Link {
       this.#client = { api: clientFor(connection, signal), of: connection }
     }
     const [{ api }, sinceMs] = [this.#client, Date.now()]
-    const ask = (kind?: RequestKind): Promise<boolean> => this.#ask(api, connection.storeId, kind)
+    const ask = (kind?: RequestKind): Promise<void> => this.#ask(api, connection.storeId, kind)
     try {
-      if (!(await ask())) await ask('before the upgrade')
+      await ask()
       if (this.#till.books.pending.length === 0)
         for (const kind of this.#extraKinds()) await ask(kind)
       this.#addresses?.fetch(connection.storeId, () => clientFor(connection, signal), signal)
@@ -143,34 +133,23 @@ export class Link {
     }
   }
 
-  /** Resolves with false if the marketplace is too old for the voids and returns among them. */
-  async #ask(api: ApiClient, storeId: number, kind: RequestKind | undefined): Promise<boolean> {
+  async #ask(api: ApiClient, storeId: number, kind: RequestKind | undefined): Promise<void> {
     const sent = this.#till.ask(kind)
-    try {
-      const { answer, atMs } = await sendTimed(api, storeId, sent.request)
-      this.#closing.signal.throwIfAborted()
-      this.#till.noteDecimals(api.currencyDecimals)
-      this.#till.takeAnswer(sent, answer)
-      if (!Number.isNaN(atMs)) this.#till.noteClock(atMs)
-      return true
-    } catch (error) {
-      if (needsUpgrade(error) && sent.request.reports.some(takesBack)) return false
-      throw error
-    }
+    const { answer, atMs } = await sendTimed(api, storeId, sent.request)
+    this.#closing.signal.throwIfAborted()
+    this.#till.noteDecimals(api.currencyDecimals)
+    this.#till.takeAnswer(sent, answer)
+    if (!Number.isNaN(atMs)) this.#till.noteClock(atMs)
   }
 
   /** What is due besides the usual exchange. */
   *#extraKinds(): Generator<RequestKind> {
     const { facts, floor } = this.#till.books
-    const nowMs = performance.now()
+    if (facts.owed.length > 0) yield 'owed reports'
+    // The shelves in a journal of version 1 have no codes.
     const lacksCodes = [...floor.shelves.values()].some(({ sku }) => sku === undefined)
-    if ((lacksCodes || facts.owed.length > 0) && nowMs >= this.#upgradeDueMs) {
-      this.#upgradeDueMs = nowMs + UPGRADE_INTERVAL_MS
-      if (lacksCodes) this.wantAllShelves()
-      if (facts.owed.length > 0) yield 'owed reports'
-    }
-    if (nowMs < this.#allShelvesDueMs) return
-    this.#allShelvesDueMs = nowMs + ALL_SHELVES_INTERVAL_MS
+    if (!lacksCodes && !this.#wantsAllShelves) return
+    this.#wantsAllShelves = false
     yield 'all shelves'
   }
 

@@ -1,7 +1,6 @@
 /** Decides a void or a return from the books. The products group checks it again. */
 import { AppError } from '../../common/errors.ts'
-import { QUANTITY_MAX } from '../../common/money.ts'
-import { backTo, mustCount, type Places, type Units, unitsOn } from '../../common/stores.ts'
+import { backTo, type Units } from '../../common/stores.ts'
 import type { Booked, Draft } from './booked.ts'
 import type { Books } from './books.ts'
 import { type Receipt, receiptOf } from './view.ts'
@@ -45,22 +44,12 @@ export function returnOf(
     lines: back.map(({ line }) => line),
     receipt: { number, id: sale.id },
     position: books.facts.position,
-    notes: {
-      places: back.map(({ to }) => to),
-      counts: back.flatMap(({ line, to }) => countAfter(line.itemId, to, books)),
-    },
+    notes: { places: back.map(({ to }) => to) },
   }
 }
 
 const isCountOf = (itemId: string, { kind, lines }: Booked): boolean =>
   kind === 'count' && lines.some((line) => line.itemId === itemId)
-
-/** None for a shelf that waits for a real count, which this one must not replace. */
-function countAfter(itemId: string, { own, online }: Places, { floor, facts }: Books): Units[] {
-  const shelf = floor.shelves.get(itemId)
-  if (shelf === undefined || mustCount(shelf, facts.countRound)) return []
-  return [{ itemId, quantity: Math.min(QUANTITY_MAX, unitsOn(shelf) + own + online) }]
-}
 
 function refusalOf(
   { number, lines, isVoid }: Receipt,

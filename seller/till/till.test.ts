@@ -58,7 +58,7 @@ describe('a till', () => {
     expect(textAt(0)).toBe('online')
   })
 
-  it('keeps the decimals of the prices, also when an older server answers', () => {
+  it('keeps the decimals of the prices, also when an answer lacks them', () => {
     const till = stockedTill(folder)
     for (const told of [0, undefined]) till.noteDecimals(told)
     expect(statusOf(reopened().books, 0).currencyDecimals).toBe(0)

@@ -11,13 +11,7 @@ import {
   type TillShelf,
   type Units,
 } from '../../common/stores.ts'
-import {
-  asSent,
-  asSentBeforeUpgrade,
-  type Booked,
-  type Draft,
-  type LearnedOrders,
-} from './booked.ts'
+import { asSent, type Booked, type Draft, type LearnedOrders } from './booked.ts'
 import type { Books, Connection, Entry } from './books.ts'
 import type { FloorOrder } from './floor.ts'
 import { lossesOf, type Notice, noticeAbout, withNotices } from './notices.ts'
@@ -39,11 +33,10 @@ export type OrderAction = 'accept' | 'refuse' | 'hand-over'
 export type SentRequest = {
   readonly request: TillRequest
   readonly answers: number
-  readonly kind?: RequestKind | undefined
 }
 
-/** What a request asks for, if not the usual. booked.ts explains the last two. */
-export type RequestKind = 'all shelves' | 'before the upgrade' | 'owed reports'
+/** What a request asks for, if not the usual. books.ts explains `owed`. */
+export type RequestKind = 'all shelves' | 'owed reports'
 
 const randomId = (): string => randomBytes(8).toString('hex')
 
@@ -154,10 +147,10 @@ export class Till {
         lines += report.lines.length
         return lines <= storeLimits.lines
       })
-      .map(kind === 'before the upgrade' ? asSentBeforeUpgrade : asSent)
+      .map(asSent)
     // With reports, the marketplace needs the true position to tell whether it has lost some.
     const position = kind === 'all shelves' && reports.length === 0 ? 0 : facts.position
-    return { request: { epoch: facts.epoch, position, reports }, answers: facts.answers, kind }
+    return { request: { epoch: facts.epoch, position, reports }, answers: facts.answers }
   }
 
   takeAnswer(sent: SentRequest, answer: TillAnswer): void {
@@ -167,7 +160,7 @@ export class Till {
     if (requestedIn(this.books).length > 0) this.#agreeToCancel()
   }
 
-  #noteAnswer({ answers, kind }: SentRequest, answer: TillAnswer): void {
+  #noteAnswer({ answers }: SentRequest, answer: TillAnswer): void {
     this.#disk.write((books) => {
       const { facts } = books
       // Another process was faster, and its update may be newer.
@@ -184,12 +177,11 @@ export class Till {
           ? [{ type: 'facts', facts: { unsureUpTo: facts.lastNumber } }]
           : []
       const atMs = Math.round(this.#nowMs())
-      const how = kind === 'before the upgrade' && { isBeforeUpgrade: true as const }
       const { orders = facts.orders, epoch = facts.epoch } = answer.news ?? {}
       const isRestored = isOutOfStep || epoch !== facts.epoch
       const lost = noting(lossesOf(books.floor.orders.values(), { orders, isRestored }), books)
       // In this order, because a power cut may leave only the first entries.
-      return [...lost, ...unsure, ...forgotten, ...start, { type: 'answer', answer, atMs, ...how }]
+      return [...lost, ...unsure, ...forgotten, ...start, { type: 'answer', answer, atMs }]
     })
   }
 

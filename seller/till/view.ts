@@ -106,7 +106,7 @@ export type Status = {
   readonly isNetworkOff: boolean
   readonly isKeyRefused: boolean
   readonly salesToReport: number
-  /** Voids and returns. During an upgrade, they may have to wait although the till is online. */
+  /** Voids and returns. */
   readonly returnsToReport: number
   readonly offers: number
   readonly notices: readonly Notice[]

@@ -52,9 +52,6 @@ async function printStatus(context: Context): Promise<void> {
   const { problem } = context.open().link
   if (isNetworkOff) say(`To use the network again: ${context.typed('online')}`)
   else if (problem !== undefined) say(`${problem}.`)
-  if (context.open().till.books.facts.owed.length > 0) {
-    say('The marketplace has the units of your returns. It takes their receipts after its upgrade.')
-  }
   sayTasks(context)
 }
 

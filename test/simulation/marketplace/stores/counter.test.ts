@@ -1,17 +1,9 @@
-/** Voids, returns and codes, between real tills and a products group. */
-import { once } from 'node:events'
-import { createServer } from 'node:http'
-import type { AddressInfo } from 'node:net'
-import { json } from 'node:stream/consumers'
-import { beforeEach, describe, expect, it, onTestFinished } from 'vitest'
-import type { AppError } from '../../../../common/errors.ts'
-import { keptOf, type TillRequest, takesBack } from '../../../../common/stores.ts'
+import { beforeEach, describe, expect, it } from 'vitest'
+import { keptOf, type Report } from '../../../../common/stores.ts'
 import { parse } from '../../../../db-products/calls.fixture.ts'
 import { productsCalls } from '../../../../db-products/calls.ts'
 import { showReceipt } from '../../../../db-products/stores/messages.ts'
-import { reports, shelves, stores } from '../../../../db-products/stores/tables.ts'
-import { publicMessage } from '../../../../platform/http/problem.ts'
-import { Link } from '../../../../seller/till/link.ts'
+import { reports, shelves } from '../../../../db-products/stores/tables.ts'
 import { Till } from '../../../../seller/till/till.ts'
 import { countReason, statusOf } from '../../../../seller/till/view.ts'
 import { idOf, Street } from './street.ts'
@@ -132,70 +124,22 @@ it('a till hears of a new SKU or barcode [T16]', async () => {
   }
 })
 
-describe('during an upgrade', () => {
-  /** A seller server of this version, or with `isOld` one of 0.2.0. */
-  async function serve(state: { isOld: boolean }): Promise<void> {
-    const server = createServer(async (request, response) => {
-      const reply = (status: number, body: object) => {
-        const text = JSON.stringify(body, (key, value) =>
-          state.isOld && ['sku', 'barcode'].includes(key) ? undefined : value,
-        )
-        response.writeHead(status, { 'content-type': 'application/json' }).end(text)
-      }
-      if (request.method === 'GET') return reply(200, {})
-      const query = (await json(request)) as TillRequest
-      if (state.isOld && query.reports.some(takesBack)) return reply(400, {})
-      await street.answer(1, query).then(
-        (answer) => reply(200, answer),
-        (error: AppError) => reply(503, { code: error.code, detail: publicMessage(error) }),
-      )
-    }).listen(0, '127.0.0.1')
-    onTestFinished(() => void server.close().closeAllConnections())
-    await once(server, 'listening')
-    const servers = [`http://127.0.0.1:${(server.address() as AddressInfo).port}`]
-    till.connect({ storeId: 1, servers, key: '', openedAt: '' })
-  }
+it('a return that an old till has sent as a count counts once, and corrects its receipt', async () => {
+  const disk = new MemoryDisk([till.books.summary()])
+  till = new Till(disk)
+  till.takeBack(sell(4), lamps(3))
+  sell(2)
+  const { request } = till.ask()
+  const asCount = ({ receipt: _, ...report }: Report): Report =>
+    report.kind === 'return' ? { ...report, kind: 'count', lines: lamps(5) } : report
+  const answer = await street.answer(1, { ...request, reports: request.reports.map(asCount) })
+  disk.write(() => [{ type: 'answer', answer, isBeforeUpgrade: true }])
+  expect(street.tables.all(shelves)).toMatchObject([{ own: 1, online: 2, sold: 6 }])
+  expect(statusOf(till.books, 0).text).toBe('online, 1 return to report')
 
-  async function catchUp(): Promise<boolean> {
-    const link = new Link(till)
-    return await link.catchUp().finally(() => link.close())
-  }
-
-  it.each([true, false])(
-    'a return holds up nothing, and counts once afterwards (old server: %s)',
-    async (isOld) => {
-      const state = { isOld }
-      street.version = 11
-      await serve(state)
-      await catchUp()
-      till.takeBack(sell(4), lamps(3))
-      sell(2)
-      expect(await catchUp()).toBe(true)
-      expect(street.tables.all(shelves)).toMatchObject([{ own: 1, online: 2, sold: 6 }])
-      expect(statusOf(till.books, 0).text).toBe('online, 1 return to report')
-      // Replicas of version 11 would not write these.
-      expect(JSON.stringify(street.tables.all(reports))).not.toMatch(/from|returned/)
-
-      ;[street.version, state.isOld] = [12, false]
-      await catchUp()
-      expect(await booked()).toEqual([1, 2, 3, 0])
-      expect(receipts().map(keptOf)).toEqual([200, 400])
-      expect(statusOf(till.books, 0)).toMatchObject({ text: 'online', itemsToCount: 0 })
-    },
-  )
-
-  it('a new code changes no store, and a till without codes fetches them', async () => {
-    street.version = 11
-    const before = street.tables.all(stores)
-    await edit({ sku: 'L-1' })
-    expect(street.tables.all(stores)).toEqual(before)
-    const state = { isOld: true }
-    till = new Till(new MemoryDisk())
-    await serve(state)
-    await catchUp()
-    expect(shown()?.sku).toBeUndefined()
-    state.isOld = false
-    await catchUp()
-    expect(shown()?.sku).toBe('L-1')
-  })
+  const owed = till.ask('owed reports')
+  till.takeAnswer(owed, await street.answer(1, owed.request))
+  expect(await booked()).toEqual([1, 2, 3, 0])
+  expect(receipts().map(keptOf)).toEqual([200, 400])
+  expect(statusOf(till.books, 0)).toMatchObject({ text: 'online', itemsToCount: 0 })
 })
