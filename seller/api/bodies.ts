@@ -50,13 +50,9 @@ export const catalogueItem = z
       .meta({
         description:
           'The units that this count has added when it took effect, and those that you have ' +
-          'added since. Negative ones were taken away. Counts before 0.5.0 lack it.',
+          'added since. Negative ones were taken away. Some counts were recorded without it.',
       }),
-    owed: fromZero.optional().meta({
-      description:
-        'Units that a count with `mayOwe` has yet to take away. A marketplace lacks it until ' +
-        'its upgrade to 0.5.0 is finished.',
-    }),
+    owed: fromZero.meta({ description: 'Units that a count with `mayOwe` has yet to take away.' }),
   })
   .meta({ id: 'CatalogueItem' })
 

@@ -46,7 +46,7 @@ export function itemMethods(api: ApiClient) {
     /** One result for each item. See batchLimits for how many. */
     createItems: async (
       items: readonly ItemRequest[],
-      options?: WriteOptions & { readonly waitsForUpgrade?: false },
+      options?: WriteOptions,
     ): Promise<BatchResult[]> =>
       (await call('POST /v1/items/batch', { body: { items }, ...options })).results,
     /** ITEM_NOT_FOUND also for an item of another seller. */

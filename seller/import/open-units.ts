@@ -1,7 +1,6 @@
 /** Finds the units that are sold, but that a seller who counts the warehouse still finds there. */
 import { orderLimits } from '../../common/orders/orders.ts'
 import { allPages } from '../../common/pages.ts'
-import { awaitsUpgrade } from '../../roles/api/api-problem.ts'
 import type { OrderBody } from '../../roles/api/orders.ts'
 import type { SellerClient } from '../api.ts'
 
@@ -12,14 +11,8 @@ import type { SellerClient } from '../api.ts'
 export async function listOpenUnits(
   client: Pick<SellerClient, 'listOrders' | 'nextPage'>,
 ): Promise<ReadonlyMap<string, number>> {
-  try {
-    const first = await client.listOrders({ state: 'open', limit: orderLimits.atOnce })
-    return openUnitsOf(await allPages(first, client.nextPage))
-  } catch (error) {
-    // A marketplace whose data is older than orders has none.
-    if (awaitsUpgrade(error)) return new Map()
-    throw error
-  }
+  const first = await client.listOrders({ state: 'open', limit: orderLimits.atOnce })
+  return openUnitsOf(await allPages(first, client.nextPage))
 }
 
 /**

@@ -1,6 +1,5 @@
 /** Puts up or edits any number of items, in batches. */
 import { sharedDetails } from '../../common/item-details.ts'
-import { awaitsUpgrade } from '../../roles/api/api-problem.ts'
 import { batchLimits } from '../../roles/api/batch-limits.ts'
 import type { BatchResult, EditResult } from '../api/bodies.ts'
 import type { ItemRequest, SellerClient } from '../api.ts'
@@ -15,49 +14,14 @@ export async function sendItems<Sent extends Entry>(
   onResult: (result: BatchResult, entry: Sent) => void,
 ): Promise<void> {
   const bodyOf = ({ item }: Sent, before: Sent | undefined): ItemRequest =>
-    item.handle && item.handle === before?.item.handle && item.isDraft === before.item.isDraft
-      ? { ...item, ...withoutShared }
-      : item
+    item.handle && item.handle === before?.item.handle ? { ...item, ...withoutShared } : item
   for (const { sent, bodies } of batchesOf(entries, bodyOf, ({ reach = 1 }) => reach)) {
-    const results = await createItems(client, bodies)
+    const results = await client.createItems(bodies)
     for (const [place, result] of results.entries()) onResult(result, sent[place] as Sent)
   }
 }
 
-const noDrafts: BatchResult = {
-  status: 'invalid',
-  errors: [
-    {
-      path: '',
-      message:
-        'is not added: it would be a draft, and the marketplace has no drafts until its upgrade is finished',
-    },
-  ],
-}
-
-/** Where there are no drafts yet, they are refused, and the other items are put up. */
-async function createItems(
-  client: Pick<SellerClient, 'createItems'>,
-  items: readonly ItemRequest[],
-): Promise<BatchResult[]> {
-  const others = items.filter(({ isDraft }) => !isDraft)
-  if (others.length === items.length) return client.createItems(items)
-  try {
-    const results = await client.createItems(items, { waitsForUpgrade: false })
-    // An older server does not know the field.
-    return results.map((result) =>
-      result.status === 'invalid' && result.errors.some(({ path }) => path === 'isDraft')
-        ? noDrafts
-        : result,
-    )
-  } catch (error) {
-    if (!awaitsUpgrade(error)) throw error
-    const results = others.length > 0 ? await client.createItems(others) : []
-    return items.map(({ isDraft }) => (isDraft ? undefined : results.shift()) ?? noDrafts)
-  }
-}
-
-/** A variant gets these from its listing. Drafts may be refused, so no other item relies on one. */
+/** A variant gets these from its listing. */
 const withoutShared = Object.fromEntries(sharedDetails.map((name) => [name, undefined]))
 
 export async function sendEdits(

@@ -22,7 +22,7 @@ export const countIdOf = (item: OwnItem): string => item.countId ?? 'undone'
 /**
  * - `none`: the count has not arrived, or is taken back already
  * - `replaced`: another count has come since
- * - `unknown`: the marketplace was too old to remember it
+ * - `unknown`: a release before 0.5.0 has stored the count, without its effect
  */
 export function effectOf(
   { edit: { count }, before, earlier }: Counting,
@@ -91,13 +91,8 @@ function guess(counting: Counting, item: OwnItem): Undoing {
 
 function takingBack(added: number, { before }: Counting, item: OwnItem): Undoing {
   const id = before.count?.id ?? countIdOf(item)
-  const { quantity, warehouse, owed } = item
+  const { quantity, warehouse } = item
   if (added === 0) return { count: { id }, warnings: [] }
-  if (owed === undefined) {
-    // An older marketplace cannot take the other units later.
-    const change = -Math.min(added, warehouse)
-    return { count: change === 0 ? { id } : { id, change }, warnings: [] }
-  }
   const isShort = added > Math.min(quantity, warehouse)
   return { count: { id, change: -added, mayOwe: true }, warnings: isShort ? ['short'] : [] }
 }

@@ -20,7 +20,7 @@ async function undo(now: OwnItem[]) {
 }
 
 it('without `lastCount`, an undo gives the earlier values back, but no unit that was sold since', async () => {
-  const count = { id: '10', change: -20 }
+  const count = { id: '10', change: -20, mayOwe: true }
   expect(await undo([{ ...updated, warehouse: 27 }])).toEqual([
     { id: '3-1', price: usd(1_200), ifPrice: usd(1_500), description: '', count },
   ])

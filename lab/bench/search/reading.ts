@@ -84,6 +84,7 @@ async function itemsAfter(file: File): Promise<OwnItem[]> {
     price,
     quantity,
     warehouse: quantity,
+    owed: 0,
     countId: String(quantity),
     version: 1,
     feedback: { up: 0, down: 0 },

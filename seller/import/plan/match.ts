@@ -207,7 +207,7 @@ export function derivedHandle(line: Line): string {
   return `${slug}-${bytesToHex(digestOf(line).subarray(0, 4))}`
 }
 
-/** What command lines of data version 9 give a line without an SKU. They know no phrases. */
+/** The SKU that an item has if 0.2.0 has imported it without one. That knew no phrases. */
 function derivedSku(line: Line): string {
   const keywords = line.keywords?.flatMap((phrase) => phrase.split(/[\s,;]+/))
   return btoa(String.fromCharCode(...digestOf({ ...line, keywords }).subarray(0, 12)))

@@ -58,8 +58,8 @@ export function countIdOfDraft(quantity: number, doubts: readonly Doubt[]): stri
 }
 
 /**
- * Each needed unit is a zero in front of the quantity, as in `0010`, because the importer of 0.4.0
- * still reads that as the count 10. An id has no room for many, so these are written as `10(17)`.
+ * Items store each needed unit as a zero in front of the quantity: `0010` is the count 10, of which
+ * open orders need 2. An id has no room for many zeros, so 17 units are written as `10(17)`.
  */
 const NEEDED_AS_ZEROS_MAX = 16
 
@@ -161,20 +161,13 @@ export function recountOf(
   return { count: units === item.warehouse ? { id } : { id, units }, units, needed }
 }
 
-const stockOf = ({ warehouse, owed = 0 }: OwnItem): number => warehouse - owed
+const stockOf = ({ warehouse, owed }: OwnItem): number => warehouse - owed
 
 /**
  * A unit that is sold after the preview belongs to an open order, too. So the count is a change of
  * the stock that the preview has seen, which leaves that unit sold.
  */
 function changeTo(units: number, id: string, item: OwnItem): Recount {
-  if (item.owed !== undefined) {
-    const change = units - stockOf(item)
-    return { count: change === 0 ? { id } : { id, change, mayOwe: true }, units }
-  }
-  const left = Math.max(0, units)
-  const change = left - item.warehouse
-  // An older marketplace would skip the units that purchases hold. With `units`, it refuses.
-  if (-change > item.quantity) return { count: { id, units: left }, units }
-  return { count: change === 0 ? { id } : { id, change }, units }
+  const change = units - stockOf(item)
+  return { count: change === 0 ? { id } : { id, change, mayOwe: true }, units }
 }

@@ -26,6 +26,7 @@ export function own(serial: number, name: string, fields: Partial<OwnItem> = {})
     price: usd(1_200),
     quantity: 10,
     warehouse: 10,
+    owed: 0,
     countId: '10',
     version: 1,
     feedback: { up: 0, down: 0 },

@@ -23,13 +23,13 @@ export function addCatalogue(api: Api, { groups, sessions, config }: SellerOptio
 }
 
 export function catalogueBody(item: Item__Output): CatalogueItem {
-  const { warehouse = item.quantity, countId, lastCount, owed } = item.stock ?? {}
+  const { warehouse = item.quantity, countId, lastCount, owed = 0 } = item.stock ?? {}
   return {
     ...ownItemBody(item),
     version: item.version,
     warehouse,
     ...(countId && { countId }),
     ...(lastCount && { lastCount }),
-    ...(owed !== undefined && { owed }),
+    owed,
   }
 }

@@ -1,7 +1,6 @@
 /** Counts that include the units of open orders. */
 import { describe, expect, it } from 'vitest'
 import { exported } from '../../../seller/import/plan/testing.ts'
-import { stateVersion } from '../../../replication/state-machine/versions.ts'
 import { listOf, Shop } from './shop.ts'
 
 const files: Record<string, (shop: Shop, quantity: number) => string> = {
@@ -11,11 +10,10 @@ const files: Record<string, (shop: Shop, quantity: number) => string> = {
     exported(shop.catalogue()).replace(/(?<=4\.00,(?:[^,]*,)*?)3(?=,)/, String(quantity)),
 }
 
-// The data version of 0.4.0 is 20.
-describe.each([20, stateVersion])('in data version %i', (version) => {
+describe('with an open order', () => {
   /** Of 5 units, 2 are sold and 1 has left. */
   async function withOpenOrder(): Promise<{ shop: Shop; order: number }> {
-    const shop = await Shop.with(5, version)
+    const shop = await Shop.with(5)
     await shop.ship(await shop.sell(1))
     return { shop, order: await shop.sell(1) }
   }
@@ -75,8 +73,6 @@ describe.each([20, stateVersion])('in data version %i', (version) => {
     const purchase = await shop.hold(4)
     await shop.import(listOf(4), true)
     await shop.fail(purchase)
-    // Version 20 has refused the first attempt.
-    if (version === 20) await shop.import(listOf(4), true)
     expect(shop.forSale).toBe(3)
   })
 })
