@@ -3,7 +3,6 @@ import type { Command } from 'commander'
 import { parseCount } from '../operations/cluster/flags.ts'
 import {
   findCurrency,
-  findDecimals,
   findItsBuyers,
   findPortals,
   findServers,
@@ -20,7 +19,7 @@ export function addPromptCommands(program: Command): void {
       const { runCli } =
         role === 'seller' ? await import('../seller/cli.ts') : await import('../buyer/cli.ts')
       const locate = (flags: ServerFlags) => findServers(role, flags)
-      return await runCli(words, { locate, findCurrency, findDecimals, stateDir: stateFolder() })
+      return await runCli(words, { locate, findCurrency, stateDir: stateFolder() })
     })
   }
   handOver(

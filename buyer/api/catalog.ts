@@ -1,6 +1,5 @@
 /** The methods of a buyer's client that find and show items and sellers. They need no account. */
 import type { AnswerOf, QueryOf } from '../../platform/http/operation.ts'
-import { isTooOld } from '../../roles/api/api-problem.ts'
 import type { ItemBody, PageBody, PageQuery } from '../../roles/api/bodies.ts'
 import type { ApiClient, ReadOptions } from '../../roles/api/http-client.ts'
 import type { ShippingTermsBody } from '../../roles/api/orders.ts'
@@ -25,16 +24,12 @@ export function catalogMethods(api: ApiClient) {
     /** What has sold most lately. */
     bestsellers: async (query?: PageQuery, options?: ReadOptions): Promise<readonly ItemBody[]> =>
       (await call('GET /v1/bestsellers', { query, ...options })).items,
-    /** New listings of several shops. A server of an older release gives just the newest. */
-    async newArrivals(query?: PageQuery, options?: ReadOptions): Promise<readonly FoundItemBody[]> {
-      try {
-        return (await call('GET /v1/new-arrivals', { query, ...options })).items
-      } catch (error) {
-        if (!isTooOld(error)) throw error
-        const newest = { ...query, variants: 'grouped' } as const
-        return (await call('GET /v1/items', { query: newest, ...options })).items
-      }
-    },
+    /** New listings of several shops. */
+    newArrivals: async (
+      query?: PageQuery,
+      options?: ReadOptions,
+    ): Promise<readonly FoundItemBody[]> =>
+      (await call('GET /v1/new-arrivals', { query, ...options })).items,
     /** Up to three other items that most buyers have bought with these. */
     boughtTogether: async (
       itemIds: readonly string[],
@@ -47,8 +42,8 @@ export function catalogMethods(api: ApiClient) {
     /** ACCOUNT_NOT_FOUND */
     sellerRating: (id: number, options?: ReadOptions): Promise<SellerRatingBody> =>
       call('GET /v1/sellers/{id}/rating', { params: { id }, ...options }),
-    /** With the stores at which buyers can collect. Buying must not wait for it during an upgrade. */
+    /** With the stores at which buyers can collect. */
     sellerShipping: (id: number, options?: ReadOptions): Promise<ShippingTermsBody> =>
-      call('GET /v1/sellers/{id}/shipping', { params: { id }, ...options, waitsForUpgrade: false }),
+      call('GET /v1/sellers/{id}/shipping', { params: { id }, ...options }),
   }
 }

@@ -27,9 +27,9 @@ export function buyerOrderMethods(api: ApiClient) {
       const params = { id: orderId, number }
       return call('PATCH /v1/orders/{id}/returns/{number}', { params, body, ...options })
     },
-    /** The one that was chosen last comes first. Buying must not wait for it during an upgrade. */
+    /** The one that was chosen last comes first. */
     addresses: async (): Promise<readonly RememberedAddressBody[]> =>
-      (await call('GET /v1/addresses', { waitsForUpgrade: false })).items,
+      (await call('GET /v1/addresses')).items,
     /** Also from the orders that have it. ADDRESS_NOT_FOUND, ADDRESS_IN_USE. */
     eraseAddress: (id: string, options?: WriteOptions): Promise<void> =>
       call('DELETE /v1/addresses/{id}', { params: { id }, ...options }),

@@ -90,7 +90,6 @@ async function startPurchase(
 ): Promise<PurchaseBody> {
   const { inAdditionTo = [], note, notes = [], email, collector } = options
   return await typedCalls<typeof operations>(api).call('POST /v1/purchases', {
-    // Older servers refuse these fields.
     body: {
       card,
       cartVersion,
@@ -100,8 +99,6 @@ async function startPurchase(
       ...(email && { email }),
       ...(collector && { collector }),
     },
-    // The buyer can do without the notes, and should not wait for an upgrade because of them.
-    ...(notes.length > 0 && { waitsForUpgrade: false }),
     attemptTimeoutMs: PURCHASE_TIMEOUT_MS,
     lineMs: LINE_WAIT_MAX_MS,
     idempotencyKey: options.idempotencyKey,

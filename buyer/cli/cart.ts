@@ -131,13 +131,13 @@ export async function lookUpBoughtTogether(
 
 export const addressText = (address: Address): string => addressLines(address).join(', ')
 
-/** By seller. A script that chooses no delivery gets only the lines, as from an older server. */
+/** By seller. A script that chooses no delivery gets only the lines. */
 function rowsOf({ lines, sellers, delivery }: CartBody, decimals: number | undefined): Row[] {
   const rows = lines.map((line) => ({
     ...line,
     sum: { ...line.price, amount: line.price.amount * line.quantity },
   }))
-  if (sellers === undefined || !(delivery || process.stdout.isTTY)) return rows
+  if (!(delivery || process.stdout.isTTY)) return rows
   return sellers.flatMap(({ name, itemIds, postage, freeFrom, pickup }) => {
     const own = rows.filter(({ itemId }) => itemIds.includes(itemId))
     const free = freeFrom && postage?.amount ? `, free from ${formatMoney(freeFrom, decimals)}` : ''
@@ -146,9 +146,9 @@ function rowsOf({ lines, sellers, delivery }: CartBody, decimals: number | undef
   })
 }
 
-/** ` with 5.00 USD of shipping`, or nothing. Older servers name none. */
-export function postageText(postage: Money | undefined, decimals: number | undefined): string {
-  return postage?.amount ? ` with ${formatMoney(postage, decimals)} of shipping` : ''
+/** ` with 5.00 USD of shipping`, or nothing. */
+export function postageText(postage: Money, decimals: number | undefined): string {
+  return postage.amount > 0 ? ` with ${formatMoney(postage, decimals)} of shipping` : ''
 }
 
 export function sayAddress({ delivery }: CartBody): void {

@@ -84,8 +84,12 @@ describe('categories', () => {
     expect((await run('categories')).said).toMatch(/Clothing +2\nBücher & Co +5\n$/)
   })
 
-  it('are numbers at servers that have no names', async () => {
-    const { run, sent } = await buyer({ ...finding(mug), 'GET /v1/items/2-1': mug })
+  it('are numbers in a marketplace that names none', async () => {
+    const { run, sent } = await buyer({
+      ...finding(mug),
+      'GET /v1/items/2-1': mug,
+      'GET /v1/categories': { items: [] },
+    })
     expect((await run('search --category 2')).code).toBe(0)
     expect(sent).toHaveLength(1)
     expect((await run('item 2-1')).said).toContain('category   2\n')
@@ -94,11 +98,18 @@ describe('categories', () => {
   })
 })
 
+const undelivered = {
+  delivery: null,
+  sellers: [{ name: 'Ann', itemIds: ['2-1'] }],
+  postage: { ...mug.price, amount: 0 },
+}
+
 describe('an item that was renamed in the cart', () => {
   const message = 'Mug is now called Cup.'
   const cart = {
     version: 'mug',
     pricesVersion: 'cup',
+    ...undelivered,
     total: mug.price,
     saved: false,
     purchaseId: null,
@@ -133,6 +144,7 @@ describe('a cart that another session is buying', () => {
   const cart = {
     version: 'mug',
     pricesVersion: 'mug',
+    ...undelivered,
     total: mug.price,
     saved: true,
     purchaseId: null,

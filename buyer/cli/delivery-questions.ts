@@ -4,10 +4,8 @@ import { recipientLimits } from '../../common/orders/address.ts'
 import { countryIn } from '../../common/orders/country-names.ts'
 import { validateWith } from '../../platform/terminal/secrets.ts'
 import { oneLine } from '../../platform/terminal/style.ts'
-import { isTooOld } from '../../roles/api/api-problem.ts'
 import type { ShippingTermsBody } from '../../roles/api/orders.ts'
 import { allZones, placeText } from '../../roles/cli/orders/show.ts'
-import { say } from '../../roles/cli/output.ts'
 import type { BuyerClient, CartBody, DeliveryRequest } from '../api.ts'
 import { addressText } from './cart.ts'
 
@@ -18,24 +16,12 @@ type SellerTerms = ShippingTermsBody & { readonly sellerId: number; readonly nam
 
 /** Only a partner knows the terms of its own sellers. */
 export function termsOfSellers(client: BuyerClient, cart: CartBody): Promise<SellerTerms[]> {
-  // The cart of an older server has no sellers.
-  const own = (cart.sellers ?? []).flatMap(({ sellerId, soldBy, name }) =>
+  const own = cart.sellers.flatMap(({ sellerId, soldBy, name }) =>
     sellerId === null || soldBy ? [] : { sellerId, name },
   )
   return Promise.all(
     own.map(async (one) => ({ ...one, ...(await client.sellerShipping(one.sellerId)) })),
   )
-}
-
-/** For `buy`. While the marketplace is being upgraded, it leaves the cart without a delivery. */
-export async function withDelivery(client: BuyerClient, cart: CartBody): Promise<CartBody> {
-  try {
-    return await client.setDelivery(await askForDelivery(client, cart), { waitsForUpgrade: false })
-  } catch (error) {
-    if (!isTooOld(error)) throw error
-    say('This marketplace cannot take an address until its upgrade is complete.')
-    return cart
-  }
 }
 
 export async function askForDelivery(

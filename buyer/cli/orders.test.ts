@@ -1,12 +1,9 @@
 /** What the buyer's commands for deliveries and orders send and say. */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { ApiProblem, type ProblemBody } from '../../roles/api/api-problem.ts'
+import { describe, expect, it } from 'vitest'
 import { type Answers, commandLine, order, usd } from '../../roles/testing/command-line.ts'
-import type { BuyerClient, CartBody } from '../api.ts'
 import { runCli } from '../cli.ts'
-import { withDelivery } from './delivery-questions.ts'
 
 const buyer = (answers: Answers) => commandLine('buyer', runCli, answers)
 const oneMug = [{ itemId: '2-1', quantity: 1 }]
@@ -58,19 +55,6 @@ describe('deliver', () => {
 })
 
 describe('buy', () => {
-  it('goes on without an address while a group awaits its upgrade, but not in an outage', async () => {
-    const empty = { sellers: [] } as unknown as CartBody
-    const refusedWith = (body: ProblemBody) => {
-      const addresses = () => Promise.reject(new ApiProblem(503, { code: 'UNAVAILABLE', ...body }))
-      return withDelivery({ addresses } as unknown as BuyerClient, empty)
-    }
-    const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
-    onTestFinished(() => write.mockRestore())
-    expect(await refusedWith({ awaitsUpgrade: true })).toBe(empty)
-    expect(write.mock.calls.join()).toContain('cannot take an address until')
-    await expect(refusedWith({ detail: 'No server answers' })).rejects.toThrow('No server answers')
-  })
-
   it('names a seller who does not ship there before it needs a card', async () => {
     const problems = [{ code: 'UNDELIVERABLE', message: 'Ann does not ship to Peru.' }]
     const { code, said } = await (await buyer({ 'GET /v1/cart': { ...cart, problems } })).run('buy')
@@ -176,6 +160,7 @@ it('purchases tell those that were cancelled or not paid from those that have fa
     state: 'failed',
     failure: { code, message: 'No.' },
     card: { last4: '' },
+    postage: usd(0),
     total: usd(1_200),
     lines: [],
     transitions: [{ state: 'pending', at: order.placedAt }],

@@ -1,7 +1,7 @@
 /** `./agora buyer orders`, and the commands below it. */
 import type { Command } from 'commander'
 import { wrap } from '../../platform/terminal/fit.ts'
-import { mayAppeal, waitingReturns } from '../../roles/api/order-progress.ts'
+import { waitingReturns } from '../../roles/api/order-progress.ts'
 import type { OrderBody, OrderUnits } from '../../roles/api/orders.ts'
 import type { CliContext } from '../../roles/cli/context.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
@@ -105,9 +105,7 @@ function addReturnChanges(orders: Command, run: WithOrders<BuyerClient>): void {
 /** If none fits, the latest. The server then says why it does not. */
 function onlyReturnOf(order: OrderBody, to: 'withdrawn' | 'appealed'): number {
   const fitting =
-    to === 'withdrawn'
-      ? waitingReturns(order)
-      : order.returns.filter((one) => mayAppeal(order, one))
+    to === 'withdrawn' ? waitingReturns(order) : order.returns.filter(({ mayAppeal }) => mayAppeal)
   const numbers = fitting.map(({ number }) => number)
   if (numbers.length <= 1) return numbers[0] ?? Math.max(1, order.returns.length)
   throw new UsageError(`Several returns fit: ${numbers.join(', ')}. Add the number of one.`)

@@ -28,7 +28,7 @@ import {
   sayOtherPurchases,
   sayProblems,
 } from './cart.ts'
-import { withDelivery } from './delivery-questions.ts'
+import { askForDelivery } from './delivery-questions.ts'
 import { refundedText, refundLines } from './refunds.ts'
 import { buyWithProgress, waitingFor } from './waiting.ts'
 
@@ -62,7 +62,7 @@ const postageColumn = {
 
 /** The postage takes the place of the number of lines, so scripts that pay none keep theirs. */
 export const printPurchases: PrintPage<PurchaseBody> = (context, page, whenEmpty) => {
-  const hasPostage = page.items.some(({ postage }) => postage?.amount > 0)
+  const hasPostage = page.items.some(({ postage }) => postage.amount > 0)
   const columns = hasPostage ? purchaseColumns.with(3, postageColumn) : purchaseColumns
   pagePrinter(columns)(context, page, whenEmpty)
 }
@@ -167,10 +167,10 @@ async function showWhatIsBought(
     const detail = 'Nothing was bought a second time.'
     throw new ApiProblem(409, { code, detail, purchaseId, itemIds })
   }
-  // The cart of an older server lacks the field, and one that is being bought cannot change.
+  // A cart that is being bought cannot change.
   if (asks && cart.delivery === null && cart.purchaseId === null) {
     const before = cart
-    cart = await withDelivery(client, cart)
+    cart = await client.setDelivery(await askForDelivery(client, cart))
     if (linesText(cart) !== linesText(before)) throw cartChanged()
     context.shownCart = cart
   }
@@ -214,10 +214,7 @@ async function atShownPrices({ client }: Context, seen: SeenCart): Promise<SeenC
   if (seen.pricesVersion === seen.version) return seen
   // Nobody accepts a higher price or another name just by buying: PRICE_CHANGED will say so.
   if (needsAccepting(await client.cart())) return seen
-  const accepted = await client.acceptPrices(seen)
-  // During an upgrade, the servers accept any prices.
-  if (accepted.version !== seen.pricesVersion) throw cartChanged()
-  return accepted
+  return await client.acceptPrices(seen)
 }
 
 function cartChanged(): ApiProblem {
@@ -240,7 +237,7 @@ function describePurchase(purchase: PurchaseBody, decimals: number | undefined):
     state: isOpen(purchase.state) ? `${purchase.state}: ${waitingFor(purchase)}` : purchase.state,
     ...(purchase.failure === null ? {} : { failure: purchase.failure.message }),
     lines,
-    ...(purchase.postage?.amount > 0 && { shipping: formatMoney(purchase.postage, decimals) }),
+    ...(purchase.postage.amount > 0 && { shipping: formatMoney(purchase.postage, decimals) }),
     total: formatMoney(purchase.total, decimals),
     ...(refunds.length > 0 && { refunds }),
     ...(reversals.length > 0 && { reversals }),

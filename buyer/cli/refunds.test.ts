@@ -19,6 +19,7 @@ it('a purchase names the lines of each refund, and subtracts its reversals [R10]
     state: 'completed',
     failure: null,
     card: { last4: '4242' },
+    postage: usd(0),
     total: usd(1_200),
     refunds: [ofMug(900), ofMug(200)],
     reversals: [{ ...ofMug(900), kind: 'reversal' }],

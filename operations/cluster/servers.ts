@@ -6,7 +6,7 @@ import { parseHostPort } from '../../common/host-port.ts'
 import type { PortalClientOptions } from '../../portals/client.ts'
 import { loadConfigOrExit, processEnvironment } from '../../platform/config.ts'
 import { currencyConfig } from '../../platform/currency-config.ts'
-import { ConfigError, ConfigReader, type Environment } from '../../platform/config-reader.ts'
+import { ConfigError, type Environment } from '../../platform/config-reader.ts'
 import { hidden, mayShow } from '../../platform/secrets/hide.ts'
 import { expandHome } from '../../platform/settings/env-file.ts'
 import { goneProblems } from '../../platform/settings/gone.ts'
@@ -69,19 +69,6 @@ export function findCurrency({ dataDir }: ServerFlags): string {
   const CURRENCY =
     processEnvironment().CURRENCY || openDirectory(dataDir).recordedEnvironment().CURRENCY
   return loadConfigOrExit(currencyConfig, { CURRENCY }).currency
-}
-
-/** From the environment, or else from the data directory, unless the servers are elsewhere. */
-export function findDecimals(currency: string, flags: ServerFlags): number | undefined {
-  const isHere = flags.server === undefined
-  const { CURRENCY_DECIMALS } = isHere ? processEnvironment() : process.env
-  if (!CURRENCY_DECIMALS && !isHere) return undefined
-  const DATA_DIR = openDirectory(flags.dataDir).path
-  const found = currencyConfig(
-    new ConfigReader({ CURRENCY: currency, CURRENCY_DECIMALS, DATA_DIR }),
-  )
-  const isMisread = CURRENCY_DECIMALS && CURRENCY_DECIMALS !== String(found.currencyDecimals)
-  return found.areDecimalsChosen && !isMisread ? found.currencyDecimals : undefined
 }
 
 /**

@@ -1,7 +1,7 @@
 /** Brings the demo items to life: pages for their shops, and buyers with orders and votes. */
 import { type BuyerClient, createBuyerClient } from '../../buyer/api.ts'
 import { progress } from '../../platform/terminal/progress.ts'
-import { ApiProblem, isTooOld } from '../../roles/api/api-problem.ts'
+import { ApiProblem, awaitsUpgrade } from '../../roles/api/api-problem.ts'
 import type { ServerAddresses } from '../../roles/cli/context.ts'
 import { say } from '../../roles/cli/output.ts'
 import { createSellerClient, type SellerClient } from '../../seller/api.ts'
@@ -83,7 +83,7 @@ async function addShops(vendors: Vendors): Promise<Result> {
     )
     return { count: added.filter(Boolean).length }
   } catch (error) {
-    if (!isTooOld(error)) throw error
+    if (!awaitsUpgrade(error)) throw error
     const obstacle = 'The demo shops have no pages yet. After the upgrade, add them: ./agora seed'
     return { count: 0, obstacle }
   }
@@ -127,7 +127,7 @@ async function addOrders(
 
 /** A marketplace may well refuse or hold a purchase, as by its screening rules. That is no failure. */
 function refused(error: unknown): Result {
-  if (!(error instanceof ApiProblem) || (error.status >= 500 && !isTooOld(error))) throw error
+  if (!(error instanceof ApiProblem) || (error.status >= 500 && !awaitsUpgrade(error))) throw error
   const reason = error.detail.replace(/\.?$/, '.')
   return { count: 0, obstacle: `Not all demo orders were added. ${reason} To go on: ./agora seed` }
 }

@@ -55,10 +55,7 @@ export function createAccountClient<Account>(api: ApiClient) {
     get server(): string {
       return api.server
     },
-    /**
-     * How many digits of an amount are decimals. Undefined until a server has answered, and with
-     * servers up to 0.2.0.
-     */
+    /** How many digits of an amount are decimals. Undefined until a server has answered. */
     get currencyDecimals(): number | undefined {
       return api.currencyDecimals
     },
@@ -69,8 +66,8 @@ export function createAccountClient<Account>(api: ApiClient) {
     ): Promise<Account> =>
       call('POST /v1/accounts', { ...slow, body, ...options }) as Promise<Account>,
     /** BAD_CREDENTIALS, RATE_LIMITED. */
-    async login(request: SessionRequest): Promise<SessionBody> {
-      const session = await beginSession(api, request)
+    async login(body: SessionRequest): Promise<SessionBody> {
+      const session = await call('POST /v1/sessions', { ...slow, body })
       api.token = session.token
       return session
     },
@@ -152,20 +149,5 @@ export function createAccountClient<Account>(api: ApiClient) {
       api.get(next, {}, options),
     /** Closes idle connections. */
     close: (): void => api.close(),
-  }
-}
-
-/** Servers up to 0.2.0 refuse `stayLoggedIn`. They give an ordinary session instead. */
-async function beginSession(api: ApiClient, request: SessionRequest): Promise<SessionBody> {
-  const { stayLoggedIn, ...usual } = request
-  const post = (body: SessionRequest): Promise<SessionBody> =>
-    typedCalls<typeof accounts>(api).call('POST /v1/sessions', { ...slow, body })
-  if (!stayLoggedIn) return await post(usual)
-  try {
-    return await post(request)
-  } catch (error) {
-    const problems = error instanceof ApiProblem ? error.errors : []
-    if (!problems.some(({ path }) => path === 'stayLoggedIn')) throw error
-    return await post(usual)
   }
 }

@@ -63,13 +63,3 @@ export const mayTakeEffect = (error: unknown): boolean =>
 /** A group that the request needs is known to have no majority. That may last for long. */
 export const isPaused = (error: unknown): boolean =>
   error instanceof ApiProblem && error.body.outage === true
-
-/** The server or one of its groups does not know the request yet. */
-export const isTooOld = (error: unknown): boolean =>
-  awaitsUpgrade(error) || (error instanceof ApiProblem && error.code === 'ROUTE_NOT_FOUND')
-
-/** The fields of a request that the server does not know, perhaps because it is older. */
-export const unknownFields = (error: unknown): string[] =>
-  error instanceof ApiProblem
-    ? error.errors.flatMap(({ path, message }) => (message === 'is not a known field' ? path : []))
-    : []

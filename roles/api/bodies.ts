@@ -69,8 +69,8 @@ export function session<Holder extends z.ZodType>(holder: Holder) {
         examples: [300],
       }),
       currency: currency.meta({ description: 'All prices are in this currency.' }),
-      currencyDecimals: fromZero.optional().meta({
-        description: 'With 2, the amount 1999 is 19.99. Servers up to 0.2.0 leave it out.',
+      currencyDecimals: fromZero.meta({
+        description: 'With 2, the amount 1999 is 19.99.',
         examples: [2],
       }),
     })
@@ -260,8 +260,8 @@ export const refund = z
       .optional()
       .meta({
         description:
-          'What it takes from each line. With the postage, that is the total. Refunds from before ' +
-          '0.5.0 lack it.',
+          'What it takes from each line. With the postage, that is the total. Some refunds were ' +
+          'recorded without it.',
       }),
     total: money,
     orderId: fromOne.optional().meta({ description: 'The order that has decided it.' }),

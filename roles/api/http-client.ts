@@ -69,7 +69,7 @@ export type ApiClient = {
   token: string | undefined
   /** The server in use. */
   readonly server: string
-  /** Undefined until a server has told them. Those up to 0.2.0 never do. */
+  /** Undefined until a server has told them. */
   readonly currencyDecimals: number | undefined
   /** Closes idle connections. */
   close(): void

@@ -1,5 +1,4 @@
 /** The methods of both roles' clients that show what the marketplace says about itself. */
-import { isTooOld } from './api-problem.ts'
 import type { ApiClient, ReadOptions } from './http-client.ts'
 import type { LegalPageBody, MarketplaceBody } from './marketplace-bodies.ts'
 import type * as operations from './operations/marketplace.ts'
@@ -10,7 +9,7 @@ export type MarketplaceClient = {
   marketplace(options?: ReadOptions): Promise<MarketplaceBody>
   /** PAGE_NOT_FOUND */
   legalPage(slug: string, options?: ReadOptions): Promise<LegalPageBody>
-  /** The groups that are known to have no majority. It needs no account. Old servers name none. */
+  /** The groups that are known to have no majority. It needs no account. */
   outages(): Promise<readonly string[]>
 }
 
@@ -20,10 +19,6 @@ export function marketplaceMethods(api: ApiClient): MarketplaceClient {
     marketplace: (options) => call('GET /v1/marketplace', options),
     legalPage: (slug, options) =>
       call('GET /v1/marketplace/pages/{slug}', { params: { slug }, ...options }),
-    outages: () =>
-      call('GET /v1/outages').then(
-        ({ groups }) => groups,
-        (error: unknown) => (isTooOld(error) ? [] : Promise.reject(error)),
-      ),
+    outages: async () => (await call('GET /v1/outages')).groups,
   }
 }

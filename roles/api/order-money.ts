@@ -13,11 +13,9 @@ import type { DocumentBody, OrderReceiptBody, TaxPartBody } from './receipts.ts'
 export const worthOf = ({ lines }: OrderBody, units: OrderUnits): number =>
   lines.reduce((sum, { itemId, price }) => sum + price.amount * countOf(itemId, units), 0)
 
-export const postageLeftOf = ({ refundable, postage }: OrderBody): number =>
-  (refundable?.postage ?? postage).amount
+export const postageLeftOf = ({ refundable }: OrderBody): number => refundable.postage.amount
 
-export const leftOf = ({ refundable, total, refunded }: OrderBody): number =>
-  refundable?.total.amount ?? total.amount - refunded.amount
+export const leftOf = ({ refundable }: OrderBody): number => refundable.total.amount
 
 /** How much the postage falls if these open units are cancelled. */
 export function postageFreedBy(order: OrderBody, cancelled: OrderUnits): number {
@@ -39,14 +37,8 @@ export const adjustmentText = (amount: number, name?: string): string =>
 export const hasSeveralRates = ({ taxes = [] }: OrderReceiptBody): boolean => taxes.length > 1
 
 /** The tax that a sheet shows. None if the whole order is free of tax. */
-export function shownTaxes(
-  receipt: OrderReceiptBody,
-  { taxes, total, tax }: DocumentBody,
-): TaxPartBody[] {
-  const taxPercent = receipt.issuer?.taxPercent ?? 0
-  if (taxPercent === 0 && !hasSeveralRates(receipt)) return []
-  // Servers of 0.3.0 send no `taxes`.
-  return taxes ?? [{ taxPercent, net: { ...total, amount: total.amount - tax.amount }, tax, total }]
+export function shownTaxes(receipt: OrderReceiptBody, { taxes = [] }: DocumentBody): TaxPartBody[] {
+  return receipt.issuer?.taxPercent || hasSeveralRates(receipt) ? taxes : []
 }
 
 /** Amounts that have gone back may leave less than this. */
@@ -57,7 +49,7 @@ export type RefundedUnits = { readonly shipped?: OrderUnits; readonly open?: Ord
 
 /** How much less than their price is left for the units that are neither cancelled nor returned. */
 export const reductionOf = ({ price, open, shipped, returned, refundable }: OrderLine): number =>
-  refundable ? price.amount * (open + shipped - returned) - refundable.amount : 0
+  price.amount * (open + shipped - returned) - refundable.amount
 
 /**
  * A return tells only the sum of what it has got. This spreads it by price, as the server does
@@ -88,7 +80,6 @@ export function takenFromLine(
   { shipped = [], open = [] }: RefundedUnits,
 ): number {
   const price = line.price.amount * countOf(line.itemId, [...shipped, ...open])
-  if (line.refundable === undefined) return price
   const paid = paidToReturns(order, line, countOf(line.itemId, shipped))
   return Math.max(0, Math.min(price - paid, line.refundable.amount))
 }
@@ -96,11 +87,3 @@ export function takenFromLine(
 /** What a refund pays for these units, without postage. Pass its whole total through capped(). */
 export const refundForUnits = (order: OrderBody, units: RefundedUnits): number =>
   sumOf(order.lines.map((line) => takenFromLine(order, line, units)))
-
-/** What a full refund of this return pays, without postage. */
-export const leftOfReturn = (order: OrderBody, claim: OrderReturn): number =>
-  claim.refundable?.amount ?? worthOf(order, claimedIn(order, claim))
-
-/** False for the orders of servers before 0.5.0, which take neither `amounts` nor a `reference`. */
-export const hasMoneyByLine = ({ lines }: OrderBody): boolean =>
-  lines.every(({ refundable }) => refundable !== undefined)

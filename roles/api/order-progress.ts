@@ -66,14 +66,9 @@ export function claimedIn(order: OrderBody, { lines, answered = [] }: OrderRetur
   )
 }
 
-export function mayAppeal(order: OrderBody, claim: OrderReturn): boolean {
-  if (claim.mayAppeal !== undefined) return claim.mayAppeal
-  return stageOf(claim) === 'declined' && !claim.byOperator && claimedIn(order, claim).length > 0
-}
-
-/** It was answered with an amount, and could have got more. Servers before 0.5.0 do not tell. */
+/** It was answered with an amount, and could have got more. */
 export const isPartlyRefunded = (claim: OrderReturn): boolean =>
-  stageOf(claim) === 'refunded' && claim.amount !== undefined && (claim.refundable?.amount ?? 0) > 0
+  stageOf(claim) === 'refunded' && claim.amount !== undefined && claim.refundable.amount > 0
 
 /** What the three have said about a return, in the order in which they have. */
 export function wordsAbout(

@@ -82,9 +82,7 @@ const orderLine = z
     shipped: fromZero,
     cancelled: fromZero,
     returned: fromZero.meta({ description: 'Shipped units that are refunded.' }),
-    refundable: money.optional().meta({
-      description: 'What no refund has yet of this line. Servers before 0.5.0 lack it.',
-    }),
+    refundable: money.meta({ description: 'What no refund has yet of this line.' }),
   })
   .meta({ id: 'OrderLine' })
 
@@ -154,12 +152,8 @@ const orderReturn = z
     verdict: text('The photo shows the crack.').optional().meta({ description: "The operator's." }),
     byOperator: z.literal(true).optional().meta({ description: 'The operator has ended it.' }),
     amount: money.optional().meta({ description: 'The buyer has got this, and kept the units.' }),
-    refundable: money.optional().meta({
-      description: 'What it can still get, without postage. Servers before 0.5.0 lack it.',
-    }),
-    mayAppeal: z.boolean().optional().meta({
-      description: 'Whether the buyer can appeal it now. Servers before 0.5.0 lack it.',
-    }),
+    refundable: money.meta({ description: 'What it can still get, without postage.' }),
+    mayAppeal: z.boolean().meta({ description: 'Whether the buyer can appeal it now.' }),
     requestedAt: time,
   })
   .meta({ id: 'Return' })
@@ -203,7 +197,7 @@ const isUntracked = z
   .optional()
   .meta({
     description:
-      'The partner in `soldBy` keeps no order for it, as with purchases from a partner of 0.2.0. It ' +
+      'The partner in `soldBy` has recorded the sale without an order. So it ' +
       'has no address, tells nothing of shipments, and takes no cancellations or returns.',
   })
 
@@ -225,8 +219,8 @@ export const order = z
     postage: money,
     total: money.meta({ description: 'What was paid for the lines and the postage.' }),
     refunded: money.meta({ description: 'What the buyer has got back so far.' }),
-    refundable: z.object({ total: money, postage: money }).optional().meta({
-      description: 'What no refund has yet, and the postage in that. Servers of 0.3.0 lack it.',
+    refundable: z.object({ total: money, postage: money }).meta({
+      description: 'What no refund has yet, and the postage in that.',
     }),
     owed: money.optional().meta({ description: 'Only if refunds have failed: their total.' }),
     refunding: money

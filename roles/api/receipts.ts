@@ -42,7 +42,7 @@ const document = z.object({
   adjustments: z
     .array(z.object({ name: text('Red shoe'), amount: adjustment, taxPercent: percent.optional() }))
     .optional()
-    .meta({ description: 'The adjustment by line. Credit notes from before 0.5.0 lack it.' }),
+    .meta({ description: 'The adjustment by line. Some credit notes were issued without it.' }),
   total: money.meta({ description: 'Of the lines, the postage and the adjustment.' }),
   tax: money.meta({ description: 'What the total includes, at all rates.' }),
   taxes: z.array(taxPart).optional().meta({

@@ -52,13 +52,13 @@ export async function followRefundsOf<Order extends Refunding>(
   return order
 }
 
-/** Why the order has `owed`. Releases before 0.5.0 have recorded no reason there. */
+/** Why the order has `owed`. */
 export function reasonOfDebt({ repayments }: Refunding): string {
   const failure = repayments?.findLast(({ outcome }) => outcome === 'failed')?.reason
   return refundFailure({ failure })
 }
 
-/** Of a refund that has failed. Older versions have recorded no reason. */
+/** Of a refund that has failed. Those that releases before 0.5.0 have stored may have no reason. */
 export function refundFailure({ failure }: Pick<RefundBody, 'failure'>): string {
   return failure ?? 'The payment service has declined it.'
 }

@@ -3,7 +3,6 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Command } from 'commander'
 import { tidyName } from '../../common/unicode.ts'
 import { oneLine } from '../../platform/terminal/style.ts'
-import { ApiProblem } from '../api/api-problem.ts'
 import type { CategoryBody } from '../api/bodies.ts'
 import type { CliContext } from './context.ts'
 import { UsageError } from './failures.ts'
@@ -63,12 +62,8 @@ export async function learnCategories(context: CliContext): Promise<void> {
   await Promise.race([namedCategories(context).catch(() => []), sleep(NAMES_WITHIN_MS)])
 }
 
-/** None if the servers are too old to know names. */
 async function namedCategories(context: CliContext): Promise<readonly CategoryBody[]> {
-  const all = await context.client.categories().catch((error: unknown) => {
-    if (error instanceof ApiProblem && error.code === 'ROUTE_NOT_FOUND') return []
-    throw error
-  })
+  const all = await context.client.categories()
   for (const { name } of all.toReversed()) context.seen.add('category', slugOf(name))
   return all
 }

@@ -84,10 +84,8 @@ function detailFields(item: ItemBody, { isLong }: { readonly isLong: boolean }) 
 }
 
 /** Numbered addresses, never wrapped, so that a terminal can open them. */
-function picturesText({ picture, pictures }: ItemBody, server: string): string {
-  // Older servers send only `picture`.
-  const paths = pictures ?? (picture === undefined ? [] : [picture])
-  if (paths.length === 0) return ''
-  const lines = paths.map((path, at) => oneLine(`${at + 1}  ${server}${path}`))
+function picturesText({ pictures = [] }: ItemBody, server: string): string {
+  if (pictures.length === 0) return ''
+  const lines = pictures.map((path, at) => oneLine(`${at + 1}  ${server}${path}`))
   return [styled('stdout', 'bold', 'PICTURES'), ...lines].join('\n')
 }

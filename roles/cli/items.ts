@@ -7,7 +7,6 @@ import {
   impliedDecimals,
   type Money,
   parseAmount,
-  possibleDecimals,
 } from '../../common/money.ts'
 import { plural } from '../../common/plural.ts'
 import { cutBeforeEnding } from '../../platform/terminal/fit.ts'
@@ -60,14 +59,17 @@ export async function currencyOf(context: CliContext): Promise<Currency> {
   if (currency === undefined) {
     throw new ApiProblem(401, { code: 'UNAUTHENTICATED', detail: 'Log in first' })
   }
-  // Any answer tells them, and the server's word counts more than a setting here.
-  if ((client.currencyDecimals ?? impliedDecimals(currency)) === undefined) await client.me()
-  const { currencyDecimals } = context
+  // Any answer tells them.
+  if (context.currencyDecimals === undefined) await client.me()
+  return withKnownDecimals(currency, context.currencyDecimals)
+}
+
+/** `told`: by the server. Throws UsageError if a currency such as HUF is left in doubt. */
+export function withKnownDecimals(currency: string, told: number | undefined): Currency {
+  const currencyDecimals = told ?? impliedDecimals(currency)
   if (currencyDecimals !== undefined) return { currency, currencyDecimals }
-  const choices = possibleDecimals(currency).join(' or ')
   throw new UsageError(
-    `This server runs an older Agora, which does not say whether ${currency} has ${choices} ` +
-      'decimals there. Ask its operator, and set CURRENCY_DECIMALS.',
+    `The server has not said how many decimals ${currency} has. Does a proxy drop the header Currency-Decimals?`,
   )
 }
 

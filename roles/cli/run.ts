@@ -33,8 +33,6 @@ export type CliEnvironment = {
   readonly locate: (flags: ServerFlags) => ServerAddresses
   /** For a login of 0.1.0, which has not stored the currency. */
   readonly findCurrency?: (flags: ServerFlags) => string
-  /** For servers up to 0.2.0, which do not tell them. Undefined: nobody here has said them. */
-  readonly findDecimals?: (currency: string, flags: ServerFlags) => number | undefined
 }
 
 /** Where the servers are. */
@@ -202,13 +200,12 @@ class Runner<Client extends AccountClient<unknown>> {
   #open(): CliContext<Client> {
     const { role, createClient } = this.#definition
     const { json, profile, server } = this.#flags
-    const { locate, findCurrency, findDecimals, stateDir: folder } = this.#environment
+    const { locate, findCurrency, stateDir: folder } = this.#environment
     const { servers, ca } = locate(this.#flags)
     const onWriteError = (error: unknown): void =>
       this.#sayNotKept(whyNotKept(folder) ?? describeWriteError(folder, error))
     const sessionFile = new SessionFile({ folder, role, servers, profile, onWriteError })
     const stored = sessionFile.read()
-    const flags = this.#flags
     const silent = new Set<string>()
     const client = createClient({
       servers,
@@ -231,11 +228,10 @@ class Runner<Client extends AccountClient<unknown>> {
       client,
       role,
       server,
-      currency: stored && (stored.currency ?? findCurrency?.(flags)),
+      currency: stored && (stored.currency ?? findCurrency?.(this.#flags)),
       get currencyDecimals() {
         const { currency } = context
-        if (client.currencyDecimals !== undefined || !currency) return client.currencyDecimals
-        return impliedDecimals(currency) ?? findDecimals?.(currency, flags)
+        return client.currencyDecimals ?? (currency ? impliedDecimals(currency) : undefined)
       },
       inPrompt: this.#inPrompt,
       json,

@@ -134,13 +134,13 @@ function lineBody(
   line: Order__Output['lines'][number],
   order: Order__Output,
 ): OrderBody['lines'][number] {
-  const { itemId, name, sku, quantity, shipped, cancelled, returned, refundable } = line
+  const { itemId, name, sku, quantity, shipped, cancelled, returned, refundable = 0 } = line
   return {
     ...{ itemId, name, quantity, shipped, cancelled, returned },
     ...(sku && { sku }),
     price: moneyOf(line.price),
     open: openUnits(line),
-    ...(refundable !== undefined && { refundable: moneyIn(order, refundable) }),
+    refundable: moneyIn(order, refundable),
   }
 }
 
@@ -228,8 +228,8 @@ function returnBody(
     ...(verdict && { verdict }),
     ...(byOperator && { byOperator }),
     ...(one.amount > 0 && { amount: moneyIn(order, one.amount) }),
-    ...(one.refundable !== undefined && { refundable: moneyIn(order, one.refundable) }),
-    ...(one.mayAppeal !== undefined && { mayAppeal: one.mayAppeal }),
+    refundable: moneyIn(order, one.refundable ?? 0),
+    mayAppeal: one.mayAppeal === true,
     requestedAt: timeOf(one.atMs),
   }
 }

@@ -27,7 +27,7 @@ export function shipmentMethods(api: ApiClient) {
     const all: ShipmentResult[] = []
     for (;;) {
       const query = { ...queryOf(mode), skip: all.length }
-      const request = { query, body: { base64 }, waitsForUpgrade: false }
+      const request = { query, body: { base64 } }
       const { results, ignoredColumns = [], next } = await call('POST /v1/shipments/file', request)
       all.push(...results)
       if (next === null) return { results: all, ignoredColumns }
@@ -41,12 +41,12 @@ export function shipmentMethods(api: ApiClient) {
       mode: Mode = {},
     ): Promise<ShipmentResult[]> {
       const request = { query: queryOf(mode), body: { shipments: [...shipments] } }
-      return (await call('POST /v1/shipments', { ...request, waitsForUpgrade: false })).results
+      return (await call('POST /v1/shipments', request)).results
     },
     /** The orders to ship as CSV, with their addresses. RATE_LIMITED during another download. */
     async downloadShipments(): Promise<string> {
       const file = { type: 'text/csv', as: 'arraybuffer' } as const
-      const request = { file, lineMs: DOWNLOAD_MAX_MS, waitsForUpgrade: false }
+      const request = { file, lineMs: DOWNLOAD_MAX_MS }
       const bytes = (await call('GET /v1/shipments/file', request)) as ArrayBuffer
       return new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes)
     },

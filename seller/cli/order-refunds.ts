@@ -1,9 +1,9 @@
 /** The commands below `orders` that refund a part of an order, or try a refund again. */
 import type { Command } from 'commander'
-import { impliedDecimals, type Money } from '../../common/money.ts'
+import type { Money } from '../../common/money.ts'
 import type { OrderBody } from '../../roles/api/orders.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
-import { typedMoney } from '../../roles/cli/items.ts'
+import { typedMoney, withKnownDecimals } from '../../roles/cli/items.ts'
 import {
   changedOrder,
   changeOrder,
@@ -36,11 +36,7 @@ export function moneyIn(
   { total: { currency } }: OrderBody,
   context: OrderContext,
 ): Money {
-  const currencyDecimals = impliedDecimals(currency) ?? context.currencyDecimals
-  if (currencyDecimals !== undefined) return typedMoney(text, { currency, currencyDecimals })
-  throw new UsageError(
-    `This server does not say how many decimals ${currency} has. Set CURRENCY_DECIMALS.`,
-  )
+  return typedMoney(text, withKnownDecimals(currency, context.currencyDecimals))
 }
 
 export function addRefund(orders: Command, run: WithOrders<SellerClient>): void {

@@ -162,7 +162,7 @@ describe('shipping', () => {
   ])('%s', async (words, before, after) => {
     const { run, sent } = await withTerms(before)
     await run(`shipping ${words}`)
-    expect(sent.at(-1)?.body).toEqual({ pickup: [], ...after })
+    expect(sent.at(-1)?.body).toEqual({ localZones: [], pickup: [], ...after })
   })
 
   const town = { country: 'US', postcodes: ['80302', '804*'], first: usd(200), further: usd(0) }

@@ -1,7 +1,7 @@
 /** The commands below `orders` that answer a return. */
 import type { Command } from 'commander'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
-import { mayAppeal, stageOf, waitingReturns } from '../../roles/api/order-progress.ts'
+import { stageOf, waitingReturns } from '../../roles/api/order-progress.ts'
 import type { OrderBody } from '../../roles/api/orders.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import {
@@ -74,7 +74,7 @@ function appealText(order: OrderBody, number: number): string {
   if (stageOf(claim) === 'appealed') {
     return " That is only a part, so the appeal stays open for the marketplace's operator."
   }
-  return mayAppeal(order, claim) ? ' That is only a part, so the buyer can appeal.' : ''
+  return claim.mayAppeal ? ' That is only a part, so the buyer can appeal.' : ''
 }
 
 function onlyReturnOf(order: OrderBody): number {

@@ -84,9 +84,7 @@ async function change(
       `Then nobody could get your goods. To offer pickup: ${offer}. To ship anywhere for free: ${reset}`,
     )
   }
-  // A server before 0.5.0 would refuse the field.
-  const local = (localZones.length > 0 || before.localZones) && { localZones }
-  printTerms(context, await context.client.setShipping({ zones, ...local, pickup }))
+  printTerms(context, await context.client.setShipping({ zones, localZones, pickup }))
 }
 
 function codesOf(words: readonly string[]): string[] {

@@ -5,7 +5,7 @@ import { toast } from '../kit/frame.tsx'
 import { Cancelled } from '../kit/loading.tsx'
 import { clientOptions } from '../kit/market.ts'
 import { Session } from '../kit/session.ts'
-import { hasCode, isUndecided } from '../kit/words.ts'
+import { isUndecided } from '../kit/words.ts'
 import { currentGuestLines, dropGuestLines, guestLines } from './cart/guest-cart.ts'
 import { dismiss, type Joined, type Joiner, join, take } from './cart/joining.ts'
 import { sharedValue } from './cart/shared-value.ts'
@@ -86,8 +86,8 @@ export const loadCart = (): Promise<CartBody> => session.call(() => inTurn(refre
 export function changeCart(change: () => Promise<CartBody>): Promise<CartBody> {
   return session.require(() =>
     inTurn(async (show) => {
-      // Also if it seems saved: a session from before an upgrade must first learn what is its own.
-      const before = await show(() =>
+      // Also if it seems saved: a cart that an old release has stored has no base to merge from.
+      await show(() =>
         buyer
           .mergeCart()
           .catch((error) => (isUndecided(error) ? Promise.reject(error) : buyer.cart())),
@@ -98,13 +98,7 @@ export function changeCart(change: () => Promise<CartBody>): Promise<CartBody> {
         throw error
       })
       // A merge that has failed is made up for when the cart is next shown or changed.
-      const merged = await show(() => buyer.mergeCart()).catch((error: unknown) =>
-        hasCode(error, 'ROUTE_NOT_FOUND') ? changed : undefined,
-      )
-      // During an upgrade nothing is merged. Replacing a saved cart that was this one loses nothing.
-      if (merged?.saved === false && before.saved) {
-        await show(() => buyer.saveCart()).catch(() => undefined)
-      }
+      await show(() => buyer.mergeCart()).catch(() => undefined)
       return changed
     }),
   )

@@ -1,15 +1,9 @@
 /** Buys the cart. Until a purchase has got a yes or a no, each further try repeats it as it was. */
 import { signal } from '@preact/signals'
-import type { CartBody, PurchaseBody } from '../../buyer/api.ts'
+import type { CartBody } from '../../buyer/api.ts'
 import type { ForSellers } from '../../buyer/api/purchases.ts'
 import type { Card } from '../../common/card.ts'
-import {
-  ApiProblem,
-  awaitsUpgrade,
-  isPaused,
-  mayTakeEffect,
-  unknownFields,
-} from '../../roles/api/api-problem.ts'
+import { ApiProblem, awaitsUpgrade, isPaused, mayTakeEffect } from '../../roles/api/api-problem.ts'
 import { newKey } from '../kit/client-runtime.ts'
 import { isUndecided } from '../kit/words.ts'
 import { buyer, changeCart, loadCart, session } from './buyer.ts'
@@ -62,7 +56,9 @@ export async function buy(
   try {
     const { id } = await session.require(async () => {
       if (buyer.token !== attempt.token) await restoreDelivery(attempt.seen)
-      return await start(attempt).finally(noteChange)
+      const { seen, idempotencyKey, inAdditionTo, forSellers } = attempt
+      const options = { idempotencyKey, inAdditionTo, ...forSellers }
+      return await buyer.startPurchase(seen, attempt.card, options).finally(noteChange)
     })
     unanswered.value = undefined
     return id
@@ -75,23 +71,12 @@ export async function buy(
   }
 }
 
-/** A server of 0.4.0 refuses a name and an e-mail address. The purchase does without them then. */
-async function start({ seen, card, forSellers, ...options }: Attempt): Promise<PurchaseBody> {
-  try {
-    return await buyer.startPurchase(seen, card, { ...options, ...forSellers })
-  } catch (error) {
-    const { email: _, collector: __, ...older } = forSellers
-    if (!unknownFields(error).some((path) => path === 'email' || path === 'collector')) throw error
-    return await buyer.startPurchase(seen, card, { ...options, ...older })
-  }
-}
-
-const pickupsIn = ({ sellers = [] }: CartBody): string =>
+const pickupsIn = ({ sellers }: CartBody): string =>
   JSON.stringify(sellers.flatMap(({ pickup }) => pickup ?? []))
 
 /** A cart's version names the places of pickup, but not their addresses or terms for cancelling. */
 async function requireSamePickups(shown: CartBody): Promise<void> {
-  if (!shown.sellers?.some(({ pickup }) => pickup)) return
+  if (!shown.sellers.some(({ pickup }) => pickup)) return
   const now = await session.require(() => buyer.cart())
   // The server decides about another cart, such as that of a new session.
   if (now.version !== shown.version || pickupsIn(now) === pickupsIn(shown)) return

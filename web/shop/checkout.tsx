@@ -16,7 +16,6 @@ import { GuestCheckout } from './cart/guest-page.tsx'
 import { wantedAgain } from './cart/other-purchases.tsx'
 import { isBlocked, Total, totalText, WithCart } from './cart/page.tsx'
 import { Sellers } from './cart/sellers.tsx'
-import { takesDelivery } from './delivery/choice.ts'
 import { useCompletion } from './delivery/completion.ts'
 import { DeliveryStep } from './delivery/step.tsx'
 import { type Delivering, useDelivery } from './delivery/use-delivery.ts'
@@ -38,12 +37,10 @@ function Steps({ seen }: { readonly seen: CartBody }) {
   return (
     <div class="checkout">
       <div class="stack wide">
-        {takesDelivery(seen) && (
-          <section class="card stack" aria-label="Delivery" aria-busy={delivering.isBusy}>
-            <h2>Delivery</h2>
-            <DeliveryStep seen={seen} delivering={delivering} />
-          </section>
-        )}
+        <section class="card stack" aria-label="Delivery" aria-busy={delivering.isBusy}>
+          <h2>Delivery</h2>
+          <DeliveryStep seen={seen} delivering={delivering} />
+        </section>
         <section class="card stack" aria-label="Order summary">
           <div class="row spread">
             <h2>Order summary</h2>

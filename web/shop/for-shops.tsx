@@ -5,7 +5,6 @@ import type { CartSellerBody } from '../../buyer/api/delivery-bodies.ts'
 import type { ForSellers } from '../../buyer/api/purchases.ts'
 import { recipientLimits } from '../../common/orders/address.ts'
 import { orderLimits } from '../../common/orders/orders.ts'
-import { unknownFields } from '../../roles/api/api-problem.ts'
 import { Field, Notice } from '../kit/components.tsx'
 import { useLoad } from '../kit/loading.tsx'
 import { fieldProblem, isolated } from '../kit/words.ts'
@@ -27,30 +26,24 @@ export function useOwnEmail(): string | undefined {
 }
 
 /** Other marketplaces get only the address. */
-const ownShops = ({ sellers = [] }: CartBody): CartSellerBody[] =>
+const ownShops = ({ sellers }: CartBody): CartSellerBody[] =>
   sellers.filter(({ soldBy, sellerId }) => !soldBy && sellerId !== null)
 
 const noteName = ({ sellerId }: CartSellerBody): string => `note-${sellerId}`
 
 /** `text`: the fields of the form, by their names. */
 export function readForShops(seen: CartBody, text: (name: string) => string): ForSellers {
-  const shops = ownShops(seen)
-  const notes = shops
+  const notes = ownShops(seen)
     .map((shop) => ({ sellerId: shop.sellerId ?? 0, text: text(noteName(shop)).trim() }))
     .filter((note) => note.text !== '')
-  return {
-    email: text('email').trim(),
-    collector: text('collector').trim(),
-    // Servers and replicas of 0.4.0 know only `note`, so it also works during an upgrade.
-    ...(shops.length === 1 ? { note: notes[0]?.text } : { notes }),
-  }
+  return { email: text('email').trim(), collector: text('collector').trim(), notes }
 }
 
 export function ForShops(props: Props) {
   const { seen, error, isFixed } = props
   const shops = ownShops(seen)
   if (!seen.delivery || shops.length === 0) return null
-  const notesProblem = unknownFields(error).length === 0 && fieldProblem(error, 'notes')
+  const notesProblem = fieldProblem(error, 'notes')
   return (
     <>
       {shops.some(({ pickup }) => pickup) && (
@@ -78,7 +71,6 @@ export function ForShops(props: Props) {
           autocomplete="off"
           maxLength={orderLimits.note}
           readOnly={isFixed}
-          problem={fieldProblem(error, 'note')}
         />
       ))}
       {notesProblem && <Notice tone="bad">Please check your notes. {notesProblem}</Notice>}

@@ -1,6 +1,6 @@
 /** What the checkout says when a purchase is refused, and for how long. */
 import type { CartBody } from '../../buyer/api.ts'
-import { ApiProblem, awaitsUpgrade, unknownFields } from '../../roles/api/api-problem.ts'
+import { ApiProblem, awaitsUpgrade } from '../../roles/api/api-problem.ts'
 import { formProblem, hasCode } from '../kit/words.ts'
 
 type Cart = Pick<CartBody, 'version' | 'problems'>
@@ -37,8 +37,8 @@ function changesIn({ problems }: Cart): string | undefined {
 export function explain(error: unknown, now: Cart): string | undefined {
   if (hasCode(error, 'IDEMPOTENCY_MISMATCH'))
     return 'Your earlier attempt went through: see your orders. Pay again only if you want all this twice.'
-  if (awaitsUpgrade(error) || unknownFields(error).includes('notes'))
-    return 'The marketplace is being upgraded. Please try again later, or now without notes. You were not charged.'
+  if (awaitsUpgrade(error))
+    return 'The marketplace is being upgraded. Please try again later. You were not charged.'
   if (hasCode(error, 'PURCHASE_IN_PROGRESS'))
     return 'There is another order for this cart, so it was not paid for a second time.'
   if (error instanceof ApiProblem && isAboutCart(error)) {

@@ -102,7 +102,7 @@ export const mergeCart = defineOperation({
   idempotent: true,
   replies: {
     200: {
-      description: 'The cart as it is now. During an upgrade it may be unchanged and not `saved`',
+      description: 'The cart as it is now',
       schema: cart,
     },
   },

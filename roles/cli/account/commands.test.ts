@@ -44,15 +44,6 @@ describe('logging in', () => {
     )
     expect((await run('whoami')).said).toMatch(/standing +This account is suspended/)
   })
-
-  it('asks a server of 0.2.0 for an ordinary session instead', async () => {
-    const errors = [{ path: 'stayLoggedIn', message: 'is not a known field' }]
-    const refusal = { status: 400, code: 'INVALID_ARGUMENT', errors }
-    const { run, sent, secret } = await withAnswers({ 'POST /v1/sessions': refusal })
-    await run(`login ann --stay --password-file ${secret}`)
-    const usual = { username: 'ann', password: 'the password' }
-    expect(sent.map(({ body }) => body)).toEqual([{ ...usual, stayLoggedIn: true }, usual])
-  })
 })
 
 it.each([

@@ -15,8 +15,6 @@ export type Decided = { readonly before: OrderBody; readonly after: OrderBody }
 
 /** The server caps and adds amounts, so the total is read from the order and not from the flags. */
 export function followsText({ before, after }: Decided, decimals: number | undefined): string {
-  // Servers of 0.3.0 do not say what is left.
-  if (after.refundable === undefined) return 'The refund follows.'
   const amount = leftOf(before) - leftOf(after)
   if (amount <= 0) return 'Earlier refunds have paid for that, so no money follows.'
   return `The refund of ${formatMoney({ ...after.total, amount }, decimals)} follows.`
@@ -62,7 +60,6 @@ export async function followRetry<Order extends OrderBody>(
       oneLine(`The refund has failed again, and ${debt}. ${reasonOfDebt(order)}`),
     )
   }
-  // Servers before 0.5.0 never send `refunding`, so its absence alone does not prove a payment.
   if (order.refunding || decided.refunding === undefined) {
     const what = isPaidElsewhere ? 'The payment is being recorded' : 'The refund is still under way'
     return printResult(context, order, `${what}. To see the outcome: ${show}`)

@@ -3,14 +3,12 @@ import { formatMoney } from '../../../common/money.ts'
 import { addressLines } from '../../../common/orders/address.ts'
 import { OTHER_COUNTRIES } from '../../../common/orders/shipping.ts'
 import { wrap } from '../../../platform/terminal/fit.ts'
-import { worthOf } from '../../api/order-money.ts'
 import {
-  mayAppeal,
+  isPartlyRefunded,
   type OrderReturn,
   progressText,
   requestTexts,
   shipmentText,
-  stageOf,
   stageText,
   toPack,
 } from '../../api/order-progress.ts'
@@ -90,7 +88,7 @@ export function describeOrder(
   )
   const returns = order.returns.flatMap((one) => [
     ...returnLines(order, one, decimals),
-    ...(mayAppeal(order, one) ? [appealText(one)] : []),
+    ...(one.mayAppeal ? [appealText(one)] : []),
   ])
   const repayments = (order.repayments ?? []).map((one) => repaymentText(one, decimals))
   const remarks = (order.remarks ?? []).map(({ by, text }) => `the ${by}: ${text}`)
@@ -138,19 +136,9 @@ function repaymentText(
   return `${shownTime(at)} ${formatMoney(amount, decimals)} ${what}${words ? `: ${words}` : ''}`
 }
 
-/** Servers before 0.5.0 do not say what a return can still get. */
-function isPartlyPaid(order: OrderBody, { amount, refundable, lines }: OrderReturn): boolean {
-  if (amount === undefined) return false
-  return refundable ? refundable.amount > 0 : amount.amount < worthOf(order, lines)
-}
-
 function returnLines(order: OrderBody, claim: OrderReturn, decimals: number | undefined): string[] {
   const { reason, instructions, answer, appeal, verdict, amount, refundable } = claim
-  const isReduced = stageOf(claim) === 'refunded' && isPartlyPaid(order, claim)
-  const stage = isReduced
-    ? `partly refunded${claim.byOperator ? ' by the marketplace' : ''}`
-    : stageText(claim)
-  const mayGetMore = isReduced || claim.state === 'requested' || mayAppeal(order, claim)
+  const mayGetMore = isPartlyRefunded(claim) || claim.state === 'requested' || claim.mayAppeal
   const words = Object.entries({
     reason,
     instructions,
@@ -158,18 +146,17 @@ function returnLines(order: OrderBody, claim: OrderReturn, decimals: number | un
     appeal,
     verdict,
     'refunded without taking the units back': amount && formatMoney(amount, decimals),
-    'still refundable': mayGetMore && refundable && formatMoney(refundable, decimals),
+    'still refundable': mayGetMore && formatMoney(refundable, decimals),
   })
   return [
-    `${claim.number}. ${unitsText(order, claim.lines)}: ${stage}`,
+    `${claim.number}. ${unitsText(order, claim.lines)}: ${stageText(claim)}`,
     ...words.flatMap(([name, text]) => (text ? `${name}: ${text}` : [])),
   ]
 }
 
 function lineText(line: OrderBody['lines'][number], decimals: number | undefined): string {
   const { quantity, itemId, name, sku, price, cancelled, returned, refundable } = line
-  const isReduced =
-    refundable && refundable.amount < price.amount * (quantity - cancelled - returned)
+  const isReduced = refundable.amount < price.amount * (quantity - cancelled - returned)
   return [
     `${quantity} × ${itemId} ${name}${sku ? ` (${sku})` : ''} at ${formatMoney(price, decimals)}`,
     ...(cancelled > 0 ? [`${cancelled} cancelled`] : []),

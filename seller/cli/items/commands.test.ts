@@ -101,7 +101,7 @@ describe('put', () => {
   const put = 'put Shirt --category 2 --price 12'
   const common = { name: 'Shirt', category: 2, condition: 'new', price: usd(1_200), quantity: 1 }
 
-  it('without new flags makes one request that older servers take', async () => {
+  it('without further flags makes one request', async () => {
     const { run, sent } = await seller({ 'POST /v1/items': mug })
     expect(await run(put)).toEqual({ code: 0, said: 'Item 2-1 (Mug): 5 for sale at 12.00 USD.\n' })
     expect(sent).toEqual([{ request: 'POST /v1/items', body: { ...common, keywords: [] } }])

@@ -12,7 +12,7 @@ const commands: Readonly<Record<SetupStep, string>> = {
 
 export async function sayIfHeldBack(context: Context): Promise<void> {
   const setup = await context.client.setup().catch((error: unknown) => {
-    // An older server has no such rule, and a failure here must not look like one of the import.
+    // A failure here must not look like one of the import.
     if (!(error instanceof ApiProblem)) throw error
   })
   if (!setup?.isRequired || setup.missing.length === 0) return

@@ -22,10 +22,10 @@ it.each([
   expect(said).toContain(`now costs ${shown}.`)
 })
 
-it('sends no price to an older server whose decimals are in doubt', async () => {
+it('sends no price while the decimals are in doubt', async () => {
   expect(await reprice('2700', 0, { currency: 'HUF' })).toEqual({
     code: 2,
-    said: expect.stringContaining('set CURRENCY_DECIMALS'),
+    said: expect.stringContaining('how many decimals HUF has'),
     stored: undefined,
   })
 })

@@ -81,7 +81,7 @@ export function lineRules(market: () => TestCluster): void {
     )
     await pay(1_500)
     await ask()
-    expect((await pay(undefined, 2)).body.refundable?.total).toEqual(usd(2_000))
+    expect((await pay(undefined, 2)).body.refundable.total).toEqual(usd(2_000))
     await untilRepaid(2_000)
     await shop.send(`POST ${path}/refunds`, { shipped: [{ itemId: bookId, quantity: 1 }] })
     await untilRepaid(4_000)
@@ -112,7 +112,7 @@ export function lineRules(market: () => TestCluster): void {
     const onBook = (cents: number) => ({ amounts: [{ itemId: bookId, amount: usd(cents) }] })
     const leftAfter = async (body: object) => {
       const { lines, refundable } = (await refund(body)).body
-      return [...lines.map((line) => line.refundable?.amount), refundable?.postage.amount]
+      return [...lines.map((line) => line.refundable.amount), refundable?.postage.amount]
     }
     expect((await refund(onBook(2_001))).code).toBe('NOT_REFUNDABLE')
     expect((await refund({ amounts: [{ itemId: '1-999999', amount: usd(1) }] })).code).toBe(

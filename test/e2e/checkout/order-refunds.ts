@@ -87,7 +87,7 @@ function amountRules(market: () => Market): void {
     await shop.send(`POST ${path}/shipments`)
     const scratch = { amount: usd(300), remark: 'For the scratch.' }
     const [first, repeat] = await Promise.all([refund(scratch, 'one'), refund(scratch, 'one')])
-    expect([repeat.body, first.body.refundable?.total]).toEqual([first.body, usd(2_200)])
+    expect([repeat.body, first.body.refundable.total]).toEqual([first.body, usd(2_200)])
     await untilRepaid(repaid, 300)
     expect((await refund({ postage: usd(501) })).code).toBe('NOT_REFUNDABLE')
     await refund({ postage: usd(500) })

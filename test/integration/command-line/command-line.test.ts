@@ -37,6 +37,7 @@ const purchase = {
   id: 'p0123456789',
   state: 'reserved',
   lines: [{ itemId: item.id, sellerId: 7, name: item.name, quantity: 2, price: item.price }],
+  postage: usd(0),
   total: usd(17_980),
   card: { last4: '4242' },
   authorizationId: null,
@@ -62,10 +63,6 @@ let haveSessionsEnded = false
 let price = item.price
 /** What the buyer has put into the cart, or accepted since. */
 let accepted = item.price
-/** The servers cannot compare versions yet. */
-let isUpgrading = false
-/** Undefined: the servers are of 0.2.0. */
-let deliveries: 'taken' | 'only at some servers' | undefined
 let delivery: object | null = null
 let servers: Server[] = []
 let terminals: Terminal[] = []
@@ -91,13 +88,11 @@ function answer(
   if (route === 'GET /v1/bought-together') return [200, { items: [] }]
   if (route === 'GET /v1/categories') return [200, { items: [{ id: 2, name: 'Clothing' }] }]
   if (url === `/v1/items/${hostileItem.id}`) return [200, hostileItem]
-  if (route === 'GET /v1/addresses') {
-    return deliveries === 'taken' ? [200, { items: [] }] : [404, { code: 'ROUTE_NOT_FOUND' }]
-  }
+  if (route === 'GET /v1/addresses') return [200, { items: [] }]
   if (route === 'PUT /v1/cart/delivery') delivery = JSON.parse(body)
   const pricesVersion = `${units} at ${price.amount}`
   if (route === 'POST /v1/cart/prices') {
-    if (!isUpgrading && JSON.parse(body).pricesVersion !== pricesVersion) {
+    if (JSON.parse(body).pricesVersion !== pricesVersion) {
       return [409, { code: 'CART_CHANGED', detail: 'The prices have changed.' }]
     }
     accepted = price
@@ -127,7 +122,9 @@ function answer(
       total,
       saved: false,
       problems,
-      ...(deliveries && { sellers: [], delivery }),
+      postage: usd(0),
+      sellers: [{ name: 'Ann', sellerId: null, itemIds: [item.id] }],
+      delivery,
       purchaseId: isOpen ? purchase.id : null,
     },
   ]
@@ -176,7 +173,7 @@ function runProcess(words: readonly string[], input = ''): Promise<Run> {
 
 beforeEach(async () => {
   ;[units, buying, isOpen, haveSessionsEnded, price] = [0, 'at once', false, false, item.price]
-  ;[accepted, isUpgrading, deliveries, delivery] = [item.price, false, undefined, null]
+  ;[accepted, delivery] = [item.price, null]
   ;[servers, terminals] = [[], []]
   folder = temporaryFolder()
   writeFileSync(join(folder, 'password'), `${password}\n`)
@@ -299,24 +296,11 @@ describe('the prompt', needs(pseudoTerminal), () => {
     expect(stateFiles()).toEqual([])
   })
 
-  it('asks where to deliver before it asks for a card, if the marketplace takes that', async () => {
+  it('asks where to deliver before it asks for a card', async () => {
     await run('login', 'bob', '--password-file', join(folder, 'password'))
     units = 2
     const terminal = buyer()
-    const reachCard = async (before = ''): Promise<void> => {
-      await terminal.see(new RegExp(`${before}.*Name on the card`, 's'))
-      terminal.type('\u0003')
-      await terminal.see('2 in cart')
-    }
     await terminal.see('2 in cart')
-    terminal.type('buy\r')
-    await reachCard()
-
-    deliveries = 'only at some servers'
-    terminal.type('buy\r')
-    await reachCard('cannot take an address until')
-
-    deliveries = 'taken'
     terminal.type('buy\r')
     const answers = {
       'full name': '李明',
@@ -332,7 +316,9 @@ describe('the prompt', needs(pseudoTerminal), () => {
       await terminal.see(question)
       terminal.type(`${text}\r`)
     }
-    await reachCard('To 李明, 1 Quay, Cork 007, Ireland')
+    await terminal.see(/To 李明, 1 Quay, Cork 007, Ireland.*Name on the card/s)
+    terminal.type('\u0003')
+    await terminal.see('2 in cart')
     expect(delivery).toMatchObject({ address: { name: '李明', postalCode: '007', country: 'IE' } })
   })
 
@@ -399,7 +385,6 @@ describe('one command', () => {
   })
 
   it('buys at the lower price that was shown, even if it rises again [P16]', async () => {
-    const buy = () => run('buy', '--card-file', join(folder, 'card.json'))
     await run('login', 'bob', '--password-file', join(folder, 'password'))
     ;[units, price] = [1, usd(1_000)]
     expect((await run('cart')).stderr).toContain('Now it costs 1000.')
@@ -407,10 +392,6 @@ describe('one command', () => {
     const refused = await runProcess(['buy', '--card-file', join(folder, 'card.json')])
     expect(refused.stderr).toContain('CART_CHANGED')
     expect(refused.code).toBe(5)
-    expect((await run('cart')).code).toBe(0)
-    price = usd(8_950)
-    isUpgrading = true
-    expect((await buy()).stderr).toContain('CART_CHANGED')
   })
 
   it('accepts only the prices that were shown last, or shows what it accepts', async () => {

@@ -3,9 +3,9 @@ import type { Page } from 'playwright-core'
 import { expect, it } from 'vitest'
 import { usd } from '../../../operations/demo/people.ts'
 import { offer } from '../../e2e/checkout/market.ts'
-import { newBuyer, newSeller } from '../../e2e/people.ts'
+import { buyCart, newBuyer, newSeller } from '../../e2e/people.ts'
 import { follow, logIn, look, phone, press, see, type Visit } from './browser.ts'
-import { giveAddress, newUsername, withCart } from './shopping.ts'
+import { newUsername, withCart } from './shopping.ts'
 
 const zone = (first: number) => ({ countries: ['US'], first: usd(first), further: usd(100) })
 const asksForCard = (page: Page): Promise<boolean> => page.getByLabel('Card number').isVisible()
@@ -206,33 +206,11 @@ export function deliveryTests(visit: () => Visit): void {
     expect((await seller.listOrders()).items).toMatchObject([{ total: usd(3_400) }])
   })
 
-  it('sells during an upgrade, at servers that know no delivery and no orders', async () => {
+  it('warns a buyer who has bought without an address, as programs may', async () => {
     const seller = await newSeller(visit().cluster.report)
-    const { page } = await withCart(visit(), [await offer(seller, { name: 'Sundial' })])
-    const unknown = { status: 404, json: { code: 'ROUTE_NOT_FOUND' } }
-    await page.route(/\/v1\/(orders|addresses)|\/shipping/, (route) => route.fulfill(unknown))
-    // A page that repeated the request would get its delivery.
-    const tooEarly = { status: 503, json: { code: 'UNAVAILABLE', awaitsUpgrade: true } }
-    await page.route('**/v1/cart/delivery', (route) => route.fulfill(tooEarly), { times: 1 })
-    await follow(page, 'Check out')
-    await giveAddress(page)
-    await press(page, 'Buy without an address')
-    await see(page, 'Test card')
-    await page.route('**/v1/cart', async (route) => {
-      const {
-        sellers: _,
-        delivery: _none,
-        postage: _free,
-        ...json
-      } = await (await route.fetch()).json()
-      await route.fulfill({ json })
-    })
-    await page.reload()
-    await press(page, /^Pay/)
-    await press(page, 'Thumbs up')
-    await see(page, 'You gave it a thumbs up.')
-    await page.unrouteAll({ behavior: 'wait' })
-    await page.reload()
+    const { page, buyer } = await withCart(visit(), [await offer(seller, { name: 'Sundial' })])
+    await buyCart(buyer)
+    await follow(page, 'Orders')
     await see(page, 'You have given no address, so the seller may cancel it.')
   })
 }

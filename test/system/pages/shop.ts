@@ -236,31 +236,6 @@ export function shopTests(visit: () => Visit): void {
     expect((await elsewhere.listOrders()).items).toMatchObject([{ address: { city: 'Boulder' } }])
   })
 
-  it('saves the cart at servers that cannot merge, unless that would wipe something', async () => {
-    const username = newUsername()
-    const page = await atCheckout(visit(), '2-1', username)
-    const unknown = { status: 404, json: { code: 'ROUTE_NOT_FOUND' } }
-    await page.route('**/v1/cart/merge', (route) => route.fulfill(unknown))
-    const elsewhere = createBuyerClient({ servers: visit().cluster.report.buyers })
-    const savedUnits = async () => {
-      // An account with too many sessions loses its idlest one, which is that of the page.
-      if (elsewhere.token !== undefined) await elsewhere.logout()
-      await elsewhere.login({ username: emailOf(username), password })
-      return (await elsewhere.cart()).lines.map(({ quantity }) => quantity)
-    }
-    await follow(page, 'Edit cart')
-    await press(page, 'Increase quantity')
-    await expect.poll(savedUnits).toEqual([2])
-    await elsewhere.addToCart('2-2', 1)
-    await elsewhere.saveCart()
-    await press(page, 'Increase quantity')
-    await see(page, 'Total (3 items)')
-    await page.unroute('**/v1/cart/merge')
-    await page.reload()
-    await see(page, 'Total (4 items)')
-    expect(await savedUnits()).toEqual([3, 1])
-  })
-
   it('does not pay for somebody else who logs in at the checkout', async () => {
     const { report } = visit().cluster
     const [first, second] = [newUsername(), newUsername()]

@@ -1,7 +1,6 @@
 /** The lists of orders that the desk has, and how it loads more than a page of them. */
 import { orderLimits } from '../../../common/orders/orders.ts'
 import { withNextPages } from '../../../common/pages.ts'
-import { unknownFields } from '../../../roles/api/api-problem.ts'
 import type { PageBody } from '../../../roles/api/bodies.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import type { SellerOrderQuery } from '../../../seller/api/orders.ts'
@@ -53,16 +52,12 @@ export async function pageOf(
   search: string,
 ): Promise<PageBody<OrderBody>> {
   if (search === '') return await seller.listOrders(query)
-  const [page, pickups] = await Promise.all([seller.listOrders(query), openPickups(search)])
+  const [page, pickups] = await Promise.all([
+    seller.listOrders(query),
+    allThatMatch({ ...filters.pickups, name: search }, orderLimits.atOnce),
+  ])
   const others = page.items.filter(({ id }) => !pickups.some((one) => one.id === id))
   return { ...page, items: [...(query.cursor ? [] : pickups), ...others] }
-}
-
-/** A server of 0.4.0 finds none. */
-function openPickups(name: string): Promise<OrderBody[]> {
-  return allThatMatch({ ...filters.pickups, name }, orderLimits.atOnce).catch((error: unknown) =>
-    unknownFields(error).includes('name') ? [] : Promise.reject(error),
-  )
 }
 
 /** The first that match: all of them, or else more than `most`. */

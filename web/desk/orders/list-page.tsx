@@ -3,7 +3,7 @@ import { Printer, SearchX, Truck, X } from 'lucide-preact'
 import { useLayoutEffect, useState } from 'preact/hooks'
 import { useLocation } from 'preact-iso/router'
 import { orderLimits } from '../../../common/orders/orders.ts'
-import { isTooOld } from '../../../roles/api/api-problem.ts'
+import { awaitsUpgrade } from '../../../roles/api/api-problem.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import type { SellerOrderQuery } from '../../../seller/api/orders.ts'
 import { Button, Choice, Empty, Notice, Select } from '../../kit/components.tsx'
@@ -118,7 +118,7 @@ function Orders() {
       {list.value !== undefined && failure.value !== undefined && (
         <Notice tone="warning">This list may be out of date. The page keeps trying.</Notice>
       )}
-      {isTooOld(list.error) ? (
+      {awaitsUpgrade(list.error) ? (
         <Notice tone="plain">
           The marketplace is being upgraded, and shows this list when that is done. Try “Newest
           first”.

@@ -11,7 +11,13 @@ const part = (state: string, quantity: number) => ({ state, lines: units(quantit
 function orderWith({ shipped = 0, cancelled = 0, ...rest }: Record<string, unknown> = {}) {
   const open = 6 - Number(shipped) - Number(cancelled)
   const line = { itemId: '1-1', quantity: 6, open, shipped, cancelled, price: { amount: 1_000 } }
-  const order = { lines: [line], postage: { amount: 500 }, parts: [], returns: [], ...rest }
+  const order = {
+    lines: [line],
+    refundable: { postage: { amount: 500 } },
+    parts: [],
+    returns: [],
+    ...rest,
+  }
   return order as unknown as OrderBody
 }
 

@@ -126,19 +126,16 @@ function localZonesOf(zones: readonly ZoneDraft[]) {
   })
 }
 
-/** For a draft without a problem. It has no field that a server before 0.5.0 need not know. */
-export function requestFrom(draft: Draft, saved: Draft): ShippingRequest {
+/** For a draft without a problem. */
+export function requestFrom(draft: Draft): ShippingRequest {
   const zones = savedZones(draft)
-  const hasLocal = [...zones, ...saved.zones].some(({ postcodes }) => postcodes !== undefined)
   return {
     zones: zones.flatMap((zone) => {
       const rates = ratesFrom(zone)
       return rates && zone.postcodes === undefined ? { countries: zone.countries, ...rates } : []
     }),
-    ...(hasLocal && { localZones: localZonesOf(zones) }),
-    pickup: draft.pickup.map(({ where, ...place }) => {
-      const was = saved.pickup.find(({ storeId }) => storeId === place.storeId)
-      const cancelsByRequest = place.cancelsByRequest ?? (was?.cancelsByRequest ? false : undefined)
+    localZones: localZonesOf(zones),
+    pickup: draft.pickup.map(({ where, cancelsByRequest = false, ...place }) => {
       const words = place.address === undefined ? { where } : { hours: where }
       return { ...place, ...words, cancelsByRequest }
     }),

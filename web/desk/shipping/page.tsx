@@ -59,7 +59,7 @@ function Terms({ terms, stores }: Props) {
     run(async () => {
       setHasTried(true)
       if (problemOf(draft) !== undefined) return
-      const request = requestFrom(draft, saved)
+      const request = requestFrom(draft)
       // New places have got their ids.
       const now = draftOf(await session.require(() => seller.setShipping(request)))
       setSaved(now)

@@ -3,7 +3,6 @@ import { useState } from 'preact/hooks'
 import type { ItemAmount } from '../../../common/orders/refunds.ts'
 import {
   capped,
-  hasMoneyByLine,
   leftOf,
   postageFreedBy,
   postageLeftOf,
@@ -30,7 +29,7 @@ type OrderRefund = {
 
 /** What an amount can be for: the whole order, or the id of an item that has money left. */
 function purposesOf({ lines }: OrderBody): (readonly [value: string, text: string])[] {
-  const items = lines.filter(({ refundable }) => refundable?.amount)
+  const items = lines.filter(({ refundable }) => refundable.amount > 0)
   return [
     ['', 'The whole order'],
     ...items.map(({ itemId, name }) => [itemId, abridged(name)] as const),
@@ -48,7 +47,7 @@ export function useOrderRefund(order: OrderBody, isFixed: boolean): Fields<Order
   const freed = order.isRestored || order.soldBy ? 0 : postageFreedBy(order, open.units)
   const goods = refundForUnits(order, units)
   const line = order.lines.find(({ itemId }) => itemId === purpose)
-  const leftOfLine = line?.refundable && line.refundable.amount - takenFromLine(order, line, units)
+  const leftOfLine = line && line.refundable.amount - takenFromLine(order, line, units)
   const leftOfOrder = leftOf(order) - goods - Math.max(freed, postage.amount ?? 0)
   const typed = useTyped(Math.max(0, Math.min(leftOfOrder, leftOfLine ?? Infinity)))
   const { amount = 0 } = typed
@@ -62,10 +61,9 @@ export function useOrderRefund(order: OrderBody, isFixed: boolean): Fields<Order
   }
   // What the lines cannot give is taken from the postage (R8), and counts towards what is freed.
   const leftOfLines = Math.max(0, leftOf(order) - postageLeftOf(order) - goods)
-  const excess = hasMoneyByLine(order) ? Math.max(0, amount - leftOfLines) : 0
+  const excess = Math.max(0, amount - leftOfLines)
   const allPostage = Math.max(freed, (postage.amount ?? 0) + excess)
   const total = capped(order, goods + amount - excess + allPostage)
-  const hasPurposes = order.lines.length > 1 && hasMoneyByLine(order)
   const fields = (
     <fieldset class="stack bare" aria-label="What to refund" disabled={isFixed}>
       {shipped.rows.length > 0 && <UnitFields legend="Shipped items" chosen={shipped} mayBeNone />}
@@ -84,7 +82,7 @@ export function useOrderRefund(order: OrderBody, isFixed: boolean): Fields<Order
       {!isShared(order) && (
         <TypedField label="An amount" typed={typed} hint="Optional, such as for a scratch." />
       )}
-      {!isShared(order) && hasPurposes && (
+      {!isShared(order) && order.lines.length > 1 && (
         <Select label="For" value={purpose} options={purposesOf(order)} onChange={setPurpose} />
       )}
     </fieldset>

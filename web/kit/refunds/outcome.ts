@@ -34,7 +34,6 @@ export async function reportOrderRefund(
   const money = `${moneyText({ amount: total })} for order ${id}`
   const what = `The refund of ${money}`
   toast(`${what} is under way.`, 'plain', what)
-  // Servers before 0.5.0 do not tell when it has ended.
   if (refunding === undefined) return
   const ended = await followRefundsOf(decided, () => getOrder(id))
   // The order may owe an earlier refund, so `owed` alone does not tell how this one has ended.

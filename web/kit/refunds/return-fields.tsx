@@ -1,6 +1,6 @@
 /** The fields in which a seller or the operator chooses what a return gets. */
 import { useState } from 'preact/hooks'
-import { capped, leftOf, leftOfReturn, postageLeftOf } from '../../../roles/api/order-money.ts'
+import { capped, leftOf, postageLeftOf } from '../../../roles/api/order-money.ts'
 import { neverCame, type OrderReturn } from '../../../roles/api/order-progress.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import { Choice, Notice } from '../components.tsx'
@@ -27,16 +27,15 @@ export function useReturnRefund(
 ): Fields<ReturnRefund> {
   const [extent, setExtent] = useState('price')
   const [restock, setRestock] = useState(false)
+  const left = claim.refundable.amount
   // If nothing has arrived, the buyer has paid the shipping for nothing.
-  const isAllMissing =
-    neverCame(claim) && leftOfReturn(order, claim) + postageLeftOf(order) >= leftOf(order)
+  const isAllMissing = neverCame(claim) && left + postageLeftOf(order) >= leftOf(order)
   const [withPostage, setWithPostage] = useState(isAllMissing && postageLeftOf(order) > 0)
   const postage = withPostage ? postageLeftOf(order) : 0
-  const left = claim.refundable?.amount
-  const typed = useTyped(Math.max(0, Math.min(leftOf(order) - postage, left ?? Infinity)))
+  const typed = useTyped(Math.max(0, Math.min(leftOf(order) - postage, left)))
   const isPrice = extent === 'price'
-  const goods = isPrice ? leftOfReturn(order, claim) : typed.amount || undefined
-  const isPart = !isPrice && left !== undefined && (goods ?? 0) < left
+  const goods = isPrice ? left : typed.amount || undefined
+  const isPart = !isPrice && (goods ?? 0) < left
   const extents = [
     ['price', claim.amount ? 'The rest' : 'The price'],
     ['amount', 'An amount'],

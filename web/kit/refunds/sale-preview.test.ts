@@ -8,11 +8,17 @@ const units = (quantity: number): OrderUnits => [{ itemId: '1-1', quantity }]
 function orderWith(line: object = {}, rest: object = {}): OrderBody {
   const counts = { quantity: 4, open: 2, shipped: 2, returned: 0, cancelled: 0 }
   return {
-    lines: [{ itemId: '1-1', price: { amount: 1_000 }, ...counts, ...line }],
-    postage: { amount: 1_700 },
+    lines: [
+      {
+        itemId: '1-1',
+        price: { amount: 1_000 },
+        refundable: { amount: 4_000 },
+        ...counts,
+        ...line,
+      },
+    ],
     postageRate: { first: { amount: 500 }, further: { amount: 400 } },
-    total: { amount: 5_700 },
-    refunded: { amount: 0 },
+    refundable: { total: { amount: 5_700 }, postage: { amount: 1_700 } },
     returns: [],
     ...rest,
   } as unknown as OrderBody

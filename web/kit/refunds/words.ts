@@ -47,12 +47,12 @@ export function withReversals(purchase: {
 
 /** Empty unless amounts have left less of the line than the price of its units. */
 export const lineMoneyText = (line: OrderLine): string =>
-  line.refundable && reductionOf(line) > 0 ? `${moneyText(line.refundable)} left to refund` : ''
+  reductionOf(line) > 0 ? `${moneyText(line.refundable)} left to refund` : ''
 
 /** For the seller and the operator. Empty unless the return was answered with an amount. */
 export function returnMoneyText({ amount, refundable }: OrderReturn): string {
   if (amount === undefined) return ''
-  return refundable?.amount
+  return refundable.amount > 0
     ? `${moneyText(amount)} refunded so far, ${moneyText(refundable)} left.`
     : `${moneyText(amount)} refunded. The buyer keeps the items.`
 }

@@ -1,7 +1,6 @@
 /** What the operator can do about a refund that has failed: try it again, or record it as paid. */
 import { orderLimits } from '../../../common/orders/orders.ts'
 import type { ManagedOrderBody } from '../../../office/api/bodies.ts'
-import { hasMoneyByLine } from '../../../roles/api/order-money.ts'
 import { reasonOfDebt } from '../../../roles/api/refunds.ts'
 import { Field, Notice } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
@@ -49,12 +48,8 @@ function RetryDialog({ order, onClose }: Props & Closing) {
 function RecordDialog({ order, onClose }: Props & Closing) {
   const total = order.owed?.amount ?? 0
   const owed = moneyText({ amount: total })
-  const takesReference = hasMoneyByLine(order)
   const work = async (text: (name: string) => string): Promise<undefined> => {
-    const request = {
-      isPaidElsewhere: true,
-      ...(takesReference && { reference: text('reference') }),
-    }
+    const request = { isPaidElsewhere: true, reference: text('reference') }
     const success = `${owed} for order ${order.id} is recorded as paid.`
     return followOrder(await office.repeatRefunds(order.id, request), { total, success })
   }
@@ -77,7 +72,7 @@ function RecordDialog({ order, onClose }: Props & Closing) {
               second time. If you have not paid yet, wait for the bank’s decision. <ProblemsLink />
             </Notice>
           )}
-          {takesReference && <ReferenceField error={error} />}
+          <ReferenceField error={error} />
         </>
       )}
     </ActionDialog>

@@ -5,7 +5,7 @@ import { orderLimits } from '../../../common/orders/orders.ts'
 import type { ManagedOrderBody } from '../../../office/api/bodies.ts'
 import type { OrderRefundRequest } from '../../../office/api/order-requests.ts'
 import { leftOf } from '../../../roles/api/order-money.ts'
-import { claimedIn, type OrderReturn, stageOf } from '../../../roles/api/order-progress.ts'
+import { claimedIn, type OrderReturn } from '../../../roles/api/order-progress.ts'
 import { Field, Notice } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { unitsText } from '../../kit/orders.tsx'
@@ -83,9 +83,6 @@ type ReturnProps = Props & { readonly claim: OrderReturn }
 /** The buttons below a return. */
 export function DecideReturn({ order, claim }: ReturnProps) {
   const isOpen = claim.state === 'requested'
-  const hasRest = claim.refundable
-    ? claim.refundable.amount > 0
-    : stageOf(claim) === 'declined' && claimedIn(order, claim).length > 0
   if (order.soldBy)
     return isOpen ? (
       <small>Only {order.soldBy} can answer it. You can refund its items.</small>
@@ -95,7 +92,7 @@ export function DecideReturn({ order, claim }: ReturnProps) {
       <Opener
         text={claim.amount ? 'Refund the rest' : 'Refund the return'}
         look={isOpen ? 'primary' : 'plain'}
-        isOffered={isOpen || hasRest}
+        isOffered={isOpen || claim.refundable.amount > 0}
       >
         {(closing) => <VerdictDialog order={order} claim={claim} state="refunded" {...closing} />}
       </Opener>

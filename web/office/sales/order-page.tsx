@@ -1,7 +1,6 @@
 /** The page of an order: its goods, where they go, and what has happened to them. */
 import { ReceiptText } from 'lucide-preact'
 import type { ManagedOrderBody } from '../../../office/api/bodies.ts'
-import { leftOf } from '../../../roles/api/order-money.ts'
 import { shipmentText, stageText, wordsAbout } from '../../../roles/api/order-progress.ts'
 import { Badge } from '../../kit/components.tsx'
 import { Heading } from '../../kit/frame.tsx'
@@ -20,16 +19,9 @@ import { DecideReturn, Disputes, RefundOrder } from './order-decisions.tsx'
 
 type Props = { readonly order: ManagedOrderBody }
 
-function isRefunding(order: ManagedOrderBody): boolean {
-  const { total, refunded, owed, refunding } = order
-  if (refunding) return true
-  // Servers before 0.5.0 do not tell, but the amounts add up only when nothing is under way.
-  return refunded.amount + (owed?.amount ?? 0) + leftOf(order) < total.amount
-}
-
 export function OrderPage({ id }: { readonly id: string }) {
   const view = useView(id, () => office.getOrder(Number(id)))
-  useRefresh(view, view.value && isRefunding(view.value) ? 1_000 : undefined)
+  useRefresh(view, view.value?.refunding ? 1_000 : undefined)
   return (
     <Detail title="Order" from={view}>
       {(order) => <Order order={order} />}

@@ -19,7 +19,7 @@ const paid = {
 
 function orderWith(line: object): OrderBody {
   const counts = { quantity: 3, cancelled: 1, returned: 0 }
-  const lines = [{ itemId: '1-1', price: usd(1_000), ...counts, ...line }]
+  const lines = [{ itemId: '1-1', price: usd(1_000), refundable: usd(2_000), ...counts, ...line }]
   const refundable = { total: usd(2_490), postage: usd(490) }
   return { sellerId: 7, lines, refundable, returns: [] } as unknown as OrderBody
 }

@@ -46,7 +46,6 @@ function world(stock: Units, saved: Units = { '1-1': 1 }) {
     }
     return {
       cart: () => call(() => undefined),
-      saveCart: () => Promise.reject(new Error('It would wipe what other sessions have saved.')),
       addToCart: (itemId, units, { idempotencyKey: key } = {}) =>
         call(() => {
           const trouble = troubles.get(itemId)

@@ -31,7 +31,7 @@ type Ledger = {
   readonly buyers: Readonly<Record<number, Joining>>
 }
 
-export type CartSession = Pick<BuyerClient, 'cart' | 'addToCart' | 'mergeCart' | 'saveCart'>
+export type CartSession = Pick<BuyerClient, 'cart' | 'addToCart' | 'mergeCart'>
 
 export type Joiner = {
   readonly buyerId: number
@@ -163,11 +163,7 @@ async function joinIn(
       else throw error
     }
   }
-  const merged = await session.mergeCart().catch(refusalIn)
-  const cannotMerge =
-    merged instanceof ApiProblem ? hasCode(merged, 'ROUTE_NOT_FOUND') : !merged.saved
-  // That is so during an upgrade. Replacing a saved cart that was this one loses nothing.
-  if (cannotMerge && cart.saved) await session.saveCart().catch(refusalIn)
+  await session.mergeCart().catch(refusalIn)
   const rest = await change(joiner, (now) => ({
     ...now,
     lines: now.lines

@@ -12,7 +12,7 @@ import { moneyText } from '../../kit/market.ts'
 import { counted } from '../../kit/words.ts'
 import { cart, loadCart, session, unitsInCart } from '../buyer.ts'
 import { isUnanswered } from '../buying.ts'
-import { isDeliverable, preselectDelivery, takesDelivery } from '../delivery/choice.ts'
+import { isDeliverable, preselectDelivery } from '../delivery/choice.ts'
 import { BoughtTogether } from '../items.tsx'
 import { GuestCart } from './guest-page.tsx'
 import { NotJoined } from './not-joined.tsx'
@@ -27,7 +27,7 @@ export const isBlocked = (seen: CartBody): boolean =>
   wouldBuyTwice(seen) ||
   seen.problems.some(({ code }) => code !== 'PRICE_FELL' && code !== 'UNDELIVERABLE')
 
-const allPostage = ({ sellers = [] }: CartBody): number =>
+const allPostage = ({ sellers }: CartBody): number =>
   sellers.reduce((sum, seller) => sum + (postageOf(seller) ?? 0), 0)
 
 /** At today's prices and postage. A buyer pays higher ones only after accepting them. */
@@ -155,9 +155,7 @@ export function Total({ seen }: Props) {
         <span>Total ({counted(unitsInCart(), 'item')})</span>
         <strong class="figure">{totalText(seen)}</strong>
       </p>
-      {takesDelivery(seen) && !isDeliverable(seen) && (
-        <small class="muted">Shipping is calculated at checkout.</small>
-      )}
+      {!isDeliverable(seen) && <small class="muted">Shipping is calculated at checkout.</small>}
     </div>
   )
 }

@@ -9,7 +9,7 @@ import { useAction } from '../../kit/loading.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { isolated } from '../../kit/words.ts'
 import { buyer, changeCart } from '../buyer.ts'
-import { ownSellerId, takesDelivery } from '../delivery/choice.ts'
+import { ownSellerId } from '../delivery/choice.ts'
 import { ShippingLine } from '../delivery/shipping.tsx'
 import { byRequestText } from '../delivery/terms.ts'
 import { acceptText, CartLine, withUnits } from './line.tsx'
@@ -33,18 +33,14 @@ const linesOf = ({ lines }: CartBody, { itemIds }: CartSellerBody): CartLineBody
 
 export function Sellers({ seen, canEdit = false }: Props) {
   const look = canEdit ? 'card stack' : 'stack parcel'
-  const list = (lines: readonly CartLineBody[]) => (
-    <ul class="lines">
-      {lines.map((line) => (
-        <CartLine key={line.itemId} seen={seen} line={line} canEdit={canEdit} />
-      ))}
-    </ul>
-  )
-  if (!takesDelivery(seen)) return <div class={look}>{list(seen.lines)}</div>
   return seen.sellers.map((seller) => (
     <div key={seller.soldBy ? seller.itemIds[0] : seller.sellerId} class={look}>
       <ShopTitle shop={seller} canEdit={canEdit} />
-      {list(linesOf(seen, seller))}
+      <ul class="lines">
+        {linesOf(seen, seller).map((line) => (
+          <CartLine key={line.itemId} seen={seen} line={line} canEdit={canEdit} />
+        ))}
+      </ul>
       <Postage seen={seen} seller={seller} />
       {seen.purchaseId === null && <Note seen={seen} seller={seller} canEdit={canEdit} />}
     </div>

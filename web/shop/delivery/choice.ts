@@ -5,9 +5,6 @@ import type { PickupPlaceBody, ShippingTermsBody } from '../../../roles/api/orde
 import { buyer, changeDelivery, session } from '../buyer.ts'
 import { isPickupOnly } from './terms.ts'
 
-/** The carts of servers up to 0.2.0 have no sellers, delivery or postage. */
-export const takesDelivery = (seen: CartBody): boolean => seen.sellers !== undefined
-
 /** Whether every seller knows where its lines go, and delivers there. */
 export const isDeliverable = ({ delivery, problems }: CartBody): boolean =>
   Boolean(delivery) && !problems.some(({ code }) => code === 'UNDELIVERABLE')
@@ -16,13 +13,9 @@ export const isDeliverable = ({ delivery, problems }: CartBody): boolean =>
 export const ownSellerId = ({ sellerId, soldBy }: CartSellerBody): number | undefined =>
   soldBy ? undefined : (sellerId ?? undefined)
 
-/** During an upgrade, the checkout offers at once to go on without it. */
-const setDelivery = (wanted: DeliveryRequest): Promise<CartBody> =>
-  buyer.setDelivery(wanted, { waitsForUpgrade: false })
-
 export function deliver(wanted: DeliveryRequest): Promise<CartBody> {
   const isNothing = !wanted.address && !wanted.addressId && !wanted.pickup?.length
-  return changeDelivery(() => (isNothing ? buyer.clearDelivery() : setDelivery(wanted)))
+  return changeDelivery(() => (isNothing ? buyer.clearDelivery() : buyer.setDelivery(wanted)))
 }
 
 const lacksDelivery = ({ delivery, lines, purchaseId }: CartBody): boolean =>
@@ -32,7 +25,7 @@ const lacksDelivery = ({ delivery, lines, purchaseId }: CartBody): boolean =>
 function deliverUnlessChosen(wanted: DeliveryRequest): Promise<CartBody> {
   return changeDelivery(async () => {
     const now = await buyer.cart()
-    return lacksDelivery(now) ? await setDelivery(wanted) : now
+    return lacksDelivery(now) ? await buyer.setDelivery(wanted) : now
   })
 }
 
@@ -76,7 +69,7 @@ export function pickupIn({ delivery }: CartBody, terms: TermsBySeller | undefine
  * most buyers see the postage at once, and only have to pay.
  */
 export async function preselectDelivery(seen: CartBody): Promise<void> {
-  const { sellers = [], delivery, purchaseId } = seen
+  const { sellers, delivery, purchaseId } = seen
   if (sellers.length === 0 || purchaseId !== null || isDeliverable(seen)) return
   const [terms, [last]] = await Promise.all([
     readTerms(sellers.flatMap((seller) => ownSellerId(seller) ?? [])),
@@ -91,7 +84,7 @@ export async function preselectDelivery(seen: CartBody): Promise<void> {
     // The buyer may have chosen meanwhile, also in another window.
     const now = await buyer.cart()
     const isSame = now.version === seen.version && now.purchaseId === null
-    return isSame ? await setDelivery({ addressId, pickup }) : now
+    return isSame ? await buyer.setDelivery({ addressId, pickup }) : now
   })
 }
 

@@ -4,10 +4,9 @@ import type { ComponentChildren } from 'preact'
 import { useEffect, useId, useRef, useState } from 'preact/hooks'
 import type { CartBody, RememberedAddressBody } from '../../../buyer/api.ts'
 import type { CartSellerBody } from '../../../buyer/api/delivery-bodies.ts'
-import { isPaused, isTooOld } from '../../../roles/api/api-problem.ts'
 import { Button, Notice } from '../../kit/components.tsx'
 import { Loaded } from '../../kit/loading.tsx'
-import { formProblem, isUndecided } from '../../kit/words.ts'
+import { formProblem } from '../../kit/words.ts'
 import { deliveryProblem, TakeOut } from '../cart/sellers.tsx'
 import { AddressForm } from './address-form.tsx'
 import { AddressText, EraseButton, shortName } from './addresses.tsx'
@@ -20,11 +19,10 @@ type Props = { readonly seen: CartBody; readonly delivering: Delivering }
 const addressesShown = 3
 
 export function DeliveryStep({ seen, delivering }: Props) {
-  const { isAllCollected, isSkipped, placesOf, hasTerms } = delivering
-  if (isSkipped)
-    return <Notice tone="warning">You are ordering without an address. {withoutAddress}</Notice>
+  const { isAllCollected, placesOf, hasTerms, error } = delivering
   if (!hasTerms) return <p class="muted">Loading the delivery options …</p>
   const collectable = seen.sellers.filter((seller) => placesOf(seller).length > 0)
+  const problem = formProblem(error)
   return (
     <>
       {collectable.map((seller) => (
@@ -34,7 +32,7 @@ export function DeliveryStep({ seen, delivering }: Props) {
       {seen.sellers.map((seller) => (
         <Obstacle key={seller.itemIds[0]} {...{ seen, seller, delivering }} />
       ))}
-      <Failure seen={seen} delivering={delivering} />
+      {problem && <Notice tone="bad">{problem}</Notice>}
     </>
   )
 }
@@ -215,20 +213,4 @@ function Obstacle({ seen, seller, delivering }: Props & SellerProps) {
       </div>
     </Notice>
   )
-}
-
-const withoutAddress = 'The sellers will not know where to ship, and may cancel your orders.'
-
-function Failure({ seen, delivering: { error, skip } }: Props) {
-  const isUnable = (isUndecided(error) && !isPaused(error)) || isTooOld(error)
-  if (isUnable && !seen.delivery) {
-    return (
-      <Notice tone="bad" action={<Button onClick={skip}>Buy without an address</Button>}>
-        The marketplace cannot take a delivery at the moment. Please try again in a few minutes, or
-        buy without an address. {withoutAddress}
-      </Notice>
-    )
-  }
-  const problem = formProblem(error)
-  return problem ? <Notice tone="bad">{problem}</Notice> : null
 }

@@ -4,21 +4,20 @@ import type { CartBody, DeliveryRequest } from '../../../buyer/api.ts'
 import type { CartSellerBody } from '../../../buyer/api/delivery-bodies.ts'
 import { useAction } from '../../kit/loading.tsx'
 import { useAddresses } from './addresses.tsx'
-import { deliver, isDeliverable, ownSellerId, pickupIn, takesDelivery } from './choice.ts'
+import { deliver, isDeliverable, ownSellerId, pickupIn } from './choice.ts'
 import { type Draft, keepDraft, keptDraft } from './draft.ts'
 import { useTerms } from './shipping.tsx'
 
 export type Delivering = ReturnType<typeof useDelivery>
 
 export function useDelivery(seen: CartBody) {
-  const { sellers = [], delivery } = seen
+  const { sellers, delivery } = seen
   const addresses = useAddresses()
   const action = useAction()
   const terms = useTerms(sellers.flatMap((seller) => ownSellerId(seller) ?? []))
   const { placesOf, storeOf, storesOf, ships, needsAddress } = pickupIn(seen, terms)
   /** Set while the buyer writes an address instead of taking a remembered one. */
   const [written, setWritten] = useState(keptDraft)
-  const [isSkipped, setSkipped] = useState(false)
   const addressId = delivery?.addressId ?? undefined
   const isListed = addresses.value?.some(({ id }) => id === addressId)
   // Not after each choice: the list would change its order under the buyer's finger.
@@ -47,10 +46,7 @@ export function useDelivery(seen: CartBody) {
     isBusy: action.isBusy,
     error: action.error,
     /** Only now may the card be asked for. */
-    isSettled: !takesDelivery(seen) || (delivery ? isDeliverable(seen) && !isWriting : isSkipped),
-    /** For a marketplace that takes no address yet, because it is being upgraded. */
-    isSkipped: isSkipped && !delivery,
-    skip: () => setSkipped(true),
+    isSettled: isDeliverable(seen) && !isWriting,
     shipTo: (to: DeliveryRequest) =>
       action.run(async () => {
         await deliver({ ...to, pickup: storesOf(sellers) })

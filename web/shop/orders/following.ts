@@ -6,7 +6,6 @@ import { isOpen } from '../../../common/purchase-states.ts'
 import type { PageBody } from '../../../roles/api/bodies.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import { type Loading, useLoad } from '../../kit/loading.tsx'
-import { hasCode } from '../../kit/words.ts'
 import { buyer, loadCart, session } from '../buyer.ts'
 import { noteChange } from '../catalog.ts'
 
@@ -87,16 +86,10 @@ export function useOrdersOf(purchases: readonly PurchaseBody[]): Loading<readonl
     if (oldest === undefined) return undefined
     const sinceMs = Date.parse(oldest.transitions[0]?.at ?? '') - clocksDifferMs
     const query = bought.length === 1 ? { purchaseId: oldest.id } : { limit: 30 }
-    try {
-      const first = await buyer.listOrders(query)
-      const isEnough = (all: readonly OrderBody[]): boolean =>
-        all.some((one) => Date.parse(one.placedAt) < sinceMs)
-      return (await withNextPages(first, buyer.nextPage, isEnough)).items
-    } catch (error) {
-      // Servers up to 0.2.0 have no orders.
-      if (hasCode(error, 'ROUTE_NOT_FOUND')) return []
-      throw error
-    }
+    const first = await buyer.listOrders(query)
+    const isEnough = (all: readonly OrderBody[]): boolean =>
+      all.some((one) => Date.parse(one.placedAt) < sinceMs)
+    return (await withNextPages(first, buyer.nextPage, isEnough)).items
   }
   const again = bought.length > 0 ? usually : undefined
   return useFollowed<readonly OrderBody[]>(bought.map(({ id }) => id).join(), load, () => again)

@@ -68,8 +68,7 @@ export function PurchaseCard({ purchase, orders, onChange, isAlone }: CardProps)
           ))}
         </ul>
       )}
-      {/* Servers up to 0.2.0 name no postage. */}
-      {own.length === 0 && !isAwaited && postage?.amount > 0 && (
+      {own.length === 0 && !isAwaited && postage.amount > 0 && (
         <p class="row spread muted">
           Shipping <span class="figure">{moneyText(postage)}</span>
         </p>

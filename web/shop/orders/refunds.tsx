@@ -64,7 +64,7 @@ export function Refunds({ refunds, lines, withReasons, hasBounce }: Props) {
   })
 }
 
-/** Orders of servers before 0.5.0 have no `repayments`. Their failed refunds give the reason. */
+/** A refund that has failed before 0.5.0 is not in `repayments`. Its own notice gives the reason. */
 export function Owed({ order }: { readonly order: OrderBody }) {
   const { bounced, owed, repayments } = order
   return (

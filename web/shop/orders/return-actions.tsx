@@ -1,7 +1,7 @@
 /** What a return has got, and what the buyer can do: withdraw it, or appeal the seller's answer. */
 import { useRef, useState } from 'preact/hooks'
 import { orderLimits } from '../../../common/orders/orders.ts'
-import { mayAppeal, neverCame, type OrderReturn } from '../../../roles/api/order-progress.ts'
+import { neverCame, type OrderReturn } from '../../../roles/api/order-progress.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import { newKey } from '../../kit/client-runtime.ts'
 import { Button, Dialog, Field, Form, Notice } from '../../kit/components.tsx'
@@ -50,7 +50,7 @@ type Props = {
 export function ReturnMoney({ claim }: Pick<Props, 'claim'>) {
   const { amount, refundable, state } = claim
   if (amount === undefined) return null
-  const whole = refundable?.amount && moneyText({ amount: amount.amount + refundable.amount })
+  const whole = refundable.amount && moneyText({ amount: amount.amount + refundable.amount })
   return (
     <small class="muted">
       Your refund{state === 'requested' && ' so far'}: {moneyText(amount)}
@@ -63,7 +63,7 @@ export function ReturnMoney({ claim }: Pick<Props, 'claim'>) {
 export function ReturnActions(props: Props) {
   const { order, claim } = props
   const [stage, setStage] = useState<keyof typeof stages>()
-  const offered = claim.state === 'requested' ? 'withdrawn' : mayAppeal(order, claim) && 'appealed'
+  const offered = claim.state === 'requested' ? 'withdrawn' : claim.mayAppeal && 'appealed'
   return (
     <>
       {offered && !order.soldBy && (

@@ -11,7 +11,7 @@ function orderWith(
   counts: Partial<OrderBody['lines'][number]>,
   rest: Partial<OrderBody>,
 ): OrderBody {
-  const line = { itemId: '2-1', name: 'Shoe', price: money, quantity: 9 }
+  const line = { itemId: '2-1', name: 'Shoe', price: money, quantity: 9, refundable: money }
   return {
     id: 1,
     purchaseId: 'p',
@@ -21,6 +21,7 @@ function orderWith(
     postage: money,
     total: money,
     refunded: money,
+    refundable: { total: money, postage: money },
     delivery: 'shipping',
     address: null,
     pickup: null,
@@ -98,6 +99,8 @@ it('offers a return only of units that are neither refunded nor asked for', () =
     lines: units(place + 1),
     reason: 'Too small',
     answer: null,
+    refundable: money,
+    mayAppeal: false,
     requestedAt: at,
   }))
   expect(returnable(orderWith({ shipped: 9, returned: 1 }, { returns }))).toEqual(units(5))
