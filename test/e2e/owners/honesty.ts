@@ -95,7 +95,7 @@ export function honestyTests(three: () => Three): void {
     expect(await sud.unitsOf(item)).toBe(3)
   })
 
-  it('a partner that knows nothing of orders has bought without postage and address [U17]', async () => {
+  it("a partner's purchase without a delivery has no shipping cost and no address [U17]", async () => {
     const { items } = await three().sud.sellers[0].listOrders({ purchaseId: 'nord/twice' })
     expect(items).toMatchObject([{ boughtAt: 'nord', delivery: 'none', postage: { amount: 0 } }])
   })
