@@ -1,6 +1,7 @@
 /**
- * Checks every Markdown page: links lead somewhere, and prose ends before column 100. Pages and
- * sections that code, settings and alerts name must exist, too.
+ * Checks every Markdown page: links lead somewhere, prose ends before column 100, and it describes
+ * today's product in the glossary's words. Pages and sections that code, settings and alerts name
+ * must exist, too.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
@@ -73,6 +74,42 @@ describe.each(pages)('%s', (page) => {
       )
     expect(long.filter((line) => !/^\S*\]\([^)]*\)\S*$/.test(line.trim()))).toEqual([])
   })
+})
+
+/** The parts of a page that match, each after the name of the page. */
+const matchesIn = (page: string, text: string, pattern: RegExp): string[] =>
+  (text.match(pattern) ?? []).map((found) => `${page}: ${found}`)
+
+it('only the changelog and the pages on upgrading name a release or a data version', () => {
+  const history = ['CHANGELOG.md', 'docs/operating/upgrade.md', 'docs/reference/releases.md']
+  const changelog = textOf('CHANGELOG.md')
+  const numbers = changelog.match(/(?<=^## )\d+\.\d+\.\d+/gm) ?? []
+  const commits = changelog.match(/(?<=^Commit `)[\da-f]{7}/gm) ?? []
+  expect(numbers).toContain('0.1.0')
+  expect(commits).toContain('b3a498e')
+  // The lookarounds leave out IP addresses such as 10.0.1.0.
+  const anyNumber = `(?<![\\d.])(${numbers.join('|').replaceAll('.', '\\.')})(?!\\.?\\d)`
+  const release = new RegExp([anyNumber, ...commits, 'data\\s+version\\s+\\d+'].join('|'), 'gi')
+
+  const currentPackage = `agora-${JSON.parse(textOf('package.json')).version}.tgz`
+  const todaysText = (page: string): string =>
+    page === 'docs/operating/install.md'
+      ? textOf(page).replaceAll(currentPackage, '')
+      : textOf(page)
+  const others = pages.filter((page) => !history.includes(page))
+  expect(others.flatMap((page) => matchesIn(page, todaysText(page), release))).toEqual([])
+})
+
+it.each([
+  { word: 'email', avoided: /\be-mail\w*|(?<!Royal\s+)\bmail(s|ed|ing)?\b(?!\s+server)/gi },
+  { word: 'shipping', avoided: /\bpostage\b/gi },
+])('the manual has no other word for $word', ({ word, avoided }) => {
+  expect(textOf('docs/internals/glossary.md')).toContain(`\n| ${word} |`)
+  // Commands, fields and files keep their names, and the changelog keeps the words of its time.
+  const proseOf = (page: string): string =>
+    textOf(page).replace(/```[\s\S]*?```|`[^`]*`|\]\([^)]*\)/g, '')
+  const manual = pages.filter((page) => page !== 'CHANGELOG.md')
+  expect(manual.flatMap((page) => matchesIn(page, proseOf(page), avoided))).toEqual([])
 })
 
 it('every page and section that a source file names exists', () => {
