@@ -7,12 +7,10 @@
  * reads the rule about the setup of sellers (setup/review.ts).
  */
 import { findRows, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
-import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import type { Rows } from '../declare.ts'
 import { isHeldBack, isReviewUnderWay } from '../sellers/setup.ts'
 import { sellers, type StandingRow, standings } from '../sellers/tables.ts'
 import { type Hidden, type ItemRow, type Marking, markings, type ShopState } from './tables.ts'
-
-type Rows = Pick<TableSession, 'get'>
 
 export async function markingsIn(tables: Rows): Promise<readonly Marking[]> {
   return (await tables.get(markings, { one: true }))?.sellers ?? []

@@ -3,14 +3,11 @@ import { z } from 'zod'
 import { type Outcome, refuse } from '../../common/errors.ts'
 import { HOUSE_SELLER, ITEM_PREFIX, parseItemId, portalIdProblem } from '../../common/ids.ts'
 import { findRows, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
-import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import type { Estimate } from '../../replication/replica/costly-writes.ts'
-import { query } from '../declare.ts'
+import { query, type Rows } from '../declare.ts'
 import { findBySku, findItem } from '../items/rows.ts'
 import { type ItemRow, skus } from '../items/tables.ts'
 import { estimateItems } from '../items/weights.ts'
-
-type Rows = Pick<TableSession, 'get'>
 
 export const skuOf = (productId: string) => ({ seller_id: HOUSE_SELLER, sku: productId })
 

@@ -6,10 +6,9 @@
 import { type Outcome, refuse } from '../../common/errors.ts'
 import { HOUSE_SELLER } from '../../common/ids.ts'
 import { type SetupStep, setupSteps, setupWords } from '../../common/office/settings.ts'
-import { defineTable, nullable, type TableSession } from '../../platform/postgres/tables/tables.ts'
+import { defineTable, nullable } from '../../platform/postgres/tables/tables.ts'
+import type { Rows } from '../declare.ts'
 import { payees, shipping } from './tables.ts'
-
-type Rows = Pick<TableSession, 'get'>
 
 /** The office copies the setting from the customers group. No row: it was never required. */
 export const setupRule = defineTable({

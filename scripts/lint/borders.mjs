@@ -140,7 +140,7 @@ export const floors = {
     // What spans these.
     ...['shops', 'consortium', 'portals', 'office', 'deletion', 'mail', 'audit'],
     // The group as a whole, its clients, and its process.
-    ...['feed', 'numbers', 'calls', 'translations', 'upgrade', 'application'],
+    ...['feed', 'numbers', 'calls', 'upgrade', 'application'],
     ...['groups', 'api', 'config', 'service', 'replica', 'main'],
   ],
   'operations/cluster': [
