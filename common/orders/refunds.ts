@@ -41,6 +41,37 @@ export type RefundDecision = {
   readonly isCharge?: true | undefined
 }
 
+/** Only a reversal takes postage back, and its money has moved at the bank. */
+export function decisionProblem(given: {
+  readonly kind: RefundKind
+  readonly rebate?: Rebate | null | undefined
+  readonly isPaidElsewhere?: boolean | undefined
+}): { readonly path: string[]; readonly message: string } | undefined {
+  if (given.kind === 'reversal') {
+    const message = 'is required for a reversal'
+    return given.isPaidElsewhere ? undefined : { path: ['isPaidElsewhere'], message }
+  }
+  const isNegative = (given.rebate?.postage ?? 0) < 0
+  return isNegative ? { path: ['rebate', 'postage'], message: 'must not be negative' } : undefined
+}
+
+/** `RefundDecision` of shared.proto. */
+export type DecisionMessage = {
+  readonly orderId: number
+  readonly kind: string
+  readonly rebate: Rebate | null
+  readonly amounts: ItemAmount[]
+  readonly isPaidElsewhere: boolean
+  readonly disputeId: string
+  readonly isCharge: boolean
+}
+
+export function decisionMessage(decision: RefundDecision): DecisionMessage {
+  const { orderId, kind, rebate = null, amounts = [], isPaidElsewhere = false } = decision
+  const { disputeId = '', isCharge = false } = decision
+  return { orderId, kind, rebate, amounts: [...amounts], isPaidElsewhere, disputeId, isCharge }
+}
+
 /** Whether servers and replicas of 0.3.0 would refund the same without the decision. */
 export function isPlain(
   refund?: {

@@ -1,6 +1,5 @@
 /** Refunds as messages of customers.proto. */
-import { decisionMessage } from '../../platform/rpc/refund-decision.ts'
-import { RETURN_REASON } from '../../common/orders/refunds.ts'
+import { decisionMessage, RETURN_REASON } from '../../common/orders/refunds.ts'
 import type { Refund__Output, RefundReply__Output } from '../gen/index.ts'
 import type { RefundView } from './outcomes.ts'
 

@@ -1,8 +1,8 @@
 /** Settles the refunds that only one or two of the record, the sales and the payment service know. */
 import { createHash } from 'node:crypto'
-import { purchaseRecords } from '../../buyer/purchase/services.ts'
 import type { Refund } from '../../buyer/purchase/ports.ts'
-import { parseOrderRefundId } from '../../common/orders/refunds.ts'
+import { purchaseRecords } from '../../buyer/purchase/services.ts'
+import { decisionMessage, parseOrderRefundId } from '../../common/orders/refunds.ts'
 import { moneyOf } from '../../roles/server/wire.ts'
 import {
   movesMoney,
@@ -14,7 +14,6 @@ import {
 import { reservedPostage } from '../audit/checks/postage.ts'
 import { sum } from '../audit/difference.ts'
 import { newWrite, withDeadline } from '../cluster/office/calls.ts'
-import { decisionMessage } from '../../platform/rpc/refund-decision.ts'
 import { explainRepayment, type LostRefund, unpaidRefundOf } from './lost-refunds.ts'
 import {
   goodsText,

@@ -1,10 +1,9 @@
-/** `RefundDecision` of shared.proto, which both groups take and give. */
+/** Parses `RefundDecision` of shared.proto for both groups. Its rules are in common/orders/. */
 import { z } from 'zod'
 import { AMOUNT_MAX } from '../../common/money.ts'
 import {
+  decisionProblem,
   isNoRebate,
-  type ItemAmount,
-  type Rebate,
   type RefundDecision,
   refundKinds,
 } from '../../common/orders/refunds.ts'
@@ -31,13 +30,9 @@ export const refundDecision = z
       .optional(),
     isCharge: z.boolean().optional(),
   })
-  .refine(({ kind, rebate }) => kind === 'reversal' || (rebate?.postage ?? 0) >= 0, {
-    path: ['rebate', 'postage'],
-    error: 'must not be negative',
-  })
-  .refine(({ kind, isPaidElsewhere }) => kind !== 'reversal' || isPaidElsewhere, {
-    path: ['isPaidElsewhere'],
-    error: 'is required for a reversal',
+  .superRefine((decision, context) => {
+    const problem = decisionProblem(decision)
+    if (problem) context.addIssue({ code: 'custom', ...problem })
   })
   .transform(
     ({ rebate, amounts = [], isPaidElsewhere, disputeId, isCharge, ...named }): RefundDecision => ({
@@ -49,19 +44,3 @@ export const refundDecision = z
       ...(isCharge && { isCharge }),
     }),
   )
-
-export type DecisionMessage = {
-  readonly orderId: number
-  readonly kind: string
-  readonly rebate: Rebate | null
-  readonly amounts: ItemAmount[]
-  readonly isPaidElsewhere: boolean
-  readonly disputeId: string
-  readonly isCharge: boolean
-}
-
-export function decisionMessage(decision: RefundDecision): DecisionMessage {
-  const { orderId, kind, rebate = null, amounts = [], isPaidElsewhere = false } = decision
-  const { disputeId = '', isCharge = false } = decision
-  return { orderId, kind, rebate, amounts: [...amounts], isPaidElsewhere, disputeId, isCharge }
-}

@@ -1,7 +1,10 @@
 /** The refunds of an order as buyer servers get them, and as they report them when they are paid. */
 import { itemId } from '../../../common/ids.ts'
-import { BANK_REASON, type RefundDecision } from '../../../common/orders/refunds.ts'
-import { decisionMessage } from '../../../platform/rpc/refund-decision.ts'
+import {
+  BANK_REASON,
+  decisionMessage,
+  type RefundDecision,
+} from '../../../common/orders/refunds.ts'
 import type { DueRefund__Output } from '../../gen/index.ts'
 import type { Units } from '../../items/tables.ts'
 import { minus } from '../../items/units.ts'
