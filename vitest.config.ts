@@ -39,7 +39,7 @@ const isBuilt = ['test', 'test:system', 'test:release'].includes(
 /** These need no cluster, but each takes much longer than a unit test should. */
 const slowFiles = [
   'operations/cluster/secrets/hidden.test.ts',
-  'db-products/search/search-index.test.ts',
+  'db-products/search/index/search-index.test.ts',
   'platform/missing-packages.test.ts',
   'test/rest/refusals.test.ts',
   'test/simulation/marketplace/owners/orders.test.ts',

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { slotStart } from '../../common/product-groups.ts'
-import { SearchIndex } from '../search/search-index.ts'
+import { SearchIndex } from '../search/index/search-index.ts'
 import { rangesIn } from './sitemap.ts'
 
 /** The seller of an item has its serial as id. */

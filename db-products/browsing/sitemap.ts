@@ -21,8 +21,8 @@ import type { ItemRow } from '../items/tables.ts'
 import type { ProductGroup } from '../route.ts'
 import type { WithFollower } from '../search/follower.ts'
 import { type Rank, serialOf } from '../search/ranking.ts'
-import type { SearchIndex } from '../search/search-index.ts'
-import type { Filters } from '../search/segment.ts'
+import type { SearchIndex } from '../search/index/search-index.ts'
+import type { Filters } from '../search/index/segment.ts'
 
 /** It divides the size of a slot, so a range lies in one group. */
 const RANGE_SERIALS = 5_000

@@ -18,7 +18,7 @@ import { goesOnFrom, readChanges } from '../../replication/feed/read.ts'
 import { counters } from '../../replication/state-machine/counters.ts'
 import { type ItemRow, items } from '../items/tables.ts'
 import type { ShownOffer } from '../trades/offers.ts'
-import { SearchIndex } from './search-index.ts'
+import { SearchIndex } from './index/search-index.ts'
 
 const rowsAtOnce = 500
 /** Of rows that are read from the database at once, going by the ones before. */

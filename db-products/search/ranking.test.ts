@@ -11,10 +11,10 @@ import { items, markings } from '../items/tables.ts'
 import type { ProductGroup } from '../route.ts'
 import { searchCalls } from './calls.ts'
 import { mergedSearch } from './merge.ts'
-import { segmentItems } from './postings.ts'
+import { segmentItems } from './index/postings.ts'
 import { compare, type Rank } from './ranking.ts'
-import { SearchIndex } from './search-index.ts'
-import type { IndexedItem } from './segment.ts'
+import { SearchIndex } from './index/search-index.ts'
+import type { IndexedItem } from './index/segment.ts'
 
 const plain = {
   ...({ seller_id: 1, keywords: [], details: null, listing: null, hidden: null } as const),

@@ -1,5 +1,5 @@
 /** The orders of a search, and the page that collects the first items in one of them. */
-import type { Filters, Segment } from './segment.ts'
+import type { Filters, Segment } from './index/segment.ts'
 
 export type Sort = 'best' | 'newest' | 'oldest' | 'priceAsc' | 'priceDesc'
 

@@ -4,7 +4,7 @@ import type { SearchRequest } from '../gen/index.ts'
 import type { ProductGroup } from '../route.ts'
 import { mergedSearch } from './merge.ts'
 import { type Rank, serialOf } from './ranking.ts'
-import { SearchIndex } from './search-index.ts'
+import { SearchIndex } from './index/search-index.ts'
 import { termsAskedFor } from './terms.ts'
 import { weighingFromText } from './weighing.ts'
 

@@ -1,6 +1,6 @@
 /** Knows the items of each listing, and which of them stands for the listing in a search. */
 import { type IsShown, keyOf, type Sort } from './ranking.ts'
-import { type Filters, noListing, type Segment } from './segment.ts'
+import { type Filters, noListing, type Segment } from './index/segment.ts'
 
 /** The variants of a listing that are for sale and pass the filters. */
 export type Offered = {

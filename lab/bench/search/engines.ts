@@ -3,8 +3,8 @@
  * any of the words. The others are used in the plain way that their manuals show.
  */
 import type { Client } from 'pg'
-import { SearchIndex } from '../../../db-products/search/search-index.ts'
-import type { Filters, IndexedItem } from '../../../db-products/search/segment.ts'
+import { SearchIndex } from '../../../db-products/search/index/search-index.ts'
+import type { Filters, IndexedItem } from '../../../db-products/search/index/segment.ts'
 
 /** Resolves with the number of items on the first page. */
 export type Find = (words: readonly string[], filters: Filters) => Promise<number>

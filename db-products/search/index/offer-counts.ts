@@ -1,5 +1,5 @@
 /** Counts the items that each seller has on sale, while the search index follows them. */
-import { IdSet } from '../../common/id-set.ts'
+import { IdSet } from '../../../common/id-set.ts'
 
 export class OfferCounts {
   /** Those with at least one. */

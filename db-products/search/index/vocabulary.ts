@@ -3,7 +3,7 @@
  * compared with these words, not with the items. That forgives typing errors, and finds parts of
  * words. Their trigrams find the candidates, and similarity.ts judges them.
  */
-import { oneSlipLettersMin, singularsAndPlurals } from '../../common/spelling.ts'
+import { oneSlipLettersMin, singularsAndPlurals } from '../../../common/spelling.ts'
 import {
   similarityByOneSlip,
   similarityByTrigrams,

@@ -2,7 +2,7 @@
  * How much a word resembles a term. A *near* word is the term as a whole: with one slip, or as a part
  * of a longer word. A *loose* one has two slips, or shares only a fragment, as `label` does with `labtop`.
  */
-import { isWithinSlips, oneSlipLettersMin, twoSlipsLettersMin } from '../../common/spelling.ts'
+import { isWithinSlips, oneSlipLettersMin, twoSlipsLettersMin } from '../../../common/spelling.ts'
 
 /** In a short word few trigrams survive a slip, so slips have similarities of their own. */
 const slipSimilarity = {

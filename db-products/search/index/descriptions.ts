@@ -5,7 +5,7 @@
 import { HashTable } from './hash-table.ts'
 import { hashOf, hashOfLetters } from './postings.ts'
 import { TermShare } from './term-share.ts'
-import { smallWords, termLengthMax, termsOfText } from './terms.ts'
+import { smallWords, termLengthMax, termsOfText } from '../terms.ts'
 
 /** 10,000 characters of English have about 700 different words. */
 const termsMax = 1_000

@@ -1,5 +1,5 @@
 /** A part of the search index: items with consecutive serials, their terms, and what filters them. */
-import type { ItemCondition, ItemRow } from '../items/tables.ts'
+import type { ItemCondition, ItemRow } from '../../items/tables.ts'
 import { brevityOf, marksOf, type Name } from './names.ts'
 import { hasPlace, type Posting, Postings, segmentItems } from './postings.ts'
 

@@ -5,7 +5,7 @@
  * the segments in that order, until none is left that could change the page. So the segments with a
  * rare word come first, and for a common word one segment is often enough.
  */
-import { assert } from '../../common/assert.ts'
+import { assert } from '../../../common/assert.ts'
 import { candidatesFor } from './candidates.ts'
 import { Descriptions } from './descriptions.ts'
 import { listingsWith, lookUp } from './matching.ts'
@@ -13,14 +13,14 @@ import { readName } from './names.ts'
 import { OfferCounts } from './offer-counts.ts'
 import { type Phrase, phraseOf } from './phrase.ts'
 import { hashOf } from './postings.ts'
-import { compare, highestIn, Page, type Paging, type Rank } from './ranking.ts'
+import { compare, highestIn, Page, type Paging, type Rank } from '../ranking.ts'
 import { type Candidate, scoreItems, scoreOf } from './scoring.ts'
 import { type Filters, type IndexedItem, noListing, Segment } from './segment.ts'
 import { TermShare } from './term-share.ts'
-import { termsOfItem, wordsOfItem } from './terms.ts'
-import { Variants } from './variants.ts'
+import { termsOfItem, wordsOfItem } from '../terms.ts'
+import { Variants } from '../variants.ts'
 import { Vocabulary } from './vocabulary.ts'
-import { bitsOfTerm, type TermCounts, type Weighing, weigh } from './weighing.ts'
+import { bitsOfTerm, type TermCounts, type Weighing, weigh } from '../weighing.ts'
 
 export type Query = Paging & {
   readonly filters: Filters

@@ -3,10 +3,10 @@
  * part* ends at "with", "for", "in", "by", a dash, a comma or a bracket, and its last word, the
  * *head*, says what the thing is: `Laptop stand` is a stand. What people type is read the same way.
  */
-import { fold } from '../../common/fold.ts'
-import { singularsAndPlurals } from '../../common/spelling.ts'
+import { fold } from '../../../common/fold.ts'
+import { singularsAndPlurals } from '../../../common/spelling.ts'
 import { hashOf } from './postings.ts'
-import { smallWords, wordsAndBreaks } from './terms.ts'
+import { smallWords, wordsAndBreaks } from '../terms.ts'
 
 export type Name = {
   /** In their order, without small words. Each is also a term (see terms.ts). */

@@ -1,5 +1,5 @@
 /** Finds the words that stand for each term of a search, where they are, and what they are worth. */
-import { singularsAndPlurals } from '../../common/spelling.ts'
+import { singularsAndPlurals } from '../../../common/spelling.ts'
 import { describedWordNear } from './described-typos.ts'
 import { findInEach, hashOf, type Posting } from './postings.ts'
 import type { Segment } from './segment.ts'

@@ -1,12 +1,12 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { pick, type Random, seededRandom } from '../../common/random.ts'
+import { pick, type Random, seededRandom } from '../../../common/random.ts'
 import { Descriptions } from './descriptions.ts'
 import { segmentItems } from './postings.ts'
-import { type Rank, type Sort, serialOf } from './ranking.ts'
+import { type Rank, type Sort, serialOf } from '../ranking.ts'
 import { type Query, SearchIndex } from './search-index.ts'
 import type { Filters, IndexedItem } from './segment.ts'
 import { TermShare } from './term-share.ts'
-import { termsAskedFor } from './terms.ts'
+import { termsAskedFor } from '../terms.ts'
 
 const plain: IndexedItem = {
   serial: 1,

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { pick, seededRandom } from '../../common/random.ts'
+import { pick, seededRandom } from '../../../common/random.ts'
 import { readName } from './names.ts'
 import { phraseFromText, phraseOf, phraseText } from './phrase.ts'
-import { termsOfItem } from './terms.ts'
+import { termsOfItem } from '../terms.ts'
 
 it.each([
   ['Laptop stand', ['stand']],
