@@ -18,8 +18,8 @@ export type ReplicaStatus = Reported & {
   readonly groupTimeMs: number
   /** The clock of this machine. */
   readonly clockUnixMs: number
-  /** Of its program. Undefined: one before 0.3.0, which a rolling restart must recognise. */
-  readonly stateVersion?: number
+  /** Of its program. */
+  readonly stateVersion: number
   /** In which its group writes commands. */
   readonly groupVersion: number
   /** The latest comparison of the replicas' rows. */
