@@ -72,16 +72,6 @@ export function decisionMessage(decision: RefundDecision): DecisionMessage {
   return { orderId, kind, rebate, amounts: [...amounts], isPaidElsewhere, disputeId, isCharge }
 }
 
-/** Whether servers and replicas of 0.3.0 would refund the same without the decision. */
-export function isPlain(
-  refund?: {
-    readonly rebate?: Rebate | null | undefined
-    readonly isPaidElsewhere?: boolean | undefined
-  } | null,
-): boolean {
-  return !refund?.rebate && !refund?.isPaidElsewhere
-}
-
 /** The reason of a return's refund. Refunds of 0.3.0 have no kind, and are known by it. */
 export const RETURN_REASON = 'The seller has accepted a return.'
 

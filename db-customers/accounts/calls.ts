@@ -39,8 +39,7 @@ const plannedAccount = z.object({
   address: field.clientAddress,
   limit: field.attemptLimit,
   requestId: field.ascii(1, REQUEST_ID_LENGTH_MAX),
-  // Servers of version 2 do not name the account. Then it counts as free.
-  role: field.role.optional().catch(undefined),
+  role: field.role,
   usernameKey: field.usernameKey.or(z.literal('')),
 })
 
@@ -149,7 +148,7 @@ async function getCreationLimit(
   const keys = address === '' ? [] : [accountCreationKey(address)]
   const allowance = await findAllowance(source, keys, limit, groupTimeMs())
   const text = 'SELECT FROM state.usernames WHERE role = $1 AND username_key = $2'
-  const names = role ? await selectRows(source.pool, 'username', text, [role, usernameKey]) : []
+  const names = await selectRows(source.pool, 'username', text, [role, usernameKey])
   if (names.length === 0) return { ...allowance, taken: false, answered: false }
   // Any outcome counts: after a refusal for the limit, a later id of the same key may have taken the
   // name (writeOnce in roles/server/groups.ts).

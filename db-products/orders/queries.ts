@@ -4,7 +4,6 @@ import { z } from 'zod'
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { orderLimits, orderStates } from '../../common/orders/orders.ts'
-import { isPlain, parseOrderRefundId } from '../../common/orders/refunds.ts'
 import { fittingSql, selectRows } from '../../platform/postgres/tables/committed-rows.ts'
 import { pageLimit } from '../../replication/replica/requests.ts'
 import { decodeCursor, encodeCursor } from '../cursor.ts'
@@ -87,15 +86,11 @@ export const orderQueries = {
   listOrdersToRefund: query({
     callers: ['buyers'],
     route: 'chosen',
-    shape: z.object({ limit: pageLimit, takesDecisions: z.boolean().optional() }),
-    async answer({ limit, takesDecisions }, { pool }) {
+    shape: z.object({ limit: pageLimit }),
+    async answer({ limit }, { pool }) {
       const [found] = await selectRows<Due>(pool, 'orders to refund', dueSql, [limit])
       const refunds = (found?.orders ?? [])
         .flatMap((order) => payableOf(order).map((due) => dueMessage(order, due)))
-        // A server of 0.3.0 would pay another amount for the others, or could not close them.
-        .filter(
-          ({ id, decision }) => takesDecisions || (isPlain(decision) && parseOrderRefundId(id)),
-        )
         .slice(0, limit)
       return { ...jsonList({ rows: found?.parts ?? [] }, showOrder), refunds }
     },
@@ -205,7 +200,6 @@ function filtersOf(filters: Filters) {
   const { oldestFirst, orderIds = [], isPickup } = filters
   return {
     ...{ list: 'seller orders', state, hasOpenReturn, purchaseId, addressId },
-    // Without these, a cursor is also good at older replicas.
     ...(oldestFirst && { oldestFirst }),
     ...(orderIds.length > 0 && { orderIds }),
     ...(isPickup && { isPickup }),

@@ -26,7 +26,6 @@ const DAY_MS = 86_400_000
 const deadline = { atUnixMs: Number.POSITIVE_INFINITY }
 const objects = new Map<string, { bytes: Buffer; writtenAtMs: number }>()
 let nowMs: number
-let version: number
 let bucket: Bucket
 let store: PictureStore
 /** Runs before the next upload is ordered. */
@@ -56,7 +55,6 @@ function storeOver(
       submit: (one: { request: RequestContext; body: object }) => submit(one.request, one.body),
     },
     groupTimeMs: () => nowMs,
-    groupVersion: () => version,
     requestLog: createRequestLog(silent),
     reads,
     databaseWatch: { answer: <Value>(work: () => Promise<Value>) => work() },
@@ -74,7 +72,6 @@ beforeEach(() => {
   reset()
   objects.clear()
   nowMs = noon
-  version = 18
   pass(0)
   bucket = {
     put: async (key, bytes) => void objects.set(key, { bytes, writtenAtMs: nowMs }),
@@ -154,16 +151,6 @@ describe('an upload', () => {
     expect(tables.all(sellers)).toMatchObject([{ picture_bytes: 4 }])
   })
 
-  it('writes the rows of earlier versions until the group is upgraded', async () => {
-    version = 17
-    await remove(await offer('gone'))
-    await offer('lamp')
-    expect([stored(), inRows()]).toEqual([[], ['lamp']])
-    expect(Object.keys(tables.contents()).join()).not.toMatch(/objects|generation/)
-    version = 18
-    await offer('lamp')
-    expect(inRows()).toEqual(['lamp'])
-  })
 
   it.each([
     ['of another seller', { sellerId: seller + 1 }, 'ITEM_NOT_FOUND'],
@@ -204,9 +191,6 @@ describe('an upload', () => {
     const item = await putUp()
     const fits = async () =>
       (await upload(item, 'lamp', undefined, { picturesMaxBytes: 3, bucketMaxBytes: 4 })).outcome.ok
-    version = 17
-    expect(await fits()).toBe(false)
-    version = 18
     store = storeOver(undefined)
     expect(await fits()).toBe(false)
     store = storeOver(bucket)
@@ -287,8 +271,9 @@ describe('a read', () => {
   it('that waits for the store holds up no read of the rows', async () => {
     const slow = Array.from({ length: 20 }, (_, number) => `slow ${number}`)
     for (const text of slow) await offer(text)
-    version = 17
+    store = storeOver(undefined)
     await offer('lamp')
+    store = storeOver(bucket)
     let answer = (): void => undefined
     const answered = new Promise<undefined>((resolve) => {
       answer = () => resolve(undefined)
@@ -311,9 +296,9 @@ describe('moving', () => {
   let items: ItemReference[]
 
   beforeEach(async () => {
-    version = 17
+    store = storeOver(undefined)
     items = [await offer('lamp'), await offer('shoe')]
-    version = 18
+    store = storeOver(bucket)
   })
 
   it('skips what was deleted or moved since the copy', async () => {

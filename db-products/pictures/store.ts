@@ -17,7 +17,6 @@ import type { OwnItem } from '../items/rows.ts'
 import { type Download, Downloads } from './downloads.ts'
 import { seemsAcceptable } from './forecast.ts'
 import {
-  bucketSinceVersion,
   generationPattern,
   NO_OBJECT,
   type ObjectName,
@@ -44,7 +43,7 @@ type Service = ServiceContext<{ readonly type: 'openPictureGeneration' } & Openi
 
 type Replica = Pick<
   Service,
-  'groupTimeMs' | 'groupVersion' | 'requestLog' | 'reads' | 'databaseWatch'
+  'groupTimeMs' | 'requestLog' | 'reads' | 'databaseWatch'
 > & {
   readonly log: Pick<Service['log'], 'submit'>
 }
@@ -106,8 +105,7 @@ export class PictureStore {
    */
   async upload({ request, body, deadline, submit }: Submission<Upload>): Promise<AppliedResult> {
     const { bucketMaxBytes, ...given } = body
-    const hasBucket = this.#options.bucket !== undefined
-    const isForBucket = hasBucket && this.#replica.groupVersion() >= bucketSinceVersion
+    const isForBucket = this.#options.bucket !== undefined
     const command =
       isForBucket && bucketMaxBytes ? { ...given, picturesMaxBytes: bucketMaxBytes } : given
     let writes = isForBucket && (await this.#seemsAcceptable(request, command))

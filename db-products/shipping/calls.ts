@@ -1,7 +1,7 @@
 /** Sellers set their shipping terms, and buyers ask what a delivery would cost. */
 import { z } from 'zod'
 import type { Deadline } from '../../common/deadline.ts'
-import { awaitsUpgrade, type Outcome, succeed } from '../../common/errors.ts'
+import { type Outcome, succeed } from '../../common/errors.ts'
 import { itemId } from '../../common/ids.ts'
 import { isCountry } from '../../common/orders/countries.ts'
 import { areaProblem } from '../../common/orders/postcodes.ts'
@@ -130,9 +130,7 @@ export const shippingCalls = {
     callers: ['buyers'],
     route: quoteInGroups,
     shape: wanted,
-    async answer({ lines, withoutHidden, ...to }, source, { groupVersion }) {
-      // It would refuse to reserve what it has quoted.
-      if (groupVersion() < 12) throw awaitsUpgrade()
+    async answer({ lines, withoutHidden, ...to }, source) {
       const due = withoutHidden ? await readMarkings(source) : []
       const keys = lines.map(({ itemId: { serial } }) => ({ serial }))
       const found = await findRows(source, items, keys)

@@ -56,7 +56,7 @@ async function orderIn(group: Group, seed: number) {
   const money = { paid: 0, charged: 0 }
 
   async function pay(fails = false): Promise<void> {
-    const { refunds } = await calls.listOrdersToRefund({ limit: 100, takesDecisions: true })
+    const { refunds } = await calls.listOrdersToRefund({ limit: 100 })
     const due = refunds.filter((refund) => refund.purchaseId === purchaseId)
     for (const { id: refundId, lines, postageOf, decision, reason } of due) {
       if (fails && !decision?.isPaidElsewhere) {

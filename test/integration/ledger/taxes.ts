@@ -33,7 +33,7 @@ async function booksAndMug(group: Group) {
   async function refund(wanted: object): Promise<void> {
     const none = { shipped: [], open: [], postage: 0, amount: 0, restock: false, remark: '' }
     await calls.refundOrder({ ...own, ...none, ...wanted })
-    const { refunds } = await calls.listOrdersToRefund({ limit: 9, takesDecisions: true })
+    const { refunds } = await calls.listOrdersToRefund({ limit: 9 })
     for (const { id: refundId, lines, postageOf, decision } of refunds) {
       const paid = { refundId, purchaseId, lines, postageOf, decision }
       await calls.countRefund({ ...paid, restock: false, isReturn: false })

@@ -2,7 +2,6 @@
  * Writes a command of the products group as earlier releases have written it. A stopped replica's log
  * can still hold such commands, and tests of the rules for them need many.
  */
-import { isPlain } from '../../../common/orders/refunds.ts'
 import { takesBack } from '../../../common/stores.ts'
 import type { ProductsCommand } from '../../../db-products/calls.ts'
 import { awaitsUpgrade } from '../../../common/errors.ts'
@@ -93,7 +92,8 @@ function withoutDecisions(command: ProductsCommand): ProductsCommand | undefined
     case 'refundTradedSale':
       return command.from ? undefined : command
     case 'countRefund':
-      return isPlain(command.decision) ? { ...command, decision: undefined } : undefined
+      if (command.decision?.rebate || command.decision?.isPaidElsewhere) return undefined
+      return { ...command, decision: undefined }
     case 'closeOrderRefund':
       return { ...command, orderId: undefined }
     case 'takeWishes':
