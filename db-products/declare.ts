@@ -14,8 +14,6 @@ export type Context = {
   readonly terms: SaleTerms
   /** Group time at this replica, Unix ms. */
   groupTimeMs(): number
-  /** The data version in which the group writes commands. */
-  groupVersion(): number
 }
 
 /** For calls that also need something in the replica's memory. service.ts provides it. */

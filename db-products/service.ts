@@ -31,7 +31,6 @@ export function productsService(
     sellerIndexes: new SellerIndexes(),
     pictures: new PictureStore(replica, { bucket, groupName, costlyReads }),
     groupTimeMs: () => replica.groupTimeMs(),
-    groupVersion: () => replica.groupVersion(),
   }
   const serving = { replica, context, costlyReads }
   return {

@@ -15,7 +15,7 @@ import type {
 } from '../gen/index.ts'
 import type { ItemView } from './outcomes.ts'
 import { warehouseOf } from './stock.ts'
-import { countedSinceVersion, type ItemRow } from './tables.ts'
+import type { ItemRow } from './tables.ts'
 
 export type ItemPage = {
   readonly items: readonly ItemRow[]
@@ -95,16 +95,15 @@ export function itemList(
 
 export function catalogueList(
   { items, nextCursor }: ItemPage,
-  { currency, groupVersion }: Pick<Context, 'currency' | 'groupVersion'>,
+  { currency }: Pick<Context, 'currency'>,
 ): ItemList__Output {
-  const canOwe = groupVersion() >= countedSinceVersion
   const withStock = (item: ItemRow): Item__Output => {
     const { count_id, counted } = item
     const stock = {
       warehouse: warehouseOf(item),
       countId: count_id ?? '',
       lastCount: counted && { added: counted.added, addedByHand: counted.addedByHand },
-      ...(canOwe && { owed: counted?.owed ?? 0 }),
+      owed: counted?.owed ?? 0,
     }
     return { ...itemMessage(item, currency, { isWhole: true }), stock }
   }

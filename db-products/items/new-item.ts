@@ -2,12 +2,11 @@
 import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { itemId } from '../../common/ids.ts'
-import { type Details, withDetails } from '../../common/item-details.ts'
+import { withDetails } from '../../common/item-details.ts'
 import { QUANTITY_MAX } from '../../common/money.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
-import { olderKeywords } from './older-offer.ts'
 import * as field from '../fields.ts'
 import { markAfter } from './hidden.ts'
 import { countForSeller, findSeller } from '../sellers/counts.ts'
@@ -48,20 +47,6 @@ export const creator = z.object({
   itemsMax: integer(0, Number.MAX_SAFE_INTEGER).optional(),
   nameMax: field.nameMax,
 })
-
-type Described = {
-  readonly keywords: readonly string[]
-  readonly details?: Details | undefined
-  readonly handle?: string | undefined
-  readonly options?: readonly unknown[] | undefined
-  readonly countId?: string | undefined
-}
-
-/** Whether replicas of data version 9 can store all of this new item. */
-export function fitsVersion9({ keywords, details, handle, options, countId }: Described): boolean {
-  if (handle || options?.length || countId || Object.keys(details ?? {}).length > 0) return false
-  return olderKeywords(keywords).length === keywords.length
-}
 
 /**
  * An item that joins a listing takes what the listing shares. A refusal has changed nothing:

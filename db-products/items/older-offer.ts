@@ -11,7 +11,7 @@ export type Words = Pick<ItemRow, 'name' | 'keywords' | 'condition'>
 
 export const olderLimits = { keywordsMax: 5, keywordLengthMax: 8 } as const
 
-export function olderKeywords(keywords: readonly string[]): string[] {
+function olderKeywords(keywords: readonly string[]): string[] {
   const { keywordsMax, keywordLengthMax } = olderLimits
   return keywords.filter((keyword) => [...keyword].length <= keywordLengthMax).slice(0, keywordsMax)
 }

@@ -151,7 +151,6 @@ describe('an upload', () => {
     expect(tables.all(sellers)).toMatchObject([{ picture_bytes: 4 }])
   })
 
-
   it.each([
     ['of another seller', { sellerId: seller + 1 }, 'ITEM_NOT_FOUND'],
     ['for no item', { itemId: '3-99' }, 'ITEM_NOT_FOUND'],

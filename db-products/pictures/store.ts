@@ -41,10 +41,7 @@ type Upload = { readonly picture: NewPicture; readonly bucketMaxBytes?: number |
 
 type Service = ServiceContext<{ readonly type: 'openPictureGeneration' } & Opening>
 
-type Replica = Pick<
-  Service,
-  'groupTimeMs' | 'requestLog' | 'reads' | 'databaseWatch'
-> & {
+type Replica = Pick<Service, 'groupTimeMs' | 'requestLog' | 'reads' | 'databaseWatch'> & {
   readonly log: Pick<Service['log'], 'submit'>
 }
 

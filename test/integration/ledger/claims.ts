@@ -11,8 +11,7 @@ async function withOrder(group: Group, sale: Parameters<Group['sell']>[0] = {}) 
   const { apply, calls, client } = group
   const order = await group.sell({ quantity: 2, price: 2_000, postage: 500, ...sale })
   const { orderId } = order.own
-  const due = async () =>
-    (await calls.listOrdersToRefund({ limit: 9 })).refunds
+  const due = async () => (await calls.listOrdersToRefund({ limit: 9 })).refunds
   return {
     ...order,
     orderId,

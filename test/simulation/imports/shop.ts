@@ -37,7 +37,6 @@ export const listOf = (quantity: number): string => `sku,quantity\nJAM,${quantit
 
 export class Shop {
   readonly tables: MemoryTables = new MemoryTables((sql, [id]) => ({ rows: this.#find(sql, id) }))
-  #version = stateVersion
   #clockMs = 1_700_000_000_000
   #purchases = 0
   /** As a browser keeps them. */
@@ -52,7 +51,6 @@ export class Shop {
   }
 
   upgradeTo(version: number): void {
-    this.#version = version
     this.tables.put(groupVersionTable, { one: true, version })
   }
 
@@ -72,7 +70,7 @@ export class Shop {
 
   catalogue(): OwnItem[] {
     const page = { items: this.tables.all(items), nextCursor: '' }
-    const list = catalogueList(page, { currency, groupVersion: () => this.#version })
+    const list = catalogueList(page, { currency })
     return list.items.map(catalogueBody)
   }
 

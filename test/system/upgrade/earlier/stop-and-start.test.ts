@@ -2,9 +2,7 @@
  * A release before the latest is upgraded by a stop and a start, in the worst state: in each group
  * one member stays down, and another has commands in its log that it has not applied.
  */
-import { once } from 'node:events'
-import { rmSync, symlinkSync } from 'node:fs'
-import { createServer } from 'node:net'
+import { rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { differences, withDatabase } from '../../../../lab/torture/cluster/databases.ts'
@@ -30,6 +28,11 @@ const groups = ['customers', 'products'] as const
 const flags = ['--customers', '3', '--products', '3', '--sellers', '1', '--buyers', '1']
 const absent = groups.map((group) => `${group}-0`)
 const folder = folderForAll()
+
+/** Ends member 0 of each group at its start, as long as there is a file `down` beside it. */
+const keepsDown = join(folder, 'keep-down.cjs')
+const keepDown = `const isFirst = /db-\\w+.main\\.js .*--id 0/.test(process.argv.join(' '))
+if (isFirst && require('node:fs').existsSync(__dirname + '/down')) process.exit(1)`
 
 /** The replica stores and acknowledges entries, but applies none until `work` has ended. */
 const whileStuck = (cluster: TestCluster, replica: string, work: () => Promise<void>) =>
@@ -99,17 +102,11 @@ for (const name of ['0.2.0', '0.3.0', '0.4.0'] as const) {
 
       rmSync(installed)
       symlinkSync(packageRoot, installed)
-      // A replica whose port is taken cannot start.
-      const blocks = groups.map((group) => {
-        const { hostname, port } = new URL(`tcp://${cluster.report[group][0]}`)
-        return createServer((socket) => socket.destroy()).listen(Number(port), hostname)
-      })
-      try {
-        await cluster.start()
-        await buy(buyer, { [itemId]: 3 })
-      } finally {
-        await Promise.all(blocks.map((block) => once(block.close(), 'close')))
-      }
+      writeFileSync(keepsDown, keepDown)
+      writeFileSync(join(folder, 'down'), '')
+      await cluster.start({ NODE_OPTIONS: `--require ${keepsDown}` })
+      await buy(buyer, { [itemId]: 3 })
+      rmSync(join(folder, 'down'))
       await untilReady(cluster, ...absent)
       expect(await seller.list('/v1/items')).toMatchObject([{ quantity: 4 }])
       for (const group of groups) expect(await differences(cluster, group)).toEqual([])
