@@ -4,7 +4,7 @@ import { buyerServer } from '../../buyer/testing/serve.ts'
 import { goneGroups } from '../../roles/testing/fake-groups.ts'
 import { sellerServer } from '../../seller/testing/serve.ts'
 import { credentials } from '../stripe/account.ts'
-import { recorded } from '../surface/record.ts'
+import { recorded, unannounced } from '../surface/record.ts'
 import { type ApiDocument, operationsOf } from './document.ts'
 import { exampleCall } from './examples.ts'
 
@@ -36,7 +36,7 @@ describe.each(['seller', 'buyer'] as const)('the documentation for the %s', (rol
     )
     const routes = recorded(`openapi-${role}`).filter((fact) => /^\w+ [A-Z]+ \//.test(fact))
     expect(routes.length).toBeGreaterThan(10)
-    expect(listed).toEqual(expect.arrayContaining(routes))
+    expect(unannounced(routes, listed)).toEqual([])
   })
 
   it('has valid examples of all bodies', async () => {
@@ -44,7 +44,12 @@ describe.each(['seller', 'buyer'] as const)('the documentation for the %s', (rol
     const withBody = operations.filter(({ operation }) => operation.requestBody !== undefined)
     const ids = recorded(`openapi-${role}`).flatMap((fact) => /^\w+(?= body)/.exec(fact) ?? [])
     expect(ids).not.toEqual([])
-    expect(withBody.map(({ id }) => id)).toEqual(expect.arrayContaining(ids))
+    expect(
+      unannounced(
+        ids,
+        withBody.map(({ id }) => id),
+      ),
+    ).toEqual([])
     for (const placed of withBody) {
       const { method, path: url, body: data } = exampleCall(placed, document)
       // With groups that do not answer, a valid request ends as 503.

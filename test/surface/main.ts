@@ -1,26 +1,25 @@
 /**
- * `npm run surface`: adds to the record what is new, in this checkout or in the built one that is
- * named. It names what has vanished, and then exits with 1.
+ * `npm run surface`: replaces the record with what a release documents. The release is this
+ * checkout, or the built one that is named. If a command of the tour fails, the record stays.
  */
 import { resolve } from 'node:path'
 import { packageRoot } from '../../platform/assets.ts'
+import { readManual } from './manual.ts'
 import { parts } from './parts.ts'
-import { compare, record } from './record.ts'
+import { manifestOf } from './read/checkout.ts'
+import { record } from './record.ts'
 import { readRunning } from './running/running.ts'
 
 const root = resolve(process.argv[2] ?? packageRoot)
+const manual = readManual(root)
 
-function update(part: string, facts: readonly string[]): void {
-  const { vanished, unrecorded } = compare(part, facts)
-  record(part, facts)
-  console.log(`${part}: ${unrecorded.length} new`)
-  for (const fact of vanished) console.log(`  VANISHED: ${fact}`)
-  if (vanished.length > 0) process.exitCode = 1
-}
+const found: Record<string, readonly string[]> = { release: [manifestOf(root).version] }
+for (const [part, read] of Object.entries(parts)) found[part] = await read(root, manual)
+const { json, metrics, failures } = await readRunning(root, manual)
 
-for (const [part, read] of Object.entries(parts)) update(part, await read(root))
-const { json, metrics, failures } = await readRunning(root)
-update('json', json)
-update('metrics', metrics)
 for (const failure of failures) console.log(`FAILED: ${failure}`)
-if (failures.length > 0) process.exitCode = 1
+if (failures.length > 0) process.exit(1)
+for (const [part, facts] of Object.entries({ ...found, json, metrics })) {
+  record(part, facts)
+  console.log(`${part}: ${new Set(facts).size}`)
+}

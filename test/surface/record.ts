@@ -1,40 +1,30 @@
-/** The record of the public surface: a sorted text file for each part, with one fact in each line. */
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+/** What the latest release documents: a sorted text file for each part, with one fact in each line. */
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { assetPath } from '../../platform/assets.ts'
+import { brokenPromises, readChangelog, removalsSince } from './changelog.ts'
 
 const pathOf = (part: string): string => join(assetPath('test/surface/record'), `${part}.txt`)
 
 export function recorded(part: string): string[] {
-  const path = pathOf(part)
-  return (existsSync(path) && readFileSync(path, 'utf8').match(/.+/g)) || []
+  return readFileSync(pathOf(part), 'utf8').match(/.+/g) ?? []
 }
 
-export function compare(part: string, facts: readonly string[]) {
-  const [known, present] = [new Set(recorded(part)), new Set(facts)]
-  return {
-    vanished: [...known].filter((fact) => !present.has(fact)),
-    unrecorded: [...present].filter((fact) => !known.has(fact)).sort(),
-  }
-}
-
-/** Between releases, the record may lack what is new. A release must be in it completely. */
-const isRelease = !/^## .* - unreleased$/m.test(readFileSync(assetPath('CHANGELOG.md'), 'utf8'))
-
-/** The differences that fail a test. */
-export function faultsOf(part: string, facts: readonly string[]): ReturnType<typeof compare> {
-  const { vanished, unrecorded } = compare(part, facts)
-  return { vanished, unrecorded: isRelease ? unrecorded : [] }
-}
-
-/** Never removes a line. */
+/** Replaces the part. */
 export function record(part: string, facts: readonly string[]): void {
-  const all = [...new Set([...recorded(part), ...facts])].sort()
-  writeFileSync(pathOf(part), all.map((fact) => `${fact}\n`).join(''))
+  const lines = [...new Set(facts)].sort().map((fact) => `${fact}\n`)
+  writeFileSync(pathOf(part), lines.join(''))
 }
 
-/** What the tests say. */
-export const advice = {
-  vanished: 'This has vanished, and programs may use it. Bring it back, as an alias if need be',
-  unrecorded: 'This is new in this release. Record it: npm run surface',
+/** The version that the record is of. */
+export const recordedRelease = (): string => recorded('release').join()
+
+/** Those of these recorded facts that are gone, although the changelog does not say so. */
+export function unannounced(promised: readonly string[], present: readonly string[]): string[] {
+  return brokenPromises(promised, present, removalsSince(recordedRelease(), readChangelog()))
 }
+
+/** What the tests say about those. */
+export const advice =
+  'The latest release documents this. Bring it back, or name it in CHANGELOG.md with its upgrade ' +
+  'step: see test/surface/README.md'

@@ -2,8 +2,13 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import sax from 'sax'
+import type { Manual } from '../manual.ts'
 
-type Manifest = { readonly main?: string; readonly scripts: Readonly<Record<string, string>> }
+type Manifest = {
+  readonly version: string
+  readonly main: string
+  readonly scripts: Readonly<Record<string, string>>
+}
 
 export const launcherOf = (root: string): string => join(root, 'dist/launcher/main.js')
 
@@ -30,7 +35,7 @@ export function filesOf(root: string, ending: string, folder = ''): string[] {
 const wsdlAttributes = ['targetNamespace', 'type', 'base', 'element', 'message', 'soapAction']
 
 /** `Payment ChargeRequest amount: element type tns:Amount`, `Payment Status: enumeration VOIDED` */
-export function readWsdl(root: string): string[] {
+export function readWsdl(root: string, manual: Manual): string[] {
   const facts: string[] = []
   const names: string[] = []
   const parser = sax.parser(true)
@@ -45,7 +50,7 @@ export function readWsdl(root: string): string[] {
     }
   }
   parser.onclosetag = () => names.pop()
-  for (const path of filesOf(root, '.wsdl'))
+  for (const path of filesOf(root, '.wsdl').filter(manual.showsFile))
     parser.write(readFileSync(join(root, path), 'utf8')).close()
   return facts
 }

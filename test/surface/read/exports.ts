@@ -8,7 +8,6 @@ import { manifestOf } from './checkout.ts'
 /** `createBuyerClient`, `createBuyerClient().buy`, `type Money` */
 export async function readExports(root: string): Promise<string[]> {
   const { main } = manifestOf(root)
-  if (main === undefined) return []
   const exported: object = await import(pathToFileURL(join(root, main)).href)
   const values = Object.entries(exported).flatMap(([name, value]) => [
     name,

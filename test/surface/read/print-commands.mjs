@@ -1,5 +1,5 @@
 // For `node --import`: when the program exits, this writes its commands and flags to descriptor 3,
-// as JSON. Unlike the help, that includes hidden aliases, and takes one run for all subcommands.
+// as JSON. Unlike the help, that includes hidden ones, and takes one run for all subcommands.
 import { EventEmitter } from 'node:events'
 import { writeFileSync } from 'node:fs'
 import process from 'node:process'
@@ -18,6 +18,7 @@ const choicesOf = ({ argChoices, description }) =>
 
 const describe = (command) => ({
   names: [command.name(), ...command.aliases()],
+  hidden: command._hidden,
   operands: command.registeredArguments.map((operand) => choicesOf(operand) ?? []),
   flags: command.options.map((option) => ({ ...option, argChoices: choicesOf(option) })),
   commands: command.commands.map(describe),

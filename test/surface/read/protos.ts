@@ -2,16 +2,19 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import protobuf from 'protobufjs'
+import type { Manual } from '../manual.ts'
 import { filesOf } from './checkout.ts'
 
 /** `platform/rpc/shared.proto agora.Money.amount = 1: int64` */
-export function readProtos(root: string): string[] {
-  return filesOf(root, '.proto').flatMap((path) =>
-    protoFacts(readFileSync(join(root, path), 'utf8')).map((fact) => `${path} ${fact}`),
-  )
+export function readProtos(root: string, manual: Manual): string[] {
+  return filesOf(root, '.proto')
+    .filter(manual.showsFile)
+    .flatMap((path) =>
+      protoFacts(readFileSync(join(root, path), 'utf8')).map((fact) => `${path} ${fact}`),
+    )
 }
 
-export function protoFacts(text: string): string[] {
+function protoFacts(text: string): string[] {
   const { root, imports } = protobuf.parse(text, { keepCase: true })
   // Programs compile such a file with `-I` at its own folder, where no import would be found.
   return [...(imports === undefined ? ['imports nothing'] : []), ...factsOf(root)]

@@ -12,6 +12,7 @@ import { firstPort } from '../../../platform/testing/ports.ts'
 import { patientWith } from '../../e2e/patience.ts'
 import { folderOnDisk } from '../../runner/scratch.ts'
 import { startStandIn } from '../../stripe/stand-in.ts'
+import type { Manual } from '../manual.ts'
 import { readMetrics } from './metrics.ts'
 import { type Output, Shell } from './shell.ts'
 import { bucket, startEmptyBucket } from './tour/bucket.ts'
@@ -44,7 +45,7 @@ function settingsOf(name: Name, folder: string): Record<string, string> {
   }
 }
 
-export async function readRunning(root: string) {
+export async function readRunning(root: string, manual: Manual) {
   const folder = mkdtempSync(join(folderOnDisk(), 'agora-surface-'))
   writeFileSync(join(folder, 'screening.yaml'), screeningRules)
   const cleanUps = [async () => rmSync(folder, { recursive: true })]
@@ -89,7 +90,7 @@ export async function readRunning(root: string) {
     await stripe(nord, standIn)
     await bucket(nord)
     await neighbour.stop()
-    const metrics = await readMetrics(root, settings)
+    const metrics = await readMetrics(root, settings, manual)
     await watchFailure(shell, cluster)
     await cluster.agoraMeanwhile(['kill', 'buyer-0'])
     await backUp(sud)
@@ -98,11 +99,16 @@ export async function readRunning(root: string) {
     await restore(sceneAt(shell, empty.report.dataDir, folder))
     await empty.stop()
     await bench(shell)
-    const json = shell.facts.filter((fact) => !byChance.test(fact))
-    return { json, metrics, failures: shell.failures }
+    const json = shell.facts.filter((fact) => !byChance.test(fact) && isShown(fact, manual))
+    return { json, metrics, commands: shell.commands, failures: shell.failures }
   } finally {
     for (const cleanUp of cleanUps) await cleanUp()
   }
+}
+
+function isShown(fact: string, manual: Manual): boolean {
+  const [command = '', path = ''] = fact.split(': ')
+  return manual.showsKey(command, path.slice(path.lastIndexOf('.') + 1))
 }
 
 /** Some keys appear only while a process is down. */

@@ -26,7 +26,9 @@ function keysOf(value: unknown): string[] {
 }
 
 export class Shell {
-  /** `seller item`, `seller item: .price.amount` */
+  /** Those that have printed a result: `seller item` */
+  readonly commands = new Set<string>()
+  /** `seller item: .price.amount` */
   readonly facts: string[] = []
   /** After a failure the next command runs, so that one tour names them all. */
   readonly failures: string[] = []
@@ -40,7 +42,8 @@ export class Shell {
   }
 
   note(command: string, result: unknown): void {
-    this.facts.push(command, ...new Set(keysOf(result).map((path) => `${command}: ${path}`)))
+    this.commands.add(command)
+    this.facts.push(...new Set(keysOf(result).map((path) => `${command}: ${path}`)))
   }
 
   #start(words: readonly unknown[], enough?: RegExp, settings: NodeJS.ProcessEnv = {}) {
