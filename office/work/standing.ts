@@ -1,6 +1,5 @@
 /** What operators decide about an account: its standing, its tier, and deleting it. */
 import { pagesOf } from '../../common/pages.ts'
-import type { AccountReply__Output } from '../../db-customers/api.ts'
 import { unkeyedContext } from '../../roles/server/groups.ts'
 import type { ManagedAccountBody } from '../api/bodies.ts'
 import * as requests from '../api/requests.ts'
@@ -129,26 +128,17 @@ export async function deleteAccount(
   })
 }
 
-/** Unlike `setTier`, it does not read the account afterwards. */
-export async function changeTier(
-  call: OfficeCall,
-  buyerId: number,
-  request: { readonly tier: string },
-): Promise<AccountReply__Output> {
-  const { tier } = checked(requests.tier, request)
-  const account = checked(requests.accountKey, { role: 'buyer', id: buyerId })
-  const entry = { action: 'set tier', subject: subjectOf(account), note: tier, account }
-  return await withAuditLog(call, entry, ({ context }) => {
-    const change = { context: context('tier'), accountId: account.id, tier }
-    return call.office.customers.setTier(change, call.withDeadline())
-  })
-}
-
 export async function setTier(
   call: OfficeCall,
   id: number,
   request: { readonly tier: string },
 ): Promise<ManagedAccountBody> {
-  await changeTier(call, id, request)
-  return await finishing('The tier is set.', () => readAccount(call, { role: 'buyer', id }))
+  const { tier } = checked(requests.tier, request)
+  const account = checked(requests.accountKey, { role: 'buyer', id })
+  const entry = { action: 'set tier', subject: subjectOf(account), note: tier, account }
+  await withAuditLog(call, entry, ({ context }) => {
+    const change = { context: context('tier'), accountId: account.id, tier }
+    return call.office.customers.setTier(change, call.withDeadline())
+  })
+  return await finishing('The tier is set.', () => readAccount(call, account))
 }
