@@ -8,8 +8,6 @@ import { parseRate, percentOf } from './ledger/rates.ts'
 import { codePointLength, nfc, textProblem, tidyName } from './unicode.ts'
 
 export type DetailRule = {
-  /** The data version that first had it. A group of an older version takes no command with it. */
-  readonly since: number
   /** For the API's documentation, and for the help of the command line. */
   readonly about: string
   readonly example: string
@@ -31,7 +29,6 @@ export type DetailRule = {
 
 const rules = {
   description: {
-    since: 10,
     about: 'Plain text. An empty line separates paragraphs',
     example: 'Light and waterproof.\n\nMade in Portugal.',
     lengthMax: 10_000,
@@ -40,7 +37,6 @@ const rules = {
     columns: ['long description', 'product description', 'item description', 'details', 'body'],
   },
   barcode: {
-    since: 10,
     about: 'The code on the package, such as an EAN, UPC or ISBN',
     example: '4006381333931',
     lengthMax: 64,
@@ -48,7 +44,6 @@ const rules = {
     columns: ['ean', 'ean13', 'upc', 'gtin', 'isbn'],
   },
   taxRate: {
-    since: 17,
     about: 'The tax that the price includes, such as 7%, if not the rate of your legal details',
     example: '7%',
     lengthMax: 10,

@@ -2,7 +2,6 @@
 import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { detailRules } from '../../common/item-details.ts'
 import { assetPath } from '../../platform/assets.ts'
 import { isRestorable } from '../../replication/state-machine/restore.ts'
 import {
@@ -91,15 +90,15 @@ it('the tests of upgrades know every release, and only releases have stored data
   }
 })
 
-/** How many commands and details each data version has added, from version 1 on. */
-const added = [20, 3, 0, 1, 7, 3, 6, 6, 7, 5, 2, 23, 33, 12, 0, 9, 9, 3, 4, 3]
+/** How many commands each data version has added, from version 1 on. */
+const added = [20, 3, 0, 1, 7, 3, 6, 6, 7, 3, 2, 23, 33, 12, 0, 9, 8, 3, 4, 3, 0, 1, 3, 0]
 
 it('nothing new claims a data version that a release has had', () => {
   const latest = releases().findLast(({ commit }) => commit !== 'unreleased')
   expect(added.length, 'Extend `added` for the release').toBeGreaterThanOrEqual(
     Number(latest?.databases),
   )
-  const versions = [...commands, ...Object.values(detailRules)].map(({ since }) => since)
+  const versions = commands.map(({ since }) => since)
   const found = added.map((_, place) => versions.filter((since) => since === place + 1).length)
   expect(found, 'Older replicas would stop at it. Its `since` is the new stateVersion').toEqual(
     added,
