@@ -106,7 +106,7 @@ export const provenSession = ownSession.extend({ checkedHash: ascii(0, 512) })
 
 export const accountKey = z.object({ role, id: accountId })
 
-export const email = z.string().refine(isEmail, { error: 'must be an e-mail address' })
+export const email = z.string().refine(isEmail, { error: 'must be an email address' })
 
 /** A client's address, and how many attempts it has in a window. 0: any number. */
 export const clientLimit = z.object({ address: clientAddress, limit: attemptLimit, windowSeconds })

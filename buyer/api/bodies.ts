@@ -91,7 +91,7 @@ const cartProblem = z
     ]),
     delivery: z.literal(true).optional().meta({
       description:
-        "It is not about the item, but about the delivery or the postage of its seller's lines.",
+        "It is not about the item, but about the delivery or the shipping of its seller's lines.",
     }),
     withdrawn: z.literal(true).optional().meta({
       description: 'With SOLD_OUT: the item was taken off sale. Remove its line to buy the rest.',
@@ -139,7 +139,7 @@ export const cart = z
     sellers: z.array(cartSeller).meta({ description: 'The lines of each become one order.' }),
     delivery: orNull(cartDelivery),
     postage: money.meta({ description: 'Of all sellers.' }),
-    total: money.meta({ description: 'With the postage.' }),
+    total: money.meta({ description: 'With the shipping.' }),
     saved: z.boolean().meta({ description: 'True when the cart equals the saved cart.' }),
     problems: z.array(cartProblem),
     paymentProvider: z.literal('stripe').optional().meta({
@@ -193,7 +193,7 @@ export const purchase = z
     }),
     lines: z.array(purchaseLine),
     postage: money,
-    total: money.meta({ description: 'With the postage.' }),
+    total: money.meta({ description: 'With the shipping.' }),
     payment: z
       .object({
         url: z.string().meta({ examples: ['https://checkout.stripe.com/c/pay/cs_test_a1'] }),

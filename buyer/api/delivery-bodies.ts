@@ -27,7 +27,7 @@ export const cartSeller = z
     soldBy,
     name: z.string().meta({ examples: ['Sole Traders'] }),
     itemIds: z.array(itemId),
-    subtotal: money.meta({ description: 'Of these lines, without postage.' }),
+    subtotal: money.meta({ description: 'Of these lines, without shipping.' }),
     postage: orNull(money).meta({
       description: 'The buyer never pays more. Null: there is no delivery, or none is possible.',
     }),

@@ -26,7 +26,7 @@ export const session = z.object({
 
 const sales = {
   purchases: fromZero.meta({ description: 'Completed ones.' }),
-  amount: money.meta({ description: 'What they have paid, with postage.' }),
+  amount: money.meta({ description: 'What they have paid, with shipping.' }),
   refunded: money,
 }
 

@@ -8,7 +8,7 @@ export const email = z
       .string()
       .nullable()
       .meta({
-        description: 'The confirmed address. Mails go there.',
+        description: 'The confirmed address. Emails go there.',
         examples: ['ada@example.com'],
       }),
     pending: z
@@ -24,7 +24,7 @@ export const email = z
       .meta({
         description:
           "A buyer's login name until an address is confirmed. While it is `pending`, it also " +
-          'gets mails about orders, without personal details, and resets the password.',
+          'gets emails about orders, without personal details, and resets the password.',
         examples: ['ada@example.org'],
       }),
   })

@@ -253,14 +253,14 @@ export const refund = z
       examples: ['completed'],
     }),
     lines: z.array(z.object({ itemId, quantity: count })),
-    postage: money.optional().meta({ description: 'Only if the total includes postage.' }),
+    postage: money.optional().meta({ description: 'Only if the total includes shipping.' }),
     adjustment: adjustment.optional(),
     amounts: z
       .array(z.object({ itemId, amount: money }))
       .optional()
       .meta({
         description:
-          'What it takes from each line. With the postage, that is the total. Some refunds were ' +
+          'What it takes from each line. With the shipping, that is the total. Some refunds were ' +
           'recorded without it.',
       }),
     total: money,

@@ -10,13 +10,13 @@ it.each([
 })
 
 it.each([
-  ['', 'must be one e-mail address'],
-  ['ada@localhost', 'must be one e-mail address'],
-  ['Ada <ada@example.com>', 'must be one e-mail address'],
-  ['ada@example.com, bob@example.com', 'must be one e-mail address'],
-  ['ada@example.com\r\nBcc: bob@example.com', 'must be one e-mail address'],
-  ['ada@bücher.example/path', 'must be one e-mail address'],
-  ['ada@b%C3%BCcher.exämple', 'must be one e-mail address'],
+  ['', 'must be one email address'],
+  ['ada@localhost', 'must be one email address'],
+  ['Ada <ada@example.com>', 'must be one email address'],
+  ['ada@example.com, bob@example.com', 'must be one email address'],
+  ['ada@example.com\r\nBcc: bob@example.com', 'must be one email address'],
+  ['ada@bücher.example/path', 'must be one email address'],
+  ['ada@b%C3%BCcher.exämple', 'must be one email address'],
   ['jürgen@example.com', 'only ASCII characters before the @'],
   [`ada@${'a.'.repeat(130)}com`, 'at most 254 characters'],
 ])('refuses %j', (typed, problem) => {

@@ -26,7 +26,7 @@ export function emailProblem(text: string): string | undefined {
   const local = text.slice(0, Math.max(0, text.lastIndexOf('@')))
   return beyondAscii.test(local)
     ? 'must have only ASCII characters before the @'
-    : 'must be one e-mail address without a name, as in ada@example.com'
+    : 'must be one email address without a name, as in ada@example.com'
 }
 
 export const emailAddress = z

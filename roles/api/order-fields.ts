@@ -99,14 +99,16 @@ export function refundOfOrder<Money extends z.ZodType>(money: Money) {
   return z
     .strictObject({
       shipped: orderUnits.meta({ description: 'They answer the returns that ask for them.' }),
-      open: orderUnits.meta({ description: 'They are cancelled, which may lower the postage.' }),
+      open: orderUnits.meta({
+        description: 'They are cancelled, which may lower the shipping cost.',
+      }),
       postage: money.optional().meta({
-        description: 'So much of the postage. It counts towards what cancelled units lower it by.',
+        description: 'So much of the shipping. It counts towards what cancelled units lower it by.',
       }),
       amount: money.optional().meta({
         description:
           'Without units, for the whole order. It is spread over what is left of the lines, and ' +
-          'only its excess is taken from the postage.',
+          'only its excess is taken from the shipping.',
       }),
       amounts: z
         .array(z.strictObject({ itemId: field.itemId, amount: money }), { error: 'must be a list' })
@@ -139,7 +141,7 @@ const refundParts: readonly string[] = ['shipped', 'open', 'postage', 'amount', 
 export function refundOfReturn<Money extends z.ZodType>(money: Money) {
   return {
     restock,
-    withPostage: flag.optional().meta({ description: 'Refund the postage, too.' }),
+    withPostage: flag.optional().meta({ description: 'Refund the shipping, too.' }),
     amount: money.optional().meta({
       description:
         "Instead of the price, and at most the return's `refundable`. The buyer keeps the units, " +

@@ -30,7 +30,7 @@ export const address = z
   .meta({ id: 'Address' })
 
 export const contact = text('+1 303 555 0100').meta({
-  description: 'A phone number or an e-mail address, for the carrier.',
+  description: 'A phone number or an email address, for the carrier.',
   maxLength: recipientLimits.contact,
 })
 
@@ -152,7 +152,7 @@ const orderReturn = z
     verdict: text('The photo shows the crack.').optional().meta({ description: "The operator's." }),
     byOperator: z.literal(true).optional().meta({ description: 'The operator has ended it.' }),
     amount: money.optional().meta({ description: 'The buyer has got this, and kept the units.' }),
-    refundable: money.meta({ description: 'What it can still get, without postage.' }),
+    refundable: money.meta({ description: 'What it can still get, without shipping.' }),
     mayAppeal: z.boolean().meta({ description: 'Whether the buyer can appeal it now.' }),
     requestedAt: time,
   })
@@ -217,10 +217,10 @@ export const order = z
     }),
     lines: z.array(orderLine),
     postage: money,
-    total: money.meta({ description: 'What was paid for the lines and the postage.' }),
+    total: money.meta({ description: 'What was paid for the lines and the shipping.' }),
     refunded: money.meta({ description: 'What the buyer has got back so far.' }),
     refundable: z.object({ total: money, postage: money }).meta({
-      description: 'What no refund has yet, and the postage in that.',
+      description: 'What no refund has yet, and the shipping in that.',
     }),
     owed: money.optional().meta({ description: 'Only if refunds have failed: their total.' }),
     refunding: money
@@ -234,7 +234,7 @@ export const order = z
       description: 'What has become of refunds that have gone wrong. The latest 10, oldest first.',
     }),
     postageRate: z.object({ first: money, further: money }).optional().meta({
-      description: 'Only if the postage falls when some of the units are cancelled.',
+      description: 'Only if the shipping cost falls when some of the units are cancelled.',
     }),
     remarks: z.array(remark).optional().meta({ description: 'What was said with refunds.' }),
     disputes: z.array(dispute).optional(),

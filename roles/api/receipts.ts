@@ -22,7 +22,7 @@ const taxPart = z
     taxPercent: percent,
     net: money,
     tax: money,
-    total: money.meta({ description: 'With its share of the postage and the adjustment.' }),
+    total: money.meta({ description: 'With its share of the shipping and the adjustment.' }),
   })
   .meta({ id: 'TaxPart' })
 
@@ -43,7 +43,7 @@ const document = z.object({
     .array(z.object({ name: text('Red shoe'), amount: adjustment, taxPercent: percent.optional() }))
     .optional()
     .meta({ description: 'The adjustment by line. Some credit notes were issued without it.' }),
-  total: money.meta({ description: 'Of the lines, the postage and the adjustment.' }),
+  total: money.meta({ description: 'Of the lines, the shipping and the adjustment.' }),
   tax: money.meta({ description: 'What the total includes, at all rates.' }),
   taxes: z.array(taxPart).optional().meta({
     description: 'The total and the tax by rate, lowest first. Missing if there is no issuer.',

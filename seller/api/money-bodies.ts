@@ -28,7 +28,7 @@ const places = {
 export const amounts = z.object({
   ...places,
   goods: signed('The prices of sold units, less refunds.'),
-  postage: signed('The postage of orders, less refunds.'),
+  postage: signed('The shipping of orders, less refunds.'),
   adjusted: signed('What the operator has added or taken.'),
   commission: signed('What the marketplace keeps of `goods`.'),
   atCounter: signed('Only shown: sales of your tills, less their returns.'),
@@ -97,7 +97,7 @@ export const legalDetails = z
     addressLines: z.array(z.string()).meta({ examples: [['12 Main Street', 'London N1 9GU']] }),
     taxId: z.string().meta({ description: 'It may be empty.', examples: ['GB123456789'] }),
     taxPercent: z.number().meta({
-      description: 'The rate that your prices and postage include.',
+      description: 'The rate that your prices and shipping include.',
       examples: [20],
     }),
   })

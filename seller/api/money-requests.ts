@@ -39,7 +39,7 @@ export const newLegalDetails = z.strictObject({
     .max(legalLimits.lines, { error: `must have at most ${legalLimits.lines} lines` }),
   taxId: optionalFormText(legalLimits.taxId, 'GB123456789'),
   taxPercent: percent.meta({
-    description: 'The rate that your prices and postage include. At most four decimals.',
+    description: 'The rate that your prices and shipping include. At most four decimals.',
   }),
 })
 

@@ -82,7 +82,7 @@ const pickup = list(place, shippingLimits.pickup)
 function ratesIn(currency: string) {
   const amount = field.price(currency, 0)
   return {
-    first: amount.meta({ description: 'The postage for the first unit of an order.' }),
+    first: amount.meta({ description: 'The shipping for the first unit of an order.' }),
     further: amount.meta({ description: 'For each further unit.' }),
     freeFrom: amount.nullish().meta({ description: 'Goods of this total are shipped for free.' }),
   }

@@ -88,7 +88,7 @@ export const acceptPrices = defineOperation({
   path: '/v1/cart/prices',
   id: 'acceptPrices',
   tag: 'Cart',
-  summary: 'Accept the current prices and names of the items in the cart, and their postage',
+  summary: 'Accept the current prices and names of the items in the cart, and their shipping',
   body: z.strictObject({ pricesVersion }),
 })
 
@@ -128,7 +128,7 @@ const delivery = z
   .strictObject({
     address: address.optional().meta({ description: 'It is remembered for later carts.' }),
     contact: optionalFormText(recipientLimits.contact, '+1 303 555 0100').meta({
-      description: 'With `address`: a phone number or an e-mail address, for the carrier.',
+      description: 'With `address`: a phone number or an email address, for the carrier.',
     }),
     addressId: field.addressId.optional().meta({ description: 'Instead: a remembered address.' }),
     pickup: z
@@ -155,10 +155,10 @@ export const setDelivery = defineOperation({
   ...anyDelivery,
   method: 'put',
   id: 'setDelivery',
-  summary: 'Choose an address or pickup, and see the postage',
+  summary: 'Choose an address or pickup, and see the shipping',
   description:
     'The cart keeps it until it is bought. A seller who does not deliver there is named in ' +
-    '`problems`. A cart without a delivery is bought without postage, and its orders have no ' +
+    '`problems`. A cart without a delivery is bought without shipping, and its orders have no ' +
     'address.',
   body: delivery,
   problems: [...problems, 'ADDRESS_NOT_FOUND', 'STORE_NOT_FOUND'],

@@ -74,7 +74,7 @@ const notes = z
 const email = emailAddress.optional().meta({
   description:
     "For this marketplace's sellers in the cart, to reach the buyer. Without it, they get no " +
-    'e-mail address. It is erased with the address, or with the account.',
+    'email address. It is erased with the address, or with the account.',
 })
 
 const collector = formText([0, recipientLimits.name], 'Ada Lovelace').optional().meta({

@@ -21,7 +21,7 @@ export const find = define({
   id: 'find',
   summary: 'Find accounts, items, a purchase or an order',
   description:
-    'By an id, the start of a username, a confirmed e-mail address, or the words of an item ' +
+    'By an id, the start of a username, a confirmed email address, or the words of an item ' +
     'that is on sale.',
   query: requests.search,
   answer: found,
@@ -39,7 +39,7 @@ export const listDueMails = define({
   method: 'get',
   path: '/v1/mails',
   id: 'listDueMails',
-  summary: 'List the mails that have yet to be sent',
+  summary: 'List the emails that have yet to be sent',
   answer: body.dueMails,
 })
 
@@ -47,7 +47,7 @@ export const listOutbox = define({
   method: 'get',
   path: '/v1/outbox',
   id: 'listOutbox',
-  summary: 'List the mails that no mail server has taken, newest first',
+  summary: 'List the emails that no mail server has taken, newest first',
   query: requests.page,
   answer: body.outbox,
 })
@@ -56,7 +56,7 @@ export const resendMail = define({
   method: 'post',
   path: '/v1/mails',
   id: 'resendMail',
-  summary: 'Send a mail again that was given up',
+  summary: 'Send an email again that was given up',
   description: "It leaves the outbox, is written anew, and goes to the account's present address.",
   body: requests.resending,
   problems: ['MAIL_NOT_FOUND'],

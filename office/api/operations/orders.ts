@@ -17,7 +17,7 @@ export const refundOrder = define({
   ...ofMoney,
   path: '/v1/orders/{id}/refunds',
   id: 'refundOrder',
-  summary: 'Refund units of an order, postage, or an amount',
+  summary: 'Refund units of an order, shipping, or an amount',
   description: 'The money follows within seconds. To end a late order, refund its open units.',
   body: requests.orderRefund,
 })

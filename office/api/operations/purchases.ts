@@ -46,7 +46,7 @@ export const refund = define({
   summary: 'Refund all or part of a purchase',
   description:
     'A buyer server finishes the refund within seconds. Refunded units that have not left ' +
-    'are cancelled. If that leaves nothing of an order to ship, its postage is refunded, too.',
+    'are cancelled. If that leaves nothing of an order to ship, its shipping is refunded, too.',
   params: requests.purchaseKey,
   body: requests.refund,
   answer: refundBody,

@@ -27,7 +27,7 @@ const buyerRequest = accountRequest
     email: emailAddress
       .meta({
         description:
-          'Instead of a username, which is then generated. It works at once for logins, mails ' +
+          'Instead of a username, which is then generated. It works at once for logins, emails ' +
           'about orders and a reset. If an account has this address and this password, the ' +
           'answer is that account.',
       })
@@ -69,13 +69,13 @@ const loginRequest = z.strictObject({
     .string({ error: 'must be a string' })
     .overwrite(withPlainSpaces)
     .refine((text) => field.mayBeUsername(text) || isEmail(tidyEmail(text)), {
-      error: 'must be a username or an e-mail address',
+      error: 'must be a username or an email address',
     })
     // Invisible characters do not count.
     .refine((text) => usernameKey(text) !== '', { error: 'must not be empty' })
     .meta({
       description:
-        'Or an e-mail address that is confirmed, or that a buyer has signed up with. If several ' +
+        'Or an email address that is confirmed, or that a buyer has signed up with. If several ' +
         'accounts answer to it, the password decides.',
       minLength: 1,
       maxLength: EMAIL_LENGTH_MAX,

@@ -14,7 +14,7 @@ export const showEmail = defineOperation({
   ...ownEmail,
   method: 'get',
   id: 'showEmail',
-  summary: 'Show your e-mail address',
+  summary: 'Show your email address',
   replies: { 200: { description: 'Null where you have none', schema: bodies.email } },
 })
 
@@ -22,7 +22,7 @@ export const setEmail = defineOperation({
   ...ownEmail,
   method: 'put',
   id: 'setEmail',
-  summary: 'Set your e-mail address',
+  summary: 'Set your email address',
   description:
     'It is pending until the link that is sent to it is used. Setting it again sends another ' +
     'link. Setting the confirmed address drops the pending one.',
@@ -36,7 +36,7 @@ export const removeEmail = defineOperation({
   ...ownEmail,
   method: 'delete',
   id: 'removeEmail',
-  summary: 'Remove your e-mail address, and a pending one',
+  summary: 'Remove your email address, and a pending one',
   idempotent: true,
   body: z.strictObject({ password: field.presentPassword }),
   replies: {
@@ -58,11 +58,11 @@ export const confirmEmail = defineOperation({
   ...anyLink,
   path: '/v1/email-confirmations',
   id: 'confirmEmail',
-  summary: 'Confirm an e-mail address with the link that was sent to it',
+  summary: 'Confirm an email address with the link that was sent to it',
   description:
     'A buyer who has signed up with an address must also send the password, or the token of a session.',
   body: z.strictObject({ token, password: field.presentPassword.optional() }),
-  replies: { 204: { description: 'Mails go to this address from now on' } },
+  replies: { 204: { description: 'Emails go to this address from now on' } },
   problems: ['LINK_INVALID', 'WRONG_PASSWORD'],
 })
 
@@ -70,7 +70,7 @@ const usernameOrEmail = z
   .string(field.notText)
   .overwrite(withPlainSpaces)
   .refine((text) => field.isUsername(text) || isEmail(tidyEmail(text)), {
-    error: 'must be a username or an e-mail address',
+    error: 'must be a username or an email address',
   })
   .meta({ minLength: 1, examples: ['ada@example.com'] })
 
@@ -82,7 +82,7 @@ export const askForPasswordReset = defineOperation({
   body: z.strictObject({ usernameOrEmail }),
   replies: {
     202: {
-      description: 'If there is such an account with an address that gets mails, it gets a link',
+      description: 'If there is such an account with an address that gets emails, it gets a link',
     },
   },
   problems: ['IDEMPOTENCY_MISMATCH'],

@@ -68,7 +68,7 @@ export function cancelOrder({ isBuyer }: Role) {
     summary: 'Cancel units that have not left',
     description:
       'They are for sale again at once, and their refund follows within seconds. It includes ' +
-      'what the postage falls without them.',
+      'what the shipping cost falls without them.',
     session: true,
     idempotent: true,
     params: orderParams,

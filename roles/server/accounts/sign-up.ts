@@ -1,5 +1,5 @@
 /**
- * Signs a buyer up with an e-mail address. Whoever gives the password of an account with that address
+ * Signs a buyer up with an email address. Whoever gives the password of an account with that address
  * gets that account. Everybody else gets a new one, so the answer does not tell who has an account.
  */
 import { AppError } from '../../../common/errors.ts'
@@ -88,5 +88,5 @@ async function requireRoom(
   const key = { role: 'BUYER', usernameKey: keyOfSignUp(email) } as const
   const counted = { ...key, address: clientAddressOf(request), limit, windowSeconds }
   const { retryAfterMs } = await groups.customers.getCredentials(counted, { deadline })
-  if (retryAfterMs > 0) throw tooMany('Too many sign-ups with this e-mail address', retryAfterMs)
+  if (retryAfterMs > 0) throw tooMany('Too many sign-ups with this email address', retryAfterMs)
 }

@@ -93,7 +93,7 @@ export const setBankAccount = defineOperation({
   method: 'put',
   id: 'setBankAccount',
   summary: 'Set the bank account for your payouts',
-  description: `You get a mail about it. Payouts to a changed account wait for ${BANK_CHANGE_WAIT_DAYS} days. Those that are in transit keep their account.`,
+  description: `You get an email about it. Payouts to a changed account wait for ${BANK_CHANGE_WAIT_DAYS} days. Those that are in transit keep their account.`,
   idempotent: true,
   body: newBankAccount,
   replies: { 200: { description: 'As it is stored', schema: z.object({ bankAccount }) } },

@@ -89,7 +89,7 @@ export const correctShipment = defineOperation({
   path: '/v1/orders/{id}/shipments/{number}/tracking',
   id: 'correctShipment',
   summary: "Correct a shipment's carrier and tracking number",
-  description: 'Shipments are numbered from 1. The buyer gets a mail.',
+  description: 'Shipments are numbered from 1. The buyer gets an email.',
   params: orderParams.extend({ number: field.shipmentNumber }),
   body: z.strictObject(tracking),
   replies: changed,
@@ -102,7 +102,7 @@ export const markReady = defineOperation({
   path: '/v1/orders/{id}/ready',
   id: 'markReady',
   summary: 'Say that the buyer can collect a pickup',
-  description: 'The buyer gets a mail.',
+  description: 'The buyer gets an email.',
   params: orderParams,
   replies: changed,
   problems: ['ORDER_NOT_FOUND', 'ILLEGAL_TRANSITION', 'IDEMPOTENCY_MISMATCH'],
@@ -115,7 +115,7 @@ export const declineCancellation = defineOperation({
   id: 'declineCancellation',
   summary: "Decline a buyer's request to cancel a pickup that is ready",
   description:
-    'Only if its `pickup` has `cancelsByRequest`. The buyer gets a mail, and cannot ask again. ' +
+    'Only if its `pickup` has `cancelsByRequest`. The buyer gets an email, and cannot ask again. ' +
     'To grant the request, cancel its units.',
   params: orderParams,
   body: z.strictObject({ reason: optionalFormText(orderLimits.reason, 'The cake is baked.') }),
@@ -154,7 +154,7 @@ export function refundOrder(currency: string) {
     method: 'post',
     path: '/v1/orders/{id}/refunds',
     id: 'refundOrder',
-    summary: 'Refund units of an order, postage, or an amount',
+    summary: 'Refund units of an order, shipping, or an amount',
     description: 'The money follows within seconds. No line gives more than its `refundable`.',
     params: orderParams,
     body: refundOfOrder(field.price(currency)),
@@ -220,7 +220,7 @@ export function setShipping(currency: string) {
     id: 'setShipping',
     summary: 'Replace your shipping terms',
     description:
-      'Buyers who have seen a lower postage must accept the new one before they buy. Orders keep ' +
+      'Buyers who have seen a lower shipping cost must accept the new one before they buy. Orders keep ' +
       'the terms of their purchase.',
     idempotent: true,
     body: newTerms(currency),

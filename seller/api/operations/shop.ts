@@ -30,7 +30,7 @@ const email = z
   .overwrite(tidyEmail)
   .refine(...field.without((text) => (text === '' ? undefined : emailProblem(text))))
   .meta({
-    description: 'Answers to the mails about your orders go there, too.',
+    description: 'Answers to the emails about your orders go there, too.',
     examples: ['hello@bakery.example'],
   })
 

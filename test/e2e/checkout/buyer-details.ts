@@ -56,7 +56,7 @@ export function buyerDetailRules(
     })
   })
 
-  it('an e-mail address reaches only the orders of its own purchase [J24]', async () => {
+  it('an email address reaches only the orders of its own purchase [J24]', async () => {
     const { shop, shopper } = await ordered(market(), { units: 1 })
     await shopper.client.setEmail({ email: `${uniqueName('own')}@example.com`, password })
     await shopper.add(shop, 1)
@@ -73,7 +73,7 @@ export function buyerDetailRules(
     await shopper.add(shop, 1)
     const noteFor = (sellerId: number) => ({ sellerId, text: 'x'.repeat(500) })
     for (const [wrong, detail] of [
-      [{ email: 'Ada <ada@example.com>' }, 'email: must be one e-mail address'],
+      [{ email: 'Ada <ada@example.com>' }, 'email: must be one email address'],
       [{ notes: [1, 1].map(noteFor) }, 'notes: must name each seller once'],
       [{ notes: [1, 2, 3, 4, 5].map(noteFor) }, 'together they may have 2000 characters'],
     ] as const) {
