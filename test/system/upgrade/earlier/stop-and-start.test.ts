@@ -2,7 +2,7 @@
  * A release before the latest is upgraded by a stop and a start, in the worst state: in each group
  * one member stays down, and another has commands in its log that it has not applied.
  */
-import { rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { rmSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { differences, withDatabase } from '../../../../lab/torture/cluster/databases.ts'
@@ -16,7 +16,7 @@ import { needs } from '../../../../platform/testing/needs.ts'
 import { folderForAll } from '../../../../platform/testing/temporary-folder.ts'
 import type { ItemBody } from '../../../../roles/api/bodies.ts'
 import { expectNoDifferences } from '../../../e2e/audit.ts'
-import { kill, memberWithRole, untilReady } from '../../../e2e/outages.ts'
+import { kill, memberWithRole, startAgain } from '../../../e2e/outages.ts'
 import { buy, item, type Person, signUp } from '../../../integration/upgrade/store/people.ts'
 import { releases } from '../../../releases.ts'
 import { beginAmounts } from './amounts.ts'
@@ -28,11 +28,6 @@ const groups = ['customers', 'products'] as const
 const flags = ['--customers', '3', '--products', '3', '--sellers', '1', '--buyers', '1']
 const absent = groups.map((group) => `${group}-0`)
 const folder = folderForAll()
-
-/** Ends member 0 of each group at its start, as long as there is a file `down` beside it. */
-const keepsDown = join(folder, 'keep-down.cjs')
-const keepDown = `const isFirst = /db-\\w+.main\\.js .*--id 0/.test(process.argv.join(' '))
-if (isFirst && require('node:fs').existsSync(__dirname + '/down')) process.exit(1)`
 
 /** The replica stores and acknowledges entries, but applies none until `work` has ended. */
 const whileStuck = (cluster: TestCluster, replica: string, work: () => Promise<void>) =>
@@ -102,12 +97,10 @@ for (const name of ['0.2.0', '0.3.0', '0.4.0'] as const) {
 
       rmSync(installed)
       symlinkSync(packageRoot, installed)
-      writeFileSync(keepsDown, keepDown)
-      writeFileSync(join(folder, 'down'), '')
-      await cluster.start({ NODE_OPTIONS: `--require ${keepsDown}` })
+      for (const stuck of [customers, products]) cluster.directory.release(stuck)
+      await cluster.start()
       await buy(buyer, { [itemId]: 3 })
-      rmSync(join(folder, 'down'))
-      await untilReady(cluster, ...absent)
+      await startAgain(cluster, ...absent)
       expect(await seller.list('/v1/items')).toMatchObject([{ quantity: 4 }])
       for (const group of groups) expect(await differences(cluster, group)).toEqual([])
       await expectNoDifferences(cluster)
