@@ -29,11 +29,13 @@ const flags = ['--customers', '3', '--products', '3', '--sellers', '1', '--buyer
 const absent = groups.map((group) => `${group}-0`)
 const folder = folderForAll()
 
-/** The replica stores and acknowledges entries, but applies none until `work` has ended. */
+/** The replica stores and acknowledges entries, but applies none. `work` must kill it. */
 const whileStuck = (cluster: TestCluster, replica: string, work: () => Promise<void>) =>
   withDatabase(cluster.report.dataDir, replica, async (client) => {
     await client.query('BEGIN; LOCK replica.position IN EXCLUSIVE MODE')
     await work()
+    // Otherwise PostgreSQL would finish the batch that has been waiting for the lock.
+    await client.query('SELECT pg_terminate_backend(pid, 60000) FROM pg_locks WHERE NOT granted')
   })
 
 const purchasesAt = (cluster: TestCluster, replica: string) =>
