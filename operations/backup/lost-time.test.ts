@@ -6,7 +6,6 @@ import {
   skipInSlot,
   slotStart,
 } from '../../common/product-groups.ts'
-import { restoreCommandSchema } from '../../replication/state-machine/restore.ts'
 import type { Header, RowsLine } from './file.ts'
 import { countOpenOrders, gapSince, momentOf } from './lost-time.ts'
 
@@ -24,11 +23,6 @@ it('a clock that is a little behind still gives a growing gap, and one far behin
   const gaps = [-600_000, -590_000].map((ms) => gapSince(takenAtMs, takenAtMs + ms))
   expect(gaps).toEqual([940_000, 941_000])
   expect(() => gapSince(takenAtMs, takenAtMs - dayMs)).toThrow(/Set the clock, or say with --gap/)
-})
-
-it('the command line of 0.2.0, which names no gap, gets the smallest', () => {
-  const older = { type: 'restore', backupId: '0123456789abcdef', tables: [] }
-  expect(restoreCommandSchema.parse(older)).toMatchObject({ gap: 1_000_000 })
 })
 
 it('a salvaged backup is as old as its oldest part', () => {

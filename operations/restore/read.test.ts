@@ -86,7 +86,10 @@ it('opens what packs best and is still a marketplace', async () => {
   expect(contents.payments).toHaveLength(20_000)
 })
 
-it.each([9, 10])('opens the backup that a release wrote, with data of version %i', async (n) => {
-  const path = assetPath(`test/integration/upgrade/version-${n}/backup.gz`)
-  expect((await readContents(path)).header.stateVersion).toBe(n)
-})
+it.each([9, 14, 20, 24])(
+  'opens the backup that a release wrote, with data of version %i',
+  async (n) => {
+    const path = assetPath(`test/integration/upgrade/version-${n}/backup.gz`)
+    expect((await readContents(path)).header.stateVersion).toBe(n)
+  },
+)

@@ -12,6 +12,7 @@ import { ClusterDirectory, type ProcessRecord } from '../directory.ts'
 import { controlProcess } from '../control/control.ts'
 import { down } from '../control/down.ts'
 import { isPaused, isRunning, runningSupervisor, signalProcess } from './running.ts'
+import { writeSettingsRecord } from '../settings/record.ts'
 import { up } from '../start/up.ts'
 import { linux, needs, root as asRoot } from '../../../platform/testing/needs.ts'
 
@@ -92,6 +93,9 @@ describe.each(recorded)('a process of another cluster with an id recorded by $by
     record(supervisor, { pid: stranger, identity: before.identityOf(stranger) })
     await controlProcess(directory, 'kill', 'payment')
     expect(await controlProcess(directory, 'pause', 'payment')).toBe(1)
+    const settings = { file: join(otherFolder, '.env'), salt: '', shell: {}, flags: {}, latest: {} }
+    const supervisorIdentity = supervisor.identity
+    writeSettingsRecord(directory, { ...settings, supervisorIdentity, processes: {}, pending: [] })
     const next = createServer().listen(firstPort, '127.0.0.1')
     const restarting = controlProcess(directory, 'restart', 'payment')
     record(supervisor, { pid, identity: supervisor.identity })
