@@ -92,19 +92,6 @@ export const migrations: readonly Migration[] = [
   },
   {
     to: 10,
-    // Version 9 had another shape before its release: offers did not name the copy that they had
-    // replaced, and the sides of a trade had other names. A replica that had not yet applied a
-    // partner's last offers may end up with other rows. Comparing the rows finds that.
-    sql: `
-      DO $$ BEGIN
-        IF to_regclass('state.offers') IS NULL THEN RETURN; END IF;
-        ALTER TABLE state.offers ADD COLUMN IF NOT EXISTS former_id text COLLATE "C";
-        UPDATE state.trades SET side = CASE side WHEN 'bought' THEN 'buying' ELSE 'selling' END
-        WHERE side IN ('bought', 'sold');
-      END $$`,
-  },
-  {
-    to: 10,
     // Items have details and several pictures, know their SKU, form listings, and can be edited.
     sql: `
       ALTER TABLE state.items

@@ -104,12 +104,3 @@ it('a follower that has missed a step changes nothing', async () => {
   })
   expect(copies()).toEqual(['3 Camera 900'])
 })
-
-it('a step of the first shape of version 9, which names no limit, makes its copies', async () => {
-  const { tables, copies } = follow()
-  const changes = [{ itemId: '3-1', offer: camera }]
-  const step = { type: 'takeOffers', partner: 'nord', follower: 'buyer-0', step: 0, isNew: true }
-  await apply({ ...step, changes } as unknown as CommandNamed<'takeOffers'>, tables, 1)
-  expect(copies()).toEqual(['3 Camera 900'])
-  expect(tables.all(catalogues)).toMatchObject([{ load: 1 }])
-})

@@ -57,8 +57,8 @@ async function takeOffers(
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<CatalogueView>> {
-  const { partner, follower, step, reached, problem, editsCopies = false } = command
-  const { startsOver, copiesMax } = 'copiesMax' in command ? command : ofFirstShape(command)
+  const { partner, follower, step, startsOver, copiesMax, reached, problem } = command
+  const { editsCopies = false } = command
   const before = (await tables.get(catalogues, { partner })) ?? newCatalogue(partner)
   if (before.step !== step) return refuse('STALE_CLAIM')
   // A server that has not heard of the removal must not bring the items back.
@@ -79,11 +79,6 @@ async function takeOffers(
   }
   tables.put(catalogues, catalogue)
   return succeed(catalogueView(catalogue))
-}
-
-/** A log may still have commands of the first shape of version 9 (upgrade.ts). */
-function ofFirstShape({ isNew }: { readonly isNew?: boolean }) {
-  return { startsOver: isNew, copiesMax: 1_000_000 }
 }
 
 const shownColumns = [

@@ -188,23 +188,6 @@ it('sales without numbers, from the first databases, are numbered', async () => 
   expect(counted.rows).toEqual([{ value: before.rows.length }])
 })
 
-it('the first shape of version 9 ends up as the released one', async () => {
-  const [first, released] = [await emptyDatabase(), await emptyDatabase()]
-  for (const client of [first, released]) await loadOldData(client, 'products', 9)
-  // As commit d93da2f has stored them.
-  await first.query(`
-    ALTER TABLE state.offers DROP COLUMN former_id;
-    UPDATE state.trades SET side = CASE side WHEN 'buying' THEN 'bought' ELSE 'sold' END`)
-  await released.query('UPDATE state.offers SET former_id = NULL')
-  for (const client of [first, released]) {
-    await SqlStateMachine.open(client, productsApplication('USD'))
-  }
-  expect(await shape(first)).toEqual(await shape(released))
-  expect(await stateHash(first)).toEqual(await stateHash(released))
-  const { rows } = await first.query('SELECT side FROM state.trades ORDER BY side')
-  expect(rows).toEqual([{ side: 'buying' }, { side: 'selling' }])
-})
-
 it('refuses data of a newer version with one sentence', async () => {
   const client = await emptyDatabase()
   await SqlStateMachine.open(client, customersApplication())
