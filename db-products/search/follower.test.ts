@@ -67,10 +67,9 @@ it('sees a change while the group has no feed yet', async () => {
   expect(await finds('lamp')).toBe(false)
 })
 
-it('sees a change from just before the feed began, after a few rounds', async () => {
+it('sees a change from just before the feed began', async () => {
   const { put, finds } = await following({ hasFeed: false, count: 1_200 })
   put(items, { ...lamp, quantity: 0 })
   put(extent, feed)
-  const rounds = [await finds('lamp'), await finds('lamp'), await finds('lamp')]
-  expect(rounds).toEqual([true, true, false])
+  expect(await finds('lamp')).toBe(false)
 })

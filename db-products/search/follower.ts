@@ -43,12 +43,6 @@ export class IndexFollower {
   #index: SearchIndex
   /** Undefined: the feed had not begun in the last round. */
   #position: { readonly epoch: number; readonly number: number } | undefined
-  /**
-   * While there is no feed, items are read again from the newest down. The next serial; 0: none.
-   */
-  #rescanAt = 0
-  /** Another pass must follow the one under way. */
-  #isRescanDue = false
   #isBuilt = false
   #pauseAtMs = 0
   #partRows = 100
@@ -94,14 +88,12 @@ export class IndexFollower {
     const target = await readTarget(this.#source)
     const { feed } = target
     this.#pauseAtMs = performance.now() + workMaxMs
-    const isLost = this.#position !== undefined && !goesOnFrom(this.#position, feed)
+    // Data of 0.1.0 has no feed until just after its upgrade. Nothing says then what has changed.
+    const isLost = this.#position === undefined || !goesOnFrom(this.#position, feed)
     // A shared database goes backwards if its new primary lacks writes.
     if (isLost || this.#index.lastSerial > Math.max(this.#slotStart, target.lastSerial))
       this.#beginAnew()
-    if (this.#position === undefined) {
-      this.#isRescanDue ||= this.#index.lastSerial > this.#slotStart
-      this.#position = feed && { epoch: feed.epoch, number: feed.last }
-    }
+    this.#position ??= feed && { epoch: feed.epoch, number: feed.last }
     await this.#addNew(target)
     try {
       await this.#updateChanged(target)
@@ -110,7 +102,6 @@ export class IndexFollower {
       this.#beginAnew()
       return await this.#round()
     }
-    await this.#rescan(target)
     this.#isBuilt = true
     return this.#index
   }
@@ -118,7 +109,6 @@ export class IndexFollower {
   #beginAnew(): void {
     this.#index = new SearchIndex({ slotStart: this.#slotStart })
     this.#position = undefined
-    this.#rescanAt = 0
     this.#isBuilt = false
   }
 
@@ -143,31 +133,9 @@ export class IndexFollower {
       const range = { after: this.#position, upTo: feed.last, limit: rowsAtOnce }
       const { found, reached } = await readChanges(source, allItems, range)
       const changed = found.flatMap(itemsChangedBy).flatMap((id) => parseItemId(id) ?? [])
-      await this.#update(source, changed)
+      await this.#forEachItem(source, changed, (item) => this.#index.update(item))
       this.#position = { ...this.#position, number: reached }
     }
-  }
-
-  /**
-   * While a group is upgraded from a version without a feed, nothing says which items change. So
-   * each round reads the next ones again, until all were read once after the feed has begun.
-   */
-  async #rescan({ source }: Target): Promise<void> {
-    if (this.#rescanAt === 0 && this.#isRescanDue) {
-      this.#rescanAt = this.#index.lastSerial
-      this.#isRescanDue = false
-    }
-    const rest = Math.max(this.#slotStart, this.#rescanAt - rowsAtOnce)
-    if (this.#rescanAt === 0) return
-    await this.#update(
-      source,
-      numbersAfter(rest, this.#rescanAt).map((serial) => ({ serial })),
-    )
-    this.#rescanAt = rest === this.#slotStart ? 0 : rest
-  }
-
-  async #update(source: ReadSource, keys: readonly { readonly serial: number }[]): Promise<void> {
-    await this.#forEachItem(source, keys, (item) => this.#index.update(item))
   }
 
   async #forEachItem(
