@@ -1,7 +1,7 @@
 /** The methods of a buyer's client for the cart. Each resolves with the cart as it is then. */
 import type { BodyOf } from '../../platform/http/operation.ts'
 import type { WriteOptions } from '../../roles/api/account-client.ts'
-import type { ApiClient, ApiRequest } from '../../roles/api/http-client.ts'
+import type { ApiClient } from '../../roles/api/http-client.ts'
 import { typedCalls } from '../../roles/api/typed-calls.ts'
 import type { CartBody, OtherPurchaseBody } from './bodies.ts'
 import type * as operations from './operations/cart.ts'
@@ -35,10 +35,8 @@ export function cartMethods(api: ApiClient) {
     /** Saves this session's changes, and takes over those that other sessions have saved. */
     mergeCart: (options?: WriteOptions): Promise<CartBody> => call('POST /v1/cart/merge', options),
     /** A seller who does not deliver there is named in `problems`. */
-    setDelivery: (
-      body: DeliveryRequest,
-      options?: WriteOptions & Pick<ApiRequest, 'waitsForUpgrade'>,
-    ): Promise<CartBody> => call('PUT /v1/cart/delivery', { body, ...options }),
+    setDelivery: (body: DeliveryRequest, options?: WriteOptions): Promise<CartBody> =>
+      call('PUT /v1/cart/delivery', { body, ...options }),
     clearDelivery: (options?: WriteOptions): Promise<CartBody> =>
       call('DELETE /v1/cart/delivery', options),
     /** Accepts the current prices and postage of the seen cart. CART_CHANGED when it has others now. */

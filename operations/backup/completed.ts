@@ -30,7 +30,7 @@ export async function recordBackup(
   const note = formatSize(written.sizeBytes)
   const action = isWithData ? 'back up to the same disk' : backupAction
   const operator = isAutomatic ? automaticOperator : ''
-  const entry = { action, subject: 'marketplace', note, worksBeforeUpgrade: true }
+  const entry = { action, subject: 'marketplace', note }
   try {
     await withOffice(cluster, (office) =>
       withAuditLog({ ...commandLineCall(office), operator }, entry, async () => {}),

@@ -10,11 +10,12 @@ const answers: Readonly<Record<string, readonly [status: number, body: object]>>
   'DELETE /v1/sessions/current': [200, {}],
   'GET /v1/items': [200, { items: [], next: null }],
   'GET /v1/shop': [200, { sellerId: 1, name: 'North Lane' }],
-  'PATCH /v1/shop': [503, { code: 'UNAVAILABLE', awaitsUpgrade: true }],
+  'PATCH /v1/shop': [200, {}],
+  'PUT /v1/shop/logo': [200, {}],
   'GET /v1/cart': [200, { lines: [], paymentProvider: 'stripe' }],
 }
 
-it('buys nothing through Stripe, does not wait for an upgrade, and says both', async () => {
+it('buys nothing through Stripe, and says so', async () => {
   const asked: string[] = []
   const server = createServer(({ method, url = '' }, response) => {
     asked.push(`${method} ${url.split('?')[0]}`)
@@ -32,5 +33,5 @@ it('buys nothing through Stripe, does not wait for an upgrade, and says both', a
   await addActivity({ sellers: servers, buyers: servers }, (seller) => seller === 0)
   expect(new Set(asked)).toEqual(new Set(Object.keys(answers)))
   expect(asked.filter((one) => one.startsWith('PATCH'))).toHaveLength(1)
-  expect(stderr.mock.calls.map(([text]) => text).join('')).toMatch(/After the upgrade.*Stripe/s)
+  expect(stderr.mock.calls.map(([text]) => text).join('')).toMatch(/payments through Stripe/)
 })

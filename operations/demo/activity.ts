@@ -1,7 +1,7 @@
 /** Brings the demo items to life: pages for their shops, and buyers with orders and votes. */
 import { type BuyerClient, createBuyerClient } from '../../buyer/api.ts'
 import { progress } from '../../platform/terminal/progress.ts'
-import { ApiProblem, awaitsUpgrade } from '../../roles/api/api-problem.ts'
+import { ApiProblem } from '../../roles/api/api-problem.ts'
 import type { ServerAddresses } from '../../roles/cli/context.ts'
 import { say } from '../../roles/cli/output.ts'
 import { createSellerClient, type SellerClient } from '../../seller/api.ts'
@@ -77,16 +77,8 @@ async function vendorOf(client: SellerClient, username: string): Promise<[string
 }
 
 async function addShops(vendors: Vendors): Promise<Result> {
-  try {
-    const added = await allEnded(
-      [...vendors].map(([name, { client }]) => describeShop(client, name)),
-    )
-    return { count: added.filter(Boolean).length }
-  } catch (error) {
-    if (!awaitsUpgrade(error)) throw error
-    const obstacle = 'The demo shops have no pages yet. After the upgrade, add them: ./agora seed'
-    return { count: 0, obstacle }
-  }
+  const added = await allEnded([...vendors].map(([name, { client }]) => describeShop(client, name)))
+  return { count: added.filter(Boolean).length }
 }
 
 async function addOrders(
@@ -127,7 +119,7 @@ async function addOrders(
 
 /** A marketplace may well refuse or hold a purchase, as by its screening rules. That is no failure. */
 function refused(error: unknown): Result {
-  if (!(error instanceof ApiProblem) || (error.status >= 500 && !awaitsUpgrade(error))) throw error
+  if (!(error instanceof ApiProblem) || error.status >= 500) throw error
   const reason = error.detail.replace(/\.?$/, '.')
   return { count: 0, obstacle: `Not all demo orders were added. ${reason} To go on: ./agora seed` }
 }

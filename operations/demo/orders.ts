@@ -88,7 +88,7 @@ async function buy(
     }
   }
   if (cart.lines.length === 0) return undefined
-  const seen = await buyer.setDelivery({ address, pickup }, { waitsForUpgrade: false })
+  const seen = await buyer.setDelivery({ address, pickup })
   // The mock declines other cards at random, but never this one.
   return await buyer.buy(seen, { ...goodCard, name: address.name })
 }

@@ -61,7 +61,7 @@ export async function describeShop(client: SellerClient, username: string): Prom
   const { sellerId: _, name: _name, logo, ...written } = await client.shop()
   const isBlank = Object.keys(written).length === 0
   const email = `hello@${username}.example`
-  if (isBlank) await client.changeShop({ ...page, email }, { waitsForUpgrade: false })
+  if (isBlank) await client.changeShop({ ...page, email })
   if (logo !== undefined) return isBlank
   await client.setShopLogo(
     readFileSync(assetPath(`operations/demo/logos/${username}.png`), 'base64'),

@@ -63,7 +63,7 @@ function recordedIfChanging(
   run: () => Promise<SettleReport>,
 ): Promise<SettleReport> {
   return withOffice(cluster, async (office) => {
-    const entry = { action: 'settle', subject: 'purchases', worksBeforeUpgrade: true }
+    const entry = { action: 'settle', subject: 'purchases' }
     const { end } = await beginEntry(commandLineCall(office), entry)
     const report = await run()
     const items = report.lostSellers.flatMap((seller) => seller.items)

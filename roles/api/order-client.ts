@@ -31,7 +31,7 @@ export function orderMethods(api: ApiClient) {
   return {
     /** Newest first. */
     listOrders: (query: OrderQuery = {}): Promise<PageBody<OrderBody>> =>
-      call('GET /v1/orders', { query, waitsForUpgrade: false }),
+      call('GET /v1/orders', { query }),
     /** ORDER_NOT_FOUND */
     getOrder: (id: number): Promise<OrderBody> => call('GET /v1/orders/{id}', { params: { id } }),
     /** ORDER_NOT_FOUND, RECEIPT_NOT_FOUND; for the order of a partner, PARTNER_UNAVAILABLE. */

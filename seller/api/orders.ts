@@ -35,7 +35,7 @@ export function sellerOrderMethods(api: ApiClient) {
   return {
     ...orderMethods(api),
     listOrders: (query: SellerOrderQuery = {}): Promise<PageBody<OrderBody>> =>
-      call('GET /v1/orders', { query, waitsForUpgrade: false }),
+      call('GET /v1/orders', { query }),
     shipping: (): Promise<ShippingTermsBody> => call('GET /v1/shipping'),
     setup: (): Promise<SetupBody> => call('GET /v1/setup'),
     /** Replaces all terms. STORE_NOT_FOUND */

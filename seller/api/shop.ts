@@ -17,10 +17,8 @@ export function shopMethods(api: ApiClient) {
   return {
     shop: (): Promise<ShopBody> => call('GET /v1/shop'),
     /** All of it is public. QUANTITY_LIMIT for a shop that was renamed too often. */
-    changeShop: (
-      fields: ShopChange,
-      options?: WriteOptions & { readonly waitsForUpgrade?: false },
-    ): Promise<ShopBody> => call('PATCH /v1/shop', { body: fields, ...options }),
+    changeShop: (fields: ShopChange, options?: WriteOptions): Promise<ShopBody> =>
+      call('PATCH /v1/shop', { body: fields, ...options }),
     /** Whether it looks like the name of another shop, or of the marketplace. Default: your own. */
     checkShopName: (name?: string): Promise<NameCheckBody> =>
       call('GET /v1/shop/name-check', { query: { name } }),

@@ -138,17 +138,6 @@ export function accountTests(visit: () => Visit, mailbox: () => Mailbox): void {
     await logIn(page, address, newPassword)
   })
 
-  it('asks a new buyer to wait while the marketplace is upgraded', async () => {
-    const page = await openShop('/account')
-    const json = { code: 'UNAVAILABLE', awaitsUpgrade: true, mayTakeEffect: false }
-    await page.route('**/v1/accounts', (route) => route.fulfill({ status: 503, json }))
-    await press(page, 'Sign up')
-    await page.getByLabel('Email', { exact: true }).fill(emailOf(newUsername()))
-    await page.getByLabel('Password').fill(password)
-    await press(page, 'Create account')
-    await see(page, 'The marketplace is being updated')
-  })
-
   it('keeps a new seller whose address could not be set', async () => {
     const page = await openDesk('/account')
     const json = { code: 'RATE_LIMITED', detail: 'Too many mails have been asked for' }

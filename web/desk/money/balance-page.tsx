@@ -1,6 +1,5 @@
 /** The seller's money: where it is, how it came about, and how it has reached the bank. */
 import { useState } from 'preact/hooks'
-import { awaitsUpgrade } from '../../../roles/api/api-problem.ts'
 import type { BalanceBody } from '../../../seller/api/money-bodies.ts'
 import { DayChart } from '../../kit/chart.tsx'
 import { Choice, Notice } from '../../kit/components.tsx'
@@ -22,13 +21,7 @@ export function BalancePage() {
       <Heading title="Finances">
         <a href="/balance/details">Bank account and legal details</a>
       </Heading>
-      {awaitsUpgrade(loading.error) ? (
-        <Notice tone="plain">
-          The marketplace is being upgraded, and shows your balance when that is done.
-        </Notice>
-      ) : (
-        <Loaded from={loading}>{(balance) => <Sections balance={balance} />}</Loaded>
-      )}
+      <Loaded from={loading}>{(balance) => <Sections balance={balance} />}</Loaded>
     </>
   )
 }

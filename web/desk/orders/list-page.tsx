@@ -3,7 +3,6 @@ import { Printer, SearchX, Truck, X } from 'lucide-preact'
 import { useLayoutEffect, useState } from 'preact/hooks'
 import { useLocation } from 'preact-iso/router'
 import { orderLimits } from '../../../common/orders/orders.ts'
-import { awaitsUpgrade } from '../../../roles/api/api-problem.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import type { SellerOrderQuery } from '../../../seller/api/orders.ts'
 import { Button, Choice, Empty, Notice, Select } from '../../kit/components.tsx'
@@ -118,28 +117,21 @@ function Orders() {
       {list.value !== undefined && failure.value !== undefined && (
         <Notice tone="warning">This list may be out of date. The page keeps trying.</Notice>
       )}
-      {awaitsUpgrade(list.error) ? (
-        <Notice tone="plain">
-          The marketplace is being upgraded, and shows this list when that is done. Try “Newest
-          first”.
-        </Notice>
-      ) : (
-        <Loaded from={list}>
-          {({ items, view: shown, key: loaded }) => {
-            if (items.length === 0) return <None view={shown} isNarrowed={!!(search || cursor)} />
-            if (shown === 'returns') return <Cards orders={items} onTask={setTask} />
-            return (
-              <Table
-                label="Orders"
-                columns={orderColumns(setTask)}
-                rows={items.map((order) => ({ id: String(order.id), order }))}
-                nameOf={({ id }) => `order ${id}`}
-                {...{ selection, sort: sorting, isStale: loaded !== key }}
-              />
-            )
-          }}
-        </Loaded>
-      )}
+      <Loaded from={list}>
+        {({ items, view: shown, key: loaded }) => {
+          if (items.length === 0) return <None view={shown} isNarrowed={!!(search || cursor)} />
+          if (shown === 'returns') return <Cards orders={items} onTask={setTask} />
+          return (
+            <Table
+              label="Orders"
+              columns={orderColumns(setTask)}
+              rows={items.map((order) => ({ id: String(order.id), order }))}
+              nameOf={({ id }) => `order ${id}`}
+              {...{ selection, sort: sorting, isStale: loaded !== key }}
+            />
+          )
+        }}
+      </Loaded>
       <Pager place={place} next={list.value?.next ?? null} isBusy={list.value?.key !== key} />
       <Actions {...{ selection, query }} hasMore={!!(cursor || list.value?.next)} />
     </>

@@ -1,7 +1,7 @@
 /** The form that logs in or creates an account, and the one for a forgotten password. */
 import { useEffect, useState } from 'preact/hooks'
 import { isEmail } from '../../../common/office/mail.ts'
-import { ApiProblem, awaitsUpgrade } from '../../../roles/api/api-problem.ts'
+import { ApiProblem } from '../../../roles/api/api-problem.ts'
 import { Button, Choice, Field, Form, Notice } from '../components.tsx'
 import { toast } from '../frame.tsx'
 import { LegalNote } from '../legal/pages.tsx'
@@ -98,9 +98,6 @@ function emailField(isNew: boolean) {
 
 function problemInShop(error: unknown): string | undefined {
   if (hasCode(error, 'BAD_CREDENTIALS')) return 'Wrong email or password.'
-  if (awaitsUpgrade(error)) {
-    return 'The marketplace is being updated, and takes no new accounts for now. Your cart is kept. Please try again in a few minutes.'
-  }
   return formProblem(error)
 }
 

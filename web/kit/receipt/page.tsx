@@ -2,7 +2,7 @@
 import { Printer, ReceiptText } from 'lucide-preact'
 import type { ComponentChildren } from 'preact'
 import { sumOf } from '../../../common/ledger/shares.ts'
-import { ApiProblem, awaitsUpgrade } from '../../../roles/api/api-problem.ts'
+import { ApiProblem } from '../../../roles/api/api-problem.ts'
 import type { DocumentBody, OrderReceiptBody } from '../../../roles/api/receipts.ts'
 import { Button, Empty, Notice } from '../components.tsx'
 import { Heading, NotFound } from '../frame.tsx'
@@ -73,12 +73,10 @@ function Missing({ loading }: { readonly loading: Loading<OrderReceiptBody> }) {
       </Empty>
     )
   }
-  if (hasCode(error, 'PARTNER_UNAVAILABLE') || awaitsUpgrade(error)) {
+  if (hasCode(error, 'PARTNER_UNAVAILABLE')) {
     return (
       <Notice tone="warning" action={<Button onClick={reload}>Try again</Button>}>
-        {awaitsUpgrade(error)
-          ? 'The marketplace is being upgraded, and shows receipts after that.'
-          : why}
+        {why}
       </Notice>
     )
   }
