@@ -11,20 +11,24 @@ const purchaseColumns = [
   'total',
   'stepped_at_ms',
   'claim_expires_at_ms',
+  'postage',
 ] as const
-const refundColumns = ['id', 'state', 'lines', 'total', 'opened_at_ms'] as const
+const refundColumns = [
+  'id',
+  'state',
+  'lines',
+  'total',
+  'opened_at_ms',
+  'postage',
+  'decision',
+] as const
 
-/**
- * Versions before 12 lack `postage` and `delivery`, those before 14 `checkout`, and those before 16
- * `decision`. No part of an address is read.
- */
-export type AuditedPurchase = Pick<PurchaseRow, (typeof purchaseColumns)[number]> &
-  Partial<Pick<PurchaseRow, 'postage'>> & {
-    readonly delivery?: Omit<Delivery, 'country'> | null
-    readonly checkout?: Pick<Checkout, 'provider' | 'id'> | null
-  }
-export type AuditedRefund = Pick<RefundRow, (typeof refundColumns)[number]> &
-  Partial<Pick<RefundRow, 'postage' | 'decision'>>
+/** No part of an address is read. */
+export type AuditedPurchase = Pick<PurchaseRow, (typeof purchaseColumns)[number]> & {
+  readonly delivery: Omit<Delivery, 'country'> | null
+  readonly checkout: Pick<Checkout, 'provider' | 'id'> | null
+}
+export type AuditedRefund = Pick<RefundRow, (typeof refundColumns)[number]>
 
 /** The record of each view. */
 export type CustomersRecords = {
@@ -32,7 +36,7 @@ export type CustomersRecords = {
     readonly purchase: AuditedPurchase | null
     readonly refunds: readonly AuditedRefund[]
   }
-  /** By id. Versions before 12 lack this view, but no order names an address then. */
+  /** By id. */
   readonly addresses: { readonly isThere: boolean }
   /** Units: the account's own count, and those of completed purchases and refunds. */
   readonly buyers: {
@@ -50,12 +54,12 @@ export const customersViews: Readonly<Record<keyof CustomersRecords, View>> = {
     keys: ['SELECT id FROM state.purchases', 'SELECT purchase_id FROM state.refunds'],
     fields: {
       purchase: oneRow(
-        `SELECT ${purchaseColumns}, postage, delivery - 'country' AS delivery,
+        `SELECT ${purchaseColumns}, delivery - 'country' AS delivery,
            checkout - 'url' - 'returnUrl' - 'limitSeconds' AS checkout
          FROM state.purchases WHERE id = asked.key`,
       ),
       refunds: allRows(
-        `SELECT ${refundColumns}, postage, decision FROM state.refunds
+        `SELECT ${refundColumns} FROM state.refunds
          WHERE purchase_id = asked.key ORDER BY serial`,
       ),
     },

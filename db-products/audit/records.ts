@@ -11,10 +11,10 @@ import type { ShelfRow, StoreOrderRow } from '../stores/tables.ts'
 
 /** What the audit reads of each table. */
 export const audited = {
-  reservations: ['state', 'buyer_id', 'lines'],
+  reservations: ['state', 'buyer_id', 'lines', 'delivery'],
   sales: ['serial', 'category', 'seller_id', 'quantity', 'price', 'refunded', 'returned'],
-  trades: ['partner', 'side', 'month', 'state', 'lines', 'amount', 'refunds'],
-  storeOrders: ['id', 'state', 'lines'],
+  trades: ['partner', 'side', 'month', 'state', 'lines', 'amount', 'refunds', 'parcels'],
+  storeOrders: ['id', 'state', 'lines', 'order_id'],
   orders: ['id', 'state', 'lines'],
   sellerOrders: [
     'id',
@@ -29,8 +29,10 @@ export const audited = {
     'refunds',
     'refund_count',
     'is_restored',
+    'rebates',
+    'disputes',
   ],
-  orderBooks: ['order_id', 'commissions', 'released', 'booked'],
+  orderBooks: ['order_id', 'commissions', 'released', 'booked', 'held'],
   booked: ['goods', 'postage', 'commission', 'pending'],
   entries: ['seller_id', 'at_ms', 'kind', 'order_id', 'reference', 'change', 'totals'],
   partnerPayments: ['partner', 'month', 'amount'],
@@ -44,36 +46,27 @@ type Audited<Row, Table extends keyof typeof audited> = Pick<
 >
 
 /** Without the texts of buyers and sellers, which may name people and places. */
-export type AuditedOrder = Audited<SellerOrderRow, 'sellerOrders'> &
-  Partial<Pick<SellerOrderRow, 'rebates'>> & {
-    readonly shipments: readonly Pick<Shipment, 'lines'>[]
-    /** These two from data version 22 on. Of the returns, it has only those with an amount. */
-    readonly disputes?: SellerOrderRow['disputes']
-    readonly returns?: readonly Pick<Return, 'lines' | 'amount' | 'amounts'>[] | null
-  }
+export type AuditedOrder = Audited<SellerOrderRow, 'sellerOrders'> & {
+  readonly shipments: readonly Pick<Shipment, 'lines'>[]
+  /** Only those with an amount. */
+  readonly returns: readonly Pick<Return, 'lines' | 'amount' | 'amounts'>[] | null
+}
 
 type SellerCounts = { readonly items_sold: number; readonly items: number }
 
 export type ProductsRecords = {
-  /**
-   * By the id of a purchase, of a partner's purchase, or of a portal's order. Versions before 12
-   * lack what is optional.
-   */
+  /** By the id of a purchase, of a partner's purchase, or of a portal's order. */
   readonly reservations: {
-    readonly reservation:
-      | (Audited<ReservationRow, 'reservations'> & Partial<Pick<ReservationRow, 'delivery'>>)
-      | null
+    readonly reservation: Audited<ReservationRow, 'reservations'> | null
     readonly sales: readonly Audited<SaleRow, 'sales'>[]
-    readonly trades: readonly (Audited<TradeRow, 'trades'> & Partial<Pick<TradeRow, 'parcels'>>)[]
-    readonly storeOrders: readonly (Audited<StoreOrderRow, 'storeOrders'> &
-      Partial<Pick<StoreOrderRow, 'order_id'>>)[]
-    readonly sellerOrders?: readonly AuditedOrder[]
-    /** Of those orders that are in the ledger. Versions before 14 lack it. */
-    readonly orderBooks?: readonly (Audited<OrderBooksRow, 'orderBooks'> &
-      Partial<Pick<OrderBooksRow, 'held'>>)[]
+    readonly trades: readonly Audited<TradeRow, 'trades'>[]
+    readonly storeOrders: readonly Audited<StoreOrderRow, 'storeOrders'>[]
+    readonly sellerOrders: readonly AuditedOrder[]
+    /** Of those orders that are in the ledger. */
+    readonly orderBooks: readonly Audited<OrderBooksRow, 'orderBooks'>[]
     readonly order: Audited<OrderRow, 'orders'> | null
     /** While other groups have yet to hear of that order. */
-    readonly revision?: Pick<RevisionRow, 'due_at_ms'> | null
+    readonly revision: Pick<RevisionRow, 'due_at_ms'> | null
   }
   /** By serial. `sold` and `returned`: the units of its sales. */
   readonly items: {
@@ -97,13 +90,13 @@ export type ProductsRecords = {
       /** Less voids and returns. */
       readonly on_receipts: number
       /** What receipts count as returned, and what voids and returns have. Null: none. */
-      readonly returned?: number | null
-      readonly taken_back?: number | null
+      readonly returned: number | null
+      readonly taken_back: number | null
     }[]
   }
   /** By id. What the seller's row says, and what the rows of sales and items add up to. */
   readonly sellers: { readonly counted: SellerCounts | null; readonly found: SellerCounts }
-  /** By id. Versions before 14 lack this view, and the next two. */
+  /** By id. */
   readonly entries: {
     readonly entry:
       | (Audited<EntryRow, 'entries'> & {

@@ -3,15 +3,11 @@
  * compared, so a field that the older one lacks must be null or empty for the rows that both have.
  */
 import { allRows, oneRow, sumOf, type View } from '../../replication/audit/views.ts'
-import { byLineSinceVersion } from '../orders/tables.ts'
 import { entries, ledgers, partnerPayments } from './ledger.ts'
 import { audited, type ProductsRecords } from './records.ts'
 
 const serialOfLine = "(line ->> 'serial')::bigint"
 const unitsOfLine = "(line ->> 'quantity')::bigint"
-
-/** Older replicas do not show what depends on this, and the audit compares their records, too. */
-const isByLine = `(SELECT version >= ${byLineSinceVersion} FROM state.group_version)`
 
 const reservations: View = {
   keyType: 'text',
@@ -23,7 +19,7 @@ const reservations: View = {
   ],
   fields: {
     reservation: oneRow(
-      `SELECT ${audited.reservations}, delivery FROM state.reservations
+      `SELECT ${audited.reservations} FROM state.reservations
        WHERE purchase_id = asked.key`,
     ),
     sales: allRows(
@@ -31,28 +27,28 @@ const reservations: View = {
     ),
     // The reservation of a partner's purchase has the id `partner/purchase`.
     trades: allRows(
-      `SELECT ${audited.trades}, parcels FROM state.trades
+      `SELECT ${audited.trades} FROM state.trades
        WHERE purchase_id = split_part(asked.key, '/', -1)
          AND asked.key = CASE side WHEN 'selling' THEN partner || '/' ELSE '' END || purchase_id
        ORDER BY partner`,
     ),
     storeOrders: allRows(
-      `SELECT ${audited.storeOrders}, order_id FROM state.store_orders
+      `SELECT ${audited.storeOrders} FROM state.store_orders
        WHERE purchase_id = asked.key ORDER BY id`,
     ),
     sellerOrders: allRows(
-      `SELECT ${audited.sellerOrders}, rebates, ARRAY(
+      `SELECT ${audited.sellerOrders}, ARRAY(
          SELECT jsonb_build_object('lines', shipment -> 'lines')
          FROM jsonb_array_elements(shipments) shipment
-       ) AS shipments, CASE WHEN ${isByLine} THEN disputes END AS disputes, (
+       ) AS shipments, (
          SELECT jsonb_agg(jsonb_strip_nulls(jsonb_build_object(
            'lines', claim -> 'lines', 'amount', claim -> 'amount', 'amounts', claim -> 'amounts')))
-         FROM jsonb_array_elements(returns) claim WHERE claim ? 'amount' AND ${isByLine}
+         FROM jsonb_array_elements(returns) claim WHERE claim ? 'amount'
        ) AS returns
        FROM state.seller_orders WHERE purchase_id = asked.key ORDER BY id`,
     ),
     orderBooks: allRows(
-      `SELECT ${audited.orderBooks}, held FROM state.order_books
+      `SELECT ${audited.orderBooks} FROM state.order_books
        WHERE order_id IN (SELECT id FROM state.seller_orders WHERE purchase_id = asked.key)
        ORDER BY order_id`,
     ),

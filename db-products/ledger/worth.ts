@@ -10,11 +10,9 @@ import { bookedRebates, lessEarlierAmounts } from '../orders/money/older/earlier
 import type { OrderLine, SellerOrderRow, Shipment } from '../orders/tables.ts'
 import type { OrderBooksRow } from './tables.ts'
 
-/** Optional: what the audit does not get from older replicas. */
-type Order = Pick<SellerOrderRow, 'lines' | 'postage' | 'postage_state'> &
-  Partial<Pick<SellerOrderRow, 'rebates'>> & {
-    readonly shipments: readonly Pick<Shipment, 'lines'>[]
-  }
+type Order = Pick<SellerOrderRow, 'lines' | 'postage' | 'postage_state' | 'rebates'> & {
+  readonly shipments: readonly Pick<Shipment, 'lines'>[]
+}
 
 type Books = Pick<OrderBooksRow, 'commissions' | 'released'> & Partial<Pick<OrderBooksRow, 'held'>>
 

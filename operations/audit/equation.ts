@@ -103,7 +103,7 @@ export function termsOfPurchase(books: PurchaseBooks): Terms {
   const { id, payment, groups } = books
   if (id.startsWith('order:')) return noTerms
   const trades = groups.flatMap((group) => group.trades)
-  const booked = groups.flatMap(({ orderBooks = [] }) => orderBooks.map((one) => allOf(one.booked)))
+  const booked = groups.flatMap(({ orderBooks }) => orderBooks.map((one) => allOf(one.booked)))
   const isCharged = payment?.status === 'APPROVED'
   const isLost = parsePurchaseId(id) !== undefined && books.purchase?.state !== 'completed'
   return addTerms([
@@ -134,7 +134,7 @@ const adjustedIn = ({ rebates }: Order): number => rebates?.refunded.adjustment 
 const postageKeptIn = (order: Order): number =>
   order.origin === null ? order.postage - postageRepaidIn(order) - adjustedIn(order) : 0
 
-function earlierSalesIn({ sales, trades, sellerOrders = [], orderBooks = [] }: GroupBooks): number {
+function earlierSalesIn({ sales, trades, sellerOrders, orderBooks }: GroupBooks): number {
   const inLedger = sellerOrders.filter(({ id }) => orderBooks.some((one) => one.order_id === id))
   const earlier = sales.filter((sale) => !inLedger.some((one) => one.seller_id === sale.seller_id))
   const traded = trades.flatMap(({ side, lines }) => (side === 'selling' ? lines : []))

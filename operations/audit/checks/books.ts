@@ -9,7 +9,7 @@ import { sum, units } from '../difference.ts'
 
 export type GroupBooks = ProductsRecords['reservations']
 
-export type Order = NonNullable<GroupBooks['sellerOrders']>[number]
+export type Order = GroupBooks['sellerOrders'][number]
 
 /**
  * An order hears of a failure before the customers group does, and may try again at once. So a
@@ -84,7 +84,7 @@ export function countedBetween<Refund extends Pick<AuditedRefund, 'state'>>(
 }
 
 export function ordersIn({ groups }: Pick<PurchaseBooks, 'groups'>): Order[] {
-  return groups.flatMap(({ sellerOrders = [] }) => sellerOrders)
+  return groups.flatMap(({ sellerOrders }) => sellerOrders)
 }
 
 export const senderIn = ({ origin, seller_id }: Order): string =>

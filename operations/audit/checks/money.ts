@@ -38,7 +38,7 @@ function* unequalAmounts(found: Amounts, right: Partial<Amounts>, money: Denomin
 }
 
 export function* booksFitOrders(books: PurchaseBooks): Differences {
-  for (const { sellerOrders = [], orderBooks = [] } of books.groups) {
+  for (const { sellerOrders, orderBooks } of books.groups) {
     for (const order of sellerOrders) {
       const own = orderBooks.find(({ order_id }) => order_id === order.id)
       if (own === undefined) continue

@@ -101,7 +101,7 @@ export function* salesFitReservations(books: PurchaseBooks): Differences {
 export function* salesFitRefunds({ id, purchase, refunds, groups }: PurchaseBooks): Differences {
   if (purchase === null && parsePurchaseId(id) !== undefined) return
   // The refunds of a partner's buyer are at that partner. Here, only the orders count them.
-  if (purchase === null && groups.some(({ sellerOrders }) => sellerOrders?.length)) return
+  if (purchase === null && groups.some(({ sellerOrders }) => sellerOrders.length > 0)) return
   const linesOf = (...states: RefundState[]) =>
     refunds.flatMap(({ state, lines }) => (states.includes(state) ? lines : []))
   for (const { itemId, refunded } of groups.flatMap(({ sales }) => sales.map(withItemId))) {

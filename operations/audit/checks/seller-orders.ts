@@ -13,7 +13,7 @@ import {
 } from './books.ts'
 
 /** Sales of older releases and at the portals have no orders, and no delivery. */
-function mustHaveOrders({ reservation, storeOrders, sellerOrders = [] }: GroupBooks): boolean {
+function mustHaveOrders({ reservation, storeOrders, sellerOrders }: GroupBooks): boolean {
   if (sellerOrders.length > 0 || storeOrders.some(({ order_id }) => order_id)) return true
   return reservation?.state === 'confirmed' && Boolean(reservation.delivery)
 }
@@ -22,7 +22,7 @@ function mustHaveOrders({ reservation, storeOrders, sellerOrders = [] }: GroupBo
 export function* ordersFitSales(books: PurchaseBooks): Differences {
   const { id } = books
   for (const group of books.groups.filter(mustHaveOrders)) {
-    const orders = (group.sellerOrders ?? []).filter(({ origin }) => origin === null)
+    const orders = group.sellerOrders.filter(({ origin }) => origin === null)
     for (const seller of new Set([...group.sales, ...orders].map((row) => row.seller_id))) {
       const sold = group.sales.filter((sale) => sale.seller_id === seller).map(withItemId)
       const ordered = orders.flatMap(({ seller_id, lines }) =>
@@ -54,7 +54,7 @@ export function* ordersFitSales(books: PurchaseBooks): Differences {
 }
 
 export function* ordersAddUp({ id, groups }: PurchaseBooks): Differences {
-  for (const { sellerOrders = [], storeOrders } of groups) {
+  for (const { sellerOrders, storeOrders } of groups) {
     for (const order of sellerOrders) {
       const parts = storeOrders.filter(({ order_id }) => order_id === order.id)
       for (const [part, facts, text] of wrongCounts(order, parts)) {

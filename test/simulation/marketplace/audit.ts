@@ -149,6 +149,7 @@ function groupBooksOf(id: string, stock: Stock): GroupBooks {
       orders.some((one) => one.id === order_id),
     ),
     order: null,
+    revision: null,
   }
 }
 

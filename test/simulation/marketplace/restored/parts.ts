@@ -159,6 +159,7 @@ export class Parts {
         sellerOrders: tables.all(sellerOrders),
         orderBooks: tables.all(orderBooks),
         order: null,
+        revision: null,
       })),
       lostAddresses: this.customers.tables.all(addresses).length === 0 ? [addressId] : [],
       nowMs: this.#shared.groupTimeMs(),
