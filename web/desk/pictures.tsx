@@ -1,6 +1,7 @@
 /** Choosing the picture of an item. */
 import { Camera } from 'lucide-preact'
 import type { ComponentChildren } from 'preact'
+import { whenPicked } from '../kit/files.tsx'
 
 type Props = {
   readonly label: string
@@ -12,21 +13,11 @@ type Props = {
 
 /** A click opens the choice of files. One can also drop a file on it. */
 export function PictureInput({ label, isBusy, onPick, children }: Props) {
-  const pick = (input: HTMLInputElement): void => {
-    const file = input.files?.[0]
-    if (file !== undefined) onPick(file)
-    input.value = ''
-  }
   return (
     <div class="picture-input" title={label}>
       {children}
       <span class="mark">{isBusy ? <span class="spinner" /> : <Camera size={14} />}</span>
-      <input
-        type="file"
-        accept="image/*"
-        aria-label={label}
-        onChange={(event) => pick(event.currentTarget)}
-      />
+      <input type="file" accept="image/*" aria-label={label} onChange={whenPicked(onPick)} />
     </div>
   )
 }

@@ -96,6 +96,26 @@ export function Tick({ label, name, required }: TickProps) {
   )
 }
 
+type CheckProps = {
+  readonly label: ComponentChildren
+  readonly isOn: boolean
+  readonly onChange: (isOn: boolean) => void
+}
+
+/** A checkbox whose state the caller keeps. */
+export function Check({ label, isOn, onChange }: CheckProps) {
+  return (
+    <label class="tick">
+      <input
+        type="checkbox"
+        checked={isOn}
+        onChange={(event) => onChange(event.currentTarget.checked)}
+      />
+      {label}
+    </label>
+  )
+}
+
 type SelectProps = {
   readonly label: string
   readonly value: string

@@ -3,6 +3,7 @@ import { signal } from '@preact/signals'
 import { FileUp } from 'lucide-preact'
 import { FILE_BYTES_MAX } from '../../../seller/import/read/catalogue.ts'
 import { Button, Notice } from '../../kit/components.tsx'
+import { whenPicked } from '../../kit/files.tsx'
 import { Heading } from '../../kit/frame.tsx'
 import { exampleAmount, categories, categoryName } from '../../kit/market.ts'
 import { listed } from '../../kit/words.ts'
@@ -56,10 +57,6 @@ export function ImportPage() {
 }
 
 function FileChoice() {
-  const pick = (input: HTMLInputElement): void => {
-    choose(input.files?.[0])
-    input.value = ''
-  }
   return (
     <>
       <div class="empty drop">
@@ -70,7 +67,7 @@ function FileChoice() {
           type="file"
           accept=".csv,.tsv,.txt,.xlsx,text/csv"
           aria-label="Choose a catalogue file"
-          onChange={(event) => pick(event.currentTarget)}
+          onChange={whenPicked(choose)}
         />
       </div>
       <section class="card stack" aria-label="What the file looks like">

@@ -3,6 +3,7 @@ import { ArrowLeft, ArrowRight, ImagePlus, X } from 'lucide-preact'
 import { useEffect, useRef } from 'preact/hooks'
 import { PICTURES_MAX } from '../../../common/listings.ts'
 import { Button } from '../../kit/components.tsx'
+import { whenPicked } from '../../kit/files.tsx'
 import { useAction } from '../../kit/loading.tsx'
 import { Picture } from '../../kit/picture.tsx'
 import { counted, isolated, problemText } from '../../kit/words.ts'
@@ -46,10 +47,6 @@ const keyOf = (picture: DraftPicture): string =>
 
 export function PictureList({ files }: { readonly files: ReturnType<typeof usePictureFiles> }) {
   const { pictures, onChange, isBusy, error, add } = files
-  const pick = (input: HTMLInputElement): void => {
-    add([...(input.files ?? [])])
-    input.value = ''
-  }
   return (
     <div class="field">
       <strong class="label">Pictures</strong>
@@ -67,7 +64,7 @@ export function PictureList({ files }: { readonly files: ReturnType<typeof usePi
               multiple
               aria-label="Add pictures"
               onClick={(event) => isBusy && event.preventDefault()}
-              onChange={(event) => pick(event.currentTarget)}
+              onChange={whenPicked((_, all) => add(all))}
             />
           </li>
         )}

@@ -2,7 +2,7 @@
 import { Plus, X } from 'lucide-preact'
 import { codeDetails, inheritedDetails } from '../../../common/item-details.ts'
 import { OPTIONS_MAX, type Option, optionsText } from '../../../common/listings.ts'
-import { Button, Field } from '../../kit/components.tsx'
+import { Button, Check, Field } from '../../kit/components.tsx'
 import { MoneyField } from '../../kit/money-field.tsx'
 import { fieldProblem, isolated } from '../../kit/words.ts'
 import type { Draft } from './draft.ts'
@@ -128,14 +128,11 @@ function VariantRow(props: Props & { readonly options: readonly Option[] }) {
   })
   return (
     <li class="variant-row">
-      <label class="tick">
-        <input
-          type="checkbox"
-          checked={!row.isLeftOut}
-          onChange={(event) => change({ isLeftOut: !event.currentTarget.checked })}
-        />
-        <bdi>{name}</bdi>
-      </label>
+      <Check
+        label={<bdi>{name}</bdi>}
+        isOn={!row.isLeftOut}
+        onChange={(isOn) => change({ isLeftOut: !isOn })}
+      />
       {row.isLeftOut ? (
         <small class="muted">Unavailable</small>
       ) : (

@@ -9,12 +9,12 @@ import {
   worthOf,
 } from '../../../roles/api/order-money.ts'
 import { openOf, takenFromStores } from '../../../roles/api/order-progress.ts'
-import { Button, Field, Form, Notice } from '../../kit/components.tsx'
+import { Button, Check, Field, Form, Notice } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { unitsText } from '../../kit/orders.tsx'
 import { seller } from '../seller.ts'
 import { UnitFields, useChosenUnits } from '../../kit/chosen-units.tsx'
-import { Check, EarlierRefunds } from '../../kit/refunds/fields.tsx'
+import { EarlierRefunds } from '../../kit/refunds/fields.tsx'
 import { DecisionDialog, DecisionProblem, type DecisionProps, useDecision } from './decision.tsx'
 
 export function CancelDialog(props: DecisionProps) {

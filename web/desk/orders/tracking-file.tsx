@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks'
 import { shipmentFileLimits } from '../../../common/orders/orders.ts'
 import type { ShipmentUpload } from '../../../seller/api/shipments.ts'
 import { Button, Dialog, Notice } from '../../kit/components.tsx'
+import { whenPicked } from '../../kit/files.tsx'
 import { toast, toastProblem } from '../../kit/frame.tsx'
 import { IgnoredColumns } from '../../kit/ignored-columns.tsx'
 import { useAction } from '../../kit/loading.tsx'
@@ -68,12 +69,6 @@ function UploadDialog({ onClose }: { readonly onClose: () => void }) {
     onClose()
   }
 
-  function pick(input: HTMLInputElement): void {
-    const file = input.files?.[0]
-    input.value = ''
-    if (file !== undefined) void run(() => check(file))
-  }
-
   /** Anywhere else on the desk, a dropped file is taken for a catalogue. */
   const keepFromImport = (event: DragEvent): void => event.stopPropagation()
 
@@ -86,7 +81,7 @@ function UploadDialog({ onClose }: { readonly onClose: () => void }) {
           type="file"
           accept=".csv,.tsv,.txt,.xlsx,text/csv"
           aria-label="Choose a file with tracking numbers"
-          onChange={(event) => pick(event.currentTarget)}
+          onChange={whenPicked((file) => run(() => check(file)))}
           onDragOver={keepFromImport}
           onDrop={keepFromImport}
         />

@@ -2,8 +2,7 @@
 import { Plus, Trash2 } from 'lucide-preact'
 import { shippingLimits } from '../../../common/orders/shipping.ts'
 import type { StoreBody } from '../../../common/stores.ts'
-import { Button, Field } from '../../kit/components.tsx'
-import { Check } from '../../kit/refunds/fields.tsx'
+import { Button, Check, Field } from '../../kit/components.tsx'
 import { isolated } from '../../kit/words.ts'
 import { addressProblem, newPlace, type PlaceDraft } from './draft.ts'
 

@@ -1,11 +1,12 @@
 /** Your shop: what the public reads about the seller, and a link to where it does. */
 import { ExternalLink, ImageUp, Trash2 } from 'lucide-preact'
-import { useRef, useState } from 'preact/hooks'
+import { useState } from 'preact/hooks'
 import { SHOP_LOGO_MAX_BYTES, SHOP_LOGO_SIDE_PIXELS } from '../../../common/shops.ts'
 import type { ShopBody } from '../../../roles/api/shops.ts'
 import { Section } from '../../kit/account/parts.tsx'
 import { isRestricted, restrictionOf } from '../../kit/account/standing.tsx'
 import { Button, Notice } from '../../kit/components.tsx'
+import { PictureButton } from '../../kit/files.tsx'
 import { Heading, toast } from '../../kit/frame.tsx'
 import { Loaded, useAction, useLoad } from '../../kit/loading.tsx'
 import { serverInUse, settings } from '../../kit/market.ts'
@@ -57,18 +58,13 @@ const logoShape = {
 
 function Logo({ shop }: { readonly shop: ShopBody }) {
   const [logo, setLogo] = useState(shop.logo)
-  const input = useRef<HTMLInputElement>(null)
   const { isBusy, error, run } = useAction()
-  const pick = (field: HTMLInputElement): void => {
-    const file = field.files?.[0]
-    field.value = ''
-    if (file === undefined) return
-    void run(async () => {
+  const pick = (file: File) =>
+    run(async () => {
       const base64 = await shrink(file, logoShape)
       setLogo((await session.require(() => seller.setShopLogo(base64))).logo)
       toast('Your logo is saved.')
     })
-  }
   const remove = () =>
     run(async () => {
       setLogo((await session.require(() => seller.removeShopLogo())).logo)
@@ -78,17 +74,13 @@ function Logo({ shop }: { readonly shop: ShopBody }) {
     <Section title="Logo" note="A square picture looks best. A large one is made smaller.">
       <div class="row">
         {logo && <img class="own-logo" src={serverInUse.value + logo} alt="Your logo" />}
-        <input
-          ref={input}
-          type="file"
-          accept="image/*"
-          aria-label="Logo file"
-          hidden
-          onChange={(event) => pick(event.currentTarget)}
+        <PictureButton
+          text={logo ? 'Change logo' : 'Add logo'}
+          input={{ 'aria-label': 'Logo file' }}
+          icon={ImageUp}
+          isBusy={isBusy}
+          onPick={pick}
         />
-        <Button icon={ImageUp} isBusy={isBusy} onClick={() => input.current?.click()}>
-          {logo ? 'Change logo' : 'Add logo'}
-        </Button>
         {logo && (
           <Button look="quiet" icon={Trash2} onClick={remove}>
             Remove logo

@@ -39,25 +39,6 @@ export function TypedField({ label, hint, typed }: TypedProps) {
   )
 }
 
-type CheckProps = {
-  readonly label: string
-  readonly isOn: boolean
-  readonly onChange: (isOn: boolean) => void
-}
-
-export function Check({ label, isOn, onChange }: CheckProps) {
-  return (
-    <label class="tick">
-      <input
-        type="checkbox"
-        checked={isOn}
-        onChange={(event) => onChange(event.currentTarget.checked)}
-      />
-      {label}
-    </label>
-  )
-}
-
 /** A partner can be told only of units, and of a whole postage. */
 export const isShared = ({ soldBy, boughtAt }: OrderBody): boolean =>
   (soldBy ?? boughtAt) !== undefined

@@ -13,10 +13,10 @@ import {
 import { keptOf, openOf } from '../../../roles/api/order-progress.ts'
 import type { OrderBody, OrderUnits } from '../../../roles/api/orders.ts'
 import { UnitFields, useChosenUnits } from '../chosen-units.tsx'
-import { Select } from '../components.tsx'
+import { Check, Select } from '../components.tsx'
 import { moneyText } from '../market.ts'
 import { abridged } from '../words.ts'
-import { Check, EarlierRefunds, type Fields, isShared, TypedField, useTyped } from './fields.tsx'
+import { EarlierRefunds, type Fields, isShared, TypedField, useTyped } from './fields.tsx'
 
 type OrderRefund = {
   readonly shipped?: OrderUnits[number][]

@@ -3,9 +3,9 @@ import { useState } from 'preact/hooks'
 import { capped, leftOf, postageLeftOf } from '../../../roles/api/order-money.ts'
 import { neverCame, type OrderReturn } from '../../../roles/api/order-progress.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
-import { Choice, Notice } from '../components.tsx'
+import { Check, Choice, Notice } from '../components.tsx'
 import { moneyText } from '../market.ts'
-import { Check, type Fields, isShared, TypedField, useTyped } from './fields.tsx'
+import { type Fields, isShared, TypedField, useTyped } from './fields.tsx'
 import { returnMoneyText } from './words.ts'
 
 type ReturnRefund = {

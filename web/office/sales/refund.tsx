@@ -6,7 +6,7 @@ import type { UnitSource } from '../../../common/orders/refunds.ts'
 import type { ManagedOrderBody, ManagedPurchaseBody } from '../../../office/api/bodies.ts'
 import type { RefundRequest } from '../../../office/api/requests.ts'
 import { hasBothKinds } from '../../../roles/api/order-progress.ts'
-import { Choice } from '../../kit/components.tsx'
+import { Check, Choice } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { EarlierRefunds } from '../../kit/refunds/fields.tsx'
 import { FollowingPostage, SourceChoice } from '../../kit/refunds/sale-fields.tsx'
@@ -102,14 +102,7 @@ function RefundDialog({ purchase, onClose }: Props & Closing) {
             <Postage {...{ purchase, chosen, choose }} />
             <EarlierRefunds amount={deducted} />
             <FollowingPostage amount={sumOf(following.map(({ postage }) => postage))} />
-            <label class="tick">
-              <input
-                type="checkbox"
-                checked={restock}
-                onChange={(event) => setRestock(event.currentTarget.checked)}
-              />
-              Restock items
-            </label>
+            <Check label="Restock items" isOn={restock} onChange={setRestock} />
             <small class="muted">
               The money goes back to the buyer’s card
               {purchase.cardLast4 && ` ending in ${purchase.cardLast4}`}, and nobody can undo that.

@@ -1,17 +1,15 @@
 /** What the front page of the shop says above the items. */
-import { ImageUp, Trash2 } from 'lucide-preact'
-import { useRef, useState } from 'preact/hooks'
+import { useState } from 'preact/hooks'
 import { DEFAULT_HEADLINE, settingLimits } from '../../../common/office/settings.ts'
 import type { SettingsBody } from '../../../office/api/marketplace-bodies.ts'
-import { Button, Field, Form, TextArea } from '../../kit/components.tsx'
-import { toast } from '../../kit/frame.tsx'
-import { useAction } from '../../kit/loading.tsx'
+import { Button, Check, Field, Form, TextArea } from '../../kit/components.tsx'
 import { shrink } from '../../kit/shrink.ts'
 import { fieldProblem } from '../../kit/words.ts'
 import { office } from '../office.ts'
 import { Problem, useWork } from '../parts/action.tsx'
 import { Card } from '../parts/layout.tsx'
 import { act } from '../views.ts'
+import { PictureCard } from './picture.tsx'
 
 type Props = { readonly settings: SettingsBody }
 
@@ -61,14 +59,11 @@ function Words({ settings: { front } }: Props) {
           problem={fieldProblem(error, 'text')}
           onInput={(event) => setText(event.currentTarget.value)}
         />
-        <label class="tick">
-          <input
-            type="checkbox"
-            checked={sellWithUs}
-            onChange={(event) => setSellWithUs(event.currentTarget.checked)}
-          />{' '}
-          Show “Sell with us”, which leads to the seller’s desk
-        </label>
+        <Check
+          label="Show “Sell with us”, which leads to the seller’s desk"
+          isOn={sellWithUs}
+          onChange={setSellWithUs}
+        />
         <Problem error={error} fields={['headline', 'text']} />
         <div class="row">
           <Button type="submit" look="primary" isBusy={isBusy}>
@@ -81,42 +76,14 @@ function Words({ settings: { front } }: Props) {
 }
 
 function FrontPicture({ settings: { front } }: Props) {
-  const input = useRef<HTMLInputElement>(null)
-  const { isBusy, error, run } = useAction()
-  const change = (file: File | null) =>
-    run(async () => {
-      const picture = file ? await shrink(file, pictureShape) : ''
-      await act(() => office.changeFrontPage({ picture }))
-      toast(file ? 'The picture is saved.' : 'The picture is removed.')
-    })
-  const pick = (field: HTMLInputElement): void => {
-    const file = field.files?.[0]
-    field.value = ''
-    if (file !== undefined) void change(file)
+  const save = async (file?: File) => {
+    const picture = file ? await shrink(file, pictureShape) : ''
+    await act(() => office.changeFrontPage({ picture }))
   }
   return (
-    <Card title="Picture">
+    <PictureCard name="picture" isThere={Boolean(front.picture)} save={save}>
       {front.picture && <img class="front-picture" src={front.picture} alt="The front page’s" />}
       <p class="muted">It is shown beside the headline. A wide photo looks best.</p>
-      <input
-        ref={input}
-        type="file"
-        accept="image/*"
-        aria-label="File of the picture"
-        hidden
-        onChange={(event) => pick(event.currentTarget)}
-      />
-      <Problem error={error} />
-      <div class="row">
-        <Button icon={ImageUp} isBusy={isBusy} onClick={() => input.current?.click()}>
-          Choose a picture
-        </Button>
-        {front.picture && (
-          <Button look="quiet" icon={Trash2} onClick={() => change(null)}>
-            Remove the picture
-          </Button>
-        )}
-      </div>
-    </Card>
+    </PictureCard>
   )
 }

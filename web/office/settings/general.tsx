@@ -1,18 +1,17 @@
 /** The marketplace's name, colour and logo, and what sellers need before they sell. */
-import { ImageUp, Landmark, Trash2 } from 'lucide-preact'
-import { useRef, useState } from 'preact/hooks'
+import { Landmark } from 'lucide-preact'
+import { useState } from 'preact/hooks'
 import { colourPattern, DEFAULT_SHOP_NAME, settingLimits } from '../../../common/office/settings.ts'
 import type { SettingsBody } from '../../../office/api/marketplace-bodies.ts'
 import { type Scheme, schemes, shadesOf } from '../../kit/brand/shades.ts'
 import { Badge, Button, Field, Form } from '../../kit/components.tsx'
-import { toast } from '../../kit/frame.tsx'
-import { useAction } from '../../kit/loading.tsx'
 import { shrink } from '../../kit/shrink.ts'
 import { fieldProblem } from '../../kit/words.ts'
 import { office } from '../office.ts'
 import { Problem, useWork } from '../parts/action.tsx'
 import { Card } from '../parts/layout.tsx'
 import { act } from '../views.ts'
+import { PictureCard } from './picture.tsx'
 
 type Props = { readonly settings: SettingsBody }
 
@@ -121,49 +120,17 @@ function Preview({ scheme, name, colour = usualColours[scheme], logo }: PreviewP
 }
 
 function Logo({ settings: { logo } }: Props) {
-  const input = useRef<HTMLInputElement>(null)
-  const { isBusy, error, run } = useAction()
-  const pick = (field: HTMLInputElement): void => {
-    const file = field.files?.[0]
-    field.value = ''
-    if (file === undefined) return
-    void run(async () => {
-      const base64 = await shrink(file, logoShape)
-      await act(() => office.setLogo(base64))
-      toast('The logo is saved.')
-    })
+  const save = async (file?: File) => {
+    const base64 = file && (await shrink(file, logoShape))
+    await act(() => (base64 ? office.setLogo(base64) : office.removeLogo()))
   }
-  const remove = () =>
-    run(async () => {
-      await act(() => office.removeLogo())
-      toast('The logo is removed.')
-    })
   return (
-    <Card title="Logo">
+    <PictureCard name="logo" isThere={Boolean(logo)} save={save}>
       {logo && <img class="logo" src={logo} alt="The logo" />}
       <p class="muted">
         It is shown beside the name. Any picture will do: a large one is made smaller.
       </p>
-      <input
-        ref={input}
-        type="file"
-        accept="image/*"
-        aria-label="File of the logo"
-        hidden
-        onChange={(event) => pick(event.currentTarget)}
-      />
-      <Problem error={error} />
-      <div class="row">
-        <Button icon={ImageUp} isBusy={isBusy} onClick={() => input.current?.click()}>
-          Choose a picture
-        </Button>
-        {logo && (
-          <Button look="quiet" icon={Trash2} onClick={remove}>
-            Remove the logo
-          </Button>
-        )}
-      </div>
-    </Card>
+    </PictureCard>
   )
 }
 

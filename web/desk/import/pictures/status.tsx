@@ -1,6 +1,6 @@
 /** Shows how far the pictures of an import are, which are missing, and how to add those. */
-import { useRef } from 'preact/hooks'
 import { Button, Notice } from '../../../kit/components.tsx'
+import { PictureButton } from '../../../kit/files.tsx'
 import { counted, problemText } from '../../../kit/words.ts'
 import { giveUp, progress, queue, startLoading, stopLoading, type Waiting } from './queue.ts'
 
@@ -41,6 +41,7 @@ function Missing({ waiting }: { readonly waiting: readonly Waiting[] }) {
     problems.map((problem) => ({ id, name, problem })),
   )
   const isInterrupted = waiting.some(({ problems }) => problems === undefined)
+  const load = (_: File, files: readonly File[]) => startLoading(files)
   return (
     <>
       <Notice tone="warning">
@@ -69,34 +70,15 @@ function Missing({ waiting }: { readonly waiting: readonly Waiting[] }) {
         <Button look={isInterrupted ? 'primary' : 'plain'} onClick={() => startLoading()}>
           {isInterrupted ? 'Continue loading' : 'Try again'}
         </Button>
-        <FileButton text="Choose a folder" isForFolder />
+        <PictureButton
+          text="Choose a folder"
+          input={{ multiple: true, webkitdirectory: true }}
+          onPick={load}
+        />
         {/* Phones cannot choose a folder. */}
-        <FileButton text="Choose files" />
+        <PictureButton text="Choose files" input={{ multiple: true }} onPick={load} />
         <Button onClick={() => void giveUp()}>Skip them</Button>
       </div>
-    </>
-  )
-}
-
-/** A browser's own button says "Choose File" for a folder, too. */
-function FileButton({ text, isForFolder }: { readonly text: string; readonly isForFolder?: true }) {
-  const input = useRef<HTMLInputElement>(null)
-  const take = (element: HTMLInputElement): void => {
-    startLoading([...(element.files ?? [])])
-    element.value = ''
-  }
-  return (
-    <>
-      <Button onClick={() => input.current?.click()}>{text}</Button>
-      <input
-        ref={input}
-        type="file"
-        accept="image/*"
-        multiple
-        hidden
-        {...(isForFolder && { webkitdirectory: true })}
-        onChange={(event) => take(event.currentTarget)}
-      />
     </>
   )
 }
