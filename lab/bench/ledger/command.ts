@@ -8,9 +8,10 @@ import { type Login, signUp } from '../../../operations/demo/people.ts'
 import { createSellerClient, type SellerClient } from '../../../seller/api.ts'
 import { basePortOption, benchmark, type Report, type Scope } from '../benchmark.ts'
 import { positive, say, whole } from '../command-line.ts'
-import { NewCluster, type Target } from '../marketplace/cluster.ts'
+import type { NewCluster, Target } from '../marketplace/cluster.ts'
 import { portsApart } from '../marketplace/turns.ts'
-import { formatRatios, machineLine, median, table } from '../report.ts'
+import { newSmallestCluster, type Probe, timeInTurns } from '../marketplace/two-sizes.ts'
+import { machineLine, table } from '../report.ts'
 import { asOperator, fillLedger } from './fill.ts'
 import { MemoryProbe, type StatementUse } from './memory.ts'
 
@@ -36,17 +37,35 @@ type Side = {
   readonly seller: SellerClient
   readonly login: Login
   readonly entries: number
-  /** For each of the reads: the median time of each run. */
-  readonly runsMs: readonly number[][]
 }
 
-/** Each resolves with what is available, which is the number of entries. */
-const reads: readonly (readonly [string, (seller: SellerClient) => Promise<number | undefined>])[] =
-  [
-    ['the balance', async (seller) => (await seller.balance()).available.amount],
-    ['its last 30 days', async (seller) => (await seller.balanceDays()).at(-1)?.available.amount],
-    ['the newest entries', async (seller) => (await seller.listLedger()).items[0]?.balance.amount],
-  ]
+/** `read` resolves with what is available, which is the number of entries. */
+function probeOf(
+  title: string,
+  read: (seller: SellerClient) => Promise<number | undefined>,
+): Probe<Side> {
+  return {
+    title,
+    async time({ seller, entries }) {
+      const startedAtMs = performance.now()
+      const available = await read(seller)
+      if (available !== entries) throw new Error(`${available} in ${title}, and not ${entries}.`)
+      return performance.now() - startedAtMs
+    },
+  }
+}
+
+const reads = [
+  probeOf('the balance', async (seller) => (await seller.balance()).available.amount),
+  probeOf(
+    'its last 30 days',
+    async (seller) => (await seller.balanceDays()).at(-1)?.available.amount,
+  ),
+  probeOf(
+    'the newest entries',
+    async (seller) => (await seller.listLedger()).items[0]?.balance.amount,
+  ),
+]
 
 /** Leaves the marketplace paused. */
 async function openSide(
@@ -55,10 +74,8 @@ async function openSide(
   scope: Scope,
 ): Promise<Side> {
   say(`Starting a marketplace with ${entries} entries in a ledger ...`)
-  const cluster = new NewCluster(scope, {
-    flags: ['--customers', '1', '--products', '1', '--sellers', '1', '--buyers', '1'],
-    settings: { SESSION_IDLE_SECONDS: '86400', PRODUCT_GROUPS: '1', ...probe.settings },
-  })
+  const settings = { SESSION_IDLE_SECONDS: '86400', PRODUCT_GROUPS: '1', ...probe.settings }
+  const cluster = newSmallestCluster(scope, settings)
   const target = await cluster.start(basePort)
   const { signal } = scope
   const seller = createSellerClient({
@@ -70,36 +87,16 @@ async function openSide(
   const sellerId = (await seller.me()).id
   await asOperator(target.cluster, (group) => fillLedger(group, { sellerId, entries }, signal))
   await cluster.pause()
-  return { cluster, target, seller, login, entries, runsMs: reads.map(() => []) }
-}
-
-/** Resolves with the median time of each of the reads. */
-async function timeReads({ seller, entries }: Side, calls: number): Promise<number[]> {
-  const medians: number[] = []
-  for (const [title, read] of reads) {
-    const tookMs: number[] = []
-    for (let call = 0; call < calls; call += 1) {
-      const startedAtMs = performance.now()
-      const available = await read(seller)
-      tookMs.push(performance.now() - startedAtMs)
-      if (available !== entries) throw new Error(`${available} in ${title}, and not ${entries}.`)
-    }
-    medians.push(median(tookMs))
-  }
-  return medians
-}
-
-async function whileAlone<T>({ cluster }: Side, work: () => Promise<T>): Promise<T> {
-  cluster.resume()
-  const result = await work()
-  await cluster.pause()
-  return result
+  return { cluster, target, seller, login, entries }
 }
 
 async function measureStatement(side: Side, probe: MemoryProbe, stallMs: number) {
+  side.cluster.resume()
   const [newest] = (await side.seller.listLedger({ limit: 1 })).items
   const month = monthOf(Date.parse(newest?.at ?? ''))
-  return await probe.measure(side.target, { login: side.login, month, stallMs })
+  const used = await probe.measure(side.target, { login: side.login, month, stallMs })
+  await side.cluster.pause()
+  return used
 }
 
 const mib = (bytes: number): string => (bytes / 2 ** 20).toFixed(1)
@@ -114,24 +111,12 @@ const uses: readonly (readonly [string, (use: StatementUse) => string])[] = [
 async function compare(flags: Flags, scope: Scope): Promise<Report> {
   const probe = new MemoryProbe(scope)
   const other = { entries: flags.beside, basePort: flags.basePort + portsApart }
-  const sides = [await openSide(flags, probe, scope), await openSide(other, probe, scope)]
-  for (let round = 0; round <= flags.repeat; round += 1) {
-    say(round === 0 ? 'Warming up ...' : `Run ${round} ...`)
-    for (const side of sides) {
-      const medians = await whileAlone(side, () => timeReads(side, flags.calls))
-      if (round > 0) for (const [place, ms] of medians.entries()) side.runsMs[place]?.push(ms)
-    }
-  }
+  const sides = [await openSide(flags, probe, scope), await openSide(other, probe, scope)] as const
+  const times = await timeInTurns(sides, reads, flags)
   say('Downloading the statements ...')
   const used: StatementUse[] = []
-  for (const side of sides) {
-    used.push(await whileAlone(side, () => measureStatement(side, probe, flags.stall * 1_000)))
-  }
+  for (const side of sides) used.push(await measureStatement(side, probe, flags.stall * 1_000))
   const sizes = sides.map(({ entries }) => `${entries} entries`)
-  const times = reads.map(([title], place) => {
-    const [long = [], short = []] = sides.map(({ runsMs }) => runsMs[place])
-    return [title, median(long).toFixed(1), median(short).toFixed(1), formatRatios(long, short)]
-  })
   const memory = uses.map(([title, cell]) => [title, ...used.map(cell)])
   return {
     paragraphs: [

@@ -1,14 +1,15 @@
 /** Times the same calls in a large marketplace and in a small one. Each is paused for the other. */
+import type { Environment } from '../../../platform/config-reader.ts'
 import type { Scope } from '../benchmark.ts'
 import { say } from '../command-line.ts'
 import { formatRatios, median } from '../report.ts'
 import { NewCluster } from './cluster.ts'
 
-export function newSmallestCluster(scope: Scope): NewCluster {
+export function newSmallestCluster(scope: Scope, settings: Environment = {}): NewCluster {
   return new NewCluster(scope, {
     flags: ['--customers', '1', '--products', '1', '--sellers', '1', '--buyers', '1'],
     // A comparison of all rows would slow down some runs of the large marketplace.
-    settings: { GROUP_CHECK_INTERVAL_MS: '0' },
+    settings: { GROUP_CHECK_INTERVAL_MS: '0', ...settings },
   })
 }
 
