@@ -1,5 +1,6 @@
 /** What a restore checks, plans and asks before it writes anything. */
 import { dirname, join } from 'node:path'
+import { confirm } from '../../platform/terminal/confirm.ts'
 import type { Carried } from '../backup/sealed/carried.ts'
 import type { ClusterDirectory } from '../cluster/directory.ts'
 import { refuseSharedDatabase } from '../cluster/config/database-url.ts'
@@ -71,9 +72,7 @@ export async function confirmStopped(): Promise<void> {
   if (!process.stdin.isTTY || !process.stderr.isTTY) {
     throw new UsageError('Nothing was changed. Add --yes when it is stopped, or use --rehearse.')
   }
-  const { confirm } = await import('@inquirer/prompts')
-  const question = { message: 'Is the old marketplace stopped for good?', default: false }
   // Ctrl-C at the question rejects.
-  if (await confirm(question, { output: process.stderr }).catch(() => false)) return
+  if (await confirm('Is the old marketplace stopped for good?').catch(() => false)) return
   throw new UsageError('Nothing was changed.')
 }

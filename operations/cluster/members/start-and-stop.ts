@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { formatHostPort, type Member } from '../../../common/host-port.ts'
 import type { MemberId } from '../../../common/member.ts'
+import { confirm } from '../../../platform/terminal/confirm.ts'
 import { type ExitCode, exitCodes } from '../../../platform/terminal/exit-codes.ts'
 import { isSameAddress, presentSeats } from '../../../replication/operator/present-members.ts'
 import {
@@ -198,9 +199,5 @@ export async function stopRemovedMember(
 
 async function confirmDeletion(path: string): Promise<boolean> {
   if (!process.stdin.isTTY || !process.stderr.isTTY) return false
-  const { confirm } = await import('@inquirer/prompts')
-  return await confirm(
-    { message: `Delete its data in ${path}?`, default: false },
-    { output: process.stderr },
-  )
+  return await confirm(`Delete its data in ${path}?`)
 }

@@ -2,6 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { AppError } from '../../../common/errors.ts'
 import type { MemberId } from '../../../common/member.ts'
+import { confirm } from '../../../platform/terminal/confirm.ts'
 import { type ExitCode, exitCodes } from '../../../platform/terminal/exit-codes.ts'
 import { adviceOn, describeHalt, isSameEntry } from '../../../replication/halt/halt.ts'
 import { departedMembers } from '../../../replication/halt/loss.ts'
@@ -112,8 +113,7 @@ async function isConfirmed(advice: string): Promise<boolean> {
   if (!process.stdin.isTTY || !process.stderr.isTTY) {
     throw new UsageError(`Nothing was refused. ${advice}`)
   }
-  const { confirm } = await import('@inquirer/prompts')
-  return await confirm({ message: 'Refuse it anyway?', default: false }, { output: process.stderr })
+  return await confirm('Refuse it anyway?')
 }
 
 /** The entries that were ordered meanwhile may have the same bug. Undefined: they are applied. */

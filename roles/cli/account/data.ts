@@ -1,6 +1,7 @@
 /** The commands that download the data of an account, and delete the account. */
 import type { Command } from 'commander'
 import { saveFile } from '../../../platform/atomic-file.ts'
+import { confirm } from '../../../platform/terminal/confirm.ts'
 import { readSecret } from '../../../platform/terminal/secrets.ts'
 import { writeFileContent } from '../../../platform/terminal/style.ts'
 import type { AccountClient } from '../../api/account-client.ts'
@@ -45,10 +46,7 @@ async function isSure({ client }: Context): Promise<boolean> {
     throw new UsageError('This cannot be undone, and there is no terminal to ask at. Add --yes.')
   }
   const { username } = await client.me()
-  // Loaded late, because most commands ask nothing.
-  const { confirm } = await import('@inquirer/prompts')
-  const message = `Delete the account ${username}? This cannot be undone.`
-  return await confirm({ message, default: false }, { output: process.stderr })
+  return await confirm(`Delete the account ${username}? This cannot be undone.`)
 }
 
 async function deleteAccount(password: string, context: Context): Promise<void> {

@@ -2,6 +2,7 @@
 import { type Command, Option } from 'commander'
 import { type OrderState, orderStates } from '../../../common/orders/orders.ts'
 import { nextCursorOf, pagesFrom } from '../../../common/pages.ts'
+import { confirm } from '../../../platform/terminal/confirm.ts'
 import { wrap } from '../../../platform/terminal/fit.ts'
 import { oneLine } from '../../../platform/terminal/style.ts'
 import type { OrderQuery, orderMethods } from '../../api/order-client.ts'
@@ -250,8 +251,6 @@ async function meantUnits(
       'while offline. Ask the store: the buyer is refunded either way.',
   )
   if (json || process.stdin.isTTY !== true) return units
-  const { confirm } = await import('@inquirer/prompts')
-  const question = { message: 'Cancel and refund anyway?', default: false }
-  if (await confirm(question, { output: process.stderr })) return units
+  if (await confirm('Cancel and refund anyway?')) return units
   throw new UsageError('Nothing was cancelled.')
 }

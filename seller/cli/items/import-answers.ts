@@ -1,6 +1,7 @@
 /** The seller's answers to what a catalogue file leaves open: from flags, and from a terminal. */
 import { type Command, InvalidArgumentError } from 'commander'
 import { QUANTITY_MAX } from '../../../common/money.ts'
+import { confirm } from '../../../platform/terminal/confirm.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import type { Market } from '../../import/plan/compare.ts'
 import type { PlanOptions } from '../../import/plan/types.ts'
@@ -92,7 +93,6 @@ export async function askAtTerminal(
 }
 
 async function ask(findings: readonly Finding[], message: string): Promise<boolean> {
-  const { confirm } = await import('@inquirer/prompts')
   for (const finding of findings) sayFinding(finding, '')
-  return confirm({ message, default: false }, { output: process.stderr })
+  return await confirm(message)
 }

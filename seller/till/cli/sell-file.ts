@@ -3,6 +3,7 @@ import { realpathSync } from 'node:fs'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { AppError } from '../../../common/errors.ts'
 import { counted, plural } from '../../../common/plural.ts'
+import { confirm } from '../../../platform/terminal/confirm.ts'
 import { oneLine } from '../../../platform/terminal/style.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import { say } from '../../../roles/cli/output.ts'
@@ -101,9 +102,7 @@ async function clearPlan(options: PlanOptions, context: Context): Promise<FilePl
 }
 
 async function isConfirmed(orders: number): Promise<boolean> {
-  const { confirm } = await import('@inquirer/prompts')
-  const question = { message: `Sell ${counted(orders, 'order')}?`, default: false }
-  return await confirm(question, { output: process.stderr })
+  return await confirm(`Sell ${counted(orders, 'order')}?`)
 }
 
 /** The till cannot know what a column means, so each one with a value may matter. */

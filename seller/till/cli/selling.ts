@@ -3,6 +3,7 @@ import { type Command, Option } from 'commander'
 import { AppError } from '../../../common/errors.ts'
 import { formatMoney } from '../../../common/money.ts'
 import { keptOf, returnsText, type Units } from '../../../common/stores.ts'
+import { confirm } from '../../../platform/terminal/confirm.ts'
 import { wrap } from '../../../platform/terminal/fit.ts'
 import { oneLine, terminalWidth } from '../../../platform/terminal/style.ts'
 import { formatTable } from '../../../platform/terminal/table.ts'
@@ -171,10 +172,7 @@ async function sell(words: string[], anyway: boolean, context: Context) {
     if (!isShort || !process.stdin.isTTY || context.json) throw error
     say(error.message)
   }
-  const { confirm } = await import('@inquirer/prompts')
-  const question = { message: 'Sell anyway?', default: false }
-  const isWanted = await confirm(question, { output: process.stderr })
-  return isWanted ? till.sell(lines(), { anyway: true }) : undefined
+  return (await confirm('Sell anyway?')) ? till.sell(lines(), { anyway: true }) : undefined
 }
 
 /** A code alone on a line. It asks nothing, because the next scan would be the answer. */
