@@ -47,3 +47,7 @@ export function isLoopback(host: string): boolean {
   // As an IPv6 address, 127.0.0.1 is ::ffff:127.0.0.1 or ::ffff:7f00:1.
   return /^(::ffff:)?127(\.\d{1,3}){3}$|^::ffff:7f..:/.test(host)
 }
+
+export function isSameAddress(one: HostPort, other: HostPort): boolean {
+  return formatHostPort(one) === formatHostPort(other)
+}

@@ -4,7 +4,7 @@ import { type Outcome, refuse } from '../../common/errors.ts'
 import { HOUSE_SELLER, ITEM_PREFIX, parseItemId, portalIdProblem } from '../../common/ids.ts'
 import { findRows, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import type { Estimate } from '../../replication/replica/costly-writes.ts'
-import { query, type Rows } from '../declare.ts'
+import { query, type Rows, rowsIn } from '../declare.ts'
 import { findBySku, findItem } from '../items/rows.ts'
 import { type ItemRow, skus } from '../items/tables.ts'
 import { estimateItems } from '../items/weights.ts'
@@ -51,13 +51,9 @@ export function queryById<Row>(
     callers: ['partners'],
     shape: z.object({ id: z.string() }),
     async answer({ id }, source, { currency }) {
-      const row = portalIdProblem(id) === undefined ? await find(id, rowsOf(source)) : undefined
+      const row = portalIdProblem(id) === undefined ? await find(id, rowsIn(source)) : undefined
       const shown = row && show(row, currency)
       return { json: shown ? [JSON.stringify(shown)] : [] }
     },
   })
-}
-
-function rowsOf(source: ReadSource): Rows {
-  return { get: async (table, key) => (await findRows(source, table, [key]))[0] }
 }

@@ -2,7 +2,7 @@
  * Who belongs to a group now, from what its members report. The list in a machine's settings only
  * says whom to ask first, and a member that was removed may still report an earlier configuration.
  */
-import { formatHostPort, type HostPort, type Member } from '../../common/host-port.ts'
+import { isSameAddress, type Member } from '../../common/host-port.ts'
 import { leaderAmong, type MemberAnswer, type MemberReport } from './report.ts'
 
 export type Seat = NonNullable<MemberReport['protocolDetails']['configuration']>[number]
@@ -45,8 +45,4 @@ export function presentSeats(
     return hasMoved || isThere ? { ...seat, ...inList } : seat
   })
   return located.sort((a, b) => a.id - b.id)
-}
-
-export function isSameAddress(one: HostPort, other: HostPort): boolean {
-  return formatHostPort(one) === formatHostPort(other)
 }

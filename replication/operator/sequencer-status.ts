@@ -2,10 +2,10 @@
  * The state of the customers group, from what its members report. It has no leader, so each member
  * is asked about itself. When members disagree about the view, the status shows all their views.
  */
-import { formatHostPort, type Member } from '../../common/host-port.ts'
+import { formatHostPort, isSameAddress, type Member } from '../../common/host-port.ts'
 import { type MemberId, quorumOf } from '../../common/member.ts'
 import type { Halt } from '../replicated-log.ts'
-import { isSameAddress, latestReport, presentSeats, type Seat } from './present-members.ts'
+import { latestReport, presentSeats, type Seat } from './present-members.ts'
 import type { MemberRole } from './raft-status.ts'
 import { describeTransfer, type MemberAnswer, type MemberReport, ownAnswer } from './report.ts'
 

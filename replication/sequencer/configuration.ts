@@ -2,7 +2,7 @@
  * Who belongs to the group in an epoch, and who votes. epochs/ has the changes, and
  * docs/internals/decisions/0065-a-change-of-members-ends-an-epoch.md their rules.
  */
-import { formatHostPort, type HostPort, type Member } from '../../common/host-port.ts'
+import { isSameAddress, type Member } from '../../common/host-port.ts'
 import type { Brand } from '../../common/ids.ts'
 import type { MemberId } from '../../common/member.ts'
 
@@ -59,12 +59,8 @@ export function withoutSeat(seats: readonly Seat[], id: MemberId): Seat[] {
   return seats.filter((seat) => seat.id !== id)
 }
 
-export function sameAddress(a: HostPort, b: HostPort): boolean {
-  return formatHostPort(a) === formatHostPort(b)
-}
-
 export function sameSeat(a: Seat, b: Seat): boolean {
-  return a.id === b.id && a.role === b.role && a.disk === b.disk && sameAddress(a, b)
+  return a.id === b.id && a.role === b.role && a.disk === b.disk && isSameAddress(a, b)
 }
 
 /** Some of the voters as bits, by their place among all. Whoever is no voter is left out. */

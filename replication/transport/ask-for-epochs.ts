@@ -4,16 +4,12 @@
  * it was removed, that the group has other members by now, or that one has moved with its disk.
  */
 import type { Member } from '../../common/host-port.ts'
+import { isSameAddress } from '../../common/host-port.ts'
 import type { IdentifiedCore } from '../identity/identified-core.ts'
 import { believedBy } from '../identity/reports.ts'
 import { GroupAdmin, type GroupAdminOptions } from '../operator/client.ts'
 import type { MemberAnswer, MemberReport } from '../operator/report.ts'
-import {
-  type Configuration,
-  type DiskId,
-  sameAddress,
-  type Seat,
-} from '../sequencer/configuration.ts'
+import type { Configuration, DiskId, Seat } from '../sequencer/configuration.ts'
 import type { SequencerCore } from '../sequencer/core.ts'
 import type { SequencerMessage } from '../sequencer/wire/message.ts'
 
@@ -58,7 +54,7 @@ function hasQuestions({ node }: SequencerCore, listed: readonly Member[]): boole
   const { members } = state.viewState.view
   return seats
     .filter(({ id, role }) => role === 'voter' && !members.some((member) => member.id === id))
-    .some((seat) => listed.some((one) => one.id === seat.id && !sameAddress(one, seat)))
+    .some((seat) => listed.some((one) => one.id === seat.id && !isSameAddress(one, seat)))
 }
 
 export function learnFrom(core: SequencerCore, answers: readonly MemberAnswer[]): void {
@@ -69,7 +65,7 @@ export function learnFrom(core: SequencerCore, answers: readonly MemberAnswer[])
   if (epoch === 0) return
   stored.forEach((seat, place) => {
     const own = answers.filter(({ report }) => report?.self === seat.id)
-    const isThere = own.some((answer) => sameAddress(answer, seats[place] as Seat))
+    const isThere = own.some((answer) => isSameAddress(answer, seats[place] as Seat))
     if (seat.id === self || seat.role !== 'voter' || isThere) return
     const moved = own.find(({ report }) => {
       const details = report?.protocolDetails

@@ -4,6 +4,7 @@
  */
 import { lstatSync } from 'node:fs'
 import { join } from 'node:path'
+import { isSameAddress } from '../../../common/host-port.ts'
 import { type MemberId, memberId } from '../../../common/member.ts'
 import { productGroupOf } from '../../../common/product-groups.ts'
 import { waitFor } from '../../../platform/postgres/processes.ts'
@@ -11,7 +12,6 @@ import { type ExitCode, exitCodes } from '../../../platform/terminal/exit-codes.
 import { describeHalt } from '../../../replication/halt/halt.ts'
 import { wayOut } from '../../../replication/halted-voters.ts'
 import { groupAmong } from '../../../replication/identity/reports.ts'
-import { isSameAddress } from '../../../replication/operator/present-members.ts'
 import { belongsToGroup, memberOf } from '../../../replication/operator/raft-status.ts'
 import { ownDatabaseUrl } from '../../../replication/replica/config.ts'
 import type { Halt } from '../../../replication/replicated-log.ts'

@@ -1,11 +1,11 @@
 /** Starts and stops the process of a member if it runs here, and otherwise tells the user to. */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { formatHostPort, type Member } from '../../../common/host-port.ts'
+import { formatHostPort, isSameAddress, type Member } from '../../../common/host-port.ts'
 import type { MemberId } from '../../../common/member.ts'
 import { confirm } from '../../../platform/terminal/confirm.ts'
 import { type ExitCode, exitCodes } from '../../../platform/terminal/exit-codes.ts'
-import { isSameAddress, presentSeats } from '../../../replication/operator/present-members.ts'
+import { presentSeats } from '../../../replication/operator/present-members.ts'
 import {
   leaderAmong,
   type MemberAnswer,

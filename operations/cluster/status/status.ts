@@ -1,11 +1,10 @@
 /** `./agora status`: asks all processes of a cluster for their state. */
 import type { Tier } from '../../../common/fair-queue.ts'
-import { formatHostPort } from '../../../common/host-port.ts'
+import { formatHostPort, isSameAddress } from '../../../common/host-port.ts'
 import { createCustomersClient } from '../../../db-customers/api.ts'
 import { createProductsClient } from '../../../db-products/api.ts'
 import { untilChecked } from '../../../platform/object-store/check.ts'
 import { createLogger } from '../../../platform/observability/log.ts'
-import { isSameAddress } from '../../../replication/operator/present-members.ts'
 import type { ReplicaStatus, StatusReply } from '../../../replication/replica/status.ts'
 import type { Cluster } from '../cluster.ts'
 import { firstToAsk, lastKnown, pinnedOn } from '../groups/present.ts'

@@ -1,5 +1,5 @@
 /** Checks a change of members, makes it a request of this member, and tells how it has ended. */
-import { formatHostPort } from '../../../common/host-port.ts'
+import { formatHostPort, isSameAddress } from '../../../common/host-port.ts'
 import { type MemberId, quorumOf } from '../../../common/member.ts'
 import type { ActionId, Administered } from '../../protocol.ts'
 import { isRefusal, notNow, type Refusal, refusal, unknownMember } from '../../refused-change.ts'
@@ -7,7 +7,6 @@ import type { GroupAction } from '../../replicated-log.ts'
 import {
   type Configuration,
   founderDisk,
-  sameAddress,
   type Seat,
   seatOf,
   seatsMax,
@@ -70,7 +69,7 @@ function withJoining(
   seats: readonly Seat[],
   { id, host, port }: Pick<Seat, 'id' | 'host' | 'port'>,
 ): Checked {
-  const other = seats.find((seat) => seat.id !== id && sameAddress(seat, { host, port }))
+  const other = seats.find((seat) => seat.id !== id && isSameAddress(seat, { host, port }))
   if (other !== undefined) return `Member ${other.id} has the address ${formatHostPort(other)}.`
   return withSeat(seats, { id, host, port, role: 'joining', disk: founderDisk })
 }

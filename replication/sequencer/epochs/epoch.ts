@@ -3,7 +3,6 @@ import type { MemberId } from '../../../common/member.ts'
 import {
   type Configuration,
   firstConfiguration,
-  sameAddress,
   type Seat,
   seatOf,
   votersOf,
@@ -13,7 +12,7 @@ import { updateHardState } from '../membership/transitions.ts'
 import type { Node } from '../node.ts'
 import type { SequencerMessage } from '../wire/message.ts'
 import { inConfiguration, seatingOf } from './seats.ts'
-import type { HostPort } from '../../../common/host-port.ts'
+import { type HostPort, isSameAddress } from '../../../common/host-port.ts'
 
 /** The group has, or once had, this configuration. True: that is news, and the member gathers. */
 export function learnConfiguration(node: Node, configuration: Configuration): boolean {
@@ -66,7 +65,8 @@ function isOfAnotherGroup({ hardState }: Node, { groupId }: Configuration): bool
 function meetAnotherGroup(node: Node, { seats }: Configuration): boolean {
   const { isForeign, listed, self } = node
   const [seat, own] = [seatOf(seats, self), listed.find(({ id }) => id === self)]
-  if (isForeign || seat === undefined || own === undefined || !sameAddress(seat, own)) return false
+  if (isForeign || seat === undefined || own === undefined || !isSameAddress(seat, own))
+    return false
   node.isForeign = true
   refreshSeating(node)
   node.returnToGather('another group expects this member')

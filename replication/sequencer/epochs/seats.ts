@@ -1,11 +1,15 @@
 /** What follows from the configuration for this member: its role, its quorum, and its peers. */
 import { assert } from '../../../common/assert.ts'
-import { formatHostPort, type HostPort, type Member } from '../../../common/host-port.ts'
+import {
+  formatHostPort,
+  type HostPort,
+  isSameAddress,
+  type Member,
+} from '../../../common/host-port.ts'
 import { type MemberId, quorumOf } from '../../../common/member.ts'
 import {
   type Configuration,
   type DiskId,
-  sameAddress,
   sameSeat,
   type Seat,
   seatOf,
@@ -45,12 +49,12 @@ export function seatingOf(hardState: HardState, around: Surroundings): Seating {
     return { ...one, host, port }
   })
   const moved = configuration.seats
-    .filter((one, place) => configuration.epoch > 0 && !sameAddress(one, seats[place] as Seat))
+    .filter((one, place) => configuration.epoch > 0 && !isSameAddress(one, seats[place] as Seat))
     .map(({ id }) => id)
   const voters = votersOf(seats)
   const seat = seatOf(seats, self)
   const hasVote = seat?.disk === disk
-  const isAtSeat = listed.some((one) => one.id === self && seat && sameAddress(one, seat))
+  const isAtSeat = listed.some((one) => one.id === self && seat && isSameAddress(one, seat))
   const counts = seat?.role === 'voter' ? hasVote || isEmptyDisk(hardState) : isAtSeat
   const role = seat !== undefined && counts && !isForeign ? seat.role : 'outside'
   return { seats, voters, quorum: quorumOf(voters.length), role, moved }
