@@ -5,6 +5,7 @@
  */
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { IdSet } from '../../common/id-set.ts'
+import { sharedRounds } from '../../common/shared-rounds.ts'
 import { type ReadSource, selectRows } from '../../platform/postgres/tables/committed-rows.ts'
 import { type Looks, looksOf } from './looks.ts'
 import { type Matcher, type Name, nameOf } from './names.ts'
@@ -81,19 +82,9 @@ export class NameIndex {
   #entries = new Map<number, Entry>()
   /** Undefined: it has not read any yet. */
   #position: Position | undefined
-  #running: Promise<unknown> = Promise.resolve()
-  /** The round that has not begun yet. All who ask meanwhile share it. */
-  #next: Promise<void> | undefined
 
   /** Resolves when it has all that the database had at the call. */
-  catchUp(source: ReadSource): Promise<void> {
-    this.#next ??= this.#running.then(() => {
-      this.#next = undefined
-      return this.#round(source)
-    })
-    this.#running = this.#next.catch(() => undefined)
-    return this.#next
-  }
+  readonly catchUp = sharedRounds((source: ReadSource) => this.#round(source))
 
   async #round(source: ReadSource): Promise<void> {
     const [target] = await selectRows<Position>(source.pool, 'shops: position', positionSql, [])

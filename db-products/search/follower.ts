@@ -6,6 +6,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import { assert } from '../../common/assert.ts'
 import { AppError } from '../../common/errors.ts'
 import { parseItemId } from '../../common/ids.ts'
+import { sharedRounds } from '../../common/shared-rounds.ts'
 import {
   findRows,
   noCommittedRows,
@@ -46,9 +47,6 @@ export class IndexFollower {
   #isBuilt = false
   #pauseAtMs = 0
   #partRows = 100
-  #running: Promise<unknown> = Promise.resolve()
-  /** The round that has not begun yet. All who ask meanwhile share it. */
-  #next: Promise<SearchIndex> | undefined
 
   /** The serials of the group's items begin after `slotStart`. */
   constructor(source: ReadSource, slotStart = 0) {
@@ -74,15 +72,7 @@ export class IndexFollower {
   }
 
   /** Resolves with an index that has everything which the database had at the call. */
-  catchUp(): Promise<SearchIndex> {
-    if (this.#next !== undefined) return this.#next
-    this.#next = this.#running.then(() => {
-      this.#next = undefined
-      return this.#round()
-    })
-    this.#running = this.#next.catch(() => undefined)
-    return this.#next
-  }
+  readonly catchUp = sharedRounds(() => this.#round())
 
   async #round(): Promise<SearchIndex> {
     const target = await readTarget(this.#source)

@@ -2,6 +2,7 @@
  * Carries the reports of a till to the seller servers, and brings back the updates of its store.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
+import { sharedRounds } from '../../common/shared-rounds.ts'
 import type { TillRequest } from '../../common/stores.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
 import { type ApiClient, createApiClient } from '../../roles/api/http-client.ts'
@@ -44,9 +45,8 @@ export class Link {
   readonly #addresses: AddressLink | undefined
   readonly #closing = new AbortController()
   #client: { readonly api: ApiClient; readonly of: Connection } | undefined
-  #last: Promise<unknown> = Promise.resolve()
-  /** The next exchange, while it has not begun. Callers share it. */
-  #next: Promise<boolean> | undefined
+  /** One exchange after the other, so that reports arrive in their order. */
+  readonly #nextExchange = sharedRounds(() => this.#exchange())
   #wantsAllShelves = false
 
   constructor(till: Till, addresses?: AddressLink) {
@@ -62,7 +62,7 @@ export class Link {
     for (;;) {
       const sinceMs = Date.now()
       const silence = sleep(patienceMs, 'silent' as const, { ref: false })
-      const outcome = await Promise.race([this.#withDeadline(), silence])
+      const outcome = await Promise.race([this.#nextExchange(), silence])
       if (outcome === 'silent') this.#fail(sinceMs, 'No server answers in time')
       if (outcome !== true) return false
       const { pending, facts } = this.#till.books
@@ -84,7 +84,7 @@ export class Link {
 
   /** Sends new reports now, without anybody waiting for it. keepInTouch() reports errors. */
   hurry(): void {
-    if (this.#till.books.facts.outage === null) this.#withDeadline().catch(() => undefined)
+    if (this.#till.books.facts.outage === null) this.#nextExchange().catch(() => undefined)
   }
 
   /** The next exchange also fetches all shelves, not only those that have changed. */
@@ -95,16 +95,6 @@ export class Link {
   close(): void {
     this.#closing.abort()
     this.#client?.api.close()
-  }
-
-  /** One exchange after the other, so that reports arrive in their order. */
-  #withDeadline(): Promise<boolean> {
-    this.#next ??= this.#last.then(() => {
-      this.#next = undefined
-      return this.#exchange()
-    })
-    this.#last = this.#next.catch(() => undefined)
-    return this.#next
   }
 
   async #exchange(): Promise<boolean> {
