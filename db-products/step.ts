@@ -25,7 +25,7 @@ export class Step implements TableSession {
     this.#weightMax = weightMax
   }
 
-  /** Until the group is upgraded, a step is never full. */
+  /** In a log entry from before `stepsSinceVersion`, a step is never full. */
   static async begin(tables: TableSession): Promise<Step> {
     const isLimited = await isGroupAt(stepsSinceVersion, tables)
     return new Step(tables, isLimited ? STEP_WEIGHT_MAX : Infinity)

@@ -15,7 +15,7 @@ const accountColumns = [
   'created_at_ms',
 ] as const
 
-/** Without the last four if they are as usual. During an upgrade, all replicas must store the same. */
+/** Without the last four if they are as usual. An old log entry must give its old result. */
 export type AccountView = Pick<AccountRow, (typeof accountColumns)[number]> &
   Partial<Pick<AccountRow, 'tier' | 'standing' | 'deletion' | 'hidden'>>
 

@@ -200,7 +200,7 @@ async function changeCart(
   if (!delivery.ok) return delivery
 
   recordActivity(found.value, tables, groupTimeMs)
-  // Older versions know saveCart, too, so it must not give a base to a cart that has none.
+  // Old log entries have saveCart, too, so it must not give a base to a cart that has none.
   const isNewBase = saving === 'merge' || (saving === 'save' && cart.value.base !== null)
   const base = isNewBase ? lines : cart.value.base
   const now = { ...cart.value, lines, base, delivery: delivery.value }

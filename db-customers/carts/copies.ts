@@ -54,8 +54,8 @@ export async function otherPurchases(lines: Lines, tables: TableSession): Promis
 }
 
 /**
- * PURCHASE_IN_PROGRESS, also for a `completed` purchase: buyer servers of 0.2.0 cannot read a code
- * that they do not know. Their clients have no `inAdditionTo`, so the message names another way.
+ * PURCHASE_IN_PROGRESS, also for a `completed` purchase. The refusal is a stored result, so its
+ * code and message stay as they were written for clients of 0.2.0, which had no `inAdditionTo`.
  */
 export function refuseAgain({ purchaseId, completed, itemIds }: OtherPurchase): Outcome<never> {
   const what = itemIds.length === 1 ? `Item ${itemIds[0]}` : `${itemIds.length} items`

@@ -17,7 +17,7 @@ import { accountsWithEmailSql, emailKey, stampOf, takeAttempt, takeResetLink } f
 import { mailedAddress, reachableSignUpsSql, signUpOf, signUpsSinceVersion } from './sign-ups.ts'
 import { type EmailRow, emails, type SignUpRow, signUps } from './tables.ts'
 
-/** Older replicas leave the counts of failed logins as they are. */
+/** Before this version, a reset leaves the counts of failed logins as they are. */
 const liftsLockSinceVersion = 23
 
 const forgotten = z.object({

@@ -25,7 +25,7 @@ const newSession = named.extend({
 const noBytes = (value: unknown): unknown => (Object(value).length === 0 ? undefined : value)
 export const keptSession = z.preprocess(noBytes, unlessEmpty(field.tokenHash))
 
-/** A stored result has `hasTotp` only if it is true, because older replicas do not store it. */
+/** A stored result has `hasTotp` only if it is true, because those of old log entries lack it. */
 type StoredOperator = Omit<Operator__Output, 'hasTotp'> & { readonly hasTotp?: true }
 
 const OPERATORS_LISTED_MAX = 1_000
@@ -155,7 +155,7 @@ export const operatorCalls = {
       const [operator] = await findRows(source, operators, keys)
       if (!session || !operator) throw new AppError('UNAUTHENTICATED')
       const [totp] = await findRows(source, operatorTotp, keys)
-      // An older office would change the password, or add an operator, without a code.
+      // A caller that asks for no codes would change the password, or add an operator, without one.
       if (totp && !asksForCodes) throw new AppError('UNAUTHENTICATED')
       if (session.expires_at_ms < groupTimeMs()) throw new AppError('SESSION_EXPIRED')
       return operatorReply(operatorMessage(operator, totp !== undefined), false)
@@ -186,7 +186,7 @@ async function createSession(
   const operator = await tables.get(operators, { username_key })
   if (operator?.password_hash !== checkedHash) return refuse('BAD_CREDENTIALS')
   const totp = await tables.get(operatorTotp, { username_key })
-  // This also refuses an older office, which asks for no code.
+  // This also refuses a login for which no code was checked.
   if (totp?.sealed !== checkedTotp) return refuse('BAD_CREDENTIALS')
   await changeSome(expired, [groupTimeMs], tables)
   const expires_at_ms = groupTimeMs + lastsSeconds * 1000

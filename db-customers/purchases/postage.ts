@@ -22,8 +22,8 @@ export function withPostage(
   { delivery }: PurchaseRow,
 ): Outcome<Pick<PurchaseRow, 'total' | 'postage'>> {
   if (delivery === null) return succeed({ total: goods, postage: null })
-  // A server of an older version would charge no postage, and leave the order without its address.
-  // After this code, and no other, it gives the purchase up at once and asks to try again.
+  // Only an old log entry lacks the postage. Its server would have charged none, and left the order
+  // without its address. This code, and no other, made it give the purchase up at once.
   if (reserved === undefined) {
     return refuse('QUANTITY_LIMIT', { message: 'A purchase with a delivery needs its postage' })
   }

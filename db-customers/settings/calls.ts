@@ -118,7 +118,7 @@ export const settingsCalls = {
     reply: (message) => message,
   }),
 
-  /** Not a field of `changeSettings`, which older replicas would ignore. */
+  /** Not a field of `changeSettings`: stored logs have it as a command of its own. */
   requireSetup: command('requireSetup', {
     since: 19,
     callers: [],

@@ -171,7 +171,7 @@ async function refundTradedSale(
   return succeed(viewOf(refund, sale, unsynced))
 }
 
-/** Undefined: the sale has no order, or the group is not upgraded. */
+/** Undefined: the sale has no order, or the log entry is from before orders decided refunds. */
 async function decidingOrderOf(
   sale: SaleRow,
   tables: TableSession,
@@ -182,8 +182,8 @@ async function decidingOrderOf(
 }
 
 /**
- * A store's order from before version 12 lowers its trade, but not its sales, because an older
- * replica might cancel it, too. This catches up. Returns the sales of the trade.
+ * A store's order from before version 12 lowers its trade, but not its sales, as the rules
+ * of that time did. This catches up. Returns the sales of the trade.
  */
 async function countCancelled(trade: TradeRow, tables: TableSession): Promise<SaleRow[]> {
   const sold = await salesOfPurchase(reservationIdOf(trade.partner, trade.purchase_id), tables)

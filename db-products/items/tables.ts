@@ -35,7 +35,7 @@ export type InListing = {
   readonly options: readonly Option[]
 }
 
-/** What partners that cannot edit their copies are told of an item (older-offer.ts). */
+/** What partners that could not edit their copies were told of an item (older-offer.ts). */
 export type OlderOffer = {
   readonly name: string
   readonly keywords: readonly string[]
@@ -57,7 +57,7 @@ export type InStores = {
   readonly short: number
 }
 
-/** Older replicas do not remember what a count has changed. */
+/** Before this version, an item does not remember what a count has changed. */
 export const countedSinceVersion = 24
 
 /** What the latest count of the warehouse has changed. Negative units were taken away. */

@@ -53,7 +53,7 @@ type Shown = Pick<EntryRow, 'seller_id' | 'reference'> & {
   readonly sign: 1 | -1
 }
 
-/** For money that is outside the balance. It does nothing until the group is upgraded. */
+/** For money that is outside the balance. A log entry from before the ledger shows nothing. */
 export async function showInLedger(
   { lines, sign, ...entry }: Shown,
   tables: TableSession,

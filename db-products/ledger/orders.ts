@@ -53,7 +53,7 @@ export async function openBooks(
   await book({ seller_id, kind: 'sale', order_id, reference, note, change: booked }, tables)
 }
 
-/** No item has a rate before the group is upgraded, so older replicas write the same row. */
+/** No item has a rate in a log from before there were rates, so its entries write the same row. */
 async function taxationOf(
   { lines, postage }: OwnOrder,
   legal: LegalDetails | null,
@@ -68,7 +68,7 @@ async function taxationOf(
   if (new Set(rates).size > 1) {
     return { issuer: legal, tax_rates: rates, taxes_left: taxesAtSale({ lines, rates }, postage) }
   }
-  // Clients and partners of 0.3.0 know only the issuer's rate.
+  // A single rate is stored as the issuer's, as in the rows of 0.3.0.
   const issuer = { ...legal, taxPpm: rates[0] ?? legal.taxPpm }
   return { issuer, tax_rates: null, taxes_left: null }
 }

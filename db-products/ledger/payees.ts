@@ -123,7 +123,7 @@ export const payeeCalls = {
   }),
 }
 
-/** Older replicas pay to a changed account at once. */
+/** Before this version, payouts go to a changed account at once. */
 const waitsSinceVersion = 17
 
 /** Neither a first account waits, nor one that is only entered again. */

@@ -13,7 +13,7 @@ import type { Held } from '../orders/money/rules.ts'
 import type { LineAmount } from '../orders/tables.ts'
 import type { StoredAccount } from '../sellers/tables.ts'
 
-/** Older replicas have none of these tables. */
+/** Log entries from before this version write none of these tables. */
 export const ledgerSinceVersion = 14
 
 /** Never changed, and never deleted. */

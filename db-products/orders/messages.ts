@@ -67,7 +67,7 @@ export type ShownPart = Pick<StoreOrderRow, 'id' | 'state' | 'store_id'> & {
   readonly store_name: string | null
 }
 
-/** Older replicas store results without these. */
+/** The results of old log entries lack these. */
 const laterColumns = ['postage_rate', 'rebates', 'remarks', 'disputes', 'ready_at_ms'] as const
 
 /** The totals of an order's refunds that have failed, and of those that are under way. */
@@ -88,7 +88,7 @@ export async function viewOf(
   tables: TableSession,
 ): Promise<Outcome<OrderView>> {
   const parts: ShownPart[] = []
-  // Older replicas store the names of the lines again with each part.
+  // Before version 15, a result has the names of the lines again with each part.
   const isBrief = await isGroupAt(15, tables)
   for (const { id, state, store_id, lines: named } of (await withParts(order, tables)).parts) {
     const lines = isBrief ? plus(named) : named

@@ -22,10 +22,10 @@ import type { Units } from '../items/tables.ts'
 import type { PickupPlace } from '../sellers/tables.ts'
 import { weights } from '../step.ts'
 
-/** Older replicas neither decide the refunds of sales at their orders, nor hold money for claims. */
+/** Before this version, orders neither decide the refunds of sales, nor hold money for claims. */
 export const decisionsSinceVersion = 16
 
-/** Older replicas grant an amount for a whole order, and let any amount end a claim. */
+/** Before this version, an amount is granted for a whole order, and any amount ends a claim. */
 export const byLineSinceVersion = 22
 
 /** Minor units that belong to the line of this item. */

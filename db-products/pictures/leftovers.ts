@@ -13,7 +13,7 @@ const leftoversSinceVersion = 18
 const PICTURES_IN_STEP = 100
 const counter = 'leftover_pictures'
 
-/** Undefined until the group is upgraded. A command that succeeds must call `endLastUses`. */
+/** Undefined for an old log entry. A command that succeeds must call `endLastUses`. */
 export async function collectLastUses(tables: TableSession): Promise<LastUses | undefined> {
   return (await isGroupAt(leftoversSinceVersion, tables)) ? [] : undefined
 }

@@ -72,7 +72,7 @@ export const returnCalls = {
     reply: orderReply,
   }),
 
-  /** What answerReturn can do before the upgrade. */
+  /** A part of answerReturn. Stored logs have it, and servers of 0.5.0 still send it. */
   decideReturn: command('decideReturn', {
     ...declared,
     since: 12,

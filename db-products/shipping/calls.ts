@@ -92,7 +92,7 @@ const wanted = destination.extend({
   withoutHidden: z.boolean().optional(),
 })
 
-/** Older replicas store results without `localZones`. */
+/** The results of old log entries lack `localZones`. */
 type Terms = {
   readonly zones: readonly Zone[]
   readonly pickup: readonly OfferedPlace[]

@@ -27,7 +27,7 @@ export type Destination = {
   /** Empty without an address. */
   readonly country: string
   readonly pickup: readonly number[]
-  /** Undefined for partners and for servers before 0.5.0. They never compare postcodes. */
+  /** Undefined for partners and in log entries from before 0.5.0. They never compare postcodes. */
   readonly matches?: { readonly sellers: readonly ZoneMatch[] } | undefined
 }
 

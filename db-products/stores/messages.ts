@@ -1,6 +1,6 @@
 /**
  * The rows of stores as sellers see them. The shapes are in common/stores.ts. They travel
- * as JSON in a string, which older servers expect. New calls use typed messages.
+ * as JSON in a string, which servers of 0.5.0 expect. New calls use typed messages.
  */
 import { itemId } from '../../common/ids.ts'
 import type {

@@ -178,7 +178,7 @@ async function takeOnce(report: Report, context: Context): Promise<void> {
   }
   await updateStore(store_id, () => now, tables)
   const at_ms = Math.min(atMs, groupTimeMs + CLOCK_LEAD_MS)
-  // Replicas of version 10 keep no other lines, and a group with one of them was never restored.
+  // Log entries of version 10 keep no other lines, and their group was never restored.
   const kept = named.length > lines.length && (await wasRestored(tables)) ? named : lines
   let sold: Lines = []
   if (kind === 'sale') sold = await sell(kept, context)

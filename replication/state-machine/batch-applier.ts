@@ -62,7 +62,7 @@ const forgetEveryMs = 10_000
 /** At each step of group time. After a long outage, the results of a whole day have expired. */
 const forgottenMax = 20_000
 const expiryRunsMax = 5
-/** Replicas of older versions write no feed, so it begins when the group has left them behind. */
+/** Log entries from before this version write no feed. */
 const feedSinceVersion = 5
 const idempotentSinceVersion = 18
 

@@ -12,7 +12,7 @@ export type News = {
   readonly state: 'open' | 'won' | 'lost'
   /** This order's share of it. */
   readonly amount: number
-  /** When the provider said so. Servers before 0.5.0 do not tell. */
+  /** When the provider said so. Log entries from before 0.5.0 do not tell. */
   readonly seenAtUnixMs?: number | undefined
   /** What a release before 0.5.0 has charged to the seller for it. */
   readonly charged?: number | undefined

@@ -44,7 +44,7 @@ export type Repaid = {
   readonly lines: readonly Units[]
   /** The senders whose postage it includes. */
   readonly postageOf: readonly string[]
-  /** These two matter if a restore has lost the decision. Servers of 0.3.0 send only the first. */
+  /** These two matter if a restore has lost the decision. A log of 0.3.0 has only the first. */
   readonly isReturn?: boolean | undefined
   readonly decision?: RefundDecision | undefined
 }

@@ -1,6 +1,6 @@
 /**
- * Picks the rules by which a group decides. Until its upgrade, it must write exactly the rows and
- * results of the release that its other replicas may still run. older/ has what differs there.
+ * Picks the rules by which a group decides. A log entry from before an upgrade must write exactly
+ * the rows and results that it did in its own release. older/ has what differs there.
  */
 import type { TableSession } from '../../../platform/postgres/tables/tables.ts'
 import { isGroupAt } from '../../../replication/state-machine/state-tables.ts'

@@ -144,7 +144,7 @@ async function countInOrders(repaid: Repaid, tables: TableSession): Promise<Coun
   return counted
 }
 
-/** Older servers do not name the postage of a refund. Owed postage is in the order's last one. */
+/** Old log entries do not name the postage of a refund. Owed postage is in the order's last one. */
 function owesPostageIn(order: SellerOrderRow, refundId: string): boolean {
   return order.postage_state === 'owed' && refundId === orderRefundId(order.id, order.refund_count)
 }
