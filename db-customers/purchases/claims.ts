@@ -14,13 +14,7 @@ import type { Unattended__Output, UnpaidPurchase__Output } from '../gen/index.ts
 import { findQueue } from '../queue/rows.ts'
 import { refundMessage } from '../refunds/messages.ts'
 import type { RefundRow } from '../refunds/tables.ts'
-import {
-  countFitting,
-  MESSAGE_LINES_MAX,
-  purchaseList,
-  purchaseMessage,
-  purchaseReply,
-} from './messages.ts'
+import { countFitting, MESSAGE_LINES_MAX, purchaseMessage, purchaseReply } from './messages.ts'
 import { type PurchaseView, purchaseView } from './outcomes.ts'
 import { prefetchPurchase, staleClaim, withNextClaim } from './rows.ts'
 import { type PurchaseRow, purchases } from './tables.ts'
@@ -63,16 +57,6 @@ export const claimCalls = {
         queued: lengthsOf(await findQueue(source)),
         unpaid: request.withUnpaid ? await findUnpaid(source.pool, groupTimeMs()) : [],
       }
-    },
-  }),
-
-  listStandingPurchases: query({
-    callers: ['sellers', 'buyers'],
-    shape: idleFor,
-    async answer(request, { pool }, { groupTimeMs }) {
-      const nowMs = groupTimeMs()
-      const stalled = await findStalled(pool, request, nowMs)
-      return purchaseList(stalled.filter((one) => one.stepped_at_ms < nowMs - request.idleMs))
     },
   }),
 }

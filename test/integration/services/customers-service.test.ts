@@ -404,11 +404,6 @@ describe('purchases', () => {
     expect(await client.listOpenedPurchases(request, withDeadline())).toMatchObject({ ids: [id] })
     expect(await codeOf(claim(1))).toBe('STALE_CLAIM')
     await until(async () => (await stalled()).includes(id))
-    const standing = (idleMs: number) =>
-      client.listStandingPurchases({ ...read, idleMs, limit: 10 }, withDeadline())
-    const purchases = expect.arrayContaining([expect.objectContaining({ id, state: 'PENDING' })])
-    expect(await standing(500)).toEqual({ purchases, nextCursor: '' })
-    expect(await standing(3_600_000)).toEqual({ purchases: [], nextCursor: '' })
     expect((await claim(1)).purchase).toMatchObject({ claim: 2, claimedBy: 'buyer-2' })
     expect(await stalled()).not.toContain(id)
     const failure = { failureCode: 'PURCHASE_ABANDONED', failureMessage: 'Nobody drove it' }
