@@ -17,9 +17,6 @@ CREATE TABLE state.accounts (
   CONSTRAINT accounts_pkey PRIMARY KEY (role, id),
   CONSTRAINT accounts_role_check CHECK ((role = ANY (ARRAY['seller'::text, 'buyer'::text])))
 );
-CREATE INDEX accounts_by_standing ON state.accounts USING btree (role, ((standing ->> 'state'::text)), id) WHERE (standing IS NOT NULL);
-CREATE INDEX accounts_to_delete ON state.accounts USING btree (role, id) WHERE (deletion = ANY (ARRAY['waiting'::text, 'erasing'::text]));
-CREATE INDEX accounts_untold ON state.accounts USING btree (role, id) WHERE ((standing ->> 'isUntold'::text) = 'true'::text);
 CREATE TABLE state.actions (
   serial bigint NOT NULL,
   at_ms bigint NOT NULL,
@@ -32,15 +29,12 @@ CREATE TABLE state.actions (
   is_done boolean NOT NULL,
   CONSTRAINT actions_pkey PRIMARY KEY (serial)
 );
-CREATE INDEX actions_by_account ON state.actions USING btree (role, account_id, serial);
-CREATE INDEX actions_by_subject ON state.actions USING btree (action, subject);
 CREATE TABLE state.activity (
   subject text COLLATE "C" NOT NULL,
   recent text COLLATE "C" NOT NULL,
   expires_at_ms bigint NOT NULL,
   CONSTRAINT activity_pkey PRIMARY KEY (subject)
 );
-CREATE INDEX activity_by_expiry ON state.activity USING btree (expires_at_ms, subject);
 CREATE TABLE state.addresses (
   id text COLLATE "C" NOT NULL,
   buyer_id bigint,
@@ -49,7 +43,6 @@ CREATE TABLE state.addresses (
   purchases bigint NOT NULL,
   CONSTRAINT addresses_pkey PRIMARY KEY (id)
 );
-CREATE INDEX addresses_by_buyer ON state.addresses USING btree (buyer_id, place);
 CREATE TABLE state.attempts (
   kind text COLLATE "C" NOT NULL,
   address text COLLATE "C" NOT NULL,
@@ -60,7 +53,6 @@ CREATE TABLE state.attempts (
   CONSTRAINT attempts_count_check CHECK ((count > 0)),
   CONSTRAINT attempts_pkey PRIMARY KEY (kind, address, role, username_key)
 );
-CREATE INDEX attempts_by_end ON state.attempts USING btree (window_ends_at_ms, kind, address, role, username_key);
 CREATE TABLE state.carts (
   token_hash text COLLATE "C" NOT NULL,
   lines jsonb NOT NULL,
@@ -69,28 +61,11 @@ CREATE TABLE state.carts (
   delivery jsonb,
   CONSTRAINT carts_pkey PRIMARY KEY (token_hash)
 );
-CREATE TABLE state.changes (
-  number bigint NOT NULL,
-  kind text COLLATE "C" NOT NULL,
-  op text COLLATE "C" NOT NULL,
-  key text COLLATE "C" NOT NULL,
-  data text COLLATE "C" NOT NULL,
-  owner bigint,
-  at_ms bigint NOT NULL,
-  characters bigint NOT NULL,
-  CONSTRAINT changes_pkey PRIMARY KEY (number)
-);
 CREATE TABLE state.claims (
   work text COLLATE "C" NOT NULL,
   holder text COLLATE "C" NOT NULL,
   claimed_until_ms bigint NOT NULL,
   CONSTRAINT claims_pkey PRIMARY KEY (work)
-);
-CREATE TABLE state.clock (
-  member integer NOT NULL,
-  stamp_ms bigint NOT NULL,
-  ahead_ms bigint NOT NULL,
-  CONSTRAINT clock_pkey PRIMARY KEY (member)
 );
 CREATE TABLE state.counters (
   name text COLLATE "C" NOT NULL,
@@ -109,16 +84,6 @@ CREATE TABLE state.emails (
   revision bigint NOT NULL,
   CONSTRAINT emails_pkey PRIMARY KEY (role, account_id)
 );
-CREATE INDEX emails_by_address ON state.emails USING btree (role, lower(address), account_id);
-CREATE TABLE state.feed (
-  one boolean NOT NULL,
-  epoch bigint NOT NULL,
-  first bigint NOT NULL,
-  last bigint NOT NULL,
-  characters bigint NOT NULL,
-  CONSTRAINT feed_one_check CHECK (one),
-  CONSTRAINT feed_pkey PRIMARY KEY (one)
-);
 CREATE TABLE state.former_emails (
   role text COLLATE "C" NOT NULL,
   account_id bigint NOT NULL,
@@ -126,23 +91,6 @@ CREATE TABLE state.former_emails (
   address text COLLATE "C" NOT NULL,
   expires_at_ms bigint NOT NULL,
   CONSTRAINT former_emails_pkey PRIMARY KEY (role, account_id, number)
-);
-CREATE INDEX former_emails_by_expiry ON state.former_emails USING btree (expires_at_ms);
-CREATE TABLE state.group_time (
-  one boolean NOT NULL,
-  unix_ms bigint NOT NULL,
-  gap_from_ms bigint NOT NULL,
-  gap_to_ms bigint NOT NULL,
-  forgotten_ms bigint NOT NULL,
-  corrected_ms bigint NOT NULL,
-  CONSTRAINT group_time_one_check CHECK (one),
-  CONSTRAINT group_time_pkey PRIMARY KEY (one)
-);
-CREATE TABLE state.group_version (
-  one boolean NOT NULL,
-  version integer NOT NULL,
-  CONSTRAINT group_version_one_check CHECK (one),
-  CONSTRAINT group_version_pkey PRIMARY KEY (one)
 );
 CREATE TABLE state.item_reports (
   item_id text COLLATE "C" NOT NULL,
@@ -152,8 +100,6 @@ CREATE TABLE state.item_reports (
   reported_at_ms bigint NOT NULL,
   CONSTRAINT item_reports_pkey PRIMARY KEY (item_id, buyer_id)
 );
-CREATE INDEX item_reports_by_age ON state.item_reports USING btree (serial);
-CREATE INDEX item_reports_by_buyer ON state.item_reports USING btree (buyer_id);
 CREATE TABLE state.legal_pages (
   slug text COLLATE "C" NOT NULL,
   title text COLLATE "C" NOT NULL,
@@ -181,7 +127,6 @@ CREATE TABLE state.mails (
   problem text COLLATE "C" NOT NULL,
   CONSTRAINT mails_pkey PRIMARY KEY (id)
 );
-CREATE INDEX mails_due ON state.mails USING btree (due_at_ms, id);
 CREATE TABLE state.notes (
   kept_with text COLLATE "C" NOT NULL,
   place integer NOT NULL,
@@ -190,8 +135,6 @@ CREATE TABLE state.notes (
   text text COLLATE "C" NOT NULL,
   CONSTRAINT notes_pkey PRIMARY KEY (kept_with, place)
 );
-CREATE INDEX notes_by_buyer ON state.notes USING btree (buyer_id);
-CREATE INDEX notes_by_purchase ON state.notes USING btree (purchase_id);
 CREATE TABLE state.operator_sessions (
   token_hash text COLLATE "C" NOT NULL,
   username_key text COLLATE "C" NOT NULL,
@@ -249,12 +192,6 @@ CREATE TABLE state.purchases (
   checkout jsonb,
   CONSTRAINT purchases_pkey PRIMARY KEY (id)
 );
-CREATE INDEX purchases_by_buyer ON state.purchases USING btree (buyer_id, serial);
-CREATE INDEX purchases_ended ON state.purchases USING btree (serial) WHERE (state = ANY (ARRAY['completed'::text, 'failed'::text]));
-CREATE INDEX purchases_hosted ON state.purchases USING btree (serial) WHERE ((checkout IS NOT NULL) AND (state <> ALL (ARRAY['completed'::text, 'failed'::text])));
-CREATE INDEX purchases_screened ON state.purchases USING btree (serial) WHERE (screening IS NOT NULL);
-CREATE INDEX purchases_standing ON state.purchases USING btree (stepped_at_ms, serial) WHERE (state <> ALL (ARRAY['completed'::text, 'failed'::text]));
-CREATE INDEX purchases_under_review ON state.purchases USING btree (serial) WHERE (state = 'review'::text);
 CREATE TABLE state.queues (
   name text COLLATE "C" NOT NULL,
   lanes jsonb NOT NULL,
@@ -277,8 +214,6 @@ CREATE TABLE state.refunds (
   decision jsonb,
   CONSTRAINT refunds_pkey PRIMARY KEY (id)
 );
-CREATE INDEX refunds_by_purchase ON state.refunds USING btree (purchase_id, serial);
-CREATE INDEX refunds_open ON state.refunds USING btree (serial) WHERE (state = ANY (ARRAY['pending'::text, 'repaid'::text]));
 CREATE TABLE state.results (
   request_id text COLLATE "C" NOT NULL,
   fingerprint text COLLATE "C" NOT NULL,
@@ -287,7 +222,6 @@ CREATE TABLE state.results (
   kept_until_ms bigint NOT NULL,
   CONSTRAINT results_pkey PRIMARY KEY (request_id)
 );
-CREATE INDEX results_by_end ON state.results USING btree (kept_until_ms);
 CREATE TABLE state.sales_by_hour (
   start_ms bigint NOT NULL,
   purchases bigint NOT NULL,
@@ -313,8 +247,6 @@ CREATE TABLE state.sessions (
   id text COLLATE "C" NOT NULL GENERATED ALWAYS AS ("left"(encode(sha256(decode(token_hash, 'hex'::text)), 'hex'::text), 16)) STORED,
   CONSTRAINT sessions_pkey PRIMARY KEY (token_hash)
 );
-CREATE INDEX sessions_by_account ON state.sessions USING btree (role, account_id, started_at_ms, id);
-CREATE INDEX sessions_by_expiry ON state.sessions USING btree (expires_at_ms, token_hash);
 CREATE TABLE state.settings (
   one boolean NOT NULL,
   name text COLLATE "C" NOT NULL,
@@ -335,7 +267,6 @@ CREATE TABLE state.shop_logos (
   bytes bytea NOT NULL,
   CONSTRAINT shop_logos_pkey PRIMARY KEY (seller_id)
 );
-CREATE INDEX shop_logos_by_hash ON state.shop_logos USING btree (hash);
 CREATE TABLE state.shops (
   seller_id bigint NOT NULL,
   page jsonb NOT NULL,
@@ -343,7 +274,6 @@ CREATE TABLE state.shops (
   revision bigint NOT NULL,
   CONSTRAINT shops_pkey PRIMARY KEY (seller_id)
 );
-CREATE INDEX shops_by_revision ON state.shops USING btree (revision);
 CREATE TABLE state.tickets (
   tier text COLLATE "C" NOT NULL,
   number bigint NOT NULL,

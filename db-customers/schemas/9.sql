@@ -21,7 +21,6 @@ CREATE TABLE state.activity (
   expires_at_ms bigint NOT NULL,
   CONSTRAINT activity_pkey PRIMARY KEY (subject)
 );
-CREATE INDEX activity_by_expiry ON state.activity USING btree (expires_at_ms, subject);
 CREATE TABLE state.attempts (
   kind text COLLATE "C" NOT NULL,
   address text COLLATE "C" NOT NULL,
@@ -32,59 +31,16 @@ CREATE TABLE state.attempts (
   CONSTRAINT attempts_count_check CHECK ((count > 0)),
   CONSTRAINT attempts_pkey PRIMARY KEY (kind, address, role, username_key)
 );
-CREATE INDEX attempts_by_end ON state.attempts USING btree (window_ends_at_ms, kind, address, role, username_key);
 CREATE TABLE state.carts (
   token_hash text COLLATE "C" NOT NULL,
   lines jsonb NOT NULL,
   locked_by text COLLATE "C",
   CONSTRAINT carts_pkey PRIMARY KEY (token_hash)
 );
-CREATE TABLE state.changes (
-  number bigint NOT NULL,
-  kind text COLLATE "C" NOT NULL,
-  op text COLLATE "C" NOT NULL,
-  key text COLLATE "C" NOT NULL,
-  data text COLLATE "C" NOT NULL,
-  owner bigint,
-  at_ms bigint NOT NULL,
-  characters bigint NOT NULL,
-  CONSTRAINT changes_pkey PRIMARY KEY (number)
-);
-CREATE TABLE state.clock (
-  member integer NOT NULL,
-  stamp_ms bigint NOT NULL,
-  ahead_ms bigint NOT NULL,
-  CONSTRAINT clock_pkey PRIMARY KEY (member)
-);
 CREATE TABLE state.counters (
   name text COLLATE "C" NOT NULL,
   value bigint NOT NULL,
   CONSTRAINT counters_pkey PRIMARY KEY (name)
-);
-CREATE TABLE state.feed (
-  one boolean NOT NULL,
-  epoch bigint NOT NULL,
-  first bigint NOT NULL,
-  last bigint NOT NULL,
-  characters bigint NOT NULL,
-  CONSTRAINT feed_one_check CHECK (one),
-  CONSTRAINT feed_pkey PRIMARY KEY (one)
-);
-CREATE TABLE state.group_time (
-  one boolean NOT NULL,
-  unix_ms bigint NOT NULL,
-  gap_from_ms bigint NOT NULL,
-  gap_to_ms bigint NOT NULL,
-  forgotten_ms bigint NOT NULL,
-  corrected_ms bigint NOT NULL,
-  CONSTRAINT group_time_one_check CHECK (one),
-  CONSTRAINT group_time_pkey PRIMARY KEY (one)
-);
-CREATE TABLE state.group_version (
-  one boolean NOT NULL,
-  version integer NOT NULL,
-  CONSTRAINT group_version_one_check CHECK (one),
-  CONSTRAINT group_version_pkey PRIMARY KEY (one)
 );
 CREATE TABLE state.purchases (
   id text COLLATE "C" NOT NULL,
@@ -109,9 +65,6 @@ CREATE TABLE state.purchases (
   bought_together jsonb,
   CONSTRAINT purchases_pkey PRIMARY KEY (id)
 );
-CREATE INDEX purchases_by_buyer ON state.purchases USING btree (buyer_id, serial);
-CREATE INDEX purchases_screened ON state.purchases USING btree (serial) WHERE (screening IS NOT NULL);
-CREATE INDEX purchases_standing ON state.purchases USING btree (stepped_at_ms, serial) WHERE (state <> ALL (ARRAY['completed'::text, 'failed'::text]));
 CREATE TABLE state.queues (
   name text COLLATE "C" NOT NULL,
   lanes jsonb NOT NULL,
@@ -130,8 +83,6 @@ CREATE TABLE state.refunds (
   reason text COLLATE "C",
   CONSTRAINT refunds_pkey PRIMARY KEY (id)
 );
-CREATE INDEX refunds_by_purchase ON state.refunds USING btree (purchase_id, serial);
-CREATE INDEX refunds_open ON state.refunds USING btree (serial) WHERE (state = ANY (ARRAY['pending'::text, 'repaid'::text]));
 CREATE TABLE state.results (
   request_id text COLLATE "C" NOT NULL,
   fingerprint text COLLATE "C" NOT NULL,
@@ -140,7 +91,6 @@ CREATE TABLE state.results (
   kept_until_ms bigint NOT NULL,
   CONSTRAINT results_pkey PRIMARY KEY (request_id)
 );
-CREATE INDEX results_by_end ON state.results USING btree (kept_until_ms);
 CREATE TABLE state.saved_carts (
   buyer_id bigint NOT NULL,
   lines jsonb NOT NULL,
@@ -159,8 +109,6 @@ CREATE TABLE state.sessions (
   id text COLLATE "C" NOT NULL GENERATED ALWAYS AS ("left"(encode(sha256(decode(token_hash, 'hex'::text)), 'hex'::text), 16)) STORED,
   CONSTRAINT sessions_pkey PRIMARY KEY (token_hash)
 );
-CREATE INDEX sessions_by_account ON state.sessions USING btree (role, account_id, started_at_ms, id);
-CREATE INDEX sessions_by_expiry ON state.sessions USING btree (expires_at_ms, token_hash);
 CREATE TABLE state.tickets (
   tier text COLLATE "C" NOT NULL,
   number bigint NOT NULL,

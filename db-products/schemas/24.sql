@@ -35,27 +35,10 @@ CREATE TABLE state.catalogues (
   details text COLLATE "C",
   CONSTRAINT catalogues_pkey PRIMARY KEY (partner)
 );
-CREATE TABLE state.changes (
-  number bigint NOT NULL,
-  kind text COLLATE "C" NOT NULL,
-  op text COLLATE "C" NOT NULL,
-  key text COLLATE "C" NOT NULL,
-  data text COLLATE "C" NOT NULL,
-  owner bigint,
-  at_ms bigint NOT NULL,
-  characters bigint NOT NULL,
-  CONSTRAINT changes_pkey PRIMARY KEY (number)
-);
 CREATE TABLE state.clients (
   id text COLLATE "C" NOT NULL,
   fields text COLLATE "C" NOT NULL,
   CONSTRAINT clients_pkey PRIMARY KEY (id)
-);
-CREATE TABLE state.clock (
-  member integer NOT NULL,
-  stamp_ms bigint NOT NULL,
-  ahead_ms bigint NOT NULL,
-  CONSTRAINT clock_pkey PRIMARY KEY (member)
 );
 CREATE TABLE state.counters (
   name text COLLATE "C" NOT NULL,
@@ -75,31 +58,6 @@ CREATE TABLE state.credit_notes (
   amounts jsonb,
   is_reversal boolean,
   CONSTRAINT credit_notes_pkey PRIMARY KEY (order_id, entry_id)
-);
-CREATE TABLE state.feed (
-  one boolean NOT NULL,
-  epoch bigint NOT NULL,
-  first bigint NOT NULL,
-  last bigint NOT NULL,
-  characters bigint NOT NULL,
-  CONSTRAINT feed_one_check CHECK (one),
-  CONSTRAINT feed_pkey PRIMARY KEY (one)
-);
-CREATE TABLE state.group_time (
-  one boolean NOT NULL,
-  unix_ms bigint NOT NULL,
-  gap_from_ms bigint NOT NULL,
-  gap_to_ms bigint NOT NULL,
-  forgotten_ms bigint NOT NULL,
-  corrected_ms bigint NOT NULL,
-  CONSTRAINT group_time_one_check CHECK (one),
-  CONSTRAINT group_time_pkey PRIMARY KEY (one)
-);
-CREATE TABLE state.group_version (
-  one boolean NOT NULL,
-  version integer NOT NULL,
-  CONSTRAINT group_version_one_check CHECK (one),
-  CONSTRAINT group_version_pkey PRIMARY KEY (one)
 );
 CREATE TABLE state.items (
   serial bigint NOT NULL,
@@ -134,9 +92,6 @@ CREATE TABLE state.items (
   CONSTRAINT items_pkey PRIMARY KEY (serial),
   CONSTRAINT items_quantity_check CHECK ((quantity >= 0))
 );
-CREATE INDEX items_by_seller ON state.items USING btree (seller_id, serial);
-CREATE INDEX items_hidden ON state.items USING btree (serial) WHERE (((hidden ->> 'by'::text) = 'item'::text) AND (NOT is_removed));
-CREATE INDEX items_hidden_by_seller ON state.items USING btree (seller_id, serial) WHERE (((hidden ->> 'by'::text) = 'item'::text) AND (NOT is_removed));
 CREATE TABLE state.ledger (
   id bigint NOT NULL,
   seller_id bigint NOT NULL,
@@ -149,7 +104,6 @@ CREATE TABLE state.ledger (
   totals jsonb NOT NULL,
   CONSTRAINT ledger_pkey PRIMARY KEY (id)
 );
-CREATE INDEX ledger_by_seller ON state.ledger USING btree (seller_id, at_ms, id);
 CREATE TABLE state.leftover_pictures (
   place bigint NOT NULL,
   hashes jsonb NOT NULL,
@@ -173,7 +127,6 @@ CREATE TABLE state.mails (
   problem text COLLATE "C" NOT NULL,
   CONSTRAINT mails_pkey PRIMARY KEY (id)
 );
-CREATE INDEX mails_due ON state.mails USING btree (due_at_ms, id);
 CREATE TABLE state.markings (
   one boolean NOT NULL,
   sellers jsonb NOT NULL,
@@ -189,7 +142,6 @@ CREATE TABLE state.offers (
   revision bigint NOT NULL,
   CONSTRAINT offers_pkey PRIMARY KEY (partner, item_id)
 );
-CREATE INDEX offers_by_load ON state.offers USING btree (partner, load, item_id);
 CREATE TABLE state.order_books (
   order_id bigint NOT NULL,
   commissions jsonb NOT NULL,
@@ -229,8 +181,6 @@ CREATE TABLE state.orders (
   fields text COLLATE "C" NOT NULL,
   CONSTRAINT orders_pkey PRIMARY KEY (id)
 );
-CREATE INDEX orders_by_client ON state.orders USING btree (client_id, id);
-CREATE INDEX orders_by_purchase ON state.orders USING btree (purchase_id);
 CREATE TABLE state.partner_payments (
   id text COLLATE "C" NOT NULL,
   partner text COLLATE "C" NOT NULL,
@@ -260,7 +210,6 @@ CREATE TABLE state.payout_runs (
   fetches jsonb,
   CONSTRAINT payout_runs_pkey PRIMARY KEY (id)
 );
-CREATE INDEX payout_runs_by_time ON state.payout_runs USING btree (made_at_ms, id);
 CREATE TABLE state.payouts (
   run_id text COLLATE "C" NOT NULL,
   seller_id bigint NOT NULL,
@@ -274,10 +223,6 @@ CREATE TABLE state.payouts (
   CONSTRAINT payouts_amount_check CHECK ((amount > 0)),
   CONSTRAINT payouts_pkey PRIMARY KEY (run_id, seller_id)
 );
-CREATE INDEX payouts_by_run ON state.payouts USING btree (run_id, made_at_ms, seller_id);
-CREATE INDEX payouts_by_seller ON state.payouts USING btree (seller_id, made_at_ms, run_id);
-CREATE INDEX payouts_by_time ON state.payouts USING btree (made_at_ms, run_id, seller_id);
-CREATE INDEX payouts_open ON state.payouts USING btree (made_at_ms, run_id, seller_id) WHERE (state = 'open'::text);
 CREATE TABLE state.picture_generation (
   one boolean NOT NULL,
   owner text COLLATE "C",
@@ -315,14 +260,12 @@ CREATE TABLE state.released_objects (
   released_at_ms bigint NOT NULL,
   CONSTRAINT released_objects_pkey PRIMARY KEY (hash, generation)
 );
-CREATE INDEX released_objects_by_time ON state.released_objects USING btree (released_at_ms);
 CREATE TABLE state.releases (
   order_id bigint NOT NULL,
   shipment integer NOT NULL,
   due_at_ms bigint NOT NULL,
   CONSTRAINT releases_pkey PRIMARY KEY (order_id, shipment)
 );
-CREATE INDEX releases_due ON state.releases USING btree (due_at_ms, order_id, shipment);
 CREATE TABLE state.reports (
   store_id bigint NOT NULL,
   number bigint NOT NULL,
@@ -349,7 +292,6 @@ CREATE TABLE state.results (
   kept_until_ms bigint NOT NULL,
   CONSTRAINT results_pkey PRIMARY KEY (request_id)
 );
-CREATE INDEX results_by_end ON state.results USING btree (kept_until_ms);
 CREATE TABLE state.roster (
   id bigint NOT NULL,
   roster jsonb NOT NULL,
@@ -370,9 +312,6 @@ CREATE TABLE state.sales (
   returned bigint NOT NULL,
   CONSTRAINT sales_pkey PRIMARY KEY (sale_serial)
 );
-CREATE INDEX sales_by_item ON state.sales USING btree (serial, sale_serial);
-CREATE INDEX sales_by_purchase ON state.sales USING btree (purchase_id);
-CREATE INDEX sales_by_seller ON state.sales USING btree (seller_id, sale_serial);
 CREATE TABLE state.seller_orders (
   id bigint NOT NULL,
   seller_id bigint,
@@ -406,19 +345,6 @@ CREATE TABLE state.seller_orders (
   repayments jsonb,
   CONSTRAINT seller_orders_pkey PRIMARY KEY (id)
 );
-CREATE INDEX seller_orders_by_buyer ON state.seller_orders USING btree (buyer_id, placed_at_ms, id);
-CREATE INDEX seller_orders_by_purchase ON state.seller_orders USING btree (purchase_id);
-CREATE INDEX seller_orders_by_seller ON state.seller_orders USING btree (seller_id, placed_at_ms, id);
-CREATE INDEX seller_orders_by_time ON state.seller_orders USING btree (placed_at_ms, id);
-CREATE INDEX seller_orders_disputed ON state.seller_orders USING btree (placed_at_ms, id) WHERE ((disputes @> '[{"state": "open"}]'::jsonb) OR (disputes @> '[{"state": "lost"}]'::jsonb));
-CREATE INDEX seller_orders_due ON state.seller_orders USING btree (id) WHERE is_due;
-CREATE INDEX seller_orders_ended ON state.seller_orders USING btree (seller_id, state, placed_at_ms, id) WHERE (state <> 'open'::text);
-CREATE INDEX seller_orders_erasable ON state.seller_orders USING btree (id) WHERE ((state <> 'open'::text) AND ((sharing ->> 'keepsAddress'::text) = 'true'::text));
-CREATE INDEX seller_orders_open ON state.seller_orders USING btree (seller_id, placed_at_ms, id) WHERE (state = 'open'::text);
-CREATE INDEX seller_orders_owing ON state.seller_orders USING btree (placed_at_ms, id) WHERE ((NOT is_due) AND ((postage_state = 'owed'::text) OR (((rebates -> 'granted'::text) -> 'adjustment'::text) <> ((rebates -> 'refunded'::text) -> 'adjustment'::text)) OR ((postage_state = 'paid'::text) AND (((rebates -> 'granted'::text) -> 'postage'::text) <> ((rebates -> 'refunded'::text) -> 'postage'::text))) OR (lines @? '$[*]?(@."cancelled" + @."returned" > @."refunded")'::jsonpath)));
-CREATE INDEX seller_orders_returning ON state.seller_orders USING btree (seller_id, placed_at_ms, id) WHERE has_open_return;
-CREATE INDEX seller_orders_untold ON state.seller_orders USING btree (untold_to, id) WHERE (untold_to IS NOT NULL);
-CREATE INDEX seller_orders_waiting ON state.seller_orders USING btree (placed_at_ms, id) WHERE ((state = 'open'::text) OR has_open_return);
 CREATE TABLE state.sellers (
   seller_id bigint NOT NULL,
   up bigint NOT NULL,
@@ -452,7 +378,6 @@ CREATE TABLE state.shelves (
   stocked_position bigint NOT NULL,
   CONSTRAINT shelves_pkey PRIMARY KEY (store_id, serial)
 );
-CREATE INDEX shelves_by_seller ON state.shelves USING btree (seller_id, serial);
 CREATE TABLE state.shipping (
   seller_id bigint NOT NULL,
   zones jsonb NOT NULL,
@@ -487,12 +412,6 @@ CREATE TABLE state.store_orders (
   order_id bigint,
   CONSTRAINT store_orders_pkey PRIMARY KEY (id)
 );
-CREATE INDEX store_orders_by_purchase ON state.store_orders USING btree (purchase_id);
-CREATE INDEX store_orders_by_seller ON state.store_orders USING btree (seller_id, id);
-CREATE INDEX store_orders_due ON state.store_orders USING btree (due_at_ms, id) WHERE (due_at_ms IS NOT NULL);
-CREATE INDEX store_orders_open ON state.store_orders USING btree (seller_id, id) WHERE (state = ANY (ARRAY['waiting'::text, 'offered'::text, 'accepted'::text, 'warehouse'::text]));
-CREATE INDEX store_orders_open_by_purchase ON state.store_orders USING btree (purchase_id) WHERE (state = ANY (ARRAY['waiting'::text, 'offered'::text, 'accepted'::text, 'warehouse'::text]));
-CREATE INDEX store_orders_refunding ON state.store_orders USING btree (id) WHERE (state = 'refunding'::text);
 CREATE TABLE state.stores (
   id bigint NOT NULL,
   seller_id bigint NOT NULL,
@@ -510,7 +429,6 @@ CREATE TABLE state.stores (
   orders jsonb NOT NULL,
   CONSTRAINT stores_pkey PRIMARY KEY (id)
 );
-CREATE INDEX stores_by_seller ON state.stores USING btree (seller_id, id);
 CREATE TABLE state.traded_refunds (
   id text COLLATE "C" NOT NULL,
   sale_serial bigint NOT NULL,
@@ -536,6 +454,3 @@ CREATE TABLE state.trades (
   parcels jsonb,
   CONSTRAINT trades_pkey PRIMARY KEY (partner, side, purchase_id)
 );
-CREATE INDEX trades_by_month ON state.trades USING btree (partner, month, side, purchase_id) INCLUDE (amount) WHERE (state = ANY (ARRAY['held'::text, 'sold'::text]));
-CREATE INDEX trades_by_purchase ON state.trades USING btree (purchase_id);
-CREATE INDEX trades_due ON state.trades USING btree (partner, side, purchase_id) WHERE is_due;

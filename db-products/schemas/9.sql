@@ -28,57 +28,15 @@ CREATE TABLE state.catalogues (
   current_at_ms bigint NOT NULL,
   CONSTRAINT catalogues_pkey PRIMARY KEY (partner)
 );
-CREATE TABLE state.changes (
-  number bigint NOT NULL,
-  kind text COLLATE "C" NOT NULL,
-  op text COLLATE "C" NOT NULL,
-  key text COLLATE "C" NOT NULL,
-  data text COLLATE "C" NOT NULL,
-  owner bigint,
-  at_ms bigint NOT NULL,
-  characters bigint NOT NULL,
-  CONSTRAINT changes_pkey PRIMARY KEY (number)
-);
 CREATE TABLE state.clients (
   id text COLLATE "C" NOT NULL,
   fields text COLLATE "C" NOT NULL,
   CONSTRAINT clients_pkey PRIMARY KEY (id)
 );
-CREATE TABLE state.clock (
-  member integer NOT NULL,
-  stamp_ms bigint NOT NULL,
-  ahead_ms bigint NOT NULL,
-  CONSTRAINT clock_pkey PRIMARY KEY (member)
-);
 CREATE TABLE state.counters (
   name text COLLATE "C" NOT NULL,
   value bigint NOT NULL,
   CONSTRAINT counters_pkey PRIMARY KEY (name)
-);
-CREATE TABLE state.feed (
-  one boolean NOT NULL,
-  epoch bigint NOT NULL,
-  first bigint NOT NULL,
-  last bigint NOT NULL,
-  characters bigint NOT NULL,
-  CONSTRAINT feed_one_check CHECK (one),
-  CONSTRAINT feed_pkey PRIMARY KEY (one)
-);
-CREATE TABLE state.group_time (
-  one boolean NOT NULL,
-  unix_ms bigint NOT NULL,
-  gap_from_ms bigint NOT NULL,
-  gap_to_ms bigint NOT NULL,
-  forgotten_ms bigint NOT NULL,
-  corrected_ms bigint NOT NULL,
-  CONSTRAINT group_time_one_check CHECK (one),
-  CONSTRAINT group_time_pkey PRIMARY KEY (one)
-);
-CREATE TABLE state.group_version (
-  one boolean NOT NULL,
-  version integer NOT NULL,
-  CONSTRAINT group_version_one_check CHECK (one),
-  CONSTRAINT group_version_pkey PRIMARY KEY (one)
 );
 CREATE TABLE state.items (
   serial bigint NOT NULL,
@@ -103,7 +61,6 @@ CREATE TABLE state.items (
   CONSTRAINT items_pkey PRIMARY KEY (serial),
   CONSTRAINT items_quantity_check CHECK ((quantity >= 0))
 );
-CREATE INDEX items_by_seller ON state.items USING btree (seller_id, serial);
 CREATE TABLE state.offers (
   partner text COLLATE "C" NOT NULL,
   item_id text COLLATE "C" NOT NULL,
@@ -113,7 +70,6 @@ CREATE TABLE state.offers (
   revision bigint NOT NULL,
   CONSTRAINT offers_pkey PRIMARY KEY (partner, item_id)
 );
-CREATE INDEX offers_by_load ON state.offers USING btree (partner, load, item_id);
 CREATE TABLE state.orders (
   id text COLLATE "C" NOT NULL,
   client_id text COLLATE "C" NOT NULL,
@@ -123,7 +79,6 @@ CREATE TABLE state.orders (
   fields text COLLATE "C" NOT NULL,
   CONSTRAINT orders_pkey PRIMARY KEY (id)
 );
-CREATE INDEX orders_by_client ON state.orders USING btree (client_id, id);
 CREATE TABLE state.picture_uses (
   hash text COLLATE "C" NOT NULL,
   size_bytes integer NOT NULL,
@@ -165,7 +120,6 @@ CREATE TABLE state.results (
   kept_until_ms bigint NOT NULL,
   CONSTRAINT results_pkey PRIMARY KEY (request_id)
 );
-CREATE INDEX results_by_end ON state.results USING btree (kept_until_ms);
 CREATE TABLE state.sales (
   sale_serial bigint NOT NULL,
   purchase_id text COLLATE "C" NOT NULL,
@@ -181,9 +135,6 @@ CREATE TABLE state.sales (
   returned bigint NOT NULL,
   CONSTRAINT sales_pkey PRIMARY KEY (sale_serial)
 );
-CREATE INDEX sales_by_item ON state.sales USING btree (serial, sale_serial);
-CREATE INDEX sales_by_purchase ON state.sales USING btree (purchase_id);
-CREATE INDEX sales_by_seller ON state.sales USING btree (seller_id, sale_serial);
 CREATE TABLE state.sellers (
   seller_id bigint NOT NULL,
   up bigint NOT NULL,
@@ -209,7 +160,6 @@ CREATE TABLE state.shelves (
   stocked_position bigint NOT NULL,
   CONSTRAINT shelves_pkey PRIMARY KEY (store_id, serial)
 );
-CREATE INDEX shelves_by_seller ON state.shelves USING btree (seller_id, serial);
 CREATE TABLE state.skus (
   seller_id bigint NOT NULL,
   sku text COLLATE "C" NOT NULL,
@@ -230,11 +180,6 @@ CREATE TABLE state.store_orders (
   due_at_ms bigint,
   CONSTRAINT store_orders_pkey PRIMARY KEY (id)
 );
-CREATE INDEX store_orders_by_seller ON state.store_orders USING btree (seller_id, id);
-CREATE INDEX store_orders_due ON state.store_orders USING btree (due_at_ms, id) WHERE (due_at_ms IS NOT NULL);
-CREATE INDEX store_orders_open ON state.store_orders USING btree (seller_id, id) WHERE (state = ANY (ARRAY['waiting'::text, 'offered'::text, 'accepted'::text, 'warehouse'::text]));
-CREATE INDEX store_orders_open_by_purchase ON state.store_orders USING btree (purchase_id) WHERE (state = ANY (ARRAY['waiting'::text, 'offered'::text, 'accepted'::text, 'warehouse'::text]));
-CREATE INDEX store_orders_refunding ON state.store_orders USING btree (id) WHERE (state = 'refunding'::text);
 CREATE TABLE state.stores (
   id bigint NOT NULL,
   seller_id bigint NOT NULL,
@@ -252,7 +197,6 @@ CREATE TABLE state.stores (
   orders jsonb NOT NULL,
   CONSTRAINT stores_pkey PRIMARY KEY (id)
 );
-CREATE INDEX stores_by_seller ON state.stores USING btree (seller_id, id);
 CREATE TABLE state.trades (
   partner text COLLATE "C" NOT NULL,
   side text COLLATE "C" NOT NULL,
@@ -268,5 +212,3 @@ CREATE TABLE state.trades (
   evidence jsonb NOT NULL,
   CONSTRAINT trades_pkey PRIMARY KEY (partner, side, purchase_id)
 );
-CREATE INDEX trades_by_month ON state.trades USING btree (partner, month, side, purchase_id) INCLUDE (amount) WHERE (state = ANY (ARRAY['held'::text, 'sold'::text]));
-CREATE INDEX trades_due ON state.trades USING btree (partner, side, purchase_id) WHERE is_due;

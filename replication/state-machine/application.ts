@@ -86,7 +86,7 @@ export interface Application<Body extends { readonly type: string }> {
   readonly schemaSql: string
   /** Change the tables of older versions, before `schemaSql` runs. */
   readonly migrations: readonly Migration[]
-  /** Creates schema `state` as it was in the data version of a release. For its backups. */
+  /** Creates the tables that the backups of a release fill, without their plain indexes. */
   readonly formerSchemaSql?: (version: number) => string
   /** Used during a rolling upgrade, one after the other down to the group's version (versions.ts). */
   readonly translations: readonly Translation<Body>[]

@@ -8,13 +8,14 @@ import type { StoredEntry } from '../../../../replication/protocol.ts'
 import { decodeEntry as decodeRaftEntry } from '../../../../replication/raft/log/entry.ts'
 import { isChange } from '../../../../replication/sequencer/log/change.ts'
 import { decodeEntry as decodeSequence } from '../../../../replication/sequencer/log/disk-format.ts'
+import { isRestored } from '../../../../replication/state-machine/restore.ts'
 import { JournaledLog } from '../../../../replication/storage/journaled-log.ts'
 import { PostgresLogStorage } from '../../../../replication/storage/postgres-log.ts'
 import type { Group } from '../old-data.ts'
 
 export type Dump = {
   readonly version: number
-  /** Creates schema `state`, without rows. */
+  /** Creates the tables that a restore fills. It builds their indexes afterwards. */
   readonly stateSchemaSql: string
   /** Creates and fills all tables. */
   readonly sql: string
@@ -74,13 +75,14 @@ async function dumpTables(client: Client): Promise<Pick<Dump, 'stateSchemaSql' |
   // A replica can start without its log, as after a state transfer. With 0, it makes a new journal.
   await client.query('UPDATE replica.meta SET generation = 0')
   const tables = (await client.query<Table>(tablesSql)).rows
-  const schemaSql = (schema: string): string => {
-    const own = tables.filter(({ name }) => name.startsWith(`${schema}.`))
+  const schemaSql = (schema: string, some = tables): string => {
+    const own = some.filter(({ name }) => name.startsWith(`${schema}.`))
     return `CREATE SCHEMA ${schema};\n${own.map(({ createSql }) => `${createSql}\n`).join('')}`
   }
   let sql = schemaSql('replica') + schemaSql('state')
   for (const table of tables) sql += await insertSql(client, table)
-  return { stateSchemaSql: schemaSql('state'), sql }
+  const restored = tables.filter(({ name }) => isRestored({ name: name.replace('state.', '') }))
+  return { stateSchemaSql: schemaSql('state', restored).replace(/^CREATE INDEX .*\n/gm, ''), sql }
 }
 
 async function insertSql(client: Client, { name, columns }: Table): Promise<string> {
