@@ -21,8 +21,7 @@ export async function stock(
   offers: readonly DemoOffer[],
   { currency, currencyDecimals, withPictures }: Settings,
 ): Promise<number> {
-  const own = await ownItems(client)
-  const known = new Set([...own.map(({ sku }) => sku), ...(await adopt(client, offers, own))])
+  const known = new Set((await ownItems(client)).map(({ sku }) => sku))
   let added = 0
   for (const batch of inParts(offers, Math.ceil(offers.length / BATCHES))) {
     const missing = batch.flat().filter(({ sku }) => !known.has(sku))
@@ -58,26 +57,6 @@ function identityOf({ name, title, description, sku, options }: DemoItem) {
     options,
     handle: title.toLowerCase().replace(/\W+/g, '-'),
   }
-}
-
-/**
- * Earlier releases have seeded single items without SKUs, descriptions or sizes. These keep their
- * ids, prices and units, and join their listings, clothes as size M. Resolves with their SKUs.
- */
-async function adopt(
-  client: SellerClient,
-  offers: readonly DemoOffer[],
-  own: readonly ItemBody[],
-): Promise<string[]> {
-  const edits = offers.flat().flatMap((item) => {
-    const size = item.options[1]?.value ?? 'M'
-    if (size !== 'M' || own.some(({ sku }) => sku === item.sku)) return []
-    const name = `${item.title}, ${item.variant}`
-    const found = own.findLast((one) => one.name === name && !one.sku && !one.handle)
-    return found ? [{ id: found.id, ...identityOf(item) }] : []
-  })
-  if (edits.length > 0) await client.editItems(edits)
-  return edits.map(({ sku }) => sku)
 }
 
 /** One for each variant that looks different. An offer with a picture of its seller is left alone. */
