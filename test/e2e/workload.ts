@@ -10,7 +10,7 @@ import { until } from '../../platform/until.ts'
 import type { SaleBody, SellerClient } from '../../seller/api.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
 import { goodCard, lamp, usd } from '../../operations/demo/people.ts'
-import { readLedger } from '../../lab/torture/checks/ledger.ts'
+import { readLedger } from './payment-ledger.ts'
 import { allPages } from '../../common/pages.ts'
 import { newBuyer, newSeller } from './people.ts'
 

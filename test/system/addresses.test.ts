@@ -5,7 +5,7 @@ import { formatHostPort } from '../../common/host-port.ts'
 import { firstPort } from '../../platform/testing/ports.ts'
 import { startCluster, type TestCluster } from '../../lab/torture/cluster/temporary-cluster.ts'
 import { lamp } from '../../operations/demo/people.ts'
-import { readLedger } from '../../lab/torture/checks/ledger.ts'
+import { readLedger } from '../e2e/payment-ledger.ts'
 import { buyCart, newBuyer, newSeller } from '../e2e/people.ts'
 import { ipv6, needs, wholeLoopback } from '../../platform/testing/needs.ts'
 

@@ -15,7 +15,7 @@ import type { ItemRequest, SellerClient } from '../../../seller/api.ts'
 import { until } from '../../../platform/until.ts'
 import { startCluster, type TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 import { goodCard, lamp } from '../../../operations/demo/people.ts'
-import { readLedger } from '../../../lab/torture/checks/ledger.ts'
+import { readLedger } from '../payment-ledger.ts'
 import { uniqueName } from '../people.ts'
 
 export type Market = TestCluster & {

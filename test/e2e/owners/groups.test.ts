@@ -12,7 +12,7 @@ import { startCluster, type TestCluster } from '../../../lab/torture/cluster/tem
 import { memberWithRole, untilReady } from '../outages.ts'
 import { decliningCard, goodCard, lamp, usd } from '../../../operations/demo/people.ts'
 import { withDatabase } from '../../../lab/torture/cluster/databases.ts'
-import { readLedger } from '../../../lab/torture/checks/ledger.ts'
+import { readLedger } from '../payment-ledger.ts'
 import { command } from '../commands.ts'
 import { patientWith, withUsualLimit } from '../patience.ts'
 import { buyCart, newBuyer, newSeller, png, uniqueName } from '../people.ts'

@@ -16,7 +16,7 @@ import { outageRules } from '../outage-rules.ts'
 import { kill, memberWithRole, untilReady } from '../outages.ts'
 import { patientWith } from '../patience.ts'
 import { goodCard, lamp, password, usd } from '../../../operations/demo/people.ts'
-import { readLedger } from '../../../lab/torture/checks/ledger.ts'
+import { readLedger } from '../payment-ledger.ts'
 import { buyCart, newBuyer, newSeller, uniqueName } from '../people.ts'
 import { startWorkload, type Workload, moreWork } from '../workload.ts'
 

@@ -6,7 +6,7 @@ import { createBuyerClient } from '../../../buyer/api.ts'
 import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 import { dumpThroughSql } from '../dump.ts'
 import { goodCard, lamp, usd } from '../../../operations/demo/people.ts'
-import { readLedger } from '../../../lab/torture/checks/ledger.ts'
+import { readLedger } from '../payment-ledger.ts'
 import { buyCart, newBuyer, newSeller } from '../people.ts'
 import { ask, codeOf, putUp } from './asking.ts'
 

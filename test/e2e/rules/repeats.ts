@@ -4,7 +4,7 @@ import { until } from '../../../platform/until.ts'
 import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 import { withDatabase } from '../../../lab/torture/cluster/databases.ts'
 import { decliningCard, goodCard, lamp, password } from '../../../operations/demo/people.ts'
-import { readLedger } from '../../../lab/torture/checks/ledger.ts'
+import { readLedger } from '../payment-ledger.ts'
 import { newBuyer, newSeller, uniqueName } from '../people.ts'
 import { ask, type RawRequest, codeOf, putUp } from './asking.ts'
 

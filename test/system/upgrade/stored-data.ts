@@ -16,7 +16,7 @@ import {
 import { eventually, until } from '../../../platform/until.ts'
 import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 import { goodCard, usd } from '../../../operations/demo/people.ts'
-import { readLedger } from '../../../lab/torture/checks/ledger.ts'
+import { readLedger } from '../../e2e/payment-ledger.ts'
 import { png } from '../../e2e/people.ts'
 import { arePayoutsLocked } from '../faults/restored-payouts.ts'
 import { storedClaimTests } from './older/stored-claims.ts'

@@ -1,10 +1,10 @@
 /** Reads the ledger of the payment service of a running cluster. */
-import { ClusterDirectory } from '../../../operations/cluster/directory.ts'
-import type { ReadyReport } from '../../../operations/cluster/start/up.ts'
-import { API_KEY_HEADER } from '../../../payment-soap/client.ts'
-import { paymentConfig, paymentTls } from '../../../payment-soap/config.ts'
-import { loadConfig } from '../../../platform/config.ts'
-import { createHttpClient } from '../../../platform/http/client.ts'
+import { ClusterDirectory } from '../../operations/cluster/directory.ts'
+import type { ReadyReport } from '../../operations/cluster/start/up.ts'
+import { API_KEY_HEADER } from '../../payment-soap/client.ts'
+import { paymentConfig, paymentTls } from '../../payment-soap/config.ts'
+import { loadConfig } from '../../platform/config.ts'
+import { createHttpClient } from '../../platform/http/client.ts'
 
 export type LedgerEntry = {
   readonly reference: string
