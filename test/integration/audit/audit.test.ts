@@ -47,13 +47,13 @@ it.each(oldVersions)('the data of version %i has no differences', async (version
   )
 })
 
-describe('in the data of version 10', () => {
+describe('in the data of version 9', () => {
   const folder = folderForAll()
   let databases: Databases
   let payments: Payments
   beforeAll(async () => {
-    databases = await marketOf(10)
-    payments = await loadLedger(10, folder)
+    databases = await marketOf(9)
+    payments = await loadLedger(9, folder)
   })
   afterAll(() => Promise.all([close(databases), payments.close()]))
 
@@ -213,8 +213,6 @@ it('with the engine postgres, any process that runs shows the rows [E3]', async 
       { quantity: 3, put_up: 3 },
       { quantity: 4, put_up: 3 },
     ])
-    // So does a replica answer that is too old for a view.
-    expect(await group.keys('of a later version', '')).toEqual([])
     expect([group.copies, group.leftOut]).toEqual([1, []])
   } finally {
     group.close()

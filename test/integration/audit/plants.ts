@@ -1,4 +1,4 @@
-/** Wrong cents, units and states for the stored data of version 10, and what each must show as. */
+/** Wrong cents, units and states for the stored data of version 9, and what each must show as. */
 import type { Group } from '../upgrade/old-data.ts'
 
 /** Its purchases, by their serial from 1 on. */

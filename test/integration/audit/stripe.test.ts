@@ -1,4 +1,4 @@
-/** The audit of the stored data of version 10, as if one of its purchases had been paid at Stripe. */
+/** The audit of the stored data of version 9, as if one of its purchases had been paid at Stripe. */
 import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest'
 import { usd } from '../../../operations/demo/people.ts'
 import { AuditedStripe } from '../../../operations/audit/stripe.ts'
@@ -29,8 +29,8 @@ beforeAll(async () => {
     customers: await emptiedDatabase(postgres(), 'customers'),
     products: await emptiedDatabase(postgres(), 'products'),
   }
-  await loadMarket(databases, 10)
-  payments = await loadLedger(10, folder)
+  await loadMarket(databases, 9)
+  payments = await loadLedger(9, folder)
 })
 afterAll(() => Promise.all([databases.customers.end(), databases.products.end(), payments.close()]))
 

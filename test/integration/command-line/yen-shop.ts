@@ -29,6 +29,9 @@ export const cart = {
   problems: [],
   purchaseId: null,
   lines: [{ itemId: '2-1', quantity: 1 }],
+  sellers: [],
+  delivery: null,
+  postage: { amount: 0, currency: 'JPY' },
   total: { amount: 8_990, currency: 'JPY' },
 }
 
@@ -60,7 +63,7 @@ function answer(query: string[]): RequestListener {
       }
       const account = { id: 1, username: 'zoe', name: 'zoe' }
       if (call === 'POST /v1/sessions') {
-        send(201, { token, account, idleTimeoutSeconds: 300, currency: 'JPY' })
+        send(201, { token, account, idleTimeoutSeconds: 300, currency: 'JPY', currencyDecimals: 0 })
       } else if (request.headers.authorization !== `Bearer ${token}`) {
         send(401, { code: 'UNAUTHENTICATED', detail: 'Log in first' })
       } else if (call.startsWith('GET /v1/items')) send(200, { items: manyItems, next: null })
