@@ -144,31 +144,23 @@ export const floors = {
     ...['groups', 'api', 'config', 'service', 'replica', 'main'],
   ],
   'operations/cluster': [
-    'format',
-    'generous-limits',
-    'config',
-    'plan',
-    'flags',
-    'directory',
-    'processes',
-    'cluster',
-    'servers',
-    'duties',
-    'secrets',
-    'consortium',
-    'groups',
-    'settings',
-    'status',
-    'preflight',
-    'members',
-    'compare',
-    'refuse',
-    'control',
-    'office',
-    'notices',
-    'page',
-    'monitoring',
-    'start',
+    // What a cluster is.
+    ...[
+      'format',
+      'generous-limits',
+      'config',
+      'plan',
+      'flags',
+      'directory',
+      'processes',
+      'cluster',
+    ],
+    // What can be found out about it.
+    ...['servers', 'duties', 'secrets', 'consortium', 'groups', 'settings', 'status', 'preflight'],
+    // The commands that change it.
+    ...['members', 'compare', 'refuse', 'control'],
+    // What runs beside its processes, and what starts them all.
+    ...['office', 'notices', 'page', 'monitoring', 'start'],
   ],
 }
 

@@ -93,13 +93,15 @@ function problemsWithFloors(file) {
 /** A circle of top-level folders that the table allows, if there is one. */
 function findCircle() {
   const entries = Object.entries(mayImport)
+  const rowsIn = (folder) => Object.keys(mayImport).filter((row) => isIn(row, [folder]))
   const cleared = new Set()
   /** @type {(folder: string, way: string[]) => string[] | undefined} */
   const visit = (folder, way) => {
     if (way.includes(folder)) return [...way.slice(way.indexOf(folder)), folder]
     if (cleared.has(folder)) return undefined
     const names = entries.flatMap(([row, allowed]) => (topOf(row) === folder ? allowed : []))
-    for (const next of names.map(topOf).filter((other) => other !== folder)) {
+    const within = (name) => (gathering.includes(name) ? rowsIn(name) : topOf(name))
+    for (const next of names.flatMap(within).filter((other) => other !== folder)) {
       const circle = visit(next, [...way, folder])
       if (circle !== undefined) return circle
     }

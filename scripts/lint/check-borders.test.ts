@@ -83,6 +83,7 @@ it('refuses an import from a floor above, and a folder without a floor', () => {
 
 it.each([
   [`mayImport.common = ['platform/config']`, 'common -> platform -> common'],
+  [`mayImport['operations/cli'].push('lab')`, 'operations/cli -> lab/torture -> operations/cli'],
   [
     `mayImport.seller.push('buyer'); mayImport['integrations/consortium'].push('operations/demo')`,
     'integrations/consortium -> operations/demo -> seller -> buyer -> integrations/consortium',
