@@ -13,6 +13,8 @@ export type ConfigProblem = {
   /** Secrets are masked. Undefined when the variable is not set. */
   readonly value: string | undefined
   readonly expected: string
+  /** Said instead of the value, if no value would be right. */
+  readonly finding?: string
 }
 
 export class ConfigError extends Error {
@@ -31,11 +33,12 @@ export class ConfigError extends Error {
 }
 
 export function describeConfigProblem(
-  { variable, value, expected }: ConfigProblem,
+  { variable, value, expected, finding }: ConfigProblem,
   origin: string | undefined,
 ): string {
   const found = value === undefined ? 'is not set' : `is "${value}"`
-  return `${origin === undefined ? '' : `${origin}: `}${variable} ${found}; expected ${expected}`
+  const said = finding ?? `${found}; expected ${expected}`
+  return `${origin === undefined ? '' : `${origin}: `}${variable} ${said}`
 }
 
 type NumberRange = readonly [min: number, max: number]

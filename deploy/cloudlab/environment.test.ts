@@ -48,7 +48,7 @@ it('finds the files that the services must be able to read', () => {
 it('refuses a variable that is gone, but reads it in the file that a machine runs with', () => {
   const key = 'the-key-of-a-business'
   expect(() => made(`PARTNER_KEYS=${key}`)).toThrow(
-    'hosts, line 1: PARTNER_KEYS is "***"; expected its new name, PORTAL_KEYS',
+    'hosts, line 1: PARTNER_KEYS is now called PORTAL_KEYS. Rename it.',
   )
   expect(configOf({ PARTNER_KEYS: key }, secret).portalKeys).toEqual([key])
 })

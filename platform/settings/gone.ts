@@ -14,14 +14,14 @@ const gone: ReadonlyMap<string, string | undefined> = new Map([
   ['PARTNER_KEYS', 'PORTAL_KEYS'],
 ])
 
-/** An empty value counts, too: `PARTNERS=` used to take back the partners of the last start. */
+/** An empty value counts, too, because whoever writes `PARTNERS=` wants to end all trade. */
 export function goneProblems(environment: Environment): ConfigProblem[] {
   return Object.keys(environment)
     .filter((variable) => gone.has(variable) && environment[variable] !== undefined)
     .map((variable) => {
       const name = gone.get(variable)
-      const expected = name ? `its new name, ${name}` : 'no such variable any more. Remove it'
-      return { variable, value: hidden, expected }
+      const finding = name ? `is now called ${name}. Rename it.` : 'no longer exists. Remove it.'
+      return { variable, value: hidden, expected: 'no value', finding }
     })
 }
 

@@ -25,7 +25,7 @@ describe.each([
   ['PARTNER_ITEMS_MAX', 'CONSORTIUM_ITEMS_MAX', '7'],
   ['PARTNER_KEYS', 'PORTAL_KEYS', 'the-key-of-a-business'],
 ])('%s', (former, name, value) => {
-  const refusal = `${former} is "***"; expected its new name, ${name}`
+  const refusal = `${former} is now called ${name}. Rename it.`
 
   it('is refused with its new name, also if it is empty or both are set', () => {
     expect(() => load({ [former]: value })).toThrow(refusal)
@@ -51,7 +51,7 @@ describe.each([
 
 it('CONSORTIUM_SAME_DECIMALS is refused, unless a supervisor of 0.5.0 passes it on', () => {
   const given = { CONSORTIUM_SAME_DECIMALS: 'nord' }
-  expect(() => load(given)).toThrow('expected no such variable any more. Remove it')
+  expect(() => load(given)).toThrow('no longer exists. Remove it.')
   expect(load(settingsIn('.', { [completeMark]: 'yes', ...given }))).toEqual(load({}))
 })
 
@@ -60,7 +60,7 @@ it('./agora portal sends PORTAL_KEY, and refuses PARTNER_KEY', () => {
   vi.stubEnv('PORTAL_KEY', 'a')
   expect(key()).toBe('a')
   vi.stubEnv('PARTNER_KEY', 'a')
-  expect(key).toThrow('PARTNER_KEY is "***"; expected its new name, PORTAL_KEY')
+  expect(key).toThrow('PARTNER_KEY is now called PORTAL_KEY. Rename it.')
 })
 
 describe('the files of a data directory', () => {

@@ -5,7 +5,7 @@ import { emptyMachine } from './empty-machine.ts'
 const { agora, configure } = emptyMachine()
 const marketplace = { CLUSTER_SECRET: 'a secret for this test only', MARKETPLACE_NAME: 'sud' }
 const key = 'the-key-of-a-business'
-const refusal = 'PARTNER_KEYS is "***"; expected its new name, PORTAL_KEYS'
+const refusal = 'PARTNER_KEYS is now called PORTAL_KEYS. Rename it.'
 
 it.each(['up', 'doctor', 'start-server-group portals', 'restart --rolling'])(
   '%s refuses it in .env, and in the environment',
