@@ -5,7 +5,7 @@ const unicodeForms = ['UTF-8', 'UTF-16LE', 'UTF-16BE'] as const
 
 export type UnicodeForm = (typeof unicodeForms)[number]
 
-/** Of 100. Below this, chardet has seen only ASCII, a stray zero, or a character that is cut off. */
+/** In percent. With less, chardet has seen only ASCII, a stray zero, or half a character. */
 const CONFIDENCE_MIN = 25
 
 /**

@@ -186,7 +186,7 @@ export type Dispatch<Command> = {
   apply(command: Command, tables: TableSession, groupTimeMs: number): Promise<Outcome<unknown>>
   mayRefuse(command: Command): boolean
   readonly refusableTypes: readonly string[]
-  /** Refuses commands that some replicas do not know yet. */
+  /** Refuses the commands that the group's version cannot take, by translating them to nothing. */
   readonly gate: readonly Translation<Command>[]
 }
 

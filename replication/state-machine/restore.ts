@@ -4,7 +4,7 @@
  *   storeRows  has no effect except that its result is kept: the rows, for a day. So repeating it
  *              is harmless, and what an interrupted restore leaves behind disappears by itself.
  *   restore    puts all stored rows into their tables at once. Rows of an older version first go
- *              through the migrations since then. Then the application leaves out a gap of ids.
+ *              through the migrations since then. Then the application leaves a gap in its ids.
  *   skipAhead  only the last of these steps, for a database that PostgreSQL's tools have restored.
  */
 import { DatabaseError, escapeIdentifier, escapeLiteral } from 'pg'
@@ -19,7 +19,7 @@ import { gapSchema } from './gap.ts'
 import { migrationsAfter, upgradeSql } from './migrations.ts'
 import { releasedVersions, stateVersion } from './versions.ts'
 
-/** The first release with backups had this version. Its `restore` commands do not name it. */
+/** Of the first release with backups. A `restore` in its log has no `version`, and means this. */
 const oldestRestorable = 9
 
 /** Whether this program has the tables of that version, and so can restore its backups. */

@@ -50,9 +50,9 @@ export function obstacleOf(replica: Replica, stopAndStart: string): string | und
   }
   if (version >= oldestRolling && !isShared) return undefined
   const why = isShared
-    ? 'an older Agora on your PostgreSQL, whose tables this one must change'
-    : 'an Agora that is too old to work together with this one'
-  return `${name} runs ${why}. Nothing was restarted.
+    ? 'runs an older Agora on your PostgreSQL, whose tables this one must change'
+    : 'or its group runs an Agora that is too old to work together with this one'
+  return `${name} ${why}. Nothing was restarted.
 Stop and start the marketplace instead; all data is kept: ${stopAndStart}.`
 }
 
@@ -68,9 +68,9 @@ async function dataVersionOf(plan: PlannedProcess): Promise<number | undefined> 
 async function askForVersion(plan: PlannedProcess): Promise<number | undefined> {
   const { replication } = await readReplication(plan)
   if (replication === undefined) return (await isUnencrypted(plan)) ? early : undefined
-  const { stateVersion = early, groupVersion = early, groupTimeMs } = replication
+  const { stateVersion: program = early, groupVersion: group = early, groupTimeMs } = replication
   // A group whose last upgrade is unfinished still writes the commands of the release before.
-  return groupTimeMs > 0 && groupVersion < oldestRolling ? groupVersion : stateVersion
+  return groupTimeMs > 0 && group < oldestRolling ? group : program
 }
 
 /** Replicas of 0.1.0 speak HTTP/2 without TLS. Nothing is sent but its greeting. */

@@ -83,7 +83,7 @@ describe('a marketplace that runs 0.1.0', needs(history(firstRelease)), () => {
     const before = pids()
     expect(await cluster.agoraMeanwhile(['restart', '--rolling'])).toMatchObject({
       status: 1,
-      stderr: `customers-0 runs an Agora that is too old to work together with this one. \
+      stderr: `customers-0 or its group runs an Agora that is too old to work together with this one. \
 Nothing was restarted.
 Stop and start the marketplace instead; all data is kept: ./agora down, and then start it as you \
 did before.\n`,
