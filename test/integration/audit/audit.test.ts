@@ -166,7 +166,7 @@ describe('in the data of version 9', () => {
          jsonb_populate_record(items, jsonb_build_object('serial', n, 'put_up', 0)) copy
        WHERE items.serial = 14`,
     )
-    expect(covered).toMatchObject({ items: 14 + more, purchases: 4, payments: 4, sales: 6 })
+    expect(covered).toMatchObject({ items: 15 + more, purchases: 4, payments: 4, sales: 6 })
     expect(differences.size).toBe(more)
   })
 

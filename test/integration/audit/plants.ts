@@ -4,17 +4,17 @@ import type { Group } from '../upgrade/old-data.ts'
 /** Its purchases, by their serial from 1 on. */
 export const named = {
   /** One unit of 2-1, and one of the partner's item 6-12. */
-  mixed: 'pdIz-kdJxVjFPeEfb9BcSUv',
+  mixed: 'pqI-J8FzfpnT26fo2neSozI',
   /** Two units of 2-1, of which one is refunded, and one of 7-2. */
-  refunded: 'pl2fOaD9Npg-e5J3oTrW5V3',
-  declined: 'p2cyoKIybcjJkL1grbI_oC-',
+  refunded: 'pz3YnLF5WrzWgklOvuQn7sg',
+  declined: 'pXWgC8NRVAjUUGlLTd-bY3S',
   /** Two units of 4-7, whose order store 1 has accepted. */
-  fromStore: 'pJVC_gGOnJROjAb9-NAxC8k',
+  fromStore: 'p80rE8doxW2zkvPhWIGCoaG',
 } as const
 
 const { mixed, refunded, declined, fromStore } = named
-const refund = `${refunded} rEyVA7yQNPWIMUd-C2Jm1Ow`
-const partners = 'nord/pO_exrzJB1sTKSn_yFJGOFG'
+const refund = `${refunded} r8RxwQssBMUav5aNZ-0eNnE`
+const partners = 'nord/pzhRB90l6gEtrB2YQoapdn_'
 
 /** One more, in a column or at a path in its JSON. */
 export function plusOne(table: string, place: string, where = 'true'): string {

@@ -160,7 +160,7 @@ it('checks all else if Stripe does not answer, or there is no key [E1]', async (
   options = { ...options, transport: () => Promise.reject(new Error('no connection')) }
   const { ids, covered, stripe } = await audit()
   expect([ids, stripe.failure?.code]).toEqual([[], 'PAYMENT_UNAVAILABLE'])
-  expect(covered).toMatchObject({ purchases: 3, unread: 1, items: 14 })
+  expect(covered).toMatchObject({ purchases: 3, unread: 1, items: 15 })
   const withoutKey = await auditOf(databases, payments)
   expect([withoutKey.differences.size, withoutKey.covered.unread]).toEqual([0, 1])
 })

@@ -136,7 +136,7 @@ describe('files from Windows', () => {
       stderr: expect.stringMatching(/^Buying 1 unit for 8990 JPY\.\nPAYMENT_DECLINED/),
     })
     expect(asked).toEqual([
-      `POST /v1/sessions ${JSON.stringify({ username: 'zoe', password })}`,
+      `POST /v1/sessions ${JSON.stringify({ username: 'zoe', password, stayLoggedIn: false })}`,
       `GET /v1/items?limit=20&keyword=${encodeURIComponent('Schühe')}`,
       'GET /v1/cart',
       `POST /v1/purchases ${JSON.stringify({ card, cartVersion: cart.version })}`,
