@@ -37,7 +37,9 @@ export async function newArrivals(limit: number, find: FindNewest): Promise<Item
 async function newestByShop(find: FindNewest): Promise<Item__Output[][]> {
   const shops = new Map<number, Item__Output[]>()
   while (shops.size < SHOPS_WANTED) {
-    const found = await find([...shops.keys()])
+    const seen = [...shops.keys()]
+    // Only new shops count, so the loop ends whatever a replica answers.
+    const found = (await find(seen)).filter(({ sellerId }) => !seen.includes(sellerId))
     if (found.length === 0) break
     for (const item of found) shops.set(item.sellerId, [...(shops.get(item.sellerId) ?? []), item])
   }
