@@ -72,14 +72,12 @@ export function taxTests(open: Open): void {
     })
   })
 
-  it("a partner's receipt arrives with its rates, and one of 0.3.0 without any [M17]", async () => {
+  it("a partner's receipt arrives with its rates [M17]", async () => {
     const issued = await (await booksAndMug(await open())).receipt()
     expect(receiptAnswer.parse({ issued }).issued?.receipt).toEqual({
       ...issued?.receipt,
       adjustments: undefined,
     })
-    const older = { ...issued, receipt: { ...issued?.receipt, taxes: undefined } }
-    expect(receiptAnswer.parse({ issued: older }).issued?.receipt.taxes).toEqual([])
   })
 
   it('a printed receipt has the buyer, the time zone, and the tax by rate [M17]', async () => {

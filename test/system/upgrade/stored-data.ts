@@ -3,7 +3,6 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type BuyerClient, createBuyerClient } from '../../../buyer/api.ts'
-import type { StoreOrderBody } from '../../../common/stores.ts'
 import type { PageBody } from '../../../roles/api/bodies.ts'
 import { createSellerClient, type SellerClient } from '../../../seller/api.ts'
 import { createApiClient } from '../../../roles/api/http-client.ts'
@@ -26,10 +25,24 @@ import { storedOrderTests } from './older/stored-orders.ts'
 import { storedShopTests } from './older/stored-shops.ts'
 import { copyInto, startForOldBackup, startWithOldData } from './stored-cluster.ts'
 
-/** The stored orders are open, so a restore holds them up, and says so. */
-function asRestored(page: PageBody<StoreOrderBody>): object {
-  const reason = expect.stringContaining('restored from a backup')
-  return { ...page, items: page.items.map((order) => ({ ...order, reason, isRestored: true })) }
+/** Given to the restore, so that the clock of this machine does not matter. */
+const gap = 1_000_000
+
+/** What a restore changes in the entries of a list, by its path. */
+const changedByRestore: Record<string, (entry: { version: number }) => object> = {
+  // The stored orders are open, so a restore holds them up, and says so.
+  '/v1/store-orders': () => ({
+    reason: expect.stringContaining('restored from a backup'),
+    isRestored: true,
+  }),
+  '/v1/catalogue': ({ version }) => ({ version: version + gap }),
+}
+
+function asRestored(path: string, body: unknown): unknown {
+  const change = changedByRestore[path]
+  if (change === undefined) return body
+  const page = body as PageBody<{ version: number }>
+  return { ...page, items: page.items.map((entry) => ({ ...entry, ...change(entry) })) }
 }
 
 export function storedDataTests(way: 'data' | 'backup', version: number): void {
@@ -40,8 +53,7 @@ export function storedDataTests(way: 'data' | 'backup', version: number): void {
   beforeAll(async () => {
     cluster = await (way === 'data' ? startWithOldData(version) : startForOldBackup())
     if (way === 'backup') {
-      // With a gap of its own, so that the clock of this machine does not matter.
-      const run = cluster.agora(['restore', '--gap', '1000000', oldFile(version, 'backup.gz')])
+      const run = cluster.agora(['restore', '--gap', `${gap}`, oldFile(version, 'backup.gz')])
       expect(run).toEqual({ status: 0, stdout: '', stderr: '' })
     }
     seller = createSellerClient({ servers: cluster.report.sellers, giveUpAfterMs: 60_000 })
@@ -61,8 +73,7 @@ export function storedDataTests(way: 'data' | 'backup', version: number): void {
       api.token = tokens[username]
       const answer = await api.request(request).finally(api.close)
       const isReplayed = request.method !== 'get'
-      const isHeldUp = way === 'backup' && request.path === '/v1/store-orders'
-      const expected = { body: isHeldUp ? asRestored(body as PageBody<StoreOrderBody>) : body }
+      const expected = { body: way === 'backup' ? asRestored(request.path, body) : body }
       expect(answer, `${request.method} ${request.path}`).toMatchObject({ ...expected, isReplayed })
     }
   })
