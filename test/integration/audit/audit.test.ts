@@ -164,7 +164,7 @@ describe('in the data of version 9', () => {
       'products',
       `INSERT INTO items SELECT copy.* FROM items, generate_series(1001, ${1_000 + more}) n,
          jsonb_populate_record(items, jsonb_build_object('serial', n, 'put_up', 0)) copy
-       WHERE items.serial = 14`,
+       WHERE items.serial = 15`,
     )
     expect(covered).toMatchObject({ items: 15 + more, purchases: 4, payments: 4, sales: 6 })
     expect(differences.size).toBe(more)
