@@ -1,6 +1,7 @@
 /** The methods for orders that the clients of sellers and buyers have in common. */
 import type { BodyOf, QueryOf } from '../../platform/http/operation.ts'
 import type { WriteOptions } from './account-client.ts'
+import { ApiProblem } from './api-problem.ts'
 import type { PageBody } from './bodies.ts'
 import type { ApiClient } from './http-client.ts'
 import type * as operations from './operations/orders.ts'
@@ -20,6 +21,11 @@ export async function wholeReceipt(
   const { hasMoreNotes, ...receipt } = await read({})
   for (let hasMore = hasMoreNotes; hasMore; ) {
     const next = await read({ skipNotes: receipt.creditNotes.length })
+    // Otherwise this would never end, as behind a proxy that drops the query.
+    if (next.creditNotes[0]?.number === receipt.creditNotes[0]?.number) {
+      const detail = 'The server has sent the first credit notes again, and not the next ones.'
+      throw new ApiProblem(503, { code: 'UNAVAILABLE', detail })
+    }
     receipt.creditNotes.push(...next.creditNotes)
     hasMore = next.creditNotes.length > 0 ? next.hasMoreNotes : undefined
   }
