@@ -11,6 +11,7 @@ import { type Credentials, isDamagedPart } from './secrets/cluster-key.ts'
 import { ConfigError, ConfigReader, type Environment } from './config-reader.ts'
 import { logLevels } from './observability/log.ts'
 import { whyForeign } from './private-folder.ts'
+import { publicConfig } from './public-config.ts'
 import {
   addValues,
   describeProblem,
@@ -41,6 +42,7 @@ function processConfig(read: ConfigReader) {
     /** Absolute. */
     dataDir: readDataDir(read),
     logLevel: read.oneOf('LOG_LEVEL', logLevels, 'info'),
+    ...publicConfig(read),
   }
 }
 

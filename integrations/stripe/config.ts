@@ -56,6 +56,10 @@ export function stripeSettings(read: ConfigReader): StripeSettings {
 /** Whether no real money can move with this key. */
 export const isTestKey = (secretKey: string): boolean => /^[sr]k_test_/.test(secretKey)
 
+/** Whether new payments move real money. */
+export const isLive = ({ paymentProvider, stripe }: StripeConfig): boolean =>
+  paymentProvider === 'stripe' && stripe !== undefined && !isTestKey(stripe.secretKey)
+
 function readApiUrl(read: ConfigReader): string {
   const url = new URL(read.url('STRIPE_API_URL', ['https', 'http']) ?? 'https://api.stripe.com')
   if (url.href !== `${url.origin}/`) read.refuse('STRIPE_API_URL', 'a URL without a path')
