@@ -101,6 +101,7 @@ export const errorTable = {
   CART_CHANGED: row('failedPrecondition', 409, 'The cart has changed'),
   ALREADY_BOUGHT: row('failedPrecondition', 409, 'This was already bought'),
   PURCHASE_IN_PROGRESS: row('failedPrecondition', 409, 'A purchase is in progress'),
+  CHECKOUT_CLOSED: row('failedPrecondition', 409, 'This marketplace takes no orders at the moment'),
   PAYMENT_DECLINED: row('failedPrecondition', 402, 'The payment was declined'),
   PURCHASE_REFUSED: row('failedPrecondition', 402, 'We cannot accept this purchase'),
   PURCHASE_ABANDONED: row('failedPrecondition', 409, 'The purchase was given up'),

@@ -19,6 +19,11 @@ it('needs nothing for the mock, in any currency', () => {
   expect(read({ CURRENCY: 'IQD' })).toEqual(expected)
 })
 
+it('needs nothing without a provider', () => {
+  const expected = { paymentProvider: 'none', stripe: undefined, problems: [] }
+  expect(read({ PAYMENT_PROVIDER: 'none' })).toEqual(expected)
+})
+
 it('keeps Stripe for earlier purchases after a switch to the mock', () => {
   expect(read({ ...good, PAYMENT_PROVIDER: 'mock' })).toMatchObject({
     paymentProvider: 'mock',

@@ -1,6 +1,7 @@
 /** Which provider takes payments, and the variables of Stripe. */
 import { hostOf, isLoopback } from '../../common/host-port.ts'
 import type { Currency } from '../../common/money.ts'
+import { type PaymentProvider, paymentProviders } from '../../common/payment-state.ts'
 import type { ConfigReader } from '../../platform/config-reader.ts'
 import { currencyConfig } from '../../platform/currency-config.ts'
 import { currencyProblem } from './amounts.ts'
@@ -16,14 +17,14 @@ export type StripeSettings = Currency & {
 }
 
 export type StripeConfig = {
-  /** Who takes new payments. */
-  readonly paymentProvider: 'mock' | 'stripe'
-  /** Also with the mock, if there is a key: earlier purchases may still be refunded. */
+  /** Who takes new payments. With `none`, people can browse but not buy. */
+  readonly paymentProvider: PaymentProvider
+  /** Also with another provider, if there is a key: earlier purchases may still be refunded. */
   readonly stripe: StripeSettings | undefined
 }
 
 export function stripeConfig(read: ConfigReader): StripeConfig {
-  const paymentProvider = read.oneOf('PAYMENT_PROVIDER', ['mock', 'stripe'], 'mock')
+  const paymentProvider = read.oneOf('PAYMENT_PROVIDER', paymentProviders, 'mock')
   const isUsed = paymentProvider === 'stripe' || read.optional('STRIPE_SECRET_KEY') !== undefined
   return { paymentProvider, stripe: isUsed ? stripeSettings(read) : undefined }
 }

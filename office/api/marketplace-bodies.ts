@@ -1,6 +1,7 @@
 /** The office's response bodies about the marketplace as a whole, its operators and its mail. */
 import { z } from 'zod'
 import { category, fromZero, money, orNull, page, time } from '../../roles/api/bodies.ts'
+import type { PaymentProvider } from '../../common/payment-state.ts'
 import type { SiteSettings } from '../../roles/api/site-settings.ts'
 import { accountName, missing } from './bodies.ts'
 
@@ -136,7 +137,7 @@ export type DueMailsBody = z.infer<typeof dueMails>
 export type OfficeSettings = Omit<SiteSettings, 'deskUrl' | 'shopUrl'> & {
   /** False: the first one has yet to be made, on the command line. */
   readonly hasOperators: boolean
-  readonly paymentProvider: 'mock' | 'stripe'
+  readonly paymentProvider: PaymentProvider
   readonly shopUrl: string | null
   readonly deskUrl: string | null
 }

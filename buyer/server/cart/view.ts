@@ -69,7 +69,7 @@ export function cartBody(
     total: { amount: amount + postage, currency },
     saved: cart.saved,
     problems: [...cart.lines.flatMap(lineProblems), ...deliveryProblems(cart, facts, config)],
-    ...(config.paymentProvider !== 'mock' && { paymentProvider: config.paymentProvider }),
+    ...(config.paymentProvider === 'stripe' && { paymentProvider: config.paymentProvider }),
     purchaseId: locked === '' ? null : locked,
     ...(cart.otherPurchases.length > 0 && { otherPurchases: cart.otherPurchases }),
   }

@@ -1,5 +1,6 @@
 /** The office's response bodies about balances, payouts, and problems at the payment provider. */
 import { z } from 'zod'
+import { paymentProviders } from '../../../common/payment-state.ts'
 import { payoutObstacles, payoutStates } from '../../../common/ledger/payouts.ts'
 import { fromOne, fromZero, money, orNull, purchaseId, time } from '../../../roles/api/bodies.ts'
 import * as ofSellers from '../../../seller/api/money-bodies.ts'
@@ -213,7 +214,7 @@ const paymentProblem = z
   .meta({ id: 'PaymentProblem' })
 
 export const paymentProblems = z.object({
-  provider: z.enum(['mock', 'stripe']),
+  provider: z.enum(paymentProviders),
   items: z.array(paymentProblem).meta({ description: 'Newest first.' }),
   refundsMissing: z.boolean().optional().meta({
     description: 'True while some refunds are yet to be read from Stripe. Ask again later.',

@@ -1,0 +1,4 @@
+/** Who takes a marketplace's payments. */
+
+export const paymentProviders = ['mock', 'stripe', 'none'] as const
+export type PaymentProvider = (typeof paymentProviders)[number]
