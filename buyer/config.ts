@@ -1,10 +1,16 @@
 import { resolve } from 'node:path'
 import { consortiumConfig } from '../integrations/consortium/config.ts'
-import { mailConfig } from '../integrations/mail/config.ts'
+import { type MailConfig, mailConfig } from '../integrations/mail/config.ts'
 import { paymentConfig } from '../payment-soap/config.ts'
-import { stripeConfig } from '../integrations/stripe/config.ts'
+import {
+  hasLiveKey,
+  paymentModeOf,
+  type StripeConfig,
+  stripeConfig,
+} from '../integrations/stripe/config.ts'
 import { assetPath } from '../platform/assets.ts'
 import type { ConfigReader } from '../platform/config-reader.ts'
+import { publicConfig } from '../platform/public-config.ts'
 import { buyerServers, sellerServers, shopConfig } from '../roles/config.ts'
 
 export const usualRules = assetPath('buyer/screening/usual-rules.yaml')
@@ -14,6 +20,7 @@ export const invalidRulesNote = 'its screening file is not valid, so the earlier
 export type BuyerConfig = ReturnType<typeof buyerConfig>
 
 export function buyerConfig(read: ConfigReader) {
+  const provider = stripeConfig(read)
   return {
     buyerServers: buyerServers(read),
     /** For the front page's link to the desk. */
@@ -33,7 +40,17 @@ export function buyerConfig(read: ConfigReader) {
     ...consortiumConfig(read),
     ...mailConfig(read),
     ...paymentConfig(read),
-    ...stripeConfig(read),
+    ...provider,
+    paymentMode: paymentModeOf({ ...provider, ...publicConfig(read) }),
     ...shopConfig(read),
   }
+}
+
+/** It is not part of buyerConfig(), because commands such as `backup` must work all the same. */
+export function mailServerProblem(config: StripeConfig & MailConfig): string | undefined {
+  if (!hasLiveKey(config) || config.mail.smtp !== undefined) return undefined
+  return (
+    'STRIPE_SECRET_KEY is a live key, but SMTP_URL is not set, so no seller would hear that ' +
+    'their bank account was changed. Set SMTP_URL and MAIL_FROM; see docs/operating/mail.md.'
+  )
 }

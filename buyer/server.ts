@@ -6,10 +6,11 @@ import { openHome, routesForPartners } from '../integrations/consortium/http.ts'
 import { startMembership } from '../integrations/consortium/membership.ts'
 import { startMail } from '../integrations/mail/start.ts'
 import { loadConfigOrExit } from '../platform/config.ts'
+import { write } from '../platform/terminal/style.ts'
 import { createRequestLog } from '../platform/observability/request-log.ts'
 import { readRecipients } from '../roles/server/order-bodies.ts'
 import { createShopApp, openShopProcess, serveShop } from '../roles/server/process.ts'
-import { buyerConfig, invalidRulesNote } from './config.ts'
+import { buyerConfig, invalidRulesNote, mailServerProblem } from './config.ts'
 import { eraseDeletedAccounts } from './deletion/loop.ts'
 import { createBoughtTogether } from './purchase/bought-together.ts'
 import { createBuy } from './purchase/buy.ts'
@@ -40,6 +41,11 @@ const PAYMENT_TIMEOUT_MS = 4_000
 const DRAIN_MS = 8_000
 
 const config = loadConfigOrExit(buyerConfig)
+const unheard = mailServerProblem(config)
+if (unheard !== undefined) {
+  write('stderr', `${unheard}\n`)
+  process.exit(2)
+}
 const shop = await openShopProcess('buyer', config.buyerServers, config)
 const { name, groups, logger } = shop
 const requestLog = createRequestLog(logger)

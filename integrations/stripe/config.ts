@@ -1,9 +1,14 @@
 /** Which provider takes payments, and the variables of Stripe. */
 import { hostOf, isLoopback } from '../../common/host-port.ts'
 import type { Currency } from '../../common/money.ts'
-import { type PaymentProvider, paymentProviders } from '../../common/payment-state.ts'
+import {
+  type PaymentMode,
+  type PaymentProvider,
+  paymentProviders,
+} from '../../common/payment-state.ts'
 import type { ConfigReader } from '../../platform/config-reader.ts'
 import { currencyConfig } from '../../platform/currency-config.ts'
+import type { PublicConfig } from '../../platform/public-config.ts'
 import { currencyProblem } from './amounts.ts'
 
 export type StripeSettings = Currency & {
@@ -57,9 +62,20 @@ export function stripeSettings(read: ConfigReader): StripeSettings {
 /** Whether no real money can move with this key. */
 export const isTestKey = (secretKey: string): boolean => /^[sr]k_test_/.test(secretKey)
 
+/** Whether there may be real money, also from before a change of the provider. */
+export const hasLiveKey = ({ stripe }: Pick<StripeConfig, 'stripe'>): boolean =>
+  stripe !== undefined && !isTestKey(stripe.secretKey)
+
 /** Whether new payments move real money. */
-export const isLive = ({ paymentProvider, stripe }: StripeConfig): boolean =>
-  paymentProvider === 'stripe' && stripe !== undefined && !isTestKey(stripe.secretKey)
+export const isLive = (config: StripeConfig): boolean =>
+  config.paymentProvider === 'stripe' && hasLiveKey(config)
+
+/** Undefined: a demo. */
+export function paymentModeOf(config: StripeConfig & PublicConfig): PaymentMode | undefined {
+  if (config.paymentProvider === 'none') return 'closed'
+  if (isLive(config)) return 'live'
+  return config.isPublic ? 'test' : undefined
+}
 
 function readApiUrl(read: ConfigReader): string {
   const url = new URL(read.url('STRIPE_API_URL', ['https', 'http']) ?? 'https://api.stripe.com')

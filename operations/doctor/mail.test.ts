@@ -67,3 +67,12 @@ it('says whether the operator can be mailed from this machine', async () => {
   mailbox.answer = () => 554
   expect(await ofOperator({ SMTP_URL })).toMatch(/^warning: OPERATOR_EMAIL.*may fail/)
 })
+
+it.each([
+  ['sk_live_12345678', 'error'],
+  ['sk_test_12345678', 'ok'],
+])('without a mail server, the key %s is found %s', async (STRIPE_SECRET_KEY, level) => {
+  const stripe = { STRIPE_SECRET_KEY, STRIPE_MARKETPLACE: 'shop.example' }
+  const findings = await checkMail(loadConfig(clusterConfig, { ...settings, ...stripe }))
+  expect(findings).toMatchObject([{ level }])
+})

@@ -2,6 +2,7 @@
 import { once } from 'node:events'
 import { isIP } from 'node:net'
 import { connect } from 'node:tls'
+import { mailServerProblem } from '../../buyer/config.ts'
 import { messageOf } from '../../common/errors.ts'
 import { formatHostPort } from '../../common/host-port.ts'
 import { mailWarnings, type SmtpServer } from '../../integrations/mail/config.ts'
@@ -9,7 +10,7 @@ import { Smtp } from '../../integrations/mail/smtp.ts'
 import { connectionProblem } from '../../platform/connection.ts'
 import { parsePart } from '../../platform/secrets/cluster-key.ts'
 import type { ClusterConfig } from '../cluster/config.ts'
-import { type Finding, ok, warning } from '../cluster/preflight/finding.ts'
+import { error, type Finding, ok, warning } from '../cluster/preflight/finding.ts'
 
 const subject = 'mail'
 const page = 'see docs/operating/mail.md'
@@ -18,17 +19,23 @@ const page = 'see docs/operating/mail.md'
 const WAIT_MS = 10_000
 
 /**
- * For a machine with a buyer server or OPERATOR_EMAIL. People can buy without mail, so nothing is
- * an error.
+ * For a machine with a buyer server or OPERATOR_EMAIL. People can buy without mail, so only real
+ * money without a mail server is an error.
  */
 export async function checkMail(config: ClusterConfig, waitMs = WAIT_MS): Promise<Finding[]> {
   const { smtp } = config.mail
   const server = smtp && (await checkServer(smtp, waitMs))
   return [
-    server ?? ok(subject, 'SMTP_URL is not set, so emails stay in the outbox'),
+    server ?? withoutServer(config),
     ...checkOperator(config, server),
     ...mailWarnings(config).map((text) => warning(subject, text.replace(/\.$/, ''), page)),
   ]
+}
+
+function withoutServer(config: ClusterConfig): Finding {
+  const problem = mailServerProblem(config)
+  if (problem === undefined) return ok(subject, 'SMTP_URL is not set, so emails stay in the outbox')
+  return error(subject, 'Agora does not start without a mail server', problem)
 }
 
 /** `server`: the finding about the mail server, if there is one. */

@@ -8,6 +8,7 @@ import { type Group, isDatabaseGroup } from '../../../operations/cluster/plan.ts
 import { runningParts } from '../../../operations/cluster/processes/running.ts'
 import { currencyProblem } from '../../../operations/cluster/preflight/currency.ts'
 import { databaseProblems } from '../../../operations/cluster/preflight/database-problems.ts'
+import { mailServerProblems } from '../../../operations/cluster/preflight/mail-server.ts'
 import { nodeProblems } from '../../../operations/cluster/preflight/node-options.ts'
 import { portProblems } from '../../../operations/cluster/preflight/ports.ts'
 import { rulesProblems } from '../../../operations/cluster/preflight/rules-file.ts'
@@ -67,7 +68,7 @@ async function startProblems({ wanted }: Change): Promise<string[]> {
   return [
     ...(ofCurrency === undefined ? [] : [ofCurrency]),
     ...(await nodeProblems(wanted.environment.NODE_OPTIONS, '/')),
-    ...(has('buyers') ? rulesProblems(wanted) : []),
+    ...(has('buyers') ? [...rulesProblems(wanted), ...mailServerProblems(wanted)] : []),
     ...(has('products') ? bucketProblems(wanted) : []),
     ...(isShared ? [sharedDatabase] : replicas.length > 0 ? await databaseProblems(config) : []),
     ...(await certificateProblems(config.tls, here)),

@@ -120,3 +120,12 @@ it.each([
 ])('%s concerns %j', (variable, readers) => {
   expect(groups.filter((group) => reads(group, variable))).toEqual(readers)
 })
+
+it('a restart with a live key needs a mail server', async () => {
+  stub({ DATA_DIR: temporaryFolder() })
+  const first = newCluster(undefined, {})
+  const live = { ...stripe, STRIPE_SECRET_KEY: 'rk_live_12345678', SMTP_URL: '' }
+  expect(await obstacles(first, live)).toContain('is a live key, but SMTP_URL is not set')
+  const mail = { SMTP_URL: 'smtp://127.0.0.1:1', MAIL_FROM: 'shop@shop.example' }
+  expect(await obstacles(first, { ...live, ...mail })).toBe('')
+})

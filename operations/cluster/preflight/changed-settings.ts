@@ -8,6 +8,7 @@ import { type Cluster, givenTo, stopAndStart, withSettings } from '../cluster.ts
 import type { ClusterConfig } from '../config.ts'
 import { type Group, isDatabaseGroup, planCluster } from '../plan.ts'
 import { databaseProblems } from './database-problems.ts'
+import { mailServerProblems } from './mail-server.ts'
 import { nodeProblems } from './node-options.ts'
 import { onThisMachine } from './ports.ts'
 import { rulesProblems } from './rules-file.ts'
@@ -110,7 +111,7 @@ export async function obstaclesTo(
   const { NODE_OPTIONS } = givenTo(next)
   return [
     ...(NODE_OPTIONS === givenTo(latest).NODE_OPTIONS ? [] : await nodeProblems(NODE_OPTIONS)),
-    ...(runs('buyers') ? rulesProblems(next) : []),
+    ...(runs('buyers') ? [...rulesProblems(next), ...mailServerProblems(next)] : []),
     ...(runs('products') ? bucketProblems(next) : []),
     ...(hasNewLogin && usesDatabase
       ? await databaseProblems(next.config, { mustAnswer: true })

@@ -8,6 +8,7 @@ import { exitCodes } from '../../../platform/terminal/exit-codes.ts'
 import { ownDatabaseUrl } from '../../../replication/replica/config.ts'
 import { say } from '../../../roles/cli/output.ts'
 import { bucketProblems, settingsAllowStart } from '../preflight/settings-check.ts'
+import { mailServerProblems } from '../preflight/mail-server.ts'
 import { rulesProblems } from '../preflight/rules-file.ts'
 import type { Cluster } from '../cluster.ts'
 import type { ClusterDirectory } from '../directory.ts'
@@ -78,7 +79,7 @@ export async function startServerGroup(
     ...secretProblems(cluster),
     ...haltProblems(cluster),
     ...(ofCurrency === undefined ? [] : [ofCurrency]),
-    ...(group === 'buyers' ? rulesProblems(cluster) : []),
+    ...(group === 'buyers' ? [...rulesProblems(cluster), ...mailServerProblems(cluster)] : []),
     ...(group === 'products' ? bucketProblems(cluster) : []),
     ...(usesDatabaseUrl(cluster, group) ? await databaseProblems(cluster.config) : []),
     ...(await startProblems(own, group, plans)),

@@ -12,6 +12,7 @@ import { withoutCredentials } from '../../../platform/secrets/hide.ts'
 import { exitCodes } from '../../../platform/terminal/exit-codes.ts'
 import { say } from '../../../roles/cli/output.ts'
 import { bucketProblems, settingsAllowStart } from '../preflight/settings-check.ts'
+import { mailServerProblems } from '../preflight/mail-server.ts'
 import { rulesProblems } from '../preflight/rules-file.ts'
 import type { Cluster } from '../cluster.ts'
 import type { ProcessRecord } from '../directory.ts'
@@ -163,7 +164,7 @@ async function startProblems(
   const unwritable = readyFile === undefined ? undefined : whyUnwritable(readyFile)
   if (unwritable !== undefined) return [`The ready file cannot be written: ${unwritable}`]
   const unfit = [...dataProblems(cluster), ...rulesProblems(cluster), ...bucketProblems(cluster)]
-  unfit.push(...(await listenProblems(cluster.config)))
+  unfit.push(...mailServerProblems(cluster), ...(await listenProblems(cluster.config)))
   if (unfit.length === 0) unfit.push(...(await databaseProblems(cluster.config)))
   if (unfit.length > 0) return unfit
   const ofCurrency = await currencyProblem(cluster, { mayOpenData: true })
@@ -252,6 +253,7 @@ function paymentLine(
   { payment }: ReadyReport,
   { paymentProvider, stripe }: Cluster['config'],
 ): string {
+  if (paymentProvider === 'none') return 'none   (nobody can buy; ./agora status says how to open)'
   if (paymentProvider === 'mock' || stripe === undefined) return `${payment}   (SOAP)`
   const mode = isTestKey(stripe.secretKey) ? 'test mode' : 'REAL MONEY'
   return `${stripe.apiUrl}   (Stripe, ${mode})`
