@@ -66,6 +66,7 @@ export const errorTable = {
   BAD_CREDENTIALS: row('unauthenticated', 401, 'Wrong username or password'),
   WRONG_PASSWORD: row('permissionDenied', 403, 'The current password is wrong'),
   TOTP_REQUIRED: row('permissionDenied', 403, 'This needs the code from your authenticator app'),
+  TOTP_NOT_SET_UP: row('permissionDenied', 403, 'This needs two-step authentication'),
   WRONG_TOTP_CODE: row('permissionDenied', 403, 'This code is wrong, or was used already'),
   FORBIDDEN: row('permissionDenied', 403, 'This is not allowed'),
   ACCOUNT_RESTRICTED: row('permissionDenied', 403, 'This account cannot trade now'),

@@ -13,7 +13,8 @@ import {
 import { sorts } from '../api/bodies.ts'
 import { runCli } from '../cli.ts'
 
-const buyer = (answers: Answers) => commandLine('buyer', runCli, answers)
+const buyer = (answers: Answers) =>
+  commandLine('buyer', runCli, { 'GET /v1/marketplace': {}, ...answers })
 const finding = (...items: object[]): Answers => ({ 'GET /v1/items': { items, next: null } })
 
 describe('search', () => {
@@ -204,4 +205,22 @@ it('about lists the legal pages, and shows one', async () => {
   expect((await run('about')).said).toMatch(/^Souk\n\nterms {2}Terms of sale\n.*about terms\n$/)
   expect((await run('about Terms')).said).toMatch(/^Terms of sale\n\nBe .*\nPay\.\n\nEnd\.\n$/)
   expect((await run('about faq')).said).toContain('./agora buyer about\n')
+})
+
+describe('buying', () => {
+  it('is refused before it asks for anything while the marketplace takes no orders', async () => {
+    const { run, sent } = await buyer({ 'GET /v1/marketplace': { paymentMode: 'closed' } })
+    expect(await run('buy')).toEqual({ code: 5, said: expect.stringContaining('not take orders') })
+    expect(sent.map(({ request }) => request)).toEqual(['GET /v1/marketplace'])
+  })
+
+  it.each([
+    ['test', true],
+    ['live', false],
+    [undefined, false],
+  ])('in the mode %s warns of a real card: %s', async (paymentMode, warns) => {
+    const answers = { 'GET /v1/marketplace': { paymentMode }, 'GET /v1/cart': { lines: [] } }
+    const { said } = await (await buyer(answers)).run('buy')
+    expect(/Test mode\..*Do not enter a real card/s.test(said)).toBe(warns)
+  })
 })

@@ -1,6 +1,7 @@
 /** The commands that buy the cart and show purchases. */
 import type { Command } from 'commander'
 import { formatMoney, unitsIn } from '../../common/money.ts'
+import { CHECKOUT_CLOSED, modeNotice } from '../../common/payment-state.ts'
 import { plural } from '../../common/plural.ts'
 import { isOpen } from '../../common/purchase-states.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
@@ -83,6 +84,7 @@ export function addPurchaseCommands(program: Command, context: () => Context): v
       if (context().inPrompt && cardFile === '-') {
         throw new UsageError('The prompt reads standard input, so the card must be in a file.')
       }
+      await sayPaymentMode(context())
       const { shownCart } = context()
       const asks = cardFile === undefined && process.stdin.isTTY === true
       // With a card file nobody is asked, so only what was shown before counts.
@@ -133,6 +135,16 @@ export function addPurchaseCommands(program: Command, context: () => Context): v
       const cart = purchase.state === 'failed' ? '' : ' Its cart stays locked until Stripe answers.'
       printResult(context(), purchase, `Purchase ${id} is given up; you pay nothing.${cart}`)
     })
+}
+
+/** Before anybody types a card. Throws CHECKOUT_CLOSED. */
+async function sayPaymentMode({ client }: Context): Promise<void> {
+  const { paymentMode } = await client.marketplace()
+  if (paymentMode === 'closed') {
+    throw new ApiProblem(409, { code: 'CHECKOUT_CLOSED', detail: `${CHECKOUT_CLOSED}.` })
+  }
+  const notice = modeNotice(paymentMode, 'buyer')
+  if (notice) say(`${notice.title} ${notice.text}`)
 }
 
 function totalText(

@@ -6,6 +6,7 @@ import type { RequestDeadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import type { Tier } from '../../common/fair-queue.ts'
 import type { BuyerDetails } from '../../common/orders/buyer-details.ts'
+import { CHECKOUT_CLOSED } from '../../common/payment-state.ts'
 import { deriveKey, signText } from '../../platform/secrets/cluster-key.ts'
 import type { Idempotency } from '../../platform/http/idempotency.ts'
 import { beginWaiting, delayMsOf } from '../../platform/http/limits.ts'
@@ -101,6 +102,7 @@ export function createBuy({ customers, checkout, config, serverName }: BuyOption
       const deadline = fromNow()
       return await order.inSession(async (tokenHash, idempotency) => {
         try {
+          requireOpenCheckout(config)
           if (outage !== undefined) throw outage
           failures.requireRoom(request)
         } catch (error) {
@@ -125,6 +127,11 @@ export function createBuy({ customers, checkout, config, serverName }: BuyOption
     if (!answer.isRepeat && !isExempt(answer.purchase)) failures.add(address)
     return answer
   }
+}
+
+export function requireOpenCheckout(config: Pick<BuyerConfig, 'paymentProvider'>): void {
+  if (config.paymentProvider !== 'none') return
+  throw new AppError('CHECKOUT_CLOSED', { message: CHECKOUT_CLOSED })
 }
 
 /**

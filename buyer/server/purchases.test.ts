@@ -89,3 +89,31 @@ describe('buying', () => {
     expect(cards).toEqual(written.map(() => ({ ...card, name: 'Ada Lovelace' })))
   })
 })
+
+describe('without a payment provider', () => {
+  const variables = { PAYMENT_PROVIDER: 'none' }
+
+  it.each([{ card }, {}])('nothing is opened or reserved for %j', async (body) => {
+    const getPurchase = () => Promise.reject(new AppError('PURCHASE_NOT_FOUND'))
+    const groups = fakeGroups({ ...session, getPurchase })
+    const { http } = await buyerServer(groups, { variables })
+    const { status, data } = await http.post('/v1/purchases', body)
+    expect([status, data.code, data.retryable]).toEqual([409, 'CHECKOUT_CLOSED', false])
+    expect(groups.calls.filter(({ method }) => /open|reserve/.test(method))).toEqual([])
+  })
+})
+
+it.each([
+  [{}, undefined],
+  [{ PAYMENT_PROVIDER: 'none' }, 'closed'],
+  [{ PUBLIC: 'yes' }, 'test'],
+  [{ PUBLIC: 'yes', PAYMENT_PROVIDER: 'stripe', STRIPE_SECRET_KEY: 'sk_test_12345678' }, 'test'],
+  [{ PUBLIC: 'yes', PAYMENT_PROVIDER: 'mock', STRIPE_SECRET_KEY: 'sk_live_12345678' }, 'test'],
+  [{ PUBLIC: 'yes', PAYMENT_PROVIDER: 'stripe', STRIPE_SECRET_KEY: 'sk_live_12345678' }, 'live'],
+])('with %j, clients are told the mode %s', async (given, mode) => {
+  const getSettings = () => Promise.reject(new AppError('UNAVAILABLE'))
+  const variables = { STRIPE_MARKETPLACE: 'shop.example', ...given }
+  const { http } = await buyerServer(fakeGroups({ getSettings }), { variables })
+  const { status, data } = await http.get('/v1/marketplace')
+  expect([status, data.paymentMode]).toEqual([200, mode])
+})

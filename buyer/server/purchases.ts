@@ -32,8 +32,8 @@ export function addPurchaseOperations(api: Api, options: BuyerOptions): void {
 
 function addBuy(api: Api, options: BuyerOptions): void {
   const { sessions, buy } = options
-  const isHosted = options.config.paymentProvider !== 'mock'
-  api.operation(operations.buyCart({ isHosted }), async ({ request, response, body, deadline }) => {
+  const operation = operations.buyCart(options.config.paymentProvider)
+  api.operation(operation, async ({ request, response, body, deadline }) => {
     const { card, cartVersion = '', inAdditionTo = [], note = '' } = body
     const { email = '', collector = '', notes = [] } = body
     const details = email || collector || notes.length > 0 ? { email, collector, notes } : undefined

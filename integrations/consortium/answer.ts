@@ -174,6 +174,7 @@ async function hold(call: PartnerCall): Promise<z.output<typeof messages.holdAns
     messages.holdRequest,
     call.body,
   )
+  if (home.paymentMode === 'closed') return { isClosed: true }
   const problem = messages.currencyProblem(theirs, home)
   if (problem !== undefined) {
     const message = `${home.self.name} does not sell to ${partner.name}: ${problem}`

@@ -32,6 +32,7 @@ export type HomeConfig = ConsortiumConfig &
   Pick<ProcessConfig, 'tls'> & {
     readonly clusterSecret: string
     readonly dataDir?: string
+    readonly paymentMode?: Home['paymentMode']
     readonly currency: string
     readonly currencyDecimals: number
     readonly productGroups: GroupsOptions['groups']
@@ -79,6 +80,7 @@ export function openHome(config: HomeConfig, logger: Logger): Home & { close(): 
     currencyDecimals: config.currencyDecimals,
     partners: config.partners,
     partnerItemsMax: config.partnerItemsMax,
+    paymentMode: config.paymentMode,
     clock: {
       nowMs: () => Date.now(),
       steadyMs: () => performance.now(),

@@ -7,6 +7,7 @@ import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { jsonIn } from '../../common/json.ts'
 import type { Currency } from '../../common/money.ts'
+import type { PaymentMode } from '../../common/payment-state.ts'
 import type { Books, FeedClient } from '../../db-products/api.ts'
 import type { Customers, ProductGroup } from '../../roles/server/groups.ts'
 import type { Partner } from './config.ts'
@@ -31,6 +32,8 @@ export type Home = Currency & {
   /** The names in CONSORTIUM about which a command has decided otherwise. */
   readonly overruled?: readonly string[]
   readonly partnerItemsMax: number
+  /** Only a buyer server knows it. */
+  readonly paymentMode?: PaymentMode | undefined
   /** Of each products group. The first one has the copies of catalogues, and all that we buy. */
   readonly books: readonly Books[]
   readonly feed: Pick<FeedClient, 'read'>

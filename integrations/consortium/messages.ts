@@ -73,6 +73,8 @@ export const holdAnswer = z.union([
         .readonly(),
     }),
   }),
+  /** The owner takes no orders, and has recorded nothing. */
+  z.object({ isClosed: z.literal(true) }),
 ])
 
 /**

@@ -3,18 +3,22 @@ import { accessOf } from '../../integrations/stripe/access.ts'
 import { isTestKey, type StripeSettings } from '../../integrations/stripe/config.ts'
 import type { ClusterConfig } from '../cluster/config.ts'
 import { error, type Finding, ok, warning } from '../cluster/preflight/finding.ts'
+import { closedCheckout } from '../cluster/status/warnings.ts'
 
 const subject = 'Stripe'
 const page = 'see docs/operating/stripe.md'
 const TIMEOUT_MS = 8_000
 
-/** Only for a machine with a buyer server. Without a key there is nothing to say. */
+/** Only for a machine with a buyer server. */
 export async function checkStripe(config: ClusterConfig): Promise<Finding[]> {
   const { stripe, paymentProvider, siteUrls, hasBookstoreDoor } = config
-  if (stripe === undefined) return []
+  const { kind, found, advice } = closedCheckout
+  const closed = paymentProvider === 'none' ? [warning(kind, found, advice)] : []
+  if (stripe === undefined) return closed
   const reached = await checkKey(stripe)
-  if (paymentProvider === 'mock') {
-    return [reached, ok(subject, 'PAYMENT_PROVIDER is mock, so only earlier purchases use Stripe')]
+  if (paymentProvider !== 'stripe') {
+    const earlier = `PAYMENT_PROVIDER is ${paymentProvider}, so only earlier purchases use Stripe`
+    return [...closed, reached, ok(subject, earlier)]
   }
   const lacks = [
     stripe.webhookSecret === undefined &&

@@ -1,6 +1,7 @@
 /** What the operator has set about the marketplace: its name, its looks and its legal pages. */
 import { z } from 'zod'
 import { colourPattern, slugPattern } from '../../common/office/settings.ts'
+import { paymentModes } from '../../common/payment-state.ts'
 
 const pageFields = {
   slug: z
@@ -26,6 +27,10 @@ export const marketplace = z
         examples: [`/logos/${'5f2b9c0de1a47386'.repeat(4)}`],
       }),
     pages: z.array(z.object(pageFields)).meta({ description: 'Its terms and other legal pages.' }),
+    paymentMode: z.enum(paymentModes).optional().meta({
+      description:
+        '`closed`: nobody can buy. `test`: orders are not real, which you should tell people. A demo has none.',
+    }),
   })
   .meta({ id: 'Marketplace' })
 

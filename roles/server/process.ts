@@ -3,6 +3,7 @@ import process from 'node:process'
 import { parseArgs } from 'node:util'
 import type { Express } from 'express'
 import { formatHostPort, type HostPort } from '../../common/host-port.ts'
+import type { PaymentMode } from '../../common/payment-state.ts'
 import { PICTURE_MAX_BYTES } from '../../common/pictures.ts'
 import { createCustomersClient } from '../../db-customers/api.ts'
 import { connectToProductGroups, type FeedClient } from '../../db-products/api.ts'
@@ -27,6 +28,7 @@ import type { ShopConfig } from '../config.ts'
 import { createPasswords, type Passwords } from './accounts/passwords.ts'
 import type { Groups, ProductGroup } from './groups.ts'
 import { addOutages } from './outages.ts'
+import { askPaymentMode } from './payment-mode.ts'
 import { type GroupReads, groupReads, groupsReadiness } from './readiness.ts'
 import { createSessions, type Sessions } from './sessions.ts'
 import { createSettings, type KeptSettings } from './settings.ts'
@@ -118,7 +120,7 @@ type ShopAppOptions = {
 export async function openShopProcess(
   role: 'seller' | 'buyer',
   servers: readonly HostPort[],
-  config: ShopConfig & SiteConfig,
+  config: ShopConfig & SiteConfig & { readonly paymentMode?: PaymentMode | undefined },
 ): Promise<ShopProcess> {
   const index = serverIndex(role, servers.length)
   const name = `${role}-${index}`
@@ -130,7 +132,9 @@ export async function openShopProcess(
   const customers = createCustomersClient({ members: config.customerDbs, ...shared })
   const connected = connectToProductGroups({ groups: config.productGroups, ...shared })
   const { all: products, each: productGroups, feed } = connected
-  const settings = createSettings(customers, config)
+  const asks = role === 'seller' && config.isPublic
+  const paymentMode = asks ? () => askPaymentMode(config) : config.paymentMode
+  const settings = createSettings(customers, { ...config, paymentMode })
   const metrics = createMetrics({ process: name })
   return {
     role,

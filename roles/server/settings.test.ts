@@ -88,3 +88,20 @@ it('nobody waits for a slow group, and its late answer counts', async () => {
   expect((await current(120_000)).name).toBe('Souk')
   expect(getSettings).toHaveBeenCalledTimes(1)
 })
+
+it('the payment mode is asked for with them, and stays while nobody answers', async () => {
+  const clock = { nowMs: 0 }
+  const paymentMode = vi.fn<() => Promise<'test' | 'live' | undefined>>()
+  const { current } = createSettings(
+    { getSettings: async () => unset },
+    { shopName: 'Bazaar', categoryNames, paymentMode },
+    () => clock.nowMs,
+  )
+  const seen = []
+  for (const answer of [undefined, 'test', undefined, 'live'] as const) {
+    paymentMode.mockResolvedValue(answer)
+    seen.push((await current()).paymentMode)
+    clock.nowMs += 60_000
+  }
+  expect(seen).toEqual([undefined, 'test', 'test', 'live'])
+})

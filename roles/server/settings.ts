@@ -7,6 +7,7 @@ import { type Deadline, unlessOutage } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { DEFAULT_CATEGORY } from '../../common/listings.ts'
 import { DEFAULT_HEADLINE, type FrontPage } from '../../common/office/settings.ts'
+import type { PaymentMode } from '../../common/payment-state.ts'
 import type { Settings__Output } from '../../db-customers/api.ts'
 import type { MarketplaceBody } from '../api/marketplace-bodies.ts'
 import type { ShopConfig } from '../config.ts'
@@ -47,29 +48,44 @@ const USUAL_WAIT_MS = 500
 /** A logo is named by the SHA-256 of its bytes, so what is at this path never changes. */
 export const logoPath = (hash: string): string => `/logos/${hash}`
 
+type Given = Pick<ShopConfig, 'shopName' | 'categoryNames'> & {
+  /** The server's own, or how to ask for it. Without an answer, the last one stays. */
+  readonly paymentMode?: PaymentMode | undefined | (() => Promise<PaymentMode | undefined>)
+}
+
 export function createSettings(
   customers: Pick<Customers, 'getSettings'>,
-  config: Pick<ShopConfig, 'shopName' | 'categoryNames'>,
+  config: Given,
   steadyMs: () => number = () => performance.now(),
 ): KeptSettings {
-  let known: CurrentSettings = {
+  const { paymentMode: source } = config
+  let paymentMode = typeof source === 'function' ? undefined : source
+  const withMode = (settings: CurrentSettings): CurrentSettings =>
+    paymentMode === undefined ? settings : { ...settings, paymentMode }
+  let known = withMode({
     name: config.shopName,
     pages: [],
     categoryNames: config.categoryNames,
     front: frontPageOf(null),
-  }
+  })
   let hasAnswered = false
   let keptUntilMs = Number.NEGATIVE_INFINITY
   /** All who ask meanwhile share it. */
-  let reading: { readonly sinceMs: number; readonly ended: Promise<void> } | undefined
+  let reading: { readonly sinceMs: number; readonly ended: Promise<unknown> } | undefined
 
   async function read(deadline: Deadline): Promise<CurrentSettings> {
-    return withDefaults(await customers.getSettings({ context: {} }, { deadline }), config)
+    const stored = await customers.getSettings({ context: {} }, { deadline })
+    return withMode(withDefaults(stored, config))
+  }
+  async function updateMode(): Promise<void> {
+    if (typeof source !== 'function') return
+    paymentMode = (await source()) ?? paymentMode
+    known = withMode(known)
   }
   async function update(): Promise<void> {
     const deadline = { atUnixMs: Date.now() + SETTINGS_READ_MS, older: new AcceptedAge() }
     try {
-      known = await read(unlessOutage(deadline))
+      known = withMode(await read(unlessOutage(deadline)))
       hasAnswered = true
     } catch (error) {
       if (!(error instanceof AppError)) throw error
@@ -83,7 +99,10 @@ export function createSettings(
     async current(waitMs = USUAL_WAIT_MS) {
       const nowMs = steadyMs()
       if (nowMs < keptUntilMs) return known
-      reading ??= { sinceMs: nowMs, ended: update().finally(endReading) }
+      reading ??= {
+        sinceMs: nowMs,
+        ended: Promise.all([update(), updateMode()]).finally(endReading),
+      }
       const leftMs = Math.max(0, waitMs - (nowMs - reading.sinceMs))
       await Promise.race([reading.ended, sleep(leftMs, undefined, { ref: false })])
       return known

@@ -8,7 +8,7 @@ import { sitePaths } from '../../common/site-paths.ts'
 import { listenHttp } from '../../platform/http/listen.ts'
 import { createMetrics } from '../../platform/observability/metrics.ts'
 import { silent } from '../../platform/testing/log.ts'
-import { shopConfig } from '../../roles/config.ts'
+import { buyerConfig } from '../../buyer/config.ts'
 import type { Groups, Products } from '../../roles/server/groups.ts'
 import { createShopApp } from '../../roles/server/process.ts'
 import { createSettings } from '../../roles/server/settings.ts'
@@ -50,7 +50,7 @@ function having(fields: Fields = {}, name = 'Ada', products: Partial<Products> =
 
 /** Resolves with a way to get a path, with no other headers than the given ones. */
 async function siteWith(groups: Groups, variables = {}, role: 'buyer' | 'seller' = 'buyer') {
-  const config = testConfig(shopConfig, variables)
+  const config = testConfig(buyerConfig, variables)
   const settings = createSettings(groups.customers, config)
   const bare = createSite(role, [], { ...groups, config, settings })
   const cache = catalogueCache({ groups })
@@ -295,4 +295,14 @@ it('an item is shown while the customers group is gone', async () => {
   const { customers } = fakeGroups({ getShops: refuse, getSettings: refuse, getAccount })
   const { status, linkedData } = await (await siteWith({ ...having(), customers }))('/items/3-1')
   expect([status, linkedData.offers.availability]).toEqual([200, 'https://schema.org/InStock'])
+})
+
+it.each([
+  [{ PUBLIC: 'yes' }, ['Test mode.']],
+  [{ PAYMENT_PROVIDER: 'none' }, ['Not open for orders.']],
+  [{}, null],
+])('with %j, a page without a script says %j', async (variables, said) => {
+  const open = await siteWith(having(), variables)
+  const { html } = await open('/items/3-1')
+  expect(html.match(/(?<=class="payment-mode"><strong>)[^<]*/g)).toEqual(said)
 })

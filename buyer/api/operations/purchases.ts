@@ -3,6 +3,7 @@ import { z } from 'zod'
 import { recipientLimits } from '../../../common/orders/address.ts'
 import { ALL_NOTES_LENGTH_MAX, notesProblem } from '../../../common/orders/buyer-details.ts'
 import { orderLimits } from '../../../common/orders/orders.ts'
+import type { PaymentProvider } from '../../../common/payment-state.ts'
 import { defineOperation } from '../../../platform/http/operation.ts'
 import { fromZero, page } from '../../../roles/api/bodies.ts'
 import { emailAddress } from '../../../roles/api/email-address.ts'
@@ -88,9 +89,13 @@ const location = { Location: 'The path of the purchase' }
 
 const hostedProblems = ['QUANTITY_LIMIT', 'PURCHASE_CANCELLED', 'PURCHASE_EXPIRED'] as const
 
-/** `isHosted`: buyers pay on the provider's page. */
-export function buyCart({ isHosted }: { readonly isHosted: boolean }) {
-  const card = isHosted ? noCard : paymentCard
+export const problemsOfProvider = (provider: PaymentProvider) =>
+  (({ mock: [], stripe: hostedProblems, none: ['CHECKOUT_CLOSED'] }) as const)[provider]
+
+export function buyCart(provider: PaymentProvider) {
+  const isHosted = provider === 'stripe'
+  // Without a provider, a client gets the same refusal with and without a card.
+  const card = { mock: paymentCard, stripe: noCard, none: paymentCard.optional() }[provider]
   const purchaseRequest = z.strictObject({ card, cartVersion, inAdditionTo, ...forSellers })
   return defineOperation({
     method: 'post',
@@ -129,7 +134,7 @@ export function buyCart({ isHosted }: { readonly isHosted: boolean }) {
       'PAYMENT_DECLINED',
       'PURCHASE_REFUSED',
       'PURCHASE_ABANDONED',
-      ...(isHosted ? hostedProblems : []),
+      ...problemsOfProvider(provider),
     ],
   })
 }

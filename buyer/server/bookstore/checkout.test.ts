@@ -157,3 +157,12 @@ describe('suggestions', () => {
     expect(answer).toMatchObject({ status: 'Order Approved', suggestedBooks: [] })
   })
 })
+
+it('without a payment provider, an order is refused, and no guest is made', async () => {
+  const groups = fakeGroups({
+    getPurchase: () => Promise.reject(new AppError('PURCHASE_NOT_FOUND')),
+  })
+  const { post } = await door(groups, { variables: { PAYMENT_PROVIDER: 'none' } })
+  expect(await post(order)).toMatchObject({ status: 409, body: { code: 'CHECKOUT_CLOSED' } })
+  expect(groups.calls.map(({ method }) => method)).toEqual(['getPurchase'])
+})

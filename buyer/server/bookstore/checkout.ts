@@ -10,7 +10,15 @@ import type { Api } from '../../../platform/http/api.ts'
 import { idempotencyOf } from '../../../platform/http/idempotency.ts'
 import { beginWaiting } from '../../../platform/http/limits.ts'
 import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
-import { findOpened, type Open, type Opened, purchaseIdFrom, tagOf } from '../../purchase/buy.ts'
+import { problemsOfProvider } from '../../api/operations/purchases.ts'
+import {
+  findOpened,
+  type Open,
+  type Opened,
+  purchaseIdFrom,
+  requireOpenCheckout,
+  tagOf,
+} from '../../purchase/buy.ts'
 import type { Purchase } from '../../purchase/ports.ts'
 import { ANSWER_WITHIN_MS } from '../../purchase/timing.ts'
 import type { BuyerOptions } from '../options.ts'
@@ -49,10 +57,10 @@ export function addBookstoreCheckout(api: Api, options: BuyerOptions): void {
           schema: answer,
         },
       },
-      problems: ['IDEMPOTENCY_MISMATCH'],
+      problems: ['IDEMPOTENCY_MISMATCH', ...problemsOfProvider(options.config.paymentProvider)],
     },
     async ({ request, response, body, deadline }) => {
-      if (options.config.paymentProvider !== 'mock') {
+      if (options.config.paymentProvider === 'stripe') {
         const fields = [{ path: 'creditCard', message: 'cannot be used here' }]
         const message =
           "This marketplace takes no card numbers: buyers pay on Stripe's page. Use POST /v1/purchases"
@@ -122,7 +130,11 @@ async function openOrder(open: Open, call: Call): Promise<Opened> {
   let session = noSession
   let reason = 'This order was rejected or given up before. To try again, use a new key.'
   try {
-    if (!(await find())) session = await fillCart(call)
+    if (!(await find())) {
+      // Otherwise each attempt would leave a guest's account behind.
+      requireOpenCheckout(call.config)
+      session = await fillCart(call)
+    }
   } catch (error) {
     if (error instanceof Rejection || hasCode(error, refusalsOfCart)) reason = error.message
     else if (!hasCode(error, sessionEnded)) throw error

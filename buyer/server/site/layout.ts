@@ -3,6 +3,7 @@
  * web/shop/scriptless.css.
  */
 import { formatMoney } from '../../../common/money.ts'
+import { modeNotice } from '../../../common/payment-state.ts'
 import { type ThumbnailSide, thumbnailUrl } from '../../../common/pictures.ts'
 import type { Head } from '../../../platform/http/pages/head.ts'
 import { type Markup, markup } from '../../../platform/http/pages/markup.ts'
@@ -26,7 +27,8 @@ export type Visit = {
 /** `main` is what stands between the header and the footer. */
 export type View = { readonly head: Head; readonly main: Markup }
 
-export function frame({ name, logo, pages }: CurrentSettings, main: Markup): Markup {
+export function frame({ name, logo, pages, paymentMode }: CurrentSettings, main: Markup): Markup {
+  const notice = modeNotice(paymentMode, 'buyer')
   const legal = pages.map(({ slug, title }) => link(`/legal/${slug}`, title))
   return markup`
     <header class="site-header"><div class="wrap">
@@ -35,6 +37,7 @@ export function frame({ name, logo, pages }: CurrentSettings, main: Markup): Mar
       </a>
       <nav aria-label="Main"><a href="/shops">Shops</a><a href="/search">All items</a></nav>
     </div></header>
+    ${notice && markup`<p class="payment-mode"><strong>${notice.title}</strong> ${notice.text}</p>`}
     <main class="wrap stack wide">${main}</main>
     <footer class="site-footer"><div class="wrap row">
       ${legal}<span>Searching and buying need JavaScript.</span>

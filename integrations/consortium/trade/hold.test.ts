@@ -62,6 +62,19 @@ it.each([
   expect(warned).toEqual([expect.stringContaining(reason)])
 })
 
+it('is refused by an owner that takes no orders, which holds nothing', async () => {
+  const [buyer, owner] = [market('sud', 'nord', 2), market('nord', 'sud', 2)]
+  const closed: Home = { ...owner.home, paymentMode: 'closed' }
+  const send: Home['send'] = (_url, request, { deadline }) =>
+    answerPartner(closed, request, { deadline, shop: {} as Shop })
+  const link = new Link({ ...buyer.home, send }, buyer.partner)
+  await expect(holdAt(buyer.home, link, hold)).rejects.toMatchObject({
+    code: 'PARTNER_UNAVAILABLE',
+    message: 'nord takes no orders at the moment.',
+  })
+  expect([owner.written, buyer.warned]).toEqual([[], []])
+})
+
 it('is not taken from an owner that is too old to compare the decimals', async () => {
   const { home, partner, written, warned } = market('sud', 'nord', 2)
   const answer = { status: 200, body: JSON.stringify({ held }) }

@@ -75,6 +75,7 @@ export async function holdAt(home: Home, link: Link, hold: Hold): Promise<Grante
   if (trade.state === 'released') throw new AppError('PURCHASE_ABANDONED')
   if (trade.state !== 'asked') return termsOf(trade)
   if (reply && 'refused' in reply) throw refusalOf(reply.refused, { ...hold, partner, currency })
+  if (reply && 'isClosed' in reply) throw unavailable(`${partner} takes no orders at the moment.`)
   if (reply === undefined) {
     home.warn(partner, `its answer to a hold is not valid. ${releaseAdvice}`)
     throw unavailable(`Nothing can be bought from ${partner} at the moment.`)

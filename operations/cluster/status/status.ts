@@ -23,7 +23,14 @@ import { readGroup, type ReplicaRole } from './group-status.ts'
 import { lastFatalError } from '../processes/last-error.ts'
 
 export type Warning = {
-  readonly kind: 'backup' | 'certificate' | 'disk' | 'identity' | 'pictures' | 'settings'
+  readonly kind:
+    | 'backup'
+    | 'certificate'
+    | 'disk'
+    | 'identity'
+    | 'payments'
+    | 'pictures'
+    | 'settings'
   readonly found: string
   readonly advice: string
 }

@@ -157,3 +157,16 @@ it('a bucket that fails is named once, and with its replicas unless it fails for
   ])
   expect(found([replica('products-0', {}), replica('products-1', { bucket: {} })])).toEqual([])
 })
+
+it('says how to open a marketplace that has no payment provider', () => {
+  const buyer = { name: 'buyer-0', group: 'buyers', restarts: 0, probe } as ProcessStatus
+  const statusWith = (PAYMENT_PROVIDER: string): string => {
+    const config = loadConfig(clusterConfig, {
+      CLUSTER_SECRET: 'sixteen letters!',
+      PAYMENT_PROVIDER,
+    })
+    return JSON.stringify(warningsIn(withWarnings([buyer], situationOf({ config }))))
+  }
+  expect(statusWith('none')).toMatch(/nobody can buy.*set it to stripe/)
+  expect(statusWith('mock')).toBe('[]')
+})

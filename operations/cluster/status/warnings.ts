@@ -20,6 +20,7 @@ type Found = Warning & { readonly about: readonly ProcessStatus[] }
 
 type Situation = {
   readonly isDemo: boolean
+  readonly isClosed?: boolean
   readonly nowMs: number
   /** Only if this machine takes backups by itself. */
   readonly backups?: BackupsState | undefined
@@ -33,11 +34,21 @@ export const renewalDays = 30
 /** The state can grow by a quarter between the warning and the failure. */
 export const spaceMargin = 1.25
 
+export const closedCheckout: Warning = {
+  kind: 'payments',
+  found: 'nobody can buy, because PAYMENT_PROVIDER is none',
+  advice:
+    'set it to stripe (docs/operating/stripe.md), or to mock for test orders, and run ./agora restart --rolling',
+}
+
+const isBuyerServer = ({ group }: ProcessStatus): boolean => group === 'buyers'
+
 /** Nobody else can reach it, and it takes no money. */
 export function situationOf({ config }: Pick<Cluster, 'config'>): Situation {
   const isPublic = isOnNetwork({ config }) || config.siteUrls.buyer.length > 0
   const isDemo = !isPublic && config.paymentProvider === 'mock'
-  return { isDemo, nowMs: Date.now(), backups: readBackupsState(config.dataDir) }
+  const isClosed = config.paymentProvider === 'none'
+  return { isDemo, isClosed, nowMs: Date.now(), backups: readBackupsState(config.dataDir) }
 }
 
 /** A warning about several processes is the same for each of them. */
@@ -52,6 +63,7 @@ export function withWarnings(
     ...ofCertificates(members, situation),
     ...ofDisks(members),
     ...bucketWarnings(members),
+    ...(situation.isClosed ? [{ ...closedCheckout, about: members.filter(isBuyerServer) }] : []),
   ]
   return processes.map((process) => ({
     ...process,
