@@ -9,7 +9,9 @@ import { say } from '../../roles/cli/output.ts'
 import { isOnDataDisk } from './automatic/marketplace.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { reportedSettings } from '../cluster/preflight/currency.ts'
-import { salvageAdvice } from '../cluster/status/lost-majority.ts'
+import { groupsWithoutMajority, salvageAdvice } from '../cluster/status/lost-majority.ts'
+import { readStatus } from '../cluster/status/status.ts'
+import { type Failures, fromAnyMember, MemberFailed } from './any-member.ts'
 import { checkRoomForNext, recordBackup } from './completed.ts'
 import { allReady, GroupCopy, type GroupRows } from './copy-group.ts'
 import { BackupWriter, formatVersion, type Header, type Totals } from './file.ts'
@@ -30,7 +32,7 @@ export async function backup(
   { isCopiedElsewhere = false } = {},
 ): Promise<void> {
   const startedAtMs = performance.now()
-  const written = await intoFile(path, (writer) => copyAll(cluster, writer))
+  const written = await fromAnyMember((failures) => intoFile(path, (writer) => copyAll(cluster, writer, failures)))
   const isWithData = !isCopiedElsewhere && (await isOnDataDisk(cluster, path))
   for (const problem of await recordBackup(cluster, written, { isWithData })) say(problem)
   for (const problem of await checkRoomForNext(path, written.sizeBytes)) say(problem)
@@ -64,8 +66,8 @@ export async function intoFile<Result>(
   }
 }
 
-/** Resolves with how long writes have waited. */
-export async function copyAll(cluster: Cluster, writer: BackupWriter): Promise<number> {
+/** One attempt of fromAnyMember(). Resolves with how long writes have waited. */
+export async function copyAll(cluster: Cluster, writer: BackupWriter, failures: Failures): Promise<number> {
   const groups = callAllGroups(cluster)
   const ledger = new PaymentLedger(cluster)
   const opened: { close(): void }[] = [...groups, ledger]
@@ -76,6 +78,7 @@ export async function copyAll(cluster: Cluster, writer: BackupWriter): Promise<n
     const { currencyDecimals } = reported.find((made) => made.currencyDecimals !== undefined) ?? {}
     const snapshots = await takeSnapshots({
       groups,
+      failures,
       ledger: { open: (timeoutMs) => ledger.openOnDisk(writer.scratchPath(), timeoutMs) },
     })
     const takenAt = new Date().toISOString()
@@ -87,12 +90,19 @@ export async function copyAll(cluster: Cluster, writer: BackupWriter): Promise<n
     for await (const payments of inBatches(snapshots.payments)) await writer.write({ payments })
     return snapshots.pausedMs
   } catch (error) {
+    if (error instanceof MemberFailed) throw error
     if (!(error instanceof AppError && errorTable[error.code].retry === 'elsewhere')) throw error
-    const advice = isHalt(error) ? haltedAdvice : salvageAdvice
+    const advice = isHalt(error) ? haltedAdvice : await adviceOnGroups(cluster)
     throw new AppError(error.code, { message: `${error.message}\n${advice}`, cause: error })
   } finally {
     for (const one of opened) one.close()
   }
+}
+
+/** A salvage can lose writes, so it is named only if a group has lost its majority. */
+export async function adviceOnGroups(cluster: Cluster): Promise<string> {
+  const isMajorityLost = groupsWithoutMajority(await readStatus(cluster)).length > 0
+  return isMajorityLost ? salvageAdvice : 'See ./agora status.'
 }
 
 /** Writes the header, and all rows. */

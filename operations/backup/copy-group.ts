@@ -10,6 +10,7 @@ import {
 import { connectToSource, type StateSource } from '../../replication/transfer/rpc.ts'
 import { isRestored } from '../../replication/state-machine/restore.ts'
 import type { Cluster } from '../cluster/cluster.ts'
+import { MemberFailed } from './any-member.ts'
 import type { RowsLine } from './file.ts'
 import { linesOf, type Row, rowOf } from './lines.ts'
 import type { GroupSnapshot } from './snapshots.ts'
@@ -59,10 +60,10 @@ export class GroupCopy implements GroupRows {
   async isReady(): Promise<boolean> {
     const { exportId, index } = this.#snapshot
     const request = { atLeast: index, resume: exportId ?? '' }
-    const offer = await repeated(() => this.#source.describe(request, this.#signal))
+    const offer = await this.#ask(() => this.#source.describe(request, this.#signal))
     if (offer.kind === 'preparing') return false
     const manifest = decodeManifest(offer.manifest)
-    if (exportId !== undefined && manifest.exportId !== exportId) throw this.#lost()
+    if (exportId !== undefined && manifest.exportId !== exportId) throw this.#failed(lost())
     this.#snapshot = {
       ...this.#snapshot,
       index: manifest.position.index,
@@ -122,22 +123,26 @@ export class GroupCopy implements GroupRows {
   async *#contentOf({ chunks }: ExportedTable, firstChunk: number): AsyncGenerator<Buffer> {
     for (const [place, expected] of chunks.entries()) {
       const number = firstChunk + place
-      yield await repeated(async () => {
+      yield await this.#ask(async () => {
         const { exportId = '' } = this.#snapshot
         const content = await this.#source.fetchChunk(exportId, number, this.#signal)
-        if (content === undefined) throw this.#lost()
+        if (content === undefined) throw lost()
         verifyChunk(number, content, expected)
         return content
       })
     }
   }
 
-  #lost(): AppError {
-    const name = `${this.group}-${this.#snapshot.member.id}`
-    const message = `${name} has lost its snapshot. Make the backup again`
-    return new AppError('INTERNAL', { message })
+  #ask<T>(call: () => Promise<T>): Promise<T> {
+    return repeated(call).catch((error) => Promise.reject(this.#failed(error)))
+  }
+
+  #failed(cause: unknown): MemberFailed {
+    return new MemberFailed(`${this.group}-${this.#snapshot.member.id}`, cause)
   }
 }
+
+const lost = (): AppError => new AppError('INTERNAL', { message: 'it has lost its snapshot' })
 
 /**
  * Resolves when all are ready. Asks the first ones again until the last one is, because a replica

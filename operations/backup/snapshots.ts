@@ -14,6 +14,7 @@ import type { Member } from '../../common/host-port.ts'
 import type { ListedPayment } from '../../payment-soap/ledger-copy.ts'
 import { isHalt } from '../../replication/halt/halt.ts'
 import type { BegunExport } from '../../replication/transfer/exports.ts'
+import type { Failures } from './any-member.ts'
 import type { GroupCalls } from './group-calls.ts'
 
 /** An export that this member is making. */
@@ -31,6 +32,8 @@ type Sources = {
   /** Customers first. */
   readonly groups: readonly GroupCalls[]
   readonly ledger: { open(timeoutMs: number): Promise<Pick<Snapshots, 'payments'>> }
+  /** These members are not asked again. */
+  readonly failures?: Failures
 }
 
 /** Each replica counts this from when it stops, which is later than when we ask for the pause. */
@@ -42,7 +45,8 @@ const lastProbeTimeoutMs = 10_000
 
 /** Rejects with an AppError. */
 export async function takeSnapshots(sources: Sources): Promise<Snapshots> {
-  let groups = await Promise.all(sources.groups.map(answering))
+  const candidates = () => Promise.all(sources.groups.map((one) => usable(one, sources.failures)))
+  let groups = await candidates()
   let reason = ''
   for (let attempt = 0; attempt < attemptsMax; attempt += 1) {
     const chosen = groups.map((up) => up[attempt % up.length] as Chosen)
@@ -52,7 +56,7 @@ export async function takeSnapshots(sources: Sources): Promise<Snapshots> {
       else if (await haveSameVersions(chosen)) return taken
       else {
         reason = 'a replica was upgraded meanwhile'
-        groups = await Promise.all(sources.groups.map(answering))
+        groups = await candidates()
       }
     } catch (error) {
       // Each attempt costs a pause, so only another member is worth one.
@@ -62,6 +66,16 @@ export async function takeSnapshots(sources: Sources): Promise<Snapshots> {
     }
   }
   const message = `The snapshots could not be taken at the same time: ${reason}`
+  throw new AppError('UNAVAILABLE', { message })
+}
+
+async function usable(calls: GroupCalls, failures?: Failures): Promise<readonly Chosen[]> {
+  const up = await answering(calls)
+  const failureOf = ({ member }: Chosen) => failures?.get(`${calls.group}-${member.id}`)
+  const left = up.filter((one) => failureOf(one) === undefined)
+  if (left.length > 0) return left
+  const reasons = up.map((one) => failureOf(one)?.message)
+  const message = [`No member of ${calls.group} can make a backup.`, ...reasons].join('\n')
   throw new AppError('UNAVAILABLE', { message })
 }
 

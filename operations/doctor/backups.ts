@@ -4,6 +4,7 @@ import { Readable } from 'node:stream'
 import { AppError } from '../../common/errors.ts'
 import { expireOldVersions, keepsOldVersions } from '../../platform/object-store/versioning.ts'
 import { marketplaceIdOf } from '../backup/automatic/marketplace.ts'
+import { listUnlessMissing } from '../backup/automatic/missing-disk.ts'
 import { CLOCK_SLACK_MS, type Known, nextTurn } from '../backup/automatic/schedule.ts'
 import { readNotes } from '../backup/store/machines.ts'
 import { backupsAmong, type StoredBackup } from '../backup/store/names.ts'
@@ -26,7 +27,7 @@ export async function checkBackups(cluster: Cluster): Promise<Finding[]> {
   const store = openStore(config.store, AbortSignal.timeout(STORE_WAIT_MS))
   const findings: Finding[] = []
   try {
-    const files = await store.list()
+    const files = await listUnlessMissing({ cluster, config, store })
     await tryWriting(store)
     const marketplace = marketplaceIdOf(await readStatus(cluster, 'customers'))
     if (marketplace === undefined) findings.push(ok(subject, `${store.place} takes files`))

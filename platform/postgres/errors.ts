@@ -39,6 +39,11 @@ export function isFileTrouble(error: unknown): boolean {
   return /^(42501|58|F0|XX00[12])/.test(code)
 }
 
+/** Whether stored bytes are wrong. SQLSTATE XX001 is data_corrupted, and XX002 index_corrupted. */
+export function isCorruption(error: unknown): error is DatabaseError {
+  return error instanceof DatabaseError && (error.code === 'XX001' || error.code === 'XX002')
+}
+
 /** Whether the program is at fault, provided that the connection still works. 55P03 is a lock. */
 export function isBug(error: unknown): boolean {
   if (!(error instanceof DatabaseError)) return true

@@ -17,6 +17,7 @@ import {
 import { type DiskWatch, explainFailure, watchDisk } from './disk-space.ts'
 import { type EmbeddedServer, startEmbedded, stopEmbedded } from './embedded/embedded-server.ts'
 import { postgresLogPath } from './embedded/postmaster.ts'
+import { isCorruption } from './errors.ts'
 import { requireSessions } from './external/pooler.ts'
 import { type ReplicaLock, takeReplicaLock } from './replica-lock.ts'
 
@@ -49,6 +50,8 @@ export type Postgres = {
   readonly clusterDir: string | undefined
   /** Resolves when this process has lost the database, or the replica lock. It must end then. */
   readonly lost: Promise<Error>
+  /** Resolves when a statement on any of these connections has met a damaged table or index. */
+  readonly damaged: Promise<Error>
   /** Returns a DiskFull if a full disk caused `error`, otherwise `error` itself. */
   explain(error: unknown): Promise<unknown>
 }
@@ -112,6 +115,13 @@ function assemble(options: PostgresOptions, { target, lock, watch, server }: Par
   const clients = new Set<Client>()
   const pools = new Set<Pool>()
   let isStopping = false
+  let onDamaged: (error: Error) => void = () => undefined
+  const damaged = new Promise<Error>((resolve) => {
+    onDamaged = resolve
+  })
+  const watchForDamage = ({ connection }: Client): void => {
+    connection.on('errorMessage', (error) => isCorruption(error) && onDamaged(error))
+  }
 
   return {
     async connect(name, connectOptions) {
@@ -129,6 +139,7 @@ function assemble(options: PostgresOptions, { target, lock, watch, server }: Par
         await client.end()
         throw error
       }
+      watchForDamage(client)
       clients.add(client)
       return client
     },
@@ -139,6 +150,7 @@ function assemble(options: PostgresOptions, { target, lock, watch, server }: Par
       pool.on('error', (error) => {
         if (!isStopping) logger?.warn({ err: error, pool: name }, 'a pooled connection was lost')
       })
+      pool.on('connect', (client) => watchForDamage(client as unknown as Client))
       pools.add(pool)
       return pool
     },
@@ -157,6 +169,7 @@ function assemble(options: PostgresOptions, { target, lock, watch, server }: Par
     serverPid: server?.postmaster.pid,
     clusterDir: server?.location.cluster,
     lost: lock.lost,
+    damaged,
     explain: (error) => explainFailure(error, watch),
   }
 }

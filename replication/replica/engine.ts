@@ -29,7 +29,7 @@ export type Engine<Body extends { readonly type: string }> = {
   /** Of the database, if it is on this machine. */
   readonly directory?: string | undefined
   /** What the status shows besides that of the log. */
-  status(): Partial<GroupStatus> & { readonly checkPass?: PassStatus }
+  status(): Partial<GroupStatus> & { readonly checkPass?: PassStatus; readonly damage?: string }
   /** Undefined also if the protocol has no leaders. */
   leader(): MemberId | undefined
   lastCheck(): CheckStatus | undefined

@@ -3,7 +3,7 @@ import { DatabaseError } from 'pg'
 import { unreachable } from '../../common/assert.ts'
 import { AppError, messageOf } from '../../common/errors.ts'
 import type { MemberId } from '../../common/member.ts'
-import { codeOf, isFileTrouble } from '../../platform/postgres/errors.ts'
+import { codeOf, isCorruption, isFileTrouble } from '../../platform/postgres/errors.ts'
 import type { Postgres } from '../../platform/postgres/postgres.ts'
 import { LogCorruption } from '../storage/framing.ts'
 import { groupNameOf, type Named } from './plan.ts'
@@ -32,7 +32,7 @@ export async function explainFailure(
   const name = `${groupNameOf(replica)}-${replica.self}`
   // The log wraps what PostgreSQL has reported.
   const found = error instanceof AppError ? error.cause : error
-  if (isDamage(found)) {
+  if (found instanceof LogCorruption || isCorruption(found)) {
     const what = `What ${name} has stored is damaged: ${found.message}.`
     const message = `${what} This replica must not use it. ${howToReplace(replica)}`
     return new DamagedReplica(message, { cause: error })
@@ -51,12 +51,6 @@ function isTrouble(error: unknown): boolean {
   return (
     isFileTrouble(error) || (error instanceof DatabaseError && /^53(?!100)/.test(codeOf(error)))
   )
-}
-
-/** SQLSTATE XX001 is data_corrupted, XX002 index_corrupted. */
-function isDamage(error: unknown): error is Error {
-  if (error instanceof LogCorruption) return true
-  return error instanceof DatabaseError && (error.code === 'XX001' || error.code === 'XX002')
 }
 
 /** Advice for a replica whose data cannot be used any more. */

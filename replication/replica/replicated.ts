@@ -30,6 +30,7 @@ import { AppliedRefusedEntry } from '../state-machine/verdicts.ts'
 import { PostgresStateTransfer } from '../transfer/state-transfer.ts'
 import { ownDatabaseUrl } from './config.ts'
 import { CommandTraces } from './watch/command-traces.ts'
+import { watchForDamage } from './watch/damage-watch.ts'
 import { DatabaseWatch } from './watch/database-watch.ts'
 import { openDatabase } from './database.ts'
 import { watchDiskSpace } from './watch/disk-watch.ts'
@@ -92,7 +93,8 @@ async function open<Body extends { readonly type: string }, M>(start: Start<Body
   void database.postgres.lost.then(onFailed)
   const isInSteps = plan.config.groupCheckIntervalMs === undefined
   check.resume(await openPasses(database.checks, { isInSteps, logger }))
-  return { ...start, dataDir, protocol, identity, traces, database, pause }
+  const damageWatch = await watchForDamage(database.postgres, database.checks, logger)
+  return { ...start, dataDir, protocol, identity, traces, database, damageWatch, pause }
 }
 
 /**
@@ -215,6 +217,7 @@ async function drive<Body extends { readonly type: string }, M>(
     status: () => ({
       ...transfer.progress(),
       ...databaseWatch.status(),
+      ...opened.damageWatch.status(),
       ...gate.status(),
       ...blocking.status(),
       checkPass: check.passStatus(),

@@ -26,6 +26,8 @@ export type ReplicaStatus = Reported & {
   readonly lastCheck?: CheckStatus
   /** Undefined for a shared database. */
   readonly checkPass?: PassStatus
+  /** What PostgreSQL has said about a damaged table or index of this replica. */
+  readonly damage?: string
 }
 
 /** A ReplicaStatus as JSON, and the metrics if the request asks for them. */

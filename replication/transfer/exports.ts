@@ -99,7 +99,7 @@ export class Exports {
   /** Newest last. */
   #stored: StoredExport[] = []
   #making: Making | undefined
-  #failure: { readonly error: unknown; readonly atMs: number } | undefined
+  #failure: { readonly exportId: string; readonly error: unknown; readonly atMs: number } | undefined
   /** Why nothing is offered at the moment. */
   #suspended: string | undefined
 
@@ -129,7 +129,7 @@ export class Exports {
       return { kind: 'ready', manifest: found.encodedManifest }
     }
     if (this.#making === undefined) {
-      this.#throwRecentFailure()
+      this.#throwFailure(request)
       await this.#requireApplied(request)
       this.#requireNotSuspended()
       this.#making ??= this.#start()
@@ -290,7 +290,7 @@ export class Exports {
     } catch (error) {
       begun.reject(error)
       if (!signal.aborted) {
-        this.#failure = { error, atMs: this.#nowMs() }
+        this.#failure = { exportId, error, atMs: this.#nowMs() }
         logger.error({ err: error, exportId }, 'the state could not be exported')
       }
       await this.#deleteFiles(directory)
@@ -317,10 +317,11 @@ export class Exports {
     throw new AppError('UNAVAILABLE', { message: this.#suspended })
   }
 
-  #throwRecentFailure(): void {
+  /** A backup that waits for the failed export is told however late it asks. */
+  #throwFailure({ resume }: ExportRequest): void {
     if (this.#failure === undefined) return
-    const { error, atMs } = this.#failure
-    if (this.#nowMs() - atMs > failureShownMs) return
+    const { exportId, error, atMs } = this.#failure
+    if (exportId !== resume && this.#nowMs() - atMs > failureShownMs) return
     const message = `this replica could not export its state: ${messageOf(error)}`
     throw new AppError('UNAVAILABLE', { message, cause: error })
   }

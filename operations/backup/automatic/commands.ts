@@ -2,10 +2,10 @@
 import { existsSync, fstatSync } from 'node:fs'
 import { createKeyFile, readKeyFile } from '../sealed/keys.ts'
 import { marketplaceIdOf } from './marketplace.ts'
+import { listUnlessMissing, rememberAsUsed } from './missing-disk.ts'
 import { openStore } from '../store/open.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
 import { formatDuration, formatSize } from '../../cluster/format.ts'
-import { salvageAdvice } from '../../cluster/status/lost-majority.ts'
 import { readStatus } from '../../cluster/status/status.ts'
 import { AppError } from '../../../common/errors.ts'
 import { waitFor } from '../../../platform/postgres/processes.ts'
@@ -13,11 +13,14 @@ import { progress } from '../../../platform/terminal/progress.ts'
 import { write } from '../../../platform/terminal/style.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import { say } from '../../../roles/cli/output.ts'
-import { onStop, summaryOf } from '../backup.ts'
+import { adviceOnGroups, onStop, summaryOf } from '../backup.ts'
 import { isStoredWithData, takeBackup } from './take.ts'
 
-/** Throws UsageError, AppError, or the error of the file system. */
-export async function backUpNow(cluster: Cluster): Promise<void> {
+/**
+ * Throws UsageError, AppError, or the error of the file system. `isNewDisk`: the operator says that
+ * the folder is the right one, although its backups are gone.
+ */
+export async function backUpNow(cluster: Cluster, { isNewDisk = false } = {}): Promise<void> {
   const { backups: config } = cluster.config
   if (config === undefined) {
     throw new UsageError(
@@ -29,10 +32,11 @@ export async function backUpNow(cluster: Cluster): Promise<void> {
   const { signal } = stopping
   const store = openStore(config.store, signal)
   // A store that is wrong should not cost the marketplace a pause.
-  await store.list().finally(progress.begin(() => `Asking ${store.place}`))
+  const listing = isNewDisk ? store.list() : listUnlessMissing({ cluster, config, store })
+  await listing.finally(progress.begin(() => `Asking ${store.place}`))
   const marketplace = await waitForId(cluster)
   if (marketplace === undefined) {
-    const message = `The customers group takes no writes. See ./agora status.\n${salvageAdvice}`
+    const message = `The customers group takes no writes.\n${await adviceOnGroups(cluster)}`
     throw new AppError('UNAVAILABLE', { message })
   }
   const taking = takeBackup({ cluster, config, store, marketplace, signal }, { isAutomatic: false })
@@ -45,6 +49,7 @@ export async function backUpNow(cluster: Cluster): Promise<void> {
     done()
     stopped()
   })
+  await rememberAsUsed({ cluster, config, store })
   say(`Stored ${name} in ${store.place}.`)
   say(`It has ${summaryOf(totals)}; ${formatSize(sizeBytes)} in ${formatDuration(tookMs)}.`)
   for (const problem of problems) say(problem)

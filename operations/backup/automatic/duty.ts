@@ -3,6 +3,7 @@ import { randomInt } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import type { BackupsConfig } from '../../cluster/config/backups.ts'
 import { marketplaceIdOf } from './marketplace.ts'
+import { beginRemembering, listUnlessMissing, MissingDisk, rememberAsUsed } from './missing-disk.ts'
 import { intervalAfter, nextTurn, retryAfterMs, type Turn } from './schedule.ts'
 import { saveBackupsState } from '../../cluster/status/backups-state.ts'
 import { noteName, readNotes, writeNote } from '../store/machines.ts'
@@ -19,7 +20,7 @@ import { isStoredWithData, type Job, takeBackup } from './take.ts'
 
 /** How often it looks whether the settings have changed. */
 const POLL_MS = 2_000
-/** While the marketplace has no data, or its customers group takes no writes. */
+/** While the marketplace has no data or takes no writes, or the disk for backups is missing. */
 const NOT_YET_MS = 30_000
 
 type Round = Pick<Turn, 'intervalMs' | 'tookMs'> & {
@@ -36,6 +37,7 @@ export async function makeBackups(current: () => Cluster, signal: AbortSignal): 
   const isCurrent = (): boolean =>
     !signal.aborted && isDeepStrictEqual(current().config.backups, config)
   const store = openStore(config.store, signal)
+  beginRemembering({ cluster: current(), config, store })
   const hesitation = randomInt(1_000) / 1_000
   let failures = 0
   let last = notYet(config)
@@ -51,7 +53,8 @@ export async function makeBackups(current: () => Cluster, signal: AbortSignal): 
       if (signal.aborted) return
       failures += 1
       const problem = `The last backup has failed. ${hideSecrets(messageOf(error))}`
-      last = { ...before, problem, waitMs: retryAfterMs(failures, before.intervalMs) }
+      const waitMs = error instanceof MissingDisk ? notYet(config).waitMs : retryAfterMs(failures, before.intervalMs)
+      last = { ...before, problem, waitMs }
     }
     const { waitMs, ...state } = last
     if (state.problem !== before.problem) say(state.problem ?? 'Backups work again.')
@@ -72,7 +75,7 @@ function notYet({ intervalMs }: BackupsConfig): Round {
 async function doRound(setting: Setting, hesitation: number): Promise<Round | undefined> {
   const { cluster, config, store } = setting
   // First, so that a wrong store shows before there is anything to lose.
-  const files = await store.list()
+  const files = await listUnlessMissing(setting)
   const customers = await readStatus(cluster, 'customers')
   const marketplace = marketplaceIdOf(customers)
   if (marketplace === undefined) return undefined
@@ -86,6 +89,7 @@ async function doRound(setting: Setting, hesitation: number): Promise<Round | un
   if (own === undefined || (!isDue && Math.abs(Date.now() - own.writtenAtMs) >= turn.intervalMs)) {
     await writeNote(store, name, own?.last)
   }
+  await rememberAsUsed(setting)
   if (!isDue) return { ...turn, waitMs: Math.min(dueAtMs - Date.now(), turn.intervalMs) }
   const hasAccounts = customers.some((one) => one.replication?.backup?.firstAccountAtMs)
   // Otherwise a start on a new machine, just before its restore, would make the newest backup.

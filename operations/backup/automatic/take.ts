@@ -19,6 +19,7 @@ import { AppError } from '../../../common/errors.ts'
 import { unlessAborted } from '../../../platform/abort.ts'
 import { isAlive } from '../../../platform/postgres/processes.ts'
 import { makePrivateFolder } from '../../../platform/private-folder.ts'
+import { type Failures, fromAnyMember } from '../any-member.ts'
 import { copyAll } from '../backup.ts'
 import { recordBackup } from '../completed.ts'
 import { BackupWriter, type Header, type Totals } from '../file.ts'
@@ -59,7 +60,7 @@ export async function takeBackup(
   const cluster = await withPresentMembers(job.cluster)
   const path = await freeWorkFile(cluster)
   try {
-    const { totals, sizeBytes } = await copyInto(path, cluster, signal)
+    const { totals, sizeBytes } = await fromAnyMember((failures) => copyInto(path, { cluster, signal }, failures))
     const { takenAt } = await validate(path, signal)
     const name = backupName(marketplace, takenAt)
     const about = { marketplace, takenAt, totals, carried: carriedBy(job.cluster) }
@@ -96,12 +97,12 @@ async function freeWorkFile({ directory }: Cluster): Promise<string> {
 
 async function copyInto(
   path: string,
-  cluster: Cluster,
-  signal: AbortSignal,
+  { cluster, signal }: Pick<Job, 'cluster' | 'signal'>,
+  failures: Failures,
 ): ReturnType<BackupWriter['finish']> {
   const writer = await BackupWriter.open(path)
   try {
-    await unlessAborted(copyAll(cluster, writer), signal)
+    await unlessAborted(copyAll(cluster, writer, failures), signal)
     return await writer.finish()
   } catch (error) {
     await writer.discard()

@@ -207,7 +207,7 @@ describe('automatic backups', needs(program('weed')), () => {
     weed.signal('SIGSTOP')
     onTestFinished(() => weed.signal('SIGCONT'))
     await cluster.stop()
-    expect(readdirSync(work)).toEqual(['state.json'])
+    expect(readdirSync(work)).toEqual(['state.json', 'store.json'])
   })
 
   it('do not count if they are on the disk of the data, and nor does a file there', async () => {
