@@ -6,8 +6,11 @@ import type { Cluster } from '../cluster.ts'
 import { planCluster } from '../plan.ts'
 import { type WaitOptions, waitUntilReady } from '../processes/readiness.ts'
 import type { Supervisor } from '../processes/supervisor.ts'
-import { describeLoop, watchCrashLoops } from './crash-loops.ts'
+import { describeLoop, watchCrashLoops, withoutPayment } from './crash-loops.ts'
 import { outwaitStuckGroups, watchGroups } from './group-problems.ts'
+
+/** How much longer than all others the payment service may take, before the shop opens without it. */
+const paymentGraceMs = 10_000
 
 /** False if the start has failed. `spentMs`: how much of the timeout has passed already. */
 export async function allReady(
@@ -26,27 +29,32 @@ export async function allReady(
   const timeoutMs = Math.max(0, waiting.timeoutMs - spentMs)
   const groups = watchGroups(cluster, say, timeoutMs)
   const crashes = watchCrashLoops(cluster, supervisor)
-  const notReady = await waitUntilReady(
-    plans.filter((plan) => !heldDown.includes(plan)),
-    {
-      timeoutMs,
-      signal: anySignal(waiting.signal, crashes.ended),
-      blockedBy: ({ name }) => {
-        const outside = groups.reasonOutside(name)
-        if (outside === undefined) return groups.loneHalt(name) ?? crashes.tolerated.get(name)
-        return `${name} runs, but does not belong to its group. ${outside}`
-      },
-      onReady: ({ name }, ready, total) => {
-        if (isTTY) process.stderr.write(`\r\u001b[K${ready} of ${total} ready (${name})`)
-        else if (ready === total || ready % 5 === 0) say(`${ready} of ${total} ready`)
-      },
+  const awaited = plans.filter((plan) => !heldDown.includes(plan))
+  const others = new Set(awaited.filter(({ group }) => group !== 'payment'))
+  const latePayment = `payment is not ready. ./agora status says why.\n${withoutPayment}`
+  let othersReadyAtMs = Infinity
+  const notReady = await waitUntilReady(awaited, {
+    timeoutMs,
+    signal: anySignal(waiting.signal, crashes.ended),
+    blockedBy: ({ name, group }) => {
+      const isLate = performance.now() > othersReadyAtMs + paymentGraceMs
+      if (group === 'payment' && isLate) return crashes.tolerated.get(name) ?? latePayment
+      const outside = groups.reasonOutside(name)
+      if (outside === undefined) return groups.loneHalt(name) ?? crashes.tolerated.get(name)
+      return `${name} runs, but does not belong to its group. ${outside}`
     },
-  )
+    onReady: (plan, ready, total) => {
+      const { name } = plan
+      if (others.delete(plan) && others.size === 0) othersReadyAtMs = performance.now()
+      if (isTTY) process.stderr.write(`\r\u001b[K${ready} of ${total} ready (${name})`)
+      else if (ready === total || ready % 5 === 0) say(`${ready} of ${total} ready`)
+    },
+  })
   groups.stop()
   crashes.stop()
   if (isTTY) process.stderr.write('\r\u001b[K')
   if (waiting.signal.aborted) return true
-  const isFailed = !notReady.every(({ isBlocked }) => isBlocked)
+  const isFailed = notReady.some(({ plan, isBlocked }) => !isBlocked && plan.group !== 'payment')
   if (isFailed && (await outwaitStuckGroups(cluster, say, waiting.signal))) {
     return waiting.signal.aborted || (await allReady(cluster, supervisor, waiting))
   }

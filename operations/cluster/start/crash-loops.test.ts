@@ -19,9 +19,10 @@ type Case = [
 ]
 
 it.each<Case>([
-  ['a server', 'payment', { 'products-0': 'works' }, 'fatal'],
-  ['a server, while a replica loads', 'payment', { 'products-0': 'loads' }, 'open'],
-  ['a server, beside a killed replica', 'payment', { 'products-0': 'killed' }, 'fatal'],
+  ['the payment service', 'payment', { 'products-0': 'loads' }, 'tolerated'],
+  ['a server', 'buyer-0', { 'products-0': 'works' }, 'fatal'],
+  ['a server, while a replica loads', 'buyer-0', { 'products-0': 'loads' }, 'open'],
+  ['a server, beside a killed replica', 'buyer-0', { 'products-0': 'killed' }, 'fatal'],
   ['a replica of a working group', 'products-0', { 'products-1': 'works' }, 'tolerated'],
   ['a replica of a group without majority', 'products-0', { 'products-1': 'survives' }, 'open'],
   ['a replica of a new group', 'customers-0', { 'customers-1': 'empty' }, 'fatal'],

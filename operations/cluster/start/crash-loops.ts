@@ -7,8 +7,13 @@ import { type ProcessStatus, readStatus } from '../status/status.ts'
 
 const lookEveryMs = 1_000
 
+export const withoutPayment = 'The shop opens without it. Payments that need it are refused.'
+
 export type Verdict = {
-  /** Replicas whose group works without them. Only a running cluster can give them a new disk. */
+  /**
+   * Replicas whose group works without them: only a running cluster can give them a new disk. Also
+   * the payment service, without which people can still browse.
+   */
   readonly tolerated: readonly string[]
   /** The processes that make it useless to wait. */
   readonly fatal: readonly string[]
@@ -30,7 +35,8 @@ export function judgeCrashLoops(
   for (const crashed of status.filter(({ name }) => looping.includes(name))) {
     const peers = others.filter((one) => serviceOf(one) === serviceOf(crashed))
     const hasData = peers.some(({ replication }) => (replication?.appliedIndex ?? 0) > 0)
-    if (peers.some(({ replication }) => replication?.writable)) tolerated.push(crashed.name)
+    const worksWithout = peers.some(({ replication }) => replication?.writable)
+    if (worksWithout || crashed.group === 'payment') tolerated.push(crashed.name)
     else if (areAllHeard && !hasData) fatal.push(crashed.name)
   }
   return { tolerated, fatal }
@@ -61,8 +67,8 @@ export function watchCrashLoops(
       for (const [name, crash] of loops) {
         const note = describeLoop(name, crash, cluster.directory.logPath(name))
         if (verdict.fatal.includes(name)) fatal.set(name, note)
-        if (verdict.tolerated.includes(name))
-          tolerated.set(name, `${note}\nIts group works without it.`)
+        const outlook = name === 'payment' ? withoutPayment : 'Its group works without it.'
+        if (verdict.tolerated.includes(name)) tolerated.set(name, `${note}\n${outlook}`)
       }
       if (fatal.size > 0) ending.abort()
     }
